@@ -24,14 +24,13 @@ if (process.env['STORMGLASS_SUITE'] !== 'quick') ISOLATED.add('node');
  */
 const WAIT_MS_MAX = 30_000;
 
+const SUITES = ['quick', 'long', 'soak'] as const;
+
 const launchOptions = chromiumLaunchOptions();
 const seeded = {
   setupFiles: [join(import.meta.dirname, 'tools/test/seed-properties.ts')],
   provide: {
-    suite:
-      (process.env['STORMGLASS_SUITE'] ?? 'quick') === 'quick'
-        ? ('quick' as const)
-        : ('long' as const),
+    suite: SUITES.find((suite) => suite === process.env['STORMGLASS_SUITE']) ?? 'quick',
     seed: Number(process.env['STORMGLASS_SEED'] ?? 1),
     waitMsMax: WAIT_MS_MAX,
   },

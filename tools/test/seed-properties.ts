@@ -4,8 +4,8 @@ import { inject } from 'vitest';
 
 declare module 'vitest' {
   export interface ProvidedContext {
-    /** A sweep tries more cases outside the quick suite. */
-    readonly suite: 'quick' | 'long';
+    /** A test may try more cases in a longer suite. */
+    readonly suite: 'quick' | 'long' | 'soak';
     readonly seed: number;
   }
 }

@@ -25,7 +25,7 @@ const bottoms: { readonly [K in CapsuleKind]: Capsule } = {
   map: mapLattice.bottom,
   max: maxLattice.bottom,
 };
-const RUNS = inject('suite') === 'long' ? 150 : 30;
+const RUNS = inject('suite') === 'soak' ? 150 : 30;
 const dominates: ReadonlySet<Ordering> = new Set(['after', 'same']);
 
 const kinds = Object.keys(bottoms) as readonly CapsuleKind[];

@@ -38,7 +38,7 @@ export interface Defect {
   readonly hasTransactions?: boolean | undefined;
   /** Whether only orders that pay can show it. They run on a single server without faults. */
   readonly hasOrders?: boolean | undefined;
-  /** Whether finding it takes more schedules than the test suite runs. */
+  /** Whether finding it takes too many schedules for the soak. */
   readonly isRare?: boolean | undefined;
 }
 

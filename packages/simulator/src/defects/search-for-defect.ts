@@ -60,7 +60,7 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
  * The violations that occur with the defect but not without it. Schema checks are off: they change no
  * result and cost more than all roles together.
  */
-async function brokenByDefect(
+export async function brokenByDefect(
   { plant }: Defect,
   schedule: SeededSchedule,
 ): Promise<readonly Violation[]> {

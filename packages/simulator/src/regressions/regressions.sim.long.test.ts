@@ -6,6 +6,7 @@ import { must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
 import { withOldBatches } from '../defects/machine-defects.ts';
+import { brokenByDefect } from '../defects/search-for-defect.ts';
 import { violationsOf } from '../run/run-schedule.ts';
 import { parseScheduleText } from '../schedule/schedule-text.ts';
 import { keptCases, playKept } from '../testkit/kept-cases.ts';
@@ -23,13 +24,18 @@ const kept = schedulesIn(import.meta.dirname);
 const planted = schedulesIn(join(import.meta.dirname, 'planted'));
 
 /** Any new draw in the code shifts all later draws, so several seeds are tried. */
-const seedsFrom = (seed: string, count = 16): readonly string[] => [
+const seedsFrom = (seed: string, count: number): readonly string[] => [
   seed,
   ...Array.from({ length: count - 1 }, (_, index) => `${seed}+${index + 1}`),
 ];
 
-test('there are schedules of planted defects', () => {
-  expect(planted.length).toBeGreaterThan(0);
+// A rare defect may have a scripted scenario instead.
+test('each planted defect has a kept schedule', () => {
+  const names = new Set(planted.map(({ name }) => name));
+  expect(
+    allDefects.flatMap(({ name, isRare }) => (isRare === true || names.has(name) ? [] : name)),
+    '`npm run simulate:defects -- --defect NAME` writes the file for regressions/planted',
+  ).toEqual([]);
 });
 
 test('each kept schedule has its case', () => {
@@ -58,17 +64,21 @@ test.each(planted)('$name breaks no rule', async ({ schedule }) => {
   expect(await violationsOf(schedule)).toEqual([]);
 });
 
+/**
+ * A seed only times a kept schedule, and most defects show with the first few. One that needs a race shows with
+ * one seed in fifty or more, so this many never miss it, whatever shifts the draws.
+ */
+const PLANTED_SEEDS_MAX = 1_000;
+
 test.each(planted)('$name breaks a rule with the defect', async ({ name, schedule }) => {
   const defect = must(
     allDefects.find((candidate) => candidate.name === name),
     `There is no defect ${name}`,
   );
-  const broken: string[] = [];
-  for (const seed of seedsFrom(schedule.seed)) {
-    const violations = await violationsOf({ ...schedule, seed }, { plant: defect.plant });
-    if (violations.length === 0) continue;
-    broken.push(seed);
-    break;
+  let broken: readonly unknown[] = [];
+  for (const seed of seedsFrom(schedule.seed, PLANTED_SEEDS_MAX)) {
+    broken = await brokenByDefect(defect, { ...schedule, seed });
+    if (broken.length > 0) break;
   }
   expect(broken).not.toEqual([]);
 });

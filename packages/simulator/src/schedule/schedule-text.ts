@@ -22,10 +22,26 @@ function pairOf(pair: unknown): readonly [unknown, unknown] {
   return [pair[0], pair[1]];
 }
 
-/** Indented, so that a person can read and edit the file. */
+/** The depth of a scenario's fields. Below it only lists are spread over lines. */
+const FIELD_DEPTH = 2;
+
+const isList = (value: unknown): value is readonly unknown[] =>
+  Array.isArray(value) && value.some((item) => typeof item === 'object');
+
+function spread(value: unknown, depth = 0): string {
+  const indent = '  '.repeat(depth);
+  const inLines = (lines: readonly string[]): string =>
+    `\n${lines.map((line) => `${indent}  ${line}`).join(',\n')}\n${indent}`;
+  if (isList(value)) return `[${inLines(value.map((item) => spread(item, depth + 1)))}]`;
+  if (depth >= FIELD_DEPTH || typeof value !== 'object') return JSON.stringify(value, encode);
+  const fields = Object.entries(value ?? {}).filter(([, field]) => field !== undefined);
+  return `{${inLines(fields.map(([name, field]) => `"${name}": ${spread(field, depth + 1)}`))}}`;
+}
+
+/** Each step, fault, DAG and setting has one line, so that a person can find it and take it out. */
 export function scheduleText({ seed, scenario }: SeededSchedule): string {
   const functions = scenario.functions.map(({ name }) => name);
-  return `${JSON.stringify({ seed, scenario: { ...scenario, functions } }, encode, 2)}\n`;
+  return `${spread({ seed, scenario: { ...scenario, functions } })}\n`;
 }
 
 /**
