@@ -40,6 +40,7 @@ test('an invocation interrupted by a crash runs again, and takes effect once', a
     await accept(api, { n: 1, waits: true }),
     await accept(api, { n: 10, waits: true }, { 'idempotency-key': 'ten' }),
   ];
+  for (const id of [plain, idempotent]) await api.event(id, { kind: 'cache.read', key: 'go' });
   const before = await stateOf(api, plain);
   expect(before.status).toBe('running');
   await ownServer.killEverything();

@@ -18,7 +18,7 @@ import { allLevels, isCausal } from '@stormglass/core';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { test as base, expect } from '../fixtures/contract-fixture.ts';
 import { keyPath } from '../drivers/raw-http.ts';
-import type { ServerProcess } from '../drivers/server-process.ts';
+import { ONE_WORKER, type ServerProcess } from '../drivers/server-process.ts';
 import { addSecret, useSecret } from '../fixtures/signing-function.ts';
 import { findRuns, read } from './history-requests.ts';
 
@@ -61,6 +61,8 @@ const dagOf = (id: string) => ({ nodes: [{ id, function: 'update' }], edges: [] 
 
 const update = (api: ApiDriver, value: string, session?: string) =>
   api.http.invokeFunction('update', { key: 'k', value }, { consistency: 'causal', session });
+
+test.use({ serverEnv: ONE_WORKER });
 
 test('a backup of a running server comes back, and what it lacks is told apart', async ({
   ownServer: server,

@@ -2,7 +2,10 @@
 import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { findRuns } from './history-requests.ts';
 
-test('settled waits for a run, and for the run that this one starts', async ({ api, unique }) => {
+test('settled waits for all runs so far, or for one that may not have started yet', async ({
+  api,
+  unique,
+}) => {
   const [parent, child, key] = [unique('parent'), unique('child'), unique('key')];
   await api.putFunction(
     child,
@@ -17,9 +20,10 @@ test('settled waits for a run, and for the run that this one starts', async ({ a
   );
   const id = await api.startFunction(parent, { key });
   await api.settled();
-  expect(await findRuns(api, { wrote: key, status: 'succeeded' })).toEqual([
-    (await api.awaitInvocation(id, 0)).result,
-  ]);
+  const { status, result: started } = await api.awaitInvocation(id, 0);
+  expect(status).toBe('succeeded');
+  await api.settled(String(started));
+  expect(await findRuns(api, { wrote: key, status: 'succeeded' })).toEqual([started]);
 });
 
 test('settled takes a suspended run and an untraced one as at rest', async ({ api, unique }) => {

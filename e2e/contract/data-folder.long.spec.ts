@@ -9,7 +9,7 @@ import { ApiDriver } from '../drivers/api-driver.ts';
 import { keyPath } from '../drivers/raw-http.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 import { flipBit } from '../fixtures/data-files.ts';
-import { ServerProcess } from '../drivers/server-process.ts';
+import { ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read } from './history-requests.ts';
 
 const GET = 'export default (key, cloud) => cloud.get(key)';
@@ -30,11 +30,11 @@ function clockMovedBy(days: number) {
   return { env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(source)}` } };
 }
 
-test('what is written after the clock was set back wins, and comes later', async ({
-  ownServer: server,
-}) => {
+test.use({ serverEnv: ONE_WORKER });
+
+test('what is written after the clock was set back wins, and comes later', async () => {
+  await using server = await ServerProcess.create({ env: ONE_WORKER });
   const api = new ApiDriver(server.url);
-  await server.stop();
   await server.start(clockMovedBy(1));
   for (const name of ['f', 'g']) await api.putFunction(name, 'export default () => 1');
   await api.putFunction('put', PUT);
@@ -218,6 +218,7 @@ test('only the owner can read a data folder, also one that an earlier release ma
 }) => {
   const earlier = await ServerProcess.start({
     dataArchive: join(import.meta.dirname, 'recorded-data/format-3.tar.gz'),
+    env: ONE_WORKER,
   });
   const paths = [server, earlier].flatMap(({ dataDir }) => globSync(join(dataDir, '**')));
   const modes = new Set(paths.map((path) => statSync(path).mode.toString(8)));

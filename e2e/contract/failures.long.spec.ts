@@ -4,7 +4,7 @@
 import { connect, type Socket } from 'node:net';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
-import { HANG_MS, isAlive, PATIENT, ServerProcess, waitUntil } from '../drivers/server-process.ts';
+import { HANG_MS, isAlive, ServerProcess, waitUntil } from '../drivers/server-process.ts';
 
 const SLOW = `export default async (key, waits, before = 0, cloud) => {
   await cloud.merge(key, cloud.lattice.counter(1))
@@ -12,8 +12,9 @@ const SLOW = `export default async (key, waits, before = 0, cloud) => {
   return before + 1
 }`;
 
-/** Longer than the scheduler would wait for a worker that does not answer its probes. */
-const BUSY_MS = 1.5 * Number(PATIENT.ATTEMPT_TIMEOUT_MS);
+/** The scheduler waits this long for a worker that does not answer its probes. */
+const ATTEMPT_TIMEOUT_MS = 4_000;
+const BUSY_MS = 1.5 * ATTEMPT_TIMEOUT_MS;
 const LIMITS = { timeoutMs: 120_000 };
 
 /** The cluster once no process is starting any more. */
@@ -24,9 +25,11 @@ async function withReadySpare(api: ApiDriver) {
   return api.cluster();
 }
 
-test('a function that computes for seconds, or reads in a tight loop, runs once', async ({
-  api,
-}) => {
+test('a function that computes for seconds, or reads in a tight loop, runs once', async () => {
+  await using server = await ServerProcess.start({
+    env: { ATTEMPT_TIMEOUT_MS: String(ATTEMPT_TIMEOUT_MS) },
+  });
+  const api = new ApiDriver(server.url);
   const until = (act: string): string => `export default async (ms, cloud) => {
     const end = Date.now() + ms
     while (Date.now() < end) ${act}

@@ -10,7 +10,7 @@ import { LONG_LEASE } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { transfer } from '../cluster/transfer.ts';
 import { test } from '../fixtures/contract-fixture.ts';
-import { ServerProcess } from '../drivers/server-process.ts';
+import { ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 
 type Format = number | `${number}-${string}`;
 type Use = (api: ApiDriver, server: ServerProcess) => Promise<void>;
@@ -18,8 +18,8 @@ type Use = (api: ApiDriver, server: ServerProcess) => Promise<void>;
 /** The files that a recording has beside the server's data. */
 const NOTES = ['session-token.txt', 'issued.json'];
 
-/** A recorded run may be paused because no machine had this label. One worker starts sooner than two. */
-const SETTINGS = { LABELS: 'gpu', WORKERS: '1', WORKERS_MAX: '1', ...LONG_LEASE };
+/** A recorded run may be paused because no machine had this label. */
+const SETTINGS = { LABELS: 'gpu', ...ONE_WORKER, ...LONG_LEASE };
 
 const archiveOf = (format: Format): string =>
   join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`);

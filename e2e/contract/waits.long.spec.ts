@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 import { reservePort } from '../drivers/reserve-port.ts';
-import type { ServerProcess } from '../drivers/server-process.ts';
+import { ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 import { read } from './history-requests.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
@@ -45,23 +45,24 @@ async function withApproval(server: ServerProcess, timeoutMs?: number) {
   return { api, id: body.invocation };
 }
 
-async function crash(server: ServerProcess, env = {}): Promise<void> {
+async function crash(server: ServerProcess): Promise<void> {
   await server.killEverything();
-  await server.start({ env });
+  await server.start();
 }
 
-test('a link resumes its run after a crash, and the next segment outlives another', async ({
-  ownServer,
-}) => {
-  const env = { ENDPOINTS_PORT: String(await reservePort()) };
-  await crash(ownServer, env);
+test.use({ serverEnv: ONE_WORKER });
+
+test('a link resumes its run after a crash, and the next segment outlives another', async () => {
+  const env = { ...ONE_WORKER, ENDPOINTS_PORT: String(await reservePort()) };
+  await using ownServer = await ServerProcess.start({ env });
   const { api, id } = await withApproval(ownServer);
   const before = await read(api, `invocations/${id}`);
-  await crash(ownServer, env);
+  await crash(ownServer);
   expect(await read(api, `invocations/${id}`)).toEqual(before);
   const headers = { 'content-type': 'application/json' };
   const init = { method: 'POST', headers, body: '{"ms":2000}' };
   expect((await fetch(before.waits[0].question, init)).status).toBe(202);
+  await api.event(id, { kind: 'invocation.started', segment: 2 });
   await crash(ownServer);
   expect(await api.awaitInvocation(id)).toMatchObject({ result: [{ ms: 2_000 }, 1] });
   expect((await api.key('shipped')).value).toBe(1);

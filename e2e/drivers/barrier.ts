@@ -63,17 +63,20 @@ export class Barrier {
   /**
    * Waits until the runs have ended or are suspended, their events are in the log, and the history has them.
    *
-   * @param ids by default every run that has started since this object was made
+   * @param ids by default every run that has started since this object was made. A run of `cloud.start` or of
+   *   a key trigger starts a moment after its cause, so only its id is sure to include it.
    */
   async settled(ids: readonly string[]): Promise<void> {
     if (ids.length > 0) return this.#settle(ids);
-    // A run may start others, or resume them.
+    // A run may resume one that was found at rest.
     for (let before = ''; ;) {
       const runs = await this.#runs();
       const now = runs.map(({ invocation, status }) => `${invocation} ${status}`).join();
       if (now === before && runs.every(({ status }) => status !== 'running')) return;
       before = now;
-      await this.#settle(runs.map(({ invocation }) => invocation));
+      // Marks are complete only with the run's last event, which saves reading most traces.
+      const open = runs.filter(({ marks }) => marks === undefined || marks.incomplete === true);
+      await this.#settle(open.map(({ invocation }) => invocation));
     }
   }
 
@@ -86,7 +89,12 @@ export class Barrier {
   }
 
   async #runs(cursor?: string): Promise<InvocationPage['invocations']> {
-    const query = { from: this.#since, limit: String(PAGE_LENGTH), ...(cursor && { cursor }) };
+    const query = {
+      from: this.#since,
+      limit: String(PAGE_LENGTH),
+      with: 'marks',
+      ...(cursor && { cursor }),
+    };
     const page = await this.#read<InvocationPage>(`?${new URLSearchParams(query)}`);
     return [
       ...page.invocations,

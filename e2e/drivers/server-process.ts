@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ChildServer } from '../../tools/bench/harness/child-server.ts';
+import { V8_FLAGS } from '../../tools/launch/v8-flags.mjs';
 import { reservePort } from './reserve-port.ts';
 
 export { waitUntil } from '../../tools/bench/harness/child-server.ts';
@@ -22,6 +23,9 @@ export const HANG_MS = 90_000;
  * refuses calls as `overloaded`, and runs the attempts of a silent worker again.
  */
 export const PATIENT = { QUEUE_MS: '60000', ATTEMPT_TIMEOUT_MS: '10000' };
+
+/** For tests of the data folder. A second worker and a spare would be a third of each start's work. */
+export const ONE_WORKER = { WORKERS: '1', WORKERS_MAX: '1' };
 
 /** For tests in which the server has to notice a stopped worker or a lost message as it does for users. */
 export const USUAL_PROBES = { ATTEMPT_TIMEOUT_MS: '' };
@@ -80,7 +84,7 @@ export class ServerProcess extends ChildServer {
   }: StartOptions = {}): Promise<void> {
     const { PATH = '', HOME = '' } = process.env;
     return this.launch({
-      command: [...wrapper, ...this.#command, main],
+      command: [...wrapper, ...this.#command, ...V8_FLAGS, main],
       cwd: PROJECT,
       env: { PATH, HOME, LOG_LEVEL: 'warn', ...PATIENT, ...this.#env, ...env },
       readyMsMax,

@@ -8,6 +8,7 @@ import { expect, test } from '../fixtures/contract-fixture.ts';
 import { historyOf } from './faults/history-of.ts';
 import { recordRun, type RecordedInvocation, type Fault } from './faults/record-run.ts';
 import { USUAL_PROBES } from '../drivers/server-process.ts';
+import { SEED } from './seed.ts';
 
 const FAULTS: readonly Fault[] = ['worker killed', 'worker paused', 'everything killed'];
 
@@ -23,6 +24,7 @@ test('every level keeps its promises while workers are killed and the server sta
 }) => {
   let injected = 0;
   const run = await recordRun(ownServer, {
+    seed: SEED,
     levels: allLevels,
     clientsPerLevel: 1,
     durationMs: 30_000,

@@ -1,21 +1,12 @@
 /**
- * Random plans for the clients. There is no seed, because a run over real processes cannot be replayed;
- * the recorded history is the evidence.
+ * Seeded plans for the clients. No seed fixes what real processes do with them, so the recorded history is
+ * the evidence.
  */
-import { randomInt } from 'node:crypto';
+import type { Dice } from '../fuzz/dice.ts';
 import type { Action } from './perform.ts';
 
 const KEYS_OF_LEVEL = 4;
 const ACTIONS_MAX = 4;
-
-export const drawOne = <T>(choices: readonly T[]): T => {
-  const drawn = choices[randomInt(choices.length)];
-  if (drawn === undefined) throw new Error('Nothing to choose from');
-  return drawn;
-};
-
-export const drawChance = (probability: number): boolean =>
-  randomInt(1_000_000) < probability * 1_000_000;
 
 /** The levels make different promises about the same writes, so each has keys of its own. */
 export const registersOf = (level: string): readonly string[] =>
@@ -24,19 +15,19 @@ export const registersOf = (level: string): readonly string[] =>
 export const counterOf = (level: string): string => `${level}/counter`;
 
 /** Skewed towards the first keys, because conflicts need contention. */
-const drawKey = (level: string): string => {
+const drawKey = (dice: Dice, level: string): string => {
   const keys = registersOf(level);
-  return drawOne(keys.slice(0, randomInt(1, keys.length + 1)));
+  return dice.oneOf(keys.slice(0, 1 + dice.below(keys.length)));
 };
 
-export function drawPlan(level: string, label: string): readonly Action[] {
-  return Array.from({ length: randomInt(1, ACTIONS_MAX + 1) }, (_, index): Action => {
+export function drawPlan(dice: Dice, level: string, label: string): readonly Action[] {
+  return Array.from({ length: 1 + dice.below(ACTIONS_MAX) }, (_, index): Action => {
     const write = `${label}.${index}`;
-    const chance = randomInt(100);
-    if (chance < 45) return { kind: 'get', key: drawKey(level) };
-    if (chance < 50) return { kind: 'siblings', key: drawKey(level) };
-    if (chance < 80) return { kind: 'put', key: drawKey(level), label: write };
-    if (chance < 84) return { kind: 'delete', key: drawKey(level), label: write };
+    const chance = dice.below(100);
+    if (chance < 45) return { kind: 'get', key: drawKey(dice, level) };
+    if (chance < 50) return { kind: 'siblings', key: drawKey(dice, level) };
+    if (chance < 80) return { kind: 'put', key: drawKey(dice, level), label: write };
+    if (chance < 84) return { kind: 'delete', key: drawKey(dice, level), label: write };
     if (chance < 96) return { kind: 'add', key: counterOf(level), label: write };
     return { kind: 'count', key: counterOf(level) };
   });

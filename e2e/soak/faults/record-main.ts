@@ -2,12 +2,13 @@
  * `npm run faults`: real processes, clients at every level, faults; then every checker over what the
  * clients saw. `--out` keeps the record, for `npm run check-history`.
  */
+import { randomInt } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { checkHistory, parseHistory } from '@stormglass/checker';
 import { allLevels } from '@stormglass/core';
 import { ServerProcess, USUAL_PROBES } from '../../drivers/server-process.ts';
-import { drawChance } from './draw.ts';
+import type { Dice } from '../fuzz/dice.ts';
 import { historyOf } from './history-of.ts';
 import { recordRun, type Fault, type RecordedRun } from './record-run.ts';
 
@@ -33,8 +34,8 @@ if (chosen.length < values.level.length || !counts.every(isCount)) {
   process.exit(2);
 }
 
-const drawFault = (): Fault =>
-  drawChance(0.2) ? 'everything killed' : drawChance(0.3) ? 'worker paused' : 'worker killed';
+const drawFault = (dice: Dice): Fault =>
+  dice.chance(20) ? 'everything killed' : dice.chance(30) ? 'worker paused' : 'worker killed';
 
 /** `3 ok, 1 unavailable`. */
 function outcomesOf({ invocations }: RecordedRun): string {
@@ -49,6 +50,7 @@ function outcomesOf({ invocations }: RecordedRun): string {
 const server = await ServerProcess.start({ env: USUAL_PROBES });
 try {
   const run = await recordRun(server, {
+    seed: randomInt(1_000_000_000),
     levels: chosen,
     clientsPerLevel: Number(values.clients),
     durationMs: Number(values.seconds) * 1_000,

@@ -7,7 +7,9 @@ import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import { ApiDriver } from '../../drivers/api-driver.ts';
 import { keyPath, type RawHttp } from '../../drivers/raw-http.ts';
 import { waitUntil, type ServerProcess } from '../../drivers/server-process.ts';
-import { drawChance, drawOne, drawPlan, counterOf, registersOf } from './draw.ts';
+import { Dice } from '../fuzz/dice.ts';
+import { SEED } from '../seed.ts';
+import { counterOf, drawPlan, registersOf } from './draw.ts';
 import {
   PERFORM,
   performSource,
@@ -53,6 +55,7 @@ export interface RecordedRun {
 }
 
 export interface RunOptions {
+  readonly seed: number;
   readonly levels: readonly ConsistencyLevel[];
   readonly clientsPerLevel: number;
   readonly durationMs: number;
@@ -60,7 +63,7 @@ export interface RunOptions {
   readonly isEnough?: ((soFar: Pick<RecordedRun, 'invocations' | 'faults'>) => boolean) | undefined;
   /** The mean time between faults. */
   readonly faultEveryMs: number;
-  readonly nextFault: () => Fault;
+  readonly nextFault: (dice: Dice) => Fault;
 }
 
 /** SIGKILL to a worker, SIGSTOP for a moment, or SIGKILL to all and a new start. */
@@ -87,12 +90,14 @@ class RecordingClient {
   readonly #name: string;
   readonly #http: RawHttp;
   readonly #level: ConsistencyLevel;
+  readonly #dice: Dice;
   #count = 0;
   #previous: { readonly label: string; readonly session: string } | undefined;
   readonly invocations: RecordedInvocation[] = [];
 
-  constructor(name: string, http: RawHttp, level: ConsistencyLevel) {
+  constructor(name: string, http: RawHttp, level: ConsistencyLevel, seed: number) {
     this.#name = name;
+    this.#dice = new Dice(`${seed} ${name}`);
     this.#http = http;
     this.#level = level;
   }
@@ -100,12 +105,12 @@ class RecordingClient {
   async call(): Promise<void> {
     this.#count += 1;
     const label = `${this.#name}-${this.#count}`;
-    const shape = drawOne(Object.keys(shapes));
+    const shape = this.#dice.oneOf(Object.keys(shapes));
     const nodes = shapes[shape]?.nodes ?? [];
     const plans = Object.fromEntries(
-      nodes.map(({ id }) => [id, drawPlan(this.#level, `${label}.${id}`)]),
+      nodes.map(({ id }) => [id, drawPlan(this.#dice, this.#level, `${label}.${id}`)]),
     );
-    const before = drawChance(0.5) ? this.#previous : undefined;
+    const before = this.#dice.chance(50) ? this.#previous : undefined;
     const known = {
       label,
       level: this.#level,
@@ -158,7 +163,12 @@ class RecordingClient {
 }
 
 /** Returns false if there was no worker process to inject the fault into. */
-async function injectFault(server: ServerProcess, api: ApiDriver, fault: Fault): Promise<boolean> {
+async function injectFault(
+  server: ServerProcess,
+  api: ApiDriver,
+  fault: Fault,
+  dice: Dice,
+): Promise<boolean> {
   if (fault === 'everything killed') {
     await server.killEverything();
     await server.start();
@@ -167,7 +177,7 @@ async function injectFault(server: ServerProcess, api: ApiDriver, fault: Fault):
   // A worker that is being replaced has no process.
   const running = (await api.cluster()).workers.filter(({ pid }) => pid > 0);
   if (running.length === 0) return false;
-  const worker = drawOne(running);
+  const worker = dice.oneOf(running);
   if (fault === 'worker paused') {
     process.kill(worker.pid, 'SIGSTOP');
     await delay(PAUSE_MS);
@@ -189,7 +199,7 @@ export async function recordDuring(
   disturb: () => Promise<void>,
 ): Promise<RecordedRun> {
   await installShapes(api);
-  const clients = levels.map((level) => new RecordingClient(level, http, level));
+  const clients = levels.map((level) => new RecordingClient(level, http, level, SEED));
   const disturbing = { isOver: false };
   const work = clients.map(async (client) => {
     while (!disturbing.isOver) await client.call();
@@ -206,10 +216,11 @@ export async function recordRun(server: ServerProcess, options: RunOptions): Pro
   const clients = options.levels.flatMap((level) =>
     Array.from(
       { length: options.clientsPerLevel },
-      (_, index) => new RecordingClient(`${level}-${index}`, api.http, level),
+      (_, index) => new RecordingClient(`${level}-${index}`, api.http, level, options.seed),
     ),
   );
   const faults = new Map<Fault, number>();
+  const dice = new Dice(String(options.seed));
   const untilMs = performance.now() + options.durationMs;
   const invocationsSoFar = (): readonly RecordedInvocation[] =>
     clients.flatMap((client) => client.invocations);
@@ -223,13 +234,14 @@ export async function recordRun(server: ServerProcess, options: RunOptions): Pro
   });
   const injectFaults = async (): Promise<void> => {
     while (!isOver()) {
-      const pauseMs = options.faultEveryMs * (0.5 + Math.random());
+      const pauseMs = options.faultEveryMs * (0.5 + dice.below(100) / 100);
       const leftMs = untilMs - performance.now();
       // In the extra time faults get rarer, so that a slow machine answers between them.
       await delay(leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs - leftMs / 4);
       if (isOver()) return;
-      const fault = options.nextFault();
-      if (await injectFault(server, api, fault)) faults.set(fault, (faults.get(fault) ?? 0) + 1);
+      const fault = options.nextFault(dice);
+      if (await injectFault(server, api, fault, dice))
+        faults.set(fault, (faults.get(fault) ?? 0) + 1);
     }
   };
   await Promise.all([...work, injectFaults()]);
