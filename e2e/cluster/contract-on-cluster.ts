@@ -16,7 +16,7 @@ const E2E = join(import.meta.dirname, '..');
 
 const specOf = (name: string): string => `${name}.spec.ts`;
 
-/** The subjects of these stay on one machine: its parsers and isolates, or the controller's spaces and history. */
+/** The specs whose subject stays on one machine: parsers, isolates, or the controller's spaces and marks. */
 export const OF_ONE_MACHINE = [
   'bad-input',
   'first-script',

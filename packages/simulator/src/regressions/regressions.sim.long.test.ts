@@ -65,8 +65,8 @@ test.each(planted)('$name breaks no rule', async ({ schedule }) => {
 });
 
 /**
- * A seed only times a kept schedule, and most defects show with the first few. One that needs a race shows with
- * one seed in fifty or more, so this many never miss it, whatever shifts the draws.
+ * A seed only times a kept schedule, and most defects show with the first few. One that needs a race may
+ * show with one seed in a hundred, and must still show when a change has shifted the draws.
  */
 const PLANTED_SEEDS_MAX = 1_000;
 

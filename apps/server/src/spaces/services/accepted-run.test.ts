@@ -121,7 +121,7 @@ test('a due time that comes while the last run waits runs after that', async () 
   await advance(60_000);
   await advance(1_000);
   await open();
-  for (const _run of [1, 2]) await settled().then(() => advance(1_000));
+  for (let run = 0; run < 2; run += 1) await settled().then(() => advance(1_000));
   await settled();
   expect(await count()).toBe(2);
   expect((await send('GET', 'invocations')).invocations).toHaveLength(2);

@@ -33,7 +33,7 @@ test('a handler gets the time, and a port without a value leaves a failed run', 
     iso(1),
   ]);
   await server.send('PUT', '/functions/f', { source: 'export default (x) => x' });
-  for (const _half of [1, 2, 3]) await server.advance(MINUTE / 2);
+  for (let half = 0; half < 3; half += 1) await server.advance(MINUTE / 2);
   expect(await server.runs()).toMatchObject([
     { status: 'failed', trigger: 't', error: { type: 'missing-argument', parameter: 'x' } },
     { status: 'succeeded' },

@@ -422,7 +422,7 @@ test('each round of a loop with `waitMs` commits before its pause', async () => 
   await register('dags/d', { nodes: [{ id: 'poll', function: 'poll', repeat }], edges: [] });
   const { invocation: id } = await invoke({ arguments: { poll: { n: 0 } } });
   expect(await count()).toBe(1);
-  for (const _round of [2, 3]) await advance(2 * DAY_MS);
+  for (let pause = 0; pause < 2; pause += 1) await advance(2 * DAY_MS);
   expect(await statusOf(id)).toMatchObject({ status: 'succeeded', result: 3 });
   expect(await count()).toBe(3);
 });
