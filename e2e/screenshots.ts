@@ -107,7 +107,9 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
     await studio.run();
     await studio.expectSucceeded('compare');
     await page.getByRole('link', { name: 'Step', exact: true }).click();
-    await page.getByRole('button', { name: 'Next conflict' }).click();
+    await page.getByTestId('step-code').waitFor();
+    await page.keyboard.press('c');
+    await page.locator('[data-kind=keyword]').first().waitFor();
     await take(page, `step-${scheme}`);
   }
 

@@ -68,10 +68,11 @@ async function stepThroughALongRun(page: Page, api: ApiDriver): Promise<void> {
   const events = await api.trace(invocation);
   const startMs = performance.now();
   await page.goto(`/d/long/r/${invocation}?t=live`);
-  await page.getByRole('slider').waitFor();
+  await page.getByTestId('step-tracks').waitFor();
   console.log(`${events.length} events open in ${Math.round(performance.now() - startMs)} ms`);
   await measure(page, 'a step back in each frame, warming up', 'ArrowLeft');
   await measure(page, 'a step back in each frame', 'ArrowLeft');
+  await page.getByRole('button', { name: 'Lanes', exact: true }).click();
   await page.getByRole('slider').click();
   await measure(page, 'a step on in each frame', 'ArrowRight');
   await page.keyboard.press('Shift+Enter');
@@ -108,7 +109,7 @@ async function followALargeDag(page: Page, api: ApiDriver): Promise<void> {
   console.log(`${answered} of ${runs.length} runs were answered meanwhile`);
   await Promise.all(runs);
   await page.goto(`/d/large/r/${invocation}?t=live`);
-  await page.getByRole('slider').waitFor();
+  await page.getByTestId('step-tracks').waitFor();
   await measure(page, `a step back among ${NODES} nodes`, 'ArrowLeft');
 }
 

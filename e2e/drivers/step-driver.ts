@@ -6,6 +6,17 @@ import type { StudioDriver } from './studio-driver.ts';
 export const sentence = (page: Page) => page.getByTestId('step-sentence');
 export const panel = (page: Page) => page.getByTestId('step-panel');
 
+export async function openReason(page: Page): Promise<void> {
+  await page.getByTestId('step-why').click();
+  await expect(panel(page)).toBeVisible();
+}
+
+export const openLanes = (page: Page) =>
+  page.getByRole('button', { name: 'Lanes', exact: true }).click();
+
+/** The line of a function's source on which the arrow stands. */
+export const arrowLine = (page: Page) => page.getByTestId('step-code').locator('[aria-current]');
+
 export async function expectAfter(page: Page, key: string, text: string | RegExp): Promise<void> {
   await page.keyboard.press(key);
   await expect(sentence(page)).toHaveText(text);

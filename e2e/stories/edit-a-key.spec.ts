@@ -56,7 +56,7 @@ test('a key with special characters is edited by keyboard', async ({ api, page, 
   await studio.answer('Delete key anyway');
   await expect(now).toContainText('absent');
   expect(await api.findKey(KEY)).toBeUndefined();
-  await expect(page.getByTestId('key-version')).toHaveText([
+  await expect(page.getByTestId('version-row')).toHaveText([
     /deleted/u,
     /huge/u,
     /large/u,

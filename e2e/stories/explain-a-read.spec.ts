@@ -28,28 +28,24 @@ test('a read is explained by its cache, and a merge by its counter', async ({
         ),
       );
       if (recorded.kind !== 'cache.read') throw new Error('The run did not read the key.');
-      const because = explainRead(recorded);
-      const version = versionText(recorded.version);
-      expect(recorded.because).toContain(version);
+      // The key has one write, which the API made when it installed the example.
+      const version = '{API: 1}';
+      const because = explainRead(recorded, () => version);
+      expect(recorded.because).toContain(versionText(recorded.version));
       await studio.explain('load', key);
-      await studio.expectWhy([
-        key,
-        because,
-        version,
-        recorded.rule,
-        '2012',
-        `cache ${recorded.worker}`,
-      ]);
+      await studio.expectWhy([key, because, recorded.rule, '2012', `cache ${recorded.worker}`]);
       if (outcome === 'miss') await studio.expectWhy([String(recorded.from)]);
       const row = (await studio.pointAtMarks('load')).locator(`[data-key="${key}"]`);
       await expect(row).toContainText(
         outcome === 'miss' ? 'the store' : `${recorded.worker}’s cache`,
       );
-      await expect(row).toContainText(version);
+      await expect(row.getByTestId('version')).toHaveAccessibleName(version);
       if (outcome === 'miss') continue;
       await page.getByRole('link', { name: 'Show this read in Step' }).click();
       await expect(page.getByTestId('step-panel')).toContainText(because);
-      await expect(page.getByTestId('step-panel')).toContainText(version);
+      await expect(
+        page.getByTestId('picture').getByRole('img', { name: version }).first(),
+      ).toBeVisible();
     }
   });
 
@@ -68,7 +64,7 @@ test('a read is explained by its cache, and a merge by its counter', async ({
       await switchToRun(page, 'views', invocation);
       await expect(await studio.pointAtMarks('view')).toContainText('+1');
       const commit = (await api.trace(invocation)).find(({ kind }) => kind === 'storage.merged');
-      await switchTo(page, `/d/views/r/${invocation}?t=${commit?.seq}&key=views`);
+      await switchTo(page, `/d/views/r/${invocation}?t=${commit?.seq}&key=views&why=1`);
       const sentence = page.getByTestId('step-sentence');
       await expect(sentence).toContainText('The run commits views, added: ');
       await expect(page.getByTestId('step-panel')).toContainText('A counter adds up');
@@ -102,10 +98,9 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
         .locator('button[data-conflict="siblings"]');
       await expect(row).toHaveAttribute('data-key', 'posts:ann');
       await expect(row.getByTestId('version')).toBeInViewport({ ratio: 0.9 });
-      await expect(row.getByTestId('version')).toHaveText(/^@w\d′?·\d$/u);
-      const own = (await row.getByTestId('version').innerText()).slice(1).replace('·', ': ');
-      await expect(caption).toContainText(`${node} {${own}, lww: @`);
+      await expect(row.getByTestId('version')).toHaveText(/^w\d′?·1$/u);
     }
+    await expect(caption.getByTestId('version')).toHaveText(['w1 1w2 0', 'w1 0w2 1']);
     await expect(caption).toBeInViewport({ ratio: 1 });
     const gap = async () => {
       const [captionBox, topBox] = await Promise.all(

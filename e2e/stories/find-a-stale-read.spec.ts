@@ -2,6 +2,7 @@
  * From "user 7 got a stale value at 10:42" to the read, its writer, and who else got that version.
  */
 import { listRunGroups, unwrap } from '@stormglass/client';
+import { arrowLine, expectAfter, openReason } from '../drivers/step-driver.ts';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { expectLegible } from '../drivers/legibility.ts';
@@ -184,7 +185,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await expectLegible(page, 'a repair on trial');
     await panel.getByRole('button', { name: 'Published' }).click();
     await headline.getByRole('link', { name: 'Why?' }).click();
-    await expect(page).toHaveURL(/\/why\?key=shop/u);
+    await expect(page).toHaveURL(/key=shop.*&with=/u);
     await expect(page.getByRole('main')).toContainText(/lost update/iu);
     await page.goBack();
     await panel.getByRole('button', { name: 'Publish…' }).click();
@@ -212,13 +213,25 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await expect(page.getByTestId('palette-option').first()).toContainText('lost update');
     await page.keyboard.press('Escape');
     await page.getByRole('link', { name: 'lost update stock' }).click();
-    const story = page.getByRole('article', { name: 'Lost update of stock' });
+    await expect(page.getByTestId('step-sentence')).toHaveText(
+      'B puts 4 too. It has not seen the put of A.',
+    );
+    await expect(page).toHaveURL(new RegExp(`${slow}\\?t=live&key=stock&with=${other}`, 'u'));
+    await expect(arrowLine(page).last()).toContainText(/cloud\.put.*puts 4$/u);
+    await expect(page.getByTestId('step-tracks').getByRole('button')).toHaveText([
+      'gets nothing',
+      'gets nothing',
+      'puts 4',
+      'commits',
+      'puts 4',
+      'commits: lost update',
+    ]);
+    await expectAccessible(page, 'two runs side by side');
+    await expectAfter(page, 'ArrowLeft', 'A commits.');
+    await openReason(page);
+    const story = page.getByTestId('step-panel');
     await expect(story).toContainText(`This run missed a write of take ${other}`);
     await expect(story).toContainText('and both write stock = 4');
-    await expect(
-      story.getByRole('group', { name: 'Concurrent writes' }).getByTestId('write-card'),
-    ).toHaveText([/^4the other run.*read none$/u, /^4this run.*read none$/u]);
-    await expectAccessible(page, 'the story of a lost update');
     await story.getByRole('button', { name: 'Open both in the Lab' }).click();
     await expect(page.getByTestId('replay-report')).toContainText('As in the recording');
     await expect(page.getByText('The rule is broken')).toBeVisible();

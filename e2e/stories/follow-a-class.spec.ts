@@ -191,19 +191,17 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   await Promise.all([eva.reload(), phone.reload()]);
   await expect(eva.getByText('1 of 1 with you')).toBeVisible();
   await eva.getByTestId('step-node-square').click();
-  await expect(phone.getByTestId('step-node-square')).toHaveAttribute('aria-current', 'step');
+  await expect(eva.getByTestId('step-code')).toContainText('square v1');
+  await button(eva, 'Hide the code').click();
   await expect(phone.getByTestId('step-code')).toBeHidden();
   await button(eva, 'Show the code').click();
-  await expect(eva.getByTestId('step-code')).toContainText('square v1');
-  await expect(phone.getByTestId('step-code').locator('[aria-current]')).toContainText(
-    'export default',
-  );
+  await expect(phone.getByTestId('step-code')).toContainText('export default');
   const expectSameView = async () => {
-    for (const part of ['step-number', 'step-sentence', 'step-node-square'])
+    for (const part of ['step-number', 'step-sentence'])
       await expect(phone.getByTestId(part)).toHaveText(
         (await eva.getByTestId(part).textContent())!,
       );
-    for (const part of ['h2', '[aria-current]'])
+    for (const part of ['h3', '[data-line]'])
       await expect(phone.getByTestId('step-code').locator(part)).toHaveText(
         await eva.getByTestId('step-code').locator(part).allTextContents(),
       );
@@ -213,8 +211,8 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   await expect(phone.getByTestId('step-code')).toBeInViewport();
   await eva.setViewportSize({ width: 1280, height: 720 });
   for (const text of [
-    eva.getByTestId('step-code').locator('pre'),
-    eva.getByTestId('step-node-square').locator('small').first(),
+    eva.getByTestId('step-code').locator('code').first(),
+    eva.getByTestId('step-sentence'),
   ])
     await expect
       .poll(() =>
@@ -287,12 +285,13 @@ test('a class sees a conflict whole, and follows into the Lab', async ({ eva, ne
   await expect(eva.getByText('1 of 1 with you')).toBeVisible();
   await eva.getByTestId('step-node-compare').click();
   for (const page of [eva, phone]) {
-    const panel = page.getByTestId('step-panel');
-    await expect(panel.getByRole('heading', { name: 'Both values' })).toBeInViewport({ ratio: 1 });
-    await expect(panel.locator('[data-why]')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByTestId('step-verdict')).toContainText('Concurrent');
     await expectLegible(page, 'a led conflict');
   }
-  await expect(eva.getByTestId('step-lanes')).toBeInViewport({ ratio: 0.99 });
+  await expect(eva.getByTestId('step-verdict')).toBeInViewport({ ratio: 1 });
+  await expect(eva.getByTestId('step-tracks')).toBeInViewport({ ratio: 0.99 });
+  await eva.keyboard.press('y');
+  await expect(phone.getByRole('heading', { name: 'Both values' })).toBeInViewport({ ratio: 1 });
 
   // The address bar leaves no chance to pause the lead.
   await eva.goto('/lab');

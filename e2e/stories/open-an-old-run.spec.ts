@@ -91,7 +91,8 @@ test('a read leads to its writer across a restart', async ({ api, ownServer, pag
   await api.putDag('reader', { nodes: [{ id: 'look', function: 'look' }], edges: [] });
   await studio.openDag(`reader/r/${(await api.invokeDag('reader')).invocation}`);
   await page.getByRole('link', { name: 'Step through this run' }).click();
-  await page.getByRole('button', { name: 'Next read' }).click();
+  await page.getByTestId('step-why').click();
+  await page.keyboard.press('r');
   await page.getByRole('link', { name: 'Find who wrote it' }).first().click();
   await page.getByRole('figure').getByRole('link', { name: 'phone in timeline' }).click();
   await expect(page.getByTestId('step-sentence')).toHaveText('phone writes posts:ann');

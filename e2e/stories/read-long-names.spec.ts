@@ -92,11 +92,10 @@ coldTest('long names can be read from Edit to the Lab', async ({ page, studio, a
   await inspect(page, 'Step at the last read');
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.keyboard.press('Shift+P');
-  await page.keyboard.press('s');
   await expect(page.getByTestId('step-code').locator('[aria-current]')).toContainText(
     'cloud.siblings',
   );
-  await expect(page.getByTestId('step-lanes')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByTestId('step-tracks')).toBeInViewport({ ratio: 0.99 });
   await expectLegible(page, 'Step on a projector');
 
   await page.goto(`/keys/${encodeURIComponent(KEY)}`);
@@ -107,10 +106,7 @@ coldTest('long names can be read from Edit to the Lab', async ({ page, studio, a
   await expect(page.getByTestId(`step-node-${CONFIRM}`)).toBeVisible();
   await inspect(page, 'Play at its start');
   await page.keyboard.press('End');
-  await expect(page.getByTestId(`step-node-${CONFIRM}`)).toHaveAttribute(
-    'data-status',
-    'succeeded',
-  );
+  await expect(page.getByTestId(`step-node-${CONFIRM}`)).toContainText('done');
   await inspect(page, 'Play at its end');
   await button(page, 'Compare').click();
   await expect(page.getByRole('region', { name: 'Right:' })).toContainText(CONFIRM);

@@ -5,7 +5,16 @@ import { expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { coldTest } from '../fixtures/cold-fixture.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
-import { expectAfter, panel, sentence, openStep, runTimeline } from '../drivers/step-driver.ts';
+import {
+  arrowLine,
+  expectAfter,
+  openLanes,
+  openReason,
+  panel,
+  sentence,
+  openStep,
+  runTimeline,
+} from '../drivers/step-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 import { lastRead, PATIENT, wake } from '../drivers/wake-call.ts';
 
@@ -13,7 +22,7 @@ async function openShop(api: ApiDriver) {
   await api.putFunction('post', 'export default (cloud, price) => cloud.put("price", price)');
   await api.putFunction(
     'quote',
-    'export default async (cloud) => { await cloud.get("price"); await cloud.recv(); return cloud.get("price") }',
+    'export default async (cloud) => {\nawait cloud.get("price");\nawait cloud.recv();\nreturn cloud.get("price") }',
     PATIENT,
   );
   await api.invokeFunction('post', { price: 1_111 });
@@ -84,7 +93,9 @@ coldTest('two concurrent writes are seen in Edit and in Step', async ({ page, st
   await coldTest.step('Step is accessible in both themes', async () => {
     // A new page has no live-region announcement, which would stay for some seconds.
     await page.goto(lastStep);
-    await page.getByRole('slider').press('c');
+    await expect(sentence(page)).toBeVisible();
+    await studio.press('c');
+    await openReason(page);
     for (const name of ['Keys', 'Run', 'Why']) {
       await page.getByRole('tab', { name }).click();
       await expectAccessibleInBothThemes(page, name);
@@ -115,6 +126,8 @@ coldTest('a lost write is explained, also in a small window', async ({ page, stu
     await page.setViewportSize({ width: 1_440, height: 900 });
     await openStep(page);
     await expectAfter(page, 'c', /^compare reads posts:ann: what (?:phone|laptop) wrote is lost$/u);
+    await expect(page.getByTestId('step-verdict')).toContainText('Last writer wins');
+    await openReason(page);
     await page.getByRole('button', { name: 'Compare the two writes' }).click();
     await expect(panel(page)).toContainText('Neither knows the other');
   });
@@ -129,15 +142,23 @@ coldTest(
       const { address, invocation } = await startWaiting(api);
       await page.goto(address);
       await expect(sentence(page)).toHaveText(/^quote reads price/u);
-      await expect(page.getByTestId('step-provenance')).toHaveText('LIVE');
+      await expect(page.getByTestId('step-provenance')).toHaveText('live');
       await expectAfter(page, 'Home', /^The run starts/u);
       await page.getByRole('button', { name: 'Back to live' }).click();
       await api.invokeFunction('post', { price: 2_222 });
       await wake(api, invocation);
       await expect(sentence(page)).toHaveText(/^The client has the answer/u);
-      await expect(page.getByTestId('step-provenance')).toHaveText('RECORDED');
+      await expect(page.getByTestId('step-provenance')).toHaveText('recorded');
 
       await expectAfter(page, 'c', /^quote reads a stale price/u);
+      await expect(arrowLine(page)).toContainText(/return cloud\.get.*gets 1111/u);
+      await page.getByRole('button', { name: 'Show its writer beside it' }).click();
+      await expect(page.getByTestId('step-code').getByRole('heading')).toHaveText([
+        'post',
+        'quote',
+      ]);
+      await page.getByRole('button', { name: 'Close this run' }).click();
+      await openReason(page);
       await page.getByRole('button', { name: 'Compare with the write that it missed' }).click();
       await expect(panel(page)).toContainText(/What quote got.*1111.*2222/u);
       await page.keyboard.press('Escape');
@@ -147,7 +168,7 @@ coldTest(
       );
       await page.getByRole('link', { name: 'The run that wrote it' }).click();
       await expect(sentence(page)).toHaveText('post writes price');
-      await expect(panel(page)).toContainText('1111');
+      await expect(arrowLine(page)).toContainText('puts 1111');
       await page.goBack();
       await expect(sentence(page)).toHaveText(/^quote reads a stale price/u);
     });
@@ -166,9 +187,10 @@ coldTest(
         await wake(api, invocation);
         await expect(sentence(page)).toHaveText(/^The client has the answer/u);
         await expectAfter(page, 'x', `${read?.worker} crashes, with quote on it`);
+        await page.keyboard.press('s');
         await expect(page.getByTestId('step-node-quote')).toContainText('lost in the crash');
         await ownServer.stop();
-        await expect(page.getByTestId('step-provenance')).toHaveText('LAST KNOWN STATE');
+        await expect(page.getByTestId('step-provenance')).toHaveText('last known state');
         await expectAfter(
           page,
           'ArrowRight',
@@ -192,7 +214,9 @@ test('Step shows a failed run, and says why others have no steps', async ({
     await api.awaitInvocation(invocation);
     await page.goto(`/f/${name}/r/${invocation}?t=live`);
     await expect(sentence(page)).toHaveText(`${name} fails: <b>sold out</b>`);
-    await expect(panel(page)).toContainText('This run touched no key.');
+    await expect(arrowLine(page)).toContainText(/throw new Error.*fails$/u);
+    await expect(page.getByTestId('picture')).toContainText('This run touched no key.');
+    await openLanes(page);
     await studio.press('Home', '.', '.');
     await expectAfter(page, 'Space', /^The run fails after/u);
 

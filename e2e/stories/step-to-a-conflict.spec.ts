@@ -3,7 +3,14 @@
  */
 import { expectShown, recordTexts } from '../drivers/brief-texts.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
-import { expectAfter, panel, sentence, openStep, runTimeline } from '../drivers/step-driver.ts';
+import {
+  arrowLine,
+  expectAfter,
+  panel,
+  sentence,
+  openStep,
+  runTimeline,
+} from '../drivers/step-driver.ts';
 
 const CONFLICT = 'compare reads posts:ann: two values, and neither knows the other';
 
@@ -19,9 +26,12 @@ test('by keyboard from the start to a conflict, and a link opens the same moment
   await expect(page.getByTestId('step-node-compare')).toContainText('waits for cleo and dan');
   await expectAfter(page, 'ArrowRight', /^(?:phone|laptop) starts on w/u);
   await expectAfter(page, 'c', CONFLICT);
-  await expect(page.getByTestId('step-node-compare')).toContainText('2 values');
-  await expect(panel(page)).toContainText(/store s\d.*older until step/u);
+  await expect(arrowLine(page)).toContainText(/cloud\.siblings.*gets 2 values/u);
+  await expect(page.getByTestId('step-verdict')).toContainText('Concurrent');
+  for (const name of ['{w1: 1, w2: 0}', '{w1: 0, w2: 1}'])
+    await expect(page.getByRole('img', { name }).first()).toBeInViewport({ ratio: 1 });
   await studio.press('y');
+  await expect(panel(page)).toContainText(/store s\d.*older until step/u);
   await expect(
     page.getByText(/(?:phone and laptop|laptop and phone) wrote concurrently/u),
   ).toBeFocused();

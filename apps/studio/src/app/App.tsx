@@ -118,6 +118,11 @@ const FindingSections = lazy(async () => {
   return { default: component };
 });
 
+const WhyScreen = lazy(async () => {
+  const { WhyScreen: component } = await import('../teach/why/WhyScreen.tsx');
+  return { default: component };
+});
+
 const LabScreen = lazy(async () => {
   const { LabScreen: component } = await import('../teach/lab/LabScreen.tsx');
   return { default: component };
@@ -217,7 +222,7 @@ function ServerScreens() {
       <Route path="/runs/:run/why">
         {({ run }) => (
           <Region>
-            <RunScreen key={run} invocation={run} />
+            <WhyScreen key={run} invocation={run} />
           </Region>
         )}
       </Route>

@@ -190,16 +190,10 @@ function WhileWaiting({ page: { record, effects } }: { readonly page: RunPage })
   );
 }
 
-export function RunAction({
-  page,
-  isAtStory,
-}: {
-  readonly page: RunPage;
-  readonly isAtStory: boolean;
-}) {
+export function RunAction({ page }: { readonly page: RunPage }) {
   const { status, invocation } = page.record;
   const isMarked = anomaliesOf({ marks: page.marks }).length > 0;
-  if (status === 'succeeded' && (!isMarked || isAtStory)) return null;
+  if (status === 'succeeded' && !isMarked) return null;
   return (
     <section className={styles['action']} aria-label="Next step" data-status={status} data-region>
       {status === 'running' && (

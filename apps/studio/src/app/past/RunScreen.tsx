@@ -2,7 +2,7 @@
 import type { InvocationStatus } from '@stormglass/contract';
 import { type InvocationId, topNodeOf } from '@stormglass/core';
 import { ChevronDown } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { Redirect } from 'wouter';
 import { listedRunAddress, subjectOf } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
@@ -16,7 +16,6 @@ import { RunAgainDialog } from '../../base/run/again/RunAgainDialog.tsx';
 import { shortId } from '../../base/text/run-texts.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
-import { Region } from '../../base/ui/Region.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { PinButton } from '../../inspect/runs/PinButton.tsx';
 import { ReadOnlyWorkspace } from './ReadOnlyWorkspace.tsx';
@@ -27,10 +26,6 @@ import { useRunTime } from './time/use-run-time.ts';
 import { TimeCard } from './TimeCard.tsx';
 import { type RunPage, useRunPage } from './use-run-page.ts';
 import styles from './Run.module.css';
-
-const WhyStory = lazy(async () => ({
-  default: (await import('../../teach/why/WhyStory.tsx')).WhyStory,
-}));
 
 const AGAIN = [
   { id: 'whole', title: 'A new run with this input…' },
@@ -63,7 +58,7 @@ function AgainMenu({ page }: { readonly page: RunPage }) {
   );
 }
 
-function LoadedRun({ page, isAtStory }: { readonly page: RunPage; readonly isAtStory: boolean }) {
+function LoadedRun({ page }: { readonly page: RunPage }) {
   const { record, program } = page;
   const { invocation, dag } = record;
   const subject = subjectOf(record);
@@ -85,17 +80,10 @@ function LoadedRun({ page, isAtStory }: { readonly page: RunPage; readonly isAtS
       <main className={styles['page']}>
         <RunHead page={page} time={time} />
         <div className={styles['side']}>
-          <RunAction page={page} isAtStory={isAtStory} />
+          <RunAction page={page} />
           <RunCards page={page} />
         </div>
         <div className={styles['body']}>
-          {isAtStory && (
-            <section aria-label="Why" data-region>
-              <Region>
-                <WhyStory invocation={invocation} />
-              </Region>
-            </section>
-          )}
           <ReadOnlyWorkspace
             name={subject.name}
             program={program}
@@ -114,8 +102,8 @@ const absenceOf = ({ deleted }: InvocationStatus) => (deleted === true ? 'delete
 
 interface RunScreenProps {
   readonly invocation: InvocationId;
-  /** The name in the address. The address of the story has none. */
-  readonly name?: string | undefined;
+  /** The name in the address. */
+  readonly name: string | undefined;
 }
 
 export function RunScreen({ invocation, name }: RunScreenProps) {
@@ -135,7 +123,7 @@ export function RunScreen({ invocation, name }: RunScreenProps) {
       {name !== undefined && name !== subjectOf(page.record).name && (
         <Redirect replace to={listedRunAddress(page.record, query)} />
       )}
-      <LoadedRun page={page} isAtStory={name === undefined} />
+      <LoadedRun page={page} />
     </>
   );
 }

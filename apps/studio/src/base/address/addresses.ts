@@ -28,7 +28,7 @@ export const runAddress = (dag: DagName, invocation: InvocationId): string =>
 
 export const runsAddress = (filters: Query): string => `/runs${queryText(filters)}`;
 
-/** The story of a run's lost updates and skews; with `key`, that key's comes first. */
+/** Step at a run's lost update or skew, beside the other run; with `key`, that key's. */
 export const whyAddress = (run: InvocationId, key?: Key): string =>
   `/runs/${encodeURIComponent(run)}/why${queryText({ key })}`;
 

@@ -2,12 +2,8 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import styles from './VersionPicture.module.css';
 
-export interface Line {
-  /** The `data-cell` of each element that it touches. */
-  readonly cells: readonly string[];
-  /** `pushes` leads round the far side of two holders. */
-  readonly kind: 'saw' | 'holds' | 'behind' | 'pushes';
-}
+/** The `data-cell` of each element that it touches. */
+type Line = readonly string[];
 
 /** A box along the direction of time, and its middle across it. */
 interface Span {
@@ -17,7 +13,6 @@ interface Span {
 }
 
 const HEAD = 8;
-const BEND = 16;
 
 function pathsOf(picture: Element, lines: readonly Line[], isVertical: boolean) {
   const frame = picture.getBoundingClientRect();
@@ -35,24 +30,20 @@ function pathsOf(picture: Element, lines: readonly Line[], isVertical: boolean) 
     (isVertical ? [across, along] : [along, across]).map(Math.round).join();
   const headAt = (tip: number, middle: number, length: number) =>
     `M${at(tip, middle)}L${at(tip - length, middle - 5)}L${at(tip - length, middle + 5)}Z`;
-  return lines.flatMap(({ cells, kind }) => {
+  return lines.flatMap((cells) => {
     const [from, ...rest] = cells.flatMap((cell) => spans.get(cell) ?? []);
     const to = rest.at(-1);
     if (from === undefined || to === undefined) return [];
     let path = `M${at(from.end, from.middle)}`;
-    if (kind === 'pushes') {
-      path += `L${at(from.end + BEND, from.middle)}L${at(to.end + BEND, to.middle)}L${at(to.end, to.middle)}`;
-      return { kind, path, head: headAt(to.end, to.middle, -HEAD) };
-    }
     let last = from;
     for (const next of rest) {
-      const start = next.start - (next === to && kind === 'saw' ? HEAD : 0);
+      const start = next.start - (next === to ? HEAD : 0);
       const half = (last.end + start) / 2;
       path += `C${at(half, last.middle)} ${at(half, next.middle)} ${at(start, next.middle)}`;
       if (next !== to) path += `L${at(next.end, next.middle)}`;
       last = next;
     }
-    return { kind, path, head: kind === 'saw' ? headAt(to.start, to.middle, HEAD) : undefined };
+    return { path, head: headAt(to.start, to.middle, HEAD) };
   });
 }
 
@@ -67,20 +58,7 @@ export function PictureLines({ lines, isVertical }: PictureLinesProps) {
   useLayoutEffect(() => {
     const picture = drawing.current?.parentElement;
     if (picture === undefined || picture === null) return undefined;
-    const draw = () =>
-      setPaths([
-        ...pathsOf(
-          picture,
-          lines.filter(({ kind }) => kind !== 'pushes'),
-          isVertical,
-        ),
-        // The holders always stand one below the other.
-        ...pathsOf(
-          picture,
-          lines.filter(({ kind }) => kind === 'pushes'),
-          false,
-        ),
-      ]);
+    const draw = () => setPaths(pathsOf(picture, lines, isVertical));
     draw();
     const observer = new ResizeObserver(draw);
     observer.observe(picture);
@@ -88,10 +66,10 @@ export function PictureLines({ lines, isVertical }: PictureLinesProps) {
   }, [lines, isVertical]);
   return (
     <svg ref={drawing} className={styles['lines']} aria-hidden>
-      {paths.map(({ kind, path, head }, at) => (
-        <g key={at} data-line={kind}>
+      {paths.map(({ path, head }, at) => (
+        <g key={at}>
           <path d={path} fill="none" />
-          {head !== undefined && <path d={head} stroke="none" />}
+          <path d={head} stroke="none" />
         </g>
       ))}
     </svg>

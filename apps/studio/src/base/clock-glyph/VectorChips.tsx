@@ -1,12 +1,12 @@
 /** One version as a chip for each column. A write's own entry is filled. */
 import type { ShownVersion } from '@stormglass/core';
 import { clockWords, rawEntryText } from './clock-entries.ts';
-import { type SmallVectors, smallVectorsOf } from './small-vectors.ts';
+import { smallText, type SmallVectors, smallVectorsOf } from './small-vectors.ts';
 import { withPrimes } from './Version.tsx';
 import styles from './Version.module.css';
 
 interface VectorChipsProps extends ShownVersion {
-  /** Of all versions of the key on this screen, since numbers compare only among those. */
+  /** The numbers of all versions of the key on this screen, since numbers compare only among those. */
   readonly vectors?: SmallVectors | undefined;
   readonly size?: 'small' | 'big';
   /** Set inside a link or a button, and where the parent has a tooltip of its own. */
@@ -18,15 +18,15 @@ export function VectorChips({ version, writer, vectors, size, isUntitled }: Vect
   const small = vectors ?? smallVectorsOf([shown]);
   const counts = small.countsOf(version);
   const own = small.ownOf(shown);
-  const isAbsent = Object.values(version).every((count) => count === 0);
-  const entries = small.columns.map(({ name }, at) => `${name}: ${counts?.[at]}`);
-  const words = isAbsent ? 'absent' : counts === undefined ? 'older' : undefined;
+  const text = smallText(small, version);
+  const isAbsent = text === 'absent';
+  const words = isAbsent ? text : text === undefined ? 'raw entries' : undefined;
   const raw = isUntitled === true || isAbsent ? undefined : clockWords(version);
   return (
     <span
       className={styles['chips']}
       role="img"
-      aria-label={words ?? `{${entries.join(', ')}}`}
+      aria-label={words ?? text}
       tabIndex={raw === undefined ? undefined : 0}
       title={raw}
       data-raw={raw}

@@ -1,5 +1,5 @@
-/** A lone version in braces, and the name of one write. Versions that are compared stand in `VersionColumns`. */
-import { type ShownVersion, versionPartsOf, writeName } from '@stormglass/core';
+/** A version with its raw entries, for the table of events and for lessons. Elsewhere it is `VectorChips`. */
+import { type ShownVersion, versionPartsOf } from '@stormglass/core';
 import { Fragment } from 'react';
 import { clockWords, fittedText } from './clock-entries.ts';
 import styles from './Version.module.css';
@@ -17,7 +17,7 @@ export const withPrimes = (text: string) =>
   );
 
 /** The millions that restarts add are drawn small, so that the digits which change stand out. */
-export function Count({ text }: { readonly text: string }) {
+function Count({ text }: { readonly text: string }) {
   const [, millions, rest] = /^(\d+?0{3,5})([1-9]\d{0,2})$/u.exec(text) ?? [];
   if (text.length < 7 || millions === undefined) return text;
   return (
@@ -31,19 +31,13 @@ export function Count({ text }: { readonly text: string }) {
 interface VersionProps extends ShownVersion {
   /** The characters that fit. A longer vector is shown by its name, and never in part. */
   readonly room?: number | undefined;
-  /** Set where the parent has a tooltip of its own. */
-  readonly isUntitled?: boolean;
 }
 
-export function Version({ version, writer, room = Infinity, isUntitled = false }: VersionProps) {
+export function Version({ version, writer, room = Infinity }: VersionProps) {
   const text = fittedText({ version, writer }, room);
   const entries = text.startsWith('{') ? versionPartsOf({ version, writer }).entries : [];
   return (
-    <span
-      className={styles['version']}
-      title={isUntitled ? undefined : clockWords(version)}
-      data-testid="version"
-    >
+    <span className={styles['version']} title={clockWords(version)} data-testid="version">
       {entries.map(({ name, countText, isOwn }, at) => (
         <Fragment key={name}>
           {at > 0 && ' '}
@@ -57,17 +51,6 @@ export function Version({ version, writer, room = Infinity, isUntitled = false }
         </Fragment>
       ))}
       {entries.length === 0 && withPrimes(text)}
-    </span>
-  );
-}
-
-/** Draws nothing for a version that is not known to be one write. */
-export function WriteName(shown: ShownVersion) {
-  const name = writeName(shown);
-  if (name === undefined) return null;
-  return (
-    <span className={styles['name']} title={clockWords(shown.version)} data-testid="write-name">
-      {withPrimes(name)}
     </span>
   );
 }

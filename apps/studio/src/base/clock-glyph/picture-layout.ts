@@ -22,10 +22,9 @@ const CARDS_PER_COLUMN_MAX = 3;
 export function shownCardsOf<Write extends GraphWrite>(
   placed: readonly PlacedWrite<Write>[],
   [first, last]: readonly [number, number],
-  kept: ReadonlySet<string>,
   isUnfolded: boolean,
 ): readonly PlacedWrite<Write>[] {
-  const needed = new Set(kept);
+  const needed = new Set<string>();
   const shown: PlacedWrite<Write>[] = [];
   for (let column = last; column >= first; column -= 1) {
     const cards = placed.filter((card) => card.column === column);
@@ -39,14 +38,10 @@ export function shownCardsOf<Write extends GraphWrite>(
   return shown;
 }
 
-/**
- * Orders each column by where its lines come from, so that few of them cross.
- * @param held the writes from which a line leads past the last column
- */
+/** Orders each column by where its lines come from, so that few of them cross. */
 export function columnsOf<Write extends GraphWrite>(
   placed: readonly PlacedWrite<Write>[],
   shown: readonly PlacedWrite<Write>[],
-  held: ReadonlySet<string>,
 ): readonly Column<Write>[] {
   const columns: Column<Write>[] = [];
   for (const column of new Set(shown.map((card) => card.column))) {
@@ -64,7 +59,7 @@ export function columnsOf<Write extends GraphWrite>(
         height: heightOf(card.parents.map(({ write }) => write.id)),
       })),
       ...before
-        .filter(({ id }) => wanted.has(id) || held.has(id))
+        .filter(({ id }) => wanted.has(id))
         .map(({ id }) => ({ id, height: heightOf([id]) })),
     ];
     columns.push({

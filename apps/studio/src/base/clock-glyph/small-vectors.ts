@@ -16,7 +16,7 @@ import {
   writerPartsOf,
 } from '@stormglass/core';
 
-export const COLUMNS_MAX = 5;
+const COLUMNS_MAX = 5;
 /** Keeps every number below 100. */
 const ROWS_MAX = 99;
 /** Two rows need at most two columns, so these always fit. */
@@ -24,7 +24,7 @@ const SELECTED_MAX = 2;
 /** The columns of a lone version whose writer is unknown, which would else have none. */
 const LONE_COLUMNS = 2;
 
-export interface SmallColumn {
+interface SmallColumn {
   readonly writer: WriterId;
   /** `w1`, `w1′`, `API` or `time`. */
   readonly name: string;
@@ -139,6 +139,7 @@ export function smallVectorsOf(
     columns: namedColumns(writers),
     folded: present.size - writers.length,
     countsOf(version) {
+      if (identityOf(version) === '[]') return writers.map(() => 0);
       const row = rows.get(identityOf(version));
       return row && writers.map((writer, at) => ranks[at]?.indexOf(countIn(row, writer)) ?? 0);
     },
@@ -162,6 +163,13 @@ export function pageOf(
   const staying = new Set([...new Set(selected.map(identityOf))].slice(0, SELECTED_MAX));
   const rest = versions.filter((one) => isLeftOut(one) || staying.has(identityOf(one.version)));
   return pageOf(rest, selected, page - 1);
+}
+
+/** `{w1: 2, w2: 1}` or `absent`; `undefined` for a version that was left out. */
+export function smallText({ columns, countsOf }: SmallVectors, version: VersionVector) {
+  if (Object.values(version).every((count) => count === 0)) return 'absent';
+  const counts = countsOf(version);
+  return counts && `{${columns.map(({ name }, at) => `${name}: ${counts[at]}`).join(', ')}}`;
 }
 
 /** Sentences on the names of columns that are no plain workers. */

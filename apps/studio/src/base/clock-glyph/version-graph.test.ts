@@ -45,15 +45,14 @@ test('a copy with siblings holds each of them', () => {
   expect(held.map(({ write }) => write.id)).toEqual(['b', 'c']);
 });
 
-test('a full column keeps the writes that were read, and a long line gets a gap', () => {
+test('a full column keeps the writes that were read', () => {
   const rivals = [2, 3, 4, 5, 6].map((at) => tagged(`r${at}`, at, 1));
   const placed = placeWrites([tagged('a', 1), ...rivals, tagged('z', 7, 6)]);
-  const held = new Set(['a']);
-  const columns = columnsOf(placed, shownCardsOf(placed, [0, 2], held, false), held);
+  const columns = columnsOf(placed, shownCardsOf(placed, [0, 2], false));
   expect(columns.map(({ cells, folded }) => [cells.map(({ id }) => id).join(), folded])).toEqual([
     ['a', 0],
-    ['r2,r3,r6,a', 2],
-    ['z,a', 0],
+    ['r2,r3,r6', 2],
+    ['z', 0],
   ]);
 });
 

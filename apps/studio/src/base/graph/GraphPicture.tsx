@@ -1,6 +1,6 @@
 /** The light renderer of a graph, for every screen that shows one without editing it. */
 import type { DagEdge } from '@stormglass/core';
-import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { type Box, useBox } from '../ui/use-box.ts';
 import type { FittedGraph, NodeSize } from './fit-graph.ts';
 import type { GraphNode, Named } from './graph-model.ts';
@@ -33,19 +33,14 @@ interface GraphPictureProps<Node, Edge> {
   readonly className: string | undefined;
   readonly nodeLook?: (node: GraphNode<Node, Edge>, size: NodeSize) => NodeLook;
   readonly wireLook?: (edge: Edge) => WireLook;
-  readonly onPress?: (node: string, isShifted: boolean) => void;
 }
 
 export function GraphPicture<Node extends Named, Edge extends DagEdge>(
   props: GraphPictureProps<Node, Edge>,
 ) {
-  const { fit, label, className = '', nodeLook, wireLook, onPress } = props;
+  const { fit, label, className = '', nodeLook, wireLook } = props;
   const [room, ref] = useBox();
-  const { nodes, wires, size, zoom, width, height } = useMemo(() => fit(room), [fit, room]);
-  const press = ({ target, shiftKey }: MouseEvent) => {
-    const id = target instanceof Element ? target.closest('li')?.dataset['node'] : undefined;
-    if (id !== undefined) onPress?.(id, shiftKey);
-  };
+  const { nodes, wires, size, width, height } = useMemo(() => fit(room), [fit, room]);
   const scrolls = width > room.width || height > room.height;
   return (
     <section
@@ -56,12 +51,12 @@ export function GraphPicture<Node extends Named, Edge extends DagEdge>(
       tabIndex={scrolls && label !== undefined ? 0 : undefined}
       data-form={size.form}
     >
-      <ul style={{ zoom }} data-pressable={onPress && true} onClick={press}>
+      <ul>
         {nodes.map((node) => (
           <NodeBox key={node.node.id} placed={node} size={size} {...nodeLook?.(node, size)} />
         ))}
       </ul>
-      <svg style={{ zoom }} width={width} height={height} className={styles['wires']} aria-hidden>
+      <svg width={width} height={height} className={styles['wires']} aria-hidden>
         {wires.map((wire, at) => (
           <WireLine
             key={`${wire.edge.from} ${wire.edge.to} ${at}`}

@@ -22,7 +22,6 @@ export interface Wire<Edge = DagEdge> {
   readonly edge: Edge;
   readonly start: NodePlace;
   readonly end: NodePlace;
-  readonly detour?: Detour | undefined;
 }
 
 /** All lengths are those before the zoom. */
@@ -30,7 +29,6 @@ export interface FittedGraph<Node = Named, Edge = DagEdge> extends Box {
   readonly nodes: readonly GraphNode<Node, Edge>[];
   readonly wires: readonly Wire<Edge>[];
   readonly size: NodeSize;
-  readonly zoom: number;
 }
 
 const MARGIN = 14;
@@ -38,8 +36,6 @@ const GAP_MIN: Box = { width: 16, height: 8 };
 const PORT_DISTANCE = 22;
 /** Nodes that the user has piled up count as this far apart, or the picture would grow without bound. */
 const ROW_DISTANCE_MIN = 60;
-/** The first one brings a node's smallest text to 20 px. */
-const PROJECTOR_ZOOMS = [1.67, 1.5, 1.35, 1.2];
 
 /** The pixels that a node needs beside its name, for its padding and a mark. */
 const NAME_PADDING = 38;
@@ -147,7 +143,7 @@ function placeAlong<Node extends Named, Edge extends DagEdge>(
       end: { x, y: y + size.height / 2 + (slot - (inputs.length - 1) / 2) * pitch },
     }));
   });
-  return { nodes, wires, size, zoom: 1, width: across.length, height: down.length };
+  return { nodes, wires, size, width: across.length, height: down.length };
 }
 
 /** @param sizes the sizes of a node to try, largest first */
@@ -172,18 +168,4 @@ export function fitGraph<Node extends Named, Edge extends DagEdge>(
     fitsAcross.find(({ size }) => size.height === smallest.size.height) ??
     smallest;
   return placeAlong(model, chosen);
-}
-
-/** Enlarges the graph for a projector, as far as all of it fits. */
-export function fitEnlarged<Node extends Named, Edge extends DagEdge>(
-  model: readonly GraphNode<Node, Edge>[],
-  room: Box,
-  sizes: readonly NodeSize[],
-): FittedGraph<Node, Edge> {
-  for (const zoom of PROJECTOR_ZOOMS) {
-    const [width, height] = [Math.floor(room.width / zoom), Math.floor(room.height / zoom)];
-    const fitted = fitGraph(model, { width, height }, sizes);
-    if (fitted.width <= width && fitted.height <= height) return { ...fitted, zoom };
-  }
-  return fitGraph(model, room, sizes);
 }

@@ -1,7 +1,7 @@
 /** Keys with their values and versions, as the store or a cache holds them. */
 import type { VersionVector } from '@stormglass/contract';
 import { Link } from 'wouter';
-import { Version } from '../clock-glyph/Version.tsx';
+import { VectorChips } from '../clock-glyph/VectorChips.tsx';
 import { bytesText } from '../text/format-amount.ts';
 import { LinkedRow } from './LinkedRow.tsx';
 import styles from './Page.module.css';
@@ -64,7 +64,9 @@ export function KeyTable({ label, rows, hasDetails = false }: KeyTableProps) {
                   <code data-preview>{preview}</code>
                 )}
               </td>
-              <td>{version && kind !== 'counter' && <Version version={version} />}</td>
+              <td>
+                {version && kind !== 'counter' && <VectorChips version={version} size="small" />}
+              </td>
               {hasDetails && (
                 <>
                   <td className={styles['quiet']}>{kind}</td>

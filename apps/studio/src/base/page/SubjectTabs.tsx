@@ -83,11 +83,14 @@ export function SubjectTabs(props: SubjectTabsProps) {
 
 /** A recorded run opens at its replay. A DAG, as this browser has it, or a function opens at Find races. */
 export function ToLab(
-  props: { readonly dag: string } | { readonly function: string } | { readonly invocation: string },
+  props:
+    | { readonly dag: string }
+    | { readonly function: string }
+    | { readonly invocation: string; readonly query?: Parameters<typeof runLabAddress>[1] },
 ) {
   const href =
     'invocation' in props
-      ? runLabAddress(props.invocation)
+      ? runLabAddress(props.invocation, props.query)
       : racesAddress(
           'dag' in props
             ? { kind: 'dag', name: props.dag }

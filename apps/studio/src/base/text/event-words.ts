@@ -46,8 +46,6 @@ interface EventWords<R> {
   readonly facts?: (record: R, causes: readonly EventRecord[]) => readonly Fact[];
   /** What the Why tab says under the value of the event's key. */
   readonly note?: (record: R) => string;
-  /** Matches the places in a function's source where the event can have happened. */
-  readonly code?: (record: R) => RegExp;
 }
 
 /** The row of the record's kind. Its functions take only records of that kind. */
@@ -168,8 +166,6 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
         ? fact(`What ${node} returns`, result)
         : fact(`Why ${node} fails`, error.stack ?? error.message),
     ],
-    // An arrow function without braces returns its body.
-    code: () => /\breturn\b|(?<=\bexport default [^{;]*)=>(?!\s*\{)/gu,
     sentence: ({ node, status, error, timedOut }) => {
       if (timedOut === true) return [`${node} ends without an answer`];
       if (status === 'failed')
@@ -208,13 +204,11 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
     group: 'reads',
     noun: 'read',
     detail: (read) => `${outcomeWord(read)}, ${durationText(read.durationUs)}`,
-    code: () => /\bcloud\s*\.(?:get\w*|siblings)(?=\()/gu,
     sentence: (read) => [`${read.node ?? 'The run'} reads `, { key: read.key }, readEnding(read)],
   },
   'cache.write': {
     group: 'writes',
     noun: 'write',
-    code: ({ operation }) => new RegExp(String.raw`\bcloud\s*\.${operation}(?=\()`, 'gu'),
     sentence: (write, isOwn) => [
       `${isOwn ? (write.node ?? 'The run') : 'Another run'} ${writeVerb(write)} `,
       { key: write.key },
@@ -284,7 +278,6 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
   'message.sent': {
     group: 'logs',
     noun: 'message',
-    code: () => /\bcloud\s*\.send(?=\()/gu,
     sentence: ({ node, to }) => [`${node} sends a message to ${nodeAt(to)}`],
   },
   'message.received': {
@@ -297,14 +290,12 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
     noun: 'request',
     detail: ({ status, bytes, durationUs }) =>
       [...(status === undefined ? [] : [bytesText(bytes)]), durationText(durationUs)].join(', '),
-    code: () => /\b(?:fetch|urlopen|(?:requests|httpx)\.\w+)(?=\()/gu,
     sentence: (record) => [fetchText(record)],
   },
   'keys.listed': {
     group: 'reads',
     noun: 'list',
     detail: ({ durationUs }) => durationText(durationUs),
-    code: () => /\bcloud\s*\.list(?=\()/gu,
     sentence: ({ node, prefix, count }) => [
       `${node} lists ${countText(count, 'key')}`,
       ...(prefix === '' ? [] : [' with the prefix ', { key: prefix }]),
@@ -312,7 +303,6 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
   },
   log: {
     group: 'logs',
-    code: () => /\b(?:cloud\.log|console\.\w+|print|logg(?:ing|er)\.\w+)(?=\()/gu,
     sentence: ({ level, text }) => [`${level}: ${stripAnsi(text)}`],
   },
   'events.omitted': {

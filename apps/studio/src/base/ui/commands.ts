@@ -97,7 +97,7 @@ export const commands = {
   'next-link': { title: 'Along the chain', scope: 'step', keys: [']'] },
   'previous-link': { title: 'Back along the chain', scope: 'step', keys: ['['] },
   'toggle-table': { title: 'Lanes or events', scope: 'step', keys: ['$mod+j'] },
-  'toggle-panel': { title: 'Show or hide the panel', scope: 'step', keys: ['$mod+.'] },
+  'toggle-panel': { title: 'Show or hide the reason', scope: 'step', keys: ['$mod+.'] },
   'toggle-code': { title: 'Show or hide the source code', scope: 'step', keys: ['s'] },
   present: { title: 'Present', scope: 'step', keys: ['Shift+p'] },
   leave: { title: 'Stop comparing, presenting', scope: 'step', keys: ['Escape'] },

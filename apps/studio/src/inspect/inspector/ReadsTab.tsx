@@ -4,9 +4,9 @@ import type { NodeId } from '@stormglass/core';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { Version } from '../../base/clock-glyph/Version.tsx';
 import { type Access, accessCountsOf } from '../../base/run/marks/node-accesses.ts';
 import { versionsOfAccess } from '../../base/run/marks/access-versions.ts';
+import { RunChips } from '../../base/run/marks/AccessVersions.tsx';
 import { AccessPreview } from '../../base/run/marks/AccessPreview.tsx';
 import { omittedWords, outcomeWord } from '../../base/text/event-words.ts';
 import { bytesText, countText, durationText } from '../../base/text/format-amount.ts';
@@ -94,7 +94,7 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
           <KeyLink access={access} />
         </code>
         {versionsOfAccess(access, timeline).map((shown, at) => (
-          <Version key={at} {...shown} />
+          <RunChips key={at} timeline={timeline} name={access.key} shown={shown} />
         ))}
       </div>
       <AccessPreview access={access} isCompact={!isValueShown} />

@@ -123,7 +123,7 @@ function Explanation({ read }: { readonly read: ReadRecord }) {
       </h3>
       <Why scene={{ timeline, head, followed: key }} moves={moves} />
       <section>
-        <Link href={stepAddress({ t: seq, key })} className={panelStyles['link'] ?? ''}>
+        <Link href={stepAddress({ t: seq, key, why: 1 })} className={panelStyles['link'] ?? ''}>
           Show this read in Step
         </Link>
       </section>

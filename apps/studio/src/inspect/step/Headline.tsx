@@ -1,74 +1,83 @@
-/** The current step as one sentence, with its position in the run. */
-import type { InvocationStatus, InvocationTrace } from '@stormglass/contract';
-import type { DagEdge } from '@stormglass/core';
-import { useEffect } from 'react';
+/** The current step as one sentence, above the line that says where in the run it is. */
+import type { InvocationTrace } from '@stormglass/contract';
+import { type CSSProperties, type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import { isOpen } from '../../base/backend/run-store.ts';
 import { announce } from '../../base/class/announce.ts';
 import { isWithPresenter, useClass } from '../../base/class/class-store.ts';
-import { sentenceText } from '../../base/text/event-sentence.ts';
-import { Button } from '../../base/ui/Button.tsx';
 import { levelWords } from '../../base/text/levels.ts';
-import type { Scene } from './scene.ts';
-import { HeadlineBand } from './HeadlineBand.tsx';
-import { RunLine } from './RunLine.tsx';
-import { pairSentence, stepSentence, timeText } from './step-sentence.ts';
+import { Spoken } from './HeadlineBand.tsx';
+import type { LetterSentence } from './two-runs.ts';
+import type { Position } from './use-position.ts';
+import { RunLetter } from './views.tsx';
+import styles from './Step.module.css';
 
 interface HeadlineProps {
-  readonly scene: Scene;
+  readonly sentence: LetterSentence;
+  readonly step: readonly [number: number, count: number];
   readonly trace: InvocationTrace;
-  readonly edges: readonly DagEdge[];
-  readonly status: InvocationStatus | undefined;
-  readonly isAtLive: boolean;
+  readonly position: Position;
   readonly isPlaying: boolean;
-  readonly isPresenting: boolean;
-  readonly onLive: () => void;
+  /** The picker of the followed key. */
+  readonly followed: ReactNode;
+  readonly time: string;
+  readonly links: ReactNode;
+  /** Stand at the end. */
+  readonly children: ReactNode;
 }
 
-export function Headline({
-  scene,
-  trace,
-  edges,
-  status,
-  isAtLive,
-  isPlaying,
-  isPresenting,
-  onLive,
-}: HeadlineProps) {
-  const backend = useBackend();
-  const { timeline, head, followed, pair } = scene;
-  const isLost = useStore(backend.connection, (now) => now.status === 'reconnecting');
-  const isRunning = isOpen(trace.status);
-  const isLive = isRunning && isAtLive && !isLost;
-  const sentence =
-    pair === undefined ? stepSentence(timeline, head, followed, edges) : pairSentence(pair);
+export function Headline(props: HeadlineProps) {
+  const {
+    sentence,
+    step: [number, count],
+    trace,
+    position,
+    followed,
+  } = props;
+  const isLost = useStore(useBackend().connection, (now) => now.status === 'reconnecting');
+  const isLive = isOpen(trace.status) && position.t === 'live' && !isLost;
+  const text = sentence
+    .map((part) => (typeof part === 'string' ? part : 'key' in part ? part.key : part.letter))
+    .join('');
   const presenter = useClass((state) => (isWithPresenter(state) ? state.lead?.by : undefined));
-  const spoken =
-    presenter && `${presenter} goes to step ${head.step + 1}. ${sentenceText(sentence)}`;
+  const spoken = presenter && `${presenter} goes to step ${number}. ${text}`;
   useEffect(() => {
     if (spoken !== undefined) announce(spoken);
   }, [spoken]);
+  const fitted: CSSProperties & { '--length': number } = { '--length': text.length };
+  const Heading = position.isPresenting ? 'h1' : 'h2';
   return (
-    <HeadlineBand
-      provenance={isLost ? 'LAST KNOWN STATE' : isLive ? 'LIVE' : 'RECORDED'}
-      subject={status !== undefined && !isPresenting && <RunLine run={status} />}
-      sentence={sentence}
-      position={
-        isLive
-          ? `Live. Step ${head.step + 1} is the newest.`
-          : `Step ${head.step + 1} of ${timeline.steps.length}`
-      }
-      detail={`${timeText(head)} · ${levelWords(trace.consistency)}`}
-      isSilent={spoken !== undefined}
-      isChanging={isPlaying || isLive}
-      isPresenting={isPresenting}
-    >
-      {isRunning && !isAtLive && (
-        <Button size="small" onPress={onLive}>
-          Back to live
-        </Button>
-      )}
-    </HeadlineBand>
+    <div className={styles['head']}>
+      <div className={styles['fitted']} style={fitted}>
+        <Heading className={styles['sentence']} title={text} data-testid="step-sentence">
+          {sentence.map((part, at) => {
+            if (typeof part === 'string') return part;
+            return 'key' in part ? (
+              <code key={at}>{part.key}</code>
+            ) : (
+              <RunLetter key={at} {...part} />
+            );
+          })}
+        </Heading>
+      </div>
+      {spoken === undefined && <Spoken text={text} isChanging={props.isPlaying || isLive} />}
+      <div className={styles['facts']}>
+        <span>
+          <span title={props.time} data-testid="step-number">
+            {isLive ? `Step ${number}, the newest` : `Step ${number} of ${count}`}
+          </span>
+          {followed}
+        </span>
+        <span data-lost={isLost || undefined}>
+          <span data-testid="step-provenance">
+            {isLost ? 'last known state' : isLive ? 'live' : 'recorded'}
+          </span>{' '}
+          at {levelWords(trace.consistency)}
+        </span>
+        {props.links}
+      </div>
+      <div className={styles['actions']}>{props.children}</div>
+    </div>
   );
 }

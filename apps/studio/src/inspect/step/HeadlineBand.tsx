@@ -1,4 +1,4 @@
-/** The band at the top of Step and the Lab: provenance, one large sentence, and two lines at its end. */
+/** The band at the top of the Lab: provenance, one large sentence, and two lines at its end. */
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { type Sentence, sentenceText } from '../../base/text/event-sentence.ts';
 import { SentenceView } from './SentenceView.tsx';
@@ -9,7 +9,7 @@ const SPEAK_INTERVAL_MS = 2_000;
 const ONE_LINE_LENGTH_MAX = 72;
 
 export interface HeadlineBandProps {
-  readonly provenance: 'RECORDED' | 'LIVE' | 'LAST KNOWN STATE' | 'SIMULATION';
+  readonly provenance: 'SIMULATION';
   readonly sentence: Sentence;
   /** The bold line at the end, such as "Step 3 of 12", and the line below it. */
   readonly position?: ReactNode;
@@ -17,10 +17,6 @@ export interface HeadlineBandProps {
   /** The sentence changes by itself, so screen readers get only samples of it. */
   readonly isChanging?: boolean;
   readonly isPresenting?: boolean;
-  /** The sentence is announced elsewhere. */
-  readonly isSilent?: boolean;
-  /** The line above the sentence, which says what is being stepped through. */
-  readonly subject?: ReactNode;
   /** Controls, shown after the sentence. */
   readonly children?: ReactNode;
 }
@@ -35,7 +31,6 @@ export function HeadlineBand(props: HeadlineBandProps) {
         {provenance}
       </span>
       <div className={styles['words']}>
-        {props.subject}
         <Heading
           className={styles['sentence']}
           title={text}
@@ -45,11 +40,7 @@ export function HeadlineBand(props: HeadlineBandProps) {
           <SentenceView sentence={sentence} />
         </Heading>
       </div>
-      {!props.isSilent && (
-        <span className="visually-hidden" aria-live="polite" aria-atomic>
-          {isChanging ? <Sampled text={text} /> : text}
-        </span>
-      )}
+      <Spoken text={text} isChanging={isChanging} />
       {props.children}
       <p className={styles['where']}>
         <b data-testid="step-number">{props.position}</b>
@@ -58,6 +49,18 @@ export function HeadlineBand(props: HeadlineBandProps) {
     </div>
   );
 }
+
+export const Spoken = ({
+  text,
+  isChanging,
+}: {
+  readonly text: string;
+  readonly isChanging: boolean;
+}) => (
+  <span className="visually-hidden" aria-live="polite" aria-atomic>
+    {isChanging ? <Sampled text={text} /> : text}
+  </span>
+);
 
 /** Samples the text, because playback and live steps change faster than a screen reader speaks. */
 function Sampled({ text }: { readonly text: string }) {

@@ -21,11 +21,11 @@ import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { Tooltip } from '../../base/ui/Tooltip.tsx';
 import { Mark } from '../../base/run/marks/Mark.tsx';
 import { jumpKinds, type Landmarks } from './moves.ts';
-import { Picker } from './Picker.tsx';
+import { Picker, type PickerProps } from './Picker.tsx';
 import styles from './MovesBar.module.css';
 
 /** A click leaves the focus where it was, so that Space still plays. */
-const pressing = (id: CommandId) => ({
+export const pressing = (id: CommandId) => ({
   preventFocusOnPress: true,
   onPress: () => offeredCommands().get(id)?.(),
 });
@@ -70,17 +70,14 @@ interface MovesBarProps {
   readonly speeds: readonly string[];
   readonly speed: string;
   readonly onSpeed: (speed: string) => void;
-  readonly keys: readonly string[];
-  readonly followed: string | undefined;
-  readonly onFollow: (key: string) => void;
-  readonly isPickingKey: boolean;
-  readonly onPickingKey: (isPicking: boolean) => void;
+  /** The picker of the followed key, unless the headline has it. */
+  readonly follow?: Omit<PickerProps, 'label'> | undefined;
   readonly hasTable: boolean;
   readonly isPresenting: boolean;
 }
 
 function MovesBarView(props: MovesBarProps) {
-  const { isPlaying, followed } = props;
+  const { isPlaying, follow } = props;
   const [isPickingSpeed, setPickingSpeed] = useState(false);
   const PlayIcon = isPlaying ? Pause : Play;
   return (
@@ -108,17 +105,10 @@ function MovesBarView(props: MovesBarProps) {
         <span className={styles['word']}>Next</span>
         <Jumps landmarks={props.landmarks} />
       </span>
-      {followed !== undefined && (
+      {follow !== undefined && (
         <span className={styles['follow']}>
           <span className={styles['word']}>Follow</span>
-          <Picker
-            label="Follow"
-            choices={props.keys}
-            value={followed}
-            onChange={props.onFollow}
-            isOpen={props.isPickingKey}
-            onOpenChange={props.onPickingKey}
-          />
+          <Picker label="Follow" {...follow} />
         </span>
       )}
       <CommandButton id="toggle-table" icon={props.hasTable ? Rows3 : Table2} />

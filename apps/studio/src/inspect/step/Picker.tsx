@@ -21,8 +21,10 @@ import styles from './MovesBar.module.css';
 const LISTED_MAX = 50;
 const WITHOUT_SEARCH_MAX = 5;
 
-interface PickerProps {
+export interface PickerProps {
   readonly label: string;
+  /** It stands in a sentence. */
+  readonly isLink?: boolean;
   readonly choices: readonly string[];
   readonly value: string;
   readonly onChange: (value: string) => void;
@@ -34,13 +36,20 @@ export function Picker(props: PickerProps) {
   const { label, value, isOpen, onOpenChange } = props;
   return (
     <DialogTrigger isOpen={isOpen} onOpenChange={onOpenChange}>
-      <Button size="small" aria-label={`${label}: ${value}`}>
+      <Button
+        {...(props.isLink ? { variant: 'link' } : { size: 'small' })}
+        aria-label={`${label}: ${value}`}
+      >
         <span className={styles['picked']} title={value}>
           {value}
         </span>
         <ChevronDown size={14} aria-hidden />
       </Button>
-      <Popover offset={4} placement="top end" className={selectStyles['popover'] ?? ''}>
+      <Popover
+        offset={4}
+        placement={props.isLink ? 'bottom start' : 'top end'}
+        className={selectStyles['popover'] ?? ''}
+      >
         <Dialog aria-label={label} className={styles['picker'] ?? ''}>
           <Choices {...props} />
         </Dialog>

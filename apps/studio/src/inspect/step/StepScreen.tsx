@@ -69,6 +69,8 @@ function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
         invocation={invocation}
         isDeleted={run?.status?.deleted === true}
         link={link}
+        other={shown.with}
+        followed={shown.with && shown.key}
       />
       {run !== undefined && timeline !== undefined && head !== undefined ? (
         <Stepper
@@ -95,29 +97,34 @@ interface StepBarProps extends Subject {
   readonly invocation: string | undefined;
   readonly isDeleted: boolean;
   readonly link: () => string;
+  /** The run beside the opened one, and the key of both. */
+  readonly other: string | undefined;
+  readonly followed: string | undefined;
 }
 
-const StepBar = memo(({ kind, name, invocation, isDeleted, link }: StepBarProps) => (
-  <TopBar
-    section={kind === 'dag' ? 'DAGs' : 'Functions'}
-    title={name}
-    tabs={
-      <SubjectTabs
-        subject={{ kind, name }}
-        current="Runs"
-        invocation={invocation}
-        absence={isDeleted ? 'deleted' : undefined}
-      />
-    }
-  >
-    {invocation === undefined ? (
-      kind === 'dag' && <ToLab dag={name} />
-    ) : (
-      <ToLab invocation={invocation} />
-    )}
-    <CopyButton text={link} label="Copy link" isLabelShown />
-  </TopBar>
-));
+const StepBar = memo(
+  ({ kind, name, invocation, isDeleted, link, other, followed }: StepBarProps) => (
+    <TopBar
+      section={kind === 'dag' ? 'DAGs' : 'Functions'}
+      title={name}
+      tabs={
+        <SubjectTabs
+          subject={{ kind, name }}
+          current="Runs"
+          invocation={invocation}
+          absence={isDeleted ? 'deleted' : undefined}
+        />
+      }
+    >
+      {invocation === undefined ? (
+        kind === 'dag' && <ToLab dag={name} />
+      ) : (
+        <ToLab invocation={invocation} query={{ with: other, key: followed }} />
+      )}
+      <CopyButton text={link} label="Copy link" isLabelShown />
+    </TopBar>
+  ),
+);
 
 /** An address without a run leads to the newest one. */
 function NewestRun({ subject, labHref }: { subject: Subject; labHref: string | undefined }) {

@@ -2,30 +2,43 @@
  * The regions of Step around one scene, and the keys that move it.
  */
 import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
+import { ChevronDown, ChevronUp } from 'lucide-react';
 import { lazy, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from 'wouter';
 import { runLabAddress } from '../../base/address/addresses.ts';
+import { isOpen } from '../../base/backend/run-store.ts';
 import { isInClass, mayPresent, useClass } from '../../base/class/class-store.ts';
-import { useCommandKeys } from '../../base/ui/commands.ts';
 import { useEarlierNodes } from '../../base/run/marks/committed-nodes.ts';
-import { StepGraph } from './graph/StepGraph.tsx';
+import { Button } from '../../base/ui/Button.tsx';
+import { useCommandKeys } from '../../base/ui/commands.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
+import { branchesOf } from './branches.ts';
+import { nodeAt } from './code/call-view.ts';
+import { floorsOfRun, floorsOfTwo } from './floors.ts';
 import { Headline } from './Headline.tsx';
+import { explainedOf, HeadlineLinks, RepairButton } from './HeadlineLinks.tsx';
 import { Lanes } from './lanes/Lanes.tsx';
 import { useLedPlace } from './lead/use-led-position.ts';
 import { focusReason, moveCommands } from './move-commands.ts';
 import { landmarksOf, movesOf } from './moves.ts';
 import { MovesBar } from './MovesBar.tsx';
-import { CodeButton, currentNode, NodeCode } from './panel/NodeCode.tsx';
-import { Panel, type PanelTab } from './panel/Panel.tsx';
+import { type PanelTab, Reason } from './panel/Reason.tsx';
+import { Picker } from './Picker.tsx';
+import { RunLine } from './RunLine.tsx';
 import { momentAt, pairOf } from './scene.ts';
+import { pairSentence, stepSentence, timeText } from './step-sentence.ts';
 import { StepEvents } from './StepEvents.tsx';
+import { StepPicture } from './StepPicture.tsx';
 import { TraceNotices } from './TraceNotices.tsx';
-import { usePlayer } from './use-player.ts';
+import { Transport } from './Transport.tsx';
+import { stopSentence } from './two-runs.ts';
+import { timesOf, usePlayer } from './use-player.ts';
 import type { Position } from './use-position.ts';
 import { useStable } from './use-stable.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
-import { Suspense } from '../../base/ui/Suspense.tsx';
+import { useTwoRuns } from './use-two-runs.ts';
+import { PaneOfSide, PanesOfOne, TracksOfOne, TracksOfTwo } from './views.tsx';
 import styles from './Step.module.css';
 
 const RunPresenter = lazy(async () => {
@@ -43,10 +56,21 @@ interface StepperProps {
   readonly onChange: (change: Partial<Position>) => void;
 }
 
-export function Stepper({ run, timeline, head, keys, position, findings, onChange }: StepperProps) {
-  const { key: followed, a, b, isPresenting } = position;
+export function Stepper(props: StepperProps) {
+  const { run, keys, position, findings, onChange } = props;
+  const { key: followed, a, b, isPresenting, isExplained } = position;
+  const [below, setBelow] = useState<'tracks' | 'lanes' | 'events'>(
+    a === undefined ? 'tracks' : 'lanes',
+  );
+  const { two, isLoading, isMissing } = useTwoRuns(run, props.timeline, position);
+  // The lanes and a comparison are always those of the opened run.
+  const walked = below === 'tracks' && a === undefined ? two : undefined;
+  const timeline = (walked?.now.side ?? two?.sides[1] ?? props).timeline;
+  const now = walked?.now ?? (two?.now.side.letter === 'B' ? two.now : undefined);
+  const head = now?.moment ?? props.head;
   const threads = useMemo(() => keyThreadsOf(timeline, followed), [timeline, followed]);
   const landmarks = useMemo(() => landmarksOf(timeline), [timeline]);
+  const branches = useMemo(() => branchesOf(timeline, run.graph.edges), [timeline, run.graph]);
   const anchor = useMemo(() => momentAt(timeline, a), [timeline, a]);
   const pair = useMemo(
     () => pairOf(timeline, anchor, momentAt(timeline, b)),
@@ -54,129 +78,217 @@ export function Stepper({ run, timeline, head, keys, position, findings, onChang
   );
   const scene = { timeline, head, followed, threads, anchor, pair };
   const moves = movesOf(scene, landmarks, onChange);
-  const isRunning = run.trace.status === 'running' || run.trace.status === 'suspended';
-  const player = usePlayer(scene, moves, isRunning);
+
+  const stops = walked?.stops;
+  const times = useMemo(() => timesOf(timeline, stops), [timeline, stops]);
+  const at = walked?.at ?? head.step;
+  const toStep = (index: number) => {
+    const stop = stops?.[Math.max(0, Math.min(stops.length - 1, index))];
+    if (stop === undefined) moves.toStep(index);
+    else onChange({ t: stop.moment.record.seq });
+  };
+  const [next, previous] = [() => toStep(at + 1), () => toStep(at - 1)];
+  const isRunning = isOpen(run.trace.status);
+  const isOver = head.record.kind === 'invocation.finished';
+  const player = usePlayer({ times, at, isOver, toStep, onEnd: () => isRunning && moves.toLive() });
   const follow = useStable(moves.follow);
   const togglePlay = useStable(player.toggle);
   const [tab, setTab] = useState<PanelTab>('why');
-  const [hasPanel, setHasPanel] = useState(true);
-  const [hasTable, setHasTable] = useState(false);
   const [isPickingKey, setPickingKey] = useState(false);
   const [, navigate] = useLocation();
-  const openInLab = useStable(() =>
-    navigate(runLabAddress(run.trace.invocation, { t: head.record.seq, key: followed })),
-  );
+  const openInLab = useStable(() => {
+    const query = two ? { with: position.with } : { t: head.record.seq };
+    navigate(runLabAddress(run.trace.invocation, { ...query, key: followed }));
+  });
   const hasClass = useClass(isInClass);
   const mayLead = useClass(mayPresent) && hasClass;
   const earlier = useEarlierNodes(run.trace.retryOf);
   const ledPlace = useLedPlace(run.trace.invocation);
   const isLed = ledPlace !== undefined;
-  const [wantsCode, setWantsCode] = useState(false);
+  const [wantsCode, setWantsCode] = useState(true);
   const toggleCode = () => setWantsCode(!wantsCode);
-  const selected = ledPlace?.selected?.toString() ?? (wantsCode ? currentNode(scene) : undefined);
+  const hasCode = isLed ? ledPlace.selected !== undefined : wantsCode;
   const pause = useStable(player.pause);
   useEffect(() => {
     if (isLed) pause();
   }, [isLed, pause]);
+  const closeReason = () => onChange({ isExplained: false, a: undefined, b: undefined });
 
   useCommandKeys({
     'open-in-lab': openInLab,
     ...moveCommands(moves),
+    'next-step': next,
+    'previous-step': previous,
+    ...(walked && { 'next-of-key': next, 'previous-of-key': previous }),
     'toggle-code': toggleCode,
-    'first-step': () => moves.toStep(0),
-    'last-step': () => (isRunning ? moves.toLive() : moves.toStep(timeline.steps.length)),
-    play: () => (isPresenting && !player.isPlaying ? moves.by(1) : player.toggle()),
-    faster: () => (isPresenting ? moves.by(1) : player.changeSpeed(1)),
+    'first-step': () => toStep(0),
+    'last-step': () => (isRunning ? moves.toLive() : toStep(times.length)),
+    play: () => (isPresenting && !player.isPlaying ? next() : player.toggle()),
+    faster: () => (isPresenting ? next() : player.changeSpeed(1)),
     slower: () => player.changeSpeed(-1),
     follow: () => setPickingKey(keys.length > 0),
     why: () => {
       flushSync(() => {
-        setHasPanel(true);
+        onChange({ isExplained: true });
         setTab('why');
       });
       focusReason();
     },
     present: () => onChange({ isPresenting: !isPresenting }),
-    leave: () => (anchor === undefined ? onChange({ isPresenting: false }) : moves.stopComparing()),
-    'toggle-table': () => setHasTable(!hasTable),
-    'toggle-panel': () => setHasPanel(!hasPanel),
+    leave: () => {
+      if (anchor !== undefined) moves.stopComparing();
+      else
+        onChange(isExplained && !isPresenting ? { isExplained: false } : { isPresenting: false });
+    },
+    'toggle-table': () => setBelow(below === 'events' ? 'lanes' : 'events'),
+    'toggle-panel': () => onChange({ isExplained: !isExplained }),
   });
 
+  if (isLoading) return <main aria-busy aria-label="Opening the other run" />;
+  const past = two?.stops.slice(0, two.at + 1) ?? [];
+  const isAtStop = walked !== undefined && past.at(-1) === walked.now;
+  const opposite = two?.sides.find((side) => side !== two.now.side);
+  const sentence = pair
+    ? pairSentence(pair)
+    : isAtStop && opposite
+      ? stopSentence(past, opposite, walked.now === walked.lost)
+      : stepSentence(timeline, head, followed, run.graph.edges);
+  const key = (isAtStop ? head.key : undefined) ?? followed;
+  const floors =
+    key === undefined
+      ? undefined
+      : two
+        ? floorsOfTwo(two.sides, past, two.now, key)
+        : floorsOfRun(timeline, head, key);
+  const explained = explainedOf(head, isAtStop ? past : []);
+  const hasReason = isExplained || anchor !== undefined;
+  const Chevron = below === 'tracks' ? ChevronUp : ChevronDown;
   return (
-    <main
-      className={styles['stepper']}
-      data-in-class={hasClass || undefined}
-      data-led={isLed || undefined}
-    >
+    <main className={styles['step']} data-led={isLed || undefined}>
       <Headline
-        scene={scene}
+        sentence={sentence}
+        step={[Math.max(0, at) + 1, times.length]}
         trace={run.trace}
-        edges={run.graph.edges}
-        status={run.status}
-        isAtLive={position.t === 'live'}
+        position={position}
         isPlaying={player.isPlaying}
-        isPresenting={isPresenting}
-        onLive={moves.toLive}
-      />
-      <div className={styles['stage']}>
-        <TraceNotices run={run} />
-        <StepGraph
-          graph={run.graph}
-          scene={scene}
-          moves={moves}
-          isPresenting={isPresenting}
-          earlier={earlier}
-        />
-        <MovesBar
-          landmarks={landmarks}
-          isPlaying={player.isPlaying}
-          speeds={player.speeds}
-          speed={player.speed}
-          onSpeed={player.setSpeed}
-          keys={keys}
-          followed={followed}
-          onFollow={follow}
-          isPickingKey={isPickingKey}
-          onPickingKey={setPickingKey}
-          onPlay={togglePlay}
-          hasTable={hasTable}
-          isPresenting={isPresenting}
-        />
-        {hasTable ? (
-          <StepEvents scene={scene} moves={moves} />
-        ) : (
-          <Lanes scene={scene} moves={moves} landmarks={landmarks} isPresenting={isPresenting} />
+        time={timeText(head)}
+        followed={
+          followed !== undefined && (
+            <>
+              {walked ? ' for ' : ', following '}
+              <Picker
+                label="Follow"
+                isLink
+                choices={keys}
+                value={followed}
+                onChange={follow}
+                isOpen={isPickingKey}
+                onOpenChange={setPickingKey}
+              />
+            </>
+          )
+        }
+        links={
+          <HeadlineLinks
+            timeline={timeline}
+            explained={explained}
+            letter={walked?.now.side.letter}
+            isOpen={hasReason}
+            onToggle={() => (hasReason ? closeReason() : onChange({ isExplained: true }))}
+            onBeside={
+              two
+                ? undefined
+                : (other) => onChange({ with: other, key: head.key, t: head.record.seq })
+            }
+          />
+        }
+      >
+        {isRunning && position.t !== 'live' && <Button onPress={moves.toLive}>Back to live</Button>}
+        {!isPresenting && !isLed && two?.lost && <RepairButton run={run} two={two} />}
+        {!isPresenting && !two && run.status && <RunLine run={run.status} />}
+      </Headline>
+      <TraceNotices run={run} isOtherMissing={isMissing} />
+      {ledPlace?.caption && <p className={styles['caption']}>{ledPlace.caption}</p>}
+      <div className={styles['middle']} data-region>
+        <StepPicture
+          timeline={timeline}
+          floors={floors}
+          worker={'worker' in head.record ? head.record.worker : undefined}
+          isLow={below !== 'tracks'}
+        >
+          {two && hasCode ? (
+            two.sides.map((side) => (
+              <PaneOfSide
+                key={side.letter}
+                side={side}
+                run={side.letter === 'A' ? two.other : run}
+                stops={two.stops}
+                now={two.now}
+                onClose={() => onChange({ with: undefined })}
+              />
+            ))
+          ) : (
+            <PanesOfOne
+              graph={(walked?.now.side.letter === 'A' ? walked.other : run).graph}
+              {...{ scene, moves, hasCode, earlier }}
+            />
+          )}
+        </StepPicture>
+        {hasReason && (
+          <Reason
+            run={walked?.now.side.letter === 'A' ? walked.other : run}
+            scene={anchor ? scene : { ...scene, head: explained }}
+            moves={moves}
+            keys={keys}
+            findings={!isPresenting && !isLed && <Suspense>{findings}</Suspense>}
+            tab={isPresenting || isLed ? undefined : tab}
+            onTab={setTab}
+            onLab={openInLab}
+            onClose={closeReason}
+          />
         )}
       </div>
-      {hasPanel && (
-        <Panel
-          run={run}
-          scene={scene}
-          moves={moves}
-          keys={keys}
-          preface={
-            <>
-              {ledPlace?.caption && <section>{ledPlace.caption}</section>}
-              {!isPresenting && !isLed && <Suspense>{findings}</Suspense>}
-              <NodeCode graph={run.graph} node={selected} head={head} isExcerpt={isPresenting} />
-            </>
-          }
-          end={
-            !isPresenting &&
-            ledPlace?.selected === undefined && (
-              <CodeButton isShown={wantsCode} onPress={toggleCode} />
-            )
-          }
-          tab={isPresenting || isLed ? undefined : tab}
-          onTab={setTab}
-          onLab={openInLab}
-        />
-      )}
+      <div className={styles['foot']} data-below={below} data-region>
+        {below === 'tracks' ? (
+          <>
+            <Transport isPlaying={player.isPlaying} onPlay={togglePlay} />
+            {two ? (
+              <TracksOfTwo stops={two.stops} current={two.at} lost={two.lost} onSelect={toStep} />
+            ) : (
+              <TracksOfOne graph={run.graph} {...{ scene, moves, branches }} />
+            )}
+          </>
+        ) : (
+          <MovesBar
+            landmarks={landmarks}
+            isPlaying={player.isPlaying}
+            speeds={player.speeds}
+            speed={player.speed}
+            onSpeed={player.setSpeed}
+            onPlay={togglePlay}
+            hasTable={below === 'events'}
+            isPresenting={isPresenting}
+          />
+        )}
+        <Button
+          variant="plain"
+          aria-expanded={below !== 'tracks'}
+          preventFocusOnPress
+          onPress={() => setBelow(below === 'tracks' ? 'lanes' : 'tracks')}
+        >
+          Lanes <Chevron size={15} aria-hidden />
+        </Button>
+      </div>
+      {below === 'events' && <StepEvents scene={scene} moves={moves} />}
+      {below === 'lanes' && <Lanes {...{ scene, moves, landmarks, isPresenting }} />}
       <Suspense>
         {isPresenting && mayLead && (
           <RunPresenter
             run={run}
-            position={{ t: head.record.seq, key: followed, a, b, selected }}
+            position={{
+              ...{ t: head.record.seq, key: followed, a, b, with: position.with, why: isExplained },
+              selected: hasCode ? nodeAt(timeline, head) : undefined,
+            }}
             onToggleCode={toggleCode}
           />
         )}

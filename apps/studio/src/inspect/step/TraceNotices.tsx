@@ -32,8 +32,15 @@ function omittedText(trace: InvocationTrace): string | undefined {
   return `${traced.length.toLocaleString('en')} reads and writes are here. ${omitted.toLocaleString('en')} more were only counted.`;
 }
 
-function TraceNoticesView({ run: { trace, status, graph } }: { readonly run: SteppedRun }) {
+interface TraceNoticesProps {
+  readonly run: SteppedRun;
+  readonly isOtherMissing: boolean;
+}
+
+function TraceNoticesView({ run: { trace, status, graph }, isOtherMissing }: TraceNoticesProps) {
   const sentences = [
+    isOtherMissing &&
+      'The other run cannot be shown: it has no trace, or neither run used this key.',
     status?.isDryRun === true && 'This was a dry run: none of its writes was committed.',
     trace.missing,
     omittedCallsText(trace),

@@ -1,8 +1,7 @@
 /** Plays the steps one after the other. */
-import { type Moment, waitedUsAt } from '@stormglass/contract';
+import { type Timeline, waitedUsAt } from '@stormglass/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Moves } from './moves.ts';
-import type { Scene } from './scene.ts';
+import { type Stop, timeOf } from './two-runs.ts';
 
 /** Milliseconds per step; `undefined` plays in recorded time. */
 const speeds = new Map([
@@ -27,42 +26,46 @@ export function useSpeed(names: readonly string[]) {
   };
 }
 
-export function usePlayer(
-  { timeline: { steps, waits }, head }: Scene,
-  moves: Moves,
-  isRunning: boolean,
-) {
+/** The microseconds of each step, without the time of waits; or those of the stops of two runs. */
+export const timesOf = ({ steps, waits }: Timeline, stops: readonly Stop[] | undefined) =>
+  stops?.map(({ side, moment }) => timeOf(side, moment)) ??
+  steps.map(([{ atUs, record }]) => atUs - waitedUsAt(waits, record.at));
+
+interface Played {
+  readonly times: readonly number[];
+  readonly at: number;
+  /** The run has its answer here, so playing begins anew. */
+  readonly isOver: boolean;
+  readonly toStep: (index: number) => void;
+  readonly onEnd: () => void;
+}
+
+export function usePlayer({ times, at, isOver, toStep, onEnd }: Played) {
   const [isPlaying, setPlaying] = useState(false);
   const { stepMs, ...speed } = useSpeed(speedNames);
-  const next = steps[head.step + 1]?.[0];
-  const foldedUs = ({ atUs, record }: Moment) => atUs - waitedUsAt(waits, record.at);
+  const [nowUs = 0, nextUs] = [times[at], times[at + 1]];
   const waitMs =
-    next === undefined
-      ? 0
-      : (stepMs ?? Math.max(FRAME_MS, (foldedUs(next) - foldedUs(head)) / 1_000));
+    nextUs === undefined ? 0 : (stepMs ?? Math.max(FRAME_MS, (nextUs - nowUs) / 1_000));
   const advance = useEffectEvent(() => {
-    if (next === undefined) {
+    if (nextUs === undefined) {
       setPlaying(false);
-      if (isRunning) moves.toLive();
-    } else if (stepMs === undefined) {
-      const untilUs = Math.max(next.atUs, head.atUs + FRAME_MS * 1_000);
-      moves.toStep(steps.findLastIndex(([first]) => first.atUs <= untilUs));
-    } else {
-      moves.by(1);
+      onEnd();
+      return;
     }
+    const untilUs = Math.max(nextUs, nowUs + FRAME_MS * 1_000);
+    toStep(stepMs === undefined ? times.findLastIndex((us) => us <= untilUs) : at + 1);
   });
   useEffect(() => {
     if (!isPlaying) return undefined;
     const timer = setTimeout(() => advance(), waitMs);
     return () => clearTimeout(timer);
-  }, [isPlaying, head.step, waitMs]);
+  }, [isPlaying, at, waitMs]);
   return {
     isPlaying,
     ...speed,
     pause: () => setPlaying(false),
     toggle: () => {
-      if (!isPlaying && (next === undefined || head.record.kind === 'invocation.finished'))
-        moves.toStep(0);
+      if (!isPlaying && (nextUs === undefined || isOver)) toStep(0);
       setPlaying(!isPlaying);
     },
   };

@@ -1,5 +1,5 @@
 /**
- * Step's position, stored in the query of the address: `t`, `key`, `a`, `b` and `present`.
+ * Step's position, stored in the query of the address: `t`, `key`, `a`, `b`, `with`, `why` and `present`.
  */
 import { queryText } from '@stormglass/client';
 import { useEffect, useRef, useState } from 'react';
@@ -10,6 +10,10 @@ export interface Position {
   readonly key: string | undefined;
   readonly a: number | undefined;
   readonly b: number | undefined;
+  /** The run that stands beside the opened one. */
+  readonly with: string | undefined;
+  /** The reason is open. */
+  readonly isExplained: boolean;
   readonly isPresenting: boolean;
 }
 
@@ -22,12 +26,22 @@ function positionOf(search: string): Position {
     key: query.get('key') ?? undefined,
     a: seq('a'),
     b: seq('b'),
+    with: query.get('with') ?? undefined,
+    isExplained: query.get('why') === '1',
     isPresenting: query.get('present') === '1',
   };
 }
 
-export const searchOf = ({ t, key, a, b, isPresenting }: Position): string =>
-  queryText({ t, key, a, b, present: isPresenting ? '1' : undefined });
+export const searchOf = ({ t, key, a, b, isPresenting, isExplained, ...rest }: Position): string =>
+  queryText({
+    t,
+    key,
+    a,
+    b,
+    with: rest.with,
+    why: isExplained ? '1' : undefined,
+    present: isPresenting ? '1' : undefined,
+  });
 
 /** Safari refuses more than 100 changes of the address in 30 seconds, and a held key makes more. */
 const WRITE_INTERVAL_MS = 450;

@@ -2,12 +2,31 @@
  * Loads a run for Step. While it runs, the stream only triggers reloads, because the trace has no gaps and
  * includes crashes and other runs' writes.
  */
-import { getInvocation, getTrace } from '@stormglass/client';
-import type { InvocationStatus, InvocationTrace, Problem } from '@stormglass/contract';
+import { getInvocation, getProgram, getTrace } from '@stormglass/client';
+import type {
+  FunctionDetail,
+  InvocationStatus,
+  InvocationTrace,
+  Problem,
+} from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { recallAside } from '../../base/class/aside-memory.ts';
-import { type Graph, loadGraph } from './graph/load-graph.ts';
+import type { ShownDag } from '../../base/picture/use-drawing.ts';
+
+/** The DAG and the functions as they ran. */
+export interface Graph extends ShownDag {
+  readonly functions: readonly FunctionDetail[];
+  /** The run's program could not be loaded, so the graph comes from the trace, without the user's layout. */
+  readonly isFromTrace: boolean;
+}
+
+async function loadGraph(backend: Backend, trace: InvocationTrace): Promise<Graph> {
+  const program = await getProgram(backend, trace.invocation);
+  const { dag, functions = [] } = program.ok ? program.value : {};
+  const { nodes, edges } = dag ?? trace;
+  return { nodes, edges, layout: dag?.layout, functions, isFromTrace: !program.ok };
+}
 
 export interface SteppedRun {
   readonly trace: InvocationTrace;

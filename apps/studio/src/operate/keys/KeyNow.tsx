@@ -8,7 +8,7 @@ import { writtenText } from '../../base/run/marks/written-text.ts';
 import { runsAddress } from '../../base/address/addresses.ts';
 import { ExpiryBadge } from './ExpiryBadge.tsx';
 import { lostUpdateRemedy } from '../../base/text/levels.ts';
-import { lostUpdatesText } from './key-picture.ts';
+import { lostUpdatesText } from './key-rows.ts';
 import page from '../../base/page/Page.module.css';
 import { withReadableArrays } from '../../base/text/array-text.ts';
 import styles from './Keys.module.css';

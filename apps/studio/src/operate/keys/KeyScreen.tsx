@@ -1,12 +1,13 @@
-/** The page of one key: its value, the picture of its versions, their list, and its replicas. */
+/** The page of one key: its value, the table of its versions, the chosen one, and where it is held. */
 import { type ApiResult, getKey, getKeyHistory } from '@stormglass/client';
 import type { KeyDetail, KeyVersion } from '@stormglass/contract';
-import { type Key, writerAfter } from '@stormglass/core';
+import type { Key } from '@stormglass/core';
 import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { usePathname } from 'wouter/use-browser-location';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
+import { CounterShares } from '../../base/clock-glyph/CounterShares.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
@@ -18,10 +19,10 @@ import { changeQuery, useAddressQuery } from '../../base/address/use-address-que
 import { useSteadyList } from '../../base/page/use-steady-list.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { keyOfPath, runsAddress, SEARCHING } from '../../base/address/addresses.ts';
-import { comparableIn } from './key-picture.ts';
+import { groupsOf } from './key-rows.ts';
 import { KeyActions } from './KeyActions.tsx';
 import { KeyNow } from './KeyNow.tsx';
-import { KeyPicture } from './KeyPicture.tsx';
+import { KeyHolders, KeyVersions } from './KeyVersions.tsx';
 import { Replicas } from './Replicas.tsx';
 import { VersionCard } from './VersionCard.tsx';
 import page from '../../base/page/Page.module.css';
@@ -30,8 +31,7 @@ import styles from './Keys.module.css';
 /** How many versions are loaded automatically in search of the chosen one. */
 const SEARCHED_VERSIONS_MAX = 1_000;
 
-/** The picture has the newest writes, so the list opens with only a few. */
-const LISTED_AT_FIRST = 5;
+const LISTED_AT_FIRST = 6;
 
 const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stale);
 
@@ -83,12 +83,17 @@ function KeyPage({ name }: { readonly name: Key }) {
   const replacedAt = new Map(
     rows.flatMap(({ replaces, at }) => replaces.map((etag) => [etag, at])),
   );
-  const writerOf = (entry: KeyVersion) =>
-    newest?.writes?.find(({ etag }) => etag === entry.etag)?.worker ??
-    writerAfter(entry.version, [rows[rows.indexOf(entry) + 1]?.version ?? {}]);
-  const isComparable = comparableIn(rows);
-  const listedCount = Math.max(LISTED_AT_FIRST, shown.findIndex(({ etag }) => etag === chosen) + 1);
-  const isFolded = !isUnfolded && !isStaleOnly && shown.length > listedCount;
+  const opened = shown.find(({ etag }) => etag === chosen) ?? shown[0];
+  const groups = groupsOf(
+    rows,
+    newest?.writes ?? [],
+    ({ etag }) => !isCounter || !mergedTags.has(etag),
+  )
+    .map((group) => group.filter(({ entry }) => !isStaleOnly || (entry && shown.includes(entry))))
+    .filter((group) => group.length > 0);
+  const openedAt = groups.findLastIndex((group) => group.some(({ entry }) => entry === opened));
+  const listedCount = Math.max(LISTED_AT_FIRST, openedAt + 1);
+  const isFolded = !isUnfolded && !isStaleOnly && groups.length > listedCount;
   return (
     <Page title={name} section="Keys">
       <RetryNotice problem={problem} />
@@ -97,11 +102,8 @@ function KeyPage({ name }: { readonly name: Key }) {
         <Link href={runsAddress({ wrote: name })}>Runs that wrote it</Link>
         {now !== undefined && <KeyActions name={name} detail={now.detail} />}
       </KeyNow>
-      {newest !== undefined && now !== undefined && (
-        <KeyPicture history={newest} detail={now.detail} chosen={chosen} />
-      )}
       <div className={styles['columns']}>
-        <section className={page['stack']} aria-label="Versions">
+        <section className={styles['box']} aria-label="Versions">
           <div className={page['line']}>
             <h3 className={page['heading']}>
               {paging.hasMore && 'The newest '}
@@ -125,22 +127,13 @@ function KeyPage({ name }: { readonly name: Key }) {
               <Link href={runsAddress({ read: `${name}@${chosen}` })}>Runs that got it</Link>
             </Notice>
           )}
-          <ol className={page['stack']}>
-            {shown.slice(0, isFolded ? listedCount : undefined).map((entry) => (
-              <VersionCard
-                key={identityOf(entry)}
-                name={name}
-                entry={entry}
-                replacedAt={replacedAt.get(entry.etag)}
-                isMerged={mergedTags.has(entry.etag)}
-                isCounter={isCounter && mergedTags.has(entry.etag)}
-                writer={writerOf(entry)}
-                isComparable={isComparable(entry.at)}
-                isChosen={entry.etag === chosen}
-                isStaleOnly={isStaleOnly}
-              />
-            ))}
-          </ol>
+          {groups.length > 0 && (
+            <KeyVersions
+              name={name}
+              groups={groups.slice(0, isFolded ? listedCount : undefined)}
+              chosen={opened}
+            />
+          )}
           {isFolded && !isSearching ? (
             <div>
               <Button onPress={() => setUnfolded(true)}>Older versions</Button>
@@ -158,7 +151,30 @@ function KeyPage({ name }: { readonly name: Key }) {
             </ListEnd>
           )}
         </section>
-        {now?.detail !== undefined && <Replicas name={name} isCounter={isCounter} />}
+        <div className={page['stack']}>
+          {opened !== undefined && (
+            <VersionCard
+              key={identityOf(opened)}
+              name={name}
+              entry={opened}
+              replacedAt={replacedAt.get(opened.etag)}
+              isMerged={mergedTags.has(opened.etag)}
+              isChosen={opened.etag === chosen}
+              isStaleOnly={isStaleOnly}
+            />
+          )}
+          {now?.detail?.shares !== undefined && (
+            <section className={styles['box']} aria-label="Its shares">
+              <h3 className={page['heading']}>Its shares</h3>
+              <CounterShares shares={now.detail.shares} />
+              <p className={page['quiet']}>
+                Each worker adds only to its own share, so no update is lost.
+              </p>
+            </section>
+          )}
+          {newest !== undefined && <KeyHolders history={newest} />}
+          {now?.detail !== undefined && <Replicas name={name} isCounter={isCounter} />}
+        </div>
       </div>
     </Page>
   );

@@ -7,7 +7,6 @@ import { useEffect, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { useAuth, useMayChange } from '../../base/backend/use-rights.ts';
-import { Version } from '../../base/clock-glyph/Version.tsx';
 import { VersionColumns } from '../../base/clock-glyph/VersionColumns.tsx';
 import { useCluster, watchCluster } from '../cluster/cluster-store.ts';
 import { engineText } from '../cluster/machine-rows.ts';
@@ -36,12 +35,7 @@ export function Replicas({ name, isCounter }: { readonly name: Key; readonly isC
         <div>
           <ul className={styles['nodes']} aria-label="Storage nodes that have it">
             {rows.map((row) => (
-              <Replica
-                key={row.storage}
-                row={row}
-                tier={answer.tier}
-                hasVersion={!isCounter && rows.length === 1}
-              />
+              <Replica key={row.storage} row={row} tier={answer.tier} />
             ))}
           </ul>
           <Engine engine={status.engine} />
@@ -65,11 +59,10 @@ export function Replicas({ name, isCounter }: { readonly name: Key; readonly isC
 interface ReplicaProps {
   readonly row: ReplicaRow;
   readonly tier: KeyReplicas['tier'];
-  readonly hasVersion: boolean;
 }
 
-function Replica({ row, tier, hasVersion }: ReplicaProps) {
-  const { storage, machine, role, version, preview, behind, activity } = row;
+function Replica({ row, tier }: ReplicaProps) {
+  const { storage, machine, role, preview, behind, activity } = row;
   const where = tier === 'memory' ? 'in memory' : 'loaded for this page';
   return (
     <li className={styles['node']} data-role={role} data-testid={`replica-${storage}`}>
@@ -85,11 +78,6 @@ function Replica({ row, tier, hasVersion }: ReplicaProps) {
         <p className="ellipsis" title={preview}>
           <span className={page['quiet']}>value</span> <code>{preview}</code>
         </p>
-      )}
-      {hasVersion && (
-        <div>
-          <Version version={version} />
-        </div>
       )}
       <p className={behind.length > 0 ? dashboard['warning'] : undefined}>
         {behind.length === 0

@@ -1,10 +1,9 @@
-/** One version of a key: who wrote it, its values, and who was served it. */
+/** The chosen version of a key: who wrote it, its values, and who was served it. */
 import { type KeyVersion, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { Version } from '../../base/clock-glyph/Version.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { Mark } from '../../base/run/marks/Mark.tsx';
 import { runsAddress } from '../../base/address/addresses.ts';
@@ -21,11 +20,7 @@ interface VersionProps {
   readonly entry: KeyVersion;
   /** The key holds a counter, set, map or maximum, which changes by merging. */
   readonly isMerged?: boolean;
-  /** False for a version from before a compaction, which shows names in place of vectors. */
-  readonly isComparable?: boolean;
 }
-
-const roomIf = (isComparable = true): number => (isComparable ? Infinity : 0);
 
 function Writer({ name, entry, isMerged }: VersionProps) {
   const { invocation, unrecorded, siblings } = entry;
@@ -56,20 +51,13 @@ function Preview({ text }: { readonly text: string | undefined }) {
   );
 }
 
-function Values({ name, entry: { siblings, values, preview }, isComparable }: VersionProps) {
+function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
   if (siblings === 0) return null;
   if (values === undefined) return <Preview text={preview} />;
   return (
     <div className={styles['siblings']}>
       {values.map((sibling, index) => (
         <figure key={`${sibling.writer} ${sibling.timestamp}`}>
-          <figcaption className={styles['caption']}>
-            <Version
-              version={sibling.version}
-              writer={sibling.writer}
-              room={roomIf(isComparable)}
-            />
-          </figcaption>
           <Preview text={sibling.preview} />
           {sibling.invocation !== undefined && (
             <p className={styles['caption']}>
@@ -86,29 +74,15 @@ function Values({ name, entry: { siblings, values, preview }, isComparable }: Ve
 interface VersionCardProps extends VersionProps {
   /** When the next version was stored (ISO 8601). */
   readonly replacedAt: string | undefined;
-  /** The writer or worker of a version that is one write. */
-  readonly writer: string | undefined;
-  /** A counter shows no vector, which would be taken for its shares. */
-  readonly isCounter: boolean;
   readonly isChosen: boolean;
   readonly isStaleOnly: boolean;
 }
 
 export function VersionCard(props: VersionCardProps) {
-  const {
-    name,
-    entry,
-    replacedAt,
-    writer,
-    isComparable = true,
-    isCounter,
-    isChosen,
-    isStaleOnly,
-    isMerged = false,
-  } = props;
+  const { name, entry, replacedAt, isChosen, isStaleOnly, isMerged = false } = props;
   const backend = useBackend();
   const { reads, siblings, readsOmitted = false } = entry;
-  const card = useRef<HTMLLIElement>(null);
+  const card = useRef<HTMLElement>(null);
   const [isOpen, setOpen] = useState(false);
   const stale = reads.filter((read) => read.stale);
   useEffect(() => {
@@ -118,7 +92,8 @@ export function VersionCard(props: VersionCardProps) {
   }, [isChosen]);
   const opensItself = isChosen || isStaleOnly;
   return (
-    <li
+    <section
+      aria-label="The chosen version"
       ref={card}
       tabIndex={-1}
       className={styles['box']}
@@ -139,14 +114,8 @@ export function VersionCard(props: VersionCardProps) {
         </span>
         {siblings === 1 && replacedAt === undefined && <ExpiryBadge expiresAt={entry.expiresAt} />}
         {siblings > 1 && <span className={page['badge']}>{siblings} concurrent values</span>}
-        {!isCounter && siblings <= 1 && (
-          <span className={page['marked']}>
-            <span className={page['quiet']}>version</span>
-            <Version version={entry.version} writer={writer} room={roomIf(isComparable)} />
-          </span>
-        )}
       </div>
-      <Values name={name} entry={entry} isComparable={isComparable} />
+      <Values name={name} entry={entry} />
       {reads.length === 0 && !readsOmitted ? (
         <p className={page['quiet']}>No recorded read.</p>
       ) : (
@@ -182,6 +151,6 @@ export function VersionCard(props: VersionCardProps) {
           </p>
         </details>
       )}
-    </li>
+    </section>
   );
 }

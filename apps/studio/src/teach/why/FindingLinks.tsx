@@ -28,18 +28,12 @@ export function OtherRun({
   );
 }
 
-export function OpenBoth({
-  finding: { reader, writer, key },
-  variant,
-}: {
-  readonly finding: Finding;
-  readonly variant?: 'primary' | undefined;
-}) {
+export function OpenBoth({ finding: { reader, writer, key } }: { readonly finding: Finding }) {
   const [, navigate] = useLocation();
   if (writer === undefined) return null;
   const open = () => navigate(pairLabAddress(reader.invocation, writer.invocation, key));
   return (
-    <Button variant={variant} onPress={open}>
+    <Button onPress={open}>
       <FlaskConical size={15} aria-hidden /> Open both in the Lab
     </Button>
   );

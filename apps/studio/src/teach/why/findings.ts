@@ -1,20 +1,18 @@
 /** The lost updates and skews of a recorded run, each told as Find races tells a race. Pure. */
 import {
   committedWritesOf,
-  compareVersions,
   type InvocationStatus,
   type InvocationTrace,
 } from '@stormglass/contract';
 import type { Witness } from '@stormglass/contract/lab';
 import type { Key } from '@stormglass/core';
 import { type Recording, recordingOf, skewsBetween } from '@stormglass/lab/recorded';
-import type { PictureWrite } from '../../base/clock-glyph/VersionPicture.tsx';
+import { listedRunAddress } from '../../base/address/addresses.ts';
 import { inputsOfRun } from '../lab/open/run-inputs.ts';
 import { raceStory, type RaceStory } from '../lab/races/race-story.ts';
 import { anomalyTitle, remedyText } from '../lab/races/race-text.ts';
 import { valueText } from '../lab/schedule-grid/cells.ts';
 import type { Sentence } from '../../base/text/event-sentence.ts';
-import { shortValue } from '../../base/text/short-value.ts';
 
 export interface TracedRun {
   readonly status: InvocationStatus;
@@ -30,9 +28,16 @@ export interface Finding {
   /** `undefined` if that write had no traced run, or the history has forgotten it. */
   readonly writer: InvocationStatus | undefined;
   readonly key: Key;
-  /** The two writes of a lost update, after the version that both had read, if there is one. */
-  readonly writes?: readonly PictureWrite[];
+  /** The reader's write in a lost update. */
+  readonly seq?: number | undefined;
 }
+
+/** Step with both runs, where it shows; `undefined` if the other run is unknown. */
+export const sideBySideAddress = (
+  { reader, writer, key }: Finding,
+  more = {},
+): string | undefined =>
+  writer && listedRunAddress(reader, { t: 'live', key, with: writer.invocation, ...more });
 
 const AFTERWARDS = 'After these commits';
 
@@ -85,34 +90,6 @@ function oneSidedTitle(run: TracedRun, own: readonly Witness[], missed?: Witness
     : [...head, ', without having seen another run’s ', stateOf(missed), '.'];
 }
 
-function pictureOf(run: TracedRun, key: Key, other: TracedRun | undefined): PictureWrite[] {
-  const own = lastWriteOf(run.trace, key);
-  const missed = other && lastWriteOf(other.trace, key);
-  if (own === undefined || missed === undefined) return [];
-  const writes = [missed, own].map((write): PictureWrite => {
-    const { version, preview, operation, read, event } = write;
-    const id = write === own ? 'this run' : 'the other run';
-    const got = read?.etag === undefined ? 'none' : shortValue(read.preview ?? 'it');
-    return {
-      id,
-      version,
-      writer: event?.worker,
-      value: operation === 'delete' ? 'deleted' : preview && shortValue(preview),
-      by: event === undefined ? id : `${id}, on ${event.worker}`,
-      // Neither saw the other, and tagged writes stand side by side only if they name the same read.
-      read: own.read?.version,
-      note: read === undefined ? 'did not read it' : `read ${got}`,
-      isLost: write === own,
-    };
-  });
-  // Two different reads are left out, because the traces do not tell how one led to the other.
-  const { read } = own;
-  if (read?.etag === undefined || missed.read === undefined) return writes;
-  if (compareVersions(read.version, missed.read.version) !== 'same') return writes;
-  const value = read.preview && shortValue(read.preview);
-  return [{ id: 'read', version: read.version, value, by: 'read by both' }, ...writes];
-}
-
 export function lostUpdateOf(run: TracedRun, key: Key, other: TracedRun | undefined): Finding {
   const runs = other === undefined ? [run] : [other, run];
   const recording = recordingOf(runs.map(({ trace }) => trace));
@@ -122,7 +99,6 @@ export function lostUpdateOf(run: TracedRun, key: Key, other: TracedRun | undefi
   const isMutual = others.length === 2 && others[1]?.access?.operation === 'put';
   const title = isMutual ? told.story.title : oneSidedTitle(run, own, others.at(-1));
   const story = { ...told.story, title };
-  const writes = pictureOf(run, key, other);
   return {
     ...told,
     name: 'Lost update',
@@ -130,7 +106,7 @@ export function lostUpdateOf(run: TracedRun, key: Key, other: TracedRun | undefi
     reader: run.status,
     writer: other?.status,
     key,
-    writes,
+    seq: lastWriteOf(run.trace, key)?.event?.seq,
   };
 }
 

@@ -76,10 +76,10 @@ describe.each([
     const { calls } = await run(
       inFunction(`const helper = (store, key) => store.get(key), { put, get: load } = cloud;
         await helper(cloud, 'a'); await put('b', 1);
-        await load('c'); const context = (globalThis.context = { cloud }); context.used = 1; await context.cloud.get('d');
+        await load('c'); const it = (globalThis.kept = { cloud }); it.n = 1; await it.cloud.get('d');
         { const cloud = new Map(); cloud.get('e'); }
         await [load][0]('e');
-        await cloud.get(...['f']); await cloud.get((context.used = 2, 'g'));
+        await cloud.get(...['f']); await cloud.get((it.n = 2, 'g'));
         cloud.get = (key) => Promise.resolve(key).then(load);
         await cloud.get('h');`),
       more,
@@ -99,7 +99,8 @@ describe.each([
     `await cloud.get('a'); await cloud.put(7, 1);`,
     `await cloud.get('a'); const error = new RangeError('early'); error.message = 'late';
       return error.stack.split('\\n').slice(0, 2);`,
-    `await cloud.get('a'); class Own extends Error { name = 'Own'; constructor() { super('x'); Error.captureStackTrace(this, Own) } }
+    `await cloud.get('a'); class Own extends Error { name = 'Own';
+      constructor() { super('x'); Error.captureStackTrace(this, Own) } }
       const plain = {}; Error.captureStackTrace(plain); return [new Own().stack, plain.stack];`,
   ])('a function cannot tell that its calls have lines: %s', async (body) => {
     // A source that has the marker's name gets no markers.

@@ -1,9 +1,9 @@
 /** A node's reads and writes with their values, sources and whole versions. */
 import type { NodeRun, Timeline } from '@stormglass/contract';
-import { Version } from '../../clock-glyph/Version.tsx';
 import { valueWithin } from '../../text/short-value.ts';
 import { withBreaks } from '../../ui/with-breaks.tsx';
 import { versionsOfAccess } from './access-versions.ts';
+import { RunChips } from './AccessVersions.tsx';
 import { Mark } from './Mark.tsx';
 import { markShapes } from './mark-shapes.ts';
 import { type Access, accessCountsOf, type ConflictOf, firstAccessesOf } from './node-accesses.ts';
@@ -98,7 +98,11 @@ function Rows({
           {conflict !== undefined && <em>{markShapes[conflict].words}</em>}
         </td>
       )}
-      <td>{versions[at] && <Version {...versions[at]} isUntitled />}</td>
+      <td>
+        {versions[at] && (
+          <RunChips timeline={timeline} name={access.key} shown={versions[at]} isUntitled />
+        )}
+      </td>
     </tr>
   ));
 }

@@ -1,18 +1,33 @@
-/** The version of a read or a write, or the names of the siblings that a read got. */
+/** The versions of a run's reads and writes: as chips, or as labels where a row has little room. */
 import type { Timeline } from '@stormglass/contract';
-import { Version } from '../../clock-glyph/Version.tsx';
+import type { ShownVersion } from '@stormglass/core';
+import { VectorChips } from '../../clock-glyph/VectorChips.tsx';
+import { withPrimes } from '../../clock-glyph/Version.tsx';
 import type { Access } from './node-accesses.ts';
-import { versionsOfAccess } from './access-versions.ts';
+import { labelOfVersion, vectorsInRun, versionsOfAccess } from './access-versions.ts';
+import styles from '../../clock-glyph/Version.module.css';
 
 interface AccessVersionsProps {
   readonly access: Access;
   readonly timeline: Timeline | undefined;
 }
 
-/** The characters that a row of a node has for versions. */
-const ROOM = 16;
-
 export const AccessVersions = ({ access, timeline }: AccessVersionsProps) =>
-  versionsOfAccess(access, timeline).map((shown, at, all) => (
-    <Version key={at} {...shown} room={all.length > 1 ? 0 : ROOM} isUntitled />
+  versionsOfAccess(access, timeline).map((shown, at) => (
+    <span key={at} className={styles['version']} data-testid="version">
+      {withPrimes(labelOfVersion(timeline, access.key, shown) ?? '')}
+    </span>
   ));
+
+interface RunChipsProps {
+  readonly timeline: Timeline | undefined;
+  readonly name: string;
+  readonly shown: ShownVersion;
+  readonly isUntitled?: boolean;
+}
+
+export function RunChips({ timeline, name, shown, isUntitled = false }: RunChipsProps) {
+  // Before the trace is loaded, a version has nothing to be compared with.
+  const vectors = timeline && vectorsInRun(timeline, name);
+  return <VectorChips {...shown} vectors={vectors} size="small" isUntitled={isUntitled} />;
+}

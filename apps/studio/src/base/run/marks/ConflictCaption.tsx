@@ -5,10 +5,10 @@ import { Fragment } from 'react';
 import { Link } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
 import { leadingConflictOf, useRunConflicts } from '../../backend/run-conflicts.ts';
-import { Version } from '../../clock-glyph/Version.tsx';
 import { explainAccess } from '../../document/inspector-tab-store.ts';
 import { namesText } from '../../text/phrases.ts';
 import { durationText } from '../../text/format-amount.ts';
+import { RunChips } from './AccessVersions.tsx';
 import { Mark } from './Mark.tsx';
 import { keyParts } from './read-outcome.ts';
 import { useStepAddress } from './use-step-address.ts';
@@ -53,8 +53,6 @@ const nodeOf = ({ record }: Moment): string => ('node' in record && record.node)
 const timestampOf = ({ version }: Moment): number => version?.[LWW_WRITER] ?? 0;
 
 const KEY_START_LENGTH_MAX = 24;
-/** Longer vectors would take a third line from the canvas. *Explain* shows them in columns. */
-const VERSION_ROOM = 24;
 
 function shortKey(key: string): string {
   const { start, end } = keyParts(key);
@@ -80,13 +78,12 @@ function ConflictSentence({ timeline, conflict: { kind, moment, writes } }: Conf
   }
   if (kind === 'lost') {
     const { winner = moment } = timeline.losses.get(moment) ?? {};
-    // The tags of timestamps have no order, so the sentence gives it.
     const leadMs =
       (timestampOf(winner) - Math.max(...writes.map(timestampOf))) / HYBRID_TICKS_PER_MS;
     return (
       <>
         What <b>{namesText(writes.map(nodeOf))}</b> wrote to {key} is lost: <b>{nodeOf(winner)}</b>{' '}
-        wrote concurrently, and its timestamp <Version version={winner.version ?? {}} /> is{' '}
+        wrote concurrently, and its timestamp is{' '}
         {leadMs > 0 && leadMs < Infinity && `${durationText(leadMs * 1_000)} `}later.
       </>
     );
@@ -100,7 +97,7 @@ function ConflictSentence({ timeline, conflict: { kind, moment, writes } }: Conf
       return (
         <Fragment key={writer}>
           <b>{write === undefined ? 'another run' : nodeOf(write)}</b>{' '}
-          <Version version={version} writer={writer} room={VERSION_ROOM} />
+          <RunChips timeline={timeline} name={moment.key ?? ''} shown={{ version, writer }} />
         </Fragment>
       );
     });

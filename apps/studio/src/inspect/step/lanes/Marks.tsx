@@ -1,5 +1,5 @@
 /** Reads, writes, pushes and merges on their lanes, and the threads of the followed key between them. */
-import type { Moment } from '@stormglass/contract';
+import type { Moment, Timeline } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
 import { eventSentence, sentenceText } from '../../../base/text/event-sentence.ts';
 import { accessValueText } from '../../../base/run/marks/read-outcome.ts';
@@ -7,7 +7,7 @@ import { labelOfVersion, versionsOfAccess } from '../../../base/run/marks/access
 import { MarkPath } from '../../../base/run/marks/Mark.tsx';
 import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
 import { markOf, type Scene } from '../scene.ts';
-import { Traveller } from '../../../base/graph/Traveller.tsx';
+import { Traveller } from './Traveller.tsx';
 import type { Lane, LaneLayout } from './lane-layout.ts';
 import { bend, GUTTER, type Viewport } from './viewport.ts';
 import styles from './Lanes.module.css';
@@ -38,10 +38,12 @@ const LABEL_GAP = 24;
 const VALUE_LENGTH_MAX = 8;
 
 /** A write's value if it is short, then its version. */
-function labelOf({ record }: Moment): string {
+function labelOf(timeline: Timeline, { record }: Moment): string {
   if (record.kind !== 'cache.write') return '';
   const value = accessValueText(record);
-  const versions = versionsOfAccess(record).map(labelOfVersion);
+  const versions = versionsOfAccess(record).flatMap(
+    (shown) => labelOfVersion(timeline, record.key, shown) ?? [],
+  );
   return [value !== undefined && value.length <= VALUE_LENGTH_MAX ? value : [], versions]
     .flat()
     .join(' ');
@@ -72,7 +74,7 @@ export function Marks({ scene: { timeline, followed, head }, layout, view }: Dra
   );
   // On the lane of other runs a label stands left of its mark, where any other mark is in its way.
   const labelled = writes.filter((one) => {
-    const width = labelOf(one.moment).length * CHARACTER_WIDTH + LABEL_GAP;
+    const width = labelOf(timeline, one.moment).length * CHARACTER_WIDTH + LABEL_GAP;
     const reach = one.lane.kind === 'outside' ? width - LABEL_GAP / 3 : (width - LABEL_GAP) / 2;
     const end = one.x + (one.lane.kind === 'outside' ? 0 : reach);
     if (one.x - reach < GUTTER || end > view.width) return false;
@@ -86,7 +88,11 @@ export function Marks({ scene: { timeline, followed, head }, layout, view }: Dra
         moment={mark.moment}
         lane={mark.lane}
         isFollowed={mark.moment.key === followed}
-        isLabelled={labelled.includes(mark) && mark.moment.step !== head.step}
+        label={
+          labelled.includes(mark) && mark.moment.step !== head.step
+            ? labelOf(timeline, mark.moment)
+            : undefined
+        }
       />
     </g>
   ));
@@ -96,10 +102,10 @@ interface AccessProps {
   readonly moment: Moment;
   readonly lane: Lane;
   readonly isFollowed: boolean;
-  readonly isLabelled: boolean;
+  readonly label: string | undefined;
 }
 
-const Access = memo(({ moment, lane, isFollowed, isLabelled }: AccessProps) => {
+const Access = memo(({ moment, lane, isFollowed, label }: AccessProps) => {
   const isOutside = lane.kind === 'outside';
   return (
     <>
@@ -114,14 +120,14 @@ const Access = memo(({ moment, lane, isFollowed, isLabelled }: AccessProps) => {
       {moment.isDropped && (
         <path d={`M-10 ${isFollowed ? 0 : 15}h20`} className={styles['strike']} />
       )}
-      {isLabelled && (
+      {label !== undefined && (
         <text
           x={isOutside ? -14 : 0}
           y={isOutside ? 4 : -13}
           textAnchor={isOutside ? 'end' : 'middle'}
           className={styles['version']}
         >
-          {labelOf(moment)}
+          {label}
         </text>
       )}
     </>

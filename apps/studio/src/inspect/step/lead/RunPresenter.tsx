@@ -11,7 +11,7 @@ import { UnreadableRun } from './UnreadableRun.tsx';
 interface RunPresenterProps {
   readonly run: SteppedRun;
   /** `selected` is the node whose code is shown. */
-  readonly position: Pick<LeadPlace, 't' | 'key' | 'a' | 'b' | 'selected'>;
+  readonly position: Pick<LeadPlace, 't' | 'key' | 'a' | 'b' | 'selected' | 'with' | 'why'>;
   readonly onToggleCode: () => void;
 }
 

@@ -33,6 +33,8 @@ export function useLedPosition(invocation: string | undefined): ReturnType<typeo
       key: at.key,
       a: seqOf(at.a),
       b: seqOf(at.b),
+      with: typeof at['with'] === 'string' ? at['with'] : undefined,
+      isExplained: at['why'] === true,
       isPresenting: false,
     });
   }, [at, setPosition]);

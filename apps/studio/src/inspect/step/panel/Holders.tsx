@@ -3,16 +3,16 @@ import { heldAt, type Holding, THIS_RUN, type Timeline } from '@stormglass/contr
 import { useDeferredValue, useMemo } from 'react';
 import { machinesOf } from '../lanes/lane-layout.ts';
 import { type EventScene, type Scene, stepNumber } from '../scene.ts';
-import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
-import { Version, WriteName } from '../../../base/clock-glyph/Version.tsx';
 import { VersionColumns, type VersionRow } from '../../../base/clock-glyph/VersionColumns.tsx';
-import { versionInRun } from '../../../base/run/marks/access-versions.ts';
+import {
+  vectorsInRun,
+  versionInRun,
+  versionTextInRun,
+} from '../../../base/run/marks/access-versions.ts';
 import styles from './Panel.module.css';
 
 const KEYS_LISTED_MAX = 100;
 const VALUE_LENGTH_MAX = 12;
-/** The characters of a cell in the table of all keys. */
-const VERSION_ROOM = 16;
 
 function standingText({ standing, untilStep }: Holding, scene?: EventScene): string {
   const word = standing === 'concurrent' ? 'has a part' : standing;
@@ -45,9 +45,8 @@ export function Holders({ scene, name }: { readonly scene: EventScene; readonly 
   ];
   const rowOf = (holding: Holding | undefined): VersionRow => {
     if (holding === undefined) return { cells: ['unknown'] };
-    const shown = versionInRun(timeline, name, holding.version);
     return {
-      ...(shown && isTagged(shown.version) ? { name: <WriteName {...shown} /> } : shown),
+      ...versionInRun(timeline, name, holding.version),
       value: shortPreviewOf(holding),
       cells: [
         <span key="standing" data-standing={holding.standing}>
@@ -61,6 +60,7 @@ export function Holders({ scene, name }: { readonly scene: EventScene; readonly 
       <VersionColumns
         title={`Who has ${name}`}
         groups={places.map(([place = '', label]) => ({ label, rows: [rowOf(held.get(place))] }))}
+        vectors={vectorsInRun(timeline, name, [...held.values()])}
         extra={{ title: '', columns: ['State'] }}
       />
     </div>
@@ -147,11 +147,10 @@ interface HoldingCellProps {
 function HoldingCell({ timeline, name, holding }: HoldingCellProps) {
   if (holding === undefined) return <td title="unknown">–</td>;
   const value = shortPreviewOf(holding);
-  const shown = versionInRun(timeline, name, holding.version);
   return (
     <td>
       {value !== undefined && <b>{value} </b>}
-      {shown && <Version {...shown} room={VERSION_ROOM} />}
+      <code>{versionTextInRun(timeline, name, holding.version)}</code>
       {holding.standing !== 'newest' && <small>{standingText(holding)}</small>}
     </td>
   );

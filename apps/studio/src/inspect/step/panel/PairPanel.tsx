@@ -3,7 +3,11 @@ import { coversVersion, explainRead, type Moment, type VersionVector } from '@st
 import type { ConsistencyLevel } from '@stormglass/core';
 import { ArrowRight, X } from 'lucide-react';
 import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
-import { versionInRun } from '../../../base/run/marks/access-versions.ts';
+import {
+  showVersionsOf,
+  vectorsInRun,
+  versionInRun,
+} from '../../../base/run/marks/access-versions.ts';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { eventSentence } from '../../../base/text/event-sentence.ts';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -14,7 +18,7 @@ import { SentenceView } from '../SentenceView.tsx';
 import { delayText, timeText } from '../step-sentence.ts';
 import { Section } from './Section.tsx';
 import { previewOf } from './shown-values.ts';
-import { ComparedVectors, ValueCards } from './Values.tsx';
+import { Values } from './Values.tsx';
 import { WriterLink } from './WriterLink.tsx';
 import stepStyles from '../Step.module.css';
 import styles from './Panel.module.css';
@@ -155,6 +159,7 @@ function Versions({ a, b, chain, timeline }: Pair & Pick<Scene, 'timeline'>) {
     <Section title="The versions say the same">
       <VersionColumns
         title="The two versions"
+        vectors={vectorsInRun(timeline, a.key ?? '')}
         groups={[
           { label: 'A has', rows: rowsOf(a.version) },
           { label: 'B has', rows: rowsOf(b.version) },
@@ -185,13 +190,12 @@ function Missed({
   return (
     <>
       <Section title={`What ${read.node} got`}>
-        <ValueCards timeline={timeline} name={read.key} values={values} />
+        <Values timeline={timeline} name={read.key} values={values} />
       </Section>
       <Section title={`Why ${levelWords(level)} allows it`}>
-        <p className={styles['why']}>{explainRead(read)}</p>
+        <p className={styles['why']}>{explainRead(read, showVersionsOf(timeline, read))}</p>
         <p className={styles['rule']}>{read.rule}</p>
       </Section>
-      <ComparedVectors timeline={timeline} name={read.key} values={values} />
     </>
   );
 }

@@ -2,7 +2,7 @@
 import type { ReadRecord } from '@stormglass/contract';
 import { useState } from 'react';
 import { clockWords } from '../../../base/clock-glyph/clock-entries.ts';
-import { AccessColumns } from '../../../base/run/marks/AccessColumns.tsx';
+import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { sourceWords } from '../../../base/run/marks/read-outcome.ts';
 import { outcomeWord } from '../../../base/text/event-words.ts';
 import { bytesText, durationText } from '../../../base/text/format-amount.ts';
@@ -36,7 +36,16 @@ export function ReadDetails({ read }: { readonly read: ReadRecord }) {
               </p>
             ))}
           <p className={styles['rule']}>in the API: {rawText(read)}</p>
-          {read.required !== undefined && <AccessColumns access={read} />}
+          {read.required !== undefined && (
+            <VersionColumns
+              title={`Raw entries of ${read.key}`}
+              isRaw
+              groups={[
+                { label: 'Required', rows: [{ version: read.required }] },
+                { label: 'Read', rows: [{ version: read.version }] },
+              ]}
+            />
+          )}
         </div>
       )}
     </details>

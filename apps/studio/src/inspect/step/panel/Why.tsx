@@ -16,10 +16,11 @@ import { Link } from 'wouter';
 import { BackendContext } from '../../../base/backend/backend.ts';
 import { keyAddress } from '../../../base/address/addresses.ts';
 import { wallTimeText } from '../../../base/clock-glyph/clock-entries.ts';
-import { Version } from '../../../base/clock-glyph/Version.tsx';
 import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { wordsOf } from '../../../base/text/event-words.ts';
 import { latticeRules } from '../../../base/text/merge-text.ts';
+import { showVersionsOf } from '../../../base/run/marks/access-versions.ts';
+import { RunChips } from '../../../base/run/marks/AccessVersions.tsx';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import type { Moves } from '../moves.ts';
 import { type EventScene, markOf } from '../scene.ts';
@@ -30,7 +31,7 @@ import { ReadDetails } from './ReadDetails.tsx';
 import { RequestFacts } from './RequestFacts.tsx';
 import { Section, Texts } from './Section.tsx';
 import { type ShownValue, shownValuesOf } from './shown-values.ts';
-import { ComparedVectors, ConcurrentValues, Values } from './Values.tsx';
+import { Values } from './Values.tsx';
 import styles from './Panel.module.css';
 
 const LISTED_MAX = 12;
@@ -68,9 +69,6 @@ export function Why({ scene, moves }: WhyProps) {
       <Lost scene={scene} moves={moves} />
       {record.kind === 'cache.read' && (
         <Reason scene={scene} moves={moves} read={record} values={values} />
-      )}
-      {head.key !== undefined && (
-        <ComparedVectors timeline={timeline} name={head.key} values={values} />
       )}
       {record.kind === 'keys.listed' && record.count > 0 && (
         <Section title="The keys that it found">
@@ -197,7 +195,9 @@ function Reason({
   return (
     <Section title={['Why none', 'Why this one', 'Why both'][values.length] ?? 'Why all of them'}>
       <p className={styles['why']} tabIndex={-1} data-why>
-        {values.length > 1 ? explainSiblings(writers) : explainRead(read)}
+        {values.length > 1
+          ? explainSiblings(writers)
+          : explainRead(read, showVersionsOf(timeline, read))}
       </p>
       {stale !== undefined && (
         <>
@@ -216,7 +216,8 @@ function Reason({
       )}
       {refused.map(({ where, words, version = {} }) => (
         <p key={where} className={styles['refused']}>
-          <Mark kind="refused" /> {where}, <Version version={version} />: {words}
+          <Mark kind="refused" /> {where},{' '}
+          <RunChips timeline={timeline} name={read.key} shown={{ version }} />: {words}
         </p>
       ))}
       <ReadDetails read={read} />
@@ -224,7 +225,6 @@ function Reason({
   );
 }
 
-/** A version names its timestamp by a tag, which does not show the order. */
 function timesText(winner: Moment, losers: readonly Moment[]): string {
   const [won, lost] = [winner, losers[0]].map((write) => write?.version?.[LWW_WRITER]);
   if (won === undefined || lost === undefined) return '';
@@ -239,7 +239,7 @@ function Lost({ scene: { timeline, head }, moves }: WhyProps) {
   const lost = losers.slice(0, LISTED_MAX).flatMap((write) => shownValuesOf(timeline, write));
   return (
     <Section title="What is lost">
-      <ConcurrentValues
+      <Values
         timeline={timeline}
         name={head.key ?? ''}
         values={[...lost, ...shownValuesOf(timeline, winner)]}

@@ -9,7 +9,7 @@ import type { Comparison } from './comparison.ts';
 import { mapBoth } from './differences.ts';
 import { paneContents } from './pane-content.ts';
 import { SmallGraph } from './SmallGraph.tsx';
-import { CardVectors, ValueCards } from './ValueCards.tsx';
+import { ValueCards } from './ValueCards.tsx';
 import styles from './Pane.module.css';
 
 const choices = levels.map(({ level, words, sentence }) => ({
@@ -58,7 +58,6 @@ export function Panes({ comparison, step, followed, onLevel }: PanesProps) {
             <div className={styles['values']}>
               <ValueCards content={contents[at]} all={contents.flatMap(({ cards }) => cards)} />
               <p className={styles['sentence']}>{contents[at].sentence}</p>
-              <CardVectors cards={contents[at].cards} />
             </div>
           </section>
         );

@@ -1,18 +1,24 @@
 /** A run's graph at a step, with each node's last access of the followed key and the versions sent. */
-import { keyThreadsOf, timelineOf } from '@stormglass/contract';
+import {
+  joinVersions,
+  keyThreadsOf,
+  type Moment,
+  timelineOf,
+  type VersionVector,
+} from '@stormglass/contract';
 import { type DagEdge, topNodeOf } from '@stormglass/core';
 import { useCallback, useMemo } from 'react';
 import { fitGraph, type NodeSize } from '../../../base/graph/fit-graph.ts';
-import type { GraphNode } from '../../../base/graph/graph-model.ts';
+import { graphModelOf, type GraphNode } from '../../../base/graph/graph-model.ts';
 import { GraphPicture, type NodeLook } from '../../../base/graph/GraphPicture.tsx';
 import type { WireLook } from '../../../base/graph/WireLine.tsx';
 import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
-import { type Graph, modelOf } from '../../../inspect/step/graph/load-graph.ts';
-import { versionSentBy } from '../../../inspect/step/graph/node-states.ts';
 import { takesEdge } from '../../../base/text/flow-texts.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import type { Box } from '../../../base/ui/use-box.ts';
+import type { Scene } from '../../../inspect/step/scene.ts';
+import type { Graph } from '../play/use-run-graph.ts';
 import { markOfAccess } from '../schedule-grid/cells.ts';
 import type { Side } from './comparison.ts';
 import styles from './Pane.module.css';
@@ -23,6 +29,21 @@ const NODE_SIZES: readonly NodeSize[] = [
   { form: 'line', width: 96, height: 28 },
 ];
 
+/** The version of the followed key that a trigger names, or else the one that its sender could know. */
+function versionSentBy(
+  { record, index }: Moment,
+  { followed = '', threads }: Pick<Scene, 'followed' | 'threads'>,
+): VersionVector | undefined {
+  if (record.kind !== 'function.triggered') return undefined;
+  for (const named of [record.writes ?? {}, record.dependencies]) {
+    if (Object.hasOwn(named, followed)) return named[followed];
+  }
+  const known = (threads[index] ?? []).flatMap(({ version, isOwn }) =>
+    isOwn && version !== undefined ? [version] : [],
+  );
+  return known.length === 0 ? undefined : known.reduce(joinVersions);
+}
+
 interface SmallGraphProps {
   readonly graph: Graph;
   readonly run: string;
@@ -32,7 +53,15 @@ interface SmallGraphProps {
 }
 
 export function SmallGraph({ graph, run, side: { play, level }, step, followed }: SmallGraphProps) {
-  const fit = useCallback((room: Box) => fitGraph(modelOf(graph), room, NODE_SIZES), [graph]);
+  const fit = useCallback(
+    (room: Box) =>
+      fitGraph(
+        graphModelOf(graph, (node) => node),
+        room,
+        NODE_SIZES,
+      ),
+    [graph],
+  );
   const timeline = useMemo(
     () => timelineOf({ invocation: run, events: play.records }),
     [play, run],

@@ -1,14 +1,12 @@
 /** The values of a pane. Lines that not all values of the two panes share stand out. */
 import { linesOf } from '../../../inspect/step/panel/shown-values.ts';
-import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
-import { Version } from '../../../base/clock-glyph/Version.tsx';
-import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
+import { smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
+import { VectorChips } from '../../../base/clock-glyph/VectorChips.tsx';
 import type { PaneContent } from './pane-content.ts';
 import type { ValueCard } from './value-cards.ts';
 import styles from './Pane.module.css';
 
 const LINES_MAX = 3;
-const VERSION_ROOM = 24;
 const LINE_LENGTH_MAX = 72;
 const CONTEXT_LENGTH = 20;
 
@@ -33,6 +31,7 @@ interface ValueCardsProps {
 
 export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsProps) {
   if (cards.length === 0) return null;
+  const vectors = smallVectorsOf(cards.map(({ version, worker }) => ({ version, writer: worker })));
   const allLines = all.map(linesOfCard);
   const common = allLines.map((lines) => new Set(lines)).reduce((a, b) => a.intersection(b));
   return (
@@ -47,10 +46,11 @@ export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsP
             <p>
               <b className="ellipsis">{card.writer}</b> <small>{isReplaced && 'replaced'}</small>{' '}
               {Object.keys(card.version).length > 0 && (
-                <Version
+                <VectorChips
                   version={card.version}
                   writer={card.worker}
-                  room={areSiblings === true && cards.length > 1 ? 0 : VERSION_ROOM}
+                  vectors={vectors}
+                  size="small"
                 />
               )}
             </p>
@@ -78,12 +78,4 @@ export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsP
       )}
     </div>
   );
-}
-
-/** The vectors of a pane's values, if it has several to compare. */
-export function CardVectors({ cards }: Pick<PaneContent, 'cards'>) {
-  const groups = cards
-    .filter(({ version }) => Object.keys(version).length > 0 && !isTagged(version))
-    .map(({ writer, version, worker }) => ({ label: writer, rows: [{ version, writer: worker }] }));
-  return groups.length > 1 && <VersionColumns title="Their version vectors" groups={groups} />;
 }

@@ -4,7 +4,7 @@ import { memo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useShallow } from 'zustand/shallow';
 import { changeQuery, useAddressQuery } from '../../../base/address/use-address-query.ts';
-import { StepGraph } from '../../../inspect/step/graph/StepGraph.tsx';
+import { NodesAtStep } from '../../../inspect/step/NodesAtStep.tsx';
 import { focusReason, moveCommands } from '../../../inspect/step/move-commands.ts';
 import { MovesBar } from '../../../inspect/step/MovesBar.tsx';
 import { StepEvents } from '../../../inspect/step/StepEvents.tsx';
@@ -123,13 +123,12 @@ function PlayerView({ played }: { readonly played: Played }) {
       <div className={stepStyles['stage']}>
         <ReplayNotice />
         <RunSwitch runs={play.runs} shown={run} onShow={chooseRun} />
-        <StepGraph
+        <NodesAtStep
           key={run}
-          graph={graph}
+          dag={graph}
           lead={leadScene?.timeline === scene.timeline ? leadScene.head : undefined}
           scene={scene}
           moves={moves}
-          isPresenting={isPresenting}
         />
         <div className={styles['note']}>
           {note !== undefined && <Notice tone="info">{note}</Notice>}
@@ -139,11 +138,17 @@ function PlayerView({ played }: { readonly played: Played }) {
           speeds={player.speeds}
           speed={player.speed}
           onSpeed={player.setSpeed}
-          keys={keys}
-          followed={scene.followed}
-          onFollow={follow}
-          isPickingKey={isPickingKey}
-          onPickingKey={setPickingKey}
+          follow={
+            scene.followed === undefined
+              ? undefined
+              : {
+                  choices: keys,
+                  value: scene.followed,
+                  onChange: follow,
+                  isOpen: isPickingKey,
+                  onOpenChange: setPickingKey,
+                }
+          }
           onPlay={togglePlay}
           hasTable={hasTable}
           isPresenting={isPresenting}

@@ -1,10 +1,17 @@
 /** The graph of a run of an experiment, with a place for every node. */
 import { type Experiment, handlerRunsOf } from '@stormglass/contract/lab';
+import type { DagEdge, DagNode, NodePlace } from '@stormglass/core';
 import { useMemo } from 'react';
 import { tidyLayout } from '../../../base/graph/tidy-layout.ts';
-import { FULL_NODE } from '../../../inspect/step/graph/node-sizes.ts';
-import type { Graph } from '../../../inspect/step/graph/load-graph.ts';
 import { dagOfRun } from '../run-dag.ts';
+
+export interface Graph {
+  readonly nodes: readonly (DagNode & NodePlace)[];
+  readonly edges: readonly DagEdge[];
+  readonly layout: Readonly<Record<string, NodePlace>>;
+}
+
+const NODE_HEIGHT = 93;
 
 /** The layout runs in the page, because a page opened from disk cannot load a worker's script. */
 export function useRunGraph({ dag, dags, functions, runs }: Experiment, run: string): Graph {
@@ -16,13 +23,11 @@ export function useRunGraph({ dag, dags, functions, runs }: Experiment, run: str
     const saved = new Map(Object.entries(layout ?? {}));
     const places = nodes.every(({ id }) => saved.has(id))
       ? saved
-      : new Map(
-          tidyLayout({ nodes: nodes.map(({ id }) => ({ id, height: FULL_NODE.height })), edges }),
-        );
+      : new Map(tidyLayout({ nodes: nodes.map(({ id }) => ({ id, height: NODE_HEIGHT })), edges }));
     return {
       nodes: nodes.map((node) => ({ ...node, x: 0, y: 0, ...places.get(node.id) })),
       edges,
-      isFromTrace: false,
+      layout: Object.fromEntries(places),
     };
   }, [dag, dags, functions, runs, run]);
 }

@@ -9,10 +9,8 @@ import {
 } from '../../../base/class/class-store.ts';
 import { Frame } from '../Frame.tsx';
 import { outcomeOf, TITLE } from './round-words.ts';
-import { columnCountOf, TapColumns, TapNames } from './TapVersions.tsx';
+import { TapVersions } from './TapVersions.tsx';
 import styles from './Buy.module.css';
-
-const COLUMNS_MAX = 5;
 
 const mayBuyIn = (round: RoundState): boolean =>
   round.status === 'open' && (round.mine === undefined || round.mine.status === 'failed');
@@ -73,23 +71,12 @@ function Outcome({ round, mine }: { readonly round: RoundState; readonly mine: T
     taps: first === undefined ? [mine] : [first, mine, ...rest],
     labelOf: labelsFor(mine),
   };
-  const columnCount = columnCountOf(versions.taps);
   return (
     <section className={styles['outcome']} data-status={mine.status}>
       <small>Round {round.round}</small>
       <h1>{title}</h1>
       <p>{detail}</p>
-      {columnCount > COLUMNS_MAX ? (
-        <>
-          <TapNames {...versions} />
-          <details>
-            <summary>Show all {columnCount} columns</summary>
-            <TapColumns {...versions} />
-          </details>
-        </>
-      ) : (
-        columnCount > 0 && <TapColumns {...versions} />
-      )}
+      <TapVersions {...versions} />
     </section>
   );
 }

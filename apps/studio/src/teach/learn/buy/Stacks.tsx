@@ -2,18 +2,10 @@
 import type { RoundState, Tap } from '@stormglass/contract';
 import { Check, X } from 'lucide-react';
 import { withBase } from '../../../base/address/base-path.ts';
-import { legendOf } from '../../../base/clock-glyph/clock-entries.ts';
-import { withPrimes } from '../../../base/clock-glyph/Version.tsx';
 import { ORDER_WORDS, orderOf } from './round-words.ts';
 import type { Layout, Stack } from './stack-layout.ts';
-import { columnCountOf, TapColumns, TapNames } from './TapVersions.tsx';
+import { TapVersions } from './TapVersions.tsx';
 import styles from './Buy.module.css';
-
-/** With more columns the sentences go above the table, and with still more the table gives way to names. */
-const BESIDE_COLUMNS_MAX = 6;
-const COLUMNS_MAX = 24;
-/** Beyond this many columns the labels may take lines of their own, so the row of the read has no room. */
-const ROOMY_COLUMNS_MAX = 16;
 
 const nameOf = ({ name }: Tap): string => name ?? '(has left)';
 
@@ -106,26 +98,11 @@ export function Explanation({ round: { dag }, stack, taps }: ExplanationProps) {
     );
   }
   const [claim, reason] = ORDER_WORDS[orderOf(taps)];
-  const columnCount = columnCountOf(taps);
-  const hasRoom = columnCount <= COLUMNS_MAX;
-  const isRoomy = columnCount <= ROOMY_COLUMNS_MAX;
   return (
-    <section
-      aria-label="Why"
-      className={styles['why']}
-      data-wide={hasRoom && columnCount > BESIDE_COLUMNS_MAX}
-    >
-      {hasRoom ? (
-        <TapColumns taps={taps} labelOf={labelOf} isDetailed={isRoomy} />
-      ) : (
-        <TapNames taps={taps} labelOf={labelOf} />
-      )}
+    <section aria-label="Why" className={styles['why']}>
+      <TapVersions taps={taps} labelOf={labelOf} isDetailed />
       <p>
-        <b>{claim}</b>{' '}
-        <span>
-          {hasRoom ? reason : `Their vectors have ${columnCount} entries. A name opens its run.`}
-        </span>{' '}
-        <small>{withPrimes(legendOf(taps.map(({ version = {} }) => version)))}</small>
+        <b>{claim}</b> <span>{reason}</span>
       </p>
     </section>
   );

@@ -90,7 +90,7 @@ export const ORDER_WORDS: Readonly<Record<Order, readonly [claim: string, reason
   ],
   timestamps: [
     'At this level a write has a timestamp, and no vector.',
-    'The latest one replaces the others, whatever it had seen.',
+    'The latest one, with the largest number, replaces the others, whatever it had seen.',
   ],
   alone: [
     'Nobody else read this stock.',

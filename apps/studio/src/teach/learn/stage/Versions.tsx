@@ -29,7 +29,7 @@ export function Versions({ view }: { readonly view: VersionsView }) {
         view.isPair ? (
           <Pair view={view} />
         ) : (
-          <VersionPicture writes={view.writes} columns="none" />
+          <VersionPicture writes={view.writes} />
         )
       ) : (
         <>

@@ -1,7 +1,7 @@
-/** The panel: one step in three tabs, or two events compared. */
-import { FlaskConical, GitCompareArrows } from 'lucide-react';
+/** The reason, which opens from the headline: one step in three tabs, or two events compared. */
+import { FlaskConical, GitCompareArrows, X } from 'lucide-react';
 import { createContext, memo, type ReactNode, use } from 'react';
-import { Button } from '../../../base/ui/Button.tsx';
+import { Button, IconButton } from '../../../base/ui/Button.tsx';
 import { Tabs } from '../../../base/ui/Tabs.tsx';
 import type { Moves } from '../moves.ts';
 import type { Scene } from '../scene.ts';
@@ -15,27 +15,35 @@ import styles from './Panel.module.css';
 
 export type PanelTab = 'why' | 'keys' | 'run';
 
-interface PanelProps {
+interface ReasonProps {
   readonly run: SteppedRun;
   readonly scene: Scene;
   readonly moves: Moves;
-  /** Shown above Why. */
-  readonly preface: ReactNode;
   /** Shown below Why. */
-  readonly end: ReactNode;
+  readonly findings: ReactNode;
   readonly keys: readonly string[];
   /** `undefined`: Why, without tabs. */
   readonly tab: PanelTab | undefined;
   readonly onTab: (tab: PanelTab) => void;
   readonly onLab: () => void;
+  readonly onClose: () => void;
 }
 
-export function Panel({ run, scene, moves, keys, preface, end, tab, onTab, onLab }: PanelProps) {
+export function Reason({
+  run,
+  scene,
+  moves,
+  keys,
+  findings,
+  tab,
+  onTab,
+  onLab,
+  onClose,
+}: ReasonProps) {
   const why = (
     <>
-      {preface}
       <Why scene={scene} moves={moves} />
-      {end}
+      {findings}
     </>
   );
   const contents = {
@@ -46,12 +54,19 @@ export function Panel({ run, scene, moves, keys, preface, end, tab, onTab, onLab
   const onCompare = useStable(moves.startComparing);
   return (
     <aside
-      className={styles['panel']}
+      className={styles['reason']}
       aria-label="About this step"
       tabIndex={0}
       data-region
       data-testid="step-panel"
     >
+      {scene.anchor === undefined && (
+        <span className={styles['close']}>
+          <IconButton label="Close" shortcut="Escape" onPress={onClose}>
+            <X size={16} aria-hidden />
+          </IconButton>
+        </span>
+      )}
       {scene.anchor !== undefined ? (
         <PairPanel scene={scene} moves={moves} level={run.trace.consistency} />
       ) : tab === undefined ? (
@@ -96,11 +111,11 @@ const PanelTabs = memo(({ tab, onTab, onLab, keyCount, onCompare }: PanelTabsPro
       ]}
     />
     <div className={styles['end']}>
-      <Button onPress={onLab}>
+      <Button size="small" onPress={onLab}>
         <FlaskConical size={15} aria-hidden />
         Try it another way
       </Button>
-      <Button onPress={onCompare}>
+      <Button size="small" onPress={onCompare}>
         <GitCompareArrows size={15} aria-hidden />
         Compare with another step
       </Button>

@@ -1,21 +1,19 @@
-/** The states and labels of nodes and wires at a step. Pure. */
+/** The states and labels of nodes at a step. Pure. */
 import {
   type Call,
-  joinVersions,
   type Moment,
   type NodeRun,
   type NodeStatus,
   type RunView,
-  type VersionVector,
 } from '@stormglass/contract';
 import { type DagEdge, topNodeOf } from '@stormglass/core';
-import { namesText } from '../../../base/text/phrases.ts';
-import { durationText } from '../../../base/text/format-amount.ts';
-import { triesText, stackOf } from '../../../base/text/flow-texts.ts';
-import { callWord, statusWords } from '../../../base/text/status-words.ts';
-import { isCrash, type Scene } from '../scene.ts';
+import { namesText } from '../../base/text/phrases.ts';
+import { durationText } from '../../base/text/format-amount.ts';
+import { triesText, stackOf } from '../../base/text/flow-texts.ts';
+import { callWord, statusWords } from '../../base/text/status-words.ts';
+import { isCrash, type Scene } from './scene.ts';
 
-export interface NodeState {
+interface NodeState {
   readonly status: NodeStatus | 'suspended';
   readonly word: string;
   readonly detail: string;
@@ -65,17 +63,15 @@ export function lastAccessesOf({ timeline, followed = '', head }: Scene, { summa
   return last;
 }
 
-/** The version of the followed key that a trigger names, or else the one that its sender could know. */
-export function versionSentBy(
-  { record, index }: Moment,
-  { followed = '', threads }: Pick<Scene, 'followed' | 'threads'>,
-): VersionVector | undefined {
-  if (record.kind !== 'function.triggered') return undefined;
-  for (const named of [record.writes ?? {}, record.dependencies]) {
-    if (Object.hasOwn(named, followed)) return named[followed];
-  }
-  const known = (threads[index] ?? []).flatMap(({ version, isOwn }) =>
-    isOwn && version !== undefined ? [version] : [],
-  );
-  return known.length === 0 ? undefined : known.reduce(joinVersions);
+const isOfAnotherRun = ({ record, isOwn, causes }: Moment): boolean =>
+  record.kind === 'cache.update' || record.kind === 'storage.gossip'
+    ? causes.slice(0, 1).some(isOfAnotherRun)
+    : !isOwn && 'invocation' in record && record.invocation !== undefined;
+
+/** A remark on an unusual access, and else the empty text. */
+export function remarkOn({ record, causes, isDropped, isStale }: Moment): string {
+  if (isDropped) return 'dropped';
+  if (isStale) return 'stale';
+  const isRead = record.kind === 'cache.read' && record.rule !== 'session/own-write';
+  return isRead && causes.some(isOfAnotherRun) ? 'of another run' : '';
 }

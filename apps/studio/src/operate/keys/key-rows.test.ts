@@ -1,6 +1,6 @@
 import type { KeyHistory, KeyVersion, KeyWrite, VersionVector } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { cardsOf, holdersOf, lostUpdatesText } from './key-picture.ts';
+import { groupsOf, holdersOf, lostUpdatesText } from './key-rows.ts';
 
 const stored = (etag: string, version: VersionVector): KeyVersion => ({
   etag,
@@ -24,19 +24,35 @@ const history = (parts: Partial<KeyHistory>): KeyHistory => ({
   held: [],
   ...parts,
 });
-const shown = (parts: Partial<KeyHistory>) => cardsOf(history(parts)).map(({ preview }) => preview);
+const shown = (versions: KeyVersion[], writes: KeyWrite[] = []) =>
+  groupsOf(versions, writes).map((rows) => rows.map(({ preview }) => preview).join('|'));
 
-test('a version that was read or is stored has one card, even if its write is not listed', () => {
-  const read = { etag: 'a', version: { lww: 1 }, preview: 'a' };
-  const versions = [stored('c', { lww: 3 })];
-  const writes = [write('c', { lww: 3 }, read), write('b', { lww: 2 }, read)];
-  expect(shown({ versions, writes })).toEqual(['a', 'b', 'c']);
-  expect(shown({ versions })).toEqual(['c']);
+test('a write that lost against a later timestamp has a row, though it was never stored', () => {
+  const versions = [stored('b', { lww: 3 }), stored('a', { lww: 1 })];
+  const writes = [write('c', { lww: 2 }), write('b', { lww: 3 })];
+  expect(shown(versions, writes)).toEqual(['c', 'b', 'a']);
 });
 
-test('writes from before a compaction are left out, since they would look concurrent', () => {
-  const versions = [stored('b', { B: 1 }), stored('a', { A: 1 })];
-  expect(shown({ versions, writes: [write('b', { B: 1 }), write('a', { A: 1 })] })).toEqual(['b']);
+test('a sibling has one row, and shares a group only with rows that are all concurrent', () => {
+  const value = (preview: string, writer: string, version: VersionVector) => ({
+    ...{ preview, writer, version, timestamp: 1, bytes: 1 },
+  });
+  const [a, b, c] = [
+    value('a', 'A', { A: 1 }),
+    value('b', 'B', { B: 1 }),
+    value('c', 'A', { A: 2 }),
+  ];
+  const versions = [
+    { ...stored('c', { A: 2, B: 1 }), siblings: 2, values: [c, b] },
+    { ...stored('b', { A: 1, B: 1 }), siblings: 2, values: [a, b] },
+    stored('a', { A: 1 }),
+  ];
+  expect(shown(versions)).toEqual(['c', 'b|a']);
+});
+
+test('versions from before a compaction have no vector, since they would look concurrent', () => {
+  const groups = groupsOf([stored('b', { B: 1 }), stored('a', { A: 1 })], []);
+  expect(groups.flat().map(({ version }) => version)).toEqual([{ B: 1 }, undefined]);
 });
 
 test('many caches with one version share a row, and one that is behind has its own', () => {

@@ -1,0 +1,150 @@
+/** The run's DAG at the current step, in Step and in the Lab. A click on a node jumps to its call. */
+import { type Moment, type NodeRun, RunCursor } from '@stormglass/contract';
+import { type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
+import { useMemo, useState } from 'react';
+import { DagGraph } from '../../base/picture/DagGraph.tsx';
+import type { NodeLook } from '../../base/picture/NodeCard.tsx';
+import type { ShownDag } from '../../base/picture/use-drawing.ts';
+import { AccessVersions } from '../../base/run/marks/AccessVersions.tsx';
+import { ownOrEarlier } from '../../base/run/marks/committed-nodes.ts';
+import { Mark } from '../../base/run/marks/Mark.tsx';
+import { oneValueOf } from '../../base/run/marks/one-value.ts';
+import { StateMark } from '../../base/run/marks/StateMark.tsx';
+import { takesEdge } from '../../base/text/flow-texts.ts';
+import { deedOf } from './code/deeds.ts';
+import type { Moves } from './moves.ts';
+import { lastAccessesOf, nodeStateOf, remarkOn } from './node-states.ts';
+import { lettersOf, markOf, type Scene } from './scene.ts';
+import styles from './Step.module.css';
+
+interface NodesAtStepProps {
+  readonly dag: ShownDag;
+  readonly scene: Scene;
+  /** The event whose node is ringed; by default the one at the line. */
+  readonly lead?: Moment | undefined;
+  readonly moves: Moves;
+  /** The nodes that the runs before a retry have committed. */
+  readonly earlier?: ReadonlyMap<string, NodeRun>;
+}
+
+const ROWS_HEIGHT = 44;
+const RESULT_ROOM = 18;
+
+const nodeOf = ({ isOwn, record }: Moment) =>
+  isOwn && 'node' in record ? topNodeOf(record.node ?? '') : undefined;
+
+function Access({ access, scene }: { readonly access: Moment; readonly scene: Scene }) {
+  const { record } = access;
+  if (record.kind !== 'cache.read' && record.kind !== 'cache.write') return null;
+  const text = `${deedOf(access, true)} ${remarkOn(access)}`.trim();
+  return (
+    <>
+      <Mark kind={markOf(access) ?? 'hit'} size={12} />
+      <span title={text}>{text}</span>
+      <b>
+        <AccessVersions access={record} timeline={scene.timeline} />
+      </b>
+    </>
+  );
+}
+
+export function NodesAtStep({ dag, scene, lead, moves, earlier }: NodesAtStepProps) {
+  const { timeline, head, followed } = scene;
+  const [cursor] = useState(() => new RunCursor());
+  // Stepping back refolds from the start, so leave out key events, which do not affect a node's status.
+  const progress = useMemo(
+    () => timeline.moments.filter(({ isOwn, record }) => isOwn && !('key' in record)),
+    [timeline],
+  );
+  const view = useMemo(
+    () => cursor.seek(progress.filter(({ step }) => step <= head.step).map(({ record }) => record)),
+    [cursor, progress, head.step],
+  );
+  const { attempt = 1, segment = 1 } = view.summary ?? {};
+  // A list has calls on further workers, which begin after the node's own.
+  const callOf = (id: string) =>
+    timeline.calls.find((call) => call.attempt === attempt && call.node === id);
+  const triggers = new Map(
+    progress.flatMap(({ record, step }) => {
+      if (record.kind !== 'function.triggered' || step > head.step) return [];
+      const behind = segment - (record.segment ?? 1);
+      const isKept = behind > 0 || (behind === 0 && record.attempt === attempt);
+      return isKept ? [[`${record.from} ${record.to}`, record]] : [];
+    }),
+  );
+  const accesses = lastAccessesOf(scene, view);
+  const current = nodeOf(lead ?? head);
+  const nodeLook = ({ id }: DagNode): NodeLook => {
+    const run = ownOrEarlier(view.nodes.get(id), earlier?.get(id));
+    const inputs = dag.edges.filter(({ to }) => to === id);
+    const { status, word, detail } = nodeStateOf(
+      run,
+      callOf(id),
+      inputs,
+      head,
+      view.summary?.waitsAt,
+    );
+    const isCommitted = run !== view.nodes.get(id) && status === 'succeeded';
+    const state = isCommitted ? 'committed earlier' : `${word} ${detail}`.trim();
+    const access = accesses.get(id);
+    const isIdle = status === 'waiting' || status === 'skipped';
+    const result = run?.result && `→ ${oneValueOf(run.result, { room: RESULT_ROOM }).text}`;
+    const letters = lettersOf(scene).filter(([, moment]) => nodeOf(moment) === id);
+    return {
+      testId: `step-node-${id}`,
+      tone: status === 'failed' ? 'bad' : isIdle ? 'off' : undefined,
+      time: !isIdle && run?.worker,
+      badge: letters.length > 0 && <b>{letters.map(([letter]) => letter).join(' ')}</b>,
+      mark: (
+        <>
+          {access ? (
+            <Mark kind={markOf(access) ?? 'hit'} isSpoken />
+          ) : (
+            <StateMark status={status} />
+          )}
+          <span className="visually-hidden">{state}</span>
+        </>
+      ),
+      rows: (
+        <div className={styles['nodeRows']}>
+          <p>
+            <StateMark status={status} />
+            <span title={state}>
+              {state}
+              {attempt > 1 && `, attempt ${attempt}`}
+            </span>
+          </p>
+          <p>
+            {access ? (
+              <Access access={access} scene={scene} />
+            ) : (
+              <span title={run?.result}>{result}</span>
+            )}
+          </p>
+        </div>
+      ),
+    };
+  };
+  const wireLook = ({ from, to }: DagEdge, index: number) => {
+    const trigger = triggers.get(`${from} ${to}`);
+    return { isUntaken: trigger === undefined || !takesEdge(trigger, index) };
+  };
+  const goToNode = (id: string, isShifted: boolean) => {
+    const moments = callOf(id)?.moments;
+    if (moments !== undefined)
+      moves.select(moments.findLast(({ key }) => key === followed) ?? moments[0], isShifted);
+  };
+  return (
+    <div className={styles['nodes']}>
+      <DagGraph
+        dag={dag}
+        label="The nodes at this step"
+        rowsHeight={ROWS_HEIGHT}
+        nodeLook={nodeLook}
+        wireLook={wireLook}
+        selected={current}
+        onPress={goToNode}
+      />
+    </div>
+  );
+}

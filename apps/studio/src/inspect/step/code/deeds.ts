@@ -1,0 +1,73 @@
+/** A function's deed in one event, in the few words of a tag beside its line or on a track. Pure. */
+import type { Moment, ReadRecord } from '@stormglass/contract';
+import { accessPreview } from '../../../base/run/marks/read-outcome.ts';
+import { countText } from '../../../base/text/format-amount.ts';
+import { shortValue } from '../../../base/text/short-value.ts';
+
+const WRITE_VERBS = {
+  put: ['puts', 'put'],
+  merge: ['merges', 'merged'],
+  delete: ['deletes', 'deleted'],
+} as const;
+
+const VALUE_LENGTH_MAX = 14;
+const KINDS = new Map([
+  ['[', 'a list'],
+  ['{', 'an object'],
+  ['"', 'a text'],
+]);
+
+function brief(preview: string | undefined): string | undefined {
+  const text = preview && shortValue(preview);
+  return text && text.length > VALUE_LENGTH_MAX ? (KINDS.get(text.charAt(0)) ?? text) : text;
+}
+
+/** Whether the preview is what the function got: of siblings, `get` returns one, and prefers the run's own. */
+export const showsReturned = ({ siblings, allSiblings, held }: ReadRecord): boolean =>
+  siblings === 1 ||
+  (siblings > 1 && allSiblings !== true && held.every(({ source }) => source !== 'own-write'));
+
+export const gotText = (read: ReadRecord): string | undefined =>
+  showsReturned(read)
+    ? brief(read.preview)
+    : read.siblings === 0
+      ? 'nothing'
+      : `${read.siblings} values`;
+
+const DEEDS = new Set([
+  'cache.read',
+  'cache.write',
+  'keys.listed',
+  'message.sent',
+  'fetch.finished',
+  'function.finished',
+]);
+
+export const isDeed = ({ record }: Moment): boolean => DEEDS.has(record.kind);
+
+/** `gets 4855`, and `got 4855` once it is past. `undefined` for an event that is no deed of a function. */
+export function deedOf({ record }: Moment, isPast = false): string | undefined {
+  const say = ([now, past]: readonly [string, string], what: string | undefined = '') =>
+    `${isPast ? past : now} ${what}`.trim();
+  switch (record.kind) {
+    case 'cache.read':
+      return say(['gets', 'got'], gotText(record));
+    case 'cache.write':
+      return say(
+        WRITE_VERBS[record.operation],
+        record.operation === 'delete' ? '' : brief(accessPreview(record)),
+      );
+    case 'keys.listed':
+      return say(['lists', 'listed'], countText(record.count, 'key'));
+    case 'message.sent':
+      return say(['sends', 'sent'], 'a message');
+    case 'fetch.finished':
+      return `${record.method} ${record.status ?? record.error}`;
+    case 'function.finished':
+      return record.status === 'succeeded'
+        ? say(['returns', 'returned'], brief(record.result))
+        : say(['fails', 'failed']);
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,124 @@
+/** Two runs side by side: their calls and commits of one key in one order, and a sentence for each. Pure. */
+import {
+  coversVersion,
+  type InvocationTrace,
+  type Moment,
+  type Timeline,
+} from '@stormglass/contract';
+import { deedOf } from './code/deeds.ts';
+
+export type Letter = 'A' | 'B';
+
+export interface Side {
+  readonly letter: Letter;
+  readonly trace: InvocationTrace;
+  readonly timeline: Timeline;
+}
+
+export interface Stop {
+  readonly side: Side;
+  readonly moment: Moment;
+}
+
+/** Microseconds on a clock that both runs share, also across a restart. */
+export const timeOf = ({ trace }: Side, { record, movedUs }: Moment): number =>
+  (Date.parse(trace.clusterStartedAt ?? '') || 0) * 1_000 + record.at + movedUs;
+
+const isOf = (kind: Moment['record']['kind']) => (moment: Moment) =>
+  moment.isOwn && moment.record.kind === kind;
+
+/** The followed key. Unless both runs write it, also the keys that one reads and the other writes. */
+function keysOf([a, b]: readonly [Side, Side], followed: string): ReadonlySet<string | undefined> {
+  const keysIn = ({ timeline }: Side, kind: Moment['record']['kind']) =>
+    new Set(timeline.moments.filter(isOf(kind)).map(({ key }) => key));
+  const [ofA, ofB] = [keysIn(a, 'cache.write'), keysIn(b, 'cache.write')];
+  if (ofA.has(followed) && ofB.has(followed)) return new Set([followed]);
+  const crossed = [
+    keysIn(a, 'cache.read').intersection(ofB),
+    keysIn(b, 'cache.read').intersection(ofA),
+  ];
+  return new Set([followed, ...crossed.flatMap((keys) => [...keys])]);
+}
+
+export function stopsOf(sides: readonly [Side, Side], followed: string): readonly Stop[] {
+  const keys = keysOf(sides, followed);
+  return sides
+    .flatMap((side) =>
+      side.timeline.steps.flatMap((step) => {
+        const own = step.filter(
+          ({ isOwn, record }) => isOwn && 'key' in record && keys.has(record.key),
+        );
+        // One commit of several keys is one stop.
+        const moments = own.some(isOf('storage.merged')) ? own.slice(0, 1) : own;
+        return moments.map((moment) => ({ side, moment }));
+      }),
+    )
+    .toSorted((a, b) => timeOf(a.side, a.moment) - timeOf(b.side, b.moment));
+}
+
+/** A run's last read or write of the key among these stops, in the attempt that it is in. */
+export function lastOf(
+  stops: readonly Stop[],
+  side: Side,
+  kind: 'cache.read' | 'cache.write' | 'storage.merged',
+  key: string | undefined,
+): Moment | undefined {
+  const own = stops.flatMap((stop) => (stop.side === side ? stop.moment : []));
+  const start = side.timeline.breaks.findLast(
+    (one) => isOf('invocation.started')(one) && one.index < (own.at(-1)?.index ?? 0),
+  );
+  return own.findLast(
+    (one) =>
+      isOf(kind)(one) && (key === undefined || one.key === key) && one.index > (start?.index ?? -1),
+  );
+}
+
+/** Whether the read lacks the write. */
+export const hasMissed = (read: Moment | undefined, write: Moment | undefined): boolean =>
+  read?.version !== undefined &&
+  write?.version !== undefined &&
+  !coversVersion(read.version, write.version);
+
+/** `gets 4855`, `commits`. */
+export function stopText({ moment }: Stop, isLost: boolean): string {
+  if (moment.record.kind === 'commit.refused') return 'is refused';
+  return deedOf(moment) ?? (isLost ? 'commits: lost update' : 'commits');
+}
+
+export type LetterSentence = readonly (
+  | string
+  | { readonly letter: Letter }
+  | { readonly key: string }
+)[];
+
+/** @param past the stops up to the one that the sentence is about */
+export function stopSentence(past: readonly Stop[], other: Side, isLost: boolean): LetterSentence {
+  const stop = past.at(-1);
+  if (stop === undefined) return [];
+  const { side, moment } = stop;
+  const { record, key } = moment;
+  const [who, whom] = [{ letter: side.letter }, { letter: other.letter }];
+  if (record.kind === 'commit.refused') return ['The store refuses the commit of ', who, '.'];
+  if (record.kind !== 'cache.read' && record.kind !== 'cache.write')
+    return isLost ? [who, ' commits. One of the two updates is lost.'] : [who, ' commits.'];
+  const deed = deedOf(moment);
+  const [write, same] = [
+    lastOf(past, other, 'cache.write', key),
+    lastOf(past, other, record.kind, key),
+  ];
+  const isSame =
+    same &&
+    'preview' in same.record &&
+    same.record.preview === record.preview &&
+    deedOf(same) === deed;
+  const hasOtherKeys = past.some((one) => one.moment.key !== undefined && one.moment.key !== key);
+  const where = hasOtherKeys
+    ? [record.kind === 'cache.read' ? ' from ' : ' in ', { key: record.key }]
+    : [];
+  const said = [who, ` ${deed}`, ...where, isSame ? ' too.' : '.'];
+  if (write?.record.kind !== 'cache.write') return said;
+  const { operation } = write.record;
+  const read = lastOf(past, side, 'cache.read', key);
+  if (hasMissed(read, write)) return [...said, ` It has not seen the ${operation} of `, whom, '.'];
+  return read === moment ? [...said, ` It has seen the ${operation} of `, whom, '.'] : said;
+}

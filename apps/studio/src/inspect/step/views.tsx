@@ -1,0 +1,173 @@
+/** The two forms of Step: one run with its DAG beside its code, and two runs side by side. */
+import type { Moment, NodeRun } from '@stormglass/contract';
+import { must, topNodeOf } from '@stormglass/core';
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import { listedRunAddress } from '../../base/address/addresses.ts';
+import { sentenceText } from '../../base/text/event-sentence.ts';
+import { shortId } from '../../base/text/run-texts.ts';
+import { IconButton } from '../../base/ui/Button.tsx';
+import type { Branches } from './branches.ts';
+import { type CallView, callViewOf, nodeAt } from './code/call-view.ts';
+import { CodePane } from './code/CodePane.tsx';
+import { deedOf } from './code/deeds.ts';
+import { Outline } from './code/Outline.tsx';
+import type { Moves } from './moves.ts';
+import { NodesAtStep } from './NodesAtStep.tsx';
+import { isConflict, markOf, type Scene } from './scene.ts';
+import { stepSentence } from './step-sentence.ts';
+import { Tracks } from './Tracks.tsx';
+import { type Letter, type Side, type Stop, stopText, timeOf } from './two-runs.ts';
+import type { Graph, SteppedRun } from './use-stepped-run.ts';
+import styles from './Step.module.css';
+
+export const RunLetter = ({ letter }: { readonly letter: Letter }) => (
+  <span className={styles['letter']} data-letter={letter}>
+    {letter}
+  </span>
+);
+
+function functionOf({ nodes, functions }: Graph, call: CallView) {
+  const name = nodes.find(({ id }) => id === call.node)?.function ?? call.function;
+  return functions.find((one) => one.name === name);
+}
+
+interface OneRunProps {
+  readonly graph: Graph;
+  readonly scene: Scene;
+  readonly moves: Moves;
+}
+
+export function PanesOfOne(
+  props: OneRunProps & {
+    readonly hasCode: boolean;
+    readonly earlier: ReadonlyMap<string, NodeRun>;
+  },
+) {
+  const { graph, scene, moves, hasCode, earlier } = props;
+  const { timeline, head } = scene;
+  const node = hasCode ? nodeAt(timeline, head) : undefined;
+  const call = node && callViewOf(timeline, node, ({ step }) => step <= head.step, head);
+  return (
+    <>
+      {(graph.nodes.length > 1 || !call) && (
+        <NodesAtStep dag={graph} {...{ scene, moves, earlier }} />
+      )}
+      {call && <CodePane call={call} ran={functionOf(graph, call)} head={head} isCurrent />}
+    </>
+  );
+}
+
+/** The calls and commits of the followed key have words, and the other steps are dots. */
+export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }) {
+  const { graph, scene, moves, branches } = props;
+  const { timeline, head, followed } = scene;
+  const stopAt = (index: number) => {
+    const moment = index === head.step ? head : moves.leadAt(index);
+    const { record, isOwn, key } = moment;
+    const node = isOwn && 'node' in record ? topNodeOf(record.node ?? '') : '';
+    const isCommit = record.kind === 'storage.merged';
+    const isBad = isConflict(timeline, moment);
+    const isNamed = isOwn && (key === followed || isBad);
+    return {
+      track: branches.trackOf.get(node) ?? 0,
+      text: isNamed ? (isCommit ? 'commits' : deedOf(moment)) : undefined,
+      title: sentenceText(stepSentence(timeline, moment, followed, graph.edges)),
+      mark: markOnTrack(moment),
+      isBad,
+    };
+  };
+  return (
+    <Tracks
+      labels={branches.names.map((name) => (
+        <span key={name} className="ellipsis" title={name}>
+          {name}
+        </span>
+      ))}
+      count={timeline.steps.length}
+      stopAt={stopAt}
+      current={head.step}
+      onSelect={(index, isShifted) => moves.select(moves.leadAt(index), isShifted)}
+    />
+  );
+}
+
+function markOnTrack(moment: Moment) {
+  const { kind } = moment.record;
+  if (kind === 'storage.merged') return 'write';
+  return kind === 'cache.write' ? 'uncommitted' : markOf(moment);
+}
+
+interface PaneOfSideProps {
+  readonly side: Side;
+  readonly run: SteppedRun;
+  readonly stops: readonly Stop[];
+  readonly now: Stop;
+  readonly onClose: () => void;
+}
+
+export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }: PaneOfSideProps) {
+  const nowUs = timeOf(now.side, now.moment);
+  const isPast = (moment: Moment) =>
+    side === now.side ? moment.step <= now.moment.step : timeOf(side, moment) <= nowUs;
+  const own = stops.flatMap(({ moment, ...stop }) =>
+    stop.side === side && 'node' in moment.record ? moment : [],
+  );
+  const at = own.findLast(isPast) ?? own[0] ?? side.timeline.moments.at(-1) ?? now.moment;
+  const call = callViewOf(side.timeline, nodeAt(side.timeline, at) ?? '', isPast, now.moment);
+  const name = `run ${shortId(side.trace.invocation)}`;
+  const link: ReactNode = status ? <Link href={listedRunAddress(status)}>{name}</Link> : name;
+  return (
+    <CodePane
+      call={call}
+      ran={functionOf(graph, call)}
+      head={now.moment}
+      isCurrent={side === now.side}
+      letter={<RunLetter letter={side.letter} />}
+      run={
+        <>
+          {' '}
+          <span>· {link}</span>
+        </>
+      }
+    >
+      <Outline dag={graph} node={call.node} />
+      {side.letter === 'A' && (
+        <IconButton label="Close this run" onPress={onClose}>
+          <X size={15} aria-hidden />
+        </IconButton>
+      )}
+    </CodePane>
+  );
+}
+
+interface TracksOfTwoProps {
+  readonly stops: readonly Stop[];
+  readonly current: number;
+  /** The commit that loses an update. */
+  readonly lost: Stop | undefined;
+  readonly onSelect: (index: number) => void;
+}
+
+export function TracksOfTwo({ stops, current, lost, onSelect }: TracksOfTwoProps) {
+  const drawn = stops.map((stop) => {
+    const text = stopText(stop, stop === lost);
+    return {
+      track: Number(stop.side.letter === 'B'),
+      text,
+      title: `${stop.side.letter} ${text} ${stop.moment.key ?? ''}`,
+      mark: stop === lost ? ('lost' as const) : markOnTrack(stop.moment),
+      isBad: stop === lost,
+    };
+  });
+  return (
+    <Tracks
+      labels={[<RunLetter key="A" letter="A" />, <RunLetter key="B" letter="B" />]}
+      count={stops.length}
+      stopAt={(index) => must(drawn[index], 'a stop')}
+      current={current}
+      onSelect={onSelect}
+    />
+  );
+}

@@ -1,0 +1,124 @@
+/** The table of a key's versions, and the places that hold it. A row opens its stored version. */
+import type { KeyHistory, KeyVersion } from '@stormglass/contract';
+import { Link } from 'wouter';
+import { keyAddress, whyAddress } from '../../base/address/addresses.ts';
+import { changeQuery } from '../../base/address/use-address-query.ts';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { VersionColumns, type VersionRow } from '../../base/clock-glyph/VersionColumns.tsx';
+import { countText } from '../../base/text/format-amount.ts';
+import { shortValue } from '../../base/text/short-value.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import { holdersOf, type KeyRow } from './key-rows.ts';
+import { MomentLink } from './MomentLink.tsx';
+import page from '../../base/page/Page.module.css';
+import styles from './Keys.module.css';
+
+function Reads({ entry }: { readonly entry: KeyVersion | undefined }) {
+  const stale = entry?.reads.filter((read) => read.stale).length ?? 0;
+  if (entry === undefined || entry.reads.length === 0) return null;
+  return (
+    <>
+      {countText(entry.reads.length, 'read')}{' '}
+      {stale > 0 && (
+        <span className={page['badge']} data-tone="warning">
+          {stale} stale
+        </span>
+      )}
+    </>
+  );
+}
+
+interface KeyVersionsProps {
+  readonly name: string;
+  /** Newest first. The rows of one group are concurrent. */
+  readonly groups: readonly (readonly KeyRow[])[];
+  readonly chosen: KeyVersion | undefined;
+}
+
+export function KeyVersions({ name, groups, chosen }: KeyVersionsProps) {
+  const backend = useBackend();
+  const rowOf = (row: KeyRow): VersionRow => {
+    const { entry, preview, at, by, write } = row;
+    const text = entry?.siblings === 0 ? 'deleted' : shortValue(preview ?? '…');
+    const open = () => changeQuery({ version: entry?.etag, run: undefined });
+    return {
+      version: row.version,
+      writer: row.writer,
+      isSelected: entry !== undefined && entry === chosen,
+      value:
+        entry === undefined ? (
+          <del title="A later timestamp was stored already">{text}</del>
+        ) : (
+          <button type="button" className={styles['open']} title={preview} onClick={open}>
+            {text}
+          </button>
+        ),
+      name:
+        write?.read &&
+        `read ${write.read.etag === undefined ? 'none' : shortValue(write.read.preview ?? 'it')}`,
+      note: write?.lostUpdate && write.invocation && (
+        <Link href={whyAddress(write.invocation, name)} className={styles['missed'] ?? ''}>
+          Lost update
+        </Link>
+      ),
+      cells: [
+        by?.invocation !== undefined && (
+          <MomentLink key="by" name={name} moment={{ ...by, invocation: by.invocation }} isShort />
+        ),
+        <Reads key="reads" entry={entry} />,
+        timeText(at, nowOf(backend)),
+      ],
+    };
+  };
+  return (
+    <VersionColumns
+      title={`Versions of ${name}`}
+      isWide
+      isNewestFirst
+      extra={{ title: '', columns: ['By', 'Got by', 'At'] }}
+      groups={groups.map((rows) => ({
+        rows: rows.map(rowOf),
+        ...(rows.length > 1 && {
+          order: 'concurrent',
+          caption: (
+            <>
+              <b>Concurrent.</b> Each is ahead in one column, so{' '}
+              {rows.length > 2 ? 'none saw the others' : 'neither saw the other'}.
+            </>
+          ),
+        }),
+      }))}
+    />
+  );
+}
+
+export function KeyHolders({ history }: { readonly history: KeyHistory }) {
+  const { key, silent = [] } = history;
+  const holders = holdersOf(history);
+  if (holders.length + silent.length === 0) return null;
+  return (
+    <section className={styles['box']} aria-label="Who holds which">
+      <h3 className={page['heading']}>Who holds which</h3>
+      {holders.map(({ name, entry, etag, state, isBehind }) => (
+        <p key={name} className={styles['holder']}>
+          <b>{name}</b>
+          <code className="ellipsis" title={entry?.preview}>
+            {(entry?.siblings ?? 0) > 1
+              ? `${entry?.siblings} values`
+              : entry?.preview && shortValue(entry.preview)}
+          </code>
+          <Link href={keyAddress(key, etag)} replace data-behind={isBehind || undefined}>
+            {state}
+          </Link>
+        </p>
+      ))}
+      {silent.length > 0 ? (
+        <p className={page['quiet']}>Too busy to answer: {silent.join(', ')}.</p>
+      ) : (
+        holders.every(({ isStore }) => isStore) && (
+          <p className={page['quiet']}>No cache holds it.</p>
+        )
+      )}
+    </section>
+  );
+}
