@@ -487,3 +487,30 @@ testRecordedEngine(
   14,
   isFormat14('imya8ts3u9bt4x-m2', 'imya8ttxafymcr-m2', ['imya8toqb0oauf-m2', 'imya8tr7rqregu-m1']),
 );
+
+// At the kill, `asks` had a POST under way, and two runs of `commits` had called `cloud.commit()`. The
+// service's host had just been taken off the list, so a request that is sent anew is refused.
+async function isFormat15(api: ApiDriver): Promise<void> {
+  const runOf = async (name: string): Promise<string> =>
+    (await read(api, `invocations?function=${name}`)).invocations.at(-1).invocation;
+  const accesses = (await api.trace(await runOf('lines'))).filter(
+    ({ kind }) => kind === 'cache.read' || kind === 'cache.write',
+  );
+  expect(accesses).toMatchObject([{ line: 2 }, { line: 3 }]);
+
+  const asks = await runOf('asks');
+  expect(await api.awaitInvocation(asks)).toMatchObject({ result: 'host-not-allowed' });
+  expect(await api.trace(asks)).toContainEqual(
+    expect.objectContaining({ method: 'POST', error: 'interrupted' }),
+  );
+  const broken = { type: expect.stringContaining('stream-broken') };
+  expect(await api.awaitInvocation(await runOf('commits'))).toMatchObject({ error: broken });
+  const key = { 'idempotency-key': 'once' };
+  expect(
+    (await api.http.send('POST', '/api/v1/functions/commits/invocations', {}, key)).body,
+  ).toMatchObject(broken);
+  expect((await api.key('taken')).value).toBe(2);
+}
+
+testRecorded('format 15: lines, intents and provisional answers', 15, isFormat15);
+testRecordedEngine('format 15: the same in an engine', 15, isFormat15);

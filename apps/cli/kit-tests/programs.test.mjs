@@ -12,10 +12,12 @@ const SECRETS = {
 };
 const ADD = 'export default (k, cloud) => cloud.update(k, (n = 0) => n + 1)';
 const FLUSH = 'export default (cloud) => cloud.flush()';
+const COMMIT = 'export default (cloud) => cloud.commit()';
 const DEEP = "export default (n, cloud) => (n > 0 ? cloud.invoke('deep', { n: n - 1 }) : 'bottom')";
 const CALLEES = {
   add: ({ k }, cloud) => cloud.update(k, (n = 0) => n + 1),
   flush: (_, cloud) => cloud.flush(),
+  commit: (_, cloud) => cloud.commit(),
   deep: ({ n }, cloud) => (n > 0 ? cloud.invoke('deep', { n: n - 1 }) : 'bottom'),
 };
 const ADDED = 'await cloud.update(k, (n = 0) => n + 1);';
@@ -48,6 +50,10 @@ const PROGRAMS = [
   ["return cloud.update(k, async () => (await cloud.put(k + '2', 7), 1))", 1],
   ["await Promise.all([1, 2, 3].map(() => cloud.invoke('add', { k }))); return cloud.get(k)", 3],
   ['await cloud.flush()', fails('not-serializable'), 'serializable'],
+  [`${ADDED} await cloud.commit(); return cloud.update(k, (n) => n + 1)`, 2, 'serializable'],
+  [`${ADDED} await cloud.commit(); ${FLUSHED} return cloud.get(k)`, 1],
+  [`${FLUSHED} await cloud.commit(); return cloud.update(k, (n) => n + 1)`, 2],
+  ["await cloud.invoke('commit')", fails('commit-not-allowed')],
   ['await cloud.list(k)', fails('not-serializable'), 'serializable'],
   [startIn(3 * 365), fails('invalid-request')],
   [`return typeof (${startIn(300)})`, 'string'],
@@ -88,7 +94,7 @@ const PROGRAMS = [
 }));
 
 const sources = new Map([
-  ...Object.entries({ add: ADD, flush: FLUSH, deep: DEEP }),
+  ...Object.entries({ add: ADD, flush: FLUSH, commit: COMMIT, deep: DEEP }),
   ...PROGRAMS.map(({ name, source }) => [name, source]),
 ]);
 const given = { secrets: SECRETS, keys: { counted: lattice.counter(3) } };

@@ -66,6 +66,12 @@ interface Cloud {
    */
   flush(): Promise<void>;
   /**
+   * Validates and commits all that the run has done so far, and frees its locks. After that the run
+   * never runs again. Only for a function that is called alone, or the only sink of a DAG.
+   * @example await cloud.commit()
+   */
+  commit(): Promise<void>;
+  /**
    * Makers of values that join by themselves.
    * @example await cloud.merge('likes', cloud.lattice.counter(1))
    */

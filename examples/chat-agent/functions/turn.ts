@@ -15,6 +15,8 @@ import { actionOf } from '../lib/tools.ts';
 
 const TEXT_MAX = 4_000;
 const MODEL_CALLS_MAX = 8;
+const MESSAGES_PER_DAY = 2_000;
+const DAY_MS = 86_400_000;
 
 // No generator itself, so that it can still refuse with a status.
 export default async function turn(
@@ -32,8 +34,10 @@ export default async function turn(
       `A message has an id of 32 hex digits, and a text of up to ${TEXT_MAX} characters.`,
     );
 
-  // A limit is no lock. After an update, the request to the model locks the key until the commit, so a
-  // conflict comes before the first token and breaks no stream.
+  if (isValid && !(await takeFromBudget(cloud)))
+    return refusal(403, 'The assistant has answered all that it may today. Come back tomorrow.');
+
+  // A limit is no lock. This update locks the conversation for the turn, so no conflict breaks its stream.
   const saved = await cloud.update<Conversation>(chatKey(chat), (now = EMPTY) => now);
   const messages = [...saved.messages];
   if (isValid && !messages.some((message) => message.role === 'user' && message.id === id)) {
@@ -45,6 +49,14 @@ export default async function turn(
     messages.push({ role: 'user', content: text, id });
   }
   return toTheEnd(answer(cloud, chat, { ...saved, messages }));
+}
+
+/** All conversations share the budget. The commit frees its key, or they would stream one after another. */
+async function takeFromBudget(cloud: Cloud) {
+  const key = `budget/${new Date().toISOString().slice(0, 10)}`;
+  const used = await cloud.update<number>(key, (count = 0) => count + 1, { ttlMs: 2 * DAY_MS });
+  await cloud.commit();
+  return used <= MESSAGES_PER_DAY;
 }
 
 /** Calls the model and its tools, until the model has answered or a person must approve. */

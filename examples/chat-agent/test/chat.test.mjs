@@ -44,6 +44,18 @@ test('an answer comes in tokens, and a repeated message is not answered again', 
   assert.deepEqual([await roles(), asked.length], ['user assistant', 1]);
 });
 
+test("each message counts against the day's budget, also if its turn breaks", async () => {
+  const { app, say, asked } = await openChat(() => {
+    throw new Error('The model is down.');
+  });
+  const key = `budget/${new Date(app.now).toISOString().slice(0, 10)}`;
+  await app.put(key, 1_999);
+  assert.equal((await say('Hello')).status, 'failed');
+  assert.equal(await app.get(key), 2_000);
+  const before = asked.length;
+  assert.deepEqual([(await say('Hello')).result.statusCode, asked.length], [403, before]);
+});
+
 test('a harmless tool runs at once, and so does the refusal of wrong arguments', async () => {
   const { say, roles, saved, lastText } = await openChat();
   await say('What does tea cost?');

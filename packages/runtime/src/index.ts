@@ -19,7 +19,8 @@ export {
 } from './cluster/server-roles.ts';
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
-export { FLUSH_NOT_SERIALIZABLE, LIST_NOT_SERIALIZABLE } from './executor/cloud/cloud-api.ts';
+export { LIST_NOT_SERIALIZABLE } from './executor/cloud/cloud-api.ts';
+export { FLUSH_NOT_SERIALIZABLE } from './executor/cloud/flushes.ts';
 export { tooDeep } from './executor/nested/invokes.ts';
 export { stillSideBySide, updatedAfterFlush } from './scheduler/life-cycle/lost-validations.ts';
 export { Executor } from './executor/executor.ts';
@@ -310,3 +311,4 @@ export type {
 export type { KeyState } from './gateway/watched-keys.ts';
 export type { ChunkListener, OpenResponse } from './ports/fetch-service.ts';
 export type { SentChunk } from './protocol/values/outbound.ts';
+export { NOT_THE_SINK } from './executor/cloud/call-commits.ts';

@@ -15,7 +15,8 @@ export const fetchFinished = z.object({
   status: z.number().optional(),
   /**
    * In place of `status`: the `code` of the `TypeError`, `aborted` if the function's signal ended the
-   * request, or `unanswered` if the function ended first.
+   * request, `unanswered` if the function ended first, or `interrupted` if an earlier attempt has sent it and a
+   * fault has left its outcome unknown.
    */
   error: z.string().optional(),
   /** The size of the response's body. */

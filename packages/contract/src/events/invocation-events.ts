@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { allLevels } from '@stormglass/core';
-import { ofInvocation, segment } from './envelope.ts';
+import { ofNode, ofInvocation, segment } from './envelope.ts';
 import { openWait } from '../values/open-wait.ts';
 import { versionVector } from '../values/version-vector.ts';
 
@@ -39,6 +39,16 @@ export const commitRefused = z.object({
   found: versionVector,
   /** The key has another version, a write of it is under way, or another run has locked it. */
   because: z.enum(['changed', 'prepared', 'locked']),
+});
+
+/** `cloud.commit()` has made the run's writes so far durable. The run goes on, and never runs again. */
+export const invocationCommitted = z.object({
+  kind: z.literal('invocation.committed'),
+  ...ofNode,
+  /** How many keys it has written. */
+  writes: z.number(),
+  /** How many starts, resumes and cancellations it has asked for. */
+  starts: z.number(),
 });
 
 /** The segment has committed its checkpoint. */

@@ -21,6 +21,7 @@ import {
 } from './function-events.ts';
 import {
   commitRefused,
+  invocationCommitted,
   invocationFinished,
   invocationResumed,
   invocationStarted,
@@ -42,6 +43,7 @@ const runtimeEvents = [
   commitRefused,
   invocationSuspended,
   invocationResumed,
+  invocationCommitted,
   invocationFinished,
   functionStarted,
   functionFinished,

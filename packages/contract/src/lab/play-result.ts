@@ -55,6 +55,8 @@ export const labAccess = z.object({
   seq: z.number().optional(),
   /** For a write: the step of the `cloud.flush` or checkpoint that committed it before its run ended. */
   flushedStep: z.number().optional(),
+  /** The step of the first `cloud.commit()` that has followed it. */
+  commitStep: z.number().optional(),
   /** A write that a failed call has taken back, or a read of such a write. */
   isDropped: z.literal(true).optional(),
 });

@@ -53,6 +53,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     An endpoint may say `async` and `rollbackOn4xx`, and the end of its run that its writes are `dropped`.
  *     `traffic` counts the failed runs that are `settled`.
  *     `traffic` has `refused` calls, the reads of its `caches`, and a `sample` of runs.
+ *     `invocation.committed`. A request may be `interrupted`.
  */
 export const CONTRACT_VERSION = 21;
 
@@ -94,6 +95,7 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'commit.refused': 18,
   'invocation.suspended': 19,
   'invocation.resumed': 19,
+  'invocation.committed': 21,
 };
 
 /** The version that added the event's kind, its `change`, its level, or the newest of its actions. */

@@ -65,6 +65,7 @@ function trackOf({ record }: Moment): string | undefined {
     case 'storage.gossip':
     case 'commit.refused':
     case 'invocation.started':
+    case 'invocation.committed':
     case 'invocation.suspended':
     case 'invocation.resumed':
     case 'invocation.finished':

@@ -184,6 +184,12 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     found: fc.constant({}),
     because: fc.constant('locked'),
   }),
+  'invocation.committed': fc.record({
+    kind: fc.constant('invocation.committed'),
+    ...ofNode,
+    writes: amount,
+    starts: amount,
+  }),
   'keys.listed': fc.record({
     kind: fc.constant('keys.listed'),
     ...ofNode,
@@ -257,6 +263,7 @@ test('[VW2] a record that changes nothing returns the same view, and nothing is 
     'message.received',
     'fetch.finished',
     'commit.refused',
+    'invocation.committed',
     'keys.listed',
     'log',
     'events.omitted',

@@ -15,10 +15,14 @@ import {
   withAllBehind,
 } from '@stormglass/core';
 import { type Given, type GivenOutcomes, parseKeptGiven } from '@stormglass/runtime';
+import * as z from 'zod';
+import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { hasRunFailed, type RunRecord } from '../protocol/run-record.ts';
 
 type DagShape = Pick<Dag, 'nodes' | 'edges'>;
+
+const afterCommit = z.object({ hasCommitted: z.literal(true) });
 
 const MARKS = { isNew: true, isMock: true } as const;
 const SKIPPED = { status: 'skipped', ...MARKS } as const;
@@ -89,6 +93,8 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     given,
     related,
     isRolledBack: end?.error?.type === 'rolled-back',
+    ...(run.outputField === 'error' &&
+      afterCommit.safeParse(jsonOrNothing(run.output.join(''))).success && { hasCommitted: true }),
   };
 }
 
@@ -135,10 +141,15 @@ export function givenOfRerun(
 }
 
 /** The waits that were open begin anew. The new trace shows the skipped nodes, or they would seem done. */
-function retried({ given, status, related }: PastRun): Result<GivenOutcomes> {
+function retried({ given, status, related, hasCommitted }: PastRun): Result<GivenOutcomes> {
   if (!hasRunFailed({ status })) {
     const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;
     return fail({ type: 'invalid-request', detail });
+  }
+  if (hasCommitted === true) {
+    const detail =
+      'The run has called cloud.commit(), so a retry would repeat what it has committed. Start a new run.';
+    return fail({ type: 'retry-does-not-fit', detail });
   }
   if (related?.handledBy !== undefined) {
     const detail = `Its "onFailure" has started as the run ${related.handledBy}, which undoes its work. Start a new run.`;

@@ -20,6 +20,7 @@ const nameOf = ({ node, method, url }: Fetch): string => JSON.stringify([node, m
 function sentBy(traced: TracedRun): Sent[] {
   const { run, events } = traced;
   const segments = committedSegmentsOf(traced);
+  const neverRunsAgain = events.some(({ kind }) => kind === 'invocation.committed');
   const tries = new Map<string, number>();
   const numbers = new Set<string>();
   const sent: Sent[] = [];
@@ -31,10 +32,11 @@ function sentBy(traced: TracedRun): Sent[] {
     if (event.kind !== 'fetch.finished') continue;
     const { segment = 1, replayed, request, idempotencyKey: key } = event;
     const number = `${segment} ${request}`;
-    if (replayed && numbers.has(number)) continue;
+    const isOfEarlier = replayed || event.error === 'interrupted';
+    if (isOfEarlier && numbers.has(number)) continue;
     numbers.add(number);
     // An earlier attempt has sent it, and has told of it only if it gave it up.
-    const givenUp = replayed
+    const givenUp = isOfEarlier
       ? sent.findIndex(
           ({ event: one }) =>
             one.request === undefined &&
@@ -46,7 +48,13 @@ function sentBy(traced: TracedRun): Sent[] {
     if (givenUp >= 0) sent.splice(givenUp, 1);
     const place = `${attemptOf(event)} ${event.node}`;
     const call = `${run.id} ${place} ${tries.get(place)}`;
-    sent.push({ event, key, call, invocation: run.id, isCommitted: segment <= segments });
+    sent.push({
+      event,
+      key,
+      call,
+      invocation: run.id,
+      isCommitted: segment <= segments || neverRunsAgain,
+    });
   }
   return sent;
 }
@@ -101,11 +109,13 @@ function outcomesOf(sent: readonly Sent[]): RequestEffect['outcomes'] {
   );
 }
 
-/** The calls that were interrupted, and whose next attempt got no recorded response. */
+/** The calls that were interrupted, and whose next attempt was told of no earlier request. */
 function uncountedCallsOf(traced: TracedRun): (string | undefined)[] {
   const replayed = new Set(
     traced.events.flatMap((one) =>
-      one.kind === 'fetch.finished' && one.replayed ? [one.node] : [],
+      one.kind === 'fetch.finished' && (one.replayed || one.error === 'interrupted')
+        ? [one.node]
+        : [],
     ),
   );
   return interruptedCallsOf(traced).flatMap(({ node }) => (replayed.has(node) ? [] : [node]));

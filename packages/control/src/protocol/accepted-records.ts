@@ -182,6 +182,14 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
   key: z.string(),
   ordinal: z.number(),
   unsafe: z.object({ node: z.string(), method: z.string(), host: z.string() }).optional(),
+  intent: z
+    .object({
+      request: z.string(),
+      url: z.string(),
+      idempotencyKey: z.string(),
+      after: z.array(z.string()).readonly(),
+    })
+    .optional(),
   outcome: z.discriminatedUnion('type', [
     z.object({
       type: z.literal('response'),

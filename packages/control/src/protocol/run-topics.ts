@@ -1,7 +1,15 @@
 /**
  * The calls about invocations between controller and machines (docs/protocol.md#the-controller).
  */
-import { allLevels, fail, type InvocationId, must, type Result, succeed } from '@stormglass/core';
+import {
+  type Failure,
+  allLevels,
+  fail,
+  type InvocationId,
+  must,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import {
   earlierAttempts,
   type InvocationAnswer,
@@ -103,6 +111,8 @@ const pastRun = z.object({
   related: relatedRuns.optional(),
   /** It has failed for its response, so its retry must not commit the same. */
   isRolledBack: z.boolean().optional(),
+  /** It has called `cloud.commit()`, so it must not run again. */
+  hasCommitted: z.boolean().optional(),
   /** The trigger that has started the first run of its family. */
   trigger: z.string().optional(),
   /** The newest run of its family, if it has been retried. */
@@ -311,16 +321,30 @@ interface Saved<Record> {
   readonly record: Record;
 }
 
+const savedRecord = encoded<Saved<ResponseRecord>, Saved<Uint8Array>>({
+  body: z.object({ id: z.string(), record: bytes }),
+  records: [storedResponse],
+  encode: ({ id, record }, records) => ({ id, record: records(storedResponse).encode(record) }),
+  decode: ({ id, record }, records) => ({ id, record: records(storedResponse).decode(record) }),
+});
+
 /** To the controller: a response of an accepted invocation. Answered when it is durable. */
 export const SAVE_RESPONSE = topic({
   name: 'responses.save',
-  request: encoded<Saved<ResponseRecord>, Saved<Uint8Array>>({
-    body: z.object({ id: z.string(), record: bytes }),
-    records: [storedResponse],
-    encode: ({ id, record }, records) => ({ id, record: records(storedResponse).encode(record) }),
-    decode: ({ id, record }, records) => ({ id, record: records(storedResponse).decode(record) }),
-  }),
+  request: savedRecord,
   answer: z.null(),
+});
+
+/** Answered with the reason why the intent cannot be saved, if there is one. */
+export const SAVE_INTENT = topic({
+  name: 'responses.save-intent',
+  request: savedRecord,
+  answer: encoded<Failure | null, Uint8Array | null>({
+    body: bytes.nullable(),
+    records: [refusal],
+    encode: (failure, records) => failure && records(refusal).encode(failure),
+    decode: (body, records) => body && records(refusal).decode(body),
+  }),
 });
 
 /** A notice to the controller: a response for the history. */

@@ -16,7 +16,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   22: '4a8bdf40',
   23: '505e3c36',
   24: '17f2fd34',
-  26: '835fa1c9',
+  26: '4f97417f',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -62,7 +62,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'machine-changes: all put',
     'machine: add-worker end end-worker longest-attempt prepare-compaction refused status workers',
     'outage-reports: all put',
-    'responses: archive load save',
+    'responses: archive load save save-intent',
     'results: load',
     'runs: cancel closed ended handle past retry running settled',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',

@@ -7,9 +7,10 @@ import type { RunMasking } from '../ports/masking.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import { storedResponse } from '../protocol/accepted-records.ts';
-import type { InvocationId } from '@stormglass/core';
+import type { Failure, InvocationId } from '@stormglass/core';
 import {
   type Codec,
+  failureOfRefusal,
   type FetchOutcome,
   ignoreRefusal,
   type ResponseKeeper,
@@ -17,14 +18,21 @@ import {
   type Store,
 } from '@stormglass/runtime';
 import { ReplacedBudget } from '../log/replaced-budget.ts';
+import { BUG } from '../runs/invocation-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 
 const PREFIX = RECORDS.responses.prefix;
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
 
 function changeTexts(given: ResponseRecord, change: (text: string) => string): ResponseRecord {
-  const { outcome, unsafe } = given;
-  const record = { ...given, ...(unsafe && { unsafe: { ...unsafe, host: change(unsafe.host) } }) };
+  const { outcome, unsafe, intent } = given;
+  const record = {
+    ...given,
+    ...(unsafe && { unsafe: { ...unsafe, host: change(unsafe.host) } }),
+    ...(intent && {
+      intent: { ...intent, url: change(intent.url), idempotencyKey: change(intent.idempotencyKey) },
+    }),
+  };
   if (outcome.type === 'error')
     return { ...record, outcome: { ...outcome, message: change(outcome.message) } };
   const changed: FetchOutcome = {
@@ -122,15 +130,26 @@ export class KeptResponses implements ResponseKeeper {
     return readable === undefined ? records : records.map((one) => changeTexts(one, unseal));
   }
 
-  /** On a full disk the run goes on without the record, and may send again after a restart. */
+  /** On a full disk the run goes on without the record, and its outcome is unknown after a restart. */
   async save(id: InvocationId, record: ResponseRecord): Promise<void> {
-    const { store, isDurable, onBug } = this.#deps;
-    if (!isDurable(id)) return;
+    await this.saveIntent(id, record);
+  }
+
+  async saveIntent(id: InvocationId, record: ResponseRecord): Promise<Failure | undefined> {
+    const { store, isDurable, masking, onBug } = this.#deps;
+    if (!isDurable(id)) return undefined;
     const key = `${PREFIX}${id}/${record.key}`;
-    const bytes = this.#codec.encode(changeTexts(record, this.#deps.masking.seal));
-    if (store.reserve?.(bytes.length) !== undefined) return;
+    const bytes = this.#codec.encode(changeTexts(record, masking.seal));
+    const refusal = store.reserve?.(bytes.length);
+    if (refusal !== undefined) return refusal;
     this.#note(id, key);
-    await store.save([{ key, bytes }]).catch(ignoreRefusal).catch(onBug);
+    return store
+      .save([{ key, bytes }])
+      .then(() => undefined, failureOfRefusal)
+      .catch((error: unknown) => {
+        onBug(error);
+        return BUG;
+      });
   }
 
   archive(id: InvocationId, ordinal: number, outcome: FetchOutcome): void {

@@ -1,7 +1,7 @@
 /**
  * In a cluster the controller keeps the responses of `main`, whichever machine has sent the requests.
  */
-import type { InvocationId } from '@stormglass/core';
+import type { Failure, InvocationId } from '@stormglass/core';
 import {
   type FetchOutcome,
   type LoadedParts,
@@ -16,6 +16,7 @@ import {
   ARCHIVE_RESPONSE,
   LOAD_PARTS,
   LOAD_RESPONSES,
+  SAVE_INTENT,
   SAVE_RESPONSE,
 } from '../protocol/run-topics.ts';
 import type { Topic } from '../protocol/topic.ts';
@@ -36,6 +37,11 @@ export function serveResponses(
   calls.serve(LOAD_RESPONSES, (id) => kept.read(id), signal);
   calls.serve(LOAD_PARTS, ({ id, parts }) => kept.loadParts(id, parts), signal);
   calls.serve(SAVE_RESPONSE, ({ id, record }) => kept.save(id, record).then(() => null), signal);
+  calls.serve(
+    SAVE_INTENT,
+    async ({ id, record }) => (await kept.saveIntent(id, record)) ?? null,
+    signal,
+  );
   calls.serve(
     ARCHIVE_RESPONSE,
     ({ id, ordinal, text }) => kept.archiveText(id, ordinal, text),
@@ -91,6 +97,13 @@ export class RemoteResponses implements ResponseKeeper {
     void saving.finally(() => {
       this.#overdue -= 1;
     });
+  }
+
+  /** Unlike a response, an intent waits for a controller. */
+  async saveIntent(id: InvocationId, record: ResponseRecord): Promise<Failure | undefined> {
+    return this.#assigned.has(id)
+      ? ((await this.#ask(id, SAVE_INTENT, { id, record })) ?? undefined)
+      : undefined;
   }
 
   archive(id: InvocationId, ordinal: number, outcome: FetchOutcome): void {

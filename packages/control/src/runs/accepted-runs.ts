@@ -448,6 +448,7 @@ export class AcceptedRuns {
         },
         replay: (recorded) => recorded,
         join: async () => undefined,
+        isUnderWay: machine !== undefined,
       })
       .catch((error: unknown) => succeed(ignoreRefusal(error)));
     const recalled = found.ok ? found.value : failedAnswer(saved, found.failure);

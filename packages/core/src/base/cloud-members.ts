@@ -84,6 +84,13 @@ export const cloudMembers = {
     example: 'await cloud.flush()',
     request: { hasEffect: true, isMail: false, step: 'flush', verb: 'flushes' },
   },
+  commit: {
+    type: '(): Promise<void>',
+    description:
+      'Validates and commits all that the run has done so far, and frees its locks. After that the run never runs again. Only for a function that is called alone, or the only sink of a DAG.',
+    example: 'await cloud.commit()',
+    request: { hasEffect: true, isMail: false, step: 'commit', verb: 'commits' },
+  },
   lattice: {
     type: ': { counter, set, map, max }',
     description: 'Makers of values that join by themselves.',

@@ -57,6 +57,7 @@ export const pythonCloudMembers = {
   },
   delete: { name: 'delete', type: '(key: str) -> None', example: 'cloud.delete("draft:ann")' },
   flush: { name: 'flush', type: '() -> None', example: 'cloud.flush()' },
+  commit: { name: 'commit', type: '() -> None', example: 'cloud.commit()' },
   lattice: {
     name: 'lattice',
     type: ': Lattices',

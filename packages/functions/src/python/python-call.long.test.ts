@@ -101,6 +101,7 @@ def main(cloud):
       'cloud.merge("m", cloud.lattice.map({1: None}))': [
         { type: 'merge', key: 'm', operand: { kind: 'map', fields: [['1', 'null']] } },
       ],
+      'cloud.commit()': [{ type: 'commit' }],
       'cloud.delete("a"), cloud.flush()': [{ type: 'delete', key: 'a' }, { type: 'flush' }],
       'cloud.start("g", {"x": 1}, at=datetime.datetime(2040, 1, 2, tzinfo=datetime.timezone.utc))':
         [

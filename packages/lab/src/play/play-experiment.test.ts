@@ -79,6 +79,14 @@ describe('a play', () => {
     expect(played.runs[0]).toMatchObject({ status: 'failed', error: { type: 'function-failed' } });
   });
 
+  test('offers a commit as a step, which a later failure does not take back', async () => {
+    const a = `(cloud) => { await cloud.update('k', () => 1); await cloud.commit(); await cloud.update('l', () => 2); throw new Error('no') }`;
+    const played = await finish(experimentOf({ a }));
+    expect(linesOf(played.steps)).toContain('main.a@w1 commit');
+    expect([stored(played), played.runs[0]?.status]).toEqual([{ k: 1 }, 'failed']);
+    expect(played.accesses.map((one) => 'commitStep' in one)).toEqual([true, true, false, false]);
+  });
+
   test('continues the session of an earlier run past a stale cache', async () => {
     const a = `(cloud) => { const n = await cloud.get('k'); await cloud.put('k', n + 1); return n }`;
     const base = experimentOf({ a }, [], {

@@ -57,6 +57,7 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'merge':
     case 'delete':
     case 'flush':
+    case 'commit':
     case 'invoke':
     case 'start':
     case 'resume':
@@ -137,6 +138,7 @@ export class Recorder {
     const { lists = [] } = this.besidesAccesses;
     const spot = blindSpotOf(request);
     if (spot !== undefined) this.addBlindSpot(spot);
+    if (request.type === 'commit' && reply.status === 'done') this.#onCommit(call.run);
     if (request.type === 'flush') this.onCommitted(call.run, call.run.nodeAndAncestors(call.node));
     if (request.type !== 'list' || reply.status !== 'values') return;
     const { run, attempt, node, worker } = call;
@@ -183,6 +185,12 @@ export class Recorder {
       if (isOwn && !isRead(access.operation) && access.isDropped !== true)
         this.accesses[index] = { flushedStep: this.step, ...access };
     }
+  }
+
+  #onCommit(run: Run): void {
+    this.onCommitted(run);
+    for (const [index, access] of this.accesses.entries())
+      if (run.hasInAttempt(access)) this.accesses[index] = { commitStep: this.step, ...access };
   }
 
   #onDropped(finished: Extract<RuntimeEvent, { kind: 'function.finished' }>): void {

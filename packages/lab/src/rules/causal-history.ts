@@ -38,9 +38,9 @@ export const OUTSIDE = 'another run';
 export const reads = ({ operation }: Operation): boolean =>
   operation === 'list' || isRead(operation);
 
-/** Whether both are of one run and segment. No level promises equal reads across a checkpoint. */
+/** Whether both are of one run and segment. No level promises equal reads across a checkpoint or a commit. */
 export const shareSegment = (one: Operation, other: Operation): boolean =>
-  one.run === other.run && one.segment === other.segment;
+  one.run === other.run && one.segment === other.segment && one.commitStep === other.commitStep;
 
 const namesOf = ({ value }: Operation): readonly unknown[] => (Array.isArray(value) ? value : []);
 

@@ -90,8 +90,9 @@ export class PlayedWay {
     return accessesAndLists(this.end).filter((access) => {
       const run = runs.get(access.run);
       if (run === undefined || access.isDropped === true) return false;
-      // No later failure takes a checkpoint back.
-      const isCommitted = (access.segment ?? 1) <= (run.checkpoints?.length ?? 0);
+      // No later failure takes a checkpoint or a commit back.
+      const isCommitted =
+        'commitStep' in access || (access.segment ?? 1) <= (run.checkpoints?.length ?? 0);
       return (isCommitted || isKept(run)) && isKeptAttempt(run, access);
     });
   }

@@ -574,7 +574,10 @@ export class CallRunner {
     return {
       status: 'failed',
       failure: localFailure(local.space, named),
-      isCatchable: !isRunOver && call?.stream?.hasSent !== true && isCatchable(failure),
+      isCatchable:
+        !isRunOver &&
+        (call?.nesting !== undefined || local.lockedKeys === undefined) &&
+        isCatchable(failure),
     };
   }
 
@@ -588,7 +591,9 @@ export class CallRunner {
   #close(call: Call, traced: TracedOutcome, isDropped: boolean): void {
     const { ports, effects, messenger, outbound } = this.#options;
     // The next attempt of a cancelled call takes its requests over.
-    if (traced.status !== 'cancelled') outbound.traceUnanswered(call);
+    const type = traced.status === 'failed' ? traced.failure.type : undefined;
+    if (traced.status !== 'cancelled')
+      outbound.traceUnanswered(call, type === 'timeout' || type === 'unavailable');
     if (traced.status !== 'returned' && call.stream?.bytes !== undefined)
       call.traceBudget?.log('warn', `The response broke off after ${call.stream.bytes} bytes.`);
     call.traceBudget?.close();

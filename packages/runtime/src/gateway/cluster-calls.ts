@@ -75,6 +75,7 @@ type GatewayReply = MessageOf<
   | 'registered'
   | 'subscribed'
   | 'scheduler-status'
+  | 'run-found'
   | 'family-taken'
   | 'invoked'
   | 'peeked'
@@ -86,6 +87,10 @@ type GatewayReply = MessageOf<
 const PEEK_TIMEOUT_MS = 250;
 
 const LIST_TIMEOUT_MS = 2_000;
+
+const PROVISIONAL_POLL_MS = 250;
+/** Together as long as the members wait for a heartbeat. */
+const SILENT_POLLS_MAX = 16;
 
 export type CacheQuery = Pick<MessageOf<'cache.list'>, 'contains' | 'after' | 'limit'>;
 
@@ -155,6 +160,7 @@ export class ClusterCalls {
       case 'registered':
       case 'subscribed':
       case 'scheduler-status':
+      case 'run-found':
       case 'family-taken':
       case 'peeked':
       case 'listed':
@@ -192,7 +198,20 @@ export class ClusterCalls {
   invoke(message: MessageOf<'scheduler.invoke'>): Promise<MessageOf<'invoked'>> {
     this.#unanswered += 1;
     this.invoking.set(message.invocation, message);
-    const invoked = this.request('invoked', SCHEDULER, message);
+    const { identity } = message;
+    const answered = this.request('invoked', SCHEDULER, message);
+    // Another try has called `cloud.commit()` first, and its outcome is this one's.
+    const invoked =
+      identity === undefined
+        ? answered
+        : answered.then((reply) =>
+            reply.commit?.runsOn === undefined
+              ? reply
+              : this.recall(identity.key, reply.invocation).then(
+                  (found) => ({ ...reply, failure: undefined, ...(found?.answer ?? reply) }),
+                  () => reply,
+                ),
+          );
     this.observer?.(message, invoked);
     return invoked;
   }
@@ -386,7 +405,45 @@ export class ClusterCalls {
     return storageAddress(this.ring.ownerOf('user', key));
   }
 
+  /**
+   * The record of an idempotency key. While its answer is provisional and its run goes on, this waits. If
+   * that run is lost, this makes the answer final, so that the run can commit nothing more.
+   */
   async recall(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {
+    for (;;) {
+      const found = await this.#recallNow(key, invocation);
+      const { runsOn, ...commit } = found?.answer.commit ?? { id: '', number: 0 };
+      if (found === undefined || runsOn === undefined) return found;
+      if (!(await this.#isRunning(found.answer.invocation, runsOn))) {
+        const lost = { identity: found.identity, answer: { ...found.answer, commit } };
+        const { earlier } = await this.recordAnswer(lost);
+        return earlier === undefined ? lost : { ...lost, answer: earlier };
+      }
+      await new Promise<void>(
+        (resolve) => void this.#ports.timers.after(PROVISIONAL_POLL_MS, resolve),
+      );
+    }
+  }
+
+  /** A machine that does not answer counts as lost. */
+  #isRunning(invocation: InvocationId, machine: MachineId): Promise<boolean> {
+    const { machine: own = machine } = this.#options;
+    const to = machine === own || machine === '' ? SCHEDULER : `${SCHEDULER}/${machine}`;
+    return new Promise((resolve) => {
+      this.#requests.send(
+        to,
+        { type: 'scheduler.find-run', ...this.envelope(), invocation },
+        (reply) => resolve(reply.type === 'run-found' && reply.isRunning),
+        {
+          retryMs: PROVISIONAL_POLL_MS,
+          triesMax: SILENT_POLLS_MAX,
+          onTimeout: () => resolve(false),
+        },
+      );
+    });
+  }
+
+  async #recallNow(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {
     const reply = await this.#requestWithRetry('storage.recall-result', this.#ownerOf(key), {
       type: 'storage.recall',
       ...this.envelope(),

@@ -47,8 +47,9 @@ export class OutboundRequests {
   }
 
   onOutbound(asked: MessageOf<'outbound'>): void {
-    if (this.#isClosed) return;
     const { ask, request, space = MAIN_SPACE } = asked;
+    // The scheduler answers the question for a lock itself.
+    if (this.#isClosed || ask.type === 'lock') return;
     const service = this.#service;
     const answer = (message: RoleMessage): void => {
       if (!this.#isClosed) this.#ports.transport.send(asked.from, message);
@@ -88,13 +89,14 @@ export class OutboundRequests {
     }
   }
 
-  onEnd({ invocation, isCutShort, attempt, space }: MessageOf<'outbound-end'>): void {
+  onEnd(end: MessageOf<'outbound-end'>): void {
+    const { invocation, attempt, space } = end;
     // An accepted run may have records of an earlier try, though this one has asked for nothing.
     const run =
       attempt === undefined || this.#service === undefined
         ? this.#runs.get(invocation)
         : this.#runOf({ invocation, space, trace: false }, this.#service);
-    run?.end(isCutShort);
+    run?.end(end);
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
     void Promise.resolve(run?.abandonedBy(attempt) ?? []).then((abandoned) =>
@@ -112,7 +114,7 @@ export class OutboundRequests {
    */
   close(): void {
     this.#isClosed = true;
-    for (const run of this.#runs.values()) run.end(true);
+    for (const run of this.#runs.values()) run.end({ isCutShort: true });
     this.#runs.clear();
   }
 
@@ -141,6 +143,13 @@ export class OutboundRequests {
         limits,
         service,
         keeper: this.#keepers.get(space),
+        isUpgrading: () => this.#ports.isUpgrading?.() === true,
+        onRefused: (failure) =>
+          this.#ports.transport.send(SCHEDULER, {
+            type: 'scheduler.outbound-refused',
+            invocation,
+            failure,
+          }),
       });
     this.#runs.set(invocation, run);
     return run;

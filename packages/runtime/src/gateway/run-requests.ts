@@ -1,11 +1,12 @@
 /**
- * The requests of one run, with their recorded responses: a new attempt does not send again.
+ * The requests of one run, with their recorded responses: a new attempt does not send again, unless the
+ * outcome of a request is unknown.
  *
  * A request is known by its node, its content, and the number of equal ones that the node has made before
  * in its attempt. Its position among all requests would not do, since concurrent ones change their order.
  * The content of an unsafe request lacks its headers, where libraries put random keys, dates and signatures.
  */
-import { copyOfText, MAIN_SPACE, must } from '@stormglass/core';
+import { copyOfText, type Failure, MAIN_SPACE, must } from '@stormglass/core';
 import { RECORDED_BYTES_MAX, type RunLimits, SAVED_RESPONSE_BYTES_MAX } from '../limits.ts';
 import type {
   FetchOrigin,
@@ -13,15 +14,19 @@ import type {
   OpenResponse,
   ResponseKeeper,
   ResponseRecord,
+  SentRequest,
 } from '../ports/fetch-service.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import {
   fetchFailed,
   type FetchOutcome,
   type FetchRequest,
+  type InterruptedRequest,
   isSafeRequest,
+  tracedPartsOf,
   type UnsafeRequest,
 } from '../protocol/values/outbound.ts';
+import { Intents } from './intents.ts';
 import { StreamedBodies } from './streamed-bodies.ts';
 
 type Asked = MessageOf<'outbound'>;
@@ -38,6 +43,9 @@ interface Entry {
   readonly opened?: Promise<OpenResponse> | undefined;
   /** A call has taken a part of the streamed body. */
   isRead?: true;
+  hasOutcome?: true;
+  /** It has not been sent, or a fault has cut its stream. So nothing is recorded or answered. */
+  isDropped?: true;
   readonly unsafe: UnsafeRequest | undefined;
 }
 
@@ -46,6 +54,9 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly limits: RunLimits;
   readonly service: FetchService;
   readonly keeper: ResponseKeeper | undefined;
+  readonly isUpgrading: () => boolean;
+  /** An intent cannot be saved, so the run cannot go on for now. */
+  readonly onRefused: (failure: Failure) => void;
 }
 
 const RECORD_OVERHEAD_BYTES = 256;
@@ -81,6 +92,7 @@ const isWhole = (outcome: FetchOutcome | undefined): outcome is FetchOutcome =>
 
 const TOO_LARGE = 'its response was too large to record';
 const ABORTED = 'aborted it';
+const UNKNOWN = fetchFailed('The outcome of the request is unknown.');
 
 export class RunRequests {
   readonly #options: RunRequestsOptions;
@@ -95,10 +107,15 @@ export class RunRequests {
   readonly #askedIn = new Map<string, number>();
   /** Some of the loaded records may have been saved with the headers of an unsafe request. */
   #hasLoaded = false;
+  readonly #intents = new Intents();
+  /** By call, the last attempt that has been told of its interrupted requests. */
+  readonly #toldIn = new Map<string, number>();
+  #attempt = 0;
   #lastOrdinal = 0;
   #bytes = 0;
   #hasEnded = false;
   #isCutShort = false;
+  #isPaused = false;
 
   constructor(options: RunRequestsOptions) {
     this.#options = options;
@@ -111,15 +128,9 @@ export class RunRequests {
     // The keeper may have given up on the records.
     if (this.#isCutShort) return undefined;
     const { limits } = this.#options;
+    if (asked.attempt > this.#attempt) this.#beginAttempt(asked.attempt);
     const keys = this.#digestsOf(fetch.fetch).map((digest) => this.#nextKey(asked, digest));
     const key = keys.find((one) => this.#entries.has(one)) ?? must(keys[0], 'a request has a key');
-    const earlier = this.#entries.get(key);
-    // The parts that an earlier attempt has read are gone.
-    if (earlier?.isRead === true) {
-      earlier.abort?.();
-      await earlier.outcome;
-      if (this.#hasEnded) return undefined;
-    }
     const known = this.#entries.get(key);
     if (known === undefined && this.#lastOrdinal >= limits.requests) {
       const message = `A run in this space may send ${limits.requests} requests.`;
@@ -134,8 +145,11 @@ export class RunRequests {
       const onRead = (): void => void (entry.isRead = true);
       this.#streamed.add(idOf(asked), { ordinal, open: first, outcome, onRead });
     } else this.#unanswered.delete(idOf(asked));
+    if (this.#isCutShort || entry.isDropped === true) return undefined;
+    if (entry.unsafe === undefined) this.#intents.noteSafe(asked.node, key);
+    const interrupted = this.#untoldTo(asked);
     const answer = { ordinal, outcome: 'head' in first ? first.head : first };
-    return this.#isCutShort ? undefined : { ...answer, isReplayed: known !== undefined };
+    return { ...answer, isReplayed: known !== undefined, ...(interrupted && { interrupted }) };
   }
 
   /** Like {@link fetch}, for the body of a response that streams. */
@@ -151,21 +165,63 @@ export class RunRequests {
   }
 
   /** Requests that the function has not awaited go on, unless the run was cut short or has read a part. */
-  end(isCutShort: boolean): void {
+  end({
+    isCutShort,
+    isPaused = false,
+  }: Pick<MessageOf<'outbound-end'>, 'isCutShort' | 'isPaused'>): void {
     this.#hasEnded = true;
     this.#isCutShort = isCutShort;
+    this.#isPaused = isPaused;
     for (const { abort, opened, isRead } of this.#entries.values()) {
       if (isCutShort || isRead === true) abort?.();
       else void opened?.then(({ drain }) => drain());
     }
   }
 
-  /** The unsafe requests that were sent, and that the run's last attempt has not made. */
-  async abandonedBy(attempt: number): Promise<UnsafeRequest[]> {
+  /** The unsafe requests that may have been repeated: those of earlier attempts that the last has not got. */
+  async abandonedBy(attempt: number): Promise<MessageOf<'scheduler.outbound-ended'>['abandoned']> {
     await this.#loaded;
-    return [...this.#entries].flatMap(([key, { unsafe }]) =>
-      unsafe === undefined || this.#askedIn.get(key) === attempt ? [] : [unsafe],
+    const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) =>
+      unsafe === undefined ||
+      this.#askedIn.get(key) === attempt ||
+      this.#intents.isNeedless(ordinal)
+        ? []
+        : [unsafe],
     );
+    return [
+      ...this.#intents.repeated().map((one) => ({ ...one, wasInterrupted: true })),
+      ...abandoned,
+    ];
+  }
+
+  /** The parts of a stream that an earlier attempt has read are gone, so its outcome is unknown. */
+  #beginAttempt(attempt: number): void {
+    this.#attempt = attempt;
+    for (const [key, entry] of this.#entries) {
+      if (entry.isRead !== true || entry.hasOutcome === true) continue;
+      entry.isDropped = true;
+      entry.abort?.();
+      this.#entries.delete(key);
+      this.#forgetBefore(entry.ordinal);
+    }
+    this.#intents.beginAttempt();
+  }
+
+  /** Call for an unsafe request whose outcome is unknown. A response that came after it stays. */
+  #forgetBefore(ordinal: number): void {
+    for (const key of this.#intents.noteInterrupted(ordinal)) {
+      const entry = this.#entries.get(key);
+      if (entry !== undefined && entry.ordinal < ordinal && entry.abort === undefined)
+        this.#entries.delete(key);
+    }
+  }
+
+  /** The call's interrupted requests, once in each attempt. */
+  #untoldTo({ attempt, node }: Asked): InterruptedRequest[] | undefined {
+    const interrupted = this.#intents.interruptedOf(node);
+    if (interrupted.length === 0 || this.#toldIn.get(node) === attempt) return undefined;
+    this.#toldIn.set(node, attempt);
+    return interrupted;
   }
 
   /** The digests under which the request may have been recorded. A new one gets the first. */
@@ -188,47 +244,103 @@ export class RunRequests {
 
   async #load(): Promise<void> {
     const { keeper, invocation, trace } = this.#options;
-    for (const { key, ordinal, outcome, unsafe } of (await keeper?.load(invocation)) ?? []) {
+    const records = (await keeper?.load(invocation)) ?? [];
+    const answered = new Set<number>();
+    for (const { key, ordinal, outcome, unsafe, intent } of records) {
+      this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
+      if (intent !== undefined) {
+        if (unsafe !== undefined) this.#intents.noteSent({ ...intent, ...unsafe, ordinal });
+        continue;
+      }
+      answered.add(ordinal);
       this.#entries.set(key, { ordinal, outcome: Promise.resolve(outcome), unsafe });
       this.#hasLoaded = true;
-      this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
       this.#bytes += sizeOf(outcome);
       // The history may have lost it with the last server.
       if (trace) keeper?.archive(invocation, ordinal, outcome);
     }
+    for (const { ordinal } of records.filter(({ intent }) => intent !== undefined)) {
+      if (answered.has(ordinal)) this.#intents.noteAnswered(ordinal);
+      else this.#forgetBefore(ordinal);
+    }
   }
 
-  #send(key: string, { node }: Asked, { fetch, timeoutMs, streams }: Fetch): Entry {
+  #send(key: string, asked: Asked, { fetch, timeoutMs, streams }: Fetch): Entry {
     const { space, invocation, trace, limits, service, keeper } = this.#options;
+    const { node } = asked;
     this.#lastOrdinal += 1;
     const ordinal = this.#lastOrdinal;
-    const sent = service.send({ space, invocation, node }, fetch, {
-      timeoutMs,
-      responseBytesMax: limits.bodyBytes,
-      streamedBytesMax: streams && (space === MAIN_SPACE ? Infinity : limits.bodyBytes),
-    });
     const unsafe = isSafeRequest(fetch)
       ? undefined
       : { node, method: fetch.method, host: hostOf(fetch) };
     const aborted = Promise.withResolvers<undefined>();
-    const outcome = Promise.race([aborted.promise, sent.outcome]).then(async (received) => {
-      if (!this.#hasEnded) {
+    const opened = Promise.withResolvers<OpenResponse>();
+    let sent: SentRequest | undefined;
+    let isAborted = false;
+    const send = (): Promise<FetchOutcome> => {
+      sent = service.send({ space, invocation, node }, fetch, {
+        timeoutMs,
+        responseBytesMax: limits.bodyBytes,
+        streamedBytesMax: streams && (space === MAIN_SPACE ? Infinity : limits.bodyBytes),
+      });
+      void sent.opened?.then(opened.resolve);
+      return sent.outcome;
+    };
+    const saving = unsafe && this.#saveIntent({ key, ordinal, unsafe }, asked, fetch);
+    const sending =
+      saving?.then((isSaved) => {
+        if (!isSaved || this.#isPaused) entry.isDropped = true;
+        return isAborted || entry.isDropped === true ? undefined : send();
+      }) ?? send();
+    const outcome = Promise.race([aborted.promise, sending]).then(async (received) => {
+      entry.hasOutcome = true;
+      if (!this.#hasEnded && entry.isDropped !== true) {
         if (trace && isWhole(received)) keeper?.archive(invocation, ordinal, received);
-        await this.#record(
-          { key, ordinal, unsafe: isRefused(received) ? undefined : unsafe },
-          fetch,
-          received,
-        );
+        const hasLeft = sent !== undefined && !isRefused(received);
+        await this.#record({ key, ordinal, unsafe: hasLeft ? unsafe : undefined }, fetch, received);
+        this.#intents.noteAnswered(ordinal);
       }
       return received ?? fetchFailed('The request was aborted.');
     });
     const abort = (): void => {
+      isAborted = true;
       aborted.resolve(undefined);
-      sent.abort();
+      sent?.abort();
     };
-    const entry = { ordinal, outcome, abort, unsafe, opened: sent.opened };
+    const entry: Entry = { ordinal, outcome, abort, unsafe, opened: streams && opened.promise };
     this.#entries.set(key, entry);
     return entry;
+  }
+
+  /** Resolves with whether the request may leave. `undefined` if nothing has to be saved first. */
+  #saveIntent(
+    {
+      key,
+      ordinal,
+      unsafe,
+    }: Pick<ResponseRecord, 'key' | 'ordinal'> & { readonly unsafe: UnsafeRequest },
+    { node, before }: Asked,
+    request: FetchRequest,
+  ): Promise<boolean> | undefined {
+    const { keeper, invocation, isUpgrading, onRefused } = this.#options;
+    if (before === undefined) return undefined;
+    const { url, idempotencyKey } = tracedPartsOf(request);
+    const intent = {
+      request: key,
+      url,
+      idempotencyKey,
+      after: this.#intents.leadingTo(node, before),
+    };
+    this.#intents.noteSent({ ...intent, ...unsafe, ordinal });
+    // A machine of the last release would take an intent for a response.
+    if (isUpgrading()) return undefined;
+    const record = { key: `intent ${ordinal}`, ordinal, unsafe, outcome: UNKNOWN, intent };
+    return keeper?.saveIntent(invocation, record).then((refusal) => {
+      if (refusal === undefined) return true;
+      this.#entries.delete(key);
+      if (!this.#hasEnded) onRefused(refusal);
+      return false;
+    });
   }
 
   /** @param received `undefined` if the function has aborted the request */

@@ -17,6 +17,8 @@ interface Handlers<T> {
   readonly replay: (answer: InvocationAnswer) => T | Promise<T>;
   /** Answers a duplicate while the first request still runs. By default the duplicate waits. */
   readonly join?: ((running: InvocationId) => Promise<T>) | undefined;
+  /** The request is known to run on a machine, which will give its answer. So no record is waited for. */
+  readonly isUnderWay?: boolean | undefined;
 }
 
 interface Lock {
@@ -48,7 +50,7 @@ export class IdempotencyLocks {
   ): Promise<Result<T>> {
     const { key } = identity;
     const isFirst = !this.#locks.has(key);
-    const lock = this.#locks.get(key) ?? this.#acquire(identity, invocation);
+    const lock = this.#locks.get(key) ?? this.#acquire(identity, invocation, handlers.isUnderWay);
     const recorded = await lock.recorded;
     if (isFirst) {
       if (recorded === undefined) return handlers.run();
@@ -70,8 +72,10 @@ export class IdempotencyLocks {
     lock?.released.resolve(answer);
   }
 
-  #acquire(identity: RequestIdentity, invocation: InvocationId): Lock {
-    const recorded = this.#lookUp(identity.key, invocation);
+  #acquire(identity: RequestIdentity, invocation: InvocationId, isUnderWay = false): Lock {
+    const recorded = isUnderWay
+      ? Promise.resolve(undefined)
+      : this.#lookUp(identity.key, invocation);
     const lock: Lock = { identity, invocation, recorded, released: Promise.withResolvers() };
     this.#locks.set(identity.key, lock);
     recorded.catch(() => this.release(identity.key));

@@ -66,7 +66,20 @@ export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly
 export const isSameRun = (a: InvocationAnswer, b: InvocationAnswer): boolean =>
   a.invocation === b.invocation &&
   a.durationUs === b.durationUs &&
+  a.commit?.number === b.commit?.number &&
   a.workers?.join() === b.workers?.join();
+
+/**
+ * How an answer relates to a provisional one of the same try: it takes its place, or has been recorded
+ * before. `undefined` for any other pair.
+ */
+export function successionOf(
+  { commit: recorded }: InvocationAnswer,
+  { commit }: InvocationAnswer,
+): 'replaces' | 'repeats' | undefined {
+  if (recorded?.runsOn === undefined || commit?.id !== recorded.id) return undefined;
+  return commit.runsOn === undefined || commit.number > recorded.number ? 'replaces' : 'repeats';
+}
 
 /** The failure for a different request that reuses a key. */
 export const keyReused = (key: string, differs: readonly string[]): Failure => ({

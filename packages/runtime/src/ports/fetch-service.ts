@@ -2,13 +2,14 @@
  * The gateway's ports for the requests of functions. The server provides them with its `Outbound` and its
  * store, and the Lab with an experiment's responses. No promise here rejects.
  */
-import type { InvocationId, NodeId, SpaceId } from '@stormglass/core';
+import type { Failure, InvocationId, NodeId, SpaceId } from '@stormglass/core';
 import type { LoadedParts } from '../protocol/values/item-results.ts';
 import type {
   FetchOutcome,
   FetchRequest,
   HmacOutcome,
   HmacRequest,
+  InterruptedRequest,
   UnsafeRequest,
   SentChunk,
 } from '../protocol/values/outbound.ts';
@@ -75,6 +76,18 @@ export interface ResponseRecord {
   readonly outcome: FetchOutcome;
   /** Absent for a safe request, and in the records of the last release. */
   readonly unsafe?: UnsafeRequest | undefined;
+  /**
+   * The record is no response: it is saved before an unsafe request leaves. Unless another record has its
+   * `ordinal`, the outcome of that request is unknown.
+   */
+  readonly intent?: Intent | undefined;
+}
+
+export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey'> {
+  /** The key of the request's response. */
+  readonly request: string;
+  /** The keys of the safe requests that have led up to it. */
+  readonly after: readonly string[];
 }
 
 /** Keeps the responses of one space's runs beyond this process. */
@@ -83,6 +96,11 @@ export interface ResponseKeeper {
   readonly load: (invocation: InvocationId) => Promise<readonly ResponseRecord[]>;
   /** Resolves when the record is as durable as its run. */
   readonly save: (invocation: InvocationId, recorded: ResponseRecord) => Promise<void>;
+  /** Like `save`, but resolves only when the record is durable, or with the reason why it cannot be. */
+  readonly saveIntent: (
+    invocation: InvocationId,
+    intent: ResponseRecord,
+  ) => Promise<Failure | undefined>;
   /** The parts in which the controller keeps the results of a suspended list's items. */
   readonly loadParts: (segment: InvocationId, parts: readonly string[]) => Promise<LoadedParts>;
   /** Offers a response of a traced run to the history. */

@@ -78,6 +78,7 @@ type MethodRequest = RequestsWith<{
   delete: { readonly key: Key };
   merge: { readonly key: Key; readonly operand: MergeOperand };
   flush: unknown;
+  commit: unknown;
   /** Answered as `values` with the result, as `threw`, or as `refused` with a failure of the platform. */
   invoke: { readonly name: string; readonly values: ReadonlyMap<string, EncodedValue> };
   /** Answered as `values` with the id of the new run. `at` is not checked yet. */

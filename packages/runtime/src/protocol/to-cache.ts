@@ -86,6 +86,15 @@ const cacheDrop = z.object({
   versions: z.array(z.object({ key: z.string(), dropped: vectorClock, kept: vectorClock })),
 });
 
+/** `cloud.commit()` has made these writes durable. The attempt goes on with a new session, and no pins. */
+const cacheCommitted = z.object({
+  type: z.literal('cache.committed'),
+  invocation: z.string(),
+  attempt: z.number(),
+  committed: z.array(z.tuple([z.string(), capsule])),
+  trace: z.boolean(),
+});
+
 /** A put of this key will follow: fetch it unless it is held. May be answered with `cache.other-kind`. */
 const cachePrefetch = z.object({
   type: z.literal('cache.prefetch'),
@@ -204,6 +213,7 @@ export const toCache = [
   cachePin,
   cacheWriteRequest,
   cacheDrop,
+  cacheCommitted,
   cachePrefetch,
   cachePeek,
   cacheList,

@@ -3,13 +3,19 @@
  */
 import * as z from 'zod';
 import { dagEdge, dagNode } from '@stormglass/contract';
-import { capsuleOrAbsent } from './values/capsule.ts';
+import { capsuleOrAbsent, vectorClock } from './values/capsule.ts';
 import { caughtFailures } from './values/caught-failures.ts';
 import { functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { givenOutcomes } from './values/given.ts';
 import { loadedParts } from './values/item-results.ts';
-import { fetchOutcome, hmacOutcome, streamMode, readableSecrets } from './values/outbound.ts';
+import {
+  fetchOutcome,
+  interruptedRequest,
+  hmacOutcome,
+  streamMode,
+  readableSecrets,
+} from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
@@ -313,6 +319,8 @@ const executorFetched = z.object({
   ordinal: z.number().optional(),
   /** An earlier attempt has sent the request. */
   isReplayed: z.boolean(),
+  /** For the trace: this call's requests in earlier attempts whose outcome is unknown. */
+  interrupted: z.array(interruptedRequest).optional(),
 });
 
 /** The gateway's answer to the `scheduler.outbound` of a chunk. */
@@ -321,6 +329,14 @@ const executorStreamed = z.object({
   request: z.number(),
   /** False once the caller has hung up. */
   isOpen: z.boolean(),
+});
+
+/** The run has the lock that a `scheduler.outbound` has asked for. */
+const executorLocked = z.object({
+  type: z.literal('executor.locked'),
+  request: z.number(),
+  /** The key's newest version. Absent if the run had the lock before. */
+  version: vectorClock.optional(),
 });
 
 /** The gateway's answer to the `scheduler.outbound` of `cloud.hmac`. */
@@ -384,6 +400,7 @@ export const toExecutor = [
   executorEffectAllowed,
   executorFetched,
   executorStreamed,
+  executorLocked,
   executorSigned,
   executorLinked,
   executorPartsLoaded,

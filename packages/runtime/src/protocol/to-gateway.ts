@@ -39,6 +39,13 @@ const schedulerStatus = z.object({
   completed: z.number(),
 });
 
+/** Answers `scheduler.find-run`. */
+const runFound = z.object({
+  type: z.literal('run-found'),
+  request: z.number(),
+  isRunning: z.boolean(),
+});
+
 /** Answers `scheduler.take-family`. */
 const familyTaken = z.object({
   type: z.literal('family-taken'),
@@ -96,6 +103,10 @@ const outbound = z.object({
   node: z.string(),
   trace: z.boolean(),
   ask: outboundAsk,
+  /**
+   * With an unsafe request of a run that may restart: the nodes of its DAG whose calls may have led up to it.
+   */
+  before: z.array(z.string()).readonly().optional(),
 });
 
 /** An invocation for which the scheduler has sent `outbound` has ended. */
@@ -104,6 +115,8 @@ const outboundEnd = z.object({
   invocation: z.string(),
   /** It was cancelled or has timed out, so its requests under way end too. */
   isCutShort: z.boolean(),
+  /** The server will send it again, so a request that has not left yet is dropped. */
+  isPaused: z.boolean().optional(),
   /** Its last attempt. Asks for `scheduler.outbound-ended`. */
   attempt: z.number().optional(),
   /** Absent for `main`. */
@@ -129,6 +142,7 @@ export const toGateway = [
   registryChanged,
   subscribed,
   schedulerStatus,
+  runFound,
   familyTaken,
   invoked,
   peeked,

@@ -7,6 +7,7 @@ import { caughtFailures } from './values/caught-failures.ts';
 import { broughtDefinitions } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { givenOutcomes } from './values/given.ts';
+import { lockWaiters } from './values/lock-waiters.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk, streamMode, readableSecrets, unsafeRequest } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
@@ -92,6 +93,8 @@ const schedulerFlush = z.object({
   session,
   /** The call's response has begun, or follows this flush. The attempt is then the last. */
   isForResponse: z.boolean().optional(),
+  /** `cloud.commit()`: the session is whole, and is validated. Only its success is answered. */
+  isCommit: z.boolean().optional(),
 });
 
 /**
@@ -118,8 +121,8 @@ const schedulerOutbound = z.object({
   /** Attempts whose uncommitted writes the call has read. */
   commitsAfter: z.array(z.string()).optional(),
   /**
-   * With an unsafe request of a call whose commit is validated. It has only what this executor has not told
-   * yet.
+   * With an unsafe request or a chunk of a call whose commit is validated. It has only what this executor has
+   * not told yet.
    */
   basis: z
     .object({
@@ -137,7 +140,30 @@ const schedulerOutboundEnded = z.object({
   type: z.literal('scheduler.outbound-ended'),
   invocation: z.string(),
   /** The unsafe requests that only earlier attempts have made. */
-  abandoned: z.array(unsafeRequest),
+  abandoned: z.array(unsafeRequest.extend({ wasInterrupted: z.boolean().optional() })),
+});
+
+/** The intent of an unsafe request could not be saved, so the gateway has not sent the request. */
+const schedulerOutboundRefused = z.object({
+  type: z.literal('scheduler.outbound-refused'),
+  invocation: z.string(),
+  failure,
+});
+
+/** The `storage.lock` with this number still waits for this key, behind these runs. */
+const schedulerBlocked = z.object({
+  type: z.literal('scheduler.blocked'),
+  request: z.number(),
+  key: z.string(),
+  behind: lockWaiters,
+});
+
+/** Asks about the run of a provisional answer. Answered with `run-found`. */
+const schedulerFindRun = z.object({
+  type: z.literal('scheduler.find-run'),
+  request: z.number(),
+  from: z.string(),
+  invocation: z.string(),
 });
 
 /** Asks for the callee of a `cloud.invoke`. Answered with `executor.resolved`; may arrive more than once. */
@@ -441,6 +467,9 @@ export const toScheduler = [
   schedulerTimedOut,
   schedulerOutbound,
   schedulerOutboundEnded,
+  schedulerOutboundRefused,
+  schedulerBlocked,
+  schedulerFindRun,
   schedulerStarted,
   schedulerProgress,
   schedulerReport,

@@ -3,6 +3,7 @@
  * any name.
  */
 import * as z from 'zod';
+import { lockWaiters } from './values/lock-waiters.ts';
 import { capsuleKinds } from '@stormglass/core';
 import { executorDeliver, executorReceipt } from './to-executor.ts';
 import { capsule, dependencies, vectorClock } from './values/capsule.ts';
@@ -195,6 +196,11 @@ const storageLock = z.object({
    * The run takes no place in a queue, and is answered with a conflict instead. The last release queues it.
    */
   ifFree: z.boolean().optional(),
+  /**
+   * In the renewals of a run that waits: itself, and those that it is known to wait for. The request that
+   * waits is then answered with `scheduler.blocked`.
+   */
+  waiters: lockWaiters.optional(),
 });
 
 /** Ends the `storage.lock` with this number. Not answered: if the message is lost, the locks lapse. */

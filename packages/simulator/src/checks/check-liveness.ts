@@ -60,7 +60,7 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
   const limited = new Set<string | undefined>(
     scenario.clients
       .flat()
-      .filter((step) => step.do === 'limited')
+      .filter((step) => step.do === 'limited' || step.do === 'exits')
       .flatMap(({ name, runs }) => runs.map((_, index) => turnNameOf(name, index))),
   );
   return history.flatMap((entry): readonly Violation[] => {

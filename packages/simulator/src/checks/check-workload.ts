@@ -6,6 +6,7 @@ import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkAccepted } from './check-accepted.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
+import { checkExits } from './check-exits.ts';
 import { checkExpiries } from './check-expiries.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkFlows } from './check-flows.ts';
@@ -59,6 +60,7 @@ const violationsOfKept = (
   ...checkWaits(history, scenario, meet),
   ...checkOrders(history, scenario, meet),
   ...checkLimits(history, scenario, meet),
+  ...checkExits(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),
   ...checkNotes(history, scenario, meet),
   ...checkJointLog(history, meet),

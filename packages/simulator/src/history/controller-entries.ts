@@ -17,6 +17,7 @@ export interface RequestedEntry {
     | 'run-with-waits'
     | 'order'
     | 'limited'
+    | 'exits'
     | 'retry'
     | 'resume'
     | 'cancel'

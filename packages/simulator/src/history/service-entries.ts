@@ -85,7 +85,23 @@ export interface PaymentEntry {
   readonly response: string;
 }
 
-export type SentEntry = OutboundEntry | PaymentEntry;
+/** The carrier has booked a parcel for the run of this name. */
+interface ParcelEntry {
+  readonly kind: 'parcel';
+  readonly atUs: number;
+  readonly run: InvocationId;
+  readonly name: string;
+}
+
+export type SentEntry = OutboundEntry | PaymentEntry | ParcelEntry;
+
+/** A caller has got a chunk of the run of this name. */
+interface ChunkEntry {
+  readonly kind: 'chunk';
+  readonly atUs: number;
+  readonly name: string;
+  readonly value: string;
+}
 
 /** A run has got the mark `repeated-request`. */
 interface MarkedEntry {
@@ -140,6 +156,7 @@ export type ServiceEntry =
   | ProbeEntry
   | ListedEntry
   | SentEntry
+  | ChunkEntry
   | MarkedEntry
   | QueuedEntry
   | FetchedEntry

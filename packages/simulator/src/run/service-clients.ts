@@ -17,6 +17,7 @@ import {
 } from '../schedule/service-steps.ts';
 import { SIGNALLED_WAIT } from '../workload/signal-functions.ts';
 import { NoteClients } from './note-clients.ts';
+import { sendExits } from './exit-client.ts';
 import { sendLimited } from './limited-client.ts';
 import { OrderClients } from './order-clients.ts';
 import {
@@ -84,6 +85,7 @@ export class ServiceClients {
     if (step.do === 'run-with-waits') return runWithWaits(this.#line, client, step);
     if (step.do === 'order') return this.#orders.do(client, step);
     if (step.do === 'limited') return sendLimited(this.#line, client, step);
+    if (step.do === 'exits') return sendExits(this.#line, this.#options, client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
     if (step.do === 'start' || step.do === 'signal' || step.do === 'watch' || step.do === 'touch')
       return this.#notes.do(client, step);

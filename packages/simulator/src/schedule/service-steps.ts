@@ -4,6 +4,7 @@
  */
 import { type ConsistencyLevel, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
+import type { ExitStep } from './exit-step.ts';
 import type { NoteStep } from './note-steps.ts';
 import type { LimitedStep } from './limited-step.ts';
 import type { OrderStep } from './order-step.ts';
@@ -62,6 +63,7 @@ export type ServiceStep =
   | WaitingStep
   | OrderStep
   | LimitedStep
+  | ExitStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

@@ -6,6 +6,7 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
+import { exitDagOf } from '../schedule/exit-step.ts';
 import { limitedDagOf } from '../schedule/limited-step.ts';
 import { orderDagOf } from '../schedule/order-step.ts';
 import { planOf } from '../schedule/waiting-step.ts';
@@ -15,12 +16,15 @@ import { drawAimedFaults } from './draw-machine-faults.ts';
 import { drawSignals, drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
 import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
+import { drawExits, exitFunctions } from './exit-runs.ts';
 import { leaveEffect } from './leave-effect.ts';
 import { drawLimited, takeTurn } from './limited-runs.ts';
 import { copyThenWait, noteFunctions } from './note-functions.ts';
 import { signalDags, signalFunctions } from './signal-functions.ts';
 import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
+
+const CALM_AFTER_MS = 20_000;
 
 type Client = readonly ClientStep[];
 
@@ -55,6 +59,19 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
         drawOrder(own, `failing${burst}`, level),
       ]),
     ),
+    ...part('exits', 0.4, (own) =>
+      burstsAtMs
+        .slice(0, 2)
+        .map((atMs, burst) => [
+          waitUntil(Math.max(0, atMs - drawOne(own, [0, 30, 150]))),
+          drawExits(own, `exits${burst}`, level),
+          waitUntil(atMs + 1_000),
+        ]),
+    ),
+    // Only where no fault is near may no stream break.
+    ...part('calm exits', machines ? 0 : 0.15, (own) => [
+      [waitUntil((burstsAtMs.at(-1) ?? 0) + CALM_AFTER_MS), drawExits(own, 'calm', level)],
+    ]),
     ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
   const limited = part('limits', jump ? 0 : 0.2, (own) =>
@@ -98,6 +115,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const waiting = steps.filter((step) => step.do === 'run-with-waits');
   const orders = steps.filter((step) => step.do === 'order');
   const limited = steps.filter((step) => step.do === 'limited');
+  const exits = steps.filter((step) => step.do === 'exits');
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
   const hasSignals = steps.some((step) => step.do === 'signal');
   const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
@@ -111,6 +129,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(waiting.length > 0 ? stageFunctions : []),
       ...(orders.length > 0 ? failingOrderFunctions : []),
       ...(limited.length > 0 ? [takeTurn] : []),
+      ...(exits.length > 0 ? exitFunctions : []),
     ],
     dags: [
       ...scenario.dags,
@@ -118,6 +137,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(hasSignals ? signalDags : []),
       ...orders.map(orderDagOf),
       ...limited.map(limitedDagOf),
+      ...exits.map(exitDagOf),
       ...(suspends ? [copyThenWait] : []),
     ],
   };

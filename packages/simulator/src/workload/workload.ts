@@ -29,6 +29,7 @@ import {
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { appendingFunctions } from './appending-functions.ts';
 import { leaveEffect } from './leave-effect.ts';
+import { exitFunctions } from './exit-runs.ts';
 import { takeTurn } from './limited-runs.ts';
 import { noteFunctions } from './note-functions.ts';
 import { signalFunctions } from './signal-functions.ts';
@@ -75,6 +76,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...orderFunctions,
   ...failingOrderFunctions,
   takeTurn,
+  ...exitFunctions,
   ...appendingFunctions,
 ];
 

@@ -163,6 +163,20 @@ export function* flush(): ScriptRun<void> {
   yield { type: 'flush' };
 }
 
+/** As `cloud.commit`. */
+export function* commit(): ScriptRun<void> {
+  yield { type: 'commit' };
+}
+
+/** Yields the values as a generator does, with work between them. */
+export function* stream(values: readonly unknown[], workMs: number): ScriptRun<void> {
+  const [isLive] = yield* valuesOf({ type: 'chunk', chunk: { kind: 'open' } });
+  for (const [index, value] of isLive === true ? values.entries() : []) {
+    if (index > 0) yield* work(workMs);
+    yield { type: 'chunk', chunk: { kind: 'event', value: JSON.stringify(value) } };
+  }
+}
+
 /** @param to the recipient's `callAddress` */
 export function* send(to: string, message: unknown): ScriptRun<void> {
   yield { type: 'send', to, message: JSON.stringify(message) };

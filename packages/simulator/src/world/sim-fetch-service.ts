@@ -1,8 +1,10 @@
 /**
- * The FetchService port: a web server that answers every request with a body of its own, and counts payments.
+ * The FetchService port: a web server that answers every request with a body of its own, and counts payments
+ * and parcels.
  */
 import type { FetchOutcome, FetchService, Random } from '@stormglass/runtime';
 import type { SentEntry } from '../history/service-entries.ts';
+import { askCarrier, CARRIER_URL } from './carrier.ts';
 import { drawOne } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import { KEY_HEADER, PAYMENTS_URL } from './payments.ts';
@@ -19,24 +21,19 @@ export function simFetchService(
   return {
     digest: (request) => JSON.stringify(request),
     hmac: async () => ({ type: 'error', code: 'fetch-failed', message: 'There are no secrets.' }),
-    send: ({ invocation, node: path }, { url, headers, body: paid = '' }) => {
-      count += 1;
-      const body = `response ${count} at ${queue.nowUs}`;
+    send: ({ invocation: run, node: path }, request) => {
+      const { method, url, headers, body: paid = '' } = request;
       const atUs = queue.nowUs;
-      const key = new Map(headers).get(KEY_HEADER) ?? '';
-      record(
-        url.startsWith(PAYMENTS_URL)
-          ? {
-              kind: 'payment',
-              atUs,
-              run: invocation,
-              path,
-              idempotencyKey: key,
-              body: paid,
-              response: body,
-            }
-          : { kind: 'outbound', atUs, invocation, url, body },
-      );
+      count += 1;
+      let body = `response ${count} at ${atUs}`;
+      if (url.startsWith(CARRIER_URL)) {
+        body = askCarrier(queue, request);
+        const name = url.slice(CARRIER_URL.length);
+        if (method === 'POST') record({ kind: 'parcel', atUs, run, name });
+      } else if (url.startsWith(PAYMENTS_URL)) {
+        const idempotencyKey = new Map(headers).get(KEY_HEADER) ?? '';
+        record({ kind: 'payment', atUs, run, path, idempotencyKey, body: paid, response: body });
+      } else record({ kind: 'outbound', atUs, invocation: run, url, body });
       const response: FetchOutcome = {
         type: 'response',
         status: 200,

@@ -107,6 +107,12 @@ class Cloud:
 
         >>> cloud.flush()
         """
+    def commit(self) -> None:
+        """Validates and commits all that the run has done so far, and frees its locks. After that the
+        run never runs again. Only for a function that is called alone, or the only sink of a DAG.
+
+        >>> cloud.commit()
+        """
     lattice: Lattices
     """Makers of values that join by themselves.
 

@@ -189,7 +189,7 @@ export async function callEndpoint(
     if (!identity.ok) return identity;
     if (isAsync)
       return invocations.submit(request, identity.value, true, { unrecorded: options.unrecorded });
-    const mayBeEarly = kind === 'function' && isAdapted(ports[0]?.eventOf?.runsAs);
+    const mayBeEarly = ports.some(({ eventOf }) => isAdapted(eventOf?.runsAs));
     const made = await (route.http.stream === true || mayBeEarly
       ? submitStreamed({ address, route, response }, request, identity.value, options)
       : invocations.submit(request, identity.value, false, options));

@@ -1,75 +1,27 @@
 // Streamed responses, from a mock's connection through a function to its caller.
-import { EventEmitter, once } from 'node:events';
-import { type IncomingMessage, request, type ServerResponse } from 'node:http';
+import { once } from 'node:events';
+import type { ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { constants, createGzip } from 'node:zlib';
-import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test } from 'vitest';
-import { makeTestApp } from '../../testkit/test-app.ts';
-import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
+import { call, postJson } from '../../testkit/test-endpoints.ts';
+import { openStream, startStreams } from '../../testkit/test-streams.ts';
 
 const STREAM = { stream: true };
 const END = 'event: end\ndata: null\n\n';
 const EVENTS = { 'content-type': 'text/event-stream' };
 
-/** A server, and a mock whose responses the test writes. */
-async function start() {
-  const server = await makeTestApp();
-  const arrivals = new EventEmitter();
-  const held: ServerResponse[] = [];
-  const mock = await startMockService((_received, response) => {
-    held.push(response);
-    arrivals.emit('request');
-  });
-  const endpoints = endpointsOf(server.send);
-  await endpoints.put('/outbound-hosts', { hosts: [mock.host] });
-  const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
-  return {
-    ...{ ...server, ...endpoints, mock, get },
-    serve: async (name: string, code: string, http = {}) => {
-      const source = code.includes('export ') ? code : `export default ${code}`;
-      await endpoints.put(`/functions/${name}`, { source, timeoutMs: 60_000 });
-      return endpoints.trigger(name, http);
-    },
-    upstream: async (): Promise<ServerResponse> => {
-      while (held.length === 0) await once(arrivals, 'request');
-      return held.shift() as ServerResponse;
-    },
-    ended: ({ headers }: Pick<IncomingMessage, 'headers'>) =>
-      get(`invocations/${String(headers['x-invocation-id'])}?wait=30000`),
-  };
-}
-
-/** Resolves at the head. `until` reads on until the body has this text, and gives the body so far. */
-async function open(url: string) {
-  const [response] = (await once(request(url, { agent: false }).end(), 'response')) as [
-    IncomingMessage,
-  ];
-  const parts = response.setEncoding('utf8').iterator({ destroyOnReturn: false });
-  let body = '';
-  const until = async (wanted?: string): Promise<string> => {
-    const hasCome = () => wanted !== undefined && body.includes(wanted);
-    while (!hasCome()) {
-      const part = await parts.next();
-      if (part.done === true) break;
-      body += String(part.value);
-    }
-    return body;
-  };
-  return { headers: response.headers, status: response.statusCode, response, until };
-}
-
 const COUNT = "await cloud.merge('count', cloud.lattice.counter(1))";
 
 test('a generator streams events, and its response is complete only after the commit', async () => {
-  await using server = await start();
+  await using server = await startStreams();
   const code = `async function* (cloud, n = 2, waits = false) {
     for (let i = 0; i < n; i += 1) yield { i };
     if (waits) await fetch('${server.mock.url}');
     ${COUNT};
   }`;
   const base = await server.serve('g', code, { ...STREAM, cors: { origins: '*' } });
-  const caller = await open(`${base}/g?waits=1`);
+  const caller = await openStream(`${base}/g?waits=1`);
   const events = 'data: {"i":0}\n\ndata: {"i":1}\n\n';
   expect(caller.headers).toMatchObject({
     'content-type': 'text/event-stream; charset=utf-8',
@@ -95,7 +47,7 @@ test('a generator streams events, and its response is complete only after the co
 });
 
 test('before the first chunk a failure is a problem; after it the stream breaks', async () => {
-  await using server = await start();
+  await using server = await startStreams();
   const code = `async function* (cloud, how) {
     ${COUNT};
     if (how === 'early' || (how === 'once' && cloud.invocation.retry === 0)) throw new Error('no');
@@ -116,7 +68,7 @@ test('before the first chunk a failure is a problem; after it the stream breaks'
   expect((await call(`${base}/g?how=early`)).json).toMatchObject({ status: 500 });
   expect((await call(`${base}/d?how=late`)).text).toMatch(broken('function-failed'));
   expect((await call(`${base}/g?how=large`)).text).toMatch(broken('value-too-large'));
-  const caller = await open(`${base}/g?how=conflict`);
+  const caller = await openStream(`${base}/g?how=conflict`);
   const upstream = await server.upstream();
   await server.put('/keys/k', { value: 7 });
   upstream.end();
@@ -126,21 +78,21 @@ test('before the first chunk a failure is a problem; after it the stream breaks'
     return new Response((async function* () { yield 'half'; throw new Error('no') })());
   }`;
   await server.serve('raw', raw, STREAM);
-  const cut = await open(`${base}/raw`);
+  const cut = await openStream(`${base}/raw`);
   await expect(cut.until()).rejects.toThrow('aborted');
   expect((await server.get('keys/count')).status).toBe(404);
   expect((await call(`${base}/d?how=once`)).text).toBe(`data: 1\n\n${END}`);
 });
 
 test('a caller who does not read holds the function up, and one who hangs up lets it commit', async () => {
-  await using server = await start();
+  await using server = await startStreams();
   const code = `async function* (cloud) {
     let chunks = 0;
     try { for (;; chunks += 1) yield 'x'.repeat(2 ** 16); }
     finally { await cloud.put('chunks', chunks); }
   }`;
   const base = await server.serve('g', code, STREAM);
-  const caller = await open(`${base}/g`);
+  const caller = await openStream(`${base}/g`);
   // Meanwhile a caller who reads gets far more than the connection and the server can hold.
   await server.serve(
     'more',
@@ -154,14 +106,14 @@ test('a caller who does not read holds the function up, and one who hangs up let
 });
 
 test('a relay passes each part on without its secrets, and a hang-up reaches the host', async () => {
-  await using server = await start();
+  await using server = await startStreams();
   await server.put('/secrets/KEY', { value: 'sk-0123456789abcdef', hosts: [server.mock.host] });
   const base = await server.serve(
     'relay',
     `() => fetch('${server.mock.url}', { method: 'POST' })`,
     STREAM,
   );
-  const opening = open(`${base}/relay`);
+  const opening = openStream(`${base}/relay`);
   const upstream = await server.upstream();
   const gzip = createGzip({ flush: constants.Z_SYNC_FLUSH });
   gzip.pipe(upstream.writeHead(201, { ...EVENTS, 'content-encoding': 'gzip' }));
@@ -177,7 +129,7 @@ test('a relay passes each part on without its secrets, and a hang-up reaches the
 });
 
 test('a streamed body can be aborted or read whole, and a new attempt does not send again', async () => {
-  await using server = await start();
+  await using server = await startStreams();
   const code = `async (how, cloud) => {
     const before = await cloud.update('k', (n = 0) => n);
     const aborter = new AbortController();
@@ -228,7 +180,7 @@ test('a streamed body can be aborted or read whole, and a new attempt does not s
 });
 
 test('a DAG with a wait or several sinks cannot stream, whichever is saved last', async () => {
-  await using server = await start();
+  await using server = await startStreams();
   await server.put('/functions/f', { source: 'export default function* () { yield 1 }' });
   const [a, b, wait] = [
     { id: 'a', function: 'f' },
@@ -261,11 +213,11 @@ test('a DAG with a wait or several sinks cannot stream, whichever is saved last'
     { dag: 'd', http },
     { 'stormglass-contract': '19' },
   );
-  expect(await text((await open(`${base}/t`)).response)).toBe(`data: 1\n\n${END}`);
+  expect(await text((await openStream(`${base}/t`)).response)).toBe(`data: 1\n\n${END}`);
 });
 
 test('the response of a Worker leaves after its writes, and before the work of waitUntil', async () => {
-  await using server = await start();
+  await using server = await startStreams();
   const source = `export default { async fetch(request, env, { cloud, waitUntil }) {
     const how = new URL(request.url).searchParams.get('how');
     await (how === 'update' ? cloud[how]('own', () => how) : cloud.put('own', how));

@@ -3,7 +3,11 @@
  * work of `waitUntil`.
  */
 import type { ServerResponse } from 'node:http';
-import type { BoundRequest, InvocationService } from '@stormglass/control';
+import {
+  type BoundRequest,
+  type InvocationService,
+  refusalDuringUpgrade,
+} from '@stormglass/control';
 import { type Failure, type Result, succeed } from '@stormglass/core';
 import type { RequestIdentity } from '@stormglass/runtime';
 import type { Address } from './endpoint-address.ts';
@@ -20,6 +24,18 @@ interface Caller {
 
 const NO_ANSWER: Failure = { type: 'internal', detail: 'The run has left no answer.' };
 
+/** A repeat of a request with an idempotency key needs a stored answer, so that is never sent in chunks. */
+function modeOf(
+  { http }: Route,
+  { target }: BoundRequest,
+  identity: RequestIdentity | undefined,
+  cluster: Address['services']['cluster'],
+): BoundRequest['stream'] {
+  if (http.stream === true) return identity === undefined ? 'live' : 'whole';
+  if (identity === undefined && target.kind === 'function') return 'early';
+  return refusalDuringUpgrade(cluster, 'cloud.commit') === undefined ? 'committed' : undefined;
+}
+
 /** Ends a response that has begun. Any other is left to the caller, as after `submit`. */
 export async function submitStreamed(
   { address, route, response }: Caller,
@@ -28,21 +44,16 @@ export async function submitStreamed(
   options: Parameters<Submit>[3],
 ): ReturnType<Submit> {
   const { invocations, catalog, cluster } = address.services;
-  const isStream = route.http.stream === true;
-  if (!bound.ok || catalog.mayWait(bound.value.target))
+  const stream = bound.ok ? modeOf(route, bound.value, identity, cluster) : undefined;
+  if (!bound.ok || stream === undefined || catalog.mayWait(bound.value.target))
     return invocations.submit(bound, identity, false, options);
-  // A repeat of the request needs a stored answer, which only the run's end makes.
-  if (identity !== undefined) {
-    const whole = isStream ? succeed({ ...bound.value, stream: 'whole' } as const) : bound;
-    return invocations.submit(whole, identity, false, options);
-  }
   const id = invocations.newId(true);
   const streamed = new StreamedResponse(id, route, response);
   const stopListening = cluster.client.outbound.listen(id, streamed);
-  const request = succeed({ ...bound.value, stream: isStream ? 'live' : 'early' } as const);
+  const request = succeed({ ...bound.value, stream });
   let failure: Failure | undefined = NO_ANSWER;
   try {
-    const made = await invocations.submit(request, undefined, false, { ...options, id });
+    const made = await invocations.submit(request, identity, false, { ...options, id });
     if (made.ok && made.value.status === 'ended') ({ failure } = made.value.answer);
     return made;
   } finally {

@@ -383,6 +383,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         'invocation-not-found',
         'result-not-kept',
         'already-handled',
+        'retry-does-not-fit',
         'nested-wait',
       ],
       refusalOf: refusalOfUnread(context, 'dag'),

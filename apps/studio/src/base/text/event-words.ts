@@ -102,6 +102,13 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
     state: () => 'failed',
     sentence: ({ key, because }) => ['The commit is refused: ', { key }, refusals[because]],
   },
+  'invocation.committed': {
+    group: 'run',
+    noun: 'commit',
+    sentence: ({ node, writes, starts }) => [
+      `${node} commits ${countText(writes, 'write')}${starts === 0 ? '' : ` and ${countText(starts, 'start')}`}, and goes on. The run cannot restart any more`,
+    ],
+  },
   'invocation.suspended': {
     group: 'run',
     noun: 'checkpoint',

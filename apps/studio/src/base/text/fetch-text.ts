@@ -14,6 +14,7 @@ const reasons: ReadonlyMap<string, string> = new Map([
   ['secret-not-found', 'A secret in the request does not exist. Secrets are in Settings.'],
   ['aborted', 'The function aborted the request.'],
   ['unanswered', 'The function ended first.'],
+  ['interrupted', 'An earlier attempt sent it, and a fault left its outcome unknown.'],
 ]);
 
 /** Host and path, short enough for a sentence. The end of a path tells more than its beginning. */
@@ -33,6 +34,8 @@ export function fetchText(record: FetchRecord): string {
   const { node, method, url, replayed } = record;
   const outcome = `${replayed ? 'the recorded ' : ''}${fetchOutcomeText(record)}`;
   const request = `${method} ${shortAddress(url)}`;
+  if (record.error === 'interrupted')
+    return `A fault has interrupted an earlier ${request} of ${node}`;
   return record.error === 'aborted' || record.error === 'unanswered'
     ? `${node} gives up ${request}`
     : `${node} gets ${outcome} for ${request}`;

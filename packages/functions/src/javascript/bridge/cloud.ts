@@ -370,7 +370,7 @@ function addCallee(values: string[], call: string, name: unknown, given: unknown
 
 function askOrThrow(
   slot: number,
-  operation: 'invoke' | 'start' | 'resumeUrl',
+  operation: 'invoke' | 'start' | 'resumeUrl' | 'commit',
   values: readonly string[],
 ): Promise<unknown> {
   const callSite = new ErrorConstructor();
@@ -550,6 +550,10 @@ export function makeCloud(
     flush: (options?: unknown) => {
       warnOfOptions(slot, 'cloud.flush', options);
       return sendRequest(slot, 'flush', texts(), readNothing);
+    },
+    commit: (options?: unknown) => {
+      warnOfOptions(slot, 'cloud.commit', options);
+      return askOrThrow(slot, 'commit', texts());
     },
     invoke: (name: unknown, values: unknown = {}, options?: unknown) => {
       warnOfOptions(slot, 'cloud.invoke', options);

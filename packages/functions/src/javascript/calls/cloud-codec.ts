@@ -118,6 +118,7 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       return { type: 'merge', key: asText(values[0]), operand: parseOperand(values[1], content) };
     }
     case 'flush':
+    case 'commit':
       return { type };
     case 'invoke':
       return { type, name: asText(values[0]), values: new Map(pairs(values.slice(1).map(asText))) };

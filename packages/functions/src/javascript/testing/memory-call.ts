@@ -7,7 +7,7 @@ import {
   hmacData,
   hmacSettings,
 } from '@stormglass/core';
-import type { CloudReply, CloudRequest } from '@stormglass/runtime';
+import { type CloudReply, type CloudRequest, NOT_THE_SINK } from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
 import { encode } from '../bridge/encode.ts';
 import { type GivenSecrets, secretsOf } from './given.ts';
@@ -131,6 +131,8 @@ export class MemoryCall {
         return this.#sign(request);
       case 'chunk':
         return { status: 'values', values: ['false'] };
+      case 'commit':
+        return depth > 0 ? NOT_THE_SINK : { status: 'done' };
       case 'flush':
       case 'fetch':
       case 'read':

@@ -49,6 +49,7 @@ export class MemoryRun {
   take(request: CloudRequest, depth: number): Failure | undefined {
     if (request.type === 'list') return this.#validatesAll ? LIST_NOT_SERIALIZABLE : undefined;
     if (request.type === 'flush') return this.#flush();
+    if (request.type === 'commit' && depth === 0) this.#commit();
     if (request.type === 'start') return this.#start(request);
     if (request.type === 'watch') return this.#watch(request.keys);
     if (request.type === 'invoke')
@@ -70,6 +71,13 @@ export class MemoryRun {
     const failure = watchFailure(watched);
     if (failure === undefined) this.#watched = watched;
     return failure;
+  }
+
+  #commit(): void {
+    this.#written.clear();
+    this.#flushed.clear();
+    this.#hasUpdated = false;
+    this.#starts.count = 0;
   }
 
   #flush(): Failure | undefined {

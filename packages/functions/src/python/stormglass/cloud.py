@@ -135,6 +135,9 @@ class Cloud:
     def flush(self) -> None:
         self._ask("flush")
 
+    def commit(self) -> None:
+        self._ask("commit")
+
     def invoke(self, name: str, values: dict[str, Any] | None = None) -> Any:
         return self._one("invoke", name, {} if values is None else values)
 

@@ -19,6 +19,7 @@ const WAITS: Partial<Record<CloudRequest['type'], Wait>> = {
   delete: 'storing',
   merge: 'storing',
   flush: 'storing',
+  commit: 'storing',
 };
 
 export const waitOf = ({ type }: CloudRequest): Wait => WAITS[type] ?? 'outside';

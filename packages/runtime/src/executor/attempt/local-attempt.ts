@@ -99,13 +99,22 @@ export interface Callings {
 
 /** The response that a call streams. */
 export interface Streaming {
-  /** A part of the response, or the flush before it, may have left, so the call must not be repeated. */
+  /** A chunk has been sent, or the response's flush. */
   readonly hasSent: boolean;
   /** The size of the body so far. Absent before the first chunk. */
   readonly bytes: number | undefined;
   readonly onChunk: (chunk: Chunk, reply: (reply: CloudReply) => void) => void;
   /** The call's result: `{streamedBytes}`, or a generator's unsent values as `{streamedEvents}`. */
   readonly resultOf: (returned: EncodedValue | undefined) => EncodedValue | undefined;
+}
+
+/** The `cloud.commit()` of one call. */
+export interface Committing {
+  /** Whether one has succeeded, and the call has asked for no change since. */
+  readonly isAllCommitted: boolean;
+  readonly commit: (reply: (reply: CloudReply) => void) => void;
+  /** Call before the call's session gets a request. */
+  readonly onRequest: (request: CloudRequest) => void;
 }
 
 /** A function of the attempt that runs on this executor. Items that share an entry pass one record on. */
@@ -138,6 +147,10 @@ export interface Call extends CallId {
   updates?: Map<Key, VectorClock>;
   /** Made at the first chunk. */
   stream?: Streaming;
+  /** Made once a lock or a commit may hold the call's later requests back. */
+  inTurn?: StepQueue;
+  /** Made at the first `cloud.commit()`. */
+  commits?: Committing;
   /** Made at the first flush. */
   flushedWrites: FlushedWrites | undefined;
   /** Puts and deletes that the cache could not answer at once. At `WAITED_PUTS_MAX` they get a pipeline. */
@@ -151,6 +164,8 @@ export interface Call extends CallId {
   unanswered: number;
   /** Set when the function has ended and the call waits for those answers. */
   onSettled: (() => void) | undefined;
+  /** Set while a `cloud.commit()` waits for them. */
+  onAnswered?: (() => void) | undefined;
 }
 
 /** Counts a request of the call as unanswered until `take` has had its answer. */
@@ -163,7 +178,7 @@ export function awaited<Answer>(
     const { onSettled } = call;
     call.unanswered -= 1;
     take(answer);
-    if (call.unanswered === 0) onSettled?.();
+    if (call.unanswered === 0) (onSettled ?? call.onAnswered)?.();
   };
 }
 
@@ -222,8 +237,13 @@ export class LocalAttempt {
   hasInvoked = false;
   /** Made at the first flush; see `FlushedWrites`. */
   flushed: Map<Key, Capsule> | undefined;
-  /** Made at the first unsafe request whose call's commit is validated. */
+  /** Made at the first unsafe request or chunk whose call's commit is validated. */
   requestBases: RequestBases | undefined;
+  /**
+   * Set once a part of the response may have left, or `cloud.commit()` has been called: no call may then be
+   * repeated. It has the keys that the run has locked since then, or since its latest commit.
+   */
+  lockedKeys: Set<Key> | undefined;
   /** Nodes and shares of lists placed on this executor that have not finished. */
   nodesLeft: number;
   /** Nodes whose triggers are complete and that have not finished, also during a back-off. */

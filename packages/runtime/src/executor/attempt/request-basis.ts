@@ -1,6 +1,6 @@
 /**
- * The part of a session that the scheduler settles before an unsafe request leaves
- * (docs/protocol.md#requests-of-functions).
+ * The part of a session that the scheduler settles before an unsafe request or a chunk leaves
+ * (docs/protocol.md#what-leaves-a-run).
  */
 import {
   type Key,
@@ -19,7 +19,12 @@ export class RequestBases {
   readonly #validated = new Map<Key, VectorClock>();
   readonly #written = new Map<Key, unknown>();
 
+  #last: Session | undefined;
+
+  /** `undefined` for the session of the last time, as between most chunks. */
   next(session: Session): Basis {
+    if (session === this.#last) return undefined;
+    this.#last = session;
     const validated = new Map<Key, VectorClock>();
     const written = new Map<Key, VectorClock>();
     for (const [key, version] of versionsToValidate(session) ?? []) {

@@ -39,7 +39,7 @@ const bytesOfBase64 = (text: string): number =>
 
 const VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
 
-/** Work after the response could not repeat an update that loses a conflict, and would be lost. */
+/** The callers of such a function may rely on finding its updates done when they have the response. */
 const mayUpdate = ({ source, files = {} }: FunctionDefinition): boolean =>
   [source, ...Object.values(files)].some((text) => VALIDATED_WRITE.test(text));
 
@@ -69,11 +69,13 @@ export class CallStream implements Streaming {
       const { response } = chunk;
       // The scheduler judges a server error before the commit, and needs the whole response for that.
       const isFit = response === undefined || !this.#mayRollBack(response);
-      const opens = mode !== 'early' && isFit && this.#format === undefined;
+      const opens = (mode === 'live' || mode === 'whole') && isFit && this.#format === undefined;
       if (opens)
         [this.#format, this.#head] = [response === undefined ? 'event' : 'bytes', response];
       answer(reply, opens && mode === 'live');
-    } else if (mode === 'whole') answer(reply, false);
+    } else if (chunk.kind === 'response' && this.#call.commits?.isAllCommitted === true)
+      this.#send(chunk, () => answer(reply, true));
+    else if (mode === 'whole' || mode === 'committed') answer(reply, false);
     else if (chunk.kind === 'response') this.#respond(chunk, reply);
     else if (chunk.kind === this.#format) this.#sendPart(chunk, reply);
     else if (chunk.kind === 'hang-up' && !this.#awaitsHangUp) {
@@ -111,7 +113,7 @@ export class CallStream implements Streaming {
 
   #respond(chunk: Extract<SentChunk, { kind: 'response' }>, reply: Reply): void {
     const { session, updates, callings, writesWaiting, definition } = this.#call;
-    // Only the run's end commits validated writes, starts and signals, or rolls a server error back.
+    // Only a commit validates writes, and only the run's end rolls a server error back.
     const needsEnd =
       isValidating(session) ||
       (updates ?? session.starts) !== undefined ||
@@ -122,13 +124,18 @@ export class CallStream implements Streaming {
     else if (!hasChanges(session) && writesWaiting === 0 && callings === undefined) send();
     else {
       // The function has not asked for this flush, so it does not expect a new attempt to repeat it.
-      this.hasSent = true;
+      this.#noteSent();
       this.#ways.flush(({ status }) => (status === 'done' ? send() : answer(reply, false)));
     }
   }
 
-  #send(chunk: SentChunk, then: (isOpen: boolean) => void): void {
+  #noteSent(): void {
     this.hasSent = true;
+    this.#call.local.lockedKeys ??= new Set();
+  }
+
+  #send(chunk: SentChunk, then: (isOpen: boolean) => void): void {
+    this.#noteSent();
     this.#isSending = true;
     this.#ways.ask({ type: 'chunk', chunk }, (isOpen) => {
       this.#isSending = false;

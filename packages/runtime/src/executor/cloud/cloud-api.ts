@@ -11,18 +11,15 @@ import {
   type EncodedValue,
   type ExecutorId,
   type Failure,
-  isValidating,
   joinWatched,
   type Key,
   levelTraits,
   localFailure,
   type NodeId,
   type ProtocolStrategies,
-  recordFlush,
   type Session,
   siblingsOf,
   traitsOfRequest,
-  undroppable,
   valueOf,
   versionOf,
   watchFailure,
@@ -32,7 +29,6 @@ import {
   BULK_BYTES_MIN,
   BULK_KEYS_MIN,
   DECODED_LENGTH_MIN,
-  REQUEST_RETRY_MS,
   WAITED_PUTS_MAX,
 } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
@@ -50,7 +46,8 @@ import { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
 import { CallStream } from './call-stream.ts';
 import type { EffectGate } from './effect-gate.ts';
-import { FlushedWrites } from '../attempt/flushed-writes.ts';
+import { Flushes } from './flushes.ts';
+import { mustTakeTurn, takeTurn } from './in-turn.ts';
 import type { KeyLister } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
 import { awaited, type Call, type Callings, type LocalAttempt } from '../attempt/local-attempt.ts';
@@ -73,13 +70,6 @@ export const LIST_NOT_SERIALIZABLE: Failure = {
   detail:
     'cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. ' +
     'Keep the names in a set or map, and read that.',
-};
-
-export const FLUSH_NOT_SERIALIZABLE: Failure = {
-  type: 'not-serializable',
-  detail:
-    'cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: ' +
-    'such writes commit only once the run is validated, at its end.',
 };
 
 type List = Extract<CloudRequest, { type: 'list' }>;
@@ -128,7 +118,7 @@ export class CloudApi {
   // The cache is in the same process, so gets and writes need neither retries nor time-outs.
   readonly #gets: Requests<GetResult>;
   readonly #writes: Requests<WriteResult>;
-  readonly #flushes: Requests<Failure | undefined>;
+  readonly #flushes: Flushes;
   /** Cancels the pending sleeps, lists and flushes of each call. */
   readonly #cancels = new Map<Call, Set<Cancel>>();
   readonly #pieces: Pieces;
@@ -141,7 +131,7 @@ export class CloudApi {
     this.#cache = cacheAddress(options.worker);
     this.#gets = new Requests(options.ports);
     this.#writes = new Requests(options.ports);
-    this.#flushes = new Requests(options.ports, options.incarnation);
+    this.#flushes = new Flushes({ ...options, cancelsOf: (call) => this.#cancelsOf(call) });
     this.#pieces = new Pieces(options.ports.timers);
   }
 
@@ -163,6 +153,15 @@ export class CloudApi {
   }
 
   #accept(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
+    if (mustTakeTurn(call, request)) {
+      const means = { ...this.#options, pieces: this.#pieces };
+      takeTurn(call, { request, reply }, means, (inTurn) =>
+        this.#afterPuts(call, request, inTurn, line),
+      );
+    } else this.#afterPuts(call, request, reply, line);
+  }
+
+  #afterPuts(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
     const { pipeline } = call;
     if (pipeline === undefined) this.#serve(call, request, reply, line);
     else if (request.type === 'put' || request.type === 'delete')
@@ -170,7 +169,10 @@ export class CloudApi {
     else {
       pipeline.afterPuts(() => {
         // A flush must not commit half of what the function believes it has written.
-        if (pipeline.failure === undefined || request.type !== 'flush')
+        if (
+          pipeline.failure === undefined ||
+          (request.type !== 'flush' && request.type !== 'commit')
+        )
           this.#serve(call, request, reply, line);
         else reply(doneOr(pipeline.failure));
       });
@@ -226,6 +228,11 @@ export class CloudApi {
    * refused.
    */
   whenWritten(call: Call, done: (failure: Failure | undefined) => void): void {
+    if (call.inTurn === undefined) this.#whenWritten(call, done);
+    else call.inTurn.afterSteps(() => this.#whenWritten(call, done));
+  }
+
+  #whenWritten(call: Call, done: (failure: Failure | undefined) => void): void {
     const { pipeline } = call;
     const then = (failure: Failure | undefined): void => {
       if (failure === undefined && call.callings !== undefined)
@@ -281,6 +288,7 @@ export class CloudApi {
   settle(call: Call, then: () => void): void {
     call.pipeline?.clear();
     call.keyOrder?.close();
+    call.inTurn?.clear();
     call.onWritten = undefined;
     call.onSettled = () => undefined;
     call.callings?.abort();
@@ -328,14 +336,15 @@ export class CloudApi {
     this.#lastOfOtherKind = key;
   }
 
-  onFlushed({ flush, failure }: MessageOf<'executor.flushed'>): void {
-    this.#flushes.onReply(flush, failure);
+  onFlushed(message: MessageOf<'executor.flushed'>): void {
+    this.#flushes.onFlushed(message);
   }
 
   /** Drops the queued accesses, sleeps and flushes of a call that has ended. */
   forget(call: Call): void {
     call.pipeline?.clear();
     call.keyOrder?.close();
+    call.inTurn?.clear();
     call.lists?.clear();
     call.callings?.abort();
     for (const cancel of this.#cancels.get(call) ?? []) cancel();
@@ -486,7 +495,7 @@ export class CloudApi {
   #streamOf(call: Call): CallStream {
     return new CallStream(call, {
       ask: (ask, then) => this.#options.outbound.askCaller(call, ask, then),
-      flush: (reply) => this.#accept(call, { type: 'flush' }, reply),
+      flush: (reply) => this.#afterPuts(call, { type: 'flush' }, reply),
     });
   }
 
@@ -500,8 +509,11 @@ export class CloudApi {
     switch (request.type) {
       case 'flush':
         // The scheduler carries it out, so it needs no permission.
-        if (call.keyOrder === undefined) this.#flush(call, reply);
-        else call.keyOrder.flush(() => this.#flush(call, reply));
+        if (call.keyOrder === undefined) this.#flushes.flush(call, reply);
+        else call.keyOrder.flush(() => this.#flushes.flush(call, reply));
+        return undefined;
+      case 'commit':
+        this.#flushes.commit(call, reply);
         return undefined;
       case 'send':
         return this.#options.messenger.accept(call, request, reply, line);
@@ -721,46 +733,6 @@ export class CloudApi {
     const cause = `${call.path} read ${conflict} in versions that do not go together.`;
     this.#options.restart(call, reasonOf(merged, cause));
     return false;
-  }
-
-  #flush(call: Call, reply: Reply): void {
-    if (isValidating(call.session)) {
-      reply(doneOr(FLUSH_NOT_SERIALIZABLE));
-      return;
-    }
-    const { invocation, attempt } = call.local;
-    const { ports, address } = this.#options;
-    const flush = this.#flushes.nextNumber();
-    const flushedWrites = (call.flushedWrites ??= new FlushedWrites(
-      call.session,
-      (call.local.flushed ??= new Map()),
-    ));
-    const session = flushedWrites.withoutFlushed(undroppable(call.session));
-    const message: MessageOf<'scheduler.flush'> = {
-      type: 'scheduler.flush',
-      invocation,
-      attempt,
-      node: call.path,
-      from: address,
-      flush,
-      session: flushedWrites.toSend(session),
-      ...(call.stream?.hasSent === true && { isForResponse: true }),
-    };
-    const cancel = (): void => this.#flushes.cancel(flush);
-    const cancels = this.#cancelsOf(call).add(cancel);
-    this.#flushes.start(
-      flush,
-      () => ports.transport.send(SCHEDULER, message),
-      awaited(call, (failure) => {
-        cancels.delete(cancel);
-        if (failure === undefined) flushedWrites.noteDurable(session, call.session);
-        // `unavailable` leaves the outcome open, and a write that may be durable cannot be dropped.
-        if (failure === undefined || failure.type === 'unavailable')
-          call.session = recordFlush(call.session, session);
-        reply(doneOr(failure));
-      }),
-      { retryMs: REQUEST_RETRY_MS },
-    );
   }
 
   #cancelsOf(call: Call): Set<Cancel> {

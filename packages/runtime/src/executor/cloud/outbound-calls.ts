@@ -2,8 +2,8 @@
  * Takes a call's `fetch`, `cloud.hmac` and chunks to the server of its machine, since a worker has no network
  * and holds no secret, and adds each request to the trace.
  */
-import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
-import { copyOfText, isValidating, isWaitPath } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
+import { isValidating, isWaitPath, type Key, type VectorClock } from '@stormglass/core';
 import { FETCH_GRACE_MS, FETCHES_PER_CALL_MAX, runLimitsOf } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
@@ -18,12 +18,17 @@ import {
   type HmacRequest,
   isSafeRequest,
   type OutboundAsk,
+  tracedPartsOf,
 } from '../../protocol/values/outbound.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 import { RequestBases } from '../attempt/request-basis.ts';
 
 type Answer = MessageOf<
-  'executor.fetched' | 'executor.streamed' | 'executor.signed' | 'executor.linked'
+  | 'executor.fetched'
+  | 'executor.streamed'
+  | 'executor.signed'
+  | 'executor.linked'
+  | 'executor.locked'
 >;
 type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 type FetchEvent = Extract<RuntimeEvent, { kind: 'fetch.finished' }>;
@@ -57,6 +62,8 @@ interface Fetches {
   readonly open: Map<number, Fetch>;
 }
 
+const INTERRUPTED = { error: 'interrupted', bytes: 0, durationUs: 0, replayed: false } as const;
+
 const MEGABYTE = 1024 * 1024;
 /** More than HTTP servers commonly take. */
 const HEAD_LENGTH_MAX = 128 * 1024;
@@ -85,14 +92,6 @@ function refusalOf(request: FetchRequest, bodyBytesMax: number): string | undefi
     ? `The body is larger than ${bodyBytesMax / MEGABYTE} MB.`
     : undefined;
 }
-
-const previewOf = (text: string): string => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
-
-/** Services spell it `Idempotency-Key`, `X-Idempotency-Key` or `Idempotence-Key`, and PayPal has its own. */
-const IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
-
-const idempotencyKeyOf = ({ headers }: FetchRequest): string =>
-  headers.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? '';
 
 export class OutboundCalls {
   readonly #ports: Ports;
@@ -186,6 +185,13 @@ export class OutboundCalls {
     this.#ask(call, ask, (answer) => then(answer.type === 'executor.streamed' && answer.isOpen));
   }
 
+  /** Waits for the key's lock. `then` does not run once the call has ended. */
+  lock(call: Call, key: Key, then: (version: VectorClock | undefined) => void): void {
+    this.#ask(call, { type: 'lock', key }, (answer) => {
+      if (answer.type === 'executor.locked') then(answer.version);
+    });
+  }
+
   /** `then` does not run once the call has ended. */
   hmac(call: Call, request: HmacRequest, then: (outcome: HmacOutcome) => void): void {
     this.#ask(call, { ...request, type: 'hmac' }, (answer) => {
@@ -230,14 +236,17 @@ export class OutboundCalls {
     this.#requests.onReply(answer.request, answer);
   }
 
-  /** Adds to the trace the requests whose function has ended before their response came. */
-  traceUnanswered(call: Call): void {
+  /**
+   * Adds to the trace the requests whose function has ended before their response came.
+   * @param wasEnded the function has not ended by itself, so it has given no stream up
+   */
+  traceUnanswered(call: Call, wasEnded: boolean): void {
     const fetches = this.#fetches.get(call);
     fetches?.waiting.clear();
     for (const fetch of fetches?.sent.values() ?? []) {
       const { id, body } = fetch;
-      if (body === undefined)
-        this.#emit(call, fetch, { error: 'unanswered', bytes: 0, replayed: false });
+      if (body === undefined || (wasEnded && body.bytes !== undefined))
+        this.#emit(call, fetch, { error: 'unanswered', bytes: body?.bytes ?? 0, replayed: false });
       // Nobody will read the rest, so the host can stop making it.
       else if (body.bytes !== undefined) this.abort(call, id);
       else this.#emit(call, fetch, { status: body.status, bytes: 0, replayed: body.isReplayed });
@@ -263,7 +272,9 @@ export class OutboundCalls {
     const ask = { type: 'fetch', fetch: fetch.request, timeoutMs, streams: fetch.streams } as const;
     this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
       if (answer.type !== 'executor.fetched') return;
-      const { outcome, isReplayed } = answer;
+      const { outcome, isReplayed, interrupted = [] } = answer;
+      for (const { ordinal, ...parts } of interrupted)
+        this.#emitEvent(call, { ...parts, ...INTERRUPTED, request: ordinal });
       if (outcome.type === 'response' && outcome.isStreamed) {
         fetch.body = { status: outcome.status, isReplayed, isReading: false };
         this.#awaitEnd(call, fetches, fetch);
@@ -287,7 +298,13 @@ export class OutboundCalls {
 
   #message(call: Call, request: number, ask: OutboundAsk): MessageOf<'scheduler.outbound'> {
     const { local, path: node, session } = call;
-    const hasBasis = ask.type === 'fetch' && !isSafeRequest(ask.fetch) && isValidating(session);
+    // A scheduler of the last release would drop the basis of a chunk, which is told only once.
+    const isChunk = ask.type === 'chunk' && this.#ports.isUpgrading?.() !== true;
+    const isExit = isChunk || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
+    const basis =
+      isExit && isValidating(session)
+        ? (local.requestBases ??= new RequestBases()).next(session)
+        : undefined;
     return {
       type: 'scheduler.outbound',
       request,
@@ -297,7 +314,7 @@ export class OutboundCalls {
       node,
       ask,
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
-      ...(hasBasis && { basis: (local.requestBases ??= new RequestBases()).next(session) }),
+      ...(basis && { basis }),
     };
   }
 
@@ -317,11 +334,26 @@ export class OutboundCalls {
   }
 
   #emit(call: Call, { request, startedUs, line }: Fetch, ending: Ending): void {
-    const { events, clock } = this.#ports;
+    if (call.traceBudget === undefined) return;
+    const { idempotencyKey, ...parts } = tracedPartsOf(request);
+    const durationUs = this.#ports.clock.nowUs() - startedUs;
+    this.#emitEvent(call, {
+      ...parts,
+      ...(!isSafeRequest(request) && { idempotencyKey }),
+      durationUs,
+      ...ending,
+      line,
+    });
+  }
+
+  #emitEvent(
+    call: Call,
+    fields: Ending & Pick<FetchEvent, 'method' | 'url' | 'idempotencyKey' | 'durationUs' | 'line'>,
+  ): void {
     if (call.traceBudget?.take('fetch.finished') !== true) return;
     const { space, invocation, attempt } = call.local;
     const { path: node, worker, executor } = call;
-    events.emit({
+    this.#ports.events.emit({
       kind: 'fetch.finished',
       space,
       invocation,
@@ -329,12 +361,7 @@ export class OutboundCalls {
       node,
       worker,
       executor,
-      method: request.method,
-      url: previewOf(request.url),
-      ...(!isSafeRequest(request) && { idempotencyKey: previewOf(idempotencyKeyOf(request)) }),
-      durationUs: clock.nowUs() - startedUs,
-      ...ending,
-      line,
+      ...fields,
     });
   }
 }

@@ -16,6 +16,7 @@ export const failure: z.ZodType<Failure> = z.object({
   key: z.string().optional(),
   limit: z.string().optional(),
   timedOutAfterMs: z.number().optional(),
+  hasCommitted: z.boolean().optional(),
   recipient: z.string().optional(),
   differs: z.array(z.string()).optional(),
   trigger: z.string().optional(),

@@ -1,6 +1,8 @@
 /**
  * A function's requests to its machine's server, and the answers. A body is text, or bytes in base64.
  */
+import { PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import { copyOfText } from '@stormglass/core';
 import * as z from 'zod';
 
 const headers = z.array(z.tuple([z.string(), z.string()]));
@@ -59,9 +61,10 @@ export type ReadableSecrets = z.infer<typeof readableSecrets>;
 
 /**
  * How an HTTP endpoint takes a call's response. `live`: in chunks. `whole`: as the result, in the format of a
- * stream. `early`: whole, and perhaps before the call's end.
+ * stream. `early`: whole, and perhaps before the call's end. `committed`: whole, and before the call's end only
+ * after `cloud.commit()`.
  */
-export const streamMode = z.enum(['live', 'whole', 'early']);
+export const streamMode = z.enum(['live', 'whole', 'early', 'committed']);
 
 const sentChunk = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('event'), value: z.string() }),
@@ -86,6 +89,11 @@ export const outboundAsk = z.discriminatedUnion('type', [
   z.object({ type: z.literal('read'), fetch: z.number(), what: z.enum(['part', 'whole', 'end']) }),
   /** For the caller of an endpoint. Answered when there is room for the next. */
   z.object({ type: z.literal('chunk'), chunk: sentChunk }),
+  /**
+   * A run that cannot restart is about to update the key. The scheduler answers with `executor.locked` when
+   * the run has its lock.
+   */
+  z.object({ type: z.literal('lock'), key: z.string() }),
   /** Answered when that caller has hung up. */
   z.object({ type: z.literal('hang-up') }),
   /** Ends the fetch with the same `request` number. It gets no answer. */
@@ -105,6 +113,27 @@ export const isSafeRequest = ({ method }: Pick<FetchRequest, 'method'>): boolean
 /** An unsafe request as a run's log names it. */
 export const unsafeRequest = z.object({ node: z.string(), method: z.string(), host: z.string() });
 export type UnsafeRequest = z.infer<typeof unsafeRequest>;
+
+/** An unsafe request that a fault has left without an outcome. The texts are cut like previews. */
+export const interruptedRequest = z.object({
+  ordinal: z.number(),
+  method: z.string(),
+  url: z.string(),
+  idempotencyKey: z.string(),
+});
+export type InterruptedRequest = z.infer<typeof interruptedRequest>;
+
+/** Services spell it `Idempotency-Key`, `X-Idempotency-Key` or `Idempotence-Key`, and PayPal has its own. */
+const IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
+
+const previewOf = (text: string): string => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
+
+/** The parts of a request that a trace tells. The key is empty if it has none. */
+export const tracedPartsOf = ({ method, url, headers: sent }: FetchRequest) => ({
+  method,
+  url: previewOf(url),
+  idempotencyKey: previewOf(sent.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? ''),
+});
 
 export const fetchFailed = (message: string): OutboundError => ({
   type: 'error',

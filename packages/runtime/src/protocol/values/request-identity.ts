@@ -32,6 +32,20 @@ export const invocationAnswer = z.object({
    * With the failure of an accepted run that has sent an unsafe request: the validations that it has lost.
    */
   lostValidations: z.number().optional(),
+  /** Set once the run has called `cloud.commit()`, so that it must never run again. */
+  commit: z
+    .object({
+      /** The same in all answers of one try. */
+      id: z.string(),
+      /** Counts those answers. */
+      number: z.number(),
+      /**
+       * The answer is provisional: the run goes on, on this machine, or on a single server if it is empty.
+       * The answer stands if that is lost.
+       */
+      runsOn: z.string().optional(),
+    })
+    .optional(),
 });
 export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 

@@ -86,6 +86,8 @@ interface CommitNotice {
   readonly attempt: number;
   /** The attempt ends with this commit; false for a flush. */
   readonly final: boolean;
+  /** Other writes of the attempt are durable too, whose notice may have been lost. */
+  readonly isUncertain?: boolean;
 }
 
 export interface CommitsOptions {
@@ -262,14 +264,14 @@ export class Commits {
     const { commits } = invocation.attempt;
     const known = commits.flush(message);
     if (known !== undefined) {
-      if (known.status === 'done') this.#replyToFlush(message, known.failure);
+      if (known.status === 'done') this.replyToFlush(message, known.failure);
       return;
     }
     const starts = startNotesOf(invocation, session);
     const refusal = refusalOfStarts(session);
     const isEmpty = session.writes.size === 0 && starts === undefined;
     if (refusal !== undefined || isEmpty || invocation.request.isDryRun === true) {
-      this.#replyToFlush(message, refusal);
+      this.replyToFlush(message, refusal);
       return;
     }
     commits.setFlush(message, { status: 'pending' });
@@ -285,7 +287,7 @@ export class Commits {
           commits.setFlush(message, { status: 'done', failure });
           if (failure === undefined)
             commits.noteDurable(message, committed, this.#options.writesPerPartMax);
-          this.#replyToFlush(message, failure);
+          this.replyToFlush(message, failure);
         };
         const notice = { caches: session.participants, committed, final: false, attempt };
         if (failure === undefined) this.notifyCaches(invocation, notice, end);
@@ -294,7 +296,31 @@ export class Commits {
     );
   }
 
-  #replyToFlush(message: MessageOf<'scheduler.flush'>, failure: Failure | undefined): void {
+  /**
+   * `cloud.commit()`: validates and commits the session, with the provisional `answer` if the request has an
+   * idempotency key. On success the caches have been told when `then` runs.
+   */
+  commitSoFar(
+    invocation: Invocation,
+    { session, attempt }: MessageOf<'scheduler.flush'>,
+    answer: InvocationAnswer | undefined,
+    then: (result: Pick<MessageOf<'storage.write-result'>, 'failure' | 'earlier'>) => void,
+  ): void {
+    const seen = versionsToValidate(session);
+    if (answer === undefined && session.writes.size === 0 && !startNotesOf(invocation, session)) {
+      if (seen === undefined) then({});
+      else this.validate(seen, (failure) => then({ failure }));
+      return;
+    }
+    const committed = writesToCommit(session);
+    this.#send(this.#finalCommit({ invocation, session }, committed, seen, answer), (result) => {
+      const notice = { caches: session.participants, committed, final: false, attempt };
+      if ((result.failure ?? result.earlier) !== undefined) then(result);
+      else this.notifyCaches(invocation, notice, () => then(result));
+    });
+  }
+
+  replyToFlush(message: MessageOf<'scheduler.flush'>, failure: Failure | undefined): void {
     this.#options.ports.transport.send(message.from, {
       type: 'executor.flushed',
       invocation: message.invocation,

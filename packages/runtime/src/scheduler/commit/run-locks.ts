@@ -1,6 +1,7 @@
 /**
- * Takes and renews the locks of runs that have lost a validation, or are about to send an unsafe request
- * (docs/protocol.md#validation). Nothing waits for a lock to be given back: one that is not renewed lapses.
+ * Takes and renews the locks of runs that have lost a validation, are about to let something
+ * leave, or update a key when they cannot restart (docs/protocol.md#validation).
+ * Nothing waits for a lock to be given back: one that is not renewed lapses.
  * Each renewal also looks whether another try of the run's request has ended, which makes the locks needless.
  */
 import {
@@ -21,8 +22,10 @@ import { SCHEDULER, storageAddress } from '../../protocol/address.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
+import type { LockWaiters } from '../../protocol/values/lock-waiters.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { type Invocation, lockHolderOf } from '../state/invocation.ts';
+import { pathBehind } from './deadlocks.ts';
 
 interface RunLocksOptions {
   readonly ports: Ports;
@@ -39,11 +42,23 @@ interface Ask {
   readonly message: MessageOf<'storage.lock'>;
 }
 
+/** A run's wait in the queues of locks. */
+interface Wait {
+  readonly mayYield: boolean;
+  /** The run waits for this key, and is the one that has to end a deadlock. */
+  readonly onVictim: (key: Key) => void;
+  /** As its last renewal has left it at its locks. */
+  path?: LockWaiters;
+  /** The last renewal has found it a victim. A path may be outdated, so that has to happen twice. */
+  wasVictim?: boolean;
+}
+
 interface Locking {
   readonly invocation: Invocation;
   /** The requests so far. All but the pending one are granted. */
   readonly asked: Set<Ask>;
   pending: Ask | undefined;
+  wait: Wait | undefined;
   readonly held: Set<Key>;
   cancelPatience: Cancel | undefined;
   cancelRenewal: Cancel | undefined;
@@ -54,6 +69,8 @@ interface Locking {
 export class RunLocks {
   readonly #options: RunLocksOptions;
   readonly #byRun = new Map<InvocationId, Locking>();
+  /** By the number of the request with which they wait, from its first renewal on. */
+  readonly #blocked = new Map<number, Locking>();
 
   constructor(options: RunLocksOptions) {
     this.#options = options;
@@ -62,6 +79,11 @@ export class RunLocks {
   /** Whether the run holds locks, or waits for some. */
   has(invocation: InvocationId): boolean {
     return this.#byRun.has(invocation);
+  }
+
+  /** One of the keys whose locks the run holds. */
+  firstHeldBy(invocation: InvocationId): Key | undefined {
+    return this.#byRun.get(invocation)?.held.values().next().value;
   }
 
   /** Whether the run holds the lock of this key, as far as this scheduler knows. */
@@ -82,13 +104,20 @@ export class RunLocks {
     const locking = this.#lockingOf(invocation);
     const again = [...locking.asked];
     const added = this.#asksFor(locking, keys, false);
+    const askAnew = (): void => {
+      this.release(invocation.id);
+      this.take(invocation, keys, then);
+    };
+    // It takes no other lock until the one in its way is free, or the holder would meet it at each key.
+    const giveWay = (key: Key): void => {
+      this.release(invocation.id);
+      this.take(invocation, new Set([key]), () => this.take(invocation, keys, then));
+    };
+    locking.wait = { mayYield: true, onVictim: giveWay };
     const bePatientFor = (delayMs: number): void => {
       locking.cancelPatience?.();
       if (again.length === 0) return;
-      locking.cancelPatience = this.#options.ports.timers.after(delayMs, () => {
-        this.release(invocation.id);
-        this.take(invocation, keys, then);
-      });
+      locking.cancelPatience = this.#options.ports.timers.after(delayMs, askAnew);
     };
     bePatientFor(LOCK_EXTENSION_MS);
     this.#askInTurn(locking, added, new Map(), (some) => {
@@ -96,9 +125,44 @@ export class RunLocks {
       bePatientFor(LOCK_LIFE_MS);
       this.#askInTurn(locking, again, some, (versions) => {
         locking.cancelPatience?.();
+        this.#endWait(locking);
         then(versions);
       });
     });
+  }
+
+  /**
+   * Waits for further locks of a run that cannot restart, and so keeps those that it holds. `then` gets the
+   * versions of the new keys.
+   */
+  add(
+    invocation: Invocation,
+    keys: ReadonlySet<Key>,
+    then: (versions: Dependencies) => void,
+    onDeadlock: (key: Key) => void,
+  ): void {
+    const locking = this.#lockingOf(invocation);
+    locking.wait = { mayYield: false, onVictim: onDeadlock };
+    this.#askInTurn(locking, this.#asksFor(locking, keys, false), new Map(), (versions) => {
+      this.#endWait(locking);
+      then(versions);
+    });
+  }
+
+  onBlocked({ request, key, behind }: MessageOf<'scheduler.blocked'>): void {
+    const locking = this.#blocked.get(request);
+    const { wait, pending } = locking ?? {};
+    if (locking === undefined || wait === undefined || pending?.message.request !== request) return;
+    const self = { holder: pending.message.invocation, mayYield: wait.mayYield };
+    const { path, isVictim } = pathBehind(self, behind);
+    if (isVictim && wait.wasVictim === true) {
+      wait.onVictim(key);
+      return;
+    }
+    const isNews = path.length !== wait.path?.length;
+    wait.path = path;
+    wait.wasVictim = isVictim;
+    if (isNews) this.#renew(locking, pending);
   }
 
   /** Adds the locks of the keys if nobody has them. `then` gets the conflict otherwise. */
@@ -117,6 +181,7 @@ export class RunLocks {
     if (locking?.pending === undefined) return;
     const { pending, held, asked } = locking;
     locking.pending = undefined;
+    locking.wait = undefined;
     locking.cancelPatience?.();
     this.#options.requests.cancel(pending.message.request);
     if (pending.message.keys.every((key) => held.has(key))) return;
@@ -151,6 +216,7 @@ export class RunLocks {
       invocation,
       asked: new Set(),
       pending: undefined,
+      wait: undefined,
       held: new Set(),
       cancelPatience: undefined,
       cancelRenewal: undefined,
@@ -199,6 +265,7 @@ export class RunLocks {
       this.#options.requests.send(storageAddress(ask.owner), ask.message, (reply) => {
         if (reply.type !== 'storage.write-result') return;
         const { failure } = reply;
+        this.#blocked.delete(ask.message.request);
         if (failure !== undefined && isConflict(failure)) {
           // A lock that had lapsed is lost too. The run notices that at its next validation.
           for (const key of ask.message.keys) locking.held.delete(key);
@@ -217,6 +284,7 @@ export class RunLocks {
   }
 
   #unlock({ owner, message: { request: lock, from } }: Ask): void {
+    this.#blocked.delete(lock);
     this.#options.requests.cancel(lock);
     this.#options.ports.transport.send(storageAddress(owner), {
       type: 'storage.unlock',
@@ -226,20 +294,41 @@ export class RunLocks {
   }
 
   #renewLater(locking: Locking): void {
-    const { timers, transport } = this.#options.ports;
+    const { timers } = this.#options.ports;
     locking.cancelRenewal = timers.after(LOCK_RENEWAL_MS, () => {
       this.#renewLater(locking);
-      for (const { owner, message } of [...locking.asked])
-        transport.send(storageAddress(owner), message);
+      const { wait, pending } = locking;
+      if (wait !== undefined && pending !== undefined) {
+        wait.path ??= [{ holder: pending.message.invocation, mayYield: wait.mayYield }];
+        this.#blocked.set(pending.message.request, locking);
+      }
+      this.#renew(locking);
       if (this.#byRun.get(locking.invocation.id) === locking) this.#recall(locking);
     });
+  }
+
+  #renew(locking: Locking, except?: Ask): void {
+    const waiters = locking.wait?.path;
+    for (const ask of [...locking.asked]) {
+      const message = waiters === undefined ? ask.message : { ...ask.message, waiters };
+      if (ask !== except) this.#options.ports.transport.send(storageAddress(ask.owner), message);
+    }
+  }
+
+  /** Its locks must not go on saying that it waits. */
+  #endWait(locking: Locking): void {
+    const hasTold = locking.wait?.path !== undefined;
+    locking.wait = undefined;
+    if (hasTold) this.#renew(locking);
   }
 
   #recall(locking: Locking): void {
     const { ring, requests, hasOtherMachines, onAnswered } = this.#options;
     const { invocation } = locking;
     const { identity } = invocation.request;
-    if (identity === undefined || !hasOtherMachines) return;
+    // After its own `cloud.commit()` no other try can end.
+    if (identity === undefined || !hasOtherMachines || invocation.exits.commit !== undefined)
+      return;
     const { key } = identity;
     if (locking.recall !== undefined) requests.cancel(locking.recall);
     const request = requests.nextNumber();

@@ -7,6 +7,7 @@ import {
   type Failure,
   isDistinct,
   localFailure,
+  type MachineId,
   markOfSecret,
   type Session,
   sessionTokenSteps,
@@ -17,6 +18,7 @@ import { keptGiven } from '../../protocol/values/item-results.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { reportingNodes } from '../state/attempt.ts';
+import { brokenBy, type Exits } from '../state/exits.ts';
 import {
   type Invocation,
   isSentAgain,
@@ -30,6 +32,7 @@ export interface AnswersOptions {
   readonly pieces: Pieces;
   readonly clusterStart: () => number | undefined;
   readonly hasEngine: boolean;
+  readonly machine: MachineId | undefined;
 }
 
 export class Answers {
@@ -56,21 +59,35 @@ export class Answers {
     else pieces.later(() => pieces.run(sessionTokenSteps(session, clusterStart), withToken));
   }
 
-  /** The session stays as it came: reads would wait for ever for the dropped writes that a token named. */
+  /**
+   * The session stays as it came, or as `cloud.commit()` left it: reads would wait for ever for the dropped
+   * writes that a token named.
+   */
   ofUncommitted(invocation: Invocation): InvocationAnswer {
     const { id, attempt, level, request } = invocation;
+    const { committedSession } = attempt.commits;
+    const session = committedSession ?? emptySession(id, attempt.number, level);
     const token =
-      request.sessionToken ??
-      encodeSessionToken(emptySession(id, attempt.number, level), this.#options.clusterStart());
+      (committedSession === undefined ? request.sessionToken : undefined) ??
+      encodeSessionToken(session, this.#options.clusterStart());
     return this.#answerOf(invocation, token, undefined);
   }
 
   ofFailure(invocation: Invocation, failure: Failure): InvocationAnswer {
-    const answer = this.#answerOf(invocation, '', localFailure(invocation.plan.space, failure));
+    const local = localFailure(invocation.plan.space, failure);
+    const told = invocation.exits.commit === undefined ? local : { ...local, hasCommitted: true };
+    const answer = this.#answerOf(invocation, '', told);
     const lostValidations = isSentAgain(invocation, failure)
       ? lostWithRequests(invocation)
       : undefined;
     return lostValidations === undefined ? answer : { ...answer, lostValidations };
+  }
+
+  /** The answer that is saved with a `cloud.commit()`. It stands if this machine is lost. */
+  ofCommit(invocation: Invocation, commit: NonNullable<Exits['commit']>): InvocationAnswer {
+    const failure = { ...brokenBy({ commit }, 'Its server was lost.'), hasCommitted: true };
+    const runsOn = this.#options.machine ?? '';
+    return { ...this.#answerOf(invocation, '', failure), commit: { ...commit, runsOn } };
   }
 
   /**
@@ -128,7 +145,7 @@ export class Answers {
   }
 
   #answerOf(
-    { id, level, attempt, startedUs, workers, request }: Invocation,
+    { id, level, attempt, startedUs, workers, request, exits: { commit } }: Invocation,
     sessionToken: string,
     failure: Failure | undefined,
   ): InvocationAnswer {
@@ -145,6 +162,7 @@ export class Answers {
       results: checkpoint === undefined ? withoutSecrets(results, request) : new Map(),
       ...(hasOtherSinks && { hasOtherSinks: true }),
       ...(checkpoint && { checkpoint }),
+      ...(commit && { commit: { id: commit.id, number: commit.number + 1 } }),
       sessionToken,
       failure,
       workers,

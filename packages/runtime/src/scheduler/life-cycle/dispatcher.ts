@@ -24,7 +24,7 @@ import { isSequential } from '../state/contention.ts';
 import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
-import { sendersInOrder } from '../state/senders.ts';
+import { sendersInOrder } from '../state/exits.ts';
 
 export interface DispatcherOptions {
   readonly ports: Ports;
@@ -123,7 +123,7 @@ export class Dispatcher {
         sliceMs,
         isSequential: isSequential(invocation.contention) ? true : undefined,
         ...(isSequential(invocation.contention) &&
-          invocation.senders && { senders: sendersInOrder(invocation.senders) }),
+          invocation.exits.senders && { senders: sendersInOrder(invocation.exits) }),
         reportsStart: reportsStart ? true : undefined,
         reportsWait: plan.python === 'none' ? undefined : true,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,

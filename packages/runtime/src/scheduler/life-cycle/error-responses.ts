@@ -62,8 +62,9 @@ export function warnOfCommit(events: EventSink, invocation: Invocation, session:
 
 /** Call when the writes of a run that succeeds are dropped. Nothing else would tell of its requests. */
 export function warnOfDrop(events: EventSink, invocation: Invocation): void {
-  const hasSent = invocation.request.trace && invocation.senders !== undefined;
-  const found = hasSent && responseUnder('roll-back', invocation);
+  const { senders, commit } = invocation.exits;
+  const hasNoRecord = invocation.request.trace && senders !== undefined && commit === undefined;
+  const found = hasNoRecord && responseUnder('roll-back', invocation);
   if (!found) return;
   const text =
     `${found.sentence}, so ${found.field} drops the run's writes. But the run has sent an unsafe request, ` +

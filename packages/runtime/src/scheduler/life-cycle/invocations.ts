@@ -16,6 +16,7 @@ import {
   invocationOf,
   joinDependencies,
   type Key,
+  type MachineId,
   type MergedSessions,
   must,
   NO_DEPENDENCIES,
@@ -28,13 +29,7 @@ import {
   type WorkerId,
   hasChanges,
 } from '@stormglass/core';
-import {
-  ENDED_ATTEMPTS_MAX,
-  INVOCATIONS_MAX,
-  LOCK_PROBE_MS,
-  LOST_VALIDATIONS_WITH_REQUESTS_MAX,
-  WAIT_STALL_MS,
-} from '../../limits.ts';
+import { ENDED_ATTEMPTS_MAX, INVOCATIONS_MAX, LOCK_PROBE_MS, WAIT_STALL_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Requests } from '../../messaging/requests.ts';
 import type { Ownership } from '../../ports/ownership.ts';
@@ -42,7 +37,6 @@ import type { Ports } from '../../ports/ports.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
-import { isSafeRequest } from '../../protocol/values/outbound.ts';
 import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { lostReason, type RestartReason } from '../../protocol/values/restart-reason.ts';
@@ -70,9 +64,7 @@ import {
   hasBegun,
   type Invocation,
   type InvocationTerms,
-  isSentAgain,
   isUnrecorded,
-  lostWithRequests,
   openInvocation,
 } from '../state/invocation.ts';
 import { type Placement, workersOf } from '../state/placement.ts';
@@ -84,32 +76,28 @@ import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.t
 import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
-import {
-  type Circumstances,
-  excuseOf,
-  givenEffects,
-  platformFailureOf,
-  timeoutDetail,
-} from './late-runs.ts';
+import { type Circumstances, excuseOf, platformFailureOf, timeoutDetail } from './late-runs.ts';
 import { dropsWrites, warnOfCommit, warnOfDrop } from './error-responses.ts';
 import { OwnFaults } from './own-faults.ts';
-import { abandonedWarnings, sequenceWarning } from './repeat-warnings.ts';
-import { RequestGate, type RequestGateOptions } from './request-gate.ts';
+import type { Loss } from './attempt-gate.ts';
+import { Gate } from './gate.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
 import { RunLocks } from '../commit/run-locks.ts';
 import type { Conflict } from '../../protocol/values/conflict.ts';
 import {
   causeOfConflict,
-  causeOfHeldRequest,
+  causeOfDeadlock,
   causeOfSideBySide,
   failureOfLosses,
   isLateForLocks,
   lateForLocks,
+  reasonOfHeldExit,
   refusedEvent,
   stillSideBySide,
 } from './lost-validations.ts';
 import {
+  afterCommit,
   afterLoss,
   afterSideBySide,
   isSequential,
@@ -122,8 +110,16 @@ import {
   afterPlacement,
   lastAttemptOf,
 } from '../state/isolation.ts';
-import { verdictOf } from './verdict.ts';
-import { withSender } from '../state/senders.ts';
+import { type Verdict, verdictOf } from './verdict.ts';
+import {
+  afterExit,
+  brokenBy,
+  type Exit,
+  failureAfter,
+  isTransient,
+  keepsLocks,
+  mayRestart,
+} from '../state/exits.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
@@ -133,10 +129,6 @@ interface Owned extends Writable<Invocation> {
 }
 
 const ENDED: AttemptState = { status: 'ended' };
-
-/** Such a failure gets no idempotency record, because a retry may succeed. */
-const isTransient = (failure: Failure): boolean =>
-  isPlatformFault(failure) || failure.type === 'space-full';
 
 /** Each time that an accepted invocation is sent, it is another request. */
 const requestIdOf = ({ invocation, isAccepted, earlier }: Invocation['request']): string =>
@@ -154,6 +146,7 @@ export interface InvocationsOptions {
   readonly strategies: ProtocolStrategies;
   readonly clusterStart: () => number | undefined;
   readonly ordinalBase: number;
+  readonly machine: MachineId | undefined;
   readonly hasTakeOvers: boolean;
   /** Whether the engine or a machine has been unreachable since then. Absent without an engine. */
   readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
@@ -179,6 +172,8 @@ export interface Move {
 export class Invocations {
   /** The invocations that wait for a worker. Call its `dispatch` when a worker has joined or become free. */
   readonly queue: RunQueue;
+  readonly gate: Gate;
+  readonly locks: RunLocks;
   readonly #ports: Ports;
   readonly #fleet: Fleet;
   readonly #placer: Placer;
@@ -188,12 +183,6 @@ export class Invocations {
   readonly #dispatcher: Dispatcher;
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
-  readonly #locks: RunLocks;
-  readonly #gateOptions: RequestGateOptions;
-  /** The gate of each run's current attempt, if that has one. */
-  readonly #gates = new Map<InvocationId, RequestGate>();
-  /** Ended runs whose answers wait for `scheduler.outbound-ended`. */
-  readonly #ending = new Map<InvocationId, readonly [Invocation, InvocationAnswer]>();
   readonly #answers: Answers;
   readonly #circumstances: Circumstances;
   readonly #ownFaults: OwnFaults;
@@ -230,18 +219,22 @@ export class Invocations {
       pieces,
       clusterStart,
       hasEngine: options.ordinalBase > 0,
+      machine: options.machine,
     });
     this.#registries = options.registries;
     this.#circumstances = options;
     this.#ownFaults = new OwnFaults(options, () => this.#inFlight.values());
     this.#retired = new RetiredVersions(options);
-    this.#locks = new RunLocks({
+    this.locks = new RunLocks({
       ports,
       ring: options.ring,
       requests: options.requests,
       hasOtherMachines: options.ordinalBase > 0,
       onAnswered: (invocation, earlier) => {
-        if (!isDecided(invocation.attempt)) this.#endAsEarlier(invocation, [], earlier);
+        // The reply to a commit under way tells the same.
+        const isCommitting = this.gate.defersEnd(invocation, () => undefined);
+        if (!isCommitting && !isDecided(invocation.attempt))
+          this.#endAsEarlier(invocation, [], earlier);
       },
     });
     this.#commits = new Commits({
@@ -263,31 +256,36 @@ export class Invocations {
       onLost: (invocation) =>
         this.#repeat(invocation, 'It had read a value that was not committed in the end.'),
     });
-    this.#gateOptions = {
-      timers: ports.timers,
-      locks: this.#locks,
+    this.gate = new Gate({
+      ports,
+      locks: this.locks,
       commits: this.#commits,
+      answers: this.#answers,
+      onExit: (invocation, exit) => this.#noteExit(invocation, exit),
       onSideBySide: (invocation, key) => this.#runInSequence(invocation, key),
-      onLost: (...lost) => this.#onLostBeforeRequest(...lost),
-    };
+      onLost: (invocation, loss) => this.#onLostAtGate(invocation, loss),
+      onDeadlock: (invocation, key) =>
+        this.#fail(invocation, brokenBy(invocation.exits, causeOfDeadlock(key))),
+      onVerdict: (...judged) => this.#reject(...judged),
+      onRefused: (...refused) => this.#onRefused(...refused),
+      onEarlier: (invocation, { participants }, earlier) =>
+        this.#endAsEarlier(invocation, participants, earlier),
+    });
     this.#watch = new AttemptWatch({
       ports,
       fleet,
       timeoutMs: options.attemptTimeoutMs,
       onDeadline: (invocation) => this.#onDeadline(invocation),
       onStuck: (invocation, cause) => this.#restartLost(invocation, lostReason(cause), []),
-      // A run that has sent a request must not lose its keys to another, and its time-out bounds the wait.
-      onStalled: ({ id, senders }) => {
-        if (senders === undefined && this.#gates.get(id)?.isAsking !== true) this.#unlock(id);
-      },
+      onStalled: (invocation) => this.gate.onStalled(invocation),
     });
   }
 
   close(): void {
     this.queue.close();
     this.#watch.close();
-    for (const gate of this.#gates.values()) gate.close();
-    this.#locks.close();
+    this.gate.close();
+    this.locks.close();
     this.#merging.pieces.close();
   }
 
@@ -426,7 +424,7 @@ export class Invocations {
     invocation.isolation = afterPlacement(invocation.isolation, sliceMs !== undefined);
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
-    if (invocation.contention.lost !== undefined && this.#locks.has(invocation.id))
+    if (invocation.contention.lost !== undefined && this.locks.has(invocation.id))
       this.#watch.begin(invocation, LOCK_PROBE_MS);
     // The running time counts from here, which brings the deadline forward.
     else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted)
@@ -468,7 +466,7 @@ export class Invocations {
     for (const { attempt } of invocations)
       if (attempt.state.status === 'locking') attempt.state = WAITING;
     for (const invocation of invocations) {
-      this.#unlock(invocation.id);
+      this.gate.unlock(invocation);
       if (invocation.attempt.state.status === 'waiting')
         this.#park(invocation, this.#ports.clock.nowUs());
     }
@@ -481,7 +479,7 @@ export class Invocations {
       const placement = placementUnderWay(invocation.attempt);
       if (placement === undefined) continue;
       invocation.isolation = afterMove(invocation.isolation);
-      this.#locks.release(invocation.id);
+      this.locks.release(invocation.id);
       if (this.#replaceAttempt(invocation, reason, [])) this.#park(invocation, placement.placedUs);
     }
   }
@@ -544,46 +542,21 @@ export class Invocations {
   }
 
   onFlush(message: MessageOf<'scheduler.flush'>): void {
-    const invocation: Owned | undefined = this.current(message);
-    if (invocation === undefined) return;
-    this.#commits.whenCommitted(invocation, message.session, () => {
-      if (message.isForResponse === true) invocation.hasStreamed = true;
-      this.#commits.flush(invocation, message);
-    });
+    const invocation = this.current(message);
+    if (invocation !== undefined) this.gate.onFlush(invocation, message);
   }
 
-  /** A request must not tell of a write that is lost in the end, so it waits like a flush. */
   onOutbound(message: MessageOf<'scheduler.outbound'>): void {
-    const invocation: Owned | undefined = this.current(message);
+    const invocation = this.current(message);
     if (invocation === undefined) return;
-    const { request, from, attempt, node, ask } = message;
-    const { from: gateway, space, trace } = invocation.request;
-    invocation.hasOutbound = true;
     this.queue.lineOf(invocation).onWaitsOutside(invocation.attempt);
-    const asked = { request, from, space, invocation: invocation.id, attempt, node, trace, ask };
-    const isUnsafe = ask.type === 'fetch' && !isSafeRequest(ask.fetch);
-    const send = (): void =>
-      this.#commits.whenCommitted(invocation, message, () => {
-        if (isUnsafe) invocation.senders = withSender(invocation.senders, node, attempt);
-        if (ask.type === 'chunk') invocation.hasStreamed = true;
-        this.#ports.transport.send(gateway, { type: 'outbound', ...asked });
-      });
-    if (
-      message.basis !== undefined &&
-      invocation.request.isDryRun !== true &&
-      !this.#gates.has(invocation.id)
-    )
-      this.#gates.set(invocation.id, new RequestGate(this.#gateOptions, invocation));
-    const gate = this.#gates.get(invocation.id);
-    if (gate !== undefined && isUnsafe) gate.pass(message, send);
-    else if (ask.type !== 'abort' || gate?.abort(message) !== true) send();
+    this.gate.onOutbound(invocation, message);
     this.queue.dispatch();
   }
 
-  #unlock(id: InvocationId): void {
-    if (!this.#locks.has(id)) return;
-    this.#locks.release(id);
-    this.#gates.get(id)?.onUnlocked();
+  #noteExit(invocation: Owned, exit: Exit): void {
+    invocation.exits = afterExit(invocation.exits, exit);
+    if (exit.kind === 'commit') invocation.contention = afterCommit(invocation.contention);
   }
 
   /** A call of the invocation has blocked a worker's thread. */
@@ -600,7 +573,7 @@ export class Invocations {
   /** From now on, a move would repeat something that the attempt has done. */
   noteEffect(invocation: Owned): void {
     invocation.attempt.hasEffects = true;
-    invocation.hasHadEffects = true;
+    this.#noteExit(invocation, { kind: 'effect' });
   }
 
   // From running to committing.
@@ -638,7 +611,7 @@ export class Invocations {
     const { attempt } = invocation;
     const placement = placementUnderWay(attempt);
     if (placement === undefined || !attempt.results.hasAllSinks) return;
-    if (this.#gates.get(invocation.id)?.defers(() => this.#commitIfComplete(invocation))) return;
+    if (this.gate.defersResult(invocation, () => this.#commitIfComplete(invocation))) return;
     const awaited = attempt.results.awaited();
     const lost = awaited.find((node) => !placement.schedule.has(node));
     if (lost !== undefined) {
@@ -657,11 +630,7 @@ export class Invocations {
     const { session } = merged;
     if (session.watched !== undefined) invocation.attempt.watched = session.watched;
     const verdict = verdictOf(invocation, merged);
-    if (verdict.type === 'restart') this.#restart(invocation, verdict.reason, session.participants);
-    else if (verdict.type === 'run-in-sequence') this.#runInSequence(invocation, verdict.key);
-    else if (verdict.type === 'fail') this.#fail(invocation, verdict.failure);
-    else if (verdict.type === 'fail-if-valid')
-      this.#failIfValid(invocation, versionsToValidate(session), verdict.failure);
+    if (verdict.type !== 'commit') this.#reject(invocation, verdict, session);
     else if (invocation.request.isDryRun === true) {
       invocation.attempt.state = { status: 'committing', placement };
       this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
@@ -679,8 +648,18 @@ export class Invocations {
         attempt.committingUs = this.#ports.clock.nowUs();
         line.enterStorage(attempt);
       }
-      this.#commits.take(invocation, session);
+      if (mayRestart(invocation.exits)) this.#commits.take(invocation, session);
+      else
+        this.gate.lockForCommit(invocation, session, () => this.#commits.take(invocation, session));
     }
+  }
+
+  #reject(invocation: Invocation, verdict: Verdict, session: Session): void {
+    if (verdict.type === 'restart') this.#restart(invocation, verdict.reason, session.participants);
+    else if (verdict.type === 'run-in-sequence') this.#runInSequence(invocation, verdict.key);
+    else if (verdict.type === 'fail') this.#fail(invocation, verdict.failure);
+    else if (verdict.type === 'fail-if-valid')
+      this.#failIfValid(invocation, versionsToValidate(session), verdict.failure);
   }
 
   // From one attempt to the next.
@@ -747,20 +726,25 @@ export class Invocations {
   #onRefused(invocation: Owned, conflict: Conflict, seen: Dependencies): void {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
     invocation.contention = afterLoss(invocation.contention, conflict.key, seen.keys());
-    this.#restartForLocks(invocation, causeOfConflict(conflict), invocation.senders !== undefined);
+    this.#restartForLocks(invocation, causeOfConflict(conflict), keepsLocks(invocation.exits));
   }
 
-  #onLostBeforeRequest(invocation: Owned, seen: Dependencies, conflict?: Conflict): void {
-    const key = conflict?.key ?? must(seen.keys().next().value, 'a key was to be locked');
-    const contention = afterLoss(invocation.contention, key, seen.keys(), true);
+  #onLostAtGate(invocation: Owned, { before, keys, conflict }: Loss): void {
+    const reason = reasonOfHeldExit(conflict);
+    if (!mayRestart(invocation.exits)) {
+      this.#fail(invocation, brokenBy(invocation.exits, `It could not send ${before}: ${reason}.`));
+      return;
+    }
+    const key = conflict?.key ?? must(keys[0], 'a key was to be locked');
+    const contention = afterLoss(invocation.contention, key, keys, true);
     invocation.contention = contention;
-    const hasAll = [...contention.lost.keys].every((one) => this.#locks.holds(invocation.id, one));
-    const keepsLocks = hasAll || invocation.senders !== undefined;
-    this.#restartForLocks(invocation, causeOfHeldRequest(conflict), keepsLocks);
+    const hasAll = [...contention.lost.keys].every((one) => this.locks.holds(invocation.id, one));
+    const cause = `It began again before it sent ${before}: ${reason}.`;
+    this.#restartForLocks(invocation, cause, hasAll || keepsLocks(invocation.exits));
   }
 
-  /** @param keepsLocks no other run changes its keys then, so that it makes the same requests again */
-  #restartForLocks(invocation: Owned, cause: string, keepsLocks: boolean): void {
+  /** @param isLocked it keeps its locks, so that its keys stay and it makes the same requests again */
+  #restartForLocks(invocation: Owned, cause: string, isLocked: boolean): void {
     const lost = must(invocation.contention.lost, 'the run has lost');
     const failure = failureOfLosses(invocation, lost);
     if (failure !== undefined) {
@@ -768,7 +752,7 @@ export class Invocations {
       return;
     }
     invocation.isolation = afterMove(invocation.isolation);
-    if (!keepsLocks || this.#parked !== undefined) this.#locks.release(invocation.id);
+    if (!isLocked || this.#parked !== undefined) this.locks.release(invocation.id);
     if (this.#replaceAttempt(invocation, lostReason(cause), [])) {
       if (this.#parked === undefined) this.#beginWithLocks(invocation, lost);
       else this.#begin(invocation);
@@ -780,7 +764,7 @@ export class Invocations {
   #beginAgain(invocation: Owned): void {
     const { id } = invocation;
     const { lost } = invocation.contention;
-    if (lost === undefined || this.#parked !== undefined || this.#locks.has(id))
+    if (lost === undefined || this.#parked !== undefined || this.locks.has(id))
       this.#begin(invocation);
     else this.#beginWithLocks(invocation, lost);
   }
@@ -788,7 +772,7 @@ export class Invocations {
   #beginWithLocks(invocation: Owned, lost: LostValidations): void {
     invocation.attempt.state = { status: 'locking' };
     this.#watch.begin(invocation);
-    this.#locks.take(invocation, lost.keys, (versions) => {
+    this.locks.take(invocation, lost.keys, (versions) => {
       const nowUs = this.#ports.clock.nowUs();
       if (isLateForLocks(invocation, nowUs)) {
         this.#fail(invocation, lateForLocks(lost, invocation.timeoutMs));
@@ -859,22 +843,26 @@ export class Invocations {
     this.queue.dispatch();
   }
 
-  /** @returns whether there is a new attempt; at the limit, or after a chunk, the invocation fails instead */
+  /** @returns whether there is a new attempt; at the limit, or if it cannot restart, the run fails */
   #replaceAttempt(
     invocation: Owned,
     reason: RestartReason,
     participants: readonly CacheId[],
   ): boolean {
     const { cause, conflicts, minimumVersions } = reason;
+    const { attempt } = invocation;
+    const restartLater = (): void => {
+      if (isUnderWay(attempt)) this.#restart(invocation, reason, participants);
+    };
+    if (this.gate.defersEnd(invocation, restartLater)) return false;
     this.#stop(invocation, participants);
-    if (invocation.hasStreamed) {
-      const detail = `${cause} The response had begun, so the run cannot begin again.`;
-      this.#answerFailure(invocation, { type: 'stream-broken', detail });
+    if (!mayRestart(invocation.exits)) {
+      this.#answerFailure(invocation, brokenBy(invocation.exits, cause));
       return false;
     }
     invocation.conflictKeys = new Set([...invocation.conflictKeys, ...conflicts]);
     invocation.minimumVersions = joinDependencies(invocation.minimumVersions, minimumVersions);
-    const { attempt, plan, isolation, conflictKeys } = invocation;
+    const { plan, isolation, conflictKeys } = invocation;
     if (attempt.number >= lastAttemptOf(isolation, conflictKeys.size)) {
       this.#answerFailure(invocation, failureOfLastAttempt(invocation, cause));
       return false;
@@ -901,8 +889,7 @@ export class Invocations {
   #endAttempt(invocation: Owned): void {
     const { state } = invocation.attempt;
     invocation.attempt.state = ENDED;
-    this.#gates.get(invocation.id)?.close();
-    this.#gates.delete(invocation.id);
+    this.gate.forget(invocation);
     this.queue.delete(invocation);
     if (!('placement' in state)) return;
     this.queue.lineOf(invocation).onEnded(invocation.attempt, this.#ports.clock.nowUs() / 1_000);
@@ -921,7 +908,8 @@ export class Invocations {
     warnOfCommit(this.#ports.events, invocation, session);
     this.#placer.shares.onOutcome(invocation, undefined);
     this.#dispatcher.releaseShares(invocation);
-    const notice = { caches: session.participants, committed, final: true, attempt };
+    const isUncertain = invocation.exits.commit !== undefined;
+    const notice = { caches: session.participants, committed, final: true, attempt, isUncertain };
     this.#commits.notifyCaches(invocation, notice, () => {
       const computedUs =
         invocation.isolation.hasComputed && 'placement' in state
@@ -967,7 +955,7 @@ export class Invocations {
   onFailed(message: MessageOf<'scheduler.failed'>): void {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
-    if (this.#gates.get(invocation.id)?.defers(() => this.onFailed(message))) return;
+    if (this.gate.defersResult(invocation, () => this.onFailed(message))) return;
     invocation.attempt.stoppedBy = message.node;
     this.#noteResult(invocation, message);
     if (message.time !== undefined) this.queue.lineOf(invocation).onResult(message.time, false);
@@ -985,7 +973,8 @@ export class Invocations {
   /** A failure may stem from a stale read, so it is validated like a result. */
   #failIfValid(invocation: Owned, seen: Dependencies | undefined, failure: Failure): void {
     const { state } = invocation.attempt;
-    if (seen === undefined || !('placement' in state) || isPlatformFault(failure)) {
+    const isFinal = isPlatformFault(failure) || invocation.exits.commit !== undefined;
+    if (seen === undefined || !('placement' in state) || isFinal) {
       this.#fail(invocation, failure);
       return;
     }
@@ -995,9 +984,13 @@ export class Invocations {
   }
 
   cancel(id: InvocationId): void {
+    this.end(id, { type: 'cancelled', detail: 'The invocation was cancelled.' });
+  }
+
+  /** Fails the invocation, unless its outcome is decided. */
+  end(id: InvocationId, failure: Failure): void {
     const invocation = this.#inFlight.get(id);
-    if (invocation === undefined || isDecided(invocation.attempt)) return;
-    this.#fail(invocation, { type: 'cancelled', detail: 'The invocation was cancelled.' });
+    if (invocation !== undefined && !isDecided(invocation.attempt)) this.#fail(invocation, failure);
   }
 
   /** Drops an invocation whose caller has hung up, unless it has begun. Its idempotency key stays unused. */
@@ -1024,12 +1017,13 @@ export class Invocations {
   }
 
   #fail(invocation: Invocation, failure: Failure): void {
+    if (this.gate.defersEnd(invocation, () => this.end(invocation.id, failure))) return;
     if (failure.type === 'key-deleted' && mayRepeat(invocation, this.#ports.clock.nowUs())) {
       this.#repeat(invocation, failure.detail);
       return;
     }
     const excuse = failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances);
-    const cause = givenEffects(invocation, excuse || failure);
+    const cause = failureAfter(invocation.exits, excuse || failure);
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, []);
     this.#answerFailure(invocation, cause);
@@ -1042,7 +1036,7 @@ export class Invocations {
   /** With an idempotency key, the answer becomes durable before the reply, unless a retry may do better. */
   #answerUncommitted(invocation: Invocation, answer: InvocationAnswer): void {
     // The answer may take a save, during which no lock must begin another attempt.
-    this.#locks.release(invocation.id);
+    this.locks.release(invocation.id);
     const { identity } = invocation.request;
     const { failure } = answer;
     const mayPass = failure !== undefined && isTransient(failure);
@@ -1055,7 +1049,7 @@ export class Invocations {
   #close(invocation: Invocation, answer: InvocationAnswer, isEarlier = false): void {
     const { id } = invocation;
     this.#watch.end(invocation);
-    this.#locks.release(id);
+    this.locks.release(id);
     if (this.#inFlight.delete(id)) {
       this.#retired.onEnded(invocation);
       this.queue.lineOf(invocation).underWay -= 1;
@@ -1064,56 +1058,10 @@ export class Invocations {
     this.#completed += 1;
     this.#endAttempt(invocation);
     const next = this.#turns.leave(invocation);
-    this.#endRequests(invocation, answer, isEarlier);
+    this.gate.answer(invocation, answer, isEarlier);
     this.queue.dispatch();
     for (const one of next) if (one.attempt.state.status === 'waiting') this.#begin(one);
   }
-
-  /**
-   * Answers, once the run's log has its warnings. The gateway knows which requests the attempts have shared.
-   */
-  #endRequests(invocation: Invocation, answer: InvocationAnswer, isEarlier: boolean): void {
-    const { id, request, attempt, hasOutbound } = invocation;
-    const { sideBySideKey } = invocation.contention;
-    if (sideBySideKey !== undefined && request.trace)
-      this.#ports.events.emit(sequenceWarning(invocation, sideBySideKey));
-    const isAsked = mayHaveAbandoned(invocation, answer, isEarlier);
-    if (isAsked) this.#ending.set(id, [invocation, answer]);
-    if (isAsked || hasOutbound) {
-      this.#ports.transport.send(request.from, {
-        type: 'outbound-end',
-        invocation: id,
-        isCutShort: answer.failure?.type === 'cancelled' || answer.failure?.type === 'timeout',
-        ...(isAsked && { attempt: attempt.number, space: request.space }),
-      });
-    }
-    if (!isAsked) this.#answers.send(invocation, answer);
-  }
-
-  onOutboundEnded({ invocation: id, abandoned }: MessageOf<'scheduler.outbound-ended'>): void {
-    const ending = this.#ending.get(id);
-    if (ending === undefined) return;
-    this.#ending.delete(id);
-    for (const warning of abandonedWarnings(ending[0], abandoned)) this.#ports.events.emit(warning);
-    this.#answers.send(...ending);
-  }
-}
-
-/** Whether the trace ends here, and an attempt before the last may have sent an unsafe request. */
-function mayHaveAbandoned(
-  invocation: Invocation,
-  { failure }: InvocationAnswer,
-  isEarlier: boolean,
-): boolean {
-  const { request, attempt, senders } = invocation;
-  if (!request.trace) return false;
-  // The saved requests are not abandoned if the try that sent them has given the answer.
-  const hasLeftSome = request.hasResponses === true && !isEarlier;
-  if (!hasLeftSome && (senders ?? request.earlier?.lostValidations) === undefined) return false;
-  const isGivenUp = (lostWithRequests(invocation) ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
-  if (isSentAgain(invocation, failure) && !isGivenUp) return false;
-  // Another machine may have had an accepted run, whose attempts then count from 1 again.
-  return attempt.number > 1 || request.isAccepted === true;
 }
 
 /** Whether no flush can have taken effect, and the deadline leaves time for an equally long attempt. */

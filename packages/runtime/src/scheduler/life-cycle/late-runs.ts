@@ -119,10 +119,6 @@ function heldUpUs({ id, attempt }: Invocation, fleet: Fleet, nowUs: number): num
   return nowUs - Math.max(placement.placedUs, Math.min(...sinceUs));
 }
 
-/** `overloaded` promises that the call has had no effect, whether it lacked a worker or an instance. */
-export const givenEffects = ({ hasHadEffects }: Invocation, failure: Failure): Failure =>
-  hasHadEffects && failure.type === 'overloaded' ? { ...failure, type: 'unavailable' } : failure;
-
 /** Says what the invocation was waiting for at its deadline. */
 export function timeoutDetail(invocation: Invocation): string {
   const { timeoutMs, plan } = invocation;

@@ -10,6 +10,7 @@ import {
 } from '../../limits.ts';
 import type { Conflict } from '../../protocol/values/conflict.ts';
 import type { LostValidations } from '../state/contention.ts';
+import { keepsLocks } from '../state/exits.ts';
 import { deadlineUsOf, type Invocation, lostWithRequests } from '../state/invocation.ts';
 
 const quoted = (key: Key): string => JSON.stringify(localName(key));
@@ -23,12 +24,15 @@ const REASONS = {
 export const causeOfConflict = ({ key, because }: Conflict): string =>
   `Its commit was refused: ${quoted(key)} ${REASONS[because]}.`;
 
-export const causeOfHeldRequest = (conflict: Conflict | undefined): string =>
-  `It began again before it sent a request: ${
-    conflict === undefined
-      ? 'its keys could not be locked at once'
-      : `${quoted(conflict.key)} ${REASONS[conflict.because]}`
-  }.`;
+/** @param conflict absent if storage has not answered in time */
+export const reasonOfHeldExit = (conflict: Conflict | undefined): string =>
+  conflict === undefined
+    ? 'its keys could not be locked at once'
+    : `${quoted(conflict.key)} ${REASONS[conflict.because]}`;
+
+export const causeOfDeadlock = (key: Key): string =>
+  `It waited for the lock of ${quoted(key)}, whose holder waited for one of its own locks. ` +
+  'Update keys in the same order, or call cloud.commit() between them.';
 
 export function refusedEvent(
   { id, attempt }: Invocation,
@@ -68,8 +72,8 @@ export function failureOfLosses(
 
 /** In a long queue each run would send its request just before its time is over, and commit nothing. */
 export function isLateForLocks(invocation: Invocation, nowUs: number): boolean {
-  const { contention, senders, timeoutMs } = invocation;
-  if (contention.lost?.hasHeldRequest !== true || senders !== undefined) return false;
+  const { contention, exits, timeoutMs } = invocation;
+  if (contention.lost?.hasHeldRequest !== true || keepsLocks(exits)) return false;
   return deadlineUsOf(invocation) - nowUs < LOCKED_TIME_SHARE_MIN * timeoutMs * 1_000;
 }
 

@@ -100,6 +100,16 @@ test('an attempt that had to wait for a worker still says why it was restarted',
   });
 });
 
+test('[LEAVE5] a run that streams gets no time slice, so its first chunk moves nothing', () => {
+  const { scheduler, invoke, invokeAgain, cancel, started } = startScheduler(2);
+  invoke('main', 'neighbour');
+  expect(invokeAgain('main', 'whole')).toMatchObject([{ sliceMs: SLICE_MS }]);
+  cancel('whole');
+  const request = { request: 2, from: 'client', target: { dag: 'd' }, arguments: new Map() };
+  scheduler.receive({ type: 'scheduler.invoke', ...request, invocation: 'live', stream: 'live' });
+  expect(started()).toMatchObject([{ invocation: 'live', sliceMs: undefined }]);
+});
+
 type Scene = ReturnType<typeof startScheduler>;
 
 /** Each asks for an effect, and returns whether the scheduler let it happen. */

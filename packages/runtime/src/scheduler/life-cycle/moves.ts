@@ -8,7 +8,13 @@
  *
  * An attempt that has had an effect is never moved.
  */
-import { functionVersionId, type InvocationId, type NodeId, type WorkerId } from '@stormglass/core';
+import {
+  type FunctionDefinition,
+  functionVersionId,
+  type InvocationId,
+  type NodeId,
+  type WorkerId,
+} from '@stormglass/core';
 import {
   BULK_NEIGHBOUR_MS,
   HELD_UP_MS,
@@ -84,23 +90,43 @@ export class Moves {
     const invocation = this.#invocations.current(call);
     const definition = invocation && definitionAt(invocation.plan, call.node);
     if (invocation === undefined || definition === undefined) return false;
-    const { history } = this.#options;
-    const { plan, request } = invocation;
-    const own = functionVersionId(definition);
-    // A cut-off ends all calls in an isolate. Unless the space runs one invocation at a time, a call of any
-    // other function of the DAG could restart this attempt that way, for as long as that may last.
-    const exposed = plan.limits.isSerial && request.sharesTurn !== true ? [own] : plan.versionIds;
-    const newly = exposed.filter((id) =>
-      history.withholdSlice(id, id === own ? Infinity : deadlineUsOf(invocation)),
-    );
-    const reason = () =>
-      lostReason(`${definition.name} flushes or sends: it begins again without a time slice.`);
-    if (newly.length > 0) this.#endSlices(newly, reason());
+    const reason = this.#withholdSlices(invocation, definition, deadlineUsOf(invocation));
     if (this.#invocations.current(call) !== undefined && this.#mayBeCutOffBeside(invocation))
       this.#invocations.move(invocation, { reason: reason() });
     if (this.#invocations.current(call) === undefined) return false;
     this.#invocations.noteEffect(invocation);
     return true;
+  }
+
+  /** Call before a run whose endpoint streams is placed, so that its first chunk need not move it. */
+  expectStream(run: Pick<Invocation, 'plan' | 'request' | 'timeoutMs'>): void {
+    const { plan, timeoutMs } = run;
+    const untilUs = this.#options.clock.nowUs() + timeoutMs * 1_000;
+    const definition = definitionAt(plan, plan.sinks[0] ?? '');
+    // Only a function streams, not a sub-DAG.
+    if (definition !== undefined) this.#withholdSlices(run, definition, untilUs);
+  }
+
+  /**
+   * Gives the function no time slice any more, and the others of its run none until `untilUs`.
+   * @returns the reason of the moves that this causes
+   */
+  #withholdSlices(
+    { plan, request }: Pick<Invocation, 'plan' | 'request'>,
+    definition: FunctionDefinition,
+    untilUs: number,
+  ): () => RestartReason {
+    const own = functionVersionId(definition);
+    // A cut-off ends all calls in an isolate. Unless the space runs one invocation at a time, a call of any
+    // other function of the DAG could restart this attempt that way, for as long as that may last.
+    const exposed = plan.limits.isSerial && request.sharesTurn !== true ? [own] : plan.versionIds;
+    const newly = exposed.filter((id) =>
+      this.#options.history.withholdSlice(id, id === own ? Infinity : untilUs),
+    );
+    const reason = () =>
+      lostReason(`${definition.name} flushes or sends: it begins again without a time slice.`);
+    if (newly.length > 0) this.#endSlices(newly, reason());
+    return reason;
   }
 
   /** A worker's watchdog says which call, if any, blocks the thread that all its functions share. */
@@ -168,7 +194,10 @@ export class Moves {
     );
     const unsafe = new Set(sliced.flatMap(({ workers }) => workers));
     const moving = this.#movable().filter(
-      (one) => usesIt(one) && one.workers.some((worker) => unsafe.has(worker)),
+      (one) =>
+        usesIt(one) &&
+        !isUnsliced(one.invocation, one.placement) &&
+        one.workers.some((worker) => unsafe.has(worker)),
     );
     this.#invocations.moveTogether(
       moving.map(({ invocation }) => invocation),
@@ -180,9 +209,10 @@ export class Moves {
    * Whether a time-sliced call that may share an isolate with this attempt has been cancelled since the
    * attempt began. Nothing tells whether the worker has read that cancel yet. A new attempt starts behind it.
    */
-  #mayBeCutOffBeside({ attempt, plan }: Invocation): boolean {
+  #mayBeCutOffBeside(invocation: Invocation): boolean {
+    const { attempt, plan } = invocation;
     const placement = placementUnderWay(attempt);
-    if (placement === undefined || attempt.hasEffects) return false;
+    if (placement === undefined || isUnsliced(invocation, placement)) return false;
     return workersOf(placement.schedule).some((worker) => {
       const stops = this.#fleet.worker(worker)?.slicedStops;
       return plan.versionIds.some((id) => (stops?.get(id) ?? 0) > placement.slicedStops);
@@ -305,6 +335,10 @@ export class Moves {
       );
   }
 }
+
+/** Whether an effect is no reason to move the attempt: it has had one, or was placed in order to stream. */
+const isUnsliced = ({ attempt, request }: Invocation, { sliceMs }: Placement): boolean =>
+  attempt.hasEffects || (request.stream === 'live' && sliceMs === undefined);
 
 const isSameSpace = ({ plan }: Invocation, other: Invocation | undefined): boolean =>
   other !== undefined && other.plan.space === plan.space;

@@ -6,6 +6,7 @@ import {
   FLOW_LIMITS,
   type Key,
   type MergedSessions,
+  type Session,
   sideBySideKeyOf,
   watchFailure,
 } from '@stormglass/core';
@@ -16,7 +17,7 @@ import type { Invocation } from '../state/invocation.ts';
 import { updatedAfterFlush } from './lost-validations.ts';
 import { rollbackOf } from './error-responses.ts';
 
-type Verdict =
+export type Verdict =
   | { readonly type: 'commit' }
   | { readonly type: 'restart'; readonly reason: RestartReason }
   | { readonly type: 'run-in-sequence'; readonly key: Key }
@@ -33,19 +34,25 @@ const CHECKPOINT_TOO_LARGE: Failure = {
     `${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON. Keep large values in keys.`,
 };
 
+/** Why the session's updates cannot be committed, whatever storage holds. */
+export function verdictOfUpdates({ attempt }: Invocation, session: Session): Verdict | undefined {
+  // Its update has read the session's own write, which others may have replaced since the flush.
+  const flushed = attempt.commits.firstFlushedOf(session.validated?.keys());
+  if (flushed !== undefined) return { type: 'fail', failure: updatedAfterFlush(flushed) };
+  const key = sideBySideKeyOf(session);
+  return key === undefined ? undefined : { type: 'run-in-sequence', key };
+}
+
 export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdict {
   const { session, conflicts, mismatches } = merged;
-  const { results, commits } = invocation.attempt;
+  const { results } = invocation.attempt;
   const [conflict] = conflicts;
   if (conflict !== undefined) {
     const cause = `Two sinks read ${conflict} in versions that do not go together.`;
     return { type: 'restart', reason: reasonOf(merged, cause) };
   }
-  // Its update has read the session's own write, which others may have replaced since the flush.
-  const flushed = commits.firstFlushedOf(session.validated?.keys());
-  if (flushed !== undefined) return { type: 'fail', failure: updatedAfterFlush(flushed) };
-  const sideBySide = sideBySideKeyOf(session);
-  if (sideBySide !== undefined) return { type: 'run-in-sequence', key: sideBySide };
+  const unfit = verdictOfUpdates(invocation, session);
+  if (unfit !== undefined) return unfit;
   const failure = results.unhandled ?? rollbackOf(invocation);
   if (failure !== undefined) return { type: 'fail-if-valid', failure };
   const [key] = mismatches;

@@ -9,6 +9,7 @@ import {
   joinCapsules,
   type Key,
   type NodeId,
+  type Session,
 } from '@stormglass/core';
 import { needsParts } from '../../turns/write-parts.ts';
 
@@ -40,6 +41,11 @@ export class CommitLog {
   #sentKeys: Set<Key> | undefined;
   /** The runs whose notes a flush of any attempt has made durable. */
   #started: Set<InvocationId> | undefined;
+
+  /** The session that the latest successful `cloud.commit()` has committed. */
+  committedSession: Session | undefined;
+  /** The number of the flush of the attempt's latest `cloud.commit()`, and whether it has succeeded. */
+  #latestCommit: { readonly flush: number; readonly isDone: boolean } | undefined;
 
   forNextAttempt(): CommitLog {
     const next = new CommitLog();
@@ -81,6 +87,26 @@ export class CommitLog {
 
   setFlush(id: FlushId, flush: Flush): void {
     (this.#flushes ??= new Map()).set(keyOf(id), flush);
+  }
+
+  /** The state of a `cloud.commit()`, of which the attempt has one under way at a time. */
+  commitStatusOf(flush: number): 'new' | 'pending' | 'done' {
+    const latest = this.#latestCommit;
+    if (latest === undefined || flush > latest.flush) return 'new';
+    return flush < latest.flush || latest.isDone ? 'done' : 'pending';
+  }
+
+  beginCommit(flush: number): void {
+    this.#latestCommit = { flush, isDone: false };
+  }
+
+  /** The session forgets the committed writes, so no later notice to the caches has all that are durable. */
+  endCommit(id: FlushId, session: Session): void {
+    this.committedSession = session;
+    this.#latestCommit = { flush: id.flush, isDone: true };
+    this.setFlush(id, { status: 'done', failure: undefined });
+    this.#sentKeys = undefined;
+    this.#flushed = 'many';
   }
 
   noteSent(keys: Iterable<Key>): void {

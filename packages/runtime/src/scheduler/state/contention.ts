@@ -7,7 +7,7 @@ import type { Key } from '@stormglass/core';
 export interface LostValidations {
   /** It leaves out the losses before a request that have added a key, since those cannot go on for ever. */
   readonly count: number;
-  /** An attempt has ended before an unsafe request. */
+  /** An attempt has ended before an unsafe request or its first chunk. */
   readonly hasHeldRequest: boolean;
   /** The key of the last refusal. */
   readonly key: Key;
@@ -31,6 +31,9 @@ export const afterSideBySide = (before: Contention, sideBySideKey: Key): Content
   ...before,
   sideBySideKey,
 });
+
+/** Committed keys need no lock any more. */
+export const afterCommit = ({ lost: _lost, ...rest }: Contention): Contention => rest;
 
 /** @param validated the keys that the attempt has validated beside `key`, on which it has lost */
 export function afterLoss(

@@ -16,8 +16,8 @@ import { isPlatformFault } from '../../protocol/values/failure.ts';
 import type { Plan } from '../registry/plan.ts';
 import { type Attempt, firstAttempt, stoodStillUsOf } from './attempt.ts';
 import { type Contention, UNCONTENDED } from './contention.ts';
+import { type Exits, NO_EXITS } from './exits.ts';
 import { firstIsolation, type Isolation } from './isolation.ts';
-import type { Senders } from './senders.ts';
 
 export interface InvocationTerms {
   readonly plan: Plan;
@@ -43,20 +43,13 @@ export interface Invocation extends InvocationTerms {
   readonly attempt: Attempt;
   readonly isolation: Isolation;
   readonly contention: Contention;
+  readonly exits: Exits;
   /** The workers on which any attempt was placed. */
   readonly workers: readonly WorkerId[];
-  /** One of its attempts has been allowed a flush, a message or a request that may change something. */
-  readonly hasHadEffects: boolean;
-  /** The gateway has had a `fetch` or `cloud.hmac` of it, and must hear of its end. */
-  readonly hasOutbound: boolean;
-  /** A part of the response, or the flush before it, has left, so this attempt is the last. */
-  readonly hasStreamed: boolean;
   /** Keys that earlier attempts read in conflicting versions. */
   readonly conflictKeys: ReadonlySet<Key>;
   /** Clocks that reads must cover, accumulated from earlier attempts. */
   readonly minimumVersions: Dependencies;
-  /** Absent until a call has sent an unsafe request. */
-  readonly senders: Senders | undefined;
 }
 
 const NO_WORKERS: readonly WorkerId[] = [];
@@ -80,21 +73,18 @@ export const openInvocation = (
   attempt: firstAttempt(terms.plan, request.earlier),
   isolation: firstIsolation(request.earlier?.attempts),
   contention: UNCONTENDED,
+  exits: NO_EXITS,
   waitedUs: 0,
   waitingSinceUs: startedUs,
   workers: NO_WORKERS,
-  hasHadEffects: false,
-  hasOutbound: false,
-  hasStreamed: false,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
-  senders: undefined,
 });
 
 /** The validations that an accepted run has lost in all its tries, once it has sent an unsafe request. */
-export function lostWithRequests({ request, senders, contention }: Invocation): number | undefined {
+export function lostWithRequests({ request, exits, contention }: Invocation): number | undefined {
   const before = request.earlier?.lostValidations;
-  if (request.isAccepted !== true || (senders ?? before) === undefined) return undefined;
+  if (request.isAccepted !== true || (exits.senders ?? before) === undefined) return undefined;
   return (before ?? 0) + (contention.lost?.count ?? 0);
 }
 

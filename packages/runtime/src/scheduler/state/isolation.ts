@@ -1,5 +1,5 @@
 /**
- * What time slices and moves have done to a run (docs/adr/0022-one-isolation-policy.md). Each function returns
+ * The record of a run's time slices and moves (docs/adr/0022-one-isolation-policy.md). Each function returns
  * the same record if nothing changes, so a short run allocates none.
  */
 import { ATTEMPTS_MAX, CONFLICTS_MAX } from '../../limits.ts';

@@ -10,6 +10,7 @@ import type { Key } from '@stormglass/core';
 import { LOCK_LIFE_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
+import type { LockWaiters } from '../../protocol/values/lock-waiters.ts';
 
 /** Enough to remember a request for as long as a copy of it can be in transit. */
 const ENDED_MAX = 1_000;
@@ -20,6 +21,8 @@ export interface LockRequest {
   /** The same for all tries of one request. */
   readonly holder: string;
   readonly keys: readonly Key[];
+  /** Set while the run waits for a lock, here or at another node. */
+  readonly waiters?: LockWaiters | undefined;
   /** Runs when the request begins to hold, and at each later renewal, since an answer may be lost. */
   readonly onHeld: () => void;
 }
@@ -33,6 +36,7 @@ interface Claim extends Pick<LockRequest, 'id' | 'onHeld'> {
 interface Place extends Pick<LockRequest, 'holder' | 'keys'> {
   readonly claims: Set<Claim>;
   isHeld: boolean;
+  waiters?: LockWaiters | undefined;
 }
 
 export class KeyLocks {
@@ -56,6 +60,7 @@ export class KeyLocks {
   lock(request: LockRequest): void {
     if (this.#ended.has(request.id)) return;
     const claim = this.#claims.get(request.id) ?? this.#claim(request);
+    claim.place.waiters = request.waiters;
     claim.cancelLapse?.();
     claim.cancelLapse = this.#timers.after(LOCK_LIFE_MS, () => this.#leave(claim));
     if (claim.place.isHeld) claim.onHeld();
@@ -73,6 +78,17 @@ export class KeyLocks {
     const taken = request.keys.find((key) => this.#firstOf(key) !== place);
     this.unlock(request.id);
     return taken ?? request.keys[0];
+  }
+
+  /**
+   * A key for which the request waits, and the path of waiting runs that begins with the first in its queue.
+   * `undefined` if the request does not wait.
+   */
+  obstacleOf(id: string): { readonly key: Key; readonly behind: LockWaiters } | undefined {
+    const place = this.#claims.get(id)?.place;
+    const taken = place?.keys.filter((key) => this.#firstOf(key) !== place) ?? [];
+    const key = taken.find((one) => this.#firstOf(one)?.waiters !== undefined) ?? taken[0];
+    return key === undefined ? undefined : { key, behind: this.#firstOf(key)?.waiters ?? [] };
   }
 
   unlock(id: string): void {
@@ -123,6 +139,7 @@ export class KeyLocks {
   #grant(place: Place): void {
     if (place.isHeld || !place.keys.every((key) => this.#firstOf(key) === place)) return;
     place.isHeld = true;
+    place.waiters = undefined;
     for (const { onHeld } of [...place.claims]) onHeld();
   }
 

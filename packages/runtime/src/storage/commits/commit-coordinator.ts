@@ -9,7 +9,12 @@
  */
 import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
 import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
-import { differingParts, isSameRun, keyReused } from '../../idempotency/request-identity.ts';
+import {
+  differingParts,
+  isSameRun,
+  keyReused,
+  successionOf,
+} from '../../idempotency/request-identity.ts';
 import type { IdempotencyStore } from './idempotency-store.ts';
 import { KEYS_PER_TURN_MAX, REQUEST_RETRY_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
@@ -225,7 +230,7 @@ export class CommitCoordinator {
     this.#requests.close();
   }
 
-  /** The first commit for an idempotency key wins; later ones get its answer. */
+  /** The first commit for an idempotency key wins; later ones get its answer, unless they go on from it. */
   #decideOnce(commit: Commit): void {
     const { idempotentResult } = commit;
     if (idempotentResult === undefined) return;
@@ -233,10 +238,11 @@ export class CommitCoordinator {
     this.#options.idempotency.find(identity.key, answer.invocation, (found, damage) => {
       // Only its own gateway has compared the request with others, so one of another machine may differ.
       const differs = found === undefined ? [] : differingParts(found.identity, identity);
+      const succession = found && successionOf(found.answer, answer);
       if (damage !== undefined) this.#settle(commit, damage);
-      else if (found === undefined) this.#decide(commit);
+      else if (found === undefined || succession === 'replaces') this.#decide(commit);
       else if (differs.length > 0) this.#settle(commit, keyReused(identity.key, differs));
-      else if (isSameRun(found.answer, answer)) this.#settle(commit);
+      else if (succession === 'repeats' || isSameRun(found.answer, answer)) this.#settle(commit);
       else this.#settle(commit, undefined, found.answer);
     });
   }

@@ -29,6 +29,7 @@ const failure: z.ZodType<Failure> = z.object({
   parameter: z.string().optional(),
   key: z.string().optional(),
   limit: z.string().optional(),
+  hasCommitted: z.boolean().optional(),
   differs: z.array(z.string()).optional(),
   trigger: z.string().optional(),
   package: z.string().optional(),
@@ -80,6 +81,9 @@ export const storedAnswer = z.object({
   workers: z.array(z.string()).readonly().optional(),
   checkpoint: storedOutcomes.optional(),
   lostValidations: z.number().optional(),
+  commit: z
+    .object({ id: z.string(), number: z.number(), runsOn: z.string().optional() })
+    .optional(),
 });
 
 export const idempotencyRecord = z.object({

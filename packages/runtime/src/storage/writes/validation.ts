@@ -68,7 +68,7 @@ export class Validation {
 
   /** Answers with the keys' versions once the run holds the locks, and the earlier writes are durable. */
   onLock(
-    { from, request, invocation, keys, ifFree }: MessageOf<'storage.lock'>,
+    { from, request, invocation, keys, ifFree, waiters }: MessageOf<'storage.lock'>,
     reply: (failure: Failure | undefined, versions: [Key, VectorClock][]) => void,
   ): void {
     const { locks, admission, values, ports } = this.#parts;
@@ -87,9 +87,11 @@ export class Validation {
     // A promise ends just before its write is joined, in the same turn.
     const onHeld = (): void =>
       admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
-    const asked = { id: `${from} ${request}`, holder: invocation, keys, onHeld };
+    const asked = { id: `${from} ${request}`, holder: invocation, keys, waiters, onHeld };
     if (ifFree !== true) {
       locks.lock(asked);
+      const obstacle = waiters && locks.obstacleOf(asked.id);
+      if (obstacle) ports.transport.send(from, { type: 'scheduler.blocked', request, ...obstacle });
       return;
     }
     const taken = locks.lockIfFree(asked);

@@ -1,10 +1,10 @@
 /**
- * The lines that a run's log gets when its calls have run again: for requests that its last attempt has not
- * made, and for calls that then ran one after another.
+ * The scheduler's lines in a run's log: for requests that may have been repeated, for calls that ran again one
+ * after another, and for a stream that holds others up.
  */
 import type { EmittedEvent } from '@stormglass/contract';
 import { type Key, localName, topNodeOf } from '@stormglass/core';
-import type { UnsafeRequest } from '../../protocol/values/outbound.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 type Warning = Extract<EmittedEvent, { kind: 'log' }>;
@@ -31,7 +31,7 @@ const lineOf = (
 /** One line for each host. */
 export function abandonedWarnings(
   invocation: Invocation,
-  abandoned: readonly UnsafeRequest[],
+  abandoned: MessageOf<'scheduler.outbound-ended'>['abandoned'],
 ): Warning[] {
   const { conflictKeys, attempt } = invocation;
   const { lost, sideBySideKey } = invocation.contention;
@@ -49,11 +49,14 @@ export function abandonedWarnings(
   return [...byHost].slice(0, HOSTS_MAX).flatMap(([host, [first, ...others]]) => {
     if (first === undefined) return [];
     const more = others.length === 0 ? '' : ` and ${others.length} more`;
-    const text =
-      `An abandoned attempt has sent a ${first.method} of ${first.node}${more} to ${host}, which the last ` +
-      `attempt did not make in the same way. ${cause} The service may have acted on both attempts. ${ofKey}` +
-      'Keep the time and random values out of URL and body, ' +
-      'and send cloud.invocation.key as an idempotency key.';
+    const text = first.wasInterrupted
+      ? `A fault has interrupted a ${first.method} of ${first.node}${more} to ${host}, and the run has gone ` +
+        'on without knowing its outcome. The service may have acted twice. Send cloud.invocation.key as an ' +
+        'idempotency key, or first ask the service whether it has acted.'
+      : `An abandoned attempt has sent a ${first.method} of ${first.node}${more} to ${host}, which the last ` +
+        `attempt did not make in the same way. ${cause} The service may have acted on both attempts. ${ofKey}` +
+        'Keep the time and random values out of URL and body, ' +
+        'and send cloud.invocation.key as an idempotency key.';
     const repeatedRequest = { host, key: key && localName(key) };
     return [{ ...lineOf(invocation, first.node, text), repeatedRequest }];
   });
@@ -67,3 +70,11 @@ export function sequenceWarning(invocation: Invocation, key: Key): Warning {
     'Update the key once, in a node before or after them, or give each call its own key, or use cloud.merge.';
   return lineOf(invocation, node?.id ?? '', text);
 }
+
+export const heldLockWarning = (invocation: Invocation, node: string, key: Key): Warning =>
+  lineOf(
+    invocation,
+    node,
+    `This stream has held the lock of ${quoted(key)} for over a second, so other updates of that key wait ` +
+      'for its end. Call cloud.commit() after the update to free the key.',
+  );

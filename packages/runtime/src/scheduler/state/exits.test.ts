@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest';
-import { sendersInOrder, withSender } from './senders.ts';
+import { afterExit, NO_EXITS, sendersInOrder } from './exits.ts';
 
 const orderAfter = (...attempts: string[][]) =>
   sendersInOrder(
     attempts
       .flatMap((paths, attempt) => paths.map((path) => [path, attempt] as const))
-      .reduce((senders, [path, attempt]) => withSender(senders, path, attempt), new Map()),
+      .reduce(
+        (exits, [path, attempt]) => afterExit(exits, { kind: 'request', path, attempt }),
+        NO_EXITS,
+      ),
   );
 
 test('a sequential attempt begins with the calls that have sent last, in their order', () => {

@@ -1,0 +1,24 @@
+/**
+ * The session with which a run goes on after `cloud.commit()`.
+ */
+import { levelTraits } from '../base/consistency-level.ts';
+import { seenByKey, startSession } from './session-steps.ts';
+import { contextForToken } from './session-token.ts';
+import type { Session } from './session.ts';
+
+/**
+ * Like the next segment of a run, it continues the committed session and reads its writes at every level. It
+ * has nothing to validate, and repeats no earlier read.
+ */
+export function sessionAfterCommit(session: Session): Session {
+  const { invocation, attempt, level, participants, watched } = session;
+  const token = { causalContext: contextForToken(session), seen: seenByKey(session) };
+  // A stale read would fail its validation, and the run cannot restart.
+  const isFresh = session.isFresh === true || levelTraits[level].validatesAll;
+  return {
+    ...startSession({ invocation, attempt, level, token, isTokenBinding: true }),
+    participants,
+    ...(watched && { watched }),
+    ...(isFresh && { isFresh }),
+  };
+}

@@ -1,0 +1,128 @@
+/**
+ * Takes the `cloud.flush()` and `cloud.commit()` of calls to the scheduler, which carries them out.
+ */
+import {
+  type Failure,
+  isValidating,
+  recordFlush,
+  type Session,
+  undroppable,
+  writesToCommit,
+} from '@stormglass/core';
+import { REQUEST_RETRY_MS } from '../../limits.ts';
+import { Requests } from '../../messaging/requests.ts';
+import type { CloudReply } from '../../ports/function-host.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { Address } from '../../ports/transport.ts';
+import { cacheAddress, SCHEDULER } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import { FlushedWrites } from '../attempt/flushed-writes.ts';
+import { awaited, type Call } from '../attempt/local-attempt.ts';
+import { CallCommits } from './call-commits.ts';
+import { duringUpgrade } from './during-upgrade.ts';
+
+type Reply = (reply: CloudReply) => void;
+
+export const FLUSH_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: ' +
+    'such writes commit only once the run is validated, at its end or by cloud.commit().',
+};
+
+interface FlushesOptions {
+  readonly ports: Ports;
+  readonly address: Address;
+  readonly incarnation: number;
+  /** The timers that are cancelled when the call ends. */
+  readonly cancelsOf: (call: Call) => Set<Cancel>;
+}
+
+export class Flushes {
+  readonly #options: FlushesOptions;
+  readonly #requests: Requests<Failure | undefined>;
+
+  constructor(options: FlushesOptions) {
+    this.#options = options;
+    this.#requests = new Requests(options.ports, options.incarnation);
+  }
+
+  flush(call: Call, reply: Reply): void {
+    if (isValidating(call.session)) {
+      reply({ status: 'refused', failure: FLUSH_NOT_SERIALIZABLE });
+      return;
+    }
+    const flushedWrites = (call.flushedWrites ??= new FlushedWrites(
+      call.session,
+      (call.local.flushed ??= new Map()),
+    ));
+    const session = flushedWrites.withoutFlushed(undroppable(call.session));
+    const isForResponse = call.stream?.hasSent === true && { isForResponse: true };
+    this.#send(call, { session: flushedWrites.toSend(session), ...isForResponse }, (failure) => {
+      if (failure === undefined) flushedWrites.noteDurable(session, call.session);
+      // `unavailable` leaves the outcome open, and a write that may be durable cannot be dropped.
+      if (failure === undefined || failure.type === 'unavailable')
+        call.session = recordFlush(call.session, session);
+      reply(failure === undefined ? { status: 'done' } : { status: 'refused', failure });
+    });
+  }
+
+  commit(call: Call, reply: Reply): void {
+    if (this.#options.ports.isUpgrading?.() === true) {
+      reply({ status: 'refused', failure: duringUpgrade('commit') });
+      return;
+    }
+    call.commits ??= new CallCommits(call, (session, then) => this.#commit(call, session, then));
+    call.commits.commit(reply);
+  }
+
+  onFlushed({ flush, failure }: MessageOf<'executor.flushed'>): void {
+    this.#requests.onReply(flush, failure);
+  }
+
+  #commit(call: Call, session: Session, then: () => void): void {
+    const { invocation, attempt, trace } = call.local;
+    this.#send(call, { session, isCommit: true }, () => {
+      const committed = [...writesToCommit(session)];
+      this.#options.ports.transport.send(cacheAddress(call.worker), {
+        type: 'cache.committed',
+        invocation,
+        attempt,
+        committed,
+        trace,
+      });
+      then();
+    });
+  }
+
+  #send(
+    call: Call,
+    fields: Pick<MessageOf<'scheduler.flush'>, 'session' | 'isForResponse' | 'isCommit'>,
+    then: (failure: Failure | undefined) => void,
+  ): void {
+    const { invocation, attempt } = call.local;
+    const { ports, address: from } = this.#options;
+    const flush = this.#requests.nextNumber();
+    const message = {
+      type: 'scheduler.flush',
+      invocation,
+      attempt,
+      node: call.path,
+      from,
+      flush,
+      ...fields,
+    } as const;
+    const cancel = (): void => this.#requests.cancel(flush);
+    const cancels = this.#options.cancelsOf(call).add(cancel);
+    this.#requests.start(
+      flush,
+      () => ports.transport.send(SCHEDULER, message),
+      awaited(call, (failure) => {
+        cancels.delete(cancel);
+        then(failure);
+      }),
+      { retryMs: REQUEST_RETRY_MS },
+    );
+  }
+}

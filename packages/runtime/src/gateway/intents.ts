@@ -1,0 +1,105 @@
+/**
+ * The unsafe requests that a run has sent, and the safe ones that have led up to each. If a fault leaves an
+ * unsafe request without an outcome, the responses to those safe ones may no longer be true
+ * (docs/protocol.md#what-leaves-a-run).
+ */
+import { outerPathsOf, topNodeOf } from '@stormglass/core';
+import type { Intent } from '../ports/fetch-service.ts';
+import type { InterruptedRequest, UnsafeRequest } from '../protocol/values/outbound.ts';
+
+export interface Sent extends Intent, UnsafeRequest {
+  readonly ordinal: number;
+}
+
+/** The path of the list's item that a call belongs to, or else its node. */
+function itemOf(path: string): string {
+  const [node = path, below = path] = outerPathsOf(path).toReversed();
+  return below.startsWith(`${node}[`) ? below : node;
+}
+
+const takesPlaceOf = (later: Sent, one: Sent): boolean =>
+  later.request === one.request ||
+  (later.node === one.node &&
+    later.method === one.method &&
+    later.host === one.host &&
+    later.after.toSorted().join() === one.after.toSorted().join());
+
+export class Intents {
+  readonly #sent = new Map<number, Sent>();
+  readonly #interrupted = new Set<Sent>();
+  /** By node and item, the keys of the safe requests that have been answered and are not settled. */
+  readonly #open = new Map<string, Map<string, Set<string>>>();
+  /** Safe requests that an answered unsafe request rests on. A new attempt must get the same responses. */
+  readonly #settled = new Set<string>();
+  readonly #askedAnew = new Set<string>();
+
+  /** A call has got the response to a safe request. */
+  noteSafe(path: string, key: string): void {
+    if (this.#settled.has(key)) return;
+    const items = this.#open.get(topNodeOf(path)) ?? new Map<string, Set<string>>();
+    this.#open.set(topNodeOf(path), items);
+    items.set(itemOf(path), (items.get(itemOf(path)) ?? new Set<string>()).add(key));
+  }
+
+  /**
+   * The safe requests that lead up to an unsafe one of the call at `path`, back to the last that was answered.
+   * @param before the nodes before the call
+   */
+  leadingTo(path: string, before: readonly string[]): string[] {
+    const own = this.#open.get(topNodeOf(path))?.get(itemOf(path));
+    const all = new Set(before.flatMap((node) => [...(this.#open.get(node)?.values() ?? [])]));
+    if (own !== undefined) all.add(own);
+    for (const keys of all) for (const key of keys) if (this.#settled.has(key)) keys.delete(key);
+    return [...all].flatMap((keys) => [...keys]);
+  }
+
+  noteSent(sent: Sent): void {
+    this.#sent.set(sent.ordinal, sent);
+  }
+
+  noteAnswered(ordinal: number): void {
+    for (const key of this.#sent.get(ordinal)?.after ?? []) this.#settled.add(key);
+  }
+
+  /** Returns the keys of the safe requests that have to be sent anew. */
+  noteInterrupted(ordinal: number): readonly string[] {
+    const sent = this.#sent.get(ordinal);
+    if (sent === undefined) return [];
+    this.#interrupted.add(sent);
+    for (const key of sent.after) this.#askedAnew.add(key);
+    return sent.after;
+  }
+
+  /** A new attempt makes its safe requests again, or others. */
+  beginAttempt(): void {
+    this.#open.clear();
+    for (const key of this.#askedAnew) this.#settled.delete(key);
+  }
+
+  interruptedOf(path: string): InterruptedRequest[] {
+    return [...this.#interrupted]
+      .filter(({ node }) => node === path)
+      .map(({ ordinal, method, url, idempotencyKey }) => ({
+        ordinal,
+        method,
+        url,
+        idempotencyKey,
+      }));
+  }
+
+  /** The interrupted requests on which their service may have acted twice. */
+  repeated(): UnsafeRequest[] {
+    return [...this.#interrupted]
+      .filter(({ ordinal }) => !this.isNeedless(ordinal))
+      .map(({ node, method, host }) => ({ node, method, host }));
+  }
+
+  /** Whether the run has asked its service anew after this request, and has then sent none in its place. */
+  isNeedless(ordinal: number): boolean {
+    const one = this.#sent.get(ordinal);
+    if (one?.after.some((key) => this.#askedAnew.has(key)) !== true) return false;
+    return !this.#sent
+      .values()
+      .some((later) => later.ordinal > ordinal && takesPlaceOf(later, one));
+  }
+}

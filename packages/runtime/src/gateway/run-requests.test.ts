@@ -1,0 +1,114 @@
+// Which requests a run sends again after its server has died. The records outlive each `RunRequests`.
+import type { Failure } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { runLimitsOf } from '../limits.ts';
+import type { FetchService, ResponseKeeper, ResponseRecord } from '../ports/fetch-service.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { fetchFailed } from '../protocol/values/outbound.ts';
+import { RunRequests } from './run-requests.ts';
+
+const settled = () => new Promise((resolve) => setImmediate(resolve));
+
+/** The nodes of one DAG: `first`, then the list `all`, beside `other`. */
+const BEFORE: Record<string, string[]> = { first: ['first'], other: ['other'], all: ['first'] };
+
+function world(refusal?: Failure) {
+  const records = new Map<string, ResponseRecord>();
+  const refusals: Failure[] = [];
+  const keeper = {
+    load: async () => [...records.values()],
+    save: async (_id, record) => void records.set(record.key, record),
+    saveIntent: async (_id, record) => refusal ?? void records.set(record.key, record),
+  } satisfies Partial<ResponseKeeper> as unknown as ResponseKeeper;
+  /** Plays lines such as `all[0] POST a`, and gives those that were sent. One that ends in `…` gets no response. */
+  const play = async (...lines: string[]) => {
+    const sent: string[] = [];
+    let line = '';
+    const service = {
+      digest: ({ method, url }) => `${method} ${url}`,
+      send: () => {
+        sent.push(line);
+        const outcome = line.endsWith('…')
+          ? new Promise<never>(() => undefined)
+          : fetchFailed('No.');
+        return { outcome: Promise.resolve(outcome), abort: () => undefined };
+      },
+    } satisfies Partial<FetchService> as unknown as FetchService;
+    const run = new RunRequests({
+      ...{
+        space: 'main',
+        invocation: 'run',
+        trace: false,
+        limits: runLimitsOf(undefined),
+        service,
+        keeper,
+      },
+      isUpgrading: () => false,
+      onRefused: (failure) => void refusals.push(failure),
+    });
+    for (line of lines) {
+      const [node = '', method = '', url = ''] = line.split(' ');
+      const fetch = {
+        method,
+        url,
+        headers: [],
+        isBase64Encoded: false,
+        redirect: 'follow' as const,
+      };
+      const asked = { attempt: 1, node, before: BEFORE[node.replace(/\[.*/u, '')] };
+      void run.fetch(asked as unknown as MessageOf<'outbound'>, {
+        type: 'fetch',
+        fetch,
+        timeoutMs: 1,
+      });
+      await settled();
+    }
+    return { sent, marked: (await run.abandonedBy(1)).map(({ node }) => node) };
+  };
+  return { play, refusals };
+}
+
+test('[LEAVE4] only the safe requests that led up to an unknown outcome are sent anew', async () => {
+  const { play } = world();
+  const asked = [
+    'other GET o',
+    'first GET token',
+    'first POST a',
+    'first GET list',
+    'all[0] GET 0',
+    'all[1] GET 1',
+  ];
+  await play(...asked, 'all[1] POST 1 …');
+  expect(await play(...asked)).toEqual({ sent: ['first GET list', 'all[1] GET 1'], marked: [] });
+  // The new responses count from then on.
+  expect(await play(...asked, 'all[1] POST 1')).toEqual({
+    sent: ['all[1] POST 1'],
+    marked: ['all[1]'],
+  });
+});
+
+test("[LEAVE4] an item's answered request keeps the responses of the nodes before it", async () => {
+  const { play } = world();
+  const asked = ['first GET list', 'all[0] GET 0', 'all[1] GET 1', 'all[0] POST 0'];
+  await play(...asked, 'all[1] POST 1 …');
+  expect((await play(...asked)).sent).toEqual(['all[1] GET 1']);
+});
+
+test('[LEAVE4] a run is marked if another request takes the place of an interrupted one', async () => {
+  const [ofTime, ofNext] = [world(), world()];
+  await ofTime.play('first GET token', 'first POST //pay/at-1 …');
+  expect((await ofTime.play('first GET token', 'first POST //pay/at-2')).marked).toEqual(['first']);
+  await ofNext.play('first GET a', 'first POST //pay/a …');
+  expect((await ofNext.play('first GET a', 'first GET b', 'first POST //pay/b')).marked).toEqual(
+    [],
+  );
+});
+
+test('[LEAVE4] a request whose intent cannot be saved is not sent', async () => {
+  const full = { type: 'storage-full', detail: 'The disk is full.' } as const;
+  const { play, refusals } = world(full);
+  expect([(await play('first GET a', 'first POST a')).sent, refusals]).toEqual([
+    ['first GET a'],
+    [full],
+  ]);
+});

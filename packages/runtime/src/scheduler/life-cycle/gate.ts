@@ -1,0 +1,304 @@
+/**
+ * The one way out of a run for what cannot be taken back: an unsafe request, a chunk, an early response and
+ * `cloud.commit()` (docs/protocol.md#what-leaves-a-run). It also takes the run's other requests to the
+ * gateway, and tells that of the run's end.
+ */
+import {
+  type Dependencies,
+  type Failure,
+  type InvocationId,
+  type Key,
+  levelTraits,
+  type Session,
+  versionsToValidate,
+} from '@stormglass/core';
+import { LOCK_WARNING_MS, LOST_VALIDATIONS_WITH_REQUESTS_MAX } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
+import { isSafeRequest } from '../../protocol/values/outbound.ts';
+import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
+import { refusalOfStarts } from '../commit/start-notes.ts';
+import { scheduleOf } from '../state/attempt.ts';
+import { type Exit, keepsLocks, mayRestart } from '../state/exits.ts';
+import { type Invocation, isSentAgain, lostWithRequests } from '../state/invocation.ts';
+import type { Answers } from './answers.ts';
+import { AttemptGate, type AttemptGateOptions, nodesBefore } from './attempt-gate.ts';
+import { abandonedWarnings, heldLockWarning, sequenceWarning } from './run-warnings.ts';
+import { type Verdict, verdictOfUpdates } from './verdict.ts';
+
+type Outbound = MessageOf<'scheduler.outbound'>;
+type Flush = MessageOf<'scheduler.flush'>;
+
+interface GateOptions extends Omit<AttemptGateOptions, 'timers'> {
+  readonly ports: Ports;
+  readonly answers: Answers;
+  readonly onExit: (invocation: Invocation, exit: Exit) => void;
+  /** These three end the attempt of a `cloud.commit()`, as they would at its last commit. */
+  readonly onVerdict: (invocation: Invocation, verdict: Verdict, session: Session) => void;
+  readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
+  readonly onEarlier: (invocation: Invocation, session: Session, earlier: InvocationAnswer) => void;
+}
+
+/** A recorded response is no cover for a move: the next attempt's request may have another time in it. */
+export const isExit = ({ ask }: Outbound): boolean =>
+  ask.type === 'chunk' || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
+
+export class Gate {
+  readonly #options: GateOptions;
+  readonly #ofAttemptOptions: AttemptGateOptions;
+  /** For each run's current attempt, if that has needed one. */
+  readonly #gates = new Map<InvocationId, AttemptGate>();
+  /** The runs whose `cloud.commit()` is at storage, each with what has to wait for the outcome. */
+  readonly #committing = new Map<InvocationId, (() => void)[]>();
+  /** The timers of the streams that hold a lock. */
+  readonly #lockWarnings = new Map<InvocationId, Cancel>();
+  /** Ended runs whose answers wait for `scheduler.outbound-ended`. */
+  readonly #ending = new Map<InvocationId, readonly [Invocation, InvocationAnswer]>();
+
+  constructor(options: GateOptions) {
+    this.#options = options;
+    this.#ofAttemptOptions = { ...options, timers: options.ports.timers };
+  }
+
+  close(): void {
+    for (const gate of this.#gates.values()) gate.close();
+    for (const cancel of this.#lockWarnings.values()) cancel();
+  }
+
+  onOutbound(invocation: Invocation, message: Outbound): void {
+    const { ask, basis, from, request } = message;
+    if (ask.type === 'lock') {
+      this.#gateOf(invocation).lock([ask.key], (versions) => {
+        const version = versions.get(ask.key);
+        this.#options.ports.transport.send(from, { type: 'executor.locked', request, version });
+      });
+      return;
+    }
+    this.#options.onExit(invocation, { kind: 'question' });
+    // A dry run commits nothing, so it must hold up no other run.
+    const needsGate = basis !== undefined && invocation.request.isDryRun !== true;
+    const gate = needsGate ? this.#gateOf(invocation) : this.#gates.get(invocation.id);
+    if (gate !== undefined && isExit(message))
+      gate.pass(message, () => this.#send(invocation, message));
+    else if (ask.type !== 'abort' || gate?.abort(message) !== true) this.#send(invocation, message);
+  }
+
+  onFlush(invocation: Invocation, message: Flush): void {
+    const { commits, onExit } = this.#options;
+    if (message.isCommit === true) this.#onCommit(invocation, message);
+    else {
+      commits.whenCommitted(invocation, message.session, () => {
+        if (message.isForResponse === true) onExit(invocation, { kind: 'response' });
+        commits.flush(invocation, message);
+      });
+    }
+  }
+
+  /** Calls `then` when no other run's lock can refuse the session's commit, if this run cannot restart. */
+  lockForCommit(
+    invocation: Invocation,
+    { level, writes, validated }: Session,
+    then: () => void,
+  ): void {
+    const isValidated = (key: Key): boolean =>
+      levelTraits[level].validatesAll || validated?.has(key) === true;
+    if (!mayRestart(invocation.exits))
+      this.#gateOf(invocation).lock(writes.keys().filter(isValidated), then);
+    else if (!this.defersResult(invocation, then)) then();
+  }
+
+  /** Returns whether something has yet to leave. If so, `then` runs after it, unless the attempt ends first. */
+  defersResult(invocation: Invocation, then: () => void): boolean {
+    return (
+      this.defersEnd(invocation, then) || this.#gates.get(invocation.id)?.defers(then) === true
+    );
+  }
+
+  /** Returns whether it is unknown for now if the run may restart. If so, `then` runs once that is known. */
+  defersEnd({ id }: Invocation, then: () => void): boolean {
+    return this.#committing.get(id)?.push(then) !== undefined;
+  }
+
+  /** The attempt makes no progress. One from which something has left keeps its keys, within its time-out. */
+  onStalled(invocation: Invocation): void {
+    if (!keepsLocks(invocation.exits) && this.#gates.get(invocation.id)?.isAsking !== true)
+      this.unlock(invocation);
+  }
+
+  /** Gives the run's locks back, if another attempt could take them again. */
+  unlock({ id, exits }: Invocation): void {
+    const { locks } = this.#options;
+    if (!locks.has(id) || !mayRestart(exits) || this.#committing.has(id)) return;
+    locks.release(id);
+    this.#gates.get(id)?.onUnlocked();
+  }
+
+  /** Call when the attempt has ended. */
+  forget({ id }: Invocation): void {
+    if (this.#gates.size === 0) return;
+    this.#gates.get(id)?.close();
+    this.#gates.delete(id);
+    this.#lockWarnings.get(id)?.();
+    this.#lockWarnings.delete(id);
+  }
+
+  /**
+   * Answers, once the run's log has its warnings. The gateway knows which requests the attempts have shared.
+   * @param isEarlier the answer is that of another try
+   */
+  answer(invocation: Invocation, answer: InvocationAnswer, isEarlier: boolean): void {
+    const { ports, answers } = this.#options;
+    const { id, request, attempt, exits, contention } = invocation;
+    const { failure } = answer;
+    if (contention.sideBySideKey !== undefined && request.trace)
+      ports.events.emit(sequenceWarning(invocation, contention.sideBySideKey));
+    const isAsked = mayHaveAbandoned(invocation, failure, isEarlier);
+    if (isAsked) this.#ending.set(id, [invocation, answer]);
+    if (isAsked || exits.usesGateway) {
+      ports.transport.send(request.from, {
+        type: 'outbound-end',
+        invocation: id,
+        isCutShort: failure?.type === 'cancelled' || failure?.type === 'timeout',
+        ...(isSentAgain(invocation, failure) && { isPaused: true }),
+        ...(isAsked && { attempt: attempt.number, space: request.space }),
+      });
+    }
+    if (!isAsked) answers.send(invocation, answer);
+  }
+
+  onOutboundEnded({ invocation: id, abandoned }: MessageOf<'scheduler.outbound-ended'>): void {
+    const { ports, answers } = this.#options;
+    const ending = this.#ending.get(id);
+    if (ending === undefined) return;
+    this.#ending.delete(id);
+    for (const warning of abandonedWarnings(ending[0], abandoned)) ports.events.emit(warning);
+    answers.send(...ending);
+  }
+
+  #gateOf(invocation: Invocation): AttemptGate {
+    const gate =
+      this.#gates.get(invocation.id) ?? new AttemptGate(this.#ofAttemptOptions, invocation);
+    this.#gates.set(invocation.id, gate);
+    return gate;
+  }
+
+  /** Nothing must tell of a write that is lost in the end, so it waits like a flush. */
+  #send(invocation: Invocation, message: Outbound): void {
+    const { ports, commits, onExit } = this.#options;
+    const { request, from, attempt, node, ask } = message;
+    const { from: gateway, space, trace } = invocation.request;
+    commits.whenCommitted(invocation, message, () => {
+      const isUnsafe = ask.type === 'fetch' && isExit(message);
+      if (isUnsafe) onExit(invocation, { kind: 'request', path: node, attempt });
+      if (ask.type === 'chunk') {
+        onExit(invocation, { kind: 'response' });
+        this.#watchLocks(invocation, node);
+      }
+      ports.transport.send(gateway, {
+        ...{
+          type: 'outbound',
+          request,
+          from,
+          space,
+          invocation: invocation.id,
+          attempt,
+          node,
+          trace,
+          ask,
+        },
+        ...(isUnsafe &&
+          mayRestart(invocation.exits) && { before: nodesBefore(invocation.plan.dag, node) }),
+      });
+    });
+  }
+
+  #watchLocks(invocation: Invocation, node: string): void {
+    const { ports, locks } = this.#options;
+    const { id, request } = invocation;
+    const key = locks.firstHeldBy(id);
+    if (key === undefined || !request.trace || !this.#gates.has(id) || this.#lockWarnings.has(id))
+      return;
+    const warn = (): void => ports.events.emit(heldLockWarning(invocation, node, key));
+    this.#lockWarnings.set(id, ports.timers.after(LOCK_WARNING_MS, warn));
+  }
+
+  #onCommit(invocation: Invocation, message: Flush): void {
+    const { commits, onVerdict } = this.#options;
+    const { session, flush } = message;
+    const status = invocation.attempt.commits.commitStatusOf(flush);
+    if (status === 'done') commits.replyToFlush(message, undefined);
+    if (status !== 'new') return;
+    invocation.attempt.commits.beginCommit(flush);
+    const tooMany = refusalOfStarts(session);
+    const verdict =
+      verdictOfUpdates(invocation, session) ?? (tooMany && { type: 'fail', failure: tooMany });
+    if (verdict !== undefined) onVerdict(invocation, verdict, session);
+    else {
+      this.lockForCommit(invocation, session, () =>
+        commits.whenCommitted(invocation, session, () => this.#commit(invocation, message)),
+      );
+    }
+  }
+
+  #commit(invocation: Invocation, message: Flush): void {
+    const { ports, commits, answers, onExit, onEarlier, onRefused, onVerdict } = this.#options;
+    const { id, request, exits } = invocation;
+    const { session } = message;
+    const commit = {
+      id: exits.commit?.id ?? ports.random.next().toString(36),
+      number: (exits.commit?.number ?? 0) + 1,
+    };
+    const deferred: (() => void)[] = [];
+    this.#committing.set(id, deferred);
+    const answer = request.identity && answers.ofCommit(invocation, commit);
+    commits.commitSoFar(invocation, message, answer, ({ failure, earlier }) => {
+      this.#committing.delete(id);
+      // `unavailable` leaves open whether the commit has taken effect.
+      if (earlier === undefined && (failure === undefined || failure.type === 'unavailable')) {
+        invocation.attempt.commits.endCommit(message, session);
+        onExit(invocation, { kind: 'commit', commit });
+      }
+      const seen = failure && versionsToValidate(session);
+      if (earlier !== undefined) onEarlier(invocation, session, earlier);
+      else if (failure === undefined) this.#onCommitted(invocation, message);
+      else if (seen !== undefined && isConflict(failure)) onRefused(invocation, failure, seen);
+      else onVerdict(invocation, { type: 'fail', failure }, session);
+      for (const then of deferred) then();
+    });
+  }
+
+  #onCommitted(invocation: Invocation, message: Flush): void {
+    const { ports, commits, locks } = this.#options;
+    const { id, request } = invocation;
+    const { attempt, node, session } = message;
+    this.forget(invocation);
+    locks.release(id);
+    if (request.trace) {
+      const counts = { writes: session.writes.size, starts: session.starts?.size ?? 0 };
+      const { worker = '', executor } = scheduleOf(invocation.attempt).get(node) ?? {};
+      const call = { space: request.space, invocation: id, attempt, node, worker, executor };
+      ports.events.emit({ kind: 'invocation.committed', ...call, ...counts });
+    }
+    commits.replyToFlush(message, undefined);
+  }
+}
+
+/** Whether the trace ends here, and an attempt before the last may have sent an unsafe request. */
+function mayHaveAbandoned(
+  invocation: Invocation,
+  failure: Failure | undefined,
+  isEarlier: boolean,
+): boolean {
+  const { request, attempt, exits } = invocation;
+  if (!request.trace) return false;
+  // The saved requests are not abandoned if the try that sent them has given the answer.
+  const hasLeftSome = request.hasResponses === true && !isEarlier;
+  if (!hasLeftSome && (exits.senders ?? request.earlier?.lostValidations) === undefined)
+    return false;
+  const isGivenUp = (lostWithRequests(invocation) ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
+  if (isSentAgain(invocation, failure) && !isGivenUp) return false;
+  // Another machine may have had an accepted run, whose attempts then count from 1 again.
+  return attempt.number > 1 || request.isAccepted === true;
+}

@@ -1,0 +1,84 @@
+/**
+ * The record of what has left a run and cannot be taken back, and what follows from that
+ * (docs/protocol.md#what-leaves-a-run).
+ */
+import type { Failure } from '@stormglass/core';
+import { isPlatformFault } from '../../protocol/values/failure.ts';
+
+export interface Exits {
+  /** An attempt has been allowed a flush, a commit, a message, a chunk or an unsafe request. */
+  readonly hasEffects?: true;
+  /** The gateway has had a request of the run, and must hear of its end. */
+  readonly usesGateway?: true;
+  /**
+   * The calls that have sent unsafe requests, by path, each with the last attempt in which it did. A list may
+   * have very many, so the records of one run share this map.
+   */
+  readonly senders?: Map<string, number>;
+  /** A part of the response, or the flush before it, has left. */
+  readonly hasResponded?: true;
+  /** The run's latest `cloud.commit()`, as its provisional answer names it. */
+  readonly commit?: { readonly id: string; readonly number: number };
+}
+
+export type Exit =
+  | { readonly kind: 'effect' | 'question' | 'response' }
+  | { readonly kind: 'request'; readonly path: string; readonly attempt: number }
+  | { readonly kind: 'commit'; readonly commit: NonNullable<Exits['commit']> };
+
+export const NO_EXITS: Exits = {};
+
+export function afterExit(before: Exits, exit: Exit): Exits {
+  switch (exit.kind) {
+    case 'effect':
+      return before.hasEffects ? before : { ...before, hasEffects: true };
+    case 'question':
+      return before.usesGateway ? before : { ...before, usesGateway: true };
+    case 'response':
+      return before.hasResponded ? before : { ...before, hasResponded: true };
+    case 'commit':
+      return { ...before, commit: exit.commit };
+    case 'request': {
+      const { senders = new Map<string, number>() } = before;
+      if (senders.get(exit.path) !== exit.attempt) senders.delete(exit.path);
+      senders.set(exit.path, exit.attempt);
+      return before.senders ? before : { ...before, senders };
+    }
+  }
+}
+
+/** A new attempt finds the recorded responses to requests, but nothing like that for a chunk or a commit. */
+export const mayRestart = ({ hasResponded, commit }: Exits): boolean =>
+  hasResponded === undefined && commit === undefined;
+
+/** Whether something has left that rests on the run's updates. It keeps their locks until they commit. */
+export const keepsLocks = (exits: Exits): boolean =>
+  exits.senders !== undefined || !mayRestart(exits);
+
+/**
+ * The order in which a sequential attempt begins. Later attempts come first, since the keys may have changed
+ * after an earlier one. The calls of one attempt keep the order in which they have sent.
+ */
+export const sendersInOrder = ({ senders }: Exits): string[] | undefined =>
+  senders && [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
+
+/** The failure of a run in place of a restart that it may not have. */
+export const brokenBy = ({ commit }: Exits, cause: string): Failure => ({
+  type: 'stream-broken',
+  detail:
+    commit === undefined
+      ? `${cause} The response had begun, so the run cannot begin again.`
+      : `${cause} The run had called cloud.commit(), so it cannot begin again. What it did before that call is committed.`,
+});
+
+/** Whether the same request may succeed later. Such a failure gets no idempotency record. */
+export const isTransient = (failure: Failure): boolean =>
+  isPlatformFault(failure) || failure.type === 'space-full';
+
+/** No failure may promise more than is true of the run: `overloaded` no effect, or any that it may be repeated. */
+export function failureAfter(exits: Exits, failure: Failure): Failure {
+  if (exits.commit !== undefined && isTransient(failure))
+    return brokenBy(exits, `It met the fault "${failure.type}".`);
+  const isFalse = exits.hasEffects === true && failure.type === 'overloaded';
+  return isFalse ? { ...failure, type: 'unavailable' } : failure;
+}

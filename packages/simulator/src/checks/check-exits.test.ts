@@ -1,0 +1,56 @@
+// The rules of what leaves a run, on histories written by hand: each accepted one beside its nearest
+// neighbour that is refused.
+import { expect, test } from 'vitest';
+import { exitKeyOf, exitNameOf } from '../schedule/exit-step.ts';
+import { checkExits } from './check-exits.ts';
+
+const name = exitNameOf('exit', 0);
+const CREDIT = [exitKeyOf('exit', 'credits'), JSON.stringify([name])];
+const USAGE = [exitKeyOf('exit', 'usage'), JSON.stringify([name])];
+const HANDLED = [exitKeyOf(name, 'handled'), '1'];
+
+const at = (kind, atUs = 1) => ({ kind, name, atUs });
+const requested = { ...at('requested', 9), what: 'exits', sinceUs: 0 };
+const answered = (outcome) => [{ ...requested, outcome }];
+const accepted = (status, type?) => [
+  { ...requested, isAccepted: true },
+  { ...at('looked-up'), status, output: JSON.stringify({ type }) },
+];
+
+function judged(run, history, ...values) {
+  const clients = [[{ do: 'exits', name: 'exit', runs: [run] }]];
+  const effects = { kind: 'effects', values: new Map(values) };
+  return checkExits([...history, effects], { clients, network: {} }).map(({ kind }) => kind);
+}
+
+test('[EXIT1] a run books one parcel, or a second on a machine that is taken for lost', () => {
+  const once = [...accepted('succeeded'), at('parcel')];
+  const twice = [...once, at('parcel', 2)];
+  expect(judged({}, once, CREDIT, USAGE)).toEqual([]);
+  expect(judged({}, twice, CREDIT, USAGE)).toEqual(['booked-twice']);
+  expect(judged({}, [...twice, at('machine-end')], CREDIT, USAGE)).toEqual([]);
+  expect(judged({}, [...twice, at('parcel'), at('machine-end')], CREDIT, USAGE)).toEqual([
+    'booked-twice',
+  ]);
+});
+
+test('[EXIT2] only a fault breaks a stream, and an answer is paid for', () => {
+  const broken = [...answered('stream-broken'), at('chunk')];
+  const fault = { kind: 'disturbance', atUs: 2, untilUs: 3 };
+  expect(judged({}, broken)).toEqual(['broken-exit']);
+  expect(judged({}, [...broken, fault])).toEqual([]);
+  expect(judged({}, [...broken, fault], USAGE)).toEqual(['exit-effect']);
+  expect(judged({}, [...answered('ok'), at('chunk')], CREDIT, USAGE)).toEqual([]);
+  expect(judged({}, [...answered('ok'), at('chunk')], USAGE)).toEqual(['exit-effect']);
+});
+
+test('[EXIT3] a run that has committed keeps its credit, is not called again, and has its handler', () => {
+  const run = { commits: true };
+  const failed = [...accepted('failed', 'stream-broken'), at('parcel')];
+  expect(judged(run, failed, CREDIT, HANDLED)).toEqual([]);
+  expect(judged(run, failed, HANDLED)).toEqual(['unpaid-exit']);
+  expect(judged(run, failed, CREDIT)).toEqual(['exit-effect']);
+  expect(judged(run, [...failed, at('service-call', 2)], CREDIT, HANDLED)).toEqual([
+    'ran-after-commit',
+  ]);
+});

@@ -1,0 +1,124 @@
+/**
+ * Compares what has left the runs of an `exits` step with what they have committed
+ * (docs/protocol.md#what-leaves-a-run).
+ */
+import type { EffectsEntry, RequestedEntry } from '../history/controller-entries.ts';
+import type { SimHistory } from '../history/history.ts';
+import { exitKeyOf, exitNameOf, type ExitStep } from '../schedule/exit-step.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import { type Meet, UNCOUNTED } from './promises.ts';
+import type { Violation } from './violation.ts';
+
+/** After these a synchronous run may have committed or not. */
+const OPEN_OUTCOMES = new Set(['unanswered', 'unavailable']);
+
+/** As long as the rules of liveness give a cluster. */
+const RECOVERY_US = 12_000_000;
+
+interface Facts {
+  readonly effects: EffectsEntry;
+  /** Whether no fault was near while the request was open. */
+  readonly isCalm: (request: RequestedEntry) => boolean;
+  readonly meet: Meet;
+}
+
+export function checkExits(
+  history: SimHistory,
+  { clients, network }: Pick<Scenario, 'clients' | 'network'>,
+  meet: Meet = UNCOUNTED,
+): readonly Violation[] {
+  const effects = history.find((entry) => entry.kind === 'effects');
+  if (effects === undefined) return [];
+  const isLossy = (network.lossShare ?? 0) > 0;
+  const faults = history.filter((entry) => entry.kind === 'disturbance');
+  const isCalm: Facts['isCalm'] = ({ sinceUs, atUs }) =>
+    !isLossy && faults.every((fault) => fault.atUs > atUs || fault.untilUs + RECOVERY_US < sinceUs);
+  return clients
+    .flat()
+    .filter((step) => step.do === 'exits')
+    .flatMap((step) => violationsOfStep(step, history, { effects, isCalm, meet }));
+}
+
+/** `ok`, the type of its failure, or `unanswered`. */
+function outcomeOf(
+  history: SimHistory,
+  request: RequestedEntry | undefined,
+): { outcome: string; isAccepted: boolean } {
+  if (request?.isAccepted !== true)
+    return { outcome: request?.outcome ?? 'unanswered', isAccepted: false };
+  const { status = 'missing', output = '' } =
+    history
+      .filter((entry) => entry.kind === 'looked-up')
+      .findLast((one) => one.name === request.name) ?? {};
+  const type = /"type":"([^"]+)"/u.exec(output)?.[1];
+  return { outcome: status === 'succeeded' ? 'ok' : (type ?? status), isAccepted: true };
+}
+
+function violationsOfStep(
+  step: ExitStep,
+  history: SimHistory,
+  { effects, isCalm, meet }: Facts,
+): readonly Violation[] {
+  const violations: Violation[] = [];
+  const countIn = (part: 'credits' | 'usage', name: string): number =>
+    (effects.values.get(exitKeyOf(step.name, part)) ?? '').split(JSON.stringify(name)).length - 1;
+  const hasLostMachine = history.some(({ kind }) => kind === 'machine-end');
+  for (const [index, run] of step.runs.entries()) {
+    const name = exitNameOf(step.name, index);
+    const broken = (kind: string, what: string): void =>
+      void violations.push({ kind, sentence: `${name} ${what}` });
+    const request = history
+      .filter((entry) => entry.kind === 'requested')
+      .find((entry) => entry.what === 'exits' && entry.name === name);
+    const { outcome, isAccepted } = outcomeOf(history, request);
+    const wasCalm = !isAccepted && request !== undefined && isCalm(request);
+    const [credits, usage] = [countIn('credits', name), countIn('usage', name)];
+    const handled = Number(effects.values.get(exitKeyOf(name, 'handled')) ?? 0);
+    const parcels = history.filter((entry) => entry.kind === 'parcel' && entry.name === name);
+    const chunks = history.filter((entry) => entry.kind === 'chunk' && entry.name === name);
+    const calls = history.filter((entry) => entry.kind === 'service-call' && entry.name === name);
+    const firstExit = parcels[0] ?? chunks[0];
+    const isCalledAfter = firstExit && calls.some(({ atUs }) => atUs > firstExit.atUs);
+    const has = `${credits} credits and ${usage} entries of usage`;
+
+    // A machine that is taken for lost may still send the request whose intent it has saved.
+    if (parcels.length > (hasLostMachine && !run.commits ? 2 : 1))
+      broken('booked-twice', `has asked first, and booked ${parcels.length} parcels`);
+    if (chunks.length > 2) broken('streamed-twice', `has sent ${chunks.length} chunks, not two`);
+    if (credits > 1 || usage > 1 || handled > 1)
+      broken('exit-effect', `has taken ${has}, and had ${handled} handlers`);
+    if (outcome === 'ok') {
+      if (credits + usage !== 2 || handled > 0 || firstExit === undefined)
+        broken(
+          'exit-effect',
+          `has succeeded with ${has}, and sent ${parcels.length + chunks.length}`,
+        );
+    } else if (isAccepted || !OPEN_OUTCOMES.has(outcome)) {
+      if (usage > 0 || (credits > 0 && !run.commits))
+        broken('exit-effect', `has failed with ${outcome}, and left ${has}`);
+      if (isAccepted && handled === 0) broken('exit-effect', `has failed without its handler`);
+    }
+    if (run.commits && firstExit !== undefined && credits === 0)
+      broken('unpaid-exit', 'has gone on after cloud.commit(), and its credit is not taken');
+    if (isCalledAfter === true && run.commits)
+      broken('ran-after-commit', 'was called again after cloud.commit()');
+    // Only a fault breaks a run that cannot restart, and none ends an accepted run that can.
+    const isOwnDoing = ['ok', 'function-failed', 'cancelled', 'too-many-runs'].includes(outcome);
+    if (!isOwnDoing && (wasCalm || (isAccepted && (!run.commits || outcome !== 'stream-broken'))))
+      broken('broken-exit', `has failed with ${outcome}`);
+
+    meet(
+      'a run that asks first books one parcel over a restart',
+      parcels.length === 1 && isCalledAfter === true && !run.throwsOnce,
+    );
+    meet(
+      'streams that contend get no more answers than there are credits',
+      wasCalm && chunks.length > 0 && calls.length > 1,
+    );
+    meet(
+      'a run that fails after cloud.commit() keeps its credit, and does not run again',
+      isAccepted && credits === 1 && outcome === 'stream-broken',
+    );
+  }
+  return violations;
+}
