@@ -32,6 +32,49 @@ async function kindsByNode(api: ApiDriver, invocation: string): Promise<readonly
 }
 
 function sessionTests(): void {
+  test('events have the lines of their calls in both languages, as misses and as hits', async ({
+    api,
+    unique,
+  }) => {
+    const [py, js] = [unique('py'), unique('js')];
+    await putPython(
+      api,
+      py,
+      `import urllib.request
+def main(key, cloud):
+    cloud.get(key)
+    cloud.put(key, 1)
+    cloud.list(key)
+    cloud.send(cloud.id, 1)
+    try: urllib.request.urlopen("http://127.0.0.1:9/")
+    except OSError: pass`,
+    );
+    await api.putFunction(
+      js,
+      `
+export default async (key, cloud) => {
+  await cloud.get(key)
+  await cloud.put(key, 1)
+  await cloud.list(key)
+  await cloud.send(cloud.id, 1)
+  await fetch('http://127.0.0.1:9/').catch(() => {})
+}`,
+    );
+    for (const name of [py, py, py, js, js, js]) {
+      const { invocation } = await api.invokeFunction(name, { key: name });
+      const lines = (await api.trace(invocation)).flatMap((event) =>
+        event['line'] ? `${event.kind} ${Number(event['line'])}` : [],
+      );
+      expect(lines).toEqual([
+        'cache.read 3',
+        'cache.write 4',
+        'keys.listed 5',
+        'message.sent 6',
+        'fetch.finished 7',
+      ]);
+    }
+  });
+
   test('both languages share a session at every level, and are traced alike', async ({
     api,
     unique,

@@ -50,9 +50,9 @@ export class CallGuard {
         host.start(call, {
           request:
             call.definition.language === 'python'
-              ? (request, reply) => {
+              ? (request, reply, line) => {
                   this.#options.gatherEvents?.();
-                  listener.request(request, reply);
+                  listener.request(request, reply, line);
                 }
               : listener.request,
           log: listener.log,
