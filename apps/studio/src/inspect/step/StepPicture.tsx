@@ -68,7 +68,8 @@ function verdictOf({ kind, pair: [one, other] }: Contrast, { columns, countsOf }
     const later = compareVersions(one.version, other.version) === 'after' ? one : other;
     return ['Last writer wins', 'Neither saw the other.', `The later time, ${later.name}’s, wins.`];
   }
-  const ahead = `${one.name} is ahead in ${aheadIn(own, others)}, ${other.name} in ${aheadIn(others, own)}.`;
+  const [first, second] = one.name === other.name ? ['One', 'the other'] : [one.name, other.name];
+  const ahead = `${first} is ahead in ${aheadIn(own, others)}, ${second} in ${aheadIn(others, own)}.`;
   return ['Concurrent', ahead, 'Neither saw the other.'];
 }
 
@@ -121,8 +122,9 @@ export function StepPicture({ timeline, floors, worker, isLow, children }: StepP
     // The heading takes the words of a write that has no room for them beside its value.
     const isLong = (lead?.preview?.length ?? 0) > FIGURE_LENGTH_MAX;
     const isCrowded = vectors.columns.length > 2 || workers.length > 2 || isLong;
-    const words = lead?.mark && isCrowded && lead.label;
     const whose = isLong || (lead?.name.length ?? 0) > 1 ? '' : `${lead?.name} wrote`;
+    const words =
+      lead?.mark && isCrowded && (whose ? lead.label.replace(/^.*, /u, '') : lead.label);
     return {
       worker: name,
       isCurrent: name === worker,

@@ -140,7 +140,7 @@ export function CodePane({ call, ran, head, isCurrent, letter, run, children }: 
         </h3>
         <p>
           {run === undefined && name !== undefined && `${name} `}
-          {worker !== undefined && `on ${worker}`}
+          {worker !== undefined && `on\u00A0${worker}`}
           {run}
         </p>
         <span className={styles['state']} data-status={status}>
