@@ -61,6 +61,11 @@ export class ServerProcess extends ChildServer {
     this.#command = [...(openFilesMax === undefined ? [] : limited), process.execPath];
   }
 
+  /** By default as Ctrl-C does, since after SIGTERM a single server waits for the calls that a test has left. */
+  override stop(signal: NodeJS.Signals = 'SIGINT'): Promise<void> {
+    return super.stop(signal);
+  }
+
   /** Does not start the server. */
   static async create(options: ServerOptions = {}): Promise<ServerProcess> {
     const dataDir = await mkdtemp(join(tmpdir(), 'stormglass-e2e-'));

@@ -1,5 +1,6 @@
 // However the launcher ends, no process that it started survives.
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { join } from 'node:path';
@@ -14,7 +15,7 @@ const server = `
   const end = (code) => { worker.kill('SIGKILL'); process.exit(code); };
   process.on('SIGINT', () => end(0));
   process.on('disconnect', () => end(0));
-  
+  process.on('SIGTERM', () => console.log('finishing'));
   console.log(JSON.stringify([process.pid, worker.pid]));
 `;
 
@@ -65,6 +66,16 @@ async function expectGone(pids: readonly number[]): Promise<void> {
 
 test('SIGINT is passed on once, waited for, and its exit code handed on', async () => {
   const { child, ended, pids } = await launch();
+  child.kill('SIGINT');
+  expect(await ended).toBe(0);
+  await expectGone(pids);
+});
+
+test('SIGINT is passed on to a server that is finishing after SIGTERM', async () => {
+  const { child, ended, pids } = await launch();
+  const finishing = once(child.stdout.resume(), 'data');
+  child.kill('SIGTERM');
+  await finishing;
   child.kill('SIGINT');
   expect(await ended).toBe(0);
   await expectGone(pids);

@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 
-/** A server needs longer than other programs: a machine of a cluster finishes its runs for up to 25 s. */
+/** A server needs longer than other programs: it finishes its runs for up to 25 s. */
 const graceMs = { group: 15_000, program: 45_000 };
 /** How often to look whether npm, which started the launcher, is still there. */
 const parentPollMs = 500;
@@ -64,7 +64,8 @@ export function signalGroup(child, signal) {
 
 /** @param {NodeJS.Signals} signal */
 function endAll(signal) {
-  if (endedBy !== undefined) return;
+  // Ctrl-C ends a server that waits for its work after a SIGTERM. Any other repetition changes nothing.
+  if (endedBy !== undefined && (signal !== 'SIGINT' || endedBy === 'SIGINT')) return;
   endedBy = signal;
   if (running.size === 0) process.exit(128 + constants.signals[signal]);
   const passedOn = signal === 'SIGHUP' ? 'SIGTERM' : signal;

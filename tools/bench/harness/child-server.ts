@@ -131,11 +131,11 @@ export class ChildServer {
     await this.#waitForEnd(pids);
   }
 
-  /** Sends SIGTERM. Resolves when the server and its workers have exited. */
-  async stop(): Promise<void> {
+  /** Resolves when the server and its workers have exited. */
+  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     if (!this.isRunning) return;
     const pids = this.processes();
-    this.signal('SIGTERM');
+    this.signal(signal);
     try {
       await this.#waitForEnd(pids);
     } catch (error) {

@@ -96,6 +96,8 @@ declare module 'fastify' {
     readonly destinationOf: DestinationOf;
     /** Resolves if this machine becomes the controller, when that one's services have started. */
     readonly whenControlling: Promise<void>;
+    /** Ends the live streams and the polls of a class, which would otherwise end with the app. */
+    readonly closeLiveStreams: () => Promise<void>;
   }
 }
 
@@ -490,6 +492,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     cluster.logCollector,
   ]);
   const ofController = new ServiceList([...servicesOfController(context, parts), ofViewers]);
+  app.decorate('closeLiveStreams', () => ofViewers.stop());
   app.addHook('preClose', () => ofViewers.stop());
   app.addHook('onClose', () => ofController.stop().then(ofMachine.stop));
   // Not in Fastify's `onReady` hook, which times out after ten seconds.

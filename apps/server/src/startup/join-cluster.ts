@@ -17,16 +17,15 @@ import { countEvents, loadTelemetry } from './compose.ts';
 import type { EndpointsPort } from '../api/endpoints/endpoints-port.ts';
 import { followController, MachinePorts } from '../api/endpoints/machine-ports.ts';
 import { isForEndpoint } from '../api/forwarding/destination.ts';
-import { RequestRouter, until } from '../api/forwarding/request-router.ts';
+import { RequestRouter } from '../api/forwarding/request-router.ts';
+import { FINISH_MS_MAX, until } from '../api/forwarding/unanswered.ts';
 import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
 import { Metrics } from '../adapters/metrics/metrics.ts';
 import { MachineHistory } from '../api/outages/machine-history.ts';
 import { onCutOffCall } from './cut-off-calls.ts';
-import { type Front, loadApp, type StartedCluster } from './serve-machine.ts';
-import { portOf, type ServeOptions } from './serve.ts';
+import { loadApp, type StartedCluster } from './serve-machine.ts';
+import { type Front, portOf, type ServeOptions } from './serve.ts';
 
-/** How long a machine that stops waits for its runs and requests. */
-const FINISH_MS_MAX = 25_000;
 /** A machine that stops takes new connections for at least this long, for its load balancer to notice. */
 const NOTICE_MS = 1_000;
 /** How long open connections may still begin a request after that. */

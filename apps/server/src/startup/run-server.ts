@@ -2,6 +2,7 @@
  * The life cycle of the server process: configuration, start-up and shutdown.
  *
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
+ * A machine of a cluster first finishes its work. A single server does so only at SIGTERM, and until a Ctrl-C.
  */
 import { MachineEnded } from '@stormglass/control';
 import { openJail, SILENT_LOG, tuneV8, watchStandstills } from '@stormglass/node';
@@ -17,7 +18,7 @@ import { readConfig, type Config } from '../config/config.ts';
 import { Conditions } from '../data/conditions.ts';
 import { hasLocalCluster, localClusterNotice } from '../data/local-cluster-folder.ts';
 import { StoreFailed } from '../data/store-failed.ts';
-import { until } from '../api/forwarding/request-router.ts';
+import { until } from '../api/forwarding/unanswered.ts';
 import { prepareClass } from './class-start.ts';
 import { importedTokenOf } from './imported-token.ts';
 import { serveMachine, type StartCluster } from './serve-machine.ts';
@@ -116,7 +117,12 @@ interface Progress {
   server?: RunningServer;
 }
 
-async function close(progress: Progress, exitCode: number): Promise<void> {
+/** @param whenHurried ends a single server's wait for its work */
+async function close(
+  progress: Progress,
+  exitCode: number,
+  whenHurried: Promise<void>,
+): Promise<void> {
   const { isJoinHeldUp } = progress;
   if (exitCode === 0 && isJoinHeldUp !== undefined) {
     const isOver = (): boolean => progress.server !== undefined || isJoinHeldUp();
@@ -124,7 +130,10 @@ async function close(progress: Progress, exitCode: number): Promise<void> {
   }
   const { server } = progress;
   // `finish` has a limit of its own.
-  if (exitCode === 0) await server?.finish();
+  if (exitCode === 0 && server !== undefined)
+    await (server.cluster.machines.isAlone
+      ? Promise.race([server.finish(), whenHurried])
+      : server.finish());
   const closeMs = exitCode === 0 ? CLOSE_MS_MAX : CLOSE_AFTER_BUG_MS_MAX;
   setTimeout(() => process.exit(exitCode), closeMs);
   await server?.close();
@@ -133,11 +142,13 @@ async function close(progress: Progress, exitCode: number): Promise<void> {
 /** Installed before anything starts, so that an early Ctrl-C leaves nothing behind either. */
 function installShutdownHandlers(logger: Logger, progress: Progress): End {
   let isEnding = false;
+  const hurry = Promise.withResolvers<void>();
   const end: End = (reason, exitCode) => {
+    if (reason !== 'SIGTERM') hurry.resolve();
     if (isEnding) return;
     isEnding = true;
     logger.info({ reason }, 'ending');
-    close(progress, exitCode).then(
+    close(progress, exitCode, hurry.promise).then(
       () => process.exit(exitCode),
       (error: unknown) => {
         logger.error({ err: error }, 'could not close');

@@ -2,15 +2,14 @@
  * The service of one machine, which a single server is too: the app over a cluster that has started.
  */
 import type { Server } from 'node:http';
-import type { FastifyInstance } from 'fastify';
 import { isWildcard } from '../config/setting-texts.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
-import type { AppDependencies } from './compose.ts';
 import type { EndpointsPort } from '../api/endpoints/endpoints-port.ts';
 import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
 import type { EarlyAnswer } from './starting-answers.ts';
 import {
   appSettingsOf,
+  type Front,
   type RunningServer,
   serve,
   type ServeOptions,
@@ -18,60 +17,39 @@ import {
   urlOf,
 } from './serve.ts';
 
-/** The way from the machine's two ports to its app. */
-export interface Front {
-  readonly settings: Pick<
-    AppDependencies,
-    'endpoints' | 'metrics' | 'machineHistory' | 'historyThread' | 'mirrorsHistory' | 'telemetry'
-  >;
-  /** Call when the app is ready. The service closes the app. */
-  readonly open: (app: FastifyInstance) => Promise<Omit<Service, 'cluster'>>;
-}
-
 export interface StartedCluster {
   readonly cluster: Cluster;
   /** The server's settings, if the cluster has added to them. */
   readonly options: ServeOptions;
   /** Has the history's files. */
   readonly folder: string;
-  /** By default every request goes straight to the app. */
+  /** By default that of a single server. */
   readonly frontOf?: (endpoints: EndpointsPort) => Front;
 }
 
 export type StartCluster = (server: Server, answers: AnswerCounts) => Promise<StartedCluster>;
 
-const directFront = (endpoints: EndpointsPort): Front => ({
-  settings: { endpoints },
-  open: async (app) => {
-    endpoints.serve(app.endpoints.route);
-    return {
-      route: (request, response) => app.routing(request, response),
-      close: () => {
-        app.endpoints.watches.stop();
-        endpoints.close();
-        return app.close();
-      },
-    };
-  },
-});
-
 /** Imported late, so that on a single server the loading overlaps with the start of the worker processes. */
 export const loadApp = () =>
-  Promise.all([import('./compose.ts'), import('./endpoints-port-of.ts')]);
+  Promise.all([
+    import('./compose.ts'),
+    import('./endpoints-port-of.ts'),
+    import('./sole-front.ts'),
+  ]);
 
 async function startService(
   server: Server,
   answers: AnswerCounts,
-  { cluster, options, folder, frontOf = directFront }: StartedCluster,
+  { cluster, options, folder, frontOf }: StartedCluster,
 ): Promise<Service> {
   const { host } = options.config;
   let endpoints: EndpointsPort | undefined;
   try {
     cluster.folder?.announce(urlOf(server, isWildcard(host) ? '127.0.0.1' : host));
-    const [{ buildApp }, { endpointsPortOf }] = await loadApp();
+    const [{ buildApp }, { endpointsPortOf }, { soleFront }] = await loadApp();
     endpoints = endpointsPortOf(options);
     answers.watchEndpoints(endpoints.server);
-    const front = frontOf(endpoints);
+    const front = frontOf?.(endpoints) ?? soleFront(cluster, endpoints);
     const app = await buildApp({
       ...appSettingsOf(options, folder),
       ...front.settings,

@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { acceptInBatches } from '@stormglass/node';
 import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
+import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
@@ -44,9 +45,19 @@ export interface Service {
   /** For upgrades, if the app does not always listen for them itself. */
   readonly upgrade?: UpgradeListener;
   /** Hands over to other machines what they can take, and lets the rest end. */
-  readonly finish?: () => Promise<void>;
+  readonly finish: () => Promise<void>;
   /** Closes the app, but not the cluster. */
   readonly close: () => Promise<void>;
+}
+
+/** The way from the machine's two ports to its app. */
+export interface Front {
+  readonly settings: Pick<
+    AppDependencies,
+    'endpoints' | 'metrics' | 'machineHistory' | 'historyThread' | 'mirrorsHistory' | 'telemetry'
+  >;
+  /** Call when the app is ready. The service closes the app. */
+  readonly open: (app: FastifyInstance) => Promise<Omit<Service, 'cluster'>>;
 }
 
 export interface RunningServer {
@@ -220,7 +231,7 @@ export async function serve(
     return {
       url: urlOf(server, config.host),
       cluster: service.cluster,
-      finish: async () => service.finish?.(),
+      finish: service.finish,
       close: async () => {
         // WebSockets first: the server counts them as connections that it cannot close itself.
         await service.close();

@@ -37,6 +37,7 @@ export function soleMachine(
     machines: [{ ...self, state: 'ready', running: 0, busy: 0 }],
     holders: new Map([CONTROLLER, ...storageNodes].map((id) => [id, { machine: SELF, term: 1 }])),
   };
+  let isStopping = false;
   return {
     self: SELF,
     incarnation: self.incarnation,
@@ -54,8 +55,9 @@ export function soleMachine(
     peers: NOBODY,
     calls: new Calls(() => SELF, undefined, ports),
     engine: nothing,
-    isStopping: () => false,
-    stop: nothing,
+    isStopping: () => isStopping,
+    // The process ends it, once the work under way has ended.
+    stop: () => void (isStopping = true),
     kill: nothing,
   };
 }

@@ -40,12 +40,14 @@ export const HERE: MachinePeer = { id: '', incarnation: 0, address: '' };
 
 /** The scheduler of this machine alone. @param capacity how many invocations it takes at a time */
 export const localSchedulers = (
-  { client, gateway }: Pick<ControlCluster, 'client' | 'gateway'>,
+  { client, gateway, machines }: Pick<ControlCluster, 'client' | 'gateway' | 'machines'>,
   hasResponses: (id: InvocationId) => boolean,
   capacity = INVOCATIONS_MAX,
 ): Schedulers => ({
   count: () => 1,
-  hasRoom: () => client.unansweredInvocations < capacity,
+  // A single server that stops leaves its queue to its next start.
+  hasRoom: () =>
+    client.unansweredInvocations < capacity && !(machines.isAlone && machines.isStopping()),
   findRunning: () => Promise.resolve(new Map()),
   place: () => HERE,
   reserve: () => () => undefined,

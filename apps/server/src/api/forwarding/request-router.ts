@@ -15,12 +15,9 @@ import { problemFor } from '../../http/problem-document.ts';
 import { type Destination, type DestinationOf, ENDPOINT_HEADER, isRead } from './destination.ts';
 import { Forwarder, MACHINE_HEADER } from './forwarder.ts';
 import { StalledRequests } from './stalled-requests.ts';
+import { LOOK_MS, Unanswered, until } from './unanswered.ts';
 
 const CONTROLLER_WAIT_MS = 10_000;
-/** Waiting requests look this often: a lease ends by the clock, and a tunnel is simply tried again. */
-const LOOK_MS = 25;
-/** A read may be a long poll, so a machine that stops waits only this long for reads. */
-const READS_WAIT_MS = 1_000;
 
 const NO_LEASE =
   'This machine cannot reach the engine. Nothing of this request has taken effect; try again in a moment.';
@@ -28,39 +25,6 @@ const NO_CONTROLLER =
   'The controller is moving to another machine. Nothing of this request has taken effect; try again in a moment.';
 const CONTROLLER_GONE =
   'The controller went away while it had this request, which may have taken effect. Try again in a moment.';
-
-/** Resolves to whether the condition came true before `deadlineMs` on the `performance.now` clock. */
-export async function until(isTrue: () => boolean, deadlineMs: number): Promise<boolean> {
-  while (!isTrue()) {
-    if (performance.now() >= deadlineMs) return false;
-    await delay(LOOK_MS);
-  }
-  return true;
-}
-
-/** Counts the requests that are not answered yet. */
-class Unanswered {
-  reads = 0;
-  changes = 0;
-
-  /** Returns a function that ends the count before the answer does. */
-  add(request: IncomingMessage, response: ServerResponse): () => void {
-    const kind = isRead(request) ? 'reads' : 'changes';
-    const remove = (): void => {
-      response.off('close', remove);
-      this[kind] -= 1;
-    };
-    this[kind] += 1;
-    response.on('close', remove);
-    return remove;
-  }
-
-  async whenOver(deadlineMs: number): Promise<void> {
-    const readsDeadlineMs = Math.min(deadlineMs, performance.now() + READS_WAIT_MS);
-    await until(() => this.reads === 0, readsDeadlineMs);
-    await until(() => this.changes === 0, deadlineMs);
-  }
-}
 
 export interface RequestRouterOptions {
   readonly server: Server;
