@@ -55,6 +55,16 @@ const INSTALLED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'scoped/index.js': `import { AsyncLocalStorage } from 'node:async_hooks'; const storage = new AsyncLocalStorage();
       export const within = (store, work) => storage.run(store, work), current = () => storage.getStore();`,
   },
+  socket: {
+    'socket/package.json': manifest({ browser: 'browser.js' }),
+    'socket/index.js': 'module.exports = 1',
+    'socket/browser.js': `'use strict'; module.exports = function () { throw new Error('not ' + 'here') }`,
+  },
+  off: {
+    'off/package.json': manifest({ main: 'index.js', browser: { './index.js': false } }),
+    'off/index.js': 'module.exports = 1',
+  },
+  invariant: { 'invariant/index.js': 'module.exports = (is) => { if (!is) throw new Error() }' },
   prying: { 'prying/index.js': `module.exports = require('../../../outside.json')` },
   native: { 'native/index.js': 'module.exports = 1', 'native/binding.gyp': '{}' },
   wrapper: { 'wrapper/index.js': 'require("addon")', 'addon/index.js': '', 'addon/a.node': '' },
@@ -112,6 +122,18 @@ test('a package gets AsyncLocalStorage, and one with code for files is a warning
   expect(result).toBe('read');
   expect(artifact?.warnings).toMatchObject([
     { package: 'streaming', line: 2, detail: expect.stringContaining('code for files') },
+  ]);
+});
+
+test('a package whose build for browsers is a stub, or switched off, is a warning at its import', async () => {
+  const { artifact } = await run(`import invariant from 'invariant';
+    import Socket from 'socket';
+    import off from 'off';
+    export default () => invariant(Socket && off)`);
+  const detail = expect.stringContaining('is a stub');
+  expect(artifact?.warnings?.toSorted((a, b) => a.line - b.line)).toMatchObject([
+    { package: 'socket', line: 2, detail },
+    { package: 'off', line: 3, detail },
   ]);
 });
 

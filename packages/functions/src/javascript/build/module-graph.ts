@@ -36,6 +36,7 @@ import {
   withAwsSettings,
   withPreludes,
 } from './stand-ins.ts';
+import { isStub } from './stub-build.ts';
 
 /** The globals that the bundler injects are imported under these names. */
 export const INJECTED = {
@@ -96,6 +97,8 @@ export class ModuleGraph {
   readonly authorIds: readonly string[];
   /** The scripts that have no `'use strict'`. */
   readonly sloppyIds = new Set<string>();
+  /** The imported packages whose build for browsers is only a stub, or switched off. */
+  readonly stubs = new Set<string>();
   /** Why the build was stopped. */
   failure: Failure | undefined;
   readonly #task: BuildTask;
@@ -237,7 +240,12 @@ export class ModuleGraph {
     }
     if (found === undefined && reached === 'always')
       this.#stop(unsupported(`${name} ${version} has no module ${specifier}.`, planned));
+    if (found !== undefined && this.#isStub(found.id)) this.stubs.add(name);
     return found;
+  }
+
+  #isStub(id: string): boolean {
+    return this.#madeUp.has(id) ? id === MADE_UP + EMPTY.name : isStub(this.#read(id));
   }
 
   async #resolveInPackage(

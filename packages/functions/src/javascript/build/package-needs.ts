@@ -49,7 +49,12 @@ export function packageWarnings(
   { modules }: OutputChunk,
 ): readonly FunctionWarning[] {
   const byPackage = Map.groupBy(Object.keys(modules), (id) => graph.packageOf(id)?.name);
-  return [...byPackage].flatMap(([name, ids]) => {
+  const ofStubs = [...graph.stubs].flatMap((name) => {
+    const imported = importsOfPackage(plan, name).find(({ reached }) => reached !== 'tried');
+    const detail = `${name} works only on Node. A function gets its build for browsers, which is a stub.`;
+    return imported === undefined ? [] : { detail, package: name, ...imported.place };
+  });
+  const ofNeeds = [...byPackage].flatMap(([name, ids]) => {
     const imported = importsOfPackage(plan, name).find(({ reached }) => reached !== 'tried');
     if (name === undefined || imported === undefined) return [];
     const needs = ids.flatMap((id) => {
@@ -62,4 +67,5 @@ export function packageWarnings(
     const detail = `${name} has code for ${[...new Set(needs)].toSorted().join(', ')}, which a function does not have. Those of its features fail.`;
     return { detail, package: name, ...imported.place };
   });
+  return [...ofStubs, ...ofNeeds];
 }

@@ -25,6 +25,10 @@ test.each([
   ['option routes', 'Bun.serve({ routes: {}, fetch() {} })'],
   ['__dirname', 'exports.handler = () => __dirname'],
   ['process has no cwd', 'exports.handler = () => process.cwd()'],
+  ['AWS_REGION is a variable of Lambda', 'exports.handler = () => process.env.AWS_REGION'],
+  ['K_SERVICE is a variable', 'const { K_SERVICE } = process.env; export default () => K_SERVICE'],
+  ['__OW_NAMESPACE is a variable', 'function main() { return [process.env["__OW_NAMESPACE"]] }'],
+  ['DENO_REGION is a variable', 'Deno.serve(() => new Response(Deno.env.get("DENO_REGION")))'],
   ['import.meta has no env', 'export default () => import.meta.env.A'],
   ['MY_KV does not exist here. If', 'addEventListener("fetch", (e) => MY_KV.get(TEXT))'],
   ['listener for queue', 'addEventListener("fetch", () => 1); addEventListener("queue", () => 1)'],
@@ -135,4 +139,10 @@ test('[HOST40] a warning has its file and place, and follows a value into anothe
       { detail: expect.stringContaining('env.DB'), file: 'db.ts', line: 2, column: 10 },
     ],
   );
+});
+
+test("a platform's variable gets no warning if it is set, or has a fallback", () => {
+  const env = { AWS_REGION: 'eu-west-1' };
+  expect(warningsOf('exports.handler = () => process.env.AWS_REGION', { env })).toEqual([]);
+  expect(warningsOf('exports.handler = () => process.env.AWS_REGION ?? "here"')).toEqual([]);
 });

@@ -13,6 +13,7 @@ import type { Lack } from './lack.ts';
 import { missingGlobals } from './missing-globals.ts';
 import { missingMembers } from './missing-members.ts';
 import { type KnownModules, missingModules } from './missing-modules.ts';
+import { missingVariables } from './missing-variables.ts';
 
 const WARNINGS_MAX = 20;
 const DETAIL_LENGTH_MAX = 500;
@@ -60,6 +61,7 @@ function lacksOf(
     }),
     ...modules.flatMap((one) => missingModules(one, exports, build)),
     ...missingMembers({ entry, modules, exports, variables }),
+    ...missingVariables(modules, exports, variables),
   ];
   return lacks.toSorted(
     (a, b) => modules.indexOf(a.module) - modules.indexOf(b.module) || a.node.start - b.node.start,
