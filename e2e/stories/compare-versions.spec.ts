@@ -27,7 +27,7 @@ test('versions of a DAG are compared and restored', async ({ api, page, studio }
   await studio.openDag('sum');
   await studio.renameDag('total');
   await page.getByRole('link', { name: 'Changes', exact: true }).press('Enter');
-  await expect(page.getByTestId('change-a')).toHaveAttribute('data-change', 'same');
+  await expect(page.getByTestId('change-a')).not.toHaveAttribute('data-tone');
   await page.getByLabel('Compare from version 2').press('ArrowDown');
   await expect(page.getByTestId(/^change-/u)).toHaveText([/one → five/u, /removed/u, /added/u]);
   await expect(page.getByRole('deletion')).toContainText(['edge a → b.x']);

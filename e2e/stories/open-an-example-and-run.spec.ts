@@ -2,7 +2,8 @@
  * Each example that comes with the server: opened from the start screen, run at once.
  */
 import { measureEditor } from '../drivers/calm-editor.ts';
-import { expect, spaceTest, test } from '../fixtures/studio-fixture.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 // React Aria looks up its own texts in the browser's language.
@@ -108,7 +109,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
   });
 });
 
-spaceTest('one button runs the shop, which is then one’s own work', async ({ page, studio }) => {
+coldTest('one button runs the shop, which is then one’s own work', async ({ page, studio }) => {
   await studio.open();
   await expect(
     page.getByRole('region', { name: 'Or open an example' }).getByRole('listitem'),

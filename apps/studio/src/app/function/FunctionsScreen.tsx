@@ -14,6 +14,7 @@ import { Panel, PanelNote } from '../../inspect/health/Panel.tsx';
 import { useDefinitions } from '../../inspect/health/use-definitions.ts';
 import { useHealth } from '../../base/backend/use-health.ts';
 import { NewFunctionButton } from './NewFunctionButton.tsx';
+import page from '../../base/page/Page.module.css';
 
 export function FunctionsScreen() {
   const [definitions, health] = [useDefinitions(), useHealth()];
@@ -26,23 +27,26 @@ export function FunctionsScreen() {
     .flatMap((draft) => draft.unpublished?.name ?? [])
     .filter((name) => definitions.functions?.every((one) => one.name !== name));
   return (
-    <Page title="Functions" section="Functions">
+    <Page
+      title="Functions"
+      section="Functions"
+      hasOwnHeading
+      actions={mayChange && <NewFunctionButton isPrimary />}
+    >
+      <h1 className={page['title']}>Functions</h1>
       <RetryNotice problem={definitions.problem} />
       <HealthNotice health={health} />
       {found && (
         <Panel
           title={countText(found.length, 'function')}
           aside={
-            <>
-              <FilterField
-                label="Find a function"
-                placeholder="Find a function"
-                isLabelHidden
-                value={find}
-                parse={(text) => ({ find: text.trim() || undefined })}
-              />
-              {mayChange && <NewFunctionButton isPrimary />}
-            </>
+            <FilterField
+              label="Find a function"
+              placeholder="Find a function"
+              isLabelHidden
+              value={find}
+              parse={(text) => ({ find: text.trim() || undefined })}
+            />
           }
         >
           {unpublished.map((name) => (

@@ -178,7 +178,7 @@ export function Requests(props: {
         return (
           <li key={at} className={styles['request']}>
             <code title={request.url}>{requestText(request)}</code>
-            <span className={styles['tag']} data-tone={isRepeated ? 'suspended' : undefined}>
+            <span className={styles['tag']} data-tone={isRepeated ? 'warning' : undefined}>
               {sentText(request)}
             </span>
             <p>

@@ -108,7 +108,9 @@ function Facts({ page }: Props) {
     <div className={styles['facts']}>
       <span
         className={styles['tag']}
-        data-tone={isMarked ? 'suspended' : settlement ? undefined : status}
+        data-tone={
+          isMarked || status === 'suspended' ? 'warning' : shape === 'failed' ? 'danger' : undefined
+        }
       >
         {isMarked ? <Mark kind="lost" size={13} /> : <StateMark status={shape} size={13} />}{' '}
         {RUN_WORDS[status]}

@@ -5,6 +5,7 @@ import { Button as AriaButton } from 'react-aria-components';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { DagGraph } from '../../base/picture/DagGraph.tsx';
 import { Picture } from '../../base/picture/Picture.tsx';
+import { useAuth } from '../../base/backend/use-rights.ts';
 import { useOpenExample } from './use-open-example.tsx';
 import buttons from '../../base/ui/Button.module.css';
 import styles from './StartScreen.module.css';
@@ -24,6 +25,7 @@ async function startTraffic(backend: Backend, dag: string): Promise<string | und
 
 export function Welcome({ shop }: { readonly shop: Example }) {
   const backend = useBackend();
+  const isLimited = useAuth(({ space }) => space !== undefined && space.kind !== 'main');
   const { open, isOpening, feedback } = useOpenExample(shop, (dag) => startTraffic(backend, dag));
   return (
     <div className={styles['welcome']}>
@@ -45,6 +47,12 @@ export function Welcome({ shop }: { readonly shop: Example }) {
           Four callers buy tea for 30 seconds.
           <br />
           It writes keys under <code>shop:</code>
+          {isLimited && (
+            <>
+              <br />
+              In this space they take turns, so nothing is lost.
+            </>
+          )}{' '}
         </p>
         {feedback}
       </div>

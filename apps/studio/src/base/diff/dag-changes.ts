@@ -8,14 +8,14 @@ import {
   type DagNode,
   type FunctionName,
   isNoteName,
-  type NodeId,
   settingLinesOf,
 } from '@stormglass/core';
 
 export type Change = 'same' | 'added' | 'removed' | 'changed';
 
 interface NodeChange {
-  readonly id: NodeId;
+  /** As the later version has it, unless it was removed. */
+  readonly node: DagNode;
   readonly change: Change;
   /** The node's function, or `old → new` if it was replaced. */
   readonly note: string;
@@ -58,18 +58,17 @@ export function dagChangesOf(
   return {
     nodes: [
       ...before.nodes.map((node): NodeChange => {
-        const [id, note] = [node.id, calleeText(node)];
-        const next = later.get(id);
-        if (next === undefined) return { id, change: 'removed', note };
+        const [next, note] = [later.get(node.id), calleeText(node)];
+        if (next === undefined) return { node, change: 'removed', note };
         if (calleeText(next) !== note)
-          return { id, change: 'changed', note: `${note} → ${calleeText(next)}` };
+          return { node: next, change: 'changed', note: `${note} → ${calleeText(next)}` };
         const isEdited = node.dag === undefined && edited.includes(calleeOf(node));
         const isChanged = isEdited || canonicalJson(node) !== canonicalJson(next);
-        return { id, change: isChanged ? 'changed' : 'same', note };
+        return { node: next, change: isChanged ? 'changed' : 'same', note };
       }),
       ...after.nodes
         .filter(({ id }) => !earlier.has(id))
-        .map((node): NodeChange => ({ id: node.id, change: 'added', note: calleeText(node) })),
+        .map((node): NodeChange => ({ node, change: 'added', note: calleeText(node) })),
     ],
     edges: [
       ...before.edges.map(

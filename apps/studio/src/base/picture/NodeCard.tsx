@@ -9,7 +9,7 @@ import styles from './NodeCard.module.css';
 export interface NodeLook {
   readonly time?: ReactNode;
   /** `on` is the current or selected node, and `off` one that did not run. */
-  readonly tone?: 'bad' | 'warn' | 'on' | 'off' | undefined;
+  readonly tone?: 'good' | 'bad' | 'warn' | 'on' | 'off' | undefined;
   /** A few words on the node's upper border, in its tone. */
   readonly badge?: ReactNode;
   /** Stand below the name, if the node's form has rows. */

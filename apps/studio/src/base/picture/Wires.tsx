@@ -1,5 +1,6 @@
 /** The lines of a shown DAG. A solid one always brings its value; a dashed one has a condition. */
 import { type DagEdge, isErrorEdge } from '@stormglass/core';
+import type { NodeLook } from './NodeCard.tsx';
 import { labelOf } from './use-drawing.ts';
 import type { WirePath } from './wire-paths.ts';
 import styles from './DagGraph.module.css';
@@ -7,6 +8,9 @@ import styles from './DagGraph.module.css';
 export interface WireLook {
   /** The line fades: no run has gone this way. */
   readonly isUntaken?: boolean | undefined;
+  readonly tone?: NodeLook['tone'];
+  /** Stands on the line, after its condition. */
+  readonly label?: string | undefined;
   readonly title?: string | undefined;
 }
 
@@ -19,11 +23,16 @@ interface WiresProps {
 export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
   const drawn = wires.map((wire) => {
     const { edge, index } = wire;
-    const { isUntaken, title } = wireLook?.(edge, index) ?? {};
+    const { isUntaken, tone, label, title } = wireLook?.(edge, index) ?? {};
     const kind = isErrorEdge(edge) ? 'error' : edge.when && 'when';
     const rule = [edge.when, edge.required === true && 'required'].filter(Boolean).join(', ');
-    const state = { 'data-kind': kind, 'data-untaken': isUntaken === true || undefined };
-    return { ...wire, state, rule, title: [rule, title].filter(Boolean).join('\n') };
+    const state = {
+      'data-kind': kind,
+      'data-tone': tone,
+      'data-untaken': isUntaken === true || undefined,
+    };
+    const text = [hasLabels && labelOf(edge), label].filter(Boolean).join(' · ');
+    return { ...wire, state, rule, text, title: [rule, title].filter(Boolean).join('\n') };
   });
   return (
     <>
@@ -42,9 +51,8 @@ export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
       </svg>
       <svg className={styles['runs']} data-layer="runs" aria-hidden />
       {drawn.map(
-        ({ edge, index, middle, state, rule }) =>
-          hasLabels &&
-          rule !== '' && (
+        ({ index, middle, state, rule, text }) =>
+          text !== '' && (
             <span
               key={index}
               className={styles['label']}
@@ -52,7 +60,7 @@ export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
               title={rule}
               {...state}
             >
-              {labelOf(edge)}
+              {text}
             </span>
           ),
       )}

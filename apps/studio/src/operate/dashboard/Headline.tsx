@@ -16,7 +16,7 @@ export function Headline({ text, figure, details }: HeadlineProps) {
   const isLive = useStore(useBackend().connection, isCurrent);
   return (
     <div className={styles['headline']}>
-      <span className={styles['live']} data-stale={!isLive || undefined}>
+      <span className={page['badge']} data-tone={isLive ? 'accent' : 'warning'}>
         {isLive ? 'Live' : 'Last seen'}
       </span>
       <h2 className={page['title']} data-testid="headline">

@@ -64,7 +64,7 @@ function BarView({ bar, scale }: { readonly bar: Bar; readonly scale: TimeScale 
 /** Scrolls the table, and leaves the page where it is. */
 function reveal(row: HTMLElement | null): void {
   const list = row?.closest('[data-scrolls]');
-  if (row && list) list.scrollTop = row.offsetTop - list.clientHeight / 2;
+  if (row && list) list.scrollTop = row.offsetTop - 2 * row.offsetHeight;
 }
 
 interface RowsProps {

@@ -34,11 +34,18 @@ export function LabStart({ children }: { readonly children?: ReactNode }) {
   return (
     <main className={styles['start']}>
       {children}
-      <div>
-        <h2 className={styles['title']}>Same code. Another order. Break it.</h2>
-        <p className={styles['lead']}>
-          A whole cluster runs in this page, and nothing happens until you say so.
-        </p>
+      <div className={styles['head']}>
+        <div>
+          <h2 className={styles['title']}>Same code. Another order. Break it.</h2>
+          <p className={styles['lead']}>
+            A whole cluster runs in this page, and nothing happens until you say so.
+          </p>
+        </div>{' '}
+        <Menu label="More to break" items={offers} onChoose={open}>
+          <Button>
+            More to break <ChevronDown size={14} aria-hidden />
+          </Button>
+        </Menu>
       </div>
       <FirstRace />
       {failedTitle !== undefined && (
@@ -47,11 +54,6 @@ export function LabStart({ children }: { readonly children?: ReactNode }) {
         </Notice>
       )}
       <p className={styles['hint']}>
-        <Menu label="More to break" items={offers} onChoose={open}>
-          <Button>
-            More to break <ChevronDown size={14} aria-hidden />
-          </Button>
-        </Menu>
         To break your own program, open its DAG in the studio and choose Lab, or drop a saved file
         here.
       </p>
