@@ -10,6 +10,7 @@ import { SignInGate } from './SignInGate.tsx';
 import { Region } from '../base/ui/Region.tsx';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
 import { Suspense } from '../base/ui/Suspense.tsx';
+import { lazyComponent } from '../base/ui/lazy-component.ts';
 
 const loadEditor = async () => {
   const { EditorScreen } = await import('./EditorScreen.tsx');
@@ -18,115 +19,64 @@ const loadEditor = async () => {
 
 const EditorScreen = lazy(loadEditor);
 
-const StartScreen = lazy(async () => {
-  const { StartScreen: component } = await import('./start/StartScreen.tsx');
-  return { default: component };
-});
-
-const FunctionsScreen = lazy(async () => {
-  const { FunctionsScreen: component } = await import('./function/FunctionsScreen.tsx');
-  return { default: component };
-});
-
-const FunctionScreen = lazy(async () => {
-  const { FunctionScreen: component } = await import('./function/FunctionScreen.tsx');
-  return { default: component };
-});
-
-const ManualScreen = lazy(async () => {
-  const { ManualScreen: component } = await import('../teach/manual/ManualScreen.tsx');
-  return { default: component };
-});
-
-const NotFound = lazy(async () => {
-  const { NotFound: component } = await import('./NotFound.tsx');
-  return { default: component };
-});
-
-const RunsScreen = lazy(async () => {
-  const { RunsScreen: component } = await import('../inspect/runs/RunsScreen.tsx');
-  return { default: component };
-});
-
-const KeysScreen = lazy(async () => {
-  const { KeysScreen: component } = await import('../operate/keys/KeysScreen.tsx');
-  return { default: component };
-});
-
-const KeyScreen = lazy(async () => {
-  const { KeyScreen: component } = await import('../operate/keys/KeyScreen.tsx');
-  return { default: component };
-});
-
-const WorkerScreen = lazy(async () => {
-  const { WorkerScreen: component } = await import('../operate/worker/WorkerScreen.tsx');
-  return { default: component };
-});
-
-const NodesScreen = lazy(async () => {
-  const { NodesScreen: component } = await import('../operate/nodes/NodesScreen.tsx');
-  return { default: component };
-});
-
-const ScalingScreen = lazy(async () => {
-  const { ScalingScreen: component } = await import('../operate/scaling/ScalingScreen.tsx');
-  return { default: component };
-});
-
-const VersionsScreen = lazy(async () => {
-  const { VersionsScreen: component } = await import('../author/versions/VersionsScreen.tsx');
-  return { default: component };
-});
-
-const TriggersScreen = lazy(async () => {
-  const { TriggersScreen: component } = await import('../author/triggers/TriggersScreen.tsx');
-  return { default: component };
-});
-
-const DeletedScreen = lazy(async () => {
-  const { DeletedScreen: component } = await import('../author/versions/DeletedScreen.tsx');
-  return { default: component };
-});
-
-const SettingsScreen = lazy(async () => {
-  const { SettingsScreen: component } = await import('../operate/settings/SettingsScreen.tsx');
-  return { default: component };
-});
-
-const RunScreen = lazy(async () => {
-  const { RunScreen: component } = await import('./past/RunScreen.tsx');
-  return { default: component };
-});
-
-const ReadOnlyScreen = lazy(async () => {
-  const { ReadOnlyScreen: component } = await import('./past/ReadOnlyScreen.tsx');
-  return { default: component };
-});
-
-const StepScreen = lazy(async () => {
-  const { StepScreen: component } = await import('../inspect/step/StepScreen.tsx');
-  return { default: component };
-});
-
-const LiveScreen = lazy(async () => {
-  const { LiveScreen: component } = await import('../inspect/live/LiveScreen.tsx');
-  return { default: component };
-});
-
-const FindingSections = lazy(async () => {
-  const { FindingSections: component } = await import('../teach/why/FindingSections.tsx');
-  return { default: component };
-});
-
-const WhyScreen = lazy(async () => {
-  const { WhyScreen: component } = await import('../teach/why/WhyScreen.tsx');
-  return { default: component };
-});
-
-const LabScreen = lazy(async () => {
-  const { LabScreen: component } = await import('../teach/lab/LabScreen.tsx');
-  return { default: component };
-});
+const StartScreen = lazyComponent(
+  async () => (await import('./start/StartScreen.tsx')).StartScreen,
+);
+const FunctionsScreen = lazyComponent(
+  async () => (await import('./function/FunctionsScreen.tsx')).FunctionsScreen,
+);
+const FunctionScreen = lazyComponent(
+  async () => (await import('./function/FunctionScreen.tsx')).FunctionScreen,
+);
+const ManualScreen = lazyComponent(
+  async () => (await import('../teach/manual/ManualScreen.tsx')).ManualScreen,
+);
+const NotFound = lazyComponent(async () => (await import('./NotFound.tsx')).NotFound);
+const RunsScreen = lazyComponent(
+  async () => (await import('../inspect/runs/RunsScreen.tsx')).RunsScreen,
+);
+const KeysScreen = lazyComponent(
+  async () => (await import('../operate/keys/KeysScreen.tsx')).KeysScreen,
+);
+const KeyScreen = lazyComponent(
+  async () => (await import('../operate/keys/KeyScreen.tsx')).KeyScreen,
+);
+const WorkerScreen = lazyComponent(
+  async () => (await import('../operate/worker/WorkerScreen.tsx')).WorkerScreen,
+);
+const NodesScreen = lazyComponent(
+  async () => (await import('../operate/nodes/NodesScreen.tsx')).NodesScreen,
+);
+const ScalingScreen = lazyComponent(
+  async () => (await import('../operate/scaling/ScalingScreen.tsx')).ScalingScreen,
+);
+const VersionsScreen = lazyComponent(
+  async () => (await import('../author/versions/VersionsScreen.tsx')).VersionsScreen,
+);
+const TriggersScreen = lazyComponent(
+  async () => (await import('../author/triggers/TriggersScreen.tsx')).TriggersScreen,
+);
+const DeletedScreen = lazyComponent(
+  async () => (await import('../author/versions/DeletedScreen.tsx')).DeletedScreen,
+);
+const SettingsScreen = lazyComponent(
+  async () => (await import('../operate/settings/SettingsScreen.tsx')).SettingsScreen,
+);
+const RunScreen = lazyComponent(async () => (await import('./past/RunScreen.tsx')).RunScreen);
+const ReadOnlyScreen = lazyComponent(
+  async () => (await import('./past/ReadOnlyScreen.tsx')).ReadOnlyScreen,
+);
+const StepScreen = lazyComponent(
+  async () => (await import('../inspect/step/StepScreen.tsx')).StepScreen,
+);
+const LiveScreen = lazyComponent(
+  async () => (await import('../inspect/live/LiveScreen.tsx')).LiveScreen,
+);
+const FindingSections = lazyComponent(
+  async () => (await import('../teach/why/FindingSections.tsx')).FindingSections,
+);
+const WhyScreen = lazyComponent(async () => (await import('../teach/why/WhyScreen.tsx')).WhyScreen);
+const LabScreen = lazyComponent(async () => (await import('../teach/lab/LabScreen.tsx')).LabScreen);
 
 /** The manual needs no sign-in, and nor does the Lab, unless it is about to load from the server. */
 export function App() {
@@ -182,150 +132,77 @@ function ServerScreens() {
     );
   }
   return (
-    <Switch>
-      <Route path="/">
-        <Region>
+    <Region key="pages">
+      {' '}
+      <Switch>
+        <Route path="/">
           <StartScreen
             onIdle={() => {
               if (mayChange) loadEditor().catch(() => undefined);
             }}
           />
-        </Region>
-      </Route>
-      <Route path="/functions">
-        <Region>
-          <FunctionsScreen />
-        </Region>
-      </Route>
-      <Route path="/f/:name">
-        {({ name }) => (
-          <Region>
-            <FunctionScreen key={name} name={name} />
-          </Region>
-        )}
-      </Route>
-      <Route path="/deleted">
-        <Region>
-          <DeletedScreen />
-        </Region>
-      </Route>
-      <Route path="/settings">
-        <Region>
-          <SettingsScreen />
-        </Region>
-      </Route>
-      <Route path="/runs">
-        <Region>
-          <RunsScreen />
-        </Region>
-      </Route>
-      <Route path="/runs/:run/why">
-        {({ run }) => (
-          <Region>
-            <WhyScreen key={run} invocation={run} />
-          </Region>
-        )}
-      </Route>
-      <Route path="/keys">
-        <Region>
-          <KeysForTyping />
-        </Region>
-      </Route>
-      <Route path={/^\/key(?:$|s\/.)/su}>
-        <Region>
-          <KeyScreen />
-        </Region>
-      </Route>
-      <Route path="/cluster">
-        <Region>
-          <NodesScreen />
-        </Region>
-      </Route>
-      <Route path="/cluster/scaling">
-        <Region>
-          <ScalingScreen />
-        </Region>
-      </Route>
-      <Route path="/cluster/workers/:id">
-        {({ id }) => (
-          <Region>
-            <WorkerScreen id={id} />
-          </Region>
-        )}
-      </Route>
-      <Route path="/d/:name/live">
-        {({ name }) => (
-          <Region>
-            <LiveScreen key={name} name={name} />
-          </Region>
-        )}
-      </Route>
-      <Route path="/d/:name/versions">
-        {({ name }) => (
-          <Region>
-            <VersionsScreen kind="dag" name={name} />
-          </Region>
-        )}
-      </Route>
-      <Route path="/f/:name/versions">
-        {({ name }) => (
-          <Region>
-            <VersionsScreen kind="function" name={name} />
-          </Region>
-        )}
-      </Route>
-      <Route path="/triggers">
-        <Region>
-          <TriggersScreen />
-        </Region>
-      </Route>
-      <Route path="/f/:name/triggers">
-        {({ name }) => (
-          <Region>
-            <TriggersScreen subject={{ kind: 'function', name }} />
-          </Region>
-        )}
-      </Route>
-      {(!mayChange || window.innerWidth < TRIGGERS_BESIDE_CANVAS_MIN) && (
-        <Route path="/d/:name/triggers">
-          {({ name }) => (
-            <Region>
-              <TriggersScreen subject={{ kind: 'dag', name }} />
-            </Region>
-          )}
         </Route>
-      )}
-      <Route path={RUN_PAGE}>
-        {({ name, run }) => (
-          <Region>
-            <RunScreen key={run} name={name} invocation={run ?? ''} />
-          </Region>
+        <Route path="/functions">
+          <FunctionsScreen />
+        </Route>
+        <Route path="/f/:name">{({ name }) => <FunctionScreen key={name} name={name} />}</Route>
+        <Route path="/deleted">
+          <DeletedScreen />
+        </Route>
+        <Route path="/settings">
+          <SettingsScreen />
+        </Route>
+        <Route path="/runs">
+          <RunsScreen />
+        </Route>
+        <Route path="/runs/:run/why">{({ run }) => <WhyScreen key={run} invocation={run} />}</Route>
+        <Route path="/keys">
+          <KeysForTyping />
+        </Route>
+        <Route path={/^\/key(?:$|s\/.)/su}>
+          <KeyScreen />
+        </Route>
+        <Route path="/cluster">
+          <NodesScreen />
+        </Route>
+        <Route path="/cluster/scaling">
+          <ScalingScreen />
+        </Route>
+        <Route path="/cluster/workers/:id">{({ id }) => <WorkerScreen id={id} />}</Route>
+        <Route path="/d/:name/live">{({ name }) => <LiveScreen key={name} name={name} />}</Route>
+        <Route path="/d/:name/versions">
+          {({ name }) => <VersionsScreen kind="dag" name={name} />}
+        </Route>
+        <Route path="/f/:name/versions">
+          {({ name }) => <VersionsScreen kind="function" name={name} />}
+        </Route>
+        <Route path="/triggers">
+          <TriggersScreen />
+        </Route>
+        <Route path="/f/:name/triggers">
+          {({ name }) => <TriggersScreen subject={{ kind: 'function', name }} />}
+        </Route>
+        {(!mayChange || window.innerWidth < TRIGGERS_BESIDE_CANVAS_MIN) && (
+          <Route path="/d/:name/triggers">
+            {({ name }) => <TriggersScreen subject={{ kind: 'dag', name }} />}
+          </Route>
         )}
-      </Route>
-      <Route path="/d/:name/runs">
-        {({ name }) => (
-          <Region>
-            <RunsScreen key={name} subject={{ kind: 'dag', name }} />
-          </Region>
-        )}
-      </Route>
-      <Route path="/f/:name/runs">
-        {({ name }) => (
-          <Region>
-            <RunsScreen key={name} subject={{ kind: 'function', name }} />
-          </Region>
-        )}
-      </Route>
-      <Route path="/d/:dag/*?">
-        {({ dag }) => (
-          <Region>{mayChange ? <EditorScreen name={dag} /> : <ReadOnlyScreen name={dag} />}</Region>
-        )}
-      </Route>
-      <Route>
-        <Region>
+        <Route path={RUN_PAGE}>
+          {({ name, run }) => <RunScreen key={run} name={name} invocation={run ?? ''} />}
+        </Route>
+        <Route path="/d/:name/runs">
+          {({ name }) => <RunsScreen key={name} subject={{ kind: 'dag', name }} />}
+        </Route>
+        <Route path="/f/:name/runs">
+          {({ name }) => <RunsScreen key={name} subject={{ kind: 'function', name }} />}
+        </Route>
+        <Route path="/d/:dag/*?">
+          {({ dag }) => (mayChange ? <EditorScreen name={dag} /> : <ReadOnlyScreen name={dag} />)}
+        </Route>
+        <Route>
           <NotFound />
-        </Region>
-      </Route>
-    </Switch>
+        </Route>
+      </Switch>
+    </Region>
   );
 }

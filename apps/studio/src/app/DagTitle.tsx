@@ -15,6 +15,7 @@ import { download } from './use-editor-entries.ts';
 import { useIsDraft } from '../base/document/use-is-draft.ts';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
 import { Suspense } from '../base/ui/Suspense.tsx';
+import { lazyComponent } from '../base/ui/lazy-component.ts';
 import styles from '../base/page/TopBar.module.css';
 
 export async function loadRenameField() {
@@ -44,9 +45,9 @@ function OuterDag() {
   );
 }
 
-const DagSettings = lazy(async () => ({
-  default: (await import('./workspace/DagSettings.tsx')).DagSettings,
-}));
+const DagSettings = lazyComponent(
+  async () => (await import('./workspace/DagSettings.tsx')).DagSettings,
+);
 
 const close = () => changeQuery({ open: undefined });
 

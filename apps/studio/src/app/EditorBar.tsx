@@ -1,5 +1,4 @@
 /** The editor's part of the top bar: the state of the draft, undo, the level, publishing and *Run*. */
-import { lazy } from 'react';
 import { Redo2, Undo2 } from 'lucide-react';
 import { useBackend } from '../base/backend/backend.ts';
 import { Button, IconButton } from '../base/ui/Button.tsx';
@@ -17,11 +16,12 @@ import { useIsDraft } from '../base/document/use-is-draft.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { commands } from '../base/ui/commands.ts';
 import { Suspense } from '../base/ui/Suspense.tsx';
+import { lazyComponent } from '../base/ui/lazy-component.ts';
 import styles from '../base/page/TopBar.module.css';
 
-const DagLevel = lazy(async () => ({
-  default: (await import('../base/run/form/DagLevel.tsx')).DagLevel,
-}));
+const DagLevel = lazyComponent(
+  async () => (await import('../base/run/form/DagLevel.tsx')).DagLevel,
+);
 
 function UndoButtons() {
   const undo = useOpenDocument(undoLabelOf);

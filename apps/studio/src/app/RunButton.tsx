@@ -9,7 +9,6 @@ import {
   SquarePlay,
   Terminal,
 } from 'lucide-react';
-import { lazy } from 'react';
 import { useLocation } from 'wouter';
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { liveAddress, racesAddress } from '../base/address/addresses.ts';
@@ -25,20 +24,19 @@ import { Suspense } from '../base/ui/Suspense.tsx';
 import { loadEditorDraft } from './load-saving.ts';
 import { useIsDraft } from '../base/document/use-is-draft.ts';
 import { useRunForm } from './use-run-form.ts';
+import { lazyComponent } from '../base/ui/lazy-component.ts';
 import buttonStyles from '../base/ui/Button.module.css';
 import styles from './RunButton.module.css';
 
-const InputsDialog = lazy(async () => ({
-  default: (await import('../author/inputs/InputsDialog.tsx')).InputsDialog,
-}));
-
-const CallDialog = lazy(async () => ({
-  default: (await import('../base/run/form/CallDialog.tsx')).CallDialog,
-}));
-
-const RunOptions = lazy(async () => ({
-  default: (await import('../base/run/form/RunOptions.tsx')).RunOptions,
-}));
+const InputsDialog = lazyComponent(
+  async () => (await import('../author/inputs/InputsDialog.tsx')).InputsDialog,
+);
+const CallDialog = lazyComponent(
+  async () => (await import('../base/run/form/CallDialog.tsx')).CallDialog,
+);
+const RunOptions = lazyComponent(
+  async () => (await import('../base/run/form/RunOptions.tsx')).RunOptions,
+);
 
 const opener = (open: string | undefined) => () => changeQuery({ open });
 const close = opener(undefined);

@@ -1,25 +1,19 @@
 /** Shows the sign-in screen in place of its children while the browser is signed out. The address stays. */
-import { Activity, type ComponentType, lazy, type ReactNode, useState } from 'react';
+import { Activity, type ComponentType, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../base/backend/backend.ts';
 import { Region } from '../base/ui/Region.tsx';
+import { lazyComponent } from '../base/ui/lazy-component.ts';
 
-const SignInScreen = lazy(async () => {
-  const { SignInScreen: component } = await import('./SignInScreen.tsx');
-  return { default: component };
-});
-
-const NoSpace = lazy(async () => {
-  const { NoSpace: component } = await import('../base/spaces/NoSpace.tsx');
-  return { default: component };
-});
+const SignInScreen = lazyComponent(async () => (await import('./SignInScreen.tsx')).SignInScreen);
+const NoSpace = lazyComponent(async () => (await import('../base/spaces/NoSpace.tsx')).NoSpace);
 
 /**
  * The advice is for a server that answers. If its script cannot be loaded, the connection's banner says why.
  */
-const StreamAdvice = lazy<ComponentType>(async () => {
+const StreamAdvice = lazyComponent(async (): Promise<ComponentType> => {
   const loaded = await import('./StreamAdvice.tsx').catch(() => undefined);
-  return { default: loaded?.StreamAdvice ?? (() => null) };
+  return loaded?.StreamAdvice ?? (() => null);
 });
 
 /** A single failure is most often a server that is just starting. */

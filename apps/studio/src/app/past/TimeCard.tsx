@@ -1,7 +1,6 @@
 /** The card below a run's picture: where its time went, its events, log and keys, and the ways on. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { StepForward } from 'lucide-react';
-import { lazy } from 'react';
 import { Link } from 'wouter';
 import { listedRunAddress, runLabAddress } from '../../base/address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
@@ -12,12 +11,13 @@ import { Region } from '../../base/ui/Region.tsx';
 import type { RunTime } from './time/run-time.ts';
 import { causeOf, timeTitle } from './time/time-cause.ts';
 import { TimeBars } from './time/TimeBars.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import buttons from '../../base/ui/Button.module.css';
 import styles from './Run.module.css';
 
-const EventsPanel = lazy(async () => ({
-  default: (await import('../../base/run/trace/EventsPanel.tsx')).EventsPanel,
-}));
+const EventsPanel = lazyComponent(
+  async () => (await import('../../base/run/trace/EventsPanel.tsx')).EventsPanel,
+);
 
 /** By the value of `open` in the address. */
 const PANELS = [

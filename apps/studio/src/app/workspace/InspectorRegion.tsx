@@ -10,6 +10,7 @@ import { useDocument } from '../../base/document/document-store.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
 import { Region } from '../../base/ui/Region.tsx';
 import { useIsTriggersShown } from './use-room-for-triggers.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import styles from './Workspace.module.css';
 
 export async function loadSelectionInspector() {
@@ -19,10 +20,9 @@ export async function loadSelectionInspector() {
 
 const SelectionInspector = lazy(loadSelectionInspector);
 
-const TriggersPanel = lazy(async () => {
-  const { TriggersPanel: component } = await import('../../author/triggers/TriggersPanel.tsx');
-  return { default: component };
-});
+const TriggersPanel = lazyComponent(
+  async () => (await import('../../author/triggers/TriggersPanel.tsx')).TriggersPanel,
+);
 
 interface InspectorRegionProps {
   readonly dag: DagName;

@@ -1,13 +1,12 @@
 /** Loads the popovers of outputs, ports and loops when the first of them opens. */
-import { lazy } from 'react';
 import { useInteraction } from '../../author/canvas/interaction-store.ts';
 import { TypeAhead } from '../../base/ui/TypeAhead.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 
-const OpenPopover = lazy(async () => {
-  const { OpenPopover: component } = await import('../../author/flow-forms/OpenPopover.tsx');
-  return { default: component };
-});
+const OpenPopover = lazyComponent(
+  async () => (await import('../../author/flow-forms/OpenPopover.tsx')).OpenPopover,
+);
 
 export function NodePopovers() {
   const interaction = useInteraction((state) => state.interaction);

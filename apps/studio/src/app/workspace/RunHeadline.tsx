@@ -2,7 +2,7 @@
 import { isCurrent } from '@stormglass/client';
 import type { InvocationStatus, Problem } from '@stormglass/contract';
 import { X } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { listedRunAddress, type ListedRun } from '../../base/address/addresses.ts';
@@ -41,11 +41,12 @@ import { anomaliesOf, behindText, shortId } from '../../base/text/run-texts.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useOutdatedRun } from './use-outdated-run.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import styles from './RunHeadline.module.css';
 
-const RetryDraftDialog = lazy(async () => ({
-  default: (await import('../../base/run/again/RetryDraftDialog.tsx')).RetryDraftDialog,
-}));
+const RetryDraftDialog = lazyComponent(
+  async () => (await import('../../base/run/again/RetryDraftDialog.tsx')).RetryDraftDialog,
+);
 
 /** More reads than this have only their count. */
 const MARKS_MAX = 12;

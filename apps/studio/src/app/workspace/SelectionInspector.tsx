@@ -2,7 +2,6 @@
  * The selected node or output. Loaded when something is selected first.
  */
 import { calleeOf, type DagNode } from '@stormglass/core';
-import { lazy } from 'react';
 import { useStore } from 'zustand';
 import { Code, MoveHorizontal, Pencil, Trash2, X } from 'lucide-react';
 import { selectedOutput } from '../../author/canvas/selected-output.ts';
@@ -20,17 +19,15 @@ import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
 import { commands, offeredCommands, useCommandKeys } from '../../base/ui/commands.ts';
 import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import styles from './Workspace.module.css';
 
-const OptionsTab = lazy(async () => {
-  const { OptionsTab: component } = await import('../../author/flow-forms/OptionsTab.tsx');
-  return { default: component };
-});
-
-const OutputForm = lazy(async () => {
-  const { OutputForm: component } = await import('../../author/flow-forms/OutputForm.tsx');
-  return { default: component };
-});
+const OptionsTab = lazyComponent(
+  async () => (await import('../../author/flow-forms/OptionsTab.tsx')).OptionsTab,
+);
+const OutputForm = lazyComponent(
+  async () => (await import('../../author/flow-forms/OutputForm.tsx')).OutputForm,
+);
 
 function SubDagCode({ dag }: { readonly dag: string }) {
   return (

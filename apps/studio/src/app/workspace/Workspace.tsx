@@ -26,17 +26,15 @@ import { useIsTriggersShown, useRoomForTriggers } from './use-room-for-triggers.
 import { useSidePanel } from './use-side-panel.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { browserStorage } from '../../base/storage/safe-storage.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import styles from './Workspace.module.css';
 
-const Library = lazy(async () => {
-  const { Library: component } = await import('../../author/library/Library.tsx');
-  return { default: component };
-});
-
-const TriggerPills = lazy(async () => {
-  const { TriggerPills: component } = await import('../../author/triggers/TriggerPills.tsx');
-  return { default: component };
-});
+const Library = lazyComponent(
+  async () => (await import('../../author/library/Library.tsx')).Library,
+);
+const TriggerPills = lazyComponent(
+  async () => (await import('../../author/triggers/TriggerPills.tsx')).TriggerPills,
+);
 
 export async function loadWorkbench() {
   const { SelectionWorkbench: component } = await import('./SelectionWorkbench.tsx');

@@ -1,13 +1,11 @@
 /** Takes a file that is dropped anywhere, unless the canvas or the code editor does, and opens its dialog. */
-import { lazy, useEffect } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { Region } from '../../base/ui/Region.tsx';
 import { bundleStore, offerBundle } from './bundle-store.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 
-const ImportDialog = lazy(async () => {
-  const { ImportDialog: component } = await import('./ImportDialog.tsx');
-  return { default: component };
-});
+const ImportDialog = lazyComponent(async () => (await import('./ImportDialog.tsx')).ImportDialog);
 
 function onDrag(event: DragEvent): void {
   if (event.defaultPrevented || event.dataTransfer?.types.includes('Files') !== true) return;

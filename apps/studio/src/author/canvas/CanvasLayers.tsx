@@ -1,15 +1,15 @@
 /** The parts of the canvas that its first view does without: routes, notes and a run's overlays. */
 import type { Note } from '@stormglass/core';
-import { lazy } from 'react';
 import { RunOverlays } from '../../base/run/marks/RunOverlays.tsx';
 import { useRoutes } from './edges/use-routes.ts';
 import type { Flow } from './flow-model.ts';
 import { useInteraction } from './interaction-store.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 
-const StickyNotes = lazy(async () => ({
-  default: (await import('./notes/StickyNotes.tsx')).StickyNotes,
-}));
+const StickyNotes = lazyComponent(
+  async () => (await import('./notes/StickyNotes.tsx')).StickyNotes,
+);
 
 interface CanvasLayersProps extends Flow {
   readonly notes: readonly Note[] | undefined;

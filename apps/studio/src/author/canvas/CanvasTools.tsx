@@ -1,5 +1,5 @@
 /** The keys, hints and lists for editing. The first picture does without them, so they load later. */
-import { lazy, type RefObject } from 'react';
+import { type RefObject } from 'react';
 import { CanvasKeys } from './CanvasKeys.tsx';
 import { useInteraction } from './interaction-store.ts';
 import { ConnectionHint } from './interactions/ConnectionHint.tsx';
@@ -11,12 +11,11 @@ import { QuickAdd } from './interactions/QuickAdd.tsx';
 import { SelectionBar } from './interactions/SelectionBar.tsx';
 import { useSwipeToPan } from './interactions/use-swipe-to-pan.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 
 export { CanvasLayers } from './CanvasLayers.tsx';
 
-const ContextMenu = lazy(async () => ({
-  default: (await import('./menu/ContextMenu.tsx')).ContextMenu,
-}));
+const ContextMenu = lazyComponent(async () => (await import('./menu/ContextMenu.tsx')).ContextMenu);
 
 interface ToolsProps {
   readonly region: RefObject<HTMLDivElement | null>;

@@ -3,16 +3,17 @@
  */
 import type { FunctionDetail } from '@stormglass/contract';
 import { Files, Package, Plus, Settings, Tag, Variable } from 'lucide-react';
-import { lazy, type ReactNode, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import type { FunctionCode } from '../../base/document/function-store.ts';
 import { bytesText, ttlText } from '../../base/text/format-amount.ts';
 import { TypeAhead } from '../../base/ui/TypeAhead.tsx';
 import type { OpenChip } from './ChipDialog.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import styles from './FunctionChips.module.css';
 
-const ChipDialog = lazy(async () => ({ default: (await import('./ChipDialog.tsx')).ChipDialog }));
+const ChipDialog = lazyComponent(async () => (await import('./ChipDialog.tsx')).ChipDialog);
 
 interface ChipProps {
   readonly label: string;

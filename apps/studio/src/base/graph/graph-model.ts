@@ -1,13 +1,7 @@
-/**
- * The one view model of a graph: its nodes with their places and ports. Pure. React Flow draws it for editing
- * (`canvas/flow-model.ts`), and `GraphPicture` wherever a graph is only shown.
- */
+/** A graph's nodes with their places and ports, for the editor's canvas and its layout. Pure. */
 import { type DagEdge, isErrorEdge, type NodeId, type NodePlace } from '@stormglass/core';
 
-/** The width of a node on the canvas. Places are chosen for it. */
-export const NODE_WIDTH = 208;
-
-export interface Named {
+interface Named {
   readonly id: NodeId;
 }
 

@@ -1,9 +1,9 @@
 /**
  * The fixed measures of a function node: known before it is drawn, so nothing has to be measured.
  */
-import { NODE_WIDTH } from './graph-model.ts';
 
-export { NODE_WIDTH };
+/** The width of a node on the canvas. Places are chosen for it. */
+export const NODE_WIDTH = 208;
 export const HEADER_HEIGHT = 40;
 const PORT_HEIGHT = 24;
 /** The two rows for a run, which a node has also without one. */

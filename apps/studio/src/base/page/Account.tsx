@@ -1,15 +1,13 @@
 /** The end of the top bar for a browser with a cookie: the class if there is one, else Sign out. */
-import { lazy, useEffect } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../backend/backend.ts';
 import { serverHasClass } from '../class/api.ts';
 import { classStore, useClass } from '../class/class-store.ts';
 import { SignOutButton } from './SignOutButton.tsx';
+import { lazyComponent } from '../ui/lazy-component.ts';
 
-const StudioPill = lazy(async () => {
-  const { StudioPill: component } = await import('./StudioPill.tsx');
-  return { default: component };
-});
+const StudioPill = lazyComponent(async () => (await import('./StudioPill.tsx')).StudioPill);
 
 export function Account() {
   const person = useStore(useBackend().auth, (state) => state.person);

@@ -12,18 +12,12 @@ import { TypeAhead } from '../ui/TypeAhead.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { walkRegions } from './walk-regions.ts';
 import { Suspense } from '../ui/Suspense.tsx';
+import { lazyComponent } from '../ui/lazy-component.ts';
 import menuStyles from '../ui/Menu.module.css';
 import styles from './TopBar.module.css';
 
-const Account = lazy(async () => {
-  const { Account: component } = await import('./Account.tsx');
-  return { default: component };
-});
-
-const KeysDialog = lazy(async () => {
-  const { KeysDialog: component } = await import('./KeysDialog.tsx');
-  return { default: component };
-});
+const Account = lazyComponent(async () => (await import('./Account.tsx')).Account);
+const KeysDialog = lazyComponent(async () => (await import('./KeysDialog.tsx')).KeysDialog);
 
 export async function loadCommandPalette() {
   const { CommandPalette: component } = await import('./palette/CommandPalette.tsx');

@@ -1,6 +1,6 @@
 /** The top bar as the studio and the Lab fill it: space, connection and the common tools. */
 import { ArrowLeft } from 'lucide-react';
-import { lazy, type ReactNode, use } from 'react';
+import { type ReactNode, use } from 'react';
 import { Link, useRoute } from 'wouter';
 import { useStore } from 'zustand';
 import { withBase } from '../address/base-path.ts';
@@ -17,15 +17,14 @@ import { DagMenu } from './DagMenu.tsx';
 import { MenuTools, Tools } from './Tools.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { Suspense } from '../ui/Suspense.tsx';
+import { lazyComponent } from '../ui/lazy-component.ts';
 import styles from './TopBar.module.css';
 
 /** It brings the library for queries, which the editor's first picture does without. */
-const ToDoCount = lazy(async () => ({ default: (await import('./ToDoCount.tsx')).ToDoCount }));
-
-const TrafficStatus = lazy(async () => {
-  const { TrafficStatus: component } = await import('../traffic/TrafficStatus.tsx');
-  return { default: component };
-});
+const ToDoCount = lazyComponent(async () => (await import('./ToDoCount.tsx')).ToDoCount);
+const TrafficStatus = lazyComponent(
+  async () => (await import('../traffic/TrafficStatus.tsx')).TrafficStatus,
+);
 
 /** Traffic that has ended stays only if it met failures. */
 function TrafficIfSent() {

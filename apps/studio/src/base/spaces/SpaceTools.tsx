@@ -1,19 +1,14 @@
 /** The top bar's controls for spaces. Without a class they neither show nor load. */
-import { lazy } from 'react';
 import { useRoute } from 'wouter';
 import { useAuth, useHasRole } from '../backend/use-rights.ts';
 import { isInClass, useClass } from '../class/class-store.ts';
 import { Suspense } from '../ui/Suspense.tsx';
+import { lazyComponent } from '../ui/lazy-component.ts';
 
-const SpaceSwitcher = lazy(async () => {
-  const { SpaceSwitcher: component } = await import('./SpaceSwitcher.tsx');
-  return { default: component };
-});
-
-const TakeCopy = lazy(async () => {
-  const { TakeCopy: component } = await import('./TakeCopy.tsx');
-  return { default: component };
-});
+const SpaceSwitcher = lazyComponent(
+  async () => (await import('./SpaceSwitcher.tsx')).SpaceSwitcher,
+);
+const TakeCopy = lazyComponent(async () => (await import('./TakeCopy.tsx')).TakeCopy);
 
 function useHasSpaces(): boolean {
   const hasClass = useClass(isInClass);

@@ -1,14 +1,12 @@
 /** The button that copies a DAG into another space. */
 import { CopyPlus } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { useMayChange } from '../backend/use-rights.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { Suspense } from '../ui/Suspense.tsx';
+import { lazyComponent } from '../ui/lazy-component.ts';
 
-const CopyDialog = lazy(async () => {
-  const { CopyDialog: component } = await import('./CopyDialog.tsx');
-  return { default: component };
-});
+const CopyDialog = lazyComponent(async () => (await import('./CopyDialog.tsx')).CopyDialog);
 
 export function TakeCopy({ dag }: { readonly dag: string }) {
   const [isOpen, setOpen] = useState(false);

@@ -1,15 +1,15 @@
 /** The button that opens the dialog of Send traffic. Absent for those who may not run anything. */
 import { Activity } from 'lucide-react';
-import { type ComponentProps, lazy, type ReactNode, useState } from 'react';
+import { type ComponentProps, type ReactNode, useState } from 'react';
 import { useMayChange } from '../backend/use-rights.ts';
 import { Button } from '../ui/Button.tsx';
 import { Suspense } from '../ui/Suspense.tsx';
 import type { TrafficTarget } from './TrafficDialog.tsx';
+import { lazyComponent } from '../ui/lazy-component.ts';
 
-export const TrafficDialog = lazy(async () => {
-  const { TrafficDialog: component } = await import('./TrafficDialog.tsx');
-  return { default: component };
-});
+export const TrafficDialog = lazyComponent(
+  async () => (await import('./TrafficDialog.tsx')).TrafficDialog,
+);
 
 interface SendTrafficProps extends TrafficTarget {
   readonly variant?: ComponentProps<typeof Button>['variant'];

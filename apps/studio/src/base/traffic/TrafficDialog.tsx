@@ -27,7 +27,7 @@ export interface TrafficTarget {
   readonly onStart?: ((dag: DagName) => void) | undefined;
 }
 
-interface TrafficDialogProps extends TrafficTarget {
+export interface TrafficDialogProps extends TrafficTarget {
   readonly onClose: () => void;
 }
 

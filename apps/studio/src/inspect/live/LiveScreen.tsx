@@ -1,7 +1,7 @@
 /** The Live view: the picture of all runs of a DAG in the last minutes. */
 import { getDag, isCurrent } from '@stormglass/client';
 import type { DagDetail } from '@stormglass/contract';
-import { lazy, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { Link, Redirect } from 'wouter';
 import { useStore } from 'zustand';
 import { draftForRun } from '../../author/saving/editor-draft.ts';
@@ -35,11 +35,12 @@ import { Trends } from './Trends.tsx';
 import { keptOf } from './updates.ts';
 import { type LiveDraft, useDraft } from './use-draft.ts';
 import { type Figures, useFigures } from './use-figures.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import styles from './Live.module.css';
 
-const RepairPanel = lazy(async () => ({
-  default: (await import('./repair/RepairPanel.tsx')).RepairPanel,
-}));
+const RepairPanel = lazyComponent(
+  async () => (await import('./repair/RepairPanel.tsx')).RepairPanel,
+);
 
 const SPANS = [60, 300, 1_800].map((seconds) => ({
   id: String(seconds),

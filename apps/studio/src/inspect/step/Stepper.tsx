@@ -3,7 +3,7 @@
  */
 import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
 import { ChevronDown, ChevronUp } from 'lucide-react';
-import { lazy, type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from 'wouter';
 import { runLabAddress } from '../../base/address/addresses.ts';
@@ -39,12 +39,12 @@ import { useStable } from './use-stable.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
 import { useTwoRuns } from './use-two-runs.ts';
 import { PaneOfSide, PanesOfOne, TracksOfOne, TracksOfTwo } from './views.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import styles from './Step.module.css';
 
-const RunPresenter = lazy(async () => {
-  const { RunPresenter: component } = await import('./lead/RunPresenter.tsx');
-  return { default: component };
-});
+const RunPresenter = lazyComponent(
+  async () => (await import('./lead/RunPresenter.tsx')).RunPresenter,
+);
 
 interface StepperProps {
   readonly run: SteppedRun;

@@ -1,6 +1,6 @@
 /** The root of the Lab, in the studio and in the static build. It needs no backend. */
 import type { Experiment } from '@stormglass/contract/lab';
-import { type ComponentType, lazy, use, useEffect } from 'react';
+import { type ComponentType, use, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { BackendContext } from '../../base/backend/backend.ts';
@@ -22,12 +22,10 @@ import { SearchScreen } from './search/SearchScreen.tsx';
 import { LabStart } from './start/LabStart.tsx';
 import { useLabAddress } from './use-lab-address.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import styles from '../../inspect/step/Step.module.css';
 
-const LabInClass = lazy(async () => {
-  const { LabInClass: component } = await import('./lead/LabInClass.tsx');
-  return { default: component };
-});
+const LabInClass = lazyComponent(async () => (await import('./lead/LabInClass.tsx')).LabInClass);
 
 /** Each mode renders a `main` that begins with a `LabHeadline`. */
 const screens: Record<LabMode, ComponentType<{ readonly experiment: Experiment }>> = {

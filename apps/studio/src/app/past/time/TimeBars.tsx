@@ -157,8 +157,8 @@ export function TimeBars({ time, named }: { time: RunTime; named: string | undef
             <th className={styles['track']}>
               <span className="visually-hidden">When</span>
               {scale.ticks.map(({ place, text }) => (
-                <i key={text} aria-hidden style={{ left: `${100 * place}%` }}>
-                  {text}
+                <i key={text} aria-hidden style={{ left: `${100 * place}%`, right: 0 }}>
+                  <span>{text}</span>
                 </i>
               ))}
               {scale.folds.map((fold) => (

@@ -2,15 +2,14 @@
 import type { InvocationStatus } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { StepForward } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { isOpen } from '../../backend/run-store.ts';
 import { useMayChange } from '../../backend/use-rights.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
+import { lazyComponent } from '../../ui/lazy-component.ts';
 
-const RerunDialog = lazy(async () => ({
-  default: (await import('./RerunDialog.tsx')).RerunDialog,
-}));
+const RerunDialog = lazyComponent(async () => (await import('./RerunDialog.tsx')).RerunDialog);
 
 interface RerunProps {
   readonly run: InvocationStatus | undefined;

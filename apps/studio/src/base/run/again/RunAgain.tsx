@@ -1,14 +1,15 @@
 /** *Again*: a new run with the input of an earlier one. A dialog first says what it would repeat. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { RotateCw } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { useMayChange } from '../../backend/use-rights.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
+import { lazyComponent } from '../../ui/lazy-component.ts';
 
-const RunAgainDialog = lazy(async () => ({
-  default: (await import('./RunAgainDialog.tsx')).RunAgainDialog,
-}));
+const RunAgainDialog = lazyComponent(
+  async () => (await import('./RunAgainDialog.tsx')).RunAgainDialog,
+);
 
 const LABEL = 'Again, with this input';
 

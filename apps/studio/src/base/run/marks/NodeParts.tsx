@@ -1,5 +1,5 @@
 /**
- * The parts of a node in a run, for the editor's canvas and for `GraphPicture`. `NodeRunRows` always takes
+ * The parts of a node in a run, for the editor's canvas and for a run's page. `NodeRunRows` always takes
  * two rows, so a run never resizes a node. `NodeTag` stands at the node's name.
  */
 import type { NodeRun, NodeStatus, Timeline } from '@stormglass/contract';

@@ -1,7 +1,6 @@
 /** A node's part of the shown run, in the foot of its box on the canvas. */
 import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, DagNode } from '@stormglass/core';
-import { lazy } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useBackend } from '../../backend/backend.ts';
 import { conflictKindOf, useRunConflicts } from '../../backend/run-conflicts.ts';
@@ -19,11 +18,10 @@ import { NodeRunRows, NodeTag, roomIn } from './NodeParts.tsx';
 import { outcomeLookOf } from './outcome-look.ts';
 import { useShownNode } from './use-shown-node.ts';
 import { showResult } from './value-store.ts';
+import { lazyComponent } from '../../ui/lazy-component.ts';
 import styles from './NodeRunBody.module.css';
 
-const NodeWaits = lazy(async () => ({
-  default: (await import('../waits/NodeWaits.tsx')).NodeWaits,
-}));
+const NodeWaits = lazyComponent(async () => (await import('../waits/NodeWaits.tsx')).NodeWaits);
 
 interface NodeRunBodyProps {
   readonly node: DagNode;

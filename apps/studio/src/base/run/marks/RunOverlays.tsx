@@ -1,14 +1,13 @@
 /** What every graph of the shown run needs beside its nodes: fresh waits, and the dialog of a whole value. */
-import { lazy, useEffect } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../backend/backend.ts';
 import { isOpen, type RunState, runStoreOf, shownStatus, useRun } from '../../backend/run-store.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { valueStore } from './value-store.ts';
+import { lazyComponent } from '../../ui/lazy-component.ts';
 
-const ValueDialog = lazy(async () => ({
-  default: (await import('./ValueDialog.tsx')).ValueDialog,
-}));
+const ValueDialog = lazyComponent(async () => (await import('./ValueDialog.tsx')).ValueDialog);
 
 const RELOAD_INTERVAL_MS = 2_000;
 

@@ -6,28 +6,20 @@ import {
   timelineOf,
   type VersionVector,
 } from '@stormglass/contract';
-import { type DagEdge, topNodeOf } from '@stormglass/core';
-import { useCallback, useMemo } from 'react';
-import { fitGraph, type NodeSize } from '../../../base/graph/fit-graph.ts';
-import { graphModelOf, type GraphNode } from '../../../base/graph/graph-model.ts';
-import { GraphPicture, type NodeLook } from '../../../base/graph/GraphPicture.tsx';
-import type { WireLook } from '../../../base/graph/WireLine.tsx';
+import { type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
+import { useMemo } from 'react';
+import { DagGraph } from '../../../base/picture/DagGraph.tsx';
+import type { NodeLook } from '../../../base/picture/NodeCard.tsx';
+import type { WireLook } from '../../../base/picture/Wires.tsx';
 import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { takesEdge } from '../../../base/text/flow-texts.ts';
 import { levelWords } from '../../../base/text/levels.ts';
-import type { Box } from '../../../base/ui/use-box.ts';
 import type { Scene } from '../../../inspect/step/scene.ts';
 import type { Graph } from '../play/use-run-graph.ts';
 import { markOfAccess } from '../schedule-grid/cells.ts';
 import type { Side } from './comparison.ts';
 import styles from './Pane.module.css';
-
-const NODE_SIZES: readonly NodeSize[] = [
-  { form: 'line', width: 116, height: 40 },
-  { form: 'line', width: 96, height: 40 },
-  { form: 'line', width: 96, height: 28 },
-];
 
 /** The version of the followed key that a trigger names, or else the one that its sender could know. */
 function versionSentBy(
@@ -53,15 +45,6 @@ interface SmallGraphProps {
 }
 
 export function SmallGraph({ graph, run, side: { play, level }, step, followed }: SmallGraphProps) {
-  const fit = useCallback(
-    (room: Box) =>
-      fitGraph(
-        graphModelOf(graph, (node) => node),
-        room,
-        NODE_SIZES,
-      ),
-    [graph],
-  );
   const timeline = useMemo(
     () => timelineOf({ invocation: run, events: play.records }),
     [play, run],
@@ -85,39 +68,31 @@ export function SmallGraph({ graph, run, side: { play, level }, step, followed }
     moments.flatMap(({ record }) => (record.kind === 'function.started' ? record.node : [])),
   );
   const current = move?.kind === 'node' && status !== 'skipped' ? topNodeOf(move.node) : undefined;
-  const nodeLook = ({ node: { id } }: GraphNode): NodeLook => {
+  const nodeLook = ({ id }: DagNode): NodeLook => {
     const access = accesses.findLast(({ node }) => topNodeOf(node) === id);
     return {
-      status: started.has(id) ? undefined : 'waiting',
-      isCurrent: id === current,
-      mark: access && <Mark kind={markOfAccess(play, access)} size={13} isSpoken />,
+      tone: id === current ? 'on' : started.has(id) ? undefined : 'off',
+      time: access && <Mark kind={markOfAccess(play, access)} size={13} isSpoken />,
     };
   };
-  const wireLook = (edge: DagEdge): WireLook => {
-    const { from, to } = edge;
+  const wireLook = ({ from, to }: DagEdge, index: number): WireLook => {
     const trigger = moments.find(
       ({ record }) =>
         record.kind === 'function.triggered' && record.from === from && record.to === to,
     );
-    if (
-      trigger?.record.kind === 'function.triggered' &&
-      !takesEdge(trigger.record, graph.edges.indexOf(edge))
-    )
-      return { isPassedOver: true };
-    return {
-      isSent: trigger !== undefined,
-      version:
-        trigger &&
-        versionTextInRun(timeline, followed ?? '', versionSentBy(trigger, { followed, threads })),
-    };
+    if (trigger?.record.kind !== 'function.triggered' || !takesEdge(trigger.record, index))
+      return { isUntaken: true };
+    const version = versionSentBy(trigger, { followed, threads });
+    return { label: versionTextInRun(timeline, followed ?? '', version) };
   };
   return (
-    <GraphPicture
-      fit={fit}
-      label={`The nodes at this step, at ${levelWords(level)}`}
-      className={styles['graph']}
-      nodeLook={nodeLook}
-      wireLook={wireLook}
-    />
+    <div className={styles['graph']}>
+      <DagGraph
+        dag={graph}
+        label={`The nodes at this step, at ${levelWords(level)}`}
+        focus={current}
+        {...{ nodeLook, wireLook }}
+      />
+    </div>
   );
 }

@@ -6,7 +6,7 @@ import { tidyLayout } from '../../../base/graph/tidy-layout.ts';
 import { dagOfRun } from '../run-dag.ts';
 
 export interface Graph {
-  readonly nodes: readonly (DagNode & NodePlace)[];
+  readonly nodes: readonly DagNode[];
   readonly edges: readonly DagEdge[];
   readonly layout: Readonly<Record<string, NodePlace>>;
 }
@@ -24,10 +24,6 @@ export function useRunGraph({ dag, dags, functions, runs }: Experiment, run: str
     const places = nodes.every(({ id }) => saved.has(id))
       ? saved
       : new Map(tidyLayout({ nodes: nodes.map(({ id }) => ({ id, height: NODE_HEIGHT })), edges }));
-    return {
-      nodes: nodes.map((node) => ({ ...node, x: 0, y: 0, ...places.get(node.id) })),
-      edges,
-      layout: Object.fromEntries(places),
-    };
+    return { nodes, edges, layout: Object.fromEntries(places) };
   }, [dag, dags, functions, runs, run]);
 }
