@@ -97,7 +97,7 @@ export class StudioDriver {
     // The editor asks for the functions anew, and the step's own may be missing until it has them.
     await Promise.all([
       this.page.waitForResponse(/\/functions(?:\?|$)/u),
-      switchTo(this.page, `/d/${name}`),
+      switchTo(this.page, `./d/${name}`),
     ]);
     await this.#canvasIsReady();
     await this.expectConnection('live');

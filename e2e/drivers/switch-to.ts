@@ -9,14 +9,16 @@ const pushAddress = (page: Page, address: string) =>
 
 /**
  * Goes to a screen of the studio or the Lab as Back and Forward do, which costs a fraction of loading the
- * page again. It passes an empty screen, so that no assertion is satisfied by the screen before.
+ * page again. It passes an empty screen, so that no assertion is satisfied by the screen before. An address
+ * that begins with `./` stays in the page's space.
  */
 export async function switchTo(page: Page, address: string): Promise<void> {
   if (page.url() === 'about:blank') {
     await page.goto(address);
     return;
   }
-  await pushAddress(page, '/nowhere');
+  const [space = ''] = /^\/s\/[^/]+/u.exec(new URL(page.url()).pathname) ?? [];
+  await pushAddress(page, `${space}/nowhere`);
   await expect(page.getByText('There is nothing at this address')).toBeVisible();
-  await pushAddress(page, address);
+  await pushAddress(page, address.replace(/^\./u, space));
 }

@@ -3,8 +3,9 @@
  */
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
-import { button, expectAfter, open, shop } from '../drivers/play-driver.ts';
+import { button, expectAfter, open, openLabExample, shop } from '../drivers/play-driver.ts';
 import { panel } from '../drivers/step-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 test('an experiment is played with faults, other data and other code', async ({ page }) => {
   await test.step('a crash empties the cache that a dropped update left stale', async () => {
@@ -66,5 +67,24 @@ test('an experiment is played with faults, other data and other code', async ({ 
     await page.keyboard.press('Enter');
     await button(page, '1, quote returns on w1').click();
     await expect(panel(page).locator('pre')).toHaveText('42');
+  });
+
+  await test.step('dropped gossip leaves a replica behind until it is sent again', async () => {
+    const take = (line: string) =>
+      page.locator(`li[data-line^="${line}"]`).getByRole('button').first().click();
+    const lanes = page.getByTestId('replica-lane');
+    await switchTo(page, '/lab');
+    await openLabExample(page, 'Play: Likes');
+    for (const line of [
+      'start ben',
+      'ben.addLike@w2 merge',
+      'ben.addLike@w2 return',
+      'gossip likes:storm from s2 to s1',
+    ])
+      await take(line);
+    await expect(lanes).toHaveText(['s1 owner 11', 's2 replica 11', 's3 replica 10']);
+    await page.getByRole('button', { name: 'Drop: s2 tells s3' }).click();
+    for (const line of ['wait', 'gossip likes:storm from s2 to s3']) await take(line);
+    await expect(lanes.last()).toHaveText('s3 replica 11');
   });
 });

@@ -2,6 +2,7 @@
 import { type Experiment, type PlayResult, scheduleLines } from '@stormglass/contract/lab';
 import { type Result, succeed } from '@stormglass/core';
 import { useEffect, useState } from 'react';
+import { whileBusy } from '../../../base/ui/busy.ts';
 import { labStore } from '../lab-store.ts';
 import { playLines, shownLines } from '../play-cache.ts';
 
@@ -40,7 +41,7 @@ export function usePlayed(): Result<Played> | undefined {
         return;
       isBusy = true;
       last = open.experiment;
-      setPlayed(await playedOf(last));
+      setPlayed(await whileBusy(playedOf(last)));
       isBusy = false;
       void catchUp();
     };

@@ -34,7 +34,7 @@ const toolsOf = (stopped: AbortSignal): RaceTools => ({
   },
 });
 
-function finding(experiment: Experiment, space: Backend | undefined) {
+export function startFinding(experiment: Experiment, space: Backend | undefined) {
   const stopped = new AbortController();
   const finder = new RaceFinder(toolsOf(stopped.signal));
   const start = { ...experiment, schedule: '', setup: undefined, view: {} };
@@ -47,7 +47,7 @@ function finding(experiment: Experiment, space: Backend | undefined) {
   return { store: finder.store, stop };
 }
 
-type Finding = ReturnType<typeof finding> & { readonly subject: string };
+type Finding = ReturnType<typeof startFinding> & { readonly subject: string };
 
 const latest = createStore<Finding | undefined>(() => undefined);
 const stopLatest = (): void => latest.getState()?.stop();
@@ -65,7 +65,7 @@ export function useRaces(experiment: Experiment) {
   const shown = useStore(latest);
   const restart = (): void => {
     stopLatest();
-    latest.setState({ ...finding(experiment, space), subject }, true);
+    latest.setState({ ...startFinding(experiment, space), subject }, true);
   };
   const open = useEffectEvent((wanted: string) => {
     const known = latest.getState();
