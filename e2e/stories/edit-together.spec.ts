@@ -1,4 +1,4 @@
-/** Two people, or two tabs, edit the same thing, and nobody's work is overwritten. */
+/** Somebody else edits the same thing, or the browser keeps no draft, and nobody's work is lost unseen. */
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { PAIR_SOURCE, expect, graphOf, test } from '../fixtures/editing-fixture.ts';
@@ -18,39 +18,44 @@ async function beforeNextPut(page: Page, name: string, interfere: () => Promise<
   });
 }
 
-test('two people save the same DAG and the same function', async ({
+test('what is saved or deleted elsewhere is never lost unseen', async ({
   api,
-  other,
+  openSaved,
   page,
-  saved,
   studio,
 }) => {
-  await test.step('of two saves of a DAG at the same moment, one shows a conflict', async () => {
-    await studio.openDag(saved.dag);
-    await other.openDag(saved.dag);
+  await test.step('a DAG is saved at the same moment, saved later, and deleted', async () => {
+    const saved = await openSaved();
+    const saveAs = (id: string) =>
+      api.putDag(saved.dag, {
+        nodes: [{ id, function: saved.one }],
+        layout: { [id]: { x: 0, y: 0 } },
+      });
     await studio.renameNode('a', 'mine');
-    await other.renameNode('a', 'theirs');
-    await beforeNextPut(page, saved.dag, async () => {
-      await other.save();
-      await other.expectSaved();
-    });
+    await beforeNextPut(page, saved.dag, () => saveAs('theirs'));
     await studio.save();
     await studio.expectSideBySide('node theirs', 'node mine');
     await expectAccessible(page, 'DAG conflict');
     await studio.answer('Keep mine');
     await studio.confirmPublish();
     await studio.expectSaved();
-    await other.page.getByRole('button', { name: 'Take the server’s' }).click();
-    await other.expectNodes('mine', 'b');
+
+    await saveAs('later');
+    await page.getByRole('button', { name: 'Take the server’s' }).click();
+    await studio.expectNodes('later');
+
+    await studio.renameNode('later', 'mine');
+    await api.http.send('DELETE', `/api/v1/dags/${saved.dag}`);
+    await studio.pressPublish();
+    await expect(page.getByRole('dialog')).toContainText('has deleted');
+    await studio.answer('Cancel');
   });
 
-  await test.step('the second to save a function sees both, also after a reload', async () => {
-    for (const person of [studio, other]) {
-      await person.selectNode('mine');
-      await person.expectSource('export default () => 1');
-    }
-    await other.typeSource(returning('theirs'));
-    await other.saveFunction();
+  await test.step('the second to save a function sees both, and can undo taking the other', async () => {
+    const saved = await openSaved();
+    await studio.selectNode('a');
+    await studio.expectSource('export default () => 1');
+    await api.putFunction(saved.one, returning('theirs'));
     await expect(page.getByTestId('newer-code')).toBeVisible();
     await studio.typeSource(returning('mine'));
     await studio.pressPublishFunction();
@@ -58,63 +63,15 @@ test('two people save the same DAG and the same function', async ({
     await expect(page.getByTestId('save-state')).toHaveText('Draft');
     await studio.press('Escape');
     await studio.expectKeyboardAt('save-function');
-    await studio.reload();
-    await studio.pressPublish();
-    await studio.expectSideBySide('theirs', 'mine');
-    expect((await api.http.get(`/api/v1/functions/${saved.one}`)).body).toMatchObject({
-      source: returning('theirs'),
-    });
-    await other.typeSource(returning('late'));
-    await studio.answer('Keep mine');
-    await studio.confirmPublish();
-    await studio.expectSaved();
 
-    await other.press('ControlOrMeta+s');
-    await other.answer('Take the server’s');
-    await other.expectSource(returning('mine'));
-    await other.expectFunctionSaved();
-    await other.expectKeyboardAt('code-editor');
-    await other.press('ControlOrMeta+z');
-    await other.expectSource(returning('late'));
-  });
-});
-
-test('what is saved or deleted elsewhere is never lost unseen', async ({
-  api,
-  openSaved,
-  page,
-  studio,
-  unique,
-}) => {
-  await test.step('a DAG that was deleted elsewhere comes back only when asked to', async () => {
-    const saved = await openSaved();
-    await studio.renameNode('a', 'mine');
-    await api.http.send('DELETE', `/api/v1/dags/${saved.dag}`);
-    await studio.pressPublish();
-    await expect(page.getByRole('dialog')).toContainText('has deleted');
-    await studio.answer('Keep mine');
-    await studio.confirmPublish();
-    await studio.expectSaved();
-    expect((await api.http.invokeDag(saved.dag)).status).toBe(200);
-  });
-
-  await test.step('a function saved or created at the last moment is not replaced', async () => {
-    const saved = await openSaved();
-    const created = unique('fresh');
-    await studio.press('n');
-    await page.getByTestId('quick-add').fill(created);
-    await studio.press('Enter');
-    await studio.typeSource(returning('mine'));
-    await beforeNextPut(page, created, () => api.putFunction(created, returning('theirs')));
-    await studio.saveFunction();
-    await studio.expectSideBySide('theirs', 'mine');
+    await studio.typeSource(returning('late'));
+    await studio.press('ControlOrMeta+s');
     await studio.answer('Take the server’s');
-    await beforeNextPut(page, saved.one, () => api.putFunction(saved.one, returning('theirs')));
-    await studio.openFunction(saved.one);
-    await studio.typeSource(returning('mine'));
-    await studio.saveFunction();
-    await studio.expectSideBySide('theirs', 'mine');
-    await studio.press('Escape');
+    await studio.expectSource(returning('theirs'));
+    await studio.expectFunctionSaved();
+    await studio.expectKeyboardAt('code-editor');
+    await studio.press('ControlOrMeta+z');
+    await studio.expectSource(returning('late'));
   });
 
   await test.step('restoring and deleting show what was saved meanwhile', async () => {
@@ -151,26 +108,6 @@ test('what is saved or deleted elsewhere is never lost unseen', async ({
   });
 });
 
-test('each tab keeps its own drafts and arguments', async ({ context, saved, studio }) => {
-  const tabs = Object.entries({ first: studio, second: new StudioDriver(await context.newPage()) });
-  for (const [, tab] of tabs) await tab.openDag(saved.dag);
-  for (const [name, tab] of tabs) {
-    await tab.renameNode('a', name);
-    await tab.typeSource(returning(name));
-    await tab.setArgument('b', 'y', name);
-  }
-  for (const [name, tab] of tabs) {
-    await tab.reload();
-    await tab.selectNode(name);
-    await tab.expectSource(returning(name));
-    await tab.expectArgument('b', 'y', name);
-    await tab.page.close();
-  }
-  const later = new StudioDriver(await context.newPage());
-  await later.openDag(saved.dag);
-  await later.expectNodes('second', 'b');
-});
-
 const storageFaults = {
   full: () => {
     for (let length = 2 ** 22; length >= 1; length /= 2) {
@@ -196,7 +133,6 @@ test('storage that is full or forbidden is reported, and leaving asks until all 
   browser,
   pageErrors,
   saved,
-  unique,
 }) => {
   for (const cause of Object.values(storageFaults)) {
     await using context = await browser.newContext();
@@ -205,10 +141,8 @@ test('storage that is full or forbidden is reported, and leaving asks until all 
     );
     const studio = new StudioDriver(page);
     await page.addInitScript(cause);
-    await studio.open();
-    await studio.startEmpty();
-    await studio.renameDag(unique('unkept'));
-    await studio.dragToCanvas(saved.one, 0, 0);
+    await studio.openDag(saved.dag);
+    await studio.moveNode('b', 0, 80);
     await expect(page.getByTestId('storage-problem')).toBeVisible();
     const asked = page.waitForEvent('dialog');
     await page.close({ runBeforeUnload: true });

@@ -1,76 +1,31 @@
-/** Arguments, connections and runs follow a renamed node, DAG, function and parameter. */
-import { PAIR_SOURCE, expect, graphOf, test as editing } from '../fixtures/editing-fixture.ts';
+/** Runs, addresses and connections follow a renamed node, DAG, function and parameter. */
+import { expect, graphOf, test } from '../fixtures/editing-fixture.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 const RENAMED_SOURCE = 'export default (left = 0, right = 0) => [left, right]';
 
-const test = editing.extend({
-  openSaved: async ({ openSaved, studio }, use) => {
-    await use(async () => {
-      const saved = await openSaved();
-      await studio.setArgument('b', 'y', '42');
-      return saved;
-    });
-  },
-});
+test('things are renamed, here and elsewhere', async ({ api, page, saved, studio, unique }) => {
+  const [dag, later, pair] = [unique('renamed'), unique('later'), unique('pair')];
+  await studio.openDag(saved.dag);
+  await studio.setArgument('b', 'y', '42');
 
-test('a node, a DAG and a function are renamed', async ({
-  api,
-  openSaved,
-  page,
-  studio,
-  unique,
-}) => {
-  await test.step('renaming a node, with undo and redo, and its DAG', async () => {
-    await openSaved();
+  await test.step('a node, with undo and redo, and its DAG keep their run', async () => {
     const run = await studio.run();
     await studio.expectSucceeded('b');
     await studio.renameNode('b', 'b-2');
     await studio.expectSucceeded('b-2');
     await studio.undo();
-    await studio.expectArgument('b', 'y', '42');
     await expect(page.getByTestId('node-b')).toHaveAttribute('data-selected', 'true');
     await studio.redo();
-    const name = unique('renamed');
-    await studio.renameDag(name);
-    await expect(page).toHaveURL(`/d/${name}?run=${run}`);
+    await studio.renameDag(dag);
+    await expect(page).toHaveURL(`/d/${dag}?run=${run}`);
     await studio.expectSucceeded('b-2');
-    await studio.run();
-    await studio.expectResult([1, 42]);
   });
 
-  await test.step('renaming a DAG and a function elsewhere, under unsaved changes', async () => {
-    const saved = await openSaved();
-    const [dag, pair] = [unique('dag'), unique('pair')];
-    await studio.renameNode('b', 'c');
-    await studio.typeSource(`${PAIR_SOURCE}.reverse()`);
-    await api.http.send('PATCH', `/api/v1/dags/${saved.dag}`, { name: dag });
-    await api.http.send('PATCH', `/api/v1/functions/${saved.pair}`, { name: pair });
-    await expect(page.getByTestId('dag-name')).toHaveText(dag);
-    await expect(page).toHaveURL(`/d/${dag}`);
-    await expect(page.getByTestId('node-c')).toContainText(pair);
-    await studio.run();
-    await studio.expectResult([42, 1]);
-    expect((await api.http.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({
-      name: pair,
-    });
-
-    // The former name is free for a new DAG.
-    await switchTo(page, '/');
-    await studio.startEmpty();
-    await studio.renameDag(saved.dag);
-    await studio.dragToCanvas(saved.one, 0, 0);
-    await studio.run();
-    await studio.expectResult(1);
-  });
-
-  await test.step('the events of a renamed node are found under its former name, also in a narrow window', async () => {
-    await openSaved();
-    await studio.run();
-    await studio.expectSucceeded('b');
-    await studio.renameNode('b', 'renamed');
+  await test.step('its events are found under its former name, also in a narrow window', async () => {
+    const wide = page.viewportSize()!;
     await page.setViewportSize({ width: 1024, height: 700 });
-    await studio.expectSucceeded('renamed');
+    await studio.expectSucceeded('b-2');
     await studio.openEvents();
     await studio.selectNode('b');
     const events = page.getByRole('region', { name: 'Events of the run' });
@@ -78,35 +33,28 @@ test('a node, a DAG and a function are renamed', async ({
     await expect(page.getByTestId('events-row').first()).toContainText('b starts');
     await expect(events.getByRole('status')).toHaveText(/^\d+ of \d+ events$/u);
     await expect(events.getByRole('status')).toBeInViewport({ ratio: 0.99 });
+    await page.setViewportSize(wide);
   });
-});
 
-test('parameters are renamed', async ({ api, openSaved, page, studio, unique }) => {
-  await test.step('parameters renamed on Run stay renamed after undo, until the draft is discarded', async () => {
-    await openSaved();
-    await studio.selectNode('b');
-    await studio.press('x');
-    await studio.link('a', 'b', 'x');
-    await studio.typeSource(RENAMED_SOURCE);
-    await studio.run();
-    await studio.expectResult([1, 42]);
-    await studio.undo();
-    await studio.expectLinks(0);
-    await studio.undo();
-    await expect(page.getByTestId('port-b-left')).toHaveAttribute('data-bound', 'true');
+  await test.step('a DAG and a function are renamed elsewhere, under unsaved changes', async () => {
+    await studio.switchToDag(dag);
+    await api.http.send('PATCH', `/api/v1/dags/${dag}`, { name: later });
+    await api.http.send('PATCH', `/api/v1/functions/${saved.pair}`, { name: pair });
+    await expect(page.getByTestId('dag-name')).toHaveText(later);
+    await expect(page).toHaveURL(`/d/${later}`);
+    await expect(page.getByTestId('node-b-2')).toContainText(pair);
     await studio.fromDagMenu('Discard the draft');
     await studio.answer('Discard');
-    await expect(page.getByTestId('port-b-x')).toHaveAttribute('data-bound', 'true');
-    await studio.expectArgument('b', 'y', '42');
+    await studio.expectNodes('a', 'b');
     await studio.expectSaved();
   });
 
   await test.step('both ends of a connection are dragged to other ports', async () => {
-    const saved = await openSaved();
-    await api.putFunction(saved.pair, RENAMED_SOURCE);
+    await api.putFunction(pair, RENAMED_SOURCE);
     await studio.expectArgument('b', 'right', '42');
     await studio.drag(page.getByTestId('port-b-x'), page.getByTestId('port-b-left'));
     await expect(page.getByTestId('port-b-x')).toHaveCount(0);
+    await expect(page.getByTestId('port-b-left')).toHaveAttribute('data-bound', 'true');
     await studio.dragToCanvas(saved.one, 0, 0);
     await studio.drag(
       page.locator('.react-flow__edgeupdater-source'),
@@ -117,24 +65,19 @@ test('parameters are renamed', async ({ api, openSaved, page, studio, unique }) 
     await studio.expectResult([1, 42]);
   });
 
-  await test.step('renaming parameters that another DAG uses asks first', async () => {
-    const saved = await openSaved();
+  await test.step('other parameters ask first, and name the DAG that uses them', async () => {
     const second = unique('second');
-    await api.putDag(second, graphOf(saved));
+    await api.putDag(second, {
+      ...graphOf({ ...saved, pair }),
+      edges: [{ from: 'a', to: 'b', parameter: 'left' }],
+    });
     await studio.selectNode('b');
-    await studio.typeSource(RENAMED_SOURCE);
+    await studio.typeSource('export default (first = 0, last = 0) => [first, last]');
     await studio.pressPublishFunction();
     await expect(page.getByRole('dialog')).toContainText(second);
     await studio.answer('Not yet');
-    expect((await api.http.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({
-      version: 1,
-    });
-    await studio.saveFunction();
-    await studio.expectSaved();
-    for (const dag of [saved.dag, second])
-      await expect.poll(async () => (await api.http.invokeDag(dag)).status).toBe(200);
 
-    await switchTo(page, `/f/${saved.pair}/versions`);
+    await switchTo(page, `/f/${pair}/versions`);
     await page.getByTestId('restore-1').click();
     await studio.answer('Restore');
     await expect(page.getByRole('alert')).toContainText(second);

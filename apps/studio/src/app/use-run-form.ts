@@ -22,7 +22,7 @@ import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
 
 const NO_ERRORS: FieldErrors = new Map();
 
-async function prepareDraft(backend: Backend) {
+export async function prepareDraft(backend: Backend) {
   const brought = await (await loadEditorDraft()).draftForRun(backend);
   if (brought === undefined) return undefined;
   const { name } = documentStore.getState();
