@@ -119,12 +119,8 @@ test('a class comes in from the wall, is managed, and is closed @bytes', async (
   await expect(gull.getByRole('main')).toContainText('No invitation is open now.');
 });
 
-test('a phone comes late, goes aside, and loses the network', async ({
-  eva,
-  newPhone,
-  ownServer,
-}) => {
-  const wifi = await startBadWifi(ownServer.port);
+test('a phone comes late, goes aside, and loses the network', async ({ eva, newPhone, room }) => {
+  const wifi = await startBadWifi(room.port);
   await leadTo(eva, 5);
   const phone = await joinClass(await newPhone(), eva, `http://classroom.test:${wifi.port}`);
   await expect(notice(phone)).toContainText('You are at step 5.');
@@ -448,9 +444,9 @@ async function buyTwice(eva: Page, phone: Page, port: number): Promise<void> {
 test('a phone without WebSockets follows, votes and buys, gets more time, and comes back at another address', async ({
   eva,
   newPhone,
-  ownServer,
+  room,
 }) => {
-  const wifi = await startBadWifi(ownServer.port);
+  const wifi = await startBadWifi(room.port);
   const origin = `http://classroom.test:${wifi.port}`;
   wifi.refuseWebSockets(true);
   await leadTo(eva, 1);
@@ -468,7 +464,7 @@ test('a phone without WebSockets follows, votes and buys, gets more time, and co
   await expect(button(eva, 'Invite')).toContainText('1 here');
   await callAs(eva, 'PATCH', `/questions/${id}`, { status: 'shown' });
   await test.step('the class buys, and loses an update until the shop is repaired', async () => {
-    await buyTwice(eva, phone, ownServer.port);
+    await buyTwice(eva, phone, room.port);
     await eva.keyboard.press('Escape');
   });
   await leadTo(eva, 1);
@@ -487,7 +483,7 @@ test('a phone without WebSockets follows, votes and buys, gets more time, and co
   await button(phone, me.name).click();
   await button(phone, 'My personal link').click();
   const link = await phone.getByText('/join#link-').innerText();
-  await phone.goto(`http://127.0.0.1:${ownServer.port}/join#${longer.code}`);
+  await phone.goto(`http://127.0.0.1:${room.port}/join#${longer.code}`);
   await button(phone, 'I have a personal link').click();
   await phone.getByLabel('Your personal link').fill(link);
   await button(phone, 'Come back').click();

@@ -8,9 +8,9 @@ import { expectWithinBudget } from '../fixtures/byte-budgets.ts';
 test('an old phone loads little, votes twice and hands in @bytes', async ({
   eva,
   newPhone,
-  ownServer,
+  room,
 }) => {
-  const wifi = await startBadWifi(ownServer.port);
+  const wifi = await startBadWifi(room.port);
   await eva.goto('/learn/a-causal-cut?step=4&present=1');
   const phone = await joinClass(
     await makeOldPhone(await newPhone()),
@@ -151,9 +151,9 @@ test('a solution that writes the expected total fails, and a remark is not green
 test('Esc releases the class, and the tab that led never pulls it back', async ({
   eva,
   newPhone,
-  ownServer,
+  room,
 }) => {
-  const wifi = await startBadWifi(ownServer.port);
+  const wifi = await startBadWifi(room.port);
   const { link } = await callAs<{ link: string }>(eva, 'POST', '/invitations', { role: 'present' });
   const phone = await joinClass(await newPhone(), eva);
   await eva.goto(`http://classroom.test:${wifi.port}/join`);

@@ -3,7 +3,7 @@
  */
 import { StreamSwitch } from '../drivers/stream-switch.ts';
 import { coldTest } from '../fixtures/cold-fixture.ts';
-import { expect } from '../fixtures/studio-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 import { PATIENT, wake } from '../drivers/wake-call.ts';
 
 coldTest(
@@ -53,77 +53,68 @@ coldTest(
   },
 );
 
-coldTest('the page catches up after its stream was cut', async ({ api, page, studio, unique }) => {
+test('the page catches up after its stream was cut', async ({ api, page, studio, unique }) => {
   const wire = await StreamSwitch.install(page);
-
-  await coldTest.step(
-    'with the stream cut nothing lights up; when it is back, everything is there',
-    async () => {
-      await studio.open();
-      await studio.openExample('weather');
-      await studio.expectConnection('live');
-      await wire.turnOff();
-      await studio.expectConnection('reconnecting');
-
-      // Somebody else runs what is on the screen.
-      const ran = await api.http.invokeDag('weather', { load: { city: 'seattle' } });
-      expect(ran.status).toBe(200);
-      await studio.expectConnection('reconnecting');
-      await studio.expectNoMarks();
-
-      wire.turnOn();
-      await studio.expectConnection('live');
-      await studio.expectSucceeded('load', 'parse', 'group', 'rain', 'warmth', 'rank');
-      await studio.expectEveryReadIs('load', 'miss');
-      expect(await studio.writes('rank')).toHaveLength(1);
-    },
-  );
-
-  await coldTest.step(
-    'the stream is cut in the middle of a run, and resumes where it was',
-    async () => {
-      const [slow, dag] = [unique('slow'), unique('interrupted')];
-      await api.putFunction(
-        slow,
-        `export default async (key, ms, before = 0, cloud) => {
+  const [slow, dag] = [unique('slow'), unique('interrupted')];
+  await api.putFunction(
+    slow,
+    `export default async (key, ms, before = 0, cloud) => {
       await cloud.get(key)
       await cloud.recv({ timeoutMs: ms })
       await cloud.put(key, ms)
       return before + ms
     }`,
-        PATIENT,
-      );
-      await api.putDag(dag, {
-        nodes: ['a', 'b'].map((id) => ({ id, function: slow })),
-        edges: [{ from: 'a', to: 'b', parameter: 'before' }],
-      });
-      await studio.switchToDag(dag);
-      // Node `a` waits until it is woken.
-      for (const [node, ms] of [
-        ['a', '200000'],
-        ['b', '400'],
-      ] as const) {
-        await studio.setArgument(node, 'key', `${dag}:${node}`);
-        await studio.setArgument(node, 'ms', ms);
-      }
-      const invocation = await studio.run();
-      await studio.expectStatus('a', 'running');
-      await wire.turnOff();
-      await studio.expectConnection('reconnecting');
-      await studio.expectProvenance(/^LAST KNOWN STATE$/u);
-      await wake(api, invocation);
-      const end = await api.awaitInvocation(invocation);
-      expect(end.status).toBe('succeeded');
-      await studio.expectStatus('a', 'running');
-
-      const before = wire.subscriptions.length;
-      wire.turnOn();
-      await studio.expectConnection('live');
-      await studio.expectSucceeded('a', 'b');
-      await studio.expectReads('a', { [`${dag}:a`]: 'miss' });
-      await studio.expectResult(200_400);
-      // The page resumed after its last event instead of replaying everything.
-      expect(wire.subscriptions[before]).toBeGreaterThan(0);
-    },
+    PATIENT,
   );
+  await api.putDag(dag, {
+    nodes: ['a', 'b'].map((id) => ({ id, function: slow })),
+    edges: [{ from: 'a', to: 'b', parameter: 'before' }],
+  });
+
+  await test.step('with the stream cut nothing lights up; when it is back, everything is there', async () => {
+    await studio.openDag(dag);
+    await wire.turnOff();
+    await studio.expectConnection('reconnecting');
+
+    // Somebody else runs what is on the screen.
+    await api.invokeDag(dag, { a: { key: unique('a'), ms: 1 }, b: { key: unique('b'), ms: 1 } });
+    await api.settled();
+    await studio.expectConnection('reconnecting');
+    await studio.expectNoMarks();
+
+    wire.turnOn();
+    await studio.expectConnection('live');
+    await studio.expectSucceeded('a', 'b');
+    await studio.expectEveryReadIs('a', 'miss');
+    expect(await studio.writes('b')).toHaveLength(1);
+  });
+
+  await test.step('the stream is cut in the middle of a run, and resumes where it was', async () => {
+    // Node `a` waits until it is woken.
+    for (const [node, ms] of [
+      ['a', '200000'],
+      ['b', '400'],
+    ] as const) {
+      await studio.setArgument(node, 'key', `${dag}:${node}`);
+      await studio.setArgument(node, 'ms', ms);
+    }
+    const invocation = await studio.run();
+    await studio.expectStatus('a', 'running');
+    await wire.turnOff();
+    await studio.expectConnection('reconnecting');
+    await studio.expectProvenance(/^LAST KNOWN STATE$/u);
+    await wake(api, invocation);
+    const end = await api.awaitInvocation(invocation);
+    expect(end.status).toBe('succeeded');
+    await studio.expectStatus('a', 'running');
+
+    const before = wire.subscriptions.length;
+    wire.turnOn();
+    await studio.expectConnection('live');
+    await studio.expectSucceeded('a', 'b');
+    await studio.expectReads('a', { [`${dag}:a`]: 'miss' });
+    await studio.expectResult(200_400);
+    // The page resumed after its last event instead of replaying everything.
+    expect(wire.subscriptions[before]).toBeGreaterThan(0);
+  });
 });

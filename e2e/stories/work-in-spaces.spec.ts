@@ -4,14 +4,21 @@
 import type { Page } from '@playwright/test';
 import type { Method } from '@stormglass/client';
 import { expectAccessible } from '../drivers/accessibility.ts';
-import type { ApiDriver } from '../drivers/api-driver.ts';
-import { coldTest, expect } from '../fixtures/cold-fixture.ts';
+import { RawHttp } from '../drivers/raw-http.ts';
+import { test as inRoom } from '../fixtures/room-fixture.ts';
+import { expect } from '../fixtures/studio-fixture.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
-const TOKEN = 'correct-horse-battery';
+interface Owner {
+  readonly url: string;
+  readonly token: string;
+}
 
-const test = coldTest.extend<{ readonly refused: string[] }>({
-  serverEnv: { STORMGLASS_TOKEN: TOKEN },
+const test = inRoom.extend<{ readonly refused: string[] }>({
+  viewport: { width: 1920, height: 1200 },
+  baseURL: async ({ room }, use) => {
+    await use(room.url);
+  },
   refused: async ({ page }, use) => {
     const refused: string[] = [];
     page.on('response', (response) => {
@@ -21,18 +28,23 @@ const test = coldTest.extend<{ readonly refused: string[] }>({
   },
 });
 
-async function asOwner(api: ApiDriver, method: Method, path: string, body: object) {
-  const response = await api.http.send<{ code: string }>(method, `/api/v1/${path}`, body, {
-    authorization: `Bearer ${TOKEN}`,
-  });
+async function asOwner(room: Owner, method: Method, path: string, body: object) {
+  const response = await new RawHttp(room.url).send<{ code: string }>(
+    method,
+    `/api/v1/${path}`,
+    body,
+    {
+      authorization: `Bearer ${room.token}`,
+    },
+  );
   expect(response.status).toBeLessThan(300);
   return response.body;
 }
 
 /** Saves the DAG `trip` with a key, and runs it once. */
-async function prepare(api: ApiDriver, space: string): Promise<void> {
+async function prepare(room: Owner, space: string): Promise<void> {
   const send = (method: Method, path: string, body: object) =>
-    asOwner(api, method, `spaces/${space}/${path}`, body);
+    asOwner(room, method, `spaces/${space}/${path}`, body);
   await send('PUT', 'keys/price', { value: 12 });
   await send('PUT', 'functions/quote', {
     source: "export default async (cloud, seats) => seats * (await cloud.get('price'));",
@@ -70,14 +82,14 @@ async function takeCopyWithData(page: Page, inspect?: () => Promise<void>): Prom
 
 test('a copy goes to the class, to a student, and is shared', async ({
   page,
-  api,
+  room,
   studio,
   refused,
 }) => {
-  await prepare(api, 'main');
-  const { code } = await asOwner(api, 'POST', 'invitations', { role: 'edit' });
+  await prepare(room, 'main');
+  const { code } = await asOwner(room, 'POST', 'invitations', { role: 'edit' });
   const becomeTern = await signIn(page, code, 'Tern');
-  await signIn(page, TOKEN, 'Eva');
+  await signIn(page, room.token, 'Eva');
   await studio.openDag('trip');
   await takeCopyWithData(page);
   await expect(page).toHaveURL('/s/class/d/trip');
@@ -113,7 +125,7 @@ test('a copy goes to the class, to a student, and is shared', async ({
 
   await becomeTern();
   await page.goto('/');
-  await expect(page.getByText('None yet.')).toBeVisible();
+  await expect(page.getByTestId('run-shop')).toBeVisible();
   await page.getByRole('button', { name: 'Space: Your space' }).click();
   await page.getByRole('link', { name: /Wren/u }).click();
   await page.getByTestId('dag-trip').click();
@@ -123,14 +135,14 @@ test('a copy goes to the class, to a student, and is shared', async ({
 });
 
 test('a follower reads the class space, and a student is told what cannot be copied or stored', async ({
-  api,
+  room,
   page,
   refused,
   studio,
 }) => {
   await test.step('a DAG without keys offers no data to copy', async () => {
-    await asOwner(api, 'POST', 'spaces/class/examples/composition/install', {});
-    await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'edit' })).code, 'Kim');
+    await asOwner(room, 'POST', 'spaces/class/examples/composition/install', {});
+    await signIn(page, (await asOwner(room, 'POST', 'invitations', { role: 'edit' })).code, 'Kim');
     await page.goto('/s/class/d/composition');
     await page.getByRole('button', { name: 'Take a copy' }).click();
     await expect(page.getByRole('dialog')).toContainText('There are no keys to copy.');
@@ -139,10 +151,10 @@ test('a follower reads the class space, and a student is told what cannot be cop
 
   await test.step('a follower reads the class space, and is offered no change', async () => {
     refused.length = 0;
-    await prepare(api, 'class');
+    await prepare(room, 'class');
     await signIn(
       page,
-      (await asOwner(api, 'POST', 'invitations', { role: 'follow' })).code,
+      (await asOwner(room, 'POST', 'invitations', { role: 'follow' })).code,
       'Gull',
     );
     const changes = page.getByRole('button', {
@@ -163,7 +175,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await open('DAGs', 'This space is read-only.');
     await open(/^trip/u, 'Read-only.');
     await studio.selectNode('bill');
-    await asOwner(api, 'PUT', 'spaces/class/functions/bill', {
+    await asOwner(room, 'PUT', 'spaces/class/functions/bill', {
       source: 'export default (sum) => sum + 2;',
     });
     await expect(page.getByLabel('Source of bill')).toContainText('sum + 2');
@@ -171,7 +183,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await open('1 run', '37');
     await open('Step', 'Copy link');
     await open('View', 'Read-only.');
-    await open('Open the run', 'Step through this run');
+    await open('Open the run', 'Step through');
     await open('Open in the Lab', 'Compare');
     expect(refused).toEqual([]);
     await page.goto('/s/main/d/trip');
@@ -183,8 +195,8 @@ test('a follower reads the class space, and a student is told what cannot be cop
   });
 
   await test.step('the studio says why data is not copied, and why a run did not fit', async () => {
-    await signIn(page, TOKEN, 'Eva');
-    await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'edit' })).code, 'Sam');
+    await signIn(page, room.token, 'Eva');
+    await signIn(page, (await asOwner(room, 'POST', 'invitations', { role: 'edit' })).code, 'Sam');
     await page.request.put('/api/v1/keys/price', { data: { value: 13 } });
     await page.goto('/s/class/d/trip');
     await page.getByRole('button', { name: 'Take a copy' }).click();
