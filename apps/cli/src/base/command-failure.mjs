@@ -19,6 +19,7 @@
  * @property {string} [invocation]
  * @property {{ field: string, message: string }[] | undefined} [errors]
  * @property {{ name?: string, stack?: string }} [error]
+ * @property {boolean | undefined} [hasCommitted]
  */
 
 /** @typedef {Pick<Problem, 'file' | 'line' | 'column'>} Place */

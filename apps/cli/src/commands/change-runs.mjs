@@ -85,6 +85,12 @@ async function retryOne(call, run) {
       `The run ${handledBy} of onFailure has undone its work.`,
       'already-handled',
     );
+  if (newest.error?.hasCommitted === true)
+    return passOver(
+      call,
+      'It has called cloud.commit(), so a retry would repeat what it has committed.',
+      'retry-does-not-fit',
+    );
   if (run.isDraft === true || run.isDryRun === true)
     return passOver(
       call,

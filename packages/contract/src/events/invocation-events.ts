@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { allLevels } from '@stormglass/core';
-import { ofNode, ofInvocation, segment } from './envelope.ts';
+import { line, ofNode, ofInvocation, segment } from './envelope.ts';
 import { openWait } from '../values/open-wait.ts';
 import { versionVector } from '../values/version-vector.ts';
 
@@ -49,6 +49,7 @@ export const invocationCommitted = z.object({
   writes: z.number(),
   /** How many starts, resumes and cancellations it has asked for. */
   starts: z.number(),
+  line,
 });
 
 /** The segment has committed its checkpoint. */

@@ -95,6 +95,8 @@ const schedulerFlush = z.object({
   isForResponse: z.boolean().optional(),
   /** `cloud.commit()`: the session is whole, and is validated. Only its success is answered. */
   isCommit: z.boolean().optional(),
+  /** For the event of that commit: the line of its call. */
+  line: z.number().optional(),
 });
 
 /**

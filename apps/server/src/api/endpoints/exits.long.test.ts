@@ -200,7 +200,13 @@ test('[LEAVE2] a failure drops only what follows the commit, and the run never r
   const { committed, dropped } = await server.get(`invocations/${first.invocation}/effects`);
   expect([committed, dropped]).toMatchObject([[{ key: 'kept' }], [{ key: 'dropped' }]]);
   expect(await server.eventsOf(first.invocation)).toContainEqual(
-    expect.objectContaining({ kind: 'invocation.committed', node: 'half', writes: 1, starts: 1 }),
+    expect.objectContaining({
+      kind: 'invocation.committed',
+      node: 'half',
+      writes: 1,
+      starts: 1,
+      line: 4,
+    }),
   );
 
   await server.invoke('dags/d', { dryRun: true });

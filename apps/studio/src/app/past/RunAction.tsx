@@ -153,6 +153,8 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
     dag === undefined && 'A function that was called alone has no retry. Again starts a new run.',
     deleted && 'Restore the DAG to retry this run.',
     handledBy !== undefined && 'Its onFailure has started to undo its work, so it has no retry.',
+    record.error?.hasCommitted === true &&
+      'It has called cloud.commit(), so it has no retry. Again starts a new run.',
   ].find(Boolean);
   return (
     <>

@@ -36,11 +36,14 @@ function listOf(group: object, runs: { invocation: string }[], answerOf: (path: 
 }
 
 test('a retry of many takes the chosen runs once, and none that might pay twice', async () => {
-  const runs = ['safe', 'risky', 'untraced', 'unread', 'handled', 'taken'].map((invocation) => ({
-    ...{ invocation, dag: 'd' },
-    ...(invocation === 'handled' && { handledBy: 'h' }),
-    ...(invocation === 'taken' && { retriedBy: 'r' }),
-  }));
+  const runs = ['safe', 'risky', 'untraced', 'unread', 'handled', 'half', 'taken'].map(
+    (invocation) => ({
+      ...{ invocation, dag: 'd' },
+      ...(invocation === 'handled' && { handledBy: 'h' }),
+      ...(invocation === 'half' && { error: { hasCommitted: true } }),
+      ...(invocation === 'taken' && { retriedBy: 'r' }),
+    }),
+  );
   const { list, sent, rows } = listOf(FAILED, runs, (path) => {
     if (path.includes('unread')) return { detail: 'The server cannot be reached.' };
     if (path.includes('untraced')) return effectsWith([], { requests: 'It is untraced.' });
@@ -64,13 +67,14 @@ test('a retry of many takes the chosen runs once, and none that might pay twice'
     'Nobody knows what it has sent. It is untraced.',
     'The server cannot be reached.',
     'Its failure handler has undone its work.',
+    'It has called cloud.commit().',
     'late',
     undefined,
   ]);
 
   runs.splice(0, 2);
   await list.load();
-  expect(rows().map(isOpen)).toEqual([false, false, true, true, true, false, true]);
+  expect(rows().map(isOpen)).toEqual([false, false, true, true, true, true, false, true]);
 });
 
 test('each wait gets the value of its own answer, and a late answer is not called given', async () => {

@@ -119,6 +119,7 @@ export function whyLeftOut(
   if (run.dag === undefined) return 'A function that was called alone has no retry.';
   if (run.deleted === true) return 'Its DAG has been deleted.';
   if (run.handledBy !== undefined) return 'Its failure handler has undone its work.';
+  if (run.error?.hasCommitted === true) return 'It has called cloud.commit().';
   return effects !== undefined && retryAsksFirst(effects) ? riskText(effects) : problem;
 }
 

@@ -372,12 +372,19 @@ function askOrThrow(
   slot: number,
   operation: 'invoke' | 'start' | 'resumeUrl' | 'commit',
   values: readonly string[],
+  line = 0,
 ): Promise<unknown> {
   const callSite = new ErrorConstructor();
-  return sendRequest(slot, operation, values, (tag, reply) => {
-    if (tag === 'threw') throw asThrown(callSite, reply[0] ?? '', reply[1] ?? '', reply[2]);
-    return readOne(tag, reply);
-  });
+  return sendRequest(
+    slot,
+    operation,
+    values,
+    (tag, reply) => {
+      if (tag === 'threw') throw asThrown(callSite, reply[0] ?? '', reply[1] ?? '', reply[2]);
+      return readOne(tag, reply);
+    },
+    line,
+  );
 }
 
 function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
@@ -552,8 +559,9 @@ export function makeCloud(
       return sendRequest(slot, 'flush', texts(), readNothing);
     },
     commit: (options?: unknown) => {
+      const line = takeLine(ownCommit);
       warnOfOptions(slot, 'cloud.commit', options);
-      return askOrThrow(slot, 'commit', texts());
+      return askOrThrow(slot, 'commit', texts(), line);
     },
     invoke: (name: unknown, values: unknown = {}, options?: unknown) => {
       warnOfOptions(slot, 'cloud.invoke', options);
@@ -588,7 +596,7 @@ export function makeCloud(
   // User code may replace the members, so each method knows itself by these.
   const { get: ownGet, siblings: ownSiblings, list: ownList, put: ownPut, send: ownSend } = cloud;
   const { update: ownUpdate, putIfAbsent: ownPutIfAbsent, merge: ownMerge } = cloud;
-  const { delete: ownDelete } = cloud;
+  const { delete: ownDelete, commit: ownCommit } = cloud;
   noteCloud(cloud);
   return cloud;
 }

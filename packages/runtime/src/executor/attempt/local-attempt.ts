@@ -108,11 +108,14 @@ export interface Streaming {
   readonly resultOf: (returned: EncodedValue | undefined) => EncodedValue | undefined;
 }
 
+/** Has the scheduler commit the session. `then` runs only on success, since a refusal ends the attempt. */
+export type SendCommit = (session: Session, then: () => void) => void;
+
 /** The `cloud.commit()` of one call. */
 export interface Committing {
   /** Whether one has succeeded, and the call has asked for no change since. */
   readonly isAllCommitted: boolean;
-  readonly commit: (reply: (reply: CloudReply) => void) => void;
+  readonly commit: (reply: (reply: CloudReply) => void, send: SendCommit) => void;
   /** Call before the call's session gets a request. */
   readonly onRequest: (request: CloudRequest) => void;
 }

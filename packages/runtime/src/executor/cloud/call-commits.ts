@@ -8,14 +8,13 @@ import {
   isValidating,
   type Key,
   recordValidated,
-  type Session,
   sessionAfterCommit,
   undroppable,
   type VectorClock,
   versionOf,
 } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
-import type { Call, Committing } from '../attempt/local-attempt.ts';
+import type { Call, Committing, SendCommit } from '../attempt/local-attempt.ts';
 
 type Reply = (reply: CloudReply) => void;
 
@@ -33,15 +32,12 @@ export const NOT_THE_SINK: CloudReply = {
 
 export class CallCommits implements Committing {
   readonly #call: Call;
-  /** Has the scheduler commit the session. `then` runs only on success, since a refusal ends the attempt. */
-  readonly #send: (session: Session, then: () => void) => void;
   #hasCommitted = false;
   /** By key, the version that an update has read before the latest commit. Its put may still follow. */
   readonly #updated = new Map<Key, VectorClock>();
 
-  constructor(call: Call, send: (session: Session, then: () => void) => void) {
+  constructor(call: Call) {
     this.#call = call;
-    this.#send = send;
   }
 
   get isAllCommitted(): boolean {
@@ -66,14 +62,14 @@ export class CallCommits implements Committing {
     this.#call.updates?.delete(request.key);
   }
 
-  commit(reply: Reply): void {
+  commit(reply: Reply, send: SendCommit): void {
     const call = this.#call;
     const { local, nesting, node } = call;
     if (nesting !== undefined || !local.outgoing(node).isSink || !local.hasOneSink)
       reply(NOT_THE_SINK);
     else if (local.start.isDryRun === true) reply({ status: 'done' });
     else {
-      const commit = (): void => this.#whenAnswered(() => this.#commitSession(reply));
+      const commit = (): void => this.#whenAnswered(() => this.#commitSession(reply, send));
       const afterCallees = (): void =>
         call.callings === undefined ? commit() : call.callings.whenIdle(commit);
       if (call.keyOrder === undefined) afterCallees();
@@ -92,11 +88,11 @@ export class CallCommits implements Committing {
     if (call.unanswered === 0) call.onAnswered();
   }
 
-  #commitSession(reply: Reply): void {
+  #commitSession(reply: Reply, send: SendCommit): void {
     const call = this.#call;
     const { local, session } = call;
     local.lockedKeys = new Set();
-    this.#send(undroppable(session), () => {
+    send(undroppable(session), () => {
       for (const key of isValidating(session) ? (call.updates?.keys() ?? []) : []) {
         const own = session.writes.get(key);
         const version = own === undefined ? session.validated?.get(key) : versionOf(own);

@@ -513,7 +513,7 @@ export class CloudApi {
         else call.keyOrder.flush(() => this.#flushes.flush(call, reply));
         return undefined;
       case 'commit':
-        this.#flushes.commit(call, reply);
+        this.#flushes.commit(call, reply, line);
         return undefined;
       case 'send':
         return this.#options.messenger.accept(call, request, reply, line);

@@ -5,7 +5,6 @@ import {
   type Failure,
   isValidating,
   recordFlush,
-  type Session,
   undroppable,
   writesToCommit,
 } from '@stormglass/core';
@@ -22,6 +21,7 @@ import { awaited, type Call } from '../attempt/local-attempt.ts';
 import { CallCommits } from './call-commits.ts';
 import { duringUpgrade } from './during-upgrade.ts';
 
+type Flush = MessageOf<'scheduler.flush'>;
 type Reply = (reply: CloudReply) => void;
 
 export const FLUSH_NOT_SERIALIZABLE: Failure = {
@@ -68,22 +68,22 @@ export class Flushes {
     });
   }
 
-  commit(call: Call, reply: Reply): void {
+  commit(call: Call, reply: Reply, line: number | undefined): void {
     if (this.#options.ports.isUpgrading?.() === true) {
       reply({ status: 'refused', failure: duringUpgrade('commit') });
       return;
     }
-    call.commits ??= new CallCommits(call, (session, then) => this.#commit(call, session, then));
-    call.commits.commit(reply);
+    call.commits ??= new CallCommits(call);
+    call.commits.commit(reply, (session, then) => this.#commit(call, { session, line }, then));
   }
 
   onFlushed({ flush, failure }: MessageOf<'executor.flushed'>): void {
     this.#requests.onReply(flush, failure);
   }
 
-  #commit(call: Call, session: Session, then: () => void): void {
+  #commit(call: Call, { session, line }: Pick<Flush, 'session' | 'line'>, then: () => void): void {
     const { invocation, attempt, trace } = call.local;
-    this.#send(call, { session, isCommit: true }, () => {
+    this.#send(call, { session, line, isCommit: true }, () => {
       const committed = [...writesToCommit(session)];
       this.#options.ports.transport.send(cacheAddress(call.worker), {
         type: 'cache.committed',
@@ -98,7 +98,7 @@ export class Flushes {
 
   #send(
     call: Call,
-    fields: Pick<MessageOf<'scheduler.flush'>, 'session' | 'isForResponse' | 'isCommit'>,
+    fields: Pick<Flush, 'session' | 'isForResponse' | 'isCommit' | 'line'>,
     then: (failure: Failure | undefined) => void,
   ): void {
     const { invocation, attempt } = call.local;

@@ -272,14 +272,19 @@ export class Gate {
   #onCommitted(invocation: Invocation, message: Flush): void {
     const { ports, commits, locks } = this.#options;
     const { id, request } = invocation;
-    const { attempt, node, session } = message;
+    const { attempt, node, session, line } = message;
     this.forget(invocation);
     locks.release(id);
     if (request.trace) {
       const counts = { writes: session.writes.size, starts: session.starts?.size ?? 0 };
       const { worker = '', executor } = scheduleOf(invocation.attempt).get(node) ?? {};
       const call = { space: request.space, invocation: id, attempt, node, worker, executor };
-      ports.events.emit({ kind: 'invocation.committed', ...call, ...counts });
+      ports.events.emit({
+        kind: 'invocation.committed',
+        ...call,
+        ...counts,
+        ...(line && { line }),
+      });
     }
     commits.replyToFlush(message, undefined);
   }

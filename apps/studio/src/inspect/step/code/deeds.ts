@@ -40,6 +40,7 @@ const DEEDS = new Set([
   'keys.listed',
   'message.sent',
   'fetch.finished',
+  'invocation.committed',
   'function.finished',
 ]);
 
@@ -63,6 +64,8 @@ export function deedOf({ record }: Moment, isPast = false): string | undefined {
       return say(['sends', 'sent'], 'a message');
     case 'fetch.finished':
       return `${record.method} ${record.status ?? record.error}`;
+    case 'invocation.committed':
+      return say(['commits', 'committed'], countText(record.writes, 'write'));
     case 'function.finished':
       return record.status === 'succeeded'
         ? say(['returns', 'returned'], brief(record.result))
