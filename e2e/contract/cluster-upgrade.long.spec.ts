@@ -114,14 +114,23 @@ test('machines of the last release are replaced one by one, and refused once the
   const limited = { source: COUNT, limits: [{ concurrent: 1 }] };
   const saved = await cluster.api().http.send('PUT', '/api/v1/functions/limited', limited);
   expect(saved.status).toBe(201);
+  await cluster.api().putFunction('commits', 'export default (cloud) => cloud.commit()');
+  const commitAt = async (machine: typeof first) => {
+    const { http } = cluster.api(cluster.machines.indexOf(machine));
+    return (await http.send('POST', '/api/v1/functions/commits/invocations', {})).body;
+  };
   await replace(first, {});
   await expect.poll(upgrade).toHaveProperty('endsAt');
+  expect(await commitAt(first)).toMatchObject({
+    detail: expect.stringContaining('upgrade has ended'),
+  });
   await load.finish();
 
   await test.step('a start of all machines ends the upgrade', async () => {
     await Promise.all(cluster.machines.map((machine) => machine.stop()));
     await first.start();
     expect(await upgrade()).toBeUndefined();
+    expect(await commitAt(first)).not.toHaveProperty('detail');
     await orders.finish(cluster.api(cluster.machines.indexOf(first)));
     await first.stop();
     await expect(first.start(release)).rejects.toThrow('exit code 1');
