@@ -1166,7 +1166,7 @@ test('effects count a request once over a restart, and say unknown where the tra
   ]);
 });
 
-test('effects do not claim to know all after the server has ended during a request', async () => {
+test('effects count a request that the server’s end has interrupted, and do not claim to know all', async () => {
   const { cluster, server, order, resume, bank, mock } = await startCheckout();
   bank.status = 0;
   const id = await order({ key: 'key' });
@@ -1177,7 +1177,7 @@ test('effects do not claim to know all after the server has ended during a reque
   const { send, endOf } = await start(cluster);
   expect(await endOf(id)).toMatchObject({ status: 'succeeded' });
   const { requests, unknown } = await send('GET', `invocations/${id}/effects`);
-  expect([mock.received.length, requests[0].count]).toEqual([2, 1]);
+  expect([mock.received.length, requests[0].count]).toEqual([2, 2]);
   expect(unknown).toHaveProperty('requests');
 });
 
