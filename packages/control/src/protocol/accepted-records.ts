@@ -137,8 +137,8 @@ export const acceptedInvocation = z.object({
     .optional(),
   waiting: waitingState.optional(),
   /**
-   * Of the segments that have ended: the time until a scheduler got the first, and, from the first checkpoint
-   * on, the time of all from their queue to their end.
+   * The times of the segments that have ended. `queuedMs` lasted until a scheduler got the first.
+   * `workedMs` sums all from their queue to their end, and begins with the first checkpoint.
    */
   times: z.object({ queuedMs: z.number().optional(), workedMs: z.number().optional() }).optional(),
   answer: storedAnswer.optional(),

@@ -42,7 +42,7 @@ export interface RunRecord {
   readonly startedAtMs: number;
   /** 0 until the run ends. */
   readonly durationUs: number;
-  /** Of an accepted run: the time until a scheduler got it. */
+  /** The time until a scheduler got an accepted run. */
   readonly queuedMs?: number | undefined;
   /** The part of the duration in which the run was suspended. */
   readonly waitedMs?: number | undefined;

@@ -32,7 +32,7 @@ export interface WithFailedRuns {
   readonly failedRuns?: readonly string[] | undefined;
 }
 
-/** Of one row or window. The newest are named. */
+/** The most failed runs that one row or window names. They are the newest. */
 const NAMED_RUNS_MAX = 5_000;
 
 /** @param parts oldest first */

@@ -23,20 +23,17 @@ const secondsChoices = SECONDS_CHOICES.map((seconds) => ({
   label: seconds < 60 ? countText(seconds, 'second') : countText(seconds / 60, 'minute'),
 }));
 
-export function PlanSelects(props: PlanProps & { readonly isLabelHidden?: boolean }) {
-  const { plan, onChange, isLabelHidden } = props;
+export function PlanSelects({ plan, onChange }: PlanProps) {
   return (
     <>
       <Select
         label="Callers"
-        isLabelHidden={isLabelHidden}
         choices={callerChoices}
         value={String(plan.callers)}
         onChange={(callers) => onChange({ callers: Number(callers) })}
       />
       <Select
         label="For"
-        isLabelHidden={isLabelHidden}
         choices={secondsChoices}
         value={String(plan.seconds)}
         onChange={(seconds) => onChange({ seconds: Number(seconds) })}

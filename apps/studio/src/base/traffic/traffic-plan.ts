@@ -43,7 +43,7 @@ export const argumentsOfCall = (plan: Inputs, n: number): DagInvocationBody['arg
   readCall(plan, n).arguments;
 
 /** The number of saved inputs, or of lines in the longest field. */
-export const inputCount = ({ fields, inputs, saved, takesSaved }: Inputs): number =>
+const inputCount = ({ fields, inputs, saved, takesSaved }: Inputs): number =>
   takesSaved ? saved.size : Math.max(0, ...fields.map(({ id }) => linesOf(inputs.get(id)).length));
 
 /** The fields that are required and empty, or that have a line which cannot be sent. */

@@ -73,9 +73,10 @@ export function TrafficPicture(props: TrafficPictureProps) {
     const p95Ms = wait === undefined ? counted.get(id)?.p95Ms : undefined;
     return p95Ms === undefined ? undefined : 1_000 * p95Ms;
   });
+  const isSettled = traffic?.settled !== undefined && traffic.settled === traffic.failed;
   const isFailing = ({ id }: DagNode) => {
     const { errors = 0, lostUpdates } = counted.get(id) ?? {};
-    return errors > 0 || lostUpdates !== undefined;
+    return (errors > 0 && !isSettled) || lostUpdates !== undefined;
   };
   const nodeLook = (node: DagNode): NodeLook => {
     const { id } = node;
@@ -104,7 +105,9 @@ export function TrafficPicture(props: TrafficPictureProps) {
               title="Runs that are suspended here now"
             />
           )}
-          {called?.errors && <FigureLink figure={called.errors} part="errors" />}
+          {called?.errors && (
+            <FigureLink figure={called.errors} part={isSettled ? 'settled' : 'errors'} />
+          )}
           {called?.lost && (
             <FigureLink figure={called.lost} part="lost" title={called.lost.title} />
           )}

@@ -87,6 +87,12 @@ test('no update is said to be lost only if there were updates and every run was 
   for (const doubt of doubts) expect(noneLostText(trafficWith({ keys, ...doubt }))).toBeUndefined();
 });
 
+test('failures that are all retried or dismissed raise no alarm', () => {
+  const headline = (settled: number) => headlineOf(trafficWith({ failed: 21, settled }));
+  expect(headline(20)).toMatchObject({ tone: 'danger', note: expect.stringContaining('20 of') });
+  expect(headline(21)).toMatchObject({ tone: 'calm', note: expect.stringContaining('all of') });
+});
+
 test('the settled runs after the newest loss are counted, and a newer loss starts the count again', () => {
   const lostBy = (run: string) => [key('stock', { lostUpdates: 3, lostUpdateRun: run })];
   const loss = newestLossOf(trafficWith({ keys: lostBy('i7') }), 'stock', undefined);

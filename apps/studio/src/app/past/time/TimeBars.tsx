@@ -11,7 +11,7 @@ import styles from './TimeBars.module.css';
 
 /** With more rows than this, only the failed and the slowest call are open at first. */
 const OPEN_ROWS_MAX = 12;
-/** Of more items, rounds or requests, only the failed and the slowest are listed. */
+/** The most items, rounds or requests that a row lists. The failed and the slowest come first. */
 const CHILDREN_MAX = 24;
 
 const countOf = (rows: readonly TimeRow[]): number =>

@@ -23,7 +23,7 @@ export interface TimeRow {
   readonly id: string;
   readonly kind: 'queue' | 'call' | 'try' | 'request' | 'wait' | 'commit';
   readonly label: string;
-  /** Of a call: without the time in which the run was suspended. */
+  /** A call's duration leaves out the time in which the run was suspended. */
   readonly durationUs: number;
   readonly hasFailed: boolean;
   readonly bars: readonly Bar[];
