@@ -167,7 +167,7 @@ test('a phone follows from a lesson through a run of three versions ago', async 
     { arguments: { increment: { x: 4 } } },
   );
   await eva.goto(`/d/composition/r/${invocation}?t=0`);
-  await expect(button(eva, 'Show the code')).toBeVisible();
+  await expect(eva.getByTestId('step-code')).toBeVisible();
   await eva.keyboard.press('Shift+P');
   await expect(eva.getByText('The class cannot follow this run.')).toBeVisible();
   await expect(phone).toHaveURL(/learn/u);

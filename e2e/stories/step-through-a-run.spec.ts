@@ -130,6 +130,8 @@ coldTest('a lost write is explained, also in a small window', async ({ page, stu
     await openReason(page);
     await page.getByRole('button', { name: 'Compare the two writes' }).click();
     await expect(panel(page)).toContainText('Neither knows the other');
+    await openLanes(page);
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /^step \d+ of /u);
   });
 });
 
@@ -216,7 +218,6 @@ test('Step shows a failed run, and says why others have no steps', async ({
     await expect(sentence(page)).toHaveText(`${name} fails: <b>sold out</b>`);
     await expect(arrowLine(page)).toContainText(/throw new Error.*fails$/u);
     await expect(page.getByTestId('picture')).toContainText('This run touched no key.');
-    await openLanes(page);
     await studio.press('Home', '.', '.');
     await expectAfter(page, 'Space', /^The run fails after/u);
 
@@ -225,11 +226,7 @@ test('Step shows a failed run, and says why others have no steps', async ({
     await page.reload();
     await expect(sentence(page)).toHaveCSS('font-size', '32px');
     await expect(page.getByRole('banner')).toBeHidden();
-    await studio.press('Space');
-    await expect(page.getByRole('slider')).toHaveAttribute(
-      'aria-valuetext',
-      /^step 2 of .* starts on/u,
-    );
+    await expectAfter(page, 'Space', /starts on/u);
     await studio.press('Escape');
     await expect(page.getByRole('banner')).toBeVisible();
   });

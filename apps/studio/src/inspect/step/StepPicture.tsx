@@ -8,6 +8,7 @@ import { withPrimes } from '../../base/clock-glyph/Version.tsx';
 import type { CacheCard } from '../../base/picture/floors.ts';
 import { Picture, TopFloor } from '../../base/picture/Picture.tsx';
 import { vectorsInRun, versionInRun } from '../../base/run/marks/access-versions.ts';
+import { Mark } from '../../base/run/marks/Mark.tsx';
 import { capital, namesText } from '../../base/text/phrases.ts';
 import { shortValue } from '../../base/text/short-value.ts';
 import { useBox } from '../../base/ui/use-box.ts';
@@ -50,7 +51,7 @@ function Value({ preview, rival }: Pick<Held, 'preview'> & { readonly rival: str
   return (
     <b
       className={styles['value']}
-      title={preview}
+      title={text === preview ? text : `${text}\n${preview}`}
       data-long={text.length > FIGURE_LENGTH_MAX || undefined}
     >
       {text}
@@ -122,23 +123,36 @@ export function StepPicture({ timeline, floors, worker, isLow, children }: StepP
     // The heading takes the words of a write that has no room for them beside its value.
     const isLong = (lead?.preview?.length ?? 0) > FIGURE_LENGTH_MAX;
     const isCrowded = vectors.columns.length > 2 || workers.length > 2 || isLong;
-    const whose = isLong || (lead?.name.length ?? 0) > 1 ? '' : `${lead?.name} wrote`;
-    const words =
-      lead?.mark && isCrowded && (whose ? lead.label.replace(/^.*, /u, '') : lead.label);
+    const words = lead?.mark && isCrowded && lead.label;
+    // Beside a verdict that has both versions, the card has little room.
+    const isAside = contrast !== undefined && !isFlanked;
     return {
       worker: name,
       isCurrent: name === worker,
-      summary: lead === undefined ? 'no copy seen' : isLow ? shownOf(lead, 'small').vector : words,
+      summary:
+        lead === undefined
+          ? 'no copy seen'
+          : isLow
+            ? shownOf(lead, 'small').vector
+            : words && (
+                <>
+                  {lead.mark && <Mark kind={lead.mark} size={13} />} {words}
+                </>
+              ),
       held: rows.map((held, at) => ({
         key,
         label:
           at === 0 && words
-            ? whose
+            ? ''
             : isCrowded
               ? held.label.replace('the copy that ', '')
               : held.label,
-        mark: held.mark,
-        ...shownOf(held, at === 0 ? size : vectors.columns.length > 3 ? 'small' : undefined),
+        mark: at === 0 && words ? undefined : held.mark,
+        ...shownOf(
+          held,
+          at === 0 && !isAside ? size : vectors.columns.length > 3 ? 'small' : undefined,
+        ),
+        ...(isAside && isLong && { value: undefined }),
       })),
     };
   };
@@ -172,7 +186,7 @@ export function StepPicture({ timeline, floors, worker, isLow, children }: StepP
                       <dt className="ellipsis" title={held.name}>
                         {held.name}
                       </dt>
-                      <dd>{shownOf(held).value}</dd>
+                      <dd className="ellipsis">{shownOf(held).value}</dd>
                       <dd>{shownOf(held).vector}</dd>
                     </div>
                   ))}

@@ -125,12 +125,7 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
       head={now.moment}
       isCurrent={side === now.side}
       letter={<RunLetter letter={side.letter} />}
-      run={
-        <>
-          {' '}
-          <span>· {link}</span>
-        </>
-      }
+      run={<> · {link}</>}
     >
       <Outline dag={graph} node={call.node} />
       {side.letter === 'A' && (

@@ -31,7 +31,7 @@ import styles from './Keys.module.css';
 /** How many versions are loaded automatically in search of the chosen one. */
 const SEARCHED_VERSIONS_MAX = 1_000;
 
-const LISTED_AT_FIRST = 6;
+const LISTED_AT_FIRST = 5;
 
 const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stale);
 
@@ -103,55 +103,55 @@ function KeyPage({ name }: { readonly name: Key }) {
         {now !== undefined && <KeyActions name={name} detail={now.detail} />}
       </KeyNow>
       <div className={styles['columns']}>
-        <section className={styles['box']} aria-label="Versions">
-          <div className={page['line']}>
-            <h3 className={page['heading']}>
-              {paging.hasMore && 'The newest '}
-              {newest === undefined ? 'Versions' : countText(rows.length, 'version')}
-            </h3>
-            <NewerButton {...newer} noun="version" />
-            <span className={page['grow']} />
-            <label className={styles['toggle']}>
-              <input
-                type="checkbox"
-                checked={isStaleOnly}
-                onChange={() => changeQuery({ stale: isStaleOnly ? undefined : 1 })}
-              />
-              Only stale reads ({rows.flatMap(staleReadsOf).length})
-            </label>
-          </div>
-          {lacksChosen && !isSearching && !paging.isLoading && (
-            <Notice tone="info">
-              The version you came for is not among these: it is older, newer, or never reached the
-              store in that form.{' '}
-              <Link href={runsAddress({ read: `${name}@${chosen}` })}>Runs that got it</Link>
-            </Notice>
-          )}
-          {groups.length > 0 && (
-            <KeyVersions
-              name={name}
-              groups={groups.slice(0, isFolded ? listedCount : undefined)}
-              chosen={opened}
-            />
-          )}
-          {isFolded && !isSearching ? (
-            <div>
-              <Button onPress={() => setUnfolded(true)}>Older versions</Button>
-            </div>
-          ) : (
-            <ListEnd
-              paging={paging}
-              more="Older versions"
-              isEmpty={shown.length === 0}
-              isSearching={isSearching}
-            >
-              {rows.length > 0
-                ? 'None of the listed reads was stale.'
-                : 'The history has no write or read of this key.'}
-            </ListEnd>
-          )}
-        </section>
         <div className={page['stack']}>
+          <section className={styles['box']} aria-label="Versions">
+            <div className={page['line']}>
+              <h3 className={page['heading']}>
+                {paging.hasMore && 'The newest '}
+                {newest === undefined ? 'Versions' : countText(rows.length, 'version')}
+              </h3>
+              <NewerButton {...newer} noun="version" />
+              <span className={page['grow']} />
+              <label className={styles['toggle']}>
+                <input
+                  type="checkbox"
+                  checked={isStaleOnly}
+                  onChange={() => changeQuery({ stale: isStaleOnly ? undefined : 1 })}
+                />
+                Only stale reads ({rows.flatMap(staleReadsOf).length})
+              </label>
+            </div>
+            {lacksChosen && !isSearching && !paging.isLoading && (
+              <Notice tone="info">
+                The version you came for is not among these: it is older, newer, or never reached
+                the store in that form.{' '}
+                <Link href={runsAddress({ read: `${name}@${chosen}` })}>Runs that got it</Link>
+              </Notice>
+            )}
+            {groups.length > 0 && (
+              <KeyVersions
+                name={name}
+                groups={groups.slice(0, isFolded ? listedCount : undefined)}
+                chosen={opened}
+              />
+            )}
+            {isFolded && !isSearching ? (
+              <div>
+                <Button onPress={() => setUnfolded(true)}>Older versions</Button>
+              </div>
+            ) : (
+              <ListEnd
+                paging={paging}
+                more="Older versions"
+                isEmpty={shown.length === 0}
+                isSearching={isSearching}
+              >
+                {rows.length > 0
+                  ? 'None of the listed reads was stale.'
+                  : 'The history has no write or read of this key.'}
+              </ListEnd>
+            )}
+          </section>
           {opened !== undefined && (
             <VersionCard
               key={identityOf(opened)}
@@ -163,6 +163,8 @@ function KeyPage({ name }: { readonly name: Key }) {
               isStaleOnly={isStaleOnly}
             />
           )}
+        </div>
+        <div className={page['stack']}>
           {now?.detail?.shares !== undefined && (
             <section className={styles['box']} aria-label="Its shares">
               <h3 className={page['heading']}>Its shares</h3>

@@ -138,9 +138,9 @@ export function CodePane({ call, ran, head, isCurrent, letter, run, children }: 
         <h3 className="ellipsis" title={name && `${node}: ${name}, as it ran`}>
           {node}
         </h3>
-        <p>
+        <p className="ellipsis" title={[name, worker && `on ${worker}`].join(' ')}>
           {run === undefined && name !== undefined && `${name} `}
-          {worker !== undefined && `on\u00A0${worker}`}
+          {worker !== undefined && `on ${worker}`}
           {run}
         </p>
         <span className={styles['state']} data-status={status}>
