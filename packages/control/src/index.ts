@@ -50,7 +50,6 @@ export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { SharedLog } from './log/shared-log.ts';
 export { Calls } from './ports/calls.ts';
-export type { ValueCipher } from './ports/cipher.ts';
 export { type ControlCluster, type Disk, NO_DISK } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
@@ -72,7 +71,6 @@ export {
   keepIfLater,
   type LatestRuns,
   type RunPage,
-  type RunQueries,
   type TraceText,
 } from './ports/run-history.ts';
 export type { ScalingClock } from './ports/scaling-clock.ts';
@@ -124,7 +122,6 @@ export {
 } from './protocol/shared-log-topics.ts';
 export type { Topic } from './protocol/topic.ts';
 export type { BoundRequest } from './runs/bound-request.ts';
-export { localSchedulers } from './runs/assigner.ts';
 export type { Submission } from './runs/calls.ts';
 export { Dispatch } from './runs/dispatch.ts';
 export {

@@ -507,9 +507,6 @@ importers:
         specifier: 'catalog:'
         version: 4.6.7
     devDependencies:
-      '@stormglass/simulator':
-        specifier: workspace:*
-        version: link:../../packages/simulator
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2

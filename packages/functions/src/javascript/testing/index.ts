@@ -9,4 +9,4 @@ export { type GivenSecrets, type Secret, secretsOf, writeOf } from './given.ts';
 export { unguarded } from './guard-cryptography.ts';
 export type { Callee } from './memory-call.ts';
 export { testCloud } from './test-cloud.ts';
-export { createTestHost, type TestTime } from './test-host.ts';
+export { createTestHost } from './test-host.ts';
