@@ -119,6 +119,7 @@ catalog:
   idb-keyval: 6.3.0
   uqr: 0.1.3
   jsqr: 1.4.0
+  '@pdf-lib/upng': 1.0.1
   markdown-it: 15.0.3
   minisearch: 7.2.0
   stemmer: 2.0.1

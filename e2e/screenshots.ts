@@ -1,5 +1,5 @@
 /**
- * Takes the manual's pictures anew: `node e2e/screenshots.ts [live] [readme] [tutorial]`, after the studio is
+ * Takes the manual's pictures anew: `node e2e/screenshots.ts [readme] [tutorial]`, after the studio is
  * built. Each set has a server of its own over an empty folder, and every picture is of something that
  * really ran on it.
  */
@@ -146,19 +146,6 @@ async function fillCharts(page: Page): Promise<void> {
   await sent.getByText(/^2\d of/u).waitFor({ timeout: 60_000 });
 }
 
-async function takeLive(browser: Browser, baseURL: string): Promise<void> {
-  const page = await browser.newPage({ viewport: SIZE, baseURL });
-  await page.goto('/');
-  await page.getByTestId('example-shop').click();
-  await page.getByTestId('start-traffic').click();
-  await fillCharts(page);
-  for (const colorScheme of schemes) {
-    await page.emulateMedia({ colorScheme });
-    await take(page, `live-${colorScheme}`);
-  }
-  await page.close();
-}
-
 async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
   const page = await browser.newPage({ viewport: TUTORIAL_SIZE, reducedMotion: 'reduce', baseURL });
   await playTutorial(new StudioDriver(page), async (name) => {
@@ -169,7 +156,6 @@ async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
 }
 
 const sets = new Map([
-  ['live', takeLive],
   ['readme', takeReadme],
   ['tutorial', takeTutorial],
 ]);

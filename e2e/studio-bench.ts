@@ -1,5 +1,5 @@
 /**
- * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|drag|lab]`, after the studio is built.
+ * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|drag|live|lab]`, after the studio is built.
  * The page's CPU time depends less on the machine's load than the frame rate does.
  */
 import type { Locator, Page } from '@playwright/test';
@@ -14,6 +14,7 @@ const RUNS_PER_SECOND = 20;
 /** The time that a person takes before the next press. */
 const THINK_MS = 700;
 const CHOICES = 12;
+const CALLERS = 32;
 
 /** Counts frames. In each it presses `key`, or moves the mouse on a circle around a point. */
 async function measure(
@@ -45,7 +46,7 @@ async function measure(
   const { metrics } = await session.send('Performance.getMetrics');
   await session.detach();
   const perFrameMs = (name: string) =>
-    ((metrics.find((metric) => metric.name === name)!.value * 1_000) / framesMs.length).toFixed(1);
+    ((metrics.find((metric) => metric.name === name)!.value * 1_000) / framesMs.length).toFixed(2);
   const figures = [
     `${Math.round((framesMs.length * 1_000) / MEASURED_MS)} frames/s`,
     `p95 ${framesMs[Math.floor(framesMs.length * 0.95)]?.toFixed(0)} ms`,
@@ -113,28 +114,69 @@ async function followALargeDag(page: Page, api: ApiDriver): Promise<void> {
   await measure(page, `a step back among ${NODES} nodes`, 'ArrowLeft');
 }
 
-async function dragAmongSixtyNodes(page: Page, api: ApiDriver): Promise<void> {
+async function dragAmong(count: number, page: Page, api: ApiDriver): Promise<void> {
   await api.putFunction('sum', 'export default (a = 1, b = 1) => a + b');
-  const nodes = Array.from({ length: 60 }, (_, at) => ({ id: `n${at}`, function: 'sum' }));
-  const edges = nodes.slice(6).flatMap(({ id }, at) => [
+  const nodes = Array.from({ length: count }, (_, at) => ({ id: `n${at}`, function: 'sum' }));
+  const rows = count < 12 ? 2 : 6;
+  const edges = nodes.slice(rows).flatMap(({ id }, at) => [
     { from: `n${at}`, to: id, parameter: 'a' },
-    { from: `n${at - (at % 6) + ((at + 1) % 6)}`, to: id, parameter: 'b' },
+    { from: `n${at - (at % rows) + ((at + 1) % rows)}`, to: id, parameter: 'b' },
   ]);
-  await api.putDag('layers', { nodes, edges });
-  await api.invokeDag('layers');
-  await page.goto('/d/layers');
-  await page.getByTestId('node-n59-status').waitFor();
+  await api.putDag(`layers${count}`, { nodes, edges });
+  await api.invokeDag(`layers${count}`);
+  await page.goto(`/d/layers${count}`);
+  await page.getByTestId(`node-n${count - 1}-status`).waitFor();
   for (const view of ['all in view', 'at 100 %']) {
-    const { x, y } = (await page.getByTestId('node-n27').boundingBox())!;
-    const grip = { x: x + 20, y: y + 6 };
+    const { x, y, width } = (await page
+      .getByTestId(`node-n${Math.floor(count / 2)}`)
+      .boundingBox())!;
+    const grip = { x: x + width / 2, y: y + width / 20 };
     await page.mouse.move(grip.x, grip.y);
     await page.mouse.down();
-    await measure(page, `dragging one of 60 nodes, ${view}, warming up`, grip);
-    await measure(page, `dragging one of 60 nodes, ${view}`, grip);
+    await measure(page, `dragging one of ${count} nodes, ${view}, warming up`, grip);
+    await measure(page, `dragging one of ${count} nodes, ${view}`, grip);
     await page.mouse.up();
     await page.keyboard.press('2');
     await page.waitForTimeout(THINK_MS);
   }
+}
+
+/** Callers that never pause, in turns without and with a page that watches them. */
+async function watchThePeak(page: Page, api: ApiDriver): Promise<void> {
+  await api.putFunction(
+    'read',
+    `export default (x = 0, cloud) => cloud.get('k' + Math.floor(50 * Math.random()))`,
+  );
+  await api.putFunction(
+    'write',
+    `export default async (x, cloud) => { await cloud.get('stock'); if (Math.random() < 0.2) await cloud.put('stock', x) }`,
+  );
+  await api.putDag('peak', {
+    nodes: ['read', 'write'].map((id) => ({ id, function: id })),
+    edges: [{ from: 'read', to: 'write', parameter: 'x' }],
+  });
+  const load = { answered: 0, isOn: true };
+  const callers = Array.from({ length: CALLERS }, async () => {
+    while (load.isOn) if ((await api.http.invokeDag('peak')).status === 200) load.answered += 1;
+  });
+  for (const address of [
+    'about:blank',
+    'about:blank',
+    '/d/peak/live',
+    'about:blank',
+    '/d/peak/live',
+  ]) {
+    await page.goto(address);
+    if (address !== 'about:blank')
+      await page.locator('[data-mark]').first().waitFor({ state: 'attached' });
+    const [before, startMs] = [load.answered, performance.now()];
+    await measure(page, address);
+    console.log(
+      `  ${Math.round((1_000 * (load.answered - before)) / (performance.now() - startMs))} runs a second`,
+    );
+  }
+  load.isOn = false;
+  await Promise.all(callers);
 }
 
 /** Milliseconds from a click on the control to the first frame in which the page has the text. */
@@ -189,7 +231,8 @@ try {
   const api = new ApiDriver(server.url);
   if (isChosen('step')) await stepThroughALongRun(page, api);
   if (isChosen('editor')) await followALargeDag(page, api);
-  if (isChosen('drag')) await dragAmongSixtyNodes(page, api);
+  if (isChosen('drag')) for (const count of [5, 300]) await dragAmong(count, page, api);
+  if (isChosen('live')) await watchThePeak(page, api);
   if (isChosen('lab')) await useTheLab(page);
 } finally {
   await browser.close();

@@ -11,6 +11,7 @@ import {
   type NodePlace,
 } from '@stormglass/core';
 import { type Edge, type Node, Position } from '@xyflow/react';
+import { shallow } from 'zustand/shallow';
 import { calleeKey, type Callees } from '../../base/document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
 import { outputId, outputsAmong, outputText, RESULT_PORT } from '../../base/document/outputs.ts';
@@ -223,8 +224,9 @@ export function createFlowModel(): (input: FlowInput) => Flow {
   let edges = new Map<DagEdge, FlowEdge>();
   let last: Survey | undefined;
   let apart: ReadonlyMap<NodeId, NodePlace> = new Map();
+  let drawn: { readonly input: FlowInput; readonly flow: Flow } | undefined;
 
-  return (input) => {
+  const convert = (input: FlowInput): Flow => {
     const { document, dragged, callees } = input;
     const survey =
       last?.document === document && last.findProblems === input.findProblems
@@ -263,5 +265,19 @@ export function createFlowModel(): (input: FlowInput) => Flow {
       }),
     );
     return { nodes: [...entries.values()].map(({ node }) => node), edges: [...edges.values()] };
+  };
+
+  return (input) => {
+    const { dragged } = input;
+    // A frame of a drag changes only places, so it costs no pass over ports and edges.
+    if (dragged.size > 0 && drawn !== undefined && shallow({ ...drawn.input, dragged }, input)) {
+      const nodes = drawn.flow.nodes.map((node) => {
+        const position = dragged.get(node.id);
+        return position === undefined ? node : { ...node, position };
+      });
+      return { nodes, edges: drawn.flow.edges };
+    }
+    drawn = { input, flow: convert(input) };
+    return drawn.flow;
   };
 }
