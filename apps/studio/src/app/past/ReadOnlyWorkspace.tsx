@@ -54,7 +54,7 @@ export function ReadOnlyWorkspace({
   return (
     <div className={styles['graph']} data-cut={isCut}>
       <section className={styles['canvas']} aria-label={`Canvas of ${name}`} data-region>
-        <RunPicture key={invocation}>
+        <RunPicture key={invocation} grows>
           <RunGraph dag={graph} time={time} />
         </RunPicture>
       </section>

@@ -75,7 +75,11 @@ export function RunGraph({ dag, time }: RunGraphProps) {
                 data-status={isWaiting ? 'suspended' : run.status}
                 style={{ display: 'flex' }}
               >
-                <StateMark status={isWaiting ? 'suspended' : run.status} size={12} />
+                {run.status === 'skipped' ? (
+                  'skipped'
+                ) : (
+                  <StateMark status={isWaiting ? 'suspended' : run.status} size={12} />
+                )}
               </span>
             ),
             rows: (

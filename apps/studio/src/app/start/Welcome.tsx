@@ -1,14 +1,18 @@
 /** The top of an empty space's start page: a recording of Shop, and the button that runs it for real. */
 import type { Example } from '@stormglass/contract';
 import { Play } from 'lucide-react';
+import { lazy } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { DagGraph } from '../../base/picture/DagGraph.tsx';
-import { Picture } from '../../base/picture/Picture.tsx';
 import { useAuth } from '../../base/backend/use-rights.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useOpenExample } from './use-open-example.tsx';
 import buttons from '../../base/ui/Button.module.css';
 import styles from './StartScreen.module.css';
+
+const ShopReplay = lazy(async () => ({
+  default: (await import('../../inspect/live/ShopReplay.tsx')).ShopReplay,
+}));
 
 /** Resolves to a refusal, or to `undefined` once the calls have begun. */
 async function startTraffic(backend: Backend, dag: string): Promise<string | undefined> {
@@ -56,11 +60,9 @@ export function Welcome({ shop }: { readonly shop: Example }) {
         </p>
         {feedback}
       </div>
-      <Picture className={styles['replay']} caches={[]} store={[]}>
-        {shop.graph && (
-          <DagGraph dag={shop.graph} label={shop.title} rowsHeight={0} nodeLook={() => ({})} />
-        )}
-      </Picture>
+      <Suspense fallback={<div className={styles['replay']} />}>
+        <ShopReplay className={styles['replay']} />
+      </Suspense>
     </div>
   );
 }

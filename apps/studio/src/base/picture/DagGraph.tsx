@@ -26,7 +26,7 @@ import { useAddressQuery } from '../address/use-address-query.ts';
 import { useBusy } from '../ui/busy.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { type Box, useBox } from '../ui/use-box.ts';
-import { arrange, type Arrangement, hasRows, heightWithRows, type NodeForm } from './arrange.ts';
+import { arrange, type Arrangement, hasRows, heightWanted, type NodeForm } from './arrange.ts';
 import { NodeCard, type NodeLook } from './NodeCard.tsx';
 import { TopFloor } from './Picture.tsx';
 import { type ShownDag, useDrawing } from './use-drawing.ts';
@@ -108,8 +108,9 @@ export function DagGraph(props: DagGraphProps) {
   );
   const askFor = floor?.askFor;
   useLayoutEffect(() => {
-    if (drawing !== undefined) askFor?.(heightWithRows(drawing) + top + bottom);
-  }, [askFor, drawing, top, bottom]);
+    if (drawing !== undefined && room.width > 0)
+      askFor?.(heightWanted(drawing, room.width) + top + bottom);
+  }, [askFor, drawing, room.width, top, bottom]);
   const arranged = useMemo(() => {
     if (drawing === undefined || room.width <= 0 || room.height <= 0) return undefined;
     const arrangement = arrange(drawing, room, isPresenting ? 1.6 : room.width > WIDE ? 1.2 : 1);

@@ -31,13 +31,13 @@ const Value = ({ value, vector }: Pick<HeldKey, 'value' | 'vector'>) => (
   </span>
 );
 
-export function Cache({
-  caches,
-  rows,
-}: {
+interface CacheProps {
   readonly caches: readonly CacheCard[];
   readonly rows: number;
-}) {
+  readonly noKeys: string | undefined;
+}
+
+export function Cache({ caches, rows, noKeys }: CacheProps) {
   const [only, ...others] = caches;
   const isShared = others.length > 0;
   const [noun, names] = cardTitleOf(caches).split(' of ');
@@ -74,6 +74,9 @@ export function Cache({
             </li>
           ))}
         </ul>
+      )}
+      {!isShared && rows > 0 && only?.held?.length === 0 && (
+        <p className={styles['empty']}>{noKeys}</p>
       )}
       {!isShared &&
         only?.held?.slice(0, rows).map((held, at) => (

@@ -27,14 +27,16 @@ interface PictureProps {
   readonly between?: ReactNode;
   /** Keeps the lower floors small, until the reader opens them. */
   readonly floors?: 'strips' | undefined;
+  /** It takes the height that its top floor asks for, up to two thirds of the window. */
+  readonly grows?: boolean | undefined;
   /** Names the top floor, and stands below that name. */
   readonly title?: ReactNode;
   readonly corner?: ReactNode;
   /** Stand below the names of the lower floors. */
   readonly cachesTitle?: ReactNode;
   readonly storeTitle?: ReactNode;
-  /** Stand in a floor that has no card. */
-  readonly noCaches?: string;
+  /** Stand where no key is shown. */
+  readonly noCaches?: string | undefined;
   readonly noKeys?: string | undefined;
   /** The top floor. */
   readonly children: ReactNode;
@@ -44,15 +46,22 @@ interface PictureProps {
 const FORMS = {
   tall: { height: 332, rows: 3 },
   short: { height: 208, rows: 1 },
-  strips: { height: 0, rows: 0 },
+  strips: { height: 98, rows: 0 },
 };
 const NARROW = 640;
 /** The width that a card or a tile needs. */
 const CARD_WIDTH = 168;
 const TITLE_WIDTH = 160;
 
+/** At least one, and as many as have room for their whole key and a short value. */
+function tilesInStrip(store: readonly StoreTile[], room: number): number {
+  let used = 64;
+  const first = store.findIndex(({ key }) => (used += 7.8 * key.length + 104) > room);
+  return first === -1 ? store.length : Math.max(1, first);
+}
+
 export function Picture(props: PictureProps) {
-  const { className = '', caches, store, between, floors, title, corner, children } = props;
+  const { className = '', caches, store, between, floors, title, corner, grows, children } = props;
   const [{ width, height }, ref] = useBox();
   const [wanted, askFor] = useState(260);
   const [isOpened, setOpened] = useState(false);
@@ -68,12 +77,19 @@ export function Picture(props: PictureProps) {
   const cards = sharedCardsOf(caches, Math.min(4, places));
   const tiles = store.slice(
     0,
-    form === 'strips' ? places - (isNarrow ? 1 : 0) : isNarrow ? 1 : width < 960 ? 2 : 3,
+    form === 'strips'
+      ? tilesInStrip(store, width - TITLE_WIDTH)
+      : isNarrow
+        ? 1
+        : width < 960
+          ? 2
+          : 3,
   );
   return (
     <div
       ref={ref}
       className={`${styles['picture']} ${className}`}
+      style={grows ? { minHeight: `min(${wanted + FORMS[form].height}px, 68dvh)` } : undefined}
       data-floors={form}
       data-narrow={isNarrow || undefined}
       data-testid="picture"
@@ -98,7 +114,7 @@ export function Picture(props: PictureProps) {
           <ul>
             {cards.map((card, at) => (
               <Fragment key={card[0]?.worker}>
-                <Cache caches={card} rows={FORMS[form].rows} />
+                <Cache caches={card} rows={FORMS[form].rows} noKeys={props.noCaches} />
                 {at === 0 && Boolean(between) && <li className={styles['between']}>{between}</li>}
               </Fragment>
             ))}

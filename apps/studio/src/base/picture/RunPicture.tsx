@@ -7,10 +7,11 @@ import { floorsOfRun } from './run-floors.tsx';
 
 interface RunPictureProps {
   readonly className?: string | undefined;
+  readonly grows?: boolean;
   readonly children: ReactNode;
 }
 
-export function RunPicture({ className, children }: RunPictureProps) {
+export function RunPicture({ className, grows, children }: RunPictureProps) {
   const nodes = useRun((run) => run.nodes);
   const records = useRun((run) => run.records);
   const hasRun = useRun(({ invocation }) => invocation !== undefined);
@@ -26,6 +27,7 @@ export function RunPicture({ className, children }: RunPictureProps) {
     <Picture
       className={className}
       floors="strips"
+      grows={grows}
       {...floors}
       noCaches={
         isTraced

@@ -80,7 +80,7 @@ const FORMS = [
     {
       type: 14,
       beside: 80,
-      widthMin: 150,
+      widthMin: 144,
       widthMax: 220,
       head: 32,
       line: 16,
@@ -232,7 +232,7 @@ function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: B
   const lineLengths = new Map<string, number>();
   for (const edge of edges) {
     const [pair, label] = [`${edge.from} ${edge.to}`, hasRows(form) ? labelOf(edge) : undefined];
-    const length = label === undefined ? gap.width : textWidthOf(label, 12) + 44;
+    const length = label === undefined ? gap.width : textWidthOf(label, 12) + 34;
     lineLengths.set(pair, Math.max(length, lineLengths.get(pair) ?? 0));
   }
   const sharesRow = (a: number, b: number) =>
@@ -253,9 +253,13 @@ function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: B
   return { form, boxes, width: Math.floor(across.length), height: Math.floor(down.length) };
 }
 
-/** The height below which the nodes lose their rows. */
-export const heightWithRows = (drawing: Drawing): number =>
-  arrangeAs(...FORMS[1], drawing, { width: 0, height: 0 }).height;
+/** The height that the largest nodes need which fit the width. Full ones are not worth the lower floors' room. */
+export function heightWanted(drawing: Drawing, width: number): number {
+  const tries = FORMS.slice(1).map(([form, measures]) =>
+    arrangeAs(form, measures, drawing, { width, height: 0 }),
+  );
+  return must(tries.find((one) => one.width <= width) ?? tries.at(-1), 'a form of nodes').height;
+}
 
 /**
  * The largest nodes that fit. If none do, those of which the most are in view.

@@ -27,8 +27,25 @@ export function labelOf(edge: DagEdge): string | undefined {
 const LOOSE_NODES_MAX = 15;
 const ROW = nodeHeight(1) + 36;
 
-const inRow = ([id, { x, y }]: readonly [string, NodePlace]) =>
-  [id, { x, y: Math.round(y / ROW) * ROW }] as const;
+type Places = ReadonlyMap<string, NodePlace>;
+
+/** Closes the gaps in each column. A layout that is wrapped into rows has none. */
+function packed(places: Places, edges: readonly DagEdge[]): Places {
+  const xOf = (id: string) => places.get(id)?.x ?? 0;
+  if (places.size <= LOOSE_NODES_MAX || edges.some(({ from, to }) => xOf(to) <= xOf(from)))
+    return places;
+  const columns = Map.groupBy(
+    [...places].toSorted(([, a], [, b]) => a.y - b.y),
+    ([, { x }]) => x,
+  );
+  return new Map(
+    columns
+      .values()
+      .flatMap((column) =>
+        column.map(([id, { x }], row) => [id, { x, y: (row - column.length / 2) * ROW }] as const),
+      ),
+  );
+}
 
 /** Without the layout's code: one node below the other. */
 const inColumn: typeof tidyLayout = ({ nodes }) =>
@@ -55,7 +72,7 @@ export function useDrawing(
     const sized = nodes.map(({ id }) => ({ id, height: nodeHeight(1) }));
     const places = shape ? tidy?.({ nodes: sized, edges, shape }) : Object.entries(layout);
     if (places === undefined) return undefined;
-    const byId = new Map(shape && nodes.length > LOOSE_NODES_MAX ? places.map(inRow) : places);
+    const byId = shape ? packed(new Map(places), edges) : new Map(places);
     const items = [
       ...sized.map((node) => ({ ...node, x: 0, y: 0, ...byId.get(node.id) })),
       ...notes.map(({ id, text, x, y }, at) => ({

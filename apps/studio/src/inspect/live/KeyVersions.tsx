@@ -51,22 +51,11 @@ function captionOf({ order, versions: { length } }: OrderedGroup) {
 
 interface KeyVersionsProps {
   readonly traffic: Counted;
-  readonly followed: TrafficKey | undefined;
+  readonly followed: TrafficKey;
   readonly onFollow: (key: string) => void;
 }
 
 export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
-  if (followed === undefined)
-    return (
-      <section className={styles['panel']} aria-label="Hottest keys" data-region>
-        <h2>Versions</h2>
-        <p>
-          {traffic.judged === 0
-            ? 'Only a traced run tells which keys it read.'
-            : 'No counted run has read a key.'}
-        </p>
-      </section>
-    );
   const { key, versions = [] } = followed;
   const groups = groupsOf(versions);
   const told = groups.findLast(({ order }) => order === 'concurrent') ?? groups.at(-1);

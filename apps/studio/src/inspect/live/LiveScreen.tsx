@@ -100,7 +100,7 @@ function Panels({ dag, draft, figures }: PanelsProps) {
           </Notice>
         )}
         {traffic?.runs === 0 && trial === undefined && <NoTraffic dag={dag.name} draft={draft} />}
-        {traffic !== undefined && traffic.runs > 0 && (
+        {traffic && followed && keys.some(({ versions = [] }) => versions.length > 0) && (
           <KeyVersions traffic={traffic} followed={followed} onFollow={choose} />
         )}
         <Suspense>

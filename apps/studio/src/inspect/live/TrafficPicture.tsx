@@ -135,6 +135,12 @@ export function TrafficPicture(props: TrafficPictureProps) {
           )
         }
         {...TITLES[isReplay ? 'replay' : 'live']}
+        noCaches={
+          traffic &&
+          (traffic.untraced > 0
+            ? 'Only a traced run tells which keys it read.'
+            : 'No counted run has read a key.')
+        }
         noKeys={traffic && 'The most read keys show here.'}
         corner={<Motion sample={traffic?.sample} />}
       >

@@ -1,9 +1,16 @@
-/** Runs a second and the share of hits: each as a figure of the last seconds, and a line over the time shown. */
+/** The runs a second of now, and the share of hits in the time shown. Each has a line over that time. */
 import type { DagTraffic } from '@stormglass/contract';
 import type { ReactNode } from 'react';
 import { FigureLink } from './FigureLink.tsx';
-import { isRecentUnknown, isSampled, rateText, runsOf, shareText, spanText } from './figures.ts';
-import { gapsOf, hitShareOf, type Lines, linesOf, recentOf, runsScaleOf } from './series-lines.ts';
+import { isSampled, rateText, readsOf, runsOf, shareText, spanText } from './figures.ts';
+import {
+  gapsOf,
+  hitShareOf,
+  type Lines,
+  linesOf,
+  runsPerSecondOf,
+  runsScaleOf,
+} from './series-lines.ts';
 import styles from './Live.module.css';
 
 interface TrendProps {
@@ -53,7 +60,7 @@ function Trend({ name, figure, title, series, lines }: TrendProps) {
 
 export function Trends({ traffic }: { readonly traffic: DagTraffic }) {
   const { series, seconds } = traffic;
-  const { runsPerSecond, reads } = recentOf(traffic);
+  const [runsPerSecond, reads] = [runsPerSecondOf(traffic), readsOf(traffic.nodes)];
   const scale = runsScaleOf(series);
   const span = `over the last ${spanText(seconds)}`;
   const linesOfCount = (name: 'failed' | 'refused') =>
@@ -75,7 +82,7 @@ export function Trends({ traffic }: { readonly traffic: DagTraffic }) {
       />
       <Trend
         name="cache hits"
-        figure={reads.all > 0 ? hits : isRecentUnknown(traffic) ? '?' : '–'}
+        figure={reads.all > 0 ? hits : traffic.runs > 0 && traffic.judged === 0 ? '?' : '–'}
         title={`From 0 to 100 %, ${span}`}
         series={series}
         lines={{ hits: linesOf(series, hitShareOf) }}

@@ -71,7 +71,7 @@ export function rateText(perSecond: number): string {
 export const recentSecondsOf = ({ series }: DagTraffic) => series.slice(-5);
 
 /** Runs ended in the last seconds, but none of them was counted: they are untraced, or the history lags. */
-export const isRecentUnknown = (traffic: DagTraffic): boolean =>
+const isRecentUnknown = (traffic: DagTraffic): boolean =>
   recentSecondsOf(traffic).some(({ runs }) => runs > 0) &&
   traffic.nodes.every(({ callsPerSecond = 0 }) => callsPerSecond === 0);
 

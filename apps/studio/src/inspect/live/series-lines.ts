@@ -67,9 +67,8 @@ export function runsScaleOf(series: readonly Second[]): number {
   return unit * ([1, 2, 5].find((times) => times * unit >= most) ?? 10);
 }
 
-/** Runs a second and reads over the last five seconds, like the rates on the nodes. */
-export function recentOf(traffic: DagTraffic) {
+/** Over the last five seconds, like the rates on the nodes. */
+export function runsPerSecondOf(traffic: DagTraffic): number {
   const recent = recentSecondsOf(traffic);
-  const runs = recent.reduce((sum, second) => sum + second.runs, 0);
-  return { runsPerSecond: runs / Math.max(1, recent.length), reads: readsOf(recent) };
+  return recent.reduce((sum, { runs }) => sum + runs, 0) / Math.max(1, recent.length);
 }
