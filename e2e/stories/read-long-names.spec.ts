@@ -2,6 +2,8 @@
 import type { Page } from '@playwright/test';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { expectLegible, illegibleTexts } from '../drivers/legibility.ts';
+import { switchToRun } from '../drivers/run-page-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 import { coldTest } from '../fixtures/cold-fixture.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 
@@ -80,6 +82,12 @@ coldTest('long names can be read from Edit to the Lab', async ({ page, studio, a
   await inspect(page, 'Edit');
   await studio.explain(CONFIRM, KEY);
   await inspect(page, 'Why');
+
+  await switchToRun(page, DAG, run);
+  await inspect(page, "a run's page");
+  await switchTo(page, `/d/${DAG}/live?seconds=300`);
+  await expect(page.getByTestId(`stored-${KEY}`)).toBeVisible();
+  await inspect(page, 'Live');
 
   await page.goto(`/d/${DAG}/r/${run}?t=0`);
   await expect(page.getByTestId(`step-node-${CONFIRM}`)).toBeVisible();
