@@ -17,7 +17,7 @@ function KeyName({ of: { key, label, mark } }: { readonly of: HeldKey }) {
   return (
     <>
       {mark !== undefined && <Mark kind={mark} size={13} isSpoken />}
-      <span className={styles['key']} title={key}>
+      <span className={styles['key']} title={typeof label === 'string' ? `${key}: ${label}` : key}>
         {label ?? <code>{key}</code>}
       </span>
     </>
