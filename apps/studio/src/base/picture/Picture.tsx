@@ -45,7 +45,7 @@ interface PictureProps {
 /** The forms of the lower floors, with their height together and the keys in a cache's card. */
 const FORMS = {
   tall: { height: 332, rows: 3 },
-  short: { height: 208, rows: 1 },
+  short: { height: 220, rows: 1 },
   strips: { height: 98, rows: 0 },
 };
 const NARROW = 640;
