@@ -3,6 +3,7 @@
  * docs/upgrading.md tells users of the change. Empty the list when `last-release.ts` names a newer release.
  */
 export interface KnownChange {
+  /** The spec's name, without its folder. */
   readonly file: string;
   /** The beginning of the test's title. */
   readonly title: string;

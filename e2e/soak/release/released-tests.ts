@@ -4,7 +4,7 @@
  */
 import { execFile } from 'node:child_process';
 import { copyFile, readFile, rm } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
 import { projectRoot, toolchainEnvironment } from '../../../tools/launch/toolchain.mjs';
@@ -12,6 +12,7 @@ import { BUILT_KIT, ensureKitBuilt } from '../../../tools/launch/workspace.mjs';
 import { checkOutLastRelease } from '../../cluster/last-release.ts';
 
 export interface ReleasedResult {
+  /** The spec's name, without its folder. */
   readonly file: string;
   readonly title: string;
   readonly status: 'passed' | 'skipped' | 'failed';
@@ -43,8 +44,9 @@ export const checkOutWithThisKit = () =>
   });
 
 const resultsIn = ({ specs, suites = [] }: JSONReportSuite): readonly ReleasedResult[] => [
-  ...specs.flatMap(({ file, title, tests }) =>
+  ...specs.flatMap(({ file: path, title, tests }) =>
     tests.map(({ status, results }): ReleasedResult => {
+      const file = basename(path);
       const errors = results.flatMap((result) => result.errors.map(({ message }) => message));
       const message = stripVTControlCharacters(errors.join('\n'));
       if (status === 'skipped') return { file, title, status, message };
