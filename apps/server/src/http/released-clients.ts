@@ -2,7 +2,12 @@
  * The rows of a list or a status for a request that names no contract version (docs/events.md#versions).
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { CONTRACT_HEADER, releasedValues, withNewerFields } from '@stormglass/contract';
+import {
+  type BundleImported,
+  CONTRACT_HEADER,
+  releasedValues,
+  withNewerFields,
+} from '@stormglass/contract';
 import type { Dag } from '@stormglass/core';
 
 /** An operation that uses this file lists the header, which also puts it into `Vary`. */
@@ -48,6 +53,15 @@ export const withStoredFields = <Body extends object>(
   body: Body,
   stored: object | undefined,
 ): Body => withNewerFields(Number(headers[CONTRACT_HEADER]), body, stored);
+
+const SPARED_CONTRACT = 21;
+
+/** An older command prints a deploy's answer as it is with `--json`, and scripts may compare that whole. */
+export const readableDeploy = (
+  headers: IncomingHttpHeaders,
+  answer: BundleImported,
+): BundleImported =>
+  Number(headers[CONTRACT_HEADER]) < SPARED_CONTRACT ? { ...answer, spared: undefined } : answer;
 
 const PYTHON_CONTRACT = 20;
 

@@ -34,6 +34,7 @@ import { originalOfDag } from '../../spaces/originals.ts';
 import { scanKeys } from '../../spaces/scan-keys.ts';
 import {
   contractHeader,
+  readableDeploy,
   readableFunctions,
   readsPython,
   withStoredFields,
@@ -187,7 +188,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
         !readsPython(headers) && functions?.some(({ language }) => language === 'python') !== true;
       const mayInstall = caller.role === 'owner';
       const taken = await bundles.take(body, { isDryRun, mayInstall, keepsPython });
-      return answerResult(taken, (answer) => json(200, answer));
+      return answerResult(taken, (answer) => json(200, readableDeploy(headers, answer)));
     },
   });
   return {
