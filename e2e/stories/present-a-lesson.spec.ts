@@ -170,11 +170,10 @@ inRoom(
   },
 );
 
-test('hands are counted with no phones and no network', async ({ page, context }) => {
-  await page.setViewportSize(PROJECTOR);
+async function countHands(page: Page): Promise<void> {
   await page.goto('/learn/the-lost-passenger?step=3&present=1');
   await expect(page.getByRole('img', { name: 'Cleo reads aboard: ?' })).toBeVisible();
-  await context.setOffline(true);
+  await page.context().setOffline(true);
   await press(page, 'ArrowRight h a a b c Backspace d Escape t h b b a r');
   await expect(answers(page)).toContainText(['1 was 2', '2 was 1', '0 was 0']);
   await press(page, 'b');
@@ -191,11 +190,10 @@ test('hands are counted with no phones and no network', async ({ page, context }
   );
   await page.getByRole('button', { name: 'A counter for both' }).click();
   await expect(page.getByLabel('The selected solution')).toContainText(/^Holds in/u);
-});
+}
 
-test('a clicker or a finger opens the vote, reveals and goes on', async ({ page }) => {
+async function useClicker(page: Page): Promise<void> {
   const due = footer(page).getByRole('button').last();
-  await page.setViewportSize(PROJECTOR);
   for (const next of [() => press(page, 'PageDown'), () => due.click()]) {
     await page.goto('/learn/a-cache-hit?step=5&present=1');
     await expect(answers(page).first()).toBeVisible();
@@ -215,6 +213,14 @@ test('a clicker or a finger opens the vote, reveals and goes on', async ({ page 
   for (let repeats = 0; repeats < 3; repeats += 1) await page.keyboard.down('PageDown');
   await press(page, 'b b');
   await expect(due, 'a held key reveals nothing').toHaveText('Reveal');
+  await page.keyboard.up('PageDown');
+}
+
+test('a lesson is presented without phones', async ({ page }) => {
+  await page.setViewportSize(PROJECTOR);
+  await test.step('a clicker or a finger opens the vote, reveals and goes on', () =>
+    useClicker(page));
+  await test.step('hands are counted, also without the network', () => countHands(page));
 });
 
 test('every hand-out is one A4 page', async ({ page }) => {

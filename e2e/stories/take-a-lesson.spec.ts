@@ -42,11 +42,7 @@ const cutOffTexts = (page: Page) =>
       .slice(-3),
   );
 
-test('all fourteen lessons work on a phone, by keyboard and with the network off', async ({
-  page,
-  context,
-}) => {
-  test.slow();
+test('lessons work on a phone, by keyboard and with the network off', async ({ page, context }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const engine = page.waitForEvent('requestfinished', (request) =>
     request.url().includes('engine'),
@@ -55,14 +51,19 @@ test('all fourteen lessons work on a phone, by keyboard and with the network off
   await page.getByRole('button', { name: 'Invite' }).waitFor();
   await engine;
   await context.setOffline(true);
-  await pressByKeyboard(page.getByRole('link', { name: 'A cache hit' }));
-  for (const text of lessonTexts) {
-    await test.step(titleOf(text), () => takeLesson(page, text));
-    await pressByKeyboard(page.getByRole('button', { name: /Next lesson|All lessons/u }));
-  }
+  // The stories below take lessons 4 and 12, and `shipped-stories.test.ts` has the tables of all.
+  await pressByKeyboard(page.getByRole('link', { name: titleOf(lessonText(14)) }));
+  await takeLesson(page, lessonText(14));
+  await pressByKeyboard(page.getByRole('button', { name: 'Next lesson' }));
+  await takeLesson(page, lessonText(6));
+  await page.goBack();
+  await page.goBack();
+  await pressByKeyboard(page.getByRole('link', { name: titleOf(lessonText(13)) }));
+  await takeLesson(page, lessonText(13));
+  await pressByKeyboard(page.getByRole('button', { name: 'All lessons' }));
   await context.setOffline(false);
   await page.reload();
-  await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(14);
+  await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(3);
   await expectAccessible(page, 'list');
 });
 
@@ -86,7 +87,19 @@ test('320 px with text at 200 % loses nothing', async ({ page, context }) => {
   });
 });
 
-test('a story opens in the Lab with real functions', async ({ page }) => {
+test('kept siblings get no tick, unlike a level that repairs the story, which opens in the Lab', async ({
+  page,
+}) => {
+  await page.goto('/learn/the-lost-passenger?step=3');
+  await page.getByRole('radio').first().click();
+  await expect(page.getByRole('radio', { name: '2 11 right' })).toBeVisible();
+  await press(page, 'Next');
+  const causal = page.getByRole('group', { name: 'At Causal', exact: true });
+  await expect(causal).toContainText('Cleo has read aboard: 11 | 11');
+  await expect(causal).not.toContainText('Goes well');
+  await page.goto('/learn/a-causal-cut?step=7');
+  await expect(page.getByRole('group', { name: 'At Causal cut' })).toContainText('Goes well');
+
   await page.goto('/learn/the-lost-passenger?step=2');
   await press(page, 'Open in the Lab');
   await press(page, 'Read the code');
@@ -97,18 +110,6 @@ test('a story opens in the Lab with real functions', async ({ page }) => {
   await expect(page.getByText('The rule is broken after step 8.')).toBeVisible();
   await page.getByRole('link', { name: 'Back to the lesson' }).click();
   await expect(page).toHaveURL(/\/learn\/the-lost-passenger\?step=2/u);
-});
-
-test('kept siblings get no tick, unlike a level that repairs the story', async ({ page }) => {
-  await page.goto('/learn/the-lost-passenger?step=3');
-  await page.getByRole('radio').first().click();
-  await expect(page.getByRole('radio', { name: '2 11 right' })).toBeVisible();
-  await press(page, 'Next');
-  const causal = page.getByRole('group', { name: 'At Causal', exact: true });
-  await expect(causal).toContainText('Cleo has read aboard: 11 | 11');
-  await expect(causal).not.toContainText('Goes well');
-  await page.goto('/learn/a-causal-cut?step=7');
-  await expect(page.getByRole('group', { name: 'At Causal cut' })).toContainText('Goes well');
 });
 
 test('a search is limited in ways, not in time, and can go on', async ({ page }) => {

@@ -10,3 +10,7 @@ export function lessonText(id: string): string {
   if (text === undefined) throw new Error(`There is no lesson ${id}.`);
   return text;
 }
+
+export const lessonTexts = Object.entries(files).flatMap(([path, text]) =>
+  /\/\d+-[^/]+$/u.test(path) ? [text] : [],
+);
