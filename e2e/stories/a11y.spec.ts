@@ -105,7 +105,7 @@ spaceTest('the studio works with the keyboard alone', async ({ api, studio, uniq
   await spaceTest.step(
     'an example is opened, changed, run and explained with the keyboard alone',
     async () => {
-      await studio.open();
+      await switchTo(studio.page, './');
       await studio.tabTo('example-composition');
       await studio.press('Enter');
       await studio.expectNodes('increment', 'square');

@@ -4,6 +4,7 @@
 import { deleteFunction, unwrap } from '@stormglass/client';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 const chain = (first: string, second: string) => ({
   nodes: [
@@ -19,6 +20,7 @@ test.beforeEach(async ({ api }) => {
   await api.putFunction('double', 'export default (x) => {\n  return x * 2\n}');
   await api.putDag('sum', chain('one', 'b'));
   await api.invokeDag('sum');
+  await api.settled();
 });
 
 test('versions of a DAG are compared and restored', async ({ api, page, studio }) => {
@@ -43,7 +45,7 @@ test('versions of a DAG are compared and restored', async ({ api, page, studio }
   await studio.expectResult(2);
 
   await api.putDag('total', chain('one', 'b'));
-  await page.goto('./?find=total');
+  await switchTo(page, './?find=total');
   await page.getByRole('button', { name: 'Delete total' }).click();
   await expect(page.getByRole('dialog')).toContainText('you can restore it');
   await page.getByRole('button', { name: 'Delete DAG' }).click();

@@ -88,6 +88,19 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
       .poll(() => studio.placeOf('a'))
       .toEqual({ x: expect.closeTo(zoomed.x + 30, 0), y: expect.closeTo(zoomed.y - 20, 0) });
 
+    await test.step('with motion, Fit ends where it does without', async () => {
+      const fit = page.getByRole('button', { name: /^Fit/u });
+      await fit.click();
+      const fitted = await studio.placeOf('a');
+      await page.mouse.move(fitted.x, fitted.y + 250);
+      await page.mouse.wheel(-200, 20);
+      await expect.poll(() => studio.placeOf('a')).not.toEqual(fitted);
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await fit.click();
+      await expect.poll(() => studio.placeOf('a')).toEqual(fitted);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+    });
+
     await studio.selectNode('a');
     const position = { x: 60, y: 12 };
     await page.getByTestId('node-c').click({ position, modifiers: ['ControlOrMeta'] });
@@ -271,7 +284,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await studio.selectNode('a');
     await studio.press('ControlOrMeta+a', 'ControlOrMeta+c');
     await studio.expectNote(/Copied 2 nodes/u);
-    await studio.openDag(other);
+    await studio.switchToDag(other);
     await studio.press('ControlOrMeta+v');
     await studio.expectNodes('b', 'a', 'b2');
     await studio.expectLinks(1);
@@ -291,7 +304,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
 
   await test.step('an example that is opened by its address has its arguments', async () => {
     await api.installExample('composition');
-    await studio.openDag('composition');
+    await studio.switchToDag('composition');
     await studio.run();
     await studio.expectSucceeded('increment', 'square');
   });

@@ -3,6 +3,7 @@
  */
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
 test('a changed DAG is copied, and only the example’s own data is restored', async ({
   page,
@@ -18,14 +19,14 @@ test('a changed DAG is copied, and only the example’s own data is restored', a
   await studio.expectResult(25);
 
   await api.putKey('user:ann', 'mine');
-  await studio.open();
+  await switchTo(page, './');
   await studio.openExample('timeline');
   await studio.expectNote(/You have keys like this example’s/u);
   await studio.run();
   await studio.expectSucceeded('compare');
 
   await api.putKey('example:user:ann', 'changed');
-  await studio.open();
+  await switchTo(page, './');
   await page.getByTestId('example-timeline').click();
   await expect(page.getByRole('dialog')).toContainText('example:user:ann');
   await expectAccessible(page, 'restore');

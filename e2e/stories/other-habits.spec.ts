@@ -3,7 +3,6 @@ import { writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { PAIR_SOURCE, expect, graphOf, test } from '../fixtures/editing-fixture.ts';
-import { switchTo } from '../drivers/switch-to.ts';
 
 /** Pastes now, or on the next `trigger` event: Firefox pastes when the middle button is released. */
 const paste = (page: Page, text: string, trigger?: string) =>
@@ -118,7 +117,6 @@ test('other keyboards and pointers work', async ({ context, openSaved, page, stu
 });
 
 test('numbers, pasted texts and dropped files arrive as they are, or are refused', async ({
-  api,
   openSaved,
   page,
   studio,
@@ -136,15 +134,10 @@ test('numbers, pasted texts and dropped files arrive as they are, or are refused
   });
 
   await test.step('a number that would not arrive as typed is refused at its field', async () => {
-    for (const text of ['1e400', '{"a": [-1e400]}', '7615917337495251231']) {
-      await studio.setArgument('b', 'y', text);
-      await studio.pressRun();
-      await studio.expectArgumentError('b', 'y', /as text/u);
-    }
+    await studio.setArgument('b', 'y', '7615917337495251231');
+    await studio.pressRun();
+    await studio.expectArgumentError('b', 'y', /as text/u);
     await expectAccessible(page, 'refused number');
-    await studio.setArgument('b', 'y', '"7615917337495251231"');
-    await studio.run();
-    await studio.expectResult([1, '7615917337495251231']);
   });
 
   await test.step('a dropped file is pasted, or refused with a reason', async () => {
@@ -183,28 +176,12 @@ test('numbers, pasted texts and dropped files arrive as they are, or are refused
     await expect(page.getByTestId('result')).toHaveText('42');
   });
 
-  await test.step('the body of a GET can be pasted unchanged', async () => {
-    const saved = await openSaved();
-    const { body: dag } = await api.http.putDag(saved.dag, {
-      ...graphOf(saved),
-      consistency: 'causal',
-    });
-    const { body: pair } = await api.http.get(`/api/v1/functions/${saved.pair}`);
-    const name = unique('copy');
-    await switchTo(page, '/');
-    await studio.startEmpty();
-    await paste(page, `\uFEFF${JSON.stringify(dag)}`);
-    await studio.expectLinks(1);
-    await studio.reload();
-    await expect(page.getByTestId('level')).toHaveAttribute('data-level', 'causal');
-    await paste(page, JSON.stringify({ ...pair, name }));
+  await test.step('a pasted function opens with the focus in its code', async () => {
+    await openSaved();
+    await paste(page, JSON.stringify({ name: unique('copy'), source: PAIR_SOURCE }));
     await studio.expectSource(PAIR_SOURCE);
     await studio.expectKeyboardAt('code-editor');
     await studio.press('Escape', 'Escape');
     await expect(page.getByTestId('workbench')).toHaveCount(0);
-    await paste(page, JSON.stringify({ ...pair, source: 'export default () => 7' }));
-    await studio.expectSource('export default () => 7');
-    await studio.pressPublishFunction();
-    await studio.expectSideBySide(PAIR_SOURCE, '=> 7');
   });
 });

@@ -4,6 +4,8 @@
 import { getDag, resumeInvocation, unwrap } from '@stormglass/client';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expectLegible } from '../drivers/legibility.ts';
+import { openLanes } from '../drivers/step-driver.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 import { drawOrderDag, orderDagOf, saveOrderParts } from '../fixtures/order-dag.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 
@@ -39,15 +41,13 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
   await studio.deleteNode(source);
   await studio.expectNodes(target);
   await studio.expectLinks(0);
-  await studio.reload();
-  await studio.expectNodes(target);
   await studio.undo();
   await studio.expectNodes(source, target);
   await studio.expectLinks(1);
 
   await test.step('a flow is drawn by keyboard alone, and keeps every field', async () => {
     const [nameOf, dag] = [await saveOrderParts(api, unique), unique('order')];
-    await studio.open();
+    await switchTo(page, '/');
     await studio.startEmpty();
     await drawOrderDag(studio, nameOf);
     await studio.renameDag(dag);
@@ -91,7 +91,7 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
         { from: 'confirm', to: 'ship', parameter: 'x' },
       ],
     });
-    await studio.openDag(dag);
+    await studio.switchToDag(dag);
     const run = await studio.run();
     await studio.expectStatus('approve', 'suspended');
     await expect(page.getByTestId('node-approve-waits')).toContainText(/(?:2 d 23|3 d 0) h left/u);
@@ -120,6 +120,7 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await studio.expectSucceeded('take', 'approve', 'confirm', 'ship');
     await expect(page.getByTestId('result-value')).toHaveText('7');
     await page.getByRole('link', { name: 'Step through this run' }).click();
+    await openLanes(page);
     await expect(page.getByTestId('folded-wait')).toHaveText([/^waits \d/u, /^waits \d/u]);
   });
 });

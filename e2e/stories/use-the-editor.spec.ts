@@ -37,6 +37,23 @@ test('the editor knows cloud, is wide, and marks mistakes while typing', async (
   expect(offered.join(' ')).toMatch(/put/u);
   expect(offered.join(' ')).toMatch(/siblings/u);
 
+  await test.step('the completion of put shows its rule', async () => {
+    await studio.completionsOf('put');
+    const explanation = page.locator('.cm-completionInfo');
+    await expect(explanation).toContainText('kept beside it');
+    await expect(explanation).toContainText("await cloud.put('user:ann'");
+    await expect(explanation).toBeInViewport({ ratio: 0.99 });
+    await studio.press('Escape');
+  });
+
+  await test.step('Run shows a syntax error, and starts nothing', async () => {
+    await studio.typeSource('export default (x) => {');
+    await studio.pressRun();
+    await studio.expectSourceProblem({ line: 1, column: 24 });
+    await studio.expectNoMarks();
+    await studio.typeSource('export default () => 1');
+  });
+
   await test.step('in Python too', async (step) => {
     const { python } = await unwrap(getCluster(api.client));
     step.skip(python === undefined, 'needs bubblewrap, and python3 on the PATH');
@@ -45,71 +62,39 @@ test('the editor knows cloud, is wide, and marks mistakes while typing', async (
 });
 
 spaceTest(
-  'the editor helps while drawing and typing, and guards a run',
-  async ({ api, page, studio, unique }) => {
-    await test.step('a flow is published in 30 clicks and drags, and a No does not pay', async () => {
-      let presses = 0;
-      await page.exposeFunction('countPress', () => (presses += 1));
-      await page.addInitScript("addEventListener('pointerdown', () => countPress(), true)");
-      await studio.open();
-      await drawTickets(studio);
-      await studio.reload();
-      expect(await unwrap(listFunctions(api.client))).toEqual([]);
-      await studio.pressPublish();
-      await expect(
-        page.getByRole('dialog').getByRole('cell', { name: 'new', exact: true }),
-      ).toHaveCount(5);
-      await expect(page.getByRole('dialog')).not.toContainText(/parameters|may not run/u);
-      await studio.confirmPublish();
-      await studio.expectSaved();
-      // Choosing in the browser's own list is a press that the page does not see.
-      expect(presses + 1).toBeLessThanOrEqual(30);
+  'a flow is published in 30 clicks and drags, and a No does not pay',
+  async ({ api, page, studio }) => {
+    let presses = 0;
+    await page.exposeFunction('countPress', () => (presses += 1));
+    await page.addInitScript("addEventListener('pointerdown', () => countPress(), true)");
+    await studio.open();
+    await drawTickets(studio);
+    await studio.reload();
+    expect(await unwrap(listFunctions(api.client))).toEqual([]);
+    await studio.pressPublish();
+    await expect(
+      page.getByRole('dialog').getByRole('cell', { name: 'new', exact: true }),
+    ).toHaveCount(5);
+    await expect(page.getByRole('dialog')).not.toContainText(/parameters|may not run/u);
+    await studio.confirmPublish();
+    await studio.expectSaved();
+    // Choosing in the browser's own list is a press that the page does not see.
+    expect(presses + 1).toBeLessThanOrEqual(30);
 
-      const order = async (id: string, seats: readonly string[], ok?: boolean) => {
-        const run = await api.startDag('untitled', { basket: { order: { id, seats } } });
-        if (ok !== undefined) await unwrap(resumeInvocation(api.client, run, 'approve', { ok }));
-        const { status, result } = await api.awaitInvocation(run);
-        const key = await getKey(api.client, id);
-        return [status, result, key.ok ? key.value.value : key.problem.type];
-      };
-      const seats = ['a1', 'a2', 'a3'];
-      expect(await order('yes', seats, true)).toEqual([
-        'succeeded',
-        'paid 600',
-        seats.map((seat) => `held ${seat}`),
-      ]);
-      expect(await order('no', seats, false)).toEqual(['succeeded', undefined, 'key-not-found']);
-      expect(await order('small', ['b1'])).toEqual(['succeeded', 'paid 200', ['held b1']]);
-    });
-
-    await test.step('the completion of put shows its rule', async () => {
-      await studio.open();
-      await studio.startEmpty();
-      await studio.newFunction(unique('stateful'));
-      await studio.typeSource('export default async (key, cloud) => {\n}\n');
-      await studio.completionsOf('cloud.put');
-      const explanation = page.locator('.cm-completionInfo');
-      await expect(explanation).toContainText('kept beside it');
-      await expect(explanation).toContainText("await cloud.put('user:ann'");
-      await expect(explanation).toBeInViewport({ ratio: 0.99 });
-      await studio.press('Escape');
-      await studio.typeSource('export default () => 1');
-      await studio.saveFunction();
-      await studio.expectFunctionSaved();
-    });
-
-    await test.step('a run does not start over a syntax error', async () => {
-      const name = unique('broken');
-      await studio.newFunction(name);
-      await studio.typeSource('export default (x) => x');
-      await studio.saveFunction();
-      await studio.expectFunctionSaved();
-      await studio.setArgument(name, 'x', '1');
-      await studio.openFunction(name);
-      await studio.typeSource('export default (x) => {');
-      await studio.pressRun();
-      await studio.expectSourceProblem({ line: 1, column: 24 });
-      await studio.expectNoMarks();
-    });
+    const order = async (id: string, seats: readonly string[], ok?: boolean) => {
+      const run = await api.startDag('untitled', { basket: { order: { id, seats } } });
+      if (ok !== undefined) await unwrap(resumeInvocation(api.client, run, 'approve', { ok }));
+      const { status, result } = await api.awaitInvocation(run);
+      const key = await getKey(api.client, id);
+      return [status, result, key.ok ? key.value.value : key.problem.type];
+    };
+    const seats = ['a1', 'a2', 'a3'];
+    expect(await order('yes', seats, true)).toEqual([
+      'succeeded',
+      'paid 600',
+      seats.map((seat) => `held ${seat}`),
+    ]);
+    expect(await order('no', seats, false)).toEqual(['succeeded', undefined, 'key-not-found']);
+    expect(await order('small', ['b1'])).toEqual(['succeeded', 'paid 200', ['held b1']]);
   },
 );

@@ -1,17 +1,30 @@
-/** The cluster's three places on a single server: replicas of a key, a compaction, and an objective. */
+/** The cluster's three places on a single server: a damaged record, replicas, a compaction, an objective. */
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
+import { flipBit } from '../fixtures/data-files.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 
-test('a key gets a replica, the store is compacted, and an objective is set', async ({
+test('a damaged key is named, a key gets a replica, the store is compacted, and an objective is set', async ({
   api,
+  ownServer,
   page,
 }) => {
   const place = (name: string) =>
     page.getByRole('navigation', { name: 'Places' }).getByRole('link', { name });
   const confirm = (name: string) =>
     page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+  await api.putKey('orders/17', 'fragile');
+  await ownServer.stop();
+  flipBit(ownServer.dataDir, 'fragile');
+  await ownServer.start();
+  await page.goto('/cluster');
+  const conditions = page.getByTestId('cluster-conditions');
+  await expect(conditions).toContainText('1 record is damaged: the key "orders/17"');
+  await api.putKey('orders/17', 'whole');
+  await expect(conditions).toBeHidden();
+
   await api.putKey('likes', 1);
-  await page.goto('/keys/likes');
+  await switchTo(page, '/keys/likes');
   await page.getByTestId('replica-count').click();
   await page.getByRole('option', { name: '2, the owner included' }).click();
   await expect(page.getByTestId('replicas-state')).toHaveText('On 2 storage nodes, all equal');
