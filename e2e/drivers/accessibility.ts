@@ -1,7 +1,7 @@
 /**
  * Accessibility checks with axe, which is loaded once for each document and runs inside the page. Frames
- * are left out: the only one, the Lab's sandbox, is never shown. A check is slow, so only one story checks each
- * screen or dialog.
+ * are left out: the only one, the Lab's sandbox, is never shown. A check is slow, so only one story
+ * checks each screen or dialog.
  */
 import { expect, type Page } from '@playwright/test';
 import type Axe from 'axe-core';

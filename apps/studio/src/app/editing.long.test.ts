@@ -1,4 +1,4 @@
-/** The editor's stores over a real server: drafts, runs and publishing, while somebody else changes things too. */
+/** The editor's stores over a real server: drafts, runs and publishing, beside another person's changes. */
 import {
   deleteDag,
   getDag,
@@ -112,7 +112,7 @@ async function resultOfRun(): Promise<unknown> {
   return (await api.awaitInvocation(begun.invocation)).result;
 }
 
-/** Returns the questions that the action asked. An answer that is a function runs first, and then confirms. */
+/** Returns the questions that the action asked. A function as an answer runs, and then confirms. */
 async function answering(
   action: () => Promise<unknown>,
   ...answers: readonly (Choice | (() => Promise<unknown>))[]
