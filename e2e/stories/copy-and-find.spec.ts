@@ -3,6 +3,7 @@
  * Everything is found by typing its name.
  */
 import { expectAccessible } from '../drivers/accessibility.ts';
+import { idle } from '../drivers/idle.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 
 test('nodes are linked, selected, copied and found', async ({ api, page, studio, unique }) => {
@@ -305,6 +306,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
   await test.step('an example that is opened by its address has its arguments', async () => {
     await api.installExample('composition');
     await studio.switchToDag('composition');
+    await idle(page);
     await studio.run();
     await studio.expectSucceeded('increment', 'square');
   });

@@ -38,6 +38,7 @@ test('the editor knows cloud, is wide, and marks mistakes while typing', async (
   expect(offered.join(' ')).toMatch(/siblings/u);
 
   await test.step('the completion of put shows its rule', async () => {
+    await studio.press('Escape');
     await studio.completionsOf('put');
     const explanation = page.locator('.cm-completionInfo');
     await expect(explanation).toContainText('kept beside it');

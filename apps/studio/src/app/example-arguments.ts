@@ -10,6 +10,7 @@ import { useBackend } from '../base/backend/backend.ts';
 import { exampleOf } from '../base/run/form/example-of.ts';
 import { typedTexts } from '../base/run/form/invocation-form.ts';
 import { changeForm, formOf, openForm } from '../base/document/run-form-store.ts';
+import { whileBusy } from '../base/ui/busy.ts';
 
 export function fillForm(dag: DagName, example: Example): void {
   openForm(dag);
@@ -25,7 +26,7 @@ export function useExampleArguments(dag: DagName): void {
   useEffect(() => {
     openForm(dag);
     if (formOf(dag).texts.size > 0) return;
-    void listExamples(backend).then((response) => {
+    void whileBusy(listExamples(backend)).then((response) => {
       const example = response.ok ? exampleOf(dag, response.value) : undefined;
       if (example !== undefined) fillForm(dag, example);
     });
