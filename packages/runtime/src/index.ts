@@ -26,6 +26,13 @@ export { stillSideBySide, updatedAfterFlush } from './scheduler/life-cycle/lost-
 export { Executor } from './executor/executor.ts';
 export { Gateway, type SpaceUsage } from './gateway/gateway.ts';
 export { type InvocationRequest, runOptionsOf } from './gateway/invocation-request.ts';
+export {
+  type ActedNode,
+  keptFamily,
+  parseFamilyKeys,
+  type SentKeys,
+} from './protocol/values/family-keys.ts';
+export { SentLists } from './gateway/sent-lists.ts';
 export type { SpaceGateway } from './gateway/space-gateway.ts';
 export type { KeyWrite } from './gateway/key-writer.ts';
 export {

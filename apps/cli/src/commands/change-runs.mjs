@@ -60,6 +60,13 @@ async function followWhile({ server }, id, goesOn) {
   }
 }
 
+/** @param {string} text of `--renamed` */
+function moveOf(text) {
+  const [from, to] = text.split('=');
+  if (from && to !== undefined) return [from, to || null];
+  throw wrongUsage(`--renamed takes OLD=NEW, or OLD= for a node that is gone, but got ${text}.`);
+}
+
 /** @type {Action['take']} */
 async function retryOne(call, run) {
   const { server, options } = call;
@@ -98,9 +105,10 @@ async function retryOne(call, run) {
     );
   if (run.dag === undefined)
     return passOver(call, `Only the run of a DAG can be retried. Invoke ${run.function} again.`);
+  const renamed = options.renamed && Object.fromEntries(options.renamed.map(moveOf));
   if (options['dry-run']) return { outcome: 'retried' };
   const path = `/dags/${encodeURIComponent(run.dag)}/invocations`;
-  const body = JSON.stringify({ rerun: { invocation: run.invocation } });
+  const body = JSON.stringify({ rerun: { invocation: run.invocation, renamed } });
   // Accepted, so that the retry goes on if this command ends.
   /** @type {{ invocation: string }} */
   const { invocation: retriedBy } = JSON.parse(

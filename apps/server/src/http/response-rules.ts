@@ -1,5 +1,5 @@
 /**
- * What the status of an endpoint's response does to its run (docs/triggers.md#a-response-of-500).
+ * The effect of the status of an endpoint's response on its run (docs/triggers.md#a-response-of-500).
  */
 import type { HttpTrigger } from '@stormglass/contract';
 import type { BoundRequest } from '@stormglass/control';

@@ -1,6 +1,7 @@
 /**
  * Submits a test's `run` or `retry` as the API submits a request.
  */
+import type { Rerun } from '@stormglass/contract';
 import { isRecord, type RetryAnswer, type Submission } from '@stormglass/control';
 import type { MemoryServer } from '@stormglass/control/memory';
 import {
@@ -48,18 +49,16 @@ function byNode({ catalog }: MemoryServer, dag: Dag, values: Values): Result<Val
 
 type Submitted = Promise<Result<Submission | RetryAnswer>>;
 
-/** @param retried the id of the run to retry */
 export async function submitDag(
   server: MemoryServer,
   dag: Dag,
   values: Values,
-  { mockResults = {}, consistency, retried }: RunOptions & { readonly retried?: string },
+  { mockResults = {}, consistency, rerun }: RunOptions & { readonly rerun?: Rerun },
 ): Submitted {
   const sent = byNode(server, dag, values);
   if (!sent.ok) return sent;
   const mocks: unknown = JSON.parse(encode('mockResults', mockResults) ?? '{}');
   const rawBody = { arguments: sent.value, mockResults: mocks };
-  const rerun = retried === undefined ? undefined : { invocation: retried };
   const hasGiven = rerun !== undefined || Object.keys(mockResults).length > 0;
   const request = { rawBody, rerun, brought: undefined, isDryRun: undefined };
   const found = hasGiven ? await bindGiven(server, dag, request) : succeed(undefined);

@@ -2,7 +2,7 @@
  * `testFolder`: a folder on a server in memory, and the things that a test does with it.
  */
 import { fileURLToPath } from 'node:url';
-import type { RuntimeEvent } from '@stormglass/contract';
+import type { Rerun, RuntimeEvent } from '@stormglass/contract';
 import { hasWaitAt, type RunRecord, unknownWait } from '@stormglass/control';
 import { type MemoryServer, startMemoryServer, TestClock } from '@stormglass/control/memory';
 import { fail, type Result, valueOf } from '@stormglass/core';
@@ -103,12 +103,12 @@ class TestFolder {
     return this.find(id);
   }
 
-  async retry(run: RunOrId): Promise<TestRun> {
+  async retry(run: RunOrId, { renamed }: Pick<Rerun, 'renamed'> = {}): Promise<TestRun> {
     const { id, program } = await this.#record(run);
     const dag = program.kind === 'dag' ? this.#server.catalog.dags.named(program.name) : undefined;
     const detail = `Only a run of a DAG can be retried, and ${id} has run a function.`;
     if (dag === undefined) return accepted(fail({ type: 'invalid-request', detail }));
-    return this.#runOf(submitDag(this.#server, dag, {}, { retried: id }));
+    return this.#runOf(submitDag(this.#server, dag, {}, { rerun: { invocation: id, renamed } }));
   }
 
   async advance(ms: number): Promise<void> {

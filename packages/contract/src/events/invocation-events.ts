@@ -92,4 +92,6 @@ export const invocationFinished = z.object({
    * format. Empty if they take more than 256 KB, and absent if there were none.
    */
   given: z.string().optional(),
+  /** For a retry of a failed run: the keys that its family has sent, as JSON text of no public format. */
+  family: z.string().optional(),
 });

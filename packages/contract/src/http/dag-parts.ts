@@ -21,6 +21,7 @@ const nodeOptions = {
     .object({ maxRetries: z.number(), delayMs: z.number().optional(), when: z.string().optional() })
     .optional(),
   each: z.string().optional(),
+  eachKey: z.string().optional(),
   concurrency: z.number().optional(),
   continueOnError: z.boolean().optional(),
   repeat: z
@@ -155,6 +156,15 @@ const dagNodeBody = z
       })
       .optional(),
     each: z.string().optional(),
+    eachKey: z
+      .string()
+      .max(200)
+      .regex(
+        /^(?:\.|[^.]+(?:\.[^.]+)*)$/u,
+        'expected a dotted path such as "id", or "." for the item itself',
+      )
+      .refine(travelsUnchanged, 'expected well-formed text')
+      .optional(),
     concurrency: wholeNumber(1, FLOW_LIMITS.concurrencyMax).optional(),
     continueOnError: z.boolean().optional(),
     repeat: z
@@ -181,6 +191,7 @@ const dagNodeBody = z
     path: ['repeat'],
     error: 'expected either "each" or "repeat" (for both, move one into a sub-DAG)',
   })
+  .refine((node) => node.each !== undefined || node.eachKey === undefined, needsEach('eachKey'))
   .refine(
     (node) => node.each !== undefined || node.concurrency === undefined,
     needsEach('concurrency'),

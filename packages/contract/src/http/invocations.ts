@@ -40,6 +40,12 @@ const rerun = z
     only: nodeIds.optional(),
     /** These nodes and all behind them run. */
     from: nodeIds.optional(),
+    /** For a retry: the new path of each node that has another one now, or `null` if it is gone. */
+    renamed: z.record(z.string(), z.string().nullable()).optional(),
+  })
+  .refine(({ only, from, renamed }) => renamed === undefined || (only ?? from) === undefined, {
+    path: ['renamed'],
+    error: 'expected only for a retry, so without "only" and "from"',
   })
   .refine(({ only, from }) => only === undefined || from === undefined, {
     path: ['from'],

@@ -22,6 +22,7 @@ const newerFields: readonly NewerField[] = [
   { path: ['http', 'rollbackOn4xx'], since: 21 },
   { path: ['http', 'async'], since: 21 },
   { path: ['nodes', 'wait', 'answer'], since: 21 },
+  { path: ['nodes', 'eachKey'], since: 21, qualifies: 'each' },
 ];
 
 /** The contract version of the release whose machines may be in a cluster during a rolling upgrade. */

@@ -22,7 +22,7 @@ const waitAnswer = consequence.extend({
 export type WaitAnswer = z.infer<typeof waitAnswer>;
 
 const answerableWait = openWait.extend({
-  /** The declared ones. Without `answer`, empty unless one boolean or one text decides all conditions behind the wait. */
+  /** Without `answer`, empty unless one boolean or one text decides all conditions behind the wait. */
   answers: z.array(waitAnswer),
   /**
    * `answer` is the label of the one that a time-out counts as. `outcome` is `takes-edge` if the wait has an edge

@@ -31,6 +31,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 18: flows. `function.skipped` and `function.retried`; a trigger says `taken`, a call its `retry`,
  *     and a failed one that its writes are `dropped`.
  *     A wait may declare its `answer`, an edge may be for its `timeout`, and its end then says `timedOut`.
+ *     A list may have an `eachKey`, a retry `renamed`, and the end of a failed run the keys of its `family`.
  *     The level `serializable`; `commit.refused`; a read or write may say `validated`.
  *     Nested calls: `node` may be a path; a start may have `items` or `dag`; `events.omitted` counts `calls`.
  * 19: waits. `invocation.suspended` and `invocation.resumed`; events name their `segment`.

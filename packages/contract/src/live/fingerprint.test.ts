@@ -30,7 +30,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   18: '7cac0277',
   19: '7be8f2bd',
   20: '12b89deb',
-  21: '6c912c20',
+  21: '4c8cd08d',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -9,12 +9,13 @@ import {
   isNestedPath,
   isProblemType,
   type NodeId,
+  nodePathOf,
   type Result,
   succeed,
   takenEdges,
   withAllBehind,
 } from '@stormglass/core';
-import { type Given, type GivenOutcomes, parseKeptGiven } from '@stormglass/runtime';
+import { type Given, type GivenOutcomes, isSafeRequest, parseKeptGiven } from '@stormglass/runtime';
 import * as z from 'zod';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
@@ -78,6 +79,9 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
   );
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const { status, consistency, arguments: args, program, related } = run;
+  const senders = events.flatMap((one) =>
+    one.kind === 'fetch.finished' && !isSafeRequest(one) ? (one.node ?? []) : [],
+  );
   const kept = end && parseKeptGiven(end.given ?? '[]');
   // A wait whose time-out has failed the run asks again.
   const isCause = (path: string, one: Given): boolean =>
@@ -92,6 +96,8 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     cut,
     given,
     related,
+    family: end?.family,
+    senders: [...new Set(senders.map(nodePathOf))],
     isRolledBack: end?.error?.type === 'rolled-back',
     ...(run.outputField === 'error' &&
       afterCommit.safeParse(jsonOrNothing(run.output.join(''))).success && { hasCommitted: true }),

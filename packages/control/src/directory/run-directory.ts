@@ -407,7 +407,9 @@ export class RunDirectory {
     const past = pastRunOf(run, JSON.parse(events.join('')));
     const { firstRun } = run.related ?? {};
     const { trigger } = (firstRun === undefined ? run : await this.find(firstRun)) ?? {};
-    return { ...past, newest, trigger, given: past.given ?? (await this.#givenAtStart(run)) };
+    const dags = hasRunFailed(run) ? (await this.dagsOf(id))?.slice() : undefined;
+    const atStart = past.given === undefined && (await this.#givenAtStart(run));
+    return { ...past, newest, trigger, dags, ...atStart };
   }
 
   /** A run that has ended in the queue has no events. Its origin may tell the outcomes that it was given. */
@@ -416,10 +418,13 @@ export class RunDirectory {
     related,
     trigger,
     startedBy,
-  }: RunRecord): Promise<PastRun['given']> {
-    if (attempts > 0) return undefined;
-    if (related?.retryOf !== undefined) return (await this.findPast(related.retryOf))?.given;
-    return (trigger ?? startedBy) === undefined ? undefined : new Map();
+  }: RunRecord): Promise<Partial<PastRun>> {
+    if (attempts > 0) return {};
+    if (related?.retryOf === undefined)
+      return (trigger ?? startedBy) === undefined ? {} : { given: new Map() };
+    // The paths in all of these are those of the run before.
+    const { given, family, senders, dags } = (await this.findPast(related.retryOf)) ?? {};
+    return { given, family, senders, dags };
   }
 
   #withEarlyPin(run: RunRecord): RunRecord {

@@ -33,6 +33,7 @@ export const trialFields = {
   only: z.array(z.string()).readonly().optional(),
   isTokenBinding: z.boolean().optional(),
   firstRun: z.string().optional(),
+  family: z.string().optional(),
   depth: z.number().optional(),
   on5xx: z.enum(['roll-back', 'warn']).optional(),
   on4xx: z.enum(['roll-back', 'warn']).optional(),
@@ -188,6 +189,17 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
       url: z.string(),
       idempotencyKey: z.string(),
       after: z.array(z.string()).readonly(),
+      items: z
+        .array(
+          z.object({
+            list: z.string(),
+            index: z.number(),
+            eachKey: z.string().optional(),
+            digests: z.string().optional(),
+          }),
+        )
+        .readonly()
+        .optional(),
     })
     .optional(),
   outcome: z.discriminatedUnion('type', [

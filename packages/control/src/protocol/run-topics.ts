@@ -17,6 +17,7 @@ import {
   readableSecrets,
   type ResponseRecord,
   storedAnswer,
+  storedDag,
   storedIdentity,
   storedOutcomes,
 } from '@stormglass/runtime';
@@ -113,6 +114,10 @@ const pastRun = z.object({
   isRolledBack: z.boolean().optional(),
   /** It has called `cloud.commit()`, so it must not run again. */
   hasCommitted: z.boolean().optional(),
+  /** For a failed run: its DAGs, the `family` of its end, and the calls with a traced unsafe request. */
+  dags: z.array(storedDag).optional(),
+  family: z.string().optional(),
+  senders: z.array(z.string()).optional(),
   /** The trigger that has started the first run of its family. */
   trigger: z.string().optional(),
   /** The newest run of its family, if it has been retried. */

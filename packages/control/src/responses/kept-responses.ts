@@ -15,6 +15,8 @@ import {
   ignoreRefusal,
   type ResponseKeeper,
   type ResponseRecord,
+  type SentKeys,
+  SentLists,
   type Store,
 } from '@stormglass/runtime';
 import { ReplacedBudget } from '../log/replaced-budget.ts';
@@ -86,6 +88,8 @@ export class KeptResponses implements ResponseKeeper {
   readonly #deps: KeptResponsesDependencies;
   /** The keys in the store, by invocation. */
   readonly #keys = new Map<InvocationId, Set<string>>();
+  /** For a run that ends while no scheduler has it: what its intents say. */
+  readonly #sent = new Map<InvocationId, SentLists>();
   readonly #budget: ReplacedBudget;
   readonly #codec: Codec<ResponseRecord>;
 
@@ -102,11 +106,16 @@ export class KeptResponses implements ResponseKeeper {
     const note = (key: string): void => this.#note(key.split('/')[1] ?? '', key);
     const range = { ...ALL, prefix: PREFIX, isKnown: () => true, onDamaged: note };
     for (const { key } of await store.scan(range)) note(key);
+    for (const id of this.#keys.keys()) this.#noteSent(id, await this.read(id).catch(() => []));
   }
 
   /** Call once they are resumed. Removes what a crash has left of ended ones. */
   forgetEnded(): void {
     for (const id of this.#keys.keys()) if (!this.#deps.isDurable(id)) this.forget(id);
+  }
+
+  sentBy(id: InvocationId): SentKeys | undefined {
+    return this.#sent.get(id)?.all();
   }
 
   has(id: InvocationId): boolean {
@@ -143,6 +152,7 @@ export class KeptResponses implements ResponseKeeper {
     const refusal = store.reserve?.(bytes.length);
     if (refusal !== undefined) return refusal;
     this.#note(id, key);
+    if (record.unsafe !== undefined) this.#noteSent(id, [record]);
     return store
       .save([{ key, bytes }])
       .then(() => undefined, failureOfRefusal)
@@ -166,11 +176,18 @@ export class KeptResponses implements ResponseKeeper {
     const keys = this.#keys.get(id);
     if (keys === undefined) return;
     this.#keys.delete(id);
+    this.#sent.delete(id);
     const { store, onBug } = this.#deps;
     store
       .remove([...keys])
       .catch(ignoreRefusal)
       .catch(onBug);
+  }
+
+  #noteSent(id: InvocationId, records: readonly ResponseRecord[]): void {
+    const sent = this.#sent.get(id) ?? new SentLists();
+    this.#sent.set(id, sent);
+    sent.noteSaved(records);
   }
 
   #note(id: InvocationId, key: string): void {

@@ -8,10 +8,12 @@ import {
   type GivenOutcomes,
   ignoreRefusal,
   type InvocationAnswer,
+  keptFamily,
   keptGiven,
   type LoadedParts,
   type MachinePeer,
   PARTS_UNAVAILABLE,
+  type SentKeys,
   type StoreEntry,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -67,6 +69,8 @@ export interface AcceptedRunsDependencies {
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
+  /** The keys that a segment has sent, by its saved intents. */
+  readonly sentBy?: ((segment: InvocationId) => SentKeys | undefined) | undefined;
   /** A segment has ended, under this id. */
   readonly onSegmentEnded?: ((segment: InvocationId) => void) | undefined;
   /** `isAccepted`: the invocation was answered with 202. */
@@ -336,7 +340,12 @@ export class AcceptedRuns {
       case 'end': {
         const { answer, first, isUntold } = effect;
         const given = answer.failure && this.#givenForRetry(before, effect.checkpoint);
-        if (isUntold) emit({ ...finishedEvent(segment, cluster.space, answer), ...given });
+        if (isUntold)
+          emit({
+            ...finishedEvent(segment, cluster.space, answer),
+            ...given,
+            ...(answer.failure && keptFamily(request?.family, this.#deps.sentBy?.(segment))),
+          });
         const { related, times } = after.saved;
         const started = { ...recordOf(masking, before), related, times };
         const record = this.#records.end(started, answer, first !== undefined);

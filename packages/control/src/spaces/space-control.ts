@@ -126,6 +126,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     endpoints: deps.endpoints,
     bindHandler: (target, values) =>
       bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? 'event' : name)),
+    sentBy: (segment) => responses.sentBy(segment),
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
     refusalByLag: deps.refusalByLag,

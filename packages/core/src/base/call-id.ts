@@ -12,16 +12,45 @@ export interface CallId {
   readonly retry: number;
   /** The path with `~n` after each part that is in its nth retry. Unique in the attempt. */
   readonly name: string;
+  /** The innermost item of a list that the call is, or lies in. */
+  readonly item?: ListItem | undefined;
 }
 
-export const callIdOf = (node: NodeId): CallId => ({ node, path: node, retry: 0, name: node });
+export interface ListItem {
+  readonly list: ListOfItems;
+  readonly index: number;
+  /** Its value at the list's `eachKey`. */
+  readonly name: string | undefined;
+}
 
-/** @param part such as `/label` or `[3]` */
-export const nestedCallId = ({ node, path, name }: CallId, part: string): CallId => ({
+/** A list as one executor knows it in one attempt. */
+export interface ListOfItems {
+  readonly id: CallId;
+  readonly eachKey: string | undefined;
+  /** The digests of all its items. Most lists are never asked for them. */
+  readonly digests: () => string;
+  /** The run's gateway has them. */
+  isTold: boolean;
+}
+
+export const callIdOf = (node: NodeId): CallId => ({
   node,
-  path: path + part,
+  path: node,
   retry: 0,
-  name: name + part,
+  name: node,
+  item: undefined,
+});
+
+/**
+ * @param part such as `/label` or `[3]`
+ * @param item if the call is an item itself
+ */
+export const nestedCallId = (outer: CallId, part: string, item = outer.item): CallId => ({
+  node: outer.node,
+  path: outer.path + part,
+  retry: 0,
+  name: outer.name + part,
+  item,
 });
 
 /** @param first the call before any retry */

@@ -75,7 +75,7 @@ export const unanswered = (node: string): Failure => ({
   detail: `Nobody has answered ${node} in time, and it has no edge with "when": "timeout".`,
 });
 
-/** What a condition is asked of. */
+/** The subject of a condition. */
 export interface AnswerSubject {
   readonly answer: DeclaredAnswer;
   /** It is a list with a result for each item. */

@@ -1,5 +1,5 @@
 /**
- * What saving refuses or warns of in the conditions behind a wait (docs/waits.md#answers).
+ * The refusals and warnings of saving for the conditions behind a wait (docs/waits.md#answers).
  */
 import { isTimeoutEdge, parseCondition } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
@@ -11,7 +11,7 @@ import type { DagOf } from './signature.ts';
 import { takenEdges } from './taken-edges.ts';
 import { namesField } from './wait-answers.ts';
 
-/** The wait whose result is that of one call of this node: the node itself, or the only sink of its sub-DAG. */
+/** The wait that gives the result of one call of this node: the node, or the only sink of its sub-DAG. */
 function waitBehind(node: DagNode | undefined, dagOf: DagOf, depth = 0): DagNode['wait'] {
   const inner =
     node?.dag === undefined || depth > FLOW_LIMITS.nestingMax ? undefined : dagOf(node.dag);

@@ -12,7 +12,7 @@ import type { OutgoingFrame } from './wire.ts';
 const json = JSON.stringify;
 
 export type Cloud = ReturnType<typeof makeCloud>;
-export const cloudOf = (id: string, firstRun?: string): Cloud => makeCloud(0, id, firstRun);
+export const cloudOf = (id: string, keyOrigin?: string): Cloud => makeCloud(0, id, keyOrigin);
 
 /** A request for the executor, or the value of a method that needs none. */
 export type Asked = CloudRequest | { readonly type: 'known'; readonly value: unknown };

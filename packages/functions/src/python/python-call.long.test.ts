@@ -7,7 +7,7 @@ import {
 import type { CloudReply, CloudRequest, FetchRequest } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { pythonForTests } from '../../../../tools/test/python.mjs';
-import { callKeyOf } from '../javascript/bridge/call-key.ts';
+import { keyFrom } from '../javascript/bridge/call-key.ts';
 import { decodeForIsolates } from '../javascript/host/decoded-value.ts';
 import { LoneInstance, type Options } from './testkit/lone-instance.ts';
 
@@ -141,7 +141,7 @@ def main(cloud):
     expect(await f.result({ code: 'cloud.get(["null", "absent"], 7)' })).toEqual([null, 7]);
     expect(await f.result({ code: 'cloud.invocation._asdict()' }, { firstRun: 'run0' })).toEqual({
       ...{ id: 'run1', node: 'node', attempt: 2, retry: 0 },
-      key: callKeyOf('run0', 'node'),
+      key: keyFrom(undefined, 'run0', 'node'),
     });
   });
 

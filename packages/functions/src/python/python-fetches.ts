@@ -73,14 +73,26 @@ export class PythonFetches {
     this.#request = request;
   }
 
-  /** @param fields the method, the URL, the headers and the body */
+  /** @param fields the method, the URL, the headers, the body, and whether the call has read its key */
   send(id: number, fields: readonly unknown[], line?: number): void {
     if (this.#open.has(id) || this.#open.size >= OPEN_MAX) return;
     const fetch: Fetch = { isInBody: false };
     this.#open.set(id, fetch);
     const request = requestOf(fields);
     if (typeof request === 'string') this.#arrive(id, fetch, failed(request));
-    else this.#ask(id, fetch, { type: 'fetch', id, request, streams: true }, line);
+    else
+      this.#ask(
+        id,
+        fetch,
+        {
+          type: 'fetch',
+          id,
+          request,
+          streams: true,
+          ...(fields[4] === true && { hasReadKey: true }),
+        },
+        line,
+      );
   }
 
   /** Answers with the response, or with the next part of one that is streamed. */

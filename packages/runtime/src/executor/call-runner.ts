@@ -56,6 +56,7 @@ import type { OutboundCalls } from './cloud/outbound-calls.ts';
 import { stallsIn, type TimeOuts } from './attempt/time-outs.ts';
 import { TraceBudget } from './attempt/trace-budget.ts';
 import { Utilisation } from './utilisation.ts';
+import { otherKeyPathOf } from './attempt/call-keys.ts';
 
 /** The requests whose replies may take any time. */
 const WAITING_REQUESTS = new Set<CloudRequest['type']>(['sleep', 'recv', 'fetch', 'chunk']);
@@ -321,12 +322,13 @@ export class CallRunner {
     const { invocation, attempt } = local;
     const { timer, timeoutMs, nesting } = spec;
     const isTraced = nesting?.isTraced ?? local.trace;
-    const { node, path, retry, name } = spec.id;
+    const { node, path, retry, name, item } = spec.id;
     const call: Call = {
       node,
       path,
       retry,
       name,
+      item,
       local,
       worker,
       executor,
@@ -368,6 +370,7 @@ export class CallRunner {
       {
         id: call.id,
         firstRun: local.start.firstRun,
+        keyPath: otherKeyPathOf(local.start, spec.id),
         definition: call.definition,
         arguments: values,
         decodedArguments: decoded,

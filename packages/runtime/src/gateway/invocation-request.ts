@@ -44,5 +44,6 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     only: request.only,
     isTokenBinding: request.isTokenBinding,
     firstRun: request.firstRun,
+    family: request.family,
     sharesTurn: request.sharesTurn,
   }) satisfies Record<keyof RunOptions, unknown>;

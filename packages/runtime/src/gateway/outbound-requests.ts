@@ -70,6 +70,10 @@ export class OutboundRequests {
       void Promise.resolve(loaded ?? { failure: PARTS_UNAVAILABLE }).then((outcome) =>
         answer({ type: 'executor.parts-loaded', request, outcome }),
       );
+    } else if (ask.type === 'sent-list') {
+      void Promise.resolve(service && this.#runOf(asked, service).sent()).then((sent) =>
+        answer({ type: 'executor.sent-list', request, list: sent?.get(ask.list) }),
+      );
     } else if (service === undefined) {
       const refused = { request, outcome: UNCONNECTED };
       answer(
@@ -99,11 +103,12 @@ export class OutboundRequests {
     run?.end(end);
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
-    void Promise.resolve(run?.abandonedBy(attempt) ?? []).then((abandoned) =>
+    void Promise.all([run?.abandonedBy(attempt) ?? [], run?.sent()]).then(([abandoned, sent]) =>
       this.#ports.transport.send(SCHEDULER, {
         type: 'scheduler.outbound-ended',
         invocation,
         abandoned,
+        ...(end.wantsSent && { sent: sent?.all() }),
       }),
     );
   }

@@ -28,6 +28,7 @@ import {
 } from '../protocol/values/outbound.ts';
 import { Intents } from './intents.ts';
 import { StreamedBodies } from './streamed-bodies.ts';
+import { SentLists } from './sent-lists.ts';
 
 type Asked = MessageOf<'outbound'>;
 type Fetch = Extract<Asked['ask'], { type: 'fetch' }>;
@@ -108,6 +109,7 @@ export class RunRequests {
   /** Some of the loaded records may have been saved with the headers of an unsafe request. */
   #hasLoaded = false;
   readonly #intents = new Intents();
+  readonly #sent = new SentLists();
   /** By call, the last attempt that has been told of its interrupted requests. */
   readonly #toldIn = new Map<string, number>();
   #attempt = 0;
@@ -137,6 +139,7 @@ export class RunRequests {
       return { outcome: fetchFailed(message), isReplayed: false };
     }
     this.#askedIn.set(key, Math.max(asked.attempt, this.#askedIn.get(key) ?? 0));
+    if (!isSafeRequest(fetch.fetch)) this.#sent.note(asked.node, fetch.items);
     const entry = known ?? this.#send(key, asked, fetch);
     const { ordinal, outcome, opened } = entry;
     this.#unanswered.set(idOf(asked), key);
@@ -156,6 +159,11 @@ export class RunRequests {
   async read({ from }: Asked, { fetch, what }: Read): Promise<Answer | undefined> {
     const read = await this.#streamed.read(idOf({ from, request: fetch }), what);
     return this.#isCutShort ? undefined : { ...read, isReplayed: false };
+  }
+
+  async sent(): Promise<Pick<SentLists, 'get' | 'all'>> {
+    await this.#loaded;
+    return this.#sent;
   }
 
   async abort(asked: Asked): Promise<void> {
@@ -246,6 +254,7 @@ export class RunRequests {
     const { keeper, invocation, trace } = this.#options;
     const records = (await keeper?.load(invocation)) ?? [];
     const answered = new Set<number>();
+    this.#sent.noteSaved(records);
     for (const { key, ordinal, outcome, unsafe, intent } of records) {
       this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
       if (intent !== undefined) {
@@ -265,7 +274,7 @@ export class RunRequests {
     }
   }
 
-  #send(key: string, asked: Asked, { fetch, timeoutMs, streams }: Fetch): Entry {
+  #send(key: string, asked: Asked, { fetch, timeoutMs, streams, items }: Fetch): Entry {
     const { space, invocation, trace, limits, service, keeper } = this.#options;
     const { node } = asked;
     this.#lastOrdinal += 1;
@@ -286,7 +295,7 @@ export class RunRequests {
       void sent.opened?.then(opened.resolve);
       return sent.outcome;
     };
-    const saving = unsafe && this.#saveIntent({ key, ordinal, unsafe }, asked, fetch);
+    const saving = unsafe && this.#saveIntent({ key, ordinal, unsafe }, asked, fetch, items);
     const sending =
       saving?.then((isSaved) => {
         if (!isSaved || this.#isPaused) entry.isDropped = true;
@@ -321,6 +330,7 @@ export class RunRequests {
     }: Pick<ResponseRecord, 'key' | 'ordinal'> & { readonly unsafe: UnsafeRequest },
     { node, before }: Asked,
     request: FetchRequest,
+    items: Fetch['items'],
   ): Promise<boolean> | undefined {
     const { keeper, invocation, isUpgrading, onRefused } = this.#options;
     if (before === undefined) return undefined;
@@ -334,7 +344,13 @@ export class RunRequests {
     this.#intents.noteSent({ ...intent, ...unsafe, ordinal });
     // A machine of the last release would take an intent for a response.
     if (isUpgrading()) return undefined;
-    const record = { key: `intent ${ordinal}`, ordinal, unsafe, outcome: UNKNOWN, intent };
+    const record = {
+      key: `intent ${ordinal}`,
+      ordinal,
+      unsafe,
+      outcome: UNKNOWN,
+      intent: { ...intent, ...(items && { items: this.#sent.toSave(items) }) },
+    };
     return keeper?.saveIntent(invocation, record).then((refusal) => {
       if (refusal === undefined) return true;
       this.#entries.delete(key);

@@ -14,6 +14,7 @@ import type {
   SentChunk,
 } from '../protocol/values/outbound.ts';
 import type { OutboundLimits } from './outbound.ts';
+import type { SentItem } from '../protocol/values/family-keys.ts';
 
 export interface FetchOrigin {
   readonly space: SpaceId;
@@ -88,6 +89,8 @@ export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey
   readonly request: string;
   /** The keys of the safe requests that have led up to it. */
   readonly after: readonly string[];
+  /** The items whose key it sends. */
+  readonly items?: readonly SentItem[] | undefined;
 }
 
 /** Keeps the responses of one space's runs beyond this process. */

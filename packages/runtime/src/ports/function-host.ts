@@ -99,7 +99,13 @@ type MethodRequest = RequestsWith<{
   /** Answered with one value, the link. */
   resumeUrl: { readonly node: string };
   /** No other `fetch` of the call has this `id`. `streams`: the host can `read` a body in parts. */
-  fetch: { readonly id: number; readonly request: FetchRequest; readonly streams?: true };
+  fetch: {
+    readonly id: number;
+    readonly request: FetchRequest;
+    /** The call has read `cloud.invocation.key`. */
+    readonly hasReadKey?: boolean | undefined;
+    readonly streams?: true;
+  };
   recv: { readonly timeoutMs: number | undefined };
 }>;
 
@@ -147,6 +153,8 @@ export interface FunctionCall {
   readonly id: string;
   /** For `cloud.invocation.key`: the first run of the family, if the call's run is a retry. */
   readonly firstRun?: string | undefined;
+  /** The path that this key is made from, if it is not the call's own. */
+  readonly keyPath?: string | undefined;
   readonly definition: FunctionDefinition;
   /** In the order of `definition.parameters`; `undefined` leaves a default to the function. */
   readonly arguments: readonly (EncodedValue | undefined)[];

@@ -12,6 +12,8 @@
  *     An invocation may say `on4xx`, and its start `rollsBack4xx`.
  *     `machine.refused` may ask for the calls of one DAG, by second.
  *     A wait may have an `answer`, and an outcome that is given may say `isTimedOut`.
+ *     A list may have an `eachKey`, a request names the `items` whose key it sends, and a retry has its `family`.
+ *     `executor.sent-list`.
  *     A flush may say `isCommit`, and an answer then has `commit`; `cache.committed`, `scheduler.find-run`.
  *     A chunk has its `basis`. A call may ask for a `lock`, whose renewals name the `waiters`.
  *     The controller saves intents, and a response may name the `interrupted` requests of its call.

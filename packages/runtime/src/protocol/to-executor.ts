@@ -21,6 +21,7 @@ import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
 import { session } from './values/session.ts';
 import { subDag } from './values/sub-dag.ts';
+import { sentList } from './values/family-keys.ts';
 
 /**
  * A literal as JSON text, or the key that it is read from. With `change`, the JSON text of an object, the
@@ -90,6 +91,9 @@ const executorStart = z.object({
   keepsResults: z.boolean().optional(),
   isTokenBinding: z.boolean().optional(),
   firstRun: z.string().optional(),
+  family: z.string().optional(),
+  /** An earlier attempt of the run may have sent an unsafe request. */
+  hasSent: z.literal(true).optional(),
   /** Holds for the DAG's only sink. */
   stream: streamMode.optional(),
   /** Only beside `stream`: a response of 400 to 499 is rolled back, so it must not leave before the end. */
@@ -149,6 +153,8 @@ const executorShare = z.object({
   shares: z.number(),
   /** JSON texts. */
   items: z.array(z.string()),
+  /** Those of the whole list, if its items may send keys that follow positions. */
+  digests: z.string().optional(),
   /** How many of them run side by side. */
   chains: z.number(),
   /** The node's arguments, in the order of its parameters. The list is left out. */
@@ -363,6 +369,13 @@ const executorPartsLoaded = z.object({
   outcome: loadedParts,
 });
 
+/** The keys of a list that the run's attempts have sent, if any. */
+const executorSentList = z.object({
+  type: z.literal('executor.sent-list'),
+  request: z.number(),
+  list: sentList.optional(),
+});
+
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
@@ -404,6 +417,7 @@ export const toExecutor = [
   executorSigned,
   executorLinked,
   executorPartsLoaded,
+  executorSentList,
   executorProbe,
   executorEvict,
 ] as const;

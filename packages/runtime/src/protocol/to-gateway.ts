@@ -113,6 +113,8 @@ const outbound = z.object({
 const outboundEnd = z.object({
   type: z.literal('outbound-end'),
   invocation: z.string(),
+  /** With `attempt`: the run has failed, and its retry has to know which keys it has `sent`. */
+  wantsSent: z.literal(true).optional(),
   /** It was cancelled or has timed out, so its requests under way end too. */
   isCutShort: z.boolean(),
   /** The server will send it again, so a request that has not left yet is dropped. */

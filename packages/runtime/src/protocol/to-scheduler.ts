@@ -17,6 +17,7 @@ import { session } from './values/session.ts';
 import { requestIdentity } from './values/request-identity.ts';
 import { argumentMap } from './to-executor.ts';
 import { dependencies } from './values/capsule.ts';
+import { sentKeys } from './values/family-keys.ts';
 
 const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string() };
 
@@ -143,6 +144,7 @@ const schedulerOutboundEnded = z.object({
   invocation: z.string(),
   /** The unsafe requests that only earlier attempts have made. */
   abandoned: z.array(unsafeRequest.extend({ wasInterrupted: z.boolean().optional() })),
+  sent: sentKeys.optional(),
 });
 
 /** The intent of an unsafe request could not be saved, so the gateway has not sent the request. */
@@ -379,6 +381,8 @@ const invokeOptions = {
   isTokenBinding: z.boolean().optional(),
   /** The first run of the family, if this one is a retry. Its calls have that run's idempotency keys. */
   firstRun: z.string().optional(),
+  /** For a retry: the `FamilyKeys` of the runs before it, as JSON text. */
+  family: z.string().optional(),
 };
 
 /** Run a DAG or a function; answered with `invoked`. */

@@ -27,6 +27,7 @@ import { possibleSums } from './outcomes.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
+import { checkBills } from './check-bills.ts';
 
 export function violationsIn(
   whole: SimHistory,
@@ -61,6 +62,7 @@ const violationsOfKept = (
   ...checkOrders(history, scenario, meet),
   ...checkLimits(history, scenario, meet),
   ...checkExits(history, scenario, meet),
+  ...checkBills(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),
   ...checkNotes(history, scenario, meet),
   ...checkJointLog(history, meet),

@@ -2,7 +2,7 @@
  * Defects of the controller's services. Each takes away one of their durable steps, or the wait for it.
  */
 import { termStore } from '@stormglass/control';
-import { type Store, type StoreEntry, StoreRefusal } from '@stormglass/runtime';
+import { type MessageOf, type Store, type StoreEntry, StoreRefusal } from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';
 import { isServiceRun } from '../schedule/service-steps.ts';
 import type { Defect } from './defect.ts';
@@ -85,17 +85,19 @@ const handlerInMemory = withStore((store) => ({
   },
 }));
 
-const dropsOutcomes: Plant = () => ({
-  machine: (options, create) => {
-    const { ports } = options;
-    const send: typeof ports.transport.send = (to, message) =>
-      ports.transport.send(
-        to,
-        message.type === 'executor.start' ? { ...message, keepsOutcomes: undefined } : message,
-      );
-    return create({ ...options, ports: { ...ports, transport: { send } } });
-  },
-});
+const withStarts =
+  (change: Partial<MessageOf<'executor.start'>>): Plant =>
+  () => ({
+    machine: (options, create) => {
+      const { ports } = options;
+      const send: typeof ports.transport.send = (to, message) =>
+        ports.transport.send(
+          to,
+          message.type === 'executor.start' ? { ...message, ...change } : message,
+        );
+      return create({ ...options, ports: { ...ports, transport: { send } } });
+    },
+  });
 
 /** Each machine records the answer under a key of its own. */
 const keyOfMachine: Plant = () => ({
@@ -214,7 +216,14 @@ export const serviceDefects: readonly Defect[] = [
     name: 'dropped-result',
     source: 'SVC21',
     what: 'a DAG with onFailure keeps only the results that its edges need',
-    plant: dropsOutcomes,
+    plant: withStarts({ keepsOutcomes: undefined }),
+  },
+  {
+    ...ofServices,
+    name: 'moved-in-retry',
+    source: 'EXIT4',
+    what: 'a retry does not know which keys the runs before it have sent',
+    plant: withStarts({ family: undefined }),
   },
   {
     ...ofServices,

@@ -18,6 +18,7 @@ export interface RequestedEntry {
     | 'order'
     | 'limited'
     | 'exits'
+    | 'bill'
     | 'retry'
     | 'resume'
     | 'cancel'

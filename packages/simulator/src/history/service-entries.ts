@@ -93,7 +93,25 @@ interface ParcelEntry {
   readonly name: string;
 }
 
-export type SentEntry = OutboundEntry | PaymentEntry | ParcelEntry;
+/** A customer of the `bill` step of this name was billed, by the call at `path`. */
+interface BillEntry {
+  readonly kind: 'bill';
+  readonly atUs: number;
+  readonly name: string;
+  readonly path: string;
+  readonly idempotencyKey: string;
+  readonly customer: string;
+}
+
+export type SentEntry = OutboundEntry | PaymentEntry | ParcelEntry | BillEntry;
+
+/** A run of a `bill` step has ended, with its status or the type of its failure. */
+interface BilledEntry {
+  readonly kind: 'billed';
+  readonly atUs: number;
+  readonly name: string;
+  readonly outcome: string;
+}
 
 /** A caller has got a chunk of the run of this name. */
 interface ChunkEntry {
@@ -157,6 +175,7 @@ export type ServiceEntry =
   | ListedEntry
   | SentEntry
   | ChunkEntry
+  | BilledEntry
   | MarkedEntry
   | QueuedEntry
   | FetchedEntry

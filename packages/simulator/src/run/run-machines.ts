@@ -65,7 +65,14 @@ export function runMachines(
     });
     const driver = new MachineFaultDriver({ queue, machines, faults, trace, record });
     const onAnswer = (): void => driver.onMoment('answered');
-    const services = new ServiceClients({ queue, hosts: machines, scenario, record, onAnswer });
+    const services = new ServiceClients({
+      queue,
+      hosts: machines,
+      log: recording.log,
+      scenario,
+      record,
+      onAnswer,
+    });
     const clients = new MachineClients({ queue, machines, scenario, record });
     const play = async (scripts: ClientScripts): Promise<void> => {
       await machines.start();

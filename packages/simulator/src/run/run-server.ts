@@ -103,7 +103,14 @@ export function runServer(
     const played = playedCluster({ seed, scenario }, recording, watched, hosts.start);
     const onAnswer: ServiceLineOptions['onAnswer'] = (what) =>
       played.driver.onMoment(what === 'cancel' ? 'cancelled' : 'answered');
-    const services = new ServiceClients({ queue, hosts, scenario, record, onAnswer });
+    const services = new ServiceClients({
+      queue,
+      hosts,
+      log: recording.log,
+      scenario,
+      record,
+      onAnswer,
+    });
     const play: PlayedCluster['play'] = async (scripts) => {
       await played.play(scripts);
       await services.recordRest();

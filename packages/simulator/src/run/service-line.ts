@@ -10,6 +10,7 @@ import type { ServiceHost, Services } from '../machines/sim-services.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import { MachineRequest } from './machine-request.ts';
+import type { SimEventLog } from '../world/sim-event-sink.ts';
 
 const POLL_MS = 20;
 export const REST_POLL_MS = 250;
@@ -35,6 +36,7 @@ export interface ServiceHosts {
 export interface ServiceLineOptions {
   readonly queue: EventQueue;
   readonly hosts: ServiceHosts;
+  readonly log: SimEventLog;
   readonly scenario: Scenario;
   readonly record: (entry: HistoryEntry) => void;
   /** Called as soon as a request has been answered. It may crash the machine. */

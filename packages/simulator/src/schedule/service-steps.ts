@@ -9,6 +9,7 @@ import type { NoteStep } from './note-steps.ts';
 import type { LimitedStep } from './limited-step.ts';
 import type { OrderStep } from './order-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
+import type { BillStep } from './bill-step.ts';
 
 /** Asks for a 202, and looks the invocation up. */
 export interface AcceptStep {
@@ -64,6 +65,7 @@ export type ServiceStep =
   | OrderStep
   | LimitedStep
   | ExitStep
+  | BillStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

@@ -23,6 +23,8 @@ import { copyThenWait, noteFunctions } from './note-functions.ts';
 import { signalDags, signalFunctions } from './signal-functions.ts';
 import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
+import { billFunctions, drawBills } from './changing-lists.ts';
+import { billDagOf } from '../schedule/bill-step.ts';
 
 const CALM_AFTER_MS = 20_000;
 
@@ -72,6 +74,14 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('calm exits', machines ? 0 : 0.15, (own) => [
       [waitUntil((burstsAtMs.at(-1) ?? 0) + CALM_AFTER_MS), drawExits(own, 'calm', level)],
     ]),
+    ...part('changing lists', 0.25, (own) =>
+      burstsAtMs
+        .slice(0, 2)
+        .map((atMs, burst) => [
+          waitUntil(Math.max(0, atMs - drawOne(own, [0, 100, 400]))),
+          drawBills(own, `bills${burst}`, level),
+        ]),
+    ),
     ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
   ];
   const limited = part('limits', jump ? 0 : 0.2, (own) =>
@@ -115,6 +125,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const waiting = steps.filter((step) => step.do === 'run-with-waits');
   const orders = steps.filter((step) => step.do === 'order');
   const limited = steps.filter((step) => step.do === 'limited');
+  const bills = steps.filter((step) => step.do === 'bill');
   const exits = steps.filter((step) => step.do === 'exits');
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
   const hasSignals = steps.some((step) => step.do === 'signal');
@@ -129,6 +140,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(waiting.length > 0 ? stageFunctions : []),
       ...(orders.length > 0 ? failingOrderFunctions : []),
       ...(limited.length > 0 ? [takeTurn] : []),
+      ...(bills.length > 0 ? billFunctions : []),
       ...(exits.length > 0 ? exitFunctions : []),
     ],
     dags: [
@@ -138,6 +150,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...orders.map(orderDagOf),
       ...limited.map(limitedDagOf),
       ...exits.map(exitDagOf),
+      ...bills.flatMap((step) => [billDagOf(step, false), billDagOf(step, true)]),
       ...(suspends ? [copyThenWait] : []),
     ],
   };

@@ -37,6 +37,7 @@ import { failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
 import { orderFunctions } from './with-orders.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
+import { billFunctions } from './changing-lists.ts';
 
 /** The storage nodes of most drawn scenarios. */
 const DRAWN_STORAGES: readonly StorageId[] = ['s1', 's2'];
@@ -77,6 +78,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...failingOrderFunctions,
   takeTurn,
   ...exitFunctions,
+  ...billFunctions,
   ...appendingFunctions,
 ];
 

@@ -7,7 +7,7 @@ import type { SentEntry } from '../history/service-entries.ts';
 import { askCarrier, CARRIER_URL } from './carrier.ts';
 import { drawOne } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
-import { KEY_HEADER, PAYMENTS_URL } from './payments.ts';
+import { BILLS_URL, KEY_HEADER, PAYMENTS_URL } from './payments.ts';
 
 /** The longest outlasts the replacement of a worker, so that a new attempt meets a request under way. */
 const DELAYS_MS = [1, 5, 30, 150];
@@ -30,6 +30,16 @@ export function simFetchService(
         body = askCarrier(queue, request);
         const name = url.slice(CARRIER_URL.length);
         if (method === 'POST') record({ kind: 'parcel', atUs, run, name });
+      } else if (url.startsWith(BILLS_URL)) {
+        const idempotencyKey = new Map(headers).get(KEY_HEADER) ?? '';
+        record({
+          kind: 'bill',
+          atUs,
+          name: url.slice(BILLS_URL.length),
+          path,
+          idempotencyKey,
+          customer: paid,
+        });
       } else if (url.startsWith(PAYMENTS_URL)) {
         const idempotencyKey = new Map(headers).get(KEY_HEADER) ?? '';
         record({ kind: 'payment', atUs, run, path, idempotencyKey, body: paid, response: body });

@@ -50,6 +50,7 @@ export interface SimFunctionHostOptions {
 interface Call {
   readonly id: string;
   readonly firstRun: string | undefined;
+  readonly keyPath: string | undefined;
   readonly definition: FunctionDefinition;
   readonly run: ScriptRun;
   readonly listener: CallListener;
@@ -62,9 +63,9 @@ type Resumption = { readonly reply: CloudReply } | { readonly thrown: unknown };
 
 const DONE: CloudReply = { status: 'done' };
 
-function keyOf({ id, firstRun }: Call): string {
+function keyOf({ id, firstRun, keyPath }: Call): string {
   const { invocation, node } = must(parseCallAddress(id), 'A call has an address');
-  return `${firstRun ?? segmentOfId(invocation).run} ${node}`;
+  return `${firstRun ?? segmentOfId(invocation).run} ${keyPath ?? node}`;
 }
 
 export class SimFunctionHost implements FunctionHost {
@@ -89,6 +90,7 @@ export class SimFunctionHost implements FunctionHost {
     const run: Call = {
       id: call.id,
       firstRun: call.firstRun,
+      keyPath: call.keyPath,
       definition: call.definition,
       run: script(...call.arguments.map(decodeArgument)),
       listener,

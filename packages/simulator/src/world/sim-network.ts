@@ -431,6 +431,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.check-start',
   'executor.start-checked',
   'executor.parts-loaded',
+  'executor.sent-list',
   'scheduler.timed-out',
   'executor.timeout-stands',
   'storage.notes',

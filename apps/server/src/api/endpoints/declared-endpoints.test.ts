@@ -1,4 +1,5 @@
 // What an endpoint declares: that a refusal commits nothing, and that its runs queue.
+import { startMockService } from '@stormglass/outbound/testkit';
 import { allLevels } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
@@ -67,6 +68,35 @@ test('a refusal keeps what the run has flushed, also where the response could st
   await shop.serve('streams', streams, { rollbackOn4xx: true, stream: true });
   expect(await call(`${base}/streams`)).toMatchObject({ status: 409, text: 'sold out' });
   expect(await shop.get('keys/mugs')).toMatchObject({ type: 'key-not-found' });
+});
+
+test('cloud.commit() keeps what must stay under a refusal, and a request without it is warned of', async () => {
+  await using shop = await startShop();
+  const mail = await startMockService();
+  await shop.put('/outbound-hosts', { hosts: [mail.host] });
+  const signIn = `async (cloud) => {
+    await cloud.update('failures', (count = 0) => count + 1);
+    await cloud.commit();
+    await cloud.update('sessions', (count = 0) => count + 1);
+    await fetch('${mail.url}', { method: 'POST' });
+    return { statusCode: 401 };
+  }`;
+  const base = await shop.serve('sign-in', signIn, { rollbackOn4xx: true });
+  const post = (headers = {}) => call(`${base}/sign-in`, postJson({}, headers));
+  const once = { 'idempotency-key': 'once' };
+  const answers = [await post(), await post(once), await post(once)];
+  expect(answers.map(({ status }) => status)).toEqual([401, 401, 401]);
+  expect([(await shop.get('keys/failures')).value, (await shop.get('keys/sessions')).type]).toEqual(
+    [2, 'key-not-found'],
+  );
+  await shop.serve('unrecorded', signIn.replace('await cloud.commit();', ''), {
+    rollbackOn4xx: true,
+  });
+  const { headers } = await call(`${base}/unrecorded`, postJson({}));
+  expect(await shop.warningsOf(answers[0].headers['x-invocation-id'])).toEqual([]);
+  expect(await shop.warningsOf(headers['x-invocation-id'])).toEqual([
+    expect.stringContaining('has sent an unsafe request'),
+  ]);
 });
 
 test('without rollbackOn4xx a refusal commits, and the log warns unless the endpoint says false', async () => {

@@ -6,6 +6,7 @@ import {
   type BoundRequest,
   type ControlCluster,
   FIND_PAST_RUN,
+  fitRetry,
   forgottenRetry,
   givenOfRerun,
   hasRunFailed,
@@ -14,6 +15,7 @@ import {
   mocked,
   NO_CONTROLLER,
   type PastRun,
+  refusalDuringUpgrade,
   shown,
   type SpaceControl,
 } from '@stormglass/control';
@@ -27,6 +29,7 @@ import {
   nodeAtPath,
   type Result,
   succeed,
+  topNodeOf,
   valueOf,
 } from '@stormglass/core';
 import {
@@ -48,6 +51,7 @@ export interface BoundGiven {
   readonly only: readonly string[] | undefined;
   /** The first run of the family, if the new run is a retry. */
   readonly firstRun: string | undefined;
+  readonly family: BoundRequest['family'];
   /** Set if the new run joins that family. */
   readonly related: BoundRequest['related'];
   readonly responseRules: ResponseRules | undefined;
@@ -179,6 +183,33 @@ function rulesOfRetry({ triggers }: Context, past: PastRun): ResponseRules {
   return { ...(http && responseRulesOf(http)), ...(past.isRolledBack && { on5xx: 'roll-back' }) };
 }
 
+/** The outcomes, arguments and keys of a failed run, under the paths that its nodes have in today's DAG. */
+function fitTo(
+  { catalog, cluster }: Context,
+  { dag, brought }: { readonly dag: Dag; readonly brought: BroughtDefinitions | undefined },
+  rerun: Rerun,
+  past: PastRun,
+  given: GivenOutcomes,
+) {
+  const tooEarly = rerun.renamed && refusalDuringUpgrade(cluster, '"renamed"');
+  if (tooEarly !== undefined) return fail(tooEarly);
+  const fitted = fitRetry(rerun, past, given, {
+    dag,
+    dagOf: catalog.lookup(brought).dag,
+    nameOf: (kind, name) => catalog.of(kind).find(name)?.name ?? name,
+  });
+  if (!fitted.ok) return fitted;
+  if (rerun.renamed === undefined) return succeed({ ...fitted.value, past });
+  const args = entriesOf(JSON.parse(past.arguments || '{}')).flatMap(([node, values]) => {
+    const path = fitted.value.pathOf(node);
+    return path === undefined ? [] : [[topNodeOf(path), values]];
+  });
+  return succeed({
+    ...fitted.value,
+    past: { ...past, arguments: JSON.stringify(Object.fromEntries(args)) },
+  });
+}
+
 interface GivenRequest {
   /** A schema would drop an entry called `__proto__`. */
   readonly rawBody: unknown;
@@ -212,21 +243,26 @@ export async function bindGiven(
   const firstRun = retried?.related?.firstRun ?? retried?.id;
   const before = rerun && past && givenOfRerun(rerun, past.value, dag, mocks);
   if (before?.ok === false) return before;
-  const given = new Map([...(before?.value ?? []), ...mocks]);
+  const fitted =
+    rerun && retried && before && fitTo(context, { dag, brought }, rerun, retried, before.value);
+  if (fitted?.ok === false) return fitted;
+  const earlier = fitted?.value.past ?? past?.value;
+  const given = new Map([...(fitted?.value.given ?? before?.value ?? []), ...mocks]);
   if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail(TOO_LARGE);
   const sent = body.get('arguments');
-  const args = past === undefined ? succeed(sent) : argumentsOf(past.value, sent, dag, given);
+  const args = earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given);
   if (!args.ok) return args;
   const consistency = allLevels.find((level) => level === past?.value.consistency);
   return succeed({
     given,
     only: rerun?.only && [...new Set(rerun.only)],
     firstRun,
+    family: fitted?.value.family,
     related: isInFamily
       ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
       : undefined,
     responseRules: retried && rulesOfRetry(context, retried),
-    unused: retried === undefined ? new Map() : unusedArgumentsOf(retried, dag, given),
+    unused: fitted === undefined ? new Map() : unusedArgumentsOf(fitted.value.past, dag, given),
     arguments: args.value,
     consistency,
   });

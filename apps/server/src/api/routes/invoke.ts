@@ -312,6 +312,7 @@ export const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, give
     given: given.given,
     only: given.only,
     firstRun: given.firstRun,
+    family: given.family,
     related: given.related,
     ...given.responseRules,
     arguments: new Map([...given.unused, ...bound.value]),

@@ -145,7 +145,7 @@ test("the shop's store agrees with the ledger of its payment service", async () 
   await run('resume', approved, 'approve', '{"ok": true}');
   await expect(run('resume', approved, 'approve')).rejects.toThrow('cannot be resumed');
   const link = /approve at (\S+)/u.exec(await run('logs', refused))![1]!;
-  expect((await call(link, postJson({ ok: false, message: 'Too much.' }))).status).toBe(202);
+  expect((await call(link, postJson({ ok: false, note: 'Too much.' }))).status).toBe(202);
   await server.send('DELETE', `/api/v1/invocations/${cancelled}`);
   expect(await orderOf(refused)).toMatchObject({ status: 'closed', reason: 'Too much.' });
   expect(await orderOf(cancelled)).toMatchObject({ status: 'closed' });

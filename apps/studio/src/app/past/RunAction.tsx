@@ -8,7 +8,7 @@ import {
 } from '@stormglass/contract';
 import { RotateCw } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { Link, useLocation } from 'wouter';
+import { Link } from 'wouter';
 import {
   listedRunAddress,
   subjectOf,
@@ -18,7 +18,8 @@ import {
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
-import { codeWords, startRerun } from '../../base/run/again/start-rerun.ts';
+import { codeWords } from '../../base/run/again/start-rerun.ts';
+import { useRetry } from '../../base/run/again/use-retry.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { WaitAnswers } from '../../base/run/waits/WaitAnswers.tsx';
@@ -43,14 +44,13 @@ function MainLink({ href, children }: { readonly href: string; readonly children
 
 function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
   const backend = useBackend();
-  const [, navigate] = useLocation();
   const [question, setQuestion] = useState<{
     effects?: InvocationEffects;
     unknown?: string | undefined;
   }>();
   const [refusal, setRefusal] = useState<string>();
   const [isPending, setPending] = useState(false);
-  const start = () => startRerun(backend, record, { dryRun: record.isDryRun === true }, navigate);
+  const { start, questions } = useRetry(record);
   async function press() {
     setPending(true);
     // The page may be behind: somebody else may have retried the run, and sent more.
@@ -73,6 +73,7 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
         {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
         {warning !== undefined && <p className={styles['warning']}>{warning}</p>}
       </div>
+      {question === undefined && questions}
       <p>
         The run goes on from its last checkpoint, or else from its start, {codeWords(record)}. What
         a checkpoint has committed does not run again.
@@ -93,6 +94,7 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
             Without a constant idempotency key, a service cannot tell a repeated request from a new
             one. Look at its records before you go on.
           </p>
+          {questions}
         </ActionDialog>
       )}
     </>

@@ -14,11 +14,11 @@ import styles from './Forms.module.css';
 interface EachFieldsProps {
   readonly node: DagNode;
   readonly form: PortForm;
-  readonly error: string | undefined;
+  readonly errors: ReturnType<typeof portErrorsOf>;
   readonly onChange: (change: Partial<PortForm>) => void;
 }
 
-function EachFields({ node, form, error, onChange }: EachFieldsProps) {
+function EachFields({ node, form, errors, onChange }: EachFieldsProps) {
   return (
     <>
       <label className={styles['check']}>
@@ -42,8 +42,17 @@ function EachFields({ node, form, error, onChange }: EachFieldsProps) {
             inputMode="numeric"
             placeholder={String(FLOW_LIMITS.concurrencyDefault)}
             value={form.concurrency}
-            error={error}
+            error={errors.concurrency}
             onChange={(concurrency) => onChange({ concurrency })}
+          />
+          <Field
+            label="Field that names an item"
+            isMono
+            placeholder="its position"
+            hint="Such as id. The item then keeps its idempotency key if the list changes."
+            value={form.eachKey}
+            error={errors.eachKey}
+            onChange={(eachKey) => onChange({ eachKey })}
           />
           <label className={styles['check']}>
             <input
@@ -63,7 +72,7 @@ function PortFields({ node, port }: { readonly node: DagNode; readonly port: str
   const [form, setForm] = useState(() => portFormOf(node, port));
   const change = (part: Partial<PortForm>) => setForm({ ...form, ...part });
   const errors = portErrorsOf(node, port, form);
-  const isInvalid = (errors.fixed ?? errors.concurrency) !== undefined;
+  const isInvalid = (errors.fixed ?? errors.eachKey ?? errors.concurrency) !== undefined;
   function keep() {
     if (isInvalid) return;
     stopInteraction();
@@ -91,7 +100,7 @@ function PortFields({ node, port }: { readonly node: DagNode; readonly port: str
           onChange={(fixed) => change({ fixed })}
         />
         <hr />
-        <EachFields node={node} form={form} error={errors.concurrency} onChange={change} />
+        <EachFields node={node} form={form} errors={errors} onChange={change} />
       </div>
       <PopoverFoot action="Keep" isDisabled={isInvalid} onPress={keep} />
     </NodePopover>

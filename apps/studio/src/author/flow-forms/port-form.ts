@@ -1,6 +1,7 @@
 /**
  * A port's form: its fixed value, and whether the node runs for each item that arrives there. Pure.
  */
+import { dagBody } from '@stormglass/contract';
 import { type DagNode, FLOW_LIMITS, hasDefault } from '@stormglass/core';
 import { type NodeOptions, optionsOf } from '../../base/document/document.ts';
 import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
@@ -8,6 +9,7 @@ import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
 export interface PortForm {
   readonly fixed: string;
   readonly isEach: boolean;
+  readonly eachKey: string;
   readonly concurrency: string;
   readonly continueOnError: boolean;
 }
@@ -15,6 +17,7 @@ export interface PortForm {
 export const portFormOf = (node: DagNode, port: string): PortForm => ({
   fixed: hasDefault(node, port) ? typedText(node.arguments?.[port]) : '',
   isEach: node.each === port,
+  eachKey: node.eachKey ?? '',
   concurrency: node.concurrency?.toString() ?? '',
   continueOnError: node.continueOnError === true,
 });
@@ -37,6 +40,12 @@ function argumentsOf(node: DagNode, port: string, text: string): NodeOptions['ar
   return Object.fromEntries(fixed);
 }
 
+const eachKeyError = (eachKey: string): string | undefined =>
+  eachKey === '' ||
+  dagBody.safeParse({ nodes: [{ id: 'a', function: 'f', each: 'x', eachKey }] }).success
+    ? undefined
+    : 'A field such as id or customer.id, or . for the item itself.';
+
 export function portErrorsOf(node: DagNode, port: string, form: PortForm) {
   const { argumentsLengthMax: lengthMax, concurrencyMax } = FLOW_LIMITS;
   const typed = readTyped(form.fixed);
@@ -46,6 +55,7 @@ export function portErrorsOf(node: DagNode, port: string, form: PortForm) {
     : undefined;
   return {
     fixed: typed.kind === 'refused' ? typed.reason : lengthError,
+    eachKey: form.isEach ? eachKeyError(form.eachKey.trim()) : undefined,
     concurrency: form.isEach ? countError(form.concurrency, 1, concurrencyMax) : undefined,
   };
 }
@@ -57,6 +67,7 @@ export function withPortForm(node: DagNode, port: string, form: PortForm): NodeO
   return {
     ...options,
     each: form.isEach ? port : undefined,
+    eachKey: (form.isEach && form.eachKey.trim()) || undefined,
     concurrency: form.isEach ? countOf(form.concurrency) : undefined,
     continueOnError: (form.isEach && form.continueOnError) || undefined,
   };

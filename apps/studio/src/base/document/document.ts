@@ -76,7 +76,7 @@ export function calleeFieldOf(node: DagNode) {
 
 /** A node with only the fields that are set, in one order, so that equal nodes have equal texts. */
 export function nodeBody(node: DagNode): DagNode {
-  const { timeoutMs, retry, each, concurrency, continueOnError, repeat } = node;
+  const { timeoutMs, retry, each, eachKey, concurrency, continueOnError, repeat } = node;
   return withoutUndefined({
     id: node.id,
     ...calleeFieldOf(node),
@@ -86,6 +86,7 @@ export function nodeBody(node: DagNode): DagNode {
       retry &&
       withoutUndefined({ maxRetries: retry.maxRetries, delayMs: retry.delayMs, when: retry.when }),
     each,
+    eachKey,
     concurrency,
     continueOnError,
     repeat:

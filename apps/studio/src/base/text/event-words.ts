@@ -42,9 +42,9 @@ interface EventWords<R> {
   readonly state?: (record: R) => NodeStatus | 'suspended';
   /** Who performed it, if that is not its node or its run. */
   readonly actor?: (record: R) => string | undefined;
-  /** What the Why tab shows of an event without a key. */
+  /** The facts that the Why tab shows of an event without a key. */
   readonly facts?: (record: R, causes: readonly EventRecord[]) => readonly Fact[];
-  /** What the Why tab says under the value of the event's key. */
+  /** The note of the Why tab under the value of the event's key. */
   readonly note?: (record: R) => string;
 }
 

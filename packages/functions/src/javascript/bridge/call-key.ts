@@ -2,7 +2,7 @@
  * `cloud.invocation.key`, the idempotency key of one call. A run that is retried after an upgrade must get the
  * keys that it had, so the hash may never change.
  */
-import { charCodeAt, imul, slice } from './primordials.ts';
+import { charCodeAt, imul, indexOf, slice } from './primordials.ts';
 
 const LANES = 4;
 const DIGITS_PER_LANE = 6;
@@ -28,8 +28,26 @@ function laneOf(text: string, lane: number): string {
 }
 
 /** The run's id, by which people find the run from a service's records, and a hash of the call's path. */
-export function callKeyOf(run: string, path: string): string {
+function callKeyOf(run: string, path: string): string {
   let key = `${slice(run, 0, RUN_LENGTH_MAX)}-`;
   for (let lane = 0; lane < LANES; lane += 1) key += laneOf(`${run} ${path}`, lane);
   return key;
+}
+
+/**
+ * The source of a call's key, if not its own run and path: the first run of its family, and after a
+ * space the path. Either may be missing. It crosses into the isolate as one value.
+ */
+export const keyOriginOf = ({
+  firstRun,
+  keyPath,
+}: {
+  readonly firstRun?: string | undefined;
+  readonly keyPath?: string | undefined;
+}): string | undefined => (keyPath === undefined ? firstRun : `${firstRun ?? ''} ${keyPath}`);
+
+export function keyFrom(origin: string | undefined = '', run: string, path: string): string {
+  const space = indexOf(origin, ' ');
+  if (space === -1) return callKeyOf(origin || run, path);
+  return callKeyOf(slice(origin, 0, space) || run, slice(origin, space + 1));
 }

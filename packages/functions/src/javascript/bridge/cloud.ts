@@ -4,10 +4,11 @@
  */
 import type { cloudMembers } from '@stormglass/core';
 import { toBase64 } from './base64.ts';
-import { callKeyOf } from './call-key.ts';
+import { keyFrom } from './call-key.ts';
 import { encode } from './encode.ts';
 import {
   askPlaceholder,
+  hasReadKey,
   type Message,
   readAll,
   readMessage,
@@ -475,7 +476,7 @@ function placeholderOf(call: string, name: unknown): string {
 }
 
 /** @param id a call's address, which ends in `#invocation.attempt.path`; a retried part of the path has `~n` */
-function invocationAt(id: string, firstRun: string | undefined) {
+function invocationAt(slot: number, id: string, keyOrigin: string | undefined) {
   const start = indexOf(id, '#') + 1;
   const idEnd = indexOf(id, '.', start);
   const attemptEnd = indexOf(id, '.', idEnd + 1);
@@ -503,23 +504,25 @@ function invocationAt(id: string, firstRun: string | undefined) {
     retry,
     // Most calls never ask for it.
     get key() {
-      return callKeyOf(firstRun ?? run, node);
+      hasReadKey[slot] = true;
+      return keyFrom(keyOrigin, run, node);
     },
   };
 }
 
 /**
  * Creates `cloud` for one call, which the host identifies by `slot`.
- * @param firstRun the first run of the family, if the call's run is a retry
+ * @param keyOrigin from `keyOriginOf`
  */
 export function makeCloud(
   slot: number,
   id: string,
-  firstRun?: string,
+  keyOrigin?: string,
 ): Record<keyof typeof cloudMembers, unknown> {
+  delete hasReadKey[slot];
   const cloud: Record<keyof typeof cloudMembers, unknown> = {
     id,
-    invocation: invocationAt(id, firstRun),
+    invocation: invocationAt(slot, id, keyOrigin),
     lattice,
     get: (keys: unknown, options?: unknown) => {
       const line = takeLine(ownGet);

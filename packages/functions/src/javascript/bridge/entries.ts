@@ -151,7 +151,7 @@ function isThenable(value: unknown): boolean {
 function callArguments(
   slot: number,
   id: string,
-  firstRun: string | undefined,
+  keyOrigin: string | undefined,
   texts: readonly (string | undefined)[],
 ) {
   const values = list<unknown>();
@@ -162,7 +162,7 @@ function callArguments(
     values[position] = text === undefined ? undefined : decode(text);
     position += 1;
   }
-  if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id, firstRun);
+  if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id, keyOrigin);
   return values;
 }
 
@@ -173,16 +173,16 @@ function callArguments(
 export function start(
   slot: number,
   id: string,
-  firstRun: string | undefined,
+  keyOrigin: string | undefined,
   ...texts: readonly (string | undefined)[]
 ): string | true | undefined {
-  return call(slot, id, firstRun, texts);
+  return call(slot, id, keyOrigin, texts);
 }
 
 function call(
   slot: number,
   id: string,
-  firstRun: string | undefined,
+  keyOrigin: string | undefined,
   texts: readonly (string | undefined)[],
 ): string | true | undefined {
   enterSlot(slot);
@@ -190,7 +190,7 @@ function call(
     const result: unknown = apply(
       userFunction,
       undefined,
-      callArguments(slot, id, firstRun, texts),
+      callArguments(slot, id, keyOrigin, texts),
     );
     if (typeof result === 'object' && result !== null) {
       if (getPrototypeOf(result) === promisePrototype) {

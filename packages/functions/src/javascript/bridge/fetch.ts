@@ -10,7 +10,7 @@ import { Headers } from './fetch-headers.ts';
 import { Request } from './fetch-request.ts';
 import { type Received, receivedContent, receivedResponse, Response } from './fetch-response.ts';
 import { finishBody, streamedBody } from './fetch-streams.ts';
-import { currentSlot, readNothing, sendRequest } from './host.ts';
+import { currentSlot, hasReadKey, readNothing, sendRequest } from './host.ts';
 import { takeLine } from './lines.ts';
 
 let lastId = 0;
@@ -61,7 +61,7 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
         : sendRequest(
             slot,
             'fetch',
-            [id, ...textsOf(request, content)],
+            [id, ...textsOf(request, content), hasReadKey[slot] && 'key'],
             (tag, texts) => {
               const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
               const head = tag === 'response' ? (JSON.parse(first) as Received) : undefined;

@@ -57,6 +57,9 @@ const NOT_ASKED = 'The platform could not be asked, perhaps because of deep recu
 
 let host: HostCalls | undefined;
 
+/** By slot, whether its call has read `cloud.invocation.key`. Its requests then count as sending that. */
+export const hasReadKey = { __proto__: null } as unknown as Record<number, true | undefined>;
+
 export function connectHost(calls: HostCalls): void {
   host = calls;
 }

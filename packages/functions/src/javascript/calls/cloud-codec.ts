@@ -137,7 +137,13 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
     case 'send':
       return { type, to: asText(values[0]), message: asText(values[1]) };
     case 'fetch':
-      return { type, id: asNumber(values[0]), request: parseFetch(values.slice(1)), streams: true };
+      return {
+        type,
+        id: asNumber(values[0]),
+        request: parseFetch(values.slice(1)),
+        streams: true,
+        ...(values[7] === 'key' && { hasReadKey: true }),
+      };
     case 'read':
       return { type, id: asNumber(values[0]), what: values[1] === 'whole' ? 'whole' : 'part' };
     case 'chunk':

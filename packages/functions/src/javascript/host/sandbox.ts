@@ -40,6 +40,7 @@ import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
 import { compileBridge, type LoadModule } from './bridge-script.ts';
 import { LEAF_MARK } from './bytes-outline.ts';
 import { markedCodeOf } from './marked-code.ts';
+import { keyOriginOf } from '../bridge/call-key.ts';
 
 const ENTRIES = './entries.ts';
 const FORMS = './module-forms.ts';
@@ -313,11 +314,13 @@ export class Realm implements Instance {
 
   start(
     slot: number,
-    { id, firstRun }: Pick<FunctionCall, 'id' | 'firstRun'>,
+    call: Pick<FunctionCall, 'id' | 'firstRun' | 'keyPath'>,
     texts: readonly (string | undefined)[],
     timeoutMs: number,
   ): ReturnType<typeof start> {
-    return this.#start.applySync(undefined, [slot, id, firstRun, ...texts], { timeout: timeoutMs });
+    return this.#start.applySync(undefined, [slot, call.id, keyOriginOf(call), ...texts], {
+      timeout: timeoutMs,
+    });
   }
 
   /** @param handOver the same function in every call */

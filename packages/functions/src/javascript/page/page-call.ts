@@ -24,6 +24,7 @@ import { settledOutcome } from '../calls/outcomes.ts';
 import type { LoadedFunction } from './compile-module.ts';
 import { announce } from './watch-user-code.ts';
 import { Refusals } from '../calls/refusals.ts';
+import { keyOriginOf } from '../bridge/call-key.ts';
 
 const bySlot = new Map<number, PageCall>();
 let lastSlot = 0;
@@ -79,11 +80,11 @@ export class PageCall {
 
   /** Loads the function and calls it. As in an isolate, a module's top level belongs to its first call. */
   begin(load: () => LoadedFunction): void {
-    const { id, firstRun, definition, arguments: texts } = this.call;
+    const { id, definition, arguments: texts } = this.call;
     enterSlot(this.#slot);
     install(...load());
     announceCall(runIdOf(id), definition.timeoutMs, this.#timers.nowMs);
-    const result = start(this.#slot, id, firstRun, ...texts);
+    const result = start(this.#slot, id, keyOriginOf(this.call), ...texts);
     if (result !== undefined) this.settle('returned', result === true ? [] : [result]);
   }
 

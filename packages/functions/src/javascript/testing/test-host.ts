@@ -28,6 +28,7 @@ import { divertGlobals } from './scoped-globals.ts';
 import { callScope, closeSlot, newTicket, openSlot } from './slots.ts';
 import { fetchRequestOf, responseOf, resultOf } from './web-messages.ts';
 import { Refusals } from '../calls/refusals.ts';
+import { keyOriginOf } from '../bridge/call-key.ts';
 
 // A test may replace the global ones.
 const { setTimeout, clearTimeout } = globalThis;
@@ -106,12 +107,12 @@ class TestCall {
   }
 
   async #run(): Promise<void> {
-    const { id, firstRun, definition, arguments: texts } = this.#call;
+    const { id, definition, arguments: texts } = this.#call;
     const [own, cloudPosition] = await this.#options.entryOf(definition);
     if (this.#isOver) return;
     install(async (...values) => resultOf(await own(...values)), cloudPosition);
     announceCall(runIdOf(id), this.#leftMs, this.#options.time.nowMs);
-    start(this.#slot, id, firstRun, ...texts);
+    start(this.#slot, id, keyOriginOf(this.#call), ...texts);
   }
 
   #noteWork(): void {

@@ -24,12 +24,23 @@ class Message(NamedTuple):
     message: Any
 
 
-class Invocation(NamedTuple):
+class _InvocationFields(NamedTuple):
     id: str
     node: str
     attempt: int
     retry: int
     key: str
+
+
+class Invocation(_InvocationFields):
+    __slots__ = ()
+    # Whether the current call has read its key. Its requests then count as sending that.
+    has_read_key = False
+
+    @property
+    def key(self) -> str:  # pyright: ignore[reportIncompatibleVariableOverride]
+        Invocation.has_read_key = True
+        return super().key
 
 
 class Lattice:
@@ -87,6 +98,7 @@ class Cloud:
         self._updating: set[tuple[int, str]] = set()
         self.id = id
         self.invocation = Invocation(**invocation)
+        Invocation.has_read_key = False
 
     def get(self, key: str | builtins.list[str], default: Any = None) -> Any:
         return (self._all if isinstance(key, (list, tuple)) else self._one)("get", key, default=default)

@@ -8,6 +8,7 @@ import re
 import sys
 from typing import TYPE_CHECKING, Any
 
+from .cloud import Invocation
 from .errors import NetworkError
 
 if TYPE_CHECKING:
@@ -122,7 +123,8 @@ class Exchange:
             and (name != "accept-encoding" or value == "identity")
         ]
         url = f"{self.scheme}://{self._authority}{self._target}"
-        self._wire.ask("fetch", self._id, self._method, url, headers, self._body or None)
+        body = self._body or None
+        self._wire.ask("fetch", self._id, self._method, url, headers, body, Invocation.has_read_key)
         self._is_sent, self._unread = True, memoryview(b"")
         self._written = self._body = bytearray()
 

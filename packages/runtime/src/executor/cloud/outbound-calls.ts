@@ -22,6 +22,7 @@ import {
 } from '../../protocol/values/outbound.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 import { RequestBases } from '../attempt/request-basis.ts';
+import { noteTold, sentItemsOf } from '../attempt/call-keys.ts';
 
 type Answer = MessageOf<
   | 'executor.fetched'
@@ -41,6 +42,7 @@ interface Fetch {
   readonly startedUs: number;
   readonly reply: (reply: CloudReply) => void;
   readonly streams: true | undefined;
+  readonly hasReadKey: boolean | undefined;
   readonly line: number | undefined;
   /** Set when the function has got the head of a response that streams. */
   body?: StreamedBody;
@@ -109,7 +111,7 @@ export class OutboundCalls {
 
   fetch(
     call: Call,
-    { id, request, streams }: Extract<CloudRequest, { type: 'fetch' }>,
+    { id, request, streams, hasReadKey }: Extract<CloudRequest, { type: 'fetch' }>,
     reply: Fetch['reply'],
     line?: number,
   ): void {
@@ -121,6 +123,7 @@ export class OutboundCalls {
       startedUs: this.#ports.clock.nowUs(),
       reply,
       streams,
+      hasReadKey,
       line,
     };
     const { bodyBytes } = runLimitsOf(call.local.space);
@@ -269,10 +272,19 @@ export class OutboundCalls {
     fetches.waiting.delete(fetch.id);
     fetches.sent.set(fetch.id, fetch);
     const timeoutMs = call.definition.timeoutMs + FETCH_GRACE_MS;
-    const ask = { type: 'fetch', fetch: fetch.request, timeoutMs, streams: fetch.streams } as const;
+    const { request, streams } = fetch;
+    const items = isSafeRequest(request) ? undefined : sentItemsOf(call.local.start, call, fetch);
+    const ask = {
+      type: 'fetch',
+      fetch: request,
+      timeoutMs,
+      streams,
+      ...(items && { items }),
+    } as const;
     this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
       if (answer.type !== 'executor.fetched') return;
       const { outcome, isReplayed, interrupted = [] } = answer;
+      if (items !== undefined && answer.ordinal !== undefined) noteTold(call);
       for (const { ordinal, ...parts } of interrupted)
         this.#emitEvent(call, { ...parts, ...INTERRUPTED, request: ordinal });
       if (outcome.type === 'response' && outcome.isStreamed) {

@@ -16,6 +16,8 @@ import {
   type EncodedValue,
   errorOfFailure,
   type Failure,
+  itemNameOf,
+  type ListOfItems,
   must,
   nestedCallId,
   type Session,
@@ -55,6 +57,7 @@ export interface ListCall {
   /** The node's own call. */
   readonly step: Step;
   readonly port: string;
+  readonly whole: ListOfItems;
   readonly continuesOnError: boolean;
   /** How many items may have begun and not ended. */
   readonly places: number;
@@ -62,6 +65,8 @@ export interface ListCall {
   readonly ahead: ReadonlySet<number>;
   /** The items return at once, and read no keys. */
   readonly sharesEntries: boolean;
+  /** The items can get at `cloud.invocation.key`. */
+  readonly mayUseKeys: boolean;
   readonly runItem: RunStep;
   readonly loadParts: (parts: string[], then: (loaded: LoadedParts) => void) => void;
 }
@@ -144,7 +149,7 @@ export class Chains {
   }
 
   #next(chain: Chain, session: Session): void {
-    const { step, port, continuesOnError, runItem } = this.#list;
+    const { step, port, whole, continuesOnError, runItem } = this.#list;
     const { share, shares, items } = this.#share;
     this.#passEnded();
     const ahead = this.#ahead.next().value;
@@ -157,10 +162,12 @@ export class Chains {
     if (ahead === undefined) this.#begun += 1;
     chain.index = index;
     chain.at = at;
-    const sources = withValue(step.sources, port, must(items[at], 'an item'));
+    const value = must(items[at], 'an item');
+    const sources = withValue(step.sources, port, value);
+    const name = whole.eachKey === undefined ? undefined : itemNameOf(value, whole.eachKey);
     const item = {
       frame: step.frame,
-      id: nestedCallId(step.id, `[${index}]`),
+      id: nestedCallId(step.id, `[${index}]`, { list: whole, index, name }),
       sources,
       mayDrop: continuesOnError,
       next: this.#list.sharesEntries ? this.#takeNextIn(chain, sources) : undefined,

@@ -85,7 +85,7 @@ export class DealtList {
   }
 
   start(session: Session): Abort {
-    const { step } = this.#list;
+    const { step, whole, mayUseKeys } = this.#list;
     const { local, tally } = step.frame;
     const shares = this.#others.length + 1;
     const roomOf = this.#shareRoom(shares);
@@ -101,6 +101,7 @@ export class DealtList {
         sources: step.sources.map((source) =>
           source.parameter === this.#list.port ? { parameter: source.parameter } : source,
         ),
+        ...(mayUseKeys && whole.eachKey === undefined && { digests: whole.digests() }),
         traceRoom: roomOf(at + 1),
         session,
       });

@@ -6,6 +6,7 @@ import {
   type CallId,
   callIdOf,
   type DagNode,
+  digestsOf,
   type EncodedValue,
   type ExecutorId,
   type Failure,
@@ -63,6 +64,9 @@ import { runRounds } from './rounds.ts';
 import { SchedulerRequests } from './scheduler-requests.ts';
 import { SubDagRun } from './sub-dag-run.ts';
 import { judged, openWait } from './wait.ts';
+import { checkKeys } from './list-keys.ts';
+import { originOf } from '../attempt/call-events.ts';
+import { TraceBudget } from '../attempt/trace-budget.ts';
 
 /** Calls that end at once begin the next on their stack. Beyond this depth it begins in a later turn. */
 const STACKED_CALLS_MAX = 16;
@@ -142,7 +146,8 @@ export class NestedRunner {
       ref === undefined ? { parameter, value } : { parameter, ref, change },
     );
     const step = { frame, id: callIdOf(node), sources, mayDrop: false };
-    const chains = new Chains(this.#listOf(local.nodeOf(node), step), message, (end) => {
+    const list = this.#listOf(local.nodeOf(node), step, () => message.digests ?? '');
+    const chains = new Chains(list, message, (end) => {
       const { session, outcome } = this.#join(local, step.id, end.sessions);
       local.underWay.delete(shareIdOf(node, share));
       if (end.isStopped || outcome?.status === 'stopped') return;
@@ -319,7 +324,7 @@ export class NestedRunner {
     return new OuterCall(this.#options, node, step, session, then);
   }
 
-  #listOf(node: DagNode, step: Step): ListCall {
+  #listOf(node: DagNode, step: Step, digests: () => string): ListCall {
     const { each, continueOnError, concurrency: places = FLOW_LIMITS.concurrencyDefault } = node;
     const port = must(each, `${node.id} goes through a list`);
     const continuesOnError = continueOnError === true;
@@ -338,8 +343,12 @@ export class NestedRunner {
       !runLimitsOf(local.space).isLimited &&
       step.sources.every((one) => one.parameter === port || !('ref' in one)) &&
       this.#options.calls.returnsAtOnce(functionOf(callees, node.function));
+    const called = node.function === undefined ? undefined : functionOf(callees, node.function);
+    const mayUseKeys =
+      (node.dag ?? called?.cloudPosition ?? called?.runsAs ?? called?.isHandler) !== undefined;
     return {
-      ...{ step, port, places, continuesOnError, ahead, sharesEntries },
+      ...{ step, port, places, continuesOnError, ahead, sharesEntries, mayUseKeys },
+      whole: { id: step.id, eachKey: node.eachKey, digests, isTold: false },
       runItem: this.#nestedCall(node),
       loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then),
     };
@@ -347,7 +356,9 @@ export class NestedRunner {
 
   #runList(node: DagNode, step: Step, outer: OuterCall): Abort {
     const { ports, executor } = this.#options;
-    const list = this.#listOf(node, step);
+    let texts: readonly string[] = [];
+    let digests: string | undefined;
+    const list = this.#listOf(node, step, () => (digests ??= digestsOf(texts)));
     const steps = new Steps();
     // The key may change while the run is suspended.
     const state = step.id.path + STATE.list;
@@ -363,10 +374,30 @@ export class NestedRunner {
       else {
         const options = { ports, executor, join: this.#join };
         const then: Then = (end) => outer.end(isRead ? withState(end, state, text) : end);
-        steps.next(() => new DealtList(options, list, items.value, then).start(session));
+        texts = items.value;
+        checkKeys(list, texts, this.#keyMeansOf(step), (refusal) => {
+          const outcome = steps.isAborted ? STOPPED : refusal;
+          if (outcome !== undefined) outer.end({ outcome, session });
+          else steps.next(() => new DealtList(options, list, texts, then).start(session));
+        });
       }
     });
     return steps.abort;
+  }
+
+  #keyMeansOf({ frame: { local }, id }: Step): Parameters<typeof checkKeys>[2] {
+    const { ports, worker, executor } = this.#options;
+    return {
+      // The server of a machine of the last release would not answer.
+      askSent: (tag, then) =>
+        ports.isUpgrading?.() === true && local.start.hasSent !== true
+          ? then(undefined)
+          : this.requests.askSent(local, id, tag, then),
+      warn: (text) => {
+        const origin = originOf({ local, path: id.path, worker, executor });
+        if (local.trace) new TraceBudget(ports.events, origin).log('warn', text);
+      },
+    };
   }
 
   #runWait(node: Extract<DagNode, { wait: Wait }>, step: Step, outer: OuterCall): Abort {

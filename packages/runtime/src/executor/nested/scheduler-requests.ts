@@ -10,6 +10,7 @@ import {
   type FunctionDefinition,
   type Parameter,
   type Result,
+  type SentList,
   succeed,
 } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
@@ -28,7 +29,11 @@ export interface Invoked {
 }
 
 type Reply = MessageOf<
-  'executor.resolved' | 'executor.call-counted' | 'executor.start-checked' | 'executor.parts-loaded'
+  | 'executor.resolved'
+  | 'executor.call-counted'
+  | 'executor.start-checked'
+  | 'executor.parts-loaded'
+  | 'executor.sent-list'
 >;
 type Request = MessageOf<
   'scheduler.resolve' | 'scheduler.count-call' | 'scheduler.check-start' | 'scheduler.outbound'
@@ -133,6 +138,22 @@ export class SchedulerRequests {
       { type: 'scheduler.outbound', ...this.#fieldsOf(local, list), ask },
       (reply) => {
         if (reply.type === 'executor.parts-loaded') then(reply.outcome);
+      },
+    );
+  }
+
+  askSent(
+    local: LocalAttempt,
+    list: CallId,
+    tag: string,
+    then: (sent: SentList | undefined) => void,
+  ): void {
+    const ask = { type: 'sent-list', list: tag } as const;
+    this.#send(
+      local,
+      { type: 'scheduler.outbound', ...this.#fieldsOf(local, list), ask },
+      (reply) => {
+        if (reply.type === 'executor.sent-list') then(reply.list);
       },
     );
   }

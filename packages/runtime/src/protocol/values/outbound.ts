@@ -4,6 +4,7 @@
 import { PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import { copyOfText } from '@stormglass/core';
 import * as z from 'zod';
+import { sentItem } from './family-keys.ts';
 
 const headers = z.array(z.tuple([z.string(), z.string()]));
 
@@ -81,7 +82,11 @@ export const outboundAsk = z.discriminatedUnion('type', [
     fetch: fetchRequest,
     timeoutMs: z.number(),
     streams: z.literal(true).optional(),
+    /** The items whose key it sends, the innermost first. */
+    items: z.array(sentItem).optional(),
   }),
+  /** Before a list begins anew: which of its keys the run has sent. */
+  z.object({ type: z.literal('sent-list'), list: z.string() }),
   /**
    * Asks about the streamed body of the fetch with the number `fetch`, and is answered like that. `part`: its
    * next bytes. `whole`: the whole response. `end`: the outcome without the body, once the host has sent all.

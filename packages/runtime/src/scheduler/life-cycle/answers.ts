@@ -26,6 +26,7 @@ import {
   lostWithRequests,
 } from '../state/invocation.ts';
 import { dropsWrites } from './error-responses.ts';
+import { keptFamily, type SentKeys } from '../../protocol/values/family-keys.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;
@@ -94,7 +95,7 @@ export class Answers {
    * Emits `invocation.finished`, unless the run goes on, and answers the gateway.
    * @param answer this invocation's, or the earlier answer for the same idempotency key
    */
-  send(invocation: Invocation, answer: InvocationAnswer): void {
+  send(invocation: Invocation, answer: InvocationAnswer, sent?: SentKeys): void {
     const { id, request, attempt, startedUs } = invocation;
     const { ports } = this.#options;
     const { failure } = answer;
@@ -119,7 +120,7 @@ export class Answers {
           failure === undefined
             ? undefined
             : { type: failure.type, detail: failure.detail, node: failure.node },
-        ...(failure && keptGiven(request.given)),
+        ...(failure && { ...keptGiven(request.given), ...keptFamily(request.family, sent) }),
         ...(watched && { watched: [...watched] }),
         ...(failure === undefined &&
           answer.invocation === id &&

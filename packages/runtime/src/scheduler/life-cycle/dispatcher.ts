@@ -21,7 +21,7 @@ import { isShareId, takesPart } from '../../protocol/values/shares.ts';
 import { definitionsIn, type Plan } from '../registry/plan.ts';
 import { scheduleOf } from '../state/attempt.ts';
 import { isSequential } from '../state/contention.ts';
-import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
+import { deadlineUsOf, type Invocation, mayHaveSent } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { sendersInOrder } from '../state/exits.ts';
@@ -133,6 +133,8 @@ export class Dispatcher {
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
+        ...(request.family !== undefined && { family: request.family }),
+        ...(mayHaveSent(invocation) && { hasSent: true }),
         ...(request.stream &&
           sinksOf(plan.dag).length === 1 && {
             stream: request.stream,

@@ -22,7 +22,12 @@ import type { InvocationAnswer } from '../../protocol/values/request-identity.ts
 import { refusalOfStarts } from '../commit/start-notes.ts';
 import { scheduleOf } from '../state/attempt.ts';
 import { type Exit, keepsLocks, mayRestart } from '../state/exits.ts';
-import { type Invocation, isSentAgain, lostWithRequests } from '../state/invocation.ts';
+import {
+  type Invocation,
+  isSentAgain,
+  lostWithRequests,
+  mayHaveSent,
+} from '../state/invocation.ts';
 import type { Answers } from './answers.ts';
 import { AttemptGate, type AttemptGateOptions, nodesBefore } from './attempt-gate.ts';
 import { abandonedWarnings, heldLockWarning, sequenceWarning } from './run-warnings.ts';
@@ -154,7 +159,8 @@ export class Gate {
     const { failure } = answer;
     if (contention.sideBySideKey !== undefined && request.trace)
       ports.events.emit(sequenceWarning(invocation, contention.sideBySideKey));
-    const isAsked = mayHaveAbandoned(invocation, failure, isEarlier);
+    const wantsSent = mayBeRetried(invocation, failure) && mayHaveSent(invocation);
+    const isAsked = wantsSent || mayHaveAbandoned(invocation, failure, isEarlier);
     if (isAsked) this.#ending.set(id, [invocation, answer]);
     if (isAsked || exits.usesGateway) {
       ports.transport.send(request.from, {
@@ -163,18 +169,23 @@ export class Gate {
         isCutShort: failure?.type === 'cancelled' || failure?.type === 'timeout',
         ...(isSentAgain(invocation, failure) && { isPaused: true }),
         ...(isAsked && { attempt: attempt.number, space: request.space }),
+        ...(wantsSent && { wantsSent }),
       });
     }
     if (!isAsked) answers.send(invocation, answer);
   }
 
-  onOutboundEnded({ invocation: id, abandoned }: MessageOf<'scheduler.outbound-ended'>): void {
+  onOutboundEnded({
+    invocation: id,
+    abandoned,
+    sent,
+  }: MessageOf<'scheduler.outbound-ended'>): void {
     const { ports, answers } = this.#options;
     const ending = this.#ending.get(id);
     if (ending === undefined) return;
     this.#ending.delete(id);
     for (const warning of abandonedWarnings(ending[0], abandoned)) ports.events.emit(warning);
-    answers.send(...ending);
+    answers.send(...ending, sent);
   }
 
   #gateOf(invocation: Invocation): AttemptGate {
@@ -307,3 +318,10 @@ function mayHaveAbandoned(
   // Another machine may have had an accepted run, whose attempts then count from 1 again.
   return attempt.number > 1 || request.isAccepted === true;
 }
+
+/** A retry takes what it needs from the last event of a DAG's run. */
+const mayBeRetried = (invocation: Invocation, failure: Failure | undefined): boolean =>
+  failure !== undefined &&
+  invocation.request.trace &&
+  'dag' in invocation.request.target &&
+  !isSentAgain(invocation, failure);

@@ -936,8 +936,9 @@ export class Invocations {
   #drop(invocation: Owned, placement: Placement, session: Session): void {
     invocation.attempt.state = { status: 'committing', placement };
     this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
+    const seen = mayRestart(invocation.exits) ? versionsToValidate(session) : undefined;
     this.#commits.whenCommitted(invocation, session, () =>
-      this.#commits.whenValid(invocation, versionsToValidate(session), () => {
+      this.#commits.whenValid(invocation, seen, () => {
         warnOfDrop(this.#ports.events, invocation);
         this.#endUncommitted(invocation, session);
       }),

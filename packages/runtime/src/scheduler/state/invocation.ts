@@ -88,6 +88,10 @@ export function lostWithRequests({ request, exits, contention }: Invocation): nu
   return (before ?? 0) + (contention.lost?.count ?? 0);
 }
 
+/** Whether an attempt of the run may have made an unsafe request, on this scheduler or before. */
+export const mayHaveSent = ({ exits, request }: Invocation): boolean =>
+  exits.senders !== undefined || request.hasResponses === true;
+
 /** Whether the server will send the invocation again, so that this failure is not its end. */
 export const isSentAgain = ({ request }: Invocation, failure: Failure | undefined): boolean =>
   request.isAccepted === true && isPlatformFault(failure);

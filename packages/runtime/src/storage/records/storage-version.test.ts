@@ -22,7 +22,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   12: '47187829',
   13: '44eb627e',
   14: '44eb627e',
-  15: 'f97b7487',
+  15: '680a9253',
 };
 
 test('the record schemas are those of this storage version', () => {

@@ -65,6 +65,7 @@
  * 15: a read or a write in a run line may have its `line`.
  *    An endpoint may say `async` and `rollbackOn4xx`, and the request of its run `on4xx`.
  *    A wait may have an `answer`, also while it is open, and its outcome may say `isTimedOut`.
+ *    A list may have an `eachKey`, an intent its `items`, and the request of a retry its `family`.
  *    An accepted run has its `times`, and its record in the history those of its queue and its waits.
  *    A saved response may be the `intent` of a request. An answer may have `commit`, and be provisional.
  *    A failure may say `hasCommitted`.

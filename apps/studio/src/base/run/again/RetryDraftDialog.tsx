@@ -1,13 +1,13 @@
 /** Retries a failed run with the editor's draft, after naming what it may send twice. Loaded lazily. */
 import { getEffects } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
-import { useLocation } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
 import { useRequest } from '../../backend/queries.ts';
 import { repeatWarning } from '../../text/effect-texts.ts';
 import { ActionDialog } from '../../ui/ActionDialog.tsx';
 import { Notice } from '../../ui/Notice.tsx';
-import { codeWords, startRerun } from './start-rerun.ts';
+import { codeWords } from './start-rerun.ts';
+import { useRetry } from './use-retry.tsx';
 
 interface RetryDraftDialogProps {
   readonly run: InvocationStatus;
@@ -16,21 +16,17 @@ interface RetryDraftDialogProps {
 
 export function RetryDraftDialog({ run, onClose }: RetryDraftDialogProps) {
   const backend = useBackend();
-  const [, navigate] = useLocation();
+  const { start, questions } = useRetry(run);
   const { value, problem } = useRequest(['effects', run.invocation], () =>
     getEffects(backend, run.invocation),
   );
   if ((value ?? problem) === undefined) return null;
   const warning = value ? repeatWarning(value) : 'It is unknown what this run has sent.';
   return (
-    <ActionDialog
-      title="Retry with your draft?"
-      action="Retry"
-      perform={() => startRerun(backend, run, { dryRun: run.isDryRun === true }, navigate)}
-      onClose={onClose}
-    >
+    <ActionDialog title="Retry with your draft?" action="Retry" perform={start} onClose={onClose}>
       <p>The run goes on from its last checkpoint, or else from its start, {codeWords(run)}.</p>
       {warning !== undefined && <Notice tone="warning">{warning}</Notice>}
+      {questions}
     </ActionDialog>
   );
 }

@@ -13,11 +13,19 @@ export function codeWords({ dag = '', isDraft }: InvocationStatus): string {
   return isDraft === true ? 'with the draft of this run' : 'as it is published now';
 }
 
+interface RerunOptions {
+  readonly from?: NodeId;
+  readonly dryRun: boolean;
+  readonly renamed?: Record<NodeId, NodeId | null> | undefined;
+  /** Words the refusal of a retry that would make the call of a node again, under another id. */
+  readonly onGone?: (node: NodeId) => string;
+}
+
 /** Resolves to a refusal, or to `undefined` once it has gone to the new run. */
 export async function startRerun(
   backend: Backend,
   run: InvocationStatus,
-  { from, dryRun }: { readonly from?: NodeId; readonly dryRun: boolean },
+  { from, dryRun, renamed, onGone }: RerunOptions,
   navigate: (address: string) => void,
 ): Promise<string | undefined> {
   const { invocation, dag = '', consistency } = run;
@@ -25,12 +33,15 @@ export async function startRerun(
   const prepared = prepare === undefined ? { name: dag, draft: run.draft } : await prepare();
   if (prepared === undefined) return 'The draft has a problem, which the editor shows.';
   const { name, draft } = prepared;
-  const rerun = { invocation, from: from === undefined ? undefined : [from] };
+  const rerun = { invocation, from: from === undefined ? undefined : [from], renamed };
   const body = { rerun, draft, consistency, keepResults: true };
   const isRetry = from === undefined && draft === undefined && !dryRun;
   const idempotencyKey = isRetry ? retryKeyOf(invocation) : undefined;
   const response = await startDag(backend, name, body, { dryRun, idempotencyKey });
-  if (!response.ok) return response.problem.detail;
+  if (!response.ok) {
+    const { type, node, detail } = response.problem;
+    return (type === 'retry-does-not-fit' && typeof node === 'string' && onGone?.(node)) || detail;
+  }
   if (prepare !== undefined) rememberOwnRun(response.value.invocation);
   navigate((prepare === undefined ? runAddress : editAddress)(name, response.value.invocation));
   return undefined;

@@ -1,0 +1,267 @@
+// The keys of a list's items and of renamed nodes, judged by a service that acts once for each key.
+import { startMockService } from '@stormglass/outbound/testkit';
+import { expect, onTestFinished, test } from 'vitest';
+import { makeTestApp } from '../../testkit/test-app.ts';
+
+const ANN = { id: 'ann' };
+const [ABE, BEN, CY] = [{ id: 'abe' }, { id: 'ben' }, { id: 'cy' }];
+
+const billing = (bill: object = {}, id = 'bill') => ({
+  nodes: [
+    { id: 'due', function: 'due' },
+    { id, function: 'bill', each: 'customer', ...bill },
+    { id: 'close', function: 'close' },
+  ],
+  edges: [
+    { from: 'due', to: id, parameter: 'customer' },
+    { from: id, to: 'close' },
+  ],
+});
+
+/** `id` pays, a checkpoint commits that, and `close` follows. */
+const paying = (id: string, callee: object = { function: 'bill' }) => ({
+  nodes: [
+    { id, ...callee },
+    { id: 'saved', wait: { timeoutMs: 0 } },
+    { id: 'close', function: 'close' },
+  ],
+  edges: [
+    { from: id, to: 'saved' },
+    { from: 'saved', to: 'close' },
+  ],
+});
+
+async function start() {
+  const server = await makeTestApp();
+  const service = await startMockService();
+  onTestFinished(() => server.app.close());
+  const send = async (method, path: string, body?: unknown, headers?) => {
+    const answer = await server.send(method, `/api/v1/${path}`, body, headers);
+    return { code: answer.statusCode, ...answer.json() };
+  };
+  const put = async (path: string, body: object) =>
+    expect(await send('PUT', path, body)).not.toHaveProperty('detail');
+  const define = (name: string, code: string) =>
+    put(`functions/${name}`, { source: `export default ${code}` });
+  const post = (key: string) =>
+    `fetch('${service.url}/' + customer.id + '/' + ${key}, { method: 'POST' })`;
+  await put('outbound-hosts', { hosts: [service.host] });
+  await define('due', "(cloud) => cloud.get('due')");
+  await define(
+    'bill',
+    `async (customer, cloud) => { await ${post('cloud.invocation.key.slice(-12)')} }`,
+  );
+  await define(
+    'close',
+    "async (cloud) => { if (await cloud.get('broken')) throw new Error('Planned.') }",
+  );
+  const run = async (body: object = {}) => {
+    const accepted = await send(
+      'POST',
+      'dags/d/invocations',
+      { consistency: 'serializable', ...body },
+      { prefer: 'respond-async' },
+    );
+    return accepted.code === 202
+      ? send('GET', `invocations/${accepted.invocation}?wait=30000`)
+      : accepted;
+  };
+  const sent = () => service.received.map(({ url }) => url.split('/').slice(-2));
+  return {
+    ...{ send, put, define, post, run, sent },
+    /** Runs the DAG until `close` fails, and mends that. */
+    fail: async (dag: object, due: unknown, body?: object): Promise<string> => {
+      await put('dags/d', dag);
+      await put('keys/due', { value: due });
+      await put('keys/broken', { value: true });
+      const { invocation, error } = await run(body);
+      expect(error).toMatchObject({ type: 'function-failed', node: 'close' });
+      await put('keys/broken', { value: false });
+      return invocation;
+    },
+    retry: async (invocation: string, due?: unknown, renamed?: object) => {
+      if (due !== undefined) await put('keys/due', { value: due });
+      return run({ rerun: { invocation, renamed } });
+    },
+    /** Who has paid, once for each key. */
+    paid: () =>
+      [
+        ...new Map(
+          sent()
+            .map(([id, key]) => [key, id])
+            .toReversed(),
+        ).values(),
+      ].toSorted((a, b) => a.localeCompare(b)),
+    warningsOf: async (id: string) =>
+      (await send('GET', `invocations/${id}/trace`)).events.flatMap((one) =>
+        one.level === 'warn' ? one.text : [],
+      ),
+  };
+}
+
+test('with eachKey each customer pays once, wherever a retry finds them', async () => {
+  const { fail, retry, paid } = await start();
+  const failed = await fail(billing({ eachKey: 'id' }), [ANN, BEN, CY]);
+  expect(await retry(failed, [ABE, CY, { ...ANN, due: 5 }, BEN])).toMatchObject({
+    status: 'succeeded',
+  });
+  expect(paid()).toEqual(['abe', 'ann', 'ben', 'cy']);
+});
+
+test('so do the nested calls of an item', async () => {
+  const { put, define, fail, retry, paid } = await start();
+  await define('relay', "(customer, cloud) => cloud.invoke('bill', { customer })");
+  await put('dags/inner', { nodes: [{ id: 'relay', function: 'relay' }] });
+  const failed = await fail(billing({ function: undefined, dag: 'inner', eachKey: 'id' }), [
+    { id: 'a:[1]' },
+    BEN,
+  ]);
+  await retry(failed, [ABE, BEN, { id: 'a:[1]' }]);
+  expect(paid()).toEqual(['a:[1]', 'abe', 'ben']);
+});
+
+test.each([
+  [[ANN, { name: 'ben' }], 'item 1 has no'],
+  [[ANN, { id: null }], 'item 1 has no'],
+  [[{ id: 7 }, BEN, { id: '7' }], 'the items 0 and 2'],
+])('the list %j fails its node before any item runs', async (due, detail) => {
+  const { put, run, sent } = await start();
+  await put('dags/d', billing({ eachKey: 'id' }));
+  await put('keys/due', { value: due });
+  expect((await run()).error).toMatchObject({
+    node: 'bill',
+    detail: expect.stringContaining(detail),
+  });
+  expect(sent()).toEqual([]);
+});
+
+test('without eachKey a retry over moved items fails before it sends, and can be retried in turn', async () => {
+  const { put, fail, retry, sent, paid, warningsOf } = await start();
+  const failed = await fail(billing(), [ANN, BEN, CY]);
+  for (const due of [
+    [ABE, ANN, BEN, CY],
+    [BEN, CY],
+    [ANN, CY, BEN],
+    [ABE, BEN, CY, ANN],
+  ])
+    expect((await retry(failed, due)).error).toMatchObject({
+      type: 'retry-does-not-fit',
+      node: 'bill',
+    });
+  await put('dags/d', billing({ eachKey: 'id' }));
+  expect((await retry(failed, [ANN, BEN, CY])).error.detail).toContain('now has "eachKey"');
+  expect(sent()).toHaveLength(3);
+  await put('dags/d', billing());
+  const last = await retry(failed, [ANN, { ...BEN, due: 5 }, CY, ABE]);
+  expect(await warningsOf(last.invocation)).toEqual([
+    expect.stringContaining('have changed since their keys were sent: 1.'),
+  ]);
+  expect(paid()).toEqual(['abe', 'ann', 'ben', 'cy']);
+});
+
+test('an item that has sent nothing must not move to a place whose key was sent', async () => {
+  const { put, define, post, run, retry } = await start();
+  await define(
+    'bill',
+    `async (customer, cloud) => { await ${post('cloud.invocation.key')}; throw new Error('Planned.') }`,
+  );
+  await put('dags/d', billing({ concurrency: 1 }));
+  await put('keys/due', { value: [ANN, BEN, CY] });
+  const { invocation } = await run();
+  expect((await retry(invocation, [ANN, CY, BEN])).error.type).toBe('function-failed');
+  expect((await retry(invocation, [CY, BEN])).error.type).toBe('retry-does-not-fit');
+});
+
+test('a key that is handed down counts as sent, and a list with keys of its own may move', async () => {
+  const { define, post, fail, retry } = await start();
+  await define('send', `async (customer, key) => { await ${post('key')} }`);
+  await define(
+    'bill',
+    "(customer, cloud) => cloud.invoke('send', { customer, key: cloud.invocation.key })",
+  );
+  expect((await retry(await fail(billing(), [ANN, BEN]), [BEN, ANN])).error.type).toBe(
+    'retry-does-not-fit',
+  );
+  await define('bill', `async (customer, cloud) => { await ${post("'may'")} }`);
+  expect((await retry(await fail(billing(), [ANN, BEN]), [BEN, ANN])).status).toBe('succeeded');
+});
+
+test('the retry of a node around the list is held to the same rule', async () => {
+  const { put, define, run, sent } = await start();
+  await define(
+    'due',
+    "(cloud) => cloud.id.includes('~1') ? [{ id: 'abe' }, { id: 'ann' }] : [{ id: 'ann' }]",
+  );
+  await put('keys/broken', { value: true });
+  await put('dags/inner', billing());
+  await put('dags/d', {
+    nodes: [{ id: 'all', dag: 'inner', retry: { maxRetries: 1, delayMs: 0 } }],
+  });
+  expect((await run()).error).toMatchObject({ type: 'retry-does-not-fit', node: 'all/bill' });
+  expect(sent()).toHaveLength(1);
+});
+
+const ORDER = { arguments: { pay: { customer: ANN } } };
+
+test('a node that has committed is not called again under a new id, unless the retry says that it is gone', async () => {
+  const { put, fail, retry, run, sent, paid } = await start();
+  const [first, second] = [
+    await fail(paying('pay'), [], ORDER),
+    await fail(paying('pay'), [], ORDER),
+  ];
+  await put('dags/d', paying('charge'));
+  expect(await retry(first)).toMatchObject({
+    code: 409,
+    type: 'retry-does-not-fit',
+    node: 'pay',
+    detail: expect.stringContaining('"renamed": {"pay":"charge"}'),
+  });
+  for (const renamed of [{ pay: 'none' }, { none: 'charge' }])
+    expect(await retry(first, undefined, renamed)).toMatchObject({ type: 'unknown-node' });
+  expect(await retry(first, undefined, { pay: 'charge' })).toMatchObject({ status: 'succeeded' });
+  expect(sent()).toHaveLength(2);
+  await run({
+    rerun: { invocation: second, renamed: { pay: null } },
+    arguments: { charge: { customer: BEN } },
+  });
+  expect(paid()).toEqual(['ann', 'ann', 'ben']);
+});
+
+test('a node that has sent keeps its keys over renames, also into a sub-DAG, and its former id gets others', async () => {
+  const { put, fail, retry, run, sent, paid } = await start();
+  const direct = (...nodes: object[]) => ({
+    nodes: [...nodes, { id: 'close', function: 'close' }],
+    edges: nodes.map(({ id }) => ({ from: id, to: 'close' })),
+  });
+  const failed = await fail(direct({ id: 'pay', function: 'bill' }), [], ORDER);
+  await put('keys/broken', { value: true });
+  await put('dags/d', direct({ id: 'charge', function: 'bill' }));
+  expect((await retry(failed)).code).toBe(409);
+  expect((await retry(failed, undefined, { pay: 'charge' })).error.node).toBe('close');
+  await put('dags/inner', { nodes: [{ id: 'take', function: 'bill' }] });
+  await put('dags/d', direct({ id: 'sub', dag: 'inner' }, { id: 'pay', function: 'bill' }));
+  expect((await retry(failed)).code).toBe(409);
+  const rerun = { invocation: failed, renamed: { charge: 'sub/take' } };
+  await run({ rerun, arguments: { pay: { customer: BEN } } });
+  expect([sent().length, paid()]).toEqual([4, ['ann', 'ben']]);
+});
+
+test('a renamed list keeps the keys of its items', async () => {
+  const { put, fail, retry, paid } = await start();
+  const failed = await fail(billing({ eachKey: 'id' }), [ANN, BEN]);
+  await put('dags/d', billing({ eachKey: 'id' }, 'charge'));
+  await retry(failed, [ABE, ANN, BEN], { bill: 'charge' });
+  expect(paid()).toEqual(['abe', 'ann', 'ben']);
+});
+
+test('an older client’s save keeps eachKey while the list stays', async () => {
+  const { put, send } = await start();
+  const older = async (bill: object) =>
+    (await send('PUT', 'dags/d', billing(bill), { 'stormglass-contract': '20' })).nodes[1];
+  await put('dags/d', billing({ eachKey: '.' }));
+  expect(await older({ concurrency: 2 })).toHaveProperty('eachKey', '.');
+  expect(await older({ each: undefined })).not.toHaveProperty('eachKey');
+  expect(
+    (await send('PUT', 'dags/d', billing({ each: undefined, eachKey: 'id' }))).detail,
+  ).toContain('only beside "each"');
+});

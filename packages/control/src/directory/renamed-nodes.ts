@@ -1,0 +1,225 @@
+/**
+ * Fits a retry to a DAG whose nodes have changed (docs/waits.md#a-retry-after-a-change). A node that has
+ * committed or sent keeps its outcomes and keys under a new path, and is never called anew by accident.
+ */
+import type { Rerun } from '@stormglass/contract';
+import {
+  calleeKindOf,
+  calleeOf,
+  type Dag,
+  type DagNode,
+  fail,
+  type Failure,
+  functionsCalledBy,
+  movedPath,
+  type NodeMoves,
+  nodePathOf,
+  outerPathsOf,
+  type Result,
+  succeed,
+  withSubDags,
+} from '@stormglass/core';
+import { type ActedNode, type GivenOutcomes, parseFamilyKeys } from '@stormglass/runtime';
+import type { PastRun } from '../protocol/run-topics.ts';
+import { shown } from '../service/json-values.ts';
+
+type Nodes = Pick<Dag, 'nodes'>;
+
+/** A DAG with its sub-DAGs. */
+export interface NodeTree {
+  readonly dag: Nodes;
+  readonly dagOf: (name: string) => Nodes | undefined;
+}
+
+export interface RetryTarget extends NodeTree {
+  /** Today's name of a function or a DAG that may have been renamed. */
+  readonly nameOf: (kind: 'function' | 'dag', name: string) => string;
+}
+
+export interface FittedRetry {
+  readonly given: GivenOutcomes;
+  readonly family: string | undefined;
+  /** A node that is gone has no new path. */
+  readonly pathOf: (earlier: string) => string | undefined;
+}
+
+/** The nodes from the outermost to the one at the path. It is shorter than the path if a node is missing. */
+function nodesAlong({ dag, dagOf }: NodeTree, path: string): DagNode[] {
+  const found: DagNode[] = [];
+  let inner: Nodes | undefined = dag;
+  for (const id of path.split('/')) {
+    const node: DagNode | undefined = inner?.nodes.find((one) => one.id === id);
+    if (node === undefined) break;
+    found.push(node);
+    inner = node.dag === undefined ? undefined : dagOf(node.dag);
+  }
+  return found;
+}
+
+const nodeAt = (tree: NodeTree, path: string): DagNode | undefined =>
+  nodesAlong(tree, path)[path.split('/').length - 1];
+
+const functionsOf = ({ dagOf }: NodeTree, { dag, function: own }: DagNode): string[] =>
+  dag === undefined
+    ? [own ?? []].flat()
+    : [...new Set([...withSubDags([dag], dagOf).values()].flatMap(functionsCalledBy))];
+
+/** The nodes of the calls at these paths. A call of `cloud.invoke` belongs to the node that has made it. */
+function actedAt(tree: NodeTree, paths: readonly string[]): [string, ActedNode][] {
+  return [...new Set(paths.map(nodePathOf))].flatMap((path) => {
+    const along = nodesAlong(tree, path);
+    const node = along.at(-1);
+    const isWhole = node?.function !== undefined || along.length === path.split('/').length;
+    if (node === undefined || node.wait !== undefined || !isWhole) return [];
+    const acted = {
+      kind: calleeKindOf(node),
+      name: calleeOf(node),
+      functions: functionsOf(tree, node),
+    };
+    return [[along.map(({ id }) => id).join('/'), acted]];
+  });
+}
+
+/** The nodes that call one of the functions, each with its path. */
+function* callersOf(
+  tree: NodeTree,
+  functions: ReadonlySet<string>,
+  { nodes }: Nodes = tree.dag,
+  prefix = '',
+): Generator<readonly [string, string], undefined> {
+  for (const node of nodes) {
+    if (!functionsOf(tree, node).some((name) => functions.has(name))) continue;
+    const inner = node.dag === undefined ? undefined : tree.dagOf(node.dag);
+    if (inner === undefined) yield [prefix + node.id, calleeOf(node)];
+    else yield* callersOf(tree, functions, inner, `${prefix}${node.id}/`);
+  }
+}
+
+const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
+
+const isInLoop = (tree: NodeTree, path: string): boolean =>
+  nodesAlong(tree, parentOf(path)).some(({ each, repeat }) => (each ?? repeat) !== undefined);
+
+function refusalOfMoves(moves: NodeMoves, before: NodeTree, now: NodeTree): Failure | undefined {
+  const taken = new Set<string>();
+  for (const [from, to] of moves) {
+    const invalid = (detail: string): Failure => ({ type: 'invalid-request', node: to, detail });
+    if (nodeAt(now, to) === undefined) {
+      const detail = `"renamed" names the new node ${shown(to)}, which the DAG does not have.`;
+      return { type: 'unknown-node', node: to, detail };
+    }
+    if (taken.has(to))
+      return invalid(`"renamed" leads two nodes to ${to}, which can keep the keys of only one.`);
+    taken.add(to);
+    if (
+      (isInLoop(before, from) || isInLoop(now, to)) &&
+      movedPath(parentOf(from), moves) !== parentOf(to)
+    )
+      return invalid(
+        `${from} cannot keep its keys as ${to}, since it has entered or left a list or a loop.`,
+      );
+  }
+  return undefined;
+}
+
+/** The names after the moves. A new node under a path that another has left must not get its keys. */
+function keyNamesAfter(earlier: NodeMoves, moves: NodeMoves, gone: readonly string[]): NodeMoves {
+  const names = new Map(Array.from(earlier, ([path, first]) => [movedPath(path, moves), first]));
+  for (const [from, to] of moves) names.set(to, movedPath(from, earlier));
+  const targets = new Set(moves.values());
+  const used = new Set([...earlier.values(), ...names.values()]);
+  for (const path of [...moves.keys(), ...gone.map((one) => movedPath(one, moves))]) {
+    if (targets.has(path)) continue;
+    let fresh = `${path}+`;
+    while (used.has(fresh)) fresh += '+';
+    used.add(fresh);
+    names.set(path, fresh);
+  }
+  return names;
+}
+
+/** @param given the outcomes that the retry would begin with, by their paths in the failed run */
+export function fitRetry(
+  { renamed = {} }: Rerun,
+  past: Pick<PastRun, 'dags' | 'family' | 'senders'>,
+  given: GivenOutcomes,
+  now: RetryTarget,
+): Result<FittedRetry> {
+  const { dags = [], senders = [] } = past;
+  const before: NodeTree = {
+    dag: dags[0] ?? { nodes: [] },
+    dagOf: (name) => dags.find((one) => one.name === name),
+  };
+  const family = parseFamilyKeys(past.family);
+  const committed = [...given].flatMap(([path, one]) =>
+    one.status === 'returned' && one.isMock !== true ? path : [],
+  );
+  const acted = new Map([
+    ...family.acted,
+    ...actedAt(before, [...committed, ...family.senders, ...senders]),
+  ]);
+  const entries = Object.entries(renamed);
+  const [unknown] =
+    entries.find(
+      ([path]) => dags.length > 0 && !acted.has(path) && nodeAt(before, path) === undefined,
+    ) ?? [];
+  if (unknown !== undefined) {
+    const detail = `"renamed" names the node ${shown(unknown)}, which the failed run did not have.`;
+    return fail({ type: 'unknown-node', node: unknown, detail });
+  }
+  const moves = new Map(
+    entries.flatMap(([from, to]) => (to === null ? [] : [[from, to] as const])),
+  );
+  const gone = entries.flatMap(([from, to]) => (to === null ? from : []));
+  const wrong = refusalOfMoves(moves, before, now);
+  if (wrong !== undefined) return fail(wrong);
+  const targets = new Set(moves.values());
+  const pathOf = (earlier: string): string | undefined => {
+    const own = nodePathOf(earlier);
+    const nearest = [own, ...outerPathsOf(own)].find(
+      (one) => Object.hasOwn(renamed, one) || targets.has(one),
+    );
+    return nearest === undefined || moves.has(nearest) ? movedPath(earlier, moves) : undefined;
+  };
+  const moved = <T>(all: Iterable<readonly [string, T]>): Map<string, T> =>
+    new Map(
+      [...all].flatMap(([path, one]) =>
+        [pathOf(path) ?? []].flat().map((to) => [to, one] as const),
+      ),
+    );
+  const [outcomes, stillActed] = [moved(given), moved(acted)];
+
+  const back = new Map(Array.from(moves, ([from, to]) => [to, from]));
+  const calls = (node: DagNode | undefined, kind: ActedNode['kind'], name: string): boolean =>
+    node !== undefined &&
+    calleeKindOf(node) === kind &&
+    now.nameOf(kind, calleeOf(node)) === now.nameOf(kind, name);
+  const isNew = ([path, name]: readonly [string, string]): boolean => {
+    const earlier = movedPath(path, back);
+    const wasThere =
+      pathOf(earlier) === path &&
+      (calls(nodeAt(before, earlier), 'function', name) || acted.has(earlier));
+    return (
+      !wasThere &&
+      !targets.has(path) &&
+      ![path, ...outerPathsOf(path)].some((one) => outcomes.has(one))
+    );
+  };
+  for (const [path, { kind, name, functions }] of stillActed) {
+    if (targets.has(path) || calls(nodeAt(now, path), kind, name)) continue;
+    const again = callersOf(now, new Set(functions.map((one) => now.nameOf('function', one)))).find(
+      isNew,
+    );
+    if (again === undefined) continue;
+    const earlier = movedPath(path, back);
+    const heir = kind === 'dag' ? parentOf(again[0]) || again[0] : again[0];
+    const detail =
+      `${earlier} has committed or sent a request, and is gone. The new node ${again[0]} would call ${again[1]} again, with new keys. ` +
+      `Add "renamed": ${JSON.stringify({ [earlier]: heir })} to "rerun", or ${JSON.stringify({ [earlier]: null })} if that call is meant.`;
+    return fail({ type: 'retry-does-not-fit', node: earlier, detail });
+  }
+  const keyNames = [...keyNamesAfter(new Map(family.keyNames), moves, gone)];
+  const next = { lists: family.lists, senders: [], acted: [...stillActed], keyNames };
+  const isEmpty = next.lists.length + next.acted.length + keyNames.length === 0;
+  return succeed({ given: outcomes, family: isEmpty ? undefined : JSON.stringify(next), pathOf });
+}

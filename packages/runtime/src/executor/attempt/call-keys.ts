@@ -1,0 +1,94 @@
+/**
+ * The executor's side of `cloud.invocation.key`: the path that a key is made from, and the items whose keys a
+ * request takes along.
+ */
+import {
+  type CallId,
+  keyPathOf,
+  type NodeMoves,
+  segmentOfId,
+  type SentList,
+  tagOfText,
+} from '@stormglass/core';
+import { parseFamilyKeys, type SentItem } from '../../protocol/values/family-keys.ts';
+import type { FetchRequest } from '../../protocol/values/outbound.ts';
+import type { LocalAttempt } from './local-attempt.ts';
+
+type Start = LocalAttempt['start'];
+
+interface Inherited {
+  readonly lists: ReadonlyMap<string, SentList>;
+  readonly keyNames: NodeMoves;
+}
+
+const inheritedByStart = new WeakMap<Start, Inherited>();
+
+/** The keys that the runs before a retry have left to it. */
+export function inheritedBy(start: Start): Inherited | undefined {
+  if (start.family === undefined) return undefined;
+  const known = inheritedByStart.get(start);
+  if (known !== undefined) return known;
+  const { lists, keyNames } = parseFamilyKeys(start.family);
+  const inherited = { lists: new Map(lists), keyNames: new Map(keyNames) };
+  inheritedByStart.set(start, inherited);
+  return inherited;
+}
+
+/** `undefined` if the key is made from the call's own path, as nearly all are. */
+export function otherKeyPathOf(start: Start, call: CallId): string | undefined {
+  const path = keyPathOf(call, inheritedBy(start)?.keyNames);
+  return path === call.path ? undefined : path;
+}
+
+/** Names a list in all attempts and retries. */
+export const listTagOf = (start: Start, list: CallId): string =>
+  tagOfText(otherKeyPathOf(start, list) ?? list.path);
+
+/** A key is at most this much of its run's id, a hyphen, and a hash. */
+const RUN_LENGTH_MAX = 39;
+const HASH = /^[\da-v]{24}/u;
+
+function showsKey(
+  { firstRun, session }: Start,
+  { url, headers, body = '' }: FetchRequest,
+): boolean {
+  const prefix = `${(firstRun ?? segmentOfId(session.invocation).run).slice(0, RUN_LENGTH_MAX)}-`;
+  return [url, body, ...headers.map(([, value]) => value)].some((text) =>
+    text.split(prefix).some((rest, at) => at > 0 && HASH.test(rest)),
+  );
+}
+
+/**
+ * The items around a call whose key an unsafe request sends: the call has read its key, or an outer call of
+ * the item has handed one down.
+ */
+export function sentItemsOf(
+  start: Start,
+  call: CallId,
+  {
+    request,
+    hasReadKey,
+  }: { readonly request: FetchRequest; readonly hasReadKey?: boolean | undefined },
+): SentItem[] | undefined {
+  const { item: own, path } = call;
+  if (own === undefined) return undefined;
+  const isNested = path !== `${own.list.id.path}[${own.index}]`;
+  if (hasReadKey !== true && !(isNested && showsKey(start, request))) return undefined;
+  const items: SentItem[] = [];
+  for (let item: CallId['item'] = own; item !== undefined; item = item.list.id.item) {
+    const { id, eachKey, isTold, digests } = item.list;
+    const isKnown = isTold || eachKey !== undefined;
+    items.push({
+      list: listTagOf(start, id),
+      index: item.index,
+      eachKey,
+      digests: isKnown ? undefined : digests(),
+    });
+  }
+  return items;
+}
+
+/** Call when the gateway has answered a request with the items of this call. */
+export function noteTold({ item: own }: CallId): void {
+  for (let item = own; item !== undefined; item = item.list.id.item) item.list.isTold = true;
+}

@@ -1,0 +1,56 @@
+/**
+ * Keeps a list from beginning if the keys of its items would no longer mean the same items.
+ */
+import {
+  changesOfList,
+  type Failure,
+  joinSentLists,
+  refusalOfNames,
+  type SentList,
+} from '@stormglass/core';
+import { inheritedBy, listTagOf } from '../attempt/call-keys.ts';
+import type { CallOutcome } from '../attempt/call-end.ts';
+import type { ListCall } from './chains.ts';
+import { failedAt } from './frame.ts';
+
+const NAMED_MAX = 5;
+
+interface Means {
+  /** Asks what this run's attempts have sent of the list. */
+  readonly askSent: (tag: string, then: (sent: SentList | undefined) => void) => void;
+  readonly warn: (text: string) => void;
+}
+
+const changedText = (path: string, changed: readonly number[]): string =>
+  `In ${path}, the items at these positions have changed since their keys were sent: ${changed.slice(0, NAMED_MAX).join(', ')}` +
+  `${changed.length > NAMED_MAX ? ` and ${changed.length - NAMED_MAX} more` : ''}. They keep those keys, so a service takes ` +
+  'their requests for repeats. If they are other items, give the node an "eachKey".';
+
+/** Calls `then` with the outcome of a list that must not begin, or else with none. */
+export function checkKeys(
+  { step, whole, mayUseKeys }: ListCall,
+  items: readonly string[],
+  { askSent, warn }: Means,
+  then: (refusal?: CallOutcome) => void,
+): void {
+  const { id, frame } = step;
+  const { start } = frame.local;
+  const unnamed: Failure | undefined =
+    whole.eachKey === undefined ? undefined : refusalOfNames(id.path, items, whole.eachKey);
+  // The `retry` of a node around the list runs it again within one attempt.
+  const mayHaveSent = start.hasSent === true || id.name !== id.path;
+  if (unnamed !== undefined) return then(failedAt(id, unnamed));
+  if (!mayUseKeys || (!mayHaveSent && start.family === undefined)) return then();
+  const tag = listTagOf(start, id);
+  const judge = (own: SentList | undefined): void => {
+    const inherited = inheritedBy(start)?.lists.get(tag);
+    const sent = own === undefined ? inherited : joinSentLists(inherited, own);
+    const changed = sent && changesOfList(id.path, sent, whole);
+    if (changed?.ok === false)
+      return then({ status: 'failed', failure: changed.failure, isCatchable: false });
+    if (changed !== undefined && changed.value.length > 0)
+      warn(changedText(id.path, changed.value));
+    return then();
+  };
+  return mayHaveSent ? askSent(tag, judge) : judge(undefined);
+}
