@@ -104,8 +104,9 @@ export function CodePane({ call, ran, head, isCurrent, letter, run, children }: 
       const end = (rows.at(-1)?.offsetTop ?? 0) + (rows.at(-1)?.offsetHeight ?? 0);
       const middle = line.offsetTop - (frame.clientHeight + line.offsetHeight) / 2;
       const least = line.offsetTop + line.offsetHeight - frame.clientHeight;
-      // The view begins with a whole line.
-      const wanted = Math.max(least, Math.min(middle, end - frame.clientHeight));
+      // The view begins with a whole line, and not above the function.
+      const start = entry && shown >= entry[0] ? (rows[entry[0] - 1]?.offsetTop ?? 0) : 0;
+      const wanted = Math.max(least, start, Math.min(middle, end - frame.clientHeight));
       frame.scrollTop = Math.min(
         line.offsetTop,
         rows.find((row) => row.offsetTop >= wanted)?.offsetTop ?? 0,
@@ -114,7 +115,7 @@ export function CodePane({ call, ran, head, isCurrent, letter, run, children }: 
     const observer = new ResizeObserver(scroll);
     observer.observe(frame);
     return () => observer.disconnect();
-  }, [shown, lines]);
+  }, [shown, lines, entry]);
   const isDense = useMemo(
     () =>
       lines.some(
