@@ -1,5 +1,6 @@
 /**
- * The declarations of waits, lists and endpoints, in both languages, across the loss of a server or a cluster.
+ * The declarations of waits, lists and endpoints, in both languages, across the loss of a server or a
+ * cluster.
  */
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';

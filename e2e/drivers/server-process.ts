@@ -61,7 +61,9 @@ export class ServerProcess extends ChildServer {
     this.#command = [...(openFilesMax === undefined ? [] : limited), process.execPath];
   }
 
-  /** By default as Ctrl-C does, since after SIGTERM a single server waits for the calls that a test has left. */
+  /**
+   * By default as Ctrl-C does, since after SIGTERM a single server waits for the calls that a test has left.
+   */
   override stop(signal: NodeJS.Signals = 'SIGINT'): Promise<void> {
     return super.stop(signal);
   }

@@ -14,6 +14,8 @@ interface Rule {
   readonly refuses: (target: string, path: string) => boolean;
 }
 
+const PURE =
+  /^packages\/(?:core|contract|client|runtime|control|checker|simulator|lab|lessons)\/src\/(?!commands)/u;
 const ROLE = /^packages\/runtime\/src\/(storage|cache|executor|scheduler|gateway|membership)\//u;
 /** The stored format is no part of the storage role. */
 const RECORDS = /^packages\/runtime\/src\/storage\/records\//u;
@@ -27,7 +29,7 @@ const roleOf = (path: string): string | undefined => ROLE.exec(path)?.[1];
 const rules: readonly Rule[] = [
   {
     says: 'pure packages use no Node, so that they run in a page',
-    of: /^packages\/(?:core|contract|client|runtime|control|checker|simulator|lab|lessons)\/src\/(?!commands\/)/u,
+    of: PURE,
     refuses: (target) => /^(?:node:|@stormglass\/node)/u.test(target),
   },
   {

@@ -115,7 +115,10 @@ export interface TestFolder {
   resume(run: TestRun | string, node: string, value?: Cloud.Value): Promise<TestRun>;
   cancel(run: TestRun | string): Promise<TestRun>;
   /** Resolves to the retry of a DAG's failed or cancelled run. */
-  retry(run: TestRun | string, options?: { renamed?: Record<string, string | null> }): Promise<TestRun>;
+  retry(
+    run: TestRun | string,
+    options?: { renamed?: Record<string, string | null> },
+  ): Promise<TestRun>;
   /** Moves the clock. All that falls due on the way happens at its time. */
   advance(ms: number): Promise<void>;
   /** The run as it is now. */

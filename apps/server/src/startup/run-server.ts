@@ -2,7 +2,8 @@
  * The life cycle of the server process: configuration, start-up and shutdown.
  *
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
- * A machine of a cluster first finishes its work. A single server does so only at SIGTERM, and until a Ctrl-C.
+ * A machine of a cluster first finishes its work. A single server does so only at SIGTERM, and until a
+ * Ctrl-C.
  */
 import { MachineEnded } from '@stormglass/control';
 import { openJail, SILENT_LOG, tuneV8, watchStandstills } from '@stormglass/node';

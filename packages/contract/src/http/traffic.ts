@@ -174,7 +174,10 @@ export type SampledEvent = z.infer<typeof sampledEvent>;
 
 const sampledRun = z.object({
   invocation: z.string(),
-  /** In the order of the trace: the taken edges, and each node's first two reads and writes with their commits. */
+  /**
+   * In the order of the trace: the taken edges, and each node's first two reads and writes with their
+   * commits.
+   */
   events: z.array(sampledEvent),
 });
 export type SampledRun = z.infer<typeof sampledRun>;

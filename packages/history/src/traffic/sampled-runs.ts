@@ -4,7 +4,7 @@ import { isNestedPath, topNodeOf } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { blocksOfRuns, eventsOfRunsIn, type LocatedRun } from '../store/stored-events.ts';
 
-/** Of each node, this many reads and this many writes are kept. */
+/** The most reads, and the most writes, that are kept of each node. */
 const ACCESSES_MAX = 2;
 const EVENTS_MAX = 400;
 

@@ -1,6 +1,6 @@
 // To whom an endpoint's idempotency key belongs, and what uses it up.
 import { storedCodec } from '@stormglass/node';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { keyOf } from '../../http/read-content.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';

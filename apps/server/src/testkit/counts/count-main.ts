@@ -1,7 +1,7 @@
 /**
  * Prints the figures of one call of each load as JSON. With `--update` it writes them to `budgets.json`, and
- * shows them beside the number of JavaScript calls. That number does not predict CPU time, so it has no budget.
- * It comes from V8's precise coverage, without Node's own code, isolates and other threads.
+ * shows them beside the number of JavaScript calls. That number does not predict CPU time, so it has no
+ * budget. It comes from V8's precise coverage, without Node's own code, isolates and other threads.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Profiler } from 'node:inspector';

@@ -1,5 +1,5 @@
 /**
- * What one call of each load sends and logs, and how that is held to its budget.
+ * The messages, log entries and bytes of one call of each load, and their budgets.
  */
 export const BUDGETS_FILE = new URL('budgets.json', import.meta.url);
 

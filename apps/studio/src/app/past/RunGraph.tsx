@@ -1,4 +1,7 @@
-/** The graph that a run ran, with each node's outcome and time. The failed or else the slowest node stands out. */
+/**
+ * The graph that a run ran, with each node's outcome and time. The failed or else the slowest node stands
+ * out.
+ */
 import type { NodeRun } from '@stormglass/contract';
 import { type DagNode, isErrorEdge } from '@stormglass/core';
 import { useMemo } from 'react';

@@ -1,6 +1,6 @@
 /**
- * The picture with three floors: functions over caches over the store. The top floor gets the room that it asks
- * for, and the lower floors shrink for it.
+ * The picture with three floors: functions over caches over the store. The top floor gets the room that it
+ * asks for, and the lower floors shrink for it.
  */
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { createContext, Fragment, type ReactNode, useMemo, useState } from 'react';

@@ -253,7 +253,10 @@ function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: B
   return { form, boxes, width: Math.floor(across.length), height: Math.floor(down.length) };
 }
 
-/** The height that the largest nodes need which fit the width. Full ones are not worth the lower floors' room. */
+/**
+ * The height that the largest nodes need which fit the width. Full ones are not worth the lower floors'
+ * room.
+ */
 export function heightWanted(drawing: Drawing, width: number): number {
   const tries = FORMS.slice(1).map(([form, measures]) =>
     arrangeAs(form, measures, drawing, { width, height: 0 }),

@@ -1,4 +1,4 @@
-/** What the two lower floors of the picture show. */
+/** The contents of the two lower floors of the picture. */
 import type { Key, MachineId, WorkerId } from '@stormglass/core';
 import type { ReactNode } from 'react';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';

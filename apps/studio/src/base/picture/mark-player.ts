@@ -109,7 +109,10 @@ export class MarkPlayer {
     return this.#find(`[data-workers~="${CSS.escape(worker)}"]`);
   }
 
-  /** SVG path data, in the coordinates of the trip's layer. A node that is panned out of view has no way down. */
+  /**
+   * SVG path data, in the coordinates of the trip's layer. A node that is panned out of view has no way
+   * down.
+   */
   #pathOf(trip: Trip): string | undefined {
     const { event, way } = trip;
     if (event.kind === 'function.triggered') {

@@ -1,4 +1,7 @@
-/** Turns the events of sampled runs into the trips of their marks. Only the order is real, not the times. Pure. */
+/**
+ * Turns the events of sampled runs into the trips of their marks. Only the order is real, not the times.
+ * Pure.
+ */
 import type { DagTraffic, SampledEvent, SampledRun } from '@stormglass/contract';
 
 const LINE_MS = 600;

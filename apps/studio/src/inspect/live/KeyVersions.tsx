@@ -1,4 +1,6 @@
-/** The newest versions of the followed key, with their vectors and their order. Any hot key can be followed. */
+/**
+ * The newest versions of the followed key, with their vectors and their order. Any hot key can be followed.
+ */
 import type { TrafficKey, TrafficVersion } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { keyAddress, lessonAddress } from '../../base/address/addresses.ts';

@@ -70,7 +70,10 @@ interface PanelsProps {
   readonly figures: Figures;
 }
 
-/** The picture, and the panels beside it. Both follow one key: the chosen one, else the worst, else the hottest. */
+/**
+ * The picture, and the panels beside it. Both follow one key: the chosen one, else the worst, else the
+ * hottest.
+ */
 function Panels({ dag, draft, figures }: PanelsProps) {
   const { traffic, loss, lostKey, trial } = figures;
   const refusal = useOpenDocument((open) => (draft.isDraft ? open.saveProblem : undefined));

@@ -1,4 +1,7 @@
-/** A DAG's traffic in the picture: figures on the nodes, keys on the lower floors, and sampled runs in motion. */
+/**
+ * A DAG's traffic in the picture: figures on the nodes, keys on the lower floors, and sampled runs in
+ * motion.
+ */
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
 import type { DagNode } from '@stormglass/core';
 import { DagGraph } from '../../base/picture/DagGraph.tsx';

@@ -51,7 +51,7 @@ export function prefixOf(keys: readonly Pick<TrafficKey, 'key'>[]): string {
 
 const FIGURE_LENGTH_MAX = 8;
 
-/** What the store's siblings say, if it has any. */
+/** The sentence about the store's siblings, if it has any. */
 export function siblingsText(stored: readonly TrafficVersion[]): string | undefined {
   if (stored.length < 2) return undefined;
   const shared = (previewOf: (one: TrafficVersion) => string | undefined) => {

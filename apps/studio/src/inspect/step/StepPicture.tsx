@@ -36,7 +36,7 @@ function Panes({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Of two long values, the part from where they differ. */
+/** The part of a long value from where it differs from its rival. */
 function excerptOf(preview: string, rival: string | undefined): string {
   if (rival === undefined || rival === preview || preview.length <= FIGURE_LENGTH_MAX * 2)
     return shortValue(preview);

@@ -21,7 +21,10 @@ export const sentItem = z.object({
 });
 export type SentItem = z.infer<typeof sentItem>;
 
-/** The keys that the attempts of one segment have sent: lists by their digest, and nodes with an unsafe request. */
+/**
+ * The keys that the attempts of one segment have sent: lists by their digest, and nodes with an unsafe
+ * request.
+ */
 export const sentKeys = z.object({
   lists: z.array(z.tuple([z.string(), sentList])),
   senders: z.array(z.string()),

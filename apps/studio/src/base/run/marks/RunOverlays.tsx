@@ -1,4 +1,4 @@
-/** What every graph of the shown run needs beside its nodes: fresh waits, and the dialog of a whole value. */
+/** The parts of a run's graph beside its nodes: fresh waits, and the dialog of a whole value. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../backend/backend.ts';
