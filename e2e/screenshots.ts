@@ -4,12 +4,13 @@
  * really ran on it.
  */
 import type { Browser, Page } from '@playwright/test';
-import { getDag, getFunction, putTrigger, unwrap } from '@stormglass/client';
+import { listExamples, putTrigger, unwrap } from '@stormglass/client';
 import { mkdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { ApiDriver } from './drivers/api-driver.ts';
 import { launchChromium } from './drivers/launch-chromium.ts';
 import { playTutorial } from './drivers/play-tutorial.ts';
+import { switchToRun } from './drivers/run-page-driver.ts';
 import { ServerProcess } from './drivers/server-process.ts';
 import { StudioDriver } from './drivers/studio-driver.ts';
 
@@ -17,12 +18,8 @@ const IMAGES = fileURLToPath(new URL('../docs/images/', import.meta.url));
 const SIZE = { width: 1440, height: 900 };
 /** Smaller, so that the text stays legible at the width of a page. */
 const TUTORIAL_SIZE = { width: 1280, height: 800 };
-/** Long enough to be in the picture, short enough to wait for. */
-const SLOW_STEP_MS = 8_000;
-const WATCHED_DAG = 'weather-slowly';
 
 const schemes = ['light', 'dark'] as const;
-type Scheme = (typeof schemes)[number];
 
 /** Waits until nothing moves any more: fonts are there, and two frames were drawn. */
 async function settle(page: Page): Promise<void> {
@@ -39,23 +36,11 @@ async function take(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: `${IMAGES}${name}.png`, animations: 'disabled' });
 }
 
-/** Registers a copy of the weather DAG with one slow branch. */
-async function installWatched(api: ApiDriver): Promise<void> {
-  const { source } = await unwrap(getFunction(api.client, 'summariseWarmth'));
-  const slow = source.replace(
-    /\) \{\n/u,
-    `$&  await cloud.recv({ timeoutMs: ${SLOW_STEP_MS} });\n`,
-  );
-  await api.putFunction('slowWarmth', slow);
-  const { nodes, edges, layout } = await unwrap(getDag(api.client, 'weather'));
-  await api.putDag(WATCHED_DAG, {
-    nodes: nodes.map((node) =>
-      node.id === 'warmth' ? { id: node.id, function: 'slowWarmth' } : node,
-    ),
-    edges,
-    consistency: 'causal',
-    ...(layout === undefined ? {} : { layout }),
-  });
+async function takeInBothSchemes(page: Page, name: string): Promise<void> {
+  for (const colorScheme of schemes.toReversed()) {
+    await page.emulateMedia({ colorScheme });
+    await take(page, `${name}-${colorScheme}`);
+  }
 }
 
 /** Gives the start page something to report: a shop with an endpoint, whose callers lose updates. */
@@ -77,15 +62,8 @@ async function openShop(api: ApiDriver): Promise<void> {
     );
 }
 
-async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
+async function takeAll(studio: StudioDriver, api: ApiDriver): Promise<void> {
   const { page } = studio;
-  await studio.openDag(WATCHED_DAG);
-  await studio.setArgument('load', 'city', 'seattle');
-  await studio.pressRun();
-  await page.getByTestId('node-warmth-status').and(page.locator('[data-status=running]')).waitFor();
-  await take(page, `running-${scheme}`);
-  await page.getByTestId('node-rank-status').and(page.locator('[data-status=succeeded]')).waitFor();
-
   await studio.open();
   await studio.openExample('weather');
   // The first run fills the caches, the second finds them filled.
@@ -94,24 +72,29 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
     await studio.expectSucceeded('load', 'parse', 'group', 'rain', 'warmth', 'rank');
   }
   await studio.explain('rank', 'weather:seattle:ranking');
-  await take(page, `run-${scheme}`);
+  await takeInBothSchemes(page, 'run');
 
   await page.getByRole('button', { name: 'Close', exact: true }).click();
   await page.getByTestId('run-menu').click();
-  await take(page, `editor-${scheme}`);
+  await takeInBothSchemes(page, 'editor');
 
-  if (scheme === 'light') {
-    await studio.open();
-    await studio.openExample('timeline');
-    await studio.chooseLevel('causal');
-    await studio.run();
-    await studio.expectSucceeded('compare');
-    await page.getByRole('link', { name: 'Step', exact: true }).click();
-    await page.getByTestId('step-code').waitFor();
-    await page.keyboard.press('c');
-    await page.locator('[data-kind=keyword]').first().waitFor();
-    await take(page, `step-${scheme}`);
-  }
+  await studio.open();
+  await studio.openExample('timeline');
+  await studio.chooseLevel('causal');
+  await studio.run();
+  await studio.expectSucceeded('compare');
+  await page.getByRole('link', { name: 'Step', exact: true }).click();
+  await page.getByTestId('step-code').waitFor();
+  await page.keyboard.press('c');
+  await page.locator('[data-kind=keyword]').first().waitFor();
+  await take(page, 'step-light');
+
+  const order = (await unwrap(listExamples(api.client))).find(({ id }) => id === 'order');
+  // The first run also loads the functions.
+  await api.invokeDag('order', order?.arguments);
+  await switchToRun(page, 'order', (await api.invokeDag('order', order?.arguments)).invocation);
+  await page.getByRole('table', { name: 'Where the time went' }).waitFor();
+  await takeInBothSchemes(page, 'time');
 
   await studio.openDag('composition');
   await studio.setArgument('increment', 'x', '4');
@@ -119,31 +102,28 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   await studio.expectResult(25);
   await studio.open();
   await page.getByRole('heading', { level: 1 }).getByRole('link', { name: 'shop' }).waitFor();
-  await take(page, `start-${scheme}`);
+  await takeInBothSchemes(page, 'start');
 
   await page.goto('/learn/a-causal-cut?step=7');
   await page.getByText('first difference').first().waitFor();
-  await take(page, `lesson-${scheme}`);
+  await takeInBothSchemes(page, 'lesson');
 }
 
 async function takeReadme(browser: Browser, baseURL: string): Promise<void> {
   const api = new ApiDriver(baseURL);
-  for (const example of ['weather', 'composition', 'timeline']) {
+  for (const example of ['weather', 'composition', 'timeline', 'order']) {
     await api.installExample(example);
   }
-  await installWatched(api);
   await openShop(api);
-  for (const scheme of schemes) {
-    const context = await browser.newContext({ viewport: SIZE, colorScheme: scheme, baseURL });
-    await takeAll(new StudioDriver(await context.newPage()), scheme);
-    await context.close();
-  }
+  const page = await browser.newPage({ viewport: SIZE, reducedMotion: 'reduce', baseURL });
+  await takeAll(new StudioDriver(page), api);
+  await page.close();
 }
 
-/** Waits for twenty seconds of sent traffic, in which the charts show the caches warm up. */
+/** Waits for ten seconds of sent traffic, in which the charts show the caches warm up. */
 async function fillCharts(page: Page): Promise<void> {
   const sent = page.getByRole('group', { name: 'Sent traffic' });
-  await sent.getByText(/^2\d of/u).waitFor({ timeout: 60_000 });
+  await sent.getByText(/^[12]\d of/u).waitFor({ timeout: 60_000 });
 }
 
 async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
