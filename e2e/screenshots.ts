@@ -94,7 +94,9 @@ async function takeAll(studio: StudioDriver, api: ApiDriver): Promise<void> {
   await api.invokeDag('order', order?.arguments);
   await switchToRun(page, 'order', (await api.invokeDag('order', order?.arguments)).invocation);
   await page.getByRole('table', { name: 'Where the time went' }).waitFor();
+  await page.setViewportSize({ ...SIZE, height: 1_040 });
   await takeInBothSchemes(page, 'time');
+  await page.setViewportSize(SIZE);
 
   await studio.openDag('composition');
   await studio.setArgument('increment', 'x', '4');
@@ -129,6 +131,8 @@ async function fillCharts(page: Page): Promise<void> {
 async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
   const page = await browser.newPage({ viewport: TUTORIAL_SIZE, reducedMotion: 'reduce', baseURL });
   await playTutorial(new StudioDriver(page), async (name) => {
+    if (name === 'connect' || name === 'hit')
+      await page.getByRole('button', { name: 'Fit everything in view' }).click();
     if (name === 'live') await fillCharts(page);
     await take(page, `tutorial-${name}`);
   });

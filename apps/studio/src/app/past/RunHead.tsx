@@ -58,7 +58,7 @@ interface TimedProps extends Props {
   readonly time: RunTime | undefined;
 }
 
-const HEADLINE_LENGTH_MAX = 60;
+const HEADLINE_LENGTH_MAX = 32;
 const ENDED_WAITS_MAX = 3;
 const WATCHED_KEYS_MAX = 5;
 
@@ -176,7 +176,8 @@ function Returned({ run }: { readonly run: InvocationStatus }) {
   if (!isShortResult(run))
     return (
       <>
-        Returned <code>{valueWithin(text ?? '', HEADLINE_LENGTH_MAX)}</code>
+        Returned{' '}
+        <code>{valueWithin(JSON.stringify(run.result) ?? text ?? '', HEADLINE_LENGTH_MAX)}</code>
       </>
     );
   return (
