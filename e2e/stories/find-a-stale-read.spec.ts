@@ -190,7 +190,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await page.goBack();
     await panel.getByRole('button', { name: 'Publish…' }).click();
     await studio.confirmPublish();
-    await page.getByTestId('start-traffic').click();
+    await page.getByRole('region', { name: 'No traffic' }).getByTestId('start-traffic').click();
     await expect(headline).toContainText(/^None of .* was lost at Serializable/u);
     await page.getByRole('button', { name: 'Stop' }).click();
   });

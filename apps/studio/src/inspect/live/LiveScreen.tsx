@@ -120,12 +120,11 @@ function LiveActions({
   name,
   draft,
   span,
-  isSpanFixed,
 }: {
   name: string;
   draft: LiveDraft;
-  span: string;
-  isSpanFixed: boolean;
+  /** Absent while a draft is on trial, whose table names its own. */
+  span: string | undefined;
 }) {
   const backend = useBackend();
   const level = levelOf(useDocument());
@@ -143,14 +142,15 @@ function LiveActions({
           <LongLabel>Send traffic</LongLabel>
         </SendTraffic>
       )}
-      <Select
-        label="Time shown"
-        isLabelHidden
-        isDisabled={isSpanFixed}
-        choices={SPANS}
-        value={span}
-        onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}
-      />
+      {span !== undefined && (
+        <Select
+          label="Time shown"
+          isLabelHidden
+          choices={SPANS}
+          value={span}
+          onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}
+        />
+      )}
       {draft.isOpen && <DagLevel dag={name} level={level} />}
     </>
   );
@@ -200,14 +200,7 @@ export function LiveScreen({ name }: { readonly name: string }) {
           </span>
         )
       }
-      actions={
-        <LiveActions
-          name={name}
-          draft={draft}
-          span={trial ? '1800' : span}
-          isSpanFixed={trial !== undefined}
-        />
-      }
+      actions={<LiveActions name={name} draft={draft} span={trial ? undefined : span} />}
     >
       <main ref={main} className={styles['main']} data-trial={trial && true}>
         <div className={styles['headline']} data-region>
