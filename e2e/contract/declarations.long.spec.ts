@@ -93,9 +93,8 @@ async function checkAcross(
   const send = <T>(method: 'PUT' | 'POST', path: string, body: object, headers = {}) =>
     api.http.send<T>(method, `/api/v1/${path}`, body, headers);
   const put = async (path: string, body: object) => {
-    const saved = await send<{ url: string }>('PUT', path, body);
+    const saved = await send('PUT', path, body);
     expect(saved.status, JSON.stringify(saved.body)).toBeLessThan(300);
-    return saved.body;
   };
   const start = async (dag: string, body: object = {}) => {
     const accepted = await send<{ invocation: string }>(
@@ -119,12 +118,14 @@ async function checkAcross(
     );
   const endpoint = async (name: string, more: object) => {
     const http = { path: `/${name}`, method: 'POST', auth: 'none', rollbackOn4xx: true, ...more };
-    const { url } = await put(`triggers/${name}`, {
+    await put(`triggers/${name}`, {
       function: 'take',
       consistency: 'serializable',
       http,
     });
     return async (id: string, status: number) => {
+      // A restart changes the port of the endpoints.
+      const { url } = (await api.http.get<{ url: string }>(`/api/v1/triggers/${name}`)).body;
       const headers = { 'content-type': 'application/json' };
       const body = JSON.stringify({ id, status });
       const answer = await fetch(url, { method: 'POST', headers, body });
