@@ -58,7 +58,7 @@ interface TimedProps extends Props {
   readonly time: RunTime | undefined;
 }
 
-const HEADLINE_LENGTH_MAX = 32;
+const HEADLINE_LENGTH_MAX = 26;
 const ENDED_WAITS_MAX = 3;
 const WATCHED_KEYS_MAX = 5;
 
