@@ -9,7 +9,7 @@ import type { Scenario } from '../schedule/scenario.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
-/** After these a synchronous run may have committed or not. */
+/** After these a synchronous run may have committed or not, and a retry may have begun or not. */
 const OPEN_OUTCOMES = new Set(['unanswered', 'unavailable']);
 
 /** As long as the rules of liveness give a cluster. */
@@ -67,9 +67,11 @@ function violationsOfStep(
     const name = exitNameOf(step.name, index);
     const broken = (kind: string, what: string): void =>
       void violations.push({ kind, sentence: `${name} ${what}` });
-    const request = history
+    const requests = history
       .filter((entry) => entry.kind === 'requested')
-      .find((entry) => entry.what === 'exits' && entry.name === name);
+      .filter((entry) => entry.name === name);
+    const request = requests.find(({ what }) => what === 'exits');
+    const retry = requests.findLast(({ what }) => what === 'retry')?.outcome ?? 'none';
     const { outcome, isAccepted } = outcomeOf(history, request);
     const wasCalm = !isAccepted && request !== undefined && isCalm(request);
     const [credits, usage] = [countIn('credits', name), countIn('usage', name)];
@@ -93,10 +95,11 @@ function violationsOfStep(
           'exit-effect',
           `has succeeded with ${has}, and sent ${parcels.length + chunks.length}`,
         );
-    } else if (isAccepted || !OPEN_OUTCOMES.has(outcome)) {
+    } else if (!OPEN_OUTCOMES.has(isAccepted ? retry : outcome)) {
       if (usage > 0 || (credits > 0 && !run.commits))
         broken('exit-effect', `has failed with ${outcome}, and left ${has}`);
-      if (isAccepted && handled === 0) broken('exit-effect', `has failed without its handler`);
+      if (isAccepted && handled === 0 && step.retriesRuns !== true)
+        broken('exit-effect', `has failed without its handler`);
     }
     if (run.commits && firstExit !== undefined && credits === 0)
       broken('unpaid-exit', 'has gone on after cloud.commit(), and its credit is not taken');
@@ -111,6 +114,7 @@ function violationsOfStep(
       'a run that asks first books one parcel over a restart',
       parcels.length === 1 && isCalledAfter === true && !run.throwsOnce,
     );
+    meet('a retry is refused after cloud.commit()', retry === 'retry-does-not-fit');
     meet(
       'streams that contend get no more answers than there are credits',
       wasCalm && chunks.length > 0 && calls.length > 1,

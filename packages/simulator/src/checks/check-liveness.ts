@@ -6,6 +6,7 @@ import { type ProblemType, SPACE_LIMITS } from '@stormglass/core';
 import { ATTEMPTS_MAX, LOST_VALIDATIONS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
+import { exitNameOf } from '../schedule/exit-step.ts';
 import { turnNameOf } from '../schedule/limited-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
@@ -63,11 +64,21 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
       .filter((step) => step.do === 'limited' || step.do === 'exits')
       .flatMap(({ name, runs }) => runs.map((_, index) => turnNameOf(name, index))),
   );
+  const committing = new Set<string | undefined>(
+    scenario.clients
+      .flat()
+      .filter((step) => step.do === 'exits')
+      .flatMap(({ name, runs }) =>
+        runs.flatMap(({ commits }, index) => (commits ? [exitNameOf(name, index)] : [])),
+      ),
+  );
   return history.flatMap((entry): readonly Violation[] => {
     switch (entry.kind) {
       case 'waited':
         // `checkLimits` judges whether the limit was reached.
         if (entry.failure?.type === 'too-many-runs' && limited.has(entry.key))
+          return hang(entry, faults);
+        if (entry.failure?.type === 'retry-does-not-fit' && committing.has(entry.key))
           return hang(entry, faults);
         return [...hang(entry, faults), ...unexcusedFailure(entry, faults)];
       case 'machine-end': {

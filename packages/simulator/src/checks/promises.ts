@@ -49,6 +49,7 @@ export const PROMISES = {
   'a run that asks first books one parcel over a restart': 'EXIT1',
   'streams that contend get no more answers than there are credits': 'EXIT2',
   'a run that fails after cloud.commit() keeps its credit, and does not run again': 'EXIT3',
+  'a retry is refused after cloud.commit()': 'EXIT3',
   'an item keeps its key at another place or node': 'EXIT4',
   'a list whose items have moved sends nothing': 'EXIT4',
   'a start runs once, and reads its starter': 'SVC6',

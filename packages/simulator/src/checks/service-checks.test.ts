@@ -365,6 +365,15 @@ test('[SVC22] the runs of a key take turns, and only a segment that was lost may
   expect(turnsWith(true, [[200], [300]], first)).toEqual(['x has begun x/1 before x/0']);
 });
 
+test('[SIM26] only a run that commits may be refused its retry', () => {
+  const refusalOf = (commits) => {
+    const clients = [[{ do: 'exits', name: 'x', runs: [{ commits }] }]];
+    const history = [{ ...waited(0, 1, 'retry-does-not-fit'), key: 'x/0' }];
+    return kindsOf(checkLiveness(history, { ...CLUSTER, clients }));
+  };
+  expect([refusalOf(true), refusalOf(false)]).toEqual([[], ['needless-failure']]);
+});
+
 test('[SVC22] [SIM25] only a limit that an earlier run may have reached refuses a caller', () => {
   const refusalAfter = (key, isAccepted, limit = { key: 'first.key', concurrent: 1 }) => {
     const runs = [{ key }, { key: 'ann' }];

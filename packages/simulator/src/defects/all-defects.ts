@@ -2,6 +2,7 @@
  * Every defect that the simulation has to find.
  */
 import type { Defect } from './defect.ts';
+import { exitDefects } from './exit-defects.ts';
 import { flowDefects } from './flow-defects.ts';
 import { livenessDefects } from './liveness-defects.ts';
 import { machineDefects } from './machine-defects.ts';
@@ -40,4 +41,5 @@ export const allDefects: readonly Defect[] = [
   ...validationDefects,
   ...oneBatchDefects,
   ...paymentDefects,
+  ...exitDefects,
 ];

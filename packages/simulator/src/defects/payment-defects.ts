@@ -18,7 +18,7 @@ const withCalls =
     }),
   });
 
-const withPorts =
+export const withPorts =
   (change: (ports: Ports) => Partial<Ports>): Plant =>
   () => ({
     server: (options, create) =>

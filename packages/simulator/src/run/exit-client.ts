@@ -1,14 +1,19 @@
 /**
  * The clients of parcels and answers. All runs of a step are sent side by side.
  */
-import type { BoundRequest } from '@stormglass/control';
+import { type BoundRequest, givenOfRerun, hasRunFailed } from '@stormglass/control';
 import { type InvocationId, must, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { EXIT_NODE, exitNameOf, type ExitRun, type ExitStep } from '../schedule/exit-step.ts';
-import { runOf, type ServiceLine, type ServiceLineOptions } from './service-line.ts';
+import { runOf, type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
 import { valuesOf } from './service-requests.ts';
 
-function requestOf({ catalog }: Services, step: ExitStep, name: string, run: ExitRun) {
+function requestOf(
+  { catalog }: Services,
+  step: ExitStep,
+  name: string,
+  run: ExitRun,
+): BoundRequest {
   const { kind, commits, throwsOnce, workMs } = run;
   const values = {
     name,
@@ -19,13 +24,44 @@ function requestOf({ catalog }: Services, step: ExitStep, name: string, run: Exi
     throwsOnce,
     workMs,
   };
-  return succeed<BoundRequest>({
+  return {
     target: { kind: 'dag', dag: must(catalog.dags.named(step.name), 'The scenario has the DAG') },
     arguments: new Map([[EXIT_NODE, valuesOf(values)]]),
     consistency: step.level,
     trace: false,
     ...(kind === 'answer' && { stream: 'live' }),
-  });
+  };
+}
+
+/** Retries the accepted run as the route does, if it fails. */
+async function retryIfFailed(
+  line: ServiceLine,
+  subject: { readonly client: number; readonly name: string },
+  first: InvocationId,
+  requestIn: (own: Services) => BoundRequest,
+): Promise<void> {
+  await line.until(async ({ runs }) => (await runs.find(first))?.status !== 'running');
+  const past = await line.read(({ runs }) => runs.findPast(first));
+  if (past === undefined || past === null || !hasRunFailed(past)) return;
+  const retry = async (own: Services) => {
+    // The simulated history has no events, and a run of one segment is given nothing.
+    const whole = { ...past, given: new Map() };
+    const given = givenOfRerun({ invocation: first }, whole, { nodes: [], edges: [] }, new Map());
+    if (!given.ok) return given;
+    const related = { retryOf: first, firstRun: first };
+    const bound = { ...requestIn(own), given: given.value, firstRun: first, related };
+    return own.retries.retry({ newest: first, bound, isAsync: true });
+  };
+  for (let tries = 1; tries <= TRIES_MAX; tries += 1) {
+    const answer = await line.request({ ...subject, what: 'retry' }, retry);
+    if (answer?.ok === true) {
+      const made = answer.value;
+      const id = made.status === 'joined' ? made.run.id : runOf(made).run;
+      line.accepted.set(must(id, 'A retry has an id'), subject.name);
+    }
+    if (answer !== undefined && (answer.ok || answer.failure.type !== 'unavailable')) return;
+    await line.wait(tries * 100);
+  }
 }
 
 export async function sendExits(
@@ -46,7 +82,7 @@ export async function sendExits(
     let cancelled: Promise<void> | undefined;
     const submit = (own: Services) => {
       const { invocations, cluster } = own;
-      const request = requestOf(own, step, name, run);
+      const request = succeed(requestOf(own, step, name, run));
       if (run.kind === 'parcel') return invocations.submit(request, undefined, true);
       const id = invocations.newId(true);
       const stop = cluster.client.outbound.listen(id, {
@@ -66,8 +102,11 @@ export async function sendExits(
       ...('answer' in made && { outcome: made.answer.failure?.type ?? 'ok' }),
     }));
     if (answer?.ok === true && answer.value.status === 'accepted') {
-      line.accepted.set(answer.value.invocation, name);
-      cancelled = cancel(answer.value.invocation);
+      const { invocation } = answer.value;
+      line.accepted.set(invocation, name);
+      cancelled = cancel(invocation);
+      const again = (own: Services) => requestOf(own, step, name, { ...run, throwsOnce: false });
+      if (step.retriesRuns === true) await retryIfFailed(line, { client, name }, invocation, again);
     }
     await cancelled;
   };

@@ -2,6 +2,7 @@
 import { type ConsistencyLevel, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
+import { exitDefects } from '../defects/exit-defects.ts';
 import { flowDefects } from '../defects/flow-defects.ts';
 import { livenessDefects } from '../defects/liveness-defects.ts';
 import { machineDefects } from '../defects/machine-defects.ts';
@@ -441,8 +442,8 @@ test('every defect has a schedule, or a reason', () => {
   // Schedules cannot express these defects. A repeated trigger needs a network fault (X4). A commit's
   // writes depend on themselves, which masks closure-without-itself. Schedules have no cluster restart
   // (early-start, forgotten-start), no slow disk (forgotten-commit-dependency), no sets, compaction,
-  // replicas, take-over, machines, outages, flows, validated commits, payments or clients' requests for keys.
-  // Each of their storage nodes is a machine of its own.
+  // replicas, take-over, machines, outages, flows, validated commits, payments, streams or clients' requests
+  // for keys. Each of their storage nodes is a machine of its own.
   const elsewhere = [
     'repeated-triggers',
     'closure-without-itself',
@@ -465,6 +466,7 @@ test('every defect has a schedule, or a reason', () => {
       ...serviceDefects,
       ...runDefects,
       ...paymentDefects,
+      ...exitDefects,
     ].map(({ name }) => name),
   ];
   const played = rows.map(({ defect }) => defect);

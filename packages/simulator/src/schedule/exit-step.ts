@@ -1,6 +1,6 @@
 /**
  * The step whose runs let something leave before they end: a parcel at the carrier, or the chunks of an
- * answer. They share a few credits, and meet limits, retries, cancellations and a handler.
+ * answer. They share a few credits, and meet limits, retries, cancellations and handlers.
  */
 import type { ConsistencyLevel, Dag, Key } from '@stormglass/core';
 
@@ -25,6 +25,8 @@ export interface ExitStep {
   readonly credits: number;
   readonly concurrent?: number | undefined;
   readonly hasRetry: boolean;
+  /** The client retries each accepted run that fails, once. A handler would forbid that, so there is none. */
+  readonly retriesRuns?: boolean | undefined;
   readonly runs: readonly ExitRun[];
 }
 
@@ -45,6 +47,7 @@ export const exitDagOf = ({
   name,
   concurrent,
   hasRetry,
+  retriesRuns,
 }: ExitStep): Pick<Dag, 'name' | 'nodes' | 'edges' | 'limits' | 'onFailure'> => ({
   name,
   nodes: [
@@ -55,6 +58,6 @@ export const exitDagOf = ({
     },
   ],
   edges: [],
-  onFailure: { function: EXIT_HANDLER },
+  onFailure: retriesRuns === true ? undefined : { function: EXIT_HANDLER },
   limits: concurrent === undefined ? undefined : [{ concurrent }],
 });

@@ -65,5 +65,6 @@ export function drawExits(random: Random, name: string, level: ConsistencyLevel)
     credits: drawOne(random, [2, 4]),
     concurrent: drawOne(random, [undefined, undefined, 2, 3]),
     hasRetry: drawChance(random, 0.5),
+    retriesRuns: drawChance(random, 0.4),
   };
 }
