@@ -112,3 +112,44 @@ test('[LEAVE4] a request whose intent cannot be saved is not sent', async () => 
     [full],
   ]);
 });
+
+test('[LEAVE4] a request that waits for its intent is withdrawn, and the next try takes its place', async () => {
+  const disk = Promise.withResolvers<undefined>();
+  let sent = 0;
+  const send = () => {
+    sent += 1;
+    return { outcome: Promise.resolve(fetchFailed('No.')), abort: () => undefined };
+  };
+  const run = new RunRequests({
+    ...{ space: 'main', invocation: 'run', trace: false, limits: runLimitsOf(undefined) },
+    service: { digest: () => 'digest', send } as unknown as FetchService,
+    keeper: {
+      load: async () => [],
+      save: async () => undefined,
+      saveIntent: () => disk.promise,
+    } as unknown as ResponseKeeper,
+    isUpgrading: () => false,
+    onRefused: () => undefined,
+  });
+  const fetch = {
+    method: 'POST',
+    url: 'a',
+    headers: [],
+    isBase64Encoded: false,
+    redirect: 'follow' as const,
+  };
+  const asked = (request: number, attempt: number, ask = {}) =>
+    ({ request, attempt, node: 'first', before: [], ask }) as unknown as MessageOf<'outbound'>;
+  const post = (request: number, attempt: number) =>
+    run.fetch(asked(request, attempt), { type: 'fetch', fetch, timeoutMs: 1 });
+  const first = post(1, 1);
+  await run.abort(asked(1, 1, { type: 'abort', ifUnsent: true }));
+  const retried = post(2, 1);
+  disk.resolve(undefined);
+  expect([await first, await retried, await post(3, 2), sent]).toMatchObject([
+    undefined,
+    { isReplayed: false },
+    { isReplayed: true },
+    1,
+  ]);
+});

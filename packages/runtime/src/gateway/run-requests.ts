@@ -44,6 +44,8 @@ interface Entry {
   readonly opened?: Promise<OpenResponse> | undefined;
   /** A call has taken a part of the streamed body. */
   isRead?: true;
+  /** It waits for its intent to be saved. */
+  isHeld?: boolean;
   hasOutcome?: true;
   /** It has not been sent, or a fault has cut its stream. So nothing is recorded or answered. */
   isDropped?: true;
@@ -168,8 +170,24 @@ export class RunRequests {
 
   async abort(asked: Asked): Promise<void> {
     await this.#loaded;
-    this.#entries.get(this.#unanswered.get(idOf(asked)) ?? '')?.abort?.();
-    this.#streamed.delete(idOf(asked));
+    const key = this.#unanswered.get(idOf(asked)) ?? '';
+    if (asked.ask.type === 'abort' && asked.ask.ifUnsent === true)
+      this.#withdraw(asked.attempt, key);
+    else {
+      this.#entries.get(key)?.abort?.();
+      this.#streamed.delete(idOf(asked));
+    }
+  }
+
+  /** Forgets a request that has not left, so that the call's next try takes its place among the equal ones. */
+  #withdraw(attempt: number, key: string): void {
+    const entry = this.#entries.get(key);
+    if (entry?.isHeld !== true) return;
+    entry.isDropped = true;
+    entry.abort?.();
+    this.#entries.delete(key);
+    const equals = `${attempt} ${key.slice(key.indexOf(' ') + 1)}`;
+    this.#counts.set(equals, (this.#counts.get(equals) ?? 1) - 1);
   }
 
   /** Requests that the function has not awaited go on, unless the run was cut short or has read a part. */
@@ -299,7 +317,9 @@ export class RunRequests {
     const sending =
       saving?.then((isSaved) => {
         if (!isSaved || this.#isPaused) entry.isDropped = true;
-        return isAborted || entry.isDropped === true ? undefined : send();
+        if (isAborted || entry.isDropped === true) return undefined;
+        entry.isHeld = false;
+        return send();
       }) ?? send();
     const outcome = Promise.race([aborted.promise, sending]).then(async (received) => {
       entry.hasOutcome = true;
@@ -316,7 +336,15 @@ export class RunRequests {
       aborted.resolve(undefined);
       sent?.abort();
     };
-    const entry: Entry = { ordinal, outcome, abort, unsafe, opened: streams && opened.promise };
+    const isHeld = saving !== undefined;
+    const entry: Entry = {
+      ordinal,
+      outcome,
+      abort,
+      unsafe,
+      isHeld,
+      opened: streams && opened.promise,
+    };
     this.#entries.set(key, entry);
     return entry;
   }
@@ -353,7 +381,7 @@ export class RunRequests {
     };
     return keeper?.saveIntent(invocation, record).then((refusal) => {
       if (refusal === undefined) return true;
-      this.#entries.delete(key);
+      if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
       if (!this.#hasEnded) onRefused(refusal);
       return false;
     });

@@ -17,6 +17,7 @@
  *     A flush may say `isCommit`, and an answer then has `commit`; `cache.committed`, `scheduler.find-run`.
  *     A chunk has its `basis`. A call may ask for a `lock`, whose renewals name the `waiters`.
  *     The controller saves intents, and a response may name the `interrupted` requests of its call.
+ *     An abort may say `ifUnsent`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -248,12 +248,21 @@ export class OutboundCalls {
     fetches?.waiting.clear();
     for (const fetch of fetches?.sent.values() ?? []) {
       const { id, body } = fetch;
+      if (wasEnded && body === undefined) this.#withdraw(call, fetch);
       if (body === undefined || (wasEnded && body.bytes !== undefined))
         this.#emit(call, fetch, { error: 'unanswered', bytes: body?.bytes ?? 0, replayed: false });
       // Nobody will read the rest, so the host can stop making it.
       else if (body.bytes !== undefined) this.abort(call, id);
       else this.#emit(call, fetch, { status: body.status, bytes: 0, replayed: body.isReplayed });
     }
+  }
+
+  /** A request that the gate still holds must not leave behind the back of the call's next try. */
+  #withdraw(call: Call, { request, number }: Fetch): void {
+    // The last release would also abort one that has left.
+    if (isSafeRequest(request) || this.#ports.isUpgrading?.() === true) return;
+    const ask = { type: 'abort', ifUnsent: true } as const;
+    this.#ports.transport.send(SCHEDULER, this.#message(call, number, ask));
   }
 
   /** The server goes on with the call's requests, since the next attempt may wait for them. */

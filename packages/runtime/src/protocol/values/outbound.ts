@@ -102,7 +102,11 @@ export const outboundAsk = z.discriminatedUnion('type', [
   /** Answered when that caller has hung up. */
   z.object({ type: z.literal('hang-up') }),
   /** Ends the fetch with the same `request` number. It gets no answer. */
-  z.object({ type: z.literal('abort') }),
+  z.object({
+    type: z.literal('abort'),
+    /** Its call has been stopped. A request that has left goes on, for the next attempt. */
+    ifUnsent: z.literal(true).optional(),
+  }),
   z.object({ type: z.literal('hmac'), ...hmacRequest.shape }),
   /** For `cloud.resumeUrl`. */
   z.object({ type: z.literal('link'), path: z.string() }),
