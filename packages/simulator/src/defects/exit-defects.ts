@@ -1,15 +1,25 @@
 /**
  * One defect in each rule of the gate (docs/protocol.md#what-leaves-a-run).
  */
-import type { RoleMessage } from '@stormglass/runtime';
+import { type RoleMessage, Scheduler } from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';
 import type { Defect } from './defect.ts';
-import { withPorts } from './payment-defects.ts';
+import { withCalls, withPorts } from './payment-defects.ts';
 
-const withMessages = (change: (message: RoleMessage) => RoleMessage): Plant =>
-  withPorts(({ transport }) => ({
-    transport: { send: (to, message) => transport.send(to, change(message)) },
-  }));
+const chunksWithoutBasis: Plant = () => ({
+  server: (options, create) => {
+    const roles = create(options);
+    for (const role of roles.all.filter((one) => one instanceof Scheduler)) {
+      const pass = role.receive.bind(role);
+      const receive = (message: RoleMessage): void => {
+        const isChunk = message.type === 'scheduler.outbound' && message.ask.type === 'chunk';
+        pass(isChunk ? { ...message, basis: undefined } : message);
+      };
+      Object.assign(role, { receive });
+    }
+    return roles;
+  },
+});
 
 const defect = (name: string, source: string, what: string, plant: Plant): Defect => ({
   ...{ name, source, what, plant },
@@ -22,26 +32,35 @@ export const exitDefects: readonly Defect[] = [
     'chunk-before-lock',
     'LEAVE1',
     'a chunk leaves before the updates of its run are validated',
-    withMessages((message) =>
-      message.type === 'scheduler.outbound' && message.ask.type === 'chunk'
-        ? { ...message, basis: undefined }
-        : message,
-    ),
+    chunksWithoutBasis,
   ),
   defect(
-    'commit-as-flush',
+    'skipped-commit',
     'LEAVE2',
-    'the scheduler takes cloud.commit() for a flush',
-    withMessages((message) =>
-      message.type === 'scheduler.flush' ? { ...message, isCommit: undefined } : message,
-    ),
+    'cloud.commit() returns, and has done nothing',
+    withCalls((call, listener) => [
+      call,
+      {
+        ...listener,
+        request: (asked, reply, line) =>
+          asked.type === 'commit'
+            ? reply({ status: 'done' })
+            : listener.request(asked, reply, line),
+      },
+    ]),
   ),
   defect(
     'request-before-intent',
     'LEAVE4',
     'an unsafe request leaves without a saved intent',
-    withMessages((message) =>
-      message.type === 'outbound' ? { ...message, before: undefined } : message,
-    ),
+    withPorts(({ transport }) => ({
+      transport: {
+        send: (to, message) =>
+          transport.send(
+            to,
+            message.type === 'outbound' ? { ...message, before: undefined } : message,
+          ),
+      },
+    })),
   ),
 ];

@@ -7,7 +7,7 @@ import type { Plant } from '../cluster/planted.ts';
 import { NONCE_HEADER } from '../world/payments.ts';
 import type { Defect } from './defect.ts';
 
-const withCalls =
+export const withCalls =
   (change: (call: FunctionCall, listener: CallListener) => [FunctionCall, CallListener]): Plant =>
   () => ({
     host: (host) => ({

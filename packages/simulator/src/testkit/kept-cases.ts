@@ -192,6 +192,10 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     const { atUs = Infinity } = startWithDependencies(played) ?? {};
     return messagesOf(played, 'storage.reopen').some((one) => one.atUs > atUs);
   },
+  'retried-while-its-request-is-held': (played) =>
+    messagesOf(played, 'scheduler.outbound').some(
+      ({ message: { ask } }) => ask.type === 'abort' && ask.ifUnsent === true,
+    ) && entriesOf(played, 'parcel').length > 0,
   'overtaken-client-write': (played) =>
     entriesOf(played, 'sent').some((late, index, all) =>
       all
