@@ -28,12 +28,16 @@ const defect = (name: string, source: string, what: string, plant: Plant): Defec
 });
 
 export const exitDefects: readonly Defect[] = [
-  defect(
-    'chunk-before-lock',
-    'LEAVE1',
-    'a chunk leaves before the updates of its run are validated',
-    chunksWithoutBasis,
-  ),
+  // Only a step with no fault near it shows this one.
+  {
+    ...defect(
+      'chunk-before-lock',
+      'LEAVE1',
+      'a chunk leaves before the updates of its run are validated',
+      chunksWithoutBasis,
+    ),
+    isRare: true,
+  },
   defect(
     'skipped-commit',
     'LEAVE2',
