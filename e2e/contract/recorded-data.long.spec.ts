@@ -512,5 +512,44 @@ async function isFormat15(api: ApiDriver): Promise<void> {
   expect((await api.key('taken')).value).toBe(2);
 }
 
-testRecorded('format 15: lines, intents and provisional answers', 15, isFormat15);
-testRecordedEngine('format 15: the same in an engine', 15, isFormat15);
+// At the kill, the endpoint `hook` had queued a run that refuses. `choice` waited at `late`, for a year,
+// after its first wait had timed out.
+// A retry of `bills` was sending, with its list's node renamed and its items swapped.
+async function hasDeclarations15(api: ApiDriver): Promise<void> {
+  const [hook = ''] = await findRuns(api, { function: 'refuses' });
+  expect(await api.awaitInvocation(hook)).toMatchObject({ status: 'succeeded' });
+  expect((await api.http.send('GET', '/api/v1/keys/refused')).status).toBe(404);
+  expect((await read(api, 'triggers/hook')).http).toMatchObject({
+    async: true,
+    rollbackOn4xx: true,
+  });
+
+  const [choice = ''] = await findRuns(api, { status: 'suspended' });
+  const resume = (answer: string) =>
+    api.http.send('POST', `/api/v1/invocations/${choice}/resume`, {
+      node: 'late',
+      value: { choice: answer },
+    });
+  expect([(await resume('c')).status, (await resume('b')).status]).toEqual([400, 202]);
+  await expect.poll(() => api.awaitInvocation(choice)).toMatchObject({ result: { choice: 'b' } });
+
+  const [retry = '', first = ''] = await findRuns(api, { dag: 'bills' });
+  const keysOf = async (id: string): Promise<string> => {
+    await api.awaitInvocation(id);
+    return (await read(api, `invocations/${id}`)).error.error.message;
+  };
+  expect(await keysOf(first)).toContain(first);
+  expect(await keysOf(retry)).toBe(await keysOf(first));
+}
+
+async function isAllOfFormat15(api: ApiDriver): Promise<void> {
+  await isFormat15(api);
+  await hasDeclarations15(api);
+}
+
+testRecorded(
+  'format 15: lines, intents, provisional answers and declarations',
+  15,
+  isAllOfFormat15,
+);
+testRecordedEngine('format 15: the same in an engine', 15, isAllOfFormat15);
