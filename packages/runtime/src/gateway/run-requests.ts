@@ -179,7 +179,7 @@ export class RunRequests {
     }
   }
 
-  /** Forgets a request that has not left, so that the call's next try takes its place among the equal ones. */
+  /** Forgets a request that has not left. The call's next try takes its place among the equal ones. */
   #withdraw(attempt: number, key: string): void {
     const entry = this.#entries.get(key);
     if (entry?.isHeld !== true) return;
