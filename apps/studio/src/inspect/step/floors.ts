@@ -177,12 +177,22 @@ export function floorsOfTwo(
     const others = caches.get(worker ?? '') ?? [];
     if (worker !== undefined)
       caches.set(worker, side === now.side ? [...rows, ...others] : [...others, ...rows]);
-    return { read, write, written, got, isCommitted };
+    const [from, until] = [
+      past.findIndex((stop) => stop.side === side),
+      past.findLastIndex((stop) => stop.side === side),
+    ];
+    return { read, write, written, got, isCommitted, from, until };
   });
   const stale = [
     [a, b],
     [b, a],
-  ].find(([reader, writer]) => writer?.isCommitted && hasMissed(reader?.read, writer.write));
+  ].find(
+    ([reader, writer]) =>
+      writer?.isCommitted &&
+      // A read is not stale for lacking the write of a run that came wholly after it.
+      (reader?.until ?? -1) > writer.from &&
+      hasMissed(reader?.read, writer.write),
+  );
   const isRace =
     a?.write?.version &&
     b?.write?.version &&

@@ -70,6 +70,18 @@ test('two runs that lose an update are told in the order of time, and collide at
   ]);
 });
 
+test('a run that ended before the other began has no stale read, but the later one can', () => {
+  const [first, second] = [sideOf('A', [1, 2, 3, 4, 5], ['k', 'x']), sideOf('B', [6, 7, 8, 9, 10])];
+  expect(told([first, second], 'k').at(-1)).toBe('B commits.');
+  const [writer, reader] = [
+    sideOf('A', [1, 2, 3, 4, 5]),
+    sideOf('B', [6, 7, 8, 9, 10], ['k', 'x']),
+  ];
+  expect(told([writer, reader], 'k').at(-1)).toBe(
+    'B gets 5 too. It has not seen the put of A. stale',
+  );
+});
+
 test('in a skew, the key that the other run writes has stops too', () => {
   const sides = [
     sideOf('A', [1, 2, 5, 6, 7], ['x', 'y']),
