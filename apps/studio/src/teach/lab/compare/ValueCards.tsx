@@ -1,9 +1,8 @@
 /** The values of a pane. Lines that not all values of the two panes share stand out. */
 import { linesOf } from '../../../inspect/step/panel/shown-values.ts';
-import { smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
 import { VectorChips } from '../../../base/clock-glyph/VectorChips.tsx';
 import type { PaneContent } from './pane-content.ts';
-import type { ValueCard } from './value-cards.ts';
+import { type ValueCard, vectorsOfPane } from './value-cards.ts';
 import styles from './Pane.module.css';
 
 const LINES_MAX = 3;
@@ -29,9 +28,10 @@ interface ValueCardsProps {
   readonly all: readonly ValueCard[];
 }
 
-export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsProps) {
+export function ValueCards({ content, all }: ValueCardsProps) {
+  const { cards, areSiblings } = content;
   if (cards.length === 0) return null;
-  const vectors = smallVectorsOf(cards.map(({ version, worker }) => ({ version, writer: worker })));
+  const vectors = content.vectors ?? vectorsOfPane(cards, all);
   const allLines = all.map(linesOfCard);
   const common = allLines.map((lines) => new Set(lines)).reduce((a, b) => a.intersection(b));
   return (

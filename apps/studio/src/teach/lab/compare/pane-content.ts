@@ -2,6 +2,7 @@
 import { explainRead, isStaleRead } from '@stormglass/contract';
 import { type LabAccess, verbOf } from '@stormglass/contract/lab';
 import { wallMsOf } from '@stormglass/core';
+import { type SmallVectors, smallText } from '../../../base/clock-glyph/small-vectors.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -15,7 +16,14 @@ import {
   restartOf,
   type StepFacts,
 } from './differences.ts';
-import { cardsOf, replacedCards, timestampOf, type ValueCard, writesOf } from './value-cards.ts';
+import {
+  cardsOf,
+  replacedCards,
+  timestampOf,
+  type ValueCard,
+  vectorsOfPane,
+  writesOf,
+} from './value-cards.ts';
 
 export interface PaneContent {
   /** The large words: "2 values", "restarts". */
@@ -23,6 +31,8 @@ export interface PaneContent {
   readonly cards: readonly ValueCard[];
   readonly areSiblings?: boolean;
   readonly sentence: string;
+  /** Set if the sentence may name a version, so that the cards take its numbers. */
+  readonly vectors?: SmallVectors;
 }
 
 const runsText = (attempt: number): string =>
@@ -42,7 +52,12 @@ function conflictSentence([winner, ...others]: readonly ValueCard[]): string | u
   return `${winner.writer}’s clock was ${later}, so its value replaced ${losers}. Nobody was told.`;
 }
 
-function accessSentence({ play }: Side, facts: StepFacts, access: LabAccess): string {
+function accessSentence(
+  { play }: Side,
+  facts: StepFacts,
+  access: LabAccess,
+  vectors: SmallVectors,
+): string {
   const read = readRecordOf(facts, access);
   if (read === undefined) return `${nodeName(access)} ${verbOf(access.operation)} ${access.key}.`;
   const isStale = play.records
@@ -53,9 +68,8 @@ function accessSentence({ play }: Side, facts: StepFacts, access: LabAccess): st
         one.key === read.key &&
         isStaleRead(read, { ...one, version: one.after }),
     );
-  return (
-    explainRead(read) + (isStale ? ' It is stale: the store already has a newer version.' : '')
-  );
+  const reason = explainRead(read, (version) => smallText(vectors, version) ?? 'another version');
+  return isStale ? `${reason} It is stale: the store already has a newer version.` : reason;
 }
 
 /** The content for a step at which a run restarts, or that does not happen. */
@@ -146,6 +160,12 @@ export function paneContents(
 ): Both<PaneContent> {
   const { sides } = comparison;
   const values = mapBoth(sides, (_side, at) => valuesAt(comparison, at, step, followed));
+  const required = sides.flatMap(({ steps }, at) => {
+    const [facts, access] = [steps[step - 1], values[at]?.access];
+    const version = facts && access && readRecordOf(facts, access)?.required;
+    return version ? [{ version }] : [];
+  });
+  const shown = [...required, ...values.flatMap((one) => one?.cards ?? [])];
   const [restart] = sides
     .flatMap(({ steps }) => steps.slice(step - 1, step))
     .flatMap((one) => restartOf(one) ?? []);
@@ -167,7 +187,9 @@ export function paneContents(
       ...own.cards,
       ...replacedCards(own.cards, values[1 - at]?.cards ?? [], own.writes),
     ];
+    const vectors = vectorsOfPane(cards, shown);
     return {
+      vectors,
       figure: own.cards.length === 0 ? 'no value' : countText(own.cards.length, 'value'),
       cards,
       areSiblings: own.cards.length > 1,
@@ -175,7 +197,7 @@ export function paneContents(
         conflictSentence(cards) ??
         (own.access === undefined
           ? `The store now has this value of ${followed}.`
-          : accessSentence(side, facts, own.access)),
+          : accessSentence(side, facts, own.access, vectors)),
     };
   });
 }
