@@ -133,7 +133,6 @@ function ServerScreens() {
   }
   return (
     <Region key="pages">
-      {' '}
       <Switch>
         <Route path="/">
           <StartScreen

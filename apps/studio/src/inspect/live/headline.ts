@@ -2,6 +2,7 @@
 import type { DagTraffic } from '@stormglass/contract';
 import { manualAddress, whyAddress } from '../../base/address/addresses.ts';
 import { countText } from '../../base/text/format-amount.ts';
+import { capital } from '../../base/text/phrases.ts';
 import {
   atLevelsText,
   type Counted,
@@ -32,8 +33,6 @@ export interface Headline {
   readonly note?: string | undefined;
 }
 
-const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 const aboutText = (traffic: DagTraffic): string => (isSampled(traffic) ? 'About ' : '');
 
 const WHOSE = { all: '', draft: ' of the draft', newest: ' of the published version' };
@@ -53,7 +52,7 @@ function lossHeadline(traffic: Counted, { key, count, listed }: Loss): Headline 
     figure: {
       text: listed
         ? `${doubt}${count.toLocaleString('en')} of ${countText(listed.updates, 'update')}`
-        : capitalized(tracedCountText(traffic, count, 'update')),
+        : capital(tracedCountText(traffic, count, 'update')),
       href: runsOf(traffic, { 'lost-update': true, wrote: key }),
     },
     subject: { preposition: 'of', name: key },
@@ -180,7 +179,7 @@ export function headlineOf(traffic: Counted, about?: string): Headline {
     };
   const { hits, stale, all } = readsOf(nodes);
   if (stale > 0) {
-    const text = capitalized(tracedCountText(traffic, stale, 'read'));
+    const text = capital(tracedCountText(traffic, stale, 'read'));
     return {
       tone: 'warning',
       figure: { text, href: runsOf(traffic, { stale: true }) },

@@ -9,7 +9,6 @@ const SPEAK_INTERVAL_MS = 2_000;
 const ONE_LINE_LENGTH_MAX = 72;
 
 export interface HeadlineBandProps {
-  readonly provenance: 'SIMULATION';
   readonly sentence: Sentence;
   /** The bold line at the end, such as "Step 3 of 12", and the line below it. */
   readonly position?: ReactNode;
@@ -22,13 +21,13 @@ export interface HeadlineBandProps {
 }
 
 export function HeadlineBand(props: HeadlineBandProps) {
-  const { provenance, sentence, isChanging = false, isPresenting = false } = props;
+  const { sentence, isChanging = false, isPresenting = false } = props;
   const text = sentenceText(sentence);
   const Heading = isPresenting ? 'h1' : 'h2';
   return (
     <div className={styles['headline']}>
-      <span className={styles['provenance']} data-kind={provenance} data-testid="step-provenance">
-        {provenance}
+      <span className={styles['provenance']} data-kind="SIMULATION" data-testid="step-provenance">
+        SIMULATION
       </span>
       <div className={styles['words']}>
         <Heading

@@ -1,5 +1,6 @@
 /** The longest part of a run, in words. Pure. */
 import { countText, durationText } from '../../../base/text/format-amount.ts';
+import { capital } from '../../../base/text/phrases.ts';
 import { type Bar, coveredUs, type RunTime, type TimeRow } from './run-time.ts';
 
 /** From this much work on, a run is slow, and its headline says why. */
@@ -57,6 +58,6 @@ export const causeOf = ({ rows }: RunTime): Cause | undefined =>
 export function timeTitle({ workUs }: RunTime, cause: Cause | undefined): string {
   if (cause === undefined) return `The work took ${durationText(workUs)}.`;
   const { row, text, mostlyIn } = cause;
-  const start = row.kind === 'call' ? text : text.charAt(0).toUpperCase() + text.slice(1);
+  const start = row.kind === 'call' ? text : capital(text);
   return `${start} of the ${durationText(workUs)} of work${mostlyIn === undefined ? '' : `, mostly in ${mostlyIn}`}.`;
 }
