@@ -155,6 +155,7 @@ export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { termStore } from './service/term-store.ts';
 export { namesInvokedBy } from './catalog/invoked-names.ts';
+export { refusalOfMovedItems } from './directory/moved-items.ts';
 export { fitRetry } from './directory/renamed-nodes.ts';
 export { dagWarningsOf } from './catalog/dag-warnings.ts';
 export { upgradeOf } from './service/upgrade.ts';

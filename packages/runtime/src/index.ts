@@ -287,8 +287,10 @@ export {
   type GivenOutcomes,
   lengthOfGiven,
   parseKeptGiven,
+  STATE,
 } from './protocol/values/given.ts';
 export {
+  doneItemsOf,
   keptGiven,
   type LoadedParts,
   loadedParts,

@@ -16,6 +16,7 @@ import {
   NO_CONTROLLER,
   type PastRun,
   refusalDuringUpgrade,
+  refusalOfMovedItems,
   shown,
   type SpaceControl,
 } from '@stormglass/control';
@@ -250,6 +251,8 @@ export async function bindGiven(
   const given = new Map([...(fitted?.value.given ?? before?.value ?? []), ...mocks]);
   if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail(TOO_LARGE);
   const sent = body.get('arguments');
+  const moved = fitted && refusalOfMovedItems(dag, fitted.value.past, fitted.value, sent);
+  if (moved !== undefined) return fail(moved);
   const args = earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given);
   if (!args.ok) return args;
   const consistency = allLevels.find((level) => level === past?.value.consistency);

@@ -265,3 +265,35 @@ test('an older client’s save keeps eachKey while the list stays', async () => 
     (await send('PUT', 'dags/d', billing({ each: undefined, eachKey: 'id' }))).detail,
   ).toContain('only beside "each"');
 });
+
+test.each([
+  ['with eachKey', 'id', 'arguments'],
+  ['without eachKey', undefined, 'arguments'],
+  ['in the node', 'id', 'node'],
+])('a retry may not move the items of a list that has a checkpoint: %s', async (_, eachKey, by) => {
+  const { put, run, paid } = await start();
+  const listOf = (customer: object[]) => ({
+    nodes: [
+      {
+        ...{ id: 'all', dag: 'inner', each: 'customer', eachKey },
+        ...(by === 'node' && { arguments: { customer } }),
+      },
+    ],
+  });
+  const bodyOf = (customer: object[]) => by !== 'node' && { arguments: { all: { customer } } };
+  await put('dags/inner', paying('pay'));
+  await put('dags/d', listOf([ANN, BEN]));
+  await put('keys/broken', { value: true });
+  const { invocation } = await run({ ...bodyOf([ANN, BEN]) });
+  await put('keys/broken', { value: false });
+  const retry = async (customer: object[]) => {
+    await put('dags/d', listOf(customer));
+    return run({ rerun: { invocation }, ...bodyOf(customer) });
+  };
+  const refused = { code: 409, type: 'retry-does-not-fit', node: 'all' };
+  expect(await retry([CY, ANN, BEN])).toMatchObject(refused);
+  expect(await retry([BEN])).toMatchObject(refused);
+  if (eachKey !== undefined) expect(await retry([ABE, BEN])).toMatchObject(refused);
+  expect(await retry([{ ...ANN, due: 5 }, BEN, CY])).toMatchObject({ status: 'succeeded' });
+  expect(paid()).toEqual(['ann', 'ben', 'cy']);
+});
