@@ -30,8 +30,6 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A read may say `allSiblings`, and a merge names its `incomingEtag`.
  * 18: flows. `function.skipped` and `function.retried`; a trigger says `taken`, a call its `retry`,
  *     and a failed one that its writes are `dropped`.
- *     A wait may declare its `answer`, an edge may be for its `timeout`, and its end then says `timedOut`.
- *     A list may have an `eachKey`, a retry `renamed`, and the end of a failed run the keys of its `family`.
  *     The level `serializable`; `commit.refused`; a read or write may say `validated`.
  *     Nested calls: `node` may be a path; a start may have `items` or `dag`; `events.omitted` counts `calls`.
  * 19: waits. `invocation.suspended` and `invocation.resumed`; events name their `segment`.
@@ -54,6 +52,8 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     An endpoint may say `async` and `rollbackOn4xx`, and the end of its run that its writes are `dropped`.
  *     `traffic` counts the failed runs that are `settled`.
  *     `traffic` has `refused` calls, the reads of its `caches`, and a `sample` of runs.
+ *     A wait may declare its `answer`, an edge may be for its `timeout`, and its end then says `timedOut`.
+ *     A list may have an `eachKey`, a retry `renamed`, and the end of a failed run the keys of its `family`.
  *     `invocation.committed`. A request may be `interrupted`.
  */
 export const CONTRACT_VERSION = 21;

@@ -75,7 +75,7 @@ export interface ResponseRecord {
   readonly ordinal: number;
   /** The outcome for a new attempt. */
   readonly outcome: FetchOutcome;
-  /** Absent for a safe request, and in the records of the last release. */
+  /** Absent for a safe request, and in the records of early releases. */
   readonly unsafe?: UnsafeRequest | undefined;
   /**
    * The record is no response: it is saved before an unsafe request leaves. Unless another record has its

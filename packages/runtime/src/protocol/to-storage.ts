@@ -193,7 +193,7 @@ const storageLock = z.object({
   invocation: z.string(),
   keys: z.array(z.string()),
   /**
-   * The run takes no place in a queue, and is answered with a conflict instead. The last release queues it.
+   * The run takes no place in a queue, and is answered with a conflict instead.
    */
   ifFree: z.boolean().optional(),
   /**
