@@ -81,6 +81,7 @@ export {
 export { getHealth, getMetrics, getReadiness } from './routes/health.ts';
 export {
   cancelInvocation,
+  cancelInvocations,
   getInvocation,
   getProgram,
   getRecordedResponse,

@@ -18,7 +18,8 @@ import { counted, DRY_RUN } from './send-bundle.mjs';
  * @property {'retried' | 'cancelled'} done
  * @property {readonly string[]} statuses those that `--status` may have
  * @property {Record<string, string>} filter of `--all`
- * @property {(call: CommandCall, run: Run) => Promise<Outcome>} take
+ * @property {(call: CommandCall, chosen: readonly (string | Run)[]) => Promise<Take>} prepare
+ * @typedef {(call: CommandCall, run: Run) => Promise<Outcome>} Take
  */
 
 const RUNS_AT_ONCE = 8;
@@ -67,7 +68,7 @@ function moveOf(text) {
   throw wrongUsage(`--renamed takes OLD=NEW, or OLD= for a node that is gone, but got ${text}.`);
 }
 
-/** @type {Action['take']} */
+/** @type {Take} */
 async function retryOne(call, run) {
   const { server, options } = call;
   const newest = (await relativesOf(server, run)).at(-1) ?? run;
@@ -120,7 +121,23 @@ async function retryOne(call, run) {
   return { outcome: 'retried', retriedBy, status: next.status, detail, error: next.error };
 }
 
-/** @type {Action['take']} */
+/**
+ * @param {CommandCall} call
+ * @param {Run} run after its cancellation
+ * @returns {Promise<Outcome>}
+ */
+async function endOfCancelled(call, run) {
+  const ended = isUnderWay(run) ? await followWhile(call, run.invocation, isUnderWay) : run;
+  const { status, handledBy } = ended;
+  if (status !== 'cancelled') return passOver(call, `It ${stateOf(ended)} meanwhile.`);
+  return {
+    outcome: 'cancelled',
+    status,
+    ...(handledBy && { detail: `The run ${handledBy} of onFailure cleans up.` }),
+  };
+}
+
+/** @type {Take} */
 async function cancelOne(call, run) {
   const { server, options } = call;
   const retry = isUnderWay(run) ? undefined : (await relativesOf(server, run)).at(-1);
@@ -136,16 +153,28 @@ async function cancelOne(call, run) {
   if (options.all && run.handles !== undefined)
     return passOver(call, `It cleans up after ${run.handles}. Name its id to cancel it.`);
   if (options['dry-run']) return { outcome: 'cancelled' };
-  /** @type {Run} */
-  const answer = JSON.parse(await server.send('DELETE', pathOfRun(run.invocation)));
-  const ended = isUnderWay(answer) ? await followWhile(call, run.invocation, isUnderWay) : answer;
-  const { status, handledBy } = ended;
-  if (status !== 'cancelled') return passOver(call, `It ${stateOf(ended)} meanwhile.`);
-  return {
-    outcome: 'cancelled',
-    status,
-    ...(handledBy && { detail: `The run ${handledBy} of onFailure cleans up.` }),
-  };
+  return endOfCancelled(call, JSON.parse(await server.send('DELETE', pathOfRun(run.invocation))));
+}
+
+/**
+ * Cancels the runs in one step. One by one, each would free its slot of a limit for the next.
+ *
+ * @type {Action['prepare']}
+ */
+async function cancelTogether({ server, options }, chosen) {
+  const ids = chosen.flatMap((one) => {
+    if (typeof one === 'string') return one;
+    return one.handles === undefined ? one.invocation : [];
+  });
+  if (options['dry-run'] || ids.length < 2) return cancelOne;
+  const body = JSON.stringify({ ids });
+  const answer = await server.send('POST', '/invocations/cancel', body).catch((error) => {
+    // An older server lacks the route, and each run tells for itself what else is refused.
+    if (![400, 403, 404, 405].includes(failureOf(error).problem.status ?? 0)) throw error;
+    return '{}';
+  });
+  const cancelled = new Set(JSON.parse(answer).cancelled);
+  return (call, run) => (cancelled.has(run.invocation) ? endOfCancelled : cancelOne)(call, run);
 }
 
 /**
@@ -174,16 +203,16 @@ async function chosenBy({ server, operands, options }, action) {
 
 /**
  * @param {CommandCall} call
- * @param {Action} action
+ * @param {Take} take
  * @param {string | Run} chosen
  * @returns {Promise<Outcome & { invocation: string }>}
  */
-async function outcomeOf(call, action, chosen) {
+async function outcomeOf(call, take, chosen) {
   const invocation = typeof chosen === 'string' ? chosen : chosen.invocation;
   try {
     /** @type {Run} */
     const run = typeof chosen === 'string' ? await call.server.get(pathOfRun(chosen)) : chosen;
-    return { invocation, ...(await action.take(call, run)) };
+    return { invocation, ...(await take(call, run)) };
   } catch (error) {
     const { exitCode, problem } = failureOf(error);
     if (exitCode !== EXIT_CODES.refused || problem.status === 401) throw error;
@@ -199,6 +228,7 @@ async function outcomeOf(call, action, chosen) {
 async function changeRuns(call, action) {
   const { json, 'dry-run': isDryRun } = call.options;
   const chosen = await chosenBy(call, action);
+  const take = await action.prepare(call, chosen);
   /** @param {string} outcome */
   const wordOf = (outcome) =>
     isDryRun && outcome === action.done ? `would be ${outcome}` : outcome;
@@ -209,7 +239,7 @@ async function changeRuns(call, action) {
   const stops = [];
   const work = async () => {
     for (const one of pending) {
-      const told = await outcomeOf(call, action, one);
+      const told = await outcomeOf(call, take, one);
       outcomes.push(told);
       const text = `${told.invocation}  ${wordOf(told.outcome).padEnd(9)}  ${told.detail ?? ''}`;
       await print(
@@ -242,7 +272,7 @@ export const retry = (call) =>
     done: 'retried',
     statuses: ['failed', 'cancelled'],
     filter: { status: 'failed', retried: 'false' },
-    take: retryOne,
+    prepare: async () => retryOne,
   });
 
 /** @param {CommandCall} call */
@@ -251,5 +281,5 @@ export const cancel = (call) =>
     done: 'cancelled',
     statuses: ['running', 'suspended'],
     filter: { status: 'running,suspended' },
-    take: cancelOne,
+    prepare: cancelTogether,
   });

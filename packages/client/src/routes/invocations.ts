@@ -1,5 +1,7 @@
 /** Running DAGs and functions, and looking up invocations. */
 import {
+  type CancellationBody,
+  cancelledInvocations,
   type DagInvocationBody,
   type FunctionInvocationBody,
   type HistoryStatus,
@@ -271,6 +273,18 @@ export const cancelInvocation = (
   options?: RequestOptions,
 ): Promise<ApiResult<InvocationStatus>> =>
   client.request('DELETE', path(id), { ...options, schema: invocationStatus });
+
+/** Cancels many runs in one step, so that none of them begins meanwhile. */
+export const cancelInvocations = (
+  client: Client,
+  body: CancellationBody,
+  options?: RequestOptions,
+): Promise<ApiResult<{ readonly cancelled: readonly string[] }>> =>
+  client.request('POST', '/api/v1/invocations/cancel', {
+    ...options,
+    schema: cancelledInvocations,
+    body,
+  });
 
 /** The history keeps pinned invocations when it makes room. */
 export const pinInvocation = (

@@ -202,6 +202,31 @@ export const invocationPatch = z
     error: 'expected "pinned" or "dismissed"',
   });
 
+const CANCELLED_STATUSES = ['running', 'suspended'];
+
+export const cancellationBody = z
+  .strictObject({
+    ids: z.array(z.string().max(100)).optional(),
+    dag: z.string().optional(),
+    function: z.string().optional(),
+    all: z.literal(true).optional(),
+    status: z
+      .string()
+      .refine(
+        (text) => text.split(',').every((one) => CANCELLED_STATUSES.includes(one.trim())),
+        `expected one of ${CANCELLED_STATUSES.join(', ')}, or several with commas between them`,
+      )
+      .default('running,suspended'),
+  })
+  .refine(
+    (body) =>
+      [body.ids, body.dag, body.function, body.all].filter((one) => one !== undefined).length === 1,
+    'expected exactly one of "ids", "dag", "function" and "all"',
+  );
+export type CancellationBody = z.input<typeof cancellationBody>;
+
+export const cancelledInvocations = z.object({ cancelled: z.array(z.string()) });
+
 export const historyStatus = z.object({
   /** Runs on disk. */
   runs: z.number(),

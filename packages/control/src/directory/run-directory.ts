@@ -142,6 +142,27 @@ export class RunDirectory {
     this.#deps.remote?.cancel(id);
   }
 
+  /** Like {@link cancel}. None of these runs begins from now on. */
+  async cancelTogether(ids: readonly InvocationId[]): Promise<void> {
+    await this.#deps.invocations.cancelTogether(ids);
+    for (const id of ids) this.#deps.remote?.cancel(id);
+  }
+
+  /** All runs of these targets that are running or suspended, oldest first. */
+  async underWay(targets: RunFilter['targets']): Promise<readonly RunRecord[]> {
+    const running = () => this.#inMemory({ targets, status: ['running'] }, Infinity);
+    // The memory is read twice, because runs are suspended and resumed meanwhile.
+    const pages = [await running()];
+    for (let before: number | undefined; before !== 0;) {
+      const { runs, reached } = await this.#suspended({ targets, before }, Infinity);
+      pages.push(runs);
+      before = reached;
+    }
+    pages.push(await running());
+    const byId = new Map(pages.flat().map((run) => [run.id, run]));
+    return [...byId.values()].toSorted(newestFirst).toReversed();
+  }
+
   /** Resolves when the history has been given the record of every run answered so far, on any machine. */
   async whenReported(): Promise<void> {
     await this.#deps.remote?.recent();

@@ -229,6 +229,12 @@ export class InvocationService {
     if (run === undefined) this.cancel(id);
   }
 
+  /** Like {@link cancelDurably}, in one step: a place that one run frees begins none of the others. */
+  async cancelTogether(ids: readonly InvocationId[]): Promise<void> {
+    const event = { type: 'cancelled', isDurable: true } as const;
+    for (const id of await this.accepted.table.sendToAll(ids, event)) this.cancel(id);
+  }
+
   /** Resolves when every invocation has ended, or is suspended. From now on no `onFailure` starts. */
   async cancelAll(): Promise<void> {
     this.accepted.handlers.stop();

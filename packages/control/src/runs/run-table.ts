@@ -43,6 +43,8 @@ export interface TableDependencies {
   readonly onBug: (error: unknown) => void;
 }
 
+const LOADED_AT_ONCE_MAX = 200;
+
 export class RunTable {
   readonly #deps: TableDependencies;
   readonly #entries = new InFlightMap<InvocationId, Entry>();
@@ -104,6 +106,29 @@ export class RunTable {
       const run = entry.run ?? (await this.#deps.store.loadSuspended(id));
       return work(run, async (event) => (run ? this.#apply(entry, run, event) : { run }));
     });
+  }
+
+  /**
+   * Applies an event to all these runs, also suspended ones, before any later event reaches one of them.
+   * Resolves with the ids that are not those of accepted runs.
+   */
+  async sendToAll(ids: readonly InvocationId[], event: RunEvent): Promise<readonly InvocationId[]> {
+    const loads: Promise<unknown>[] = [];
+    const turns = ids.map((id) => {
+      const isHere = this.get(id) !== undefined;
+      const before = isHere ? undefined : loads.at(-LOADED_AT_ONCE_MAX);
+      const turn = this.#inTurn(id, async (entry) => {
+        if (before !== undefined) await before;
+        const run = entry.run ?? (await this.#deps.store.loadSuspended(id));
+        if (run === undefined) return [id];
+        await this.#apply(entry, run, event);
+        return [];
+      });
+      if (!isHere) loads.push(turn.catch(() => undefined));
+      return turn;
+    });
+    await Promise.allSettled(turns);
+    return (await Promise.all(turns)).flat();
   }
 
   /** Tells the listener of the run until the returned function is called, also across its suspensions. */

@@ -30,6 +30,7 @@ import {
 import { problemFor } from '../../http/problem-document.ts';
 import { headOf, missingOfTrace, statusText } from './run-text.ts';
 import { runWithContact } from '../../spaces/contact.ts';
+import { CANCEL_WAIT_MS_MAX, cancelRunsRoute } from './cancel-runs.ts';
 import { invocationListRoute } from './invocation-list.ts';
 import { latestInvocationsRoute } from './latest-invocations.ts';
 import { resumeRoute } from './resume.ts';
@@ -43,8 +44,6 @@ const tag = 'Invocations';
 const path = '/api/v1/invocations/{id}';
 
 const WAIT_MS_MAX = 60_000;
-/** How long a cancellation waits for the invocation to end, so that the answer shows it ended. */
-const CANCEL_WAIT_MS_MAX = 2_000;
 
 const statusQuery = z.object({
   /** Milliseconds to wait for the end. */
@@ -190,6 +189,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     invocationListRoute(context),
     latestInvocationsRoute(context),
     ...runGroupRoutes(context),
+    cancelRunsRoute(context),
     queryEndpoint({
       method: 'GET',
       path,

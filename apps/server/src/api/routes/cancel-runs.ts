@@ -1,0 +1,89 @@
+/**
+ * `POST /api/v1/invocations/cancel`: cancels many runs in one step.
+ */
+import { cancellationBody, cancelledInvocations } from '@stormglass/contract';
+import { hasRunEnded, notFound, type RunRecord } from '@stormglass/control';
+import { fail, type InvocationId, type Result, succeed } from '@stormglass/core';
+import type * as z from 'zod';
+import { json, refuseFailure } from '../../http/answer.ts';
+import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
+import { targetFilters } from './invocation-list.ts';
+import type { ServerContext } from './server-context.ts';
+
+/** How long a cancellation waits for the invocation to end, so that the answer shows it ended. */
+export const CANCEL_WAIT_MS_MAX = 2_000;
+const FOUND_AT_ONCE_MAX = 200;
+
+async function findAll(
+  { runs }: ServerContext,
+  ids: readonly InvocationId[],
+): Promise<readonly (RunRecord | undefined)[]> {
+  const found: (RunRecord | undefined)[] = [];
+  for (let at = 0; at < ids.length; at += FOUND_AT_ONCE_MAX)
+    found.push(
+      ...(await Promise.all(ids.slice(at, at + FOUND_AT_ONCE_MAX).map((id) => runs.find(id)))),
+    );
+  return found;
+}
+
+async function namedRuns(context: ServerContext, ids: readonly InvocationId[]) {
+  const found = await findAll(context, ids);
+  const unknown = ids.filter((_id, at) => found[at] === undefined);
+  const awaited = unknown.slice(0, FOUND_AT_ONCE_MAX);
+  await Promise.all(awaited.map((id) => context.runs.whenDelivered(id)));
+  return [...found, ...(await findAll(context, unknown))].filter((run) => run !== undefined);
+}
+
+/** The runs that the request is about, in any status. */
+async function candidatesOf(
+  context: ServerContext,
+  { ids, dag, function: name }: z.infer<typeof cancellationBody>,
+): Promise<Result<readonly RunRecord[]>> {
+  if (ids !== undefined) return succeed(await namedRuns(context, [...new Set(ids)]));
+  const targets = await targetFilters(context, { dag, function: name });
+  const [target] = targets;
+  // An empty answer must not hide a mistyped name.
+  if (target?.ids.length === 0) return fail(notFound(target.kind, dag ?? name ?? ''));
+  const found = await context.runs.underWay(targets);
+  // Nothing would clean up in a handler's place.
+  return succeed(found.filter(({ related }) => related?.handles === undefined));
+}
+
+/** Resolves with the runs that have not ended in another way meanwhile. */
+async function cancelAll(
+  context: ServerContext,
+  ids: readonly InvocationId[],
+): Promise<readonly InvocationId[]> {
+  const { runs } = context;
+  await runs.cancelTogether(ids);
+  const { promise: waited, resolve } = Promise.withResolvers<void>();
+  const cancelTimer = context.after(CANCEL_WAIT_MS_MAX, resolve);
+  await Promise.race([waited, Promise.all(ids.flatMap((id) => runs.whenSettled(id) ?? []))]);
+  cancelTimer();
+  const found = await findAll(context, ids);
+  return ids.filter((_id, at) => {
+    const run = found[at];
+    return run === undefined || run.status === 'cancelled' || !hasRunEnded(run);
+  });
+}
+
+export const cancelRunsRoute = (context: ServerContext): Endpoint =>
+  bodyEndpoint({
+    method: 'POST',
+    path: '/api/v1/invocations/cancel',
+    tag: 'Invocations',
+    summary: 'Cancel many invocations in one step',
+    description:
+      'None of them begins meanwhile. Only `ids` takes the run of an `onFailure`. ' +
+      'An id that is unknown, or whose run has another `status`, is left out of the answer.',
+    body: cancellationBody,
+    answers: { 200: { description: 'The runs that it has taken.', schema: cancelledInvocations } },
+    problems: ['dag-not-found', 'function-not-found'],
+    handle: async (_input, body) => {
+      const found = await candidatesOf(context, body);
+      if (!found.ok) return refuseFailure(found.failure);
+      const statuses = new Set(body.status.split(',').map((one) => one.trim()));
+      const ids = found.value.flatMap(({ id, status }) => (statuses.has(status) ? id : []));
+      return json(200, { cancelled: await cancelAll(context, ids) });
+    },
+  });
