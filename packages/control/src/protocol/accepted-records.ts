@@ -103,6 +103,17 @@ export const relatedRuns = z.object({
 });
 export type RelatedRuns = z.infer<typeof relatedRuns>;
 
+/** The slot under limits with `whileSuspended` that a failed run leaves to its handler. */
+const keptSlot = z.object({
+  /** The id of the failed run's function or DAG. */
+  of: z.string(),
+  /** The path of each limit's key that the failed run had a value at, with that value. */
+  keys: z.array(z.tuple([z.string(), z.string()])),
+  /** The handler's target has a handler too, so its slots may be kept for a run that waits for this one. */
+  goesFirst: z.boolean(),
+});
+export type KeptSlot = z.infer<typeof keptSlot>;
+
 export const acceptedInvocation = z.object({
   id: z.string(),
   /** The DAG or function at the time of the request. */
@@ -137,6 +148,7 @@ export const acceptedInvocation = z.object({
     })
     .optional(),
   waiting: waitingState.optional(),
+  slot: keptSlot.optional(),
   /**
    * The times of the segments that have ended. `queuedMs` lasted until a scheduler got the first.
    * `workedMs` sums all from their queue to their end, and begins with the first checkpoint.

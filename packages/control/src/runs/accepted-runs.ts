@@ -300,6 +300,8 @@ export class AcceptedRuns {
       this.programs.onSaved(waiting?.programKey);
     if (after?.state.status === 'suspended')
       this.#timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
+    for (const effect of effects)
+      if (effect.type === 'handle') this.limits.followSlot(effect.handler);
     this.limits.follow(before, after);
     const run = must(before ?? after, 'a step has a run');
     for (const effect of effects) this.#act(effect, run, after ?? run);

@@ -7,10 +7,12 @@ import {
   type InvocationId,
   type OnFailure,
   type Result,
+  START_LIMITS,
   wasRefused,
 } from '@stormglass/core';
 import {
   acceptedIdentity,
+  type ArgumentMap,
   type GivenOutcomes,
   ignoreRefusal,
   type InvocationAnswer,
@@ -24,9 +26,10 @@ import type { InvocationTarget } from '../protocol/program.ts';
 import { type Handling, START_HANDLER } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { type BoundRequest, changeArguments, savedOf, valuesOf } from './bound-request.ts';
-import { argumentsText, failedAnswer } from './invocation-record.ts';
+import { argumentsText, failedAnswer, mapArguments } from './invocation-record.ts';
 import type { RunCatalog } from './kept-programs.ts';
 import { NEW_SEGMENT, type Run } from './run.ts';
+import type { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
 import type { RunTable } from './run-table.ts';
 import { mapGiven, unrecordedToSave } from './waiting-record.ts';
@@ -49,9 +52,18 @@ interface HandlersDependencies {
 
 interface Accepted {
   readonly table: RunTable;
+  readonly limits: Pick<RunLimits, 'slotOf'>;
   /** Whether this machine is the controller. */
   readonly isLeading: boolean;
 }
+
+const isRefusal = ({ failure, attempts }: InvocationAnswer): boolean =>
+  failure !== undefined && wasRefused(failure, attempts);
+
+type Slot = ReturnType<RunLimits['slotOf']>;
+
+/** All that a run at this depth starts or triggers fails with `trigger-loop`, and has no handler. */
+const DEPTH_AFTER_LOOP = START_LIMITS.depthMax + 2;
 
 /** A run has at most one handler, so one that is asked for twice is known by its id. */
 const handlerIdOf = (failed: InvocationId): InvocationId => noteIdOf(`handler of ${failed}`);
@@ -74,7 +86,7 @@ export class FailureHandlers {
    */
   ofAccepted(run: Run, answer: InvocationAnswer, committed?: InvocationAnswer): Run | undefined {
     const { masking } = this.#deps;
-    const { request, waiting, target, consistency, related } = run.saved;
+    const { request, waiting, target, consistency, related, trigger, note } = run.saved;
     if (request === undefined || this.#onFailureOf({ ...request, target }) === undefined)
       return undefined;
     const checkpoint = committed?.checkpoint && {
@@ -90,8 +102,20 @@ export class FailureHandlers {
       ...valuesOf(masking, run),
       ...checkpoint,
     };
+    // A retry goes on with another's work, and nobody hears of the refusal of a triggered run.
+    if ((related?.retryOf ?? trigger ?? note) === undefined && isRefusal(answer)) return undefined;
     const handling = this.#handlingOf(last, answer, waiting?.unrecorded);
-    return handling && this.#runOf(handling);
+    return (
+      handling && this.#runOf(handling, this.#slotOf(run.program.id, request.arguments, answer))
+    );
+  }
+
+  /** The run that a triggered one starts, if any, which has failed before it could be queued. */
+  ofUnqueued(request: BoundRequest, answer: InvocationAnswer): Run | undefined {
+    const isLoop = answer.failure?.type === 'trigger-loop';
+    if (isLoop && (request.depth ?? 0) >= DEPTH_AFTER_LOOP) return undefined;
+    const handling = this.#handlingOf(request, answer, undefined);
+    return handling && this.#runOf(isLoop ? { ...handling, depth: DEPTH_AFTER_LOOP } : handling);
   }
 
   /**
@@ -103,14 +127,16 @@ export class FailureHandlers {
     answer: InvocationAnswer,
     unrecorded: Unrecorded | undefined,
   ): Promise<InvocationId | undefined> {
-    const { cluster, scope, onBug } = this.#deps;
+    const { cluster, catalog, masking, scope, onBug } = this.#deps;
     // Such a call may have committed all the same, and its work must then stay.
-    if (answer.failure?.type === 'unavailable') return undefined;
+    if (answer.failure?.type === 'unavailable' || isRefusal(answer)) return undefined;
     const handling = this.#handlingOf(request, answer, unrecorded);
     if (handling === undefined) return undefined;
+    const { id } = catalog.programOf(request.target, request.definitions);
+    const slot = this.#slotOf(id, mapArguments(request.arguments, masking.seal), answer);
     const attempt = async (): Promise<true | undefined> => {
       const controller = cluster.machines.controller();
-      if (this.#accepted.isLeading) return this.accept(handling).catch(ignoreRefusal);
+      if (this.#accepted.isLeading) return this.accept(handling, slot).catch(ignoreRefusal);
       return controller === undefined
         ? undefined
         : cluster.machines.calls.call(controller, START_HANDLER, handling);
@@ -120,7 +146,7 @@ export class FailureHandlers {
   }
 
   /** On the controller. Resolves when the handler's run is durable, now or since an earlier call. */
-  accept(handling: Handling): Promise<true> {
+  accept(handling: Handling, slot?: Slot): Promise<true> {
     const { cluster, history, masking } = this.#deps;
     const { table } = this.#accepted;
     const id = handlerIdOf(handling.failed);
@@ -132,7 +158,7 @@ export class FailureHandlers {
         this.#records.has(id) ||
         (await history.reader()?.known([id]))?.length === 1 ||
         (await cluster.gateway.recall(acceptedIdentity(id).key, id)) !== undefined;
-      if (!isKnown) await this.enter(this.#runOf(handling), false);
+      if (!isKnown) await this.enter(this.#runOf(handling, slot), false);
       return true as const;
     });
   }
@@ -149,6 +175,11 @@ export class FailureHandlers {
     return this.#accepted.table.accept(run, () => ({ type: 'accepted', entries: [], isSaved }));
   }
 
+  /** A run without an attempt has had no slot. */
+  #slotOf(program: string, sealed: ArgumentMap, { attempts }: InvocationAnswer): Slot {
+    return attempts > 0 ? this.#accepted.limits.slotOf(program, sealed) : undefined;
+  }
+
   #onFailureOf({
     target,
     definitions,
@@ -160,16 +191,14 @@ export class FailureHandlers {
 
   #handlingOf(
     request: BoundRequest,
-    { invocation, failure, attempts }: InvocationAnswer,
+    { invocation, failure }: InvocationAnswer,
     unrecorded: Unrecorded | undefined,
   ): Handling | undefined {
     const { related, isDryRun, consistency, traceparent, depth = 0 } = request;
     if (failure === undefined || isDryRun === true || related?.handles !== undefined)
       return undefined;
     const onFailure = this.#onFailureOf(request);
-    // A retry goes on with another's work.
-    const isRefused = related?.retryOf === undefined && wasRefused(failure, attempts);
-    if (onFailure === undefined || isRefused) return undefined;
+    if (onFailure === undefined) return undefined;
     const given: GivenOutcomes = request.given ?? new Map();
     const values = handlerValuesOf(onFailure, {
       ...{ invocation, failure },
@@ -186,7 +215,7 @@ export class FailureHandlers {
   }
 
   /** A handler that cannot start leaves a failed run, so that the failure's `handledBy` tells why. */
-  #runOf({ failed, onFailure, values, unrecorded, ...inherited }: Handling): Run {
+  #runOf({ failed, onFailure, values, unrecorded, ...inherited }: Handling, kept?: Slot): Run {
     const { catalog, masking, bindHandler } = this.#deps;
     const id = handlerIdOf(failed);
     const target = catalog.handlerOf(onFailure);
@@ -212,8 +241,9 @@ export class FailureHandlers {
       unrecorded: unrecordedToSave(unrecorded, request.arguments),
     };
     const segment = { ...NEW_SEGMENT, values: { arguments: request.arguments } };
+    const slot = kept && { ...kept, goesFirst: catalog.onFailureOf(target) !== undefined };
     return {
-      saved: { ...saved, waiting },
+      saved: { ...saved, waiting, ...(slot && { slot }) },
       program,
       firstBlock,
       state: { status: 'queued', segment },

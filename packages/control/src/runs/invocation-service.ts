@@ -180,21 +180,43 @@ export class InvocationService {
     failure: Failure,
   ): void {
     const consistency = invocationLevel(asked, target.kind === 'dag' ? target.dag : undefined);
-    const request = { target, consistency, trigger, arguments: new Map(), trace: true };
-    const record = this.#records.track(request, this.#records.arrive(this.newId(), request));
-    this.#deps.onSettled(this.#records.end(record, failedAnswer(record, failure)), false);
+    const origin = { target, consistency, trigger };
+    const showInMemory = (): void => {
+      const request = { ...origin, arguments: new Map(), trace: true };
+      const record = this.#records.track(request, this.#records.arrive(this.newId(), request));
+      this.#deps.onSettled(this.#records.end(record, failedAnswer(record, failure)), false);
+    };
+    // Only a handler needs the disk.
+    if (this.#deps.catalog.onFailureOf(target) === undefined) showInMemory();
+    else
+      this.recordFailed(this.newId(), origin, failure)
+        .catch((error: unknown) => ignoreRefusal(error) ?? showInMemory())
+        .catch(this.#deps.onBug);
   }
 
-  /** Like {@link recordRefused}, under an id that someone may have. Resolves when the record is durable. */
-  recordFailed(
+  /**
+   * Like {@link recordRefused}, under an id that someone may have. Resolves when the record is durable, with
+   * the run of its `onFailure`. A run for which there is no room starts none.
+   * @param known what the run would have had, for its handler
+   */
+  async recordFailed(
     id: InvocationId,
     origin: Pick<BoundRequest, 'target' | 'consistency' | 'trigger' | 'note'>,
     failure: Failure,
+    known?: Partial<Pick<BoundRequest, 'arguments' | 'depth'>>,
   ): Promise<void> {
+    const { table, handlers } = this.accepted;
     const { program, firstBlock, ...arrival } = this.#records.arrive(id, origin);
     const answer = failedAnswer({ id, ...origin }, failure);
     const saved = { ...origin, ...arrival, program: program.text, arguments: new Map(), answer };
-    return this.accepted.accept({ saved, program, firstBlock, state: { status: 'ended' } });
+    const request = { ...origin, trace: true, arguments: new Map(), ...known };
+    await table.accept({ saved, program, firstBlock, state: { status: 'ended' } }, () => ({
+      type: 'accepted',
+      entries: [],
+      handler: FOR_LACK_OF_ROOM.has(failure.type)
+        ? undefined
+        : handlers.ofUnqueued(request, answer),
+    }));
   }
 
   /** Those of the ids that belong to runs which have ended, or are in the queue. */

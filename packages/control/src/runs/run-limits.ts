@@ -5,6 +5,7 @@
 import type { HeldBy } from '@stormglass/contract';
 import { canonicalJson, describeLimit, type Failure, type InvocationId } from '@stormglass/core';
 import { type ArgumentMap, ignoreRefusal } from '@stormglass/runtime';
+import type { KeptSlot } from '../protocol/accepted-records.ts';
 import type { DefinitionKind, Limited } from '../protocol/program.ts';
 import { repeat } from '../service/repeat.ts';
 import { type Claim, type CountsDependencies, LimitCounts } from './limit-counts.ts';
@@ -49,6 +50,13 @@ function hasBegun(run: Run): boolean {
   const { machine, retry } = segmentOf(run) ?? {};
   return run.state.status === 'saving' || (machine ?? retry) !== undefined;
 }
+
+const keepsSlots = ({ counts }: Target): boolean =>
+  counts.limits.some(({ whileSuspended }) => whileSuspended);
+
+/** A handler keeps the slot of its failed run until it has ended or is suspended. */
+const slotKeptBy = (run: Run | undefined): KeptSlot | undefined =>
+  run !== undefined && segmentOf(run) !== undefined && !isResumed(run) ? run.saved.slot : undefined;
 
 function keysOf({ kind, counts, keys }: Target, args: ArgumentMap): readonly LimitKey[] {
   const found = keys.get(args) ?? limitKeysOf(counts.limits, kind, args);
@@ -197,6 +205,31 @@ export class RunLimits {
     target?.counts.settle();
   }
 
+  /** The slot that a run of this target with these sealed arguments leaves to its handler, if any. */
+  slotOf(id: string, args: ArgumentMap): Omit<KeptSlot, 'goesFirst'> | undefined {
+    const target = this.#targets.get(id);
+    if (target === undefined || !keepsSlots(target)) return undefined;
+    const values = keysOf(target, args);
+    const keys = target.counts.limits.flatMap(({ key }, at): KeptSlot['keys'] => {
+      const value = values[at];
+      return key === undefined || value === undefined ? [] : [[key, value]];
+    });
+    return { of: id, keys };
+  }
+
+  /** Counts or frees the slot that this run keeps as a handler. Call it before its failed run leaves. */
+  followSlot(run: Run): void {
+    const { id, ordinal, slot } = run.saved;
+    const counts = slot && this.#targets.get(slot.of)?.counts;
+    if (slot === undefined || counts === undefined) return;
+    const values = new Map(slot.keys);
+    const keys = counts.limits.map(({ key }) => key && values.get(key));
+    const claim = { id: `slot of ${id}`, ordinal, isResumed: true, keys };
+    if (slotKeptBy(run) === undefined) counts.leave(claim, 'ended');
+    else counts.keep(claim);
+    counts.settle();
+  }
+
   /** Call with each change of a run. */
   follow(before: Run | undefined, after: Run | undefined): void {
     const [from, to] = [before && this.#targetOf(before), after && this.#targetOf(after)];
@@ -213,7 +246,9 @@ export class RunLimits {
     if (after !== undefined && to !== undefined) this.#enter(to, after);
     from?.counts.settle();
     if (to !== from) to?.counts.settle();
-    if (after !== undefined) this.#tell(after);
+    if (after === undefined) return;
+    this.followSlot(after);
+    this.#tell(after);
   }
 
   #targetOf({ program, saved }: Run): Target | undefined {
@@ -222,10 +257,11 @@ export class RunLimits {
   }
 
   #claimOf(target: Target, run: Run): Claim {
-    const { id, ordinal, request } = run.saved;
+    const { id, ordinal, request, slot } = run.saved;
     const keys = keysOf(target, request?.arguments ?? new Map());
     const onPlaced = (): void => void this.#deps.table.send(id, { type: 'limited' });
-    return { id, ordinal, isResumed: isResumed(run), keys, onPlaced };
+    const goesFirst = slot?.goesFirst === true && keepsSlots(target);
+    return { id, ordinal, isResumed: isResumed(run) || goesFirst, keys, onPlaced };
   }
 
   #enter(target: Target, run: Run): void {
@@ -254,6 +290,7 @@ export class RunLimits {
       this.#targets.set(id, target);
       for (const call of calls) counts.occupy(claimOfCall(target, call));
       for (const run of runs) if (this.#targetOf(run) !== undefined) this.#enter(target, run);
+      for (const run of this.#deps.table.all()) if (run.saved.slot?.of === id) this.followSlot(run);
       if (this.#isOpen) this.#open(id, target);
     }
     for (const run of runs) this.#tell(run);
@@ -265,7 +302,7 @@ export class RunLimits {
       target.counting = undefined;
       if (this.#targets.get(id) === target && !scope.signal.aborted) target.counts.open();
     };
-    if (!target.counts.limits.some(({ whileSuspended }) => whileSuspended)) return open();
+    if (!keepsSlots(target)) return open();
     const count = () => this.#countSuspended(id, target).catch(ignoreRefusal);
     target.counting = repeat(scope, count).catch(onBug).then(open);
     return undefined;

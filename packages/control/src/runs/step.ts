@@ -66,6 +66,8 @@ export type RunEvent =
       readonly pin?: Pin;
       /** It is a handler, which was saved with the failure of its run. */
       readonly isSaved?: boolean;
+      /** It has failed before it could be queued, and this run of `onFailure` is saved with it. */
+      readonly handler?: Run | undefined;
     }
   | { readonly type: 'dispatched'; readonly machine: MachinePeer; readonly binding?: Binding }
   /** The machine had no room, or with `mayRun` its link broke. */
@@ -258,7 +260,7 @@ function pinned(run: Run, pin: Pin, nowMs: number): Step & { readonly run: Run }
 
 function accept(
   run: Run,
-  { entries, pin, isSaved = false }: Extract<RunEvent, { type: 'accepted' }>,
+  { entries, pin, isSaved = false, handler }: Extract<RunEvent, { type: 'accepted' }>,
   { nowMs }: Circumstances,
 ): Step {
   const { saved, state } = run;
@@ -266,10 +268,17 @@ function accept(
     return { run: suspended(run, saved, nowMs), write: { type: 'record', entries } };
   const own = pin !== undefined && 'entries' in pin ? pin.entries : [];
   const { answer } = saved;
+  const effects = answer && [{ type: 'end', answer, first: undefined, isUntold: false } as const];
+  if (answer !== undefined && handler !== undefined)
+    return {
+      run: { ...run, saved: { ...saved, related: { handledBy: handler.saved.id } } },
+      write: { type: 'answer', answer, handler },
+      effects: [{ type: 'handle', handler }, ...(effects ?? [])],
+    };
   return {
     run: pin === undefined ? run : pinned(run, pin, nowMs).run,
     write: isSaved ? undefined : { type: 'record', entries: [...entries, ...own] },
-    effects: answer && [{ type: 'end', answer, first: undefined, isUntold: false }],
+    effects,
   };
 }
 

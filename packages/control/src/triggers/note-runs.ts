@@ -257,7 +257,10 @@ export class NoteRuns {
     // Without a history, an earlier delivery may have left a run that only storage still knows.
     const earlier = await this.#deps.cluster.gateway.recall(acceptedIdentity(id).key, id);
     if (earlier === undefined && !(await invocations.isUnfinished(id)))
-      await invocations.recordFailed(id, origin, submitted.failure);
+      await invocations.recordFailed(id, origin, submitted.failure, {
+        depth,
+        ...(plan.bound.ok && { arguments: plan.bound.value.arguments }),
+      });
     return true;
   }
 

@@ -94,3 +94,110 @@ test.each([
   const { cancel } = await start();
   expect(await cancel(body)).toMatchObject({ code });
 });
+
+const ONE_SEAT = [{ key: 'book.seat', concurrent: 1, whileSuspended: true }];
+
+/** A booking takes its seat, and then waits. */
+async function startBookings(onFailure: object) {
+  const shop = await start();
+  await shop.define('book', "async (seat, user) => { await post('book/' + user) }");
+  await shop.define('free', "async (args) => { await post('slow/' + args.book.user) }");
+  await shop.put('dags/undo', WAITS);
+  await shop.put('dags/trip', {
+    nodes: [{ id: 'book', function: 'book' }, ...WAITS.nodes],
+    edges: [{ from: 'book', to: 'ok' }],
+    ...{ limits: ONE_SEAT, onFailure },
+  });
+  const book = (user: string, seat = 1) =>
+    shop.accept('dags/trip', { arguments: { book: { seat, user } } });
+  const [ann, ben] = [await book('ann'), await book('ben')];
+  await book('cy');
+  await shop.settled();
+  return { ...shop, book, ann, ben };
+}
+
+test('a cancelled run keeps its slot until its handler has ended', async () => {
+  const { ann, ben, book, cancel, arrived, find, sent, settled } = await startBookings({
+    function: 'free',
+  });
+  await cancel({ ids: [ann] });
+  const cleanUp = await arrived('/slow/ann');
+  expect(await find(ben)).toMatchObject({ heldBy: { key: '1' } });
+  expect(await find(await book('dee', 2))).not.toHaveProperty('heldBy');
+  cleanUp.end();
+  await settled();
+  expect(sent().filter((path) => path !== '/book/dee')).toEqual([
+    '/book/ann',
+    '/slow/ann',
+    '/book/ben',
+  ]);
+});
+
+test('a handler frees the slot when it is suspended, and a held run has none to keep', async () => {
+  const { ann, ben, cancel, sent, settled } = await startBookings({ dag: 'undo' });
+  await cancel({ ids: [ann, ben] });
+  await settled();
+  expect(sent()).toEqual(['/book/ann', '/book/cy']);
+});
+
+test('a slot stays with a handler that waits, also over a restart and a change of the limits', async () => {
+  const shop = await startBookings({ dag: 'undo' });
+  const { ann, ben, accept, put, send, cancel, find, sent, settled, restart } = shop;
+  await put('dags/undo', { ...WAITS, limits: [{ concurrent: 1, whileSuspended: true }] });
+  const blocker = await accept('dags/undo');
+  await settled();
+  await cancel({ ids: [ann] });
+  await settled();
+  await restart();
+  await settled();
+  expect(await find(ben)).toHaveProperty('heldBy');
+  const { nodes, edges, onFailure } = await send('GET', 'dags/trip');
+  await put('dags/trip', { nodes, edges, onFailure, limits: [{ concurrent: 5 }, ...ONE_SEAT] });
+  await settled();
+  expect(await find(ben)).toHaveProperty('heldBy');
+  await cancel({ ids: [blocker] });
+  await settled();
+  expect(sent()).toEqual(['/book/ann', '/book/ben']);
+});
+
+test('a synchronous call keeps its slot for its handler, which needs none itself', async () => {
+  const { define, send, arrived, settled } = await start();
+  const code =
+    "async (error = null) => { if (error) await post('slow'); else throw new Error('Planned.') }";
+  await define('both', code);
+  await define('both', code, {
+    limits: [{ concurrent: 1, whileSuspended: true }],
+    onFailure: { function: 'both' },
+  });
+  const call = () => send('POST', 'functions/both/invocations', {});
+  expect(await call()).toMatchObject({ type: 'function-failed' });
+  const cleanUp = await arrived('/slow');
+  expect(await call()).toMatchObject({ code: 429 });
+  cleanUp.end();
+  await settled();
+});
+
+test('a triggered run that lacks an argument starts its handler', async () => {
+  const { define, put, sent, settled } = await start();
+  const onFailure = { function: 'alert' };
+  await define('alert', 'async (error) => { await post(error.type) }');
+  await define('watcher', '(change) => 1', { onFailure });
+  await put('triggers/watch', { function: 'watcher', key: { prefix: 'order' } });
+  await define('watcher', '(change, more) => 1', { onFailure });
+  await put('keys/order', { value: 1 });
+  await settled();
+  expect(sent()).toEqual(['/missing-argument']);
+});
+
+test('the handler after a loop runs once, and leads to no further run', async () => {
+  const { define, accept, sent, settled } = await start();
+  const again = "await cloud.start('echo', { n: 1 })";
+  await define(
+    'alert',
+    `async (error, args, cloud) => { await post(error.type + args.n); ${again} }`,
+  );
+  await define('echo', `async (n, cloud) => { ${again} }`, { onFailure: { function: 'alert' } });
+  await accept('functions/echo', { arguments: { n: 0 } });
+  await settled();
+  expect(sent()).toEqual(['/trigger-loop1']);
+});

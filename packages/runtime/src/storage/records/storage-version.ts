@@ -69,6 +69,7 @@
  *    An accepted run has its `times`, and its record in the history those of its queue and its waits.
  *    A saved response may be the `intent` of a request. An answer may have `commit`, and be provisional.
  *    A failure may say `hasCommitted`.
+ *    The run of a handler may keep the `slot` of its failed run.
  */
 export const STORAGE_VERSION = 15;
 
