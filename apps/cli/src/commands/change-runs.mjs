@@ -104,17 +104,29 @@ async function retryOne(call, run) {
       call,
       `It was ${run.isDraft ? 'the run of a draft' : 'a dry run'}, and a retry would be a real one.`,
     );
-  if (run.dag === undefined)
-    return passOver(call, `Only the run of a DAG can be retried. Invoke ${run.function} again.`);
+  if (run.dag === undefined && options.all && !options.functions)
+    return passOver(
+      call,
+      `It has run the function ${run.function}. --functions takes such runs too.`,
+    );
   const renamed = options.renamed && Object.fromEntries(options.renamed.map(moveOf));
   if (options['dry-run']) return { outcome: 'retried' };
-  const path = `/dags/${encodeURIComponent(run.dag)}/invocations`;
+  const [collection, name = ''] =
+    run.dag === undefined ? ['functions', run.function] : ['dags', run.dag];
+  const path = `/${collection}/${encodeURIComponent(name)}/invocations`;
   const body = JSON.stringify({ rerun: { invocation: run.invocation, renamed } });
   // Accepted, so that the retry goes on if this command ends.
+  const answer = await server
+    .send('POST', path, body, { prefer: 'respond-async' })
+    .catch((error) => {
+      const { type, detail } = failureOf(error).problem;
+      // Only the server knows whether the run of a function was accepted.
+      if (run.dag !== undefined || type !== 'invalid-request') throw error;
+      return passOver(call, detail);
+    });
+  if (typeof answer !== 'string') return answer;
   /** @type {{ invocation: string }} */
-  const { invocation: retriedBy } = JSON.parse(
-    await server.send('POST', path, body, { prefer: 'respond-async' }),
-  );
+  const { invocation: retriedBy } = JSON.parse(answer);
   if (options.async) return { outcome: 'retried', retriedBy, detail: `Its retry is ${retriedBy}.` };
   const next = await followWhile(call, retriedBy, (one) => one.status === 'running');
   const detail = `Its retry ${retriedBy} ${stateOf(next)}${next.error ? `: ${next.error.detail}` : '.'}`;
@@ -188,6 +200,7 @@ async function chosenBy({ server, operands, options }, action) {
   const status = statusesOf(options.status, action.statuses);
   if (!options.all) {
     if (status !== undefined) throw wrongUsage("'--status' needs '--all'.");
+    if (options.functions) throw wrongUsage("'--functions' needs '--all'.");
     if (operands.length === 0) throw wrongUsage('ID is missing. --all takes all runs that match.');
     if (operands.includes('')) throw wrongUsage('ID is empty.');
     return [...new Set(operands)];

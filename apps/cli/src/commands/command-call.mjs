@@ -29,6 +29,7 @@ const OPTIONS = /** @type {const} */ ({
   readable: { type: 'boolean' },
   'no-readable': { type: 'boolean' },
   trigger: { type: 'string', multiple: true },
+  functions: { type: 'boolean' },
   renamed: { type: 'string', multiple: true },
   function: { type: 'string', multiple: true },
 });
@@ -140,6 +141,7 @@ earlier retry goes on or has succeeded. The command waits until each retry has e
     options: {
       '--all [NAME]': 'all failed runs without a retry, or those of this DAG',
       '--status STATUS': 'with --all: failed, cancelled, or both with a comma',
+      '--functions': 'with --all: also the accepted runs of single functions',
       '--renamed OLD=NEW': 'a node has another id now; OLD= says that it is gone',
       '--async': 'do not wait for the retries',
       '--dry-run': 'count the runs, but change nothing',

@@ -8,13 +8,14 @@ import {
   type ConsistencyLevel,
   type Dag,
   fail,
+  type FunctionDefinition,
   openPorts,
   type Result,
   signaturesOf,
   succeed,
 } from '@stormglass/core';
 import { encode } from '@stormglass/functions/testing';
-import { bindGiven } from '../api/routes/bind-given.ts';
+import { bindGiven, bindRetryOfFunction } from '../api/routes/bind-given.ts';
 import { bindDag, bindFunction } from '../api/routes/invoke.ts';
 
 export type Values = Readonly<Record<string, unknown>>;
@@ -70,6 +71,21 @@ export async function submitDag(
   return bound.ok && newest !== undefined
     ? server.retries.retry({ newest, bound: bound.value, ...how })
     : server.invocations.submit(bound, undefined, false);
+}
+
+export async function retryFunction(
+  server: MemoryServer,
+  definition: FunctionDefinition,
+  rerun: Rerun,
+): Submitted {
+  const request = { rawBody: {}, rerun, brought: undefined, isDryRun: undefined };
+  const found = await bindRetryOfFunction(server, definition, request);
+  if (!found.ok) return found;
+  const [given, how] = [found.value, { identity: undefined, isAsync: false }];
+  if ('newest' in given) return server.retries.retry({ ...given, ...how });
+  const bound = bindFunction(server, definition.name, {}, {}, undefined, given);
+  const newest = given.related?.retryOf ?? rerun.invocation;
+  return bound.ok ? server.retries.retry({ newest, bound: bound.value, ...how }) : bound;
 }
 
 /** @param name of a function, else of a DAG; `dags/NAME` chooses the DAG */

@@ -3,7 +3,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import type { Rerun, RuntimeEvent } from '@stormglass/contract';
-import { hasWaitAt, type RunRecord, unknownWait } from '@stormglass/control';
+import { hasWaitAt, notFound, type RunRecord, unknownWait } from '@stormglass/control';
 import { type MemoryServer, startMemoryServer, TestClock } from '@stormglass/control/memory';
 import { fail, type Result, valueOf } from '@stormglass/core';
 import {
@@ -21,7 +21,7 @@ import { alreadyResumed, type FetchService } from '@stormglass/runtime';
 import { statusText } from '../api/routes/run-text.ts';
 import { type CodeOptions, FolderCode } from './folder-code.ts';
 import { type MockFetch, mockOutbound, reportAssertion } from './mock-outbound.ts';
-import { type RunOptions, submitDag, submitRun, type Values } from './submit-run.ts';
+import { retryFunction, type RunOptions, submitDag, submitRun, type Values } from './submit-run.ts';
 
 // A test may replace the global one.
 const { setImmediate } = globalThis;
@@ -105,10 +105,15 @@ class TestFolder {
 
   async retry(run: RunOrId, { renamed }: Pick<Rerun, 'renamed'> = {}): Promise<TestRun> {
     const { id, program } = await this.#record(run);
-    const dag = program.kind === 'dag' ? this.#server.catalog.dags.named(program.name) : undefined;
-    const detail = `Only a run of a DAG can be retried, and ${id} has run a function.`;
-    if (dag === undefined) return accepted(fail({ type: 'invalid-request', detail }));
-    return this.#runOf(submitDag(this.#server, dag, {}, { rerun: { invocation: id, renamed } }));
+    const { catalog } = this.#server;
+    const rerun = { invocation: id, renamed };
+    const found = catalog.of(program.kind).named(program.name);
+    if (found === undefined) return accepted(fail(notFound(program.kind, program.name)));
+    return this.#runOf(
+      'nodes' in found
+        ? submitDag(this.#server, found, {}, { rerun })
+        : retryFunction(this.#server, found, rerun),
+    );
   }
 
   async advance(ms: number): Promise<void> {

@@ -71,6 +71,8 @@ export const functionInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.unknown()).default({}),
   ...options,
   draft: functionDraft.optional(),
+  /** Retries the family of a failed accepted run. */
+  rerun: z.strictObject({ invocation: z.string() }).optional(),
 });
 export type FunctionInvocationBody = z.input<typeof functionInvocationBody>;
 

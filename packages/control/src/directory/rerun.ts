@@ -89,6 +89,8 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
   const given = kept && new Map([...kept].filter(([path, one]) => !isCause(path, one)));
   return {
     kind: program.kind,
+    ...(program.kind === 'function' &&
+      run.isAccepted && { function: { id: program.id, name: program.name } }),
     status,
     consistency,
     arguments: args,

@@ -420,12 +420,14 @@ export class RunDirectory {
 
   /** All that a rerun needs of a run; `null` if it is unknown. */
   async findPast(id: InvocationId): Promise<PastRun | null> {
+    // Only the history's record says so itself.
+    const isAccepted = this.#deps.invocations.accepted.table.get(id) !== undefined;
     const run = await this.find(id);
     if (run === undefined) return null;
     const { events } = await this.trace(run, false);
     const { retries } = this.#deps.invocations.accepted.store;
     const [newest] = run.retriedBy === undefined ? [] : await retries.familyFrom(run.retriedBy);
-    const past = pastRunOf(run, JSON.parse(events.join('')));
+    const past = pastRunOf(isAccepted ? { ...run, isAccepted } : run, JSON.parse(events.join('')));
     const { firstRun } = run.related ?? {};
     const { trigger } = (firstRun === undefined ? run : await this.find(firstRun)) ?? {};
     const dags = hasRunFailed(run) ? (await this.dagsOf(id))?.slice() : undefined;

@@ -99,6 +99,8 @@ export const CANCEL_RUN = topic({ name: 'runs.cancel', request: z.string(), answ
 
 const pastRun = z.object({
   kind: z.enum(['dag', 'function']),
+  /** The function that an accepted run has called alone, under the name that it had then. */
+  function: z.object({ id: z.string(), name: z.string() }).optional(),
   status: z.string(),
   consistency: z.string(),
   /** JSON text. */

@@ -10,10 +10,12 @@ import {
   forgottenRetry,
   givenOfRerun,
   hasRunFailed,
+  idOf,
   isRecord,
   isReference,
   mocked,
   NO_CONTROLLER,
+  NOUNS,
   type PastRun,
   refusalDuringUpgrade,
   refusalOfMovedItems,
@@ -27,6 +29,7 @@ import {
   fail,
   type Failure,
   FLOW_LIMITS,
+  type FunctionDefinition,
   nodeAtPath,
   type Result,
   succeed,
@@ -94,9 +97,24 @@ async function withChangedValues(
   return { ...past, arguments: JSON.stringify(args) };
 }
 
+/** A function runs as a single node that has its name. */
+const dagOfFunction = (name: string): Dag => ({
+  ...{ name, version: 0, edges: [] },
+  nodes: [{ id: name, function: name }],
+});
+
+/** A function has no checkpoint, so its retry needs nothing from the trace. */
+const asRunOfDag = (past: PastRun, name: string): PastRun => ({
+  ...past,
+  arguments: `{${JSON.stringify(name)}:${past.arguments || '{}'}}`,
+  given: new Map(),
+  dags: [dagOfFunction(name)],
+});
+
 async function findPast(
   { invocations, runs, cluster }: Context,
   id: string,
+  kind: PastRun['kind'],
 ): Promise<Result<PastRun>> {
   const controller = cluster.machines.controller();
   const found = invocations.accepted.isLeading
@@ -111,23 +129,26 @@ async function findPast(
       type: 'invocation-not-found',
       detail: `No invocation ${shown(id)} is known here.`,
     });
-  if (past.kind === 'dag')
-    return succeed(isNoteId(id) ? await withChangedValues(cluster.gateway, past) : past);
-  return fail({
-    type: 'invalid-request',
-    detail: `"rerun" takes a run of a DAG, and ${id} has run a function.`,
-  });
+  if (past.kind !== kind) {
+    const detail = `"rerun" takes a run of a ${NOUNS[kind]}, and ${id} has run a ${NOUNS[past.kind]}.`;
+    return fail({ type: 'invalid-request', detail });
+  }
+  const byNode = past.function === undefined ? past : asRunOfDag(past, past.function.name);
+  return succeed(isNoteId(id) ? await withChangedValues(cluster.gateway, byNode) : byNode);
 }
+
+type Earlier = PastRun & { readonly id: string };
 
 /** The run that `rerun` names or, for a retry, the newest one of its family. */
 async function findEarlier(
   context: Context,
   named: string,
   isRetry: boolean,
-): Promise<Result<PastRun & { readonly id: string }>> {
-  const first = await findPast(context, named);
+  kind: PastRun['kind'],
+): Promise<Result<Earlier>> {
+  const first = await findPast(context, named, kind);
   const id = (isRetry && first.ok ? first.value.newest : undefined) ?? named;
-  const past = id === named ? first : await findPast(context, id);
+  const past = id === named ? first : await findPast(context, id, kind);
   if (past.ok) return succeed({ ...past.value, id });
   return id !== named && past.failure.type === 'invocation-not-found'
     ? fail(forgottenRetry(id))
@@ -211,7 +232,7 @@ function fitTo(
   });
 }
 
-interface GivenRequest {
+export interface GivenRequest {
   /** A schema would drop an entry called `__proto__`. */
   readonly rawBody: unknown;
   readonly rerun: Rerun | undefined;
@@ -219,11 +240,19 @@ interface GivenRequest {
   readonly isDryRun: boolean | undefined;
 }
 
+const isRetryBy = (rerun: Rerun | undefined): boolean =>
+  rerun !== undefined && (rerun.only ?? rerun.from) === undefined;
+
+/** A dry run commits nothing. */
+const joinsFamily = ({ rerun, isDryRun }: GivenRequest): boolean =>
+  isRetryBy(rerun) && isDryRun !== true;
+
 export async function bindGiven(
   context: Context,
   dag: Dag,
-  { rawBody, rerun, brought, isDryRun }: GivenRequest,
+  request: GivenRequest,
 ): Promise<Result<BoundGiven | NeedlessRetry>> {
+  const { rawBody, rerun, brought } = request;
   const body = new Map(entriesOf(rawBody));
   const mocks = new Map<string, Given>();
   for (const [node, value] of entriesOf(body.get('mockResults'))) {
@@ -233,29 +262,71 @@ export async function bindGiven(
     }
     mocks.set(node, mocked(JSON.stringify(value)));
   }
-  const isRetry = rerun !== undefined && (rerun.only ?? rerun.from) === undefined;
-  // A dry run commits nothing.
-  const isInFamily = isRetry && isDryRun !== true;
-  const past = rerun && (await findEarlier(context, rerun.invocation, isInFamily));
+  const past = rerun && (await findEarlier(context, rerun.invocation, joinsFamily(request), 'dag'));
   if (past?.ok === false) return past;
-  const retried = isRetry ? past?.value : undefined;
+  return bindEarlier(context, dag, request, {
+    past: past?.value,
+    mocks,
+    sent: body.get('arguments'),
+  });
+}
+
+/** Binds the retry of a function as that of a DAG with one node. `arguments` are those of that node. */
+export async function bindRetryOfFunction(
+  context: Context,
+  definition: FunctionDefinition,
+  request: GivenRequest & { readonly rerun: Rerun },
+): Promise<Result<BoundGiven | NeedlessRetry>> {
+  const tooEarly = refusalDuringUpgrade(context.cluster, 'The retry of a function');
+  if (tooEarly !== undefined) return fail(tooEarly);
+  const { invocation } = request.rerun;
+  const past = await findEarlier(context, invocation, joinsFamily(request), 'function');
+  if (!past.ok) return past;
+  const { name } = definition;
+  const ran = past.value.function;
+  if (ran === undefined || (ran.id !== idOf(definition) && ran.name !== name)) {
+    const detail =
+      ran === undefined
+        ? `Only an accepted run of a function can be retried, and the caller of this one has had its answer. Invoke ${name} again.`
+        : `${invocation} has run the function ${ran.name}, and not ${name}.`;
+    return fail({ type: 'invalid-request', detail });
+  }
+  const rerun = { invocation, ...(ran.name !== name && { renamed: { [ran.name]: name } }) };
+  const sent = { [name]: new Map(entriesOf(request.rawBody)).get('arguments') };
+  const parts = { past: past.value, mocks: new Map(), sent };
+  const bound = bindEarlier(context, dagOfFunction(name), { ...request, rerun }, parts);
+  if (!bound.ok || 'newest' in bound.value) return bound;
+  return succeed({
+    ...bound.value,
+    arguments: new Map(entriesOf(bound.value.arguments)).get(name),
+  });
+}
+
+function bindEarlier(
+  context: Context,
+  dag: Dag,
+  request: GivenRequest,
+  { past, mocks, sent }: { past: Earlier | undefined; mocks: GivenOutcomes; sent: unknown },
+): Result<BoundGiven | NeedlessRetry> {
+  const { rerun, brought } = request;
+  const isInFamily = joinsFamily(request);
+  const retried = isRetryBy(rerun) ? past : undefined;
   if (isInFamily && retried?.related?.retryOf !== undefined && !hasRunFailed(retried))
     return succeed({ newest: retried.id });
   const firstRun = retried?.related?.firstRun ?? retried?.id;
-  const before = rerun && past && givenOfRerun(rerun, past.value, dag, mocks);
+  const before = rerun && past && givenOfRerun(rerun, past, dag, mocks);
   if (before?.ok === false) return before;
   const fitted =
     rerun && retried && before && fitTo(context, { dag, brought }, rerun, retried, before.value);
   if (fitted?.ok === false) return fitted;
-  const earlier = fitted?.value.past ?? past?.value;
+  const earlier = fitted?.value.past ?? past;
   const given = new Map([...(fitted?.value.given ?? before?.value ?? []), ...mocks]);
   if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail(TOO_LARGE);
-  const sent = body.get('arguments');
   const moved = fitted && refusalOfMovedItems(dag, fitted.value.past, fitted.value, sent);
   if (moved !== undefined) return fail(moved);
   const args = earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given);
   if (!args.ok) return args;
-  const consistency = allLevels.find((level) => level === past?.value.consistency);
+  const consistency = allLevels.find((level) => level === past?.consistency);
   return succeed({
     given,
     only: rerun?.only && [...new Set(rerun.only)],

@@ -45,7 +45,12 @@ import { parseQuery } from '../../http/parse-query.ts';
 import { problemOf } from '../../http/problem-document.ts';
 import { inTraceOf, traceparentHeader } from '../../http/traceparent.ts';
 import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
-import { bindGiven, type BoundGiven } from './bind-given.ts';
+import {
+  bindGiven,
+  bindRetryOfFunction,
+  type BoundGiven,
+  type GivenRequest,
+} from './bind-given.ts';
 import type { ServerContext } from './server-context.ts';
 
 interface Options {
@@ -168,11 +173,35 @@ async function retry(
 
 const hasGiven = ({ mockResults, rerun }: Options): boolean => (mockResults ?? rerun) !== undefined;
 
+type Collection = 'dags' | 'functions';
+
+/** `undefined` if the target is unknown, which binding it will tell. */
+function findGiven(
+  context: ServerContext,
+  collection: Collection,
+  name: string,
+  request: GivenRequest,
+) {
+  const { catalog } = context;
+  const { brought, rerun } = request;
+  if (collection === 'dags') {
+    const dag = brought?.dags[0] ?? catalog.dags.find(name);
+    return dag && bindGiven(context, dag, request);
+  }
+  const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
+  return definition && rerun && bindRetryOfFunction(context, definition, { ...request, rerun });
+}
+
 /** The way of a request with a draft, given outcomes or `dryRun`, which the hot path is spared. */
 async function invokeTrial(
   context: ServerContext,
   input: EndpointInput,
-  { path, options, bind }: { path: string; options: Options; bind: Bind },
+  {
+    collection,
+    path,
+    options,
+    bind,
+  }: { collection: Collection; path: string; options: Options; bind: Bind },
 ): Promise<HttpAnswer> {
   const parsed = parseQuery(query, input.rawQuery);
   if (!parsed.ok) return refuse(parsed.problem);
@@ -181,9 +210,10 @@ async function invokeTrial(
   if (drafted !== undefined && 'kind' in drafted) return drafted;
   const { rawBody } = input;
   const [name, brought] = [input.param('name'), drafted?.definitions];
-  const dag = hasGiven(options) ? (brought?.dags[0] ?? context.catalog.dags.find(name)) : undefined;
   const { rerun } = options;
-  const found = dag && (await bindGiven(context, dag, { rawBody, rerun, brought, isDryRun }));
+  const found = hasGiven(options)
+    ? await findGiven(context, collection, name, { rawBody, rerun, brought, isDryRun })
+    : undefined;
   // An idempotency key must not answer a real request with the result of a dry run.
   const keyedPath = isDryRun ? `${path}?dryRun=true` : path;
   if (found?.ok === false) return invoke(context, input, keyedPath, found);
@@ -199,14 +229,14 @@ async function invokeTrial(
 }
 
 const handlerOf =
-  (context: ServerContext, collection: 'dags' | 'functions', bind: Bind) =>
+  (context: ServerContext, collection: Collection, bind: Bind) =>
   (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
     const { rawQuery, rawBody } = input;
     const name = input.param('name');
     const path = `/api/v1/${collection}/${name}`;
     const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
     return namesDryRun || options.draft !== undefined || hasGiven(options)
-      ? invokeTrial(context, input, { path, options, bind })
+      ? invokeTrial(context, input, { collection, path, options, bind })
       : invoke(context, input, path, bind(context, name, rawBody, options, undefined));
   };
 
@@ -293,6 +323,19 @@ const headers = [
   traceparentHeader,
 ];
 
+const withEarlierRun = (
+  request: BoundRequest,
+  options: Options,
+  given: BoundGiven,
+): BoundRequest => ({
+  ...request,
+  consistency: options.consistency ?? given.consistency ?? request.consistency,
+  firstRun: given.firstRun,
+  family: given.family,
+  related: given.related,
+  ...given.responseRules,
+});
+
 export const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
   const dag = brought?.dags[0] ?? catalog.dags.find(name);
   if (dag === undefined) {
@@ -305,21 +348,15 @@ export const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, give
   if (!bound.ok) return bound;
   const request = requestOf({ kind: 'dag', dag }, bound.value, options);
   if (given === undefined) return succeed(request);
-  const consistency = options.consistency ?? given.consistency ?? request.consistency;
   return succeed({
-    ...request,
-    consistency,
+    ...withEarlierRun(request, options, given),
     given: given.given,
     only: given.only,
-    firstRun: given.firstRun,
-    family: given.family,
-    related: given.related,
-    ...given.responseRules,
     arguments: new Map([...given.unused, ...bound.value]),
   });
 };
 
-export const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
+export const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
   const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
   if (definition === undefined) {
     const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
@@ -329,11 +366,11 @@ export const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought)
   }
   const bound = bindFunctionArguments(
     definition,
-    withActionParameters(definition, rawArguments(rawBody)),
+    withActionParameters(definition, given === undefined ? rawArguments(rawBody) : given.arguments),
   );
-  return bound.ok
-    ? succeed(requestOf({ kind: 'function', name: definition.name }, bound.value, options))
-    : bound;
+  if (!bound.ok) return bound;
+  const request = requestOf({ kind: 'function', name: definition.name }, bound.value, options);
+  return succeed(given === undefined ? request : withEarlierRun(request, options, given));
 };
 
 function isForController(
@@ -402,7 +439,14 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
       body: functionInvocationBody,
       valuePath: ['arguments', '*'],
       answers,
-      problems: ['function-not-found', ...problems],
+      problems: [
+        'function-not-found',
+        ...problems,
+        'invocation-not-found',
+        'result-not-kept',
+        'already-handled',
+        'retry-does-not-fit',
+      ],
       refusalOf: refusalOfUnread(context, 'function'),
       handle: handlerOf(context, 'functions', bindFunction),
     }),

@@ -201,3 +201,57 @@ test('the handler after a loop runs once, and leads to no further run', async ()
   await settled();
   expect(sent()).toEqual(['/trigger-loop1']);
 });
+
+const FAILS_ONCE = `async (cloud, order = 0) => {
+  await post(order + '/' + cloud.invocation.key);
+  if (!(await cloud.get('mended'))) throw new Error('Planned.');
+}`;
+
+test('the retry of a function keeps its arguments and its key, also after a rename', async () => {
+  const { define, put, send, accept, ended, find, sent } = await start();
+  await define('charge', FAILS_ONCE);
+  const invocation = await accept('functions/charge', { arguments: { order: 7 } });
+  await ended(invocation);
+  const retry = (name: string) =>
+    send('POST', `functions/${name}/invocations`, { rerun: { invocation } });
+  expect(await retry('charge')).toMatchObject({ type: 'function-failed' });
+  await send('PATCH', 'functions/charge', { name: 'bill' });
+  expect(await retry('bill')).toMatchObject({ type: 'function-failed' });
+  await put('keys/mended', { value: true });
+  const last = await retry('bill');
+  expect([last.code, (await retry('bill')).invocation]).toEqual([200, last.invocation]);
+  expect(await find(last.invocation)).toMatchObject({ arguments: { order: 7 } });
+  expect(sent()).toEqual(Array.from({ length: 4 }, () => sent()[0]));
+});
+
+test('a handler can be retried, and the run that it handles cannot', async () => {
+  const { define, put, send, accept, ended, find, sent, settled } = await start();
+  await define('refund', FAILS_ONCE);
+  await define('order', "() => { throw new Error('Planned.') }", {
+    onFailure: { function: 'refund' },
+  });
+  const { invocation, handledBy } = await ended(await accept('functions/order'));
+  await settled();
+  await put('keys/mended', { value: true });
+  const retry = (name: string, id: string) =>
+    send('POST', `functions/${name}/invocations`, { rerun: { invocation: id } });
+  expect(await retry('order', invocation)).toMatchObject({ type: 'already-handled' });
+  expect(await retry('order', handledBy)).toMatchObject({ code: 400 });
+  const again = await retry('refund', handledBy);
+  expect(await find(again.invocation)).toMatchObject({ status: 'succeeded', handles: invocation });
+  expect(sent()).toEqual([sent()[0], sent()[0]]);
+});
+
+test('neither a synchronous call nor a run that has committed is retried', async () => {
+  const { define, send, accept, ended } = await start();
+  await define(
+    'late',
+    "async (cloud) => { await cloud.put('k', 1); await cloud.commit(); throw new Error('Planned.') }",
+  );
+  const call = (body: object) => send('POST', 'functions/late/invocations', body);
+  const { invocation } = await ended(await accept('functions/late'));
+  expect(await call({ rerun: { invocation } })).toMatchObject({ type: 'retry-does-not-fit' });
+  expect(await call({ rerun: { invocation: (await call({})).invocation } })).toMatchObject({
+    detail: expect.stringContaining('Only an accepted run'),
+  });
+});
