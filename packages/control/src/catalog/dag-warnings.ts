@@ -3,10 +3,12 @@
  */
 import type { DagWarning } from '@stormglass/contract';
 import {
+  calleeOf,
+  type DagNode,
   dagsCalledBy,
   describeDagProblem,
   edgeWarningsOf,
-  type FunctionOf,
+  type FunctionDefinition,
   mistakesIn,
   signaturesOf,
   subDagTraitsOf,
@@ -25,7 +27,27 @@ interface Saving {
   readonly saved: readonly DagDraft[];
   /** All that stay in the space. One with the name of a saved one does not count. */
   readonly present: readonly DagDraft[];
-  readonly functionOf: FunctionOf;
+  readonly functionOf: (name: string) => FunctionDefinition | undefined;
+}
+
+type Settings = Pick<DagDraft, 'limits' | 'onFailure'>;
+
+/** `limits` and `onFailure` belong to a run, and a node is no run of its function or DAG. */
+function unusedSettingsOf(
+  outer: Settings,
+  node: DagNode,
+  { limits = [], onFailure }: Settings = {},
+) {
+  const callee = `${node.dag === undefined ? 'the function' : 'the DAG'} ${calleeOf(node)}`;
+  const isOuters =
+    onFailure?.function === outer.onFailure?.function && onFailure?.dag === outer.onFailure?.dag;
+  return [
+    limits.length > 0 &&
+      `The "limits" of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`,
+    onFailure !== undefined &&
+      !isOuters &&
+      `"onFailure" of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG an "onFailure".`,
+  ].flatMap((detail) => (detail === false ? [] : { node: node.id, detail }));
 }
 
 export async function dagWarningsOf(
@@ -59,6 +81,13 @@ export async function dagWarningsOf(
       ...(names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : []),
       ...(names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : []),
       ...subDagWarningsOf(dag, (inner) => (isAsked(dag, inner) ? traits.get(inner) : undefined)),
+      ...dag.nodes.flatMap((node) => {
+        if (node.dag !== undefined)
+          return isAsked(dag, node.dag) ? unusedSettingsOf(dag, node, dagOf(node.dag)) : [];
+        return node.function !== undefined && names.has(dag.name)
+          ? unusedSettingsOf(dag, node, functionOf(node.function))
+          : [];
+      }),
     ];
     const more = found.length - WARNINGS_PER_DAG_MAX;
     return [

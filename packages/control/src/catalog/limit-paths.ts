@@ -33,7 +33,7 @@ function refusalOfPaths(draft: Draft, find: Find): Failure | undefined {
   const ports = portsOf(draft, find);
   for (const [index, { key }] of (draft.limits ?? []).entries()) {
     if (key === undefined || ports === undefined) continue;
-    if (ports.some((port) => `${key}.`.startsWith(`${port}.`))) continue;
+    if (ports.some((port) => `${key.replace('[', '.')}.`.startsWith(`${port}.`))) continue;
     const wanted = 'nodes' in draft ? 'a node and one of its open ports' : 'a parameter';
     const known = ports.slice(0, PORTS_SHOWN_MAX).join(', ') || 'none';
     const detail =

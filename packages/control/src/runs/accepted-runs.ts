@@ -5,9 +5,11 @@
 import { type InvocationId, must, segmentOfId, succeed } from '@stormglass/core';
 import {
   acceptedIdentity,
+  type ArgumentMap,
   type GivenOutcomes,
   ignoreRefusal,
   type InvocationAnswer,
+  isPlatformFault,
   keptFamily,
   keptGiven,
   type LoadedParts,
@@ -42,6 +44,7 @@ import {
   type InvocationRecord,
   runOf,
 } from './invocation-record.ts';
+import { missingKeyText } from './limit-keys.ts';
 import { type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
 import { isPinned, lineOfRun, NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf } from './run.ts';
@@ -213,6 +216,21 @@ export class AcceptedRuns {
     });
   }
 
+  /**
+   * Warns in the log of a run that has no value at the key of a limit.
+   * @param answer that of its first segment, whose worker the warning is shown at
+   */
+  warnOfMissingKeys(program: string, sealed: ArgumentMap, answer: InvocationAnswer): void {
+    const { cluster } = this.#deps;
+    const { invocation, attempts: attempt, workers: [worker] = [], failure } = answer;
+    if (worker === undefined || isPlatformFault(failure)) return;
+    for (const key of this.limits.missingKeysOf(program, sealed))
+      cluster.emit({
+        ...{ kind: 'log', space: boundsOf(cluster) && cluster.space, invocation, attempt, worker },
+        ...{ level: 'warn', text: missingKeyText(key) },
+      });
+  }
+
   /** Takes a queued run to a scheduler, and to another if that one is full or its machine ends. */
   async #carry(id: InvocationId): Promise<void> {
     const { scope, onBug } = this.#deps;
@@ -225,6 +243,9 @@ export class AcceptedRuns {
         await this.table.send(id, { type: 'unanswered', mayRun: reply === undefined });
         return undefined;
       }
+      const { request, isDryRun } = sent.run.saved;
+      if (request?.trace === true && isDryRun !== true && reply.invocation === id)
+        this.warnOfMissingKeys(sent.run.program.id, request.arguments, reply);
       // The run's place is free before its answer is saved.
       void this.answer(sent.run, reply);
       return true;

@@ -390,6 +390,8 @@ export class InvocationService {
       submitted = await run(
         limits.some((one) => one.concurrent) ? withFreshSession(request) : request,
       );
+      if (request.trace && submitted.ok && submitted.value.status === 'ended')
+        this.accepted.warnOfMissingKeys(id, call.arguments, submitted.value.answer);
       return submitted;
     } finally {
       leave(submitted?.ok !== false);

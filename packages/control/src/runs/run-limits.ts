@@ -9,7 +9,7 @@ import type { KeptSlot } from '../protocol/accepted-records.ts';
 import type { DefinitionKind, Limited } from '../protocol/program.ts';
 import { repeat } from '../service/repeat.ts';
 import { type Claim, type CountsDependencies, LimitCounts } from './limit-counts.ts';
-import { type LimitKey, limitKeysOf } from './limit-keys.ts';
+import { type LimitKey, limitKeysOf, missingKeyText } from './limit-keys.ts';
 import { type Run, segmentOf } from './run.ts';
 import type { RunTable } from './run-table.ts';
 
@@ -133,8 +133,21 @@ export class RunLimits {
     const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1_000));
     const reason = mayBeHeld ? ', and 1,000 runs wait for it already' : '';
     const limit = describeLimit(obstacle.limit);
-    const detail = `The limit of ${limit} is reached${reason}. Try again in ${retryAfterSeconds} s.`;
+    const { key: path } = obstacle.limit;
+    const missing =
+      path !== undefined && obstacle.key === undefined ? ` ${missingKeyText(path)}` : '';
+    const detail = `The limit of ${limit} is reached${reason}.${missing} Try again in ${retryAfterSeconds} s.`;
     return { type: 'too-many-runs', detail, retryAfterSeconds };
+  }
+
+  /** The paths of the limits' keys at which these sealed arguments have no value. */
+  missingKeysOf(id: string, args: ArgumentMap): readonly string[] {
+    const target = this.#targets.get(id);
+    const values = target && keysOf(target, args);
+    const paths = target?.counts.limits.flatMap(({ key = [] }, at) =>
+      values?.[at] === undefined ? key : [],
+    );
+    return [...new Set(paths)];
   }
 
   /** Gives its place to a call that {@link refusalOf} has just let pass, until the function is called. */

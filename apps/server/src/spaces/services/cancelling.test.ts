@@ -255,3 +255,49 @@ test('neither a synchronous call nor a run that has committed is retried', async
     detail: expect.stringContaining('Only an accepted run'),
   });
 });
+
+test('saving warns of limits and handlers that a node does not use', async () => {
+  const { define, put } = await start();
+  const onFailure = { function: 'alert' };
+  await define('alert', '() => 1');
+  await define('sms', '(to) => 1', { limits: [{ key: 'to[0]', concurrent: 1 }], onFailure });
+  await put('dags/inner', WAITS);
+  const nodes = [
+    { id: 'text', function: 'sms' },
+    { id: 'sub', dag: 'inner' },
+  ];
+  const warningsOf = async (path: string, body: object) =>
+    (await put(path, body)).warning.split('\n');
+  const [ofLimits, ofHandler] = ['"limits" of the function sms', '"onFailure" of the function sms'];
+  expect(await warningsOf('dags/outer', { nodes, edges: [], onFailure })).toEqual([
+    expect.stringContaining(ofLimits),
+  ]);
+  expect(await warningsOf('dags/outer', { nodes, edges: [] })).toEqual(
+    [ofLimits, ofHandler].map((text) => expect.stringContaining(text)),
+  );
+  expect(await warningsOf('dags/inner', { ...WAITS, onFailure })).toEqual([
+    expect.stringContaining('In the DAG outer: "onFailure" of the DAG inner'),
+  ]);
+});
+
+test('a run without a value at the key of a limit is told so', async () => {
+  const { define, send, accept, settled } = await start();
+  await define('ship', '(order) => 1', {
+    limits: [{ key: 'order.customer', runs: 2, perMs: 86_400_000 }],
+  });
+  const [without, withValue] = [{}, { customer: 1 }].map((order) => ({ arguments: { order } }));
+  const call = (body) => send('POST', 'functions/ship/invocations', body);
+  const ids = [
+    (await call(without)).invocation,
+    await accept('functions/ship', without),
+    (await call(withValue)).invocation,
+  ];
+  await settled();
+  const logOf = async (id: string) =>
+    (await send('GET', `invocations/${id}/trace`)).events.flatMap((one) =>
+      one.kind === 'log' ? one.text : [],
+    );
+  const missing = expect.stringContaining('no value at order.customer');
+  expect(await Promise.all(ids.map(logOf))).toEqual([[missing], [missing], []]);
+  expect(await call(without)).toMatchObject({ code: 429, detail: missing });
+});
