@@ -99,11 +99,11 @@ interface Cloud {
    */
   resume(id: string, node: string, value?: Cloud.Value): Promise<void>;
   /**
-   * Cancels the run with this id, only if this call’s writes commit. No such run, or too late, is a
-   * warning in this run’s log.
+   * Cancels the run with this id, only if this call’s writes commit. With `failed`, also one that has
+   * failed, so that its onFailure starts. No such run, or too late, is a warning in this run’s log.
    * @example await cloud.cancel(reminder)
    */
-  cancel(id: string): Promise<void>;
+  cancel(id: string, options?: { failed?: boolean }): Promise<void>;
   /**
    * A signed link to a wait of this function’s DAG, the same in every attempt. A GET shows the
    * question, and a POST resumes the run with its body.

@@ -133,6 +133,7 @@ export {
 } from './runs/invocation-record.ts';
 export { InvocationService } from './runs/invocation-service.ts';
 export { forgottenRetry, NO_CONTROLLER } from './directory/retries.ts';
+export { isUnsettled } from './directory/cancel-failed.ts';
 export { givenOfRerun, mocked } from './directory/rerun.ts';
 export { effectsOf } from './effects/effects.ts';
 export {

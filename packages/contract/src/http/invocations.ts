@@ -204,7 +204,7 @@ export const invocationPatch = z
     error: 'expected "pinned" or "dismissed"',
   });
 
-const CANCELLED_STATUSES = ['running', 'suspended'];
+const CANCELLED_STATUSES = ['running', 'suspended', 'failed'];
 
 export const cancellationBody = z
   .strictObject({

@@ -27,6 +27,11 @@ export const NO_CONTROLLER: Failure = {
   detail: 'The controller cannot be reached. Try again.',
 };
 
+const FAMILY_ENDED: Failure = {
+  type: 'already-handled',
+  detail: 'It was cancelled after it had failed, which has ended its family. Start a new run.',
+};
+
 export const forgottenRetry = (id: InvocationId): Failure => ({
   type: 'invocation-not-found',
   detail: `The run has been retried as ${id}, which is no longer known here.`,
@@ -77,7 +82,9 @@ export class Retries {
     const { invocations } = this.#deps;
     const { table, store } = invocations.accepted;
     return table.withRun(failed, async () => {
-      if ((await store.retries.retryOf(failed)) !== undefined) return undefined;
+      const sequel = await store.retries.sequelOf(failed);
+      if (sequel?.retriedBy !== undefined) return undefined;
+      if (sequel !== undefined) return { submitted: Promise.resolve(fail(FAMILY_ENDED)) };
       const kept = await store.ends.unusedValuesOf(failed);
       // The run must see what the callers of `cloud.resume` have committed.
       const hasCaller = kept?.values().some(({ caller }) => caller !== undefined) === true;
@@ -139,7 +146,9 @@ export class Retries {
         if (!isInUse) unused.push(id);
       }
       // A history that has closed meanwhile finds no run.
-      if (unused.length > 0 && history.isRecording) await retries.ids.remove(unused);
+      if (unused.length === 0 || !history.isRecording) continue;
+      await retries.cancelled.remove(unused);
+      await retries.ids.remove(unused);
     }
   }
 }

@@ -19,13 +19,14 @@ import { hasRunFailed, isTrial, listed, type RunRecord } from '../protocol/run-r
 import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import type { Catalog } from '../catalog/catalog.ts';
-import { type Dag, type InvocationId, oneAtATime } from '@stormglass/core';
+import { type Dag, type Failure, type InvocationId, oneAtATime } from '@stormglass/core';
 import { sleep } from '../service/repeat.ts';
 import { ignoreRefusal, isNoteId, type Store } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
+import { asCancelled, cancelFailed } from './cancel-failed.ts';
 import { Dismissals } from './dismissals.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf } from './rerun.ts';
@@ -148,6 +149,11 @@ export class RunDirectory {
     for (const id of ids) this.#deps.remote?.cancel(id);
   }
 
+  /** Cancels a run that has failed, and starts its handler. Resolves with the reason if it cannot. */
+  cancelFailed(id: InvocationId, caller?: InvocationId): Promise<Failure | undefined> {
+    return cancelFailed({ ...this.#deps, runs: this }, id, caller);
+  }
+
   /** All runs of these targets that are running or suspended, oldest first. */
   async underWay(targets: RunFilter['targets']): Promise<readonly RunRecord[]> {
     const running = () => this.#inMemory({ targets, status: ['running'] }, Infinity);
@@ -214,11 +220,13 @@ export class RunDirectory {
   /** A run can be shown while the store is out of reach. A retry reads the link again before it starts. */
   async #withSettlement(run: RunRecord): Promise<RunRecord> {
     if (!hasRunFailed(run)) return run;
-    const [retriedBy, dismissal] = await Promise.all([
-      this.#deps.invocations.accepted.store.retries.retryOf(run.id).catch(ignoreRefusal),
+    const [sequel, dismissal] = await Promise.all([
+      this.#deps.invocations.accepted.store.retries.sequelOf(run.id).catch(ignoreRefusal),
       this.dismissals.ids.load(run.id).catch(ignoreRefusal),
     ]);
-    return { ...run, ...(retriedBy && { retriedBy }), ...(dismissal && { isDismissed: true }) };
+    if (sequel !== undefined && sequel.retriedBy === undefined)
+      return asCancelled(run, sequel.handledBy);
+    return { ...run, ...sequel, ...(dismissal && { isDismissed: true }) };
   }
 
   /** How many of these failed runs have been retried or dismissed; none while the store is out of reach. */
@@ -231,14 +239,20 @@ export class RunDirectory {
   }
 
   async #withSettledRuns(filter: RunFilter): Promise<RunFilter> {
-    const { retried, dismissed } = filter;
-    if ((retried ?? dismissed) === undefined) return filter;
+    const { retried, dismissed, status = [] } = filter;
+    const tellsApart = status.includes('failed') !== status.includes('cancelled');
+    if ((retried ?? dismissed) === undefined && !tellsApart) return filter;
     const { retries } = this.#deps.invocations.accepted.store;
+    // Runs can be listed while the store is out of reach.
+    const found = await retries.cancelled.all().catch(ignoreRefusal);
+    const cancelledRuns = found?.size === 0 ? undefined : found;
+    const linked = retried === undefined ? undefined : await retries.ids.all();
     const isSettled = retried === true || dismissed === true;
     return {
       ...filter,
       status: filter.status ?? (isSettled ? ['failed', 'cancelled'] : undefined),
-      retriedRuns: retried === undefined ? undefined : await retries.ids.all(),
+      cancelledRuns,
+      retriedRuns: cancelledRuns === undefined ? linked : linked?.difference(cancelledRuns),
       dismissedRuns: dismissed === undefined ? undefined : await this.dismissals.ids.all(),
     };
   }
@@ -279,7 +293,12 @@ export class RunDirectory {
   }
 
   async #countSuspended(filter: RunFilter): Promise<RunTotal> {
-    const { retriedRuns: _retriedRuns, dismissedRuns: _dismissedRuns, ...asked } = filter;
+    const {
+      cancelledRuns: _cancelledRuns,
+      retriedRuns: _retriedRuns,
+      dismissedRuns: _dismissedRuns,
+      ...asked
+    } = filter;
     const { status, targets, retried, dismissed, ...others } = asked;
     if (retried === true || dismissed === true) return { runs: 0, exact: true };
     const isAll = targets.length === 0 && Object.values(others).every((one) => one === undefined);

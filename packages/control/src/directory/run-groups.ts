@@ -93,10 +93,11 @@ export class RunGroups {
     const { store, dismissals, turns, recentFailures } = this.#deps;
     // Taken first, because a run leaves the memory when the history has it.
     const recent = (await recentFailures()).flatMap(membersOf);
-    const [{ runs, exact }, asking, retried, dismissed] = await Promise.all([
+    const [{ runs, exact }, asking, retried, cancelled, dismissed] = await Promise.all([
       this.#failed.all(recent),
       store.suspended.asking(),
       store.retries.ids.all(),
+      store.retries.cancelled.all(),
       dismissals.ids.all(),
     ]);
     const totals = { suspended: 0, failed: 0, retried: 0, dismissed: 0, exact };
@@ -110,7 +111,7 @@ export class RunGroups {
     }
     for (const run of runs) {
       if (isSliceOver()) await turns.nextTurn();
-      if (!isWanted(run.group)) continue;
+      if (!isWanted(run.group) || cancelled.has(run.id)) continue;
       const state = retried.has(run.id)
         ? 'retried'
         : dismissed.has(run.id)

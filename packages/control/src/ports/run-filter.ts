@@ -27,6 +27,8 @@ export interface RunFilter extends Boundaries {
   readonly targets: readonly TargetFilter[];
   readonly trigger?: readonly string[] | undefined;
   readonly status?: readonly string[] | undefined;
+  /** With `status`: the runs that were cancelled after they had failed, which their records do not tell. */
+  readonly cancelledRuns?: ReadonlySet<string> | undefined;
   readonly consistency?: readonly string[] | undefined;
   readonly worker?: readonly string[] | undefined;
   readonly version?: readonly number[] | undefined;

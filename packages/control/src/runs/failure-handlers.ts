@@ -18,6 +18,7 @@ import {
   type InvocationAnswer,
   noteIdOf,
   resultsOfCalls,
+  type StoreEntry,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
@@ -31,6 +32,7 @@ import type { RunCatalog } from './kept-programs.ts';
 import { NEW_SEGMENT, type Run } from './run.ts';
 import type { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
+import type { RunStore } from './run-store.ts';
 import type { RunTable } from './run-table.ts';
 import { mapGiven, unrecordedToSave } from './waiting-record.ts';
 
@@ -52,6 +54,7 @@ interface HandlersDependencies {
 
 interface Accepted {
   readonly table: RunTable;
+  readonly store: Pick<RunStore, 'retries'>;
   readonly limits: Pick<RunLimits, 'slotOf'>;
   /** Whether this machine is the controller. */
   readonly isLeading: boolean;
@@ -161,6 +164,21 @@ export class FailureHandlers {
       if (!isKnown) await this.enter(this.#runOf(handling, slot), false);
       return true as const;
     });
+  }
+
+  /** Saves the entries, and the handler's run if there is one, in one write. */
+  async acceptWith(
+    handling: Handling | undefined,
+    entriesOf: (handler: InvocationId | undefined) => readonly StoreEntry[],
+  ): Promise<void> {
+    const { cluster, masking } = this.#deps;
+    const { table, store } = this.#accepted;
+    await masking.whenReady();
+    const run = handling && this.#runOf(handling);
+    const entries = entriesOf(run?.saved.id);
+    if (run === undefined)
+      await cluster.ownStore.save(entries).finally(() => store.retries.onWritten(entries));
+    else await table.accept(run, () => ({ type: 'accepted', entries }));
   }
 
   /** For a space that is deleted, where nothing is left to clean up. */

@@ -101,6 +101,7 @@ export const RECORDS = {
   // These have no codec. A former name and a retried run have an id as text, a due time its run's line, and
   // the others one byte.
   retried: { prefix: 'retried/' },
+  cancelledFailures: { prefix: 'cancelled-failure/' },
   dismissed: { prefix: 'dismissed/' },
   formerNames: { prefix: 'alias/' },
   earlyPins: { prefix: 'pinned/' },

@@ -4,6 +4,7 @@
  */
 import { backOffMs, type InvocationId, segmentOfId } from '@stormglass/core';
 import { failureOfRefusal, isNoteId, type SignalNote } from '@stormglass/runtime';
+import { isUnsettled } from '../directory/cancel-failed.ts';
 import type { RunDirectory } from '../directory/run-directory.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
@@ -134,6 +135,12 @@ export class Signals {
     if (run.retriedBy !== undefined) {
       cancelled.run = undefined;
       return undefined;
+    }
+    if (note.takesFailed === true && isUnsettled(run)) {
+      const refusal = await runs.cancelFailed(id, senderOf(note));
+      if (refusal?.type === 'result-not-kept') return { missed: refusal.detail };
+      // After any other refusal the run is looked at again: a retry may have come first.
+      return refusal === undefined ? {} : undefined;
     }
     const subject = id === note.run ? 'The run' : `Its retry ${id}`;
     if (hasRunEnded(run)) return { missed: `${subject} has ended: ${run.status}.` };

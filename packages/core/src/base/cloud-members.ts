@@ -118,9 +118,9 @@ export const cloudMembers = {
     request: { hasEffect: false, isMail: false, step: 'resume', verb: 'resumes a run' },
   },
   cancel: {
-    type: '(id: string): Promise<void>',
+    type: '(id: string, options?: { failed?: boolean }): Promise<void>',
     description:
-      'Cancels the run with this id, only if this call’s writes commit. No such run, or too late, is a warning in this run’s log.',
+      'Cancels the run with this id, only if this call’s writes commit. With `failed`, also one that has failed, so that its onFailure starts. No such run, or too late, is a warning in this run’s log.',
     example: 'await cloud.cancel(reminder)',
     request: { hasEffect: false, isMail: false, step: 'cancel', verb: 'cancels a run' },
   },

@@ -80,7 +80,11 @@ export const pythonCloudMembers = {
     type: '(id: str, node: str, value: Any = None) -> None',
     example: 'cloud.resume(run, "paid", {"ok": True})',
   },
-  cancel: { name: 'cancel', type: '(id: str) -> None', example: 'cloud.cancel(run)' },
+  cancel: {
+    name: 'cancel',
+    type: '(id: str, *, failed: bool = False) -> None',
+    example: 'cloud.cancel(run)',
+  },
   resumeUrl: {
     name: 'resume_url',
     type: '(node: str) -> str',

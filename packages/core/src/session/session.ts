@@ -48,6 +48,8 @@ export interface Signal {
   readonly run: InvocationId;
   /** The path of a wait, and its result. Absent for a cancellation. */
   readonly resume?: { readonly node: string; readonly value: EncodedValue } | undefined;
+  /** A cancellation also takes a run that has failed. */
+  readonly takesFailed?: boolean | undefined;
   /** The path and the worker of the call that has sent it. */
   readonly call: { readonly node: string; readonly worker: string };
 }

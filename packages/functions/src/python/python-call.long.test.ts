@@ -112,11 +112,13 @@ def main(cloud):
             at: '2040-01-02T00:00:00+00:00',
           },
         ],
-      'cloud.resume("r", "w"), cloud.cancel("r"), cloud.resume_url("w")': [
-        { type: 'resume', run: 'r', node: 'w', value: 'null' },
-        { type: 'cancel', run: 'r' },
-        { type: 'resumeUrl', node: 'w' },
-      ],
+      'cloud.resume("r", "w"), cloud.cancel("r"), cloud.cancel("r", failed=True), cloud.resume_url("w")':
+        [
+          { type: 'resume', run: 'r', node: 'w', value: 'null' },
+          { type: 'cancel', run: 'r' },
+          { type: 'cancel', run: 'r', takesFailed: true },
+          { type: 'resumeUrl', node: 'w' },
+        ],
       'cloud.watch(["a"])': [{ type: 'watch', keys: ['a'] }],
       'cloud.send("x", 1), cloud.recv(timeout_ms=0), cloud.sleep(2)': [
         { type: 'send', to: 'x', message: '1' },

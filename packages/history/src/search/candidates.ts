@@ -54,7 +54,8 @@ function* recordBlocks(
 ): Generator<number> {
   const choices = [
     filter.trigger?.map(triggerTerm),
-    filter.status,
+    filter.status &&
+      (filter.cancelledRuns === undefined ? filter.status : [...filter.status, 'failed']),
     filter.consistency,
     filter.worker,
     ...filter.targets.map(({ ids }) => ids),

@@ -57,7 +57,7 @@ export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
     isInTime(run, filter) &&
     filter.targets.every((target) => isOfTarget(run, target)) &&
     isOneOf(run.trigger, filter.trigger) &&
-    isOneOf(run.status, filter.status) &&
+    isOneOf(filter.cancelledRuns?.has(run.id) === true ? 'cancelled' : run.status, filter.status) &&
     isOneOf(run.consistency, filter.consistency) &&
     isOneOf(run.program.version, filter.version) &&
     (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&

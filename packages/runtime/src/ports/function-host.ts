@@ -89,7 +89,7 @@ type MethodRequest = RequestsWith<{
   };
   /** These two are answered as `done`. They take effect after the commit. */
   resume: { readonly run: string; readonly node: string; readonly value: EncodedValue };
-  cancel: { readonly run: string };
+  cancel: { readonly run: string; readonly takesFailed?: true };
   /** Answered as `done`. */
   watch: { readonly keys: readonly Key[] };
   /** Answered as `done` after this time, never at once. */

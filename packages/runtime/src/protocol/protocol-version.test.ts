@@ -25,7 +25,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   23: '2759391d',
   24: '707be3fb',
   25: '3f360a61',
-  26: '6196695c',
+  26: '90590ad5',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

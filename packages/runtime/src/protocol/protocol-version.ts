@@ -18,6 +18,7 @@
  *     A chunk has its `basis`. A call may ask for a `lock`, whose renewals name the `waiters`.
  *     The controller saves intents, and a response may name the `interrupted` requests of its call.
  *     An abort may say `ifUnsent`.
+ *     A past run may name its `function`, and a signal may say `takesFailed`.
  */
 export const PROTOCOL_VERSION = 26;
 

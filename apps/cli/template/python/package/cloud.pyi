@@ -140,9 +140,10 @@ class Cloud:
 
         >>> cloud.resume(run, "paid", {"ok": True})
         """
-    def cancel(self, id: str) -> None:
-        """Cancels the run with this id, only if this call’s writes commit. No such run, or too late, is
-        a warning in this run’s log.
+    def cancel(self, id: str, *, failed: bool = False) -> None:
+        """Cancels the run with this id, only if this call’s writes commit. With `failed`, also one that
+        has failed, so that its onFailure starts. No such run, or too late, is a warning in this
+        run’s log.
 
         >>> cloud.cancel(run)
         """

@@ -2,7 +2,14 @@
  * `POST /api/v1/invocations/cancel`: cancels many runs in one step.
  */
 import { cancellationBody, cancelledInvocations } from '@stormglass/contract';
-import { hasRunEnded, notFound, type RunRecord } from '@stormglass/control';
+import {
+  hasRunEnded,
+  isUnsettled,
+  notFound,
+  refusalDuringUpgrade,
+  type RunFilter,
+  type RunRecord,
+} from '@stormglass/control';
 import { fail, type InvocationId, type Result, succeed } from '@stormglass/core';
 import type * as z from 'zod';
 import { json, refuseFailure } from '../../http/answer.ts';
@@ -34,17 +41,32 @@ async function namedRuns(context: ServerContext, ids: readonly InvocationId[]) {
   return [...found, ...(await findAll(context, unknown))].filter((run) => run !== undefined);
 }
 
+async function failedRuns({ runs }: ServerContext, targets: RunFilter['targets']) {
+  const found: RunRecord[] = [];
+  for (let before: number | undefined; before !== 0;) {
+    const page = await runs.list(
+      { targets, status: ['failed'], retried: false, before },
+      FOUND_AT_ONCE_MAX,
+    );
+    found.push(...page.runs);
+    before = page.reached;
+  }
+  return found.toReversed();
+}
+
 /** The runs that the request is about, in any status. */
 async function candidatesOf(
   context: ServerContext,
   { ids, dag, function: name }: z.infer<typeof cancellationBody>,
+  withFailed: boolean,
 ): Promise<Result<readonly RunRecord[]>> {
   if (ids !== undefined) return succeed(await namedRuns(context, [...new Set(ids)]));
   const targets = await targetFilters(context, { dag, function: name });
   const [target] = targets;
   // An empty answer must not hide a mistyped name.
   if (target?.ids.length === 0) return fail(notFound(target.kind, dag ?? name ?? ''));
-  const found = await context.runs.underWay(targets);
+  const failed = withFailed ? await failedRuns(context, targets) : [];
+  const found = [...failed, ...(await context.runs.underWay(targets))];
   // Nothing would clean up in a handler's place.
   return succeed(found.filter(({ related }) => related?.handles === undefined));
 }
@@ -75,15 +97,23 @@ export const cancelRunsRoute = (context: ServerContext): Endpoint =>
     summary: 'Cancel many invocations in one step',
     description:
       'None of them begins meanwhile. Only `ids` takes the run of an `onFailure`. ' +
+      'With the `status` `failed`, a failed run that is neither retried nor handled starts its `onFailure`. ' +
       'An id that is unknown, or whose run has another `status`, is left out of the answer.',
     body: cancellationBody,
     answers: { 200: { description: 'The runs that it has taken.', schema: cancelledInvocations } },
     problems: ['dag-not-found', 'function-not-found'],
     handle: async (_input, body) => {
-      const found = await candidatesOf(context, body);
-      if (!found.ok) return refuseFailure(found.failure);
       const statuses = new Set(body.status.split(',').map((one) => one.trim()));
-      const ids = found.value.flatMap(({ id, status }) => (statuses.has(status) ? id : []));
-      return json(200, { cancelled: await cancelAll(context, ids) });
+      const withFailed = statuses.has('failed');
+      const tooEarly = withFailed && refusalDuringUpgrade(context.cluster, '"failed"');
+      if (tooEarly) return refuseFailure(tooEarly);
+      const found = await candidatesOf(context, body, withFailed);
+      if (!found.ok) return refuseFailure(found.failure);
+      const taken = found.value.filter(({ status }) => statuses.has(status));
+      const underWay = taken.flatMap((run) => (hasRunEnded(run) ? [] : run.id));
+      const cancelled = [...(await cancelAll(context, underWay))];
+      for (const { id } of taken.filter(isUnsettled))
+        if ((await context.runs.cancelFailed(id)) === undefined) cancelled.push(id);
+      return json(200, { cancelled });
     },
   });

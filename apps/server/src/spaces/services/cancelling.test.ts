@@ -301,3 +301,74 @@ test('a run without a value at the key of a limit is told so', async () => {
   expect(await Promise.all(ids.map(logOf))).toEqual([[missing], [missing], []]);
   expect(await call(without)).toMatchObject({ code: 429, detail: missing });
 });
+
+/** An order commits its reservation, and then fails. Only a cancellation starts its handler. */
+async function startFailedOrders() {
+  const shop = await start();
+  await shop.define('reserve', '(count) => count');
+  await shop.define('ship', "() => { throw new Error('Planned.') }");
+  await shop.define(
+    'undo',
+    "async (error, results, args) => { await post([error.type, results.reserve, args.reserve.count].join('/')) }",
+  );
+  await shop.put('dags/order', {
+    nodes: [
+      { id: 'reserve', function: 'reserve' },
+      { id: 'saved', wait: { timeoutMs: 0 } },
+      { id: 'ship', function: 'ship' },
+    ],
+    edges: [
+      { from: 'reserve', to: 'saved' },
+      { from: 'saved', to: 'ship' },
+    ],
+    onFailure: { function: 'undo', when: "error.type == 'cancelled'" },
+  });
+  const fail = async (count: number): Promise<string> =>
+    (await shop.ended(await shop.accept('dags/order', { arguments: { reserve: { count } } })))
+      .invocation;
+  const retry = async (invocation: string) => {
+    const answer = await shop.send('POST', 'dags/order/invocations', { rerun: { invocation } });
+    await shop.settled();
+    return answer;
+  };
+  return { ...shop, fail, retry };
+}
+
+test('cancelling a failed run starts its handler once, and ends its family', async () => {
+  const { fail, retry, cancel, send, find, sent, settled } = await startFailedOrders();
+  const [first, second] = [await fail(1), await fail(2)];
+  const { invocation: retried } = await retry(second);
+  expect(await cancel({ all: true })).toMatchObject({ cancelled: [] });
+  const answers = await Promise.all([1, 2].map(() => cancel({ dag: 'order', status: 'failed' })));
+  const ids = answers.flatMap(({ cancelled }) => cancelled);
+  expect([ids.length, new Set(ids)]).toEqual([2, new Set([first, retried])]);
+  await settled();
+  expect([sent().length, new Set(sent())]).toEqual([
+    2,
+    new Set(['/cancelled/1/1', '/cancelled/2/2']),
+  ]);
+  const shown = await find(first);
+  expect(shown).toMatchObject({ status: 'cancelled', error: { type: 'cancelled' } });
+  expect(await find(shown.handledBy)).toMatchObject({ status: 'succeeded', handles: first });
+  expect(await retry(second)).toMatchObject({ type: 'already-handled' });
+  const listed = async (query: string) =>
+    (await send('GET', `invocations?${query}`)).invocations.map((one) => one.invocation);
+  expect(await listed('status=failed')).toEqual([second]);
+  expect(await listed('retried=true')).toEqual([second]);
+  expect(await listed('status=cancelled')).toEqual([retried, first]);
+});
+
+test('cloud.cancel takes a failed run only with "failed"', async () => {
+  const { fail, define, send, find, sent, settled } = await startFailedOrders();
+  await define('stop', '(id, failed, cloud) => cloud.cancel(id, { failed })');
+  const id = await fail(3);
+  for (const [failed, status] of [
+    [false, 'failed'],
+    [true, 'cancelled'],
+  ]) {
+    await send('POST', 'functions/stop/invocations', { arguments: { id, failed } });
+    await settled();
+    expect(await find(id)).toMatchObject({ status });
+  }
+  expect(sent()).toEqual(['/cancelled/3/3']);
+});

@@ -226,7 +226,7 @@ function warnOfOptions(slot: number, call: string, options: unknown, known?: str
     const remedy =
       known === undefined
         ? 'It has no options.'
-        : `Its only option is ${known}${known === 'at' ? '' : ', in milliseconds'}.`;
+        : `Its only option is ${known}${known === 'at' || known === 'failed' ? '' : ', in milliseconds'}.`;
     warnOnce(slot, `${call} ignores the option ${toText(names[index])}. ${remedy}`);
   }
 }
@@ -428,6 +428,14 @@ function resume(slot: number, id: unknown, node: unknown, value: unknown): Promi
   return sendRequest(slot, 'resume', texts(run, node, text), readNothing);
 }
 
+function cancel(slot: number, id: unknown, options: unknown): Promise<unknown> {
+  const run = runIdOf('cloud.cancel', id);
+  // `ids.map(cloud.cancel)` passes an index.
+  if (isOptions(options)) warnOfOptions(slot, 'cloud.cancel', options, 'failed');
+  const takesFailed = isOptions(options) && 'failed' in options && options.failed === true;
+  return sendRequest(slot, 'cancel', takesFailed ? texts(run, 'failed') : texts(run), readNothing);
+}
+
 function resumeUrl(slot: number, node: unknown): Promise<unknown> {
   if (typeof node !== 'string' || node.length > KEY_LENGTH_MAX)
     throw new TypeErrorConstructor('cloud.resumeUrl: the argument is the id of a wait node.');
@@ -583,8 +591,7 @@ export function makeCloud(
       return sleep(slot, delayMs);
     },
     resume: (run: unknown, node: unknown, value?: unknown) => resume(slot, run, node, value),
-    cancel: (run: unknown) =>
-      sendRequest(slot, 'cancel', texts(runIdOf('cloud.cancel', run)), readNothing),
+    cancel: (run: unknown, options?: unknown) => cancel(slot, run, options),
     resumeUrl: (node: unknown) => resumeUrl(slot, node),
     watch: (keys: unknown, options?: unknown) => {
       warnOfOptions(slot, 'cloud.watch', options);

@@ -129,7 +129,7 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
     case 'resume':
       return { type, run: asText(values[0]), node: asText(values[1]), value: asText(values[2]) };
     case 'cancel':
-      return { type, run: asText(values[0]) };
+      return { type, run: asText(values[0]), ...(values.length > 1 && { takesFailed: true }) };
     case 'resumeUrl':
       return { type, node: asText(values[0]) };
     case 'sleep':

@@ -161,8 +161,8 @@ class Cloud:
     def resume(self, id: str, node: str, value: Any = None) -> None:
         self._ask("resume", id, node, value)
 
-    def cancel(self, id: str) -> None:
-        self._ask("cancel", id)
+    def cancel(self, id: str, *, failed: bool = False) -> None:
+        self._ask("cancel", id, {"failed": failed})
 
     def resume_url(self, node: str) -> str:
         return self._one("resumeUrl", node)

@@ -45,6 +45,7 @@ import { collectionText, isLargeCollection } from '../../turns/collection-texts.
 import { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
 import { CallStream } from './call-stream.ts';
+import { duringUpgrade } from './during-upgrade.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
 import { mustTakeTurn, takeTurn } from './in-turn.ts';
@@ -447,7 +448,9 @@ export class CloudApi {
       case 'start':
       case 'resume':
       case 'cancel':
-        (call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
+        if ('takesFailed' in request && this.#options.ports.isUpgrading?.() === true)
+          reply(doneOr(duringUpgrade('cancel with "failed"')));
+        else (call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
         break;
       case 'watch':
         reply(doneOr(this.#watch(call, request.keys)));

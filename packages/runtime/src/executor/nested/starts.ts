@@ -77,6 +77,7 @@ export class Starts {
     const { run } = request;
     const resume =
       request.type === 'resume' ? { node: request.node, value: request.value } : undefined;
+    const ofFailed = request.type === 'cancel' && request.takesFailed && { takesFailed: true };
     // The count in the middle keeps a call's signals in their order in the store.
     const id = [
       noteIdOf(`${local.invocation} ${path}`),
@@ -85,7 +86,8 @@ export class Starts {
     ].join('-');
     this.#signals += 1;
     this.#whenCounted(() => {
-      if (!this.#isAborted) then(this.#keep(id, { run, resume, call: { node: path, worker } }));
+      if (!this.#isAborted)
+        then(this.#keep(id, { run, resume, ...ofFailed, call: { node: path, worker } }));
     });
   }
 

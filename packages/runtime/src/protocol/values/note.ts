@@ -37,6 +37,8 @@ export const signalNote = z.object({
   run: z.string(),
   /** The path of a wait, and its result as JSON text. Absent for a cancellation. */
   resume: z.object({ node: z.string(), value: z.string() }).optional(),
+  /** A cancellation also takes a run that has failed. */
+  takesFailed: z.boolean().optional(),
   /** These three say whose log gets a warning. */
   segment: z.string(),
   attempt: z.number(),

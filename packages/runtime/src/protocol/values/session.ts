@@ -43,7 +43,7 @@ const starts = z
         atMs: z.number().optional(),
         isAhead: z.boolean().optional(),
       }),
-      signalNote.pick({ run: true, resume: true, call: true }),
+      signalNote.pick({ run: true, resume: true, takesFailed: true, call: true }),
     ]),
   )
   .optional();

@@ -22,6 +22,7 @@ export const outboxRecord = z.discriminatedUnion('kind', [
     space: z.string(),
     run: z.string(),
     resume: z.object({ node: z.string(), value: z.string() }).optional(),
+    takesFailed: z.boolean().optional(),
     segment: z.string(),
     attempt: z.number(),
     call: z.object({ node: z.string(), worker: z.string() }),

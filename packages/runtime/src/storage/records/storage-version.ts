@@ -69,6 +69,7 @@
  *    An accepted run has its `times`, and its record in the history those of its queue and its waits.
  *    A saved response may be the `intent` of a request. An answer may have `commit`, and be provisional.
  *    A failure may say `hasCommitted`.
+ *    A signal may say `takesFailed`. A failed run that is cancelled has a mark, and a link without a retry.
  *    The run of a handler may keep the `slot` of its failed run.
  */
 export const STORAGE_VERSION = 15;

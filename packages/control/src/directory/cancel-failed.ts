@@ -1,0 +1,96 @@
+/**
+ * Cancels a run that has failed (docs/protocol.md#families-and-handlers). The history keeps its record, so
+ * its handler gets what a retry would begin with.
+ */
+import { problemOf } from '@stormglass/contract';
+import {
+  allLevels,
+  type Failure,
+  handlerValuesOf,
+  type InvocationId,
+  withCanceller,
+} from '@stormglass/core';
+import { resultsOfCalls } from '@stormglass/runtime';
+import * as z from 'zod';
+import type { Catalog } from '../catalog/catalog.ts';
+import { jsonOrNothing } from '../effects/traced-run.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
+import type { PastRun } from '../protocol/run-topics.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
+
+interface Dependencies {
+  readonly cluster: ControlCluster;
+  readonly catalog: Catalog;
+  readonly invocations: InvocationService;
+  readonly runs: {
+    readonly find: (id: InvocationId) => Promise<RunRecord | undefined>;
+    readonly findPast: (id: InvocationId) => Promise<PastRun | null>;
+  };
+}
+
+const firstFailure = z.object({ detail: z.string(), hasCommitted: z.literal(true).optional() });
+
+const NOT_KEPT: Failure = {
+  type: 'result-not-kept',
+  detail: 'The history lacks the arguments or the results that its "onFailure" would get.',
+};
+
+function cancellationOf({ output }: RunRecord): Failure {
+  const first = firstFailure.safeParse(jsonOrNothing(output.join(''))).data;
+  const detail = `It was cancelled after it had failed. ${first?.detail ?? ''}`;
+  return { type: 'cancelled', detail, ...(first?.hasCommitted && { hasCommitted: true }) };
+}
+
+/** The record of a failed run, as it is shown after its cancellation. */
+export const asCancelled = (run: RunRecord, handledBy: InvocationId | undefined): RunRecord => ({
+  ...run,
+  status: 'cancelled',
+  output: [JSON.stringify(problemOf(cancellationOf(run)))],
+  related: handledBy === undefined ? run.related : { ...run.related, handledBy },
+});
+
+/** Whether the run has failed, and is neither retried nor handled. */
+export const isUnsettled = ({ status, retriedBy, related }: RunRecord): boolean =>
+  status === 'failed' && (retriedBy ?? related?.handledBy) === undefined;
+
+/** The newest version names the handler, as it has the code of a retry. */
+function onFailureOf(catalog: Catalog, run: RunRecord, past: PastRun) {
+  if (run.isDryRun === true || run.related?.handles !== undefined) return undefined;
+  const target = catalog.targetOf(run.program);
+  return target === undefined ? past.dags?.[0]?.onFailure : catalog.onFailureOf(target);
+}
+
+/** The run's turn lasts until the cancellation is durable, so no retry comes between. */
+export async function cancelFailed(
+  { cluster, catalog, invocations, runs }: Dependencies,
+  id: InvocationId,
+  caller: InvocationId | undefined,
+): Promise<Failure | undefined> {
+  const tooEarly = refusalDuringUpgrade(cluster, 'The cancellation of a failed run');
+  if (tooEarly !== undefined) return tooEarly;
+  const { table, store, handlers } = invocations.accepted;
+  const [run, past] = [await runs.find(id), await runs.findPast(id)];
+  const settled: Failure = { type: 'already-handled', detail: 'It has been retried or handled.' };
+  if (run === undefined || past === null || !isUnsettled(run)) return settled;
+  const onFailure = onFailureOf(catalog, run, past);
+  const given = past.kind === 'function' ? new Map() : past.given;
+  const values =
+    onFailure &&
+    handlerValuesOf(onFailure, {
+      invocation: id,
+      failure: withCanceller(cancellationOf(run), caller),
+      arguments: past.arguments || '{}',
+      results: resultsOfCalls(given ?? new Map()),
+    });
+  // A handler that finds no result takes it that nothing has to be undone.
+  if (values && (given === undefined || past.arguments.includes('"[not kept]"'))) return NOT_KEPT;
+  const consistency = allLevels.find((level) => level === run.consistency) ?? 'lww';
+  const handling = onFailure && values && { failed: id, onFailure, values, consistency, depth: 1 };
+  return table.withRun(id, async () => {
+    if ((await store.retries.sequelOf(id)) !== undefined) return settled;
+    await handlers.acceptWith(handling, (handler) => store.retries.entriesOfCancelled(id, handler));
+    return undefined;
+  });
+}
