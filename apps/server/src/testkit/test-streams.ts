@@ -8,8 +8,8 @@ import { makeTestApp } from './test-app.ts';
 import { endpointsOf } from './test-endpoints.ts';
 
 /** A server, and a mock whose responses the test writes. */
-export async function startStreams() {
-  const server = await makeTestApp();
+export async function startStreams(options?: Parameters<typeof makeTestApp>[0]) {
+  const server = await makeTestApp(options);
   const arrivals = new EventEmitter();
   const held: ServerResponse[] = [];
   const mock = await startMockService((_received, response) => {

@@ -187,7 +187,7 @@ export class PythonCall {
     if (operation === 'generate') {
       return () =>
         listener.request({ type: 'chunk', chunk: { kind: 'open' } }, (opened) => {
-          const streams = opened.status === 'values' && opened.values[0] === 'true';
+          const streams = opened.status === 'values' && opened.values[0] !== 'false';
           if (!streams) this.#yielded = { texts: [], length: 1 };
           reply(opened);
         });

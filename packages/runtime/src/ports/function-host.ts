@@ -42,7 +42,8 @@ export type CloudRequest =
 export type Chunk =
   /**
    * Comes first. `response` is `{statusCode, headers}`, and absent for a generator. After `false` the call
-   * does not stream: it returns the list of the generator's values, or the whole response.
+   * does not stream: it returns the list of the generator's values, or the whole response. After `null`
+   * nobody wants the generator's values, and the call returns without beginning it.
    */
   | { readonly kind: 'open'; readonly response?: EncodedValue | undefined }
   /**

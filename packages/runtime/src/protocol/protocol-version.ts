@@ -19,6 +19,7 @@
  *     The controller saves intents, and a response may name the `interrupted` requests of its call.
  *     An abort may say `ifUnsent`.
  *     A past run may name its `function`, and a signal may say `takesFailed`.
+ *     The `stream` of an invocation may be `head`.
  */
 export const PROTOCOL_VERSION = 26;
 

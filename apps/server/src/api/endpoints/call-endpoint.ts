@@ -4,6 +4,7 @@
 import type { ServerResponse } from 'node:http';
 import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '@stormglass/control';
 import { type FunctionDefinition, isAdapted, succeed } from '@stormglass/core';
+import type { Timers } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
@@ -43,6 +44,7 @@ export interface CallDependencies {
   /** Whether a text is an API key's secret or the server's token. */
   readonly isCredential: (text: string) => boolean;
   readonly nowMs: () => number;
+  readonly timers: Pick<Timers, 'after'>;
   readonly watches: Watches;
   readonly tracing?: MachineTracing | undefined;
 }
@@ -191,7 +193,12 @@ export async function callEndpoint(
       return invocations.submit(request, identity.value, true, { unrecorded: options.unrecorded });
     const mayBeEarly = ports.some(({ eventOf }) => isAdapted(eventOf?.runsAs));
     const made = await (route.http.stream === true || mayBeEarly
-      ? submitStreamed({ address, route, response }, request, identity.value, options)
+      ? submitStreamed(
+          { address, route, response, timers: deps.timers },
+          request,
+          identity.value,
+          options,
+        )
       : invocations.submit(request, identity.value, false, options));
     if (!made.ok || made.value.status !== 'replayed' || identity.value === undefined) return made;
     const isShown = await maySeeReplay({ address, route }, identity.value);

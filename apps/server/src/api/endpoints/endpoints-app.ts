@@ -90,12 +90,12 @@ export class EndpointsApp {
   readonly #calls: CallDependencies;
 
   constructor(options: EndpointsAppOptions) {
-    const { codec, nowMs, token, tracing } = options;
+    const { codec, nowMs, timers, token, tracing } = options;
     this.#options = options;
     const isCredential = (text: string): boolean =>
       isApiKeySecret(text) || (token !== undefined && isSameSecret(text, token));
-    this.watches = new Watches(options.timers);
-    this.#calls = { codec, nowMs, isCredential, watches: this.watches, tracing };
+    this.watches = new Watches(timers);
+    this.#calls = { codec, nowMs, timers, isCredential, watches: this.watches, tracing };
   }
 
   readonly route = (request: IncomingMessage, response: ServerResponse): void => {

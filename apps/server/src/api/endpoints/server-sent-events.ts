@@ -16,3 +16,7 @@ export const eventText = (json: string, name?: string): string =>
 
 /** Follows a generator's values once its run has committed. Browsers ignore an event without data. */
 export const END_EVENT = eventText('null', 'end');
+
+/** Proxies close a response that is silent for long, and only a write shows that a caller has vanished. */
+export const COMMENT_MS = 15_000;
+export const COMMENT = Buffer.from(':\n\n');

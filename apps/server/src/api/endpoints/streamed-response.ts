@@ -4,13 +4,14 @@
  */
 import type { ServerResponse } from 'node:http';
 import type { Failure, InvocationId } from '@stormglass/core';
-import type { ChunkListener, SentChunk } from '@stormglass/runtime';
+import type { ChunkListener, SentChunk, Timers } from '@stormglass/runtime';
 import { breakOff } from '../../http/break-off.ts';
 import { onCloseOf } from '../../http/on-close.ts';
 import { respondWithResult, setHeaders } from './respond.ts';
 import { responseOfEvents, responseOfResult, type ResultResponse } from './result-response.ts';
 import type { Route } from './route-table.ts';
-import { END_EVENT, eventText } from './server-sent-events.ts';
+import { COMMENT, END_EVENT, eventText } from './server-sent-events.ts';
+import { SilenceComments, takesComments } from './silence-comments.ts';
 
 /** The function waits while so much is unsent. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
@@ -32,15 +33,23 @@ export class StreamedResponse implements ChunkListener {
   readonly #invocation: InvocationId;
   readonly #response: ServerResponse;
   readonly #route: Route;
+  readonly #timers: Pick<Timers, 'after'>;
   readonly #stopListening: () => void;
   /** Set at the first chunk. */
   #begun: { readonly head: ResultResponse; readonly hasEvents: boolean } | undefined;
+  #comments: SilenceComments | undefined;
   #isOver = false;
   #hasHungUp = false;
   #unsentBytes = 0;
   #onRoom: (() => void) | undefined;
 
-  constructor(invocation: InvocationId, route: Route, response: ServerResponse) {
+  constructor(
+    invocation: InvocationId,
+    route: Route,
+    response: ServerResponse,
+    timers: Pick<Timers, 'after'>,
+  ) {
+    this.#timers = timers;
     this.#invocation = invocation;
     this.#route = route;
     this.#response = response;
@@ -48,6 +57,7 @@ export class StreamedResponse implements ChunkListener {
     this.hungUp = promise;
     this.#stopListening = onCloseOf(response.req)(() => {
       this.#hasHungUp = true;
+      this.#comments?.stop();
       this.#onRoom?.();
       resolve();
     });
@@ -72,12 +82,15 @@ export class StreamedResponse implements ChunkListener {
       this.#begun = { head, hasEvents: chunk.kind === 'event' };
       // The head alone is a complete response, so it waits for the commit.
       if (!this.#isHead) this.#writeHead(head);
+      if (takesComments(head))
+        this.#comments = new SilenceComments(this.#timers, () => this.#comment());
     }
     if (this.#isHead) return false;
     const bytes =
       chunk.kind === 'event'
         ? Buffer.from(eventText(chunk.value))
         : Buffer.from(chunk.base64, 'base64');
+    this.#comments?.onSent(bytes);
     await this.#send(bytes);
     return !this.#hasHungUp;
   }
@@ -88,6 +101,7 @@ export class StreamedResponse implements ChunkListener {
     const wasOver = this.#isOver;
     this.#isOver = true;
     this.#stopListening();
+    this.#comments?.stop();
     if (begun === undefined || (this.#isHead && failure !== undefined)) return false;
     if (wasOver || response.writableEnded) return true;
     if (this.#isHead) this.#writeHead(begun.head);
@@ -99,6 +113,11 @@ export class StreamedResponse implements ChunkListener {
         eventText(JSON.stringify({ type: failure.type, invocation: this.#invocation }), 'error'),
       );
     return true;
+  }
+
+  #comment(): void {
+    const response = this.#response;
+    if (!response.writableEnded && !response.writableNeedDrain) response.write(COMMENT);
   }
 
   #writeHead(head: ResultResponse): void {

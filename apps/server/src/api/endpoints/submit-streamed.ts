@@ -9,7 +9,7 @@ import {
   refusalDuringUpgrade,
 } from '@stormglass/control';
 import { type Failure, type Result, succeed } from '@stormglass/core';
-import type { RequestIdentity } from '@stormglass/runtime';
+import type { RequestIdentity, Timers } from '@stormglass/runtime';
 import type { Address } from './endpoint-address.ts';
 import type { Route } from './route-table.ts';
 import { StreamedResponse } from './streamed-response.ts';
@@ -20,35 +20,41 @@ interface Caller {
   readonly address: Address;
   readonly route: Route;
   readonly response: ServerResponse;
+  readonly timers: Pick<Timers, 'after'>;
 }
 
 const NO_ANSWER: Failure = { type: 'internal', detail: 'The run has left no answer.' };
 
 /** A repeat of a request with an idempotency key needs a stored answer, so that is never sent in chunks. */
 function modeOf(
-  { http }: Route,
+  { address, route: { http }, response }: Caller,
   { target }: BoundRequest,
   identity: RequestIdentity | undefined,
-  cluster: Address['services']['cluster'],
 ): BoundRequest['stream'] {
-  if (http.stream === true) return identity === undefined ? 'live' : 'whole';
+  const { cluster } = address.services;
+  if (http.stream === true) {
+    if (identity !== undefined) return 'whole';
+    const isHead = response.req.method === 'HEAD';
+    return isHead && refusalDuringUpgrade(cluster, 'HEAD') === undefined ? 'head' : 'live';
+  }
   if (identity === undefined && target.kind === 'function') return 'early';
   return refusalDuringUpgrade(cluster, 'cloud.commit') === undefined ? 'committed' : undefined;
 }
 
 /** Ends a response that has begun. Any other is left to the caller, as after `submit`. */
 export async function submitStreamed(
-  { address, route, response }: Caller,
+  caller: Caller,
   bound: Result<BoundRequest>,
   identity: RequestIdentity | undefined,
   options: Parameters<Submit>[3],
 ): ReturnType<Submit> {
+  const { address, route, response, timers } = caller;
   const { invocations, catalog, cluster } = address.services;
-  const stream = bound.ok ? modeOf(route, bound.value, identity, cluster) : undefined;
+  const stream = bound.ok ? modeOf(caller, bound.value, identity) : undefined;
   if (!bound.ok || stream === undefined || catalog.mayWait(bound.value.target))
     return invocations.submit(bound, identity, false, options);
   const id = invocations.newId(true);
-  const streamed = new StreamedResponse(id, route, response);
+  const streamed = new StreamedResponse(id, route, response, timers);
   const stopListening = cluster.client.outbound.listen(id, streamed);
   const request = succeed({ ...bound.value, stream });
   let failure: Failure | undefined = NO_ANSWER;

@@ -3,13 +3,10 @@
  */
 import type { ServerResponse } from 'node:http';
 import type { KeyState, Timers } from '@stormglass/runtime';
-import { eventText } from './server-sent-events.ts';
+import { COMMENT, COMMENT_MS, eventText } from './server-sent-events.ts';
 
-/** Proxies close a response that is silent for long, and only a write shows that a caller has vanished. */
-const COMMENT_MS = 15_000;
 /** The caller then reconnects, and the function checks its access again. */
 const LIFETIME_MS = 15 * 60_000;
-const COMMENT = Buffer.from(':\n\n');
 
 /** All connections write the same bytes for a state. */
 const events = new WeakMap<KeyState, Buffer>();

@@ -31,16 +31,18 @@ export const sendChunk = (
 /** Resolves with the values that were not sent. */
 export async function runGenerator(slot: number, generator: unknown): Promise<unknown[]> {
   const { next, end } = isPrototypeOf(ASYNC.prototype, generator) ? ASYNC : SYNC;
-  const isStreamed = await sendChunk(slot, 'open');
+  const opened = await sendRequest(slot, 'chunk', ['open'], (_tag, texts) => texts[0]);
+  const isStreamed = opened === 'true';
+  let isWanted = opened !== 'null';
   const values = list<unknown>();
   try {
-    for (;;) {
+    while (isWanted) {
       const step = await apply(next, generator, []);
       if (step.done === true) break;
       // Encoded at once, since the generator may go on to change the value.
       const text = encode('A yielded value', step.value) ?? 'null';
-      if (!isStreamed) values[values.length] = decode(text);
-      else if (!(await sendChunk(slot, 'event', text))) break;
+      if (isStreamed) isWanted = await sendChunk(slot, 'event', text);
+      else values[values.length] = decode(text);
     }
   } finally {
     // A `finally` block may yield too, and the rest of it must still run.

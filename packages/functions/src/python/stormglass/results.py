@@ -67,8 +67,10 @@ def finish(result: Any, wire: Wire) -> Any:
     whole: Any = result
     if not isinstance(result, (GeneratorType, AsyncGeneratorType)):
         return result
-    values_of(wire.ask("generate"))
-    if isinstance(result, GeneratorType):
+    is_wanted = values_of(wire.ask("generate"))[0][0] is not None
+    if not is_wanted:
+        awaited(whole.close() if isinstance(result, GeneratorType) else whole.aclose())
+    elif isinstance(result, GeneratorType):
         _drain(whole, take)
     else:
         _run(_drain_async(whole, take))

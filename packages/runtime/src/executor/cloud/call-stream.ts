@@ -12,7 +12,7 @@ import {
 } from '@stormglass/core';
 import { CHUNK_BYTES_MAX } from '../../limits.ts';
 import type { Chunk, CloudReply } from '../../ports/function-host.ts';
-import type { OutboundAsk, SentChunk } from '../../protocol/values/outbound.ts';
+import { isLive, type OutboundAsk, type SentChunk } from '../../protocol/values/outbound.ts';
 import type { Call, Streaming } from '../attempt/local-attempt.ts';
 
 type Reply = (reply: CloudReply) => void;
@@ -30,6 +30,8 @@ const TOO_LARGE: Failure = {
   type: 'value-too-large',
   detail: `A chunk may have ${CHUNK_BYTES_MAX / 2 ** 20} MB.`,
 };
+
+const NOT_WANTED: CloudReply = { status: 'values', values: ['null'] };
 
 const answer = (reply: Reply, yes: boolean): void =>
   reply({ status: 'values', values: [String(yes)] });
@@ -69,10 +71,13 @@ export class CallStream implements Streaming {
       const { response } = chunk;
       // The scheduler judges a server error before the commit, and needs the whole response for that.
       const isFit = response === undefined || !this.#mayRollBack(response);
-      const opens = (mode === 'live' || mode === 'whole') && isFit && this.#format === undefined;
+      const opens = (isLive(mode) || mode === 'whole') && isFit && this.#format === undefined;
       if (opens)
         [this.#format, this.#head] = [response === undefined ? 'event' : 'bytes', response];
-      answer(reply, opens && mode === 'live');
+      // The gateway makes the head from the first chunk, and sends no body.
+      if (opens && mode === 'head' && response === undefined)
+        this.#sendPart({ kind: 'event', value: 'null' }, () => reply(NOT_WANTED));
+      else answer(reply, opens && isLive(mode));
     } else if (chunk.kind === 'response' && this.#call.commits?.isAllCommitted === true)
       this.#send(chunk, () => answer(reply, true));
     else if (mode === 'whole' || mode === 'committed') answer(reply, false);

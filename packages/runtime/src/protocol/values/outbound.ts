@@ -65,7 +65,11 @@ export type ReadableSecrets = z.infer<typeof readableSecrets>;
  * stream. `early`: whole, and perhaps before the call's end. `committed`: whole, and before the call's end only
  * after `cloud.commit()`.
  */
-export const streamMode = z.enum(['live', 'whole', 'early', 'committed']);
+export const streamMode = z.enum(['live', 'whole', 'early', 'committed', 'head']);
+
+/** Whether chunks leave as they come. `head` is `live` for a `HEAD` request, which begins no generator. */
+export const isLive = (mode: z.infer<typeof streamMode> | undefined): boolean =>
+  mode === 'live' || mode === 'head';
 
 const sentChunk = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('event'), value: z.string() }),

@@ -26,6 +26,7 @@ import {
 import type { Clock } from '../../ports/clock.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { lostReason, type RestartReason } from '../../protocol/values/restart-reason.ts';
+import { isLive } from '../../protocol/values/outbound.ts';
 import { hasBulkWork } from '../placement/bulk-calls.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
@@ -338,7 +339,7 @@ export class Moves {
 
 /** Whether an effect is no reason to move the attempt: it has had one, or was placed in order to stream. */
 const isUnsliced = ({ attempt, request }: Invocation, { sliceMs }: Placement): boolean =>
-  attempt.hasEffects || (request.stream === 'live' && sliceMs === undefined);
+  attempt.hasEffects || (isLive(request.stream) && sliceMs === undefined);
 
 const isSameSpace = ({ plan }: Invocation, other: Invocation | undefined): boolean =>
   other !== undefined && other.plan.space === plan.space;

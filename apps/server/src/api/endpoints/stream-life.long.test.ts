@@ -1,0 +1,54 @@
+// What happens to a stream in silence, when its caller leaves, and after its end.
+import { ManualClock } from '@stormglass/control/testkit';
+import { expect, test } from 'vitest';
+import { call } from '../../testkit/test-endpoints.ts';
+import { openStream, startStreams } from '../../testkit/test-streams.ts';
+
+const STREAM = { stream: true };
+const END = 'event: end\ndata: null\n\n';
+
+test('a silent event stream gets comments, but only between two events', async () => {
+  const clock = new ManualClock();
+  await using server = await startStreams({ clock });
+  const { url } = server.mock;
+  const base = await server.serve(
+    'g',
+    `async function* () { yield 1; await fetch('${url}') }`,
+    STREAM,
+  );
+  const events = await openStream(`${base}/g`);
+  const held = await server.upstream();
+  await clock.advance(15_000);
+  await clock.advance(15_000);
+  held.end();
+  expect(await events.until()).toBe(`data: 1\n\n:\n\n:\n\n${END}`);
+
+  await server.serve('relay', `() => fetch('${url}')`, STREAM);
+  const relayed = async (type: string) => {
+    const opening = openStream(`${base}/relay`);
+    const upstream = (await server.upstream()).writeHead(200, { 'content-type': type });
+    let sent = '';
+    for (const part of ['data: a\r\n', '\r\n']) {
+      upstream.write(part);
+      sent += part;
+      await (await opening).until(sent);
+      await clock.advance(16_000);
+    }
+    upstream.end();
+    return (await opening).until();
+  };
+  expect(await relayed('text/event-stream')).toBe('data: a\r\n\r\n:\n\n');
+  expect(await relayed('application/x-ndjson')).toBe('data: a\r\n\r\n');
+});
+
+test('HEAD does not begin a generator', async () => {
+  await using server = await startStreams();
+  const code = "async function* (cloud) { await cloud.put('credit', 0); yield 1 }";
+  const base = await server.serve('g', code, STREAM);
+  const head = await call(`${base}/g`, { method: 'HEAD' });
+  expect(head.status).toBe(200);
+  expect(head.headers['content-type']).toContain('text/event-stream');
+  expect((await server.ended(head)).status).toBe('succeeded');
+  expect((await server.get('keys/credit')).status).toBe(404);
+  expect((await call(`${base}/g`)).text).toBe(`data: 1\n\n${END}`);
+});
