@@ -145,6 +145,12 @@ interface Cloud {
    */
   sleep(ms: number): Promise<void>;
   /**
+   * Aborts when the caller of an endpoint with stream hangs up. Pass it to fetch. Uncaught, the abort
+   * cancels a run that has sent no chunk; any other run commits.
+   * @example cloud.signal.aborted
+   */
+  readonly signal: AbortSignal;
+  /**
    * The placeholder of a secret. The server puts the value in its place in a request to one of the
    * secret’s hosts. A readable secret gives its value.
    * @example cloud.secret('PAY')

@@ -35,6 +35,8 @@ export interface TestCloudOptions {
   cancelled?: string[];
   /** Takes the keys of each `cloud.watch`, in the same way. */
   watched?: string[];
+  /** Becomes `cloud.signal`. Abort it to play a caller who hangs up. */
+  signal?: AbortSignal;
   /** Takes the lines of `cloud.log`, which otherwise go to standard error. */
   log?: (level: string, text: string) => void;
   /** The level whose refusals apply; `lww` by default. */

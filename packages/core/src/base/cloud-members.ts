@@ -167,6 +167,12 @@ export const cloudMembers = {
     example: 'await cloud.sleep(100)',
     request: { hasEffect: false, isMail: false, step: 'sleep', verb: 'sleeps' },
   },
+  signal: {
+    type: ': AbortSignal',
+    description:
+      'Aborts when the caller of an endpoint with stream hangs up. Pass it to fetch. Uncaught, the abort cancels a run that has sent no chunk; any other run commits.',
+    example: 'cloud.signal.aborted',
+  },
   secret: {
     type: '(name: string): string',
     description:

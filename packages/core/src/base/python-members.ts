@@ -109,6 +109,12 @@ export const pythonCloudMembers = {
     example: 'sender, message = cloud.recv()',
   },
   sleep: { name: 'sleep', type: '(ms: float) -> None', example: 'cloud.sleep(100)' },
+  signal: {
+    name: 'aborted',
+    type: ': bool',
+    description: 'Whether the caller of an endpoint with stream has hung up.',
+    example: 'if cloud.aborted: return',
+  },
   secret: { name: 'secret', type: '(name: str) -> str', example: 'cloud.secret("PAY")' },
   hmac: {
     name: 'hmac',

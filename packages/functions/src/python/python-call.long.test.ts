@@ -50,6 +50,15 @@ def main(cloud):
     expect(f.requestLines).toEqual([4, 2, 6, 6, undefined, 8, undefined]);
   });
 
+  test('tells of a hang-up, and begins no generator that nobody wants', async () => {
+    using f = start('def main(cloud): return cloud.aborted', { answer: () => values(true) });
+    expect(await f.result()).toBe(true);
+    using g = start('def main():\n    raise ValueError()\n    yield 1', {
+      answer: () => values(null),
+    });
+    expect(await g.result()).toBeNull();
+  });
+
   test('has each member of cloudMembers, with the signature of its Python column', async () => {
     using f = start(`import inspect
 def main(cloud):
@@ -66,7 +75,7 @@ def main(cloud):
       ] as const
     ).entries()) {
       const snake = Object.keys(members).map((name) =>
-        name.replaceAll(/[A-Z]/gu, '_$&').toLowerCase(),
+        name === 'signal' ? 'aborted' : name.replaceAll(/[A-Z]/gu, '_$&').toLowerCase(),
       );
       expect(
         Object.values(column)

@@ -82,6 +82,8 @@ export class PythonCall {
   #fetches: PythonFetches | undefined;
   /** The values of a generator that does not stream, and the length of their list's text. */
   #yielded: { readonly texts: string[]; length: number } | undefined;
+  /** Absent until the function first reads `cloud.aborted`. */
+  #hasHungUp: boolean | undefined;
   #hasEnded = false;
   #logLines = 0;
 
@@ -192,6 +194,7 @@ export class PythonCall {
           reply(opened);
         });
     }
+    if (operation === 'aborted') return () => known(this.#isAborted())();
     if (operation === 'yield') {
       const value = encode('A yielded value', given[0]) ?? 'null';
       if (this.#yielded === undefined)
@@ -210,6 +213,16 @@ export class PythonCall {
     return asked.type === 'known'
       ? known(asked.value ?? null)
       : () => listener.request(asked, reply, line);
+  }
+
+  #isAborted(): boolean {
+    if (this.#hasHungUp === undefined) {
+      this.#hasHungUp = false;
+      this.#options.listener.request({ type: 'chunk', chunk: { kind: 'hang-up' } }, (reply) => {
+        this.#hasHungUp = reply.status === 'values' && reply.values[0] === 'true';
+      });
+    }
+    return this.#hasHungUp;
   }
 
   #noteRefusal(ticket: number, failure: Failure): void {

@@ -61,6 +61,10 @@ import { otherKeyPathOf } from './attempt/call-keys.ts';
 /** The requests whose replies may take any time. */
 const WAITING_REQUESTS = new Set<CloudRequest['type']>(['sleep', 'recv', 'fetch', 'chunk']);
 
+/** The function does not wait for this request's reply, which may never come. */
+const isHangUp = (request: CloudRequest): boolean =>
+  request.type === 'chunk' && request.chunk.kind === 'hang-up';
+
 const CANCELLED: TracedOutcome = { status: 'cancelled' };
 
 interface CallRunnerOptions {
@@ -366,6 +370,7 @@ export class CallRunner {
     run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
     const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1_000);
     const onWait = local.start.reportsWait === true ? () => this.#reportWait(local) : undefined;
+    this.#cloud.prepareStream(call);
     host.start(
       {
         id: call.id,
@@ -385,7 +390,8 @@ export class CallRunner {
       },
       {
         request: (request, reply, line) => {
-          if (onWait !== undefined && WAITING_REQUESTS.has(request.type)) onWait();
+          if (onWait !== undefined && WAITING_REQUESTS.has(request.type) && !isHangUp(request))
+            onWait();
           this.#onRequest(run, call, request, reply, line);
         },
         log: (level, text) => call.traceBudget?.log(level, text),
@@ -444,6 +450,7 @@ export class CallRunner {
       },
       line,
     );
+    if (isHangUp(request)) return;
     run.hasWaited ||= !isAnswered && request.type !== 'sleep';
     // A callee brings its own times.
     isAwaited = !isAnswered && request.type !== 'invoke';

@@ -52,7 +52,10 @@ export type Chunk =
    */
   | { readonly kind: 'event'; readonly value: EncodedValue }
   | { readonly kind: 'bytes'; readonly base64: string }
-  /** Answered only when the caller hangs up. It may wait beside other chunks. */
+  /**
+   * Answered with `true` once the caller has hung up, and at once with `false` if the call cannot stream.
+   * A call asks this once, at any time. It may wait beside other chunks.
+   */
   | { readonly kind: 'hang-up' }
   /** Commits the writes so far and sends the whole response, while the call goes on. `false` if it cannot. */
   | { readonly kind: 'response'; readonly response: EncodedValue };

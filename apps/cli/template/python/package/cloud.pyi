@@ -185,6 +185,11 @@ class Cloud:
 
         >>> cloud.sleep(100)
         """
+    aborted: bool
+    """Whether the caller of an endpoint with stream has hung up.
+
+    >>> if cloud.aborted: return
+    """
     def secret(self, name: str) -> str:
         """The placeholder of a secret. The server puts the value in its place in a request to one of
         the secret’s hosts. A readable secret gives its value.

@@ -1,4 +1,6 @@
 // What happens to a stream in silence, when its caller leaves, and after its end.
+import { once } from 'node:events';
+import { request } from 'node:http';
 import { ManualClock } from '@stormglass/control/testkit';
 import { expect, test } from 'vitest';
 import { call } from '../../testkit/test-endpoints.ts';
@@ -51,4 +53,50 @@ test('HEAD does not begin a generator', async () => {
   expect((await server.ended(head)).status).toBe('succeeded');
   expect((await server.get('keys/credit')).status).toBe(404);
   expect((await call(`${base}/g`)).text).toBe(`data: 1\n\n${END}`);
+});
+
+test('an uncaught abort cancels a run before its first chunk, and lets any other commit', async () => {
+  await using server = await startStreams();
+  const code = `async function* (how, cloud) {
+    await cloud.put(how, 1);
+    if (how !== 'early') yield 1;
+    const asked = fetch('${server.mock.url}/' + cloud.invocation.id, { signal: cloud.signal });
+    await asked.catch((cause) => {
+      throw how === 'early' ? cause : new Error('no', how === 'late' ? { cause } : {});
+    });
+  }`;
+  const base = await server.serve('g', code, STREAM);
+  const hangUp = async (how: string) => {
+    const caller = request(`${base}/g?how=${how}`, { agent: false }).on('error', () => undefined);
+    caller.end();
+    const upstream = await server.upstream();
+    caller.destroy();
+    await once(upstream, 'close');
+    const run = await server.ended({ headers: { 'x-invocation-id': upstream.req.url?.slice(1) } });
+    return [run.status, (await server.get(`keys/${how}`)).value];
+  };
+  expect(await hangUp('early')).toEqual(['cancelled', undefined]);
+  expect(await hangUp('late')).toEqual(['succeeded', 1]);
+  expect(await hangUp('other')).toEqual(['failed', undefined]);
+});
+
+test('the signal of a web Request aborts at a hang-up, and no signal does without a stream', async () => {
+  await using server = await startStreams();
+  const source = `export default { fetch(request, env, { cloud }) {
+    const { signal } = request.clone();
+    return new Response((async function* () {
+      try {
+        yield 'one';
+        while (!signal.aborted) await cloud.sleep(5);
+        yield 'two';
+      } finally { await cloud.put('reason', signal.reason.name) }
+    })());
+  } }`;
+  const base = await server.serve('w', source, STREAM);
+  const caller = await openStream(`${base}/w`);
+  caller.response.destroy();
+  expect((await server.ended(caller)).status).toBe('succeeded');
+  expect((await server.get('keys/reason')).value).toBe('AbortError');
+  await server.serve('plain', '(cloud) => [cloud.signal.aborted, cloud.signal === cloud.signal]');
+  expect((await call(`${base}/plain`)).json).toEqual([false, true]);
 });

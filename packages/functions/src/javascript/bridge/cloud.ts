@@ -6,6 +6,7 @@ import type { cloudMembers } from '@stormglass/core';
 import { toBase64 } from './base64.ts';
 import { keyFrom } from './call-key.ts';
 import { encode } from './encode.ts';
+import { signalOfCall } from './hang-up.ts';
 import {
   askPlaceholder,
   hasReadKey,
@@ -528,6 +529,7 @@ export function makeCloud(
   keyOrigin?: string,
 ): Record<keyof typeof cloudMembers, unknown> {
   delete hasReadKey[slot];
+  let signal: unknown;
   const cloud: Record<keyof typeof cloudMembers, unknown> = {
     id,
     invocation: invocationAt(slot, id, keyOrigin),
@@ -596,6 +598,13 @@ export function makeCloud(
     watch: (keys: unknown, options?: unknown) => {
       warnOfOptions(slot, 'cloud.watch', options);
       return watch(slot, keys);
+    },
+    // Most calls never ask for it.
+    get signal() {
+      return (signal ??= signalOfCall(slot));
+    },
+    set signal(own) {
+      signal = own;
     },
     secret: (name: unknown) => placeholderOf('cloud.secret', name),
     hmac: (name: unknown, data: unknown, options?: unknown) => hmac(slot, name, data, options),

@@ -5,6 +5,7 @@ import { makeCloud } from './cloud.ts';
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
 import { isGenerator, runGenerator } from './generators.ts';
+import { endOfAbort } from './hang-up.ts';
 import {
   answerTicket,
   connectHost,
@@ -109,7 +110,9 @@ function awaitsPrepared(slot: number, result: unknown, subject: unknown): boolea
 }
 
 function settleThrown(slot: number, thrown: unknown): void {
-  settle(slot, 'threw', thrownText(thrown), refusalType(thrown));
+  const end = endOfAbort(slot, thrown);
+  if (end === 'commits') settleResult(slot, undefined);
+  else settle(slot, 'threw', thrownText(end ?? thrown), refusalType(end ?? thrown));
 }
 
 function settleResult(slot: number, result: unknown): void {

@@ -64,14 +64,21 @@ function bodyOf(method: string, own: BodyState | undefined, source: Request | un
   return inherited === undefined ? own : moved(inherited);
 }
 
+type LazySignal = () => AbortSignal | undefined;
+
+let setSignal: (request: Request, signal: LazySignal) => void;
+
 export class Request extends Body {
   readonly #url: string;
   readonly #method: string;
   readonly #redirect: string;
   readonly #options: RequestOptions;
-  #signal: AbortSignal | undefined;
+  #signal: AbortSignal | LazySignal | undefined;
 
   static {
+    setSignal = (request, signal) => {
+      request.#signal = signal;
+    };
     for (const [name, otherwise] of Object.entries(BROWSER_OPTIONS)) {
       Object.defineProperty(this.prototype, name, {
         configurable: true,
@@ -92,7 +99,7 @@ export class Request extends Body {
     this.#url = url;
     this.#method = method;
     this.#redirect = redirectOf(redirect ?? source?.redirect ?? 'follow');
-    this.#signal = signalOf(signal === undefined && source ? source.#signal : signal);
+    this.#signal = signal === undefined && source ? source.#signal : signalOf(signal);
     this.#options = Object.fromEntries(
       Object.keys(BROWSER_OPTIONS).map((name) => [
         name,
@@ -114,15 +121,22 @@ export class Request extends Body {
   }
 
   get signal(): AbortSignal {
-    return (this.#signal ??= new AbortController().signal);
+    const given = typeof this.#signal === 'function' ? this.#signal() : this.#signal;
+    this.#signal = given ?? new AbortController().signal;
+    return this.#signal;
   }
 
   clone(): Request {
-    const options = { method: this.#method, redirect: this.#redirect, signal: this.#signal };
+    const options = { method: this.#method, redirect: this.#redirect };
     const clone = new Request(this.#url, { ...this.#options, ...options });
+    clone.#signal = this.#signal;
     fill(clone, new Headers(this.headers), cloned(this));
     return clone;
   }
 }
 
 label(Request, 'Request');
+
+/** Gives the request and its copies a signal that is made when it is first read. */
+export const followSignal = (request: Request, signal: LazySignal): void =>
+  setSignal(request, signal);

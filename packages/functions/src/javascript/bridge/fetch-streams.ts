@@ -13,6 +13,7 @@ import {
   stateOf,
   take,
 } from './fetch-body.ts';
+import { followSignal, Request } from './fetch-request.ts';
 import {
   describeHead,
   type Received,
@@ -21,6 +22,7 @@ import {
   unreadBodies,
 } from './fetch-response.ts';
 import { sendChunk } from './generators.ts';
+import { cancelAtHangUp, signalOfCall } from './hang-up.ts';
 import { currentSlot, sendRequest } from './host.ts';
 
 interface OpenFetch {
@@ -73,7 +75,7 @@ async function streamResponse(response: Response, slot: number): Promise<void> {
     // A source that fails while it stops must not undo the writes of a run whose caller has left.
     (cancelled ??= reader.cancel(new Error('The caller has hung up.')).catch(() => undefined));
   // A stream may be silent for long, and its next chunk would tell of a hang-up too late.
-  sendChunk(slot, 'hang-up').then(cancel, () => undefined);
+  cancelAtHangUp(slot, cancel);
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
     const chunk: unknown = next.value;
     checkChunk(chunk);
@@ -98,6 +100,10 @@ Object.defineProperty(Response, Symbol.for('stormglass.caller'), {
   value: {
     stream: (response: unknown) =>
       response instanceof Response ? streamResponse(response, currentSlot()) : undefined,
+    follow: (request: unknown) => {
+      const slot = currentSlot();
+      if (request instanceof Request) followSignal(request, () => signalOfCall(slot));
+    },
     respond: (result: object) => sendChunk(currentSlot(), 'response', encode('The result', result)),
   },
 });

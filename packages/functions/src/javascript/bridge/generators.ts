@@ -3,6 +3,7 @@
  */
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
+import { noteChunk } from './hang-up.ts';
 import { sendRequest } from './host.ts';
 import { apply, asArray, getPrototypeOf, isPrototypeOf, list } from './primordials.ts';
 
@@ -21,12 +22,14 @@ export const isGenerator = (value: unknown): boolean =>
   (isPrototypeOf(ASYNC.prototype, value) || isPrototypeOf(SYNC.prototype, value));
 
 /** Resolves with whether the call streams, and its caller still listens. */
-export const sendChunk = (
+export function sendChunk(
   slot: number,
-  kind: 'open' | 'event' | 'bytes' | 'hang-up' | 'response',
+  kind: 'open' | 'event' | 'bytes' | 'response',
   text?: string,
-): Promise<boolean> =>
-  sendRequest(slot, 'chunk', [kind, text], (_tag, texts) => texts[0] === 'true');
+): Promise<boolean> {
+  if (kind === 'event' || kind === 'bytes') noteChunk(slot);
+  return sendRequest(slot, 'chunk', [kind, text], (_tag, texts) => texts[0] === 'true');
+}
 
 /** Resolves with the values that were not sent. */
 export async function runGenerator(slot: number, generator: unknown): Promise<unknown[]> {

@@ -68,9 +68,13 @@ export const webGlobals: readonly string[] = [...modules.values()].flat();
 /** This module corrects methods, and defines no global. */
 const CORRECTION = ['./web-bytes.ts', ['toBase64', 'toHex']] as const;
 
-const patterns = [...modules, CORRECTION].map(
-  ([specifier, names]) => [specifier, new RegExp(`\\b(?:${names.join('|')})\\b`, 'u')] as const,
-);
+/** The members of `cloud` that need a module, by its specifier. */
+const MEMBERS: Readonly<Record<string, string>> = { './web-events.ts': 'signal' };
+
+const patterns = [...modules, CORRECTION].map(([specifier, globals]) => {
+  const names = [globals, MEMBERS[specifier] ?? []].flat();
+  return [specifier, new RegExp(`\\b(?:${names.join('|')})\\b`, 'u')] as const;
+});
 
 /** Specifiers of modules to run before the function's own. */
 export function webModulesFor(source: string): readonly string[] {

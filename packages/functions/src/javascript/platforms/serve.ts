@@ -178,7 +178,8 @@ export const serve =
   (answer: Answer): Handler =>
   async (event, context) => {
     const call = callOf(event, context);
-    return isGatewayEvent(event)
-      ? describe(await answer(requestAtUrl(event), call))
-      : valueOf(await answer(requestOfValue(event), call));
+    if (!isGatewayEvent(event)) return valueOf(await answer(requestOfValue(event), call));
+    const request = requestAtUrl(event);
+    theCaller()?.follow?.(request);
+    return describe(await answer(request, call));
   };

@@ -36,6 +36,7 @@ export interface TestCloudOptions extends Partial<Deferred> {
   readonly secrets?: GivenSecrets;
   readonly consistency?: ConsistencyLevel;
   readonly functions?: Readonly<Record<string, Callee>>;
+  readonly signal?: AbortSignal;
   readonly log?: (level: string, text: string) => void;
 }
 

@@ -142,3 +142,9 @@ test('[FETCH8] a call has one key in every attempt, retry and retried run, and i
   expect(keyAt(`e1#${'i'.repeat(80)}.1.${'n'.repeat(500)}`)).toMatch(/^[\w-]{64}$/u);
   expect(testCloud().invocation.key).not.toBe(testCloud().invocation.key);
 });
+
+test('cloud.signal is the signal of the options, or one that never aborts', () => {
+  const signal = AbortSignal.abort();
+  expect(testCloud({ signal }).signal).toBe(signal);
+  expect(testCloud().signal).toMatchObject({ aborted: false });
+});

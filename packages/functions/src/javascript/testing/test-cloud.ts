@@ -72,6 +72,7 @@ function cloudOver(setting: Setting, run: MemoryRun, invocation: Invocation, dep
   const cloud = {
     ...made,
     secret,
+    signal: (depth === 0 ? setting.given.signal : undefined) ?? new AbortController().signal,
     invocation: { ...own.invocation, ...place, ...(key && { key }) },
   };
   settings.set(cloud, setting);

@@ -180,6 +180,10 @@ class Cloud:
     def sleep(self, ms: float) -> None:
         self._ask("sleep", ms)
 
+    @property
+    def aborted(self) -> bool:
+        return self._one("aborted")
+
     def secret(self, name: str) -> str:
         return self._one("secret", name)
 

@@ -103,6 +103,8 @@ export interface Streaming {
   readonly hasSent: boolean;
   /** The size of the body so far. Absent before the first chunk. */
   readonly bytes: number | undefined;
+  /** Asks the gateway to tell of a hang-up, unless it has been asked. */
+  readonly listen: () => void;
   readonly onChunk: (chunk: Chunk, reply: (reply: CloudReply) => void) => void;
   /** The call's result: `{streamedBytes}`, or a generator's unsent values as `{streamedEvents}`. */
   readonly resultOf: (returned: EncodedValue | undefined) => EncodedValue | undefined;

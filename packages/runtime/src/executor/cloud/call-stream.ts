@@ -41,9 +41,26 @@ const bytesOfBase64 = (text: string): number =>
 
 const VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
 
+const HANG_UP_MEMBER = /\b(?:signal|aborted)\b/u;
+
+const mentions = ({ source, files = {} }: FunctionDefinition, pattern: RegExp): boolean =>
+  [source, ...Object.values(files)].some((text) => pattern.test(text));
+
 /** The callers of such a function may rely on finding its updates done when they have the response. */
-const mayUpdate = ({ source, files = {} }: FunctionDefinition): boolean =>
-  [source, ...Object.values(files)].some((text) => VALIDATED_WRITE.test(text));
+const mayUpdate = (definition: FunctionDefinition): boolean =>
+  mentions(definition, VALIDATED_WRITE);
+
+const modeOf = ({ local, node, nesting }: Call) =>
+  nesting === undefined && local.outgoing(node).isSink ? local.start.stream : undefined;
+
+/**
+ * Whether to listen for a hang-up from the call's start, so that even the first read of `cloud.signal`
+ * knows of it. Any other call begins to listen at that read, which spares most streams the messages.
+ */
+export const listensFromStart = (call: Call): boolean =>
+  isLive(call.local.start.stream) &&
+  isLive(modeOf(call)) &&
+  mentions(call.definition, HANG_UP_MEMBER);
 
 export class CallStream implements Streaming {
   hasSent = false;
@@ -54,7 +71,9 @@ export class CallStream implements Streaming {
   /** It leaves with the first chunk, so that a failure before that can still be a problem. */
   #head: EncodedValue | undefined;
   #isSending = false;
-  #awaitsHangUp = false;
+  #isListening = false;
+  #hasHungUp = false;
+  #replyAtHangUp: Reply | undefined;
 
   constructor(call: Call, ways: Ways) {
     this.#call = call;
@@ -62,11 +81,10 @@ export class CallStream implements Streaming {
   }
 
   onChunk(chunk: Chunk, reply: Reply): void {
-    const { local, node, nesting } = this.#call;
-    const mode =
-      nesting === undefined && local.outgoing(node).isSink ? local.start.stream : undefined;
+    const mode = modeOf(this.#call);
+    if (chunk.kind === 'hang-up') this.#awaitHangUp(reply);
     // A host that does not wait for its replies would fill the server's memory.
-    if (mode === undefined || (this.#isSending && chunk.kind !== 'hang-up')) answer(reply, false);
+    else if (mode === undefined || this.#isSending) answer(reply, false);
     else if (chunk.kind === 'open') {
       const { response } = chunk;
       // The scheduler judges a server error before the commit, and needs the whole response for that.
@@ -83,16 +101,35 @@ export class CallStream implements Streaming {
     else if (mode === 'whole' || mode === 'committed') answer(reply, false);
     else if (chunk.kind === 'response') this.#respond(chunk, reply);
     else if (chunk.kind === this.#format) this.#sendPart(chunk, reply);
-    else if (chunk.kind === 'hang-up' && !this.#awaitsHangUp) {
-      this.#awaitsHangUp = true;
-      this.#ways.ask({ type: 'hang-up' }, () => answer(reply, false));
-    } else answer(reply, false);
+    else answer(reply, false);
+  }
+
+  listen(): void {
+    if (this.#isListening) return;
+    this.#isListening = true;
+    this.#ways.ask({ type: 'hang-up' }, () => this.#onHangUp());
   }
 
   resultOf(returned: EncodedValue | undefined): EncodedValue | undefined {
     if (this.bytes !== undefined) return `{"streamedBytes":${this.bytes}}`;
     if (this.#format !== 'event') return returned;
     return `{"streamedEvents":${returned?.startsWith('[') === true ? returned : '[]'}}`;
+  }
+
+  #awaitHangUp(reply: Reply): void {
+    if (this.#hasHungUp || this.#replyAtHangUp !== undefined || !isLive(modeOf(this.#call)))
+      answer(reply, this.#hasHungUp);
+    else {
+      this.#replyAtHangUp = reply;
+      this.listen();
+    }
+  }
+
+  #onHangUp(): void {
+    const reply = this.#replyAtHangUp;
+    this.#hasHungUp = true;
+    this.#replyAtHangUp = undefined;
+    if (reply !== undefined) answer(reply, true);
   }
 
   #mayRollBack(response: EncodedValue): boolean {
@@ -112,6 +149,7 @@ export class CallStream implements Streaming {
     this.#head = undefined;
     this.#send(isEvent ? chunk : { ...chunk, response }, (isOpen) => {
       if (isOpen) this.bytes = before + size + (isEvent ? EVENT_FRAME_BYTES : 0);
+      else this.#onHangUp();
       answer(reply, isOpen);
     });
   }

@@ -44,7 +44,7 @@ import { reasonOf, type RestartReason } from '../../protocol/values/restart-reas
 import { collectionText, isLargeCollection } from '../../turns/collection-texts.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
-import { CallStream } from './call-stream.ts';
+import { CallStream, listensFromStart } from './call-stream.ts';
 import { duringUpgrade } from './during-upgrade.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
@@ -493,6 +493,11 @@ export class CloudApi {
     const failure = watchFailure(watched);
     if (failure === undefined) call.session = { ...call.session, watched };
     return failure;
+  }
+
+  /** Call before the function begins. */
+  prepareStream(call: Call): void {
+    if (listensFromStart(call)) (call.stream ??= this.#streamOf(call)).listen();
   }
 
   #streamOf(call: Call): CallStream {
