@@ -100,3 +100,39 @@ test('the signal of a web Request aborts at a hang-up, and no signal does withou
   await server.serve('plain', '(cloud) => [cloud.signal.aborted, cloud.signal === cloud.signal]');
   expect((await call(`${base}/plain`)).json).toEqual([false, true]);
 });
+
+test('the code that feeds a stream may finish after its end, and cannot fail the run', async () => {
+  await using server = await startStreams();
+  const code = `(how, cloud) => {
+    let isCancelled = false;
+    const feed = async (controller) => {
+      controller.enqueue(new TextEncoder().encode('one'));
+      AbortSignal.timeout(50_000);
+      clearTimeout(setTimeout(() => {}, 40_000));
+      if (how === 'cancel') while (!isCancelled) await cloud.sleep(5);
+      else controller.close();
+      await fetch('${server.mock.url}');
+      await cloud.put(how, 1);
+      if (how === 'stuck') setInterval(() => {}, 500);
+      if (how === 'cancel') controller.close();
+    };
+    const cancel = () => { isCancelled = true };
+    return new Response(new ReadableStream({ start: (own) => void feed(own), cancel }));
+  }`;
+  const base = await server.serve('f', code, STREAM);
+  const run = async (how: string) => {
+    const caller = await openStream(`${base}/f?how=${how}`);
+    if (how === 'cancel') caller.response.destroy();
+    (await server.upstream()).end();
+    const { status } = await server.ended(caller);
+    await server.settled();
+    const trace = await server.get(
+      `invocations/${String(caller.headers['x-invocation-id'])}/trace`,
+    );
+    const warnings = JSON.stringify(trace).match(/work is dropped|run does not fail/gu);
+    return [status, (await server.get(`keys/${how}`)).value, warnings];
+  };
+  expect(await run('close')).toEqual(['succeeded', 1, null]);
+  expect(await run('cancel')).toEqual(['succeeded', 1, ['run does not fail']]);
+  expect(await run('stuck')).toEqual(['succeeded', 1, ['work is dropped']]);
+});

@@ -33,6 +33,7 @@ import { thrownText } from './thrown.ts';
 import { awaitsUpdates } from './updates.ts';
 
 export { connectLeaves } from './decode.ts';
+export { hasWork } from './host.ts';
 export { connectLines } from './lines.ts';
 
 /** More than V8's default of ten, because the bridge's frames are removed before users see a stack. */

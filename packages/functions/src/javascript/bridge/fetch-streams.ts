@@ -23,7 +23,7 @@ import {
 } from './fetch-response.ts';
 import { sendChunk } from './generators.ts';
 import { cancelAtHangUp, signalOfCall } from './hang-up.ts';
-import { currentSlot, sendRequest } from './host.ts';
+import { currentSlot, sendRequest, settle, writeLine } from './host.ts';
 
 interface OpenFetch {
   readonly slot: number;
@@ -71,9 +71,15 @@ async function streamResponse(response: Response, slot: number): Promise<void> {
   if (!(await sendChunk(slot, 'open', JSON.stringify(describeHead(response))))) return;
   const reader = state.stream.getReader();
   let cancelled: Promise<void> | undefined;
-  const cancel = (): Promise<void> =>
+  const cancel = (): Promise<void> => {
+    settle(slot, 'closed');
     // A source that fails while it stops must not undo the writes of a run whose caller has left.
-    (cancelled ??= reader.cancel(new Error('The caller has hung up.')).catch(() => undefined));
+    return (cancelled ??= reader
+      .cancel(new Error('The caller has hung up.'))
+      .catch((error: unknown) =>
+        writeLine(slot, 'warn', ['Cancelling the stream failed:', error]),
+      ));
+  };
   // A stream may be silent for long, and its next chunk would tell of a hang-up too late.
   cancelAtHangUp(slot, cancel);
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
@@ -81,6 +87,7 @@ async function streamResponse(response: Response, slot: number): Promise<void> {
     checkChunk(chunk);
     if (!(await sendChunk(slot, 'bytes', toBase64(chunk)))) await cancel();
   }
+  settle(slot, 'closed');
   await cancelled;
   state.content = '';
   delete state.stream;

@@ -1,7 +1,7 @@
 /**
  * The hang-up of a stream's caller, as one call hears of it: `cloud.signal`, and the abort that it causes.
  */
-import { sendRequest } from './host.ts';
+import { type Read, sendRequest } from './host.ts';
 import { privateTable, subscribe } from './primordials.ts';
 import { refusal } from './refusal.ts';
 
@@ -52,10 +52,11 @@ function listen(caller: Caller): void {
   if (caller.hasHungUp) tell(caller);
   if (caller.isAsked) return;
   caller.isAsked = true;
-  const asked = sendRequest(caller.slot, 'chunk', ['hang-up'], (_tag, texts) => {
+  const onReply: Read<void> = (_tag, texts) => {
     caller.hasHungUp = texts[0] === 'true';
     if (caller.hasHungUp) tell(caller);
-  });
+  };
+  const asked = sendRequest(caller.slot, 'chunk', ['hang-up'], onReply, 0, false);
   void subscribe(
     asked,
     () => undefined,

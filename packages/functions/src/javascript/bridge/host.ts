@@ -49,7 +49,10 @@ export interface HostCalls {
   readonly placeholder: (name: string) => string | undefined;
   /** Returns whether the call may log further lines. */
   readonly log: (slot: number, level: string, text: string) => boolean;
-  /** Ends a call: `returned` with the result's JSON, or `threw` with the error's JSON and problem type. */
+  /**
+   * Ends a call: `returned` with the result's JSON, or `threw` with the error's JSON and problem type.
+   * Only a call that streams may first say `closed`, when its web stream is closed or cancelled.
+   */
   readonly settle: (slot: number, tag: string, ...texts: readonly (string | undefined)[]) => void;
 }
 
@@ -111,6 +114,7 @@ export type Read<Value> = (tag: string, texts: Texts) => Value;
 
 interface Pending {
   readonly slot: number;
+  readonly isWork: boolean;
   readonly resolve: (tag: string, texts: Texts) => void;
 }
 
@@ -131,13 +135,17 @@ function one(text: string): Texts {
   return texts;
 }
 
-/** Sends a request. A refusal rejects with an error whose stack shows where the request was made. */
+/**
+ * Sends a request. A refusal rejects with an error whose stack shows where the request was made.
+ * @param isWork false for a request of the bridge's own, which the function need not be waiting for
+ */
 export function sendRequest<Value>(
   slot: number,
   operation: Operation,
   texts: readonly (number | string | undefined)[],
   read: Read<Value>,
   line = 0,
+  isWork = true,
 ): Promise<Value> {
   const reply = callHost(slot, operation, line, texts);
   return new PromiseConstructor<Value>((resolve, reject) => {
@@ -154,7 +162,7 @@ export function sendRequest<Value>(
         reject(error);
       }
     };
-    if (typeof reply === 'number') pending[reply] = { slot, resolve: answer };
+    if (typeof reply === 'number') pending[reply] = { slot, isWork, resolve: answer };
     else if (reply === undefined) answer('done', none);
     else if (typeof reply === 'string') answer('value', one(reply));
     else answer(reply[0], tail(reply));
@@ -171,6 +179,21 @@ export function answerTicket(ticket: number, tag: string, texts: Texts): void {
   if (waiting === undefined) return;
   delete pending[ticket];
   waiting.resolve(tag, texts);
+}
+
+let hasTimers: ((slot: number) => boolean) | undefined;
+
+export function connectTimers(has: (slot: number) => boolean): void {
+  hasTimers = has;
+}
+
+/** Whether the call waits for a reply or for a timer. */
+export function hasWork(slot: number): boolean {
+  for (const ticket in pending) {
+    const waiting = pending[ticket];
+    if (waiting?.slot === slot && waiting.isWork) return true;
+  }
+  return hasTimers?.(slot) === true;
 }
 
 export function dropTicket(ticket: number): void {

@@ -2,7 +2,7 @@
  * `setTimeout` and related globals. One `sleep` request waits for the next timer of a call. Timers still
  * pending when the function returns are dropped. Those of the module's top level belong to the first call.
  */
-import { currentSlot, readNothing, sendRequest } from './host.ts';
+import { connectTimers, currentSlot, readNothing, sendRequest } from './host.ts';
 import { subscribe } from './primordials.ts';
 
 type Action = (...values: readonly unknown[]) => unknown;
@@ -14,6 +14,8 @@ interface Timer {
   dueMs: number;
   readonly delayMs: number;
   readonly isRepeated: boolean;
+  /** The feeder of a closed stream does not count as unfinished for this timer. */
+  isUnreferenced?: boolean;
 }
 
 export interface TimersState {
@@ -33,6 +35,11 @@ export function newTimersState(slot: number, nowMs: () => number, lastId = 0): T
 const realNowMs = (): number => Date.now();
 let state = newTimersState(0, realNowMs);
 
+connectTimers(
+  (slot) =>
+    state.slot === slot && [...state.timers.values()].some((one) => one.isUnreferenced !== true),
+);
+
 /** For a host whose calls take turns in one realm. */
 export function resumeTimers(saved: TimersState): void {
   state = saved;
@@ -47,11 +54,11 @@ class Timeout {
   }
 
   ref(): this {
-    return this;
+    return this.#setReferenced(true);
   }
 
   unref(): this {
-    return this;
+    return this.#setReferenced(false);
   }
 
   hasRef(): boolean {
@@ -72,6 +79,12 @@ class Timeout {
   [Symbol.toPrimitive](): number {
     return this.#id;
   }
+
+  #setReferenced(isReferenced: boolean): this {
+    const timer = state.timers.get(this.#id);
+    if (timer !== undefined) timer.isUnreferenced = !isReferenced;
+    return this;
+  }
 }
 
 /** Fails the call with an unhandled rejection. */
@@ -80,7 +93,11 @@ export function report(error: unknown): void {
 }
 
 function afterSleep(delayMs: number, action: () => void): void {
-  void subscribe(sendRequest(state.slot, 'sleep', [delayMs], readNothing), action, () => {});
+  void subscribe(
+    sendRequest(state.slot, 'sleep', [delayMs], readNothing, 0, false),
+    action,
+    () => {},
+  );
 }
 
 function wakeAt(atMs: number): void {

@@ -195,7 +195,7 @@ class AbortSignal extends EventTarget {
   static timeout(delayMs: unknown): AbortSignal {
     const signal = makeSignal();
     const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
-    setTimeout(() => abortSignal(signal, reason), delayMs);
+    setTimeout(() => abortSignal(signal, reason), delayMs).unref();
     return signal;
   }
 

@@ -43,6 +43,7 @@ import {
 } from '../calls/outcomes.ts';
 import { returnsAtOnce } from '../calls/returns-at-once.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
+import { closedAt, type ClosedStream, lateErrorText, WORK_DROPPED } from './closed-stream.ts';
 import { EnteringValues } from './decoded-value.ts';
 import { EntryLimit } from './entry-limit.ts';
 import { isolateMemory, type MemoryLimit } from './isolate-memory.ts';
@@ -97,6 +98,7 @@ class ActiveCall extends PooledCall<Realm> {
   /** The tickets of unanswered requests. */
   readonly tickets = new Set<number>();
   refusals: Refusals | undefined;
+  closedStream: ClosedStream | undefined;
   /** CPU time of the call's entries. Measured only under a time slice in a limited space. */
   cpuMs = 0;
   logLines = 0;
@@ -266,6 +268,7 @@ class IsolateRunner implements Runner {
     }
     const delayMs = active.deadlineMs - this.#host.runningMs();
     this.#host.wakeAfter(active, delayMs, () => this.#expireSuspended(active));
+    this.#endAfterStream(active, instance);
   }
 
   open(active: ActiveCall, sandbox: IsolateSandbox): Realm {
@@ -315,6 +318,20 @@ class IsolateRunner implements Runner {
     this.#enter(active, (timeoutMs) =>
       instance.deliver(ticket, replyTexts(this.#entering.reply(reply)), timeoutMs),
     );
+    this.#endAfterStream(active, instance);
+  }
+
+  /** Ends a call that has returned after its stream's end, once it has no work left or its grace is over. */
+  #endAfterStream(active: ActiveCall, instance: Realm): void {
+    const { returned, untilMs = 0 } = active.closedStream ?? {};
+    if (returned === undefined || active.isOver) return;
+    this.#enter(active, (timeoutMs) => {
+      if (!instance.hasWork(active.slot, timeoutMs)) this.#host.decide(active, returned);
+      else {
+        const delayMs = Math.max(0, untilMs - this.#host.runningMs());
+        this.#host.wakeAfter(active, delayMs, () => this.#expire(active));
+      }
+    });
   }
 
   readonly #handOver: HandOver = (slot, value) => {
@@ -447,6 +464,10 @@ class IsolateRunner implements Runner {
         });
       return;
     }
+    if (active.closedStream !== undefined) {
+      active.log('warn', lateErrorText(failure));
+      return;
+    }
     // An unhandled rejection fails the call, whether the function has returned or is still suspended.
     if (active.outcome === undefined) active.isInterrupted = true;
     this.#host.decide(active, {
@@ -477,10 +498,12 @@ class IsolateRunner implements Runner {
   }
 
   #expire(active: ActiveCall): void {
-    this.#host.interrupt(active, {
-      status: 'failed',
-      failure: timeoutFailure(active.call.definition),
-    });
+    const returned = active.closedStream?.returned;
+    if (returned !== undefined) active.log('warn', WORK_DROPPED);
+    this.#host.interrupt(
+      active,
+      returned ?? { status: 'failed', failure: timeoutFailure(active.call.definition) },
+    );
   }
 
   #expireSuspended(active: ActiveCall): void {
@@ -512,8 +535,14 @@ class IsolateRunner implements Runner {
   #settle(slot: number, tag: string, texts: readonly (string | undefined)[]): void {
     const active = this.#host.calls.get(slot);
     if (!(active instanceof ActiveCall)) return;
+    if (tag === 'closed') {
+      active.closedStream ??= closedAt(this.#host.runningMs(), active.deadlineMs);
+      return;
+    }
     const outcome = settledOutcome(active.call.definition, active.refusals, tag, texts);
-    if (outcome.status !== 'failed') this.#host.decide(active, outcome);
+    if (outcome.status === 'returned' && active.closedStream !== undefined)
+      active.closedStream.returned = outcome;
+    else if (outcome.status !== 'failed') this.#host.decide(active, outcome);
     else {
       const failure = this.#blame(active, outcome.failure);
       this.#host.decide(active, { status: 'failed', failure });

@@ -14,6 +14,7 @@ import type {
   connectList,
   deliver,
   drop,
+  hasWork,
   HandOver,
   install,
   start,
@@ -184,6 +185,7 @@ interface Entries {
   readonly startList: typeof startList;
   readonly deliver: typeof deliver;
   readonly drop: typeof drop;
+  readonly hasWork: typeof hasWork;
 }
 
 /** The exports of `module-forms.ts`. */
@@ -216,6 +218,7 @@ export class Realm implements Instance {
   readonly #deliver: Entry<'deliver'>;
   readonly #drop: Entry<'drop'>;
   #startList: Entry<'startList'> | undefined;
+  #hasWork: Entry<'hasWork'> | undefined;
   #announce: ivm.Reference<Forms['announceCall']> | undefined;
 
   constructor({ sandbox, isolate, bridge, calls, slot }: RealmOptions) {
@@ -344,6 +347,12 @@ export class Realm implements Instance {
     timeoutMs: number,
   ): void {
     this.#deliver.applySync(undefined, [ticket, ...texts], { timeout: timeoutMs });
+  }
+
+  /** Whether the call waits for a reply or for a timer. */
+  hasWork(slot: number, timeoutMs: number): boolean {
+    this.#hasWork ??= this.#exportsOf<Entries>(ENTRIES)('hasWork');
+    return this.#hasWork.applySync(undefined, [slot], { timeout: timeoutMs });
   }
 
   drop(tickets: readonly number[], timeoutMs: number): void {
