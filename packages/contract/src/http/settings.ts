@@ -32,6 +32,7 @@ export const functionSettings = {
     .max(NEEDS_MAX)
     .optional()
     .describe('Labels that a machine must have to run it.'),
+  streamFetch: z.boolean().optional().describe('A fetched body of any type streams.'),
 } satisfies ShapeOf<FunctionSettings>;
 
 export const shownDagSettings = {
@@ -44,4 +45,6 @@ export const shownFunctionSettings = {
   ...shownDagSettings,
   /** It runs only on a machine that has all these labels. */
   needs: z.array(z.string()).optional(),
+  /** A fetched body of any type streams. */
+  streamFetch: z.boolean().optional(),
 } satisfies ShapeOf<FunctionSettings>;

@@ -55,6 +55,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A wait may declare its `answer`, an edge may be for its `timeout`, and its end then says `timedOut`.
  *     A list may have an `eachKey`, a retry `renamed`, and the end of a failed run the keys of its `family`.
  *     `invocation.committed`. A request may be `interrupted`.
+ *     A function may have `streamFetch`.
  */
 export const CONTRACT_VERSION = 21;
 

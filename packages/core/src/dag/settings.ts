@@ -41,6 +41,8 @@ export interface DagSettings {
 export interface FunctionSettings extends DagSettings {
   /** It runs only on a machine that has all these labels. Never empty. */
   readonly needs?: readonly string[] | undefined;
+  /** `fetch` resolves at the headers of a response of any type, whose body then streams. */
+  readonly streamFetch?: boolean | undefined;
 }
 
 export type SettingName = keyof FunctionSettings;
@@ -60,6 +62,7 @@ export const settingTable: Readonly<Record<SettingName, Setting>> = {
   onFailure: { label: 'on failure', since: 20 },
   limits: { label: 'limit', since: 20 },
   needs: { label: 'needs', since: 15, isUnordered: true },
+  streamFetch: { label: 'stream fetch', since: 21 },
 };
 
 const isSettingName = (name: string): name is SettingName => Object.hasOwn(settingTable, name);

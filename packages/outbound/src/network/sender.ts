@@ -69,6 +69,7 @@ interface Sending {
   readonly secrets: RequestSecrets;
   readonly signal: AbortSignal;
   readonly streams: boolean;
+  readonly streamsAnyType: boolean;
 }
 
 type Followed = OutboundResponse & { readonly parts?: AsyncIterator<Buffer> };
@@ -156,9 +157,9 @@ function responseOf(
 }
 
 /** `undefined` unless the response streams. Its headers describe the body as the function will get it. */
-function streamOf(incoming: Incoming, secrets: RequestSecrets) {
+function streamOf(incoming: Incoming, { secrets, streamsAnyType }: Sending) {
   const { status, headers: sent } = incoming;
-  const streams = STREAMED_TYPE.test(typeOf(sent)) && !WITHOUT_BODY.has(status);
+  const streams = (streamsAnyType || STREAMED_TYPE.test(typeOf(sent))) && !WITHOUT_BODY.has(status);
   const parts = streams ? incoming.parts() : undefined;
   if (parts === undefined) return undefined;
   const mayChange = secrets.hidesAny || sent.some(([name]) => name === 'content-encoding');
@@ -199,7 +200,13 @@ export class Sender {
   async send(
     request: OutboundRequest,
     { hosts, secrets: all, placeholderOf }: Permissions,
-    { timeoutMs, responseBytesMax, streamedBytesMax, signal: cancel }: OutboundLimits,
+    {
+      timeoutMs,
+      responseBytesMax,
+      streamedBytesMax,
+      streamsAnyType = false,
+      signal: cancel,
+    }: OutboundLimits,
   ): Promise<OutboundResult<OutboundResponse>> {
     const secrets = new RequestSecrets(all, placeholderOf, responseBytesMax);
     const aborter = new AbortController();
@@ -219,7 +226,8 @@ export class Sender {
     };
     const streams = streamedBytesMax !== undefined && request.method !== 'HEAD';
     try {
-      const followed = this.#follow(request, { hosts, secrets, signal, streams }, responseBytesMax);
+      const sending = { hosts, secrets, signal, streams, streamsAnyType };
+      const followed = this.#follow(request, sending, responseBytesMax);
       const { parts, ...response } = await unlessAborted(signal, followed);
       if (parts === undefined) {
         cancelTimeout();
@@ -251,7 +259,7 @@ export class Sender {
         : undefined;
       if (location === undefined || request.redirect === 'manual') {
         const response =
-          (streams ? streamOf(incoming, secrets) : undefined) ??
+          (streams ? streamOf(incoming, sending) : undefined) ??
           responseOf(incoming, await incoming.read(bytesMax), secrets);
         const href = hop.url.href.replace(/#.*/u, '');
         const url = isSecretUrl ? secrets.hide(href) : href;

@@ -292,7 +292,11 @@ export class RunRequests {
     }
   }
 
-  #send(key: string, asked: Asked, { fetch, timeoutMs, streams, items }: Fetch): Entry {
+  #send(
+    key: string,
+    asked: Asked,
+    { fetch, timeoutMs, streams, streamsAnyType, items }: Fetch,
+  ): Entry {
     const { space, invocation, trace, limits, service, keeper } = this.#options;
     const { node } = asked;
     this.#lastOrdinal += 1;
@@ -309,6 +313,7 @@ export class RunRequests {
         timeoutMs,
         responseBytesMax: limits.bodyBytes,
         streamedBytesMax: streams && (space === MAIN_SPACE ? Infinity : limits.bodyBytes),
+        streamsAnyType,
       });
       void sent.opened?.then(opened.resolve);
       return sent.outcome;

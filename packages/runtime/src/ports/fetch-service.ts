@@ -45,7 +45,10 @@ export interface FetchService {
   readonly send: (
     origin: FetchOrigin,
     request: FetchRequest,
-    limits: Pick<OutboundLimits, 'timeoutMs' | 'responseBytesMax' | 'streamedBytesMax'>,
+    limits: Pick<
+      OutboundLimits,
+      'timeoutMs' | 'responseBytesMax' | 'streamedBytesMax' | 'streamsAnyType'
+    >,
   ) => SentRequest;
   readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<HmacOutcome>;
   /** The link that resumes the wait at this path, and a warning for the run's log. Absent without links. */

@@ -44,6 +44,8 @@ export interface OutboundLimits {
   readonly responseBytesMax: number;
   /** If set, a response of events or of JSON lines streams, up to so many bytes. */
   readonly streamedBytesMax?: number | undefined;
+  /** Beside `streamedBytesMax`: a response of any other type streams too. */
+  readonly streamsAnyType?: boolean | undefined;
   /** An `AbortSignal`: nobody waits for the response any more, so the connection can be closed. */
   readonly signal?:
     | {

@@ -20,6 +20,7 @@
  *     An abort may say `ifUnsent`.
  *     A past run may name its `function`, and a signal may say `takesFailed`.
  *     The `stream` of an invocation may be `head`.
+ *     A function may have `streamFetch`, and its requests then say `streamsAnyType`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -136,3 +136,66 @@ test('the code that feeds a stream may finish after its end, and cannot fail the
   expect(await run('cancel')).toEqual(['succeeded', 1, ['run does not fail']]);
   expect(await run('stuck')).toEqual(['succeeded', 1, ['work is dropped']]);
 });
+
+test('with streamFetch, a fetched body of any type streams', async () => {
+  await using server = await startStreams();
+  const source = `export default () => fetch('${server.mock.url}')`;
+  await server.put('/functions/relay', { source, streamFetch: true, timeoutMs: 60_000 });
+  const base = await server.trigger('relay', STREAM);
+  const opening = openStream(`${base}/relay`);
+  const upstream = await server.upstream();
+  upstream.writeHead(200, { 'content-type': 'text/plain' }).write('one');
+  const caller = await opening;
+  expect(await caller.until('one')).toBe('one');
+  upstream.end('two');
+  expect(await caller.until()).toBe('onetwo');
+});
+
+const WRITERS = {
+  Express: (rest: string) => `exports.write = async (req, res) => {
+    const { cloud } = req, out = res.status(201).type('text');
+    ${rest}
+  }`,
+  streamifyResponse: (
+    rest: string,
+  ) => `exports.handler = awslambda.streamifyResponse(async (_, raw, { cloud }) => {
+    const out = awslambda.HttpResponseStream.from(raw, { statusCode: 201 });
+    ${rest}
+  })`,
+};
+
+test.for(Object.entries(WRITERS))('%s streams from its first write', async ([, sourceWith]) => {
+  await using server = await startStreams();
+  const source = sourceWith(`out.write('one');
+    const closed = new Promise((resolve) => out.on('close', () => resolve('closed')));
+    const answer = fetch('${server.mock.url}').then((response) => response.text());
+    const how = await Promise.race([closed, answer]);
+    if (how === 'fail') throw new Error('no');
+    await cloud.put('how', how);
+    out.end(how);`);
+  await server.put('/functions/f', { source, timeoutMs: 60_000 });
+  const base = await server.trigger('f', STREAM);
+  const caller = await openStream(`${base}/f`);
+  expect([caller.status, await caller.until('one')]).toEqual([201, 'one']);
+  (await server.upstream()).end('two');
+  expect(await caller.until()).toBe('onetwo');
+
+  const cut = await openStream(`${base}/f`);
+  (await server.upstream()).end('fail');
+  await expect(cut.until()).rejects.toThrow('aborted');
+
+  await server.trigger('whole', {}, { function: 'f' });
+  const whole = call(`${base}/whole`);
+  (await server.upstream()).end('two');
+  expect(await whole).toMatchObject({
+    status: 201,
+    text: 'onetwo',
+    headers: { 'content-length': '6' },
+  });
+
+  const leaver = await openStream(`${base}/f`);
+  await server.upstream();
+  leaver.response.destroy();
+  expect((await server.ended(leaver)).status).toBe('succeeded');
+  expect((await server.get('keys/how')).value).toBe('closed');
+});

@@ -7,6 +7,7 @@ import { IncomingMessage, ServerResponse } from '../node-modules/http/messages.t
 import { standIn as stream } from '../node-modules/stream.ts';
 import { toHeaders, WITHOUT_BODY } from './messages.ts';
 import { type Call, type Handler, serve } from './serve.ts';
+import { WrittenBody } from './written-body.ts';
 
 export type { ExpressRequest, ExpressResponse };
 
@@ -40,26 +41,30 @@ async function incomingOf(request: Request, call: Call): Promise<IncomingMessage
   return Object.defineProperty(message, 'cloud', { value: call.cloud });
 }
 
-/** Rejects if the response is destroyed before its end, as by a stream that fails. */
-function sentBy(res: ServerResponse): Promise<Response> {
-  const chunks: Uint8Array[] = [];
+const headOf = (res: ServerResponse) => ({
+  status: res.sentStatus ?? res.statusCode,
+  headers: toHeaders(res.getHeaders()),
+});
+
+/** Resolves at the response's end. Rejects if it is destroyed before, as by a stream that fails. */
+async function writeTo(body: WrittenBody, res: ServerResponse): Promise<undefined> {
   res.assignSocket(
     new stream.Writable({
       write(chunk: Uint8Array, _encoding, done) {
-        chunks.push(chunk);
+        body.write(chunk);
         done();
       },
     }),
   );
   res.on('error', (error) => console.error(error));
-  const ended = new Promise((resolve) => res.once('finish', resolve).once('close', resolve));
-  return ended.then(() => {
-    if (!res.writableEnded) throw res.errored ?? new Error('The response was destroyed.');
-    const { sentStatus: status = res.statusCode } = res;
-    const isEmpty = chunks.length === 0 || WITHOUT_BODY.has(status);
-    const body = isEmpty ? null : new Uint8Array(Buffer.concat(chunks));
-    return new Response(body, { status, headers: toHeaders(res.getHeaders()) });
-  });
+  await new Promise((resolve) => res.once('finish', resolve).once('close', resolve));
+  if (!res.writableEnded) throw res.errored ?? new Error('The response was destroyed.');
+}
+
+function responseOf(res: ServerResponse, { chunks }: WrittenBody): Response {
+  const head = headOf(res);
+  const isEmpty = chunks.length === 0 || WITHOUT_BODY.has(head.status);
+  return new Response(isEmpty ? null : new Uint8Array(Buffer.concat(chunks)), head);
 }
 
 /**
@@ -85,21 +90,37 @@ export function serveExpress(
   return serve(async (request, call) => {
     const req = await incomingOf(request, call);
     const res = new ServerResponse(req);
-    const sent = sentBy(res);
+    const body = new WrittenBody();
+    const ended = writeTo(body, res);
     const reached = new Promise<[ExpressRequest, ExpressResponse]>((resolve) => {
       waiting.set(req, resolve);
       Reflect.apply(app, undefined, [req, res]);
     });
     // A parser answers a broken body itself.
-    const first = await Promise.race([reached, sent]);
-    if (first instanceof Response) return first;
-    try {
-      await answer(...first, call);
-    } catch (error) {
-      if (!res.writableEnded) throw error;
-      // At home the caller has had its response by now.
-      console.error(error);
-    }
-    return sent;
+    const first = await Promise.race([reached, ended]);
+    if (first === undefined) return responseOf(res, body);
+    const answered = (async () => {
+      try {
+        await answer(...first, call);
+      } catch (error) {
+        if (!res.writableEnded) throw error;
+        // At home the caller has had its response by now.
+        console.error(error);
+      }
+    })();
+    const done = answered.then(() => ended);
+    const hangUp = (): Promise<void> => {
+      res.destroy();
+      req.destroy();
+      return answered;
+    };
+    if (call.isAtUrl)
+      await body.send({
+        done,
+        headOf: () => (res.writableEnded ? undefined : headOf(res)),
+        hangUp,
+      });
+    else await done;
+    return responseOf(res, body);
   });
 }

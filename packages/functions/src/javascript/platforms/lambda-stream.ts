@@ -1,19 +1,21 @@
 /**
- * Lambda's global `awslambda`. What a handler writes is gathered, and is its result when the stream ends.
+ * Lambda's global `awslambda`. What a handler writes streams to its caller, or else is its result.
  */
 import { standIn as stream } from '../node-modules/stream.ts';
 import { type Fields, isFields, isGatewayEvent } from './gateway-event.ts';
+import { toHeaders } from './messages.ts';
 import type { OwnFunction } from './own-function.ts';
 import { parsedOr } from './serve.ts';
+import { WrittenBody } from './written-body.ts';
 
 class ResponseStream extends stream.Writable {
-  readonly chunks: Uint8Array[] = [];
+  readonly body = new WrittenBody();
   contentType = 'application/octet-stream';
   /** The status, headers and cookies. */
   prelude: Fields = {};
 
   override _write(chunk: Uint8Array, _encoding: string, done: () => void): void {
-    this.chunks.push(chunk);
+    this.body.write(chunk);
     done();
   }
 
@@ -22,13 +24,24 @@ class ResponseStream extends stream.Writable {
   }
 }
 
-function resultOf(event: unknown, { chunks, contentType, prelude }: ResponseStream): unknown {
-  const bytes = Buffer.concat(chunks);
+/** An event in format 1.0 has `httpMethod`. */
+const isRequest = (event: unknown): boolean =>
+  isGatewayEvent(event) || Reflect.has(new Object(event), 'httpMethod');
+
+function headOf({ contentType, prelude, writableEnded }: ResponseStream) {
+  if (writableEnded) return undefined;
+  const headers = toHeaders(prelude['headers']);
+  if (!headers.has('content-type')) headers.set('content-type', contentType);
+  for (const cookie of toHeaders({ 'set-cookie': prelude['cookies'] }).getSetCookie())
+    headers.append('set-cookie', cookie);
+  return { status: Number(prelude['statusCode'] ?? 200), headers };
+}
+
+function resultOf(event: unknown, { body, contentType, prelude }: ResponseStream): unknown {
+  const bytes = Buffer.concat(body.chunks);
   const text = bytes.toString();
   const isText = Buffer.from(text).equals(bytes);
-  // Format 1.0 has `httpMethod`.
-  if (!isGatewayEvent(event) && !Reflect.has(new Object(event), 'httpMethod'))
-    return isText ? parsedOr(text) : new Uint8Array(bytes);
+  if (!isRequest(event)) return isText ? parsedOr(text) : new Uint8Array(bytes);
   const headers = isFields(prelude['headers']) ? prelude['headers'] : {};
   const hasType = Object.keys(headers).some((name) => name.toLowerCase() === 'content-type');
   return {
@@ -47,7 +60,15 @@ export const awslambda = {
     const ended = new Promise((resolve, reject) =>
       response.on('finish', resolve).on('error', reject),
     );
-    await Promise.all([ended, own(event, response, context)]);
+    const returned = Promise.resolve(own(event, response, context));
+    const done = Promise.all([ended, returned]);
+    const hangUp = (): Promise<unknown> => {
+      response.destroy();
+      return returned;
+    };
+    await (isRequest(event)
+      ? response.body.send({ done, headOf: () => headOf(response), hangUp })
+      : done);
     return resultOf(event, response);
   },
   HttpResponseStream: {

@@ -288,6 +288,7 @@ export class OutboundCalls {
       fetch: request,
       timeoutMs,
       streams,
+      ...(call.definition.streamFetch === true && { streamsAnyType: true as const }),
       ...(items && { items }),
     } as const;
     this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {

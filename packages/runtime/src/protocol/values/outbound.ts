@@ -86,6 +86,8 @@ export const outboundAsk = z.discriminatedUnion('type', [
     fetch: fetchRequest,
     timeoutMs: z.number(),
     streams: z.literal(true).optional(),
+    /** Not only events and JSON lines stream. */
+    streamsAnyType: z.literal(true).optional(),
     /** The items whose key it sends, the innermost first. */
     items: z.array(sentItem).optional(),
   }),

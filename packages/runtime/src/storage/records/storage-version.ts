@@ -71,6 +71,7 @@
  *    A failure may say `hasCommitted`.
  *    A signal may say `takesFailed`. A failed run that is cancelled has a mark, and a link without a retry.
  *    The run of a handler may keep the `slot` of its failed run.
+ *    A function may have `streamFetch`.
  */
 export const STORAGE_VERSION = 15;
 
