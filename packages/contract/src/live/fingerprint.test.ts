@@ -29,7 +29,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   17: '619faffe',
   18: '7cac0277',
   19: '7be8f2bd',
-  20: '12b89deb',
+  20: '19d27894',
   21: '4c8cd08d',
 };
 

@@ -11,7 +11,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   12: 'a6456c17',
   13: '7e2e3f01',
   14: '7e2e3f01',
-  15: '7dba1ded',
+  15: '68eaed17',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

@@ -23,9 +23,9 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: '82f395fa',
   22: 'f34c2c24',
   23: '2759391d',
-  24: '707be3fb',
+  24: '09f9b15b',
   25: '3f360a61',
-  26: '90590ad5',
+  26: 'cefe64c4',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

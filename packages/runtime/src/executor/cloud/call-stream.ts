@@ -41,26 +41,16 @@ const bytesOfBase64 = (text: string): number =>
 
 const VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
 
-const HANG_UP_MEMBER = /\b(?:signal|aborted)\b/u;
-
-const mentions = ({ source, files = {} }: FunctionDefinition, pattern: RegExp): boolean =>
-  [source, ...Object.values(files)].some((text) => pattern.test(text));
-
 /** The callers of such a function may rely on finding its updates done when they have the response. */
-const mayUpdate = (definition: FunctionDefinition): boolean =>
-  mentions(definition, VALIDATED_WRITE);
+const mayUpdate = ({ source, files = {} }: FunctionDefinition): boolean =>
+  [source, ...Object.values(files)].some((text) => VALIDATED_WRITE.test(text));
 
 const modeOf = ({ local, node, nesting }: Call) =>
   nesting === undefined && local.outgoing(node).isSink ? local.start.stream : undefined;
 
-/**
- * Whether to listen for a hang-up from the call's start, so that even the first read of `cloud.signal`
- * knows of it. Any other call begins to listen at that read, which spares most streams the messages.
- */
+/** A call that may stream listens for a hang-up at once, so that the first read of `cloud.signal` is right. */
 export const listensFromStart = (call: Call): boolean =>
-  isLive(call.local.start.stream) &&
-  isLive(modeOf(call)) &&
-  mentions(call.definition, HANG_UP_MEMBER);
+  isLive(call.local.start.stream) && isLive(modeOf(call));
 
 export class CallStream implements Streaming {
   hasSent = false;

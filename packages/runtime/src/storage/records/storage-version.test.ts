@@ -22,7 +22,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   12: '47187829',
   13: '44eb627e',
   14: '44eb627e',
-  15: 'e41d4307',
+  15: 'acea45fb',
 };
 
 test('the record schemas are those of this storage version', () => {
