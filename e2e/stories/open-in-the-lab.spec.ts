@@ -1,6 +1,7 @@
 /** The Lab opens with the DAG that is being edited, or replays a recorded run. */
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/studio-fixture.ts';
+import { openReason } from '../drivers/step-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 const report = (page: Page) => page.getByTestId('replay-report');
@@ -30,6 +31,7 @@ test('a recorded run opens in the Lab, which says whether it went the same way',
 
     await api.settled(run);
     await page.goto(`/f/awaitTide/r/${run}?t=${read.seq}`);
+    await openReason(page);
     await expect(page.getByRole('button', { name: 'Try it another way' })).toBeVisible();
     await page.keyboard.press('f');
     await expect(report(page)).toContainText('The run replayed as recorded.');

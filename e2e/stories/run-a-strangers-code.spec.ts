@@ -180,9 +180,10 @@ test('the static build keeps linked code in its frame, and needs no network', as
     await expect(page.getByText(/^Broken in \d+ steps/u).first()).toBeVisible();
     await expect(page).toHaveURL(/#x=/u);
     const link = page.url();
-    await expect(page.getByRole('link')).toHaveText(['Stormglass', 'Lab']);
-    await page.getByRole('link', { name: 'Stormglass' }).click();
-    await expect(page.getByRole('heading', { name: 'More to break' })).toBeVisible();
+    await page.getByRole('button', { name: 'Stormglass menu' }).click();
+    await expect(page.getByRole('link')).toHaveText(['Lab']);
+    await page.getByRole('link', { name: 'Lab' }).click();
+    await expect(page.getByRole('button', { name: 'More to break' })).toBeVisible();
     await expect(page).toHaveURL(start);
 
     await using profile = await browser.newContext({ offline: true });

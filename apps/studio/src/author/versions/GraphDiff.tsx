@@ -25,7 +25,7 @@ export function GraphDiff({ changes: { nodes, edges } }: { readonly changes: Dag
       <DagGraph
         dag={dag}
         label="Changes of the graph"
-        rowsHeight={24}
+        rowsHeight={34}
         focus={nodes.find(({ change }) => change !== 'same')?.node.id}
         nodeLook={({ id }) => {
           const { change, note } = byId.get(id) ?? {};
@@ -43,7 +43,15 @@ export function GraphDiff({ changes: { nodes, edges } }: { readonly changes: Dag
         }}
         wireLook={(edge, index) => {
           const { words = '', tone } = lookOf(edges[index]?.change);
-          return { tone, label: words || undefined, title: `${edgeText(edge)} ${words}` };
+          // The badge of a node that comes or goes says the same of its edges.
+          const isSaid = [edge.from, edge.to].some(
+            (id) => byId.get(id)?.change === edges[index]?.change,
+          );
+          return {
+            tone,
+            label: isSaid && words !== 'changed' ? undefined : words || undefined,
+            title: `${edgeText(edge)} ${words}`,
+          };
         }}
       />
     </div>

@@ -14,6 +14,9 @@ import { previewOf, shownValuesOf } from './panel/shown-values.ts';
 import { actorOf } from './step-sentence.ts';
 import { hasMissed, lastOf, type Side, type Stop } from './two-runs.ts';
 
+/** A longer name would push the state of its write out of a cache's card. */
+const NAME_LENGTH_MAX = 16;
+
 export interface Held {
   /** Who wrote or holds it, as in `A is ahead in w1`. */
   readonly name: string;
@@ -57,7 +60,7 @@ const writeOf = (write: Moment, name: string, isCommitted = false): Held =>
   heldOf(
     write,
     name,
-    `${name}’s, ${isCommitted ? '' : 'not '}committed`,
+    `${name.length > NAME_LENGTH_MAX ? '' : `${name}’s, `}${isCommitted ? '' : 'not '}committed`,
     isCommitted ? 'write' : 'uncommitted',
   );
 
