@@ -34,6 +34,14 @@ export async function expectAfter(page: Page, keys: string, sentence: string): P
   await expect(page.getByTestId('step-sentence')).toContainText(sentence);
 }
 
+/** By keys, since the editor may put its own selection back between the two steps of `fill`. */
+export async function writeRule(page: Page, source: string): Promise<void> {
+  const editor = page.getByRole('textbox', { name: 'Code of the rule' });
+  await editor.click();
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+}
+
 /** On the Lab's start page. @param offer such as `Compare: Timeline` */
 export async function openLabExample(page: Page, offer: string): Promise<void> {
   await button(page, 'More to break').click();

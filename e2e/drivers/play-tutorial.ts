@@ -3,8 +3,10 @@
  * page, and a label that is pressed must be one that the page names.
  */
 import { must } from '@stormglass/core';
+import { idle } from './idle.ts';
 import { sectionOf } from './manual-page.ts';
 import { expect } from './patient-expect.ts';
+import { writeRule } from './play-driver.ts';
 import type { StudioDriver } from './studio-driver.ts';
 
 /** Called where the page shows `docs/images/tutorial-<name>.png`. */
@@ -112,7 +114,9 @@ async function repair({ page }: StudioDriver): Promise<void> {
   await page.getByRole('banner').getByText(label('Races'), { exact: true }).click();
   await expect(page.getByTestId('step-sentence')).toHaveText(nextBlock());
   await page.getByRole('banner').getByText(label('Search'), { exact: true }).click();
-  await page.getByRole('textbox', { name: 'Code of the rule' }).fill(nextBlock());
+  // The search that has begun by itself may still choose another rule.
+  await idle(page);
+  await writeRule(page, nextBlock());
   await press('Search now');
   await expect(page.getByText('not searched yet')).toBeHidden();
   await expect(page.getByTestId('step-sentence')).toContainText(nextBlock());

@@ -6,6 +6,7 @@ import { deflateSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
+import { writeRule } from '../drivers/play-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 const source = `export default async (cloud) => cloud.put('n', (await cloud.get('n')) + 1)`;
@@ -30,7 +31,7 @@ async function openCounter(page: Page, otherRuns: readonly string[], grain: stri
 }
 
 async function searchFor(page: Page, rule: string): Promise<void> {
-  await page.getByRole('textbox', { name: 'Code of the rule' }).fill(`export default ${rule}`);
+  await writeRule(page, `export default ${rule}`);
   await page.keyboard.press('ControlOrMeta+Enter');
 }
 

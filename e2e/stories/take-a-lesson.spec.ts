@@ -166,6 +166,7 @@ test('a teacher adds a lesson, and it is saved as a file without the network', a
   ]);
   await download.saveAs(info.outputPath('own.html'));
   await context.setOffline(false);
+  await page.getByRole('button', { name: 'Stormglass menu' }).click();
   await page.getByRole('link', { name: 'Lessons' }).click();
   page.once('dialog', (dialog) => void dialog.accept());
   await press(page, `Remove ${OWN_TITLE}`);
