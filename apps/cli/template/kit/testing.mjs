@@ -5275,13 +5275,15 @@ var init_call_id = __esmMin((() => {
 		node,
 		path: node,
 		retry: 0,
-		name: node
+		name: node,
+		item: void 0
 	});
-	nestedCallId = ({ node, path, name }, part) => ({
-		node,
-		path: path + part,
+	nestedCallId = (outer, part, item = outer.item) => ({
+		node: outer.node,
+		path: outer.path + part,
 		retry: 0,
-		name: name + part
+		name: outer.name + part,
+		item
 	});
 	retriedCallId = (first, retry) => retry === 0 ? first : {
 		...first,
@@ -5402,6 +5404,17 @@ var init_cloud_members = __esmMin((() => {
 				verb: "flushes"
 			}
 		},
+		commit: {
+			type: "(): Promise<void>",
+			description: "Validates and commits all that the run has done so far, and frees its locks. After that the run never runs again. Only for a function that is called alone, or the only sink of a DAG.",
+			example: "await cloud.commit()",
+			request: {
+				hasEffect: true,
+				isMail: false,
+				step: "commit",
+				verb: "commits"
+			}
+		},
 		lattice: {
 			type: ": { counter, set, map, max }",
 			description: "Makers of values that join by themselves.",
@@ -5441,8 +5454,8 @@ var init_cloud_members = __esmMin((() => {
 			}
 		},
 		cancel: {
-			type: "(id: string): Promise<void>",
-			description: "Cancels the run with this id, only if this call’s writes commit. No such run, or too late, is a warning in this run’s log.",
+			type: "(id: string, options?: { failed?: boolean }): Promise<void>",
+			description: "Cancels the run with this id, only if this call’s writes commit. With `failed`, also one that has failed, so that its onFailure starts. No such run, or too late, is a warning in this run’s log.",
 			example: "await cloud.cancel(reminder)",
 			request: {
 				hasEffect: false,
@@ -5515,6 +5528,11 @@ var init_cloud_members = __esmMin((() => {
 				step: "sleep",
 				verb: "sleeps"
 			}
+		},
+		signal: {
+			type: ": AbortSignal",
+			description: "Aborts when the caller of an endpoint with stream hangs up. Pass it to fetch. Uncaught, the abort cancels a run that has sent no chunk; any other run commits.",
+			example: "cloud.signal.aborted"
 		},
 		secret: {
 			type: "(name: string): string",
@@ -5719,6 +5737,7 @@ var init_failure = __esmMin((() => {
 		"already-resumed",
 		"result-not-kept",
 		"already-handled",
+		"retry-does-not-fit",
 		"missing-argument",
 		"invalid-session",
 		"invalid-idempotency-key",
@@ -6021,12 +6040,19 @@ function headOfResponse(result) {
 		headers
 	};
 }
-function serverErrorOf(result) {
+function errorResponseOf(result) {
 	const value = mayDescribeResponse(result) ? JSON.parse(result) : void 0;
 	if (!hasMembers(value) || !Object.hasOwn(value, "statusCode")) return void 0;
 	const head = headOfResponse(value);
-	if ("fault" in head) return head.fault;
-	return head.status >= 500 ? `the status ${head.status}` : void 0;
+	if ("fault" in head) return {
+		range: "5xx",
+		what: head.fault
+	};
+	if (head.status < 400) return void 0;
+	return {
+		range: head.status < 500 ? "4xx" : "5xx",
+		what: `the status ${head.status}`
+	};
 }
 var NOT_A_FUNCTIONS, HEADER_NAME, HEADER_VALUE, HEADERS_LENGTH_MAX, hasMembers, mayDescribeResponse;
 var init_response_head = __esmMin((() => {
@@ -6071,6 +6097,7 @@ var init_dag = __esmMin((() => {
 		"timeoutMs",
 		"retry",
 		"each",
+		"eachKey",
 		"concurrency",
 		"continueOnError",
 		"repeat"
@@ -6825,6 +6852,8 @@ var init_flow_limits = __esmMin((() => {
 		roundsMax: 1e4,
 		nestingMax: 16,
 		waitMsMax: 316224e5,
+		choicesMax: 50,
+		choiceLengthMax: 100,
 		promptLengthMax: 2e3,
 		checkpointLengthMax: 16777216
 	};
@@ -6974,9 +7003,10 @@ function besideNumber(side, other) {
 	} : side;
 }
 function parse$6(text) {
-	if (text.trim() === "else") return {
+	const word = text.trim();
+	if (word === "else" || word === "timeout") return {
 		ok: true,
-		condition: { about: "else" }
+		condition: { about: word }
 	};
 	try {
 		return {
@@ -7015,7 +7045,7 @@ function isErrorEdge({ when }) {
 	const answer = when === void 0 ? void 0 : parseCondition(when);
 	return answer?.ok === true && answer.condition.about === "error";
 }
-var SyntaxProblem, TOKEN$3, TOKEN_KINDS, WORDS, ESCAPE, CONTROLS, ERROR_MEMBERS, Parser$1, PARSED_MAX, parsed$1;
+var SyntaxProblem, TOKEN$3, TOKEN_KINDS, WORDS, ESCAPE, CONTROLS, ERROR_MEMBERS, Parser$1, PARSED_MAX, parsed$1, isTimeoutEdge;
 var init_condition = __esmMin((() => {
 	init_assert();
 	init_flow_limits();
@@ -7166,7 +7196,10 @@ var init_condition = __esmMin((() => {
 		}
 		#path(first) {
 			const root = first.source;
-			if (root !== "result" && root !== "error") this.#refuse(`\`${root}\` is not known here. Say result.${root}`, first);
+			if (root !== "result" && root !== "error") {
+				if (root === "timeout") this.#refuse("`timeout` stands alone, as the whole condition of an edge", first);
+				this.#refuse(`\`${root}\` is not known here. Say result.${root}`, first);
+			}
 			if ((this.#root ?? root) !== root) this.#refuse("A condition is about the result or the error: only one of them is there", first);
 			this.#root = root;
 			const path = [root];
@@ -7197,6 +7230,7 @@ var init_condition = __esmMin((() => {
 	};
 	PARSED_MAX = 4096;
 	parsed$1 = new Map();
+	isTimeoutEdge = ({ when }) => when?.trim() === "timeout";
 })), STEPS_MAX$2, VARIABLES_MAX, ROWS_PER_STEP, pairOf, Formulas;
 var init_formulas = __esmMin((() => {
 	init_assert();
@@ -7298,17 +7332,22 @@ function order(left, right) {
 	if (typeof left !== "string" || typeof right !== "string") return NaN;
 	return Number(left > right) - Number(left < right);
 }
+function spellsNumber(text) {
+	const trimmed = text.trim();
+	return trimmed !== "" && (Number.isFinite(Number(trimmed)) || TYPED_NUMBER.test(trimmed));
+}
 function described(value) {
 	if (typeof value !== "string") return `the number ${JSON.stringify(value)}`;
-	return value.length > SHOWN_LENGTH_MAX ? `a text of ${value.length} characters` : `the text ${JSON.stringify(value)}`;
+	return value.length > SHOWN_LENGTH_MAX$1 ? `a text of ${value.length} characters` : `the text ${JSON.stringify(value)}`;
 }
-function evaluate({ expression, source }, subject) {
+function evaluate({ expression, source }, subject, isDoubtful = spellsNumber) {
+	const isTextAndNumber = (one, other) => typeof one === "string" && typeof other === "number" && isDoubtful(one);
 	let mismatch;
 	const valueOf = (part) => {
 		switch (part.kind) {
 			case "constant": return part.value;
 			case "path": {
-				const value = part.names.reduce((holder, name) => memberOf$2(holder, name), subject);
+				const value = part.names.reduce((holder, name) => memberOf$4(holder, name), subject);
 				return part.readsNumber === true ? asNumber$1(value) : value;
 			}
 			case "not": return !isTruthy(valueOf(part.operand));
@@ -7332,7 +7371,7 @@ function evaluate({ expression, source }, subject) {
 		detail
 	});
 }
-var COMPARISONS, isTextAndNumber, memberOf$2, asNumber$1, SHOWN_LENGTH_MAX, isTruthy;
+var COMPARISONS, TYPED_NUMBER, memberOf$4, asNumber$1, SHOWN_LENGTH_MAX$1, isTruthy;
 var init_expression = __esmMin((() => {
 	init_failure();
 	COMPARISONS = new Map([
@@ -7345,10 +7384,10 @@ var init_expression = __esmMin((() => {
 		[">", (left, right) => order(left, right) > 0],
 		[">=", (left, right) => order(left, right) >= 0]
 	]);
-	isTextAndNumber = (one, other) => typeof one === "string" && typeof other === "number";
-	memberOf$2 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
+	TYPED_NUMBER = /^[+-]?(?:\d{1,3}(?:[\s,.'_]\d{3})+|\d+)(?:[.,]\d+)?$/u;
+	memberOf$4 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
 	asNumber$1 = (value) => typeof value === "string" && String(Number(value)) === value ? Number(value) : value;
-	SHOWN_LENGTH_MAX = 200;
+	SHOWN_LENGTH_MAX$1 = 200;
 	isTruthy = Boolean;
 }));
 function testOf(expression) {
@@ -7533,7 +7572,7 @@ function expressionOf(when) {
 		kind: "path",
 		names: [when]
 	};
-	return parsed.condition.about === "else" ? "else" : parsed.condition.expression;
+	return "expression" in parsed.condition ? parsed.condition.expression : parsed.condition.about;
 }
 var ROWS_PER_CHARACTER, PossibleRuns;
 var init_possible_runs = __esmMin((() => {
@@ -7629,9 +7668,12 @@ var init_possible_runs = __esmMin((() => {
 			]);
 			const succeeds = formulas.and(runs, formulas.not(fails));
 			const otherwise = formulas.not(anyHolds(false));
+			const timesOut = outgoing.some(isTimeoutEdge) ? formulas.variable() : 0;
+			const isAnswered = formulas.and(succeeds, formulas.not(timesOut));
 			for (const edge of outgoing) {
 				const condition = edge.when === void 0 ? 1 : holds.get(edge) ?? otherwise;
-				this.#taken.set(edge, formulas.and(isErrorEdge(edge) ? fails : succeeds, condition));
+				if (isTimeoutEdge(edge)) this.#taken.set(edge, formulas.and(succeeds, timesOut));
+				else this.#taken.set(edge, formulas.and(isErrorEdge(edge) ? fails : isAnswered, condition));
 			}
 			this.#ends.set(node, {
 				runs,
@@ -7646,8 +7688,8 @@ function edgeText({ from, to, parameter, when }) {
 	return condition === void 0 || condition.length > CONDITION_SHOWN_MAX ? ends : `${ends} (${condition})`;
 }
 function listText$1(names) {
-	const more = names.length - NAMED_MAX$1;
-	const shown = more > 0 ? [...names.slice(0, NAMED_MAX$1), `${more} more`] : names;
+	const more = names.length - NAMED_MAX$2;
+	const shown = more > 0 ? [...names.slice(0, NAMED_MAX$2), `${more} more`] : names;
 	return shown.length === 1 ? shown.join() : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
 }
 function outvotedOf(possible, edge) {
@@ -7712,12 +7754,12 @@ function edgeWarningsOf(dag, signatureOf) {
 	}
 	return warnings;
 }
-var NAMED_MAX$1, CONDITION_SHOWN_MAX;
+var NAMED_MAX$2, CONDITION_SHOWN_MAX;
 var init_edge_warnings = __esmMin((() => {
 	init_condition();
 	init_formulas();
 	init_possible_runs();
-	NAMED_MAX$1 = 5;
+	NAMED_MAX$2 = 5;
 	CONDITION_SHOWN_MAX = 60;
 }));
 function withSubDags(names, dagOf) {
@@ -7858,7 +7900,7 @@ function takenEdges(outgoing, outcome) {
 			subject = isFailed ? { error: decoded } : { result: decoded };
 		}
 		const condition = conditionOf(text);
-		return condition.about === "else" ? succeed(void 0) : evaluate(condition, subject);
+		return "expression" in condition ? evaluate(condition, subject) : succeed(void 0);
 	};
 	let texts;
 	const textOf = (part) => {
@@ -7867,8 +7909,9 @@ function takenEdges(outgoing, outcome) {
 		return texts.get(part);
 	};
 	const about = isFailed ? "error" : "result";
-	const held = new Set();
-	for (const edge of outgoing) {
+	const held = new Set(!isFailed && outcome.isTimedOut ? outgoing.filter(isTimeoutEdge) : []);
+	const onlyHeld = isFailed || held.size > 0;
+	for (const edge of held.size > 0 ? [] : outgoing) {
 		if (edge.when === void 0 || conditionOf(edge.when).about !== about) continue;
 		const holds = valueOf(edge.when);
 		if (!holds.ok) return holds;
@@ -7877,7 +7920,7 @@ function takenEdges(outgoing, outcome) {
 	for (const edge of outgoing) {
 		const { when, value, parameter } = edge;
 		const isUsual = when === void 0 || held.size === 0 && conditionOf(when).about === "else";
-		if (!held.has(edge) && (isFailed || !isUsual)) continue;
+		if (!held.has(edge) && (onlyHeld || !isUsual)) continue;
 		if (parameter === void 0) taken.set(edge, void 0);
 		else if (value === void 0) taken.set(edge, whole);
 		else {
@@ -7912,7 +7955,7 @@ var init_taken_edges = __esmMin((() => {
 function isRetried({ maxRetries, when }, retry, failure) {
 	if (retry > maxRetries || failure.type === "invalid-condition") return succeed(false);
 	const condition = when === void 0 ? void 0 : conditionOf(when);
-	if (condition === void 0 || condition.about === "else") return succeed(true);
+	if (condition === void 0 || !("expression" in condition)) return succeed(true);
 	const holds = evaluate(condition, { error: errorOfFailure(failure) });
 	return holds.ok ? succeed(Boolean(holds.value)) : holds;
 }
@@ -8005,6 +8048,56 @@ var indexes;
 var init_keys_read_after = __esmMin((() => {
 	indexes = new WeakMap();
 }));
+var inOrder, canonicalJson;
+var init_canonical_json = __esmMin((() => {
+	inOrder = (_name, value) => typeof value === "object" && value !== null && !Array.isArray(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => a < b ? -1 : 1)) : value;
+	canonicalJson = (value) => JSON.stringify(value, inOrder);
+}));
+function settingsOf$2(definition) {
+	const settings = {};
+	for (const name of settingNames) {
+		const value = definition?.[name] ?? [];
+		if (!Array.isArray(value)) Object.assign(settings, { [name]: value });
+		else if (value.length > 0) Object.assign(settings, { [name]: value.slice() });
+	}
+	return settings;
+}
+function sortedSettingsOf(definition) {
+	const settings = settingsOf$2(definition);
+	for (const [name, value] of Object.entries(settings)) if (isSettingName(name) && settingTable[name].isUnordered && Array.isArray(value)) value.sort((a, b) => compareTexts(canonicalJson(a), canonicalJson(b)));
+	return settings;
+}
+var settingTable, isSettingName, settingNames, settingsTextOf;
+var init_settings$1 = __esmMin((() => {
+	init_canonical_json();
+	init_text_order();
+	settingTable = {
+		objective: {
+			label: "objective",
+			since: 15
+		},
+		onFailure: {
+			label: "on failure",
+			since: 20
+		},
+		limits: {
+			label: "limit",
+			since: 20
+		},
+		needs: {
+			label: "needs",
+			since: 15,
+			isUnordered: true
+		},
+		streamFetch: {
+			label: "stream fetch",
+			since: 21
+		}
+	};
+	isSettingName = (name) => Object.hasOwn(settingTable, name);
+	settingNames = Object.keys(settingTable).filter(isSettingName);
+	settingsTextOf = (definition) => canonicalJson(sortedSettingsOf(definition));
+}));
 function periodOf(perMs) {
 	const [unit, ms] = UNITS.find((one) => perMs % one[1] === 0) ?? [];
 	if (unit === void 0) return `in ${perMs} ms`;
@@ -8085,15 +8178,15 @@ function refusalOfHandler(onFailure, signatureOf) {
 		parameter: port
 	};
 }
-function holds$1(when, error) {
+function holds$2(when, error) {
 	const condition = conditionOf(when);
-	if (condition.about === "else") return true;
-	const value = evaluate(condition, { error });
+	if (!("expression" in condition)) return true;
+	const value = evaluate(condition, { error }, () => true);
 	return !value.ok || Boolean(value.value);
 }
 function handlerValuesOf({ when }, run) {
 	const error = errorOfFailure(run.failure);
-	if (when !== void 0 && !holds$1(when, error)) return void 0;
+	if (when !== void 0 && !holds$2(when, error)) return void 0;
 	const values = new Map([
 		["error", JSON.stringify(error)],
 		["arguments", run.arguments],
@@ -8145,7 +8238,7 @@ function plannedFunction(definition) {
 		fromEdges: NO_EDGES$1
 	};
 }
-function misfitOf$1(planned) {
+function misfitOf$2(planned) {
 	const { id, node, fromEdges, definition, subDag } = planned;
 	const isLost = (port) => parameterOf(planned, port) === void 0;
 	const dangling = fromEdges.values().find(isLost);
@@ -8211,7 +8304,7 @@ var init_plan = __esmMin((() => {
 					node,
 					fromEdges
 				};
-				const misfit = misfitOf$1(planned);
+				const misfit = misfitOf$2(planned);
 				if (misfit !== void 0) return fail$1(misfit);
 				nodes.set(id, planned);
 				if (planned.subDag !== void 0) depth = Math.max(depth, 1 + this.#depthOf(planned.subDag));
@@ -8289,207 +8382,109 @@ var init_plan = __esmMin((() => {
 	plans$1 = new WeakMap();
 	invocationLevel = (requested, dag) => requested ?? dag?.consistency ?? "lww";
 }));
-function daysBefore(year, month) {
-	const years = month > 2 ? year : year - 1;
-	const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
-	return years * 365 + leapDays + Math.floor((153 * ((month + 9) % 12) + 2) / 5) - 719468;
+function shown$1(value) {
+	const text = JSON.stringify(value) ?? "undefined";
+	return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
 }
-function msOfIsoTime(value) {
-	const parts = typeof value === "string" ? ISO_TIME.exec(value) : null;
-	if (parts === null) return void 0;
-	const at = (index) => Number(parts[index] ?? 0);
-	const [year, month, day] = [
-		at(1),
-		at(2),
-		at(3)
-	];
-	const days = daysBefore(year, month) + day - 1;
-	const minutes = at(4) * 60 + at(5);
-	if (month < 1 || month > 12 || day < 1 || days >= daysBefore(year, month + 1) || minutes > 1440) return void 0;
-	const zoneMinutes = (parts[8] === "-" ? -1 : 1) * (at(9) * 60 + at(10));
-	const ms = Number((parts[7] ?? "").padEnd(3, "0").slice(0, 3));
-	return ((days * 24 * 60 + minutes - zoneMinutes) * 60 + at(6)) * 1e3 + ms;
+function misfitOf$1(answer, value) {
+	if (typeof value !== "object" || value === null || Array.isArray(value)) return `It is ${shown$1(value)}`;
+	const field = answerFieldOf(answer);
+	const fields = new Map(Object.entries(value));
+	if (!fields.has(field)) return `It has no "${field}"`;
+	if (!answerValuesOf(answer).includes(fields.get(field))) return `Its "${field}" is ${shown$1(fields.get(field))}`;
+	const others = [...fields.keys()].filter((name) => name !== field && name !== "note");
+	if (others.length > 0) return `It also has ${listText$1(others.map(shown$1))}`;
+	return fields.has("note") && typeof fields.get("note") !== "string" ? "Its \"note\" is no string" : void 0;
 }
-var DAY, TIME, ZONE, ISO_TIME;
-var init_iso_time = __esmMin((() => {
-	DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
-	TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
-	ZONE = String.raw`Z|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?`;
-	ISO_TIME = new RegExp(`^${DAY}(?:${TIME}(?:${ZONE}))?$`, "u");
-}));
-function validateStoredDag(body, functionOf, dagOf = NO_DAGS) {
-	const dags = (name) => name === body.name ? body : dagOf(name);
-	const signatureOf = signaturesOf(functionOf, dags);
-	return [
-		...nestingProblems(body, dags),
-		...nodeProblems(body, signatureOf),
-		...edgeProblems(body, signatureOf),
-		...findCycles(body).map((cycle) => ({
-			type: "dag-cycle",
-			cycle
-		}))
-	];
-}
-function mistakesIn({ nodes, edges }, stored) {
-	const known = new Set(stored && conditionsIn(stored));
-	const of = (place, field, text) => {
-		const parsed = text === void 0 || known.has(text) ? void 0 : parseCondition(text);
-		if (parsed?.ok !== true || parsed.condition.about === "else") return [];
-		const { mistake } = parsed.condition;
-		return mistake === void 0 ? [] : [{
-			type: "invalid-condition",
-			...place,
-			field,
-			...mistake
-		}];
-	};
-	return [...nodes.flatMap(({ id: node, retry, repeat }) => [...of({ node }, "when", retry?.when), ...of({ node }, "while", repeat?.while)]), ...edges.flatMap(({ when, value }, edge) => [...of({ edge }, "when", when), ...of({ edge }, "value", value)])];
-}
-function nestingProblems(body, dagOf) {
-	const cycle = body.name === void 0 ? void 0 : nestingCycle(body.name, body, dagOf);
-	const through = cycle && body.nodes.find((node) => node.dag === (cycle[1] ?? body.name));
-	if (cycle !== void 0 && through !== void 0) return [{
-		type: "dag-cycle",
-		cycle,
-		node: through.id
-	}];
-	const depth = nestingDepth(body, dagOf);
-	return depth > FLOW_LIMITS.nestingMax ? [{
+function refusalOfAnswer(answer, value) {
+	const misfit = answer && misfitOf$1(answer, JSON.parse(value));
+	if (answer === void 0 || misfit === void 0) return void 0;
+	return {
 		type: "invalid-request",
-		depth
-	}] : [];
+		detail: `The answer has to be ${`{"${answerFieldOf(answer)}": ${valuesText(answer)}}, with an optional "note"`}. ${misfit}.`
+	};
 }
-function nodeProblems(body, signatureOf) {
-	const seen = new Set();
-	const repeated = new Set();
-	return body.nodes.flatMap((node) => {
-		const isSecond = seen.has(node.id) && !repeated.has(node.id);
-		if (isSecond) repeated.add(node.id);
-		seen.add(node.id);
-		const place = { node: node.id };
-		return [
-			...isSecond ? [{
-				type: "duplicate-node",
-				...place
-			}] : [],
-			...calleeProblems(node, signatureOf),
-			...conditionProblems(place, "when", node.retry?.when, "error"),
-			...conditionProblems(place, "while", node.repeat?.while, "either")
-		];
-	});
+function answerResultOf(value, question) {
+	const sent = JSON.parse(value ?? "{}");
+	return `{${[...Object.entries(sent ?? {}).filter(([name, member]) => name !== "note" || member !== "").map(([name, member]) => `"${name}":${JSON.stringify(member)}`), `"question":${question ?? "null"}`].join()}}`;
 }
-function calleeProblems(node, signatureOf) {
-	const signature = signatureOf(node);
-	if (signature === void 0) return node.dag === void 0 ? [{
-		type: "unknown-function",
-		node: node.id,
-		function: calleeOf(node)
-	}] : [{
-		type: "unknown-dag",
-		node: node.id,
-		dag: node.dag
-	}];
-	return portsNamedBy(node).filter(([, parameter]) => parameterOf(signature, parameter) === void 0).map(([field, parameter]) => ({
-		type: "unknown-parameter",
-		node: node.id,
-		parameter,
-		field
-	}));
+function membersOf$5(part, { isList }) {
+	if (part.kind !== "path" || part.names[0] !== "result") return void 0;
+	const members = part.names.slice(1);
+	if (!isList) return members;
+	const [first = "length"] = members;
+	if (first === "length") return void 0;
+	return /^\d+$/u.test(first) ? members.slice(1) : [`.${first}`];
 }
-function conditionProblems(place, field, text, about) {
-	if (text === void 0) return [];
-	const refuse = (reason, at) => [{
-		type: "invalid-condition",
-		...place,
+function pathMisfit(members, subject, isTested) {
+	const field = answerFieldOf(subject.answer);
+	const [name, ...below] = members;
+	if (name === void 0) return isTested ? `The result of this wait is always an object. Say result.${field}` : void 0;
+	if (name.startsWith(".")) return "The result is a list, with an answer for each item";
+	const fields = subject.isTimedOut ? ["question"] : [
 		field,
-		reason,
-		at
-	}];
-	const parsed = parseCondition(text);
-	if (!parsed.ok) return refuse(parsed.reason, parsed.at);
-	const { condition } = parsed;
-	if (about === "any") return [];
-	if (condition.about === "else") return refuse("`else` stands only in \"when\" of an edge", 0);
-	if (about === "either" || condition.isConstant || condition.about === about) return [];
-	return refuse(`Here is no \`${condition.about}\`, only \`${about}\``, text.indexOf(condition.about));
+		"note",
+		"question"
+	];
+	const isText = name !== "ok" && below.join() === "length";
+	if (fields.includes(name) && (name === "question" || below.length === 0 || isText)) return void 0;
+	return `${subject.isTimedOut ? "After a time-out the result" : "The result of this wait"} has no \`${members.join(".")}\`, only ${listText$1(fields)}`;
 }
-function edgeConditionProblems(edge, index) {
-	const ofWhen = conditionProblems({ edge: index }, "when", edge.when, "any");
-	const carried = isErrorEdge(edge) ? "error" : "result";
-	const about = ofWhen.length > 0 ? "either" : carried;
-	return [...ofWhen, ...conditionProblems({ edge: index }, "value", edge.value, about)];
+function comparedMisfit(side, other, subject) {
+	const { answer } = subject;
+	const field = answerFieldOf(answer);
+	if (membersOf$5(side, subject)?.join() !== field || other.kind !== "constant") return void 0;
+	return answerValuesOf(answer).includes(other.value) ? void 0 : `\`${field}\` is ${valuesText(answer)}, and never ${shown$1(other.value)}`;
 }
-function edgeProblems(body, signatureOf) {
-	const problems = [];
-	const nodes = new Map(body.nodes.map((node) => [node.id, node]));
-	const mayJoin = body.edges.some(({ when }) => when !== void 0);
-	const bindings = new Map();
-	for (const [edge, fields] of body.edges.entries()) {
-		const { from, to, parameter } = fields;
-		const missing = [...new Set([from, to])].filter((node) => !nodes.has(node));
-		problems.push(...missing.map((node) => ({
-			type: "unknown-node",
-			node,
-			edge
-		})), ...edgeConditionProblems(fields, edge));
-		const target = nodes.get(to);
-		if (target === void 0 || parameter === void 0) continue;
-		const signature = signatureOf(target);
-		if (signature !== void 0 && parameterOf(signature, parameter) === void 0) problems.push({
-			type: "unknown-parameter",
-			node: to,
-			parameter,
-			edge
-		});
-		const binding = JSON.stringify([to, parameter]);
-		const times = (bindings.get(binding) ?? 0) + 1;
-		bindings.set(binding, times);
-		if (times === 2 && !mayJoin) problems.push({
-			type: "parameter-bound-twice",
-			node: to,
-			parameter
-		});
+function misfitOfCondition(part, subject, isTested) {
+	if (part.kind === "constant") return void 0;
+	if (part.kind === "not") return misfitOfCondition(part.operand, subject, true);
+	if (part.kind === "path") {
+		const members = membersOf$5(part, subject);
+		return members && pathMisfit(members, subject, isTested);
 	}
-	return problems;
+	const { left, right } = part;
+	const isComparison = part.kind === "comparison";
+	return misfitOfCondition(left, subject, isTested || isComparison) ?? misfitOfCondition(right, subject, isTested || isComparison) ?? (isComparison ? comparedMisfit(left, right, subject) ?? comparedMisfit(right, left, subject) : void 0);
 }
-function describeDagProblem(problem) {
-	if (problem.type === "invalid-condition") {
-		const place = "edge" in problem ? `edge ${problem.edge}` : problem.node;
-		return `"${problem.field}" of ${place} is invalid at position ${problem.at}. ${problem.reason}.`;
+var SHOWN_LENGTH_MAX, answerFieldOf, answerValuesOf, valuesText, unanswered$1;
+var init_declared_answer = __esmMin((() => {
+	init_edge_warnings();
+	SHOWN_LENGTH_MAX = 40;
+	answerFieldOf = (answer) => answer === "yes-no" ? "ok" : "choice";
+	answerValuesOf = (answer) => answer === "yes-no" ? [true, false] : answer;
+	valuesText = (answer) => answerValuesOf(answer).map((one) => JSON.stringify(one)).join(" or ");
+	unanswered$1 = (node) => ({
+		type: "timeout",
+		node,
+		detail: `Nobody has answered ${node} in time, and it has no edge with "when": "timeout".`
+	});
+}));
+function movedPath(path, moves) {
+	if (moves.size === 0) return path;
+	const parts = path.split("/");
+	const ids = nodePathOf(path).split("/");
+	for (let depth = parts.length; depth > 0; depth -= 1) {
+		const to = moves.get(ids.slice(0, depth).join("/"))?.split("/");
+		if (to === void 0) continue;
+		const suffixAt = (at) => SUFFIX.exec(parts[depth - to.length + at] ?? "")?.[0] ?? "";
+		return [...to.map((id, at) => id + suffixAt(at)), ...parts.slice(depth)].join("/");
 	}
-	const [wrong, remedy] = sentenceParts(problem);
-	return `${wrong}; ${remedy}.`;
+	return path;
 }
-function sentenceParts(problem) {
-	switch (problem.type) {
-		case "dag-cycle": return "node" in problem ? [`Through node ${problem.node} the DAG would contain itself, ${loopText(problem.cycle)}`, "to run it several times, use \"repeat\""] : cycleParts(problem.cycle);
-		case "invalid-request": return [`Sub-DAGs lie ${problem.depth} deep inside each other`, `keep to ${FLOW_LIMITS.nestingMax}`];
-		case "unknown-dag": return [`Node ${problem.node} names the DAG ${problem.dag}, which is not registered`, "register it first or name another"];
-		case "unknown-function": return [`Node ${problem.node} names the function ${problem.function}, which is not registered`, "register it first or name another"];
-		case "unknown-node": return [`Edge ${problem.edge} names the node ${problem.node}, which is not in the DAG`, "add the node or remove the edge"];
-		case "unknown-parameter":
-			if ("field" in problem) return [`"${problem.field}" names ${problem.parameter}, which is no parameter of ${problem.node}`, "name one that it has"];
-			return [`Edge ${problem.edge} leads to ${problem.node}, which has no parameter ${problem.parameter}`, "lead it into one that it has"];
-		case "duplicate-node": return [`Two nodes have the id ${problem.node}`, "give each an id of its own"];
-		case "parameter-bound-twice": return [`The parameter ${problem.parameter} of ${problem.node} has more than one edge`, "keep one of them"];
-	}
+function namedPathOf({ path, item }) {
+	if (item === void 0) return path;
+	const { list, index, name } = item;
+	const outer = namedPathOf(list.id);
+	if (name === void 0 && outer === list.id.path) return path;
+	const rest = path.slice(`${list.id.path}[${index}]`.length);
+	return `${outer}[${name === void 0 ? index : `=${encodeURIComponent(name.toWellFormed())}`}]${rest}`;
 }
-function cycleParts(cycle) {
-	const [first] = cycle;
-	if (cycle.length === 1) return [`${first} waits for its own result`, `remove the edge from ${first} to itself`];
-	return [`The edges form a cycle, ${loopText(cycle)}`, "remove one of them, or carry the value over in a key"];
-}
-var validateDag, conditionsIn;
-var init_validate_dag = __esmMin((() => {
-	init_condition();
-	init_dag();
-	init_find_cycles();
-	init_flow_limits();
-	init_parameter_of();
-	init_signature();
-	init_sub_dags();
-	validateDag = (body, functionOf, dagOf) => [...validateStoredDag(body, functionOf, dagOf), ...mistakesIn(body, body.name === void 0 ? void 0 : dagOf?.(body.name))];
-	conditionsIn = ({ nodes, edges }) => [...nodes.flatMap(({ retry, repeat }) => [retry?.when, repeat?.while]), ...edges.flatMap(({ when, value }) => [when, value])];
+var SUFFIX, nodePathOf, keyPathOf;
+var init_key_path = __esmMin((() => {
+	SUFFIX = /[[:].*$/u;
+	nodePathOf = (path) => path.split("/").map((part) => part.replace(SUFFIX, "")).join("/");
+	keyPathOf = (call, keyNames) => keyNames === void 0 ? namedPathOf(call) : movedPath(namedPathOf(call), keyNames);
 }));
 function joinMerged(a, b, joinStates, withMetadata) {
 	if (a === b) return a;
@@ -8568,11 +8563,6 @@ var init_counter_capsule = __esmMin((() => {
 		...share,
 		down: share.down - add
 	};
-}));
-var inOrder, canonicalJson;
-var init_canonical_json = __esmMin((() => {
-	inOrder = (_name, value) => typeof value === "object" && value !== null && !Array.isArray(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => a < b ? -1 : 1)) : value;
-	canonicalJson = (value) => JSON.stringify(value, inOrder);
 }));
 function fingerprintOf(element) {
 	const outer = [];
@@ -8849,6 +8839,553 @@ var init_capsule_view = __esmMin((() => {
 	elementBytes$1 = setSum((element) => element.length);
 	fieldBytes$1 = mapSum((name, { value, writer }) => name.length + value.length + writer.length + NUMBER_BYTES);
 }));
+function hashOf(text) {
+	let [high, low] = [2166136261, text.length];
+	for (let at = 0; at < text.length; at += 1) {
+		const unit = text.charCodeAt(at);
+		high = Math.imul(high ^ unit, 16777619);
+		low = Math.imul(low ^ low >>> 15 ^ unit, 1540483477);
+	}
+	return (high >>> 16) * 2 ** 32 + (low >>> 0);
+}
+function sumOf(items, textOf) {
+	let sum = 0;
+	for (const item of items) sum = (sum + hashOf(textOf(item))) % MODULUS;
+	return sum;
+}
+function totalsOf({ shares }) {
+	let [up, down] = [0, 0];
+	for (const share of shares.values()) {
+		up += share.up;
+		down += share.down;
+	}
+	return shares.size === 0 ? "" : `${up} ${down}`;
+}
+function hashOfElement(element) {
+	let bits = hashOf(element) >>> 0;
+	bits = Math.imul(bits ^ bits >>> 16, 2246822507);
+	bits = Math.imul(bits ^ bits >>> 13, 3266489909);
+	return (bits ^ bits >>> 16) >>> 2;
+}
+function stateOf(capsule) {
+	switch (capsule.kind) {
+		case "counter": return totalsOf(capsule);
+		case "set": return capsule.hasFormerTag === true ? formerStateOfSet(capsule) : stateOfSet(capsule);
+		case "map": return hashOfFields(capsule.fields);
+		case "max": return capsule.max;
+	}
+}
+function etagOf(capsule) {
+	const hash = capsule.kind === "register" ? sumOf(withoutExpiry(capsule.writes), ({ writer, timestamp }) => `${writer} ${timestamp}`) : hashOf(`${capsule.kind} ${capsule.epoch} ${stateOf(capsule)}`);
+	return tagOf$1(hash);
+}
+var FORMER_ELEMENTS_MAX, FORMER_LENGTH_MAX, MODULUS, hashOfElements, stateOfSet, hashOfField, hashOfFields, formerStateOfSet, digitsOf, tagOf$1, tagOfText, etagOfValue;
+var init_etag = __esmMin((() => {
+	init_layered_map();
+	init_layered_set();
+	init_capsule_view();
+	init_register_capsule();
+	FORMER_ELEMENTS_MAX = 256;
+	FORMER_LENGTH_MAX = 256;
+	MODULUS = 2 ** 48;
+	hashOfElements = setSum(hashOfElement);
+	stateOfSet = ({ elements }) => `${elements.size} ${hashOfElements(elements)}`;
+	hashOfField = ({ timestamp, writer }) => (timestamp % MODULUS + hashOf(writer)) % MODULUS;
+	hashOfFields = mapFold((sum, _, field, replaced) => (sum + hashOfField(field) + MODULUS - (replaced === void 0 ? 0 : hashOfField(replaced))) % MODULUS);
+	formerStateOfSet = ({ elements }) => elements.size > FORMER_ELEMENTS_MAX ? elements.size : sumOf(elements, (element) => element.slice(0, FORMER_LENGTH_MAX));
+	digitsOf = (bits) => bits.toString(36).padStart(5, "0");
+	tagOf$1 = (hash) => digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
+	tagOfText = (text) => tagOf$1(hashOf(text));
+	etagOfValue = (capsule) => capsule === void 0 || isDeleted(capsule) ? void 0 : etagOf(capsule);
+}));
+function itemNameOf(item, eachKey) {
+	const value = (eachKey === "." ? [] : eachKey.split(".")).reduce(memberOf$3, JSON.parse(item));
+	return typeof value === "number" || typeof value === "string" && value !== "" && value.length <= NAME_LENGTH_MAX$4 ? String(value).toWellFormed() : void 0;
+}
+function refusalOfNames(path, items, eachKey) {
+	const seen = new Map();
+	for (const [index, item] of items.entries()) {
+		const name = itemNameOf(item, eachKey);
+		const first = name === void 0 ? void 0 : seen.get(name);
+		if (name !== void 0 && first === void 0) {
+			seen.set(name, index);
+			continue;
+		}
+		const wrong = name === void 0 ? `item ${index} has no number there, and no string of 1 to ${NAME_LENGTH_MAX$4} characters` : `the items ${first} and ${index} both have ${JSON.stringify(name.slice(0, 40))} there`;
+		return {
+			type: "invalid-request",
+			detail: `${path} has "eachKey": ${JSON.stringify(eachKey)}, but ${wrong}.`
+		};
+	}
+}
+function changedPlacesOf(own, other) {
+	const places = new Map();
+	for (const [at, digest] of own.entries()) if (digest !== other[at] && !places.has(digest)) places.set(digest, at);
+	return places;
+}
+function changesOfList(path, before, { eachKey, digests }) {
+	const misfit = (detail) => fail$1({
+		type: "retry-does-not-fit",
+		node: path,
+		detail
+	});
+	if (eachKey !== before.eachKey) return misfit(`${path} has sent its keys with ${eachKeyText(before.eachKey)}, and now has ${eachKeyText(eachKey)}. Its items would be sent again with other keys. Put that back, and retry.`);
+	if (eachKey !== void 0) return succeed([]);
+	const [old, now] = [listOf$1(before.digests), listOf$1(digests())];
+	const [left, taken] = [changedPlacesOf(old, now), changedPlacesOf(now, old)];
+	const changed = before.sent.filter((at) => old[at] !== now[at]).toSorted((a, b) => a - b);
+	for (const at of changed) {
+		const [to, from] = [taken.get(old[at] ?? ""), left.get(now[at] ?? "")];
+		if (to === void 0 && from === void 0) continue;
+		return misfit(`An item of ${path} has moved from position ${to === void 0 ? `${from} to ${at}` : `${at} to ${to}`}, after the key of position ${at} was sent. Keys follow positions, so one item would get the key of another. Retry with the items in their former places, and give the node an "eachKey" for new runs.`);
+	}
+	return succeed(changed.filter((at) => at < now.length));
+}
+var DIGEST_LENGTH, NAME_LENGTH_MAX$4, digestsOf, listOf$1, memberOf$3, joinSentLists, eachKeyText;
+var init_list_items = __esmMin((() => {
+	init_failure();
+	init_etag();
+	DIGEST_LENGTH = 10;
+	NAME_LENGTH_MAX$4 = 1e3;
+	digestsOf = (items) => items.map((item) => tagOfText(item)).join("");
+	listOf$1 = (digests) => Array.from({ length: digests.length / DIGEST_LENGTH }, (_, at) => digests.slice(at * DIGEST_LENGTH, (at + 1) * DIGEST_LENGTH));
+	memberOf$3 = (holder, name) => typeof holder === "object" && holder !== null && Object.hasOwn(holder, name) ? Reflect.get(holder, name) : void 0;
+	joinSentLists = (earlier, later) => earlier === void 0 ? later : {
+		...later,
+		digests: later.digests + earlier.digests.slice(later.digests.length),
+		sent: [...new Set([...earlier.sent, ...later.sent])]
+	};
+	eachKeyText = (eachKey) => eachKey === void 0 ? "no \"eachKey\"" : `"eachKey": ${JSON.stringify(eachKey)}`;
+}));
+function useOf(names, kind, choices = []) {
+	const [root, ...path] = names;
+	const end = path.findIndex((name) => /^(?:\d+|length)$/u.test(name));
+	if (root !== "result") return [];
+	return [end < 0 ? {
+		path,
+		kind,
+		choices
+	} : {
+		path: path.slice(0, end),
+		kind: "carried",
+		choices: []
+	}];
+}
+function comparedUses(side, other) {
+	if (side.kind !== "path") return usesOf$1(side, "truth");
+	const value = other.kind === "constant" ? other.value : void 0;
+	if (typeof value === "string") return useOf(side.names, "text", value === "" ? [] : [value]);
+	if (typeof value === "number") return useOf(side.names, "number");
+	return useOf(side.names, typeof value === "boolean" ? "boolean" : "any");
+}
+function usesOf$1(part, as) {
+	switch (part.kind) {
+		case "constant": return [];
+		case "path": return useOf(part.names, as);
+		case "not": return usesOf$1(part.operand, "truth");
+		case "and":
+		case "or": return [...usesOf$1(part.left, as), ...usesOf$1(part.right, as)];
+		case "comparison": return [...comparedUses(part.left, part.right), ...comparedUses(part.right, part.left)];
+	}
+}
+function usesIn$1(text, as) {
+	const condition = conditionOf(text);
+	return condition.about === "result" ? usesOf$1(condition.expression, as) : [];
+}
+function askedOf(uses) {
+	const kinds = new Set(uses.map(({ kind }) => kind));
+	const isTruth = kinds.has("truth") && !kinds.has("carried") && !kinds.has("boolean");
+	if (isTruth) kinds.add("boolean");
+	return {
+		path: uses[0]?.path ?? [],
+		kind: KINDS.findLast((kind) => kinds.has(kind)) ?? "any",
+		choices: [...new Set(uses.flatMap(({ choices }) => choices))],
+		isTruth,
+		isTested: kinds.has("truth")
+	};
+}
+function answersOf(readers) {
+	const conditions = readers.flatMap(({ when }) => when ?? []);
+	const uses = [...conditions.flatMap((when) => usesIn$1(when, "truth")), ...readers.flatMap(({ parameter, value = "result" }) => parameter === void 0 ? [] : usesIn$1(value, "carried"))];
+	const outer = new Set(uses.flatMap(({ path }) => path.map((_, length) => JSON.stringify(path.slice(0, length)))));
+	const asked = [...Map.groupBy(uses, ({ path }) => JSON.stringify(path))].flatMap(([name, own]) => outer.has(name) ? [] : askedOf(own));
+	const [only, second] = asked.filter(({ kind }) => kind !== "any");
+	if (only?.kind !== "boolean" || second !== void 0) return { asked };
+	const { path } = only;
+	const no = resultWith(path, false);
+	return {
+		asked,
+		yesNo: {
+			path,
+			isTimeoutNo: !readers.some(isTimeoutEdge) && conditions.every((when) => holds$1(when, no) === holds$1(when, null))
+		}
+	};
+}
+function declaredAnswersOf(declared) {
+	const path = [answerFieldOf(declared)];
+	return declared === "yes-no" ? {
+		declared,
+		asked: [{
+			path,
+			kind: "boolean",
+			choices: []
+		}],
+		yesNo: {
+			path,
+			isTimeoutNo: false
+		}
+	} : {
+		declared,
+		asked: [{
+			path,
+			kind: "text",
+			choices: declared
+		}]
+	};
+}
+function holds$1(when, result) {
+	const condition = conditionOf(when);
+	const value = condition.about === "result" ? evaluate(condition, { result }) : void 0;
+	return value?.ok === true && isTruthy(value.value);
+}
+function readersOf(levels) {
+	const readers = [];
+	for (const [dag, { id, each, repeat }] of levels.toReversed()) {
+		if (each !== void 0) break;
+		if (repeat !== void 0) readers.push({ when: repeat.while });
+		readers.push(...dag.edges.filter(({ from }) => from === id));
+		if (sinksOf(dag).join() !== id) break;
+	}
+	return readers;
+}
+function waitAnswersOf(dags, path) {
+	const levels = [];
+	let [dag] = dags;
+	for (const part of path.split("/")) {
+		const node = dag && nodeAtPath(dag, part, () => void 0)?.node;
+		if (dag === void 0 || node === void 0) return {
+			wait: void 0,
+			answers: { asked: [] }
+		};
+		levels.push([dag, node]);
+		dag = dags.find(({ name }) => name === node.dag);
+	}
+	const wait = levels.at(-1)?.[1].wait;
+	if (wait?.answer !== void 0) return {
+		wait,
+		answers: declaredAnswersOf(wait.answer)
+	};
+	return {
+		wait,
+		answers: answersOf(wait === void 0 ? [] : readersOf(levels))
+	};
+}
+var KINDS, namesField, resultWith;
+var init_wait_answers = __esmMin((() => {
+	init_condition();
+	init_dag_shape();
+	init_expression();
+	init_waits();
+	init_declared_answer();
+	KINDS = [
+		"any",
+		"boolean",
+		"number",
+		"text"
+	];
+	namesField = (when) => usesIn$1(when, "truth").some(({ path, kind }) => path.length > 0 || kind === "carried");
+	resultWith = (path, part) => path.reduceRight((value, name) => ({ [name]: value }), part);
+}));
+function waitBehind(node, dagOf, depth = 0) {
+	const inner = node?.dag === void 0 || depth > FLOW_LIMITS.nestingMax ? void 0 : dagOf(node.dag);
+	if (inner?.nodes.some(({ wait, dag }) => (wait ?? dag) !== void 0) !== true) return node?.wait;
+	const [sink, second] = sinksOf(inner);
+	const only = second === void 0 ? inner.nodes.find(({ id }) => id === sink) : void 0;
+	return only?.each === void 0 ? waitBehind(only, dagOf, depth + 1) : void 0;
+}
+function waitsBehind({ nodes }, dagOf) {
+	const bySubDag = new Map();
+	for (const node of nodes) if (node.dag !== void 0 && !bySubDag.has(node.dag)) bySubDag.set(node.dag, waitBehind(node, dagOf));
+	return (node) => node.dag === void 0 ? node.wait : bySubDag.get(node.dag);
+}
+function misfitIn(text, subject, isTested) {
+	const parsed = text === void 0 ? void 0 : parseCondition(text);
+	return parsed?.ok === true && parsed.condition.about === "result" ? misfitOfCondition(parsed.condition.expression, subject, isTested) : void 0;
+}
+function timeoutMisfit({ id, wait, each }) {
+	const remedy = "For a call that fails by its time-out, say `error.type == 'timeout'`";
+	if (wait === void 0) return `Only a wait has the edge \`timeout\`, and ${id} is none. ${remedy}`;
+	return each === void 0 ? void 0 : `${id} has a wait for each item, so it has no edge \`timeout\`. ${remedy}`;
+}
+function waitProblems(dag, dagOf) {
+	const nodes = new Map(dag.nodes.map((node) => [node.id, node]));
+	const waitOf = waitsBehind(dag, dagOf);
+	const problems = [];
+	const add = (place, field, reason) => {
+		if (reason !== void 0) problems.push({
+			type: "invalid-condition",
+			...place,
+			field,
+			reason,
+			at: 0
+		});
+	};
+	for (const node of dag.nodes) {
+		const answer = waitOf(node)?.answer;
+		const subject = answer && {
+			answer,
+			isList: false,
+			isTimedOut: false
+		};
+		add({ node: node.id }, "while", subject && misfitIn(node.repeat?.while, subject, true));
+	}
+	for (const [edge, fields] of dag.edges.entries()) {
+		const node = nodes.get(fields.from);
+		if (node === void 0) continue;
+		const isTimedOut = isTimeoutEdge(fields);
+		if (isTimedOut) add({ edge }, "when", timeoutMisfit(node));
+		const answer = waitOf(node)?.answer;
+		if (answer === void 0 || node.continueOnError === true) continue;
+		const subject = {
+			answer,
+			isList: node.each !== void 0,
+			isTimedOut
+		};
+		add({ edge }, "when", misfitIn(fields.when, subject, true));
+		add({ edge }, "value", misfitIn(fields.value, subject, false));
+	}
+	return problems;
+}
+function timeoutWarningsOf(dag, dagOf) {
+	const edgesFrom = Map.groupBy(dag.edges, ({ from }) => from);
+	const waitOf = waitsBehind(dag, dagOf);
+	return dag.nodes.flatMap((node) => {
+		const wait = waitOf(node);
+		if (wait === void 0 || wait.answer !== void 0) return [];
+		const value = node.each === void 0 ? "null" : "[null]";
+		const taken = takenEdges(edgesFrom.get(node.id) ?? [], {
+			status: "returned",
+			value,
+			isTimedOut: true
+		});
+		return (taken.ok ? [...taken.value.keys()] : []).filter(({ when }) => when !== void 0 && namesField(when)).map((edge) => ({
+			node: node.id,
+			detail: `If nobody answers ${node.id}, its result is null, and the edge ${edgeText(edge)} is taken. Declare the wait’s "answer", or give it an edge with "when": "timeout".`
+		}));
+	});
+}
+var init_wait_problems = __esmMin((() => {
+	init_condition();
+	init_dag_shape();
+	init_declared_answer();
+	init_edge_warnings();
+	init_flow_limits();
+	init_taken_edges();
+	init_wait_answers();
+}));
+function daysBefore(year, month) {
+	const years = month > 2 ? year : year - 1;
+	const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
+	return years * 365 + leapDays + Math.floor((153 * ((month + 9) % 12) + 2) / 5) - 719468;
+}
+function msOfIsoTime(value) {
+	const parts = typeof value === "string" ? ISO_TIME.exec(value) : null;
+	if (parts === null) return void 0;
+	const at = (index) => Number(parts[index] ?? 0);
+	const [year, month, day] = [
+		at(1),
+		at(2),
+		at(3)
+	];
+	const days = daysBefore(year, month) + day - 1;
+	const minutes = at(4) * 60 + at(5);
+	if (month < 1 || month > 12 || day < 1 || days >= daysBefore(year, month + 1) || minutes > 1440) return void 0;
+	const zoneMinutes = (parts[8] === "-" ? -1 : 1) * (at(9) * 60 + at(10));
+	const ms = Number((parts[7] ?? "").padEnd(3, "0").slice(0, 3));
+	return ((days * 24 * 60 + minutes - zoneMinutes) * 60 + at(6)) * 1e3 + ms;
+}
+var DAY, TIME, ZONE, ISO_TIME;
+var init_iso_time = __esmMin((() => {
+	DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
+	TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
+	ZONE = String.raw`Z|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?`;
+	ISO_TIME = new RegExp(`^${DAY}(?:${TIME}(?:${ZONE}))?$`, "u");
+}));
+function validateDag(body, functionOf, dagOf = NO_DAGS) {
+	const dags = (name) => name === body.name ? body : dagOf(name);
+	const signatureOf = signaturesOf(functionOf, dags);
+	return [
+		...nestingProblems(body, dags),
+		...nodeProblems(body, signatureOf),
+		...edgeProblems(body, signatureOf),
+		...waitProblems(body, dags),
+		...findCycles(body).map((cycle) => ({
+			type: "dag-cycle",
+			cycle
+		}))
+	];
+}
+function mistakesIn({ nodes, edges }, stored) {
+	const known = new Set(stored && conditionsIn(stored));
+	const of = (place, field, text) => {
+		const parsed = text === void 0 || known.has(text) ? void 0 : parseCondition(text);
+		if (parsed?.ok !== true || !("expression" in parsed.condition)) return [];
+		const { mistake } = parsed.condition;
+		return mistake === void 0 ? [] : [{
+			type: "invalid-condition",
+			...place,
+			field,
+			...mistake
+		}];
+	};
+	return [...nodes.flatMap(({ id: node, retry, repeat }) => [...of({ node }, "when", retry?.when), ...of({ node }, "while", repeat?.while)]), ...edges.flatMap(({ when, value }, edge) => [...of({ edge }, "when", when), ...of({ edge }, "value", value)])];
+}
+function nestingProblems(body, dagOf) {
+	const cycle = body.name === void 0 ? void 0 : nestingCycle(body.name, body, dagOf);
+	const through = cycle && body.nodes.find((node) => node.dag === (cycle[1] ?? body.name));
+	if (cycle !== void 0 && through !== void 0) return [{
+		type: "dag-cycle",
+		cycle,
+		node: through.id
+	}];
+	const depth = nestingDepth(body, dagOf);
+	return depth > FLOW_LIMITS.nestingMax ? [{
+		type: "invalid-request",
+		depth
+	}] : [];
+}
+function nodeProblems(body, signatureOf) {
+	const seen = new Set();
+	const repeated = new Set();
+	return body.nodes.flatMap((node) => {
+		const isSecond = seen.has(node.id) && !repeated.has(node.id);
+		if (isSecond) repeated.add(node.id);
+		seen.add(node.id);
+		const place = { node: node.id };
+		return [
+			...isSecond ? [{
+				type: "duplicate-node",
+				...place
+			}] : [],
+			...calleeProblems(node, signatureOf),
+			...conditionProblems(place, "when", node.retry?.when, "error"),
+			...conditionProblems(place, "while", node.repeat?.while, "either")
+		];
+	});
+}
+function calleeProblems(node, signatureOf) {
+	const signature = signatureOf(node);
+	if (signature === void 0) return node.dag === void 0 ? [{
+		type: "unknown-function",
+		node: node.id,
+		function: calleeOf(node)
+	}] : [{
+		type: "unknown-dag",
+		node: node.id,
+		dag: node.dag
+	}];
+	return portsNamedBy(node).filter(([, parameter]) => parameterOf(signature, parameter) === void 0).map(([field, parameter]) => ({
+		type: "unknown-parameter",
+		node: node.id,
+		parameter,
+		field
+	}));
+}
+function conditionProblems(place, field, text, about) {
+	if (text === void 0) return [];
+	const refuse = (reason, at) => [{
+		type: "invalid-condition",
+		...place,
+		field,
+		reason,
+		at
+	}];
+	const parsed = parseCondition(text);
+	if (!parsed.ok) return refuse(parsed.reason, parsed.at);
+	const { condition } = parsed;
+	if (about === "any") return [];
+	if (!("expression" in condition)) return refuse(`\`${condition.about}\` stands only in "when" of an edge`, 0);
+	if (about === "either" || condition.isConstant || condition.about === about) return [];
+	return refuse(`Here is no \`${condition.about}\`, only \`${about}\``, text.indexOf(condition.about));
+}
+function edgeConditionProblems(edge, index) {
+	const ofWhen = conditionProblems({ edge: index }, "when", edge.when, "any");
+	const carried = isErrorEdge(edge) ? "error" : "result";
+	const about = ofWhen.length > 0 ? "either" : carried;
+	return [...ofWhen, ...conditionProblems({ edge: index }, "value", edge.value, about)];
+}
+function edgeProblems(body, signatureOf) {
+	const problems = [];
+	const nodes = new Map(body.nodes.map((node) => [node.id, node]));
+	const mayJoin = body.edges.some(({ when }) => when !== void 0);
+	const bindings = new Map();
+	for (const [edge, fields] of body.edges.entries()) {
+		const { from, to, parameter } = fields;
+		const missing = [...new Set([from, to])].filter((node) => !nodes.has(node));
+		problems.push(...missing.map((node) => ({
+			type: "unknown-node",
+			node,
+			edge
+		})), ...edgeConditionProblems(fields, edge));
+		const target = nodes.get(to);
+		if (target === void 0 || parameter === void 0) continue;
+		const signature = signatureOf(target);
+		if (signature !== void 0 && parameterOf(signature, parameter) === void 0) problems.push({
+			type: "unknown-parameter",
+			node: to,
+			parameter,
+			edge
+		});
+		const binding = JSON.stringify([to, parameter]);
+		const times = (bindings.get(binding) ?? 0) + 1;
+		bindings.set(binding, times);
+		if (times === 2 && !mayJoin) problems.push({
+			type: "parameter-bound-twice",
+			node: to,
+			parameter
+		});
+	}
+	return problems;
+}
+function describeDagProblem(problem) {
+	if (problem.type === "invalid-condition") {
+		const place = "edge" in problem ? `edge ${problem.edge}` : problem.node;
+		return `"${problem.field}" of ${place} is invalid at position ${problem.at}. ${problem.reason}.`;
+	}
+	const [wrong, remedy] = sentenceParts(problem);
+	return `${wrong}; ${remedy}.`;
+}
+function sentenceParts(problem) {
+	switch (problem.type) {
+		case "dag-cycle": return "node" in problem ? [`Through node ${problem.node} the DAG would contain itself, ${loopText(problem.cycle)}`, "to run it several times, use \"repeat\""] : cycleParts(problem.cycle);
+		case "invalid-request": return [`Sub-DAGs lie ${problem.depth} deep inside each other`, `keep to ${FLOW_LIMITS.nestingMax}`];
+		case "unknown-dag": return [`Node ${problem.node} names the DAG ${problem.dag}, which is not registered`, "register it first or name another"];
+		case "unknown-function": return [`Node ${problem.node} names the function ${problem.function}, which is not registered`, "register it first or name another"];
+		case "unknown-node": return [`Edge ${problem.edge} names the node ${problem.node}, which is not in the DAG`, "add the node or remove the edge"];
+		case "unknown-parameter":
+			if ("field" in problem) return [`"${problem.field}" names ${problem.parameter}, which is no parameter of ${problem.node}`, "name one that it has"];
+			return [`Edge ${problem.edge} leads to ${problem.node}, which has no parameter ${problem.parameter}`, "lead it into one that it has"];
+		case "duplicate-node": return [`Two nodes have the id ${problem.node}`, "give each an id of its own"];
+		case "parameter-bound-twice": return [`The parameter ${problem.parameter} of ${problem.node} has more than one edge`, "keep one of them"];
+	}
+}
+function cycleParts(cycle) {
+	const [first] = cycle;
+	if (cycle.length === 1) return [`${first} waits for its own result`, `remove the edge from ${first} to itself`];
+	return [`The edges form a cycle, ${loopText(cycle)}`, "remove one of them, or carry the value over in a key"];
+}
+var conditionsIn;
+var init_validate_dag = __esmMin((() => {
+	init_condition();
+	init_dag();
+	init_find_cycles();
+	init_flow_limits();
+	init_parameter_of();
+	init_signature();
+	init_sub_dags();
+	init_wait_problems();
+	conditionsIn = ({ nodes, edges }) => [...nodes.flatMap(({ retry, repeat }) => [retry?.when, repeat?.while]), ...edges.flatMap(({ when, value }) => [when, value])];
+}));
 function nextExpiryMs(found) {
 	let first = Infinity;
 	if (found === void 0 || found === "absent" || found.kind !== "register") return first;
@@ -8977,7 +9514,7 @@ function writeCountText(writer, count) {
 	const { incarnation = 0 } = countPartsOf(writer, count) ?? {};
 	return String(incarnation > 0 ? count - COUNTS_PER_INCARNATION : count);
 }
-function tagOf$1(number) {
+function tagOf(number) {
 	const mixed = number % TAG_MODULUS * TAG_FACTOR % TAG_MODULUS;
 	return Array.from({ length: TAG_LENGTH }, (_, at) => TAG_DIGITS.charAt(mixed >> 5 * at & 31)).join("");
 }
@@ -9002,7 +9539,7 @@ function ownEntryOf({ version, writer }) {
 function summaryOf$1(entries, among) {
 	const others = among.map(withoutEras);
 	const ahead = entries.filter(({ writer, count }) => others.some((other) => (other[writer] ?? 0) < count));
-	if (ahead.length > 0) return `${entries.length} entries with ${ahead.slice(0, NAMED_MAX).map(nameOf$5).join(", ")}`;
+	if (ahead.length > 0) return `${entries.length} entries with ${ahead.slice(0, NAMED_MAX$1).map(nameOf$5).join(", ")}`;
 	const names = [...new Set(entries.map(({ writer }) => processName(writer)))];
 	const whose = names.length > BRACED_MAX ? `${names.length} workers` : names.join(", ");
 	return `${entries.length} entries of ${whose}`;
@@ -9034,7 +9571,7 @@ function withoutEras(version) {
 	const ascending = Object.entries(version).filter(([, count]) => count > 0).toSorted(([, a], [, b]) => a - b);
 	return Object.fromEntries(ascending.map(([writer, count]) => [withoutEra(writer), count]));
 }
-var WRITER_ID, PRIMES, SUPERSCRIPTS, slotMarkOf, TIMESTAMP_MIN, isTimestamp, TAG_DIGITS, TAG_LENGTH, TAG_MODULUS, TAG_FACTOR, timestampTag, sortKeyOf, nameOf$5, BRACED_MAX, NAMED_MAX;
+var WRITER_ID, PRIMES, SUPERSCRIPTS, slotMarkOf, TIMESTAMP_MIN, isTimestamp, TAG_DIGITS, TAG_LENGTH, TAG_MODULUS, TAG_FACTOR, timestampTag, sortKeyOf, nameOf$5, BRACED_MAX, NAMED_MAX$1;
 var init_version_text = __esmMin((() => {
 	init_ids();
 	init_machine();
@@ -9056,11 +9593,11 @@ var init_version_text = __esmMin((() => {
 	TAG_LENGTH = 5;
 	TAG_MODULUS = 33554393;
 	TAG_FACTOR = 20737779;
-	timestampTag = (timestamp) => `@${tagOf$1(timestamp)}`;
+	timestampTag = (timestamp) => `@${tagOf(timestamp)}`;
 	sortKeyOf = (writer) => `${withoutEra(writer).replaceAll(/\d+/gu, (digits) => digits.padStart(20, "0"))} ${writer}`;
 	nameOf$5 = ({ writer, count, name, countText }) => isTimestamp(writer, count) ? countText : `@${name}·${countText}`;
 	BRACED_MAX = 8;
-	NAMED_MAX = 3;
+	NAMED_MAX$1 = 3;
 }));
 function partsOf$4(capsule) {
 	const { tombstones, ...alone } = capsule;
@@ -9334,65 +9871,6 @@ var init_delta = __esmMin((() => {
 			clock
 		};
 	});
-}));
-function hashOf(text) {
-	let [high, low] = [2166136261, text.length];
-	for (let at = 0; at < text.length; at += 1) {
-		const unit = text.charCodeAt(at);
-		high = Math.imul(high ^ unit, 16777619);
-		low = Math.imul(low ^ low >>> 15 ^ unit, 1540483477);
-	}
-	return (high >>> 16) * 2 ** 32 + (low >>> 0);
-}
-function sumOf(items, textOf) {
-	let sum = 0;
-	for (const item of items) sum = (sum + hashOf(textOf(item))) % MODULUS;
-	return sum;
-}
-function totalsOf({ shares }) {
-	let [up, down] = [0, 0];
-	for (const share of shares.values()) {
-		up += share.up;
-		down += share.down;
-	}
-	return shares.size === 0 ? "" : `${up} ${down}`;
-}
-function hashOfElement(element) {
-	let bits = hashOf(element) >>> 0;
-	bits = Math.imul(bits ^ bits >>> 16, 2246822507);
-	bits = Math.imul(bits ^ bits >>> 13, 3266489909);
-	return (bits ^ bits >>> 16) >>> 2;
-}
-function stateOf(capsule) {
-	switch (capsule.kind) {
-		case "counter": return totalsOf(capsule);
-		case "set": return capsule.hasFormerTag === true ? formerStateOfSet(capsule) : stateOfSet(capsule);
-		case "map": return hashOfFields(capsule.fields);
-		case "max": return capsule.max;
-	}
-}
-function etagOf(capsule) {
-	const hash = capsule.kind === "register" ? sumOf(withoutExpiry(capsule.writes), ({ writer, timestamp }) => `${writer} ${timestamp}`) : hashOf(`${capsule.kind} ${capsule.epoch} ${stateOf(capsule)}`);
-	return tagOf(hash);
-}
-var FORMER_ELEMENTS_MAX, FORMER_LENGTH_MAX, MODULUS, hashOfElements, stateOfSet, hashOfField, hashOfFields, formerStateOfSet, digitsOf, tagOf, tagOfText, etagOfValue;
-var init_etag = __esmMin((() => {
-	init_layered_map();
-	init_layered_set();
-	init_capsule_view();
-	init_register_capsule();
-	FORMER_ELEMENTS_MAX = 256;
-	FORMER_LENGTH_MAX = 256;
-	MODULUS = 2 ** 48;
-	hashOfElements = setSum(hashOfElement);
-	stateOfSet = ({ elements }) => `${elements.size} ${hashOfElements(elements)}`;
-	hashOfField = ({ timestamp, writer }) => (timestamp % MODULUS + hashOf(writer)) % MODULUS;
-	hashOfFields = mapFold((sum, _, field, replaced) => (sum + hashOfField(field) + MODULUS - (replaced === void 0 ? 0 : hashOfField(replaced))) % MODULUS);
-	formerStateOfSet = ({ elements }) => elements.size > FORMER_ELEMENTS_MAX ? elements.size : sumOf(elements, (element) => element.slice(0, FORMER_LENGTH_MAX));
-	digitsOf = (bits) => bits.toString(36).padStart(5, "0");
-	tagOf = (hash) => digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
-	tagOfText = (text) => tagOf(hashOf(text));
-	etagOfValue = (capsule) => capsule === void 0 || isDeleted(capsule) ? void 0 : etagOf(capsule);
 }));
 function joinFields(a, b) {
 	return (a.timestamp - b.timestamp || compareTexts(a.writer, b.writer) || compareTexts(a.value, b.value)) >= 0 ? a : b;
@@ -9893,7 +10371,9 @@ var init_starts = __esmMin((() => {
 		countMax: 1e4,
 		lengthMax: 16 * MEGABYTE$2,
 		depthMax: 16,
-		repeatsMax: 1e3,
+		promptRepeatsMax: 1e3,
+		repeatPauseMs: 5,
+		repeatsMax: 1e5,
 		aheadMsMin: 1e3,
 		aheadMsMax: 316224e5
 	};
@@ -11178,6 +11658,31 @@ function utf8BytesOf(text) {
 	return bytes;
 }
 var init_utf8_bytes = __esmMin((() => {}));
+function sessionAfterCommit(session) {
+	const { invocation, attempt, level, participants, watched } = session;
+	const token = {
+		causalContext: contextForToken(session),
+		seen: seenByKey(session)
+	};
+	const isFresh = session.isFresh === true || levelTraits[level].validatesAll;
+	return {
+		...startSession({
+			invocation,
+			attempt,
+			level,
+			token,
+			isTokenBinding: true
+		}),
+		participants,
+		...watched && { watched },
+		...isFresh && { isFresh }
+	};
+}
+var init_after_commit = __esmMin((() => {
+	init_consistency_level();
+	init_session_steps();
+	init_session_token();
+}));
 var init_src$1 = __esmMin((() => {
 	init_assert();
 	init_back_off();
@@ -11224,12 +11729,18 @@ var init_src$1 = __esmMin((() => {
 	init_rounds();
 	init_taken_edges();
 	init_keys_read_after();
+	init_settings$1();
 	init_describe_limit();
 	init_event_ports();
 	init_on_failure$1();
 	init_parameter_of();
 	init_plan();
 	init_sub_dags();
+	init_declared_answer();
+	init_key_path();
+	init_list_items();
+	init_wait_problems();
+	init_wait_answers();
 	init_waits();
 	init_iso_time();
 	init_validate_dag();
@@ -11273,6 +11784,7 @@ var init_src$1 = __esmMin((() => {
 	init_string_bytes();
 	init_text_order();
 	init_utf8_bytes();
+	init_after_commit();
 }));
 require_from_async();
 require_iterator();
@@ -11441,7 +11953,7 @@ function refusalType(thrown) {
 	return types$2.get(thrown);
 }
 var DEPTH_MAX$3 = 500;
-var PATH_LENGTH_MAX$2 = 200;
+var PATH_LENGTH_MAX$3 = 200;
 var mapPrototype = Map.prototype;
 var setPrototype = Set.prototype;
 function problem$1(what, isTooLarge = false) {
@@ -11587,7 +12099,7 @@ function copyPlain(value, search, depth, isReplaced = false) {
 }
 function fail(subject, { what, path, isTooLarge }) {
 	if (isTooLarge) throw refusal$1("value-too-large", `${subject} ${what}.`);
-	throw new TypeErrorConstructor(`${subject}${path === "" || path.length > PATH_LENGTH_MAX$2 ? "" : ` at ${path}`} ${what}.`);
+	throw new TypeErrorConstructor(`${subject}${path === "" || path.length > PATH_LENGTH_MAX$3 ? "" : ` at ${path}`} ${what}.`);
 }
 function encode$1(subject, value) {
 	if (value === void 0) return void 0;
@@ -12225,7 +12737,7 @@ function functionFailure(definition, error) {
 		error
 	};
 }
-function settledOutcome(definition, lastRefusal, tag, texts) {
+function settledOutcome(definition, refusals, tag, texts) {
 	if (tag === "returned") return {
 		status: "returned",
 		value: texts[0]
@@ -12238,7 +12750,8 @@ function settledOutcome(definition, lastRefusal, tag, texts) {
 		status: "failed",
 		failure
 	};
-	const fields = lastRefusal?.type === type && lastRefusal.detail === message ? lastRefusal : {};
+	const refusal = refusals?.withDetail(message);
+	const fields = refusal?.type === type ? refusal : {};
 	return {
 		status: "failed",
 		failure: {
@@ -12249,8 +12762,8 @@ function settledOutcome(definition, lastRefusal, tag, texts) {
 		}
 	};
 }
-var isFields = (value) => typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-var isGatewayEvent = (event) => isFields(event) && typeof event["rawPath"] === "string" && isFields(event["requestContext"]) && isFields(event["requestContext"]["http"]);
+var isFields$1 = (value) => typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
+var isGatewayEvent = (event) => isFields$1(event) && typeof event["rawPath"] === "string" && isFields$1(event["requestContext"]) && isFields$1(event["requestContext"]["http"]);
 var headersOf = ({ headers, cookies }) => ({
 	...headers,
 	...cookies && { cookie: cookies.join("; ") }
@@ -12322,7 +12835,7 @@ function olderEventOf(event) {
 var LANES = 4;
 var DIGITS_PER_LANE = 6;
 var DIGITS$1 = "0123456789abcdefghijklmnopqrstuv";
-var RUN_LENGTH_MAX = 39;
+var RUN_LENGTH_MAX$1 = 39;
 function laneOf(text, lane) {
 	let hash = lane + 1;
 	for (let index = 0; index <= text.length; index += 1) {
@@ -12339,9 +12852,15 @@ function laneOf(text, lane) {
 	return digits;
 }
 function callKeyOf(run, path) {
-	let key = `${slice(run, 0, RUN_LENGTH_MAX)}-`;
+	let key = `${slice(run, 0, RUN_LENGTH_MAX$1)}-`;
 	for (let lane = 0; lane < LANES; lane += 1) key += laneOf(`${run} ${path}`, lane);
 	return key;
+}
+var keyOriginOf = ({ firstRun, keyPath }) => keyPath === void 0 ? firstRun : `${firstRun ?? ""} ${keyPath}`;
+function keyFrom(origin = "", run, path) {
+	const space = indexOf$1(origin, " ");
+	if (space === -1) return callKeyOf(origin || run, path);
+	return callKeyOf(slice(origin, 0, space) || run, slice(origin, space + 1));
 }
 var OUT_OF_MEMORY = "Array buffer allocation failed";
 var leafMark = "";
@@ -12399,6 +12918,7 @@ function decode$1(text) {
 }
 var NOT_ASKED = "The platform could not be asked, perhaps because of deep recursion.";
 var host;
+var hasReadKey = { __proto__: null };
 function connectHost(calls) {
 	host = calls;
 }
@@ -12406,11 +12926,12 @@ function call$1(name) {
 	if (host === void 0) throw refusal$1("internal", "The function is not connected.");
 	return host[name];
 }
-function callHost(slot, operation, texts) {
+function callHost(slot, operation, line, texts) {
 	const values = list$1();
 	values[0] = slot;
 	values[1] = operation;
-	for (let index = 0; index < texts.length; index += 1) values[index + 2] = texts[index];
+	values[2] = line;
+	for (let index = 0; index < texts.length; index += 1) values[index + 3] = texts[index];
 	try {
 		return apply(call$1("request"), void 0, values);
 	} catch {
@@ -12443,8 +12964,8 @@ function one(text) {
 	texts[0] = text;
 	return texts;
 }
-function sendRequest(slot, operation, texts, read) {
-	const reply = callHost(slot, operation, texts);
+function sendRequest(slot, operation, texts, read, line = 0, isWork = true) {
+	const reply = callHost(slot, operation, line, texts);
 	return new PromiseConstructor((resolve, reject) => {
 		const callSite = typeof reply === "number" ? new ErrorConstructor() : void 0;
 		const answer = (tag, values) => {
@@ -12460,6 +12981,7 @@ function sendRequest(slot, operation, texts, read) {
 		};
 		if (typeof reply === "number") pending$1[reply] = {
 			slot,
+			isWork,
 			resolve: answer
 		};
 		else if (reply === void 0) answer("done", none);
@@ -12510,6 +13032,64 @@ function writeText(slot, level, text) {
 function writeLine(slot, level, values) {
 	writeText(slot, level, format(values));
 }
+var HUNG_UP = "The caller has hung up.";
+var CAUSES_MAX = 8;
+var latest;
+var callersOfReasons = privateTable();
+function callerOf(slot) {
+	if (latest?.slot === slot) return latest;
+	const caller = {
+		slot,
+		isAsked: false,
+		hasHungUp: false,
+		hasGotChunk: false,
+		controller: void 0,
+		cancelStream: void 0
+	};
+	if (latest === void 0 || slot > latest.slot) latest = caller;
+	return caller;
+}
+function tell$1(caller) {
+	caller.cancelStream?.();
+	if (caller.controller === void 0 || caller.controller.signal.aborted) return;
+	const reason = new DOMException(HUNG_UP, "AbortError");
+	callersOfReasons.set(reason, caller);
+	caller.controller.abort(reason);
+}
+function listen(caller) {
+	if (caller.hasHungUp) tell$1(caller);
+	if (caller.isAsked) return;
+	caller.isAsked = true;
+	const onReply = (_tag, texts) => {
+		caller.hasHungUp = texts[0] === "true";
+		if (caller.hasHungUp) tell$1(caller);
+	};
+	subscribe(sendRequest(caller.slot, "chunk", ["hang-up"], onReply, 0, false), () => void 0, () => void 0);
+}
+function signalOfCall(slot) {
+	if (typeof AbortController !== "function") return void 0;
+	const caller = callerOf(slot);
+	caller.controller ??= new AbortController();
+	listen(caller);
+	return caller.controller.signal;
+}
+function noteChunk(slot) {
+	callerOf(slot).hasGotChunk = true;
+}
+function isAbort(caller, thrown) {
+	let error = thrown;
+	try {
+		for (let depth = 0; depth < CAUSES_MAX; depth += 1) {
+			if (callersOfReasons.get(error) === caller) return true;
+			error = error?.cause;
+		}
+	} catch {}
+	return false;
+}
+function endOfAbort(slot, thrown) {
+	if (latest?.slot !== slot || !latest.hasHungUp || !isAbort(latest, thrown)) return void 0;
+	return latest.hasGotChunk ? "commits" : refusal$1("cancelled", HUNG_UP);
+}
 function finite(call, value) {
 	if (typeof value === "number" && isFinite$1(value)) {
 		const texts = list$1();
@@ -12555,6 +13135,16 @@ var lattice = freeze({
 	map: map$1,
 	max: freeze((max) => makeOperand("max", finite("cloud.lattice.max", max)))
 });
+var { getOwnPropertyDescriptor } = Object;
+var { toString: sourceOf } = Function.prototype;
+var { toString: headOf$2 } = errorPrototype;
+var callee;
+var calleeLine = 0;
+function takeLine(own) {
+	if (callee !== own) return 0;
+	callee = void 0;
+	return calleeLine;
+}
 var open$1 = { __proto__: null };
 function updatesOf(slot) {
 	return open$1[slot] ??= {
@@ -12640,7 +13230,7 @@ function isWithPrevious(slot) {
 	endReading();
 	return false;
 }
-function getAll(slot, keys) {
+function getAll(slot, line, keys) {
 	if (keys.length > KEYS_PER_GET_MAX) throw new TypeErrorConstructor(`cloud.get: these are ${toText(keys.length)} keys; at most ${toText(KEYS_PER_GET_MAX)} in one call.`);
 	const wanted = list$1();
 	for (let index = 0; index < keys.length; index += 1) {
@@ -12648,9 +13238,9 @@ function getAll(slot, keys) {
 		checkKey("cloud.get", key);
 		wanted[index] = key;
 	}
-	return sendRequest(slot, isWithPrevious(slot) ? "get-too" : "get", wanted, readAll);
+	return sendRequest(slot, isWithPrevious(slot) ? "get-too" : "get", wanted, readAll, line);
 }
-function merge$1(slot, key, value, options) {
+function merge$1(slot, line, key, value, options) {
 	checkKey("cloud.merge", key);
 	if (typeof options === "object" && options !== null && "ttlMs" in options) throw new TypeErrorConstructor("cloud.merge: a counter, set, map or maximum cannot expire. Only cloud.put takes ttlMs.");
 	warnOfOptions(slot, "cloud.merge", options);
@@ -12661,10 +13251,10 @@ function merge$1(slot, key, value, options) {
 	values[1] = operand.kind;
 	if (operand.texts.length > OPERAND_TEXTS_MAX) {
 		values[2] = stringify(operand.texts);
-		return sendRequest(slot, "merge-many", values, readNothing);
+		return sendRequest(slot, "merge-many", values, readNothing, line);
 	}
 	for (let index = 0; index < operand.texts.length; index += 1) values[index + 2] = operand.texts[index] ?? "";
-	return sendRequest(slot, "merge", values, readNothing);
+	return sendRequest(slot, "merge", values, readNothing, line);
 }
 function receive(slot, options) {
 	warnOfOptions(slot, "cloud.recv", options, "timeoutMs");
@@ -12674,9 +13264,9 @@ function receive(slot, options) {
 	if (timeoutMs !== void 0 && isFinite$1(timeoutMs)) values[0] = timeoutMs;
 	return sendRequest(slot, "recv", values, readMessage);
 }
-function send(slot, to, message) {
+function send(slot, line, to, message) {
 	if (typeof to !== "string" || to === "") throw new TypeErrorConstructor("cloud.send: the first argument is the id of an invocation.");
-	return sendRequest(slot, "send", texts$3(to, encodeDefined("cloud.send", "the message", message)), readNothing);
+	return sendRequest(slot, "send", texts$3(to, encodeDefined("cloud.send", "the message", message)), readNothing, line);
 }
 function optionsOf$1(call, options, first, second) {
 	const input = options ?? {};
@@ -12709,7 +13299,7 @@ function warnOfOptions(slot, call, options, known) {
 	const names = keys(options);
 	for (let index = 0; index < names.length; index += 1) {
 		if (names[index] === known) continue;
-		const remedy = known === void 0 ? "It has no options." : `Its only option is ${known}${known === "at" ? "" : ", in milliseconds"}.`;
+		const remedy = known === void 0 ? "It has no options." : `Its only option is ${known}${known === "at" || known === "failed" ? "" : ", in milliseconds"}.`;
 		warnOnce(slot, `${call} ignores the option ${toText(names[index])}. ${remedy}`);
 	}
 }
@@ -12719,7 +13309,7 @@ function ttlOf$1(slot, call, options) {
 	if (ttlMs === void 0 || isCount(ttlMs, TTL_MS_MAX)) return ttlMs;
 	throw new TypeErrorConstructor(`${call}: ttlMs is a whole number of milliseconds, from 1 to 100 years.`);
 }
-function put(slot, key, value, options) {
+function put(slot, line, key, value, options) {
 	checkKey("cloud.put", key);
 	const ttlMs = ttlOf$1(slot, "cloud.put", options);
 	const text = encodeDefined("cloud.put", "the value", value);
@@ -12727,35 +13317,35 @@ function put(slot, key, value, options) {
 		key,
 		text,
 		ttlMs
-	], readNothing);
+	], readNothing, line);
 }
-function update(slot, key, change, options) {
+function update(slot, line, key, change, options) {
 	checkKey("cloud.update", key);
 	if (typeof change !== "function") throw new TypeErrorConstructor("cloud.update: the second argument is a function from the old value to the new one.");
 	const ttlMs = ttlOf$1(slot, "cloud.update", options);
 	const bound = inAsyncContext(change);
 	return inTurn(slot, key, async () => {
-		const before = await sendRequest(slot, "get-validated", texts$3(key), readOne);
+		const before = await sendRequest(slot, "get-validated", texts$3(key), readOne, line);
 		const after = await callChange(key, bound, before);
 		await sendRequest(slot, "put-validated", [
 			key,
 			encodeDefined("cloud.update", "the new value", after),
 			ttlMs
-		], readNothing);
+		], readNothing, line);
 		return after;
 	});
 }
-function putIfAbsent(slot, key, value, options) {
+function putIfAbsent(slot, line, key, value, options) {
 	checkKey("cloud.putIfAbsent", key);
 	const ttlMs = ttlOf$1(slot, "cloud.putIfAbsent", options);
 	const text = encodeDefined("cloud.putIfAbsent", "the value", value);
 	return inTurn(slot, key, async () => {
-		if (await sendRequest(slot, "get-validated", texts$3(key), readOne) !== void 0) return false;
+		if (await sendRequest(slot, "get-validated", texts$3(key), readOne, line) !== void 0) return false;
 		await sendRequest(slot, "put-validated", [
 			key,
 			text,
 			ttlMs
-		], readNothing);
+		], readNothing, line);
 		return true;
 	});
 }
@@ -12763,7 +13353,7 @@ function checkBound(subject, text) {
 	if (typeof text === "string" && text.length <= KEY_LENGTH_MAX$1 && isWellFormed(text)) return;
 	throw new TypeErrorConstructor(`cloud.list: ${subject} is a well-formed string of at most ${toText(KEY_LENGTH_MAX$1)} characters.`);
 }
-function listKeys(slot, prefix, options) {
+function listKeys(slot, line, prefix, options) {
 	checkBound("the prefix", prefix);
 	const { after, limit } = optionsOf$1("cloud.list", options, "after", "limit");
 	const start = after ?? "";
@@ -12773,12 +13363,12 @@ function listKeys(slot, prefix, options) {
 		prefix,
 		start,
 		limit
-	], readAll);
+	], readAll, line);
 }
-function get(slot, keys) {
-	if (isArray$1(keys)) return getAll(slot, keys);
+function get(slot, line, keys) {
+	if (isArray$1(keys)) return getAll(slot, line, keys);
 	checkKey("cloud.get", keys);
-	return sendRequest(slot, isWithPrevious(slot) ? "get-too" : "get", texts$3(keys), readOne);
+	return sendRequest(slot, isWithPrevious(slot) ? "get-too" : "get", texts$3(keys), readOne, line);
 }
 function sleep$1(slot, delayMs) {
 	if (typeof delayMs === "number" && isFinite$1(delayMs) && delayMs >= 0) {
@@ -12802,12 +13392,12 @@ function addCallee(values, call, name, given) {
 		values[values.length] = text;
 	}
 }
-function askOrThrow(slot, operation, values) {
+function askOrThrow(slot, operation, values, line = 0) {
 	const callSite = new ErrorConstructor();
 	return sendRequest(slot, operation, values, (tag, reply) => {
 		if (tag === "threw") throw asThrown(callSite, reply[0] ?? "", reply[1] ?? "", reply[2]);
 		return readOne(tag, reply);
-	});
+	}, line);
 }
 function invoke(slot, name, given) {
 	const values = list$1();
@@ -12832,6 +13422,11 @@ function resume$1(slot, id, node, value) {
 	const run = runIdOf("cloud.resume", id);
 	if (typeof node !== "string" || node === "" || node.length > KEY_LENGTH_MAX$1) throw new TypeErrorConstructor("cloud.resume: the second argument is the id of a wait node.");
 	return sendRequest(slot, "resume", texts$3(run, node, encode$1("cloud.resume: the value", value) ?? "null"), readNothing);
+}
+function cancel$1(slot, id, options) {
+	const run = runIdOf("cloud.cancel", id);
+	if (isOptions(options)) warnOfOptions(slot, "cloud.cancel", options, "failed");
+	return sendRequest(slot, "cancel", isOptions(options) && "failed" in options && options.failed === true ? texts$3(run, "failed") : texts$3(run), readNothing);
 }
 function resumeUrl(slot, node) {
 	if (typeof node !== "string" || node.length > KEY_LENGTH_MAX$1) throw new TypeErrorConstructor("cloud.resumeUrl: the argument is the id of a wait node.");
@@ -12869,7 +13464,7 @@ function placeholderOf(call, name) {
 	if (placeholder !== void 0) return placeholder;
 	throw new TypeErrorConstructor(`${call}: the name of a secret starts with a letter or _ and has at most 64 letters, digits, _ and -.`);
 }
-function invocationAt(id, firstRun) {
+function invocationAt(slot, id, keyOrigin) {
 	const start = indexOf$1(id, "#") + 1;
 	const idEnd = indexOf$1(id, ".", start);
 	const attemptEnd = indexOf$1(id, ".", idEnd + 1);
@@ -12894,37 +13489,48 @@ function invocationAt(id, firstRun) {
 		attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
 		retry,
 		get key() {
-			return callKeyOf(firstRun ?? run, node);
+			hasReadKey[slot] = true;
+			return keyFrom(keyOrigin, run, node);
 		}
 	};
 }
-function makeCloud(slot, id, firstRun) {
-	return {
+function makeCloud(slot, id, keyOrigin) {
+	delete hasReadKey[slot];
+	let signal;
+	const cloud = {
 		id,
-		invocation: invocationAt(id, firstRun),
+		invocation: invocationAt(slot, id, keyOrigin),
 		lattice,
 		get: (keys, options) => {
+			const line = takeLine(ownGet);
 			warnOfOptions(slot, "cloud.get", options);
-			return get(slot, keys);
+			return get(slot, line, keys);
 		},
 		siblings: (key, options) => {
+			const line = takeLine(ownSiblings);
 			checkKey("cloud.siblings", key);
 			warnOfOptions(slot, "cloud.siblings", options);
-			return sendRequest(slot, isWithPrevious(slot) ? "siblings-too" : "siblings", texts$3(key), readAll);
+			return sendRequest(slot, isWithPrevious(slot) ? "siblings-too" : "siblings", texts$3(key), readAll, line);
 		},
-		list: (prefix = "", options) => listKeys(slot, prefix, options),
-		put: (key, value, options) => put(slot, key, value, options),
-		update: (key, change, options) => update(slot, key, change, options),
-		putIfAbsent: (key, value, options) => putIfAbsent(slot, key, value, options),
+		list: (prefix = "", options) => listKeys(slot, takeLine(ownList), prefix, options),
+		put: (key, value, options) => put(slot, takeLine(ownPut), key, value, options),
+		update: (key, change, options) => update(slot, takeLine(ownUpdate), key, change, options),
+		putIfAbsent: (key, value, options) => putIfAbsent(slot, takeLine(ownPutIfAbsent), key, value, options),
 		delete: (key, options) => {
+			const line = takeLine(ownDelete);
 			checkKey("cloud.delete", key);
 			warnOfOptions(slot, "cloud.delete", options);
-			return sendRequest(slot, "delete", texts$3(key), readNothing);
+			return sendRequest(slot, "delete", texts$3(key), readNothing, line);
 		},
-		merge: (key, value, options) => merge$1(slot, key, value, options),
+		merge: (key, value, options) => merge$1(slot, takeLine(ownMerge), key, value, options),
 		flush: (options) => {
 			warnOfOptions(slot, "cloud.flush", options);
 			return sendRequest(slot, "flush", texts$3(), readNothing);
+		},
+		commit: (options) => {
+			const line = takeLine(ownCommit);
+			warnOfOptions(slot, "cloud.commit", options);
+			return askOrThrow(slot, "commit", texts$3(), line);
 		},
 		invoke: (name, values = {}, options) => {
 			warnOfOptions(slot, "cloud.invoke", options);
@@ -12932,8 +13538,9 @@ function makeCloud(slot, id, firstRun) {
 		},
 		start: (name, values = {}, options) => startRun(slot, name, values, options),
 		send: (to, message, options) => {
+			const line = takeLine(ownSend);
 			warnOfOptions(slot, "cloud.send", options);
-			return send(slot, to, message);
+			return send(slot, line, to, message);
 		},
 		recv: (options) => receive(slot, options),
 		sleep: (delayMs, options) => {
@@ -12941,11 +13548,17 @@ function makeCloud(slot, id, firstRun) {
 			return sleep$1(slot, delayMs);
 		},
 		resume: (run, node, value) => resume$1(slot, run, node, value),
-		cancel: (run) => sendRequest(slot, "cancel", texts$3(runIdOf("cloud.cancel", run)), readNothing),
+		cancel: (run, options) => cancel$1(slot, run, options),
 		resumeUrl: (node) => resumeUrl(slot, node),
 		watch: (keys, options) => {
 			warnOfOptions(slot, "cloud.watch", options);
 			return watch(slot, keys);
+		},
+		get signal() {
+			return signal ??= signalOfCall(slot);
+		},
+		set signal(own) {
+			signal = own;
 		},
 		secret: (name) => placeholderOf("cloud.secret", name),
 		hmac: (name, data, options) => hmac(slot, name, data, options),
@@ -12953,6 +13566,10 @@ function makeCloud(slot, id, firstRun) {
 			writeLine(slot, "info", values);
 		}
 	};
+	const { get: ownGet, siblings: ownSiblings, list: ownList, put: ownPut, send: ownSend } = cloud;
+	const { update: ownUpdate, putIfAbsent: ownPutIfAbsent, merge: ownMerge } = cloud;
+	const { delete: ownDelete, commit: ownCommit } = cloud;
+	return cloud;
 }
 init_src$1();
 function asText(value) {
@@ -13095,7 +13712,8 @@ function parseRequest(type, values) {
 				operand: parseOperand(values[1], content)
 			};
 		}
-		case "flush": return { type };
+		case "flush":
+		case "commit": return { type };
 		case "invoke": return {
 			type,
 			name: asText(values[0]),
@@ -13118,7 +13736,8 @@ function parseRequest(type, values) {
 		};
 		case "cancel": return {
 			type,
-			run: asText(values[0])
+			run: asText(values[0]),
+			...values.length > 1 && { takesFailed: true }
 		};
 		case "resumeUrl": return {
 			type,
@@ -13137,7 +13756,8 @@ function parseRequest(type, values) {
 			type,
 			id: asNumber(values[0]),
 			request: parseFetch(values.slice(1)),
-			streams: true
+			streams: true,
+			...values[7] === "key" && { hasReadKey: true }
 		};
 		case "read": return {
 			type,
@@ -13196,7 +13816,7 @@ function directReply(reply) {
 	return replyTexts(reply);
 }
 var json$2 = JSON.stringify;
-var cloudOf = (id, firstRun) => makeCloud(0, id, firstRun);
+var cloudOf = (id, keyOrigin) => makeCloud(0, id, keyOrigin);
 var NOT_FORWARDED = new Set([
 	"update",
 	"putIfAbsent",
@@ -13227,7 +13847,7 @@ function requestOf$5(cloud, operation, given, placeholder) {
 	const [method = "", whole] = operation.split(" for ");
 	const made = [];
 	connectHost({
-		request: (_slot, asked, ...values) => void made.push(parseRequest(operationOf$1(asked, whole !== void 0), values)),
+		request: (_slot, asked, _line, ...values) => void made.push(parseRequest(operationOf$1(asked, whole !== void 0), values)),
 		placeholder,
 		log: () => false,
 		settle: () => void 0
@@ -13362,7 +13982,7 @@ var PythonFetches = class {
 	constructor(request) {
 		this.#request = request;
 	}
-	send(id, fields) {
+	send(id, fields, line) {
 		if (this.#open.has(id) || this.#open.size >= OPEN_MAX) return;
 		const fetch = { isInBody: false };
 		this.#open.set(id, fetch);
@@ -13372,8 +13992,9 @@ var PythonFetches = class {
 			type: "fetch",
 			id,
 			request,
-			streams: true
-		});
+			streams: true,
+			...fields[4] === true && { hasReadKey: true }
+		}, line);
 	}
 	read(id, timeoutMs, reader) {
 		const fetch = this.#open.get(id);
@@ -13420,12 +14041,12 @@ var PythonFetches = class {
 	end() {
 		for (const id of this.#open.keys()) this.#forget(id);
 	}
-	#ask(id, fetch, request) {
+	#ask(id, fetch, request, line) {
 		this.#request(request, (reply) => {
 			if (this.#open.get(id) !== fetch) return;
 			const reason = reply.status === "refused" ? reply.failure.detail : "The request was aborted.";
 			this.#arrive(id, fetch, reply.status === "fetched" ? reply.outcome : failed$1(reason));
-		});
+		}, line);
 	}
 	#arrive(id, fetch, outcome) {
 		const { reader, isInBody } = fetch;
@@ -19660,7 +20281,7 @@ var init_lessons = __esmMin((() => {
 		hasLeft: boolean().optional()
 	});
 	object({ format: _enum(["json", "text"]).default("json") });
-})), segment, ofInvocation, ofNode;
+})), segment, ofInvocation, ofNode, line;
 var init_envelope = __esmMin((() => {
 	init_zod();
 	segment = number().optional();
@@ -19675,6 +20296,7 @@ var init_envelope = __esmMin((() => {
 		worker: string(),
 		executor: string().optional()
 	};
+	line = number().optional();
 }));
 function amountOf(capsule) {
 	if (capsule === void 0 || capsule.kind === "register" || isDeleted(capsule)) return void 0;
@@ -19825,7 +20447,8 @@ var init_cache_events = __esmMin((() => {
 		from: string().optional(),
 		bytes: number(),
 		durationUs: number(),
-		commitsAfter: array(string()).optional()
+		commitsAfter: array(string()).optional(),
+		line
 	});
 	object({
 		kind: literal$1("cache.write"),
@@ -19845,7 +20468,8 @@ var init_cache_events = __esmMin((() => {
 		lattice: lattice$1,
 		added: number().optional(),
 		preview: string().optional(),
-		bytes: number()
+		bytes: number(),
+		line
 	});
 	object({
 		kind: literal$1("cache.update"),
@@ -19917,6 +20541,7 @@ var init_function_events = __esmMin((() => {
 			column: number().optional()
 		}).optional(),
 		retry,
+		timedOut: literal$1(true).optional(),
 		dropped: literal$1(true).optional(),
 		flushed: versionVectors.optional()
 	});
@@ -19977,10 +20602,11 @@ function travelsUnchanged(value) {
 	if (typeof value !== "object" || value === null) return true;
 	return Object.entries(value).every(([name, member]) => name !== "__proto__" && name.isWellFormed() && travelsUnchanged(member));
 }
-var nodeOptions$1, edgeOptions, dagNode$1, dagEdge$1, dagEdgeBody, wholeNumber, runTimeoutMs, waitMs, defaults, origin$1, needsEach, dagNodeBody, dagNodesBody, dagEdgesBody;
+var declaredAnswer, nodeOptions$1, edgeOptions, dagNode$1, dagEdge$1, dagEdgeBody, wholeNumber, runTimeoutMs, waitMs, defaults, origin$1, choicesMax, choiceLengthMax, isChoice, answerBody, needsEach, dagNodeBody, dagNodesBody, dagEdgesBody;
 var init_dag_parts = __esmMin((() => {
 	init_zod();
 	init_src$1();
+	declaredAnswer = union([literal$1("yes-no"), array(string())]);
 	nodeOptions$1 = {
 		arguments: record(string(), unknown()).optional(),
 		timeoutMs: number().optional(),
@@ -19990,6 +20616,7 @@ var init_dag_parts = __esmMin((() => {
 			when: string().optional()
 		}).optional(),
 		each: string().optional(),
+		eachKey: string().optional(),
 		concurrency: number().optional(),
 		continueOnError: boolean().optional(),
 		repeat: object({
@@ -20018,6 +20645,7 @@ var init_dag_parts = __esmMin((() => {
 		object({
 			id: string(),
 			wait: object({
+				answer: declaredAnswer.optional(),
 				timeoutMs: number().optional(),
 				prompt: string().optional(),
 				cors: object({ origins: array(string()) }).optional()
@@ -20046,6 +20674,9 @@ var init_dag_parts = __esmMin((() => {
 	waitMs = wholeNumber(0, FLOW_LIMITS.waitMsMax);
 	defaults = record(string(), unknown().refine(isPlainOrKey, `"$ref" takes a key of 1 to ${KEY_LENGTH_MAX$2} characters`)).refine(travelsUnchanged, "expected well-formed text, and no field \"__proto__\" (use \"$ref\" for those)").refine((values) => JSON.stringify(values).length <= FLOW_LIMITS.argumentsLengthMax, `expected at most ${FLOW_LIMITS.argumentsLengthMax} characters of JSON (use "$ref" for more)`);
 	origin$1 = string().max(300).regex(ORIGIN_PATTERN, "expected an origin such as https://shop.example, or *");
+	({choicesMax, choiceLengthMax} = FLOW_LIMITS);
+	isChoice = (text) => text.length <= choiceLengthMax && text.isWellFormed() && /^\S(?:[^\r\n]*\S)?$/u.test(text);
+	answerBody = union([literal$1("yes-no"), array(string())], { error: "expected \"yes-no\", or a list of choices" }).refine((answer) => answer === "yes-no" || answer.length > 0 && answer.length <= choicesMax && new Set(answer).size === answer.length && answer.every(isChoice), `expected 1 to ${choicesMax} different choices, each one line of up to ${choiceLengthMax} characters without spaces at its ends`);
 	needsEach = (field) => ({
 		path: [field],
 		error: "expected only beside \"each\""
@@ -20055,6 +20686,7 @@ var init_dag_parts = __esmMin((() => {
 		function: string().optional(),
 		dag: string().optional(),
 		wait: strictObject({
+			answer: answerBody.optional(),
 			timeoutMs: waitMs.optional(),
 			prompt: string().max(FLOW_LIMITS.promptLengthMax).refine(travelsUnchanged, "expected well-formed text").optional(),
 			cors: strictObject({ origins: array(origin$1).max(100) }).optional()
@@ -20067,6 +20699,7 @@ var init_dag_parts = __esmMin((() => {
 			when: string().optional()
 		}).optional(),
 		each: string().optional(),
+		eachKey: string().max(200).regex(/^(?:\.|[^.]+(?:\.[^.]+)*)$/u, "expected a dotted path such as \"id\", or \".\" for the item itself").refine(travelsUnchanged, "expected well-formed text").optional(),
 		concurrency: wholeNumber(1, FLOW_LIMITS.concurrencyMax).optional(),
 		continueOnError: boolean().optional(),
 		repeat: strictObject({
@@ -20088,7 +20721,7 @@ var init_dag_parts = __esmMin((() => {
 	}).refine((node) => node.each === void 0 || node.repeat === void 0, {
 		path: ["repeat"],
 		error: "expected either \"each\" or \"repeat\" (for both, move one into a sub-DAG)"
-	}).refine((node) => node.each !== void 0 || node.concurrency === void 0, needsEach("concurrency")).refine((node) => node.each !== void 0 || node.continueOnError !== true, needsEach("continueOnError"));
+	}).refine((node) => node.each !== void 0 || node.eachKey === void 0, needsEach("eachKey")).refine((node) => node.each !== void 0 || node.concurrency === void 0, needsEach("concurrency")).refine((node) => node.each !== void 0 || node.continueOnError !== true, needsEach("continueOnError"));
 	dagNodesBody = array(dagNodeBody).max(2e3).pipe(array(dagNode$1));
 	dagEdgesBody = array(dagEdgeBody).max(1e4).pipe(array(dagEdge$1));
 }));
@@ -20126,12 +20759,12 @@ var init_run_limits = __esmMin((() => {
 		limit: number(),
 		key: string().optional()
 	});
-})), limitMs, objective$1, shownObjective, machines, scalingSettings, objectiveStatus, scalingSample, decided, scalingDecision;
+})), limitMs, objective, shownObjective, machines, scalingSettings, objectiveStatus, scalingSample, decided, scalingDecision;
 var init_scaling = __esmMin((() => {
 	init_zod();
 	init_src$1();
 	limitMs = number().positive().max(6e5);
-	objective$1 = strictObject({
+	objective = strictObject({
 		p95Ms: limitMs.optional(),
 		p99Ms: limitMs.optional(),
 		rate: number().positive().optional()
@@ -20143,7 +20776,7 @@ var init_scaling = __esmMin((() => {
 	});
 	machines = number().int().min(1).max(32);
 	strictObject({
-		objective: objective$1.nullable().optional(),
+		objective: objective.nullable().optional(),
 		machinesMin: machines.optional(),
 		machinesMax: machines.optional(),
 		isPaused: boolean().optional()
@@ -20213,6 +20846,36 @@ var init_scaling = __esmMin((() => {
 		decisions: array(scalingDecision)
 	});
 }));
+var NEEDS_MAX, label, dagSettings$1, functionSettings$1, shownDagSettings, shownFunctionSettings;
+var init_settings = __esmMin((() => {
+	init_zod();
+	init_src$1();
+	init_on_failure();
+	init_run_limits();
+	init_scaling();
+	NEEDS_MAX = 16;
+	label = string().regex(LABEL_PATTERN, "expected a label such as gpu, of up to 63 letters, digits and . _ - / : =");
+	dagSettings$1 = {
+		objective: objective.optional(),
+		onFailure: onFailure$1.optional(),
+		limits: runLimits.optional()
+	};
+	functionSettings$1 = {
+		...dagSettings$1,
+		needs: array(label).max(NEEDS_MAX).optional().describe("Labels that a machine must have to run it."),
+		streamFetch: boolean().optional().describe("A fetched body of any type streams.")
+	};
+	shownDagSettings = {
+		objective: shownObjective.optional(),
+		onFailure: shownOnFailure.optional(),
+		limits: shownLimits.optional()
+	};
+	shownFunctionSettings = {
+		...shownDagSettings,
+		needs: array(string()).optional(),
+		streamFetch: boolean().optional()
+	};
+}));
 function hasNotesWithinLimits(layout) {
 	const notes = Object.keys(layout).filter((name) => isNoteName(name));
 	return notes.length <= 100 && notes.every((name) => name.length - name.indexOf(" ") - 1 <= 2e3);
@@ -20222,17 +20885,13 @@ var init_dags = __esmMin((() => {
 	init_zod();
 	init_src$1();
 	init_dag_parts();
-	init_on_failure();
-	init_run_limits();
-	init_scaling();
+	init_settings();
 	dagBody = strictObject({
 		nodes: dagNodesBody,
 		edges: dagEdgesBody.default([]),
 		consistency: _enum(allLevels).optional(),
 		timeoutMs: runTimeoutMs.optional(),
-		objective: objective$1.optional(),
-		onFailure: onFailure$1.optional(),
-		limits: runLimits.optional(),
+		...dagSettings$1,
 		layout: record(string(), strictObject({
 			x: number(),
 			y: number()
@@ -20254,9 +20913,7 @@ var init_dags = __esmMin((() => {
 		sinks: array(string()),
 		consistency: _enum(allLevels).optional(),
 		timeoutMs: number().optional(),
-		objective: shownObjective.optional(),
-		onFailure: shownOnFailure.optional(),
-		limits: shownLimits.optional(),
+		...shownDagSettings,
 		layout: record(string(), object({
 			x: number(),
 			y: number()
@@ -20284,20 +20941,16 @@ var init_project = __esmMin((() => {
 			dependencies: texts$1.optional()
 		})).optional()
 	});
-})), FUNCTION_TIMEOUT_MS_MAX, FUNCTION_MEMORY_MB_MIN, PYTHON_MEMORY_MB_MAX, SOURCE_LENGTH_MAX, NEEDS_MAX, label, texts, environment, functionWarning, packageBytes, functionBody, functionSummary;
+})), FUNCTION_TIMEOUT_MS_MAX, FUNCTION_MEMORY_MB_MIN, PYTHON_MEMORY_MB_MAX, SOURCE_LENGTH_MAX, texts, environment, functionWarning, packageBytes, functionBody, functionSummary;
 var init_functions = __esmMin((() => {
 	init_zod();
 	init_src$1();
-	init_on_failure();
-	init_run_limits();
 	init_project();
-	init_scaling();
+	init_settings();
 	FUNCTION_TIMEOUT_MS_MAX = 3e5;
 	FUNCTION_MEMORY_MB_MIN = 8;
 	PYTHON_MEMORY_MB_MAX = 16384;
 	SOURCE_LENGTH_MAX = 524288;
-	NEEDS_MAX = 16;
-	label = string().regex(LABEL_PATTERN, "expected a label such as gpu, of up to 63 letters, digits and . _ - / : =");
 	texts = record(string(), string());
 	environment = record(string(), union([string(), strictObject({ $secret: string() })]));
 	functionWarning = object({
@@ -20317,14 +20970,11 @@ var init_functions = __esmMin((() => {
 		]).optional(),
 		timeoutMs: number().int().min(1).max(FUNCTION_TIMEOUT_MS_MAX).optional(),
 		memoryMb: number().int().min(FUNCTION_MEMORY_MB_MIN).max(PYTHON_MEMORY_MB_MAX).optional().describe("At most 512, unless the function is Python."),
-		objective: objective$1.optional(),
-		onFailure: onFailure$1.optional(),
-		limits: runLimits.optional(),
+		...functionSettings$1,
 		packages: texts.optional().describe("A version, range or tag for imported packages, such as `{\"zod\": \"^4\"}`."),
 		files: texts.optional().describe("Modules and JSON for relative imports, by path."),
 		project: project.optional().describe("Aliases and locked versions of the folder. Without it, the saved one stays."),
 		env: environment.optional().describe("Becomes `process.env`; a secret as its placeholder."),
-		needs: array(label).max(NEEDS_MAX).optional().describe("Labels that a machine must have to run it."),
 		export: string().min(1).optional().describe("The function to call, if the source has several."),
 		form: _enum(functionForms).optional().describe("How to call it, if the source does not tell."),
 		name: string().optional(),
@@ -20336,6 +20986,7 @@ var init_functions = __esmMin((() => {
 		packageBytes: packageBytes.optional(),
 		artifactBytes: number().optional(),
 		example: string().optional(),
+		invokes: array(string()).optional(),
 		etag: string().optional(),
 		breaks: array(string()).optional(),
 		warnings: array(functionWarning).optional()
@@ -20353,10 +21004,7 @@ var init_functions = __esmMin((() => {
 		usesCloud: boolean(),
 		timeoutMs: number(),
 		memoryMb: number(),
-		objective: shownObjective.optional(),
-		onFailure: shownOnFailure.optional(),
-		limits: shownLimits.optional(),
-		needs: array(string()).optional(),
+		...shownFunctionSettings,
 		export: string().optional(),
 		form: _enum(functionForms).optional(),
 		runsAs: string().optional(),
@@ -20365,6 +21013,7 @@ var init_functions = __esmMin((() => {
 		artifactBytes: number().optional(),
 		warnings: array(functionWarning).optional(),
 		example: string().optional(),
+		invokes: array(string()).optional(),
 		etag: string().optional()
 	});
 	functionSummary.extend({ breaks: array(string()).optional() });
@@ -20542,6 +21191,8 @@ var init_triggers = __esmMin((() => {
 		idempotencyKey: string().min(1).max(300).optional(),
 		keepBodies: boolean().optional(),
 		rollbackOn5xx: boolean().optional(),
+		rollbackOn4xx: boolean().optional(),
+		async: boolean().optional(),
 		stream: boolean().optional()
 	});
 	scheduleTrigger = union([
@@ -20581,6 +21232,8 @@ var init_triggers = __esmMin((() => {
 			idempotencyKey: string().optional(),
 			keepBodies: boolean().optional(),
 			rollbackOn5xx: boolean().optional(),
+			rollbackOn4xx: boolean().optional(),
+			async: boolean().optional(),
 			stream: boolean().optional()
 		}).optional(),
 		schedule: union([
@@ -20680,6 +21333,10 @@ var init_bundles = __esmMin((() => {
 		})).optional(),
 		stale: names$1.optional(),
 		takenOver: array(object({
+			name: name$1,
+			project: string()
+		})).optional(),
+		spared: array(object({
 			name: name$1,
 			project: string()
 		})).optional(),
@@ -20911,6 +21568,10 @@ var init_problem = __esmMin((() => {
 			status: 409,
 			title: "The work of the failed run has been undone"
 		},
+		"retry-does-not-fit": {
+			status: 409,
+			title: "A retry would repeat what the run has done"
+		},
 		"result-not-kept": {
 			status: 409,
 			title: "The history lacks a result that the rerun needs"
@@ -21077,7 +21738,8 @@ var init_problem = __esmMin((() => {
 		errors: array(object({
 			field: string(),
 			message: string()
-		})).optional()
+		})).optional(),
+		hasCommitted: boolean().optional()
 	});
 	HELP_PATH = "/docs/errors";
 }));
@@ -21085,7 +21747,7 @@ function takenVersionOf({ held, version }) {
 	const taken = held.filter((candidate) => candidate.source !== "own-write" && isTaken$1(candidate));
 	return (taken.length === 1 ? taken[0]?.version : void 0) ?? version;
 }
-function originText$1(read) {
+function originText(read) {
 	const version = takenVersionOf(read);
 	const named = `${read.key} ${inSentence(read, version)}`;
 	if (isTakenFrom(read, "pin")) return `${read.worker} has kept ${named} for this run`;
@@ -21093,7 +21755,7 @@ function originText$1(read) {
 	return holdsText(read, version);
 }
 function coversText(read) {
-	const origin = originText$1(read);
+	const origin = originText(read);
 	if (read.required !== void 0) return `${origin}, which covers ${inSentence(read, read.required)} that this session needs`;
 	return read.rule === "causal/pinned" ? `${origin}, which another branch of this attempt has read` : `${origin}, and nothing that this session has seen asks for more`;
 }
@@ -21155,7 +21817,7 @@ var init_read_sentences = __esmMin((() => {
 	fitsCut = (read) => `${coversText(read)}; it depends on nothing newer than what was read`;
 	lost = (read) => `${earlierReadText(read)}, but nobody has that version any more, so the run restarts`;
 	unmet = (read) => `${noHelpText(read)}, and the store has nothing newer, so the run restarts`;
-	allowedAs = (reason) => (read) => `${originText$1(read)}; ${reason}`;
+	allowedAs = (reason) => (read) => `${originText(read)}; ${reason}`;
 	sentenceByRule = {
 		"session/own-write": (read) => `This run wrote ${read.key} ${inSentence(read, read.version)} itself, and its own write comes first`,
 		"lww/local": allowedAs("at this level whatever the cache holds may be served"),
@@ -21424,7 +22086,7 @@ var init_run_groups = __esmMin((() => {
 		exact: boolean()
 	});
 	groupNodeOf = (path) => path.replaceAll(/\[\d+\]/gu, "");
-})), draftIdOf, reads, trafficSecond, trafficNode, edgeCalls, trafficEdge, heldVersion, trafficVersion, trafficKey;
+})), draftIdOf, reads, trafficSecond, trafficNode, edgeCalls, trafficEdge, heldVersion, trafficVersion, trafficKey, trafficCache, access, sampledEvent, sampledRun, sampledSecond;
 var init_traffic = __esmMin((() => {
 	init_zod();
 	init_src$1();
@@ -21443,6 +22105,7 @@ var init_traffic = __esmMin((() => {
 		at: string(),
 		runs: number(),
 		failed: number(),
+		refused: number().optional(),
 		p95Ms: number().optional(),
 		...reads,
 		provisional: boolean().optional(),
@@ -21510,12 +22173,62 @@ var init_traffic = __esmMin((() => {
 		})),
 		versions: array(trafficVersion).optional()
 	});
+	trafficCache = object({
+		worker: string(),
+		machine: string().optional(),
+		...reads
+	});
+	access = {
+		seq: number(),
+		node: string(),
+		worker: string(),
+		key: string()
+	};
+	sampledEvent = discriminatedUnion("kind", [
+		object({
+			kind: literal$1("function.triggered"),
+			seq: number(),
+			from: string(),
+			to: string(),
+			edges: array(number()).optional()
+		}),
+		object({
+			kind: literal$1("cache.read"),
+			...access,
+			outcome: _enum([
+				"hit",
+				"miss",
+				"upstream"
+			])
+		}),
+		object({
+			kind: literal$1("cache.write"),
+			...access
+		}),
+		object({
+			kind: literal$1("storage.merged"),
+			seq: number(),
+			key: string(),
+			lost: boolean().optional()
+		})
+	]);
+	sampledRun = object({
+		invocation: string(),
+		events: array(sampledEvent)
+	});
+	sampledSecond = object({
+		at: string(),
+		traced: number(),
+		runs: array(sampledRun)
+	});
 	object({
 		dag: string(),
 		seconds: number(),
 		runs: number(),
 		failed: number(),
+		settled: number().optional(),
 		p95Ms: number().optional(),
+		refused: number().optional(),
 		held: number().optional(),
 		since: string().optional(),
 		levels: array(object({
@@ -21533,9 +22246,70 @@ var init_traffic = __esmMin((() => {
 		nodes: array(trafficNode),
 		edges: array(trafficEdge),
 		keys: array(trafficKey),
+		caches: array(trafficCache).optional(),
+		sample: array(sampledSecond).optional(),
 		silentMachines: array(string()).optional(),
 		silentWorkers: array(string()).optional()
 	});
+}));
+function unreleasedFieldOf(body) {
+	if (("edges" in body ? entriesOf$4(body.edges) : []).some(({ when }) => isTimeoutEdge({ when: String(when) }))) return "timeout";
+	return newerFields.find(({ path, since }) => since > LAST_RELEASE && hasField(body, path))?.path.at(-1);
+}
+var newerFields, LAST_RELEASE, isFields, entriesOf$4, hasField;
+var init_newer_fields = __esmMin((() => {
+	init_src$1();
+	newerFields = [
+		...settingNames.map((name) => ({
+			path: [name],
+			since: settingTable[name].since
+		})),
+		{
+			path: ["edges", "required"],
+			since: 20
+		},
+		{
+			path: [
+				"nodes",
+				"wait",
+				"cors"
+			],
+			since: 20
+		},
+		{
+			path: ["http", "rollbackOn5xx"],
+			since: 20
+		},
+		{
+			path: ["http", "stream"],
+			since: 20
+		},
+		{
+			path: ["http", "rollbackOn4xx"],
+			since: 21
+		},
+		{
+			path: ["http", "async"],
+			since: 21
+		},
+		{
+			path: [
+				"nodes",
+				"wait",
+				"answer"
+			],
+			since: 21
+		},
+		{
+			path: ["nodes", "eachKey"],
+			since: 21,
+			qualifies: "each"
+		}
+	];
+	LAST_RELEASE = 20;
+	isFields = (value) => typeof value === "object" && value !== null;
+	entriesOf$4 = (list) => [list].flat().filter(isFields);
+	hasField = (value, [name, ...below]) => name === void 0 ? value !== void 0 : entriesOf$4(value).some((entry) => hasField(entry[name], below));
 }));
 var nested;
 var init_compiled_schema = __esmMin((() => {
@@ -21584,6 +22358,7 @@ var init_src = __esmMin((() => {
 	init_keys();
 	init_traffic();
 	init_triggers();
+	init_newer_fields();
 	init_compiled_schema();
 	init_thrown_error();
 }));
@@ -21601,9 +22376,11 @@ var INVOCATION_TIMEOUT_MS_DEFAULT = 3e4;
 var INVOCATION_TIMEOUT_MS_MAX = 6e5;
 var LAST_PROBE_MS = 1e3;
 var RESULTS_LENGTH_MAX = 134217728;
+var LOCKED_TIME_SHARE_MIN = 1 / 5;
 var LOCK_RENEWAL_MS = 1e3;
 var LOCK_LIFE_MS = 3 * LOCK_RENEWAL_MS;
 var LOCK_STALL_MS = 1e3;
+var LOCK_WARNING_MS = 1e3;
 var ATTEMPT_TIMEOUT_MS_DEFAULT = 2e3;
 var ENDED_ATTEMPTS_MAX = 4096;
 assert$1(true, "An invocation has time to replace each stuck attempt");
@@ -21992,6 +22769,17 @@ var Attempts = class {
 		this.#attempts.delete(id);
 		for (const key of ended.written) this.writers.leave(ended, key, isUncertain);
 		return ended.pins;
+	}
+	unpin(state) {
+		for (const part of [
+			state.pins,
+			state.reads,
+			state.tracedPins,
+			state.snapshot,
+			state.inheritedSets
+		]) part?.clear();
+		state.prunedSize = 0;
+		state.isBroken = false;
 	}
 	retainedVersionsOf(keys) {
 		const found = new Map();
@@ -23729,7 +24517,8 @@ var Reader = class {
 			from: this.#servedBy(read, outcome),
 			bytes: summary.bytes,
 			durationUs: ports.clock.nowUs() - read.startedUs,
-			commitsAfter: read.speculative?.last.map(invocationOf)
+			commitsAfter: read.speculative?.last.map(invocationOf),
+			line: message.line
 		});
 	}
 	#gather(read, hit) {
@@ -23758,7 +24547,8 @@ var Reader = class {
 			...message.allSiblings === true && { allSiblings: true },
 			...message.isValidated === true && { validated: true },
 			from: id,
-			durationUs: ports.clock.nowUs() - first.startedUs
+			durationUs: ports.clock.nowUs() - first.startedUs,
+			line: message.line
 		};
 		const { emit, emitHits } = ports.events;
 		if (emitHits !== void 0) emitHits({
@@ -24938,7 +25728,8 @@ var Writer = class {
 			...isUpdate(message) && { validated: true },
 			...message.write.type === "merge" && operandFactsOf(message.write.operand, withValues),
 			preview: withValues ? valuePreviewOf(made) : void 0,
-			bytes: valueLengthOf(made)
+			bytes: valueLengthOf(made),
+			line: message.line
 		});
 	}
 };
@@ -25089,6 +25880,9 @@ var Cache = class {
 				break;
 			case "cache.renew":
 				this.#onRenew(message);
+				break;
+			case "cache.committed":
+				this.#onCommitted(message);
 				break;
 			case "cache.finish": this.#onFinish(message);
 		}
@@ -25269,6 +26063,34 @@ var Cache = class {
 			invocation,
 			attempt
 		}), []);
+		this.#onUnpinned({
+			invocation,
+			attempt,
+			trace
+		}, {
+			pins,
+			snapshot,
+			tracedPins
+		});
+	}
+	#onCommitted(message) {
+		const { attempts } = this.#state;
+		this.#onFinish({
+			...message,
+			type: "cache.finish",
+			final: false,
+			isUncertain: false
+		});
+		const state = attempts.find(message.invocation, message.attempt);
+		const before = {
+			pins: new Map(state?.pins),
+			snapshot: new Map(state?.snapshot),
+			tracedPins: new Set(state?.tracedPins)
+		};
+		if (state !== void 0) attempts.unpin(state);
+		this.#onUnpinned(message, before);
+	}
+	#onUnpinned({ invocation, attempt, trace }, { pins, snapshot, tracedPins }) {
 		this.#keyQueues.leave({
 			invocation,
 			attempt
@@ -25500,6 +26322,7 @@ async function compactServer(parts, generation) {
 	}) : fail$1(GIVEN_UP);
 }
 var CONTROLLER = "controller";
+var admitsLastRelease = (version) => version <= 25;
 var StoreRefusal = class extends Error {
 	name = "StoreRefusal";
 	failure;
@@ -25660,7 +26483,11 @@ var acceptedIdentity = (id) => ({
 	digests: new Map()
 });
 var differingParts = (a, b) => [...new Set([...a.digests.keys(), ...b.digests.keys()])].filter((part) => part !== "\nreader" && a.digests.get(part) !== b.digests.get(part)).toSorted();
-var isSameRun = (a, b) => a.invocation === b.invocation && a.durationUs === b.durationUs && a.workers?.join() === b.workers?.join();
+var isSameRun = (a, b) => a.invocation === b.invocation && a.durationUs === b.durationUs && a.commit?.number === b.commit?.number && a.workers?.join() === b.workers?.join();
+function successionOf({ commit: recorded }, { commit }) {
+	if (recorded?.runsOn === void 0 || commit?.id !== recorded.id) return void 0;
+	return commit.runsOn === void 0 || commit.number > recorded.number ? "replaces" : "repeats";
+}
 var keyReused = (key, differs) => ({
 	type: "idempotency-key-reused",
 	differs,
@@ -25676,7 +26503,7 @@ var IdempotencyLocks = class {
 	async runOnce(identity, invocation, handlers) {
 		const { key } = identity;
 		const isFirst = !this.#locks.has(key);
-		const lock = this.#locks.get(key) ?? this.#acquire(identity, invocation);
+		const lock = this.#locks.get(key) ?? this.#acquire(identity, invocation, handlers.isUnderWay);
 		const recorded = await lock.recorded;
 		if (isFirst) {
 			if (recorded === void 0) return handlers.run();
@@ -25694,8 +26521,8 @@ var IdempotencyLocks = class {
 		this.#locks.delete(key);
 		lock?.released.resolve(answer);
 	}
-	#acquire(identity, invocation) {
-		const recorded = this.#lookUp(identity.key, invocation);
+	#acquire(identity, invocation, isUnderWay = false) {
+		const recorded = isUnderWay ? Promise.resolve(void 0) : this.#lookUp(identity.key, invocation);
 		const lock = {
 			identity,
 			invocation,
@@ -26196,6 +27023,8 @@ var isWatched = ({ current, joining }) => current.size + joining.size > 0;
 init_src$1();
 var PEEK_TIMEOUT_MS = 250;
 var LIST_TIMEOUT_MS = 2e3;
+var PROVISIONAL_POLL_MS = 250;
+var SILENT_POLLS_MAX = 16;
 var UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
 var ClusterCalls = class {
 	idempotency = new IdempotencyLocks((key, invocation) => this.recall(key, invocation));
@@ -26248,6 +27077,7 @@ var ClusterCalls = class {
 			case "registered":
 			case "subscribed":
 			case "scheduler-status":
+			case "run-found":
 			case "family-taken":
 			case "peeked":
 			case "listed":
@@ -26277,7 +27107,13 @@ var ClusterCalls = class {
 	invoke(message) {
 		this.#unanswered += 1;
 		this.invoking.set(message.invocation, message);
-		const invoked = this.request("invoked", SCHEDULER, message);
+		const { identity } = message;
+		const answered = this.request("invoked", SCHEDULER, message);
+		const invoked = identity === void 0 ? answered : answered.then((reply) => reply.commit?.runsOn === void 0 ? reply : this.recall(identity.key, reply.invocation).then((found) => ({
+			...reply,
+			failure: void 0,
+			...found?.answer ?? reply
+		}), () => reply));
 		this.observer?.(message, invoked);
 		return invoked;
 	}
@@ -26452,6 +27288,46 @@ var ClusterCalls = class {
 		return storageAddress(this.ring.ownerOf("user", key));
 	}
 	async recall(key, invocation) {
+		for (;;) {
+			const found = await this.#recallNow(key, invocation);
+			const { runsOn, ...commit } = found?.answer.commit ?? {
+				id: "",
+				number: 0
+			};
+			if (found === void 0 || runsOn === void 0) return found;
+			if (!await this.#isRunning(found.answer.invocation, runsOn)) {
+				const lost = {
+					identity: found.identity,
+					answer: {
+						...found.answer,
+						commit
+					}
+				};
+				const { earlier } = await this.recordAnswer(lost);
+				return earlier === void 0 ? lost : {
+					...lost,
+					answer: earlier
+				};
+			}
+			await new Promise((resolve) => void this.#ports.timers.after(PROVISIONAL_POLL_MS, resolve));
+		}
+	}
+	#isRunning(invocation, machine) {
+		const { machine: own = machine } = this.#options;
+		const to = machine === own || machine === "" ? SCHEDULER : `${SCHEDULER}/${machine}`;
+		return new Promise((resolve) => {
+			this.#requests.send(to, {
+				type: "scheduler.find-run",
+				...this.envelope(),
+				invocation
+			}, (reply) => resolve(reply.type === "run-found" && reply.isRunning), {
+				retryMs: PROVISIONAL_POLL_MS,
+				triesMax: SILENT_POLLS_MAX,
+				onTimeout: () => resolve(false)
+			});
+		});
+	}
+	async #recallNow(key, invocation) {
 		const reply = await this.#requestWithRetry("storage.recall-result", this.#ownerOf(key), {
 			type: "storage.recall",
 			...this.envelope(),
@@ -26608,6 +27484,8 @@ var failure$1 = object({
 	key: string().optional(),
 	limit: string().optional(),
 	timedOutAfterMs: number().optional(),
+	hasCommitted: boolean().optional(),
+	recipient: string().optional(),
 	differs: array(string()).optional(),
 	trigger: string().optional(),
 	package: string().optional(),
@@ -26630,12 +27508,13 @@ var faultsOfThePlatform = new Set([
 	"damaged-record"
 ]);
 var isPlatformFault = (one) => one !== void 0 && (faultsOfThePlatform.has(one.type) || one.type === "space-full" && one.limit === "runs");
-var UNANSWERED$1 = "did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.";
 var unansweredMail = (to) => ({
 	type: "unavailable",
-	detail: `The function at ${to} ${UNANSWERED$1}`
+	detail: `The function at ${to} did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.`,
+	recipient: to
 });
-var isUnansweredMail = ({ type, detail }) => type === "unavailable" && detail.endsWith(UNANSWERED$1);
+var isUnansweredMail = ({ type, recipient }) => type === "unavailable" && recipient !== void 0;
+init_src$1();
 init_zod();
 var marks$1 = {
 	isNew: literal$1(true).optional(),
@@ -26653,6 +27532,7 @@ var given = discriminatedUnion("status", [
 	object({
 		status: literal$1("returned"),
 		value: string().optional(),
+		isTimedOut: literal$1(true).optional(),
 		...marks$1
 	}),
 	object({
@@ -26668,6 +27548,7 @@ var given = discriminatedUnion("status", [
 		status: literal$1("waiting"),
 		untilMs: number(),
 		prompt: string().optional(),
+		answer: union([literal$1("yes-no"), array(string())]).optional(),
 		question: string().optional()
 	})
 ]);
@@ -26692,6 +27573,13 @@ function lengthOfGiven(outcomes) {
 	return length;
 }
 var parseKeptGiven = (text) => text === "" ? void 0 : new Map(array(tuple([string(), given])).parse(JSON.parse(text)));
+function endOfWait({ answer, question }, value) {
+	return {
+		status: "returned",
+		value: answer === void 0 ? value ?? "null" : answerResultOf(value, question),
+		...value === void 0 && { isTimedOut: true }
+	};
+}
 init_zod();
 var doneItems = object({
 	ranges: array(tuple([number(), number()])),
@@ -26781,6 +27669,52 @@ function keptGiven(outcomes) {
 	if (outcomes === void 0 || outcomes.size === 0) return {};
 	return { given: lengthOfGiven(outcomes) <= WHOLE_LENGTH_MAX && partsOf$3(outcomes).length === 0 ? JSON.stringify([...outcomes]) : "" };
 }
+init_src$1();
+init_zod();
+var sentList = object({
+	eachKey: string().optional(),
+	digests: string(),
+	sent: array(number()).readonly()
+});
+var sentItem = object({
+	list: string(),
+	index: number(),
+	eachKey: string().optional(),
+	digests: string().optional()
+});
+var sentKeys = object({
+	lists: array(tuple([string(), sentList])),
+	senders: array(string())
+});
+var actedNode = object({
+	kind: _enum(["function", "dag"]),
+	name: string(),
+	functions: array(string())
+});
+var familyKeys = sentKeys.extend({
+	acted: array(tuple([string(), actedNode])),
+	keyNames: array(tuple([string(), string()]))
+});
+var parseFamilyKeys = (text) => text === void 0 ? {
+	lists: [],
+	senders: [],
+	acted: [],
+	keyNames: []
+} : familyKeys.parse(JSON.parse(text));
+function keptFamily(inherited, own) {
+	if (own === void 0 || own.senders.length === 0) return inherited === void 0 ? {} : { family: inherited };
+	const before = parseFamilyKeys(inherited);
+	const lists = new Map(before.lists);
+	for (const [id, list] of own.lists) lists.set(id, joinSentLists(lists.get(id), list));
+	const senders = [...new Set([...before.senders, ...own.senders])];
+	return { family: JSON.stringify({
+		...before,
+		lists: [...lists],
+		senders
+	}) };
+}
+init_src();
+init_src$1();
 init_zod();
 var headers = array(tuple([string(), string()]));
 var fetchRequest = object({
@@ -26827,8 +27761,11 @@ var readableSecrets = map(string(), string());
 _enum([
 	"live",
 	"whole",
-	"early"
+	"early",
+	"committed",
+	"head"
 ]);
+var isLive = (mode) => mode === "live" || mode === "head";
 var sentChunk = discriminatedUnion("kind", [
 	object({
 		kind: literal$1("event"),
@@ -26849,7 +27786,13 @@ discriminatedUnion("type", [
 		type: literal$1("fetch"),
 		fetch: fetchRequest,
 		timeoutMs: number(),
-		streams: literal$1(true).optional()
+		streams: literal$1(true).optional(),
+		streamsAnyType: literal$1(true).optional(),
+		items: array(sentItem).optional()
+	}),
+	object({
+		type: literal$1("sent-list"),
+		list: string()
 	}),
 	object({
 		type: literal$1("read"),
@@ -26864,8 +27807,15 @@ discriminatedUnion("type", [
 		type: literal$1("chunk"),
 		chunk: sentChunk
 	}),
+	object({
+		type: literal$1("lock"),
+		key: string()
+	}),
 	object({ type: literal$1("hang-up") }),
-	object({ type: literal$1("abort") }),
+	object({
+		type: literal$1("abort"),
+		ifUnsent: literal$1(true).optional()
+	}),
 	object({
 		type: literal$1("hmac"),
 		...hmacRequest.shape
@@ -26885,11 +27835,87 @@ object({
 	method: string(),
 	host: string()
 });
+object({
+	ordinal: number(),
+	method: string(),
+	url: string(),
+	idempotencyKey: string()
+});
+var IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
+var previewOf = (text) => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
+var tracedPartsOf = ({ method, url, headers: sent }) => ({
+	method,
+	url: previewOf(url),
+	idempotencyKey: previewOf(sent.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? "")
+});
 var fetchFailed = (message) => ({
 	type: "error",
 	code: "fetch-failed",
 	message
 });
+init_src$1();
+function itemOf(path) {
+	const [node = path, below = path] = outerPathsOf(path).toReversed();
+	return below.startsWith(`${node}[`) ? below : node;
+}
+var takesPlaceOf = (later, one) => later.request === one.request || later.node === one.node && later.method === one.method && later.host === one.host && later.after.toSorted().join() === one.after.toSorted().join();
+var Intents = class {
+	#sent = new Map();
+	#interrupted = new Set();
+	#open = new Map();
+	#settled = new Set();
+	#askedAnew = new Set();
+	noteSafe(path, key) {
+		if (this.#settled.has(key)) return;
+		const items = this.#open.get(topNodeOf(path)) ?? new Map();
+		this.#open.set(topNodeOf(path), items);
+		items.set(itemOf(path), (items.get(itemOf(path)) ?? new Set()).add(key));
+	}
+	leadingTo(path, before) {
+		const own = this.#open.get(topNodeOf(path))?.get(itemOf(path));
+		const all = new Set(before.flatMap((node) => [...this.#open.get(node)?.values() ?? []]));
+		if (own !== void 0) all.add(own);
+		for (const keys of all) for (const key of keys) if (this.#settled.has(key)) keys.delete(key);
+		return [...all].flatMap((keys) => [...keys]);
+	}
+	noteSent(sent) {
+		this.#sent.set(sent.ordinal, sent);
+	}
+	noteAnswered(ordinal) {
+		for (const key of this.#sent.get(ordinal)?.after ?? []) this.#settled.add(key);
+	}
+	noteInterrupted(ordinal) {
+		const sent = this.#sent.get(ordinal);
+		if (sent === void 0) return [];
+		this.#interrupted.add(sent);
+		for (const key of sent.after) this.#askedAnew.add(key);
+		return sent.after;
+	}
+	beginAttempt() {
+		this.#open.clear();
+		for (const key of this.#askedAnew) this.#settled.delete(key);
+	}
+	interruptedOf(path) {
+		return [...this.#interrupted].filter(({ node }) => node === path).map(({ ordinal, method, url, idempotencyKey }) => ({
+			ordinal,
+			method,
+			url,
+			idempotencyKey
+		}));
+	}
+	repeated() {
+		return [...this.#interrupted].filter(({ ordinal }) => !this.isNeedless(ordinal)).map(({ node, method, host }) => ({
+			node,
+			method,
+			host
+		}));
+	}
+	isNeedless(ordinal) {
+		const one = this.#sent.get(ordinal);
+		if (one?.after.some((key) => this.#askedAnew.has(key)) !== true) return false;
+		return !this.#sent.values().some((later) => later.ordinal > ordinal && takesPlaceOf(later, one));
+	}
+};
 var DROPPED = fetchFailed(`The run has left more than ${UNREAD_BYTES_MAX / 2 ** 20} MB of responses unread, and this one was dropped.`);
 var TOO_LARGE$3 = fetchFailed("The response is too large to be read whole.");
 var withoutBody = (outcome) => outcome.type === "error" ? outcome : {
@@ -26946,6 +27972,62 @@ var StreamedBodies = class {
 	}
 };
 init_src$1();
+var listOf = ({ eachKey, digests, sent }) => ({
+	eachKey,
+	digests,
+	sent: [...sent]
+});
+var SentLists = class {
+	#lists = new Map();
+	#senders = new Set();
+	note(path, items = []) {
+		this.#senders.add(nodePathOf(path));
+		for (const { list, index, eachKey, digests } of items) {
+			const known = this.#lists.get(list) ?? {
+				eachKey,
+				digests: "",
+				isSaved: false,
+				sent: new Set()
+			};
+			this.#lists.set(list, known);
+			if (eachKey === void 0) known.sent.add(index);
+			if (digests === void 0 || known.digests.startsWith(digests)) continue;
+			known.digests = joinSentLists({
+				digests: known.digests,
+				sent: []
+			}, {
+				digests,
+				sent: []
+			}).digests;
+			known.isSaved = false;
+		}
+	}
+	noteSaved(records) {
+		for (const { unsafe, intent } of records.toSorted((a, b) => a.ordinal - b.ordinal)) if (unsafe !== void 0) this.note(unsafe.node, intent?.items);
+	}
+	toSave(items) {
+		return items.map((item) => {
+			const known = this.#lists.get(item.list);
+			const digests = known?.isSaved === false ? known.digests : void 0;
+			if (known !== void 0) known.isSaved = true;
+			return {
+				...item,
+				digests
+			};
+		});
+	}
+	get(list) {
+		const known = this.#lists.get(list);
+		return known && listOf(known);
+	}
+	all() {
+		return {
+			lists: [...this.#lists].map(([id, known]) => [id, listOf(known)]),
+			senders: [...this.#senders]
+		};
+	}
+};
+init_src$1();
 var RECORD_OVERHEAD_BYTES = 256;
 var HOST_LENGTH_MAX = 260;
 function sizeOf$1(outcome) {
@@ -26961,6 +28043,7 @@ var isRefused = (outcome) => outcome?.type === "error" && outcome.code !== "fetc
 var isWhole$2 = (outcome) => outcome !== void 0 && (outcome.type === "error" || outcome.isStreamed === void 0);
 var TOO_LARGE$2 = "its response was too large to record";
 var ABORTED = "aborted it";
+var UNKNOWN = fetchFailed("The outcome of the request is unknown.");
 var RunRequests = class {
 	#options;
 	#loaded;
@@ -26970,10 +28053,15 @@ var RunRequests = class {
 	#streamed = new StreamedBodies();
 	#askedIn = new Map();
 	#hasLoaded = false;
+	#intents = new Intents();
+	#sent = new SentLists();
+	#toldIn = new Map();
+	#attempt = 0;
 	#lastOrdinal = 0;
 	#bytes = 0;
 	#hasEnded = false;
 	#isCutShort = false;
+	#isPaused = false;
 	constructor(options) {
 		this.#options = options;
 		this.#loaded = this.#load();
@@ -26982,20 +28070,16 @@ var RunRequests = class {
 		await this.#loaded;
 		if (this.#isCutShort) return void 0;
 		const { limits } = this.#options;
+		if (asked.attempt > this.#attempt) this.#beginAttempt(asked.attempt);
 		const keys = this.#digestsOf(fetch.fetch).map((digest) => this.#nextKey(asked, digest));
 		const key = keys.find((one) => this.#entries.has(one)) ?? must(keys[0], "a request has a key");
-		const earlier = this.#entries.get(key);
-		if (earlier?.isRead === true) {
-			earlier.abort?.();
-			await earlier.outcome;
-			if (this.#hasEnded) return void 0;
-		}
 		const known = this.#entries.get(key);
 		if (known === void 0 && this.#lastOrdinal >= limits.requests) return {
 			outcome: fetchFailed(`A run in this space may send ${limits.requests} requests.`),
 			isReplayed: false
 		};
 		this.#askedIn.set(key, Math.max(asked.attempt, this.#askedIn.get(key) ?? 0));
+		if (!isSafeRequest(fetch.fetch)) this.#sent.note(asked.node, fetch.items);
 		const entry = known ?? this.#send(key, asked, fetch);
 		const { ordinal, outcome, opened } = entry;
 		this.#unanswered.set(idOf$2(asked), key);
@@ -27009,13 +28093,14 @@ var RunRequests = class {
 				onRead
 			});
 		} else this.#unanswered.delete(idOf$2(asked));
-		const answer = {
+		if (this.#isCutShort || entry.isDropped === true) return void 0;
+		if (entry.unsafe === void 0) this.#intents.noteSafe(asked.node, key);
+		const interrupted = this.#untoldTo(asked);
+		return {
 			ordinal,
-			outcome: "head" in first ? first.head : first
-		};
-		return this.#isCutShort ? void 0 : {
-			...answer,
-			isReplayed: known !== void 0
+			outcome: "head" in first ? first.head : first,
+			isReplayed: known !== void 0,
+			...interrupted && { interrupted }
 		};
 	}
 	async read({ from }, { fetch, what }) {
@@ -27028,20 +28113,65 @@ var RunRequests = class {
 			isReplayed: false
 		};
 	}
+	async sent() {
+		await this.#loaded;
+		return this.#sent;
+	}
 	async abort(asked) {
 		await this.#loaded;
-		this.#entries.get(this.#unanswered.get(idOf$2(asked)) ?? "")?.abort?.();
-		this.#streamed.delete(idOf$2(asked));
+		const key = this.#unanswered.get(idOf$2(asked)) ?? "";
+		if (asked.ask.type === "abort" && asked.ask.ifUnsent === true) this.#withdraw(asked.attempt, key);
+		else {
+			this.#entries.get(key)?.abort?.();
+			this.#streamed.delete(idOf$2(asked));
+		}
 	}
-	end(isCutShort) {
+	#withdraw(attempt, key) {
+		const entry = this.#entries.get(key);
+		if (entry?.isHeld !== true) return;
+		entry.isDropped = true;
+		entry.abort?.();
+		this.#entries.delete(key);
+		const equals = `${attempt} ${key.slice(key.indexOf(" ") + 1)}`;
+		this.#counts.set(equals, (this.#counts.get(equals) ?? 1) - 1);
+	}
+	end({ isCutShort, isPaused = false }) {
 		this.#hasEnded = true;
 		this.#isCutShort = isCutShort;
+		this.#isPaused = isPaused;
 		for (const { abort, opened, isRead } of this.#entries.values()) if (isCutShort || isRead === true) abort?.();
 		else opened?.then(({ drain }) => drain());
 	}
 	async abandonedBy(attempt) {
 		await this.#loaded;
-		return [...this.#entries].flatMap(([key, { unsafe }]) => unsafe === void 0 || this.#askedIn.get(key) === attempt ? [] : [unsafe]);
+		const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) => unsafe === void 0 || this.#askedIn.get(key) === attempt || this.#intents.isNeedless(ordinal) ? [] : [unsafe]);
+		return [...this.#intents.repeated().map((one) => ({
+			...one,
+			wasInterrupted: true
+		})), ...abandoned];
+	}
+	#beginAttempt(attempt) {
+		this.#attempt = attempt;
+		for (const [key, entry] of this.#entries) {
+			if (entry.isRead !== true || entry.hasOutcome === true) continue;
+			entry.isDropped = true;
+			entry.abort?.();
+			this.#entries.delete(key);
+			this.#forgetBefore(entry.ordinal);
+		}
+		this.#intents.beginAttempt();
+	}
+	#forgetBefore(ordinal) {
+		for (const key of this.#intents.noteInterrupted(ordinal)) {
+			const entry = this.#entries.get(key);
+			if (entry !== void 0 && entry.ordinal < ordinal && entry.abort === void 0) this.#entries.delete(key);
+		}
+	}
+	#untoldTo({ attempt, node }) {
+		const interrupted = this.#intents.interruptedOf(node);
+		if (interrupted.length === 0 || this.#toldIn.get(node) === attempt) return void 0;
+		this.#toldIn.set(node, attempt);
+		return interrupted;
 	}
 	#digestsOf(request) {
 		const { service } = this.#options;
@@ -27060,61 +28190,133 @@ var RunRequests = class {
 	}
 	async #load() {
 		const { keeper, invocation, trace } = this.#options;
-		for (const { key, ordinal, outcome, unsafe } of await keeper?.load(invocation) ?? []) {
+		const records = await keeper?.load(invocation) ?? [];
+		const answered = new Set();
+		this.#sent.noteSaved(records);
+		for (const { key, ordinal, outcome, unsafe, intent } of records) {
+			this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
+			if (intent !== void 0) {
+				if (unsafe !== void 0) this.#intents.noteSent({
+					...intent,
+					...unsafe,
+					ordinal
+				});
+				continue;
+			}
+			answered.add(ordinal);
 			this.#entries.set(key, {
 				ordinal,
 				outcome: Promise.resolve(outcome),
 				unsafe
 			});
 			this.#hasLoaded = true;
-			this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
 			this.#bytes += sizeOf$1(outcome);
 			if (trace) keeper?.archive(invocation, ordinal, outcome);
 		}
+		for (const { ordinal } of records.filter(({ intent }) => intent !== void 0)) if (answered.has(ordinal)) this.#intents.noteAnswered(ordinal);
+		else this.#forgetBefore(ordinal);
 	}
-	#send(key, { node }, { fetch, timeoutMs, streams }) {
+	#send(key, asked, { fetch, timeoutMs, streams, streamsAnyType, items }) {
 		const { space, invocation, trace, limits, service, keeper } = this.#options;
+		const { node } = asked;
 		this.#lastOrdinal += 1;
 		const ordinal = this.#lastOrdinal;
-		const sent = service.send({
-			space,
-			invocation,
-			node
-		}, fetch, {
-			timeoutMs,
-			responseBytesMax: limits.bodyBytes,
-			streamedBytesMax: streams && (space === "main" ? Infinity : limits.bodyBytes)
-		});
 		const unsafe = isSafeRequest(fetch) ? void 0 : {
 			node,
 			method: fetch.method,
 			host: hostOf(fetch)
 		};
 		const aborted = Promise.withResolvers();
-		const outcome = Promise.race([aborted.promise, sent.outcome]).then(async (received) => {
-			if (!this.#hasEnded) {
+		const opened = Promise.withResolvers();
+		let sent;
+		let isAborted = false;
+		const send = () => {
+			sent = service.send({
+				space,
+				invocation,
+				node
+			}, fetch, {
+				timeoutMs,
+				responseBytesMax: limits.bodyBytes,
+				streamedBytesMax: streams && (space === "main" ? Infinity : limits.bodyBytes),
+				streamsAnyType
+			});
+			sent.opened?.then(opened.resolve);
+			return sent.outcome;
+		};
+		const saving = unsafe && this.#saveIntent({
+			key,
+			ordinal,
+			unsafe
+		}, asked, fetch, items);
+		const sending = saving?.then((isSaved) => {
+			if (!isSaved || this.#isPaused) entry.isDropped = true;
+			if (isAborted || entry.isDropped === true) return void 0;
+			entry.isHeld = false;
+			return send();
+		}) ?? send();
+		const outcome = Promise.race([aborted.promise, sending]).then(async (received) => {
+			entry.hasOutcome = true;
+			if (!this.#hasEnded && entry.isDropped !== true) {
 				if (trace && isWhole$2(received)) keeper?.archive(invocation, ordinal, received);
+				const hasLeft = sent !== void 0 && !isRefused(received);
 				await this.#record({
 					key,
 					ordinal,
-					unsafe: isRefused(received) ? void 0 : unsafe
+					unsafe: hasLeft ? unsafe : void 0
 				}, fetch, received);
+				this.#intents.noteAnswered(ordinal);
 			}
 			return received ?? fetchFailed("The request was aborted.");
 		});
 		const abort = () => {
+			isAborted = true;
 			aborted.resolve(void 0);
-			sent.abort();
+			sent?.abort();
 		};
 		const entry = {
 			ordinal,
 			outcome,
 			abort,
 			unsafe,
-			opened: sent.opened
+			isHeld: saving !== void 0,
+			opened: streams && opened.promise
 		};
 		this.#entries.set(key, entry);
 		return entry;
+	}
+	#saveIntent({ key, ordinal, unsafe }, { node, before }, request, items) {
+		const { keeper, invocation, isUpgrading, onRefused } = this.#options;
+		if (before === void 0) return void 0;
+		const { url, idempotencyKey } = tracedPartsOf(request);
+		const intent = {
+			request: key,
+			url,
+			idempotencyKey,
+			after: this.#intents.leadingTo(node, before)
+		};
+		this.#intents.noteSent({
+			...intent,
+			...unsafe,
+			ordinal
+		});
+		if (isUpgrading()) return void 0;
+		const record = {
+			key: `intent ${ordinal}`,
+			ordinal,
+			unsafe,
+			outcome: UNKNOWN,
+			intent: {
+				...intent,
+				...items && { items: this.#sent.toSave(items) }
+			}
+		};
+		return keeper?.saveIntent(invocation, record).then((refusal) => {
+			if (refusal === void 0) return true;
+			if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
+			if (!this.#hasEnded) onRefused(refusal);
+			return false;
+		});
 	}
 	async #record({ key, ordinal, unsafe }, request, received) {
 		const { keeper, invocation } = this.#options;
@@ -27166,8 +28368,8 @@ var OutboundRequests = class {
 		return () => void this.#listeners.delete(invocation);
 	}
 	onOutbound(asked) {
-		if (this.#isClosed) return;
 		const { ask, request, space = MAIN_SPACE } = asked;
+		if (this.#isClosed || ask.type === "lock") return;
 		const service = this.#service;
 		const answer = (message) => {
 			if (!this.#isClosed) this.#ports.transport.send(asked.from, message);
@@ -27193,7 +28395,12 @@ var OutboundRequests = class {
 				request,
 				outcome
 			}));
-		} else if (service === void 0) {
+		} else if (ask.type === "sent-list") Promise.resolve(service && this.#runOf(asked, service).sent()).then((sent) => answer({
+			type: "executor.sent-list",
+			request,
+			list: sent?.get(ask.list)
+		}));
+		else if (service === void 0) {
 			const refused = {
 				request,
 				outcome: UNCONNECTED
@@ -27220,24 +28427,26 @@ var OutboundRequests = class {
 			}));
 		}
 	}
-	onEnd({ invocation, isCutShort, attempt, space }) {
+	onEnd(end) {
+		const { invocation, attempt, space } = end;
 		const run = attempt === void 0 || this.#service === void 0 ? this.#runs.get(invocation) : this.#runOf({
 			invocation,
 			space,
 			trace: false
 		}, this.#service);
-		run?.end(isCutShort);
+		run?.end(end);
 		this.#runs.delete(invocation);
 		if (attempt === void 0) return;
-		Promise.resolve(run?.abandonedBy(attempt) ?? []).then((abandoned) => this.#ports.transport.send(SCHEDULER, {
+		Promise.all([run?.abandonedBy(attempt) ?? [], run?.sent()]).then(([abandoned, sent]) => this.#ports.transport.send(SCHEDULER, {
 			type: "scheduler.outbound-ended",
 			invocation,
-			abandoned
+			abandoned,
+			...end.wantsSent && { sent: sent?.all() }
 		}));
 	}
 	close() {
 		this.#isClosed = true;
-		for (const run of this.#runs.values()) run.end(true);
+		for (const run of this.#runs.values()) run.end({ isCutShort: true });
 		this.#runs.clear();
 	}
 	async #link(space, invocation, path) {
@@ -27257,7 +28466,13 @@ var OutboundRequests = class {
 			trace,
 			limits,
 			service,
-			keeper: this.#keepers.get(space)
+			keeper: this.#keepers.get(space),
+			isUpgrading: () => this.#ports.isUpgrading?.() === true,
+			onRefused: (failure) => this.#ports.transport.send("scheduler", {
+				type: "scheduler.outbound-refused",
+				invocation,
+				failure
+			})
 		});
 		this.#runs.set(invocation, run);
 		return run;
@@ -27301,38 +28516,14 @@ var SpaceGateway = class {
 		const { identity, store } = invocation;
 		const { request, from } = this.#calls.envelope();
 		return this.#calls.invoke({
+			...invocation,
 			type: "scheduler.invoke",
 			request,
 			from,
 			space: this.#space,
-			invocation: invocation.invocation,
-			target: invocation.target,
 			arguments: qualifyReferences(this.#space, invocation.arguments),
 			identity: identity && this.#qualifyIdentity(identity),
-			recordsOnlyWrites: invocation.recordsOnlyWrites,
-			earlier: invocation.earlier,
-			hasResponses: invocation.hasResponses,
-			consistency: invocation.consistency,
-			sessionToken: invocation.sessionToken,
-			store: store && this.#qualify(store),
-			timeoutMs: invocation.timeoutMs,
-			trace: invocation.trace,
-			traceparent: invocation.traceparent,
-			definitions: invocation.definitions,
-			isDryRun: invocation.isDryRun,
-			keepsResults: invocation.keepsResults,
-			program: invocation.program,
-			given: invocation.given,
-			only: invocation.only,
-			isTokenBinding: invocation.isTokenBinding,
-			firstRun: invocation.firstRun,
-			isAccepted: invocation.isAccepted,
-			sharesTurn: invocation.sharesTurn,
-			secrets: invocation.secrets,
-			depth: invocation.depth,
-			on5xx: invocation.on5xx,
-			stream: invocation.stream,
-			watch: invocation.watch
+			store: store && this.#qualify(store)
 		});
 	}
 	recall(key, invocation) {
@@ -27665,30 +28856,52 @@ var refuse$2 = (request, failure, ports, refusal) => ports.transport.send(reques
 	refusal
 });
 init_zod();
-var us = number();
-tuple([
-	us,
-	us,
-	us,
-	us,
-	us,
-	string(),
-	us
-]);
-var lengthOf = (path) => path[0] + path[1] + path[2] + path[3];
-var withWork = (path, workUs) => [
-	path[0],
-	path[1],
-	path[2],
-	path[3],
-	workUs,
-	path[5],
-	path[6]
-];
-var withoutWork = (path) => withWork(path, 0);
-function joinPaths(a, b) {
-	if (a === void 0 || b === void 0) return a ?? b;
-	return withWork(lengthOf(a) >= lengthOf(b) ? a : b, a[4] + b[4]);
+object({
+	type: literal$1("serialization-failure"),
+	detail: string(),
+	key: string(),
+	because: _enum([
+		"changed",
+		"prepared",
+		"locked"
+	]),
+	found: vectorClock
+});
+var isConflict = (failure) => "found" in failure;
+init_src$1();
+function refusalOfStarts({ starts }) {
+	if (starts === void 0) return void 0;
+	const length = starts.values().reduce((sum, start) => sum + lengthOfStart(start), 0);
+	return startsFailure(starts.size, length);
+}
+function startNotesOf(invocation, { starts }) {
+	if (starts === void 0) return void 0;
+	const { level: consistency, attempt, request } = invocation;
+	const by = segmentOfId(invocation.id).run;
+	const { space = MAIN_SPACE, depth: own = 0 } = request;
+	const notes = starts.entries().filter(([id]) => !attempt.commits.isStarted(id)).map(([id, start]) => {
+		if ("run" in start) return {
+			kind: "signal",
+			id,
+			space,
+			...start,
+			segment: invocation.id,
+			attempt: attempt.number
+		};
+		const { name, values, atMs, isAhead } = start;
+		return {
+			kind: "start",
+			id,
+			depth: isAhead === true ? 1 : own + 1,
+			space,
+			name,
+			values,
+			by,
+			consistency,
+			atMs
+		};
+	}).toArray();
+	return notes.length === 0 ? void 0 : notes;
 }
 init_src$1();
 function* partsOfWrites(writes, writesPerPartMax = 200) {
@@ -27719,6 +28932,8 @@ var CommitLog = class CommitLog {
 	#flushed;
 	#sentKeys;
 	#started;
+	committedSession;
+	#latestCommit;
 	forNextAttempt() {
 		const next = new CommitLog();
 		next.#ordinal = this.#ordinal;
@@ -27748,6 +28963,30 @@ var CommitLog = class CommitLog {
 	}
 	setFlush(id, flush) {
 		(this.#flushes ??= new Map()).set(keyOf$1(id), flush);
+	}
+	commitStatusOf(flush) {
+		const latest = this.#latestCommit;
+		if (latest === void 0 || flush > latest.flush) return "new";
+		return flush < latest.flush || latest.isDone ? "done" : "pending";
+	}
+	beginCommit(flush) {
+		this.#latestCommit = {
+			flush,
+			isDone: false
+		};
+	}
+	endCommit(id, session) {
+		this.committedSession = session;
+		this.#latestCommit = {
+			flush: id.flush,
+			isDone: true
+		};
+		this.setFlush(id, {
+			status: "done",
+			failure: void 0
+		});
+		this.#sentKeys = void 0;
+		this.#flushed = "many";
 	}
 	noteSent(keys) {
 		this.#sentKeys ??= new Set();
@@ -28090,6 +29329,114 @@ var isDecided = ({ state }) => state.status === "committing" || state.status ===
 var stoodStillUsOf = ({ standstills }) => standstills?.totalUs() ?? 0;
 var scheduleOf = ({ state }) => "placement" in state ? state.placement.schedule : NOT_PLACED;
 var reportingNodes = ({ results, stoppedBy }) => stoppedBy === void 0 ? results.finished() : [...results.finished(), stoppedBy];
+var NO_EXITS = {};
+function afterExit(before, exit) {
+	switch (exit.kind) {
+		case "effect": return before.hasEffects ? before : {
+			...before,
+			hasEffects: true
+		};
+		case "question": return before.usesGateway ? before : {
+			...before,
+			usesGateway: true
+		};
+		case "response": return before.hasResponded ? before : {
+			...before,
+			hasResponded: true
+		};
+		case "commit": return {
+			...before,
+			commit: exit.commit
+		};
+		case "request": {
+			const { senders = new Map() } = before;
+			if (senders.get(exit.path) !== exit.attempt) senders.delete(exit.path);
+			senders.set(exit.path, exit.attempt);
+			return before.senders ? before : {
+				...before,
+				senders
+			};
+		}
+	}
+}
+var mayRestart = ({ hasResponded, commit }) => hasResponded === void 0 && commit === void 0;
+var keepsLocks = (exits) => exits.senders !== void 0 || !mayRestart(exits);
+var sendersInOrder = ({ senders }) => senders && [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
+var brokenBy = ({ commit }, cause) => ({
+	type: "stream-broken",
+	detail: commit === void 0 ? `${cause} The response had begun, so the run cannot begin again.` : `${cause} The run had called cloud.commit(), so it cannot begin again. What it did before that call is committed.`
+});
+var isTransient = (failure) => isPlatformFault(failure) || failure.type === "space-full";
+function failureAfter(exits, failure) {
+	if (exits.commit !== void 0 && isTransient(failure)) return brokenBy(exits, `It met the fault "${failure.type}".`);
+	return exits.hasEffects === true && failure.type === "overloaded" ? {
+		...failure,
+		type: "unavailable"
+	} : failure;
+}
+var UNCONTENDED = {};
+var isSequential = ({ sideBySideKey }) => sideBySideKey !== void 0;
+var afterSideBySide = (before, sideBySideKey) => ({
+	...before,
+	sideBySideKey
+});
+var afterCommit$1 = ({ lost: _lost, ...rest }) => rest;
+function afterLoss(before, key, validated, isBeforeRequest = false) {
+	const { lost } = before;
+	const keys = new Set([
+		...lost?.keys ?? [],
+		...validated,
+		key
+	]);
+	const isCounted = !isBeforeRequest || keys.size === lost?.keys.size;
+	const count = (lost?.count ?? 0) + Number(isCounted);
+	const hasHeldRequest = isBeforeRequest || lost?.hasHeldRequest === true;
+	return {
+		...before,
+		lost: {
+			count,
+			hasHeldRequest,
+			key,
+			keys
+		}
+	};
+}
+var UNSLICED = {
+	moves: 0,
+	crashes: 0,
+	isSliced: false,
+	wasCutOff: false,
+	hasComputed: false
+};
+var SLICED = {
+	...UNSLICED,
+	isSliced: true
+};
+var firstIsolation = (earlierAttempts = 0) => earlierAttempts === 0 ? UNSLICED : {
+	...UNSLICED,
+	moves: earlierAttempts
+};
+function afterPlacement(before, isSliced) {
+	if (before.isSliced === isSliced) return before;
+	return before === UNSLICED ? SLICED : {
+		...before,
+		isSliced
+	};
+}
+var afterMove = (before, isCutOff = false) => ({
+	...before,
+	moves: before.moves + 1,
+	wasCutOff: before.wasCutOff || isCutOff
+});
+var afterCrash = (before) => ({
+	...before,
+	crashes: before.crashes + 1
+});
+var afterComputing = (before) => before.hasComputed ? before : {
+	...before,
+	hasComputed: true
+};
+var lastAttemptOf = ({ moves }, conflictKeys) => 6 + moves + Math.min(conflictKeys, 10);
 init_src$1();
 var NO_WORKERS$1 = [];
 var NO_KEYS = new Set();
@@ -28104,29 +29451,21 @@ var openInvocation = (request, terms, startedUs) => ({
 	lostUs: 0,
 	excuses: 0,
 	attempt: firstAttempt(terms.plan, request.earlier),
-	moves: request.earlier?.attempts ?? 0,
-	crashes: 0,
+	isolation: firstIsolation(request.earlier?.attempts),
+	contention: UNCONTENDED,
+	exits: NO_EXITS,
 	waitedUs: 0,
 	waitingSinceUs: startedUs,
 	workers: NO_WORKERS$1,
-	isSliced: false,
-	wasCutOff: false,
-	hasComputed: false,
-	hasHadEffects: false,
-	hasOutbound: false,
-	hasStreamed: false,
 	conflictKeys: NO_KEYS,
-	minimumVersions: NO_DEPENDENCIES,
-	lost: void 0,
-	isSequential: false,
-	sideBySideKey: void 0,
-	senders: void 0
+	minimumVersions: NO_DEPENDENCIES
 });
-function lostWithRequests({ request, senders, lost }) {
+function lostWithRequests({ request, exits, contention }) {
 	const before = request.earlier?.lostValidations;
-	if (request.isAccepted !== true || (senders ?? before) === void 0) return void 0;
-	return (before ?? 0) + (lost?.count ?? 0);
+	if (request.isAccepted !== true || (exits.senders ?? before) === void 0) return void 0;
+	return (before ?? 0) + (contention.lost?.count ?? 0);
 }
+var mayHaveSent = ({ exits, request }) => exits.senders !== void 0 || request.hasResponses === true;
 var isSentAgain = ({ request }, failure) => request.isAccepted === true && isPlatformFault(failure);
 function isUnrecorded({ request, attempt }, hasFailed) {
 	if (request.recordsOnlyWrites !== true) return false;
@@ -28149,39 +29488,613 @@ function deadlineUsOf(invocation) {
 	return Math.min(requestedUs, state.placement.placedUs + stoodStillUsOf(invocation.attempt) + runningMs * 1e3);
 }
 init_src$1();
-function refusalOfStarts({ starts }) {
-	if (starts === void 0) return void 0;
-	const length = starts.values().reduce((sum, start) => sum + lengthOfStart(start), 0);
-	return startsFailure(starts.size, length);
+var AttemptGate = class {
+	#options;
+	#invocation;
+	#seen = new Map();
+	#unlocked = new Set();
+	#writtenKeys = new Set();
+	#toLock = new Set();
+	#toValidate = new Map();
+	#granted = new Map();
+	#written = new Map();
+	#held = [];
+	#before = "a chunk";
+	#isAsking = false;
+	#cancelTimeout;
+	#isClosed = false;
+	constructor(options, invocation) {
+		this.#options = options;
+		this.#invocation = invocation;
+	}
+	get isAsking() {
+		return this.#isAsking;
+	}
+	pass(message, send) {
+		const { basis, node, ask } = message;
+		const isRequest = ask.type === "fetch";
+		const sideBySide = basis && (isRequest ? this.#sideBySideKeyOf(basis, node) : basis.putSideBySide);
+		if (sideBySide !== void 0) {
+			this.#options.onSideBySide(this.#invocation, sideBySide);
+			return;
+		}
+		if (isRequest) this.#before = "a request";
+		for (const key of basis?.written.keys() ?? []) this.#writtenKeys.add(key);
+		for (const [key, version] of basis?.validated ?? []) this.#note(key, version);
+		for (const key of isRequest || basis !== void 0 ? this.#unlocked : []) {
+			const version = this.#seen.get(key);
+			if (version === void 0 || !(isRequest || this.#writtenKeys.has(key))) continue;
+			this.#unlocked.delete(key);
+			this.#toLock.add(key);
+			this.#toValidate.set(key, version);
+		}
+		this.#hold({
+			message,
+			run: send
+		});
+	}
+	lock(keys, then) {
+		for (const key of keys) this.#toLock.add(key);
+		this.#hold({ run: () => then(this.#granted) });
+	}
+	abort({ from, request }) {
+		const { length } = this.#held;
+		this.#held = this.#held.filter(({ message }) => message?.from !== from || message.request !== request);
+		return this.#held.length < length;
+	}
+	defers(then) {
+		if (this.#isAsking) this.#held.push({ run: then });
+		return this.#isAsking;
+	}
+	close() {
+		this.#isClosed = true;
+		this.#cancelTimeout?.();
+		if (this.#isAsking) this.#options.locks.stopAsking(this.#invocation.id);
+		this.#isAsking = false;
+	}
+	onUnlocked() {
+		this.#unlocked = new Set(this.#seen.keys());
+		if (this.#isAsking) this.#lose();
+	}
+	#note(key, version) {
+		const before = this.#seen.get(key);
+		if (before !== void 0 && covers(version, before) && covers(before, version)) return;
+		const staler = before !== void 0 && covers(version, before) ? before : version;
+		this.#seen.set(key, staler);
+		this.#toValidate.set(key, staler);
+		this.#unlocked.add(key);
+	}
+	#hold(held) {
+		this.#held.push(held);
+		if (!this.#isAsking) this.#settle();
+	}
+	#lose(conflict) {
+		const before = this.#before;
+		const all = [...this.#seen.keys()];
+		const keys = all.filter((key) => before === "a request" || this.#writtenKeys.has(key));
+		this.#options.onLost(this.#invocation, {
+			before,
+			keys: (conflict ?? keys[0]) === void 0 ? all : keys,
+			conflict
+		});
+	}
+	#sideBySideKeyOf({ written, putSideBySide }, path) {
+		const { contention, plan } = this.#invocation;
+		if (putSideBySide !== void 0 || isSequential(contention)) return putSideBySide;
+		for (const [key, version] of written) {
+			const other = this.#written.get(key);
+			if (other !== void 0 && covers(other.version, version)) continue;
+			if (other !== void 0 && !covers(version, other.version) && mayOverlap(plan.dag, path, other.path)) return key;
+			this.#written.set(key, {
+				version,
+				path
+			});
+		}
+	}
+	#settle() {
+		const { timers, locks, commits, onDeadlock } = this.#options;
+		const invocation = this.#invocation;
+		const keys = new Set(this.#toLock.values().filter((key) => !locks.holds(invocation.id, key)));
+		const versions = this.#toValidate;
+		this.#toLock = new Set();
+		if (keys.size + versions.size === 0) {
+			for (const { run } of this.#held.splice(0)) if (!this.#isClosed) run();
+			return;
+		}
+		this.#toValidate = new Map();
+		this.#isAsking = true;
+		const onValidated = (conflict) => {
+			if (this.#isClosed) return;
+			if (conflict !== void 0) {
+				this.#lose(conflict);
+				return;
+			}
+			this.#cancelTimeout?.();
+			this.#isAsking = false;
+			this.#settle();
+		};
+		const onLocked = (conflict) => {
+			if (conflict !== void 0 || versions.size === 0) onValidated(conflict);
+			else commits.validate(versions, (failure) => onValidated(failure && isConflict(failure) ? failure : void 0));
+		};
+		const onGranted = (granted) => {
+			for (const [key, version] of granted) this.#granted.set(key, version);
+			onLocked();
+		};
+		const isRestartable = mayRestart(invocation.exits);
+		if (isRestartable) this.#cancelTimeout = timers.after(LOCK_STALL_MS, () => this.#lose());
+		if (keys.size === 0) onLocked();
+		else if (isRestartable) locks.takeIfFree(invocation, keys, onLocked);
+		else locks.add(invocation, keys, onGranted, (key) => onDeadlock(invocation, key));
+	}
+};
+function nodesBefore(dag, path) {
+	const own = topNodeOf(path);
+	const reached = new Set([own]);
+	for (const node of reached) for (const { from, to } of dag.edges) if (to === node) reached.add(from);
+	if (dag.nodes.some(({ id, each }) => id === own && each !== void 0)) reached.delete(own);
+	return [...reached];
 }
-function startNotesOf(invocation, { starts }) {
-	if (starts === void 0) return void 0;
-	const { level: consistency, attempt, request } = invocation;
-	const by = segmentOfId(invocation.id).run;
-	const { space = MAIN_SPACE, depth: own = 0 } = request;
-	const notes = starts.entries().filter(([id]) => !attempt.commits.isStarted(id)).map(([id, start]) => {
-		if ("run" in start) return {
-			kind: "signal",
-			id,
-			space,
-			...start,
-			segment: invocation.id,
-			attempt: attempt.number
+function mayOverlap(dag, a, b) {
+	const [one, other] = [topNodeOf(a), topNodeOf(b)];
+	if (one !== other) return !nodesBefore(dag, one).includes(other) && !nodesBefore(dag, other).includes(one);
+	return a !== b && dag.nodes.some(({ id, repeat }) => id === one && repeat === void 0);
+}
+init_src$1();
+var HOSTS_MAX = 5;
+var quoted$1 = (key) => JSON.stringify(localName(key));
+var lineOf$2 = ({ id, attempt, request, workers }, node, text) => ({
+	kind: "log",
+	space: request.space,
+	invocation: id,
+	attempt: attempt.number,
+	node: topNodeOf(node),
+	worker: workers[0] ?? "",
+	level: "warn",
+	text
+});
+function abandonedWarnings(invocation, abandoned) {
+	const { conflictKeys, attempt } = invocation;
+	const { lost, sideBySideKey } = invocation.contention;
+	const key = lost?.key ?? sideBySideKey ?? conflictKeys.values().next().value;
+	const cause = key === void 0 ? attempt.restart?.cause ?? "The run was interrupted." : `The run began again after a conflict on ${quoted$1(key)}.`;
+	const ofKey = key === void 0 ? "" : `Read or update ${quoted$1(key)} before the first request, and let its other writers use cloud.update. `;
+	return [...Map.groupBy(abandoned, ({ host }) => host)].slice(0, HOSTS_MAX).flatMap(([host, [first, ...others]]) => {
+		if (first === void 0) return [];
+		const more = others.length === 0 ? "" : ` and ${others.length} more`;
+		const text = first.wasInterrupted ? `A fault has interrupted a ${first.method} of ${first.node}${more} to ${host}, and the run has gone on without knowing its outcome. The service may have acted twice. Send cloud.invocation.key as an idempotency key, or first ask the service whether it has acted.` : `An abandoned attempt has sent a ${first.method} of ${first.node}${more} to ${host}, which the last attempt did not make in the same way. ${cause} The service may have acted on both attempts. ${ofKey}Keep the time and random values out of URL and body, and send cloud.invocation.key as an idempotency key.`;
+		const repeatedRequest = {
+			host,
+			key: key && localName(key)
 		};
-		const { name, values, atMs, isAhead } = start;
-		return {
-			kind: "start",
-			id,
-			depth: isAhead === true ? 1 : own + 1,
-			space,
-			name,
-			values,
-			by,
-			consistency,
-			atMs
+		return [{
+			...lineOf$2(invocation, first.node, text),
+			repeatedRequest
+		}];
+	});
+}
+function sequenceWarning(invocation, key) {
+	const { nodes } = invocation.plan.dag;
+	const node = nodes.find(({ each }) => each !== void 0) ?? nodes[0];
+	const text = `Calls of this run wrote ${quoted$1(key)} side by side, so all its calls ran again, one after another. Update the key once, in a node before or after them, or give each call its own key, or use cloud.merge.`;
+	return lineOf$2(invocation, node?.id ?? "", text);
+}
+var heldLockWarning = (invocation, node, key) => lineOf$2(invocation, node, `This stream has held the lock of ${quoted$1(key)} for over a second, so other updates of that key wait for its end. Call cloud.commit() after the update to free the key.`);
+init_src();
+init_src$1();
+var quoted = (key) => JSON.stringify(localName(key));
+var REASONS = {
+	changed: "had changed since the run saw it",
+	prepared: "was just being written",
+	locked: "was locked by another run"
+};
+var causeOfConflict = ({ key, because }) => `Its commit was refused: ${quoted(key)} ${REASONS[because]}.`;
+var reasonOfHeldExit = (conflict) => conflict === void 0 ? "its keys could not be locked at once" : `${quoted(conflict.key)} ${REASONS[conflict.because]}`;
+var causeOfDeadlock = (key) => `It waited for the lock of ${quoted(key)}, whose holder waited for one of its own locks. Update keys in the same order, or call cloud.commit() between them.`;
+function refusedEvent({ id, attempt }, { key, found, because }, seen) {
+	const read = seen.get(key);
+	return {
+		kind: "commit.refused",
+		invocation: id,
+		attempt: attempt.number,
+		key,
+		read: read && toVersionVector(read),
+		found: toVersionVector(found),
+		because
+	};
+}
+var gaveUp = (count, key) => ({
+	type: "serialization-failure",
+	key,
+	detail: `The run lost ${count} validations, the last on ${quoted(key)}, and committed nothing. Try again. Plain writes of a key wait for no lock, so let its other writers use cloud.update too.`
+});
+function failureOfLosses(invocation, lost) {
+	const inAllTries = lostWithRequests(invocation) ?? 0;
+	return lost.count === 6 || inAllTries >= 12 ? gaveUp(Math.max(lost.count, inAllTries), lost.key) : void 0;
+}
+function isLateForLocks(invocation, nowUs) {
+	const { contention, exits, timeoutMs } = invocation;
+	if (contention.lost?.hasHeldRequest !== true || keepsLocks(exits)) return false;
+	return deadlineUsOf(invocation) - nowUs < LOCKED_TIME_SHARE_MIN * timeoutMs * 1e3;
+}
+var lateForLocks = ({ key }, timeoutMs) => ({
+	type: "serialization-failure",
+	key,
+	timedOutAfterMs: timeoutMs,
+	detail: `The run's time ran out while it took turns with others at ${quoted(key)}. It committed nothing. Try again.`
+});
+var causeOfSideBySide = (key) => `Two of its calls used ${quoted(key)} side by side, so they now run one after another.`;
+var stillSideBySide = (key) => ({
+	type: "not-serializable",
+	key,
+	detail: `Two calls of the run put ${quoted(key)} side by side, so one write would be lost. Await each in turn.`
+});
+var updatedAfterFlush = (key) => ({
+	type: "not-serializable",
+	key,
+	detail: `cloud.update and cloud.putIfAbsent cannot be used on ${quoted(key)}, which the run has flushed: a write of another run since then would be lost. Leave out the flush, or use another key.`
+});
+init_src$1();
+function responseUnder(rule, { request, attempt: { results } }) {
+	if (request.on5xx !== rule && request.on4xx !== rule) return void 0;
+	if (results.checkpoint !== void 0) return void 0;
+	const values = results.values();
+	const [node, value] = (values.size === 1 ? values.entries().next().value : void 0) ?? [];
+	const error = value === void 0 ? void 0 : errorResponseOf(value);
+	if (error === void 0 || request[`on${error.range}`] !== rule) return void 0;
+	const { range, what } = error;
+	return {
+		node,
+		range,
+		sentence: `The response has ${what}`,
+		field: `"rollbackOn${range}"`
+	};
+}
+function rollbackOf(invocation) {
+	const found = invocation.request.on5xx === "roll-back" && responseUnder("roll-back", invocation);
+	if (!found || found.range !== "5xx") return void 0;
+	const detail = `${found.sentence}, and the endpoint has ${found.field}. So the run's writes are dropped.`;
+	return {
+		type: "rolled-back",
+		node: found.node,
+		detail
+	};
+}
+var dropsWrites = (invocation) => invocation.request.on4xx === "roll-back" && responseUnder("roll-back", invocation)?.range === "4xx";
+function warn(events, invocation, node, text) {
+	const { id, request, attempt, workers } = invocation;
+	events.emit({
+		kind: "log",
+		space: request.space,
+		invocation: id,
+		attempt: attempt.number,
+		node,
+		worker: workers.at(-1) ?? "",
+		level: "warn",
+		text
+	});
+}
+function warnOfCommit(events, invocation, session) {
+	const found = invocation.request.trace && hasChanges(session) && responseUnder("warn", invocation);
+	if (!found) return;
+	const keep = found.range === "4xx" ? " If they are meant to stay, set it to false." : "";
+	const text = `${found.sentence}, and the run's writes are committed all the same. To drop them, set ${found.field}: true in the "http" of the trigger.${keep}`;
+	warn(events, invocation, found.node, text);
+}
+function warnOfDrop(events, invocation) {
+	const { senders, commit } = invocation.exits;
+	const found = invocation.request.trace && senders !== void 0 && commit === void 0 && responseUnder("roll-back", invocation);
+	if (!found) return;
+	const text = `${found.sentence}, so ${found.field} drops the run's writes. But the run has sent an unsafe request, which stays sent. Refuse before the request, or keep its record with cloud.commit().`;
+	warn(events, invocation, found.node, text);
+}
+init_src$1();
+var COMMIT = { type: "commit" };
+var CHECKPOINT_TOO_LARGE = {
+	type: "value-too-large",
+	detail: `The results and questions that the run has to keep while it waits take more than ${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON. Keep large values in keys.`
+};
+function verdictOfUpdates({ attempt }, session) {
+	const flushed = attempt.commits.firstFlushedOf(session.validated?.keys());
+	if (flushed !== void 0) return {
+		type: "fail",
+		failure: updatedAfterFlush(flushed)
+	};
+	const key = sideBySideKeyOf(session);
+	return key === void 0 ? void 0 : {
+		type: "run-in-sequence",
+		key
+	};
+}
+function verdictOf(invocation, merged) {
+	const { session, conflicts, mismatches } = merged;
+	const { results } = invocation.attempt;
+	const [conflict] = conflicts;
+	if (conflict !== void 0) return {
+		type: "restart",
+		reason: reasonOf$1(merged, `Two sinks read ${conflict} in versions that do not go together.`)
+	};
+	const unfit = verdictOfUpdates(invocation, session);
+	if (unfit !== void 0) return unfit;
+	const failure = results.unhandled ?? rollbackOf(invocation);
+	if (failure !== void 0) return {
+		type: "fail-if-valid",
+		failure
+	};
+	const [key] = mismatches;
+	if (key !== void 0) return {
+		type: "fail",
+		failure: {
+			type: "lattice-mismatch",
+			key,
+			detail: `Two branches wrote ${key} as lattices of different kinds.`
+		}
+	};
+	const { checkpoint } = results;
+	if (checkpoint && lengthOfGiven(checkpoint) > FLOW_LIMITS.checkpointLengthMax) return {
+		type: "fail",
+		failure: CHECKPOINT_TOO_LARGE
+	};
+	const tooMany = refusalOfStarts(session) ?? (session.watched && watchFailure(session.watched));
+	return tooMany === void 0 ? COMMIT : {
+		type: "fail",
+		failure: tooMany
+	};
+}
+init_src$1();
+var isExit = ({ ask }) => ask.type === "chunk" || ask.type === "fetch" && !isSafeRequest(ask.fetch);
+var Gate = class {
+	#options;
+	#ofAttemptOptions;
+	#gates = new Map();
+	#committing = new Map();
+	#lockWarnings = new Map();
+	#ending = new Map();
+	constructor(options) {
+		this.#options = options;
+		this.#ofAttemptOptions = {
+			...options,
+			timers: options.ports.timers
 		};
-	}).toArray();
-	return notes.length === 0 ? void 0 : notes;
+	}
+	close() {
+		for (const gate of this.#gates.values()) gate.close();
+		for (const cancel of this.#lockWarnings.values()) cancel();
+	}
+	onOutbound(invocation, message) {
+		const { ask, basis, from, request } = message;
+		if (ask.type === "lock") {
+			this.#gateOf(invocation).lock([ask.key], (versions) => {
+				const version = versions.get(ask.key);
+				this.#options.ports.transport.send(from, {
+					type: "executor.locked",
+					request,
+					version
+				});
+			});
+			return;
+		}
+		this.#options.onExit(invocation, { kind: "question" });
+		const gate = basis !== void 0 && invocation.request.isDryRun !== true ? this.#gateOf(invocation) : this.#gates.get(invocation.id);
+		if (gate !== void 0 && isExit(message)) gate.pass(message, () => this.#send(invocation, message));
+		else if (ask.type !== "abort" || gate?.abort(message) !== true) this.#send(invocation, message);
+	}
+	onFlush(invocation, message) {
+		const { commits, onExit } = this.#options;
+		if (message.isCommit === true) this.#onCommit(invocation, message);
+		else commits.whenCommitted(invocation, message.session, () => {
+			if (message.isForResponse === true) onExit(invocation, { kind: "response" });
+			commits.flush(invocation, message);
+		});
+	}
+	lockForCommit(invocation, { level, writes, validated }, then) {
+		const isValidated = (key) => levelTraits[level].validatesAll || validated?.has(key) === true;
+		if (!mayRestart(invocation.exits)) this.#gateOf(invocation).lock(writes.keys().filter(isValidated), then);
+		else if (!this.defersResult(invocation, then)) then();
+	}
+	defersResult(invocation, then) {
+		return this.defersEnd(invocation, then) || this.#gates.get(invocation.id)?.defers(then) === true;
+	}
+	defersEnd({ id }, then) {
+		return this.#committing.get(id)?.push(then) !== void 0;
+	}
+	onStalled(invocation) {
+		if (!keepsLocks(invocation.exits) && this.#gates.get(invocation.id)?.isAsking !== true) this.unlock(invocation);
+	}
+	unlock({ id, exits }) {
+		const { locks } = this.#options;
+		if (!locks.has(id) || !mayRestart(exits) || this.#committing.has(id)) return;
+		locks.release(id);
+		this.#gates.get(id)?.onUnlocked();
+	}
+	forget({ id }) {
+		if (this.#gates.size === 0) return;
+		this.#gates.get(id)?.close();
+		this.#gates.delete(id);
+		this.#lockWarnings.get(id)?.();
+		this.#lockWarnings.delete(id);
+	}
+	answer(invocation, answer, isEarlier) {
+		const { ports, answers } = this.#options;
+		const { id, request, attempt, exits, contention } = invocation;
+		const { failure } = answer;
+		if (contention.sideBySideKey !== void 0 && request.trace) ports.events.emit(sequenceWarning(invocation, contention.sideBySideKey));
+		const wantsSent = mayBeRetried(invocation, failure) && mayHaveSent(invocation);
+		const isAsked = wantsSent || mayHaveAbandoned(invocation, failure, isEarlier);
+		if (isAsked) this.#ending.set(id, [invocation, answer]);
+		if (isAsked || exits.usesGateway) ports.transport.send(request.from, {
+			type: "outbound-end",
+			invocation: id,
+			isCutShort: failure?.type === "cancelled" || failure?.type === "timeout",
+			...isSentAgain(invocation, failure) && { isPaused: true },
+			...isAsked && {
+				attempt: attempt.number,
+				space: request.space
+			},
+			...wantsSent && { wantsSent }
+		});
+		if (!isAsked) answers.send(invocation, answer);
+	}
+	onOutboundEnded({ invocation: id, abandoned, sent }) {
+		const { ports, answers } = this.#options;
+		const ending = this.#ending.get(id);
+		if (ending === void 0) return;
+		this.#ending.delete(id);
+		for (const warning of abandonedWarnings(ending[0], abandoned)) ports.events.emit(warning);
+		answers.send(...ending, sent);
+	}
+	#gateOf(invocation) {
+		const gate = this.#gates.get(invocation.id) ?? new AttemptGate(this.#ofAttemptOptions, invocation);
+		this.#gates.set(invocation.id, gate);
+		return gate;
+	}
+	#send(invocation, message) {
+		const { ports, commits, onExit } = this.#options;
+		const { request, from, attempt, node, ask } = message;
+		const { from: gateway, space, trace } = invocation.request;
+		commits.whenCommitted(invocation, message, () => {
+			const isUnsafe = ask.type === "fetch" && isExit(message);
+			if (isUnsafe) onExit(invocation, {
+				kind: "request",
+				path: node,
+				attempt
+			});
+			if (ask.type === "chunk") {
+				onExit(invocation, { kind: "response" });
+				this.#watchLocks(invocation, node);
+			}
+			ports.transport.send(gateway, {
+				type: "outbound",
+				request,
+				from,
+				space,
+				invocation: invocation.id,
+				attempt,
+				node,
+				trace,
+				ask,
+				...isUnsafe && mayRestart(invocation.exits) && { before: nodesBefore(invocation.plan.dag, node) }
+			});
+		});
+	}
+	#watchLocks(invocation, node) {
+		const { ports, locks } = this.#options;
+		const { id, request } = invocation;
+		const key = locks.firstHeldBy(id);
+		if (key === void 0 || !request.trace || !this.#gates.has(id) || this.#lockWarnings.has(id)) return;
+		const warn = () => ports.events.emit(heldLockWarning(invocation, node, key));
+		this.#lockWarnings.set(id, ports.timers.after(LOCK_WARNING_MS, warn));
+	}
+	#onCommit(invocation, message) {
+		const { commits, onVerdict } = this.#options;
+		const { session, flush } = message;
+		const status = invocation.attempt.commits.commitStatusOf(flush);
+		if (status === "done") commits.replyToFlush(message, void 0);
+		if (status !== "new") return;
+		invocation.attempt.commits.beginCommit(flush);
+		const tooMany = refusalOfStarts(session);
+		const verdict = verdictOfUpdates(invocation, session) ?? (tooMany && {
+			type: "fail",
+			failure: tooMany
+		});
+		if (verdict !== void 0) onVerdict(invocation, verdict, session);
+		else this.lockForCommit(invocation, session, () => commits.whenCommitted(invocation, session, () => this.#commit(invocation, message)));
+	}
+	#commit(invocation, message) {
+		const { ports, commits, answers, onExit, onEarlier, onRefused, onVerdict } = this.#options;
+		const { id, request, exits } = invocation;
+		const { session } = message;
+		const commit = {
+			id: exits.commit?.id ?? ports.random.next().toString(36),
+			number: (exits.commit?.number ?? 0) + 1
+		};
+		const deferred = [];
+		this.#committing.set(id, deferred);
+		const answer = request.identity && answers.ofCommit(invocation, commit);
+		commits.commitSoFar(invocation, message, answer, ({ failure, earlier }) => {
+			this.#committing.delete(id);
+			if (earlier === void 0 && (failure === void 0 || failure.type === "unavailable")) {
+				invocation.attempt.commits.endCommit(message, session);
+				onExit(invocation, {
+					kind: "commit",
+					commit
+				});
+			}
+			const seen = failure && versionsToValidate(session);
+			if (earlier !== void 0) onEarlier(invocation, session, earlier);
+			else if (failure === void 0) this.#onCommitted(invocation, message);
+			else if (seen !== void 0 && isConflict(failure)) onRefused(invocation, failure, seen);
+			else onVerdict(invocation, {
+				type: "fail",
+				failure
+			}, session);
+			for (const then of deferred) then();
+		});
+	}
+	#onCommitted(invocation, message) {
+		const { ports, commits, locks } = this.#options;
+		const { id, request } = invocation;
+		const { attempt, node, session, line } = message;
+		this.forget(invocation);
+		locks.release(id);
+		if (request.trace) {
+			const counts = {
+				writes: session.writes.size,
+				starts: session.starts?.size ?? 0
+			};
+			const { worker = "", executor } = scheduleOf(invocation.attempt).get(node) ?? {};
+			const call = {
+				space: request.space,
+				invocation: id,
+				attempt,
+				node,
+				worker,
+				executor
+			};
+			ports.events.emit({
+				kind: "invocation.committed",
+				...call,
+				...counts,
+				...line && { line }
+			});
+		}
+		commits.replyToFlush(message, void 0);
+	}
+};
+function mayHaveAbandoned(invocation, failure, isEarlier) {
+	const { request, attempt, exits } = invocation;
+	if (!request.trace) return false;
+	if (!(request.hasResponses === true && !isEarlier) && (exits.senders ?? request.earlier?.lostValidations) === void 0) return false;
+	const isGivenUp = (lostWithRequests(invocation) ?? 0) >= 12;
+	if (isSentAgain(invocation, failure) && !isGivenUp) return false;
+	return attempt.number > 1 || request.isAccepted === true;
+}
+var mayBeRetried = (invocation, failure) => failure !== void 0 && invocation.request.trace && "dag" in invocation.request.target && !isSentAgain(invocation, failure);
+init_zod();
+var us = number();
+tuple([
+	us,
+	us,
+	us,
+	us,
+	us,
+	string(),
+	us
+]);
+var lengthOf = (path) => path[0] + path[1] + path[2] + path[3];
+var withWork = (path, workUs) => [
+	path[0],
+	path[1],
+	path[2],
+	path[3],
+	workUs,
+	path[5],
+	path[6]
+];
+var withoutWork = (path) => withWork(path, 0);
+function joinPaths(a, b) {
+	if (a === void 0 || b === void 0) return a ?? b;
+	return withWork(lengthOf(a) >= lengthOf(b) ? a : b, a[4] + b[4]);
 }
 function validateReads(reads, { ownerOf, ask }, done) {
 	let left = 1;
@@ -28206,19 +30119,6 @@ function validateReads(reads, { ownerOf, ask }, done) {
 	for (const [owner, part] of byOwner) send(owner, part);
 	onAnswer();
 }
-init_zod();
-object({
-	type: literal$1("serialization-failure"),
-	detail: string(),
-	key: string(),
-	because: _enum([
-		"changed",
-		"prepared",
-		"locked"
-	]),
-	found: vectorClock
-});
-var isConflict = (failure) => "found" in failure;
 init_src$1();
 function withValidation(commit, { level, writes }, seen, holder) {
 	const conditions = new Map(commit.conditions);
@@ -28355,14 +30255,14 @@ var Commits = class {
 		const { commits } = invocation.attempt;
 		const known = commits.flush(message);
 		if (known !== void 0) {
-			if (known.status === "done") this.#replyToFlush(message, known.failure);
+			if (known.status === "done") this.replyToFlush(message, known.failure);
 			return;
 		}
 		const starts = startNotesOf(invocation, session);
 		const refusal = refusalOfStarts(session);
 		const isEmpty = session.writes.size === 0 && starts === void 0;
 		if (refusal !== void 0 || isEmpty || invocation.request.isDryRun === true) {
-			this.#replyToFlush(message, refusal);
+			this.replyToFlush(message, refusal);
 			return;
 		}
 		commits.setFlush(message, { status: "pending" });
@@ -28381,7 +30281,7 @@ var Commits = class {
 					failure
 				});
 				if (failure === void 0) commits.noteDurable(message, committed, this.#options.writesPerPartMax);
-				this.#replyToFlush(message, failure);
+				this.replyToFlush(message, failure);
 			};
 			const notice = {
 				caches: session.participants,
@@ -28393,7 +30293,29 @@ var Commits = class {
 			else end();
 		});
 	}
-	#replyToFlush(message, failure) {
+	commitSoFar(invocation, { session, attempt }, answer, then) {
+		const seen = versionsToValidate(session);
+		if (answer === void 0 && session.writes.size === 0 && !startNotesOf(invocation, session)) {
+			if (seen === void 0) then({});
+			else this.validate(seen, (failure) => then({ failure }));
+			return;
+		}
+		const committed = writesToCommit(session);
+		this.#send(this.#finalCommit({
+			invocation,
+			session
+		}, committed, seen, answer), (result) => {
+			const notice = {
+				caches: session.participants,
+				committed,
+				final: false,
+				attempt
+			};
+			if ((result.failure ?? result.earlier) !== void 0) then(result);
+			else this.notifyCaches(invocation, notice, () => then(result));
+		});
+	}
+	replyToFlush(message, failure) {
 		this.#options.ports.transport.send(message.from, {
 			type: "executor.flushed",
 			invocation: message.invocation,
@@ -28701,7 +30623,7 @@ function placesOf(schedule, kind) {
 	for (const place of schedule.values()) if (!places.includes(place[kind])) places.push(place[kind]);
 	return places;
 }
-var executorsOf = (schedule) => placesOf(schedule, "executor");
+var executorsOf$1 = (schedule) => placesOf(schedule, "executor");
 var workersOf = (schedule) => placesOf(schedule, "worker");
 var WORK_MS_UNKNOWN = 2;
 var OVERHEAD_MS = .1;
@@ -29012,8 +30934,8 @@ function shareExecutorsOf(schedule, node) {
 var takesPart = (schedule, node, executor) => schedule.get(node.id)?.executor === executor || node.each !== void 0 && shareExecutorsOf(schedule, node.id).includes(executor);
 init_src$1();
 var needsItsPins = (level) => levelTraits[level].readsFormCut;
-var remainderWithout = ({ plan, level, isSequential, attempt: { state, results } }, worker) => {
-	if (state.status !== "running" || needsItsPins(level) || isSequential) return void 0;
+var remainderWithout = ({ plan, level, contention, attempt: { state, results } }, worker) => {
+	if (state.status !== "running" || needsItsPins(level) || isSequential(contention)) return void 0;
 	const { schedule } = state.placement;
 	const lost = new Set(schedule.keys().filter((node) => schedule.get(node)?.worker === worker));
 	if (plan.sinks.some((sink) => lost.has(sink) && !results.has(sink)) || lost.values().some(isShareId)) return void 0;
@@ -29036,7 +30958,8 @@ var sendLost = ({ id, attempt, plan }, { lost, schedule }, { cause, ports }) => 
 	});
 };
 var BLAMED_ATTEMPTS_MIN = 18;
-function failureOfLastAttempt({ attempt, crashes }, cause) {
+function failureOfLastAttempt({ attempt, isolation }, cause) {
+	const { crashes } = isolation;
 	const detail = `${attempt.number} attempts did not complete; the last one stopped because: ${cause}`;
 	if (crashes < 6 || attempt.number < BLAMED_ATTEMPTS_MIN) return {
 		type: "unavailable",
@@ -29062,20 +30985,41 @@ var Answers$1 = class {
 		else if (session.causalContext.size + session.readRequirements.size <= 1e3) withToken(encodeSessionToken(session, clusterStart));
 		else pieces.later(() => pieces.run(sessionTokenSteps(session, clusterStart), withToken));
 	}
-	ofDryRun(invocation) {
+	ofUncommitted(invocation) {
 		const { id, attempt, level, request } = invocation;
-		const token = request.sessionToken ?? encodeSessionToken(emptySession(id, attempt.number, level), this.#options.clusterStart());
+		const { committedSession } = attempt.commits;
+		const session = committedSession ?? emptySession(id, attempt.number, level);
+		const token = (committedSession === void 0 ? request.sessionToken : void 0) ?? encodeSessionToken(session, this.#options.clusterStart());
 		return this.#answerOf(invocation, token, void 0);
 	}
 	ofFailure(invocation, failure) {
-		const answer = this.#answerOf(invocation, "", localFailure(invocation.plan.space, failure));
+		const local = localFailure(invocation.plan.space, failure);
+		const told = invocation.exits.commit === void 0 ? local : {
+			...local,
+			hasCommitted: true
+		};
+		const answer = this.#answerOf(invocation, "", told);
 		const lostValidations = isSentAgain(invocation, failure) ? lostWithRequests(invocation) : void 0;
 		return lostValidations === void 0 ? answer : {
 			...answer,
 			lostValidations
 		};
 	}
-	send(invocation, answer) {
+	ofCommit(invocation, commit) {
+		const failure = {
+			...brokenBy({ commit }, "Its server was lost."),
+			hasCommitted: true
+		};
+		const runsOn = this.#options.machine ?? "";
+		return {
+			...this.#answerOf(invocation, "", failure),
+			commit: {
+				...commit,
+				runsOn
+			}
+		};
+	}
+	send(invocation, answer, sent) {
 		const { id, request, attempt, startedUs } = invocation;
 		const { ports } = this.#options;
 		const { failure } = answer;
@@ -29098,8 +31042,12 @@ var Answers$1 = class {
 				detail: failure.detail,
 				node: failure.node
 			},
-			...failure && keptGiven(request.given),
-			...watched && { watched: [...watched] }
+			...failure && {
+				...keptGiven(request.given),
+				...keptFamily(request.family, sent)
+			},
+			...watched && { watched: [...watched] },
+			...failure === void 0 && answer.invocation === id && dropsWrites(invocation) && { dropped: true }
 		});
 		ports.transport.send(request.from, {
 			type: "invoked",
@@ -29118,7 +31066,7 @@ var Answers$1 = class {
 			...this.#options.hasEngine && { isReadOnly: request.identity === void 0 && !attempt.commits.hasCommitted }
 		});
 	}
-	#answerOf({ id, level, attempt, startedUs, workers, request }, sessionToken, failure) {
+	#answerOf({ id, level, attempt, startedUs, workers, request, exits: { commit } }, sessionToken, failure) {
 		const { only } = request;
 		const checkpoint = failure === void 0 ? attempt.results.checkpoint : void 0;
 		const results = only === void 0 ? attempt.results.values() : attempt.results.valuesOf(only);
@@ -29131,6 +31079,10 @@ var Answers$1 = class {
 			results: checkpoint === void 0 ? withoutSecrets$1(results, request) : new Map(),
 			...hasOtherSinks && { hasOtherSinks: true },
 			...checkpoint && { checkpoint },
+			...commit && { commit: {
+				id: commit.id,
+				number: commit.number + 1
+			} },
 			sessionToken,
 			failure,
 			workers
@@ -29173,7 +31125,7 @@ var AttemptWatch = class {
 		this.#timers.delete(id);
 	}
 	onProgress(invocation, message) {
-		const executors = executorsOf(scheduleOf(invocation.attempt));
+		const executors = executorsOf$1(scheduleOf(invocation.attempt));
 		if (!executors.includes(message.executor)) return;
 		this.#trust(message.executor);
 		const probe = this.#probes.get(invocation.attempt);
@@ -29208,7 +31160,7 @@ var AttemptWatch = class {
 	}
 	#probe(invocation) {
 		const { attempt } = invocation;
-		const executors = executorsOf(scheduleOf(attempt));
+		const executors = executorsOf$1(scheduleOf(attempt));
 		const before = this.#probes.get(attempt);
 		const silent = executors.filter((executor) => before?.replies.has(executor) === false);
 		for (const executor of silent) this.#suspect(executor);
@@ -29234,7 +31186,7 @@ var AttemptWatch = class {
 		};
 		const onSilence = () => {
 			if (isDecided(invocation.attempt)) return;
-			const lost = executorsOf(scheduleOf(attempt)).filter((executor) => !probe.replies.has(executor) && !fleet.wasBusyAfter(executor, lastUs));
+			const lost = executorsOf$1(scheduleOf(attempt)).filter((executor) => !probe.replies.has(executor) && !fleet.wasBusyAfter(executor, lastUs));
 			if (invocation.attempt !== attempt || lost.length === 0 || !isUnderWay(attempt)) {
 				this.#afterLastProbe(invocation);
 				return;
@@ -29252,14 +31204,14 @@ var AttemptWatch = class {
 	}
 	#send({ id, attempt }, probe) {
 		this.#probes.set(attempt, probe);
-		for (const executor of executorsOf(scheduleOf(attempt))) this.#options.ports.transport.send(executorAddress(executor), {
+		for (const executor of executorsOf$1(scheduleOf(attempt))) this.#options.ports.transport.send(executorAddress(executor), {
 			type: "executor.probe",
 			invocation: id,
 			attempt: attempt.number
 		});
 	}
 	#giveUp(invocation, cause) {
-		for (const executor of executorsOf(scheduleOf(invocation.attempt))) this.#options.fleet.forgetDefinitions(executor);
+		for (const executor of executorsOf$1(scheduleOf(invocation.attempt))) this.#options.fleet.forgetDefinitions(executor);
 		this.#options.onStalled(invocation);
 		this.#options.onStuck(invocation, cause);
 	}
@@ -29539,7 +31491,7 @@ var Plans = class {
 };
 function makePlan(target, registry, space) {
 	const label = labelOf$1(target);
-	const dag = "dag" in target ? registry.dag(target.dag) : dagOfFunction(target.function, registry);
+	const dag = "dag" in target ? registry.dag(target.dag) : dagOfFunction$1(target.function, registry);
 	if (dag === void 0) return fail$1(notFound$1(target));
 	const planned = planDag(dag, (name) => registry.function(name), (name) => registry.dag(name));
 	if (!planned.ok) return planned;
@@ -29660,7 +31612,7 @@ function subDagsOfInvoked({ dag, parameters, start }) {
 		consistency
 	});
 }
-function dagOfFunction(name, registry) {
+function dagOfFunction$1(name, registry) {
 	const definition = registry.function(name);
 	if (definition === void 0) return void 0;
 	const nodes = [{
@@ -29683,12 +31635,6 @@ var notFound$1 = (target) => "dag" in target ? {
 	function: target.function,
 	detail: `There is no function ${target.function}. Register it first.`
 };
-function withSender(before, path, attempt) {
-	const senders = before ?? new Map();
-	if (senders.get(path) !== attempt) senders.delete(path);
-	return senders.set(path, attempt);
-}
-var sendersInOrder = (senders) => [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
 init_src$1();
 var Dispatcher = class {
 	#options;
@@ -29732,7 +31678,7 @@ var Dispatcher = class {
 		const isPlain = pinned === void 0 && minimumVersions.size === 0 && request.depth === void 0;
 		const session = isPlain ? emptySession(id, attempt.number, level) : pinned ?? this.#constrainedSession(invocation);
 		const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1e3);
-		const executors = executorsOf(schedule);
+		const executors = executorsOf$1(schedule);
 		const messages = executors.map((executor) => {
 			const message = {
 				type: "executor.start",
@@ -29751,8 +31697,8 @@ var Dispatcher = class {
 				sessionToken: isPlain ? request.sessionToken : longTokenOf(invocation),
 				timeoutMs,
 				sliceMs,
-				isSequential: invocation.isSequential ? true : void 0,
-				...invocation.isSequential && invocation.senders && { senders: sendersInOrder(invocation.senders) },
+				isSequential: isSequential(invocation.contention) ? true : void 0,
+				...isSequential(invocation.contention) && invocation.exits.senders && { senders: sendersInOrder(invocation.exits) },
 				reportsStart: reportsStart ? true : void 0,
 				reportsWait: plan.python === "none" ? void 0 : true,
 				arrivedUs: plan.hasTimedNodes ? invocation.startedUs : void 0,
@@ -29762,7 +31708,12 @@ var Dispatcher = class {
 				keepsResults: request.keepsResults,
 				isTokenBinding: request.isTokenBinding,
 				...request.firstRun !== void 0 && { firstRun: request.firstRun },
-				...request.stream && sinksOf(plan.dag).length === 1 && { stream: request.stream },
+				...request.family !== void 0 && { family: request.family },
+				...mayHaveSent(invocation) && { hasSent: true },
+				...request.stream && sinksOf(plan.dag).length === 1 && {
+					stream: request.stream,
+					...request.on4xx === "roll-back" && { rollsBack4xx: true }
+				},
 				only: request.only,
 				given: request.given,
 				...plan.dag.onFailure && { keepsOutcomes: true },
@@ -29773,7 +31724,7 @@ var Dispatcher = class {
 		for (const [address, message] of messages) ports.transport.send(address, message);
 	}
 	cancel({ id, attempt }) {
-		for (const executor of executorsOf(scheduleOf(attempt))) this.#options.ports.transport.send(executorAddress(executor), {
+		for (const executor of executorsOf$1(scheduleOf(attempt))) this.#options.ports.transport.send(executorAddress(executor), {
 			type: "executor.cancel",
 			invocation: id,
 			attempt: attempt.number
@@ -29823,64 +31774,6 @@ function argumentsFor(all, schedule, executor) {
 	}
 	return needed;
 }
-init_src();
-init_src$1();
-var quoted$1 = (key) => JSON.stringify(localName(key));
-var REASONS = {
-	changed: "had changed since the run saw it",
-	prepared: "was just being written",
-	locked: "was locked by another run"
-};
-var causeOfConflict = ({ key, because }) => `Its commit was refused: ${quoted$1(key)} ${REASONS[because]}.`;
-var causeOfHeldRequest = (conflict) => `It began again before it sent a request: ${conflict === void 0 ? "its keys could not be locked at once" : `${quoted$1(conflict.key)} ${REASONS[conflict.because]}`}.`;
-function lostAgain({ lost }, key, seen, isBeforeRequest = false) {
-	const keys = new Set([
-		...lost?.keys ?? [],
-		...seen.keys(),
-		key
-	]);
-	const isCounted = !isBeforeRequest || keys.size === lost?.keys.size;
-	return {
-		count: (lost?.count ?? 0) + Number(isCounted),
-		hasHeldRequest: isBeforeRequest || lost?.hasHeldRequest === true,
-		key,
-		keys
-	};
-}
-function refusedEvent({ id, attempt }, { key, found, because }, seen) {
-	const read = seen.get(key);
-	return {
-		kind: "commit.refused",
-		invocation: id,
-		attempt: attempt.number,
-		key,
-		read: read && toVersionVector(read),
-		found: toVersionVector(found),
-		because
-	};
-}
-var gaveUp = (count, key) => ({
-	type: "serialization-failure",
-	key,
-	detail: `The run lost ${count} validations, the last on ${quoted$1(key)}, and committed nothing. Try again. Plain writes of a key wait for no lock, so let its other writers use cloud.update too.`
-});
-var lateForLocks = ({ key }, timeoutMs) => ({
-	type: "serialization-failure",
-	key,
-	timedOutAfterMs: timeoutMs,
-	detail: `The run's time ran out while it took turns with others at ${quoted$1(key)}. It committed nothing. Try again.`
-});
-var causeOfSideBySide = (key) => `Two of its calls used ${quoted$1(key)} side by side, so they now run one after another.`;
-var stillSideBySide = (key) => ({
-	type: "not-serializable",
-	key,
-	detail: `Two calls of the run put ${quoted$1(key)} side by side, so one write would be lost. Await each in turn.`
-});
-var updatedAfterFlush = (key) => ({
-	type: "not-serializable",
-	key,
-	detail: `cloud.update and cloud.putIfAbsent cannot be used on ${quoted$1(key)}, which the run has flushed: a write of another run since then would be lost. Leave out the flush, or use another key.`
-});
 var EARLY_US = 2e4;
 var IN_OUTAGE = {
 	type: "unavailable",
@@ -29895,7 +31788,8 @@ var LOST = {
 	detail: "Most of the run's time went into attempts that were lost. Try again."
 };
 function platformFailureOf(invocation, { ports, fleet, history, hadOutageSince }) {
-	const { attempt, request, plan, startedUs, timeoutMs, wasCutOff, lost } = invocation;
+	const { attempt, request, plan, startedUs, timeoutMs, isolation } = invocation;
+	const { lost } = invocation.contention;
 	if (lost !== void 0 && attempt.state.status === "locking") return lateForLocks(lost, timeoutMs);
 	if (attempt.state.status === "waiting") return overloaded(request, `No worker was free for it within ${timeoutMs} ms.`);
 	const freeUs = request.isAccepted === true ? invocation.waitedUs : 0;
@@ -29908,7 +31802,7 @@ function platformFailureOf(invocation, { ports, fleet, history, hadOutageSince }
 	if (nowUs < requestedDeadlineUs(invocation) - EARLY_US) return void 0;
 	if (lost !== void 0) return lateForLocks(lost, timeoutMs);
 	const waitedUs = invocation.waitedUs - freeUs + heldUpUs(invocation, fleet, nowUs);
-	if (waitedUs > (wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10) * timeoutMs * 1e3) return overloaded(request, `It waited ${Math.round(waitedUs / 1e3)} of its ${timeoutMs} ms for a worker.`);
+	if (waitedUs > (isolation.wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10) * timeoutMs * 1e3) return overloaded(request, `It waited ${Math.round(waitedUs / 1e3)} of its ${timeoutMs} ms for a worker.`);
 	const halfUs = timeoutMs * 1e3 / 2;
 	if (invocation.lostUs > halfUs) return {
 		...LOST,
@@ -29940,10 +31834,6 @@ function heldUpUs({ id, attempt }, fleet, nowUs) {
 	});
 	return nowUs - Math.max(placement.placedUs, Math.min(...sinceUs));
 }
-var givenEffects = ({ hasHadEffects }, failure) => hasHadEffects && failure.type === "overloaded" ? {
-	...failure,
-	type: "unavailable"
-} : failure;
 function timeoutDetail(invocation) {
 	const { timeoutMs, plan } = invocation;
 	const { state, results } = invocation.attempt;
@@ -29952,43 +31842,6 @@ function timeoutDetail(invocation) {
 	const named = sinks.join(", ") + (isAfterOthers ? ", or an earlier node," : "");
 	const late = `${state.status === "merging" ? "Merging what its sinks had seen" : named} did not finish within`;
 	return deadlineUsOf(invocation) < requestedDeadlineUs(invocation) ? `${late} ${plan.limits.runningMs} ms, the limit in this space. Look for a loop that does not end.` : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
-}
-init_src$1();
-function responseErrorOf({ attempt: { results } }) {
-	if (results.checkpoint !== void 0) return void 0;
-	const values = results.values();
-	const [node, value] = (values.size === 1 ? values.entries().next().value : void 0) ?? [];
-	const error = value === void 0 ? void 0 : serverErrorOf(value);
-	return error === void 0 ? void 0 : {
-		node,
-		sentence: `The response has ${error}`
-	};
-}
-function rollbackOf(invocation) {
-	const found = invocation.request.on5xx === "roll-back" ? responseErrorOf(invocation) : void 0;
-	if (found === void 0) return void 0;
-	const detail = `${found.sentence}, and the endpoint has "rollbackOn5xx". So the run's writes are dropped.`;
-	return {
-		type: "rolled-back",
-		node: found.node,
-		detail
-	};
-}
-function warnOfServerError(events, invocation, session) {
-	const { id, request, attempt, workers } = invocation;
-	if (request.on5xx !== "warn" || !request.trace || !hasChanges(session)) return;
-	const found = responseErrorOf(invocation);
-	if (found === void 0) return;
-	events.emit({
-		kind: "log",
-		space: request.space,
-		invocation: id,
-		attempt: attempt.number,
-		node: found.node,
-		worker: workers.at(-1) ?? "",
-		level: "warn",
-		text: `${found.sentence}, and the run's writes are committed all the same. To drop them, set "rollbackOn5xx": true in the "http" of the trigger.`
-	});
 }
 var UNEXPLAINED_MAX = 10;
 var COUNTED_RUNS_MAX = 1e4;
@@ -30036,151 +31889,6 @@ var OwnFaults = class {
 		return false;
 	}
 };
-init_src$1();
-var HOSTS_MAX = 5;
-var quoted = (key) => JSON.stringify(localName(key));
-var lineOf$1 = ({ id, attempt, request, workers }, node, text) => ({
-	kind: "log",
-	space: request.space,
-	invocation: id,
-	attempt: attempt.number,
-	node: topNodeOf(node),
-	worker: workers[0] ?? "",
-	level: "warn",
-	text
-});
-function abandonedWarnings(invocation, abandoned) {
-	const { lost, sideBySideKey, conflictKeys, attempt } = invocation;
-	const key = lost?.key ?? sideBySideKey ?? conflictKeys.values().next().value;
-	const cause = key === void 0 ? attempt.restart?.cause ?? "The run was interrupted." : `The run began again after a conflict on ${quoted(key)}.`;
-	const ofKey = key === void 0 ? "" : `Read or update ${quoted(key)} before the first request, and let its other writers use cloud.update. `;
-	return [...Map.groupBy(abandoned, ({ host }) => host)].slice(0, HOSTS_MAX).flatMap(([host, [first, ...others]]) => {
-		if (first === void 0) return [];
-		const more = others.length === 0 ? "" : ` and ${others.length} more`;
-		const text = `An abandoned attempt has sent a ${first.method} of ${first.node}${more} to ${host}, which the last attempt did not make in the same way. ${cause} The service may have acted on both attempts. ${ofKey}Keep the time and random values out of URL and body, and send cloud.invocation.key as an idempotency key.`;
-		const repeatedRequest = {
-			host,
-			key: key && localName(key)
-		};
-		return [{
-			...lineOf$1(invocation, first.node, text),
-			repeatedRequest
-		}];
-	});
-}
-function sequenceWarning(invocation, key) {
-	const { nodes } = invocation.plan.dag;
-	const node = nodes.find(({ each }) => each !== void 0) ?? nodes[0];
-	const text = `Calls of this run wrote ${quoted(key)} side by side, so all its calls ran again, one after another. Update the key once, in a node before or after them, or give each call its own key, or use cloud.merge.`;
-	return lineOf$1(invocation, node?.id ?? "", text);
-}
-init_src$1();
-var RequestGate = class {
-	#options;
-	#invocation;
-	#seen = new Map();
-	#unsettled = new Map();
-	#written = new Map();
-	#held = [];
-	#cancelTimeout;
-	#isClosed = false;
-	constructor(options, invocation) {
-		this.#options = options;
-		this.#invocation = invocation;
-	}
-	get isAsking() {
-		return this.#cancelTimeout !== void 0;
-	}
-	pass(message, send) {
-		const { basis, node } = message;
-		const sideBySide = basis && this.#sideBySideKeyOf(basis, node);
-		if (sideBySide !== void 0) {
-			this.#options.onSideBySide(this.#invocation, sideBySide);
-			return;
-		}
-		for (const [key, version] of basis?.validated ?? []) {
-			const before = this.#seen.get(key);
-			if (before !== void 0 && covers(version, before) && covers(before, version)) continue;
-			const staler = before !== void 0 && covers(version, before) ? before : version;
-			this.#seen.set(key, staler);
-			this.#unsettled.set(key, staler);
-		}
-		this.#held.push({
-			message,
-			run: send
-		});
-		if (!this.isAsking) this.#settle();
-	}
-	abort({ from, request }) {
-		const { length } = this.#held;
-		this.#held = this.#held.filter(({ message }) => message?.from !== from || message.request !== request);
-		return this.#held.length < length;
-	}
-	defers(then) {
-		if (this.isAsking) this.#held.push({ run: then });
-		return this.isAsking;
-	}
-	close() {
-		this.#isClosed = true;
-		if (this.#cancelTimeout === void 0) return;
-		this.#cancelTimeout();
-		this.#cancelTimeout = void 0;
-		this.#options.locks.stopAsking(this.#invocation.id);
-	}
-	onUnlocked() {
-		this.#unsettled = new Map(this.#seen);
-		if (this.isAsking) this.#options.onLost(this.#invocation, this.#seen);
-	}
-	#sideBySideKeyOf({ written, putSideBySide }, path) {
-		const { isSequential, plan } = this.#invocation;
-		if (putSideBySide !== void 0 || isSequential) return putSideBySide;
-		for (const [key, version] of written) {
-			const other = this.#written.get(key);
-			if (other !== void 0 && covers(other.version, version)) continue;
-			if (other !== void 0 && !covers(version, other.version) && mayOverlap(plan.dag, path, other.path)) return key;
-			this.#written.set(key, {
-				version,
-				path
-			});
-		}
-	}
-	#settle() {
-		const { timers, locks, commits, onLost } = this.#options;
-		const invocation = this.#invocation;
-		const asked = this.#unsettled;
-		if (asked.size === 0) {
-			for (const { run } of this.#held.splice(0)) if (!this.#isClosed) run();
-			return;
-		}
-		this.#unsettled = new Map();
-		const cancelTimeout = timers.after(LOCK_STALL_MS, () => onLost(invocation, this.#seen));
-		this.#cancelTimeout = cancelTimeout;
-		const onValidated = (conflict) => {
-			if (this.#isClosed) return;
-			if (conflict !== void 0) {
-				onLost(invocation, this.#seen, conflict);
-				return;
-			}
-			cancelTimeout();
-			this.#cancelTimeout = void 0;
-			this.#settle();
-		};
-		locks.takeIfFree(invocation, new Set(asked.keys()), (conflict) => {
-			if (conflict !== void 0) onValidated(conflict);
-			else commits.validate(asked, (failure) => onValidated(failure && isConflict(failure) ? failure : void 0));
-		});
-	}
-};
-function isBefore({ edges }, first, second) {
-	const reached = new Set([first]);
-	for (const node of reached) for (const { from, to } of edges) if (from === node) reached.add(to);
-	return reached.has(second);
-}
-function mayOverlap(dag, a, b) {
-	const [one, other] = [topNodeOf(a), topNodeOf(b)];
-	if (one !== other) return !isBefore(dag, one, other) && !isBefore(dag, other, one);
-	return a !== b && dag.nodes.some(({ id, repeat }) => id === one && repeat === void 0);
-}
 init_src$1();
 var NONE = [];
 function broughtBy({ request }) {
@@ -30306,14 +32014,29 @@ var SpaceTurns = class {
 	}
 };
 init_src$1();
+var PATH_LENGTH_MAX$2 = 32;
+function pathBehind(self, behind) {
+	const at = behind.findIndex(({ holder }) => holder === self.holder);
+	const path = [self, ...behind.slice(0, at === -1 ? PATH_LENGTH_MAX$2 : at)];
+	const [victim] = path.toSorted((a, b) => Number(b.mayYield) - Number(a.mayYield) || compareTexts(b.holder, a.holder));
+	return {
+		path,
+		isVictim: at > 0 && victim === self
+	};
+}
+init_src$1();
 var RunLocks = class {
 	#options;
 	#byRun = new Map();
+	#blocked = new Map();
 	constructor(options) {
 		this.#options = options;
 	}
 	has(invocation) {
 		return this.#byRun.has(invocation);
+	}
+	firstHeldBy(invocation) {
+		return this.#byRun.get(invocation)?.held.values().next().value;
 	}
 	holds(invocation, key) {
 		return this.#byRun.get(invocation)?.held.has(key) === true;
@@ -30322,22 +32045,60 @@ var RunLocks = class {
 		const locking = this.#lockingOf(invocation);
 		const again = [...locking.asked];
 		const added = this.#asksFor(locking, keys, false);
+		const askAnew = () => {
+			this.release(invocation.id);
+			this.take(invocation, keys, then);
+		};
+		const giveWay = (key) => {
+			this.release(invocation.id);
+			this.take(invocation, new Set([key]), () => this.take(invocation, keys, then));
+		};
+		locking.wait = {
+			mayYield: true,
+			onVictim: giveWay
+		};
 		const bePatientFor = (delayMs) => {
 			locking.cancelPatience?.();
 			if (again.length === 0) return;
-			locking.cancelPatience = this.#options.ports.timers.after(delayMs, () => {
-				this.release(invocation.id);
-				this.take(invocation, keys, then);
-			});
+			locking.cancelPatience = this.#options.ports.timers.after(delayMs, askAnew);
 		};
 		bePatientFor(250);
 		this.#askInTurn(locking, added, new Map(), (some) => {
 			bePatientFor(LOCK_LIFE_MS);
 			this.#askInTurn(locking, again, some, (versions) => {
 				locking.cancelPatience?.();
+				this.#endWait(locking);
 				then(versions);
 			});
 		});
+	}
+	add(invocation, keys, then, onDeadlock) {
+		const locking = this.#lockingOf(invocation);
+		locking.wait = {
+			mayYield: false,
+			onVictim: onDeadlock
+		};
+		this.#askInTurn(locking, this.#asksFor(locking, keys, false), new Map(), (versions) => {
+			this.#endWait(locking);
+			then(versions);
+		});
+	}
+	onBlocked({ request, key, behind }) {
+		const locking = this.#blocked.get(request);
+		const { wait, pending } = locking ?? {};
+		if (locking === void 0 || wait === void 0 || pending?.message.request !== request) return;
+		const { path, isVictim } = pathBehind({
+			holder: pending.message.invocation,
+			mayYield: wait.mayYield
+		}, behind);
+		if (isVictim && wait.wasVictim === true) {
+			wait.onVictim(key);
+			return;
+		}
+		const isNews = path.length !== wait.path?.length;
+		wait.path = path;
+		wait.wasVictim = isVictim;
+		if (isNews) this.#renew(locking, pending);
 	}
 	takeIfFree(invocation, keys, then) {
 		const locking = this.#lockingOf(invocation);
@@ -30348,6 +32109,7 @@ var RunLocks = class {
 		if (locking?.pending === void 0) return;
 		const { pending, held, asked } = locking;
 		locking.pending = void 0;
+		locking.wait = void 0;
 		locking.cancelPatience?.();
 		this.#options.requests.cancel(pending.message.request);
 		if (pending.message.keys.every((key) => held.has(key))) return;
@@ -30378,6 +32140,7 @@ var RunLocks = class {
 			invocation,
 			asked: new Set(),
 			pending: void 0,
+			wait: void 0,
 			held: new Set(),
 			cancelPatience: void 0,
 			cancelRenewal: void 0,
@@ -30419,6 +32182,7 @@ var RunLocks = class {
 			this.#options.requests.send(storageAddress(ask.owner), ask.message, (reply) => {
 				if (reply.type !== "storage.write-result") return;
 				const { failure } = reply;
+				this.#blocked.delete(ask.message.request);
 				if (failure !== void 0 && isConflict(failure)) {
 					for (const key of ask.message.keys) locking.held.delete(key);
 					locking.asked.delete(ask);
@@ -30435,6 +32199,7 @@ var RunLocks = class {
 		askNext();
 	}
 	#unlock({ owner, message: { request: lock, from } }) {
+		this.#blocked.delete(lock);
 		this.#options.requests.cancel(lock);
 		this.#options.ports.transport.send(storageAddress(owner), {
 			type: "storage.unlock",
@@ -30443,18 +32208,41 @@ var RunLocks = class {
 		});
 	}
 	#renewLater(locking) {
-		const { timers, transport } = this.#options.ports;
+		const { timers } = this.#options.ports;
 		locking.cancelRenewal = timers.after(LOCK_RENEWAL_MS, () => {
 			this.#renewLater(locking);
-			for (const { owner, message } of [...locking.asked]) transport.send(storageAddress(owner), message);
+			const { wait, pending } = locking;
+			if (wait !== void 0 && pending !== void 0) {
+				wait.path ??= [{
+					holder: pending.message.invocation,
+					mayYield: wait.mayYield
+				}];
+				this.#blocked.set(pending.message.request, locking);
+			}
+			this.#renew(locking);
 			if (this.#byRun.get(locking.invocation.id) === locking) this.#recall(locking);
 		});
+	}
+	#renew(locking, except) {
+		const waiters = locking.wait?.path;
+		for (const ask of [...locking.asked]) {
+			const message = waiters === void 0 ? ask.message : {
+				...ask.message,
+				waiters
+			};
+			if (ask !== except) this.#options.ports.transport.send(storageAddress(ask.owner), message);
+		}
+	}
+	#endWait(locking) {
+		const hasTold = locking.wait?.path !== void 0;
+		locking.wait = void 0;
+		if (hasTold) this.#renew(locking);
 	}
 	#recall(locking) {
 		const { ring, requests, hasOtherMachines, onAnswered } = this.#options;
 		const { invocation } = locking;
 		const { identity } = invocation.request;
-		if (identity === void 0 || !hasOtherMachines) return;
+		if (identity === void 0 || !hasOtherMachines || invocation.exits.commit !== void 0) return;
 		const { key } = identity;
 		if (locking.recall !== void 0) requests.cancel(locking.recall);
 		const request = requests.nextNumber();
@@ -30473,14 +32261,11 @@ var RunLocks = class {
 };
 init_src$1();
 var ENDED = { status: "ended" };
-var CHECKPOINT_TOO_LARGE = {
-	type: "value-too-large",
-	detail: `The results and questions that the run has to keep while it waits take more than ${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON. Keep large values in keys.`
-};
-var isTransient = (failure) => isPlatformFault(failure) || failure.type === "space-full";
 var requestIdOf = ({ invocation, isAccepted, earlier }) => isAccepted === true ? `${invocation}#${earlier?.attempts ?? 0}` : invocation;
 var Invocations = class {
 	queue;
+	gate;
+	locks;
 	#ports;
 	#fleet;
 	#placer;
@@ -30490,10 +32275,6 @@ var Invocations = class {
 	#dispatcher;
 	#watch;
 	#commits;
-	#locks;
-	#gateOptions;
-	#gates = new Map();
-	#ending = new Map();
 	#answers;
 	#circumstances;
 	#ownFaults;
@@ -30529,19 +32310,20 @@ var Invocations = class {
 			ports,
 			pieces,
 			clusterStart,
-			hasEngine: options.ordinalBase > 0
+			hasEngine: options.ordinalBase > 0,
+			machine: options.machine
 		});
 		this.#registries = options.registries;
 		this.#circumstances = options;
 		this.#ownFaults = new OwnFaults(options, () => this.#inFlight.values());
 		this.#retired = new RetiredVersions(options);
-		this.#locks = new RunLocks({
+		this.locks = new RunLocks({
 			ports,
 			ring: options.ring,
 			requests: options.requests,
 			hasOtherMachines: options.ordinalBase > 0,
 			onAnswered: (invocation, earlier) => {
-				if (!isDecided(invocation.attempt)) this.#endAsEarlier(invocation, [], earlier);
+				if (!this.gate.defersEnd(invocation, () => void 0) && !isDecided(invocation.attempt)) this.#endAsEarlier(invocation, [], earlier);
 			}
 		});
 		this.#commits = new Commits({
@@ -30561,29 +32343,33 @@ var Invocations = class {
 			onEarlier: (invocation, { participants }, earlier) => this.#endAsEarlier(invocation, participants, earlier),
 			onLost: (invocation) => this.#repeat(invocation, "It had read a value that was not committed in the end.")
 		});
-		this.#gateOptions = {
-			timers: ports.timers,
-			locks: this.#locks,
+		this.gate = new Gate({
+			ports,
+			locks: this.locks,
 			commits: this.#commits,
+			answers: this.#answers,
+			onExit: (invocation, exit) => this.#noteExit(invocation, exit),
 			onSideBySide: (invocation, key) => this.#runInSequence(invocation, key),
-			onLost: (...lost) => this.#onLostBeforeRequest(...lost)
-		};
+			onLost: (invocation, loss) => this.#onLostAtGate(invocation, loss),
+			onDeadlock: (invocation, key) => this.#fail(invocation, brokenBy(invocation.exits, causeOfDeadlock(key))),
+			onVerdict: (...judged) => this.#reject(...judged),
+			onRefused: (...refused) => this.#onRefused(...refused),
+			onEarlier: (invocation, { participants }, earlier) => this.#endAsEarlier(invocation, participants, earlier)
+		});
 		this.#watch = new AttemptWatch({
 			ports,
 			fleet,
 			timeoutMs: options.attemptTimeoutMs,
 			onDeadline: (invocation) => this.#onDeadline(invocation),
 			onStuck: (invocation, cause) => this.#restartLost(invocation, lostReason(cause), []),
-			onStalled: ({ id, senders }) => {
-				if (senders === void 0 && this.#gates.get(id)?.isAsking !== true) this.#unlock(id);
-			}
+			onStalled: (invocation) => this.gate.onStalled(invocation)
 		});
 	}
 	close() {
 		this.queue.close();
 		this.#watch.close();
-		for (const gate of this.#gates.values()) gate.close();
-		this.#locks.close();
+		this.gate.close();
+		this.locks.close();
 		this.#merging.pieces.close();
 	}
 	get running() {
@@ -30691,9 +32477,9 @@ var Invocations = class {
 			placement
 		};
 		attempt.standstills = new Standstills(this.#ports);
-		invocation.isSliced = sliceMs !== void 0;
+		invocation.isolation = afterPlacement(invocation.isolation, sliceMs !== void 0);
 		invocation.workers = attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
-		if (invocation.lost !== void 0 && this.#locks.has(invocation.id)) this.#watch.begin(invocation, 250);
+		if (invocation.contention.lost !== void 0 && this.locks.has(invocation.id)) this.#watch.begin(invocation, 250);
 		else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted) this.#watch.begin(invocation);
 		this.#dispatcher.announce(invocation, placement);
 		if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
@@ -30726,7 +32512,7 @@ var Invocations = class {
 		const invocations = [...this.#inFlight.values()];
 		for (const { attempt } of invocations) if (attempt.state.status === "locking") attempt.state = WAITING;
 		for (const invocation of invocations) {
-			this.#unlock(invocation.id);
+			this.gate.unlock(invocation);
 			if (invocation.attempt.state.status === "waiting") this.#park(invocation, this.#ports.clock.nowUs());
 		}
 	}
@@ -30735,8 +32521,8 @@ var Invocations = class {
 		for (const invocation of [...this.#inFlight.values()]) {
 			const placement = placementUnderWay(invocation.attempt);
 			if (placement === void 0) continue;
-			invocation.moves += 1;
-			this.#locks.release(invocation.id);
+			invocation.isolation = afterMove(invocation.isolation);
+			this.locks.release(invocation.id);
 			if (this.#replaceAttempt(invocation, reason, [])) this.#park(invocation, placement.placedUs);
 		}
 	}
@@ -30785,59 +32571,29 @@ var Invocations = class {
 	}
 	onFlush(message) {
 		const invocation = this.current(message);
-		if (invocation === void 0) return;
-		this.#commits.whenCommitted(invocation, message.session, () => {
-			if (message.isForResponse === true) invocation.hasStreamed = true;
-			this.#commits.flush(invocation, message);
-		});
+		if (invocation !== void 0) this.gate.onFlush(invocation, message);
 	}
 	onOutbound(message) {
 		const invocation = this.current(message);
 		if (invocation === void 0) return;
-		const { request, from, attempt, node, ask } = message;
-		const { from: gateway, space, trace } = invocation.request;
-		invocation.hasOutbound = true;
 		this.queue.lineOf(invocation).onWaitsOutside(invocation.attempt);
-		const asked = {
-			request,
-			from,
-			space,
-			invocation: invocation.id,
-			attempt,
-			node,
-			trace,
-			ask
-		};
-		const isUnsafe = ask.type === "fetch" && !isSafeRequest(ask.fetch);
-		const send = () => this.#commits.whenCommitted(invocation, message, () => {
-			if (isUnsafe) invocation.senders = withSender(invocation.senders, node, attempt);
-			if (ask.type === "chunk") invocation.hasStreamed = true;
-			this.#ports.transport.send(gateway, {
-				type: "outbound",
-				...asked
-			});
-		});
-		if (message.basis !== void 0 && invocation.request.isDryRun !== true && !this.#gates.has(invocation.id)) this.#gates.set(invocation.id, new RequestGate(this.#gateOptions, invocation));
-		const gate = this.#gates.get(invocation.id);
-		if (gate !== void 0 && isUnsafe) gate.pass(message, send);
-		else if (ask.type !== "abort" || gate?.abort(message) !== true) send();
+		this.gate.onOutbound(invocation, message);
 		this.queue.dispatch();
 	}
-	#unlock(id) {
-		if (!this.#locks.has(id)) return;
-		this.#locks.release(id);
-		this.#gates.get(id)?.onUnlocked();
+	#noteExit(invocation, exit) {
+		invocation.exits = afterExit(invocation.exits, exit);
+		if (exit.kind === "commit") invocation.contention = afterCommit$1(invocation.contention);
 	}
 	noteComputed(invocation, forMs) {
 		this.queue.lineOf(invocation).onComputing(forMs);
-		invocation.hasComputed = true;
+		invocation.isolation = afterComputing(invocation.isolation);
 	}
 	replacePlan(invocation, plan) {
 		invocation.plan = plan;
 	}
 	noteEffect(invocation) {
 		invocation.attempt.hasEffects = true;
-		invocation.hasHadEffects = true;
+		this.#noteExit(invocation, { kind: "effect" });
 	}
 	onSink(message) {
 		const invocation = this.current(message);
@@ -30866,7 +32622,7 @@ var Invocations = class {
 		const { attempt } = invocation;
 		const placement = placementUnderWay(attempt);
 		if (placement === void 0 || !attempt.results.hasAllSinks) return;
-		if (this.#gates.get(invocation.id)?.defers(() => this.#commitIfComplete(invocation))) return;
+		if (this.gate.defersResult(invocation, () => this.#commitIfComplete(invocation))) return;
 		const awaited = attempt.results.awaited();
 		const lost = awaited.find((node) => !placement.schedule.has(node));
 		if (lost !== void 0) this.#restartLost(invocation, lostReason(`What ${lost} had seen was lost with its worker.`), []);
@@ -30878,37 +32634,19 @@ var Invocations = class {
 		attempt.results.merge(this.#merging, (merged) => this.#commit(invocation, placement, merged));
 	}
 	#commit(invocation, placement, merged) {
-		const { session, conflicts, mismatches } = merged;
-		const [conflict] = conflicts;
-		const [mismatched] = mismatches;
-		const { unhandled, checkpoint } = invocation.attempt.results;
-		const sideBySide = sideBySideKeyOf(session);
-		const { watched } = session;
-		const tooMany = refusalOfStarts(session) ?? (watched && watchFailure(watched));
-		if (watched !== void 0) invocation.attempt.watched = watched;
-		const failure = unhandled ?? rollbackOf(invocation);
-		const flushed = invocation.attempt.commits.firstFlushedOf(session.validated?.keys());
-		if (conflict !== void 0) {
-			const cause = `Two sinks read ${conflict} in versions that do not go together.`;
-			this.#restart(invocation, reasonOf$1(merged, cause), session.participants);
-		} else if (flushed !== void 0) this.#fail(invocation, updatedAfterFlush(flushed));
-		else if (sideBySide !== void 0) this.#runInSequence(invocation, sideBySide);
-		else if (failure !== void 0) this.#failIfValid(invocation, versionsToValidate(session), failure);
-		else if (mismatched !== void 0) this.#fail(invocation, {
-			type: "lattice-mismatch",
-			key: mismatched,
-			detail: `Two branches wrote ${mismatched} as lattices of different kinds.`
-		});
-		else if (checkpoint && lengthOfGiven(checkpoint) > FLOW_LIMITS.checkpointLengthMax) this.#fail(invocation, CHECKPOINT_TOO_LARGE);
-		else if (tooMany !== void 0) this.#fail(invocation, tooMany);
+		const { session } = merged;
+		if (session.watched !== void 0) invocation.attempt.watched = session.watched;
+		const verdict = verdictOf(invocation, merged);
+		if (verdict.type !== "commit") this.#reject(invocation, verdict, session);
 		else if (invocation.request.isDryRun === true) {
 			invocation.attempt.state = {
 				status: "committing",
 				placement
 			};
 			this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
-			this.#commits.whenCommitted(invocation, session, () => this.#endDryRun(invocation, session));
-		} else {
+			this.#commits.whenCommitted(invocation, session, () => this.#endUncommitted(invocation, session));
+		} else if (dropsWrites(invocation)) this.#drop(invocation, placement, session);
+		else {
 			const { attempt, request } = invocation;
 			const line = this.queue.lineOf(invocation);
 			const commits = hasChanges(session) || request.identity !== void 0;
@@ -30921,8 +32659,15 @@ var Invocations = class {
 				attempt.committingUs = this.#ports.clock.nowUs();
 				line.enterStorage(attempt);
 			}
-			this.#commits.take(invocation, session);
+			if (mayRestart(invocation.exits)) this.#commits.take(invocation, session);
+			else this.gate.lockForCommit(invocation, session, () => this.#commits.take(invocation, session));
 		}
+	}
+	#reject(invocation, verdict, session) {
+		if (verdict.type === "restart") this.#restart(invocation, verdict.reason, session.participants);
+		else if (verdict.type === "run-in-sequence") this.#runInSequence(invocation, verdict.key);
+		else if (verdict.type === "fail") this.#fail(invocation, verdict.failure);
+		else if (verdict.type === "fail-if-valid") this.#failIfValid(invocation, versionsToValidate(session), verdict.failure);
 	}
 	onRestart(message) {
 		if (message.unknownTo !== void 0) this.#fleet.forgetDefinitions(message.unknownTo);
@@ -30966,32 +32711,39 @@ var Invocations = class {
 		return Math.max(0, nowUs - placedUs - stoodStillUsOf(attempt));
 	}
 	#runInSequence(invocation, key) {
-		if (invocation.isSequential) this.#fail(invocation, stillSideBySide(key));
+		if (isSequential(invocation.contention)) this.#fail(invocation, stillSideBySide(key));
 		else {
-			invocation.isSequential = true;
-			invocation.sideBySideKey = key;
+			invocation.contention = afterSideBySide(invocation.contention, key);
 			this.#repeat(invocation, causeOfSideBySide(key));
 		}
 	}
 	#onRefused(invocation, conflict, seen) {
 		if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
-		invocation.lost = lostAgain(invocation, conflict.key, seen);
-		this.#restartForLocks(invocation, causeOfConflict(conflict), invocation.senders !== void 0);
+		invocation.contention = afterLoss(invocation.contention, conflict.key, seen.keys());
+		this.#restartForLocks(invocation, causeOfConflict(conflict), keepsLocks(invocation.exits));
 	}
-	#onLostBeforeRequest(invocation, seen, conflict) {
-		invocation.lost = lostAgain(invocation, conflict?.key ?? must(seen.keys().next().value, "a key was to be locked"), seen, true);
-		const keepsLocks = [...invocation.lost.keys].every((one) => this.#locks.holds(invocation.id, one)) || invocation.senders !== void 0;
-		this.#restartForLocks(invocation, causeOfHeldRequest(conflict), keepsLocks);
-	}
-	#restartForLocks(invocation, cause, keepsLocks) {
-		const lost = must(invocation.lost, "the run has lost");
-		const inAllTries = lostWithRequests(invocation) ?? 0;
-		if (lost.count === 6 || inAllTries >= 12) {
-			this.#fail(invocation, gaveUp(Math.max(lost.count, inAllTries), lost.key));
+	#onLostAtGate(invocation, { before, keys, conflict }) {
+		const reason = reasonOfHeldExit(conflict);
+		if (!mayRestart(invocation.exits)) {
+			this.#fail(invocation, brokenBy(invocation.exits, `It could not send ${before}: ${reason}.`));
 			return;
 		}
-		invocation.moves += 1;
-		if (!keepsLocks || this.#parked !== void 0) this.#locks.release(invocation.id);
+		const key = conflict?.key ?? must(keys[0], "a key was to be locked");
+		const contention = afterLoss(invocation.contention, key, keys, true);
+		invocation.contention = contention;
+		const hasAll = [...contention.lost.keys].every((one) => this.locks.holds(invocation.id, one));
+		const cause = `It began again before it sent ${before}: ${reason}.`;
+		this.#restartForLocks(invocation, cause, hasAll || keepsLocks(invocation.exits));
+	}
+	#restartForLocks(invocation, cause, isLocked) {
+		const lost = must(invocation.contention.lost, "the run has lost");
+		const failure = failureOfLosses(invocation, lost);
+		if (failure !== void 0) {
+			this.#fail(invocation, failure);
+			return;
+		}
+		invocation.isolation = afterMove(invocation.isolation);
+		if (!isLocked || this.#parked !== void 0) this.locks.release(invocation.id);
 		if (this.#replaceAttempt(invocation, lostReason(cause), [])) {
 			if (this.#parked === void 0) this.#beginWithLocks(invocation, lost);
 			else this.#begin(invocation);
@@ -30999,16 +32751,17 @@ var Invocations = class {
 		this.queue.dispatch();
 	}
 	#beginAgain(invocation) {
-		const { id, lost } = invocation;
-		if (lost === void 0 || this.#parked !== void 0 || this.#locks.has(id)) this.#begin(invocation);
+		const { id } = invocation;
+		const { lost } = invocation.contention;
+		if (lost === void 0 || this.#parked !== void 0 || this.locks.has(id)) this.#begin(invocation);
 		else this.#beginWithLocks(invocation, lost);
 	}
 	#beginWithLocks(invocation, lost) {
 		invocation.attempt.state = { status: "locking" };
 		this.#watch.begin(invocation);
-		this.#locks.take(invocation, lost.keys, (versions) => {
+		this.locks.take(invocation, lost.keys, (versions) => {
 			const nowUs = this.#ports.clock.nowUs();
-			if (deadlineUsOf(invocation) - nowUs < .2 * invocation.timeoutMs * 1e3 && lost.hasHeldRequest && invocation.senders === void 0) {
+			if (isLateForLocks(invocation, nowUs)) {
 				this.#fail(invocation, lateForLocks(lost, invocation.timeoutMs));
 				return;
 			}
@@ -31019,15 +32772,14 @@ var Invocations = class {
 		});
 	}
 	move(invocation, { reason, isCutOff, request }) {
-		invocation.moves += 1;
-		invocation.wasCutOff ||= isCutOff === true;
+		invocation.isolation = afterMove(invocation.isolation, isCutOff);
 		if (request !== void 0) invocation.attempt.stoppedBy = request.node;
 		this.#restart(invocation, reason, request?.participants ?? []);
 	}
 	moveTogether(invocations, reason) {
 		const replaced = [];
 		for (const invocation of invocations) {
-			invocation.moves += 1;
+			invocation.isolation = afterMove(invocation.isolation);
 			if (this.#replaceAttempt(invocation, reason, [])) replaced.push(invocation);
 		}
 		for (const invocation of replaced) this.#beginAgain(invocation);
@@ -31039,7 +32791,7 @@ var Invocations = class {
 			const { id, attempt } = invocation;
 			const placement = placementUnderWay(attempt);
 			if (placement === void 0 || !workersOf(placement.schedule).includes(worker)) continue;
-			if (isCrash === true && failedCall === void 0) invocation.crashes += 1;
+			if (isCrash === true && failedCall === void 0) invocation.isolation = afterCrash(invocation.isolation);
 			if (failedCall?.invocation === id && failedCall.attempt === attempt.number) {
 				const { type, detail, node } = failedCall;
 				this.#fail(invocation, {
@@ -31072,7 +32824,7 @@ var Invocations = class {
 		this.#commitIfComplete(invocation);
 	}
 	#repeat(invocation, cause) {
-		invocation.moves += 1;
+		invocation.isolation = afterMove(invocation.isolation);
 		this.#watch.begin(invocation);
 		this.#restart(invocation, lostReason(cause), []);
 	}
@@ -31082,19 +32834,20 @@ var Invocations = class {
 	}
 	#replaceAttempt(invocation, reason, participants) {
 		const { cause, conflicts, minimumVersions } = reason;
+		const { attempt } = invocation;
+		const restartLater = () => {
+			if (isUnderWay(attempt)) this.#restart(invocation, reason, participants);
+		};
+		if (this.gate.defersEnd(invocation, restartLater)) return false;
 		this.#stop(invocation, participants);
-		if (invocation.hasStreamed) {
-			const detail = `${cause} The response had begun, so the run cannot begin again.`;
-			this.#answerFailure(invocation, {
-				type: "stream-broken",
-				detail
-			});
+		if (!mayRestart(invocation.exits)) {
+			this.#answerFailure(invocation, brokenBy(invocation.exits, cause));
 			return false;
 		}
 		invocation.conflictKeys = new Set([...invocation.conflictKeys, ...conflicts]);
 		invocation.minimumVersions = joinDependencies(invocation.minimumVersions, minimumVersions);
-		const { attempt, plan, moves, conflictKeys } = invocation;
-		if (attempt.number >= 6 + moves + Math.min(conflictKeys.size, 10)) {
+		const { plan, isolation, conflictKeys } = invocation;
+		if (attempt.number >= lastAttemptOf(isolation, conflictKeys.size)) {
 			this.#answerFailure(invocation, failureOfLastAttempt(invocation, cause));
 			return false;
 		}
@@ -31116,8 +32869,7 @@ var Invocations = class {
 	#endAttempt(invocation) {
 		const { state } = invocation.attempt;
 		invocation.attempt.state = ENDED;
-		this.#gates.get(invocation.id)?.close();
-		this.#gates.delete(invocation.id);
+		this.gate.forget(invocation);
 		this.queue.delete(invocation);
 		if (!("placement" in state)) return;
 		this.queue.lineOf(invocation).onEnded(invocation.attempt, this.#ports.clock.nowUs() / 1e3);
@@ -31125,17 +32877,19 @@ var Invocations = class {
 	}
 	#succeed(invocation, session, committed, answer) {
 		const { number: attempt, state } = invocation.attempt;
-		warnOfServerError(this.#ports.events, invocation, session);
+		warnOfCommit(this.#ports.events, invocation, session);
 		this.#placer.shares.onOutcome(invocation, void 0);
 		this.#dispatcher.releaseShares(invocation);
+		const isUncertain = invocation.exits.commit !== void 0;
 		const notice = {
 			caches: session.participants,
 			committed,
 			final: true,
-			attempt
+			attempt,
+			isUncertain
 		};
 		this.#commits.notifyCaches(invocation, notice, () => {
-			const computedUs = invocation.hasComputed && "placement" in state ? this.#ports.clock.nowUs() - state.placement.placedUs : 0;
+			const computedUs = invocation.isolation.hasComputed && "placement" in state ? this.#ports.clock.nowUs() - state.placement.placedUs : 0;
 			this.#history.noteDone(invocation, computedUs);
 			if (this.#fleet.isTaken) this.#fleet.noteDone(invocation.id);
 			if (answer !== void 0) this.#close(invocation, answer);
@@ -31146,8 +32900,20 @@ var Invocations = class {
 		this.#stop(invocation, participants);
 		this.#close(invocation, earlier, true);
 	}
-	#endDryRun(invocation, { participants }) {
-		const answer = this.#answers.ofDryRun(invocation);
+	#drop(invocation, placement, session) {
+		invocation.attempt.state = {
+			status: "committing",
+			placement
+		};
+		this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
+		const seen = mayRestart(invocation.exits) ? versionsToValidate(session) : void 0;
+		this.#commits.whenCommitted(invocation, session, () => this.#commits.whenValid(invocation, seen, () => {
+			warnOfDrop(this.#ports.events, invocation);
+			this.#endUncommitted(invocation, session);
+		}));
+	}
+	#endUncommitted(invocation, { participants }) {
+		const answer = this.#answers.ofUncommitted(invocation);
 		this.#placer.shares.onOutcome(invocation, void 0);
 		this.#stop(invocation, participants);
 		this.#answerUncommitted(invocation, answer);
@@ -31155,7 +32921,7 @@ var Invocations = class {
 	onFailed(message) {
 		const invocation = this.current(message);
 		if (invocation === void 0) return;
-		if (this.#gates.get(invocation.id)?.defers(() => this.onFailed(message))) return;
+		if (this.gate.defersResult(invocation, () => this.onFailed(message))) return;
 		invocation.attempt.stoppedBy = message.node;
 		this.#noteResult(invocation, message);
 		if (message.time !== void 0) this.queue.lineOf(invocation).onResult(message.time, false);
@@ -31168,7 +32934,8 @@ var Invocations = class {
 	}
 	#failIfValid(invocation, seen, failure) {
 		const { state } = invocation.attempt;
-		if (seen === void 0 || !("placement" in state) || isPlatformFault(failure)) {
+		const isFinal = isPlatformFault(failure) || invocation.exits.commit !== void 0;
+		if (seen === void 0 || !("placement" in state) || isFinal) {
 			this.#fail(invocation, failure);
 			return;
 		}
@@ -31180,12 +32947,14 @@ var Invocations = class {
 		this.#commits.whenValid(invocation, seen, () => this.#fail(invocation, failure));
 	}
 	cancel(id) {
-		const invocation = this.#inFlight.get(id);
-		if (invocation === void 0 || isDecided(invocation.attempt)) return;
-		this.#fail(invocation, {
+		this.end(id, {
 			type: "cancelled",
 			detail: "The invocation was cancelled."
 		});
+	}
+	end(id, failure) {
+		const invocation = this.#inFlight.get(id);
+		if (invocation !== void 0 && !isDecided(invocation.attempt)) this.#fail(invocation, failure);
 	}
 	abandon(id) {
 		const invocation = this.#inFlight.get(id);
@@ -31204,11 +32973,13 @@ var Invocations = class {
 		this.#retired.onRetired(definition, this.inFlight());
 	}
 	#fail(invocation, failure) {
+		if (this.gate.defersEnd(invocation, () => this.end(invocation.id, failure))) return;
 		if (failure.type === "key-deleted" && mayRepeat(invocation, this.#ports.clock.nowUs())) {
 			this.#repeat(invocation, failure.detail);
 			return;
 		}
-		const cause = givenEffects(invocation, failure.type === "timeout" && platformFailureOf(invocation, this.#circumstances) || failure);
+		const excuse = failure.type === "timeout" && platformFailureOf(invocation, this.#circumstances);
+		const cause = failureAfter(invocation.exits, excuse || failure);
 		this.#placer.shares.onOutcome(invocation, cause);
 		this.#stop(invocation, []);
 		this.#answerFailure(invocation, cause);
@@ -31217,7 +32988,7 @@ var Invocations = class {
 		this.#answerUncommitted(invocation, this.#answers.ofFailure(invocation, failure));
 	}
 	#answerUncommitted(invocation, answer) {
-		this.#locks.release(invocation.id);
+		this.locks.release(invocation.id);
 		const { identity } = invocation.request;
 		const { failure } = answer;
 		const mayPass = failure !== void 0 && isTransient(failure);
@@ -31227,7 +32998,7 @@ var Invocations = class {
 	#close(invocation, answer, isEarlier = false) {
 		const { id } = invocation;
 		this.#watch.end(invocation);
-		this.#locks.release(id);
+		this.locks.release(id);
 		if (this.#inFlight.delete(id)) {
 			this.#retired.onEnded(invocation);
 			this.queue.lineOf(invocation).underWay -= 1;
@@ -31236,42 +33007,11 @@ var Invocations = class {
 		this.#completed += 1;
 		this.#endAttempt(invocation);
 		const next = this.#turns.leave(invocation);
-		this.#endRequests(invocation, answer, isEarlier);
+		this.gate.answer(invocation, answer, isEarlier);
 		this.queue.dispatch();
 		for (const one of next) if (one.attempt.state.status === "waiting") this.#begin(one);
 	}
-	#endRequests(invocation, answer, isEarlier) {
-		const { id, request, attempt, hasOutbound, sideBySideKey } = invocation;
-		if (sideBySideKey !== void 0 && request.trace) this.#ports.events.emit(sequenceWarning(invocation, sideBySideKey));
-		const isAsked = mayHaveAbandoned(invocation, answer, isEarlier);
-		if (isAsked) this.#ending.set(id, [invocation, answer]);
-		if (isAsked || hasOutbound) this.#ports.transport.send(request.from, {
-			type: "outbound-end",
-			invocation: id,
-			isCutShort: answer.failure?.type === "cancelled" || answer.failure?.type === "timeout",
-			...isAsked && {
-				attempt: attempt.number,
-				space: request.space
-			}
-		});
-		if (!isAsked) this.#answers.send(invocation, answer);
-	}
-	onOutboundEnded({ invocation: id, abandoned }) {
-		const ending = this.#ending.get(id);
-		if (ending === void 0) return;
-		this.#ending.delete(id);
-		for (const warning of abandonedWarnings(ending[0], abandoned)) this.#ports.events.emit(warning);
-		this.#answers.send(...ending);
-	}
 };
-function mayHaveAbandoned(invocation, { failure }, isEarlier) {
-	const { request, attempt, senders } = invocation;
-	if (!request.trace) return false;
-	if (!(request.hasResponses === true && !isEarlier) && (senders ?? request.earlier?.lostValidations) === void 0) return false;
-	const isGivenUp = (lostWithRequests(invocation) ?? 0) >= 12;
-	if (isSentAgain(invocation, failure) && !isGivenUp) return false;
-	return attempt.number > 1 || request.isAccepted === true;
-}
 function mayRepeat(invocation, nowUs) {
 	const { state, commits } = invocation.attempt;
 	if (!("placement" in state) || commits.mayHaveWritten) return false;
@@ -31404,16 +33144,24 @@ var Moves = class {
 		const invocation = this.#invocations.current(call);
 		const definition = invocation && definitionAt(invocation.plan, call.node);
 		if (invocation === void 0 || definition === void 0) return false;
-		const { history } = this.#options;
-		const { plan, request } = invocation;
-		const own = functionVersionId(definition);
-		const newly = (plan.limits.isSerial && request.sharesTurn !== true ? [own] : plan.versionIds).filter((id) => history.withholdSlice(id, id === own ? Infinity : deadlineUsOf(invocation)));
-		const reason = () => lostReason(`${definition.name} flushes or sends: it begins again without a time slice.`);
-		if (newly.length > 0) this.#endSlices(newly, reason());
+		const reason = this.#withholdSlices(invocation, definition, deadlineUsOf(invocation));
 		if (this.#invocations.current(call) !== void 0 && this.#mayBeCutOffBeside(invocation)) this.#invocations.move(invocation, { reason: reason() });
 		if (this.#invocations.current(call) === void 0) return false;
 		this.#invocations.noteEffect(invocation);
 		return true;
+	}
+	expectStream(run) {
+		const { plan, timeoutMs } = run;
+		const untilUs = this.#options.clock.nowUs() + timeoutMs * 1e3;
+		const definition = definitionAt(plan, plan.sinks[0] ?? "");
+		if (definition !== void 0) this.#withholdSlices(run, definition, untilUs);
+	}
+	#withholdSlices({ plan, request }, definition, untilUs) {
+		const own = functionVersionId(definition);
+		const newly = (plan.limits.isSerial && request.sharesTurn !== true ? [own] : plan.versionIds).filter((id) => this.#options.history.withholdSlice(id, id === own ? Infinity : untilUs));
+		const reason = () => lostReason(`${definition.name} flushes or sends: it begins again without a time slice.`);
+		if (newly.length > 0) this.#endSlices(newly, reason());
+		return reason;
 	}
 	onBusy({ worker, computing }) {
 		const state = this.#fleet.worker(worker);
@@ -31461,12 +33209,13 @@ var Moves = class {
 		const usesIt = ({ invocation }) => invocation.plan.versionIds.some((id) => versionIds.includes(id));
 		const sliced = this.#movable().filter((one) => usesIt(one) && one.placement.sliceMs !== void 0);
 		const unsafe = new Set(sliced.flatMap(({ workers }) => workers));
-		const moving = this.#movable().filter((one) => usesIt(one) && one.workers.some((worker) => unsafe.has(worker)));
+		const moving = this.#movable().filter((one) => usesIt(one) && !isUnsliced(one.invocation, one.placement) && one.workers.some((worker) => unsafe.has(worker)));
 		this.#invocations.moveTogether(moving.map(({ invocation }) => invocation), reason);
 	}
-	#mayBeCutOffBeside({ attempt, plan }) {
+	#mayBeCutOffBeside(invocation) {
+		const { attempt, plan } = invocation;
 		const placement = placementUnderWay(attempt);
-		if (placement === void 0 || attempt.hasEffects) return false;
+		if (placement === void 0 || isUnsliced(invocation, placement)) return false;
 		return workersOf(placement.schedule).some((worker) => {
 			const stops = this.#fleet.worker(worker)?.slicedStops;
 			return plan.versionIds.some((id) => (stops?.get(id) ?? 0) > placement.slicedStops);
@@ -31475,7 +33224,7 @@ var Moves = class {
 	#onComputing(worker, computing) {
 		const { clock, onChange, onOvertime } = this.#options;
 		const invocation = this.#invocations.get(computing.invocation);
-		if (invocation?.isSliced === true && computing.forMs < 150) return;
+		if (invocation?.isolation.isSliced === true && computing.forMs < 150) return;
 		if (invocation !== void 0) this.#noteComputing(invocation, computing.node, computing.forMs);
 		const nowUs = clock.nowUs();
 		const call = this.#callOf(worker, computing, nowUs);
@@ -31520,7 +33269,7 @@ var Moves = class {
 	}
 	#slicedOf(call) {
 		const invocation = this.#invocations.current(call);
-		return invocation?.isSliced === true ? invocation : void 0;
+		return invocation?.isolation.isSliced === true ? invocation : void 0;
 	}
 	#cutOff(culprit, reason, request) {
 		this.#invocations.move(culprit, {
@@ -31556,6 +33305,7 @@ var Moves = class {
 		return this.#fleet.workers().some(({ computing }) => computing?.invocation === id && computing.attempt === attempt.number);
 	}
 };
+var isUnsliced = ({ attempt, request }, { sliceMs }) => attempt.hasEffects || isLive(request.stream) && sliceMs === void 0;
 var isSameSpace = ({ plan }, other) => other !== void 0 && other.plan.space === plan.space;
 init_src$1();
 var nestedWait = (dag) => ({
@@ -32182,7 +33932,7 @@ var SpaceShares = class {
 		if (!invocation.plan.limits.isLimited) return 0;
 		if (this.#isRunaway(invocation)) return 4;
 		if (!isUntried) return 1;
-		return invocation.wasCutOff ? 3 : 2;
+		return invocation.isolation.wasCutOff ? 3 : 2;
 	}
 	#mayReserve(invocation) {
 		const isRunaway = this.#isRunaway(invocation);
@@ -32255,7 +34005,7 @@ var Placer = class {
 	}
 	mayOvertake(invocation, first) {
 		const { history } = this.#options;
-		return !(invocation.wasCutOff || history.wasLong(invocation)) && (first.wasCutOff || history.isLong(first, true));
+		return !(invocation.isolation.wasCutOff || history.wasLong(invocation)) && (first.isolation.wasCutOff || history.isLong(first, true));
 	}
 	limitsOf({ limits }) {
 		return this.#options.workersMax > 1 ? limits : MAIN_RUN_LIMITS;
@@ -32266,7 +34016,8 @@ var Placer = class {
 	}
 	#needsOf(invocation, isWaiting, paced) {
 		const { history } = this.#options;
-		const { plan, attempt, wasCutOff } = invocation;
+		const { plan, attempt } = invocation;
+		const { wasCutOff } = invocation.isolation;
 		const limits = this.limitsOf(plan);
 		const mayBlock = plan.python !== "all";
 		const hasEffects = mayBlock && history.hasEffects(plan);
@@ -32566,6 +34317,7 @@ var nodeOptions = {
 		when: string().optional()
 	}).optional(),
 	each: string().optional(),
+	eachKey: string().optional(),
 	concurrency: number().optional(),
 	continueOnError: boolean().optional(),
 	repeat: object({
@@ -32587,6 +34339,7 @@ var dagNode = union([
 	object({
 		...nodeOptions,
 		wait: object({
+			answer: union([literal$1("yes-no"), array(string())]).optional(),
 			timeoutMs: number().optional(),
 			prompt: string().optional(),
 			cors: object({ origins: array(string()) }).optional()
@@ -32613,11 +34366,20 @@ var runLimit = object({
 	runs: number().optional(),
 	perMs: number().optional()
 });
-var objective = object({
-	p95Ms: number().optional(),
-	p99Ms: number().optional(),
-	rate: number().optional()
-});
+var dagSettings = {
+	objective: object({
+		p95Ms: number().optional(),
+		p99Ms: number().optional(),
+		rate: number().optional()
+	}).optional(),
+	onFailure: onFailure.optional(),
+	limits: array(runLimit).optional()
+};
+var functionSettings = {
+	...dagSettings,
+	needs: array(string()).readonly().optional(),
+	streamFetch: boolean().optional()
+};
 var storedDag = object({
 	...saved,
 	name: string(),
@@ -32627,9 +34389,7 @@ var storedDag = object({
 	functionIds: array(string()).optional(),
 	consistency: storedLevel.optional(),
 	timeoutMs: number().optional(),
-	objective: objective.optional(),
-	onFailure: onFailure.optional(),
-	limits: array(runLimit).optional(),
+	...dagSettings,
 	layout: map(string(), object({
 		x: number(),
 		y: number()
@@ -32670,10 +34430,7 @@ var storedFunction = object({
 	}).optional(),
 	timeoutMs: number(),
 	memoryMb: number(),
-	objective: objective.optional(),
-	onFailure: onFailure.optional(),
-	limits: array(runLimit).optional(),
-	needs: array(string()).readonly().optional(),
+	...functionSettings,
 	warnings: array(object({
 		detail: string(),
 		file: string().optional(),
@@ -33123,7 +34880,7 @@ var Registrar = class {
 	}
 	#putDag(registry, input) {
 		const isRename = input.version > 0 && input.id !== void 0;
-		const [problem] = isRename ? [] : validateStoredDag(input, (name) => registry.function(name), (name) => registry.dag(name));
+		const [problem] = isRename ? [] : validateDag(input, (name) => registry.function(name), (name) => registry.dag(name));
 		if (problem !== void 0) return {
 			...problem,
 			detail: describeDagProblem(problem)
@@ -33422,6 +35179,7 @@ var Scheduler = class {
 			strategies: options.strategies ?? correctedProtocol,
 			clusterStart: () => this.clusterStart,
 			ordinalBase: ordinalBaseOf(options.machine, incarnation),
+			machine: options.machine,
 			hasTakeOvers: options.hasTakeOvers ?? options.machine !== void 0,
 			hadOutageSince: options.hadOutageSince,
 			attemptTimeoutMs: options.attemptTimeoutMs ?? 2e3,
@@ -33584,7 +35342,7 @@ var Scheduler = class {
 				else this.#invocations.onRestart(message);
 				break;
 			case "scheduler.flush":
-				if (!hasChanges(message.session) || this.#moves.allowEffect(message)) this.#invocations.onFlush(message);
+				if (!hasChanges(message.session) && message.isCommit !== true || this.#moves.allowEffect(message)) this.#invocations.onFlush(message);
 				break;
 			case "scheduler.effect":
 				if (this.#moves.allowEffect(message)) {
@@ -33596,11 +35354,26 @@ var Scheduler = class {
 				}
 				break;
 			case "scheduler.outbound":
-				if (!isEffect(message) || this.#moves.allowEffect(message)) this.#invocations.onOutbound(message);
+				if (!isExit(message) || this.#moves.allowEffect(message)) this.#invocations.onOutbound(message);
 				break;
 			case "scheduler.outbound-ended":
-				this.#invocations.onOutboundEnded(message);
+				this.#invocations.gate.onOutboundEnded(message);
 				break;
+			case "scheduler.outbound-refused":
+				this.#invocations.end(message.invocation, message.failure);
+				break;
+			case "scheduler.blocked":
+				this.#invocations.locks.onBlocked(message);
+				break;
+			case "scheduler.find-run": {
+				const isRunning = this.#invocations.get(message.invocation) !== void 0;
+				this.#ports.transport.send(message.from, {
+					type: "run-found",
+					request: message.request,
+					isRunning
+				});
+				break;
+			}
 			case "scheduler.resolve":
 				this.#nested.onResolve(message);
 				break;
@@ -33742,7 +35515,13 @@ var Scheduler = class {
 		const admitted = plan.ok ? admit(request, plan.value) : plan;
 		const refusal = admitted.ok ? this.#remote.refusalOf(admitted.value.plan) : admitted.failure;
 		if (refusal !== void 0) refuse$2(request, refusal, this.#ports);
-		else if (admitted.ok) this.#invocations.take(request, admitted.value);
+		else if (admitted.ok) {
+			if (isLive(request.stream)) this.#moves.expectStream({
+				...admitted.value,
+				request
+			});
+			this.#invocations.take(request, admitted.value);
+		}
 	}
 	#onReport(message) {
 		const keys = this.#fleet.worker(message.worker)?.keys;
@@ -33798,7 +35577,6 @@ var Scheduler = class {
 	}
 };
 var isLong$1 = (causalContext) => causalContext.size > KEYS_PER_TURN_MAX;
-var isEffect = ({ ask }) => ask.type === "chunk" || ask.type === "fetch" && !isSafeRequest(ask.fetch);
 var MEMORY_MS = 15e3;
 var IDLE_EVALUATION_MS = 1e3;
 var takenSinceUs = ({ computing, reservation }) => computing?.sinceUs ?? reservation?.sinceUs;
@@ -34357,6 +36135,7 @@ var failure = object({
 	parameter: string().optional(),
 	key: string().optional(),
 	limit: string().optional(),
+	hasCommitted: boolean().optional(),
 	differs: array(string()).optional(),
 	trigger: string().optional(),
 	package: string().optional(),
@@ -34382,6 +36161,7 @@ var storedOutcomes = map(string(), discriminatedUnion("status", [
 	object({
 		status: literal$1("returned"),
 		value: string().optional(),
+		isTimedOut: literal$1(true).optional(),
 		...marks
 	}),
 	object({
@@ -34397,6 +36177,7 @@ var storedOutcomes = map(string(), discriminatedUnion("status", [
 		status: literal$1("waiting"),
 		untilMs: number(),
 		prompt: string().optional(),
+		answer: union([literal$1("yes-no"), array(string())]).optional(),
 		question: string().optional()
 	})
 ]));
@@ -34411,7 +36192,12 @@ var storedAnswer = object({
 	failure: failure.optional(),
 	workers: array(string()).readonly().optional(),
 	checkpoint: storedOutcomes.optional(),
-	lostValidations: number().optional()
+	lostValidations: number().optional(),
+	commit: object({
+		id: string(),
+		number: number(),
+		runsOn: string().optional()
+	}).optional()
 });
 var idempotencyRecord = object({
 	identity: storedIdentity,
@@ -34440,6 +36226,7 @@ var outboxRecord = discriminatedUnion("kind", [
 			node: string(),
 			value: string()
 		}).optional(),
+		takesFailed: boolean().optional(),
 		segment: string(),
 		attempt: number(),
 		call: object({
@@ -34722,7 +36509,7 @@ function withQualifiedKeys(record) {
 	};
 }
 var REFUSALS_MAX$1 = 1e3;
-var Refusals = class {
+var Refusals$1 = class {
 	#failures = new Map();
 	of(id) {
 		return this.#failures.get(id);
@@ -34738,7 +36525,7 @@ var Refusals = class {
 };
 var GatewayWrites = class {
 	#merge;
-	#refusals = new Refusals();
+	#refusals = new Refusals$1();
 	#undecided = new Set();
 	constructor(merge) {
 		this.#merge = merge;
@@ -35972,7 +37759,7 @@ var CommitCoordinator = class {
 	#options;
 	#requests;
 	#inFlight = new InFlightMap();
-	#refused = new Refusals();
+	#refused = new Refusals$1();
 	#committed = new RecentSet(COMMITTED_MAX);
 	#answered = new RecentSet(COMMITTED_MAX);
 	#idempotencyQueue = new IdempotencyQueue();
@@ -36092,10 +37879,11 @@ var CommitCoordinator = class {
 		const { identity, answer } = idempotentResult;
 		this.#options.idempotency.find(identity.key, answer.invocation, (found, damage) => {
 			const differs = found === void 0 ? [] : differingParts(found.identity, identity);
+			const succession = found && successionOf(found.answer, answer);
 			if (damage !== void 0) this.#settle(commit, damage);
-			else if (found === void 0) this.#decide(commit);
+			else if (found === void 0 || succession === "replaces") this.#decide(commit);
 			else if (differs.length > 0) this.#settle(commit, keyReused(identity.key, differs));
-			else if (isSameRun(found.answer, answer)) this.#settle(commit);
+			else if (succession === "repeats" || isSameRun(found.answer, answer)) this.#settle(commit);
 			else this.#settle(commit, void 0, found.answer);
 		});
 	}
@@ -39749,6 +41537,7 @@ var KeyLocks = class {
 	lock(request) {
 		if (this.#ended.has(request.id)) return;
 		const claim = this.#claims.get(request.id) ?? this.#claim(request);
+		claim.place.waiters = request.waiters;
 		claim.cancelLapse?.();
 		claim.cancelLapse = this.#timers.after(LOCK_LIFE_MS, () => this.#leave(claim));
 		if (claim.place.isHeld) claim.onHeld();
@@ -39761,6 +41550,15 @@ var KeyLocks = class {
 		const taken = request.keys.find((key) => this.#firstOf(key) !== place);
 		this.unlock(request.id);
 		return taken ?? request.keys[0];
+	}
+	obstacleOf(id) {
+		const place = this.#claims.get(id)?.place;
+		const taken = place?.keys.filter((key) => this.#firstOf(key) !== place) ?? [];
+		const key = taken.find((one) => this.#firstOf(one)?.waiters !== void 0) ?? taken[0];
+		return key === void 0 ? void 0 : {
+			key,
+			behind: this.#firstOf(key)?.waiters ?? []
+		};
 	}
 	unlock(id) {
 		this.#ended.add(id);
@@ -39814,6 +41612,7 @@ var KeyLocks = class {
 	#grant(place) {
 		if (place.isHeld || !place.keys.every((key) => this.#firstOf(key) === place)) return;
 		place.isHeld = true;
+		place.waiters = void 0;
 		for (const { onHeld } of [...place.claims]) onHeld();
 	}
 	#firstOf(key) {
@@ -39846,7 +41645,7 @@ var Validation = class {
 	onValidate({ reads }, reply) {
 		this.withCurrent([...reads.keys()], () => reply(this.checkReads(reads)));
 	}
-	onLock({ from, request, invocation, keys, ifFree }, reply) {
+	onLock({ from, request, invocation, keys, ifFree, waiters }, reply) {
 		const { locks, admission, values, ports } = this.#parts;
 		const answer = () => this.withCurrent(keys, () => reply(void 0, keys.map((key) => [key, this.#durableVersionOf(key)])));
 		const afterSaves = () => {
@@ -39858,10 +41657,17 @@ var Validation = class {
 			id: `${from} ${request}`,
 			holder: invocation,
 			keys,
+			waiters,
 			onHeld
 		};
 		if (ifFree !== true) {
 			locks.lock(asked);
+			const obstacle = waiters && locks.obstacleOf(asked.id);
+			if (obstacle) ports.transport.send(from, {
+				type: "scheduler.blocked",
+				request,
+				...obstacle
+			});
 			return;
 		}
 		const taken = locks.lockIfFree(asked);
@@ -40807,7 +42613,8 @@ var describeOutcome = (outcome, origin) => {
 		case "cancelled": return { status: "cancelled" };
 		case "returned": return {
 			status: "succeeded",
-			result: outcome.value === void 0 ? void 0 : preview(outcome.value, origin)
+			result: outcome.value === void 0 ? void 0 : preview(outcome.value, origin),
+			...outcome.isTimedOut && { timedOut: true }
 		};
 		case "failed": {
 			const { type, detail, error } = outcome.failure;
@@ -40877,7 +42684,8 @@ var WAITS = {
 	put: "storing",
 	delete: "storing",
 	merge: "storing",
-	flush: "storing"
+	flush: "storing",
+	commit: "storing"
 };
 var waitOf = ({ type }) => WAITS[type] ?? "outside";
 var NO_PATH = [
@@ -41297,13 +43105,64 @@ var Utilisation = class {
 	}
 };
 init_src$1();
+var inheritedByStart = new WeakMap();
+function inheritedBy(start) {
+	if (start.family === void 0) return void 0;
+	const known = inheritedByStart.get(start);
+	if (known !== void 0) return known;
+	const { lists, keyNames } = parseFamilyKeys(start.family);
+	const inherited = {
+		lists: new Map(lists),
+		keyNames: new Map(keyNames)
+	};
+	inheritedByStart.set(start, inherited);
+	return inherited;
+}
+function otherKeyPathOf(start, call) {
+	const path = keyPathOf(call, inheritedBy(start)?.keyNames);
+	return path === call.path ? void 0 : path;
+}
+var listTagOf = (start, list) => tagOfText(otherKeyPathOf(start, list) ?? list.path);
+var RUN_LENGTH_MAX = 39;
+var HASH$1 = /^[\da-v]{24}/u;
+function showsKey({ firstRun, session }, { url, headers, body = "" }) {
+	const prefix = `${(firstRun ?? segmentOfId(session.invocation).run).slice(0, RUN_LENGTH_MAX)}-`;
+	return [
+		url,
+		body,
+		...headers.map(([, value]) => value)
+	].some((text) => text.split(prefix).some((rest, at) => at > 0 && HASH$1.test(rest)));
+}
+function sentItemsOf(start, call, { request, hasReadKey }) {
+	const { item: own, path } = call;
+	if (own === void 0) return void 0;
+	const isNested = path !== `${own.list.id.path}[${own.index}]`;
+	if (hasReadKey !== true && !(isNested && showsKey(start, request))) return void 0;
+	const items = [];
+	for (let item = own; item !== void 0; item = item.list.id.item) {
+		const { id, eachKey, isTold, digests } = item.list;
+		const isKnown = isTold || eachKey !== void 0;
+		items.push({
+			list: listTagOf(start, id),
+			index: item.index,
+			eachKey,
+			digests: isKnown ? void 0 : digests()
+		});
+	}
+	return items;
+}
+function noteTold({ item: own }) {
+	for (let item = own; item !== void 0; item = item.list.id.item) item.list.isTold = true;
+}
+init_src$1();
 var WAITING_REQUESTS = new Set([
 	"sleep",
 	"recv",
 	"fetch",
 	"chunk"
 ]);
-var CANCELLED = { status: "cancelled" };
+var isHangUp = (request) => request.type === "chunk" && request.chunk.kind === "hang-up";
+var CANCELLED$1 = { status: "cancelled" };
 var CallRunner = class {
 	#options;
 	#cloud;
@@ -41379,7 +43238,7 @@ var CallRunner = class {
 		local.cancelWaits();
 		for (const call of local.calls) {
 			this.#options.host.cancel(call.id);
-			this.#end(call, CANCELLED, STOPPED);
+			this.#end(call, CANCELLED$1, STOPPED);
 		}
 	}
 	#abort(run) {
@@ -41392,7 +43251,7 @@ var CallRunner = class {
 			return;
 		}
 		this.#options.host.cancel(call.id);
-		this.#settle(run, call, () => this.#end(call, CANCELLED, STOPPED));
+		this.#settle(run, call, () => this.#end(call, CANCELLED$1, STOPPED));
 	}
 	#settle(run, call, then) {
 		this.#cloud.settle(call, then);
@@ -41400,7 +43259,7 @@ var CallRunner = class {
 		run.cancelSettling ??= this.#options.ports.timers.after(SETTLE_MS_MAX, () => {
 			const cause = `The cache did not answer ${call.path}.`;
 			if (!call.local.hasReported) this.restart(call.local, call.node, call.session, lostReason(cause));
-			this.#end(call, CANCELLED, STOPPED);
+			this.#end(call, CANCELLED$1, STOPPED);
 		});
 	}
 	#resolve(run) {
@@ -41480,12 +43339,13 @@ var CallRunner = class {
 		const { invocation, attempt } = local;
 		const { timer, timeoutMs, nesting } = spec;
 		const isTraced = nesting?.isTraced ?? local.trace;
-		const { node, path, retry, name } = spec.id;
+		const { node, path, retry, name, item } = spec.id;
 		const call = {
 			node,
 			path,
 			retry,
 			name,
+			item,
 			local,
 			worker,
 			executor,
@@ -41535,9 +43395,11 @@ var CallRunner = class {
 		run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
 		const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1e3);
 		const onWait = local.start.reportsWait === true ? () => this.#reportWait(local) : void 0;
+		this.#cloud.prepareStream(call);
 		host.start({
 			id: call.id,
 			firstRun: local.start.firstRun,
+			keyPath: otherKeyPathOf(local.start, spec.id),
 			definition: call.definition,
 			arguments: values,
 			decodedArguments: decoded,
@@ -41550,9 +43412,9 @@ var CallRunner = class {
 			onWait,
 			next: spec.next && ((value) => this.#handOver(run, call, value, deadlineUs))
 		}, {
-			request: (request, reply) => {
-				if (onWait !== void 0 && WAITING_REQUESTS.has(request.type)) onWait();
-				this.#onRequest(run, call, request, reply);
+			request: (request, reply, line) => {
+				if (onWait !== void 0 && WAITING_REQUESTS.has(request.type) && !isHangUp(request)) onWait();
+				this.#onRequest(run, call, request, reply, line);
 			},
 			log: (level, text) => call.traceBudget?.log(level, text),
 			finished: (outcome) => {
@@ -41599,14 +43461,15 @@ var CallRunner = class {
 			leftMs: Math.max(1, (deadlineUs - run.beganUs) / 1e3)
 		};
 	}
-	#onRequest(run, call, request, reply) {
+	#onRequest(run, call, request, reply, line) {
 		let isAnswered = false;
 		let isAwaited = false;
 		this.#cloud.onRequest(call, request, (answer) => {
 			isAnswered = true;
 			if (isAwaited) call.timer.end(waitOf(request));
 			if (call.onSettled === void 0) reply(answer);
-		});
+		}, line);
+		if (isHangUp(request)) return;
 		run.hasWaited ||= !isAnswered && request.type !== "sleep";
 		isAwaited = !isAnswered && request.type !== "invoke";
 		if (isAwaited) call.timer.begin(waitOf(request));
@@ -41618,7 +43481,7 @@ var CallRunner = class {
 			const { name } = call.definition;
 			const isLong = outcome.isStarved !== true || local.attempt > 3;
 			const cause = isLong ? `${name} computes for long: it gets a worker of its own.` : `The machine was too busy for ${name}.`;
-			this.#close(call, CANCELLED, false);
+			this.#close(call, CANCELLED$1, false);
 			this.restart(local, call.path, call.session, lostReason(cause), isLong);
 			run.onEnd({
 				outcome: STOPPED,
@@ -41736,7 +43599,7 @@ var CallRunner = class {
 		return {
 			status: "failed",
 			failure: localFailure(local.space, named),
-			isCatchable: !isRunOver && call?.stream?.hasSent !== true && isCatchable(failure)
+			isCatchable: !isRunOver && (call?.nesting !== void 0 || local.lockedKeys === void 0) && isCatchable(failure)
 		};
 	}
 	#end(call, traced, outcome) {
@@ -41750,7 +43613,8 @@ var CallRunner = class {
 	}
 	#close(call, traced, isDropped) {
 		const { ports, effects, messenger, outbound } = this.#options;
-		if (traced.status !== "cancelled") outbound.traceUnanswered(call);
+		const type = traced.status === "failed" ? traced.failure.type : void 0;
+		if (traced.status !== "cancelled") outbound.traceUnanswered(call, type === "timeout" || type === "unavailable");
 		if (traced.status !== "returned" && call.stream?.bytes !== void 0) call.traceBudget?.log("warn", `The response broke off after ${call.stream.bytes} bytes.`);
 		call.traceBudget?.close();
 		const { untraced, cancelSettling } = this.#runs.get(call) ?? {};
@@ -41874,6 +43738,10 @@ var TOO_LARGE$1 = {
 	type: "value-too-large",
 	detail: `A chunk may have ${CHUNK_BYTES_MAX / 2 ** 20} MB.`
 };
+var NOT_WANTED = {
+	status: "values",
+	values: ["null"]
+};
 var answer = (reply, yes) => reply({
 	status: "values",
 	values: [String(yes)]
@@ -41881,6 +43749,8 @@ var answer = (reply, yes) => reply({
 var bytesOfBase64 = (text) => text.length / 4 * 3 - (text.endsWith("==") ? 2 : Number(text.endsWith("=")));
 var VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
 var mayUpdate = ({ source, files = {} }) => [source, ...Object.values(files)].some((text) => VALIDATED_WRITE.test(text));
+var modeOf = ({ local, node, nesting }) => nesting === void 0 && local.outgoing(node).isSink ? local.start.stream : void 0;
+var listensFromStart = (call) => isLive(call.local.start.stream) && isLive(modeOf(call));
 var CallStream = class {
 	hasSent = false;
 	bytes;
@@ -41889,33 +43759,59 @@ var CallStream = class {
 	#format;
 	#head;
 	#isSending = false;
-	#awaitsHangUp = false;
+	#isListening = false;
+	#hasHungUp = false;
+	#replyAtHangUp;
 	constructor(call, ways) {
 		this.#call = call;
 		this.#ways = ways;
 	}
 	onChunk(chunk, reply) {
-		const { local, node, nesting } = this.#call;
-		const mode = nesting === void 0 && local.outgoing(node).isSink ? local.start.stream : void 0;
-		if (mode === void 0 || this.#isSending && chunk.kind !== "hang-up") answer(reply, false);
+		const mode = modeOf(this.#call);
+		if (chunk.kind === "hang-up") this.#awaitHangUp(reply);
+		else if (mode === void 0 || this.#isSending) answer(reply, false);
 		else if (chunk.kind === "open") {
 			const { response } = chunk;
-			const isFit = response === void 0 || serverErrorOf(response) === void 0;
-			const opens = mode !== "early" && isFit && this.#format === void 0;
+			const isFit = response === void 0 || !this.#mayRollBack(response);
+			const opens = (isLive(mode) || mode === "whole") && isFit && this.#format === void 0;
 			if (opens) [this.#format, this.#head] = [response === void 0 ? "event" : "bytes", response];
-			answer(reply, opens && mode === "live");
-		} else if (mode === "whole") answer(reply, false);
+			if (opens && mode === "head" && response === void 0) this.#sendPart({
+				kind: "event",
+				value: "null"
+			}, () => reply(NOT_WANTED));
+			else answer(reply, opens && isLive(mode));
+		} else if (chunk.kind === "response" && this.#call.commits?.isAllCommitted === true) this.#send(chunk, () => answer(reply, true));
+		else if (mode === "whole" || mode === "committed") answer(reply, false);
 		else if (chunk.kind === "response") this.#respond(chunk, reply);
 		else if (chunk.kind === this.#format) this.#sendPart(chunk, reply);
-		else if (chunk.kind === "hang-up" && !this.#awaitsHangUp) {
-			this.#awaitsHangUp = true;
-			this.#ways.ask({ type: "hang-up" }, () => answer(reply, false));
-		} else answer(reply, false);
+		else answer(reply, false);
+	}
+	listen() {
+		if (this.#isListening) return;
+		this.#isListening = true;
+		this.#ways.ask({ type: "hang-up" }, () => this.#onHangUp());
 	}
 	resultOf(returned) {
 		if (this.bytes !== void 0) return `{"streamedBytes":${this.bytes}}`;
 		if (this.#format !== "event") return returned;
 		return `{"streamedEvents":${returned?.startsWith("[") === true ? returned : "[]"}}`;
+	}
+	#awaitHangUp(reply) {
+		if (this.#hasHungUp || this.#replyAtHangUp !== void 0 || !isLive(modeOf(this.#call))) answer(reply, this.#hasHungUp);
+		else {
+			this.#replyAtHangUp = reply;
+			this.listen();
+		}
+	}
+	#onHangUp() {
+		const reply = this.#replyAtHangUp;
+		this.#hasHungUp = true;
+		this.#replyAtHangUp = void 0;
+		if (reply !== void 0) answer(reply, true);
+	}
+	#mayRollBack(response) {
+		const range = errorResponseOf(response)?.range;
+		return range === "5xx" || range === "4xx" && this.#call.local.start.rollsBack4xx === true;
 	}
 	#sendPart(chunk, reply) {
 		const isEvent = chunk.kind === "event";
@@ -41935,22 +43831,27 @@ var CallStream = class {
 			response
 		}, (isOpen) => {
 			if (isOpen) this.bytes = before + size + (isEvent ? EVENT_FRAME_BYTES : 0);
+			else this.#onHangUp();
 			answer(reply, isOpen);
 		});
 	}
 	#respond(chunk, reply) {
 		const { session, updates, callings, writesWaiting, definition } = this.#call;
-		const needsEnd = isValidating(session) || (updates ?? session.starts) !== void 0 || serverErrorOf(chunk.response) !== void 0 || mayUpdate(definition);
+		const needsEnd = isValidating(session) || (updates ?? session.starts) !== void 0 || this.#mayRollBack(chunk.response) || mayUpdate(definition);
 		const send = () => this.#send(chunk, () => answer(reply, true));
 		if (needsEnd) answer(reply, false);
 		else if (!hasChanges(session) && writesWaiting === 0 && callings === void 0) send();
 		else {
-			this.hasSent = true;
+			this.#noteSent();
 			this.#ways.flush(({ status }) => status === "done" ? send() : answer(reply, false));
 		}
 	}
-	#send(chunk, then) {
+	#noteSent() {
 		this.hasSent = true;
+		this.#call.local.lockedKeys ??= new Set();
+	}
+	#send(chunk, then) {
+		this.#noteSent();
 		this.#isSending = true;
 		this.#ways.ask({
 			type: "chunk",
@@ -41961,6 +43862,10 @@ var CallStream = class {
 		});
 	}
 };
+var duringUpgrade = (type) => ({
+	type: "unavailable",
+	detail: `cloud.${type} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`
+});
 var FlushedWrites = class {
 	#unflushed;
 	#durable;
@@ -42009,79 +43914,13 @@ var FlushedWrites = class {
 		}
 	}
 };
-var KeyOrder = class {
-	#last = new Map();
-	#ready;
-	#behindFlush;
-	#onAllEnded;
-	#isClosed = false;
-	constructor(pieces) {
-		this.#ready = new StepQueue(pieces);
-		this.#behindFlush = new StepQueue(pieces);
-	}
-	write(key, begin) {
-		this.#behindFlush.afterSteps(() => this.#add([key], begin));
-	}
-	read(keys, send) {
-		this.#behindFlush.afterSteps(() => {
-			if (!keys.some((key) => this.#last.has(key))) send();
-			else this.#add([...new Set(keys)], (end) => {
-				send();
-				end();
-			});
-		});
-	}
-	flush(send) {
-		this.#behindFlush.add((next) => {
-			const sendAndGoOn = () => {
-				this.#onAllEnded = void 0;
-				send();
-				next();
-			};
-			if (this.#last.size === 0) sendAndGoOn();
-			else this.#onAllEnded = sendAndGoOn;
-		});
-	}
-	close() {
-		this.#isClosed = true;
-		this.#ready.clear();
-		this.#behindFlush.clear();
-	}
-	#add(keys, begin) {
-		const access = {
-			keys,
-			begin,
-			keysAwaited: 0,
-			followers: []
-		};
-		for (const key of keys) {
-			const before = this.#last.get(key);
-			this.#last.set(key, access);
-			if (before === void 0) continue;
-			before.followers.push(access);
-			access.keysAwaited += 1;
-		}
-		if (access.keysAwaited === 0) this.#begin(access);
-	}
-	#begin(access) {
-		access.begin((reply) => {
-			for (const key of access.keys) if (this.#last.get(key) === access) this.#last.delete(key);
-			reply?.();
-			if (this.#isClosed) return;
-			for (const follower of access.followers) {
-				follower.keysAwaited -= 1;
-				if (follower.keysAwaited === 0) this.#ready.addAction(() => this.#begin(follower));
-			}
-			if (this.#last.size === 0) this.#onAllEnded?.();
-		});
-	}
-};
 init_src$1();
 var outgoingOf = (edges) => ({
 	edges,
 	targets: [...new Set(edges.map(({ to }) => to))],
 	isPlain: edges.every(({ parameter, when, value }) => parameter !== void 0 && (when ?? value) === void 0),
 	hasErrorEdge: edges.some((edge) => isErrorEdge(edge)),
+	hasTimeoutEdge: edges.some((edge) => isTimeoutEdge(edge)),
 	isSink: edges.every((edge) => isErrorEdge(edge))
 });
 var NO_OUTGOING = outgoingOf([]);
@@ -42230,7 +44069,7 @@ function awaited(call, take) {
 		const { onSettled } = call;
 		call.unanswered -= 1;
 		take(answer);
-		if (call.unanswered === 0) onSettled?.();
+		if (call.unanswered === 0) (onSettled ?? call.onAnswered)?.();
 	};
 }
 var nodeIndexes = new WeakMap();
@@ -42265,6 +44104,7 @@ var LocalAttempt = class {
 	hasInvoked = false;
 	flushed;
 	requestBases;
+	lockedKeys;
 	nodesLeft;
 	underWay = new Set();
 	backOffs = new Set();
@@ -42421,6 +44261,258 @@ var LocalAttempt = class {
 		return sinks === 1;
 	}
 };
+init_src$1();
+var NOT_THE_SINK = {
+	status: "threw",
+	error: {
+		name: "Error",
+		message: "cloud.commit() is only for a function that is called alone, or is the only sink of its DAG, and not for an item, a round or a callee. To commit between two nodes, put a wait with \"timeoutMs\": 0 between them.",
+		stack: "",
+		code: "commit-not-allowed"
+	}
+};
+var CallCommits = class {
+	#call;
+	#hasCommitted = false;
+	#updated = new Map();
+	constructor(call) {
+		this.#call = call;
+	}
+	get isAllCommitted() {
+		const { session, writesWaiting } = this.#call;
+		return this.#hasCommitted && writesWaiting === 0 && !hasChanges(session) && session.validated === void 0;
+	}
+	onRequest(request) {
+		if (request.type === "get" && request.isValidated === true) for (const key of request.keys) this.#updated.delete(key);
+		const read = request.type === "put" && request.isValidated === true ? this.#updated.get(request.key) : void 0;
+		if (read === void 0 || request.type !== "put") return;
+		this.#call.session = recordValidated(this.#call.session, request.key, read);
+		this.#call.updates?.delete(request.key);
+	}
+	commit(reply, send) {
+		const call = this.#call;
+		const { local, nesting, node } = call;
+		if (nesting !== void 0 || !local.outgoing(node).isSink || !local.hasOneSink) reply(NOT_THE_SINK);
+		else if (local.start.isDryRun === true) reply({ status: "done" });
+		else {
+			const commit = () => this.#whenAnswered(() => this.#commitSession(reply, send));
+			const afterCallees = () => call.callings === void 0 ? commit() : call.callings.whenIdle(commit);
+			if (call.keyOrder === void 0) afterCallees();
+			else call.keyOrder.flush(afterCallees);
+		}
+	}
+	#whenAnswered(then) {
+		const call = this.#call;
+		call.onAnswered = () => {
+			call.onAnswered = void 0;
+			if (call.onSettled === void 0 && call.local.calls.has(call) && !call.local.hasReported) then();
+		};
+		if (call.unanswered === 0) call.onAnswered();
+	}
+	#commitSession(reply, send) {
+		const call = this.#call;
+		const { local, session } = call;
+		local.lockedKeys = new Set();
+		send(undroppable(session), () => {
+			for (const key of isValidating(session) ? call.updates?.keys() ?? [] : []) {
+				const own = session.writes.get(key);
+				const version = own === void 0 ? session.validated?.get(key) : versionOf(own);
+				if (version !== void 0) this.#updated.set(key, version);
+			}
+			const next = sessionAfterCommit(session);
+			call.session = session.lasting === void 0 ? next : droppable(next);
+			call.flushedWrites = void 0;
+			local.requestBases = void 0;
+			this.#hasCommitted = true;
+			reply({ status: "done" });
+		});
+	}
+};
+init_src$1();
+var FLUSH_NOT_SERIALIZABLE = {
+	type: "not-serializable",
+	detail: "cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: such writes commit only once the run is validated, at its end or by cloud.commit()."
+};
+var Flushes = class {
+	#options;
+	#requests;
+	constructor(options) {
+		this.#options = options;
+		this.#requests = new Requests(options.ports, options.incarnation);
+	}
+	flush(call, reply) {
+		if (isValidating(call.session)) {
+			reply({
+				status: "refused",
+				failure: FLUSH_NOT_SERIALIZABLE
+			});
+			return;
+		}
+		const flushedWrites = call.flushedWrites ??= new FlushedWrites(call.session, call.local.flushed ??= new Map());
+		const session = flushedWrites.withoutFlushed(undroppable(call.session));
+		const isForResponse = call.stream?.hasSent === true && { isForResponse: true };
+		this.#send(call, {
+			session: flushedWrites.toSend(session),
+			...isForResponse
+		}, (failure) => {
+			if (failure === void 0) flushedWrites.noteDurable(session, call.session);
+			if (failure === void 0 || failure.type === "unavailable") call.session = recordFlush(call.session, session);
+			reply(failure === void 0 ? { status: "done" } : {
+				status: "refused",
+				failure
+			});
+		});
+	}
+	commit(call, reply, line) {
+		if (this.#options.ports.isUpgrading?.() === true) {
+			reply({
+				status: "refused",
+				failure: duringUpgrade("commit")
+			});
+			return;
+		}
+		call.commits ??= new CallCommits(call);
+		call.commits.commit(reply, (session, then) => this.#commit(call, {
+			session,
+			line
+		}, then));
+	}
+	onFlushed({ flush, failure }) {
+		this.#requests.onReply(flush, failure);
+	}
+	#commit(call, { session, line }, then) {
+		const { invocation, attempt, trace } = call.local;
+		this.#send(call, {
+			session,
+			line,
+			isCommit: true
+		}, () => {
+			const committed = [...writesToCommit(session)];
+			this.#options.ports.transport.send(cacheAddress(call.worker), {
+				type: "cache.committed",
+				invocation,
+				attempt,
+				committed,
+				trace
+			});
+			then();
+		});
+	}
+	#send(call, fields, then) {
+		const { invocation, attempt } = call.local;
+		const { ports, address: from } = this.#options;
+		const flush = this.#requests.nextNumber();
+		const message = {
+			type: "scheduler.flush",
+			invocation,
+			attempt,
+			node: call.path,
+			from,
+			flush,
+			...fields
+		};
+		const cancel = () => this.#requests.cancel(flush);
+		const cancels = this.#options.cancelsOf(call).add(cancel);
+		this.#requests.start(flush, () => ports.transport.send(SCHEDULER, message), awaited(call, (failure) => {
+			cancels.delete(cancel);
+			then(failure);
+		}), { retryMs: REQUEST_RETRY_MS });
+	}
+};
+init_src$1();
+var needsSession = ({ type }) => type !== "sleep" && type !== "read" && type !== "hmac" && type !== "resumeUrl";
+function updatedKeyOf(request, { level }) {
+	if (request.type === "get") return request.isValidated === true ? request.keys[0] : void 0;
+	return (request.type === "put" || request.type === "delete") && levelTraits[level].validatesAll ? request.key : void 0;
+}
+var mustTakeTurn = ({ local, inTurn }, request) => (request.type === "commit" || (local.lockedKeys ?? inTurn) !== void 0) && needsSession(request);
+function takeTurn(call, { request, reply }, { ports, pieces, outbound }, serve) {
+	(call.inTurn ??= new StepQueue(pieces)).add((next) => {
+		const { lockedKeys } = call.local;
+		const key = updatedKeyOf(request, call.session);
+		call.commits?.onRequest(request);
+		if (request.type === "commit") serve((answer) => {
+			reply(answer);
+			next();
+		});
+		else if (key === void 0 || lockedKeys?.has(key) !== false || ports.isUpgrading?.() === true) {
+			serve(reply);
+			next();
+		} else outbound.lock(call, key, (version) => {
+			lockedKeys.add(key);
+			if (version !== void 0) call.session = withRequirement(call.session, key, version);
+			if (call.onSettled === void 0) serve(reply);
+			next();
+		});
+	});
+}
+var KeyOrder = class {
+	#last = new Map();
+	#ready;
+	#behindFlush;
+	#onAllEnded;
+	#isClosed = false;
+	constructor(pieces) {
+		this.#ready = new StepQueue(pieces);
+		this.#behindFlush = new StepQueue(pieces);
+	}
+	write(key, begin) {
+		this.#behindFlush.afterSteps(() => this.#add([key], begin));
+	}
+	read(keys, send) {
+		this.#behindFlush.afterSteps(() => {
+			if (!keys.some((key) => this.#last.has(key))) send();
+			else this.#add([...new Set(keys)], (end) => {
+				send();
+				end();
+			});
+		});
+	}
+	flush(send) {
+		this.#behindFlush.add((next) => {
+			const sendAndGoOn = () => {
+				this.#onAllEnded = void 0;
+				send();
+				next();
+			};
+			if (this.#last.size === 0) sendAndGoOn();
+			else this.#onAllEnded = sendAndGoOn;
+		});
+	}
+	close() {
+		this.#isClosed = true;
+		this.#ready.clear();
+		this.#behindFlush.clear();
+	}
+	#add(keys, begin) {
+		const access = {
+			keys,
+			begin,
+			keysAwaited: 0,
+			followers: []
+		};
+		for (const key of keys) {
+			const before = this.#last.get(key);
+			this.#last.set(key, access);
+			if (before === void 0) continue;
+			before.followers.push(access);
+			access.keysAwaited += 1;
+		}
+		if (access.keysAwaited === 0) this.#begin(access);
+	}
+	#begin(access) {
+		access.begin((reply) => {
+			for (const key of access.keys) if (this.#last.get(key) === access) this.#last.delete(key);
+			reply?.();
+			if (this.#isClosed) return;
+			for (const follower of access.followers) {
+				follower.keysAwaited -= 1;
+				if (follower.keysAwaited === 0) this.#ready.addAction(() => this.#begin(follower));
+			}
+			if (this.#last.size === 0) this.#onAllEnded?.();
+		});
+	}
+};
 var PutPipeline = class {
 	failure;
 	hasReturned = false;
@@ -42452,10 +44544,6 @@ var LIST_NOT_SERIALIZABLE = {
 	type: "not-serializable",
 	detail: "cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. Keep the names in a set or map, and read that."
 };
-var FLUSH_NOT_SERIALIZABLE = {
-	type: "not-serializable",
-	detail: "cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: such writes commit only once the run is validated, at its end."
-};
 var CloudApi = class {
 	#options;
 	#cache;
@@ -42471,21 +44559,37 @@ var CloudApi = class {
 		this.#cache = cacheAddress(options.worker);
 		this.#gets = new Requests(options.ports);
 		this.#writes = new Requests(options.ports);
-		this.#flushes = new Requests(options.ports, options.incarnation);
+		this.#flushes = new Flushes({
+			...options,
+			cancelsOf: (call) => this.#cancelsOf(call)
+		});
 		this.#pieces = new Pieces(options.ports.timers);
 	}
-	onRequest(call, request, reply) {
+	onRequest(call, request, reply, askedAt = 0) {
+		const line = askedAt > 0 && this.#options.ports.isUpgrading?.() !== true ? askedAt : void 0;
 		const { space, writeBudget } = call.local;
 		const refused = writeBudget?.take(request);
 		if (refused !== void 0) reply(doneOr$1(refused));
-		else this.#accept(call, qualifyRequest(space, request), (answer) => reply(answer.status === "refused" ? doneOr$1(localFailure(space, answer.failure)) : answer));
+		else this.#accept(call, qualifyRequest(space, request), (answer) => reply(answer.status === "refused" ? doneOr$1(localFailure(space, answer.failure)) : answer), line);
 	}
-	#accept(call, request, reply) {
+	#accept(call, request, reply, line) {
+		if (mustTakeTurn(call, request)) {
+			const means = {
+				...this.#options,
+				pieces: this.#pieces
+			};
+			takeTurn(call, {
+				request,
+				reply
+			}, means, (inTurn) => this.#afterPuts(call, request, inTurn, line));
+		} else this.#afterPuts(call, request, reply, line);
+	}
+	#afterPuts(call, request, reply, line) {
 		const { pipeline } = call;
-		if (pipeline === void 0) this.#serve(call, request, reply);
-		else if (request.type === "put" || request.type === "delete") this.#enqueue(call, pipeline, request, reply);
+		if (pipeline === void 0) this.#serve(call, request, reply, line);
+		else if (request.type === "put" || request.type === "delete") this.#enqueue(call, pipeline, request, reply, line);
 		else pipeline.afterPuts(() => {
-			if (pipeline.failure === void 0 || request.type !== "flush") this.#serve(call, request, reply);
+			if (pipeline.failure === void 0 || request.type !== "flush" && request.type !== "commit") this.#serve(call, request, reply, line);
 			else reply(doneOr$1(pipeline.failure));
 		});
 	}
@@ -42521,6 +44625,10 @@ var CloudApi = class {
 		});
 	}
 	whenWritten(call, done) {
+		if (call.inTurn === void 0) this.#whenWritten(call, done);
+		else call.inTurn.afterSteps(() => this.#whenWritten(call, done));
+	}
+	#whenWritten(call, done) {
 		const { pipeline } = call;
 		const then = (failure) => {
 			if (failure === void 0 && call.callings !== void 0) call.callings.whenIdle(() => done(void 0));
@@ -42540,7 +44648,7 @@ var CloudApi = class {
 		this.#sendWrite(call, key, {
 			type: "put",
 			value
-		}, call.local.trace, ({ session, failure }) => {
+		}, call.local.trace, void 0, ({ session, failure }) => {
 			call.session = session;
 			then(failure);
 		});
@@ -42562,6 +44670,7 @@ var CloudApi = class {
 	settle(call, then) {
 		call.pipeline?.clear();
 		call.keyOrder?.close();
+		call.inTurn?.clear();
 		call.onWritten = void 0;
 		call.onSettled = () => void 0;
 		call.callings?.abort();
@@ -42611,12 +44720,13 @@ var CloudApi = class {
 	onOtherKind({ key }) {
 		this.#lastOfOtherKind = key;
 	}
-	onFlushed({ flush, failure }) {
-		this.#flushes.onReply(flush, failure);
+	onFlushed(message) {
+		this.#flushes.onFlushed(message);
 	}
 	forget(call) {
 		call.pipeline?.clear();
 		call.keyOrder?.close();
+		call.inTurn?.clear();
 		call.lists?.clear();
 		call.callings?.abort();
 		for (const cancel of this.#cancels.get(call) ?? []) cancel();
@@ -42626,7 +44736,7 @@ var CloudApi = class {
 		this.#pieces.close();
 		for (const cancels of this.#cancels.values()) for (const cancel of cancels) cancel();
 	}
-	#enqueue(call, pipeline, request, reply) {
+	#enqueue(call, pipeline, request, reply, line) {
 		const { key } = request;
 		const write = operationOf(request);
 		const { ports, address } = this.#options;
@@ -42638,15 +44748,15 @@ var CloudApi = class {
 		const mayBeRefused = this.#lastOfOtherKind === key || call.session.writes.has(key);
 		const isLarge = write.type === "put" && write.value.length > PIPELINED_LENGTH_MAX;
 		const mustWait = mayBeRefused || pipeline.isFull || isLarge;
-		pipeline.add((next) => this.#write(call, key, write, (answer) => {
+		pipeline.add((next) => this.#write(call, key, write, line, (answer) => {
 			if (mustWait) reply(answer);
 			next(!mustWait && answer.status === "refused" ? answer.failure : void 0);
 		}));
 		if (!mustWait) reply({ status: "done" });
 	}
-	#replace(call, request, reply) {
+	#replace(call, request, reply, line) {
 		const isAlone = call.writesWaiting === 0;
-		this.#write(call, request.key, operationOf(request), reply);
+		this.#write(call, request.key, operationOf(request), line, reply);
 		if (!isAlone || call.writesWaiting === 0) return;
 		call.waitedPuts += 1;
 		if (call.waitedPuts === 32) call.pipeline = new PutPipeline(this.#pieces);
@@ -42664,37 +44774,37 @@ var CloudApi = class {
 			worker
 		});
 	}
-	#serve(call, request, reply) {
+	#serve(call, request, reply, line) {
 		if (hasEffect(request)) {
-			const effect = this.#prepareEffect(call, request, reply);
+			const effect = this.#prepareEffect(call, request, reply, line);
 			if (effect !== void 0) this.#options.effects.whenAllowed(call, effect);
 			return;
 		}
 		switch (request.type) {
 			case "get":
-				this.#read(call, request, reply, (found) => this.#valuesFor(call.session, request.keys, found));
+				this.#read(call, request, line, reply, (found) => this.#valuesFor(call.session, request.keys, found));
 				break;
 			case "siblings":
 				this.#read(call, {
 					...request,
 					keys: [request.key],
 					allSiblings: true
-				}, reply, ([found]) => siblingValues(found));
+				}, line, reply, ([found]) => siblingValues(found));
 				break;
 			case "list":
 				if (levelTraits[call.session.level].validatesAll) reply(doneOr$1(LIST_NOT_SERIALIZABLE));
-				else if (call.keyOrder === void 0) this.#list(call, request, reply);
-				else call.keyOrder.flush(() => this.#list(call, request, reply));
+				else if (call.keyOrder === void 0) this.#list(call, request, reply, line);
+				else call.keyOrder.flush(() => this.#list(call, request, reply, line));
 				break;
 			case "put":
 			case "delete":
-				this.#replace(call, request, reply);
+				this.#replace(call, request, reply, line);
 				break;
 			case "merge":
 				this.#write(call, request.key, {
 					type: "merge",
 					operand: request.operand
-				}, reply);
+				}, line, reply);
 				break;
 			case "invoke":
 				(call.callings ??= this.#options.callingsOf(call)).invoke(request, reply);
@@ -42702,7 +44812,8 @@ var CloudApi = class {
 			case "start":
 			case "resume":
 			case "cancel":
-				(call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
+				if ("takesFailed" in request && this.#options.ports.isUpgrading?.() === true) reply(doneOr$1(duringUpgrade("cancel with \"failed\"")));
+				else (call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
 				break;
 			case "watch":
 				reply(doneOr$1(this.#watch(call, request.keys)));
@@ -42711,7 +44822,7 @@ var CloudApi = class {
 				this.#sleep(call, request.delayMs, reply);
 				break;
 			case "fetch":
-				this.#options.outbound.fetch(call, request, reply);
+				this.#options.outbound.fetch(call, request, reply, line);
 				break;
 			case "hmac":
 				this.#options.outbound.hmac(call, request, (outcome) => reply({
@@ -42744,19 +44855,25 @@ var CloudApi = class {
 		};
 		return failure;
 	}
+	prepareStream(call) {
+		if (listensFromStart(call)) (call.stream ??= this.#streamOf(call)).listen();
+	}
 	#streamOf(call) {
 		return new CallStream(call, {
 			ask: (ask, then) => this.#options.outbound.askCaller(call, ask, then),
-			flush: (reply) => this.#accept(call, { type: "flush" }, reply)
+			flush: (reply) => this.#afterPuts(call, { type: "flush" }, reply)
 		});
 	}
-	#prepareEffect(call, request, reply) {
+	#prepareEffect(call, request, reply, line) {
 		switch (request.type) {
 			case "flush":
-				if (call.keyOrder === void 0) this.#flush(call, reply);
-				else call.keyOrder.flush(() => this.#flush(call, reply));
+				if (call.keyOrder === void 0) this.#flushes.flush(call, reply);
+				else call.keyOrder.flush(() => this.#flushes.flush(call, reply));
 				return;
-			case "send": return this.#options.messenger.accept(call, request, reply);
+			case "commit":
+				this.#flushes.commit(call, reply, line);
+				return;
+			case "send": return this.#options.messenger.accept(call, request, reply, line);
 			default: return request;
 		}
 	}
@@ -42781,7 +44898,7 @@ var CloudApi = class {
 		};
 		step();
 	}
-	#list(call, { prefix, after, limit }, reply) {
+	#list(call, { prefix, after, limit }, reply, line) {
 		const { ports, lister } = this.#options;
 		const listing = {
 			prefix,
@@ -42803,7 +44920,8 @@ var CloudApi = class {
 						limit,
 						count: keys.length,
 						keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
-						durationUs: ports.clock.nowUs() - beganUs
+						durationUs: ports.clock.nowUs() - beganUs,
+						line
 					});
 					reply({
 						status: "values",
@@ -42823,17 +44941,18 @@ var CloudApi = class {
 		});
 		cancels.add(cancel);
 	}
-	#read(call, { keys, isWithPrevious, allSiblings, isValidated }, reply, valuesOf) {
+	#read(call, { keys, isWithPrevious, allSiblings, isValidated }, line, reply, valuesOf) {
 		if (isWithPrevious !== true) call.readGroup += 1;
 		const asked = {
 			together: call.readGroup,
 			allSiblings,
-			isValidated
+			isValidated,
+			line
 		};
 		if (call.keyOrder === void 0) this.#sendRead(call, keys, asked, reply, valuesOf);
 		else call.keyOrder.read(keys, () => this.#sendRead(call, keys, asked, reply, valuesOf));
 	}
-	#sendRead(call, keys, { together, allSiblings, isValidated }, reply, valuesOf) {
+	#sendRead(call, keys, { together, allSiblings, isValidated, line }, reply, valuesOf) {
 		const base = call.session;
 		const trace = call.traceBudget?.take("cache.read", keys.length) ?? false;
 		const { path: node, local } = call;
@@ -42846,6 +44965,7 @@ var CloudApi = class {
 			session: base,
 			trace,
 			isOnlyCall: local.isOneCall,
+			line,
 			together,
 			...allSiblings === true && { allSiblings },
 			...isValidated === true && { isValidated },
@@ -42880,11 +45000,11 @@ var CloudApi = class {
 	#nextCacheRequest() {
 		return this.#gets.nextNumber();
 	}
-	#sendWrite(call, key, write, trace, then) {
-		const message = this.#writeMessage(call, key, write, trace);
+	#sendWrite(call, key, write, trace, line, then) {
+		const message = this.#writeMessage(call, key, write, trace, line);
 		this.#writes.send(this.#cache, message, awaited(call, then));
 	}
-	#writeMessage({ local, path: node, session }, key, write, trace) {
+	#writeMessage({ local, path: node, session }, key, write, trace, line) {
 		return {
 			type: "cache.write",
 			request: this.#nextCacheRequest(),
@@ -42894,11 +45014,12 @@ var CloudApi = class {
 			session,
 			trace,
 			isOnlyCall: local.isOneCall,
+			line,
 			key,
 			write
 		};
 	}
-	#write(call, key, write, reply) {
+	#write(call, key, write, line, reply) {
 		const trace = call.traceBudget?.take("cache.write") ?? false;
 		this.#reportIfBulk(call, 1, write.type === "put" ? write.value.length : 0);
 		call.writesWaiting += 1;
@@ -42909,7 +45030,7 @@ var CloudApi = class {
 				putSideBySide: key
 			};
 			const base = call.session;
-			this.#sendWrite(call, key, write, trace, ({ session, failure }) => {
+			this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
 				call.writesWaiting -= 1;
 				call.flushedWrites?.noteWritten(key);
 				if (this.#joinSession(call, base, session)) end(() => this.#answerWrite(call, failure, reply));
@@ -42938,35 +45059,6 @@ var CloudApi = class {
 		const cause = `${call.path} read ${conflict} in versions that do not go together.`;
 		this.#options.restart(call, reasonOf$1(merged, cause));
 		return false;
-	}
-	#flush(call, reply) {
-		if (isValidating(call.session)) {
-			reply(doneOr$1(FLUSH_NOT_SERIALIZABLE));
-			return;
-		}
-		const { invocation, attempt } = call.local;
-		const { ports, address } = this.#options;
-		const flush = this.#flushes.nextNumber();
-		const flushedWrites = call.flushedWrites ??= new FlushedWrites(call.session, call.local.flushed ??= new Map());
-		const session = flushedWrites.withoutFlushed(undroppable(call.session));
-		const message = {
-			type: "scheduler.flush",
-			invocation,
-			attempt,
-			node: call.path,
-			from: address,
-			flush,
-			session: flushedWrites.toSend(session),
-			...call.stream?.hasSent === true && { isForResponse: true }
-		};
-		const cancel = () => this.#flushes.cancel(flush);
-		const cancels = this.#cancelsOf(call).add(cancel);
-		this.#flushes.start(flush, () => ports.transport.send(SCHEDULER, message), awaited(call, (failure) => {
-			cancels.delete(cancel);
-			if (failure === void 0) flushedWrites.noteDurable(session, call.session);
-			if (failure === void 0 || failure.type === "unavailable") call.session = recordFlush(call.session, session);
-			reply(doneOr$1(failure));
-		}), { retryMs: REQUEST_RETRY_MS });
 	}
 	#cancelsOf(call) {
 		const cancels = this.#cancels.get(call) ?? new Set();
@@ -43174,7 +45266,7 @@ var Messenger = class {
 		for (const { cancel } of this.#ended.values()) cancel();
 		this.#requests.close();
 	}
-	accept(call, mail, reply) {
+	accept(call, mail, reply, line) {
 		const place = parseCallAddress(mail.to);
 		if (place === void 0) {
 			reply(gone(mail.to));
@@ -43201,9 +45293,9 @@ var Messenger = class {
 			sequence: channel.sent,
 			reply
 		};
-		return () => this.#post(outgoing);
+		return () => this.#post(outgoing, line);
 	}
-	#post(outgoing) {
+	#post(outgoing, line) {
 		const { call, message } = outgoing;
 		const to = outgoing.to.call;
 		const request = this.#requests.nextNumber();
@@ -43211,7 +45303,7 @@ var Messenger = class {
 			from: call.id,
 			to,
 			message
-		});
+		}, line);
 		this.#requests.start(request, (tries) => this.#transmit(request, outgoing, tries), (delivered) => this.#settle(outgoing, delivered ? { status: "done" } : gone(to)), {
 			retryMs: 250,
 			triesMax: 8,
@@ -43306,7 +45398,7 @@ var Messenger = class {
 		this.#outboxes.set(call, outbox);
 		return outbox;
 	}
-	#emit(kind, call, mail) {
+	#emit(kind, call, mail, line) {
 		if (call.traceBudget?.take(kind) !== true) return;
 		this.#ports.events.emit({
 			kind,
@@ -43318,7 +45410,8 @@ var Messenger = class {
 			executor: call.executor,
 			from: mail.from,
 			to: mail.to,
-			bytes: mail.message.length
+			bytes: mail.message.length,
+			...line !== void 0 && { line }
 		});
 	}
 };
@@ -43372,11 +45465,13 @@ var returned = (value) => ({
 	status: "returned",
 	value
 });
+var markOf = ({ isTimedOut }) => isTimedOut && { isTimedOut };
 function outcomeOfGiven(path, given) {
 	switch (given?.status) {
 		case "returned": return {
 			status: "returned",
-			value: given.value
+			value: given.value,
+			...markOf(given)
 		};
 		case "failed": return {
 			status: "failed",
@@ -43393,7 +45488,11 @@ function recalled(all, path) {
 	return isNew(given) ? void 0 : outcomeOfGiven(path, given);
 }
 function givenOf(outcome, isNeeded) {
-	if (outcome.status === "returned") return returned(isNeeded ? outcome.value : void 0);
+	if (outcome.status === "returned") return {
+		status: "returned",
+		value: isNeeded ? outcome.value : void 0,
+		...markOf(outcome)
+	};
 	return outcome.status === "failed" ? {
 		status: "failed",
 		failure: outcome.failure
@@ -43576,7 +45675,7 @@ var Chains = class {
 		this.stopAfter(-1);
 	}
 	#next(chain, session) {
-		const { step, port, continuesOnError, runItem } = this.#list;
+		const { step, port, whole, continuesOnError, runItem } = this.#list;
 		const { share, shares, items } = this.#share;
 		this.#passEnded();
 		const ahead = this.#ahead.next().value;
@@ -43589,10 +45688,16 @@ var Chains = class {
 		if (ahead === void 0) this.#begun += 1;
 		chain.index = index;
 		chain.at = at;
-		const sources = withValue(step.sources, port, must(items[at], "an item"));
+		const value = must(items[at], "an item");
+		const sources = withValue(step.sources, port, value);
+		const name = whole.eachKey === void 0 ? void 0 : itemNameOf(value, whole.eachKey);
 		const item = {
 			frame: step.frame,
-			id: nestedCallId(step.id, `[${index}]`),
+			id: nestedCallId(step.id, `[${index}]`, {
+				list: whole,
+				index,
+				name
+			}),
 			sources,
 			mayDrop: continuesOnError,
 			next: this.#list.sharesEntries ? this.#takeNextIn(chain, sources) : void 0
@@ -43760,6 +45865,7 @@ var Starts = class {
 			node: request.node,
 			value: request.value
 		} : void 0;
+		const ofFailed = request.type === "cancel" && request.takesFailed && { takesFailed: true };
 		const id = [
 			noteIdOf(`${local.invocation} ${path}`),
 			String(this.#signals).padStart(COUNT_DIGITS, "0"),
@@ -43770,6 +45876,7 @@ var Starts = class {
 			if (!this.#isAborted) then(this.#keep(id, {
 				run,
 				resume,
+				...ofFailed,
 				call: {
 					node: path,
 					worker
@@ -44058,7 +46165,7 @@ var DealtList = class {
 		this.#others = others.slice(0, this.#chains - 1);
 	}
 	start(session) {
-		const { step } = this.#list;
+		const { step, whole, mayUseKeys } = this.#list;
 		const { local, tally } = step.frame;
 		const shares = this.#others.length + 1;
 		const roomOf = this.#shareRoom(shares);
@@ -44072,6 +46179,7 @@ var DealtList = class {
 				from: this.#options.executor,
 				...this.#shareOf(at + 1, shares),
 				sources: step.sources.map((source) => source.parameter === this.#list.port ? { parameter: source.parameter } : source),
+				...mayUseKeys && whole.eachKey === void 0 && { digests: whole.digests() },
 				traceRoom: roomOf(at + 1),
 				session
 			});
@@ -44300,28 +46408,36 @@ var OuterCall = class {
 	}
 };
 init_src$1();
-function openWait({ local }, id, { timeoutMs, prompt }, { question, until = "null" }, wallMs) {
+function openWait({ local }, id, { timeoutMs, prompt, answer }, { question, until = "null" }, wallMs) {
 	const askedMs = until === "null" ? Infinity : msOfIsoTime(JSON.parse(until));
 	if (askedMs === void 0) return failedAt(id, {
 		type: "invalid-request",
 		detail: `until of ${id.path} takes a time in ISO 8601, such as "2030-01-31T12:00:00Z", but got ${until.slice(0, 40)}.`,
 		parameter: "until"
 	});
-	if (local.start.isDryRun === true) return {
-		status: "returned",
-		value: "null"
-	};
+	if (local.start.isDryRun === true) return endOfWait({
+		answer,
+		question
+	}, void 0);
 	const longestMs = timeoutMs ?? (askedMs === Infinity ? FLOW_LIMITS.waitMsMax : Infinity);
 	const untilMs = Math.min(askedMs, Math.ceil(wallMs) + longestMs);
 	return pending([[id.path, {
 		status: "waiting",
 		untilMs,
 		prompt,
-		question
+		question,
+		...answer && { answer }
 	}]]);
 }
+function judged({ wait }, { id, hasTimeoutEdge }, outcome) {
+	if (outcome.status !== "returned" || outcome.isTimedOut !== true || hasTimeoutEdge === true) return outcome;
+	return wait?.answer === void 0 ? {
+		status: "returned",
+		value: outcome.value
+	} : failedAt(id, unanswered$1(id.path));
+}
 init_src$1();
-function runRounds({ frame, id, sources: first }, repeat, { runRound, wallMs }, before, then) {
+function runRounds({ frame, id, sources: first, hasTimeoutEdge }, repeat, { runRound, wallMs }, before, then) {
 	const { while: when, max = FLOW_LIMITS.roundsDefault, into, waitMs } = repeat;
 	const steps = new Steps();
 	const mayDrop = conditionOf(when).about === "error";
@@ -44346,7 +46462,8 @@ function runRounds({ frame, id, sources: first }, repeat, { runRound, wallMs }, 
 			frame,
 			id: nestedCallId(id, `[${index}]`),
 			sources,
-			mayDrop
+			mayDrop,
+			hasTimeoutEdge
 		};
 		const onEnd = (end) => {
 			const { outcome, session } = end;
@@ -44356,7 +46473,8 @@ function runRounds({ frame, id, sources: first }, repeat, { runRound, wallMs }, 
 				suspend(round, inside, session);
 				return;
 			}
-			if (outcome.status === "stopped" || outcome.status === "failed" && !outcome.isCatchable) {
+			const isLast = outcome.status === "returned" ? outcome.isTimedOut === true : outcome.status === "failed" && !outcome.isCatchable;
+			if (outcome.status === "stopped" || isLast) {
 				then(end);
 				return;
 			}
@@ -44459,6 +46577,19 @@ var SchedulerRequests = class {
 			ask
 		}, (reply) => {
 			if (reply.type === "executor.parts-loaded") then(reply.outcome);
+		});
+	}
+	askSent(local, list, tag, then) {
+		const ask = {
+			type: "sent-list",
+			list: tag
+		};
+		this.#send(local, {
+			type: "scheduler.outbound",
+			...this.#fieldsOf(local, list),
+			ask
+		}, (reply) => {
+			if (reply.type === "executor.sent-list") then(reply.list);
 		});
 	}
 	#ask(local, caller, asked, then) {
@@ -44626,11 +46757,14 @@ var SubDagRun = class {
 			this.#skip(node.id, decision, session);
 			return;
 		}
+		const sources = decision.kind === "run" ? argumentSources(parameters, decision.values, given) : [];
+		const { hasErrorEdge, hasTimeoutEdge } = this.#outgoing(node.id);
 		const step = {
 			frame,
 			id,
-			sources: decision.kind === "run" ? argumentSources(parameters, decision.values, given) : [],
-			mayDrop: this.#outgoing(node.id).hasErrorEdge
+			sources,
+			mayDrop: hasErrorEdge,
+			hasTimeoutEdge
 		};
 		const steps = new Steps();
 		this.#running.add(steps);
@@ -44759,6 +46893,31 @@ var SubDagRun = class {
 	}
 };
 init_src$1();
+var NAMED_MAX = 5;
+var changedText = (path, changed) => `In ${path}, the items at these positions have changed since their keys were sent: ${changed.slice(0, NAMED_MAX).join(", ")}${changed.length > NAMED_MAX ? ` and ${changed.length - NAMED_MAX} more` : ""}. They keep those keys, so a service takes their requests for repeats. If they are other items, give the node an "eachKey".`;
+function checkKeys({ step, whole, mayUseKeys }, items, { askSent, warn }, then) {
+	const { id, frame } = step;
+	const { start } = frame.local;
+	const unnamed = whole.eachKey === void 0 ? void 0 : refusalOfNames(id.path, items, whole.eachKey);
+	const mayHaveSent = start.hasSent === true || id.name !== id.path;
+	if (unnamed !== void 0) return then(failedAt(id, unnamed));
+	if (!mayUseKeys || !mayHaveSent && start.family === void 0) return then();
+	const tag = listTagOf(start, id);
+	const judge = (own) => {
+		const inherited = inheritedBy(start)?.lists.get(tag);
+		const sent = own === void 0 ? inherited : joinSentLists(inherited, own);
+		const changed = sent && changesOfList(id.path, sent, whole);
+		if (changed?.ok === false) return then({
+			status: "failed",
+			failure: changed.failure,
+			isCatchable: false
+		});
+		if (changed !== void 0 && changed.value.length > 0) warn(changedText(id.path, changed.value));
+		return then();
+	};
+	return mayHaveSent ? askSent(tag, judge) : judge(void 0);
+}
+init_src$1();
 var STACKED_CALLS_MAX = 16;
 var NestedRunner = class {
 	requests;
@@ -44779,13 +46938,14 @@ var NestedRunner = class {
 		this.#pieces.close();
 	}
 	run(local, call, session, then) {
-		const { node, timer, store, sources, mayDrop } = call;
+		const { node, timer, store, sources, mayDrop, hasTimeoutEdge } = call;
 		const step = {
 			frame: this.#outermostFrame(local, timer, new CallTally(local.traceRoom)),
 			id: callIdOf(node.id),
 			sources,
 			mayDrop,
-			store
+			store,
+			hasTimeoutEdge
 		};
 		if (!this.#give(node, step, session, then)) this.#runNode(node, step, session, then);
 	}
@@ -44826,7 +46986,7 @@ var NestedRunner = class {
 			sources,
 			mayDrop: false
 		};
-		const chains = new Chains(this.#listOf(local.nodeOf(node), step), message, (end) => {
+		const chains = new Chains(this.#listOf(local.nodeOf(node), step, () => message.digests ?? ""), message, (end) => {
 			const { session, outcome } = this.#join(local, step.id, end.sessions);
 			local.underWay.delete(shareIdOf(node, share));
 			if (end.isStopped || outcome?.status === "stopped") return;
@@ -44875,7 +47035,7 @@ var NestedRunner = class {
 		const given = step.frame.given?.get(step.id.path);
 		const outcome = outcomeOfGiven(step.id.path, given);
 		if (outcome === void 0) return false;
-		if (isNew(given)) this.#outerCall(node, step, session, then).give(outcome);
+		if (isNew(given)) this.#outerCall(node, step, session, then).give(judged(node, step, outcome));
 		else then({
 			outcome,
 			session
@@ -44979,7 +47139,7 @@ var NestedRunner = class {
 	}
 	#runOnce(node, step, session, then) {
 		if (node.dag !== void 0) return this.#runSubDag(node, step, this.#outerCall(node, step, session, then));
-		if (node.wait !== void 0) return this.#runWait(node.wait, step, this.#outerCall(node, step, session, then));
+		if (node.wait !== void 0) return this.#runWait(node, step, this.#outerCall(node, step, session, then));
 		const { frame, id, sources, mayDrop } = step;
 		const timer = new CallTimer(this.#options.ports.clock, [], void 0);
 		const spec = {
@@ -45000,27 +47160,38 @@ var NestedRunner = class {
 	#outerCall(node, step, session, then) {
 		return new OuterCall(this.#options, node, step, session, then);
 	}
-	#listOf(node, step) {
+	#listOf(node, step, digests) {
 		const { each, continueOnError, concurrency: places = FLOW_LIMITS.concurrencyDefault } = node;
 		const port = must(each, `${node.id} goes through a list`);
 		const continuesOnError = continueOnError === true;
 		const keepsOrder = node.dag !== void 0 && step.frame.given !== void 0 || places === 1;
 		const { local, callees } = step.frame;
 		const ahead = itemsAmong(step.id.path, keepsOrder ? [] : local.start.senders);
+		const sharesEntries = local.attempt === 1 && node.function !== void 0 && node.retry === void 0 && ahead.size === 0 && !runLimitsOf(local.space).isLimited && step.sources.every((one) => one.parameter === port || !("ref" in one)) && this.#options.calls.returnsAtOnce(functionOf$1(callees, node.function));
+		const called = node.function === void 0 ? void 0 : functionOf$1(callees, node.function);
 		return {
 			step,
 			port,
 			places,
 			continuesOnError,
 			ahead,
-			sharesEntries: local.attempt === 1 && node.function !== void 0 && node.retry === void 0 && ahead.size === 0 && !runLimitsOf(local.space).isLimited && step.sources.every((one) => one.parameter === port || !("ref" in one)) && this.#options.calls.returnsAtOnce(functionOf$1(callees, node.function)),
+			sharesEntries,
+			mayUseKeys: (node.dag ?? called?.cloudPosition ?? called?.runsAs ?? called?.isHandler) !== void 0,
+			whole: {
+				id: step.id,
+				eachKey: node.eachKey,
+				digests,
+				isTold: false
+			},
 			runItem: this.#nestedCall(node),
 			loadParts: (parts, then) => this.requests.loadParts(step.frame.local, step.id, parts, then)
 		};
 	}
 	#runList(node, step, outer) {
 		const { ports, executor } = this.#options;
-		const list = this.#listOf(node, step);
+		let texts = [];
+		let digests;
+		const list = this.#listOf(node, step, () => digests ??= digestsOf(texts));
 		const steps = new Steps();
 		const state = step.id.path + STATE.list;
 		const kept = textOf$1(step.frame.given?.get(state));
@@ -45051,12 +47222,35 @@ var NestedRunner = class {
 					join: this.#join
 				};
 				const then = (end) => outer.end(isRead ? withState$1(end, state, text) : end);
-				steps.next(() => new DealtList(options, list, items.value, then).start(session));
+				texts = items.value;
+				checkKeys(list, texts, this.#keyMeansOf(step), (refusal) => {
+					const outcome = steps.isAborted ? STOPPED : refusal;
+					if (outcome !== void 0) outer.end({
+						outcome,
+						session
+					});
+					else steps.next(() => new DealtList(options, list, texts, then).start(session));
+				});
 			}
 		});
 		return steps.abort;
 	}
-	#runWait(wait, step, outer) {
+	#keyMeansOf({ frame: { local }, id }) {
+		const { ports, worker, executor } = this.#options;
+		return {
+			askSent: (tag, then) => ports.isUpgrading?.() === true && local.start.hasSent !== true ? then(void 0) : this.requests.askSent(local, id, tag, then),
+			warn: (text) => {
+				const origin = originOf$1({
+					local,
+					path: id.path,
+					worker,
+					executor
+				});
+				if (local.trace) new TraceBudget(ports.events, origin).log("warn", text);
+			}
+		};
+	}
+	#runWait(node, step, outer) {
 		const { frame, id } = step;
 		const steps = new Steps();
 		const portOf = (name) => ({
@@ -45064,10 +47258,10 @@ var NestedRunner = class {
 			required: false
 		});
 		this.#withValueOf(step, portOf("question"), outer, outer.before, (question, asked) => this.#withValueOf(step, portOf("until"), outer, asked, (until, session) => {
-			const outcome = steps.isAborted ? STOPPED : openWait(frame, id, wait, {
+			const outcome = steps.isAborted ? STOPPED : judged(node, step, openWait(frame, id, node.wait, {
 				question,
 				until
-			}, this.#options.ports.clock.wallMs());
+			}, this.#options.ports.clock.wallMs()));
 			if (outcome.status !== "pending") outer.start();
 			outer.end({
 				outcome,
@@ -45313,7 +47507,7 @@ var NodeRunner = class {
 		const { local, node, timer } = ready;
 		const drawn = local.nodeOf(node);
 		const { retry, timeoutMs } = drawn;
-		const { isSink, hasErrorEdge } = local.outgoing(node);
+		const { isSink, hasErrorEdge, hasTimeoutEdge } = local.outgoing(node);
 		const sources = argumentSources(parametersOf$2(local.callees, drawn), fromEdges, local.argumentsOf(node));
 		const store = isSink ? local.start.store : void 0;
 		if (!isOneFunction(drawn) || local.start.given?.has(node) === true) {
@@ -45322,7 +47516,8 @@ var NodeRunner = class {
 				sources,
 				timer,
 				store,
-				mayDrop: hasErrorEdge
+				mayDrop: hasErrorEdge,
+				hasTimeoutEdge
 			};
 			this.#options.nested.run(local, call, first, (end) => this.#onEnd(ready, end));
 			return;
@@ -45595,7 +47790,10 @@ init_src$1();
 var RequestBases = class {
 	#validated = new Map();
 	#written = new Map();
+	#last;
 	next(session) {
+		if (session === this.#last) return void 0;
+		this.#last = session;
 		const validated = new Map();
 		const written = new Map();
 		for (const [key, version] of versionsToValidate(session) ?? []) {
@@ -45613,8 +47811,13 @@ var RequestBases = class {
 		};
 	}
 };
-init_src();
 init_src$1();
+var INTERRUPTED = {
+	error: "interrupted",
+	bytes: 0,
+	durationUs: 0,
+	replayed: false
+};
 var MEGABYTE = 1048576;
 var HEAD_LENGTH_MAX$1 = 131072;
 function isLarger({ body = "", isBase64Encoded }, bytesMax) {
@@ -45636,9 +47839,6 @@ function refusalOf(request, bodyBytesMax) {
 	if (method.length + url.length + head > HEAD_LENGTH_MAX$1) return `URL and headers are larger than ${HEAD_LENGTH_MAX$1 / 1024} KB.`;
 	return isLarger(request, bodyBytesMax) ? `The body is larger than ${bodyBytesMax / MEGABYTE} MB.` : void 0;
 }
-var previewOf = (text) => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
-var IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
-var idempotencyKeyOf = ({ headers }) => headers.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? "";
 var OutboundCalls = class {
 	#ports;
 	#from;
@@ -45650,14 +47850,16 @@ var OutboundCalls = class {
 		this.#from = from;
 		this.#requests = new Requests(ports, incarnation);
 	}
-	fetch(call, { id, request, streams }, reply) {
+	fetch(call, { id, request, streams, hasReadKey }, reply, line) {
 		const fetch = {
 			id,
 			request,
 			number: this.#requests.nextNumber(),
 			startedUs: this.#ports.clock.nowUs(),
 			reply,
-			streams
+			streams,
+			hasReadKey,
+			line
 		};
 		const { bodyBytes } = runLimitsOf(call.local.space);
 		const refusal = refusalOf(request, bodyBytes);
@@ -45726,6 +47928,14 @@ var OutboundCalls = class {
 	askCaller(call, ask, then) {
 		this.#ask(call, ask, (answer) => then(answer.type === "executor.streamed" && answer.isOpen));
 	}
+	lock(call, key, then) {
+		this.#ask(call, {
+			type: "lock",
+			key
+		}, (answer) => {
+			if (answer.type === "executor.locked") then(answer.version);
+		});
+	}
 	hmac(call, request, then) {
 		this.#ask(call, {
 			...request,
@@ -45782,14 +47992,15 @@ var OutboundCalls = class {
 	onAnswer(answer) {
 		this.#requests.onReply(answer.request, answer);
 	}
-	traceUnanswered(call) {
+	traceUnanswered(call, wasEnded) {
 		const fetches = this.#fetches.get(call);
 		fetches?.waiting.clear();
 		for (const fetch of fetches?.sent.values() ?? []) {
 			const { id, body } = fetch;
-			if (body === void 0) this.#emit(call, fetch, {
+			if (wasEnded && body === void 0) this.#withdraw(call, fetch);
+			if (body === void 0 || wasEnded && body.bytes !== void 0) this.#emit(call, fetch, {
 				error: "unanswered",
-				bytes: 0,
+				bytes: body?.bytes ?? 0,
 				replayed: false
 			});
 			else if (body.bytes !== void 0) this.abort(call, id);
@@ -45799,6 +48010,13 @@ var OutboundCalls = class {
 				replayed: body.isReplayed
 			});
 		}
+	}
+	#withdraw(call, { request, number }) {
+		if (isSafeRequest(request) || this.#ports.isUpgrading?.() === true) return;
+		this.#ports.transport.send(SCHEDULER, this.#message(call, number, {
+			type: "abort",
+			ifUnsent: true
+		}));
 	}
 	forget(call) {
 		if (this.#fetches.size + this.#asks.size === 0) return;
@@ -45813,15 +48031,25 @@ var OutboundCalls = class {
 		fetches.waiting.delete(fetch.id);
 		fetches.sent.set(fetch.id, fetch);
 		const timeoutMs = call.definition.timeoutMs + 500;
+		const { request, streams } = fetch;
+		const items = isSafeRequest(request) ? void 0 : sentItemsOf(call.local.start, call, fetch);
 		const ask = {
 			type: "fetch",
-			fetch: fetch.request,
+			fetch: request,
 			timeoutMs,
-			streams: fetch.streams
+			streams,
+			...call.definition.streamFetch === true && { streamsAnyType: true },
+			...items && { items }
 		};
 		this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
 			if (answer.type !== "executor.fetched") return;
-			const { outcome, isReplayed } = answer;
+			const { outcome, isReplayed, interrupted = [] } = answer;
+			if (items !== void 0 && answer.ordinal !== void 0) noteTold(call);
+			for (const { ordinal, ...parts } of interrupted) this.#emitEvent(call, {
+				...parts,
+				...INTERRUPTED,
+				request: ordinal
+			});
 			if (outcome.type === "response" && outcome.isStreamed) {
 				fetch.body = {
 					status: outcome.status,
@@ -45857,7 +48085,7 @@ var OutboundCalls = class {
 	}
 	#message(call, request, ask) {
 		const { local, path: node, session } = call;
-		const hasBasis = ask.type === "fetch" && !isSafeRequest(ask.fetch) && isValidating(session);
+		const basis = (ask.type === "chunk" && this.#ports.isUpgrading?.() !== true || ask.type === "fetch" && !isSafeRequest(ask.fetch)) && isValidating(session) ? (local.requestBases ??= new RequestBases()).next(session) : void 0;
 		return {
 			type: "scheduler.outbound",
 			request,
@@ -45867,7 +48095,7 @@ var OutboundCalls = class {
 			node,
 			ask,
 			commitsAfter: session.commitsAfter && [...session.commitsAfter],
-			...hasBasis && { basis: (local.requestBases ??= new RequestBases()).next(session) }
+			...basis && { basis }
 		};
 	}
 	#answer(call, fetch, fetched) {
@@ -45890,12 +48118,23 @@ var OutboundCalls = class {
 			request: ordinal
 		});
 	}
-	#emit(call, { request, startedUs }, ending) {
-		const { events, clock } = this.#ports;
+	#emit(call, { request, startedUs, line }, ending) {
+		if (call.traceBudget === void 0) return;
+		const { idempotencyKey, ...parts } = tracedPartsOf(request);
+		const durationUs = this.#ports.clock.nowUs() - startedUs;
+		this.#emitEvent(call, {
+			...parts,
+			...!isSafeRequest(request) && { idempotencyKey },
+			durationUs,
+			...ending,
+			line
+		});
+	}
+	#emitEvent(call, fields) {
 		if (call.traceBudget?.take("fetch.finished") !== true) return;
 		const { space, invocation, attempt } = call.local;
 		const { path: node, worker, executor } = call;
-		events.emit({
+		this.#ports.events.emit({
 			kind: "fetch.finished",
 			space,
 			invocation,
@@ -45903,11 +48142,7 @@ var OutboundCalls = class {
 			node,
 			worker,
 			executor,
-			method: request.method,
-			url: previewOf(request.url),
-			...!isSafeRequest(request) && { idempotencyKey: previewOf(idempotencyKeyOf(request)) },
-			durationUs: clock.nowUs() - startedUs,
-			...ending
+			...fields
 		});
 	}
 };
@@ -46102,6 +48337,7 @@ var Executor = class {
 			case "executor.call-counted":
 			case "executor.start-checked":
 			case "executor.parts-loaded":
+			case "executor.sent-list":
 				this.#nested.requests.onReply(message);
 				break;
 			case "executor.timeout-stands":
@@ -46144,6 +48380,7 @@ var Executor = class {
 			case "executor.streamed":
 			case "executor.signed":
 			case "executor.linked":
+			case "executor.locked":
 				this.#outbound.onAnswer(message);
 				break;
 			case "executor.probe":
@@ -46385,6 +48622,94 @@ var createWorkerRoles = (options) => {
 		executors
 	};
 };
+var runOptionsOf = (request) => ({
+	arguments: request.arguments,
+	consistency: request.consistency,
+	store: request.store,
+	timeoutMs: request.timeoutMs,
+	trace: request.trace,
+	traceparent: request.traceparent,
+	definitions: request.definitions,
+	isDryRun: request.isDryRun,
+	keepsResults: request.keepsResults,
+	depth: request.depth,
+	on5xx: request.on5xx,
+	on4xx: request.on4xx,
+	stream: request.stream,
+	watch: request.watch,
+	given: request.given,
+	only: request.only,
+	isTokenBinding: request.isTokenBinding,
+	firstRun: request.firstRun,
+	family: request.family,
+	sharesTurn: request.sharesTurn
+});
+init_src$1();
+var DEPTH_MAX$1 = 64;
+var LinkTransport = class {
+	isLossless = true;
+	backlogBytes;
+	isTransferring;
+	#sendOut;
+	#roles = new Map();
+	#depth = 0;
+	#waiting = [];
+	#dropped = 0;
+	constructor({ sendOut, backlogBytes = () => 0, isTransferring = () => false }) {
+		this.isTransferring = isTransferring;
+		this.backlogBytes = backlogBytes;
+		this.#sendOut = sendOut;
+	}
+	get dropped() {
+		return this.#dropped;
+	}
+	add(role) {
+		assert$1(!this.#roles.has(role.address), `Two roles at ${role.address}`);
+		this.#roles.set(role.address, role);
+	}
+	remove(address) {
+		this.#roles.delete(address);
+	}
+	send = (to, message) => {
+		const role = this.#roles.get(to);
+		if (role !== void 0) this.#deliver(role, message);
+		else if (!this.#sendOut(to, message)) this.#dropped += 1;
+	};
+	receive(to, message) {
+		const role = this.#roles.get(to);
+		if (role === void 0) this.#dropped += 1;
+		else this.#deliver(role, message);
+	}
+	#deliver(role, message) {
+		if (this.#depth >= DEPTH_MAX$1 || this.#waiting.length > 0) {
+			this.#waiting.push({
+				role,
+				message
+			});
+			return;
+		}
+		this.#depth += 1;
+		try {
+			role.receive(message);
+		} finally {
+			this.#depth -= 1;
+		}
+		if (this.#depth === 0) this.#deliverWaiting();
+	}
+	#deliverWaiting() {
+		if (this.#waiting.length === 0) return;
+		this.#depth += 1;
+		try {
+			for (let index = 0; index < this.#waiting.length; index += 1) {
+				const next = this.#waiting[index];
+				if (next !== void 0 && this.#roles.get(next.role.address) === next.role) next.role.receive(next.message);
+			}
+		} finally {
+			this.#waiting = [];
+			this.#depth -= 1;
+		}
+	}
+};
 var isPlainObject = (value) => {
 	const prototype = Object.getPrototypeOf(value);
 	return prototype === Object.prototype || prototype === null;
@@ -46533,19 +48858,19 @@ function atCheckpoint({ given, kept }, checkpoint) {
 	const mocks = [...given].filter(([path, one]) => isMock(one) && !checkpoint.has(path) && !isPast(checkpoint, path));
 	return {
 		given: new Map([...mocks, ...checkpoint]),
-		kept: new Map([...kept].filter(([path]) => !isPast(checkpoint, path)))
+		kept: new Map([...kept].filter(([path, resume]) => !isPast(checkpoint, path) && fits(checkpoint.get(path), resume)))
 	};
 }
+var fits = (wait, { value, by }) => wait?.status !== "waiting" || by === "timeout" || refusalOfAnswer(wait.answer, value) === void 0;
 var isMock = (one) => "isMock" in one && one.isMock === true;
 function nextSegment(before, nowMs) {
 	const [given, kept] = [new Map(before.given), new Map(before.kept)];
 	const resumed = new Map();
-	for (const [path, { untilMs }] of waitsIn(before.given)) {
-		const resume = kept.get(path) ?? (untilMs <= nowMs ? TIMED_OUT : void 0);
+	for (const [path, wait] of waitsIn(before.given)) {
+		const resume = kept.get(path) ?? (wait.untilMs <= nowMs ? TIMED_OUT : void 0);
 		if (resume === void 0) continue;
 		given.set(path, {
-			status: "returned",
-			value: resume.value,
+			...endOfWait(wait, resume.by === "timeout" ? void 0 : resume.value),
 			isNew: true
 		});
 		kept.delete(path);
@@ -46757,18 +49082,20 @@ function argumentsText$1(call, frame) {
 		return `${json(name)}:${value}`;
 	}).join(",")}}`;
 }
+var lineOf$1 = (sent) => typeof sent === "number" && Number.isSafeInteger(sent) && sent > 0 ? sent : void 0;
 var PythonCall = class {
 	#options;
 	#cloud;
 	#refusals = new Map();
 	#fetches;
 	#yielded;
+	#hasHungUp;
 	#hasEnded = false;
 	#logLines = 0;
 	constructor(options) {
 		const { call, socket, leftMs } = options;
 		this.#options = options;
-		this.#cloud = cloudOf(call.id, call.firstRun);
+		this.#cloud = cloudOf(call.id, keyOriginOf(call));
 		const frame = new OutgoingFrame();
 		const { handler } = formSettingsOf(call.definition);
 		const head = [
@@ -46782,6 +49109,7 @@ var PythonCall = class {
 	onFrame([type, ...fields], changed, leaves) {
 		if (this.#hasEnded) return;
 		if (type === "ask") this.#onAsk(fields, changed);
+		else if (type === "ask-at") this.#onAsk(fields.slice(1), changed, lineOf$1(fields[0]));
 		else if (type === "log") this.#onLog(fields[0], fields[1]);
 		else if (type === "close") this.#fetches?.close(Number(fields[0]));
 		else if (type === "returned" || type === "threw") {
@@ -46807,7 +49135,7 @@ var PythonCall = class {
 		const line = [...this.#options.call.secrets?.values() ?? []].some((value) => text.endsWith(value)) ? text : text.replace(/\r?\n$/u, "");
 		this.#logLines = logLine(this.#options, this.#logLines, level, shorten(line, TEXT_LENGTH_MAX));
 	}
-	#onAsk([number, operation, ...given], changed) {
+	#onAsk([number, operation, ...given], changed, line) {
 		const { listener, socket } = this.#options;
 		const ticket = Number(number);
 		const answer = (fieldsOf) => {
@@ -46823,7 +49151,7 @@ var PythonCall = class {
 			const [id, ...fields] = given;
 			if (operation === "response") fetches.read(Number(id), fields[0], answer);
 			else {
-				fetches.send(Number(id), fields);
+				fetches.send(Number(id), fields, line);
 				reply({ status: "done" });
 			}
 			return;
@@ -46831,7 +49159,7 @@ var PythonCall = class {
 		let act;
 		try {
 			refuseRounded(changed);
-			act = this.#actionOf(String(operation), given, reply);
+			act = this.#actionOf(String(operation), given, reply, line);
 		} catch (error) {
 			const detail = inPythonWords(thrownOf(error).message);
 			const type = "value-too-large";
@@ -46847,7 +49175,7 @@ var PythonCall = class {
 		}
 		act();
 	}
-	#actionOf(operation, given, reply) {
+	#actionOf(operation, given, reply, line) {
 		const { call, listener, placeholderOf, onSecret } = this.#options;
 		const known = (value) => () => reply({
 			status: "values",
@@ -46857,12 +49185,13 @@ var PythonCall = class {
 			type: "chunk",
 			chunk: { kind: "open" }
 		}, (opened) => {
-			if (!(opened.status === "values" && opened.values[0] === "true")) this.#yielded = {
+			if (!(opened.status === "values" && opened.values[0] !== "false")) this.#yielded = {
 				texts: [],
 				length: 1
 			};
 			reply(opened);
 		});
+		if (operation === "aborted") return () => known(this.#isAborted())();
 		if (operation === "yield") {
 			const value = encode$1("A yielded value", given[0]) ?? "null";
 			if (this.#yielded === void 0) return () => listener.request({
@@ -46882,7 +49211,19 @@ var PythonCall = class {
 			if (secret !== void 0) onSecret?.(name);
 			return secret;
 		});
-		return asked.type === "known" ? known(asked.value ?? null) : () => listener.request(asked, reply);
+		return asked.type === "known" ? known(asked.value ?? null) : () => listener.request(asked, reply, line);
+	}
+	#isAborted() {
+		if (this.#hasHungUp === void 0) {
+			this.#hasHungUp = false;
+			this.#options.listener.request({
+				type: "chunk",
+				chunk: { kind: "hang-up" }
+			}, (reply) => {
+				this.#hasHungUp = reply.status === "values" && reply.values[0] === "true";
+			});
+		}
+		return this.#hasHungUp;
 	}
 	#noteRefusal(ticket, failure) {
 		this.#refusals.set(ticket, failure);
@@ -47041,6 +49382,7 @@ var MemoryCall = class {
 				status: "values",
 				values: ["false"]
 			};
+			case "commit": return depth > 0 ? NOT_THE_SINK : { status: "done" };
 			case "flush":
 			case "fetch":
 			case "read":
@@ -47274,6 +49616,7 @@ var MemoryRun = class {
 	take(request, depth) {
 		if (request.type === "list") return this.#validatesAll ? LIST_NOT_SERIALIZABLE : void 0;
 		if (request.type === "flush") return this.#flush();
+		if (request.type === "commit" && depth === 0) this.#commit();
 		if (request.type === "start") return this.#start(request);
 		if (request.type === "watch") return this.#watch(request.keys);
 		if (request.type === "invoke") return depth >= FLOW_LIMITS.nestingMax ? tooDeep(request.name) : void 0;
@@ -47289,6 +49632,12 @@ var MemoryRun = class {
 		const failure = watchFailure(watched);
 		if (failure === void 0) this.#watched = watched;
 		return failure;
+	}
+	#commit() {
+		this.#written.clear();
+		this.#flushed.clear();
+		this.#hasUpdated = false;
+		this.#starts.count = 0;
 	}
 	#flush() {
 		if (this.#validatesAll) return FLUSH_NOT_SERIALIZABLE;
@@ -67481,18 +69830,23 @@ function kindOf$1(example) {
 var SYNC = kindOf$1(function* () {});
 var ASYNC = kindOf$1(async function* () {});
 var isGenerator = (value) => typeof value === "object" && (isPrototypeOf(ASYNC.prototype, value) || isPrototypeOf(SYNC.prototype, value));
-var sendChunk = (slot, kind, text) => sendRequest(slot, "chunk", [kind, text], (_tag, texts) => texts[0] === "true");
+function sendChunk(slot, kind, text) {
+	if (kind === "event" || kind === "bytes") noteChunk(slot);
+	return sendRequest(slot, "chunk", [kind, text], (_tag, texts) => texts[0] === "true");
+}
 async function runGenerator(slot, generator) {
 	const { next, end } = isPrototypeOf(ASYNC.prototype, generator) ? ASYNC : SYNC;
-	const isStreamed = await sendChunk(slot, "open");
+	const opened = await sendRequest(slot, "chunk", ["open"], (_tag, texts) => texts[0]);
+	const isStreamed = opened === "true";
+	let isWanted = opened !== "null";
 	const values = list$1();
 	try {
-		for (;;) {
+		while (isWanted) {
 			const step = await apply(next, generator, []);
 			if (step.done === true) break;
 			const text = encode$1("A yielded value", step.value) ?? "null";
-			if (!isStreamed) values[values.length] = decode$1(text);
-			else if (!await sendChunk(slot, "event", text)) break;
+			if (isStreamed) isWanted = await sendChunk(slot, "event", text);
+			else values[values.length] = decode$1(text);
 		}
 	} finally {
 		let step = await apply(end, generator, []);
@@ -67518,7 +69872,9 @@ function awaitsPrepared(slot, result, subject) {
 	return false;
 }
 function settleThrown(slot, thrown) {
-	settle$1(slot, "threw", thrownText(thrown), refusalType(thrown));
+	const end = endOfAbort(slot, thrown);
+	if (end === "commits") settleResult(slot, void 0);
+	else settle$1(slot, "threw", thrownText(end ?? thrown), refusalType(end ?? thrown));
 }
 function settleResult(slot, result) {
 	let text;
@@ -67547,7 +69903,7 @@ function isThenable$1(value) {
 	if (typeof value !== "object" && typeof value !== "function" || value === null) return false;
 	return typeof value.then === "function";
 }
-function callArguments(slot, id, firstRun, texts) {
+function callArguments(slot, id, keyOrigin, texts) {
 	const values = list$1();
 	let position = 0;
 	for (let index = 0; index < texts.length; index += 1) {
@@ -67556,16 +69912,16 @@ function callArguments(slot, id, firstRun, texts) {
 		values[position] = text === void 0 ? void 0 : decode$1(text);
 		position += 1;
 	}
-	if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id, firstRun);
+	if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id, keyOrigin);
 	return values;
 }
-function start$1(slot, id, firstRun, ...texts) {
-	return call(slot, id, firstRun, texts);
+function start$1(slot, id, keyOrigin, ...texts) {
+	return call(slot, id, keyOrigin, texts);
 }
-function call(slot, id, firstRun, texts) {
+function call(slot, id, keyOrigin, texts) {
 	enterSlot(slot);
 	try {
-		const result = apply(userFunction, void 0, callArguments(slot, id, firstRun, texts));
+		const result = apply(userFunction, void 0, callArguments(slot, id, keyOrigin, texts));
 		if (typeof result === "object" && result !== null) {
 			if (getPrototypeOf(result) === promisePrototype) {
 				follow$3(slot, result);
@@ -73237,7 +75593,7 @@ var isText = (file, specifier) => TEXT_FILE.test(file) || AS_TEXT.test(specifier
 var ITSELF = "module.exports";
 var STEPS_MAX$1 = 50;
 var exportedName = (node) => node.type === "Identifier" ? node.name : String(node.value);
-var namesIn$1 = (pattern) => pattern.type === "Identifier" ? [pattern] : [...nodesOf$2(pattern)].flatMap((node) => node.type === "Property" && node.value.type === "Identifier" ? [node.value] : []);
+var namesIn$2 = (pattern) => pattern.type === "Identifier" ? [pattern] : [...nodesOf$2(pattern)].flatMap((node) => node.type === "Property" && node.value.type === "Identifier" ? [node.value] : []);
 var declarationOf = (item) => "declaration" in item && item.declaration ? item.declaration : item;
 var ModuleExports = class {
 	#files;
@@ -73279,7 +75635,7 @@ var ModuleExports = class {
 			const imported = one.type === "ImportSpecifier" ? exportedName(one.imported) : "default";
 			return this.#imported(node.source, module, imported);
 		} else if (node.type === "VariableDeclaration") {
-			const found = node.declarations.find(({ id }) => namesIn$1(id).some((one) => one.name === name));
+			const found = node.declarations.find(({ id }) => namesIn$2(id).some((one) => one.name === name));
 			if (found?.init) return this.#partOf(found.id, name, {
 				node: found.init,
 				module
@@ -73350,7 +75706,7 @@ var ModuleExports = class {
 		}
 		if (item.type !== "ExportNamedDeclaration") return;
 		const { declaration, specifiers, source } = item;
-		const declared = declaration?.type === "VariableDeclaration" ? declaration.declarations.flatMap(({ id }) => namesIn$1(id)) : declaration?.id ?? [];
+		const declared = declaration?.type === "VariableDeclaration" ? declaration.declarations.flatMap(({ id }) => namesIn$2(id)) : declaration?.id ?? [];
 		for (const node of [declared].flat()) exports.set(node.name, {
 			node,
 			module
@@ -73488,7 +75844,7 @@ function takesEvent(node) {
 	return /^_?event$/u.test(first) && others.every((name) => BESIDE_EVENT.test(name));
 }
 var exportNameOf = (name) => name === "module.exports" ? void 0 : name;
-function handlerOf$1({ name, value: exported, isUnexported }, exports) {
+function handlerOf({ name, value: exported, isUnexported }, exports) {
 	const { node, module } = exported === void 0 ? {} : exports.follow(exported);
 	const own = isFunctionNode(node) ? node : void 0;
 	if (node !== void 0 && NO_FUNCTION.test(node.type)) return refuse(`The export \`${name}\` is not a function.`, exported);
@@ -73594,7 +75950,7 @@ function isHandler({ name, value, isUnexported }, exports) {
 }
 function entryOfExport(chosen, exports, form) {
 	if (isAdapted(form)) return refuse(`The form ${form} runs only once it is saved on a server.`);
-	return ((form === void 0 ? isHandler(chosen, exports) : form === "lambda") ? handlerOf$1 : plainOf)(chosen, exports);
+	return ((form === void 0 ? isHandler(chosen, exports) : form === "lambda") ? handlerOf : plainOf)(chosen, exports);
 }
 var findEntry = (module, files, named) => {
 	const exports = new ModuleExports(files);
@@ -75331,6 +77687,10 @@ function analyzeSource(input, stripTypes, checkImports, find = findEntry) {
 		imports: checked.value
 	});
 }
+var WHERE = "in stormglass.json or in its PUT";
+var ofPlatformForm = (form) => `This runs in the form ${form}, but could be a function with ports. Set "form": "${form}" or "form": "ports" ${WHERE}.`;
+var ofPortsForm = (form) => `This runs with ports, but could be another platform's function. Set "form": "ports" or "form": "${form}" ${WHERE}.`;
+var ofEventFormat = (isFormat1) => isFormat1 ? `This gets API Gateway's event format 1.0, because it reads a header by a name with a capital letter. Of a repeated query parameter it then gets the last value. Set "form": "lambda" for format 2.0, or "form": "lambda-1.0" to keep this, ${WHERE}.` : `This gets API Gateway's event format 2.0, as its saved version does. That has all headers in lower case, but it reads one by a name with a capital letter. Set "form": "lambda-1.0" for format 1.0, or "form": "lambda" to keep this, ${WHERE}.`;
 var CALLS_MAX = 2;
 var VALUE_USE = "(value)";
 function valuesIn(node) {
@@ -75395,6 +77755,7 @@ function shapeOf$1(name, own, exports) {
 		first,
 		second,
 		isFirstDestructured: parameters[0]?.type === "ObjectPattern",
+		lacksPorts: parameters.some(({ type }) => type !== "Identifier"),
 		hasFirstDefault: fallback !== void 0 && (fallback.type !== "ObjectExpression" || fallback.properties.length > 0),
 		signature: module.source.slice(node.start, node.body.start),
 		ofFirst: usesOfParameter(own, 0, exports).join("\n"),
@@ -75406,18 +77767,20 @@ var REQUEST$1 = /^req(?:uest)?$/u;
 var CONTEXT = /^(?:context|ctx)$/u;
 var isUnused = (name, { text }) => text.split(new RegExp(`\\b${name}\\b`, "u")).length <= 2;
 var OF_EXPRESS = new RegExp(String.raw`^(?:(?:send\w*|jsonp?|end|status|write(?:Head)?|set(?:Header)?|header|append|type` + String.raw`|contentType|redirect|location|(?:clearC|c)ookie|attachment|format|render|download)\(\)|pipe\(…\))$`, "mu");
-var takesResponse = ({ first, second, ofFirst, ofSecond, text }) => /^(?:res|resp|response|reply)$/u.test(second) && (OF_EXPRESS.test(ofSecond) || first === "req" && ofSecond === "" && !ofFirst.includes("(value)") && /[\w)]\(req, *res\b/u.test(text.slice(text.indexOf(")"))));
+var RESPONSE = /^(?:res|resp|response|reply)$/u;
+var takesResponse = ({ second, ofSecond }) => RESPONSE.test(second) && OF_EXPRESS.test(ofSecond);
+var handsOnResponse = ({ first, second, ofFirst, ofSecond, text }) => first === "req" && RESPONSE.test(second) && ofSecond === "" && !ofFirst.includes("(value)") && /[\w)]\(req, *res\b/u.test(text.slice(text.indexOf(")")));
 var OF_BACKGROUND_CONTEXT = /^(?:eventId|eventType|resource)\b/mu;
 var OF_BACKGROUND_DATA = /^(?:metageneration|timeCreated|oldValue|updateMask|eventDim)\b/mu;
 var DECODES_DATA = /\b(\w+)\.data\b[^;]{0,20},\s*.base64/u;
 var isBackground = ({ titles, first, second, ofFirst, ofSecond, text }) => titles[0] !== "default" && second === "context" && (OF_BACKGROUND_CONTEXT.test(ofSecond) || !/^(?!(?:timestamp|params|auth)\b)./mu.test(ofSecond) && (OF_BACKGROUND_DATA.test(ofFirst) || DECODES_DATA.exec(text)?.[1] === first));
 var isLegacyBackground = ({ first, second, count, ofSecond }) => first === "event" && second === "callback" && count === 2 && /^\(\)$/mu.test(ofSecond);
-var isGoogle = (shape) => takesResponse(shape) || isBackground(shape) || isLegacyBackground(shape);
 var isOpenFaas = (shape) => CONTEXT.test(shape.second) ? /^(?:status|headers)\(\)$/mu.test(shape.ofSecond) || shape.titles[0] === "default" && /^(?:succeed|fail)\(\)$/mu.test(shape.ofSecond) : shape.first === "context" && shape.second === "callback" && (/^\(\)$/mu.test(shape.ofSecond) || isUnused("callback", shape));
 var AZURE_INPUT = /^(?:req(?:uest)?$|my[A-Z]|event(?:Grid|Hub)|timer)/u;
 var isAzure = (shape) => CONTEXT.test(shape.first) && (/^(?:(?:log|done|res\.\w+)\(\)|bindingData\b.*)$/mu.test(shape.ofFirst) || AZURE_INPUT.test(shape.second) && /^log\.\w+\(\)$/mu.test(shape.ofFirst) || shape.second === "req" && shape.count === 2 && isUnused(shape.first, shape) || /^(?:res|bindings)\b.*=$/mu.test(shape.ofFirst) && !/(?:\breturn |\.\.\.)(?:context|ctx)\b(?!\.)/u.test(shape.text));
 var NOT_OF_KNATIVE = /^(?!(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloud\w*)\b|\(value)./mu;
-var isKnative = ({ titles, first, second, count, ofFirst }) => CONTEXT.test(first) && (/^(?:(?:log\.\w+|cloudEventResponse)\(\)|cloudevent)$/mu.test(ofFirst) || titles.includes("handle") && count <= 2 && /^(?:|body|data|(?:cloud)?event)$/iu.test(second) && !NOT_OF_KNATIVE.test(ofFirst));
+var isKnative = ({ titles, first, second, count, ofFirst }) => CONTEXT.test(first) && (/^(?:log\.\w+|cloudEventResponse)\(\)$/mu.test(ofFirst) || titles.includes("handle") && count <= 2 && /^(?:|body|data|(?:cloud)?event)$/iu.test(second) && !NOT_OF_KNATIVE.test(ofFirst));
+var readsCloudEvent = ({ first, ofFirst }) => CONTEXT.test(first) && /^cloudevent$/mu.test(ofFirst);
 var isFetch = ({ titles, first, ofFirst, text }) => REQUEST$1.test(first) && (/^(?:(?:json|text|formData|arrayBuffer|headers\.(?:get|has))\(\)|fetch\(…\))$/mu.test(ofFirst) || /\bResponse\b/u.test(text) && (titles[0] === "fetch" || text.includes(`new URL(${first}.url)`)));
 var ROUTE_NAME = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|ALL|onRequest(?:Get|Head|Post|Put|Patch|Delete|Options)?)$/u;
 var MAKES_RESPONSE = /\bnew \w*Response\b|Response\.(?:json|redirect|next|rewrite)\(/u;
@@ -75429,20 +77792,43 @@ function takesRequest(shape) {
 	return /^(?:next|rewrite|waitUntil|json|log|cookies\.\w+)\(\)$/mu.test(ofSecond) || /:\s*(?:Next)?Request\s*,.*:\s*Context\b|:\s*NextRequest\b/su.test(signature) || (MAKES_RESPONSE.test(text) || /:\s*Request\b/u.test(signature) && /\bfetch\(|new URL\(/u.test(text)) && !/^(?!(?:url|method|headers|body|signal|nextUrl|cookies|cf|geo|ip)\b|\()./mu.test(ofFirst);
 }
 var RETURNS_WEB_RESULT = /(?:\breturn|\bresolve\(|=>)[\s(]*\{\s*(?:statusCode|headers|body)\b/u;
-var isFixedWebAction = ({ count, text }) => count === 0 && RETURNS_WEB_RESULT.test(text) && !/\b(?:isBase64Encoded|cloud)\b/u.test(text);
+var isFixedWebAction = ({ titles, count, text }) => titles[0] === "main" && count === 0 && RETURNS_WEB_RESULT.test(text) && !/\b(?:isBase64Encoded|cloud)\b/u.test(text);
 var takesParameters = (shape) => shape.count === 1 && (shape.isFirstDestructured || /^(?:params?|parameters|args|msg)$/u.test(shape.first) && !shape.hasFirstDefault && !/^(?:length|\w+\(\))$/mu.test(shape.ofFirst));
-var isOpenWhisk = (shape) => shape.titles[0] === "main" && (takesParameters(shape) || isFixedWebAction(shape));
+var isOpenWhisk = (shape) => shape.titles[0] === "main" && takesParameters(shape);
 var RULES = [
-	["google", isGoogle],
-	["openfaas", isOpenFaas],
-	["azure", isAzure],
-	["knative", isKnative],
-	["fetch", isFetch],
-	["fetch", isRoute],
-	["fetch", takesRequest],
-	["openwhisk", isOpenWhisk]
+	[{ form: "google" }, takesResponse],
+	[{ form: "google" }, isLegacyBackground],
+	[{
+		form: "google",
+		likeness: "handed-on"
+	}, handsOnResponse],
+	[{
+		form: "google",
+		likeness: "background"
+	}, isBackground],
+	[{ form: "openfaas" }, isOpenFaas],
+	[{ form: "azure" }, isAzure],
+	[{ form: "knative" }, isKnative],
+	[{
+		form: "knative",
+		likeness: "cloud-event"
+	}, readsCloudEvent],
+	[{ form: "fetch" }, isFetch],
+	[{
+		form: "fetch",
+		likeness: "web"
+	}, isRoute],
+	[{
+		form: "fetch",
+		likeness: "web"
+	}, takesRequest],
+	[{ form: "openwhisk" }, isOpenWhisk],
+	[{
+		form: "openwhisk",
+		likeness: "page"
+	}, isFixedWebAction]
 ];
-var formOfFunction = (shape) => RULES.find(([, fits]) => fits(shape))?.[0];
+var guessOf = (shape) => RULES.find(([, fits]) => fits(shape))?.[0];
 function makerOf(value, exports) {
 	let node = exports.follow(value).node;
 	while ("callee" in node || node.type === "MemberExpression") {
@@ -75526,14 +77912,14 @@ var needsPlatform = ({ ofFirst, ofSecond }) => `${ofFirst}\n${ofSecond}`.split("
 	return use === "cloud" || method !== void 0 && !isMethodOfValues(method);
 });
 var isNewAzure = ({ ofFirst, first, second }, { ports }) => /^(?:res|bindings)\b.*=$/mu.test(ofFirst) && ports.join() !== [first, second].filter(Boolean).join();
-var MEMBERS = {
+var MEMBERS$1 = {
 	lambda: [void 0, new RegExp(String.raw`^(?:function\w+|invokedFunctionArn|memoryLimitInMB|awsRequestId|log\w+Name` + String.raw`|identity|clientContext|callbackWaits\w+)\b`, "mu")],
 	azure: [/^(?:re[qs]|binding\w+|invocationId|(?:execution|trace)Context)\b/mu, /^(?:method|url|originalUrl|headers|query|params|body|rawBody|bufferBody)\b/mu],
 	knative: [/^(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloudevent)\b/mu]
 };
 var DESCRIBES_RESPONSE = /(?<!\$)[{,]\s*(?:statusCode|headers|body)\s*[:,}]/u;
 function contradicts(shape, form) {
-	const members = MEMBERS[form === "lambda-1.0" ? "lambda" : form] ?? [];
+	const members = MEMBERS$1[form === "lambda-1.0" ? "lambda" : form] ?? [];
 	const made = [shape.ofFirst, shape.ofSecond].flatMap((uses, at) => members[at] === void 0 ? [] : {
 		uses,
 		isOwn: members[at].test(uses)
@@ -75594,7 +77980,7 @@ var listeningIn = (module) => [...usesAmong(LISTENING, module), ...usesOfOlderSe
 });
 var ADDRESS_HEADERS = ["cf-connecting-ip", "x-nf-client-connection-ip"];
 var addressHeadersOf = (modules) => ADDRESS_HEADERS.filter((name) => modules.some(({ javascript }) => javascript.toLowerCase().includes(name)));
-var memberOf$1 = ({ node, module }, key) => {
+var memberOf$2 = ({ node, module }, key) => {
 	const found = node.type === "ObjectExpression" && node.properties.find((one) => keyOf(one) === key);
 	return found && "value" in found ? {
 		node: found.value,
@@ -75604,7 +77990,7 @@ var memberOf$1 = ({ node, module }, key) => {
 var listenersOf = ({ call, module }, exports) => call.arguments.map((node) => exports.follow({
 	node,
 	module
-})).map((given) => memberOf$1(given, "handler") ?? memberOf$1(given, "fetch") ?? given).map((given) => functionOf(given, exports)).filter(({ node }) => isFunctionNode(node));
+})).map((given) => memberOf$2(given, "handler") ?? memberOf$2(given, "fetch") ?? given).map((given) => functionOf(given, exports)).filter(({ node }) => isFunctionNode(node));
 var isUnconditional = ({ call, module }) => nodesOf$2(module.program, ({ type }) => !/Function|^If|^Try|^Logical|^Conditional/u.test(type)).some((node) => node === call);
 function listeningAmong(modules, all, named) {
 	if (named.export !== void 0 || (named.form ?? "fetch") !== "fetch") return void 0;
@@ -75645,9 +78031,51 @@ function contextSettingsOf({ chosen, shape, module, named }, exports) {
 	const config = given && exports.follow(given);
 	return {
 		variant: "context",
-		isNetlify: /netlify/iu.test(module.source) || config !== void 0 && (memberOf$1(config, "path") ?? memberOf$1(config, "schedule")) !== void 0,
-		paths: textsIn(config && memberOf$1(config, "path")?.node)
+		isNetlify: /netlify/iu.test(module.source) || config !== void 0 && (memberOf$2(config, "path") ?? memberOf$2(config, "schedule")) !== void 0,
+		paths: textsIn(config && memberOf$2(config, "path")?.node)
 	};
+}
+var isIn = ({ texts }, pattern) => texts.some((text) => pattern.test(text));
+var IMPORTS = /^\s*import\b|\brequire\(/mu;
+var READS_FIELDS = new RegExp(String.raw`^(?:(?:query|params|path|text)\b(?!\()|body\.(?!(?:getReader|pipe\w+|tee|cancel|locked|values)\b)` + String.raw`|headers\.(?!(?:get\w*|has|set|append|delete|entries|keys|values|forEach)\b))`, "mu");
+var TAKES_APART = new RegExp(String.raw`(?:\}\s*=|JSON\.(?:stringify|parse)\(|Response\.json\(|Object\.(?:keys|entries)\(|\$\{|\+)` + String.raw`\s*req(?:uest)?\.(?:body|headers)\s*(?:[,;)}?|\n]|$)`, "u");
+var NOT_OF_CONTEXT = new RegExp(String.raw`^(?!(?:request|url|params|env|data|ip|geo|requestId|site|deploy|cookies|log|json|next|rewrite` + String.raw`|waitUntil|passThroughOnException|props|cloud|locals|account|server|functionPath)\b|[A-Z]).`, "mu");
+var ITERATES = new RegExp(String.raw`(?:fromEntries\(|\[\s*\.\.\.|\bof\s)\s*req(?:uest)?\.headers\b(?!\.)` + String.raw`|\bfor await\b[^)]*\breq(?:uest)?\.body\b`, "u");
+var OF_REQUEST = /^(?:url|signal|nextUrl|cookies|cf|geo|ip)\b/mu;
+var PASSES_ON = /(?:Response\(|\bbody:)\s*req(?:uest)?\.body\s*[,)}]|(?:\bfetch\(|\bnew Request\([^;]*)\brequest\s*[,)]/u;
+var OF_WEB_PLATFORM = /['"](?:next\/|@(?:netlify|vercel|cloudflare)\/)|\b(?:Netlify|Deno|Bun)\.env\b/u;
+var PLATFORM_SETTINGS = /\bexport const (?:config\b[^;]*?\b(?:path|schedule|runtime)\s*:|(?:runtime|dynamic|revalidate)\s*=)/u;
+var MAY_RESPOND = /Response\b|\bfetch\(/u;
+function weighWeb(subject) {
+	const { first, count, signature, ofFirst, ofSecond, text, isWrapped } = subject.shape;
+	if (/^headers\.(?:entries|keys|values|forEach)\(\)$/mu.test(ofFirst) || ITERATES.test(text) || isIn(subject, OF_WEB_PLATFORM)) return "sign";
+	const takesRequest = first.startsWith("req");
+	const ofContext = (takesRequest || first === "" ? ofSecond : ofFirst).replaceAll(VALUE_USE, "");
+	if (takesRequest && (READS_FIELDS.test(ofFirst) || TAKES_APART.test(text)) || NOT_OF_CONTEXT.test(ofContext) || !(isIn(subject, MAY_RESPOND) || isIn(subject, IMPORTS))) return "data";
+	if (/:\s*(?:Next)?Request\b|:\s*(?:Event)?Context\b/u.test(signature) || isIn(subject, PLATFORM_SETTINGS)) return "sign";
+	return count > 1 || count === 1 && !/(?<![\w$])request\b/u.test(signature) || OF_REQUEST.test(ofFirst) || PASSES_ON.test(text) || isWrapped === true ? "both" : "none";
+}
+var NOT_OF_BACKGROUND = /^(?!(?:eventId|eventType|resource|timestamp|params|auth\w*)\b|\(value)./mu;
+var OF_GOOGLES_EVENTS = /^(?:metageneration|timeCreated|updateMask|eventDim)\b/mu;
+function weighBackground({ shape, isHandler }) {
+	const { titles, ofFirst, ofSecond, text } = shape;
+	if (NOT_OF_BACKGROUND.test(ofSecond)) return "data";
+	if (isHandler && /^\w/mu.test(ofSecond)) return "sign";
+	if (titles[0] === "handler") return "data";
+	return OF_GOOGLES_EVENTS.test(ofFirst) || /\.data\b[^;]{0,20},\s*.base64/u.test(text) || ofSecond === "" ? "both" : "none";
+}
+var weighPage = ({ shape: { text } }) => /<[a-z!][^>]*>/iu.test(text) || /\bheaders\b/u.test(text) && !/\bstatusCode\b/u.test(text) ? "both" : "none";
+var WEIGHERS = {
+	web: weighWeb,
+	background: weighBackground,
+	"handed-on": (subject) => isIn(subject, IMPORTS) ? "both" : "none",
+	"cloud-event": () => "both",
+	page: weighPage
+};
+function weighGuess({ likeness }, subject) {
+	const { shape, isHandler } = subject;
+	if (likeness === void 0 || !isHandler && (shape.lacksPorts || needsPlatform(shape))) return "sign";
+	return WEIGHERS[likeness](subject);
 }
 init_src$1();
 var AZURE_TRIGGERS = /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
@@ -75702,7 +78130,7 @@ function portsOfAction({ first, isFirstDestructured, ofFirst }) {
 	const isPort = (name) => /^(?!__ow_|cloud$|params$)[a-z_$][\w$]*$/iu.test(name);
 	return [first || "params", ...new Set(names.filter(isPort))];
 }
-function settingsOf(form, shape, named) {
+function settingsOf$1(form, shape, named) {
 	const { first = "", second = "", count = 0, ofFirst = "", ofSecond = "" } = shape ?? {};
 	if (form === "google") {
 		if (/^(?:cloud_?event|ce)$/iu.test(first)) return {
@@ -75748,13 +78176,39 @@ function shapeOfExport({ name, value }, exports) {
 	const own = ownOf(value, exports);
 	return own && shapeOf$1(isWhole$1(name) ? "default" : name, own, exports);
 }
+function weighedGuessOf(chosen, shape, search) {
+	const { exports, modules } = search;
+	const guess = shape && guessOf(shape);
+	if (shape === void 0 || guess === void 0) return void 0;
+	const isWrapped = chosen.value && !isFunctionNode(exports.follow(chosen.value).node);
+	const evidence = weighGuess(guess, {
+		shape: {
+			...shape,
+			isWrapped: isWrapped === true
+		},
+		isHandler: isHandler(chosen, exports),
+		texts: modules.map(({ source }) => source)
+	});
+	return {
+		...guess,
+		evidence
+	};
+}
+function formOfFunction(chosen, shape, search) {
+	const guess = weighedGuessOf(chosen, shape, search);
+	const saved = search.named.saved?.form;
+	if (guess === void 0) return void 0;
+	const { form, likeness, evidence } = guess;
+	if (likeness === "background" && saved?.startsWith("lambda") === true && isHandler(chosen, search.exports)) return void 0;
+	return evidence === "sign" || evidence === "both" || saved === form || search.isLenient === true ? form : void 0;
+}
 function formOfExport(chosen, search) {
 	const { exports, modules, named } = search;
 	const { name, value } = chosen;
 	if (isExpressApp(value, exports)) return "google";
 	const shape = shapeOfExport(chosen, exports);
 	const saved = named.saved?.form;
-	const form = saved?.startsWith("lambda") === true && shape !== void 0 && isBackground(shape) && isHandler(chosen, exports) ? void 0 : shape && formOfFunction(shape);
+	const form = formOfFunction(chosen, shape, search);
 	const isMade = value !== void 0 && !isFunctionNode(exports.follow(value).node);
 	if (form !== void 0 && !(/handler$/iu.test(name) && (isMade || form === "fetch"))) return form;
 	if (isHandler(chosen, exports)) return readsFormat1$1(shape, modules, saved === "lambda") ? "lambda-1.0" : void 0;
@@ -75772,7 +78226,7 @@ function adaptedExport(form, chosen, search) {
 	if (own?.node.generator === true) return refuse(GENERATOR, own);
 	const shape = own && shapeOf$1(name, own, exports);
 	if (form === "azure" && /^bindings\.(?!\w*res(?:ponse)?\b)\w+.*=$/imu.test(shape?.ofFirst ?? "")) return refuse(NO_BINDINGS$1, own);
-	const handler = form === "lambda-1.0" ? handlerOf$1(chosen, exports) : void 0;
+	const handler = form === "lambda-1.0" ? handlerOf(chosen, exports) : void 0;
 	const takesCallback = handler?.ok === true && handler.value.takesCallback;
 	const [module] = search.modules;
 	const ofWeb = form === "fetch" && {
@@ -75786,7 +78240,7 @@ function adaptedExport(form, chosen, search) {
 	};
 	const entry = entryWith({
 		takesCallback,
-		...settingsOf(form, shape, named),
+		...settingsOf$1(form, shape, named),
 		...ofWeb
 	}, own);
 	const isAll = form === "knative" && name === "handle" && !isUnexported || entry.adapter?.routes !== void 0;
@@ -75832,6 +78286,16 @@ function callsBackIn({ value }, exports) {
 	const own = ownOf(value, exports);
 	return own !== void 0 && mustBeHandler(own.node);
 }
+function doubtOf(chosen, entry, search) {
+	const { exports, modules } = search;
+	const shape = shapeOfExport(chosen, exports);
+	const form = entry.adapter?.form ?? (entry.isHandler ? "lambda" : "ports");
+	if (form.startsWith("lambda")) return readsFormat1$1(shape, modules, false) && !readsFormat1$1(shape, modules, true) ? ofEventFormat(form === "lambda-1.0") : void 0;
+	const guess = weighedGuessOf(chosen, shape, search);
+	if (guess?.likeness === void 0 || search.isLenient === true) return void 0;
+	if (form === "ports") return guess.evidence === "data" ? void 0 : ofPortsForm(guess.form);
+	return guess.evidence === "sign" ? void 0 : ofPlatformForm(guess.form);
+}
 function listeningEntry({ exports, modules, named }) {
 	const listening = listeningAmong(modules, exports.of(modules[0]), named);
 	if (listening === void 0) return void 0;
@@ -75861,14 +78325,38 @@ var findAnyEntry = (module, files, named) => {
 	const usual = chooseExport(module, exports, named.export);
 	const [route] = !usual.ok && named.export === void 0 && (named.form ?? "fetch") === "fetch" ? routesAmong(all, exports) : [];
 	if (route !== void 0) return adaptedExport("fetch", route, search);
-	const chosen = usual.ok ? usual.value : named.export === void 0 ? onlyOfPlatform(module, search) : void 0;
+	const lenient = {
+		...search,
+		isLenient: true
+	};
+	const onlyIn = (one) => named.export === void 0 ? onlyOfPlatform(module, one) : void 0;
+	const evident = usual.ok ? usual.value : onlyIn(search);
+	const chosen = evident ?? onlyIn(lenient);
 	if (chosen === void 0) {
 		const app = [...all.values()].find((value) => LISTENS.test(makerOf(value, exports)));
 		return app === void 0 && !usual.ok ? usual : refuse(NO_SERVER, app);
 	}
 	if (chosen.value && named.form === void 0 && LISTENS.test(makerOf(chosen.value, exports))) return refuse(NO_SERVER, chosen.value);
+	const taken = evident === void 0 ? lenient : search;
 	const plain = usual.ok ? plainEntry(chosen, search) : void 0;
-	if (plain !== void 0) return succeed(plain);
+	const found = plain === void 0 ? entryInForm(chosen, taken) : succeed(plain);
+	const own = ownOf(chosen.value, exports);
+	if (!found.ok || own === void 0 || named.form !== void 0) return found;
+	const detail = doubtOf(chosen, found.value, taken);
+	if (detail === void 0) return found;
+	const { file } = own.module;
+	const warning = {
+		detail,
+		...file !== void 0 && { file },
+		...placeOf(own.node)
+	};
+	return succeed({
+		...found.value,
+		warning
+	});
+};
+function entryInForm(chosen, search) {
+	const { exports, modules, named } = search;
 	const form = named.form ?? formOfExport(chosen, search);
 	const members = chosen.value && form === void 0 ? membersOf$2(exports.follow(chosen.value)) : void 0;
 	const trigger = [
@@ -75878,13 +78366,13 @@ var findAnyEntry = (module, files, named) => {
 	].find((name) => members?.has(name));
 	if (trigger !== void 0) return refuse(`Nothing calls ${trigger} here. A Worker needs fetch or scheduled.`, members?.get(trigger));
 	if (!isAdapted(form)) return entryOfExport(chosen, exports, form);
-	const whole = chosen.name === "fetch" ? all.get(ITSELF) : void 0;
+	const whole = chosen.name === "fetch" ? exports.of(modules[0]).get(ITSELF) : void 0;
 	return adaptedExport(form, whole ? {
 		...chosen,
 		name: ITSELF,
 		value: whole
 	} : chosen, search);
-};
+}
 var BRANCHES = /^(?:If|Switch|Conditional|Logical|PropertyDefinition)/u;
 function reachOf$1(node, names) {
 	let reached = node.type === "ImportExpression" ? "maybe" : "always";
@@ -76301,7 +78789,11 @@ var modules = new Map([
 ]);
 var webGlobals = [...modules.values()].flat();
 var CORRECTION = ["./web-bytes.ts", ["toBase64", "toHex"]];
-[...modules, CORRECTION].map(([specifier, names]) => [specifier, new RegExp(`\\b(?:${names.join("|")})\\b`, "u")]);
+var MEMBERS = { "./web-events.ts": "signal" };
+[...modules, CORRECTION].map(([specifier, globals]) => {
+	const names = [globals, MEMBERS[specifier] ?? []].flat();
+	return [specifier, new RegExp(`\\b(?:${names.join("|")})\\b`, "u")];
+});
 init_src$1();
 var globalNames = [...`
   AggregateError Array ArrayBuffer AsyncDisposableStack BigInt BigInt64Array BigUint64Array Boolean DataView
@@ -76739,12 +79231,12 @@ function calledAsFetch(subject, adapter, env) {
 	]);
 	const context = hasOnly("The context", OF_WORKER);
 	return [[
-		(exported && memberOf$1(exported, "fetch")) ?? exported,
+		(exported && memberOf$2(exported, "fetch")) ?? exported,
 		REQUEST,
 		env,
 		context
 	], [
-		exported && memberOf$1(exported, "scheduled"),
+		exported && memberOf$2(exported, "scheduled"),
 		void 0,
 		env,
 		context
@@ -76755,7 +79247,7 @@ function calledOf(subject, env) {
 	const { adapter, isHandler } = entry;
 	if (adapter?.form === "fetch") return calledAsFetch(subject, adapter, env);
 	if (adapter?.registered !== void 0) return registrationsOf(modules, adapter).map(({ given, form }) => [
-		memberOf$1(exports.follow(given), "handler") ?? given,
+		memberOf$2(exports.follow(given), "handler") ?? given,
 		void 0,
 		form === "azure" ? AZURE_CONTEXT : EXPRESS_RESPONSE
 	]);
@@ -76782,8 +79274,8 @@ var registrationsOf = (modules, { registered }) => modules.flatMap(registrations
 var OF_AZURE = /^(?:storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
 function unparsedBodyIn(source, exports) {
 	const config = exports.of(source).get("config");
-	const api = config && memberOf$1(exports.follow(config), "api");
-	const parser = api && memberOf$1(api, "bodyParser");
+	const api = config && memberOf$2(exports.follow(config), "api");
+	const parser = api && memberOf$2(api, "bodyParser");
 	return parser?.node.type === "Literal" && parser.node.value === false ? [{
 		...parser,
 		detail: IS_READ
@@ -76805,7 +79297,7 @@ function missingTriggers(subject) {
 			"static",
 			"websocket"
 		].flatMap((name) => {
-			const option = memberOf$1(exports.follow({
+			const option = memberOf$2(exports.follow({
 				node,
 				module
 			}), name);
@@ -76822,7 +79314,7 @@ function missingTriggers(subject) {
 		"websocket",
 		"routes"
 	].flatMap((name) => {
-		const method = exported && memberOf$1(exported, name);
+		const method = exported && memberOf$2(exported, name);
 		return method ? {
 			...method,
 			detail: never(name)
@@ -76957,6 +79449,43 @@ function missingModules(module, exports, known) {
 		} : [];
 	}), ...computedRequireIn(module)];
 }
+var VARIABLES_OF = Object.entries({
+	Lambda: /^(?:(?:AWS_)?LAMBDA_.+|AWS_(?:(?:DEFAULT_)?REGION|EXECUTION_ENV)|_HANDLER|_X_AMZN_.+)$/u,
+	"Cloud Run or Knative": /^K_(?:SERVICE|REVISION|CONFIGURATION)$/u,
+	"Google Cloud": /^(?:FUNCTION_(?:TARGET|NAME|REGION|SIGNATURE_TYPE)|(?:GCP|GCLOUD|GOOGLE_CLOUD)_PROJECT)$/u,
+	OpenWhisk: /^__OW_/u,
+	Azure: /^(?:WEBSITE_(?:SITE_NAME|HOSTNAME|INSTANCE_ID)|(?:AZURE_)?FUNCTIONS_.+|AzureWebJobs.+)$/u,
+	Vercel: /^VERCEL(?:$|_(?:ENV|URL|REGION|GIT_.+)$)/u,
+	Netlify: /^(?:NETLIFY|SITE_(?:ID|NAME))$/u,
+	"Deno Deploy": /^DENO_(?:REGION|DEPLOYMENT_ID)$/u,
+	"Cloudflare Pages": /^CF_PAGES/u
+});
+var HAS_ENV = /^(?:process|Bun|Deno|Netlify)$/u;
+function readsOfEnv(modules, exports) {
+	const reads = new Reads(exports);
+	for (const module of modules.filter(({ javascript }) => /\benv\b/u.test(javascript))) for (const node of nodesOf$2(module.program)) {
+		if (node.type !== "MemberExpression" || keyOf(node) !== "env") continue;
+		if (node.object.type === "Identifier" && HAS_ENV.test(node.object.name)) reads.use({
+			node,
+			module,
+			path: []
+		});
+	}
+	return reads.all.map((read) => {
+		const call = namesOf$2(read.module.program).parentOf(read.node);
+		const [first] = read.path[0] === "get" && call?.type === "CallExpression" ? call.arguments : [];
+		const name = first && textOf(first);
+		return call && name ? {
+			node: call,
+			module: read.module,
+			path: [name]
+		} : read;
+	});
+}
+var missingVariables = (modules, exports, variables) => lacksAmong(readsOfEnv(modules, exports), ([name = "", inner]) => {
+	const [platform] = VARIABLES_OF.find(([, pattern]) => pattern.test(name)) ?? [];
+	return platform === void 0 || inner !== void 0 || variables.includes(name) ? void 0 : `${name} is a variable of ${platform}, and is not set here. Add it to "env".`;
+});
 var WARNINGS_MAX = 20;
 var DETAIL_LENGTH_MAX = 500;
 var UNCHECKED = [{ detail: "The source is too large to be checked for what does not exist here." }];
@@ -76987,7 +79516,8 @@ function lacksOf({ definition, entry, module, files }, build) {
 			modules,
 			exports,
 			variables
-		})
+		}),
+		...missingVariables(modules, exports, variables)
 	].toSorted((a, b) => modules.indexOf(a.module) - modules.indexOf(b.module) || a.node.start - b.node.start);
 }
 function findWarnings(analysis, build) {
@@ -77114,11 +79644,12 @@ function planFunction(input, strip = stripTypes$1) {
 	const planned = adapter !== void 0 || isLowered ? planModules(module, reached, true) : succeed(analysis.value.imports);
 	if (!planned.ok) return planned;
 	const imports = planned.value;
-	const warnings = input.isUnchecked === true ? UNCHECKED : findWarnings(analysis.value, {
+	const lacks = input.isUnchecked === true ? UNCHECKED : findWarnings(analysis.value, {
 		isBuilt: imports !== void 0,
 		nodeExports: NODE_EXPORTS,
 		refusalOf: (specifier, from) => refusalOfImport(specifier, from, reached)
 	});
+	const warnings = entry.warning === void 0 ? lacks : [entry.warning, ...lacks];
 	const definition = {
 		...analysis.value.definition,
 		source: input.source,
@@ -82794,7 +85325,7 @@ function placeholder(name) {
 function openSlot(owner) {
 	guardCryptography();
 	connectHost({
-		request: (slot, operation, ...values) => owners.has(slot) ? owners.get(slot)?.request(operation, values) : newTicket(),
+		request: (slot, operation, _line, ...values) => owners.has(slot) ? owners.get(slot)?.request(operation, values) : newTicket(),
 		log: (slot, level, text) => owners.get(slot)?.log(level, text) ?? false,
 		settle: (slot, tag, ...texts) => owners.get(slot)?.settle?.(tag, texts),
 		placeholder
@@ -83005,6 +85536,7 @@ function cloudOver(setting, run, invocation, depth = 0) {
 	const cloud = {
 		...made,
 		secret,
+		signal: (depth === 0 ? setting.given.signal : void 0) ?? new AbortController().signal,
 		invocation: {
 			...own.invocation,
 			...place,
@@ -83104,6 +85636,16 @@ async function resultOf(returned) {
 		...await contentOf$1(returned)
 	};
 }
+var FIRST_KEPT = 16;
+var Refusals = class {
+	#kept = [];
+	add(failure) {
+		this.#kept[Math.min(this.#kept.length, FIRST_KEPT)] = failure;
+	}
+	withDetail(message) {
+		return this.#kept.findLast(({ detail }) => detail === message);
+	}
+};
 init_src$1();
 var { setTimeout: setTimeout$2, clearTimeout: clearTimeout$2 } = globalThis;
 var TestCall = class {
@@ -83114,7 +85656,7 @@ var TestCall = class {
 	#tickets = new Set();
 	#stopTimers;
 	#release;
-	#lastRefusal;
+	#refusals;
 	#logLines = 0;
 	#isOver = false;
 	constructor(options, call, listener) {
@@ -83167,12 +85709,12 @@ var TestCall = class {
 		this.#noteWork();
 	}
 	async #run() {
-		const { id, firstRun, definition, arguments: texts } = this.#call;
+		const { id, definition, arguments: texts } = this.#call;
 		const [own, cloudPosition] = await this.#options.entryOf(definition);
 		if (this.#isOver) return;
 		install(async (...values) => resultOf(await own(...values)), cloudPosition);
 		announceCall(runIdOf$1(id), this.#leftMs, this.#options.time.nowMs);
-		start$1(this.#slot, id, firstRun, ...texts);
+		start$1(this.#slot, id, keyOriginOf(this.#call), ...texts);
 	}
 	#noteWork() {
 		if (!this.#isOver && this.#tickets.size === 0) this.#release ??= this.#options.time.hold();
@@ -83186,7 +85728,7 @@ var TestCall = class {
 		let answer;
 		const take = (reply) => {
 			if (this.#isOver) return;
-			if (reply.status === "refused") this.#lastRefusal = reply.failure;
+			if (reply.status === "refused") (this.#refusals ??= new Refusals()).add(reply.failure);
 			answer = reply;
 			if (!this.#tickets.delete(ticket)) return;
 			this.#noteWork();
@@ -83232,7 +85774,7 @@ var TestCall = class {
 		return responseOf(method, reply);
 	};
 	#settle(tag, texts) {
-		const outcome = settledOutcome(this.#call.definition, this.#lastRefusal, tag, texts);
+		const outcome = settledOutcome(this.#call.definition, this.#refusals, tag, texts);
 		if (outcome.status !== "failed" || outcome.failure.error === void 0) this.#finish(outcome);
 		else {
 			const error = {
@@ -83416,8 +85958,10 @@ var trialFields = {
 	only: array(string()).readonly().optional(),
 	isTokenBinding: boolean().optional(),
 	firstRun: string().optional(),
+	family: string().optional(),
 	depth: number().optional(),
 	on5xx: _enum(["roll-back", "warn"]).optional(),
+	on4xx: _enum(["roll-back", "warn"]).optional(),
 	watch: string().optional()
 };
 var target$1 = discriminatedUnion("kind", [object({
@@ -83463,6 +86007,11 @@ var relatedRuns = object({
 	handles: string().optional(),
 	handledBy: string().optional()
 });
+var keptSlot = object({
+	of: string(),
+	keys: array(tuple([string(), string()])),
+	goesFirst: boolean()
+});
 var acceptedInvocation = object({
 	id: string(),
 	target: target$1,
@@ -83491,6 +86040,11 @@ var acceptedInvocation = object({
 		...trialFields
 	}).optional(),
 	waiting: waitingState.optional(),
+	slot: keptSlot.optional(),
+	times: object({
+		queuedMs: number().optional(),
+		workedMs: number().optional()
+	}).optional(),
 	answer: storedAnswer.optional(),
 	program: string().optional(),
 	ordinal: number().optional(),
@@ -83525,6 +86079,18 @@ var storedResponse = object({
 		node: string(),
 		method: string(),
 		host: string()
+	}).optional(),
+	intent: object({
+		request: string(),
+		url: string(),
+		idempotencyKey: string(),
+		after: array(string()).readonly(),
+		items: array(object({
+			list: string(),
+			index: number(),
+			eachKey: string().optional(),
+			digests: string().optional()
+		})).readonly().optional()
 	}).optional(),
 	outcome: discriminatedUnion("type", [object({
 		type: literal$1("response"),
@@ -83881,6 +86447,7 @@ var RECORDS = {
 		schema: batchIntent$1
 	},
 	retried: { prefix: "retried/" },
+	cancelledFailures: { prefix: "cancelled-failure/" },
 	dismissed: { prefix: "dismissed/" },
 	formerNames: { prefix: "alias/" },
 	earlyPins: { prefix: "pinned/" },
@@ -84304,16 +86871,6 @@ function normalPathOf(path) {
 }
 var inAnyOrder = (items) => Array.from(items, (item) => JSON.stringify(item)).toSorted();
 var inOneOrder = (table) => table && inAnyOrder(Object.entries(table));
-var objectiveOf = ({ objective }) => [
-	objective?.p95Ms,
-	objective?.p99Ms,
-	objective?.rate
-];
-var handlerOf = ({ onFailure }) => [
-	onFailure?.function,
-	onFailure?.dag,
-	onFailure?.when
-];
 var codeOf = (draft) => [
 	draft.source,
 	draft.language,
@@ -84327,25 +86884,21 @@ function contentOfFunction(draft) {
 	const tables = [
 		inAnyOrder(Object.entries(files).map(([path, text]) => [normalPathOf(path), text])),
 		inOneOrder(packages),
-		inOneOrder(env),
-		objectiveOf(draft)
-	];
-	const entry = [
-		draft.export,
-		draft.form,
-		projectTextOf(draft),
-		hasOlderAdapter(draft)
+		inOneOrder(env)
 	];
 	return [
 		source,
 		language,
 		timeoutMs,
 		memoryMb,
-		draft.needs?.toSorted(),
-		...entry,
+		...[
+			draft.export,
+			draft.form,
+			projectTextOf(draft),
+			hasOlderAdapter(draft)
+		],
 		...tables,
-		handlerOf(draft),
-		canonicalJson(draft.limits ?? [])
+		settingsTextOf(draft)
 	];
 }
 var areEqualFunctions = (a, b) => areEqual(contentOfFunction(a), contentOfFunction(b));
@@ -84364,9 +86917,7 @@ function contentOfDag(dag) {
 		])),
 		consistency,
 		timeoutMs,
-		objectiveOf(dag),
-		handlerOf(dag),
-		canonicalJson(dag.limits ?? [])
+		settingsTextOf(dag)
 	];
 }
 var areEqualDags = (a, b) => areEqual(contentOfDag(a), contentOfDag(b));
@@ -84679,15 +87230,13 @@ function layoutOf(layout, nodes) {
 	}), ...[...places].filter(([name]) => isNoteName(name))]);
 }
 function draftOf(name, body) {
-	const { layout, nodes, edges, consistency, timeoutMs, objective, onFailure, limits } = body;
+	const { layout, nodes, edges, consistency, timeoutMs } = body;
 	const rest = {
 		nodes,
 		edges,
 		consistency,
 		timeoutMs,
-		...objective && { objective },
-		...onFailure && { onFailure },
-		...limits?.[0] && { limits }
+		...settingsOf$2(body)
 	};
 	return layout === void 0 ? {
 		name,
@@ -84713,17 +87262,18 @@ init_src$1();
 var CALL$1 = /\binvoke\s*(?:<[^()]{1,200}>)?\(\s*['"`](?<name>[\w-]{1,64})['"`](?!\s*\+)/gu;
 var CALL_IN_CODE = new RegExp(`${/\/\/.*|\/\*[^]*?(?:\*\/|$)|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u.source}|${CALL$1.source}`, "gu");
 var CALL_IN_PYTHON = new RegExp(`${/#.*|'''[^]*?'''|"""[^]*?"""|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u.source}|${CALL$1.source}`, "gu");
-function namesIn({ source, files = {} }, pattern) {
+function namesIn$1({ source, files = {} }, pattern) {
 	const calls = [source, ...Object.values(files)].flatMap((text) => text.includes("invoke") ? [...text.matchAll(pattern)] : []);
 	return [...new Set(calls.flatMap(({ groups }) => groups?.["name"] ?? []))];
 }
 var mentioned = new WeakMap();
 function namesMentionedBy(definition) {
-	const names = mentioned.get(definition) ?? namesIn(definition, CALL$1);
+	const names = mentioned.get(definition) ?? namesIn$1(definition, CALL$1);
 	mentioned.set(definition, names);
 	return names;
 }
-var invokes = (caller, name) => namesMentionedBy(caller).includes(name) && namesIn(caller, caller.language === "python" ? CALL_IN_PYTHON : CALL_IN_CODE).includes(name);
+var namesInvokedBy = (caller) => namesMentionedBy(caller).length === 0 ? [] : namesIn$1(caller, caller.language === "python" ? CALL_IN_PYTHON : CALL_IN_CODE);
+var invokes = (caller, name) => namesMentionedBy(caller).includes(name) && namesInvokedBy(caller).includes(name);
 function reachOf(root, find) {
 	const dags = new Map();
 	const functions = new Map();
@@ -84844,7 +87394,7 @@ function refusalOfPaths(draft, find) {
 	const ports = portsOf$1(draft, find);
 	for (const [index, { key }] of (draft.limits ?? []).entries()) {
 		if (key === void 0 || ports === void 0) continue;
-		if (ports.some((port) => `${key}.`.startsWith(`${port}.`))) continue;
+		if (ports.some((port) => `${key.replace("[", ".")}.`.startsWith(`${port}.`))) continue;
 		const wanted = "nodes" in draft ? "a node and one of its open ports" : "a parameter";
 		const known = ports.slice(0, PORTS_SHOWN_MAX).join(", ") || "none";
 		return {
@@ -84860,6 +87410,19 @@ function refusalOfLimits(draft, find) {
 		...refusal,
 		[kindOf(draft)]: draft.name
 	};
+}
+init_src();
+var isUpgrading = ({ machines }) => admitsLastRelease(machines.view().protocol);
+function refusalDuringUpgrade(cluster, what) {
+	if (!isUpgrading(cluster)) return void 0;
+	return {
+		type: "unavailable",
+		detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`
+	};
+}
+function refusalOfNewFields(cluster, body) {
+	const field = isUpgrading(cluster) ? unreleasedFieldOf(body) : void 0;
+	return field === void 0 ? void 0 : refusalDuringUpgrade(cluster, `"${field}"`);
 }
 init_src$1();
 var { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
@@ -85022,8 +87585,15 @@ var Catalog = class {
 	refusalOfOnFailure(draft) {
 		return refusalOfOnFailure(draft, this.lookup());
 	}
+	refusalOfNewFields(draft) {
+		const refusal = refusalOfNewFields(this.#cluster, draft);
+		return refusal && {
+			...refusal,
+			[kindOf(draft)]: draft.name
+		};
+	}
 	refusalOfSettings(draft) {
-		return this.refusalOfOnFailure(draft) ?? refusalOfLimits(draft, this.lookup());
+		return this.refusalOfNewFields(draft) ?? this.refusalOfOnFailure(draft) ?? refusalOfLimits(draft, this.lookup());
 	}
 	limitedOf = (target) => limitedOf(target.kind === "dag" ? this.dags.named(target.dag.name) : this.functions.named(target.name));
 	allLimited = () => this.#all().flatMap((one) => limitedOf(one) ?? []);
@@ -85121,22 +87691,9 @@ var Catalog = class {
 		return this.#change(async () => {
 			const current = this.of(kind).named(name);
 			const others = isOfBatch ? [] : this.#all().filter((one) => one !== current);
-			const refusal = current && (this.conflictOf(kind, name, precondition) ?? this.#removalGuard?.(kind, current) ?? handlerInUse(kind, name, others) ?? (isOfBatch ? void 0 : this.#refusalByCallers(kind, current)));
+			const refusal = current && (this.conflictOf(kind, name, precondition) ?? this.#removalGuard?.(kind, current) ?? handlerInUse(kind, name, others));
 			return refusal === void 0 ? this.of(kind).remove(name) : fail$1(refusal);
 		});
-	}
-	#refusalByCallers(kind, callee) {
-		const { name } = callee;
-		if (this.of(kind === "dag" ? "function" : "dag").named(name) !== void 0) return void 0;
-		const { functions: own } = reachOf(callee, this.lookup());
-		const caller = this.functions.all().find((one) => invokes(one, name) && !own.includes(one));
-		if (caller === void 0) return void 0;
-		const detail = `The function ${caller.name} calls ${name} with cloud.invoke. Change or delete ${caller.name} first.`;
-		return {
-			type: `${kind}-in-use`,
-			detail,
-			[kind]: name
-		};
 	}
 	async learnFormerNames(names) {
 		const asked = names.filter(({ kind, name }) => !this.of(kind).follow(name));
@@ -85577,6 +88134,14 @@ async function mapInSlices(turns, items, map) {
 }
 init_src$1();
 var WARNINGS_PER_DAG_MAX = 50;
+function unusedSettingsOf(outer, node, { limits = [], onFailure } = {}) {
+	const callee = `${node.dag === void 0 ? "the function" : "the DAG"} ${calleeOf(node)}`;
+	const isOuters = onFailure?.function === outer.onFailure?.function && onFailure?.dag === outer.onFailure?.dag;
+	return [limits.length > 0 && `The "limits" of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`, onFailure !== void 0 && !isOuters && `"onFailure" of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG an "onFailure".`].flatMap((detail) => detail === false ? [] : {
+		node: node.id,
+		detail
+	});
+}
 async function dagWarningsOf(turns, { saved, present, functionOf }) {
 	const all = new Map([...present, ...saved].map((dag) => [dag.name, dag]));
 	const dagOf = (name) => all.get(name);
@@ -85592,7 +88157,12 @@ async function dagWarningsOf(turns, { saved, present, functionOf }) {
 		const found = [
 			...(names.has(dag.name) ? mistakesIn(dag) : []).map((one) => ({ detail: describeDagProblem(one) })),
 			...names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [],
-			...subDagWarningsOf(dag, (inner) => isAsked(dag, inner) ? traits.get(inner) : void 0)
+			...names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : [],
+			...subDagWarningsOf(dag, (inner) => isAsked(dag, inner) ? traits.get(inner) : void 0),
+			...dag.nodes.flatMap((node) => {
+				if (node.dag !== void 0) return isAsked(dag, node.dag) ? unusedSettingsOf(dag, node, dagOf(node.dag)) : [];
+				return node.function !== void 0 && names.has(dag.name) ? unusedSettingsOf(dag, node, functionOf(node.function)) : [];
+			})
 		];
 		const more = found.length - WARNINGS_PER_DAG_MAX;
 		return [...found.slice(0, WARNINGS_PER_DAG_MAX), ...more > 0 ? [{ detail: `There are ${more} more warnings.` }] : []].map((one) => ({
@@ -86194,7 +88764,8 @@ var invalid$3 = (what) => ({
 var unexpected = (field, expected, came) => invalid$3(`${field}: expected ${expected}, got ${shown(came)}`);
 var mapValues = (record, change) => Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value)]));
 var encoded = (parameters) => mapValues(isRecord$1(parameters) ? parameters : {}, (value) => isReference(value) ? value : JSON.stringify(value));
-function httpFailure({ path, cors, idempotencyKey }) {
+function httpFailure({ path, cors, idempotencyKey, async, stream }) {
+	if (async === true && stream === true) return invalid$3("http/async: an endpoint that answers 202 has no response to stream. Set either \"async\" or \"stream\"");
 	const parsed = parsePath(path);
 	if (!parsed.ok) return unexpected("http/path", parsed.expected, path);
 	const origin = [cors?.origins ?? []].flat().find((one) => one !== "*" && !originOf(one));
@@ -86399,6 +88970,13 @@ function argumentsText({ target, arguments: args }) {
 	for (const [node, parameters] of args) if (parameters.size > 0) text += `${text === "" ? "" : ","}"${node}":${parametersText(parameters)}`;
 	return `{${text}}`;
 }
+function timesOf({ queuedMs = 0, workedMs = Infinity }, durationUs) {
+	const waitedMs = Math.floor(durationUs / 1e3 - workedMs);
+	return {
+		...queuedMs > 0 && { queuedMs },
+		...waitedMs > 0 && { waitedMs }
+	};
+}
 function runOf(record, isAccepted = false) {
 	const { answer } = record;
 	const { outputField, output, onlySink } = answer === void 0 ? NO_OUTPUT : outputOf(answer);
@@ -86415,6 +88993,7 @@ function runOf(record, isAccepted = false) {
 		status: statusOf(record),
 		startedAtMs: record.startedAtMs,
 		durationUs: answer?.durationUs ?? 0,
+		...record.times && timesOf(record.times, answer?.durationUs ?? 0),
 		attempts: answer?.attempts ?? Math.max(1, record.retry?.attempts ?? 0) + (record.restarts ?? 0),
 		workers: answer?.workers ?? [],
 		isTraced: record.traced,
@@ -86714,7 +89293,7 @@ var Triggers = class {
 		const targets = this.#targetsWith(given);
 		for (const body of bodies) {
 			const checked = checkTrigger(body, targets);
-			const failure = checked.ok ? body.schedule && await this.#schedules?.check(body.schedule) : checked.failure;
+			const failure = checked.ok ? refusalOfNewFields(this.#deps.cluster, body) ?? (body.schedule && await this.#schedules?.check(body.schedule)) : checked.failure;
 			if (failure !== void 0) return {
 				...failure,
 				trigger: body.name
@@ -86949,7 +89528,7 @@ var ImportPlan = class {
 		await mapInSlices(turns, triggers, (body) => this.#addTrigger(body));
 		const taken = this.#names(({ kept }) => kept);
 		if (onConflict === void 0 && taken.length > 0) return fail$1(namesTaken(taken));
-		const failure = this.#checkRemoved() ?? this.#checkInvoked() ?? await this.#checkDags() ?? this.#checkSettings() ?? await this.#checkTriggers();
+		const failure = this.#checkRemoved() ?? (this.#drafts.isDeploy === true ? this.#checkInvoked() : void 0) ?? await this.#checkDags() ?? this.#checkSettings() ?? await this.#checkTriggers();
 		if (failure !== void 0) return fail$1(failure);
 		return succeed({
 			functions: [...this.#functions.changes.values()],
@@ -87053,24 +89632,32 @@ var ImportPlan = class {
 			};
 		}
 	}
-	#checkInvoked() {
+	#lostCalls() {
 		const { removed } = this.#drafts;
-		if (removed === void 0) return void 0;
+		if (removed === void 0) return [];
 		const { functions, dags } = removed;
 		const staying = new Map([...this.#deps.catalog.functions.all().map((one) => [one.name, one]), ...this.#functions.drafts()]);
 		for (const name of functions) staying.delete(name);
-		for (const name of [...functions, ...dags]) {
-			if (staying.has(name) || this.#dagAfter(name) && !dags.includes(name)) continue;
-			const caller = staying.values().find((one) => invokes(one, name));
-			if (caller === void 0) continue;
+		return [...functions, ...dags].flatMap((name) => {
+			if (staying.has(name) || this.#dagAfter(name) && !dags.includes(name)) return [];
 			const kind = functions.includes(name) ? "function" : "dag";
-			const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller.name} calls it with cloud.invoke. Nothing has changed.`;
-			return {
-				type: `${kind}-in-use`,
-				detail,
-				[kind]: name
-			};
-		}
+			return [...staying.values()].filter((one) => invokes(one, name)).map((one) => ({
+				caller: one.name,
+				kind,
+				name
+			}));
+		});
+	}
+	#checkInvoked() {
+		const [lost] = this.#lostCalls();
+		if (lost === void 0) return void 0;
+		const { caller, kind, name } = lost;
+		const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller} calls it with cloud.invoke. Nothing has changed.`;
+		return {
+			type: `${kind}-in-use`,
+			detail,
+			[kind]: name
+		};
 	}
 	async #checkDags() {
 		const { changes, equal } = this.#dags;
@@ -87086,8 +89673,7 @@ var ImportPlan = class {
 				...emptyDag,
 				dag
 			};
-			const stored = this.#deps.catalog.dags.named(draft.name);
-			const [problem] = [...validateStoredDag(draft, this.#functionAfter, this.#dagAfter), ...this.#drafts.isDeploy === true ? mistakesIn(draft, stored) : []];
+			const [problem] = validateDag(draft, this.#functionAfter, this.#dagAfter);
 			if (problem !== void 0) return {
 				...problem,
 				detail: describeDagProblem(problem),
@@ -87114,6 +89700,7 @@ var ImportPlan = class {
 		return [
 			...(removed?.functions ?? []).map((name) => handlerInUse("function", name, users)),
 			...(removed?.dags ?? []).map((name) => handlerInUse("dag", name, users)),
+			...brought.map((one) => catalog.refusalOfNewFields(one)),
 			...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(one, find)),
 			...brought.map((one) => refusalOfLimits(one, find))
 		].find((failure) => failure !== void 0);
@@ -87163,7 +89750,11 @@ var ImportPlan = class {
 			kept: unlessEmpty$1(this.#names(({ kept }) => kept)),
 			copies: copies.length > 0 ? Object.fromEntries(copies) : void 0,
 			deleted: unlessEmpty$1(pathsOf(removed)),
-			breaks: unlessEmpty$1(broken)
+			breaks: unlessEmpty$1(broken),
+			warnings: unlessEmpty$1(this.#lostCalls().map(({ caller, kind, name }) => ({
+				function: caller,
+				detail: `It calls the ${NOUNS[kind]} ${name} with cloud.invoke, and that is deleted.`
+			})))
 		};
 	}
 };
@@ -87306,6 +89897,13 @@ function namesBeyond({ catalog, triggers }, drafts, deployer) {
 		triggers: beyond("triggers", triggers.all())
 	};
 }
+var sparedBy = (deps, drafts, deployer) => unlessEmpty$1(pathsOf(namesBeyond(deps, drafts, {
+	...deployer,
+	projects: new Map()
+})).filter((name) => isOfAnother(deployer, name)).map((name) => ({
+	name,
+	project: deployer.projects.get(name) ?? ""
+})));
 var takenOverBy = (answer, deployer) => unlessEmpty$1(pathsTakenBy(answer, deployer).filter((name) => isOfAnother(deployer, name)).map((name) => ({
 	name,
 	project: deployer.projects.get(name) ?? ""
@@ -87473,17 +90071,20 @@ var RELATIONS = [
 	"handledBy"
 ];
 var FIRST_RELATION_WORD = 14;
-function originText({ trigger, startedBy, related }) {
-	if (related !== void 0) return [
+var QUEUED_WORD = FIRST_RELATION_WORD + RELATIONS.length;
+function optionalText({ trigger, startedBy, related, queuedMs, waitedMs }) {
+	const times = (queuedMs ?? waitedMs) === void 0 ? [] : [queuedMs, waitedMs];
+	if (related !== void 0 || times.length > 0) return [
 		"",
 		trigger,
 		startedBy,
-		...RELATIONS.map((name) => related[name])
+		...RELATIONS.map((name) => related?.[name]),
+		...times
 	].join(" ");
 	if (startedBy !== void 0) return ` ${trigger ?? ""} ${startedBy}`;
 	return trigger === void 0 ? "" : ` ${trigger}`;
 }
-var headText = (run) => `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ${run.attempts} ${run.workers.join(",")} ${Number(run.isTraced)} ${run.firstBlock} ${run.outputField}${run.onlySink === void 0 ? "" : `:${run.onlySink}`} ${Number(run.isAccepted)}${originText(run)}${UNIT}${run.program.text}${UNIT}`;
+var headText = (run) => `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ${run.attempts} ${run.workers.join(",")} ${Number(run.isTraced)} ${run.firstBlock} ${run.outputField}${run.onlySink === void 0 ? "" : `:${run.onlySink}`} ${Number(run.isAccepted)}${optionalText(run)}${UNIT}${run.program.text}${UNIT}`;
 var hasRunEnded = ({ status }) => status !== "running" && status !== "suspended";
 var hasRunFailed = ({ status }) => status === "failed" || status === "cancelled";
 var isTrial = ({ draft, isDryRun }) => draft !== void 0 || isDryRun === true;
@@ -87536,7 +90137,9 @@ function parseRuns(text) {
 			isAccepted: word(11) === "1",
 			...word(12) !== "" && { trigger: word(12) },
 			...word(13) !== "" && { startedBy: word(13) },
-			...words.length > FIRST_RELATION_WORD && { related: relatedIn(words) },
+			...words.slice(FIRST_RELATION_WORD, QUEUED_WORD).some(Boolean) && { related: relatedIn(words) },
+			...word(QUEUED_WORD) !== "" && { queuedMs: Number(word(QUEUED_WORD)) },
+			...word(QUEUED_WORD + 1) !== "" && { waitedMs: Number(word(QUEUED_WORD + 1)) },
 			...dryRun === "1" && { isDryRun: true },
 			...sent !== void 0 && { draft: {
 				sent,
@@ -87872,6 +90475,7 @@ var BundleImporter = class {
 		const answer = {
 			...batch.answer,
 			stale: body.prune === true ? void 0 : unlessEmpty$1(pathsOf(namesBeyond(this.#deps, drafts, deployer))),
+			spared: body.prune === true ? sparedBy(this.#deps, drafts, deployer) : void 0,
 			takenOver: takenOverBy(batch.answer, deployer),
 			waitingRuns: await countWaitingRuns(this.#deps, batch),
 			lowered: unlessEmpty$1(loweredIn(cluster.space, {
@@ -88173,6 +90777,7 @@ function soleMachine(storageNodes, originMs, ports, release) {
 			term: 1
 		}]))
 	};
+	let isStopping = false;
 	return {
 		self: SELF,
 		incarnation: self.incarnation,
@@ -88190,8 +90795,8 @@ function soleMachine(storageNodes, originMs, ports, release) {
 		peers: NOBODY,
 		calls: new Calls(() => SELF, void 0, ports),
 		engine: nothing$1,
-		isStopping: () => false,
-		stop: nothing$1,
+		isStopping: () => isStopping,
+		stop: () => void (isStopping = true),
 		kill: nothing$1
 	};
 }
@@ -88272,6 +90877,10 @@ var CANCEL_RUN = topic({
 });
 var pastRun = object({
 	kind: _enum(["dag", "function"]),
+	function: object({
+		id: string(),
+		name: string()
+	}).optional(),
 	status: string(),
 	consistency: string(),
 	arguments: string(),
@@ -88280,6 +90889,10 @@ var pastRun = object({
 	given: storedOutcomes.optional(),
 	related: relatedRuns.optional(),
 	isRolledBack: boolean().optional(),
+	hasCommitted: boolean().optional(),
+	dags: array(storedDag).optional(),
+	family: string().optional(),
+	senders: array(string()).optional(),
 	trigger: string().optional(),
 	newest: string().optional()
 });
@@ -88432,24 +91045,35 @@ var LOAD_PARTS = topic({
 	answer: loadedParts,
 	timeoutMs: QUESTION_TIMEOUT_MS
 });
+var savedRecord = encoded$1({
+	body: object({
+		id: string(),
+		record: bytes
+	}),
+	records: [storedResponse],
+	encode: ({ id, record }, records) => ({
+		id,
+		record: records(storedResponse).encode(record)
+	}),
+	decode: ({ id, record }, records) => ({
+		id,
+		record: records(storedResponse).decode(record)
+	})
+});
 var SAVE_RESPONSE = topic({
 	name: "responses.save",
-	request: encoded$1({
-		body: object({
-			id: string(),
-			record: bytes
-		}),
-		records: [storedResponse],
-		encode: ({ id, record }, records) => ({
-			id,
-			record: records(storedResponse).encode(record)
-		}),
-		decode: ({ id, record }, records) => ({
-			id,
-			record: records(storedResponse).decode(record)
-		})
-	}),
+	request: savedRecord,
 	answer: _null()
+});
+var SAVE_INTENT = topic({
+	name: "responses.save-intent",
+	request: savedRecord,
+	answer: encoded$1({
+		body: bytes.nullable(),
+		records: [refusal],
+		encode: (failure, records) => failure && records(refusal).encode(failure),
+		decode: (body, records) => body && records(refusal).decode(body)
+	})
 });
 var ARCHIVE_RESPONSE = topic({
 	name: "responses.archive",
@@ -88460,91 +91084,6 @@ var ARCHIVE_RESPONSE = topic({
 	}),
 	answer: _void()
 });
-init_src$1();
-var HERE = {
-	id: "",
-	incarnation: 0,
-	address: ""
-};
-var localSchedulers = ({ client, gateway }, hasResponses, capacity = INVOCATIONS_MAX) => ({
-	count: () => 1,
-	hasRoom: () => client.unansweredInvocations < capacity,
-	findRunning: () => Promise.resolve(new Map()),
-	place: () => HERE,
-	reserve: () => () => void 0,
-	send: (_machine, request) => gateway.invokeUnlocked({
-		...request,
-		hasResponses: hasResponses(request.invocation)
-	}),
-	cancel: (_machine, segment) => gateway.cancel(segment)
-});
-var Assigner = class {
-	#cluster;
-	#machines;
-	#counts = new Map();
-	#hasResponses;
-	constructor(cluster, hasResponses) {
-		this.#cluster = cluster;
-		this.#machines = cluster.machines;
-		this.#hasResponses = hasResponses;
-	}
-	count() {
-		return Math.max(1, this.#ready().length);
-	}
-	hasRoom() {
-		return this.#ready().some(({ running }) => running < INVOCATIONS_MAX);
-	}
-	async findRunning() {
-		const { calls, view } = this.#machines;
-		const found = view().machines.filter(({ state }) => state !== "joining").map(async (machine) => {
-			return (await calls.call(machine.id, LIST_ASSIGNED, null) ?? []).map((id) => [id, machine]);
-		});
-		return new Map((await Promise.all(found)).flat());
-	}
-	place(last) {
-		const isLast = ({ id, incarnation }) => id === last?.id && incarnation === last.incarnation;
-		if (this.#machines.view().machines.some(isLast)) return last;
-		let least;
-		for (const machine of this.#ready()) {
-			const load = machine.running + this.#countOf(machine.id) + machine.busy;
-			if (least === void 0 || load < least.load) least = {
-				machine,
-				load
-			};
-		}
-		return least?.machine;
-	}
-	reserve({ id }) {
-		this.#counts.set(id, this.#countOf(id) + 1);
-		return () => void this.#counts.set(id, this.#countOf(id) - 1);
-	}
-	send = async ({ id: machine }, sent, segment) => {
-		const { recordsOnlyWrites: _onlyForCallers, ...request } = sent;
-		const assignment = {
-			...request,
-			identity: must(request.identity, "an accepted invocation has an identity"),
-			isRepeated: segment.isRepeated || request.earlier !== void 0,
-			isCancelled: segment.isCancelled,
-			hasResponses: this.#hasResponses(request.invocation)
-		};
-		const release = this.reserve({ id: machine });
-		try {
-			return await this.#machines.calls.call(machine, ASSIGN, assignment);
-		} finally {
-			release();
-		}
-	};
-	cancel(machine, segment) {
-		if (machine === HERE) this.#cluster.gateway.cancel(segment);
-		else this.#machines.calls.notify(machine.id, CANCEL_ASSIGNED, segment);
-	}
-	#countOf(machine) {
-		return this.#counts.get(machine) ?? 0;
-	}
-	#ready() {
-		return this.#machines.view().machines.filter(({ state }) => state === "ready");
-	}
-};
 init_src$1();
 var NEW_SEGMENT = {
 	isRepeated: false,
@@ -88752,14 +91291,14 @@ function openWaitsOf(run, masking, isShort) {
 		};
 	});
 }
-var textsOf$1 = (parameters) => [...parameters?.values() ?? []].flatMap((one) => "value" in one ? one.value : []);
+var textsOf$2 = (parameters) => [...parameters?.values() ?? []].flatMap((one) => "value" in one ? one.value : []);
 function lostSecretOf({ request, target }, { isReady, unseal }) {
 	if (!isReady || request === void 0) return void 0;
 	const given = request.given ?? new Map();
 	const { nodes = [], edges = [] } = target.kind === "dag" ? target.dag : {};
 	const unread = new Set(nodes.map(({ id }) => id));
 	for (const { from, to } of edges) if (!given.has(to)) unread.delete(from);
-	return lostSecretIn([...[...request.arguments].flatMap(([node, args]) => given.has(node) ? [] : textsOf$1(args)), ...[...given].flatMap(([path, one]) => one.status === "returned" && !unread.has(path) ? [one.value ?? ""] : [])].map(unseal));
+	return lostSecretIn([...[...request.arguments].flatMap(([node, args]) => given.has(node) ? [] : textsOf$2(args)), ...[...given].flatMap(([path, one]) => one.status === "returned" && !unread.has(path) ? [one.value ?? ""] : [])].map(unseal));
 }
 function lostSecretIn(texts) {
 	const name = texts.map((text) => SEAL.exec(text)?.[1]).find((one) => one !== void 0);
@@ -88771,7 +91310,7 @@ function lostSecretIn(texts) {
 }
 function unrecordedToSave(unrecorded, args) {
 	const mask = new Mask(unrecorded.credentials.map((one) => [one, ""]));
-	return args.values().some((one) => textsOf$1(one).some((text) => mask.mayBeIn(text))) ? unrecorded : {
+	return args.values().some((one) => textsOf$2(one).some((text) => mask.mayBeIn(text))) ? unrecorded : {
 		...unrecorded,
 		credentials: []
 	};
@@ -88856,7 +91395,8 @@ function recordOf(masking, run) {
 		isDuplicate: false,
 		weight: 0,
 		retry: segmentOf(run)?.retry,
-		restarts: waiting?.restarts
+		restarts: waiting?.restarts,
+		times: saved.times
 	};
 }
 function segmentRequestOf(surroundings, run, program) {
@@ -88889,29 +91429,12 @@ function requestOf$2({ cluster, masking }, invocation, request, identity) {
 	const { sessionToken: signed, isTokenBinding } = request;
 	const sessionToken = isTokenBinding === true && signer.refusalOf(signed ?? "") !== void 0 ? void 0 : signed;
 	return {
+		...runOptionsOf(request),
 		invocation,
 		identity,
 		recordsOnlyWrites: request.usesUpKey && identity && true,
 		target: nameOf$2(request.target),
-		arguments: request.arguments,
-		consistency: request.consistency,
 		sessionToken: sessionToken === void 0 ? void 0 : signer.verify(sessionToken),
-		store: request.store,
-		timeoutMs: request.timeoutMs,
-		trace: request.trace,
-		traceparent: request.traceparent,
-		definitions: request.definitions,
-		isDryRun: request.isDryRun,
-		keepsResults: request.keepsResults,
-		depth: request.depth,
-		on5xx: request.on5xx,
-		stream: request.stream,
-		watch: request.watch,
-		given: request.given,
-		only: request.only,
-		isTokenBinding,
-		firstRun: request.firstRun,
-		sharesTurn: request.sharesTurn,
 		secrets: masking.readable
 	};
 }
@@ -89032,6 +91555,8 @@ var DueTimer = class {
 	}
 };
 init_src$1();
+var isRefusal$1 = ({ failure, attempts }) => failure !== void 0 && wasRefused(failure, attempts);
+var DEPTH_AFTER_LOOP = START_LIMITS.depthMax + 2;
 var handlerIdOf = (failed) => noteIdOf(`handler of ${failed}`);
 var FailureHandlers = class {
 	#deps;
@@ -89045,7 +91570,7 @@ var FailureHandlers = class {
 	}
 	ofAccepted(run, answer, committed) {
 		const { masking } = this.#deps;
-		const { request, waiting, target, consistency, related } = run.saved;
+		const { request, waiting, target, consistency, related, trigger, note } = run.saved;
 		if (request === void 0 || this.#onFailureOf({
 			...request,
 			target
@@ -89063,31 +91588,55 @@ var FailureHandlers = class {
 			...valuesOf(masking, run),
 			...checkpoint
 		};
+		if ((related?.retryOf ?? trigger ?? note) === void 0 && isRefusal$1(answer)) return void 0;
 		const handling = this.#handlingOf(last, answer, waiting?.unrecorded);
-		return handling && this.#runOf(handling);
+		return handling && this.#runOf(handling, this.#slotOf(run.program.id, request.arguments, answer));
+	}
+	ofUnqueued(request, answer) {
+		const isLoop = answer.failure?.type === "trigger-loop";
+		if (isLoop && (request.depth ?? 0) >= DEPTH_AFTER_LOOP) return void 0;
+		const handling = this.#handlingOf(request, answer, void 0);
+		return handling && this.#runOf(isLoop ? {
+			...handling,
+			depth: DEPTH_AFTER_LOOP
+		} : handling);
 	}
 	async startOfCall(request, answer, unrecorded) {
-		const { cluster, scope, onBug } = this.#deps;
-		if (answer.failure?.type === "unavailable") return void 0;
+		const { cluster, catalog, masking, scope, onBug } = this.#deps;
+		if (answer.failure?.type === "unavailable" || isRefusal$1(answer)) return void 0;
 		const handling = this.#handlingOf(request, answer, unrecorded);
 		if (handling === void 0) return void 0;
+		const { id } = catalog.programOf(request.target, request.definitions);
+		const slot = this.#slotOf(id, mapArguments(request.arguments, masking.seal), answer);
 		const attempt = async () => {
 			const controller = cluster.machines.controller();
-			if (this.#accepted.isLeading) return this.accept(handling).catch(ignoreRefusal);
+			if (this.#accepted.isLeading) return this.accept(handling, slot).catch(ignoreRefusal);
 			return controller === void 0 ? void 0 : cluster.machines.calls.call(controller, START_HANDLER, handling);
 		};
 		if (await attempt() === void 0) repeat(scope, attempt).catch(onBug);
 		return handlerIdOf(handling.failed);
 	}
-	accept(handling) {
+	accept(handling, slot) {
 		const { cluster, history, masking } = this.#deps;
 		const { table } = this.#accepted;
 		const id = handlerIdOf(handling.failed);
 		return table.withRun(handling.failed, async () => {
 			await masking.whenReady();
-			if (!(await table.withRun(id, async (run) => run !== void 0) || this.#records.has(id) || (await history.reader()?.known([id]))?.length === 1 || await cluster.gateway.recall(acceptedIdentity(id).key, id) !== void 0)) await this.enter(this.#runOf(handling), false);
+			if (!(await table.withRun(id, async (run) => run !== void 0) || this.#records.has(id) || (await history.reader()?.known([id]))?.length === 1 || await cluster.gateway.recall(acceptedIdentity(id).key, id) !== void 0)) await this.enter(this.#runOf(handling, slot), false);
 			return true;
 		});
+	}
+	async acceptWith(handling, entriesOf) {
+		const { cluster, masking } = this.#deps;
+		const { table, store } = this.#accepted;
+		await masking.whenReady();
+		const run = handling && this.#runOf(handling);
+		const entries = entriesOf(run?.saved.id);
+		if (run === void 0) await cluster.ownStore.save(entries).finally(() => store.retries.onWritten(entries));
+		else await table.accept(run, () => ({
+			type: "accepted",
+			entries
+		}));
 	}
 	stop() {
 		this.#isStopped = true;
@@ -89101,16 +91650,18 @@ var FailureHandlers = class {
 			isSaved
 		}));
 	}
+	#slotOf(program, sealed, { attempts }) {
+		return attempts > 0 ? this.#accepted.limits.slotOf(program, sealed) : void 0;
+	}
 	#onFailureOf({ target, definitions, program }) {
 		if (this.#isStopped) return void 0;
 		return this.#deps.catalog.onFailureOf(target, definitions ?? program);
 	}
-	#handlingOf(request, { invocation, failure, attempts }, unrecorded) {
+	#handlingOf(request, { invocation, failure }, unrecorded) {
 		const { related, isDryRun, consistency, traceparent, depth = 0 } = request;
 		if (failure === void 0 || isDryRun === true || related?.handles !== void 0) return void 0;
 		const onFailure = this.#onFailureOf(request);
-		const isRefused = related?.retryOf === void 0 && wasRefused(failure, attempts);
-		if (onFailure === void 0 || isRefused) return void 0;
+		if (onFailure === void 0) return void 0;
 		const given = request.given ?? new Map();
 		const values = handlerValuesOf(onFailure, {
 			invocation,
@@ -89130,7 +91681,7 @@ var FailureHandlers = class {
 			unrecorded
 		};
 	}
-	#runOf({ failed, onFailure, values, unrecorded, ...inherited }) {
+	#runOf({ failed, onFailure, values, unrecorded, ...inherited }, kept) {
 		const { catalog, masking, bindHandler } = this.#deps;
 		const id = handlerIdOf(failed);
 		const target = catalog.handlerOf(onFailure);
@@ -89182,10 +91733,15 @@ var FailureHandlers = class {
 			...NEW_SEGMENT,
 			values: { arguments: request.arguments }
 		};
+		const slot = kept && {
+			...kept,
+			goesFirst: catalog.onFailureOf(target) !== void 0
+		};
 		return {
 			saved: {
 				...saved,
-				waiting
+				waiting,
+				...slot && { slot }
 			},
 			program,
 			firstBlock,
@@ -89196,6 +91752,34 @@ var FailureHandlers = class {
 		};
 	}
 };
+init_src$1();
+var KEY_LENGTH_MAX = 200;
+var shortened = (text) => text.length <= KEY_LENGTH_MAX ? text : copyOfText(`${text.slice(0, KEY_LENGTH_MAX).toWellFormed()}… ${base64Of(sha256Of(text))}`);
+var fieldOf$1 = (value, name) => typeof value === "object" && value !== null && Object.hasOwn(value, name) ? Reflect.get(value, name) : void 0;
+var namesIn = (step) => step.split(/["']?\]\[["']?|\[["']?|["']?\]$/u).filter(Boolean);
+function headerOf(headers, name) {
+	return fieldOf$1(headers, (typeof headers === "object" && headers !== null ? Object.keys(headers) : []).find((one) => one.toLowerCase() === name.toLowerCase()) ?? name);
+}
+function valueAt$1(value, outer, [step, ...rest]) {
+	if (step === void 0) return value;
+	const field = fieldOf$1(value, step) ?? (outer === "headers" ? headerOf(value, step) : void 0);
+	if (field !== void 0) return valueAt$1(field, step, rest);
+	const names = namesIn(step);
+	return names.length > 1 ? valueAt$1(value, outer, [...names, ...rest]) : void 0;
+}
+function keyAt(path, kind, args) {
+	const steps = path.split(".");
+	const ports = kind === "dag" ? args.get(steps.shift() ?? "") : args.values().next().value;
+	const [port = "", ...inner] = namesIn(steps.shift() ?? "");
+	const argument = ports?.get(port);
+	if (argument === void 0) return void 0;
+	if ("ref" in argument) return shortened(argument.ref);
+	const value = valueAt$1(JSON.parse(argument.value), port, [...inner, ...steps]);
+	if (value === void 0 || value === null) return void 0;
+	return shortened(typeof value === "string" ? value : canonicalJson(value));
+}
+var limitKeysOf = (limits, kind, args) => limits.map(({ key }) => key && keyAt(key, kind, args));
+var missingKeyText = (key) => `The arguments have no value at ${key}, the key of a limit, so this run shares one count with all others that have none.`;
 init_src$1();
 async function earlierOr(catalog, run, otherwise) {
 	const { saved, program } = run;
@@ -89550,26 +92134,14 @@ var LimitCounts = class {
 	}
 };
 init_src$1();
-var KEY_LENGTH_MAX = 200;
-var shortened = (text) => text.length <= KEY_LENGTH_MAX ? text : copyOfText(`${text.slice(0, KEY_LENGTH_MAX).toWellFormed()}… ${base64Of(sha256Of(text))}`);
-var fieldOf$1 = (value, name) => typeof value === "object" && value !== null && Object.hasOwn(value, name) ? Reflect.get(value, name) : void 0;
-function keyAt(path, kind, args) {
-	const steps = path.split(".");
-	const argument = (kind === "dag" ? args.get(steps.shift() ?? "") : args.values().next().value)?.get(steps.shift() ?? "");
-	if (argument === void 0) return void 0;
-	if ("ref" in argument) return shortened(argument.ref);
-	const value = steps.reduce(fieldOf$1, JSON.parse(argument.value));
-	if (value === void 0 || value === null) return void 0;
-	return shortened(typeof value === "string" ? value : canonicalJson(value));
-}
-var limitKeysOf = (limits, kind, args) => limits.map(({ key }) => key && keyAt(key, kind, args));
-init_src$1();
 var HELD_MAX = 1e3;
 var isResumed = ({ saved }) => (saved.waiting?.segment ?? 1) > 1;
 function hasBegun(run) {
 	const { machine, retry } = segmentOf(run) ?? {};
 	return run.state.status === "saving" || (machine ?? retry) !== void 0;
 }
+var keepsSlots = ({ counts }) => counts.limits.some(({ whileSuspended }) => whileSuspended);
+var slotKeptBy = (run) => run !== void 0 && segmentOf(run) !== void 0 && !isResumed(run) ? run.saved.slot : void 0;
 function keysOf({ kind, counts, keys }, args) {
 	const found = keys.get(args) ?? limitKeysOf(counts.limits, kind, args);
 	keys.set(args, found);
@@ -89632,11 +92204,19 @@ var RunLimits = class {
 		const waitMs = mayBeHeld ? 0 : Math.max(...all.map((one) => one.waitMs));
 		const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1e3));
 		const reason = mayBeHeld ? ", and 1,000 runs wait for it already" : "";
+		const limit = describeLimit(obstacle.limit);
+		const { key: path } = obstacle.limit;
 		return {
 			type: "too-many-runs",
-			detail: `The limit of ${describeLimit(obstacle.limit)} is reached${reason}. Try again in ${retryAfterSeconds} s.`,
+			detail: `The limit of ${limit} is reached${reason}.${path !== void 0 && obstacle.key === void 0 ? ` ${missingKeyText(path)}` : ""} Try again in ${retryAfterSeconds} s.`,
 			retryAfterSeconds
 		};
+	}
+	missingKeysOf(id, args) {
+		const target = this.#targets.get(id);
+		const values = target && keysOf(target, args);
+		const paths = target?.counts.limits.flatMap(({ key = [] }, at) => values?.[at] === void 0 ? key : []);
+		return [...new Set(paths)];
 	}
 	takePlace(id, call) {
 		const first = this.#targets.get(id);
@@ -89697,6 +92277,34 @@ var RunLimits = class {
 		target?.counts.leave(this.#claimOf(target, run), "refused");
 		target?.counts.settle();
 	}
+	slotOf(id, args) {
+		const target = this.#targets.get(id);
+		if (target === void 0 || !keepsSlots(target)) return void 0;
+		const values = keysOf(target, args);
+		return {
+			of: id,
+			keys: target.counts.limits.flatMap(({ key }, at) => {
+				const value = values[at];
+				return key === void 0 || value === void 0 ? [] : [[key, value]];
+			})
+		};
+	}
+	followSlot(run) {
+		const { id, ordinal, slot } = run.saved;
+		const counts = slot && this.#targets.get(slot.of)?.counts;
+		if (slot === void 0 || counts === void 0) return;
+		const values = new Map(slot.keys);
+		const keys = counts.limits.map(({ key }) => key && values.get(key));
+		const claim = {
+			id: `slot of ${id}`,
+			ordinal,
+			isResumed: true,
+			keys
+		};
+		if (slotKeptBy(run) === void 0) counts.leave(claim, "ended");
+		else counts.keep(claim);
+		counts.settle();
+	}
 	follow(before, after) {
 		const [from, to] = [before && this.#targetOf(before), after && this.#targetOf(after)];
 		if (before !== void 0 && from !== void 0) {
@@ -89709,19 +92317,22 @@ var RunLimits = class {
 		if (after !== void 0 && to !== void 0) this.#enter(to, after);
 		from?.counts.settle();
 		if (to !== from) to?.counts.settle();
-		if (after !== void 0) this.#tell(after);
+		if (after === void 0) return;
+		this.followSlot(after);
+		this.#tell(after);
 	}
 	#targetOf({ program, saved }) {
 		return saved.request !== void 0 && saved.isDryRun !== true ? this.#targets.get(program.id) : void 0;
 	}
 	#claimOf(target, run) {
-		const { id, ordinal, request } = run.saved;
+		const { id, ordinal, request, slot } = run.saved;
 		const keys = keysOf(target, request?.arguments ?? new Map());
 		const onPlaced = () => void this.#deps.table.send(id, { type: "limited" });
+		const goesFirst = slot?.goesFirst === true && keepsSlots(target);
 		return {
 			id,
 			ordinal,
-			isResumed: isResumed(run),
+			isResumed: isResumed(run) || goesFirst,
 			keys,
 			onPlaced
 		};
@@ -89753,6 +92364,7 @@ var RunLimits = class {
 			this.#targets.set(id, target);
 			for (const call of calls) counts.occupy(claimOfCall(target, call));
 			for (const run of runs) if (this.#targetOf(run) !== void 0) this.#enter(target, run);
+			for (const run of this.#deps.table.all()) if (run.saved.slot?.of === id) this.followSlot(run);
 			if (this.#isOpen) this.#open(id, target);
 		}
 		for (const run of runs) this.#tell(run);
@@ -89763,7 +92375,7 @@ var RunLimits = class {
 			target.counting = void 0;
 			if (this.#targets.get(id) === target && !scope.signal.aborted) target.counts.open();
 		};
-		if (!target.counts.limits.some(({ whileSuspended }) => whileSuspended)) return open();
+		if (!keepsSlots(target)) return open();
 		const count = () => this.#countSuspended(id, target).catch(ignoreRefusal);
 		target.counting = repeat(scope, count).catch(onBug).then(open);
 	}
@@ -89845,32 +92457,6 @@ var StoredIds = class {
 		this.#ids = ids;
 		for await (const page of this.pages()) for (const id of page) ids.add(id);
 		return ids;
-	}
-};
-var PREFIX$5 = RECORDS.retried.prefix;
-var retryIdOf = (failed) => noteIdOf(`retry of ${failed}`);
-var RetryLinks = class {
-	ids;
-	constructor(cluster) {
-		this.ids = new StoredIds(cluster, PREFIX$5);
-	}
-	entryOf(failed) {
-		return {
-			key: PREFIX$5 + failed,
-			bytes: utf8ToBytes(retryIdOf(failed))
-		};
-	}
-	async retryOf(id) {
-		const bytes = await this.ids.load(id);
-		return bytes && String.fromCodePoint(...bytes);
-	}
-	async familyFrom(id) {
-		const family = [id];
-		for (let next = await this.retryOf(id); next !== void 0; next = await this.retryOf(next)) family.unshift(next);
-		return family;
-	}
-	onWritten(entries) {
-		for (const { key } of entries) if (key.startsWith(PREFIX$5)) this.ids.onWritten(key.slice(PREFIX$5.length));
 	}
 };
 var n = channel(`lru-cache:metrics`);
@@ -90613,7 +93199,7 @@ var ADDRESS = /[^\s@"'(<]+@[^\s@"')>]+/gu;
 var WORD = /[\p{L}\p{N}_]+(?:[-.:,/][\p{L}\p{N}_]+)*/gu;
 var withoutIds = (text) => text.replaceAll(ADDRESS, "…").replaceAll(WORD, (word) => /\p{N}/u.test(word) ? "…" : word);
 var groups = new h({ max: 1e3 });
-function memberOf(run, path, text, cause) {
+function memberOf$1(run, path, text, cause) {
 	const { kind, id, name } = run.program;
 	const status = run.status === "failed" ? "failed" : "suspended";
 	const node = kind === "dag" && path !== void 0 ? groupNodeOf(path) : void 0;
@@ -90651,17 +93237,17 @@ function failedMemberOf(run) {
 	const whole = thrown === void 0 ? detail : name + thrown.message;
 	const cause = withoutIds(whole.slice(0, 2 * CAUSE_LENGTH_MAX));
 	const cut = (text) => text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX).toWellFormed()}…` : text;
-	return memberOf(run, node, cut(whole), cut(cause));
+	return memberOf$1(run, node, cut(whole), cut(cause));
 }
 function membersOf(run) {
 	if (isTrial(run)) return [];
 	if (run.status === "failed") return [failedMemberOf(run)];
-	const members = (run.waits ?? []).flatMap(({ node, prompt }) => prompt === void 0 || prompt === "" ? [] : memberOf(run, node, prompt, prompt));
+	const members = (run.waits ?? []).flatMap(({ node, prompt }) => prompt === void 0 || prompt === "" ? [] : memberOf$1(run, node, prompt, prompt));
 	return [...new Map(members.map((member) => [member.group.id, member])).values()];
 }
 var groupIdOf = (run) => run.retriedBy !== void 0 || run.isDismissed === true ? void 0 : membersOf(run)[0]?.group.id;
 init_src$1();
-var PREFIX$4 = RECORDS.suspended.prefix;
+var PREFIX$5 = RECORDS.suspended.prefix;
 var DUE_PREFIX = RECORDS.suspendedDue.prefix;
 var LIST_PREFIX = RECORDS.suspendedList.prefix;
 var NODE_PREFIX = RECORDS.suspendedAt.prefix;
@@ -90680,7 +93266,7 @@ function nodeKeysOf(run) {
 	const nodes = new Set(waitsIn(progressOf(run).given).map(([path]) => topNodeOf(path)));
 	return Array.from(nodes, (node) => nodePrefixOf(dag, node) + run.id);
 }
-var countSuspended = (store) => store.count(PREFIX$4);
+var countSuspended = (store) => store.count(PREFIX$5);
 var SuspendedStore = class {
 	#cluster;
 	#codec;
@@ -90700,7 +93286,7 @@ var SuspendedStore = class {
 		};
 		return [
 			{
-				key: PREFIX$4 + run.id,
+				key: PREFIX$5 + run.id,
 				bytes: this.#codec.encode(run)
 			},
 			{
@@ -90719,7 +93305,7 @@ var SuspendedStore = class {
 	}
 	keysOf(run) {
 		return [
-			PREFIX$4 + run.id,
+			PREFIX$5 + run.id,
 			dueKeyOf(run),
 			listKeyOf(run.ordinal),
 			...nodeKeysOf(run)
@@ -90752,7 +93338,7 @@ var SuspendedStore = class {
 		}
 	}
 	async load(id) {
-		const bytes = id.length > 100 ? void 0 : await this.#cluster.ownStore.load(PREFIX$4 + id);
+		const bytes = id.length > 100 ? void 0 : await this.#cluster.ownStore.load(PREFIX$5 + id);
 		const run = bytes && this.#codec.decode(bytes);
 		return run && isWaitingRun(run) ? run : void 0;
 	}
@@ -90852,6 +93438,51 @@ var SuspendedStore = class {
 			runs,
 			reached
 		};
+	}
+};
+var PREFIX$4 = RECORDS.retried.prefix;
+var CANCELLED_PREFIX = RECORDS.cancelledFailures.prefix;
+var CANCELLED = "!";
+var retryIdOf = (failed) => noteIdOf(`retry of ${failed}`);
+var RetryLinks = class {
+	ids;
+	cancelled;
+	constructor(cluster) {
+		this.ids = new StoredIds(cluster, PREFIX$4);
+		this.cancelled = new StoredIds(cluster, CANCELLED_PREFIX);
+	}
+	entryOf(failed) {
+		return {
+			key: PREFIX$4 + failed,
+			bytes: utf8ToBytes(retryIdOf(failed))
+		};
+	}
+	entriesOfCancelled(failed, handler = "") {
+		return [{
+			key: PREFIX$4 + failed,
+			bytes: utf8ToBytes(CANCELLED + handler)
+		}, {
+			key: CANCELLED_PREFIX + failed,
+			bytes: MARK
+		}];
+	}
+	async sequelOf(id) {
+		const bytes = await this.ids.load(id);
+		if (bytes === void 0) return void 0;
+		const text = String.fromCodePoint(...bytes);
+		return text.startsWith(CANCELLED) ? { handledBy: text.slice(1) || void 0 } : { retriedBy: text };
+	}
+	async retryOf(id) {
+		return (await this.sequelOf(id))?.retriedBy;
+	}
+	async familyFrom(id) {
+		const family = [id];
+		for (let next = await this.retryOf(id); next !== void 0; next = await this.retryOf(next)) family.unshift(next);
+		return family;
+	}
+	onWritten(entries) {
+		for (const { key } of entries) if (key.startsWith(PREFIX$4)) this.ids.onWritten(key.slice(PREFIX$4.length));
+		else if (key.startsWith(CANCELLED_PREFIX)) this.cancelled.onWritten(key.slice(CANCELLED_PREFIX.length));
 	}
 };
 var PREFIX$3 = RECORDS.waitEnds.prefix;
@@ -91065,6 +93696,16 @@ var givenUp = (last) => ({
 	...last,
 	detail: `It was given up after ${PAUSED_MS_MAX / DAY_MS$2} days of faults. The last one: ${last.detail}`
 });
+function timesAfter({ times, waiting, startedAtMs }, segment, nowMs, hasCheckpoint) {
+	if (waiting?.dueMs !== void 0) return times;
+	const isFirst = waiting === void 0 || waiting.segment === 1;
+	const dueAtMs = isFirst ? waiting?.startAtMs ?? startedAtMs : waiting.segmentAtMs;
+	const sinceDue = (atMs) => Math.max(0, Math.round(atMs - dueAtMs));
+	return {
+		queuedMs: isFirst ? sinceDue(segment?.sentAtMs ?? nowMs) : times?.queuedMs,
+		...hasCheckpoint && { workedMs: (times?.workedMs ?? 0) + sinceDue(nowMs) }
+	};
+}
 init_src$1();
 var REFUSED_MS = 1e3;
 var cancelled = (detail) => ({
@@ -91201,7 +93842,7 @@ function pinned(run, pin, nowMs) {
 		}
 	};
 }
-function accept(run, { entries, pin, isSaved = false }, { nowMs }) {
+function accept(run, { entries, pin, isSaved = false, handler }, { nowMs }) {
 	const { saved, state } = run;
 	if (state.status === "suspended" && isWaitingRun(saved)) return {
 		run: suspended(run, saved, nowMs),
@@ -91212,18 +93853,37 @@ function accept(run, { entries, pin, isSaved = false }, { nowMs }) {
 	};
 	const own = pin !== void 0 && "entries" in pin ? pin.entries : [];
 	const { answer } = saved;
+	const effects = answer && [{
+		type: "end",
+		answer,
+		first: void 0,
+		isUntold: false
+	}];
+	if (answer !== void 0 && handler !== void 0) return {
+		run: {
+			...run,
+			saved: {
+				...saved,
+				related: { handledBy: handler.saved.id }
+			}
+		},
+		write: {
+			type: "answer",
+			answer,
+			handler
+		},
+		effects: [{
+			type: "handle",
+			handler
+		}, ...effects ?? []]
+	};
 	return {
 		run: pin === void 0 ? run : pinned(run, pin, nowMs).run,
 		write: isSaved ? void 0 : {
 			type: "record",
 			entries: [...entries, ...own]
 		},
-		effects: answer && [{
-			type: "end",
-			answer,
-			first: void 0,
-			isUntold: false
-		}]
+		effects
 	};
 }
 function dispatch(run, segment, { machine, binding }, { nowMs, isHeld }) {
@@ -91236,6 +93896,7 @@ function dispatch(run, segment, { machine, binding }, { nowMs, isHeld }) {
 	} : {
 		status: "running",
 		segment: {
+			sentAtMs: nowMs,
 			...segment,
 			machine
 		}
@@ -91401,6 +94062,7 @@ function conclude(run, segment, answer, now, isRecalled = false) {
 		...saved.related,
 		handledBy: handler.saved.id
 	} : saved.related;
+	const times = timesAfter(saved, segment, now.nowMs, isLater);
 	const ended = {
 		run: {
 			...run,
@@ -91408,7 +94070,8 @@ function conclude(run, segment, answer, now, isRecalled = false) {
 				...saved,
 				request: void 0,
 				waiting,
-				related
+				related,
+				times
 			},
 			state: { status: "ended" }
 		},
@@ -91458,7 +94121,8 @@ function passCheckpoint(run, saved, answer, checkpoint, now) {
 		identity: acceptedIdentity(segmentIdOf(saved.id, segment)),
 		sessionToken: answer.sessionToken,
 		isTokenBinding: true,
-		on5xx: void 0
+		on5xx: void 0,
+		on4xx: void 0
 	};
 	const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
 	const { parts, left } = spillResults(given, segment);
@@ -91470,9 +94134,11 @@ function passCheckpoint(run, saved, answer, checkpoint, now) {
 		startAtMs: void 0,
 		...restarts > 0 && { restarts }
 	};
+	const times = timesAfter(saved, segmentOf(run), now.nowMs, true);
 	const after = withProgress(withState({
 		...saved,
-		request
+		request,
+		times
 	}, state), {
 		given: left,
 		kept
@@ -91633,6 +94299,24 @@ var RunTable = class {
 			const run = entry.run ?? await this.#deps.store.loadSuspended(id);
 			return work(run, async (event) => run ? this.#apply(entry, run, event) : { run });
 		});
+	}
+	async sendToAll(ids, event) {
+		const loads = [];
+		const turns = ids.map((id) => {
+			const isHere = this.get(id) !== void 0;
+			const before = isHere ? void 0 : loads.at(-200);
+			const turn = this.#inTurn(id, async (entry) => {
+				if (before !== void 0) await before;
+				const run = entry.run ?? await this.#deps.store.loadSuspended(id);
+				if (run === void 0) return [id];
+				await this.#apply(entry, run, event);
+				return [];
+			});
+			if (!isHere) loads.push(turn.catch(() => void 0));
+			return turn;
+		});
+		await Promise.allSettled(turns);
+		return (await Promise.all(turns)).flat();
 	}
 	watch(id, listener) {
 		const entry = this.#entryOf(id);
@@ -91815,7 +94499,7 @@ var AcceptedRuns = class {
 	async accept(run, entries = []) {
 		const { saved, state } = run;
 		const counted = Number(mayWait(run));
-		const isPinnedNow = mayWait(run) && state.status === "queued";
+		const isPinnedNow = mayWait(run) && state.status === "queued" && this.#deps.catalog.mayWait(saved.target, saved.request?.definitions);
 		this.#withWaits += counted;
 		const isNew = !this.table.isBusy(saved.id);
 		if (isNew) this.limits.expect(run);
@@ -91859,6 +94543,20 @@ var AcceptedRuns = class {
 			} : signed
 		});
 	}
+	warnOfMissingKeys(program, sealed, answer) {
+		const { cluster } = this.#deps;
+		const { invocation, attempts: attempt, workers: [worker] = [], failure } = answer;
+		if (worker === void 0 || isPlatformFault(failure)) return;
+		for (const key of this.limits.missingKeysOf(program, sealed)) cluster.emit({
+			kind: "log",
+			space: boundsOf(cluster) && cluster.space,
+			invocation,
+			attempt,
+			worker,
+			level: "warn",
+			text: missingKeyText(key)
+		});
+	}
 	async #carry(id) {
 		const { scope, onBug } = this.#deps;
 		const attempt = async () => {
@@ -91873,6 +94571,8 @@ var AcceptedRuns = class {
 				});
 				return;
 			}
+			const { request, isDryRun } = sent.run.saved;
+			if (request?.trace === true && isDryRun !== true && reply.invocation === id) this.warnOfMissingKeys(sent.run.program.id, request.arguments, reply);
 			this.answer(sent.run, reply);
 			return true;
 		};
@@ -91952,6 +94652,7 @@ var AcceptedRuns = class {
 		const { waiting } = after?.saved ?? {};
 		if (after !== void 0 && isPinned(after) && !(before && isPinned(before))) this.programs.onSaved(waiting?.programKey);
 		if (after?.state.status === "suspended") this.#timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
+		for (const effect of effects) if (effect.type === "handle") this.limits.followSlot(effect.handler);
 		this.limits.follow(before, after);
 		const run = must(before ?? after, "a step has a run");
 		for (const effect of effects) this.#act(effect, run, after ?? run);
@@ -91996,11 +94697,14 @@ var AcceptedRuns = class {
 				const given = answer.failure && this.#givenForRetry(before, effect.checkpoint);
 				if (isUntold) emit({
 					...finishedEvent(segment, cluster.space, answer),
-					...given
+					...given,
+					...answer.failure && keptFamily(request?.family, this.#deps.sentBy?.(segment))
 				});
+				const { related, times } = after.saved;
 				const started = {
 					...recordOf(masking, before),
-					related: after.saved.related
+					related,
+					times
 				};
 				const record = this.#records.end(started, answer, first !== void 0);
 				this.#leaveSegment(before);
@@ -92107,7 +94811,8 @@ var AcceptedRuns = class {
 				return succeed(void 0);
 			},
 			replay: (recorded) => recorded,
-			join: async () => void 0
+			join: async () => void 0,
+			isUnderWay: machine !== void 0
 		}).catch((error) => succeed(ignoreRefusal(error)));
 		const recalled = found.ok ? found.value : failedAnswer(saved, found.failure);
 		if (recalled !== void 0) return this.answer(run, recalled, "recalled");
@@ -92117,6 +94822,91 @@ var AcceptedRuns = class {
 			answer: void 0,
 			isUnsure
 		});
+	}
+};
+init_src$1();
+var HERE = {
+	id: "",
+	incarnation: 0,
+	address: ""
+};
+var localSchedulers = ({ client, gateway, machines }, hasResponses, capacity = INVOCATIONS_MAX) => ({
+	count: () => 1,
+	hasRoom: () => client.unansweredInvocations < capacity && !(machines.isAlone && machines.isStopping()),
+	findRunning: () => Promise.resolve(new Map()),
+	place: () => HERE,
+	reserve: () => () => void 0,
+	send: (_machine, request) => gateway.invokeUnlocked({
+		...request,
+		hasResponses: hasResponses(request.invocation)
+	}),
+	cancel: (_machine, segment) => gateway.cancel(segment)
+});
+var Assigner = class {
+	#cluster;
+	#machines;
+	#counts = new Map();
+	#hasResponses;
+	constructor(cluster, hasResponses) {
+		this.#cluster = cluster;
+		this.#machines = cluster.machines;
+		this.#hasResponses = hasResponses;
+	}
+	count() {
+		return Math.max(1, this.#ready().length);
+	}
+	hasRoom() {
+		return this.#ready().some(({ running }) => running < INVOCATIONS_MAX);
+	}
+	async findRunning() {
+		const { calls, view } = this.#machines;
+		const found = view().machines.filter(({ state }) => state !== "joining").map(async (machine) => {
+			return (await calls.call(machine.id, LIST_ASSIGNED, null) ?? []).map((id) => [id, machine]);
+		});
+		return new Map((await Promise.all(found)).flat());
+	}
+	place(last) {
+		const isLast = ({ id, incarnation }) => id === last?.id && incarnation === last.incarnation;
+		if (this.#machines.view().machines.some(isLast)) return last;
+		let least;
+		for (const machine of this.#ready()) {
+			const load = machine.running + this.#countOf(machine.id) + machine.busy;
+			if (least === void 0 || load < least.load) least = {
+				machine,
+				load
+			};
+		}
+		return least?.machine;
+	}
+	reserve({ id }) {
+		this.#counts.set(id, this.#countOf(id) + 1);
+		return () => void this.#counts.set(id, this.#countOf(id) - 1);
+	}
+	send = async ({ id: machine }, sent, segment) => {
+		const { recordsOnlyWrites: _onlyForCallers, ...request } = sent;
+		const assignment = {
+			...request,
+			identity: must(request.identity, "an accepted invocation has an identity"),
+			isRepeated: segment.isRepeated || request.earlier !== void 0,
+			isCancelled: segment.isCancelled,
+			hasResponses: this.#hasResponses(request.invocation)
+		};
+		const release = this.reserve({ id: machine });
+		try {
+			return await this.#machines.calls.call(machine, ASSIGN, assignment);
+		} finally {
+			release();
+		}
+	};
+	cancel(machine, segment) {
+		if (machine === HERE) this.#cluster.gateway.cancel(segment);
+		else this.#machines.calls.notify(machine.id, CANCEL_ASSIGNED, segment);
+	}
+	#countOf(machine) {
+		return this.#counts.get(machine) ?? 0;
+	}
+	#ready() {
+		return this.#machines.view().machines.filter(({ state }) => state === "ready");
 	}
 };
 init_src$1();
@@ -92393,6 +95183,12 @@ var Waits = class {
 			if (run === void 0 || !isWaitingRun(run.saved)) return void 0;
 			const definitions = await this.#definitionsOf(run);
 			if (definitions === void 0 || !hasWaitAt(definitions, node)) return fail$1(unknownWait(node));
+			const misfit = refusalOfAnswer(waitAnswersOf(definitions.dags, node).wait?.answer, value);
+			if (misfit !== void 0 && this.#isOpen(run.saved, node)) return fail$1({
+				...misfit,
+				node,
+				detail: `${misfit.detail} The wait is still open.`
+			});
 			const { refusal } = await take({
 				type: "resumed",
 				node,
@@ -92423,16 +95219,19 @@ var Waits = class {
 		return this.#inFamily(id, (one) => this.#findWait(one, node));
 	}
 	#findWait(id, node) {
-		const { masking, nowMs } = this.#deps;
+		const { masking } = this.#deps;
 		return this.#runs.table.withRun(id, async (run) => {
 			const saved = segmentOf(run)?.isCancelled === true ? void 0 : run?.saved;
 			if (saved === void 0 || !isWaitingRun(saved)) return void 0;
-			if (!withResume(progressOf(saved), node, {
-				value: "",
-				by: "link"
-			}, nowMs()).ok) return void 0;
+			if (!this.#isOpen(saved, node)) return void 0;
 			return openWaitsOf(saved, masking, false).find((wait) => wait.node === node) ?? { node };
 		});
+	}
+	#isOpen(run, node) {
+		return withResume(progressOf(run), node, {
+			value: "",
+			by: "link"
+		}, this.#deps.nowMs()).ok;
 	}
 	dagsOf(id) {
 		return this.#inFamily(id, (one) => this.#runs.table.withRun(one, async (run) => run && isWaitingRun(run.saved) ? (await this.#definitionsOf(run))?.dags : void 0));
@@ -92457,6 +95256,11 @@ var Waits = class {
 	}
 };
 init_src$1();
+var FOR_LACK_OF_ROOM = new Set([
+	"overloaded",
+	"too-many-runs",
+	"space-full"
+]);
 var QUEUE_FULL = {
 	type: "overloaded",
 	detail: "As many accepted invocations wait for their turn as there is room for. Try again later."
@@ -92516,7 +95320,9 @@ var InvocationService = class {
 		});
 	}
 	refusalOfUnread(target) {
-		return this.#deps.refusalByLag?.(target);
+		const failure = this.#deps.refusalByLag?.(target);
+		if (failure !== void 0 && "dag" in target) this.#deps.onRefused?.(target.dag, void 0, failure);
+		return failure;
 	}
 	newId(isSynchronous = false) {
 		const { cluster, nowMs } = this.#deps;
@@ -92525,17 +95331,25 @@ var InvocationService = class {
 		return this.#isInMemory(id) ? this.newId(isSynchronous) : id;
 	}
 	recordRefused(target, { trigger, consistency: asked }, failure) {
-		const request = {
+		const origin = {
 			target,
 			consistency: invocationLevel(asked, target.kind === "dag" ? target.dag : void 0),
-			trigger,
-			arguments: new Map(),
-			trace: true
+			trigger
 		};
-		const record = this.#records.track(request, this.#records.arrive(this.newId(), request));
-		this.#deps.onSettled(this.#records.end(record, failedAnswer(record, failure)), false);
+		const showInMemory = () => {
+			const request = {
+				...origin,
+				arguments: new Map(),
+				trace: true
+			};
+			const record = this.#records.track(request, this.#records.arrive(this.newId(), request));
+			this.#deps.onSettled(this.#records.end(record, failedAnswer(record, failure)), false);
+		};
+		if (this.#deps.catalog.onFailureOf(target) === void 0) showInMemory();
+		else this.recordFailed(this.newId(), origin, failure).catch((error) => ignoreRefusal(error) ?? showInMemory()).catch(this.#deps.onBug);
 	}
-	recordFailed(id, origin, failure) {
+	async recordFailed(id, origin, failure, known) {
+		const { table, handlers } = this.accepted;
 		const { program, firstBlock, ...arrival } = this.#records.arrive(id, origin);
 		const answer = failedAnswer({
 			id,
@@ -92548,12 +95362,22 @@ var InvocationService = class {
 			arguments: new Map(),
 			answer
 		};
-		return this.accepted.accept({
+		const request = {
+			...origin,
+			trace: true,
+			arguments: new Map(),
+			...known
+		};
+		await table.accept({
 			saved,
 			program,
 			firstBlock,
 			state: { status: "ended" }
-		});
+		}, () => ({
+			type: "accepted",
+			entries: [],
+			handler: FOR_LACK_OF_ROOM.has(failure.type) ? void 0 : handlers.ofUnqueued(request, answer)
+		}));
 	}
 	async known(ids) {
 		const inMemory = ids.filter((id) => this.#isInMemory(id));
@@ -92578,6 +95402,12 @@ var InvocationService = class {
 			caller
 		}));
 		if (run === void 0) this.cancel(id);
+	}
+	async cancelTogether(ids) {
+		for (const id of await this.accepted.table.sendToAll(ids, {
+			type: "cancelled",
+			isDurable: true
+		})) this.cancel(id);
 	}
 	async cancelAll() {
 		this.accepted.handlers.stop();
@@ -92625,19 +95455,20 @@ var InvocationService = class {
 				isAccepted,
 				mayWait
 			}, options);
-			if (refusal !== void 0) return fail$1(refusal);
+			if (refusal !== void 0) return this.#counted(bound.value, options, fail$1(refusal));
 			const request = changeArguments(bound.value, masking.withPlaceholders);
 			const sealed = limited && mapArguments(request.arguments, masking.seal);
 			const tooMany = sealed && options.savedWith === void 0 && this.accepted.limits.refusalOf(limited.id, sealed, isAsync);
-			if (tooMany) return fail$1(tooMany);
+			if (tooMany) return this.#counted(request, options, fail$1(tooMany));
 			const arrival = this.#records.arrive(id, request);
 			if (!isAccepted) {
 				holdsLock = false;
-				if (sealed !== void 0 && limited !== void 0) return await this.#callInPlace(limited, {
+				const call = (one) => this.#calls.run(one, arrival, identity, options);
+				const submitted = await (sealed !== void 0 && limited !== void 0 ? this.#callInPlace(limited, {
 					id,
 					arguments: sealed
-				}, request, (one) => this.#calls.run(one, arrival, identity, options));
-				return await this.#calls.run(request, arrival, identity, options);
+				}, request, call) : call(request));
+				return submitted.ok ? submitted : this.#counted(request, options, submitted);
 			}
 			const run = this.#newRun(request, arrival, identity ?? acceptedIdentity(id), mayWait, options);
 			const answered = await this.#accept(run, isAsync, options);
@@ -92647,6 +95478,11 @@ var InvocationService = class {
 			if (holdsLock && identity !== void 0) cluster.gateway.idempotency.release(identity.key);
 		}
 	}
+	#counted({ target, draft, isDryRun }, { savedWith }, refused) {
+		if (refused.ok || target.kind !== "dag" || isDryRun === true || savedWith !== void 0) return refused;
+		if (FOR_LACK_OF_ROOM.has(refused.failure.type)) this.#deps.onRefused?.(target.dag.name, draft?.sent, refused.failure);
+		return refused;
+	}
 	#limitedOf({ target, isDryRun }) {
 		return isDryRun === true ? void 0 : this.#deps.catalog.limitedOf(target);
 	}
@@ -92655,6 +95491,7 @@ var InvocationService = class {
 		let submitted;
 		try {
 			submitted = await run(limits.some((one) => one.concurrent) ? withFreshSession(request) : request);
+			if (request.trace && submitted.ok && submitted.value.status === "ended") this.accepted.warnOfMissingKeys(id, call.arguments, submitted.value.answer);
 			return submitted;
 		} finally {
 			leave(submitted?.ok !== false);
@@ -92702,7 +95539,7 @@ var InvocationService = class {
 				given
 			}
 		};
-		if (!mayWait) return {
+		if (!mayWait && unrecorded === void 0) return {
 			saved,
 			program,
 			firstBlock,
@@ -92792,6 +95629,10 @@ var NO_CONTROLLER = {
 	type: "unavailable",
 	detail: "The controller cannot be reached. Try again."
 };
+var FAMILY_ENDED = {
+	type: "already-handled",
+	detail: "It was cancelled after it had failed, which has ended its family. Start a new run."
+};
 var forgottenRetry = (id) => ({
 	type: "invocation-not-found",
 	detail: `The run has been retried as ${id}, which is no longer known here.`
@@ -92821,7 +95662,9 @@ var Retries = class {
 		const { invocations } = this.#deps;
 		const { table, store } = invocations.accepted;
 		return table.withRun(failed, async () => {
-			if (await store.retries.retryOf(failed) !== void 0) return void 0;
+			const sequel = await store.retries.sequelOf(failed);
+			if (sequel?.retriedBy !== void 0) return void 0;
+			if (sequel !== void 0) return { submitted: Promise.resolve(fail$1(FAMILY_ENDED)) };
 			const kept = await store.ends.unusedValuesOf(failed);
 			const request = kept?.values().some(({ caller }) => caller !== void 0) === true ? withFreshSession(bound) : bound;
 			const { promise: durable, resolve } = Promise.withResolvers();
@@ -92870,11 +95713,88 @@ var Retries = class {
 				const [newest] = await retries.familyFrom(id);
 				if (!(await invocations.isUnfinished(newest) || invocations.find(newest) !== void 0 || (await runs.find(id) ?? await runs.find(retryIdOf(id))) !== void 0)) unused.push(id);
 			}
-			if (unused.length > 0 && history.isRecording) await retries.ids.remove(unused);
+			if (unused.length === 0 || !history.isRecording) continue;
+			await retries.cancelled.remove(unused);
+			await retries.ids.remove(unused);
 		}
 	}
 };
+function jsonOrNothing(text) {
+	try {
+		return JSON.parse(text ?? "");
+	} catch {
+		return;
+	}
+}
+init_src();
 init_src$1();
+init_zod();
+var firstFailure = object({
+	detail: string(),
+	hasCommitted: literal$1(true).optional()
+});
+var NOT_KEPT = {
+	type: "result-not-kept",
+	detail: "The history lacks the arguments or the results that its \"onFailure\" would get."
+};
+function cancellationOf({ output }) {
+	const first = firstFailure.safeParse(jsonOrNothing(output.join(""))).data;
+	return {
+		type: "cancelled",
+		detail: `It was cancelled after it had failed. ${first?.detail ?? ""}`,
+		...first?.hasCommitted && { hasCommitted: true }
+	};
+}
+var asCancelled = (run, handledBy) => ({
+	...run,
+	status: "cancelled",
+	output: [JSON.stringify(problemOf(cancellationOf(run)))],
+	related: handledBy === void 0 ? run.related : {
+		...run.related,
+		handledBy
+	}
+});
+var isUnsettled = ({ status, retriedBy, related }) => status === "failed" && (retriedBy ?? related?.handledBy) === void 0;
+function onFailureOf(catalog, run, past) {
+	if (run.isDryRun === true || run.related?.handles !== void 0) return void 0;
+	const target = catalog.targetOf(run.program);
+	return target === void 0 ? past.dags?.[0]?.onFailure : catalog.onFailureOf(target);
+}
+async function cancelFailed({ cluster, catalog, invocations, runs }, id, caller) {
+	const tooEarly = refusalDuringUpgrade(cluster, "The cancellation of a failed run");
+	if (tooEarly !== void 0) return tooEarly;
+	const { table, store, handlers } = invocations.accepted;
+	const [run, past] = [await runs.find(id), await runs.findPast(id)];
+	const settled = {
+		type: "already-handled",
+		detail: "It has been retried or handled."
+	};
+	if (run === void 0 || past === null || !isUnsettled(run)) return settled;
+	const onFailure = onFailureOf(catalog, run, past);
+	const given = past.kind === "function" ? new Map() : past.given;
+	const values = onFailure && handlerValuesOf(onFailure, {
+		invocation: id,
+		failure: withCanceller(cancellationOf(run), caller),
+		arguments: past.arguments || "{}",
+		results: resultsOfCalls(given ?? new Map())
+	});
+	if (values && (given === void 0 || past.arguments.includes("\"[not kept]\""))) return NOT_KEPT;
+	const consistency = allLevels.find((level) => level === run.consistency) ?? "lww";
+	const handling = onFailure && values && {
+		failed: id,
+		onFailure,
+		values,
+		consistency,
+		depth: 1
+	};
+	return table.withRun(id, async () => {
+		if (await store.retries.sequelOf(id) !== void 0) return settled;
+		await handlers.acceptWith(handling, (handler) => store.retries.entriesOfCancelled(id, handler));
+	});
+}
+init_src$1();
+init_zod();
+var afterCommit = object({ hasCommitted: literal$1(true) });
 var MARKS$1 = {
 	isNew: true,
 	isMock: true
@@ -92896,10 +95816,11 @@ function isWhole(text) {
 		return false;
 	}
 }
-function pastOf({ status, result, error, node }) {
+function pastOf({ status, result, error, node, timedOut }) {
 	if (status === "succeeded") return {
 		status: "returned",
-		value: result
+		value: result,
+		...timedOut && { isTimedOut: true }
 	};
 	if (error === void 0 || !isProblemType(error.type)) return void 0;
 	const { type, name, message, code, stack = "" } = error;
@@ -92932,9 +95853,16 @@ function pastRunOf(run, events) {
 	const cut = [...outcomes].flatMap(([node, one]) => one.status === "returned" && !isWhole(one.value ?? "null") ? node : []);
 	const end = events.findLast((event) => event.kind === "invocation.finished");
 	const { status, consistency, arguments: args, program, related } = run;
-	const given = end && parseKeptGiven(end.given ?? "[]");
+	const senders = events.flatMap((one) => one.kind === "fetch.finished" && !isSafeRequest(one) ? one.node ?? [] : []);
+	const kept = end && parseKeptGiven(end.given ?? "[]");
+	const isCause = (path, one) => end?.error?.type === "timeout" && end.error.node === path && "isTimedOut" in one;
+	const given = kept && new Map([...kept].filter(([path, one]) => !isCause(path, one)));
 	return {
 		kind: program.kind,
+		...program.kind === "function" && run.isAccepted && { function: {
+			id: program.id,
+			name: program.name
+		} },
 		status,
 		consistency,
 		arguments: args,
@@ -92942,10 +95870,13 @@ function pastRunOf(run, events) {
 		cut,
 		given,
 		related,
-		isRolledBack: end?.error?.type === "rolled-back"
+		family: end?.family,
+		senders: [...new Set(senders.map(nodePathOf))],
+		isRolledBack: end?.error?.type === "rolled-back",
+		...run.outputField === "error" && afterCommit.safeParse(jsonOrNothing(run.output.join(""))).success && { hasCommitted: true }
 	};
 }
-var notKept = (node, what) => ({
+var notKept$1 = (node, what) => ({
 	type: "result-not-kept",
 	node,
 	detail: `The history lacks ${what}. It keeps up to 256 KB for a traced run with "keepResults": true.`
@@ -92971,8 +95902,11 @@ function givenOfRerun({ only, from }, past, dag, mocks) {
 		const outcome = past.outcomes.get(id);
 		const isResult = only === void 0 && edges.length === 0 && outcome !== void 0;
 		if (!isInput && !isResult) given.set(id, SKIPPED);
-		else if (outcome === void 0 || outcome.status === "waiting" || past.cut.includes(id)) return fail$1(notKept(id, `the result of ${id}`));
-		else if (outcome.status === "returned") given.set(id, mocked(outcome.value));
+		else if (outcome === void 0 || outcome.status === "waiting" || past.cut.includes(id)) return fail$1(notKept$1(id, `the result of ${id}`));
+		else if (outcome.status === "returned") given.set(id, {
+			...outcome,
+			...MARKS$1
+		});
 		else {
 			const taken = takenEdges(edges, outcome);
 			const isHandled = !taken.ok || taken.value.keys().some(({ to }) => running.has(to));
@@ -92984,7 +95918,7 @@ function givenOfRerun({ only, from }, past, dag, mocks) {
 	}
 	return succeed(given);
 }
-function retried({ given, status, related }) {
+function retried({ given, status, related, hasCommitted }) {
 	if (!hasRunFailed({ status })) {
 		const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;
 		return fail$1({
@@ -92992,6 +95926,10 @@ function retried({ given, status, related }) {
 			detail
 		});
 	}
+	if (hasCommitted === true) return fail$1({
+		type: "retry-does-not-fit",
+		detail: "The run has called cloud.commit(), so a retry would repeat what it has committed. Start a new run."
+	});
 	if (related?.handledBy !== void 0) {
 		const detail = `Its "onFailure" has started as the run ${related.handledBy}, which undoes its work. Start a new run.`;
 		return fail$1({
@@ -92999,7 +95937,7 @@ function retried({ given, status, related }) {
 			detail
 		});
 	}
-	if (given === void 0) return fail$1(notKept(void 0, "the outcomes that the failed segment began with"));
+	if (given === void 0) return fail$1(notKept$1(void 0, "the outcomes that the failed segment began with"));
 	const outcomes = new Map();
 	for (const [path, one] of given) if (one.status === "skipped" && !isNestedPath(path)) outcomes.set(path, SKIPPED);
 	else if (one.status !== "waiting") outcomes.set(path, one);
@@ -93038,6 +95976,185 @@ var ServiceList = class {
 	});
 };
 var listening = (listen) => ({ start: (signal) => signal.addEventListener("abort", listen()) });
+init_src$1();
+var memberOf = (holder, name) => isRecord$1(holder) && Object.hasOwn(holder, name) ? holder[name] : void 0;
+function begunIn(given, list) {
+	const done = (doneItemsOf(given, list)?.ranges ?? []).flatMap(([from, to]) => Array.from({ length: to - from }, (_, at) => from + at));
+	const open = [...given.keys()].flatMap((path) => path.startsWith(`${list}[`) ? Number.parseInt(path.slice(list.length + 1), 10) : []);
+	return [...new Set([...done, ...open])];
+}
+function hasMoved(before, now, begun, eachKey) {
+	if (eachKey === void 0) return !changesOfList("", {
+		digests: digestsOf(before),
+		sent: begun
+	}, {
+		eachKey,
+		digests: () => digestsOf(now)
+	}).ok;
+	return begun.some((at) => {
+		const [one, other] = [before[at], now[at]];
+		if (one === void 0 || other === void 0) return false;
+		return itemNameOf(one, eachKey) !== itemNameOf(other, eachKey);
+	});
+}
+var textsOf$1 = (items) => items.map((item) => JSON.stringify(item));
+function refusalOfMovedItems({ nodes, edges }, past, { given, pathOf }, sent) {
+	for (const { id, each: port, eachKey, arguments: defaults } of nodes) {
+		if (port === void 0 || given.has(id) || given.has(id + STATE.list)) continue;
+		const begun = begunIn(given, id);
+		if (begun.length === 0 || edges.some(({ to, parameter }) => to === id && parameter === port)) continue;
+		const called = memberOf(memberOf(jsonOrNothing(past.arguments), id), port);
+		const earlier = past.dags?.[0]?.nodes.find((one) => pathOf(one.id) === id);
+		const before = called ?? memberOf(earlier?.arguments, port);
+		const own = memberOf(memberOf(sent, id), port);
+		const now = typeof own === "string" ? jsonOrNothing(own) : own ?? called ?? memberOf(defaults, port);
+		if (!Array.isArray(before) || !Array.isArray(now)) continue;
+		if (!hasMoved(textsOf$1(before), textsOf$1(now), begun, eachKey)) continue;
+		return {
+			type: "retry-does-not-fit",
+			node: id,
+			detail: `Items of ${id} have passed a checkpoint, which knows them by their positions, and the list now has others there. Retry with those items in their former places. New items may follow them.`
+		};
+	}
+}
+init_src$1();
+function nodesAlong({ dag, dagOf }, path) {
+	const found = [];
+	let inner = dag;
+	for (const id of path.split("/")) {
+		const node = inner?.nodes.find((one) => one.id === id);
+		if (node === void 0) break;
+		found.push(node);
+		inner = node.dag === void 0 ? void 0 : dagOf(node.dag);
+	}
+	return found;
+}
+var nodeAt = (tree, path) => nodesAlong(tree, path)[path.split("/").length - 1];
+var functionsOf = ({ dagOf }, { dag, function: own }) => dag === void 0 ? [own ?? []].flat() : [...new Set([...withSubDags([dag], dagOf).values()].flatMap(functionsCalledBy))];
+function actedAt(tree, paths) {
+	return [...new Set(paths.map(nodePathOf))].flatMap((path) => {
+		const along = nodesAlong(tree, path);
+		const node = along.at(-1);
+		const isWhole = node?.function !== void 0 || along.length === path.split("/").length;
+		if (node === void 0 || node.wait !== void 0 || !isWhole) return [];
+		const acted = {
+			kind: calleeKindOf(node),
+			name: calleeOf(node),
+			functions: functionsOf(tree, node)
+		};
+		return [[along.map(({ id }) => id).join("/"), acted]];
+	});
+}
+function* callersOf(tree, functions, { nodes } = tree.dag, prefix = "") {
+	for (const node of nodes) {
+		if (!functionsOf(tree, node).some((name) => functions.has(name))) continue;
+		const inner = node.dag === void 0 ? void 0 : tree.dagOf(node.dag);
+		if (inner === void 0) yield [prefix + node.id, calleeOf(node)];
+		else yield* callersOf(tree, functions, inner, `${prefix}${node.id}/`);
+	}
+}
+var parentOf = (path) => path.slice(0, Math.max(0, path.lastIndexOf("/")));
+var isInLoop = (tree, path) => nodesAlong(tree, parentOf(path)).some(({ each, repeat }) => (each ?? repeat) !== void 0);
+function refusalOfMoves(moves, before, now) {
+	const taken = new Set();
+	for (const [from, to] of moves) {
+		const invalid = (detail) => ({
+			type: "invalid-request",
+			node: to,
+			detail
+		});
+		if (nodeAt(now, to) === void 0) return {
+			type: "unknown-node",
+			node: to,
+			detail: `"renamed" names the new node ${shown(to)}, which the DAG does not have.`
+		};
+		if (taken.has(to)) return invalid(`"renamed" leads two nodes to ${to}, which can keep the keys of only one.`);
+		taken.add(to);
+		if ((isInLoop(before, from) || isInLoop(now, to)) && movedPath(parentOf(from), moves) !== parentOf(to)) return invalid(`${from} cannot keep its keys as ${to}, since it has entered or left a list or a loop.`);
+	}
+}
+function keyNamesAfter(earlier, moves, gone) {
+	const names = new Map(Array.from(earlier, ([path, first]) => [movedPath(path, moves), first]));
+	for (const [from, to] of moves) names.set(to, movedPath(from, earlier));
+	const targets = new Set(moves.values());
+	const used = new Set([...earlier.values(), ...names.values()]);
+	for (const path of [...moves.keys(), ...gone.map((one) => movedPath(one, moves))]) {
+		if (targets.has(path)) continue;
+		let fresh = `${path}+`;
+		while (used.has(fresh)) fresh += "+";
+		used.add(fresh);
+		names.set(path, fresh);
+	}
+	return names;
+}
+function fitRetry({ renamed = {} }, past, given, now) {
+	const { dags = [], senders = [] } = past;
+	const before = {
+		dag: dags[0] ?? { nodes: [] },
+		dagOf: (name) => dags.find((one) => one.name === name)
+	};
+	const family = parseFamilyKeys(past.family);
+	const committed = [...given].flatMap(([path, one]) => one.status === "returned" && one.isMock !== true ? path : []);
+	const acted = new Map([...family.acted, ...actedAt(before, [
+		...committed,
+		...family.senders,
+		...senders
+	])]);
+	const entries = Object.entries(renamed);
+	const [unknown] = entries.find(([path]) => dags.length > 0 && !acted.has(path) && nodeAt(before, path) === void 0) ?? [];
+	if (unknown !== void 0) {
+		const detail = `"renamed" names the node ${shown(unknown)}, which the failed run did not have.`;
+		return fail$1({
+			type: "unknown-node",
+			node: unknown,
+			detail
+		});
+	}
+	const moves = new Map(entries.flatMap(([from, to]) => to === null ? [] : [[from, to]]));
+	const gone = entries.flatMap(([from, to]) => to === null ? from : []);
+	const wrong = refusalOfMoves(moves, before, now);
+	if (wrong !== void 0) return fail$1(wrong);
+	const targets = new Set(moves.values());
+	const pathOf = (earlier) => {
+		const own = nodePathOf(earlier);
+		const nearest = [own, ...outerPathsOf(own)].find((one) => Object.hasOwn(renamed, one) || targets.has(one));
+		return nearest === void 0 || moves.has(nearest) ? movedPath(earlier, moves) : void 0;
+	};
+	const moved = (all) => new Map([...all].flatMap(([path, one]) => [pathOf(path) ?? []].flat().map((to) => [to, one])));
+	const [outcomes, stillActed] = [moved(given), moved(acted)];
+	const back = new Map(Array.from(moves, ([from, to]) => [to, from]));
+	const calls = (node, kind, name) => node !== void 0 && calleeKindOf(node) === kind && now.nameOf(kind, calleeOf(node)) === now.nameOf(kind, name);
+	const isNew = ([path, name]) => {
+		const earlier = movedPath(path, back);
+		return !(pathOf(earlier) === path && (calls(nodeAt(before, earlier), "function", name) || acted.has(earlier))) && !targets.has(path) && ![path, ...outerPathsOf(path)].some((one) => outcomes.has(one));
+	};
+	for (const [path, { kind, name, functions }] of stillActed) {
+		if (targets.has(path) || calls(nodeAt(now, path), kind, name)) continue;
+		const again = callersOf(now, new Set(functions.map((one) => now.nameOf("function", one)))).find(isNew);
+		if (again === void 0) continue;
+		const earlier = movedPath(path, back);
+		const heir = kind === "dag" ? parentOf(again[0]) || again[0] : again[0];
+		const detail = `${earlier} has committed or sent a request, and is gone. The new node ${again[0]} would call ${again[1]} again, with new keys. Add "renamed": ${JSON.stringify({ [earlier]: heir })} to "rerun", or ${JSON.stringify({ [earlier]: null })} if that call is meant.`;
+		return fail$1({
+			type: "retry-does-not-fit",
+			node: earlier,
+			detail
+		});
+	}
+	const keyNames = [...keyNamesAfter(new Map(family.keyNames), moves, gone)];
+	const next = {
+		lists: family.lists,
+		senders: [],
+		acted: [...stillActed],
+		keyNames
+	};
+	const isEmpty = next.lists.length + next.acted.length + keyNames.length === 0;
+	return succeed({
+		given: outcomes,
+		family: isEmpty ? void 0 : JSON.stringify(next),
+		pathOf
+	});
+}
 init_src$1();
 var RECORD_BYTES = 256;
 var REPLACED_BYTES_MAX = 67108864;
@@ -93237,12 +96354,17 @@ var ALL$1 = {
 	onDamaged: () => void 0
 };
 function changeTexts(given, change) {
-	const { outcome, unsafe } = given;
+	const { outcome, unsafe, intent } = given;
 	const record = {
 		...given,
 		...unsafe && { unsafe: {
 			...unsafe,
 			host: change(unsafe.host)
+		} },
+		...intent && { intent: {
+			...intent,
+			url: change(intent.url),
+			idempotencyKey: change(intent.idempotencyKey)
 		} }
 	};
 	if (outcome.type === "error") return {
@@ -93289,6 +96411,7 @@ var KeptResponses = class {
 	loadParts;
 	#deps;
 	#keys = new Map();
+	#sent = new Map();
 	#budget;
 	#codec;
 	constructor(deps) {
@@ -93307,9 +96430,13 @@ var KeptResponses = class {
 			onDamaged: note
 		};
 		for (const { key } of await store.scan(range)) note(key);
+		for (const id of this.#keys.keys()) this.#noteSent(id, await this.read(id).catch(() => []));
 	}
 	forgetEnded() {
 		for (const id of this.#keys.keys()) if (!this.#deps.isDurable(id)) this.forget(id);
+	}
+	sentBy(id) {
+		return this.#sent.get(id)?.all();
 	}
 	has(id) {
 		return this.#keys.has(id);
@@ -93332,16 +96459,24 @@ var KeptResponses = class {
 		return readable === void 0 ? records : records.map((one) => changeTexts(one, unseal));
 	}
 	async save(id, record) {
-		const { store, isDurable, onBug } = this.#deps;
-		if (!isDurable(id)) return;
+		await this.saveIntent(id, record);
+	}
+	async saveIntent(id, record) {
+		const { store, isDurable, masking, onBug } = this.#deps;
+		if (!isDurable(id)) return void 0;
 		const key = `${PREFIX$1}${id}/${record.key}`;
-		const bytes = this.#codec.encode(changeTexts(record, this.#deps.masking.seal));
-		if (store.reserve?.(bytes.length) !== void 0) return;
+		const bytes = this.#codec.encode(changeTexts(record, masking.seal));
+		const refusal = store.reserve?.(bytes.length);
+		if (refusal !== void 0) return refusal;
 		this.#note(id, key);
-		await store.save([{
+		if (record.unsafe !== void 0) this.#noteSent(id, [record]);
+		return store.save([{
 			key,
 			bytes
-		}]).catch(ignoreRefusal).catch(onBug);
+		}]).then(() => void 0, failureOfRefusal).catch((error) => {
+			onBug(error);
+			return BUG;
+		});
 	}
 	archive(id, ordinal, outcome) {
 		const text = this.#deps.history && archivedText(outcome, this.#budget);
@@ -93354,8 +96489,14 @@ var KeptResponses = class {
 		const keys = this.#keys.get(id);
 		if (keys === void 0) return;
 		this.#keys.delete(id);
+		this.#sent.delete(id);
 		const { store, onBug } = this.#deps;
 		store.remove([...keys]).catch(ignoreRefusal).catch(onBug);
+	}
+	#noteSent(id, records) {
+		const sent = this.#sent.get(id) ?? new SentLists();
+		this.#sent.set(id, sent);
+		sent.noteSaved(records);
 	}
 	#note(id, key) {
 		this.#keys.set(id, (this.#keys.get(id) ?? new Set()).add(key));
@@ -93504,10 +96645,11 @@ var RunGroups = class {
 	async #visit(isWanted, visit) {
 		const { store, dismissals, turns, recentFailures } = this.#deps;
 		const recent = (await recentFailures()).flatMap(membersOf);
-		const [{ runs, exact }, asking, retried, dismissed] = await Promise.all([
+		const [{ runs, exact }, asking, retried, cancelled, dismissed] = await Promise.all([
 			this.#failed.all(recent),
 			store.suspended.asking(),
 			store.retries.ids.all(),
+			store.retries.cancelled.all(),
 			dismissals.ids.all()
 		]);
 		const totals = {
@@ -93527,7 +96669,7 @@ var RunGroups = class {
 		}
 		for (const run of runs) {
 			if (isSliceOver()) await turns.nextTurn();
-			if (!isWanted(run.group)) continue;
+			if (!isWanted(run.group) || cancelled.has(run.id)) continue;
 			const state = retried.has(run.id) ? "retried" : dismissed.has(run.id) ? "dismissed" : "failed";
 			totals[state] += 1;
 			if (state === "failed") visit(run);
@@ -93620,6 +96762,33 @@ var RunDirectory = class {
 		await this.#deps.invocations.cancelDurably(id, caller);
 		this.#deps.remote?.cancel(id);
 	}
+	async cancelTogether(ids) {
+		await this.#deps.invocations.cancelTogether(ids);
+		for (const id of ids) this.#deps.remote?.cancel(id);
+	}
+	cancelFailed(id, caller) {
+		return cancelFailed({
+			...this.#deps,
+			runs: this
+		}, id, caller);
+	}
+	async underWay(targets) {
+		const running = () => this.#inMemory({
+			targets,
+			status: ["running"]
+		}, Infinity);
+		const pages = [await running()];
+		for (let before; before !== 0;) {
+			const { runs, reached } = await this.#suspended({
+				targets,
+				before
+			}, Infinity);
+			pages.push(runs);
+			before = reached;
+		}
+		pages.push(await running());
+		return [...new Map(pages.flat().map((run) => [run.id, run])).values()].toSorted(newestFirst).toReversed();
+	}
 	async whenReported() {
 		await this.#deps.remote?.recent();
 	}
@@ -93659,22 +96828,32 @@ var RunDirectory = class {
 	}
 	async #withSettlement(run) {
 		if (!hasRunFailed(run)) return run;
-		const [retriedBy, dismissal] = await Promise.all([this.#deps.invocations.accepted.store.retries.retryOf(run.id).catch(ignoreRefusal), this.dismissals.ids.load(run.id).catch(ignoreRefusal)]);
+		const [sequel, dismissal] = await Promise.all([this.#deps.invocations.accepted.store.retries.sequelOf(run.id).catch(ignoreRefusal), this.dismissals.ids.load(run.id).catch(ignoreRefusal)]);
+		if (sequel !== void 0 && sequel.retriedBy === void 0) return asCancelled(run, sequel.handledBy);
 		return {
 			...run,
-			...retriedBy && { retriedBy },
+			...sequel,
 			...dismissal && { isDismissed: true }
 		};
 	}
+	async countSettled(failed) {
+		const [retried, dismissed] = await Promise.all([this.#deps.invocations.accepted.store.retries.ids.all().catch(ignoreRefusal), this.dismissals.ids.all().catch(ignoreRefusal)]);
+		return failed.filter((id) => retried?.has(id) === true || dismissed?.has(id) === true).length;
+	}
 	async #withSettledRuns(filter) {
-		const { retried, dismissed } = filter;
-		if ((retried ?? dismissed) === void 0) return filter;
+		const { retried, dismissed, status = [] } = filter;
+		const tellsApart = status.includes("failed") !== status.includes("cancelled");
+		if ((retried ?? dismissed) === void 0 && !tellsApart) return filter;
 		const { retries } = this.#deps.invocations.accepted.store;
+		const found = await retries.cancelled.all().catch(ignoreRefusal);
+		const cancelledRuns = found?.size === 0 ? void 0 : found;
+		const linked = retried === void 0 ? void 0 : await retries.ids.all();
 		const isSettled = retried === true || dismissed === true;
 		return {
 			...filter,
 			status: filter.status ?? (isSettled ? ["failed", "cancelled"] : void 0),
-			retriedRuns: retried === void 0 ? void 0 : await retries.ids.all(),
+			cancelledRuns,
+			retriedRuns: cancelledRuns === void 0 ? linked : linked?.difference(cancelledRuns),
 			dismissedRuns: dismissed === void 0 ? void 0 : await this.dismissals.ids.all()
 		};
 	}
@@ -93713,7 +96892,7 @@ var RunDirectory = class {
 		};
 	}
 	async #countSuspended(filter) {
-		const { retriedRuns: _retriedRuns, dismissedRuns: _dismissedRuns, ...asked } = filter;
+		const { cancelledRuns: _cancelledRuns, retriedRuns: _retriedRuns, dismissedRuns: _dismissedRuns, ...asked } = filter;
 		const { status, targets, retried, dismissed, ...others } = asked;
 		if (retried === true || dismissed === true) return {
 			runs: 0,
@@ -93855,25 +97034,38 @@ var RunDirectory = class {
 		};
 	}
 	async findPast(id) {
+		const isAccepted = this.#deps.invocations.accepted.table.get(id) !== void 0;
 		const run = await this.find(id);
 		if (run === void 0) return null;
 		const { events } = await this.trace(run, false);
 		const { retries } = this.#deps.invocations.accepted.store;
 		const [newest] = run.retriedBy === void 0 ? [] : await retries.familyFrom(run.retriedBy);
-		const past = pastRunOf(run, JSON.parse(events.join("")));
+		const past = pastRunOf(isAccepted ? {
+			...run,
+			isAccepted
+		} : run, JSON.parse(events.join("")));
 		const { firstRun } = run.related ?? {};
 		const { trigger } = (firstRun === void 0 ? run : await this.find(firstRun)) ?? {};
+		const dags = hasRunFailed(run) ? (await this.dagsOf(id))?.slice() : void 0;
+		const atStart = past.given === void 0 && await this.#givenAtStart(run);
 		return {
 			...past,
 			newest,
 			trigger,
-			given: past.given ?? await this.#givenAtStart(run)
+			dags,
+			...atStart
 		};
 	}
 	async #givenAtStart({ attempts, related, trigger, startedBy }) {
-		if (attempts > 0) return void 0;
-		if (related?.retryOf !== void 0) return (await this.findPast(related.retryOf))?.given;
-		return (trigger ?? startedBy) === void 0 ? void 0 : new Map();
+		if (attempts > 0) return {};
+		if (related?.retryOf === void 0) return (trigger ?? startedBy) === void 0 ? {} : { given: new Map() };
+		const { given, family, senders, dags } = await this.findPast(related.retryOf) ?? {};
+		return {
+			given,
+			family,
+			senders,
+			dags
+		};
 	}
 	#withEarlyPin(run) {
 		return this.#pinnedEarly.has(run.id) ? {
@@ -94027,7 +97219,8 @@ var TOO_DEEP = {
 	detail: `Runs have started each other ${START_LIMITS.depthMax} deep, through cloud.start or key triggers, so this one does not run. ${ADVICE}`
 };
 var Lineages = class {
-	#onLoop;
+	#settings;
+	#nowMs;
 	#links = new h({
 		maxSize: REMEMBERED_MAX,
 		sizeCalculation: () => 1
@@ -94036,9 +97229,10 @@ var Lineages = class {
 		maxSize: REMEMBERED_MAX,
 		sizeCalculation: () => 1
 	});
-	#stopped = 0;
-	constructor(onLoop) {
-		this.#onLoop = onLoop;
+	#hindered = 0;
+	constructor(settings, nowMs) {
+		this.#settings = settings;
+		this.#nowMs = nowMs;
 	}
 	restore(id, lineage) {
 		this.#links.set(id, { lineage });
@@ -94052,40 +97246,52 @@ var Lineages = class {
 		const cause = isChild ? parent.cause : note.kind === "start" && depth === 1 ? by : id;
 		const before = isChild ? parent.names : [];
 		const isRepeat = before.includes(name);
-		const repeats = isRepeat ? (this.#repeats.get(cause) ?? 0) + 1 : 0;
-		if (isRepeat) this.#repeats.set(cause, repeats);
 		const lineage = {
 			cause,
 			depth,
 			names: isRepeat ? before : [...before, name]
 		};
-		const failure = repeats > START_LIMITS.repeatsMax ? this.#stop(scope, name) : void 0;
-		const link = {
+		const link = depth > START_LIMITS.depthMax ? {
 			lineage,
-			failure: depth > START_LIMITS.depthMax ? TOO_DEEP : failure
+			failure: TOO_DEEP
+		} : {
+			lineage,
+			...isRepeat && this.#countRepeat(scope, cause, name)
 		};
 		this.#links.set(id, link);
 		return link;
 	}
-	#stop(scope, name) {
-		const finding = `Runs of ${name} lead to further runs of it, and one cause has led to ${START_LIMITS.repeatsMax} such runs.`;
-		this.#stopped += 1;
-		if (this.#stopped === 1) {
-			this.#onLoop(`${finding} The further ones fail with trigger-loop. ${ADVICE}`);
-			this.#endWhenQuiet(scope);
-		}
-		return {
+	#countRepeat(scope, cause, name) {
+		const { repeatsMax, repeatPauseMs } = this.#settings;
+		const { promptRepeatsMax } = START_LIMITS;
+		const { count: before = 0, lastMs: beforeMs = 0 } = this.#repeats.get(cause) ?? {};
+		const count = before + 1;
+		const isSlowed = count > promptRepeatsMax && count <= repeatsMax;
+		const lastMs = isSlowed ? Math.max(this.#nowMs(), beforeMs + repeatPauseMs) : beforeMs;
+		this.#repeats.set(cause, {
+			count,
+			lastMs
+		});
+		if (!isSlowed && count <= repeatsMax) return {};
+		const passed = isSlowed ? promptRepeatsMax : repeatsMax;
+		const finding = `Runs of ${name} lead to further runs of it, and one cause has led to ${passed} such runs.`;
+		const outcome = isSlowed ? `The further ones are slowed, and beyond ${repeatsMax} they fail with trigger-loop.` : "The further ones fail with trigger-loop.";
+		this.#hindered += 1;
+		if (this.#hindered === 1 || count === passed + 1) this.#settings.onLoop(`${finding} ${outcome} ${ADVICE}`);
+		if (this.#hindered === 1) this.#endWhenQuiet(scope);
+		if (isSlowed) return { notBeforeMs: lastMs };
+		return { failure: {
 			type: "trigger-loop",
-			detail: `${finding} So this one does not run. ${ADVICE}`
-		};
+			detail: `${finding} So this one does not run. ${ADVICE} For a job of this size, raise REPEATS_MAX.`
+		} };
 	}
 	async #endWhenQuiet(scope) {
-		for (let seen = 0; seen !== this.#stopped && !scope.signal.aborted;) {
-			seen = this.#stopped;
+		for (let seen = 0; seen !== this.#hindered && !scope.signal.aborted;) {
+			seen = this.#hindered;
 			await sleep(scope, CONDITION_MS);
 		}
-		this.#stopped = 0;
-		this.#onLoop(void 0);
+		this.#hindered = 0;
+		this.#settings.onLoop(void 0);
 	}
 };
 init_src$1();
@@ -94169,6 +97375,11 @@ var Signals = class {
 			cancelled.run = void 0;
 			return;
 		}
+		if (note.takesFailed === true && isUnsettled(run)) {
+			const refusal = await runs.cancelFailed(id, senderOf(note));
+			if (refusal?.type === "result-not-kept") return { missed: refusal.detail };
+			return refusal === void 0 ? {} : void 0;
+		}
 		const subject = id === note.run ? "The run" : `Its retry ${id}`;
 		if (hasRunEnded(run)) return { missed: `${subject} has ended: ${run.status}.` };
 		await runs.cancel(id, senderOf(note));
@@ -94189,6 +97400,11 @@ var Signals = class {
 	}
 };
 init_src$1();
+var WITHOUT_PAUSES = {
+	repeatsMax: START_LIMITS.repeatsMax,
+	repeatPauseMs: 0,
+	onLoop: () => void 0
+};
 var pauseMsAfter = (failures) => backOffMs(failures, 10, 1e3);
 var turnNameOf = ({ trigger, key }) => `${trigger} ${key}`;
 var NoteRuns = class {
@@ -94203,7 +97419,7 @@ var NoteRuns = class {
 	#byId = new Map();
 	constructor(deps) {
 		this.#deps = deps;
-		this.#lineages = new Lineages((detail) => deps.onLoop?.(detail));
+		this.#lineages = new Lineages(deps.loops ?? WITHOUT_PAUSES, () => deps.cluster.ports.nowMs());
 		this.#signals = new Signals(deps);
 		this.#admitted = deps.cluster.space === "main" ? (work) => work() : oneAtATime();
 	}
@@ -94243,7 +97459,8 @@ var NoteRuns = class {
 			}
 			const isKnown = known.has(note.id);
 			if (note.kind === "start") {
-				if (isKnown || await this.#submit(scope, note)) onDone(note);
+				if (isKnown) onDone(note);
+				else await this.#takeStart(scope, note, onDone);
 				return;
 			}
 			const submitted = this.#takeChange(scope, {
@@ -94253,6 +97470,11 @@ var NoteRuns = class {
 			});
 			if (cluster.space === "main") await submitted;
 		}));
+	}
+	#takeStart(scope, note, onDone) {
+		const { promise, resolve } = Promise.withResolvers();
+		this.#submit(scope, note, resolve).then((isDone) => isDone && onDone(note)).catch(this.#deps.cluster.ports.onBug).finally(resolve);
+		return promise;
 	}
 	#takeChange(scope, change) {
 		const { cluster, invocations } = this.#deps;
@@ -94277,14 +97499,21 @@ var NoteRuns = class {
 		const { note, isKnown, onDone } = must(this.#next.get(name), "a turn has its change");
 		this.#next.delete(name);
 		if (invocations.scope.signal.aborted) return;
-		if (!(isKnown || hasWaited && (await invocations.known([note.id])).has(note.id)) && !await this.#submit(scope, note)) return;
+		if (!(isKnown || hasWaited && (await invocations.known([note.id])).has(note.id)) && !await this.#submit(scope, note, onSubmitted)) return;
 		onSubmitted();
 		await invocations.whenSettled(note.id);
 		if (!invocations.scope.signal.aborted) onDone(note);
 	}
-	async #submit(scope, note) {
+	async #submit(scope, note, onSlowed) {
+		const link = this.#lineages.linkOf(scope, note, this.#nameOf(note));
+		const pauseMs = (link.notBeforeMs ?? 0) - this.#deps.cluster.ports.nowMs();
+		if (pauseMs > 0) {
+			onSlowed();
+			await sleep(scope, pauseMs);
+			this.#lineages.restore(note.id, link.lineage);
+		}
 		const attempt = async () => {
-			const tried = this.#admitted(() => this.#try(scope, note)).catch((error) => void failureOfRefusal(error));
+			const tried = this.#admitted(() => this.#try(scope, note, link)).catch((error) => void failureOfRefusal(error));
 			this.#submitting.add(tried);
 			try {
 				return await tried;
@@ -94296,7 +97525,7 @@ var NoteRuns = class {
 		if (!this.#lines.isBusy(line) && await attempt() === true) return true;
 		return await this.#lines.run(() => repeat(scope, attempt, pauseMsAfter), line) === true;
 	}
-	async #try(scope, note) {
+	async #try(scope, note, link) {
 		const { triggers, invocations } = this.#deps;
 		if (scope.signal.aborted) return void 0;
 		const { id, depth } = note;
@@ -94309,9 +97538,6 @@ var NoteRuns = class {
 			triggers.watches.trim(scope.signal);
 			return true;
 		}
-		const { trigger, target } = plan.origin;
-		const name = target.kind === "dag" ? target.dag.name : target.name;
-		const link = this.#lineages.linkOf(scope, note, trigger ? `the trigger ${trigger}` : name);
 		const origin = {
 			...plan.origin,
 			note: {
@@ -94338,13 +97564,22 @@ var NoteRuns = class {
 		const { type, limit } = submitted.failure;
 		const isForGood = type === "space-full" && (note.kind === "start" || limit !== "runs");
 		if (bound.ok && !isForGood) return void 0;
-		if (await this.#deps.cluster.gateway.recall(acceptedIdentity(id).key, id) === void 0 && !await invocations.isUnfinished(id)) await invocations.recordFailed(id, origin, submitted.failure);
+		if (await this.#deps.cluster.gateway.recall(acceptedIdentity(id).key, id) === void 0 && !await invocations.isUnfinished(id)) await invocations.recordFailed(id, origin, submitted.failure, {
+			depth,
+			...plan.bound.ok && { arguments: plan.bound.value.arguments }
+		});
 		return true;
+	}
+	#startedBy(name) {
+		const { functions, dags } = this.#deps.catalog;
+		return functions.named(name) ?? dags.named(name) ?? functions.find(name) ?? dags.find(name);
+	}
+	#nameOf(note) {
+		return note.kind === "start" ? this.#startedBy(note.name)?.name ?? note.name : `the trigger ${this.#byId.get(note.trigger)?.name ?? note.trigger}`;
 	}
 	#planOfStart({ name, values, by, consistency: starters, atMs }) {
 		const { catalog, cluster } = this.#deps;
-		const { functions, dags } = catalog;
-		const found = functions.named(name) ?? dags.named(name) ?? functions.find(name) ?? dags.find(name);
+		const found = this.#startedBy(name);
 		const dag = found !== void 0 && "nodes" in found ? found : void 0;
 		const target = dag ? {
 			kind: "dag",
@@ -96238,8 +99473,9 @@ var AssignedRuns = class {
 			attempts,
 			cause: failure.detail
 		} : assignment.earlier;
+		const { isRepeated: _isRepeated, isCancelled: _isCancelled, ...request } = assignment;
 		const invoked = this.#client.invokeUnlocked({
-			...assignment,
+			...request,
 			earlier
 		});
 		if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
@@ -96276,6 +99512,7 @@ function serveResponses({ calls }, kept, signal) {
 	calls.serve(LOAD_RESPONSES, (id) => kept.read(id), signal);
 	calls.serve(LOAD_PARTS, ({ id, parts }) => kept.loadParts(id, parts), signal);
 	calls.serve(SAVE_RESPONSE, ({ id, record }) => kept.save(id, record).then(() => null), signal);
+	calls.serve(SAVE_INTENT, async ({ id, record }) => await kept.saveIntent(id, record) ?? null, signal);
 	calls.serve(ARCHIVE_RESPONSE, ({ id, ordinal, text }) => kept.archiveText(id, ordinal, text), signal);
 }
 var RemoteResponses = class {
@@ -96317,6 +99554,12 @@ var RemoteResponses = class {
 		saving.finally(() => {
 			this.#overdue -= 1;
 		});
+	}
+	async saveIntent(id, record) {
+		return this.#assigned.has(id) ? await this.#ask(id, SAVE_INTENT, {
+			id,
+			record
+		}) ?? void 0 : void 0;
 	}
 	archive(id, ordinal, outcome) {
 		const controller = this.#machines.controller();
@@ -96622,9 +99865,11 @@ function makeRunServices(deps, catalog, signal) {
 		},
 		endpoints: deps.endpoints,
 		bindHandler: (target, values) => bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? "event" : name)),
+		sentBy: (segment) => responses.sentBy(segment),
 		onSegmentEnded: (segment) => responses.forget(segment),
 		refusalBySla: deps.refusalBySla,
 		refusalByLag: deps.refusalByLag,
+		onRefused: deps.onRefused,
 		onSettled: (record, isAccepted) => {
 			deps.onSettled?.(record);
 			const { report } = placed;
@@ -96699,7 +99944,7 @@ function makeSpaceControl(deps) {
 		triggers,
 		invocations,
 		runs,
-		onLoop: deps.onLoop
+		loops: deps.loops
 	});
 	const stopSchedules = async () => {
 		scheduling.abort();
@@ -96806,6 +100051,492 @@ function deliverNotes(cluster, inSpace, signal) {
 		signal
 	};
 	for (const node of client.notes.nodes) follow$1(cluster, inSpace, scope, node).catch(ports.onBug);
+}
+init_src$1();
+var same = (value) => value;
+var nothing = () => void 0;
+var NO_SIGNATURES = {
+	sign: same,
+	verify: same,
+	refusalOf: nothing
+};
+var NO_SECRETS = {
+	isReady: true,
+	whenReady: async () => void 0,
+	readable: void 0,
+	withPlaceholders: same,
+	beginRun: nothing,
+	endRun: nothing,
+	inArguments: (_id, args) => args,
+	inAnswer: same,
+	inJson: (_id, json) => json,
+	seal: same,
+	unseal: same
+};
+var NO_ENDPOINTS = {
+	open: async () => succeed(void 0),
+	reopen: async () => void 0
+};
+var NO_CIPHER = {
+	encrypt: async (value) => succeed(new TextEncoder().encode(value)),
+	decrypt: async (bytes) => succeed(new TextDecoder().decode(bytes))
+};
+init_src$1();
+var HISTORY_PREFIX = "history/";
+var BLOCK_DELAY_MS = 100;
+var NO_BOUNDS = {
+	minId: "",
+	maxId: "~",
+	minOrdinal: 0,
+	minStartedMs: 0,
+	maxStartedMs: 0,
+	maxDurationUs: 0
+};
+var notKept = () => {
+	throw new Error("The history in memory cannot answer this query");
+};
+var MemoryHistory = class {
+	isRecording = false;
+	isFailing = false;
+	lastOrdinal = 0;
+	runsHandled = 0;
+	#options;
+	#runs = new Map();
+	#block = [];
+	#inTurn = oneAtATime();
+	constructor(options) {
+		this.#options = options;
+	}
+	async open() {
+		const { store, codec } = this.#options;
+		const stored = await store.scan({
+			prefix: HISTORY_PREFIX,
+			limit: Number.MAX_SAFE_INTEGER
+		});
+		for (const run of stored.flatMap(({ bytes }) => parseRuns(codec.decode(bytes)))) {
+			this.#runs.set(run.id, run);
+			this.addOrdinal(run.ordinal);
+		}
+		this.isRecording = true;
+	}
+	async close() {
+		await this.#write();
+		this.isRecording = false;
+	}
+	addStart = (_id, ordinal) => {
+		this.addOrdinal(ordinal);
+		return 1;
+	};
+	addOrdinal = (ordinal) => {
+		this.lastOrdinal = Math.max(this.lastOrdinal, ordinal);
+	};
+	addRun = (run) => {
+		this.runsHandled += 1;
+		this.#keep(run);
+	};
+	#keep = (run) => {
+		this.#runs.set(run.id, run);
+		if (this.#block.push(run) === 1) this.#options.timers.after(BLOCK_DELAY_MS, () => void this.#write());
+	};
+	closeRuns = (runs) => {
+		const text = runs.map(runText).join("");
+		return {
+			bytes: new TextEncoder().encode(text),
+			count: runs.length,
+			length: text.length,
+			terms: [],
+			periods: [],
+			programs: [],
+			bounds: NO_BOUNDS,
+			lastOrdinal: Math.max(...runs.map(({ ordinal }) => ordinal))
+		};
+	};
+	addClosedRuns = ({ bytes, lastOrdinal }) => {
+		this.addOrdinal(lastOrdinal);
+		for (const run of parseRuns(new TextDecoder().decode(bytes))) this.#keep(run);
+	};
+	addLost = () => void 0;
+	addResponse = () => void 0;
+	trace = async () => void 0;
+	find = async (id) => this.#runs.get(id);
+	matcherOf = ({ status }) => (run) => status?.includes(run.status) ?? true;
+	reader = () => this.isRecording ? this.#queries : void 0;
+	#queries = {
+		known: async (ids) => ids.filter((id) => this.#runs.has(id)),
+		list: async (filter) => ({
+			runs: [...this.#runs.values()].filter(this.matcherOf(filter)),
+			reached: 0
+		}),
+		count: notKept,
+		failures: notKept,
+		latest: notKept,
+		programs: notKept,
+		marks: notKept,
+		pin: notKept
+	};
+	#write() {
+		const { store, codec, onRecorded } = this.#options;
+		const runs = this.#block.splice(0);
+		const entries = runs.map((run) => ({
+			key: HISTORY_PREFIX + run.id,
+			bytes: codec.encode(runText(run))
+		}));
+		return this.#inTurn(async () => {
+			if (runs.length === 0) return;
+			const isSaved = await store.save(entries).then(() => true, ignoreRefusal);
+			this.isFailing = isSaved !== true;
+			if (isSaved === true) onRecorded(runs.map(({ id }) => id));
+		});
+	}
+};
+var executorsOf = (worker) => [`${worker}/e1`];
+var MemoryWorkers = class {
+	#options;
+	#running = new Map();
+	#nextNumber;
+	constructor(options) {
+		this.#options = options;
+		this.#nextNumber = options.firstWorker ?? 1;
+	}
+	get running() {
+		return this.#running;
+	}
+	add = async () => {
+		const { transport, client } = this.#options;
+		const worker = `w${this.#nextNumber}`;
+		this.#nextNumber += 1;
+		const family = await client.takeFamily(worker);
+		const executors = executorsOf(worker);
+		const roles = createWorkerRoles({
+			...this.#options,
+			worker,
+			family,
+			executors
+		});
+		this.#running.set(worker, roles);
+		for (const role of roles.all) transport.add(role);
+		this.#report(worker, "joined");
+		return worker;
+	};
+	drain = (worker) => {
+		if (!this.#running.has(worker)) return false;
+		this.#report(worker, "draining");
+		return true;
+	};
+	kill = (worker) => {
+		const roles = this.#running.get(worker);
+		if (roles === void 0) return false;
+		this.#running.delete(worker);
+		for (const role of roles.all) {
+			this.#options.transport.remove(role.address);
+			role.close();
+		}
+		this.#report(worker, "lost");
+		return true;
+	};
+	killAll() {
+		return [...this.#running.keys()].filter(this.kill).length;
+	}
+	renew = async () => {
+		await Promise.all(Array.from({ length: this.killAll() }, this.add));
+	};
+	#report(worker, status) {
+		const executors = executorsOf(worker);
+		this.#options.transport.send(SCHEDULER, {
+			type: "scheduler.worker",
+			worker,
+			executors,
+			status
+		});
+	}
+};
+var STORAGE = "s1";
+async function startMemoryRoles(options) {
+	const { transport, nodeStore, wrap = (role) => role } = options;
+	const roles = createServerRoles({
+		...options,
+		stores: new Map([[STORAGE, nodeStore]]),
+		renewWorkers: () => workers.renew(),
+		onDrained: (worker) => void Promise.resolve(worker).then(workers.kill)
+	});
+	const { client, ring, compactor } = roles;
+	const workers = new MemoryWorkers({
+		...options,
+		client,
+		storages: [STORAGE]
+	});
+	const all = roles.all.map(wrap);
+	for (const role of all) transport.add(role);
+	await roles.start();
+	await Promise.all(Array.from({ length: options.workers ?? 1 }, workers.add));
+	const close = () => {
+		for (const role of all) transport.remove(role.address);
+		workers.killAll();
+		for (const role of all) role.close();
+	};
+	return {
+		client,
+		ring,
+		compactor,
+		workers,
+		close
+	};
+}
+init_src();
+init_src$1();
+function controlPortsOf({ clock, random, timers }, onBug) {
+	const add = (job) => timers.inLaterTurn(() => {
+		if (job.next().done !== true) add(job);
+	});
+	return {
+		clock,
+		random,
+		timers,
+		onBug,
+		nowMs: clock.wallMs,
+		turns: {
+			add,
+			isSliceOver: () => false,
+			nextTurn: () => new Promise((resolve) => timers.inLaterTurn(resolve)),
+			finish: async (job) => {
+				for (let step = job.next();; step = job.next()) if (step.done === true) return step.value;
+			}
+		},
+		codecOf: plainDataCodec,
+		warn: (cause, message) => onBug(new Error(message, { cause }))
+	};
+}
+async function startMemoryCluster(options) {
+	const { clock, random, onEvent, restarts } = options;
+	const { ownStore = memoryStore(), nodeStore = memoryStore() } = restarts ?? {};
+	const incarnation = (restarts?.incarnation ?? 0) + 1;
+	const traces = new Map();
+	const emit = (event, at = clock.nowUs()) => {
+		const entry = logEntry(at, event);
+		if (entry.invocation === void 0) return;
+		const trace = traces.get(entry.invocation) ?? [];
+		traces.set(entry.invocation, trace);
+		trace.push({
+			kind: entry.kind,
+			text: () => entry.text()
+		});
+		onEvent?.(entry.event());
+	};
+	const transport = new LinkTransport({ sendOut: () => false });
+	const ports = {
+		clock: {
+			nowUs: clock.nowUs,
+			wallMs: clock.nowMs
+		},
+		timers: clock,
+		random,
+		transport,
+		events: {
+			emit,
+			isListening: () => true
+		}
+	};
+	const { client, ring, workers, close } = await startMemoryRoles({
+		ports,
+		transport,
+		nodeStore,
+		incarnation,
+		codecOf: plainDataCodec,
+		createHost: () => options.host,
+		workers: options.workers,
+		onStoreFailure: (_storage, cause) => clock.fail(cause)
+	});
+	const controlPorts = controlPortsOf(ports, clock.fail);
+	return {
+		client,
+		ownStore,
+		nodeStore,
+		incarnation,
+		emit,
+		workers,
+		close,
+		ports: controlPorts,
+		machines: soleMachine(ring.nodes, clock.nowMs(), controlPorts, "test"),
+		space: MAIN_SPACE,
+		gateway: client,
+		signer: NO_SIGNATURES,
+		disk: NO_DISK,
+		log: { trace: (id) => traces.get(id) ?? [] }
+	};
+}
+async function startMemoryServer(options) {
+	const { clock, readable, timers } = options;
+	const cluster = await startMemoryCluster(options);
+	const history = new MemoryHistory({
+		store: cluster.ownStore,
+		timers: clock,
+		codec: plainDataCodec(String),
+		onRecorded: (ids) => control.invocations.release(ids)
+	});
+	const control = makeSpaceControl({
+		cluster,
+		history,
+		timers,
+		epochMs: clock.nowMs(),
+		masking: {
+			...NO_SECRETS,
+			readable: readable?.size === 0 ? void 0 : readable
+		},
+		cipher: NO_CIPHER,
+		endpoints: NO_ENDPOINTS,
+		settings: [],
+		keepsValues: false,
+		whenAble: () => history.open(),
+		log: cluster.log,
+		whenLogged: async () => void 0
+	});
+	await control.ofMachine.start();
+	await control.ofController.start();
+	const { signal } = control.invocations.scope;
+	deliverNotes(cluster, (_space, work) => work(control.noteRuns).then(() => true), signal);
+	return {
+		...control,
+		cluster
+	};
+}
+var LOOK_MS = 11e3;
+var TestClock = class {
+	activity = {
+		isBusy: () => false,
+		nextDueMs: async () => Infinity
+	};
+	#startMs;
+	#setImmediate;
+	#timers = [];
+	#steps = [];
+	#holds = new Set();
+	#waiters = new Set();
+	#nowUs = 0;
+	#isTurning = false;
+	#onChange;
+	#failure;
+	constructor(startMs, setImmediate) {
+		this.#startMs = startMs;
+		this.#setImmediate = setImmediate;
+	}
+	nowUs = () => this.#nowUs;
+	nowMs = () => this.#startMs + Math.floor(this.#nowUs / 1e3);
+	after = (delayMs, wake) => {
+		const timer = {
+			atUs: this.#nowUs + Math.max(0, Math.ceil(delayMs * 1e3)),
+			wake
+		};
+		this.#timers.splice(this.#timers.findLastIndex(({ atUs }) => atUs > timer.atUs) + 1, 0, timer);
+		this.#onChange?.();
+		return () => {
+			const index = this.#timers.lastIndexOf(timer);
+			if (index !== -1) this.#timers.splice(index, 1);
+		};
+	};
+	inLaterTurn = (step) => {
+		this.#steps.push(step);
+		this.#onChange?.();
+	};
+	atTurnEnd = this.inLaterTurn;
+	hold = () => {
+		const hold = {};
+		this.#holds.add(hold);
+		return () => {
+			this.#holds.delete(hold);
+			this.#onChange?.();
+		};
+	};
+	fail = (error) => {
+		this.#failure ??= { error };
+		for (const { reject } of this.#waiters) reject(this.#failure.error);
+		this.#waiters.clear();
+		this.#onChange?.();
+	};
+	async settle(work, forMs = 0) {
+		let isSettled = false;
+		const end = () => {
+			isSettled = true;
+			this.#onChange?.();
+		};
+		work.then(end, end);
+		await new Promise((resolve, reject) => {
+			const [untilUs, earlier] = [this.#nowUs + Math.round(forMs * 1e3), new Set(this.#holds)];
+			this.#waiters.add({
+				isDone: () => isSettled,
+				untilUs,
+				earlier,
+				resolve,
+				reject
+			});
+			if (this.#failure !== void 0) this.fail(this.#failure.error);
+			this.#onChange?.();
+			if (!this.#isTurning) this.#turn().catch(this.fail);
+		});
+		return work;
+	}
+	async #turn() {
+		this.#isTurning = true;
+		try {
+			while (this.#waiters.size > 0) {
+				await new Promise((resolve) => void this.#setImmediate(resolve));
+				if (this.#runDue() || this.#releaseWaiters() || await this.#move()) continue;
+				if (this.#waiters.size > 0) await new Promise((resolve) => this.#onChange = resolve);
+			}
+		} finally {
+			this.#isTurning = false;
+		}
+	}
+	#runDue() {
+		const steps = this.#steps;
+		this.#steps = [];
+		for (const step of steps) step();
+		if (steps.length > 0) return true;
+		if ((this.#timers.at(-1)?.atUs ?? Infinity) > this.#nowUs) return false;
+		this.#timers.pop()?.wake();
+		return true;
+	}
+	#hasNewWork({ earlier }) {
+		return !this.#holds.isSubsetOf(earlier);
+	}
+	#releaseWaiters() {
+		const isAtRest = (waiter) => this.#holds.size > 0 ? !this.#hasNewWork(waiter) : !this.activity.isBusy();
+		const done = [...this.#waiters].filter((waiter) => waiter.isDone() && waiter.untilUs <= this.#nowUs && isAtRest(waiter));
+		for (const waiter of done) {
+			this.#waiters.delete(waiter);
+			waiter.resolve();
+		}
+		return done.length > 0;
+	}
+	async #move() {
+		const asking = [...this.#waiters].filter(({ untilUs }) => untilUs > this.#nowUs);
+		if (this.#holds.size > 0 && asking.every((waiter) => this.#hasNewWork(waiter))) return false;
+		const untilUs = Math.min(...asking.map((waiter) => waiter.untilUs));
+		const nextUs = Math.min(untilUs, this.#timers.at(-1)?.atUs ?? Infinity);
+		if (nextUs === Infinity) return false;
+		const dueUs = asking.length === this.#waiters.size && untilUs - nextUs > LOOK_MS * 1e3 && !this.activity.isBusy() ? (await this.activity.nextDueMs() - this.#startMs) * 1e3 : 0;
+		this.#nowUs = Math.max(nextUs, Math.min(dueUs, untilUs) - LOOK_MS * 1e3);
+		return true;
+	}
+};
+var DRAWS_AT_A_TIME = 512;
+var HIGH_BITS = 2 ** 26;
+function systemRandom() {
+	const words = new Uint32Array(DRAWS_AT_A_TIME * 2);
+	let next = words.length;
+	const random = {
+		next: () => {
+			if (next === words.length) {
+				randomFillSync(words);
+				next = 0;
+			}
+			const high = words[next] ?? 0;
+			const low = words[next + 1] ?? 0;
+			next += 2;
+			return ((high >>> 6) + (low >>> 5) / 2 ** 27) / HIGH_BITS;
+		},
+		fork: () => random
+	};
+	return random;
 }
 var FetchError = class extends Error {
 	name = "FetchError";
@@ -97159,6 +100890,8 @@ async function statusText(catalog, run, lengthMax = Infinity, marks) {
 		...await sinceThen(catalog, run),
 		startedAt: new Date(run.startedAtMs).toISOString(),
 		durationMs: hasEnded ? run.durationUs / 1e3 : void 0,
+		queuedMs: run.queuedMs,
+		waitedMs: run.waitedMs,
 		attempts: run.attempts,
 		workers: hasEnded ? run.workers : void 0,
 		pinned: run.isPinned === true,
@@ -97464,143 +101197,6 @@ var init_read_python = __esmMin((() => {
 	parametersOf = (defined) => defined?.kind === "def" ? defined.parameters : [];
 	namesOf = (defined) => parametersOf(defined).flatMap(({ name }) => name === "cloud" ? [] : name);
 }));
-init_src$1();
-var same = (value) => value;
-var nothing = () => void 0;
-var NO_SIGNATURES = {
-	sign: same,
-	verify: same,
-	refusalOf: nothing
-};
-var NO_SECRETS = {
-	isReady: true,
-	whenReady: async () => void 0,
-	readable: void 0,
-	withPlaceholders: same,
-	beginRun: nothing,
-	endRun: nothing,
-	inArguments: (_id, args) => args,
-	inAnswer: same,
-	inJson: (_id, json) => json,
-	seal: same,
-	unseal: same
-};
-var NO_ENDPOINTS = {
-	open: async () => succeed(void 0),
-	reopen: async () => void 0
-};
-var NO_CIPHER = {
-	encrypt: async (value) => succeed(new TextEncoder().encode(value)),
-	decrypt: async (bytes) => succeed(new TextDecoder().decode(bytes))
-};
-var HISTORY_PREFIX = "history/";
-init_src$1();
-var BLOCK_DELAY_MS = 100;
-var NO_BOUNDS = {
-	minId: "",
-	maxId: "~",
-	minOrdinal: 0,
-	minStartedMs: 0,
-	maxStartedMs: 0,
-	maxDurationUs: 0
-};
-var notSimulated = () => {
-	throw new Error("The simulated history cannot answer this query");
-};
-var SimRunHistory = class {
-	isRecording = false;
-	isFailing = false;
-	lastOrdinal = 0;
-	runsHandled = 0;
-	#options;
-	#runs = new Map();
-	#block = [];
-	#inTurn = oneAtATime();
-	constructor(options) {
-		this.#options = options;
-	}
-	async open() {
-		const { store, codec } = this.#options;
-		const stored = await store.scan({
-			prefix: HISTORY_PREFIX,
-			limit: Number.MAX_SAFE_INTEGER
-		});
-		for (const run of stored.flatMap(({ bytes }) => parseRuns(codec.decode(bytes)))) {
-			this.#runs.set(run.id, run);
-			this.addOrdinal(run.ordinal);
-		}
-		this.isRecording = true;
-	}
-	async close() {
-		await this.#write();
-		this.isRecording = false;
-	}
-	addStart = (_id, ordinal) => {
-		this.addOrdinal(ordinal);
-		return 1;
-	};
-	addOrdinal = (ordinal) => {
-		this.lastOrdinal = Math.max(this.lastOrdinal, ordinal);
-	};
-	addRun = (run) => {
-		this.runsHandled += 1;
-		this.#keep(run);
-	};
-	#keep = (run) => {
-		this.#runs.set(run.id, run);
-		if (this.#block.push(run) === 1) this.#options.timers.after(BLOCK_DELAY_MS, () => void this.#write());
-	};
-	closeRuns = (runs) => {
-		const text = runs.map(runText).join("");
-		return {
-			bytes: new TextEncoder().encode(text),
-			count: runs.length,
-			length: text.length,
-			terms: [],
-			periods: [],
-			programs: [],
-			bounds: NO_BOUNDS,
-			lastOrdinal: Math.max(...runs.map(({ ordinal }) => ordinal))
-		};
-	};
-	addClosedRuns = ({ bytes, lastOrdinal }) => {
-		this.addOrdinal(lastOrdinal);
-		for (const run of parseRuns(new TextDecoder().decode(bytes))) this.#keep(run);
-	};
-	addLost = () => void 0;
-	addResponse = () => void 0;
-	trace = async () => void 0;
-	find = async (id) => this.#runs.get(id);
-	matcherOf = ({ status }) => (run) => status?.includes(run.status) ?? true;
-	reader = () => this.isRecording ? this.#queries : void 0;
-	#queries = {
-		known: async (ids) => ids.filter((id) => this.#runs.has(id)),
-		list: async (filter) => ({
-			runs: [...this.#runs.values()].filter(this.matcherOf(filter)),
-			reached: 0
-		}),
-		count: notSimulated,
-		failures: notSimulated,
-		latest: notSimulated,
-		programs: notSimulated,
-		marks: notSimulated,
-		pin: notSimulated
-	};
-	#write() {
-		const { store, codec, onRecorded } = this.#options;
-		const runs = this.#block.splice(0);
-		const entries = runs.map((run) => ({
-			key: HISTORY_PREFIX + run.id,
-			bytes: codec.encode(runText(run))
-		}));
-		return this.#inTurn(async () => {
-			if (runs.length === 0) return;
-			const isSaved = await store.save(entries).then(() => true, ignoreRefusal);
-			this.isFailing = isSaved !== true;
-			if (isSaved === true) onRecorded(runs.map(({ id }) => id));
-		});
-	}
-};
 init_read_python();
 var EXIT_CODES = {
 	refused: 1,
@@ -97773,7 +101369,7 @@ function placeOfField(text, path) {
 	return placeAt(text, found.offset);
 }
 var wrongFieldOf = ({ errors }) => (errors?.[0]?.field ?? "").split("/").slice(1).map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));
-var DEPTH_MAX$1 = 12;
+var DEPTH_MAX = 12;
 function look(path) {
 	try {
 		const stats = statSync(path);
@@ -97825,7 +101421,7 @@ var FolderReader = class {
 	filesBelow(folder) {
 		const paths = this.list(folder);
 		if (paths.includes(`${folder}/pyvenv.cfg`)) return [];
-		return paths.flatMap((path) => this.kindOf(path) === "folder" && path.split("/").length < DEPTH_MAX$1 ? this.filesBelow(path) : path);
+		return paths.flatMap((path) => this.kindOf(path) === "folder" && path.split("/").length < DEPTH_MAX ? this.filesBelow(path) : path);
 	}
 	text(path) {
 		this.#look(path);
@@ -98781,20 +102377,25 @@ var FIELDS = [
 	"environments",
 	"$schema"
 ];
-var FUNCTION_FIELDS = [
-	"timeoutMs",
-	"memoryMb",
+var SETTING_NAMES = [
 	"objective",
 	"onFailure",
 	"limits",
-	"env",
 	"needs",
+	"streamFetch"
+];
+var FUNCTION_FIELDS = [
+	"timeoutMs",
+	"memoryMb",
+	...SETTING_NAMES,
+	"env",
 	"packages",
 	"main",
 	"project",
 	"export",
 	"form"
 ];
+var settingsOf = (fields) => Object.fromEntries(SETTING_NAMES.map((name) => [name, fields[name]]));
 function readSettings(reader, file = SETTINGS_FILE) {
 	reader.objectAt(file, [], FIELDS);
 	const namesIn = (field) => Object.keys(reader.objectAt(file, [field]));
@@ -98821,13 +102422,16 @@ function environmentNamed(environments, name) {
 	const names = environments.map((one) => one.name).join(", ");
 	throw wrongUsage(`${SETTINGS_FILE} has no environment ${name}${names && `, only ${names}`}.`);
 }
+var isPython = (path) => languageOf(path) === "python";
 function findEntries(reader, settings) {
 	const entries = new Map();
 	for (const path of reader.list("functions").flatMap((one) => [one, ...reader.list(one)])) {
 		const name = functionAt(path);
 		if (name === void 0 || reader.kindOf(path) !== "file") continue;
 		if (settings.get(name)?.["main"] !== void 0) continue;
-		if (entries.has(name)) throw unreadable(`${entries.get(name)} is the function ${name} too. Remove or rename one.`, { file: path });
+		const rival = entries.get(name);
+		if (rival !== void 0 && isPython(path) && !isPython(rival)) continue;
+		if (rival !== void 0 && isPython(path) === isPython(rival)) throw unreadable(`${rival} is the function ${name} too. Remove or rename one.`, { file: path });
 		entries.set(name, path);
 	}
 	for (const [name, { main }] of settings) {
@@ -98852,9 +102456,11 @@ var FolderBundle = class {
 	#imports = new Map();
 	#python = new Map();
 	#target;
-	#used = new Set();
+	#functions = new Map();
+	#bodies = new Map();
+	#helpers = new Map();
+	unread = new Map();
 	#sharedEnvs = [["env"]];
-	lists;
 	constructor(reader, environment, target = USUAL_TARGET) {
 		this.#reader = reader;
 		this.#target = target;
@@ -98871,14 +102477,61 @@ var FolderBundle = class {
 		]);
 		this.#entries = findEntries(reader, this.#settings);
 		const resolvers = resolversOf(reader);
-		this.lists = {
-			functions: Array.from(this.#entries, ([name, entry]) => JSON.stringify(this.#functionOf(name, entry, resolvers))),
-			dags: this.#bodiesIn("dags"),
-			triggers: this.#bodiesIn("triggers")
+		for (const [name, entry] of this.#entries) try {
+			this.#functions.set(name, JSON.stringify(this.#functionOf(name, entry, resolvers)));
+		} catch (error) {
+			if (!(error instanceof CommandFailure) || !isPython(entry)) throw error;
+			this.unread.set(name, error);
+		}
+		this.#readBodiesIn("dags");
+		this.#readBodiesIn("triggers");
+		for (const [name, error] of this.unread) if (!this.leaveOut({
+			...error.problem,
+			function: name
+		})) throw error;
+	}
+	get lists() {
+		const bodiesIn = (list) => [...this.#bodies].flatMap(([path, text]) => path.startsWith(`${list}/`) ? text : []);
+		return {
+			functions: [...this.#functions.values()],
+			dags: bodiesIn("dags"),
+			triggers: bodiesIn("triggers")
 		};
 	}
+	mayBeHelper(name) {
+		const paths = [...this.#entries.values()];
+		if (!isPython(this.#entries.get(name) ?? "") || paths.every(isPython)) return false;
+		const texts = [...[...this.#functions].flatMap(([one, text]) => one === name ? [] : text), ...this.#bodies.values()];
+		const spellings = [
+			`'${name}'`,
+			`"${name}"`,
+			`\\"${name}\\"`,
+			`\`${name}\``
+		];
+		return !this.#settings.has(name) && !texts.some((text) => spellings.some((one) => text.includes(one)));
+	}
+	leaveOut({ type, function: name = "", dag, trigger, detail }) {
+		if (type === "syntax-error" || (dag ?? trigger) !== void 0 || !this.mayBeHelper(name)) return false;
+		const [said] = detail.split(/\.(?:\s|$)/u);
+		this.#helpers.set(this.#entries.get(name) ?? "", `it does not run as a function (${said})`);
+		for (const table of [
+			this.#entries,
+			this.#functions,
+			this.#python
+		]) table.delete(name);
+		return true;
+	}
 	get passedOver() {
-		return findPassedOver(this.#reader, this.#used);
+		const sent = [...this.#imports.values(), ...this.#python.values()].flatMap((one) => ["", ...one.files.keys()].map((file) => one.pathOf(file)));
+		return findPassedOver(this.#reader, new Set([...sent, ...this.#bodies.keys()])).map((one) => {
+			const { file } = one;
+			const rival = isPython(file) ? this.#entries.get(functionAt(file) ?? "") : void 0;
+			const reason = rival === void 0 ? this.#helpers.get(file) : `${rival} has its name`;
+			return reason === void 0 ? one : {
+				file,
+				reason
+			};
+		});
 	}
 	get missedDefinitions() {
 		return this.passedOver.filter(({ file }) => mayDefine(this.#reader, file, this.#entries));
@@ -98900,11 +102553,12 @@ var FolderBundle = class {
 		return (this.#imports.get(name) ?? this.#python.get(name))?.pathOf(file) ?? name;
 	}
 	get text() {
-		return `{"stormglass":1,${LISTS.map((list) => `"${list}":[${this.lists[list]?.join(",")}]`).join(",")}}`;
+		return `{"stormglass":1,${Object.entries(this.lists).map(([list, items]) => `"${list}":[${items.join(",")}]`).join(",")}}`;
 	}
 	#functionOf(name, entry, resolvers) {
 		const reader = this.#reader;
-		const { timeoutMs, memoryMb, objective, onFailure, limits, needs, export: exported, form } = this.#settings.get(name) ?? {};
+		const own = this.#settings.get(name) ?? {};
+		const { timeoutMs, memoryMb, export: exported, form } = own;
 		const source = reader.text(entry);
 		if (source.trim() === "") throw unreadable("The file is empty.", {
 			file: entry,
@@ -98927,18 +102581,14 @@ var FolderBundle = class {
 		});
 		if (imports instanceof PythonFiles) this.#python.set(name, imports);
 		else this.#imports.set(name, imports);
-		for (const file of ["", ...imports.files.keys()]) this.#used.add(imports.pathOf(file));
 		return {
 			name,
 			source,
 			language: languageOf(entry),
 			timeoutMs,
 			memoryMb,
-			objective,
-			onFailure,
-			limits,
-			env: tableOf(this.#envsOf(name).flatMap((path) => Object.entries(reader.objectAt("stormglass.json", path)))) ?? this.#settings.get(name)?.["env"],
-			needs,
+			...settingsOf(own),
+			env: tableOf(this.#envsOf(name).flatMap((path) => Object.entries(reader.objectAt("stormglass.json", path)))) ?? own["env"],
 			export: exported,
 			form,
 			packages: tableOf(imports.ranges),
@@ -98953,13 +102603,13 @@ var FolderBundle = class {
 			"env"
 		]];
 	}
-	#bodiesIn(list) {
+	#readBodiesIn(list) {
 		const reader = this.#reader;
-		return reader.list(list).filter((path) => path.endsWith(".json") && reader.kindOf(path) === "file").map((path) => {
+		for (const path of reader.list(list)) {
+			if (!path.endsWith(".json") || reader.kindOf(path) !== "file") continue;
 			reader.object(path);
-			this.#used.add(path);
-			return withFields(reader.text(path), { name: posix.basename(path, ".json") });
-		});
+			this.#bodies.set(path, withFields(reader.text(path), { name: posix.basename(path, ".json") }));
+		}
 	}
 	locate(problem) {
 		const [list, index, ...field] = wrongFieldOf(problem);
@@ -100313,12 +103963,9 @@ function makeFunctionDrafter(deps) {
 			...drafted.failure,
 			function: name
 		});
-		const { objective, onFailure, limits } = body;
 		return succeed({
-			...drafted.value,
-			...objective && { objective },
-			...onFailure && { onFailure },
-			...limits?.[0] && { limits }
+			...settingsOf$2(body),
+			...drafted.value
 		});
 	};
 }
@@ -100331,18 +103978,19 @@ var notBuilt = () => {
 var withPythonPorts = (draft) => async (name, body, options) => {
 	if (body.language !== "python") return draft(name, body, options);
 	const entry = readPython(body.source, body);
-	if (!entry.ok) return entry;
+	if (!entry.ok) return fail$1({
+		...entry.failure,
+		function: name
+	});
 	const { form, parameters } = entry.value;
 	const isHandler = form !== "ports" && form !== "cloudburst";
 	const source = isHandler ? "export const handler = (event, context) => {}" : "export default () => {}";
-	const { timeoutMs, env, needs, objective, onFailure } = body;
+	const { timeoutMs, env } = body;
 	const drafted = await draft(name, {
 		source,
 		timeoutMs,
 		env,
-		needs,
-		objective,
-		onFailure
+		...settingsOf$2(body)
 	}, options);
 	return drafted.ok && !isHandler ? succeed({
 		...drafted.value,
@@ -100406,7 +104054,10 @@ var FolderCode = class {
 			mayInstall: false,
 			isDeploy: true
 		});
-		if (!taken.ok) throw this.#refusal(problemOf(taken.failure));
+		if (taken.ok) return;
+		const problem = problemOf(taken.failure);
+		if (!this.#bundle.leaveOut(problem)) throw this.#refusal(problem);
+		await this.saveIn(server);
 	}
 	entryOf = (definition) => {
 		const { name } = definition;
@@ -100443,227 +104094,6 @@ var FolderCode = class {
 		return Object.assign(refused(this.#bundle.locate(problem)), { code: problem.type });
 	}
 };
-init_src$1();
-var DEPTH_MAX = 64;
-var LinkTransport = class {
-	isLossless = true;
-	backlogBytes;
-	isTransferring;
-	#sendOut;
-	#roles = new Map();
-	#depth = 0;
-	#waiting = [];
-	#dropped = 0;
-	constructor({ sendOut, backlogBytes = () => 0, isTransferring = () => false }) {
-		this.isTransferring = isTransferring;
-		this.backlogBytes = backlogBytes;
-		this.#sendOut = sendOut;
-	}
-	get dropped() {
-		return this.#dropped;
-	}
-	add(role) {
-		assert$1(!this.#roles.has(role.address), `Two roles at ${role.address}`);
-		this.#roles.set(role.address, role);
-	}
-	remove(address) {
-		this.#roles.delete(address);
-	}
-	send = (to, message) => {
-		const role = this.#roles.get(to);
-		if (role !== void 0) this.#deliver(role, message);
-		else if (!this.#sendOut(to, message)) this.#dropped += 1;
-	};
-	receive(to, message) {
-		const role = this.#roles.get(to);
-		if (role === void 0) this.#dropped += 1;
-		else this.#deliver(role, message);
-	}
-	#deliver(role, message) {
-		if (this.#depth >= DEPTH_MAX || this.#waiting.length > 0) {
-			this.#waiting.push({
-				role,
-				message
-			});
-			return;
-		}
-		this.#depth += 1;
-		try {
-			role.receive(message);
-		} finally {
-			this.#depth -= 1;
-		}
-		if (this.#depth === 0) this.#deliverWaiting();
-	}
-	#deliverWaiting() {
-		if (this.#waiting.length === 0) return;
-		this.#depth += 1;
-		try {
-			for (let index = 0; index < this.#waiting.length; index += 1) {
-				const next = this.#waiting[index];
-				if (next !== void 0 && this.#roles.get(next.role.address) === next.role) next.role.receive(next.message);
-			}
-		} finally {
-			this.#waiting = [];
-			this.#depth -= 1;
-		}
-	}
-};
-var DRAWS_AT_A_TIME = 512;
-var HIGH_BITS = 2 ** 26;
-function systemRandom() {
-	const words = new Uint32Array(DRAWS_AT_A_TIME * 2);
-	let next = words.length;
-	const random = {
-		next: () => {
-			if (next === words.length) {
-				randomFillSync(words);
-				next = 0;
-			}
-			const high = words[next] ?? 0;
-			const low = words[next + 1] ?? 0;
-			next += 2;
-			return ((high >>> 6) + (low >>> 5) / 2 ** 27) / HIGH_BITS;
-		},
-		fork: () => random
-	};
-	return random;
-}
-init_src();
-init_src$1();
-var [STORAGE, WORKER, EXECUTOR] = [
-	"s1",
-	"w1",
-	"w1/e1"
-];
-async function startRoles(ports, transport, options) {
-	const roles = createServerRoles({
-		ports,
-		stores: new Map([[STORAGE, memoryStore()]]),
-		codecOf: plainDataCodec,
-		incarnation: 1,
-		onStoreFailure: (_storage, cause) => options.clock.fail(cause),
-		onDrained: () => void 0
-	});
-	for (const role of roles.all) transport.add(role);
-	await roles.start();
-	const [worker, executors] = [WORKER, [EXECUTOR]];
-	const ofWorker = createWorkerRoles({
-		worker,
-		executors,
-		ports,
-		incarnation: 1,
-		family: await roles.client.takeFamily(worker),
-		storages: [STORAGE],
-		createHost: () => options.host
-	});
-	for (const role of ofWorker.all) transport.add(role);
-	transport.send(SCHEDULER, {
-		type: "scheduler.worker",
-		worker,
-		executors,
-		status: "joined"
-	});
-	return roles;
-}
-function controlPortsOf({ clock, random, timers }, onBug) {
-	const add = (job) => timers.inLaterTurn(() => {
-		if (job.next().done !== true) add(job);
-	});
-	return {
-		clock,
-		random,
-		timers,
-		onBug,
-		nowMs: clock.wallMs,
-		turns: {
-			add,
-			isSliceOver: () => false,
-			nextTurn: () => new Promise((resolve) => timers.inLaterTurn(resolve)),
-			finish: async (job) => {
-				for (let step = job.next();; step = job.next()) if (step.done === true) return step.value;
-			}
-		},
-		codecOf: plainDataCodec,
-		warn: (cause, message) => onBug(new Error(message, { cause }))
-	};
-}
-async function startMemoryServer(options) {
-	const { clock, readable, onEvent } = options;
-	const traces = new Map();
-	const emit = (event, at = clock.nowUs()) => {
-		const entry = logEntry(at, event);
-		if (entry.invocation === void 0) return;
-		const trace = traces.get(entry.invocation) ?? [];
-		traces.set(entry.invocation, trace);
-		trace.push({
-			kind: entry.kind,
-			text: () => entry.text()
-		});
-		onEvent(entry.event());
-	};
-	const transport = new LinkTransport({ sendOut: () => false });
-	const ports = {
-		clock: {
-			nowUs: clock.nowUs,
-			wallMs: clock.nowMs
-		},
-		timers: clock,
-		random: systemRandom(),
-		transport,
-		events: {
-			emit,
-			isListening: () => true
-		}
-	};
-	const { client, ring } = await startRoles(ports, transport, options);
-	const [controlPorts, ownStore, epochMs] = [
-		controlPortsOf(ports, clock.fail),
-		memoryStore(),
-		clock.nowMs()
-	];
-	const cluster = {
-		client,
-		ownStore,
-		emit,
-		ports: controlPorts,
-		machines: soleMachine(ring.nodes, epochMs, controlPorts, "test"),
-		space: MAIN_SPACE,
-		gateway: client,
-		signer: NO_SIGNATURES,
-		disk: NO_DISK
-	};
-	const history = new SimRunHistory({
-		store: ownStore,
-		timers: clock,
-		codec: plainDataCodec(String),
-		onRecorded: (ids) => control.invocations.release(ids)
-	});
-	const control = makeSpaceControl({
-		cluster,
-		history,
-		epochMs,
-		masking: {
-			...NO_SECRETS,
-			readable: readable.size > 0 ? readable : void 0
-		},
-		cipher: NO_CIPHER,
-		endpoints: NO_ENDPOINTS,
-		settings: [],
-		keepsValues: false,
-		whenAble: () => history.open(),
-		log: { trace: (id) => traces.get(id) ?? [] },
-		whenLogged: async () => void 0
-	});
-	await control.ofMachine.start();
-	await control.ofController.start();
-	const { signal } = control.invocations.scope;
-	deliverNotes(cluster, (_space, work) => work(control.noteRuns).then(() => true), signal);
-	return {
-		...control,
-		cluster
-	};
-}
 init_src$1();
 var { setTimeout: setTimeout$1, clearTimeout: clearTimeout$1 } = globalThis;
 function reportAssertion(error, clock) {
@@ -100738,6 +104168,10 @@ function mockOutbound(mock, secrets, clock) {
 		hmac: (space, request) => outcomeOf(() => hmacOf(request, valueOf, (name) => unsignedPlaceholderOf(space, name)))
 	};
 }
+var responseRulesOf = ({ rollbackOn5xx, rollbackOn4xx }) => ({
+	on5xx: rollbackOn5xx === true ? "roll-back" : "warn",
+	...rollbackOn4xx !== false && { on4xx: rollbackOn4xx === true ? "roll-back" : "warn" }
+});
 init_src$1();
 var entriesOf = (value) => typeof value === "object" && value !== null ? Object.entries(value) : [];
 var TOO_LARGE = {
@@ -100759,7 +104193,22 @@ async function withChangedValues(gateway, past) {
 		arguments: JSON.stringify(args)
 	};
 }
-async function findPast({ invocations, runs, cluster }, id) {
+var dagOfFunction = (name) => ({
+	name,
+	version: 0,
+	edges: [],
+	nodes: [{
+		id: name,
+		function: name
+	}]
+});
+var asRunOfDag = (past, name) => ({
+	...past,
+	arguments: `{${JSON.stringify(name)}:${past.arguments || "{}"}}`,
+	given: new Map(),
+	dags: [dagOfFunction(name)]
+});
+async function findPast({ invocations, runs, cluster }, id, kind) {
 	const controller = cluster.machines.controller();
 	const found = invocations.accepted.isLeading ? succeed(await runs.findPast(id)) : await (controller === void 0 ? void 0 : cluster.machines.calls.call(controller, FIND_PAST_RUN, id));
 	if (found?.ok !== true) return found ?? fail$1(NO_CONTROLLER);
@@ -100768,16 +104217,20 @@ async function findPast({ invocations, runs, cluster }, id) {
 		type: "invocation-not-found",
 		detail: `No invocation ${shown(id)} is known here.`
 	});
-	if (past.kind === "dag") return succeed(isNoteId(id) ? await withChangedValues(cluster.gateway, past) : past);
-	return fail$1({
-		type: "invalid-request",
-		detail: `"rerun" takes a run of a DAG, and ${id} has run a function.`
-	});
+	if (past.kind !== kind) {
+		const detail = `"rerun" takes a run of a ${NOUNS[kind]}, and ${id} has run a ${NOUNS[past.kind]}.`;
+		return fail$1({
+			type: "invalid-request",
+			detail
+		});
+	}
+	const byNode = past.function === void 0 ? past : asRunOfDag(past, past.function.name);
+	return succeed(isNoteId(id) ? await withChangedValues(cluster.gateway, byNode) : byNode);
 }
-async function findEarlier(context, named, isRetry) {
-	const first = await findPast(context, named);
+async function findEarlier(context, named, isRetry, kind) {
+	const first = await findPast(context, named, kind);
 	const id = (isRetry && first.ok ? first.value.newest : void 0) ?? named;
-	const past = id === named ? first : await findPast(context, id);
+	const past = id === named ? first : await findPast(context, id, kind);
 	if (past.ok) return succeed({
 		...past.value,
 		id
@@ -100814,12 +104267,42 @@ function argumentsOf({ arguments: text }, sent, dag, given) {
 	}
 	return succeed(Object.fromEntries(Array.from(merged, ([node, values]) => [node, Object.fromEntries(values)])));
 }
-function on5xxOfRetry({ triggers }, past) {
+function rulesOfRetry({ triggers }, past) {
 	const http = past.trigger === void 0 ? void 0 : triggers.get(past.trigger)?.http;
-	if (past.isRolledBack === true || http?.rollbackOn5xx === true) return "roll-back";
-	return http && "warn";
+	return {
+		...http && responseRulesOf(http),
+		...past.isRolledBack && { on5xx: "roll-back" }
+	};
 }
-async function bindGiven(context, dag, { rawBody, rerun, brought, isDryRun }) {
+function fitTo({ catalog, cluster }, { dag, brought }, rerun, past, given) {
+	const tooEarly = rerun.renamed && refusalDuringUpgrade(cluster, "\"renamed\"");
+	if (tooEarly !== void 0) return fail$1(tooEarly);
+	const fitted = fitRetry(rerun, past, given, {
+		dag,
+		dagOf: catalog.lookup(brought).dag,
+		nameOf: (kind, name) => catalog.of(kind).find(name)?.name ?? name
+	});
+	if (!fitted.ok) return fitted;
+	if (rerun.renamed === void 0) return succeed({
+		...fitted.value,
+		past
+	});
+	const args = entriesOf(JSON.parse(past.arguments || "{}")).flatMap(([node, values]) => {
+		const path = fitted.value.pathOf(node);
+		return path === void 0 ? [] : [[topNodeOf(path), values]];
+	});
+	return succeed({
+		...fitted.value,
+		past: {
+			...past,
+			arguments: JSON.stringify(Object.fromEntries(args))
+		}
+	});
+}
+var isRetryBy = (rerun) => rerun !== void 0 && (rerun.only ?? rerun.from) === void 0;
+var joinsFamily = ({ rerun, isDryRun }) => isRetryBy(rerun) && isDryRun !== true;
+async function bindGiven(context, dag, request) {
+	const { rawBody, rerun, brought } = request;
 	const body = new Map(entriesOf(rawBody));
 	const mocks = new Map();
 	for (const [node, value] of entriesOf(body.get("mockResults"))) {
@@ -100833,32 +104316,82 @@ async function bindGiven(context, dag, { rawBody, rerun, brought, isDryRun }) {
 		}
 		mocks.set(node, mocked(JSON.stringify(value)));
 	}
-	const isRetry = rerun !== void 0 && (rerun.only ?? rerun.from) === void 0;
-	const isInFamily = isRetry && isDryRun !== true;
-	const past = rerun && await findEarlier(context, rerun.invocation, isInFamily);
+	const past = rerun && await findEarlier(context, rerun.invocation, joinsFamily(request), "dag");
 	if (past?.ok === false) return past;
-	const retried = isRetry ? past?.value : void 0;
+	return bindEarlier(context, dag, request, {
+		past: past?.value,
+		mocks,
+		sent: body.get("arguments")
+	});
+}
+async function bindRetryOfFunction(context, definition, request) {
+	const tooEarly = refusalDuringUpgrade(context.cluster, "The retry of a function");
+	if (tooEarly !== void 0) return fail$1(tooEarly);
+	const { invocation } = request.rerun;
+	const past = await findEarlier(context, invocation, joinsFamily(request), "function");
+	if (!past.ok) return past;
+	const { name } = definition;
+	const ran = past.value.function;
+	if (ran === void 0 || ran.id !== idOf$1(definition) && ran.name !== name) {
+		const detail = ran === void 0 ? `Only an accepted run of a function can be retried, and the caller of this one has had its answer. Invoke ${name} again.` : `${invocation} has run the function ${ran.name}, and not ${name}.`;
+		return fail$1({
+			type: "invalid-request",
+			detail
+		});
+	}
+	const rerun = {
+		invocation,
+		...ran.name !== name && { renamed: { [ran.name]: name } }
+	};
+	const sent = { [name]: new Map(entriesOf(request.rawBody)).get("arguments") };
+	const parts = {
+		past: past.value,
+		mocks: new Map(),
+		sent
+	};
+	const bound = bindEarlier(context, dagOfFunction(name), {
+		...request,
+		rerun
+	}, parts);
+	if (!bound.ok || "newest" in bound.value) return bound;
+	return succeed({
+		...bound.value,
+		arguments: new Map(entriesOf(bound.value.arguments)).get(name)
+	});
+}
+function bindEarlier(context, dag, request, { past, mocks, sent }) {
+	const { rerun, brought } = request;
+	const isInFamily = joinsFamily(request);
+	const retried = isRetryBy(rerun) ? past : void 0;
 	if (isInFamily && retried?.related?.retryOf !== void 0 && !hasRunFailed(retried)) return succeed({ newest: retried.id });
 	const firstRun = retried?.related?.firstRun ?? retried?.id;
-	const before = rerun && past && givenOfRerun(rerun, past.value, dag, mocks);
+	const before = rerun && past && givenOfRerun(rerun, past, dag, mocks);
 	if (before?.ok === false) return before;
-	const given = new Map([...before?.value ?? [], ...mocks]);
+	const fitted = rerun && retried && before && fitTo(context, {
+		dag,
+		brought
+	}, rerun, retried, before.value);
+	if (fitted?.ok === false) return fitted;
+	const earlier = fitted?.value.past ?? past;
+	const given = new Map([...fitted?.value.given ?? before?.value ?? [], ...mocks]);
 	if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail$1(TOO_LARGE);
-	const sent = body.get("arguments");
-	const args = past === void 0 ? succeed(sent) : argumentsOf(past.value, sent, dag, given);
+	const moved = fitted && refusalOfMovedItems(dag, fitted.value.past, fitted.value, sent);
+	if (moved !== void 0) return fail$1(moved);
+	const args = earlier === void 0 ? succeed(sent) : argumentsOf(earlier, sent, dag, given);
 	if (!args.ok) return args;
-	const consistency = allLevels.find((level) => level === past?.value.consistency);
+	const consistency = allLevels.find((level) => level === past?.consistency);
 	return succeed({
 		given,
 		only: rerun?.only && [...new Set(rerun.only)],
 		firstRun,
+		family: fitted?.value.family,
 		related: isInFamily ? {
 			retryOf: retried?.id,
 			firstRun,
 			handles: retried?.related?.handles
 		} : void 0,
-		on5xx: retried && on5xxOfRetry(context, retried),
-		unused: retried === void 0 ? new Map() : unusedArgumentsOf(retried, dag, given),
+		responseRules: retried && rulesOfRetry(context, retried),
+		unused: fitted === void 0 ? new Map() : unusedArgumentsOf(fitted.value.past, dag, given),
 		arguments: args.value,
 		consistency
 	});
@@ -100879,6 +104412,14 @@ var requestOf = (target, args, options) => ({
 	trace: options.trace !== "off",
 	keepsResults: options.keepResults
 });
+var withEarlierRun = (request, options, given) => ({
+	...request,
+	consistency: options.consistency ?? given.consistency ?? request.consistency,
+	firstRun: given.firstRun,
+	family: given.family,
+	related: given.related,
+	...given.responseRules
+});
 var bindDag = ({ catalog }, name, rawBody, options, brought, given) => {
 	const dag = brought?.dags[0] ?? catalog.dags.find(name);
 	if (dag === void 0) {
@@ -100897,19 +104438,14 @@ var bindDag = ({ catalog }, name, rawBody, options, brought, given) => {
 		dag
 	}, bound.value, options);
 	if (given === void 0) return succeed(request);
-	const consistency = options.consistency ?? given.consistency ?? request.consistency;
 	return succeed({
-		...request,
-		consistency,
+		...withEarlierRun(request, options, given),
 		given: given.given,
 		only: given.only,
-		firstRun: given.firstRun,
-		related: given.related,
-		on5xx: given.on5xx,
 		arguments: new Map([...given.unused, ...bound.value])
 	});
 };
-var bindFunction = ({ catalog }, name, rawBody, options, brought) => {
+var bindFunction = ({ catalog }, name, rawBody, options, brought, given) => {
 	const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
 	if (definition === void 0) {
 		const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
@@ -100919,11 +104455,13 @@ var bindFunction = ({ catalog }, name, rawBody, options, brought) => {
 			function: name
 		});
 	}
-	const bound = bindFunctionArguments(definition, withActionParameters(definition, rawArguments(rawBody)));
-	return bound.ok ? succeed(requestOf({
+	const bound = bindFunctionArguments(definition, withActionParameters(definition, given === void 0 ? rawArguments(rawBody) : given.arguments));
+	if (!bound.ok) return bound;
+	const request = requestOf({
 		kind: "function",
 		name: definition.name
-	}, bound.value, options)) : bound;
+	}, bound.value, options);
+	return succeed(given === void 0 ? request : withEarlierRun(request, options, given));
 };
 init_src$1();
 var textsOf = (values) => Object.fromEntries(Object.entries(values).map(([name, value]) => [name, encode$1(name, value)]));
@@ -100951,7 +104489,7 @@ function byNode({ catalog }, dag, values) {
 	}
 	return succeed(Object.fromEntries(nodes));
 }
-async function submitDag(server, dag, values, { mockResults = {}, consistency, retried }) {
+async function submitDag(server, dag, values, { mockResults = {}, consistency, rerun }) {
 	const sent = byNode(server, dag, values);
 	if (!sent.ok) return sent;
 	const mocks = JSON.parse(encode$1("mockResults", mockResults) ?? "{}");
@@ -100959,7 +104497,6 @@ async function submitDag(server, dag, values, { mockResults = {}, consistency, r
 		arguments: sent.value,
 		mockResults: mocks
 	};
-	const rerun = retried === void 0 ? void 0 : { invocation: retried };
 	const found = rerun !== void 0 || Object.keys(mockResults).length > 0 ? await bindGiven(server, dag, {
 		rawBody,
 		rerun,
@@ -100983,6 +104520,30 @@ async function submitDag(server, dag, values, { mockResults = {}, consistency, r
 		...how
 	}) : server.invocations.submit(bound, void 0, false);
 }
+async function retryFunction(server, definition, rerun) {
+	const found = await bindRetryOfFunction(server, definition, {
+		rawBody: {},
+		rerun,
+		brought: void 0,
+		isDryRun: void 0
+	});
+	if (!found.ok) return found;
+	const [given, how] = [found.value, {
+		identity: void 0,
+		isAsync: false
+	}];
+	if ("newest" in given) return server.retries.retry({
+		...given,
+		...how
+	});
+	const bound = bindFunction(server, definition.name, {}, {}, void 0, given);
+	const newest = given.related?.retryOf ?? rerun.invocation;
+	return bound.ok ? server.retries.retry({
+		newest,
+		bound: bound.value,
+		...how
+	}) : bound;
+}
 async function submitRun(server, name, values, options) {
 	if (server.catalog.functions.named(name) === void 0) {
 		const dag = server.catalog.dags.named(name.replace(/^dags\//u, ""));
@@ -101000,125 +104561,8 @@ async function submitRun(server, name, values, options) {
 	const bound = bindFunction(server, name, { arguments: textsOf(values) }, options, void 0);
 	return server.invocations.submit(bound, void 0, false);
 }
-var { setImmediate: setImmediate$1 } = globalThis;
-var LOOK_MS = 11e3;
-var TestClock = class {
-	activity = {
-		isBusy: () => false,
-		nextDueMs: async () => Infinity
-	};
-	#startMs;
-	#timers = [];
-	#steps = [];
-	#holds = new Set();
-	#waiters = new Set();
-	#nowUs = 0;
-	#isTurning = false;
-	#onChange;
-	#failure;
-	constructor(startMs) {
-		this.#startMs = startMs;
-	}
-	nowUs = () => this.#nowUs;
-	nowMs = () => this.#startMs + Math.floor(this.#nowUs / 1e3);
-	after = (delayMs, wake) => {
-		const timer = {
-			atUs: this.#nowUs + Math.max(0, Math.ceil(delayMs * 1e3)),
-			wake
-		};
-		this.#timers.splice(this.#timers.findLastIndex(({ atUs }) => atUs > timer.atUs) + 1, 0, timer);
-		this.#onChange?.();
-		return () => {
-			const index = this.#timers.lastIndexOf(timer);
-			if (index !== -1) this.#timers.splice(index, 1);
-		};
-	};
-	inLaterTurn = (step) => {
-		this.#steps.push(step);
-		this.#onChange?.();
-	};
-	atTurnEnd = this.inLaterTurn;
-	hold = () => {
-		const hold = {};
-		this.#holds.add(hold);
-		return () => {
-			this.#holds.delete(hold);
-			this.#onChange?.();
-		};
-	};
-	fail = (error) => {
-		this.#failure ??= { error };
-		for (const { reject } of this.#waiters) reject(this.#failure.error);
-		this.#waiters.clear();
-		this.#onChange?.();
-	};
-	async settle(work, forMs = 0) {
-		let isSettled = false;
-		const end = () => {
-			isSettled = true;
-			this.#onChange?.();
-		};
-		work.then(end, end);
-		await new Promise((resolve, reject) => {
-			const [untilUs, earlier] = [this.#nowUs + Math.round(forMs * 1e3), new Set(this.#holds)];
-			this.#waiters.add({
-				isDone: () => isSettled,
-				untilUs,
-				earlier,
-				resolve,
-				reject
-			});
-			if (this.#failure !== void 0) this.fail(this.#failure.error);
-			this.#onChange?.();
-			if (!this.#isTurning) this.#turn().catch(this.fail);
-		});
-		return work;
-	}
-	async #turn() {
-		this.#isTurning = true;
-		try {
-			while (this.#waiters.size > 0) {
-				await new Promise((resolve) => setImmediate$1(resolve));
-				if (this.#runDue() || this.#releaseWaiters() || await this.#move()) continue;
-				if (this.#waiters.size > 0) await new Promise((resolve) => this.#onChange = resolve);
-			}
-		} finally {
-			this.#isTurning = false;
-		}
-	}
-	#runDue() {
-		const steps = this.#steps;
-		this.#steps = [];
-		for (const step of steps) step();
-		if (steps.length > 0) return true;
-		if ((this.#timers.at(-1)?.atUs ?? Infinity) > this.#nowUs) return false;
-		this.#timers.pop()?.wake();
-		return true;
-	}
-	#hasNewWork({ earlier }) {
-		return !this.#holds.isSubsetOf(earlier);
-	}
-	#releaseWaiters() {
-		const isAtRest = (waiter) => this.#holds.size > 0 ? !this.#hasNewWork(waiter) : !this.activity.isBusy();
-		const done = [...this.#waiters].filter((waiter) => waiter.isDone() && waiter.untilUs <= this.#nowUs && isAtRest(waiter));
-		for (const waiter of done) {
-			this.#waiters.delete(waiter);
-			waiter.resolve();
-		}
-		return done.length > 0;
-	}
-	async #move() {
-		const asking = [...this.#waiters].filter(({ untilUs }) => untilUs > this.#nowUs);
-		if (this.#holds.size > 0 && asking.every((waiter) => this.#hasNewWork(waiter))) return false;
-		const untilUs = Math.min(...asking.map((waiter) => waiter.untilUs));
-		const nextUs = Math.min(untilUs, this.#timers.at(-1)?.atUs ?? Infinity);
-		if (nextUs === Infinity) return false;
-		const dueUs = asking.length === this.#waiters.size && untilUs - nextUs > LOOK_MS * 1e3 && !this.activity.isBusy() ? (await this.activity.nextDueMs() - this.#startMs) * 1e3 : 0;
-		this.#nowUs = Math.max(nextUs, Math.min(dueUs, untilUs) - LOOK_MS * 1e3);
-		return true;
-	}
-};
 init_src$1();
+var { setImmediate: setImmediate$1 } = globalThis;
 var OPTIONS = [
 	"keys",
 	"secrets",
@@ -101176,15 +104620,16 @@ var TestFolder = class {
 		await this.#clock.settle(this.#server.runs.cancel(id));
 		return this.find(id);
 	}
-	async retry(run) {
+	async retry(run, { renamed } = {}) {
 		const { id, program } = await this.#record(run);
-		const dag = program.kind === "dag" ? this.#server.catalog.dags.named(program.name) : void 0;
-		const detail = `Only a run of a DAG can be retried, and ${id} has run a function.`;
-		if (dag === void 0) return accepted(fail$1({
-			type: "invalid-request",
-			detail
-		}));
-		return this.#runOf(submitDag(this.#server, dag, {}, { retried: id }));
+		const { catalog } = this.#server;
+		const rerun = {
+			invocation: id,
+			renamed
+		};
+		const found = catalog.of(program.kind).named(program.name);
+		if (found === void 0) return accepted(fail$1(notFound(program.kind, program.name)));
+		return this.#runOf("nodes" in found ? submitDag(this.#server, found, {}, { rerun }) : retryFunction(this.#server, found, rerun));
 	}
 	async advance(ms) {
 		if (!Number.isFinite(ms) || ms < 0) throw new TypeError("advance takes a number of milliseconds, 0 or more.");
@@ -101289,15 +104734,18 @@ async function start(folder, options, clock) {
 			options.log?.(event.level, event.text);
 		}
 	};
+	const host = createTestHost({
+		time: clock,
+		entryOf: code.entryOf,
+		onExpiry: (atMs) => expiries.add(atMs),
+		onBug: clock.fail
+	});
+	const readable = new Map([...secrets].flatMap(([name, { value, isReadable }]) => isReadable ? [[name, value]] : []));
 	const server = await startMemoryServer({
 		clock,
-		host: createTestHost({
-			time: clock,
-			entryOf: code.entryOf,
-			onExpiry: (atMs) => expiries.add(atMs),
-			onBug: clock.fail
-		}),
-		readable: new Map([...secrets].flatMap(([name, { value, isReadable }]) => isReadable ? [[name, value]] : [])),
+		host,
+		random: systemRandom(),
+		readable,
 		onEvent
 	});
 	const connect = (service) => server.cluster.client.outbound.connect({
@@ -101319,7 +104767,7 @@ async function testFolder(folder = ".", options = {}) {
 	refuseOthers("testFolder", options, OPTIONS);
 	const startMs = new Date(options.now ?? Date.now()).getTime();
 	if (Number.isNaN(startMs)) throw new TypeError("testFolder: now is a Date, or a time in ISO 8601.");
-	const clock = new TestClock(startMs);
+	const clock = new TestClock(startMs, setImmediate$1);
 	return clock.settle(start(folder, options, clock));
 }
 export { lattice, servePython, testCloud, testFolder };
