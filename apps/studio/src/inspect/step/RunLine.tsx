@@ -70,17 +70,21 @@ export const RunLine = memo(({ run }: { readonly run: InvocationStatus }) => {
   const backend = useBackend();
   const isLed = useClass(isWithPresenter);
   const input = inputText(run);
+  const time = timeText(run.startedAt, nowOf(backend));
   return (
     <div className={styles['runLine']} data-testid="step-run">
       {!isLed &&
         directions.map((direction) => (
           <Neighbour key={direction.label} run={run} direction={direction} />
         ))}
-      <p className="ellipsis" title={input}>
+      <p
+        className="ellipsis"
+        title={`Run ${shortId(run.invocation)} at ${time} · ${input || 'no input'}`}
+      >
         <Link href={listedRunAddress(run)} title={`The page of ${run.invocation}`}>
           <b>Run {shortId(run.invocation)}</b>
         </Link>{' '}
-        at <time dateTime={run.startedAt}>{timeText(run.startedAt, nowOf(backend))}</time>
+        at <time dateTime={run.startedAt}>{time}</time>
         {' · '}
         {input === '' ? 'no input' : <code>{input}</code>}
       </p>

@@ -12,7 +12,7 @@ import { Mark } from '../../base/run/marks/Mark.tsx';
 import { capital, namesText } from '../../base/text/phrases.ts';
 import { shortValue } from '../../base/text/short-value.ts';
 import { useBox } from '../../base/ui/use-box.ts';
-import type { Contrast, Floors, Held } from './floors.ts';
+import { type Contrast, type Floors, type Held, NAME_LENGTH_MAX } from './floors.ts';
 import styles from './StepPicture.module.css';
 
 /** The pixels of a pane's heading and four lines. The lower floors may have the rest. */
@@ -122,7 +122,11 @@ export function StepPicture({ timeline, floors, worker, isLow, children }: StepP
     const [lead] = rows;
     // The heading takes the words of a write that has no room for them beside its value.
     const isLong = (lead?.preview?.length ?? 0) > FIGURE_LENGTH_MAX;
-    const isCrowded = vectors.columns.length > 2 || workers.length > 2 || isLong;
+    const isCrowded =
+      vectors.columns.length > 2 ||
+      workers.length > 2 ||
+      isLong ||
+      (lead?.name.length ?? 0) > NAME_LENGTH_MAX;
     const words = lead?.mark && isCrowded && lead.label;
     // Beside a verdict that has both versions, the card has little room.
     const isAside = contrast !== undefined && !isFlanked;

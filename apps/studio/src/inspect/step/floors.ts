@@ -15,7 +15,7 @@ import { actorOf } from './step-sentence.ts';
 import { hasMissed, lastOf, type Side, type Stop } from './two-runs.ts';
 
 /** A longer name would push the state of its write out of a cache's card. */
-const NAME_LENGTH_MAX = 16;
+export const NAME_LENGTH_MAX = 16;
 
 export interface Held {
   /** Who wrote or holds it, as in `A is ahead in w1`. */
