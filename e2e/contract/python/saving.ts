@@ -138,19 +138,26 @@ function bundleTests(): void {
 }
 
 function callerTests(): void {
-  test('a function that Python invokes is in use, unless a comment names it', async ({
+  test('the list names what Python invokes, but not what a comment names', async ({
     api,
     unique,
   }) => {
     const [caller, callee] = [unique('caller'), unique('callee')];
-    const remove = () => api.http.send('DELETE', `/api/v1/functions/${callee}`);
+    const invoked = async () => {
+      const { body } = await api.http.send<{
+        readonly functions: readonly { name: string; invokes?: string[] }[];
+      }>('GET', '/api/v1/functions', undefined, CURRENT);
+      return body.functions
+        .filter(({ name }) => name === caller)
+        .map(({ invokes = [] }) => invokes);
+    };
     await api.putFunction(callee, 'export default () => 1');
     await put(api, caller, {
       source: `def main(cloud):\n    return 4 // cloud.invoke("${callee}")`,
     });
-    expect((await remove()).body).toMatchObject({ type: 'function-in-use' });
+    expect(await invoked()).toEqual([[callee]]);
     await put(api, caller, { source: `${INC}# cloud.invoke("${callee}")` });
-    expect((await remove()).status).toBe(204);
+    expect(await invoked()).toEqual([[]]);
   });
 }
 

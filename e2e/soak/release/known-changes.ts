@@ -12,4 +12,11 @@ export interface KnownChange {
   readonly documented: string;
 }
 
-export const KNOWN_CHANGES: readonly KnownChange[] = [];
+export const KNOWN_CHANGES: readonly KnownChange[] = [
+  {
+    file: 'saving.ts',
+    title: 'a function that Python invokes is in use',
+    failure: /received value must be a non-null object/u,
+    documented: '`DELETE` and `rollback` delete it',
+  },
+];
