@@ -218,9 +218,12 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     );
     await expect(page).toHaveURL(new RegExp(`${slow}\\?t=live&key=stock&with=${other}`, 'u'));
     await expect(arrowLine(page).last()).toContainText(/cloud\.put.*puts 4$/u);
+    // On a busy machine a run may move to another worker, and each of its attempts reads.
+    const events = [...(await api.trace(slow)), ...(await api.trace(other))];
+    const reads = events.filter((one) => one.kind === 'cache.read' && one.key === 'stock');
+    expect(reads.length).toBeGreaterThanOrEqual(2);
     await expect(page.getByTestId('step-tracks').getByRole('button')).toHaveText([
-      'gets nothing',
-      'gets nothing',
+      ...reads.map(() => 'gets nothing'),
       'puts 4',
       'commits',
       'puts 4',
