@@ -72,8 +72,9 @@
  *    A signal may say `takesFailed`. A failed run that is cancelled has a mark, and a link without a retry.
  *    The run of a handler may keep the `slot` of its failed run.
  *    A function may have `streamFetch`.
+ * 16: an answer that has no room goes, and the fact that its request took effect stays.
  */
-export const STORAGE_VERSION = 15;
+export const STORAGE_VERSION = 16;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
