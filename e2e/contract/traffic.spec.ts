@@ -173,5 +173,8 @@ test('a wait is no latency, and retried or dismissed failures are settled', asyn
   await sdk.unwrap(sdk.dismissInvocation(client, dismissed, true));
   await sdk.unwrap(sdk.startDag(client, 'tickets', { rerun: { invocation: retried } }));
   expect(await traffic()).toMatchObject({ settled: 2 });
-  expect((await sdk.unwrap(sdk.getTraffic(client))).dags).toMatchObject([{ settled: 2 }]);
+  expect(await sdk.unwrap(sdk.getTraffic(client))).toMatchObject({
+    dags: [{ settled: 2 }],
+    functions: [{ settledErrors: 2 }],
+  });
 });

@@ -164,7 +164,10 @@ type TextFilter =
 
 /** `status`, `consistency`, `worker` and `version` take comma-separated lists; `from` and `to` ISO 8601. */
 export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: string | undefined } & {
-  readonly [Name in 'version' | 'minMs' | 'maxMs' | 'nodeMinMs']?: number | string | undefined;
+  readonly [Name in 'version' | 'minMs' | 'maxMs' | 'minWorkMs' | 'nodeMinMs']?:
+    | number
+    | string
+    | undefined;
 } & {
   readonly [
     Name in 'pinned' | 'retried' | 'dismissed' | 'restarted' | 'wholeName' | 'wholeNumber'

@@ -1,6 +1,7 @@
 /**
  * A write that reached storage, put together from its merge and the events of its run.
  */
+import { outerPathsOf } from '@stormglass/core';
 import { coversVersion, joinVersions, type VersionVector } from '../values/version-vector.ts';
 import { droppedWritesOf } from './dropped-writes.ts';
 import type { EventRecord } from './runtime-event.ts';
@@ -39,7 +40,10 @@ export interface CommittedWrite {
   };
 }
 
-/** The earlier events of the write's attempt, at its node and at those upstream. */
+/**
+ * The earlier events of the write's attempt: at its call, at the calls that it is nested in, and at the
+ * nodes upstream of these, with all their nested calls. The other items of its list are not on the path.
+ */
 export function eventsOnPathTo(
   write: Of<'cache.write'>,
   events: readonly EventRecord[],
@@ -48,9 +52,14 @@ export function eventsOnPathTo(
     .slice(0, events.indexOf(write))
     .filter((one) => 'attempt' in one && one.attempt === write.attempt);
   const triggers = earlier.filter((one) => one.kind === 'function.triggered');
-  const path = new Set([write.node]);
+  const own = new Set([write.node, ...outerPathsOf(write.node ?? '')]);
+  const path = new Set(own);
   for (const node of path) for (const { from, to } of triggers) if (to === node) path.add(from);
-  return earlier.filter((one) => path.has('node' in one ? one.node : undefined));
+  const upstream = path.difference(own);
+  return earlier.filter((one) => {
+    const node = 'node' in one ? one.node : undefined;
+    return path.has(node) || outerPathsOf(node ?? '').some((outer) => upstream.has(outer));
+  });
 }
 
 function readBefore(

@@ -28,6 +28,8 @@ const trafficRow = z.object({
   ...counts,
   /** The failed runs that have been retried or dismissed since. Absent without any. */
   settled: z.number().optional(),
+  /** Only for a function: its failed calls in DAGs whose run is settled. Absent without any. */
+  settledErrors: z.number().optional(),
   p95Ms: z.number().optional(),
   /** The runs whose events were counted. */
   judged: z.number(),

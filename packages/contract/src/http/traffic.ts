@@ -175,8 +175,8 @@ export type SampledEvent = z.infer<typeof sampledEvent>;
 const sampledRun = z.object({
   invocation: z.string(),
   /**
-   * In the order of the trace: the taken edges, and each node's first two reads and writes with their
-   * commits.
+   * In the order of the trace: the taken edges, each node's first two reads, and its writes of ten keys
+   * and of all keys that are searched for lost updates, with their commits.
    */
   events: z.array(sampledEvent),
 });

@@ -50,7 +50,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A read, a write, a list, a sent message and a request may have their `line`.
  *     A crash names the run that its worker was `endedFor`.
  *     An endpoint may say `async` and `rollbackOn4xx`, and the end of its run that its writes are `dropped`.
- *     `traffic` counts the failed runs that are `settled`.
+ *     `traffic` counts the failed runs that are `settled`, and a function's `settledErrors`.
  *     `traffic` has `refused` calls, the reads of its `caches`, and a `sample` of runs.
  *     A wait may declare its `answer`, an edge may be for its `timeout`, and its end then says `timedOut`.
  *     A list may have an `eachKey`, a retry `renamed`, and the end of a failed run the keys of its `family`.

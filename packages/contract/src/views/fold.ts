@@ -276,6 +276,7 @@ function applyToCall(call: Mutable<CallRun>, record: CallRecord): void {
     call.status = record.status;
     call.durationUs = record.durationUs;
     call.result = record.result;
+    if ((record.timedOut ?? call.timedOut) !== undefined) call.timedOut = record.timedOut;
     call.error = record.error;
   }
 }

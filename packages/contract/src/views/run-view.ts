@@ -49,6 +49,8 @@ export interface CallRun {
   readonly arguments?: Readonly<Record<string, string>> | undefined;
   /** JSON text of the return value, truncated by the server when long. */
   readonly result?: string | undefined;
+  /** A wait has ended without an answer, and has taken its edge for that. */
+  readonly timedOut?: true | undefined;
   readonly error?: NodeError | undefined;
 }
 

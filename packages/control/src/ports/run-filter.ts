@@ -37,6 +37,8 @@ export interface RunFilter extends Boundaries {
   readonly to?: number | undefined;
   readonly minMs?: number | undefined;
   readonly maxMs?: number | undefined;
+  /** The least duration without the time in waits. */
+  readonly minWorkMs?: number | undefined;
   /** Text to look for, as it was typed. */
   readonly argument?: string | undefined;
   readonly result?: string | undefined;

@@ -13,6 +13,7 @@ import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { RunHistory } from '../service/history.ts';
 import type { TrafficGraph, WithFailedRuns } from '../traffic/traffic-figures.ts';
+import type { FunctionRow } from '../traffic/traffic-overview.ts';
 import { edgeName } from '../traffic/traffic-tally.ts';
 import { placesOfKeys } from './key-places.ts';
 import type { TrafficWatch } from './traffic-feed.ts';
@@ -94,7 +95,9 @@ export class TrafficReader {
       return succeed({
         ...figures,
         dags: await settled(figures.dags),
-        functions: await settled(figures.functions),
+        functions: await settled(
+          await Promise.all(figures.functions.map((row) => this.#withSettledErrors(row))),
+        ),
         triggers: await settled(await this.#withRefusals(figures)),
         ...(silentMachines.length > 0 && { silentMachines }),
       });
@@ -106,6 +109,15 @@ export class TrafficReader {
   async #withSettled<Figures extends object>({ failedRuns, ...figures }: Figures & WithFailedRuns) {
     const settled = failedRuns === undefined ? 0 : await this.#deps.countSettled(failedRuns);
     return { ...figures, ...(settled > 0 && { settled }) };
+  }
+
+  /** The named runs may be a sample, so their share counts. */
+  async #withSettledErrors({ erringRuns, ...row }: FunctionRow): Promise<FunctionRow> {
+    if (erringRuns === undefined) return row;
+    const inDags = (row.errors ?? 0) - row.failed;
+    const settled = await this.#deps.countSettled(erringRuns);
+    const settledErrors = Math.floor((inDags * settled) / erringRuns.length);
+    return settledErrors === 0 ? row : { ...row, settledErrors };
   }
 
   async #withRefusals({ triggers, from }: TrafficOverview): Promise<TrafficOverview['triggers']> {

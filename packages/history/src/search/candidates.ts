@@ -27,7 +27,7 @@ const FIRST_STRETCH_BLOCKS = 16;
 /** The blocks from `last` back to `first` whose value ranges allow a match, some hundred at a time. */
 function* blocksWithin(
   store: BlockStore,
-  { before, from, to, minMs }: RunFilter,
+  { before, from, to, minMs = 0, minWorkMs = 0 }: RunFilter,
   first = 0,
   last = store.newest,
 ): Generator<readonly number[], undefined> {
@@ -37,7 +37,8 @@ function* blocksWithin(
        AND min_ordinal < ? AND max_started_ms >= ? AND min_started_ms <= ? AND max_duration_us >= ?
      ORDER BY id DESC LIMIT 256`,
   );
-  const bounds = [before ?? Infinity, from ?? 0, to ?? Infinity, Math.floor((minMs ?? 0) * 1_000)];
+  const leastUs = Math.floor(Math.max(minMs, minWorkMs) * 1_000);
+  const bounds = [before ?? Infinity, from ?? 0, to ?? Infinity, leastUs];
   for (let top = last; top >= first;) {
     const ids = select.all(first, top, ...bounds).map(({ id }) => Number(id));
     if (ids.length > 0) yield ids;

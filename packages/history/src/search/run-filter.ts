@@ -19,6 +19,7 @@ export const hasRecordCondition = (filter: RunFilter): boolean =>
       'version',
       'minMs',
       'maxMs',
+      'minWorkMs',
       'argument',
       'result',
     ] as const
@@ -34,14 +35,15 @@ const isOfTarget = ({ program }: RunRecord, { kind, ids }: TargetFilter): boolea
 
 function isInTime(
   run: RunRecord,
-  { before = Infinity, from, to, minMs, maxMs }: RunFilter,
+  { before = Infinity, from, to, minMs, maxMs, minWorkMs }: RunFilter,
 ): boolean {
-  if ((run.status === 'running' || run.status === 'suspended') && (minMs ?? maxMs) !== undefined)
-    return false;
+  const isOpen = run.status === 'running' || run.status === 'suspended';
+  if (isOpen && (minMs ?? maxMs ?? minWorkMs) !== undefined) return false;
   return (
     run.ordinal < before &&
     isWithin(run.startedAtMs, from, to) &&
-    isWithin(run.durationUs / 1_000, minMs, maxMs)
+    isWithin(run.durationUs / 1_000, minMs, maxMs) &&
+    isWithin(run.durationUs / 1_000 - (run.waitedMs ?? 0), minWorkMs)
   );
 }
 

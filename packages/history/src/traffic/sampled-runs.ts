@@ -1,11 +1,11 @@
 /** The events of a few runs, in the short form from which the studio moves its marks. */
 import type { EventKind, EventRecord, SampledEvent, SampledRun } from '@stormglass/contract';
-import { isNestedPath, topNodeOf } from '@stormglass/core';
+import { isNestedPath, type Key, topNodeOf } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { blocksOfRuns, eventsOfRunsIn, type LocatedRun } from '../store/stored-events.ts';
 
-/** The most reads, and the most writes, that are kept of each node. */
-const ACCESSES_MAX = 2;
+/** The most reads that are shown of each node, and the most keys that it writes. */
+const ACCESSES_MAX = { 'cache.read': 2, 'cache.write': 10 };
 const EVENTS_MAX = 400;
 
 const KINDS: ReadonlySet<string> = new Set<EventKind>([
@@ -31,25 +31,36 @@ function shortOf(record: EventRecord): SampledEvent | undefined {
     : { ...access, kind: record.kind };
 }
 
-/** A commit is kept once, and only with its write. */
-function shortened(records: readonly EventRecord[]): SampledEvent[] {
+/**
+ * The events that a viewer gets. A commit is kept once, and only with its write.
+ * @param isJudged the key's updates may turn out to be lost, so its writes are kept beyond every limit
+ */
+export function shownEventsOf(
+  events: readonly SampledEvent[],
+  isJudged: (key: Key) => boolean,
+): SampledEvent[] {
   const counts = new Map<string, number>();
-  const written = new Set<string>();
-  return records
-    .flatMap((record) => shortOf(record) ?? [])
-    .filter((event) => {
-      if (event.kind === 'function.triggered') return true;
-      if (event.kind === 'storage.merged') return written.delete(event.key);
-      const name = `${event.kind} ${event.node}`;
-      const count = (counts.get(name) ?? 0) + 1;
-      counts.set(name, count);
-      if (count <= ACCESSES_MAX && event.kind === 'cache.write') written.add(event.key);
-      return count <= ACCESSES_MAX;
-    })
-    .slice(0, EVENTS_MAX);
+  /** By key, the nodes whose write is shown and not yet committed. */
+  const writers = new Map<Key, Set<string>>();
+  const shown: SampledEvent[] = [];
+  const isShown = (event: SampledEvent): boolean => {
+    if (event.kind === 'function.triggered') return shown.length < EVENTS_MAX;
+    if (event.kind === 'storage.merged') return writers.delete(event.key);
+    const { kind, node, key } = event;
+    if (kind === 'cache.write' && writers.get(key)?.has(node) === true) return false;
+    const count = (counts.get(`${kind} ${node}`) ?? 0) + 1;
+    counts.set(`${kind} ${node}`, count);
+    const hasRoom = count <= ACCESSES_MAX[kind] && shown.length < EVENTS_MAX;
+    if (kind === 'cache.read') return hasRoom;
+    if (!hasRoom && !isJudged(key)) return false;
+    writers.set(key, new Set(writers.get(key)).add(node));
+    return true;
+  };
+  for (const event of events) if (isShown(event)) shown.push(event);
+  return shown;
 }
 
-/** Leaves out the runs whose last event the history lacks. */
+/** All their events in the short form. Leaves out the runs whose last event the history lacks. */
 export function sampledRunsOf(store: BlockStore, runs: readonly LocatedRun[]): SampledRun[] {
   const ids = new Set(runs.map(({ run }) => run.id));
   const events = blocksOfRuns(store, runs)
@@ -58,6 +69,6 @@ export function sampledRunsOf(store: BlockStore, runs: readonly LocatedRun[]): S
   return [...ids].flatMap((invocation) => {
     const own = events.filter((event) => event.invocation === invocation);
     if (!own.some(({ kind }) => kind === 'invocation.finished')) return [];
-    return { invocation, events: shortened(own.map((event) => event.record())) };
+    return { invocation, events: own.flatMap((event) => shortOf(event.record()) ?? []) };
   });
 }

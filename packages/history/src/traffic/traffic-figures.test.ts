@@ -34,6 +34,12 @@ interface Run {
   /** The version of `stock` that `load` reads; by default the stored one. */
   readonly reads?: number;
   readonly puts?: boolean;
+  /** The paths of the calls that read and put `stock`; by default the nodes' own. */
+  readonly reader?: string;
+  readonly writer?: string;
+  /** Further keys that `save` puts first. */
+  readonly alsoPuts?: readonly string[];
+  readonly waitedMs?: number;
   /** The host of a request that it has repeated. */
   readonly repeats?: string;
   /** Further keys that `load` reads. */
@@ -115,6 +121,7 @@ class History {
       draft: draft === undefined ? undefined : { sent: draft, details: '{}' },
       program: programOf(run),
       trigger: run.trigger,
+      waitedMs: run.waitedMs,
       ...{ consistency, status: fails ? 'failed' : 'succeeded', attempts, isTraced },
       ...{ durationUs: durationMs * 1_000, workers: ['w1'], isAccepted: false, session: '' },
       ...{ arguments: '{}', outputField: 'result', output: ['1'] },
@@ -132,7 +139,14 @@ class History {
     emit('function.started', { node: 'load', function: 'f', arguments: { node: 'save' } });
     for (const key of ['stock', ...(run.alsoReads ?? [])])
       emit('cache.read', {
-        ...{ node: 'load', key, outcome, ...state(reads), preview: result, siblings: 1 },
+        ...{
+          node: run.reader ?? 'load',
+          key,
+          outcome,
+          ...state(reads),
+          preview: result,
+          siblings: 1,
+        },
         ...{ rule: 'lww/local', because: '', held: [], bytes: 1, durationUs: 1 },
       });
     emit('function.finished', { node: 'load', durationUs: 500, status: 'succeeded', result });
@@ -144,9 +158,14 @@ class History {
       dependencies: {},
     });
     emit('function.started', { node: 'save', function: 'g' });
-    if (run.puts)
+    for (const key of [...(run.alsoPuts ?? []), ...(run.puts ? ['stock'] : [])])
       emit('cache.write', {
-        ...{ node: 'save', key: 'stock', version: { lww: this.#stored + 1 }, dependencies: {} },
+        ...{
+          node: run.writer ?? 'save',
+          key,
+          version: { lww: this.#stored + 1 },
+          dependencies: {},
+        },
         ...{ operation: 'put', bytes: 1 },
       });
     emit('function.finished', { node: 'save', durationUs: durationMs * 1_000, status });
@@ -355,6 +374,45 @@ test('lost updates count for their key, and for the node whose put buried them',
     undefined,
     [{ key: 'stock', updates: 2 }],
   ]);
+});
+
+test.each([
+  ['an item reads and puts', 'save[1]', 'save[1]', 1],
+  ['an item puts what a node upstream read', 'load', 'save[1]', 1],
+  ['a node puts what an item upstream read', 'load[0]', 'save', 1],
+  ['a callee puts what its caller read', 'save', 'save/take[0]', 1],
+  ['an item puts what only another item read', 'save[0]', 'save[1]', undefined],
+])('the loss at the top node, when %s', (_, reader, writer, updates) => {
+  const run = { puts: true, reads: 1, reader, writer };
+  const { nodes } = new History().second([run, run]).traffic();
+  expect(nodes[1]?.lostUpdates).toEqual(updates && [{ key: 'stock', updates }]);
+});
+
+test("a sampled run has each node's writes of ten keys, and always that of a lost update", () => {
+  const alsoPuts = Array.from({ length: 30 }, (_, at) => `k${at >> 1}`);
+  const run = { puts: true, reads: 1, alsoPuts };
+  const { events = [] } = new History().second([run, run]).traffic().sample?.at(-1)?.runs[0] ?? {};
+  expect(events.flatMap((one) => (one.kind === 'cache.write' ? one.key : []))).toEqual([
+    ...[...new Set(alsoPuts)].slice(0, 10),
+    'stock',
+  ]);
+  expect(events.at(-1)).toMatchObject({ kind: 'storage.merged', key: 'stock', lost: true });
+});
+
+test('each of hundreds of failures is named, so that all can count as settled', () => {
+  const history = new History().second(times(450, () => ({ fails: true, isTraced: false })));
+  expect(history.traffic().failedRuns).toHaveLength(450);
+  expect(history.overview().dags[0]).toHaveProperty('failedRuns.length', 450);
+});
+
+test('p95 and the filter of its link leave out the time in waits', () => {
+  const history = new History().second([
+    { durationMs: 90_005, waitedMs: 90_000 },
+    { durationMs: 40 },
+  ]);
+  expect(history.traffic().p95Ms).toBe(40);
+  expect(countRuns(history.store, { targets: [], minWorkMs: 36 }).runs).toBe(1);
+  expect(countRuns(history.store, { targets: [], minMs: 36 }).runs).toBe(2);
 });
 
 test('the newest seconds are judged also when the time for a viewer is up', () => {

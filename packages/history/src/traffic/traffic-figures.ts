@@ -5,7 +5,8 @@ import type { DagTraffic, TrafficKey, TrafficNode } from '@stormglass/contract';
 import { allLevels, type Key } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
-import type { TrafficSecond } from './traffic-second.ts';
+import { shownEventsOf } from './sampled-runs.ts';
+import { FAILED_RUNS_MAX, type TrafficSecond } from './traffic-second.ts';
 import { edgeName, largest, type ReadCounts, TrafficTally } from './traffic-tally.ts';
 import type { UpdateFigures } from './traffic-updates.ts';
 import { RATE_SECONDS, type TrafficQuery, TrafficWindow } from './traffic-window.ts';
@@ -32,12 +33,9 @@ export interface WithFailedRuns {
   readonly failedRuns?: readonly string[] | undefined;
 }
 
-/** The most failed runs that one row or window names. They are the newest. */
-const NAMED_RUNS_MAX = 5_000;
-
 /** @param parts oldest first */
 export function failedRunsOf(parts: readonly WithFailedRuns[]): WithFailedRuns {
-  const failedRuns = parts.flatMap((part) => part.failedRuns ?? []).slice(-NAMED_RUNS_MAX);
+  const failedRuns = parts.flatMap((part) => part.failedRuns ?? []).slice(-FAILED_RUNS_MAX);
   return failedRuns.length === 0 ? {} : { failedRuns };
 }
 
@@ -170,7 +168,7 @@ function sampleOf(
     traced: summary.traced,
     runs: summary.shownRuns(store).map(({ invocation, events }) => ({
       invocation,
-      events: events.map((event) =>
+      events: shownEventsOf(events, (key) => updates.has(JSON.stringify(key))).map((event) =>
         event.kind === 'storage.merged' &&
         updates.get(JSON.stringify(event.key))?.isLost(invocation)
           ? { ...event, lost: true }

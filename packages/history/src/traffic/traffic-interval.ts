@@ -20,7 +20,7 @@ const KEYS_MAX = 20;
 
 type Counts = Pick<
   TrafficSecond,
-  'runs' | 'failed' | 'failedRuns' | 'traced' | 'judged' | 'durations' | 'tally'
+  'runs' | 'failed' | 'failedRuns' | 'erringRuns' | 'traced' | 'judged' | 'durations' | 'tally'
 >;
 
 /** The runs of one program that one trigger started, or that none did. */
@@ -30,6 +30,7 @@ export class TrafficSum {
   runs = 0;
   failed = 0;
   readonly failedRuns: InvocationId[] = [];
+  readonly erringRuns = new Map<string, InvocationId[]>();
   traced = 0;
   judged = 0;
   /** The traced runs that `tally` stands for: those of the seconds with a judged run. */
@@ -44,10 +45,15 @@ export class TrafficSum {
     this.trigger = trigger === '' ? undefined : trigger;
   }
 
-  add({ runs, failed, failedRuns, traced, judged, durations, tally }: Counts): this {
+  add({ runs, failed, failedRuns, erringRuns, traced, judged, durations, tally }: Counts): this {
     this.runs += runs;
     this.failed += failed;
     this.failedRuns.push(...failedRuns.slice(0, FAILED_RUNS_MAX - this.failedRuns.length));
+    for (const [name, runs] of erringRuns) {
+      const named = this.erringRuns.get(name) ?? [];
+      named.push(...runs.slice(0, FAILED_RUNS_MAX - named.length));
+      this.erringRuns.set(name, named);
+    }
     this.traced += traced;
     this.judged += judged;
     this.durations.addAll(durations);

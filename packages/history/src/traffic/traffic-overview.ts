@@ -16,6 +16,7 @@ import {
   type WithFailedRuns,
 } from './traffic-figures.ts';
 import { TrafficInterval, type TrafficSum } from './traffic-interval.ts';
+import { FAILED_RUNS_MAX } from './traffic-second.ts';
 import { increase, largest, TrafficTally } from './traffic-tally.ts';
 import { REMEMBERED_MS } from './traffic-window.ts';
 import { repeatersSince } from '../marks/repeated-request-marks.ts';
@@ -195,10 +196,17 @@ function* countWriteSkews(
 interface Calls {
   readonly calls: Map<string, number>;
   readonly errors: Map<string, number>;
+  /** The run of each failed call that was seen, newest first. */
+  readonly erringRuns: string[];
   isEstimated: boolean;
 }
 
-const noCalls = (): Calls => ({ calls: new Map(), errors: new Map(), isEstimated: false });
+const noCalls = (): Calls => ({
+  calls: new Map(),
+  errors: new Map(),
+  erringRuns: [],
+  isEstimated: false,
+});
 
 /** By the function's id. */
 function callsIn(dags: Rows): ReadonlyMap<string, Calls> {
@@ -214,13 +222,20 @@ function callsIn(dags: Rows): ReadonlyMap<string, Calls> {
         increase(found.calls, String(at), weight * (sum.tally.calls.get(name) ?? 0));
         // Errors come in bursts, so the seconds that are not judged yet are not taken to have any.
         increase(found.errors, String(at), sum.tally.errors.get(name) ?? 0);
+        const room = FAILED_RUNS_MAX - found.erringRuns.length;
+        found.erringRuns.push(...(sum.erringRuns.get(name) ?? []).slice(0, room));
       }
     }
   }
   return byFunction;
 }
 
-function withCalls(row: TrafficRow, intervals: number, inDags = noCalls()): TrafficRow {
+/** A function's row names the run of each of its failed calls in DAGs, or of a sample of those. */
+export interface FunctionRow extends TrafficRow {
+  readonly erringRuns?: readonly string[] | undefined;
+}
+
+function withCalls(row: TrafficRow, intervals: number, inDags = noCalls()): FunctionRow {
   const length = row.runs > 0 || inDags.calls.size > 0 ? intervals : 0;
   const series = Array.from({ length }, (_, at) => {
     const { runs = 0, failed = 0 } = row.series[at] ?? {};
@@ -231,6 +246,7 @@ function withCalls(row: TrafficRow, intervals: number, inDags = noCalls()): Traf
     ...row,
     calls: series.reduce((all, { calls }) => all + calls, 0),
     errors: series.reduce((all, { errors }) => all + errors, 0),
+    ...(inDags.erringRuns.length > 0 && { erringRuns: inDags.erringRuns }),
     ...(inDags.isEstimated && { estimated: true }),
     series,
   };

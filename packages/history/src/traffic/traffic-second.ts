@@ -8,7 +8,7 @@ import { isTrial } from '@stormglass/control';
 import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
-import { activitiesOf, type RunActivity } from '../search/node-activity.ts';
+import { activitiesOf, callsOf, type RunActivity } from '../search/node-activity.ts';
 import { LOGGED_LATE_MS } from '../marks/stale-reads.ts';
 import { EVENTS_AWAITED_MS, type LocatedRun } from '../store/stored-events.ts';
 import { sampledRunsOf } from './sampled-runs.ts';
@@ -16,8 +16,8 @@ import { increase, TrafficTally } from './traffic-tally.ts';
 
 /** The most runs of one second whose events are read. */
 export const JUDGED_PER_SECOND_MAX = 200;
-/** The most failed runs that a second or an interval names. The others never count as settled. */
-export const FAILED_RUNS_MAX = 200;
+/** The most failed runs that a row or a window names. The others never count as settled. */
+export const FAILED_RUNS_MAX = 10_000;
 /** The most runs of one second whose events a viewer gets. */
 const SHOWN_PER_SECOND_MAX = 2;
 /** After this time the log has all changes that a read of the second can have missed. */
@@ -39,6 +39,20 @@ const located = ({ block, run: { id, firstBlock, startedAtMs } }: EndedRun): Loc
   run: { id: copyOfText(id), firstBlock, startedAtMs },
 });
 
+const NO_RUNS = new Map<string, never>();
+
+function erringRunsOf(activities: readonly RunActivity[]): TrafficSecond['erringRuns'] {
+  const failed = activities.flatMap((activity) =>
+    callsOf(activity).flatMap((call) => (call.hasFailed ? { call, run: activity.run.id } : [])),
+  );
+  return new Map(
+    Array.from(
+      Map.groupBy(failed, ({ call }) => call.function),
+      ([name, calls]) => [copyOfText(name), calls.map(({ run }) => run)],
+    ),
+  );
+}
+
 /** The runs of these blocks that count as traffic. */
 export const trafficIn = (store: BlockStore, blocks: readonly number[]): readonly EndedRun[] =>
   blocks.flatMap((block) =>
@@ -50,7 +64,8 @@ export class TrafficSecond {
   readonly second: number;
   readonly runs: number;
   readonly failed: number;
-  readonly failedRuns: readonly InvocationId[];
+  /** Empty once newer seconds name as many as a window may. */
+  failedRuns: readonly InvocationId[];
   readonly restarted: number;
   readonly traced: number;
   /** When the earliest run began; `Infinity` without one. */
@@ -62,6 +77,8 @@ export class TrafficSecond {
   readonly p95Ms: number | undefined;
   /** The counts of the `judged` runs. */
   tally = new TrafficTally();
+  /** By a function's name, the run of each of its failed calls among the `judged` runs. */
+  erringRuns: ReadonlyMap<string, readonly InvocationId[]> = NO_RUNS;
   judged = 0;
   truncated = 0;
   /** The sampled runs whose events have not been found yet. */
@@ -136,6 +153,7 @@ export class TrafficSecond {
     this.#awaited =
       ageMs >= EVENTS_AWAITED_MS ? [] : this.#awaited.filter(({ run }) => !ids.has(run.id));
     const isFinal = ageMs >= SETTLED_MS && this.#awaited.length === 0;
+    if (found.length > 0) this.erringRuns = erringRunsOf(activities);
     if (found.length > 0 || isFinal) this.tally = TrafficTally.of(store, activities);
     this.judged = activities.length;
     this.truncated = activities.filter(({ isTruncated }) => isTruncated).length;

@@ -3,7 +3,7 @@
  * always against all writes of the key. This file chooses the seconds, so that a viewer costs little.
  */
 import { isUpdate } from '@stormglass/contract';
-import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
+import { copyOfText, type InvocationId, type Key, topNodeOf } from '@stormglass/core';
 import type { Commit, CommitReader } from '../marks/key-commits.ts';
 import { type KeyUpdate, updatesOfKey } from '../marks/key-updates.ts';
 import type { TrafficSecond } from './traffic-second.ts';
@@ -26,7 +26,7 @@ interface SecondCounts {
   readonly updates: number;
   readonly merges: number;
   readonly overlapping: number;
-  /** For each lost update, the node whose put buried it; its own node if another program did. */
+  /** For each lost update, the top node whose put buried it; its own node if another program did. */
   readonly lostByNode: ReadonlyMap<string | undefined, number>;
   readonly markedRun: InvocationId | undefined;
   readonly isIncomplete: boolean;
@@ -71,7 +71,10 @@ function countsOf(
 ): SecondCounts {
   const lost = Map.groupBy(
     updates.filter(({ isLost }) => isLost),
-    ({ lostTo, program, node }) => (lostTo?.program === program ? lostTo.node : node),
+    ({ lostTo, program, node }) => {
+      const path = lostTo?.program === program ? lostTo.node : node;
+      return path && topNodeOf(path);
+    },
   );
   return {
     updates: updates.length,

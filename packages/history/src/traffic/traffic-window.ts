@@ -9,7 +9,7 @@ import { CommitReader } from '../marks/key-commits.ts';
 import { repeatersSince } from '../marks/repeated-request-marks.ts';
 import { codeOf } from '../marks/run-code.ts';
 import { searchDeadline } from '../store/stored-events.ts';
-import { TrafficSecond } from './traffic-second.ts';
+import { FAILED_RUNS_MAX, TrafficSecond } from './traffic-second.ts';
 import { isSelected, sampleSizeOf, type SelectedRuns, selectionName } from './traffic-selection.ts';
 import { UpdateCounts, type UpdateFigures } from './traffic-updates.ts';
 
@@ -115,12 +115,15 @@ export class TrafficWindow {
     const isLate = this.#deadline();
     const { query } = this;
     const { last, seconds, nowMs } = query;
+    let failed = 0;
     for (let second = last; second > last - Math.max(seconds, RATE_SECONDS + 1); second -= 1) {
       const known = this.#remembered.seconds.get(second);
       const summary =
         known ?? new TrafficSecond(second, runsOf(this.#store, query, second), sampleSizeOf(query));
       if (this.#isOver(second)) this.#remembered.seconds.set(second, summary);
       this.#seconds.push(summary);
+      if (failed >= FAILED_RUNS_MAX) summary.failedRuns = [];
+      failed += summary.failed;
       const isUrgent = second > last - (summary.isAwaited ? URGENT_SECONDS : 2);
       const isJudged = summary.needsJudging(nowMs) && (isUrgent || !isLate());
       if (isJudged) summary.judge(this.#store, nowMs);

@@ -3,6 +3,7 @@
  * key the cache fetches that key, and the session then requires the version that has come.
  */
 import {
+  type CapsuleOrAbsent,
   EMPTY_CLOCK,
   type Failure,
   type Key,
@@ -14,6 +15,17 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { CacheState } from './cache-state.ts';
 import { storageTimeout } from './failures.ts';
 
+/** The fetch of one key for a fresh session. The read that has waited for it is a miss. */
+export interface Refresh {
+  readonly startedUs: number;
+  /** The cache's live copy before the fetch. */
+  readonly localBefore: CapsuleOrAbsent | undefined;
+  /** The number that storage gave the request. */
+  readonly arrival: number | undefined;
+}
+
+export type Refreshes = ReadonlyMap<Key, Refresh>;
+
 /** Whether the session is fresh, and has not had the key from storage. */
 export function needsRefresh(session: Session, key: Key): boolean {
   if (session.isFresh !== true || session.reads.has(key)) return false;
@@ -22,10 +34,11 @@ export function needsRefresh(session: Session, key: Key): boolean {
 
 /** Calls `then` with the message to serve, unless a key cannot be fetched: that is answered here. */
 export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin'>>(
-  { fetches, versions, ports, storeTimeoutMs }: CacheState,
+  state: CacheState,
   message: Message,
-  then: (message: Message) => void,
+  then: (message: Message, refreshes?: Refreshes) => void,
 ): void {
+  const { fetches, versions, ports, storeTimeoutMs } = state;
   let { session } = message;
   const awaited = new Set(message.keys.filter((key) => needsRefresh(session, key)));
   if (awaited.size === 0) {
@@ -41,8 +54,10 @@ export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin
   const cancel = fetches.startTimeout(() =>
     refuse(storageTimeout([...awaited][0] ?? '', storeTimeoutMs)),
   );
-  const onFetched = (key: Key, failure: Failure | undefined): void => {
+  const refreshes = new Map<Key, Refresh>();
+  const onFetched = (key: Key, refresh: Refresh, failure: Failure | undefined): void => {
     if (!awaited.delete(key)) return;
+    refreshes.set(key, refresh);
     // The session's own write may replace a damaged record, so the read decides about that.
     if (failure !== undefined && failure.type !== 'damaged-record') {
       refuse(failure);
@@ -51,9 +66,16 @@ export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin
     session = withRequirement(session, key, versions.peek(key)?.version ?? EMPTY_CLOCK);
     if (awaited.size > 0) return;
     cancel();
-    then({ ...message, session });
+    then({ ...message, session }, refreshes);
   };
-  for (const key of [...awaited])
-    fetches.addAnew(key, (_, failure) => onFetched(key, failure), message.trace);
+  const startedUs = ports.clock.nowUs();
+  for (const key of [...awaited]) {
+    const localBefore = state.localOf(key, versions.peek(key), session.level);
+    fetches.addAnew(
+      key,
+      (arrival, failure) => onFetched(key, { startedUs, localBefore, arrival }, failure),
+      message.trace,
+    );
+  }
   fetches.send();
 }

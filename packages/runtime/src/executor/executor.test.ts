@@ -399,3 +399,16 @@ test('[ENT1] a failure and a cancellation name the item that the entry has reach
   expect(cancelled!.cancelled).toEqual(['w1/e1#i1.1.f[1]']);
   expect(endsOf(cancelled!, 'i1').slice(0, 2)).toEqual(['f[0] succeeded', 'f[1] cancelled']);
 });
+
+test.each([
+  [false, 7],
+  [true, undefined],
+])('while upgrading is %s, an access has the line %s', (isUpgrading, line) => {
+  const stage = new ExecutorStage('w1', 'lww');
+  Object.assign(stage.ports, { isUpgrading: () => isUpgrading });
+  stage.start({ trace: true });
+  stage.calls[0]!.request({ type: 'get', keys: ['k'] }, () => undefined, 7);
+  stage.calls[0]!.request({ type: 'put', key: 'l', value: '1' }, () => undefined, 7);
+  const accesses = [...stage.take('cache.get'), ...stage.take('cache.write')];
+  expect(accesses.map((access) => access.line)).toEqual([line, line]);
+});

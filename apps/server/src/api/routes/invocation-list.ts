@@ -83,6 +83,7 @@ const listQuery = pageQuery.extend({
   to: moment('23:59:59.999'),
   minMs: durationMs,
   maxMs: durationMs,
+  minWorkMs: durationMs.describe('The run took at least this long without its `waitedMs`.'),
   argument: part,
   result: part,
   read: keyWithEtag,

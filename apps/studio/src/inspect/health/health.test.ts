@@ -46,6 +46,13 @@ test('a failure that was retried or dismissed raises no alarm', () => {
   });
 });
 
+test("a function's failed calls are settled with their runs", () => {
+  expect(marksOf(row('pay', { errors: 9, settledErrors: 6 }))).toEqual([
+    { text: '3 failed calls', tone: 'warning' },
+    { text: '6 settled failed calls', tone: 'settled' },
+  ]);
+});
+
 test('a row without marks claims no more than was judged', () => {
   expect(unmarkedText(row('a'))).toBe('none failed or marked');
   for (const figures of [{ judged: 0, untraced: 10 }, { judged: 4 }, { calls: 30 }])

@@ -17,8 +17,9 @@ const isSampled = ({ runs, judged, untraced }: TrafficRow): boolean => judged < 
 /** The failed runs that nobody has retried or dismissed. */
 export const openFailuresOf = ({ failed, settled = 0 }: TrafficRow): number => failed - settled;
 
-/** A function's failed calls in DAGs. What became of their runs shows at those DAGs. */
-const failedCallsOf = ({ errors, failed }: TrafficRow): number => (errors ?? failed) - failed;
+/** A function's failed calls in DAGs, without those whose run was retried or dismissed. */
+const failedCallsOf = ({ errors, failed, settledErrors = 0 }: TrafficRow): number =>
+  (errors ?? failed) - failed - settledErrors;
 
 export const callsOf = (row: TrafficRow | undefined): number => row?.calls ?? row?.runs ?? 0;
 
@@ -82,6 +83,10 @@ export function marksOf(row: TrafficRow): readonly HealthMark[] {
       tone: 'settled',
       filter: { status: 'failed' },
     },
+    row.settledErrors !== undefined && {
+      text: aboutText(row.estimated === true, countText(row.settledErrors, 'settled failed call')),
+      tone: 'settled',
+    },
   ];
   return marks.filter((mark) => mark !== false);
 }
@@ -134,7 +139,10 @@ export function headlineOf({ dags, functions, triggers }: TrafficOverview): Heal
   // A function's calls in DAGs are counted with those DAGs.
   const rows = [
     ...dags.map((row) => ({ kind: 'dag' as const, row })),
-    ...functions.map((row) => ({ kind: 'function' as const, row: { ...row, errors: undefined } })),
+    ...functions.map((row) => ({
+      kind: 'function' as const,
+      row: { ...row, errors: undefined, settledErrors: undefined },
+    })),
   ];
   const [worst] = rows.toSorted((a, b) => worstFirst(a.row, b.row));
   const span = `in the ${HEALTH_SPAN}`;

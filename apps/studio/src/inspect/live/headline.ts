@@ -46,7 +46,7 @@ function whereText(traffic: Counted): string {
 function lossHeadline(traffic: Counted, { key, count, listed }: Loss): Headline {
   const doubt = listed?.incomplete === true ? 'At least ' : aboutText(traffic);
   const others = traffic.keys.filter((one) => one !== listed && one.lostUpdates > 0).length;
-  const more = others > 0 ? `, and some of ${countText(others, 'other key')}` : '';
+  const more = others > 0 ? ` ${countText(others, 'other key')} lost updates too.` : '';
   return {
     tone: 'danger',
     figure: {
@@ -56,7 +56,7 @@ function lossHeadline(traffic: Counted, { key, count, listed }: Loss): Headline 
       href: runsOf(traffic, { 'lost-update': true, wrote: key }),
     },
     subject: { preposition: 'of', name: key },
-    ending: `${count === 1 ? 'was' : 'were'} lost${whereText(traffic)}${more}.`,
+    ending: `${count === 1 ? 'was' : 'were'} lost${whereText(traffic)}.${more}`,
     why: listed?.lostUpdateRun === undefined ? undefined : whyAddress(listed.lostUpdateRun, key),
   };
 }
@@ -227,7 +227,7 @@ export function totalsOf(traffic: Counted, hasLevels = true): readonly Figure[] 
         ]),
   ];
   if (p95Ms === undefined) return totals;
-  const href = runsOf(traffic, { minMs: slowestFromMs(p95Ms) });
+  const href = runsOf(traffic, { minWorkMs: slowestFromMs(p95Ms) });
   return [...totals, { text: `p95 ${latencyText(p95Ms)}`, href }];
 }
 

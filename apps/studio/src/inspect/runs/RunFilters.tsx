@@ -25,6 +25,7 @@ const rareNames = [
   'version',
   'minMs',
   'maxMs',
+  'minWorkMs',
   'pinned',
   'retried',
   'dismissed',
@@ -161,6 +162,7 @@ export function RunFilters({ filters, isScoped }: RunFiltersProps) {
           <FilterField label="Version" {...number('version')} />
           <FilterField label="At least, ms" {...number('minMs')} />
           <FilterField label="At most, ms" {...number('maxMs')} />
+          <FilterField label="At least, ms without waits" {...number('minWorkMs')} />
           <Select label="Pinned" {...choice('pinned', yesOrNo)} />
           <Select label="Retried" {...choice('retried', yesOrNo)} />
           <Select label="Dismissed" {...choice('dismissed', yesOrNo)} />
