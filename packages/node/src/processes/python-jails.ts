@@ -12,6 +12,7 @@ import type { Server, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { Writable } from 'node:stream';
 import { type LeaseNotice, type LeaseRequest, leaseRequest, leaseUsage } from '@stormglass/runtime';
 import { listenAt, type SocketDirectory } from '../links/socket-directory.ts';
 import type { Log } from '../log.ts';
@@ -19,6 +20,7 @@ import { nodeTimers } from '../system-ports.ts';
 import { withoutOwnFiles } from './child-descriptors.ts';
 import { type JailAccount, MachineMemory } from './python-memory.ts';
 import type { PythonAccess, PythonSetup } from './python-setup.ts';
+import { JAILED_HOME, JAILED_USER, searchPathOf, systemFiles } from './small-linux.ts';
 
 export const PYTHON_SOCKET = 'python';
 
@@ -26,7 +28,8 @@ export const PYTHON_SOCKET = 'python';
 const ENVIRONMENT = { TZ: 'UTC', LANG: 'C.UTF-8', OMP_NUM_THREADS: '1', OPENBLAS_NUM_THREADS: '1' };
 const START =
   'import sys; sys.path.append(sys.argv.pop(1)); import stormglass.fork_server as f; f.main()';
-const JAILED_HOME = '/tmp/home';
+/** The descriptors of the system's files come after the standard streams and the listening socket. */
+const FIRST_TEXT_FD = 4;
 /** As on Lambda. A function with more `memoryMb` gets that much. */
 const TMP_MB_MIN = 512;
 /** So much of the end of a jail's error output explains its end. */
@@ -46,14 +49,23 @@ interface Launch {
   readonly path: string;
 }
 
-function commandOf({ setup, request, folders, home }: Launch): readonly string[] {
+const variablesOf = ({ setup, home }: Launch) => ({
+  ...ENVIRONMENT,
+  HOME: home,
+  PATH: searchPathOf(setup.executable),
+});
+
+/** @param textPaths the files whose texts are written to the descriptors from {@link FIRST_TEXT_FD} on */
+function commandOf(launch: Launch, textPaths: readonly string[]): readonly string[] {
+  const { setup, request, folders } = launch;
   const { executable, runtimePath, jail } = setup;
   const python = [executable, '-I', '-B', '-c', START, runtimePath, ...folders];
   const devices = Object.entries(setup.devices).flatMap(([label, files]) =>
     request.needs.includes(label) ? files : [],
   );
   const inside = {
-    environment: { ...ENVIRONMENT, HOME: home },
+    environment: { ...variablesOf(launch), ...JAILED_USER },
+    texts: new Map(textPaths.map((path, at) => [path, FIRST_TEXT_FD + at])),
     // Drivers look their devices up in /sys.
     readPaths: [
       ...setup.readPaths,
@@ -70,20 +82,27 @@ function commandOf({ setup, request, folders, home }: Launch): readonly string[]
 
 /** The fork server inherits its listening socket as descriptor 3. */
 async function startForkServer(launch: Launch): Promise<ChildProcess> {
-  const { path, home } = launch;
-  const [command = '', ...rest] = commandOf(launch);
+  const { path, setup } = launch;
+  const texts = setup.jail === undefined ? new Map<string, string>() : systemFiles();
+  const [command = '', ...rest] = commandOf(launch, [...texts.keys()]);
   const listener = await listenAt(`${path}~`, ignore);
   try {
     // Closing a server removes its path, so the socket gets another.
     await rename(`${path}~`, path);
-    return withoutOwnFiles(4, (stdio) =>
+    const child = withoutOwnFiles(FIRST_TEXT_FD + texts.size, (stdio) =>
       spawn(command, rest, {
-        env: { ...ENVIRONMENT, HOME: home },
+        env: variablesOf(launch),
         cwd: '/',
         detached: true,
         stdio: ['ignore', 'ignore', 'pipe', Reflect.get(listener, '_handle'), ...stdio.slice(4)],
       }),
     );
+    for (const [at, text] of [...texts.values()].entries()) {
+      // A process that could not be spawned has no pipes.
+      const pipe = child.pid === undefined ? undefined : child.stdio[FIRST_TEXT_FD + at];
+      if (pipe instanceof Writable) pipe.on('error', ignore).end(text);
+    }
+    return child;
   } finally {
     listener.close();
   }

@@ -41,6 +41,10 @@ describe.skipIf(withoutPython[0])('with Python', () => {
     const [prefix = ''] = (await opened()).readPaths;
     expect(await open({ dataDir: join(prefix, 'data') })).toMatchObject(unsupported('DATA_DIR'));
     vi.stubEnv('PATH', root);
+    expect(await open()).toMatchObject(unsupported('bubblewrap is not installed. Install it.'));
+    const forbidden = '#!/bin/sh\necho "bwrap: No permissions to create new namespace" >&2; exit 1';
+    writeFileSync(join(root, 'bwrap'), forbidden, { mode: 0o755 });
+    expect(await open()).toMatchObject(unsupported('does not work here (bwrap: No permissions'));
     expect(await open()).toMatchObject(unsupported('PYTHON_UNJAILED=true'));
     expect((await opened({ mayRunUnjailed: true })).jail).toBeUndefined();
   });

@@ -5,15 +5,21 @@ import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail, type Failure, fewAtATime, type Result, succeed } from '@stormglass/core';
 import { SILENT_LOG } from '../log.ts';
-import { openJail } from '../processes/jail.ts';
+import { NoJail, openJail } from '../processes/jail.ts';
 import type { PythonSetup } from '../processes/python-setup.ts';
 import { runScript } from './scripts.ts';
 import { WheelStore } from './wheel-store.ts';
 
 const MINOR_VERSION_MIN = 9;
 const CHECKS_AT_ONCE = 2;
-/** Debian finds its BLAS through /etc/alternatives, and `requests` wants its authorities to exist. */
+/**
+ * The shell and its tools come first. Debian finds its BLAS through /etc/alternatives, and `requests` wants
+ * its authorities to exist.
+ */
 const SYSTEM_PATHS = [
+  '/bin',
+  '/usr/bin',
+  '/etc/os-release',
   '/etc/alternatives',
   '/etc/ssl/certs',
   '/usr/share/zoneinfo',
@@ -91,12 +97,18 @@ async function checkSyntax(
 export async function openPython(settings: PythonSettings): Promise<Result<Python>> {
   const { command, runtimePath, devices, dataDir, isOffline } = settings;
   // First, because on macOS a missing Python opens a dialog.
-  const jail = await openJail({ codePaths: [], limitsTmp: true, log: SILENT_LOG });
-  if (jail === undefined && !settings.mayRunUnjailed)
+  const options = { codePaths: [], limitsTmp: true, isRequired: true, log: SILENT_LOG };
+  const opened = await openJail(options).catch((error: unknown) => {
+    if (error instanceof NoJail) return error;
+    throw error;
+  });
+  if (opened instanceof NoJail && !settings.mayRunUnjailed)
     return refuse(
-      "This machine has no jail, so a Python function could use all the server's files. Install " +
-        'bubblewrap on Linux, or accept that with PYTHON_UNJAILED=true. Then restart the server.',
+      `This machine has no jail, because ${opened.message}. ${opened.remedy} ` +
+        "With PYTHON_UNJAILED=true, Python functions run without one, and can use all the server's " +
+        'files. Restart the server after either change.',
     );
+  const jail = opened instanceof NoJail ? undefined : opened;
   const remedy = `Install Python 3.${MINOR_VERSION_MIN} or newer, or set PYTHON, and restart the server.`;
   const found = await runScript<Description>('describe', (args) => [command, ...args], runtimePath);
   if (!found.ok) return refuse(`${command} does not run: ${found.failure.detail}. ${remedy}`);

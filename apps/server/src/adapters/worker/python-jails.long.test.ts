@@ -166,7 +166,7 @@ except PermissionError:
 return {
     "network": os.readlink("/proc/self/ns/net") == "${readlinkSync('/proc/self/ns/net')}",
     "sources": os.path.exists(${JSON.stringify(import.meta.filename)}),
-    "path": "PATH" in os.environ,
+    "path": os.environ["PATH"] == ${JSON.stringify(process.env['PATH'])},
     "writable": [one for one in ("/", "/dev", sys.prefix) if os.access(one, os.W_OK)],
     "forkServer": fork_server,
 }`);
@@ -178,6 +178,19 @@ return {
       forkServer: false,
     });
     expect(await run({ ...looks, space: 'other' })).toMatchObject({ type: 'unsupported-language' });
+  });
+
+  test('[JAIL7] a function has a user, a shell, a PATH and a host name', async () => {
+    const { run } = await openStage();
+    const looks = define(`import getpass, grp, pwd, socket
+return [
+    getpass.getuser(),
+    pwd.getpwuid(os.getuid()).pw_dir == os.path.expanduser("~"),
+    grp.getgrgid(os.getgid()).gr_name,
+    socket.gethostbyname(socket.gethostname()),
+    subprocess.check_output("echo hi | tr a-z A-Z; python3 -c 'print(1)'", shell=True, text=True),
+]`);
+    expect(await run(looks)).toEqual(['function', true, 'function', '127.0.0.1', 'HI\n1\n']);
   });
 
   test('[JAIL1] a label gives its device to the functions that need it, and to no others', async () => {
