@@ -9,6 +9,7 @@ import { ApiDriver } from '../drivers/api-driver.ts';
 import { keyPath } from '../drivers/raw-http.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 import { flipBit } from '../fixtures/data-files.ts';
+import { clockMovedBy } from '../drivers/moved-clock.ts';
 import { ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read } from './history-requests.ts';
 
@@ -24,18 +25,14 @@ const conditionsOf = async (api: ApiDriver) =>
 const keysOf = async (api: ApiDriver): Promise<string[]> =>
   (await read(api, 'keys')).keys.map(({ key }: { key: string }) => key);
 
-function clockMovedBy(days: number) {
-  const source = `const now = Date.now, ms = ${days} * 864e5; Date.now = () => now() + ms;
-    Object.defineProperty(performance, 'timeOrigin', { value: performance.timeOrigin + ms });`;
-  return { env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(source)}` } };
-}
+const daysAhead = (days: number) => ({ env: clockMovedBy(days * 86_400_000) });
 
 test.use({ serverEnv: ONE_WORKER });
 
 test('what is written after the clock was set back wins, and comes later', async () => {
   await using server = await ServerProcess.create({ env: ONE_WORKER });
   const api = new ApiDriver(server.url);
-  await server.start(clockMovedBy(1));
+  await server.start(daysAhead(1));
   for (const name of ['f', 'g']) await api.putFunction(name, 'export default () => 1');
   await api.putFunction('put', PUT);
   await api.putDag('d', dagOf('before'));
@@ -54,7 +51,7 @@ test('what is written after the clock was set back wins, and comes later', async
   );
   expect((await findRuns(api, {}))[0]).toBe(put.invocation);
   await server.stop();
-  await server.start(clockMovedBy(20_000));
+  await server.start(daysAhead(20_000));
   expect((await api.invokeDag('d')).result).toBe(2);
   expect(await read(api, 'dags/d')).toMatchObject(dagOf('after'));
   expect((await api.http.get('/api/v1/functions/g')).status).toBe(404);

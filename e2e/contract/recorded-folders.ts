@@ -6,6 +6,7 @@ import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { ApiDriver } from '../drivers/api-driver.ts';
+import { clockMovedBy, moveEngineClock } from '../drivers/moved-clock.ts';
 import { LONG_LEASE } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { transfer } from '../cluster/transfer.ts';
@@ -24,8 +25,22 @@ const SETTINGS = { LABELS: 'gpu', ...ONE_WORKER, ...LONG_LEASE };
 const archiveOf = (format: Format): string =>
   join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`);
 
+/** Within the day for which a repeated request is known, and after the four hours of an invitation. */
+const AGE_MS = 12 * 3_600_000;
+
+/**
+ * How far to move the clock so that a recording has the same age on every day. Else its idempotency keys and
+ * waits would end some day, and its test with them.
+ */
+function shiftOf(format: Format): number {
+  // A tar file's first header has the time of its entry there, in octal seconds.
+  const seconds = gunzipSync(readFileSync(archiveOf(format))).toString('latin1', 136, 147);
+  return Number.parseInt(seconds, 8) * 1_000 + AGE_MS - Date.now();
+}
+
 export async function withFolder(format: Format, use: Use): Promise<void> {
-  const server = await ServerProcess.start({ dataArchive: archiveOf(format), env: SETTINGS });
+  const env = { ...SETTINGS, ...clockMovedBy(shiftOf(format)) };
+  const server = await ServerProcess.start({ dataArchive: archiveOf(format), env });
   try {
     await use(new ApiDriver(server.url), server);
   } finally {
@@ -38,17 +53,22 @@ let engine: TestEngine | undefined;
 async function withCluster(format: Format, use: Use): Promise<void> {
   engine ??= await TestEngine.start();
   const served = await engine.newDatabase();
+  const shiftMs = shiftOf(format);
+  const clock = clockMovedBy(shiftMs);
+  await moveEngineClock(engine, served, shiftMs);
   const source = await ServerProcess.create({ dataArchive: archiveOf(format) });
   const machine = await ServerProcess.create({ env: { ENGINE: served, CLUSTER_PORT: '0' } });
   const single = await ServerProcess.create();
   try {
-    await transfer('import', source.dataDir, { ENGINE: served });
+    await transfer('import', source.dataDir, { ENGINE: served, ...clock });
     // From a copy, so that the machine finds just what the import has left.
-    await transfer('export', single.dataDir, { ENGINE: await engine.newDatabase(served) });
+    const copy = await engine.newDatabase(served);
+    await moveEngineClock(engine, copy, shiftMs);
+    await transfer('export', single.dataDir, { ENGINE: copy, ...clock });
     for (const server of [machine, single]) {
       for (const name of NOTES.filter((one) => existsSync(join(source.dataDir, one))))
         copyFileSync(join(source.dataDir, name), join(server.dataDir, name));
-      await server.start({ env: SETTINGS });
+      await server.start({ env: { ...SETTINGS, ...clock } });
       await test.step(server === machine ? 'imported' : 'exported', () =>
         use(new ApiDriver(server.url), server),
       );
@@ -81,8 +101,10 @@ export function testRecordedEngine(title: string, format: Format, use: Use): voi
     const served = await engine.newDatabase();
     const dump = readFileSync(join(import.meta.dirname, `recorded-data/engine-${format}.sql.gz`));
     await engine.primary.query(gunzipSync(dump).toString(), new URL(served).pathname.slice(1));
+    const shiftMs = shiftOf(format);
+    await moveEngineClock(engine, served, shiftMs);
     await using machine = await ServerProcess.start({
-      env: { ...SETTINGS, ENGINE: served, CLUSTER_PORT: '0' },
+      env: { ...SETTINGS, ...clockMovedBy(shiftMs), ENGINE: served, CLUSTER_PORT: '0' },
     });
     await use(new ApiDriver(machine.url), machine);
   });

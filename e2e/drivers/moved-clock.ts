@@ -1,0 +1,22 @@
+/**
+ * Lets a server, a command or a cluster's engine believe in another time.
+ */
+import type { TestEngine } from '../cluster/test-engine.ts';
+
+/** The environment of a Node process whose clock is ahead by this much. */
+export function clockMovedBy(ms: number): Record<string, string> {
+  const source = `const now = Date.now; Date.now = () => now() + ${ms};
+    Object.defineProperty(performance, 'timeOrigin', { value: performance.timeOrigin + ${ms} });`;
+  return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(source)}` };
+}
+
+/** Moves the clock that the database's later connections read. A cluster's machines follow it. */
+export async function moveEngineClock(engine: TestEngine, url: string, ms: number): Promise<void> {
+  const database = new URL(url).pathname.slice(1);
+  await engine.primary.query(
+    `CREATE OR REPLACE FUNCTION public.clock_timestamp() RETURNS timestamptz
+       RETURN pg_catalog.clock_timestamp() + ${ms} * interval '1 ms';
+     ALTER DATABASE ${database} SET search_path = public, pg_catalog`,
+    database,
+  );
+}
