@@ -4,6 +4,7 @@
 import type { Page } from '@playwright/test';
 import type { Method } from '@stormglass/client';
 import { expectAccessible } from '../drivers/accessibility.ts';
+import { Barrier } from '../drivers/barrier.ts';
 import { RawHttp } from '../drivers/raw-http.ts';
 import { test as inRoom } from '../fixtures/room-fixture.ts';
 import { expect } from '../fixtures/studio-fixture.ts';
@@ -28,14 +29,14 @@ const test = inRoom.extend<{ readonly refused: string[] }>({
   },
 });
 
+const asBearer = ({ token }: Owner) => ({ authorization: `Bearer ${token}` });
+
 async function asOwner(room: Owner, method: Method, path: string, body: object) {
-  const response = await new RawHttp(room.url).send<{ code: string }>(
+  const response = await new RawHttp(room.url).send<{ code: string; invocation: string }>(
     method,
     `/api/v1/${path}`,
     body,
-    {
-      authorization: `Bearer ${room.token}`,
-    },
+    asBearer(room),
   );
   expect(response.status).toBeLessThan(300);
   return response.body;
@@ -56,7 +57,9 @@ async function prepare(room: Owner, space: string): Promise<void> {
     nodes,
     edges: [{ from: 'quote', to: 'bill', parameter: 'sum' }],
   });
-  await send('POST', 'dags/trip/invocations', { arguments: { quote: { seats: 3 } } });
+  const run = await send('POST', 'dags/trip/invocations', { arguments: { quote: { seats: 3 } } });
+  const get = (path: string) => new RawHttp(room.url).send('GET', path, undefined, asBearer(room));
+  await new Barrier(get, space).settled([run.invocation]);
 }
 
 /** Returns a function that makes the browser this person's again. */

@@ -64,7 +64,7 @@ test('a person works in a shared space, and watches it, only while they are adde
   const subscribe = () => stream.send({ type: 'subscribe', space: ann.space, since: 0 });
   const refused = { problem: { type: 'role-needed' } };
   await subscribe();
-  await expect.poll(() => stream.all('problem')).toMatchObject([refused]);
+  expect(await stream.until('problem', () => true)).toMatchObject(refused);
 
   expect((await ann.send('PUT', path, { people: ['nobody'] })).json().type).toBe(
     'person-not-found',
@@ -72,11 +72,12 @@ test('a person works in a shared space, and watches it, only while they are adde
   await ann.send('PUT', path, { people: [ben.person] });
   await subscribe();
   await ben.send('PUT', `${path}/keys/k`, { value: 'together' });
-  await expect.poll(() => JSON.stringify(stream.all('events'))).toContain('together');
+  await stream.until('events', () => JSON.stringify(stream.all('events')).includes('together'));
   expect((await ben.send('DELETE', path)).statusCode).toBe(403);
 
   await ann.send('PUT', path, { people: [] });
-  await expect.poll(() => stream.all('problem')).toMatchObject([refused, refused]);
+  await stream.until('problem', () => stream.all('problem').length > 1);
+  expect(stream.all('problem')).toMatchObject([refused, refused]);
   expect((await ben.send('GET', `${path}/keys/k`)).statusCode).toBe(403);
 });
 

@@ -36,14 +36,20 @@ async function openStream(
     for (const frame of [...sent, { type: 'ping' }]) socket.send(JSON.stringify(frame));
     while (all('pong').length === pongs) await once(socket, 'message');
   };
-  await send({ type: 'follow', ...(rounds && { rounds }) });
-  return {
-    socket,
-    closed,
-    send,
-    all,
-    last: <Type extends Down['type']>(type: Type) => all(type).at(-1),
+  const last = <Type extends Down['type']>(type: Type) => all(type).at(-1);
+  /** Resolves with the newest frame of this type, as soon as that one passes. */
+  const until = async <Type extends Down['type']>(
+    type: Type,
+    passes: (frame: Extract<Down, { type: Type }>) => boolean,
+  ) => {
+    for (;;) {
+      const frame = last(type);
+      if (frame !== undefined && passes(frame)) return frame;
+      await once(socket, 'message');
+    }
   };
+  await send({ type: 'follow', ...(rounds && { rounds }) });
+  return { socket, closed, send, all, last, until };
 }
 
 /** @param cluster that of an earlier app, for a restart */

@@ -25,6 +25,7 @@ export async function startMockService(answer = echo) {
     void text(request).then((body) => {
       received.push({ method, url, headers, body });
       answer({ method, url, headers, body }, response);
+      server.emit('received');
     });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -32,5 +33,15 @@ export async function startMockService(answer = echo) {
     server.close().closeAllConnections();
   });
   const { port } = server.address() as AddressInfo;
-  return { received, port, host: `127.0.0.1:${port}`, url: `http://127.0.0.1:${port}` };
+  /** Resolves when this many requests have come. */
+  const untilReceived = async (count: number): Promise<void> => {
+    while (received.length < count) await once(server, 'received');
+  };
+  return {
+    received,
+    untilReceived,
+    port,
+    host: `127.0.0.1:${port}`,
+    url: `http://127.0.0.1:${port}`,
+  };
 }

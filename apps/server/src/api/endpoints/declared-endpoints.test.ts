@@ -1,7 +1,7 @@
 // What an endpoint declares: that a refusal commits nothing, and that its runs queue.
 import { startMockService } from '@stormglass/outbound/testkit';
 import { allLevels } from '@stormglass/core';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
 
@@ -49,7 +49,8 @@ test.each(allLevels)(
     }
     expect((await order(201)).status).toBe(201);
     expect((await shop.get('keys/mugs')).value).toBe(4);
-    await vi.waitFor(async () => expect((await shop.get('keys/parcels')).value).toBe(201));
+    await shop.settled();
+    expect((await shop.get('keys/parcels')).value).toBe(201);
   },
 );
 

@@ -191,7 +191,8 @@ test('[LEAVE2] a failure drops only what follows the commit, and the run never r
     409,
     expect.stringContaining('retry-does-not-fit'),
   ]);
-  await expect.poll(() => server.valueOf('started')).toBe(true);
+  await server.settled();
+  expect(await server.valueOf('started')).toBe(true);
   expect(await Promise.all(['kept', 'dropped', 'never'].map(server.valueOf))).toEqual([
     1,
     undefined,

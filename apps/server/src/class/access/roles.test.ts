@@ -92,7 +92,7 @@ test('a change of role and a removal apply to open streams', async () => {
     await room.owner.send('PATCH', `/people/${tern.person}`, { role });
     await stream.send({ type: 'lead', at });
     expect(stream.all('problem')).toHaveLength(refusals);
-    await expect.poll(() => stream.last('me')?.role).toBe(role);
+    await stream.until('me', (me) => me.role === role);
   }
   await room.owner.send('DELETE', `/people/${tern.person}`);
   expect(await stream.closed).toBe(1008);

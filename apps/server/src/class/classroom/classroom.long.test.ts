@@ -1,5 +1,6 @@
 // The parts of a class that wait for the server's timers.
 import { once } from 'node:events';
+import { isDeepStrictEqual } from 'node:util';
 import { afterEach, expect, test, vi } from 'vitest';
 import { STREAMS_PER_PERSON_MAX } from '../../api/live/stream-limits.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
@@ -18,10 +19,10 @@ test('a follower whose socket is full skips to the newest place', async () => {
   serverSide.cork();
   for (const step of [1, 2, 3, 4]) {
     await room.owner.send('PUT', '/lead', atStep(step));
-    await expect.poll(() => quick.last('lead')?.at).toEqual(atStep(step));
+    await quick.until('lead', ({ at }) => isDeepStrictEqual(at, atStep(step)));
   }
   serverSide.uncork();
-  await expect.poll(() => slow.last('lead')?.at).toEqual(atStep(4));
+  await slow.until('lead', ({ at }) => isDeepStrictEqual(at, atStep(4)));
   expect(slow.all('lead').map(({ at }) => at)).toEqual([atStep(1), atStep(4)]);
 });
 
@@ -56,13 +57,13 @@ test('people count once however many tabs they have, and too many tabs end the o
   await Promise.all(Array.from({ length: STREAMS_PER_PERSON_MAX }, () => tern.follow()));
   await oldest.closed;
   await aside.send({ type: 'here', status: 'aside', step: 3 });
-  await expect.poll(() => eva.last('people')).toMatchObject({ here: 2, aside: 1 });
+  await eva.until('people', (people) => people.here === 2 && people.aside === 1);
   expect(await room.owner.json('GET', '/people')).toMatchObject([
     { status: 'with' },
     { status: 'aside', step: 3 },
   ]);
   aside.socket.close();
-  await expect.poll(() => eva.last('people')).toMatchObject({ here: 1, aside: 0 });
+  await eva.until('people', (people) => people.here === 1 && people.aside === 0);
   expect(await room.owner.json('GET', '/people')).toMatchObject([{}, { status: 'away' }]);
 });
 

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { questionDetail } from '@stormglass/contract';
 import { WRITE_RETRY_MS } from '@stormglass/control';
 import { StoreRefusal } from '@stormglass/runtime';
+import { isDeepStrictEqual } from 'node:util';
 import { afterEach, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { makeTestClass } from '../../testkit/test-class.ts';
@@ -33,13 +34,11 @@ test('followers get the newest place, at most ten times a second, and latecomers
   ];
   const startedMs = performance.now();
   for (let step = 1; step <= 40; step += 1) await eva.send({ type: 'lead', at: atStep(step) });
-  await expect
-    .poll(() => early.last('lead'))
-    .toMatchObject({
-      by: 'Eva',
-      status: 'leading',
-      at: atStep(40),
-    });
+  expect(await early.until('lead', ({ at }) => isDeepStrictEqual(at, atStep(40)))).toMatchObject({
+    by: 'Eva',
+    status: 'leading',
+    at: atStep(40),
+  });
   expect(early.all('lead').length).toBeLessThanOrEqual(2 + (performance.now() - startedMs) / 100);
   expect((await tern.follow()).all('lead')).toEqual([early.last('lead')]);
   expect(early.all('events')).toEqual([]);
@@ -111,9 +110,10 @@ test('counts are hidden while open, for Present once closed, and for all once sh
   ]) {
     expect((await room.owner.json('PATCH', path, { status }))['counts']).toEqual(forEva);
     expect((await tern.json('GET', path))['counts']).toEqual(forTern);
-    await expect
-      .poll(() => [wall.last('question'), phone.last('question')])
-      .toMatchObject([{ status }, { status, answered: 1, mine: 1 }]);
+    const shown = [wall, phone].map((one) =>
+      one.until('question', (frame) => frame.status === status),
+    );
+    expect(await Promise.all(shown)).toMatchObject([{ status }, { status, answered: 1, mine: 1 }]);
     expect([wall.last('question')?.counts, phone.last('question')?.counts]).toEqual([
       forEva,
       forTern,

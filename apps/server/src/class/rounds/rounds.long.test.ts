@@ -1,4 +1,5 @@
 /** Rounds from outside, played by phones without browsers. Their counts are held against the store. */
+import { isDeepStrictEqual } from 'node:util';
 import { keyDetail, type RoundState, roundState, shopRepairs } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { steadyRunningTime } from '../../testkit/steady-running-time.ts';
@@ -80,12 +81,12 @@ test('200 phones lose updates for real, and none after either repair', async () 
 
   const byName = new Map(first.taps?.map(({ name, ...rest }) => [name, rest]));
   for (const [index, stream] of streams.entries()) {
-    await expect
-      .poll(() => stream.last('rounds')?.current)
-      .toMatchObject({
-        status: 'closed',
-        mine: byName.get(phones[index]?.name),
-      });
+    // A round closes first, and its last purchases are judged afterwards.
+    const mine = byName.get(phones[index]?.name);
+    await stream.until(
+      'rounds',
+      ({ current }) => current?.status === 'closed' && isDeepStrictEqual(current.mine, mine),
+    );
     expect(JSON.stringify(stream.all('rounds'))).not.toContain('Person');
     stream.socket.close();
   }

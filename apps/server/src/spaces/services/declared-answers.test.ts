@@ -1,5 +1,5 @@
 // Waits that declare their answer, and edges for time-outs, through every way to resume.
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, postJson } from '../../testkit/test-endpoints.ts';
 
@@ -33,6 +33,7 @@ async function start() {
   };
   return {
     ...{ send, save, begin, endOf },
+    settled: server.settled,
     resume: (id: string, value?: unknown, node = 'ask') =>
       send('POST', `invocations/${id}/resume`, { node, value }),
     openWait: async (id: string) => (await send('GET', `invocations/${id}/waits`)).open[0],
@@ -59,7 +60,7 @@ const NO_ANSWERS = [
 ];
 
 test('the API, the link and cloud.resume refuse all but the answers, and the wait stays open', async () => {
-  const { send, save, begin, resume, openWait, sinksOf } = await start();
+  const { send, save, begin, resume, openWait, sinksOf, settled } = await start();
   await save('functions/hook', {
     source: "export default (id, value, cloud) => cloud.resume(id, 'ask', value)",
   });
@@ -84,13 +85,12 @@ test('the API, the link and cloud.resume refuse all but the answers, and the wai
   const { invocation } = await send('POST', 'functions/hook/invocations', {
     arguments: { id, value: { ok: 'false' } },
   });
-  await vi.waitFor(async () =>
-    expect((await send('GET', `invocations/${invocation}/trace`)).events).toContainEqual(
-      expect.objectContaining({
-        level: 'warn',
-        text: expect.stringContaining('Its "ok" is "false"'),
-      }),
-    ),
+  await settled();
+  expect((await send('GET', `invocations/${invocation}/trace`)).events).toContainEqual(
+    expect.objectContaining({
+      level: 'warn',
+      text: expect.stringContaining('Its "ok" is "false"'),
+    }),
   );
   const form = new URLSearchParams({ ok: 'false', note: 'true' });
   expect((await call(link, { method: 'POST', body: form })).status).toBe(202);
@@ -151,15 +151,14 @@ test('a time-out takes its edge and no other, also in a sub-DAG, a loop, a dry r
 });
 
 test('a time-out still decides the edges of a node that runs after a later wait', async () => {
-  const { send, begin, resume, sinksOf } = await start();
+  const { send, begin, resume, sinksOf, settled } = await start();
   const dag = dagOf({ wait: { answer: 'yes-no', timeoutMs: 0 } }, BRANCHES);
   const id = await begin({
     nodes: [...dag.nodes, { id: 'other', wait: {} }],
     edges: [...dag.edges, ...['no', 'late'].map((to) => ({ from: 'other', to }))],
   });
-  await vi.waitFor(async () =>
-    expect(await send('GET', `invocations/${id}`)).toMatchObject({ waits: [{ node: 'other' }] }),
-  );
+  await settled();
+  expect(await send('GET', `invocations/${id}`)).toMatchObject({ waits: [{ node: 'other' }] });
   await resume(id, null, 'other');
   expect(await sinksOf(id)).toEqual([['late', { question: QUESTION }]]);
 });

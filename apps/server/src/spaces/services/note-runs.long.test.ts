@@ -114,16 +114,15 @@ test('a trigger that changes its own key ends with trigger-loop', async () => {
 });
 
 test('a function that starts itself 40 times on two levels has 1,600 leaves', async () => {
-  const { put, send } = await start();
+  const { put, send, server } = await start();
   const source = `export default async (cloud, level) => {
     if (level === 2) return cloud.merge('leaves', cloud.lattice.counter(1));
     for (let part = 0; part < 40; part += 1) await cloud.start('split', { level: level + 1 });
   }`;
   await put('functions/split', { source });
   await send('POST', 'functions/split/invocations', { arguments: { level: 0 } });
-  await expect
-    .poll(() => send('GET', 'keys/leaves'), { timeout: 150_000 })
-    .toMatchObject({ value: 1_600 });
+  await server.settled();
+  expect(await send('GET', 'keys/leaves')).toMatchObject({ value: 1_600 });
 });
 
 test('[NOTE6] a trigger’s own put of the value that the key has starts no run of it', async () => {

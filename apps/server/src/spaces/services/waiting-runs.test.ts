@@ -1136,7 +1136,7 @@ test('effects count a request once over a restart, and say unknown where the tra
   bank.status = 0;
   const cancelled = await order({ key: 'key' });
   await resume(cancelled, { ok: true });
-  await expect.poll(() => mock.received.length).toBe(1);
+  await mock.untilReceived(1);
   expect(await effectsOf(cancelled)).toMatchObject({ dropped: [] });
   await send('DELETE', `invocations/${cancelled}`);
   const cut = await finalEffectsOf(cancelled);
@@ -1148,7 +1148,7 @@ test('effects count a request once over a restart, and say unknown where the tra
 
   const restarted = await order({ key: 'key' });
   await resume(restarted, { ok: true });
-  await expect.poll(() => mock.received.length).toBe(2);
+  await mock.untilReceived(2);
   bank.status = 200;
   for (const { id } of cluster.supervisor.workers()) cluster.supervisor.killWorker(id);
   await cluster.supervisor.addWorker();
@@ -1171,7 +1171,7 @@ test('effects count a request that the server’s end has interrupted, and do no
   bank.status = 0;
   const id = await order({ key: 'key' });
   await resume(id, { ok: true });
-  await expect.poll(() => mock.received.length).toBe(1);
+  await mock.untilReceived(1);
   await server.app.close();
   bank.status = 200;
   const { send, endOf } = await start(cluster);
