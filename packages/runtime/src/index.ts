@@ -160,6 +160,7 @@ export type { Random } from './ports/random.ts';
 export {
   failureOfRefusal,
   ignoreRefusal,
+  skipDamaged,
   type Store,
   type StoreEntry,
   type StoreRange,

@@ -109,7 +109,7 @@ function withApiServices(
       catalog,
       history,
       whenReported,
-      countSuspended: (dag, node) => parts.invocations.waits.countAt(dag, node),
+      countSuspended: (dag, node) => parts.invocations.accepted.store.suspended.countAt(dag, node),
       countSettled: (failed) => runs.countSettled(failed),
       countHeld: (dag) => parts.invocations.accepted.dispatch.heldOf(dag),
     }),

@@ -7,6 +7,7 @@ import type { Catalog } from '../catalog/catalog.ts';
 import { type Lookup, reachOf } from '../catalog/invoked-names.ts';
 import type { Definition, Program } from '../protocol/program.ts';
 import { LISTED_LENGTH_MAX, type RunRecord } from '../protocol/run-record.ts';
+import { type Cohort, digestOfProgram } from '../runs/cohorts.ts';
 import { refit } from '../runs/refit.ts';
 import type { SuspendedStore } from '../runs/suspended-store.ts';
 import { isRecord } from '../service/json-values.ts';
@@ -82,9 +83,14 @@ export async function countWaitingRuns(
     byProgram.set(program.text, known);
     return known;
   };
+  const samples = await suspended.newestOfEach(() => true);
+  const spared = new Set(
+    samples.flatMap((run) => (matches(run) ? [] : digestOfProgram(run.program.text))),
+  );
+  const isOf = ({ digest }: Cohort): boolean => !spared.has(digest);
   const counts = new Map<string, Count>();
   for (let before: number | undefined; before !== 0;) {
-    const { runs, reached } = await suspended.list(before, matches, PAGE);
+    const { runs, reached } = await suspended.list({ before, isOf, matches }, PAGE);
     for (const run of runs) {
       const { kind } = run.program;
       const { name } = newestOf(catalog, run.program) ?? run.program;

@@ -31,10 +31,9 @@ import { Dismissals } from './dismissals.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf } from './rerun.ts';
 import { RunGroups } from './run-groups.ts';
+import { candidatesAmong, newestOfEachProgram, SuspendedSearch } from './unfinished-runs.ts';
 
 const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
-/** The latest run of a DAG is looked for among this many of the newest suspended runs. */
-const RECENT_SUSPENDED_MAX = 500;
 
 const DELIVERY_PAUSES_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1_000];
 
@@ -63,11 +62,13 @@ export class RunDirectory {
   readonly #deps: RunDirectoryDependencies;
   /** Invocations pinned while running. The history pins them when they end. */
   readonly #pinnedEarly = new Set<InvocationId>();
+  readonly #suspended: SuspendedSearch;
 
   constructor(deps: RunDirectoryDependencies) {
     this.#deps = deps;
     const { cluster, history, invocations, turns } = deps;
     const find = (id: InvocationId) => this.find(id);
+    this.#suspended = new SuspendedSearch({ ...deps, pinned: this.#pinnedEarly });
     this.dismissals = new Dismissals(
       cluster,
       history,
@@ -160,7 +161,7 @@ export class RunDirectory {
     // The memory is read twice, because runs are suspended and resumed meanwhile.
     const pages = [await running()];
     for (let before: number | undefined; before !== 0;) {
-      const { runs, reached } = await this.#suspended({ targets, before }, Infinity);
+      const { runs, reached } = await this.#suspended.list({ targets, before }, Infinity);
       pages.push(runs);
       before = reached;
     }
@@ -257,10 +258,11 @@ export class RunDirectory {
     };
   }
 
+  /** Only the history's time limit can leave a page empty that has a cursor. */
   async list(asked: RunFilter, limit: number): Promise<RunPage> {
     const filter = await this.#withSettledRuns(asked);
     const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
-    const suspended = await this.#suspended(filter, limit + 1);
+    const suspended = await this.#suspended.list(filter, limit + 1);
     const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
       runs: [],
       reached: 0,
@@ -272,40 +274,11 @@ export class RunDirectory {
     const all = [...byId.values()]
       .filter(({ ordinal }) => ordinal >= reached)
       .toSorted(newestFirst);
+    if (all.length === 0 && reached > recorded.reached)
+      return this.list({ ...asked, before: reached }, limit);
     const page = all.slice(0, limit);
     const runs = await Promise.all(page.map((run) => this.#withSettlement(run)));
     return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : reached };
-  }
-
-  async #suspended(filter: RunFilter, limit: number): Promise<RunPage> {
-    if (filter.status?.includes('suspended') === false || needsEvents(filter))
-      return { runs: [], reached: 0 };
-    const matches = this.#deps.history.matcherOf(filter);
-    const isWanted = (run: RunRecord): boolean =>
-      matches(run) &&
-      (filter.pinned ?? this.#pinnedEarly.has(run.id)) === this.#pinnedEarly.has(run.id);
-    const { runs, reached } = await this.#deps.invocations.waits.list(
-      filter.before,
-      isWanted,
-      limit,
-    );
-    return { runs: runs.map((run) => this.#withEarlyPin(run)), reached };
-  }
-
-  async #countSuspended(filter: RunFilter): Promise<RunTotal> {
-    const {
-      cancelledRuns: _cancelledRuns,
-      retriedRuns: _retriedRuns,
-      dismissedRuns: _dismissedRuns,
-      ...asked
-    } = filter;
-    const { status, targets, retried, dismissed, ...others } = asked;
-    if (retried === true || dismissed === true) return { runs: 0, exact: true };
-    const isAll = targets.length === 0 && Object.values(others).every((one) => one === undefined);
-    if (isAll && status?.includes('suspended') !== false)
-      return { runs: await this.#deps.invocations.waits.countAll(), exact: true };
-    const { runs, reached } = await this.#suspended(filter, Infinity);
-    return { runs: runs.length, exact: reached === 0 };
   }
 
   async count(asked: RunFilter): Promise<RunTotal> {
@@ -313,7 +286,7 @@ export class RunDirectory {
     const ids = (await this.#inMemory(filter, Infinity)).map(({ id }) => id);
     const total = await this.#deps.history.reader()?.count(filter, ids);
     const { runs, exact } = total ?? { runs: ids.length, exact: true };
-    const suspended = await this.#countSuspended(filter);
+    const suspended = await this.#suspended.count(filter);
     return { runs: runs + suspended.runs, exact: exact && suspended.exact };
   }
 
@@ -322,7 +295,7 @@ export class RunDirectory {
     const { invocations, history, remote } = this.#deps;
     const elsewhere = (await remote?.recent()) ?? [];
     // Taken first, because a run leaves the memory when it ends.
-    const recent = invocations.all();
+    const recent = invocations.all(newestOfEachProgram);
     const recorded = await history.reader()?.latest(dags);
     const latest: LatestRuns = new Map();
     for (const record of recent) {
@@ -331,8 +304,11 @@ export class RunDirectory {
       const durationUs = record.answer?.durationUs ?? 0;
       keepIfLater(latest, record.program.id, { ...record, status: statusOf(record), durationUs });
     }
-    const suspended = await this.#suspended({ targets: [] }, RECENT_SUSPENDED_MAX);
-    for (const run of [...elsewhere, ...suspended.runs])
+    const wanted = new Set(dags);
+    const suspended = await invocations.accepted.store.suspended.newestOfEach(
+      (cohort) => wanted.has(cohort.program.id) && !cohort.isTrial,
+    );
+    for (const run of [...elsewhere, ...suspended])
       if (run.program.kind === 'dag' && !isTrial(run)) keepIfLater(latest, run.program.id, run);
     for (const [dag, run] of recorded ?? []) keepIfLater(latest, dag, run);
     return latest;
@@ -342,9 +318,13 @@ export class RunDirectory {
   async programsOf(kind: DefinitionKind): Promise<readonly Program[]> {
     const { invocations, history, remote } = this.#deps;
     const elsewhere = (await remote?.recent()) ?? [];
-    const suspended = await this.#suspended({ targets: [] }, RECENT_SUSPENDED_MAX);
+    const suspended = await invocations.accepted.store.suspended.newestOfEach(
+      ({ program }) => program.kind === kind,
+    );
     const recent = new Set(
-      [...invocations.all(), ...elsewhere, ...suspended.runs].map(({ program }) => program),
+      [...invocations.all(newestOfEachProgram), ...elsewhere, ...suspended].map(
+        ({ program }) => program,
+      ),
     );
     const recorded = (await history.reader()?.programs()) ?? [];
     return [...recent, ...recorded].filter((program) => program.kind === kind);
@@ -371,7 +351,8 @@ export class RunDirectory {
       const { isPinned = false } = run;
       if (matches(run) && isPinned === (filter.pinned ?? isPinned)) runs.push(run);
     };
-    await mapInSlices(this.#deps.turns, this.#deps.invocations.all(), (record) => {
+    const records = this.#deps.invocations.all((all) => candidatesAmong(all, filter, limit));
+    await mapInSlices(this.#deps.turns, records, (record) => {
       if (runs.length < limit) offer(runOf(record));
     });
     await mapInSlices(this.#deps.turns, elsewhere, offer);

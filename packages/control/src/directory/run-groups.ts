@@ -3,7 +3,7 @@
  */
 import type { RunGroupList } from '@stormglass/contract';
 import type { ControlPorts } from '../ports/ports.ts';
-import type { TargetFilter } from '../ports/run-filter.ts';
+import { isOfTargets, type TargetFilter } from '../ports/run-filter.ts';
 import type { HistoryPort, RunPage } from '../ports/run-history.ts';
 import { type Group, type Member, membersOf } from '../protocol/run-groups.ts';
 import { listed, type RunRecord } from '../protocol/run-record.ts';
@@ -49,9 +49,8 @@ export class RunGroups {
 
   async count(targets: readonly TargetFilter[]): Promise<Totals & { groups: CountedGroup[] }> {
     const groups = new Map<string, CountedGroup>();
-    const isWanted = ({ target }: Group): boolean =>
-      targets.every(({ kind, ids }) => kind === target.kind && ids.includes(target.id));
-    const totals = await this.#visit(isWanted, ({ group, text, startedAtMs }) => {
+    const isWanted = ({ target }: Group): boolean => isOfTargets(target, targets);
+    const totals = await this.#visit(targets, isWanted, ({ group, text, startedAtMs }) => {
       let counted = groups.get(group.id);
       if (counted === undefined) {
         counted = { ...group, cause: text, runs: 0, fromMs: startedAtMs, toMs: startedAtMs };
@@ -70,6 +69,7 @@ export class RunGroups {
     const { store, find } = this.#deps;
     const members: Member[] = [];
     await this.#visit(
+      [],
       ({ id }) => id === group,
       (member) => {
         if (member.ordinal > after) members.push(member);
@@ -88,14 +88,18 @@ export class RunGroups {
     };
   }
 
-  /** Calls back with each unsettled run of the wanted groups. */
-  async #visit(isWanted: (group: Group) => boolean, visit: (run: Member) => void): Promise<Totals> {
+  /** Calls back with each unsettled run of the wanted groups, which are all of these targets. */
+  async #visit(
+    targets: readonly TargetFilter[],
+    isWanted: (group: Group) => boolean,
+    visit: (run: Member) => void,
+  ): Promise<Totals> {
     const { store, dismissals, turns, recentFailures } = this.#deps;
     // Taken first, because a run leaves the memory when the history has it.
     const recent = (await recentFailures()).flatMap(membersOf);
     const [{ runs, exact }, asking, retried, cancelled, dismissed] = await Promise.all([
       this.#failed.all(recent),
-      store.suspended.asking(),
+      store.suspended.asking.of(targets),
       store.retries.ids.all(),
       store.retries.cancelled.all(),
       dismissals.ids.all(),

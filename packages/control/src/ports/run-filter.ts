@@ -1,7 +1,7 @@
 /**
  * The filter of a search for runs.
  */
-import type { DefinitionKind } from '../protocol/program.ts';
+import type { DefinitionKind, Program } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 
 /** Where a match must begin and end. */
@@ -64,6 +64,30 @@ export interface RunFilter extends Boundaries {
   readonly 'repeated-request'?: true | undefined;
 }
 
+/** How a run was started. */
+export interface RunOrigin extends Pick<RunRecord, 'trigger' | 'consistency'> {
+  readonly program: Pick<Program, 'kind' | 'id' | 'version'>;
+}
+
+export const isOneOf = <T>(value: T, wanted: readonly T[] | undefined): boolean =>
+  wanted?.includes(value) ?? true;
+
+export const isOfTargets = (
+  { kind, id }: Pick<Program, 'kind' | 'id'>,
+  targets: RunFilter['targets'],
+): boolean => targets.every((target) => target.kind === kind && target.ids.includes(id));
+
+export const isOfOrigin = (run: RunOrigin, filter: RunFilter): boolean =>
+  isOfTargets(run.program, filter.targets) &&
+  isOneOf(run.trigger, filter.trigger) &&
+  isOneOf(run.consistency, filter.consistency) &&
+  isOneOf(run.program.version, filter.version);
+
+export const isOfPeriod = (
+  { ordinal, startedAtMs }: Pick<RunRecord, 'ordinal' | 'startedAtMs'>,
+  { before = Infinity, from = -Infinity, to = Infinity }: RunFilter,
+): boolean => ordinal < before && startedAtMs >= from && startedAtMs <= to;
+
 export const isAboutNodes = ({ node, nodeHad, nodeMinMs }: RunFilter): boolean =>
   (node ?? nodeHad ?? nodeMinMs) !== undefined;
 
@@ -76,5 +100,14 @@ export const marksOf = (filter: RunFilter): readonly FilterMark[] =>
   (['repeated-request', 'siblings', 'lost-update', 'write-skew', 'stale'] as const).filter(
     (mark) => filter[mark] === true,
   );
+
+/** Whether a run with this status can match: it has no worker, duration, result or retry yet. */
+export const findsUnfinished = (filter: RunFilter, status: 'running' | 'suspended'): boolean =>
+  isOneOf<string>(status, filter.status) &&
+  (filter.worker ?? filter.minMs ?? filter.maxMs) === undefined &&
+  (filter.result ?? '') === '' &&
+  filter.retried !== true &&
+  filter.dismissed !== true &&
+  !needsEvents(filter);
 
 export const newestFirst = (a: RunRecord, b: RunRecord): number => b.ordinal - a.ordinal;

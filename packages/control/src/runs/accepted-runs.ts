@@ -149,7 +149,12 @@ export class AcceptedRuns {
     await this.#recoverAll();
     this.limits.open();
     this.#isLeading = true;
-    const [hasPrograms] = await Promise.all([this.programs.open(), this.#timer.start()]);
+    const [hasPrograms, hasRuns] = await Promise.all([this.programs.open(), this.#timer.start()]);
+    await this.store.suspended.index.open(hasRuns, {
+      scope: this.#deps.scope,
+      withRun: (id, work) => this.table.withRun(id, work),
+      busy: () => [...this.table.all(true).map(({ saved }) => saved.id)],
+    });
     if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
   }
 

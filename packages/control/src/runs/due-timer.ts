@@ -38,11 +38,13 @@ export class DueTimer {
     this.#options = options;
   }
 
-  async start(): Promise<void> {
+  /** Resolves with whether any run is suspended. */
+  async start(): Promise<boolean> {
     const { store, scope } = this.#options;
     scope.signal.addEventListener('abort', () => this.#cancel?.());
     const [first] = await store.firstDue(1);
     if (first !== undefined) this.note(first.dueMs, first.line);
+    return first !== undefined;
   }
 
   /** Call once the index has a run under this time. */

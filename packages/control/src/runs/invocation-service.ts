@@ -271,9 +271,9 @@ export class InvocationService {
     return run && segmentOf(run) ? this.#recordOf(run) : this.#records.find(id);
   }
 
-  /** Newest first. */
-  all(): readonly InvocationRecord[] {
-    const accepted = this.#underWay().map((run) => this.#recordOf(run));
+  /** Newest first. @param select chooses among the accepted runs under way, whose records are costly */
+  all(select = (runs: readonly Run[]) => runs): readonly InvocationRecord[] {
+    const accepted = select(this.#underWay()).map((run) => this.#recordOf(run));
     return [...accepted, ...this.#records.all()].toSorted((a, b) => b.ordinal - a.ordinal);
   }
 

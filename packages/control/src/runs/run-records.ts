@@ -40,6 +40,10 @@ const ORDINAL_EPOCH_MS = startOfYearMs(2020);
 /** In a cluster, an ordinal modulo this is its machine's number, so none repeats. */
 const ORDINAL_STEP = 40;
 
+/** The least ordinal of a run that starts at this time, in milliseconds since 1970. */
+export const leastOrdinalAt = (startedAtMs: number): number =>
+  (startedAtMs - ORDINAL_EPOCH_MS) * 1_000;
+
 function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {
   if (failure !== undefined) return failure.detail.length + (failure.error?.stack.length ?? 0);
   let weight = sessionToken.length;
@@ -97,7 +101,7 @@ export class RunRecords {
     const least = Math.max(
       this.#lastOrdinal + 1,
       history.lastOrdinal + 1,
-      (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
+      leastOrdinalAt(startedAtMs),
     );
     const own = machine === undefined ? 0 : numberOfMachine(machine);
     this.#lastOrdinal =

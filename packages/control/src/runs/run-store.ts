@@ -18,6 +18,7 @@ import {
   type AcceptedInvocation,
   acceptedInvocation,
   isWaitingRun,
+  type WaitingRun,
 } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
 import { RECORDS } from '../tables/all-tables.ts';
@@ -40,6 +41,9 @@ const userKeysOf = ({ id, waiting }: AcceptedInvocation): string[] =>
 
 const partKeysOf = ({ id, request, waiting }: AcceptedInvocation): string[] =>
   waiting?.hasParts === true ? partsOf(request?.given).map((part) => partKeyOf(id, part)) : [];
+
+const suspendedOf = (run: Run | undefined): WaitingRun | undefined =>
+  run?.state.status === 'suspended' && isWaitingRun(run.saved) ? run.saved : undefined;
 
 export const hasRuns = async (store: Store): Promise<boolean> =>
   (await store.count(PREFIX)) > 0 || hasSuspended(store);
@@ -85,15 +89,16 @@ export class RunStore {
   }
 
   /** Replaces the records of `before` by those of `after`. Resolves when that is durable. */
-  write(before: Run, after: Run | undefined, write: Write): Promise<void> {
-    const onWritten = (): void => {
-      for (const run of [before, after])
-        if (run?.state.status === 'suspended' && isWaitingRun(run.saved))
-          this.suspended.onWritten(run.saved);
+  write(before: Run, after: Run | undefined, write: Write, isNew = false): Promise<void> {
+    const written = this.#write(before, after, write);
+    // A delayed start is suspended from its acceptance on, which is the write that has no records before it.
+    const [was, is] = [isNew ? undefined : suspendedOf(before), suspendedOf(after)];
+    const onEnded = (was ?? is) && this.suspended.follow(was, is);
+    const onWritten = (isSaved: boolean) => (): void => {
+      onEnded?.(isSaved);
       if (write.type === 'record') this.retries.onWritten(write.entries ?? []);
     };
-    const written = this.#write(before, after, write);
-    written.then(onWritten, onWritten);
+    written.then(onWritten(true), onWritten(false));
     return written;
   }
 

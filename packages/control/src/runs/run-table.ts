@@ -199,7 +199,7 @@ export class RunTable {
     while (next.write !== undefined) {
       entry.saving = next.run;
       try {
-        await store.write(before, next.run, next.write);
+        await store.write(before, next.run, next.write, event.type === 'accepted');
         break;
       } catch (error) {
         if (next.ifRefused === undefined) throw error;

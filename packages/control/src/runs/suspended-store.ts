@@ -1,10 +1,10 @@
 /**
- * The records of suspended runs, with indexes by due time, by node and for lists. No run is in memory,
- * but for the groups of those with a prompt, once somebody asks for them.
+ * The records of suspended runs, with indexes by due time, by node, by ordinal and by cohort. No run is in
+ * memory, but for the groups of those with a prompt, once somebody asks for them.
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
-import { type InvocationId, type NodeId, oneAtATime, topNodeOf } from '@stormglass/core';
-import { type Codec, type Store, type StoreEntry, waitsIn } from '@stormglass/runtime';
+import { type InvocationId, type NodeId, topNodeOf } from '@stormglass/core';
+import { type Codec, skipDamaged, type Store, type StoreEntry, waitsIn } from '@stormglass/runtime';
 import type * as z from 'zod';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunPage } from '../ports/run-history.ts';
@@ -16,33 +16,27 @@ import {
   type WaitingRun,
 } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
-import { type Member, membersOf } from '../protocol/run-groups.ts';
 import { listed, parseRuns, type RunRecord, runText } from '../protocol/run-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import { AskingRuns } from './asking-runs.ts';
+import { CohortIndex, MARK } from './cohort-index.ts';
+import { type Cohort, ordinalsOf, type Period, placeOf, sortable } from './cohorts.ts';
+import { KeyCounts } from './key-counts.ts';
 import { progressOf } from './waiting-record.ts';
+
+export { MARK };
 
 const PREFIX = RECORDS.suspended.prefix;
 const DUE_PREFIX = RECORDS.suspendedDue.prefix;
 const LIST_PREFIX = RECORDS.suspendedList.prefix;
 const NODE_PREFIX = RECORDS.suspendedAt.prefix;
-const DIGITS = 16;
 const PAGE = 500;
 /** One search looks at this many runs, and then gives a cursor. */
 const SEARCHED_MAX = 20_000;
-/** A count reads an index entry of each run, so it is kept longer as it grows: ten seconds for 100,000. */
-const COUNT_KEPT_MS_PER_RUN = 0.1;
-/** After this many changes without a question, reading all runs anew is no dearer. */
-const CHANGED_MAX = 20_000;
 
-export const MARK = Uint8Array.of(1);
-
-const sortable = (number: number): string =>
-  String(Math.max(0, Math.ceil(number))).padStart(DIGITS, '0');
 const dueKeyOf = ({ id, waiting }: WaitingRun): string =>
   `${DUE_PREFIX}${sortable(waiting.dueMs ?? 0)}/${id}`;
-/** The newest comes first. */
-const listKeyOf = (ordinal: number): string =>
-  LIST_PREFIX + sortable(Number.MAX_SAFE_INTEGER - ordinal);
+const listKeyOf = (ordinal: number): string => LIST_PREFIX + placeOf(ordinal);
 const nodePrefixOf = (dag: string, node: NodeId): string => `${NODE_PREFIX}${dag}/${node}/`;
 
 /** One key for each node of the run's own DAG that has an open wait at any depth. */
@@ -65,20 +59,31 @@ export interface Due {
   readonly line: string;
 }
 
+/** Narrows what a list reads. Other runs may still be offered to `matches`, which has the last word. */
+export interface Search extends Period {
+  readonly isOf: (cohort: Cohort) => boolean;
+  readonly matches: (run: RunRecord) => boolean;
+}
+
 export class SuspendedStore {
+  readonly index: CohortIndex;
+  readonly asking: AskingRuns;
   readonly #cluster: ControlCluster;
   readonly #codec: Codec<AcceptedInvocation>;
   readonly #listCodec: Codec<z.infer<typeof listedRun>>;
-  /** The counts that are still fresh, by prefix. */
-  readonly #counts = new Map<string, { readonly runs: number; readonly untilMs: number }>();
-  readonly #inTurn = oneAtATime();
-  /** By ordinal: the runs that wait with a prompt, and those whose records may have changed. */
-  #asking: { runs: Map<number, readonly Member[]>; changed: Set<number> } | undefined;
+  readonly #counts: KeyCounts;
 
   constructor(cluster: ControlCluster) {
     this.#cluster = cluster;
     this.#codec = cluster.ports.codecOf((value) => acceptedInvocation.parse(value));
     this.#listCodec = cluster.ports.codecOf((value) => listedRun.parse(value));
+    this.#counts = new KeyCounts(cluster);
+    this.index = new CohortIndex(cluster, this.#counts);
+    this.asking = new AskingRuns({
+      cohorts: () => this.index.cohorts(),
+      pagesOf: (isOf) => this.#pagesOf({ isOf }, PAGE),
+      listedAt: (ordinal) => this.listedAt(ordinal),
+    });
   }
 
   /** @param shown the run as a list has it */
@@ -88,24 +93,55 @@ export class SuspendedStore {
       { key: PREFIX + run.id, bytes: this.#codec.encode(run) },
       { key: dueKeyOf(run), bytes: utf8ToBytes(line) },
       { key: listKeyOf(run.ordinal), bytes: this.#listCodec.encode(row) },
-      ...nodeKeysOf(run).map((key) => ({ key, bytes: MARK })),
+      ...this.#countedKeysOf(run).map((key) => ({ key, bytes: MARK })),
+      ...this.index.unsavedMark(),
     ];
   }
 
   keysOf(run: WaitingRun): readonly string[] {
-    return [PREFIX + run.id, dueKeyOf(run), listKeyOf(run.ordinal), ...nodeKeysOf(run)];
+    return [PREFIX + run.id, dueKeyOf(run), listKeyOf(run.ordinal), ...this.#countedKeysOf(run)];
   }
 
-  /** @param dag its id */
-  async countAt(dag: string, node: NodeId, nowMs: number): Promise<number> {
-    for (const [prefix, { untilMs }] of this.#counts)
-      if (untilMs <= nowMs) this.#counts.delete(prefix);
-    const prefix = nodePrefixOf(dag, node);
-    const known = this.#counts.get(prefix);
-    if (known !== undefined) return known.runs;
-    const runs = await this.#cluster.ownStore.count(prefix);
-    this.#counts.set(prefix, { runs, untilMs: nowMs + Math.floor(runs * COUNT_KEPT_MS_PER_RUN) });
-    return runs;
+  /**
+   * Call as a write begins that replaces the records of `before` by those of `after`.
+   * @returns the function to call when the write has ended
+   */
+  follow(
+    before: WaitingRun | undefined,
+    after: WaitingRun | undefined,
+  ): (isSaved: boolean) => void {
+    const keysOf = (run?: WaitingRun) => new Set(run && this.#countedKeysOf(run));
+    const onEnded = this.index.follow(keysOf(before), keysOf(after));
+    return (isSaved) => {
+      onEnded(isSaved);
+      const run = after ?? before;
+      if (run !== undefined) this.asking.onWritten(parseProgram(run.program).id, run.ordinal);
+    };
+  }
+
+  #countedKeysOf(run: WaitingRun): readonly string[] {
+    return [...nodeKeysOf(run), ...this.index.keysOf(run)];
+  }
+
+  /** The runs of the DAG with this id that wait at the node, or in a call below it. */
+  countAt(dag: string, node: NodeId): Promise<number> {
+    return this.#counts.count(nodePrefixOf(dag, node));
+  }
+
+  /** The runs of these cohorts with an ordinal below `before`; `undefined` while the index lacks runs. */
+  async count(isOf: Search['isOf'], before?: number): Promise<number | undefined> {
+    const cohorts = (await this.index.cohorts())?.filter(isOf);
+    if (cohorts === undefined) return undefined;
+    const counts = await Promise.all(cohorts.map(({ folder }) => this.#counts.count(folder)));
+    let runs = counts.reduce((sum, count) => sum + count, 0);
+    if (before === undefined) return runs;
+    // The newer ones are fewer: they are those of the pages that have led to this cursor.
+    for await (const page of ordinalsOf(this.#cluster.ownStore, cohorts, {}, PAGE)) {
+      const newer = page.filter((ordinal) => ordinal >= before).length;
+      runs -= newer;
+      if (newer < page.length) break;
+    }
+    return Math.max(0, runs);
   }
 
   /** The runs of the DAG with this id that have an open wait, in pages. One may come several times. */
@@ -136,76 +172,80 @@ export class SuspendedStore {
 
   /** The run as a list has it. */
   async listedAt(ordinal: number): Promise<RunRecord | undefined> {
-    const bytes = await this.#cluster.ownStore.load(listKeyOf(ordinal));
-    const row = bytes && this.#listCodec.decode(bytes);
-    const [run] = parseRuns(row?.run ?? '');
-    return row && run && { ...run, waits: JSON.parse(row.waits) };
+    const bytes = await this.#cluster.ownStore.load(listKeyOf(ordinal)).catch(skipDamaged);
+    return bytes && this.#listedOf(bytes);
   }
 
-  /** Call when a write of the run's records has ended, even with a refusal: it may have taken effect. */
-  onWritten({ ordinal }: WaitingRun): void {
-    if ((this.#asking?.changed.add(ordinal).size ?? 0) > CHANGED_MAX) this.#asking = undefined;
-  }
-
-  /** Each run that waits with a prompt, in each of its groups. */
-  asking(): Promise<readonly (readonly Member[])[]> {
-    return this.#inTurn(() =>
-      this.#updateAsking().catch((error: unknown) => {
-        this.#asking = undefined;
-        throw error;
-      }),
-    );
-  }
-
-  async #updateAsking(): Promise<readonly (readonly Member[])[]> {
-    const isNew = this.#asking === undefined;
-    const { runs, changed } = (this.#asking ??= { runs: new Map(), changed: new Set<number>() });
-    const keep = (ordinal: number, run: RunRecord | undefined): void => {
-      const members = run === undefined ? [] : membersOf(run);
-      if (members.length > 0) runs.set(ordinal, members);
-      else runs.delete(ordinal);
+  /** The newest run of each of these cohorts. While the index lacks runs, the newest few of all. */
+  async newestOfEach(isOf: Search['isOf']): Promise<readonly RunRecord[]> {
+    const cohorts = (await this.index.cohorts())?.filter(isOf);
+    if (cohorts === undefined) return (await this.list({ isOf, matches: () => true }, PAGE)).runs;
+    const newestOf = async (cohort: Cohort) => {
+      for await (const page of this.#pagesOfCohorts([cohort], {}, 1))
+        if (page.length > 0) return page.slice(0, 1);
+      return [];
     };
-    for (let before = isNew ? undefined : 0; before !== 0;) {
-      const page = await this.list(before, () => true, PAGE);
-      for (const run of page.runs) keep(run.ordinal, run);
-      before = page.reached;
-    }
-    for (let left = Array.from(changed); left.length > 0; left = left.slice(PAGE)) {
-      const reads = left.slice(0, PAGE).map(async (ordinal) => {
-        changed.delete(ordinal);
-        keep(ordinal, await this.listedAt(ordinal));
-      });
-      await Promise.all(reads);
-    }
-    return [...runs.values()];
+    return (await Promise.all(cohorts.map(newestOf))).flat();
   }
 
-  /** Up to `limit` matching runs with an ordinal below `before`, newest first. */
-  async list(
-    before: number | undefined,
-    matches: (run: RunRecord) => boolean,
-    limit: number,
-  ): Promise<RunPage> {
-    const { ownStore: store, ports } = this.#cluster;
+  /** Up to `limit` matching runs, newest first. */
+  async list(search: Search, limit: number): Promise<RunPage> {
+    const { turns } = this.#cluster.ports;
     const runs: RunRecord[] = [];
-    let after = before === undefined ? undefined : listKeyOf(before);
-    let reached = 0;
-    for (let searched = 0; searched < SEARCHED_MAX;) {
-      const pageSize = searched === 0 ? Math.min(limit, PAGE) : PAGE;
-      const page = await store.scan({ prefix: LIST_PREFIX, after, limit: pageSize });
-      for (const { bytes } of page) {
-        if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
-        const row = this.#listCodec.decode(bytes);
-        for (const run of parseRuns(row.run)) {
-          reached = run.ordinal;
-          if (matches(run)) runs.push({ ...run, waits: JSON.parse(row.waits) });
-        }
-        if (runs.length === limit) return { runs, reached };
+    let searched = 0;
+    for await (const page of this.#pagesOf(search, Math.min(limit, PAGE)))
+      for (const run of page) {
+        if (turns.isSliceOver()) await turns.nextTurn();
+        if (search.matches(run)) runs.push(run);
+        searched += 1;
+        if (runs.length === limit || searched === SEARCHED_MAX)
+          return { runs, reached: run.ordinal };
       }
-      if (page.length === 0) return { runs, reached: 0 };
-      searched += page.length;
+    return { runs, reached: 0 };
+  }
+
+  /** Newest first. The pages begin with `wanted` runs, and grow. */
+  async *#pagesOf(
+    { isOf, ...period }: Omit<Search, 'matches'>,
+    wanted: number,
+  ): AsyncGenerator<readonly RunRecord[]> {
+    const { ownStore: store, ports } = this.#cluster;
+    const cohorts = await this.index.cohorts();
+    const { before, from, to } = period;
+    if (cohorts !== undefined && !(cohorts.every(isOf) && (from ?? to) === undefined)) {
+      yield* this.#pagesOfCohorts(cohorts.filter(isOf), period, wanted);
+      return;
+    }
+    let after = before === undefined ? undefined : listKeyOf(before);
+    for (let limit = wanted; ; limit = Math.min(2 * limit, PAGE)) {
+      if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+      const page = await store.scan({ prefix: LIST_PREFIX, after, limit });
+      if (page.length === 0) return;
+      yield page.flatMap(({ bytes }) => this.#listedOf(bytes) ?? []);
       after = page.at(-1)?.key;
     }
-    return { runs, reached };
+  }
+
+  async *#pagesOfCohorts(
+    cohorts: readonly Cohort[],
+    period: Period,
+    wanted: number,
+  ): AsyncGenerator<readonly RunRecord[]> {
+    const { ownStore: store, ports } = this.#cluster;
+    let read = 0;
+    for await (const ordinals of ordinalsOf(store, cohorts, period, wanted))
+      for (const left = [...ordinals]; left.length > 0;) {
+        if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+        const some = left.splice(0, Math.min(read < wanted ? wanted - read : read, PAGE));
+        read += some.length;
+        const runs = await Promise.all(some.map((ordinal) => this.listedAt(ordinal)));
+        yield runs.filter((run) => run !== undefined);
+      }
+  }
+
+  #listedOf(bytes: Uint8Array): RunRecord | undefined {
+    const row = this.#listCodec.decode(bytes);
+    const [run] = parseRuns(row.run);
+    return run && { ...run, waits: JSON.parse(row.waits) };
   }
 }

@@ -23,14 +23,12 @@ import {
   type Resume,
   withResume,
 } from '@stormglass/runtime';
-import type { RunPage } from '../ports/run-history.ts';
 import { isWaitingRun, type WaitEnd, type WaitingRun } from '../protocol/accepted-records.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { isoTimeOf } from '../service/calendar.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
 import { suspendedRecordOf } from './bound-request.ts';
 import { type Run, segmentOf } from './run.ts';
-import { countSuspended } from './suspended-store.ts';
 import { KEPT_DAYS } from './wait-ends.ts';
 import { openWaitsOf, progressOf, sealedValue } from './waiting-record.ts';
 
@@ -190,22 +188,5 @@ export class Waits {
         ? suspendedRecordOf(run, run.saved, this.#deps.masking, false)
         : undefined,
     );
-  }
-
-  list(
-    before: number | undefined,
-    matches: (run: RunRecord) => boolean,
-    limit: number,
-  ): Promise<RunPage> {
-    return this.#runs.store.suspended.list(before, matches, limit);
-  }
-
-  /** The suspended runs of the DAG with this id that wait at the node, or in a call below it. */
-  countAt(dag: string, node: string): Promise<number> {
-    return this.#runs.store.suspended.countAt(dag, node, this.#deps.nowMs());
-  }
-
-  countAll(): Promise<number> {
-    return countSuspended(this.#deps.cluster.ownStore);
   }
 }

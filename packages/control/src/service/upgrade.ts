@@ -18,7 +18,7 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
  * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it
  * would misread may then be sent or saved. Roles ask `Ports.isUpgrading`.
  */
-const isUpgrading = ({ machines }: { readonly machines: Pick<Machines, 'view'> }): boolean =>
+export const isUpgrading = ({ machines }: { readonly machines: Pick<Machines, 'view'> }): boolean =>
   admitsLastRelease(machines.view().protocol);
 
 /**

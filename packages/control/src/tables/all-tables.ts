@@ -107,5 +107,8 @@ export const RECORDS = {
   earlyPins: { prefix: 'pinned/' },
   suspendedDue: { prefix: 'suspended-due/' },
   suspendedAt: { prefix: 'suspended-at/' },
+  suspendedBy: { prefix: 'suspended-by/' },
+  /** One record, which says that `suspendedBy` has all suspended runs. */
+  suspendedIndexed: { prefix: 'indexed-suspended' },
   programUsers: { prefix: 'program-user/' },
 } as const;

@@ -1,7 +1,14 @@
 /**
  * Tests the record of a run against the filter of a search.
  */
-import type { RunFilter, RunRecord, TargetFilter } from '@stormglass/control';
+import {
+  hasRunEnded,
+  isOfOrigin,
+  isOfPeriod,
+  isOneOf,
+  type RunFilter,
+  type RunRecord,
+} from '@stormglass/control';
 import { TextSearch } from './text-search.ts';
 
 /** Whether records can rule out runs, other than by the time of their start. */
@@ -25,26 +32,10 @@ export const hasRecordCondition = (filter: RunFilter): boolean =>
     ] as const
   ).some((name) => filter[name] !== undefined);
 
-const isOneOf = <T>(value: T, wanted: readonly T[] | undefined): boolean =>
-  wanted?.includes(value) ?? true;
-const isWithin = (value: number, min = -Infinity, max = Infinity): boolean =>
-  value >= min && value <= max;
-
-const isOfTarget = ({ program }: RunRecord, { kind, ids }: TargetFilter): boolean =>
-  program.kind === kind && ids.includes(program.id);
-
-function isInTime(
-  run: RunRecord,
-  { before = Infinity, from, to, minMs, maxMs, minWorkMs }: RunFilter,
-): boolean {
-  const isOpen = run.status === 'running' || run.status === 'suspended';
-  if (isOpen && (minMs ?? maxMs ?? minWorkMs) !== undefined) return false;
-  return (
-    run.ordinal < before &&
-    isWithin(run.startedAtMs, from, to) &&
-    isWithin(run.durationUs / 1_000, minMs, maxMs) &&
-    isWithin(run.durationUs / 1_000 - (run.waitedMs ?? 0), minWorkMs)
-  );
+function isOfDuration(run: RunRecord, { minMs, maxMs }: RunFilter): boolean {
+  if ((minMs ?? maxMs) === undefined) return true;
+  const durationMs = run.durationUs / 1_000;
+  return hasRunEnded(run) && durationMs >= (minMs ?? 0) && durationMs <= (maxMs ?? Infinity);
 }
 
 export const textSearchesOf = ({ argument, result, wholeName, wholeNumber }: RunFilter) => ({
@@ -56,12 +47,10 @@ export const textSearchesOf = ({ argument, result, wholeName, wholeNumber }: Run
 export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
   const { argument, result } = textSearchesOf(filter);
   return (run) =>
-    isInTime(run, filter) &&
-    filter.targets.every((target) => isOfTarget(run, target)) &&
-    isOneOf(run.trigger, filter.trigger) &&
+    isOfPeriod(run, filter) &&
+    isOfOrigin(run, filter) &&
+    isOfDuration(run, filter) &&
     isOneOf(filter.cancelledRuns?.has(run.id) === true ? 'cancelled' : run.status, filter.status) &&
-    isOneOf(run.consistency, filter.consistency) &&
-    isOneOf(run.program.version, filter.version) &&
     (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&
     (filter.restarted === undefined || filter.restarted === run.attempts > 1) &&
     (filter.retried === undefined || filter.retried === filter.retriedRuns?.has(run.id)) &&

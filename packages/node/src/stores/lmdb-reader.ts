@@ -143,7 +143,9 @@ export function scanOf(reader: LmdbReader, range: StoreRange): readonly StoreEnt
       if (reader.hasDamage && read() === undefined) continue;
       break;
     }
-    const bytes = isKnown(key) ? NO_BYTES : read();
+    // Only a read tells whether this is one of the records that are known to be damaged.
+    const isOmitted = isKnown(key) || (range.isKeysOnly === true && !reader.hasDamage);
+    const bytes = isOmitted ? NO_BYTES : read();
     if (bytes === undefined) range.onDamaged?.(key);
     else entries.push({ key, bytes });
     bytesFound += bytes?.length ?? 0;

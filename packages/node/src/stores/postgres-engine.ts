@@ -18,6 +18,7 @@ import {
   LOAD,
   SAVE,
   SCAN,
+  SCAN_KEYS,
   VIEW,
 } from './postgres-sql.ts';
 import { parsePostgresUrl, type PostgresTarget } from './postgres-url.ts';
@@ -120,12 +121,12 @@ const readsOn = (pool: PostgresPool): Pick<Engine, 'load' | 'scan' | 'count'> =>
       .toSorted((a, b) => a.n - b.n)
       .map(({ term, batch, value }) => ({ term, batch, bytes: value ? plain(value) : undefined }));
   },
-  async scan(store, { prefix, after, limit, bytesMax }) {
+  async scan(store, { prefix, after, limit, bytesMax, isKeysOnly = false }) {
     const from = encodeKey(after !== undefined && after >= prefix ? `${after}\0` : prefix);
     const rows = await pool.run<StorePosition & { key: Buffer | null; value: Buffer }>(
       'read',
-      SCAN,
-      [store, from, endOf(prefix), bounded(limit), bounded(bytesMax)],
+      isKeysOnly ? SCAN_KEYS : SCAN,
+      [store, from, endOf(prefix), bounded(limit), ...(isKeysOnly ? [] : [bounded(bytesMax)])],
     );
     const { term, batch } = first(rows);
     const entries = rows

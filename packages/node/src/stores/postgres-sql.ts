@@ -185,6 +185,14 @@ export const SCAN: Statement = {
     ) r ON r.before < $5::int8`,
 };
 
+export const SCAN_KEYS: Statement = {
+  name: 'scan-keys',
+  text: `
+    SELECT ${POSITION}, r.key, ''::bytea AS value ${OF_STORE} LEFT JOIN (
+      SELECT head || tail AS key ${IN_RANGE} ORDER BY head, tail LIMIT $4
+    ) r ON true`,
+};
+
 export const COUNT: Statement = {
   name: 'count',
   text: `

@@ -312,7 +312,10 @@ export class ClusterCalls {
   }
 
   /** Answers that cover all storage nodes. For user keys, each other machine is asked once. */
-  scan(keyspace: Keyspace, range: KeyRange): Promise<MessageOf<'storage.scan-result'>[]> {
+  scan(
+    keyspace: Keyspace,
+    range: KeyRange & Pick<MessageOf<'storage.scan'>, 'isNamesOnly' | 'omitsEpochs'>,
+  ): Promise<MessageOf<'storage.scan-result'>[]> {
     const { machine, machineOf } = this.#options;
     const { nodes } = this.ring;
     const groups =

@@ -26,6 +26,7 @@ import {
   qualifyRange,
   type ScannedKeys,
 } from '../messaging/scan-answers.ts';
+import { namesOf } from '../messaging/scan-requests.ts';
 import { failureOfRefusal, StoreRefusal } from '../ports/store.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -217,6 +218,13 @@ export class SpaceGateway {
   async scan(range: KeyRange): Promise<ScannedKeys<Capsule>> {
     const answers = await this.#calls.scan('user', qualifyRange(this.#space, range));
     return pageOfAnswers(answers, range.limit);
+  }
+
+  /** Like {@link scan}, without reading a value. */
+  async names(range: KeyRange): Promise<{ keys: readonly Key[]; complete: boolean }> {
+    const query = { ...qualifyRange(this.#space, range), isNamesOnly: true, omitsEpochs: true };
+    const { entries, complete } = namesOf(await this.#calls.scan('user', query), range.limit);
+    return { keys: entries.map(([key]) => localName(key)), complete };
   }
 
   /**

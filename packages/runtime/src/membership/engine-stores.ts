@@ -168,6 +168,7 @@ export class EngineStores {
     while (found.length < limit && bytes < bytesMax) {
       const page = {
         prefix,
+        isKeysOnly: range.isKeysOnly,
         after: found.at(-1)?.key ?? range.after,
         limit: Math.min(limit - found.length, SCAN_PAGE.limit),
         bytesMax: Math.min(bytesMax - bytes, SCAN_PAGE.bytesMax),

@@ -83,9 +83,10 @@ function scan(records: ReadonlyMap<string, Uint8Array>, range: EngineRange): Sto
     .toSorted(([a], [b]) => compareTexts(a, b));
   const entries: StoreEntry[] = [];
   let found = 0;
-  for (const [key, bytes] of inRange) {
+  for (const [key, stored] of inRange) {
     if (entries.length >= limit || found >= bytesMax) break;
-    entries.push({ key, bytes: bytes.slice() });
+    const bytes = range.isKeysOnly === true ? new Uint8Array() : stored.slice();
+    entries.push({ key, bytes });
     found += bytes.length;
   }
   return entries;

@@ -23,7 +23,7 @@ export function memoryStore(): Store {
       assertOpen();
       for (const key of keys) entries.delete(key);
     },
-    scan: async ({ prefix, after, limit, bytesMax = Infinity, isKnown = () => false }) => {
+    scan: async ({ prefix, after, limit, bytesMax = Infinity, isKeysOnly, isKnown }) => {
       assertOpen();
       const keys = [...entries.keys()]
         .filter((key) => key.startsWith(prefix) && (after === undefined || key > after))
@@ -32,7 +32,8 @@ export function memoryStore(): Store {
       let bytesFound = 0;
       for (const key of keys) {
         if (found.length >= limit || bytesFound >= bytesMax) break;
-        const bytes = (isKnown(key) ? undefined : entries.get(key)?.slice()) ?? new Uint8Array();
+        const isOmitted = isKnown?.(key) === true || isKeysOnly === true;
+        const bytes = (isOmitted ? undefined : entries.get(key)?.slice()) ?? new Uint8Array();
         found.push({ key, bytes });
         bytesFound += bytes.length;
       }

@@ -44,7 +44,7 @@ export class ScanRequests {
   /** @param then gets `undefined` if a group has not answered in time */
   scan(
     groups: NodeGroups,
-    query: KeyRange & { readonly isNamesOnly: boolean | undefined },
+    query: KeyRange & Pick<MessageOf<'storage.scan'>, 'isNamesOnly' | 'omitsEpochs'>,
     then: (answers: readonly ScanResult[] | undefined) => void,
   ): Cancel {
     const requests: number[] = [];

@@ -52,6 +52,8 @@ export interface EngineRange {
   readonly limit: number;
   /** The answer ends with the entry that reaches this many bytes. */
   readonly bytesMax?: number | undefined;
+  /** The entries may come without bytes. */
+  readonly isKeysOnly?: boolean | undefined;
 }
 
 /** One life of a machine's process, such as `m2.7`. */

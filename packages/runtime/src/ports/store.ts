@@ -26,6 +26,12 @@ export function failureOfRefusal(error: unknown): Failure {
 /** For `catch` on optional work: ignores a {@link StoreRefusal} and rethrows anything else. */
 export const ignoreRefusal = (error: unknown): undefined => void failureOfRefusal(error);
 
+/** For `catch` on a read that a list can do without: ignores a damaged record and rethrows anything else. */
+export function skipDamaged(error: unknown): undefined {
+  if (failureOfRefusal(error).type === 'damaged-record') return undefined;
+  throw error;
+}
+
 export interface StoreEntry {
   readonly key: string;
   readonly bytes: Uint8Array;
@@ -40,6 +46,8 @@ export interface StoreRange {
   readonly bytesMax?: number | undefined;
   /** Whether the caller already has the key's value; its entry may then come without bytes. */
   readonly isKnown?: ((key: string) => boolean) | undefined;
+  /** The caller needs no value, so the entries may come without bytes, and unchecked. */
+  readonly isKeysOnly?: boolean | undefined;
   /** Called for each damaged record, which the scan skips. */
   readonly onDamaged?: ((key: string) => void) | undefined;
 }

@@ -21,6 +21,7 @@
  *     A past run may name its `function`, and a signal may say `takesFailed`.
  *     The `stream` of an invocation may be `head`.
  *     A function may have `streamFetch`, and its requests then say `streamsAnyType`.
+ *     A scan of names may say `omitsEpochs`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -314,6 +314,8 @@ const storageScan = z.object({
   limit: z.number(),
   /** Asks for `names` in place of `entries`. */
   isNamesOnly: z.boolean().optional(),
+  /** With `isNamesOnly`, for user keys: their epochs may be 0, so no value has to be read. */
+  omitsEpochs: z.boolean().optional(),
   /** For user keys: the recipient also answers for these nodes, in the same page. */
   moreNodes: z.array(z.string()).optional(),
   /** When a new controller loads the registry: its term. */

@@ -352,7 +352,7 @@ export function buildNodeParts(
     prepares,
     merges,
     gets,
-    scans: new Scans(base),
+    scans: new Scans({ ...base, expiries }),
     jointScans: new JointScans({ id, address, incarnation, ports, holderOf: options.holderOf }),
     term,
   };

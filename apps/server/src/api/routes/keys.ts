@@ -21,6 +21,7 @@ import {
   encodedBytes,
   etagOf,
   fail,
+  hasValue,
   isKey,
   type Key,
   KEY_LENGTH_MAX,
@@ -32,7 +33,7 @@ import {
   versionOf,
 } from '@stormglass/core';
 import { turns } from '@stormglass/node';
-import { failureOfRefusal, type KeyWrite } from '@stormglass/runtime';
+import { failureOfRefusal, type KeyWrite, skipDamaged } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Cluster } from '../../adapters/cluster/cluster.ts';
 import {
@@ -74,6 +75,7 @@ import type { ServerContext } from './server-context.ts';
 const tag = 'Keys';
 const path = '/api/v1/keys/{key...}';
 const SEARCH_MS_MAX = 500;
+const READ_AT_ONCE = { first: 8, max: 128, bytes: 8 * 1024 * 1024 };
 
 const ONCE =
   'With `Idempotency-Key` the same request, sent again within 24 hours, writes once and is answered ' +
@@ -190,6 +192,24 @@ const summaryOf = ([key, capsule]: readonly [Key, Capsule]) => ({
 });
 type KeySummary = ReturnType<typeof summaryOf>;
 
+/** Leaves out keys that have gone meanwhile, or are damaged. Few large values are in memory together. */
+async function summariesOf({ gateway }: Cluster, keys: readonly Key[]): Promise<KeySummary[]> {
+  const summaries: KeySummary[] = [];
+  for (let [at, count] = [0, READ_AT_ONCE.first]; at < keys.length;) {
+    const reads = keys.slice(at, at + count).map(async (key) => {
+      const capsule = await gateway.get(key).catch(skipDamaged);
+      return capsule !== undefined && hasValue(capsule) ? [[key, capsule] as const] : [];
+    });
+    const read = await mapInSlices(turns, (await Promise.all(reads)).flat(), summaryOf);
+    summaries.push(...read);
+    at += count;
+    const bytes = read.reduce((sum, one) => sum + one.bytes, 1);
+    const fitting = Math.ceil((count * READ_AT_ONCE.bytes) / bytes);
+    count = Math.min(fitting, 4 * count, READ_AT_ONCE.max);
+  }
+  return summaries;
+}
+
 function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
   return queryEndpoint({
     method: 'GET',
@@ -210,16 +230,16 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
       const untilMs = contains === '' ? Infinity : nowMs() + SEARCH_MS_MAX;
       let after = cursor === undefined ? undefined : keyOf(cursor);
       do {
-        const { entries, complete } = await cluster.gateway.scan({
+        const page = await cluster.gateway.names({
           prefix,
           after,
           limit: contains === '' ? limit - keys.length : KEY_PAGE_SIZE_MAX,
         });
-        const matching = entries.filter(([key]) => isSought(key));
+        const matching = page.keys.filter(isSought);
         const taken = matching.slice(0, limit - keys.length);
-        keys.push(...(await mapInSlices(turns, taken, summaryOf)));
-        if (taken.length < matching.length) after = taken.at(-1)?.[0];
-        else after = complete ? undefined : entries.at(-1)?.[0];
+        keys.push(...(await summariesOf(cluster, taken)));
+        if (taken.length < matching.length) after = taken.at(-1);
+        else after = page.complete ? undefined : page.keys.at(-1);
       } while (after !== undefined && keys.length < limit && nowMs() < untilMs);
       return json(200, { keys, cursor: after === undefined ? undefined : cursorOf(after) });
     },

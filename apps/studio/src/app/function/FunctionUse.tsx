@@ -1,7 +1,7 @@
 /** The DAGs and triggers that use a function, and its own newest runs. */
-import { listInvocations } from '@stormglass/client';
 import type { DagDetail } from '@stormglass/contract';
 import { Link } from 'wouter';
+import { listNewestRuns } from '../../base/backend/last-run.ts';
 import { dagAddress, runsAddress, triggersAddress } from '../../base/address/addresses.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
@@ -75,7 +75,7 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
   const backend = useBackend();
   const { value, problem } = useRequest(
     ['function runs', name],
-    () => listInvocations(backend, { function: name, limit: RUNS_SHOWN, with: 'marks' }),
+    () => listNewestRuns(backend, { function: name, limit: RUNS_SHOWN, with: 'marks' }),
     POLL_INTERVAL_MS,
   );
   const row = health.functions.get(name);

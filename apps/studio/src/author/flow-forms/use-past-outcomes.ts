@@ -1,7 +1,8 @@
 /** A node's outcomes in the newest runs of the open DAG, from their traces. */
-import { type ApiResult, getTrace, listInvocations } from '@stormglass/client';
+import { type ApiResult, getTrace } from '@stormglass/client';
 import type { InvocationTrace } from '@stormglass/contract';
 import { type NodeId, parseJsonText } from '@stormglass/core';
+import { listNewestRuns } from '../../base/backend/last-run.ts';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useRun } from '../../base/backend/run-store.ts';
@@ -32,7 +33,7 @@ async function loadOutcomes(
   dag: string,
   ids: readonly NodeId[],
 ): Promise<ApiResult<readonly PastOutcome[]>> {
-  const listed = await listInvocations(backend, { dag, limit: RUNS_MAX });
+  const listed = await listNewestRuns(backend, { dag, limit: RUNS_MAX });
   if (!listed.ok) return listed;
   const outcomes = listed.value.invocations.map(async ({ invocation, startedAt }) => {
     const trace = await getTrace(backend, invocation);

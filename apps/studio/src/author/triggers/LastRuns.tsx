@@ -1,7 +1,7 @@
 /** The newest runs of a trigger, and the requests that it has refused. */
-import { listInvocations } from '@stormglass/client';
 import type { TriggerDetail } from '@stormglass/contract';
 import { Link } from 'wouter';
+import { listNewestRuns } from '../../base/backend/last-run.ts';
 import { runsAddress } from '../../base/address/addresses.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
@@ -36,7 +36,7 @@ export function LastRuns({ trigger: { name, http } }: { readonly trigger: Trigge
   const backend = useBackend();
   const runs = useRequest(
     ['runs of trigger', name],
-    () => listInvocations(backend, { trigger: name, limit: RUNS_SHOWN, with: 'marks' }),
+    () => listNewestRuns(backend, { trigger: name, limit: RUNS_SHOWN, with: 'marks' }),
     POLL_INTERVAL_MS,
   ).value?.invocations;
   return (

@@ -1,7 +1,8 @@
 /** Loads the runs in which a function took part, and its part of one. */
-import { type ApiResult, getTrace, listInvocations } from '@stormglass/client';
+import { type ApiResult, getTrace } from '@stormglass/client';
 import { type InvocationStatus, type NodeRun, nodesAfter, RunCursor } from '@stormglass/contract';
 import type { DagName, FunctionName, InvocationId, NodeId } from '@stormglass/core';
+import { listNewestRuns } from '../../base/backend/last-run.ts';
 import type { Backend } from '../../base/backend/backend.ts';
 import { loadPastRun } from '../../base/backend/past-run.ts';
 
@@ -50,8 +51,8 @@ export async function loadRunChoices(
 ): Promise<ApiResult<readonly InvocationStatus[]>> {
   const pages = await Promise.all(
     subjects.flatMap((subject) => [
-      listInvocations(backend, { ...subject, limit: NEWEST, with: 'marks' }),
-      listInvocations(backend, { ...subject, limit: FAILED, status: 'failed' }),
+      listNewestRuns(backend, { ...subject, limit: NEWEST, with: 'marks' }),
+      listNewestRuns(backend, { ...subject, limit: FAILED, status: 'failed' }),
     ]),
   );
   const runs = new Map<InvocationId, InvocationStatus>();

@@ -1,8 +1,8 @@
 /** The reads that were served one version of a key. */
-import { listInvocations } from '@stormglass/client';
 import type { KeyRead } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useState } from 'react';
+import { listNewestRuns } from '../../base/backend/last-run.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { Button } from '../../base/ui/Button.tsx';
@@ -26,7 +26,7 @@ export function ReadTable({ name, etag, reads }: ReadTableProps) {
   const backend = useBackend();
   // Load the readers' inputs, which identify a run to a person better than its id does.
   const { value: readers } = useRequest(['readers', name, etag, reads.length], () =>
-    listInvocations(backend, { read: `${name}@${etag}`, limit: READERS_MAX }),
+    listNewestRuns(backend, { read: `${name}@${etag}`, limit: READERS_MAX }),
   );
   const inputs = new Map(
     readers?.invocations.map((reader) => [reader.invocation, inputText(reader)]),

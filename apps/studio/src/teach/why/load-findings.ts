@@ -5,12 +5,12 @@ import {
   getInvocation,
   getTrace,
   type InvocationQuery,
-  listInvocations,
   ProblemError,
   unwrap,
 } from '@stormglass/client';
 import type { InvocationStatus, InvocationTrace, RunMarks } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
+import { listNewestRuns } from '../../base/backend/last-run.ts';
 import { findMarkedRun } from '../../base/backend/search-runs.ts';
 import { type Finding, lostUpdateOf, skewsOf, type TracedRun } from './findings.ts';
 
@@ -52,7 +52,7 @@ async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<T
   const to = new Date(endOf(status) + 1).toISOString();
   const pages = await Promise.all(
     filters.map((filter) =>
-      unwrap(listInvocations(client, { ...filter, to, status: 'succeeded', limit: 100 })),
+      unwrap(listNewestRuns(client, { ...filter, to, status: 'succeeded', limit: 100 })),
     ),
   );
   const listed = new Map(

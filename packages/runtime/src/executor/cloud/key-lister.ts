@@ -57,13 +57,14 @@ export class KeyLister {
     const { space, prefix, limit } = listing;
     const own = ownWritesIn(listing);
     const written = [...own].flatMap(([key, capsule]) => (isDeleted(capsule) ? [] : [key]));
+    const omitsEpochs = own.values().every((one) => one.kind === 'register' || !isDeleted(one));
     const stored: Key[] = [];
     let cancel: Cancel | undefined;
     const scanAfter = (after: Key | undefined): void => {
       // Each of the session's deletes may take a key out of the page.
       const wanted = limit - stored.length + own.size - written.length;
       const range = { prefix, after, limit: Math.min(wanted, KEY_PAGE_SIZE_MAX) };
-      const query = { ...qualifyRange(space, range), isNamesOnly: true };
+      const query = { ...qualifyRange(space, range), isNamesOnly: true, omitsEpochs };
       cancel = this.scans.scan(this.#nextGroups(), query, (answers) => {
         if (answers === undefined) {
           then(fail(UNANSWERED));

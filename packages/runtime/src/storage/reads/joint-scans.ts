@@ -37,7 +37,16 @@ export class JointScans {
   }
 
   onScan(message: MessageOf<'storage.scan'>): void {
-    const { from, request, prefix, after, limit, isNamesOnly, moreNodes = [] } = message;
+    const {
+      from,
+      request,
+      prefix,
+      after,
+      limit,
+      isNamesOnly,
+      omitsEpochs,
+      moreNodes = [],
+    } = message;
     const { id, address, ports, holderOf } = this.#options;
     // Ignore a retry: the parts are repeated from here.
     const messageId = `${from} ${request}`;
@@ -45,7 +54,7 @@ export class JointScans {
     this.#underWay.add(messageId);
     const machineOf = (node: StorageId) => holderOf?.(node)?.machine;
     const groups = groupsByMachine([id, ...moreNodes], machineOf(id), machineOf);
-    this.scans.scan(groups, { prefix, after, limit, isNamesOnly }, (answers) => {
+    this.scans.scan(groups, { prefix, after, limit, isNamesOnly, omitsEpochs }, (answers) => {
       this.#underWay.delete(messageId);
       // The sender has given up by now, or asks again.
       if (answers === undefined) return;

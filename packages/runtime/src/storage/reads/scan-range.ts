@@ -14,14 +14,15 @@ import type { Store, StoreEntry, StoreRange } from '../../ports/store.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { parseStoreKey, storeKeyOf } from '../records/store-key.ts';
 
-export interface ScannedRange {
-  readonly entries: readonly [Key, Capsule][];
+export interface ScannedRange<Value> {
+  readonly entries: [Key, Value][];
   /** False if `limit` or the size of the values truncated the result, which is not empty then. */
   readonly complete: boolean;
 }
 
 /** Limits for one page of the scan. */
 const STEP = { limit: 100, bytesMax: 1024 * 1024 };
+const STEP_OF_NAMES = { limit: 1_000, isKeysOnly: true };
 
 /** A result ends with the value that reaches this size: all its values are in memory together. */
 export const RESULT_BYTES_MAX = 8 * 1024 * 1024;
@@ -55,15 +56,23 @@ function withLeaving(
   );
 }
 
-export const scanRange = async (
-  range: Pick<MessageOf<'storage.scan'>, 'keyspace' | 'prefix' | 'after' | 'limit'>,
-  { store, nowMs, known, leaving, decode, load }: ScanRangeOptions,
-): Promise<ScannedRange> => {
-  const { keyspace, limit } = range;
-  const prefix = storeKeyOf(keyspace, range.prefix);
-  const entries: [Key, Capsule][] = [];
-  let bytes = 0;
-  let after = range.after === undefined ? undefined : storeKeyOf(keyspace, range.after);
+type Range = Pick<MessageOf<'storage.scan'>, 'keyspace' | 'prefix' | 'after' | 'limit'>;
+
+/** An entry of the store, with the key's durable value if that is in memory. */
+type Visit = (
+  entry: StoreEntry,
+  known: CapsuleOrAbsent | undefined,
+) => Promise<unknown> | undefined;
+
+/** @param wanted how many more entries may be needed; the walk ends at 0 */
+async function walk(
+  range: Range,
+  { store, known, leaving }: ScanRangeOptions,
+  step: Pick<StoreRange, 'limit' | 'bytesMax' | 'isKeysOnly'>,
+  { visit, wanted }: { readonly visit: Visit; readonly wanted: () => number },
+): Promise<void> {
+  const prefix = storeKeyOf(range.keyspace, range.prefix);
+  let after = range.after === undefined ? undefined : storeKeyOf(range.keyspace, range.after);
   // Holds the values, which could be evicted before the page is processed.
   const inMemory = new Map<string, CapsuleOrAbsent>();
   const isKnown = (storeKey: string): boolean => {
@@ -71,21 +80,61 @@ export const scanRange = async (
     if (capsule !== undefined) inMemory.set(storeKey, capsule);
     return capsule !== undefined;
   };
-  for (;;) {
+  do {
     inMemory.clear();
-    const left = limit + 1 - entries.length;
-    const limitOfStep = Math.min(left, STEP.limit);
-    const found = await store.scan({ prefix, after, ...STEP, limit: limitOfStep, isKnown });
+    const limit = Math.min(wanted(), step.limit);
+    const found = await store.scan({ prefix, after, ...step, limit, isKnown });
     for (const entry of withLeaving(found, leaving(), { prefix, after })) {
-      const capsule =
-        inMemory.get(entry.key) ?? known(entry.key) ?? decode(entry) ?? (await load(entry.key));
-      if (capsule === 'absent' || isDeleted(capsule) || isOverdue(capsule, nowMs)) continue;
-      if (entries.length === limit) return { entries, complete: false };
-      entries.push([parseStoreKey(entry.key).key, capsule]);
-      bytes += memoryBytesOf(capsule);
-      if (bytes >= RESULT_BYTES_MAX) return { entries, complete: false };
+      const loading = visit(entry, inMemory.get(entry.key) ?? known(entry.key));
+      if (loading !== undefined) await loading;
+      if (wanted() === 0) return;
     }
     after = found.at(-1)?.key;
-    if (after === undefined) return { entries, complete: true };
-  }
-};
+  } while (after !== undefined);
+}
+
+const isLive = (found: CapsuleOrAbsent, nowMs: number): found is Capsule =>
+  found !== 'absent' && !isDeleted(found) && !isOverdue(found, nowMs);
+
+export async function scanRange(
+  range: Range,
+  options: ScanRangeOptions,
+): Promise<ScannedRange<Capsule>> {
+  const { nowMs, decode, load } = options;
+  const entries: [Key, Capsule][] = [];
+  let bytes = 0;
+  const wanted = (): number => (bytes >= RESULT_BYTES_MAX ? 0 : range.limit + 1 - entries.length);
+  const visit: Visit = (entry, known) => {
+    const take = (found: CapsuleOrAbsent): undefined => {
+      if (!isLive(found, nowMs)) return;
+      entries.push([parseStoreKey(entry.key).key, found]);
+      bytes += memoryBytesOf(found);
+    };
+    const found = known ?? decode(entry);
+    return found === undefined ? load(entry.key).then(take) : take(found);
+  };
+  await walk(range, options, STEP, { visit, wanted });
+  return { entries: entries.slice(0, range.limit), complete: wanted() > 0 };
+}
+
+/**
+ * The user keys of a store that has its tombstones apart, each with 0 in place of its epoch.
+ * @param due the store keys that may be overdue, which alone are read
+ */
+export async function scanNames(
+  range: Range,
+  options: ScanRangeOptions,
+  due: ReadonlySet<string>,
+): Promise<ScannedRange<number>> {
+  const { nowMs, load } = options;
+  const entries: [Key, number][] = [];
+  const wanted = (): number => range.limit + 1 - entries.length;
+  const visit: Visit = ({ key }, known) => {
+    const take = (found: CapsuleOrAbsent | undefined): undefined => {
+      if (found === undefined || isLive(found, nowMs)) entries.push([parseStoreKey(key).key, 0]);
+    };
+    return known === undefined && due.has(key) ? load(key).then(take) : take(known);
+  };
+  await walk(range, options, STEP_OF_NAMES, { visit, wanted });
+  return { entries: entries.slice(0, range.limit), complete: wanted() > 0 };
+}

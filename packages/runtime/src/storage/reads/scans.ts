@@ -1,21 +1,26 @@
 /**
  * Answers `storage.scan` from the store, with what memory and the replicas know better.
  */
-import { epochOf } from '@stormglass/core';
+import { epochOf, type Key } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
-import type { Store } from '../../ports/store.ts';
+import { ignoreRefusal, type Store } from '../../ports/store.ts';
 import type { Address } from '../../ports/transport.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { storeKeyOf } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
+import { APART_KEY } from '../values/deleted-keys.ts';
+import type { Expiries } from '../values/expiries.ts';
 import type { NodeValues } from '../values/node-values.ts';
-import { scanRange } from './scan-range.ts';
+import { scanNames, scanRange, type ScanRangeOptions } from './scan-range.ts';
+
+type Page = Pick<MessageOf<'storage.scan-result'>, 'entries' | 'names' | 'complete'>;
 
 interface ScansParts {
   readonly address: Address;
   readonly ports: Ports;
   readonly store: Store;
   readonly values: NodeValues;
+  readonly expiries: Expiries;
   readonly replication: Replication;
   readonly failed: (cause: unknown) => void;
 }
@@ -24,6 +29,7 @@ export class Scans {
   readonly #parts: ScansParts;
   /** Scans in progress, by sender and request number. */
   readonly #underWay = new Set<string>();
+  #areTombstonesApart = false;
 
   constructor(parts: ScansParts) {
     this.#parts = parts;
@@ -34,48 +40,64 @@ export class Scans {
     const messageId = `${message.from} ${message.request}`;
     if (this.#underWay.has(messageId)) return;
     this.#underWay.add(messageId);
-    const { owned } = this.#parts.replication;
+    const { address: from, ports, failed } = this.#parts;
+    const reply = (page: Page): void => {
+      this.#underWay.delete(messageId);
+      const { request } = message;
+      ports.transport.send(message.from, { type: 'storage.scan-result', request, from, ...page });
+    };
+    this.#pageOf(message).then(reply, (cause: unknown) => failed(cause));
+  }
+
+  async #pageOf(message: MessageOf<'storage.scan'>): Promise<Page> {
+    const { isNamesOnly = false, omitsEpochs = false } = message;
     // Replicas neither add nor delete a key, so names need no collecting.
-    const replicated = message.isNamesOnly === true ? [] : owned.replicatedKeys();
+    const options = this.#optionsOf(
+      isNamesOnly ? [] : this.#parts.replication.owned.replicatedKeys(),
+    );
+    const due = isNamesOnly && omitsEpochs ? await this.#dueKeys(options.nowMs) : undefined;
+    if (due !== undefined) {
+      const { entries: names, complete } = await scanNames(message, options, due);
+      return { entries: [], names, complete };
+    }
+    const { entries, complete } = await scanRange(message, options);
+    return isNamesOnly
+      ? { entries: [], names: entries.map(([key, capsule]) => [key, epochOf(capsule)]), complete }
+      : { entries, complete };
+  }
+
+  /** The keys whose record may be without a value; `undefined` if any may be. */
+  async #dueKeys(nowMs: number): Promise<ReadonlySet<string> | undefined> {
+    const { store, expiries } = this.#parts;
+    this.#areTombstonesApart ||= (await store.load(APART_KEY).catch(ignoreRefusal)) !== undefined;
+    return this.#areTombstonesApart ? expiries.dueAt(nowMs) : undefined;
+  }
+
+  #optionsOf(replicated: readonly Key[]): ScanRangeOptions {
+    const { store, ports, values, replication } = this.#parts;
     const partial = new Map(replicated.map((key) => [storeKeyOf('user', key), key]));
-    scanRange(message, {
-      store: this.#parts.store,
-      nowMs: this.#parts.ports.clock.wallMs(),
+    return {
+      store,
+      nowMs: ports.clock.wallMs(),
       // Prefer memory, because the store may already show a write that is not durable.
-      known: (storeKey) =>
-        partial.has(storeKey) ? undefined : this.#parts.values.durable.get(storeKey),
-      leaving: () => this.#parts.values.groupCommit.leaving(),
+      known: (storeKey) => (partial.has(storeKey) ? undefined : values.durable.get(storeKey)),
+      leaving: () => values.groupCommit.leaving(),
       decode: ({ key, bytes }) => {
         if (partial.has(key)) return undefined;
-        const stored = this.#parts.values.codec.decode(bytes);
-        return stored.layerCount === undefined
-          ? this.#parts.values.sinceStart(key, stored)
-          : undefined;
+        const stored = values.codec.decode(bytes);
+        return stored.layerCount === undefined ? values.sinceStart(key, stored) : undefined;
       },
       // Through memory, because no save of the key may come between the reads of its head and its layers.
       load: async (storeKey) => {
         const key = partial.get(storeKey);
-        if (key !== undefined) await new Promise<void>((resolve) => owned.collect(key, resolve));
+        if (key !== undefined)
+          await new Promise<void>((resolve) => replication.owned.collect(key, resolve));
         return new Promise((resolve) =>
-          this.#parts.values.durable.withLoaded([storeKey], () =>
-            resolve(this.#parts.values.durable.get(storeKey) ?? 'absent'),
+          values.durable.withLoaded([storeKey], () =>
+            resolve(values.durable.get(storeKey) ?? 'absent'),
           ),
         );
       },
-    }).then(
-      ({ entries, complete }) => {
-        this.#underWay.delete(messageId);
-        this.#parts.ports.transport.send(message.from, {
-          type: 'storage.scan-result',
-          request: message.request,
-          from: this.#parts.address,
-          ...(message.isNamesOnly === true
-            ? { entries: [], names: entries.map(([key, capsule]) => [key, epochOf(capsule)]) }
-            : { entries: [...entries] }),
-          complete,
-        });
-      },
-      (cause: unknown) => this.#parts.failed(cause),
-    );
+    };
   }
 }

@@ -73,6 +73,7 @@
  *    The run of a handler may keep the `slot` of its failed run.
  *    A function may have `streamFetch`.
  * 16: an answer that has no room goes, and the fact that its request took effect stays.
+ *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
  */
 export const STORAGE_VERSION = 16;
 

@@ -88,6 +88,14 @@ export class Expiries {
     return dueMs < Infinity && this.#status !== 'new' && dueMs <= this.#nowMs();
   }
 
+  /** The store keys that have a write which is due by then; `undefined` if they are many. */
+  async dueAt(nowMs: number): Promise<ReadonlySet<string> | undefined> {
+    if (this.#status === 'waiting' && this.#nextMs > nowMs) return new Set();
+    const page = await this.#pageOfIndex(undefined, PAGE_SIZE.max);
+    const due = page.map(parseExpiryKey).filter(({ dueMs }) => dueMs <= nowMs);
+    return due.length < PAGE_SIZE.max ? new Set(due.map(({ storeKey }) => storeKey)) : undefined;
+  }
+
   /** Replaces the due writes of a key that is in memory, unless a pending write has done so. */
   expire(storeKey: string, done: Saved, isTraced = true): void {
     const { durable, groupCommit, merge } = this.#options;

@@ -1,9 +1,9 @@
 /** The DAGs and functions of the space as this browser has them, drafts included, and their last inputs. */
-import { getFunction, getInvocation, listInvocations, previewFunction } from '@stormglass/client';
+import { getFunction, getInvocation, previewFunction } from '@stormglass/client';
 import type { DagBody, InvocationStatus } from '@stormglass/contract';
 import type { Experiment } from '@stormglass/contract/lab';
 import type { Backend } from '../../../base/backend/backend.ts';
-import { findLastRun } from '../../../base/backend/last-run.ts';
+import { findLastRun, listNewestRuns } from '../../../base/backend/last-run.ts';
 import { documentOf, documentStore } from '../../../base/document/document-store.ts';
 import { toDagBody } from '../../../base/document/document.ts';
 import { functionStoreOf } from '../../../base/document/function-store.ts';
@@ -101,7 +101,7 @@ export async function lastInputs(
 
 /** The arguments of the DAG's latest runs, the newest first, without those that are too long for a list. */
 export async function recentInputs(backend: Backend, dag: string) {
-  const { invocations } = await answerOf(listInvocations(backend, { dag, limit: RECENT_RUNS }));
+  const { invocations } = await answerOf(listNewestRuns(backend, { dag, limit: RECENT_RUNS }));
   return invocations
     .filter((run) => run.argumentsPreview === undefined && isWhole(run))
     .map((run) => inputsOfRun(run));

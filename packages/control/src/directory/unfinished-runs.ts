@@ -1,0 +1,105 @@
+/**
+ * Finds the accepted runs that match a filter and have not ended, without making a record of the others.
+ */
+import type { RunTotal } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import { findsUnfinished, isOfOrigin, isOfPeriod, type RunFilter } from '../ports/run-filter.ts';
+import type { HistoryPort, RunPage } from '../ports/run-history.ts';
+import { isTrial, type RunRecord } from '../protocol/run-record.ts';
+import type { Cohort } from '../runs/cohorts.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import type { Run } from '../runs/run.ts';
+
+interface SearchDependencies {
+  readonly invocations: InvocationService;
+  readonly history: Pick<HistoryPort, 'matcherOf'>;
+  /** The runs that were pinned before their end. */
+  readonly pinned: ReadonlySet<InvocationId>;
+}
+
+const NONE: RunPage = { runs: [], reached: 0 };
+
+const needsRecord = ({ argument = '', pinned }: RunFilter): boolean =>
+  argument !== '' || pinned !== undefined;
+
+const cohortsOf =
+  (filter: RunFilter) =>
+  (cohort: Cohort): boolean =>
+    isOfOrigin(cohort, filter) && cohort.isRestarted === (filter.restarted ?? cohort.isRestarted);
+
+/** Those of the runs under way that may be among the newest `limit` matches. */
+export function candidatesAmong(
+  runs: readonly Run[],
+  filter: RunFilter,
+  limit: number,
+): readonly Run[] {
+  if (!findsUnfinished(filter, 'running')) return [];
+  const found = runs.filter(
+    ({ saved, program }) =>
+      isOfPeriod(saved, filter) &&
+      isOfOrigin({ program, trigger: saved.trigger, consistency: saved.consistency }, filter),
+  );
+  if (needsRecord(filter) || filter.restarted !== undefined) return found;
+  return found.toSorted((a, b) => b.saved.ordinal - a.saved.ordinal).slice(0, limit);
+}
+
+/** The newest run of each program, and also its newest trial. */
+export function newestOfEachProgram(runs: readonly Run[]): readonly Run[] {
+  const [real, trials] = [new Map<string, Run>(), new Map<string, Run>()];
+  for (const run of runs) {
+    const newest = isTrial(run.saved) ? trials : real;
+    const { text } = run.program;
+    if (run.saved.ordinal > (newest.get(text)?.saved.ordinal ?? 0)) newest.set(text, run);
+  }
+  return [...real.values(), ...trials.values()];
+}
+
+export class SuspendedSearch {
+  readonly #deps: SearchDependencies;
+
+  constructor(deps: SearchDependencies) {
+    this.#deps = deps;
+  }
+
+  async list(filter: RunFilter, limit: number): Promise<RunPage> {
+    if (!findsUnfinished(filter, 'suspended')) return NONE;
+    const { invocations, history, pinned } = this.#deps;
+    const isMatch = history.matcherOf(filter);
+    const matches = (run: RunRecord): boolean =>
+      isMatch(run) && pinned.has(run.id) === (filter.pinned ?? pinned.has(run.id));
+    const { before, from, to } = filter;
+    const search = { before, from, to, matches, isOf: cohortsOf(filter) };
+    const { runs, reached } =
+      filter.pinned === true
+        ? { runs: (await this.#pinnedRuns()).filter(matches), reached: 0 }
+        : await invocations.accepted.store.suspended.list(search, limit);
+    return {
+      runs: runs.map((run) => (pinned.has(run.id) ? { ...run, isPinned: true } : run)),
+      reached,
+    };
+  }
+
+  async count(filter: RunFilter): Promise<RunTotal> {
+    const { suspended } = this.#deps.invocations.accepted.store;
+    const isByCohort =
+      findsUnfinished(filter, 'suspended') &&
+      !needsRecord(filter) &&
+      (filter.from ?? filter.to) === undefined;
+    const counted = isByCohort
+      ? await suspended.count(cohortsOf(filter), filter.before)
+      : undefined;
+    if (counted !== undefined) return { runs: counted, exact: true };
+    const { runs, reached } = await this.list(filter, Infinity);
+    return { runs: runs.length, exact: reached === 0 };
+  }
+
+  async #pinnedRuns(): Promise<readonly RunRecord[]> {
+    const { invocations, pinned } = this.#deps;
+    const { suspended } = invocations.accepted.store;
+    const reads = Array.from(pinned, async (id) => {
+      const run = await suspended.load(id);
+      return (run && (await suspended.listedAt(run.ordinal))) ?? [];
+    });
+    return (await Promise.all(reads)).flat();
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Knows which cohorts have suspended runs, and whether the index has all of those runs. Formats before 16
+ * lack it, and a controller of the last release would not keep it. So it is written once an upgrade has
+ * ended, and the runs from before are then added in the background.
+ */
+import { type InvocationId, oneAtATime } from '@stormglass/core';
+import { ignoreRefusal, skipDamaged, type StoreEntry } from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
+import { isWaitingRun, type WaitingRun } from '../protocol/accepted-records.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
+import { isUpgrading } from '../service/upgrade.ts';
+import { RECORDS } from '../tables/all-tables.ts';
+import { type Cohort, COHORT_PREFIX, cohortKeyOf, cohortOf } from './cohorts.ts';
+import { folderOf, type KeyCounts, keysIn } from './key-counts.ts';
+import type { Run } from './run.ts';
+
+export const MARK = Uint8Array.of(1);
+
+const COMPLETE: StoreEntry = { key: RECORDS.suspendedIndexed.prefix, bytes: MARK };
+const ADDED_AT_ONCE_MAX = 200;
+const REFUSED_MS = 10_000;
+
+export interface IndexedRuns {
+  readonly scope: Scope;
+  /** Calls `work` with the run while nothing else changes it. */
+  readonly withRun: (id: InvocationId, work: (run?: Run) => Promise<void>) => Promise<void>;
+  /** The runs whose write is under way. */
+  readonly busy: () => readonly InvocationId[];
+}
+
+export class CohortIndex {
+  readonly #cluster: ControlCluster;
+  readonly #counts: KeyCounts;
+  readonly #inTurn = oneAtATime();
+  /** By folder. A cohort that an earlier term has left may be empty by now. */
+  readonly #cohorts = new Map<string, Cohort>();
+  #isComplete = false;
+  /** The store says that the index is complete. */
+  #isMarked = false;
+  #hasAllCohorts = false;
+
+  constructor(cluster: ControlCluster, counts: KeyCounts) {
+    this.#cluster = cluster;
+    this.#counts = counts;
+  }
+
+  /** Call at the start of the term. @param hasRuns whether any run was suspended just now */
+  async open(hasRuns: boolean, runs: IndexedRuns): Promise<void> {
+    const { ownStore: store, ports } = this.#cluster;
+    if (!isUpgrading(this.#cluster)) {
+      this.#hasAllCohorts = !hasRuns;
+      this.#isMarked = hasRuns && (await store.load(COMPLETE.key).catch(skipDamaged)) !== undefined;
+      this.#isComplete = this.#isMarked || !hasRuns;
+    }
+    if (!this.#isComplete) this.#complete(runs).catch(ports.onBug);
+  }
+
+  /** The index's keys of a run that is suspended, or is about to be. */
+  keysOf(run: WaitingRun): readonly string[] {
+    return isUpgrading(this.#cluster) ? [] : [cohortKeyOf(run)];
+  }
+
+  /** To be saved with a suspended run, so that a store without any needs no write. */
+  unsavedMark(): readonly StoreEntry[] {
+    return this.#isComplete && !this.#isMarked ? [COMPLETE] : [];
+  }
+
+  /** Like `KeyCounts.follow`, which it calls. The keys may also be those of other indexes. */
+  follow(before: ReadonlySet<string>, after: ReadonlySet<string>): (isSaved: boolean) => void {
+    const foldersOf = (keys: ReadonlySet<string>) =>
+      keys.values().flatMap((key) => (key.startsWith(COHORT_PREFIX) ? [folderOf(key)] : []));
+    for (const folder of foldersOf(after)) {
+      if (this.#cohorts.has(folder)) continue;
+      this.#cohorts.set(folder, cohortOf(folder));
+      if (this.#hasAllCohorts) this.#counts.startEmpty(folder);
+    }
+    const hasMark = this.#isComplete && after.size > 0;
+    const onEnded = this.#counts.follow(before, after);
+    return (isSaved) => {
+      onEnded(isSaved);
+      this.#isMarked ||= isSaved && hasMark;
+      for (const folder of foldersOf(before))
+        if (this.#counts.dropIfEmpty(folder)) this.#cohorts.delete(folder);
+    };
+  }
+
+  /** `undefined` while the index lacks runs. */
+  async cohorts(): Promise<readonly Cohort[] | undefined> {
+    if (!this.#isComplete) return undefined;
+    if (!this.#hasAllCohorts) await this.#inTurn(() => this.#loadCohorts());
+    return [...this.#cohorts.values()];
+  }
+
+  /** Reads one entry of each cohort. */
+  async #loadCohorts(): Promise<void> {
+    for (let after: string | undefined; !this.#hasAllCohorts;) {
+      const [key] = await keysIn(this.#cluster.ownStore, {
+        prefix: COHORT_PREFIX,
+        after,
+        limit: 1,
+      });
+      if (key === undefined) this.#hasAllCohorts = true;
+      else {
+        const folder = folderOf(key);
+        this.#cohorts.set(folder, cohortOf(folder));
+        after = `${folder}~`;
+      }
+    }
+  }
+
+  async #complete(runs: IndexedRuns): Promise<void> {
+    const { machines } = this.#cluster;
+    const { signal } = runs.scope;
+    if (isUpgrading(this.#cluster)) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const stop = machines.onChange(() => void (isUpgrading(this.#cluster) || resolve()));
+      signal.addEventListener('abort', () => resolve());
+      await promise;
+      stop();
+    }
+    await repeat(runs.scope, () => this.#addAll(runs).catch(ignoreRefusal), REFUSED_MS);
+  }
+
+  /** A run that is suspended meanwhile gets its entry with that write. */
+  async #addAll({ scope, withRun, busy }: IndexedRuns): Promise<true> {
+    const { ownStore: store, ports } = this.#cluster;
+    const add = (id: InvocationId) =>
+      withRun(id, async (run) => {
+        if (run?.state.status === 'suspended' && isWaitingRun(run.saved))
+          await store.save([{ key: cohortKeyOf(run.saved), bytes: MARK }]);
+      }).catch(skipDamaged);
+    // Their writes may have begun during the upgrade.
+    await Promise.all(busy().map(add));
+    const { prefix } = RECORDS.suspended;
+    for (let after: string | undefined; !scope.signal.aborted && !this.#isComplete;) {
+      const keys = await keysIn(store, { prefix, after, limit: ADDED_AT_ONCE_MAX });
+      await Promise.all(keys.map((key) => add(key.slice(prefix.length))));
+      after = keys.at(-1);
+      if (after !== undefined) await ports.turns.nextTurn();
+      else {
+        await store.save([COMPLETE]);
+        [this.#isComplete, this.#isMarked] = [true, true];
+      }
+    }
+    return true;
+  }
+}
