@@ -120,4 +120,21 @@ test('the marks that move in Live are those of the traces, and Pause stops them'
       await expect.poll(() => marksOf(seen)).toEqual(await marksOfTrace(api, seen));
       expect(marksOf(unseen)).toEqual([]);
     });
+
+  await test.step('a tab that is hidden takes its moving marks away', async () => {
+    // A headless browser hides no tab. The marks are counted in the page, where no trip can end in between.
+    const left = page.evaluate(async () => {
+      const moving = () => document.querySelectorAll('[data-mark][data-way]').length;
+      while (moving() === 0) await new Promise(requestAnimationFrame);
+      Object.defineProperties(document, {
+        hidden: { value: true },
+        visibilityState: { value: 'hidden' },
+      });
+      document.dispatchEvent(new Event('visibilitychange'));
+      await Promise.resolve();
+      return moving();
+    });
+    await call();
+    expect(await left).toBe(0);
+  });
 });

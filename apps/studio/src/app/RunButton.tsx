@@ -22,6 +22,7 @@ import { Button } from '../base/ui/Button.tsx';
 import { commands, offeredCommands } from '../base/ui/commands.ts';
 import { Suspense } from '../base/ui/Suspense.tsx';
 import { loadEditorDraft } from './load-saving.ts';
+import { useHasPython } from '../base/document/use-has-python.ts';
 import { useIsDraft } from '../base/document/use-is-draft.ts';
 import { useRunForm } from './use-run-form.ts';
 import { lazyComponent } from '../base/ui/lazy-component.ts';
@@ -53,6 +54,7 @@ export function RunButton() {
   const { open } = useAddressQuery();
   const isDraft = useIsDraft();
   const { dag, functions, form, fields, mocked, problem, run, ...state } = useRunForm();
+  const hasPython = useHasPython(dag.nodes);
   const isUnusual = form.continuesSession || !form.traces;
   const checkDraft = async () => (await loadEditorDraft()).draftForRun(backend);
   return (
@@ -99,12 +101,14 @@ export function RunButton() {
           onChoose={opener('traffic')}
         />
         <hr />
-        <MenuCommand
-          Icon={FlaskConical}
-          title="Open in the Lab"
-          hint="Find races and compare levels, simulated"
-          onChoose={() => navigate(racesAddress({ kind: 'dag', name: dag.name }))}
-        />
+        {!hasPython && (
+          <MenuCommand
+            Icon={FlaskConical}
+            title="Open in the Lab"
+            hint="Find races and compare levels, simulated"
+            onChoose={() => navigate(racesAddress({ kind: 'dag', name: dag.name }))}
+          />
+        )}
         <MenuCommand
           Icon={Terminal}
           title="Copy as a request"

@@ -23,6 +23,7 @@ import {
   unpublishedOf,
   useFunctions,
 } from '../../base/document/function-store.ts';
+import { useHasPython } from '../../base/document/use-has-python.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectTabs, ToLab } from '../../base/page/SubjectTabs.tsx';
@@ -97,6 +98,7 @@ export function FunctionScreen({ name }: { readonly name: string }) {
 function PublishedFunction({ name }: { readonly name: string }) {
   const mayChange = useMayChange();
   const { value: published, problem } = usePublished(name);
+  const hasPython = useHasPython([{ function: name }]);
   const subject = { kind: 'function', name } as const;
   if (problem?.type === 'function-not-found') {
     return (
@@ -117,7 +119,7 @@ function PublishedFunction({ name }: { readonly name: string }) {
       tabs={<SubjectTabs subject={subject} current="Code" />}
       actions={
         <>
-          <ToLab function={name} />
+          {!hasPython && <ToLab function={name} />}
           {mayChange && published && <DeleteButton published={published} />}
         </>
       }

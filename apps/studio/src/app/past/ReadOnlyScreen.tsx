@@ -10,6 +10,7 @@ import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { throttle } from '../../base/backend/throttle.ts';
 import { useHasRole } from '../../base/backend/use-rights.ts';
+import { useHasPython } from '../../base/document/use-has-python.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
@@ -39,6 +40,7 @@ export function ReadOnlyScreen({ name }: { readonly name: string }) {
   const { value: program, problem } = useRequest(['program', name], () =>
     loadProgram(backend, name),
   );
+  const hasPython = useHasPython(program?.dag?.nodes ?? []);
   usePageTitle(name);
   useEffect(() => {
     const reload = throttle(RELOAD_INTERVAL_MS, () => void reloadQueries(backend));
@@ -61,7 +63,7 @@ export function ReadOnlyScreen({ name }: { readonly name: string }) {
       subject={{ kind: 'dag', name }}
       current="Edit"
       invocation={invocation}
-      actions={<ToLab dag={name} />}
+      actions={!hasPython && <ToLab dag={name} />}
     >
       <main className={styles['viewed']}>
         <p>

@@ -17,6 +17,7 @@ import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { carriedText } from '../../base/run/marks/carried-versions.ts';
 import { ownOrEarlier } from '../../base/run/marks/committed-nodes.ts';
 import { NodeRunBody } from '../../base/run/marks/NodeRunBody.tsx';
+import { shapeOf } from '../../base/run/marks/refusal.ts';
 import { RunOverlays } from '../../base/run/marks/RunOverlays.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { useEarlierOfShown } from '../../base/run/marks/use-shown-node.ts';
@@ -81,7 +82,10 @@ export function RunGraph({ dag, time }: RunGraphProps) {
                 {run.status === 'skipped' ? (
                   'skipped'
                 ) : (
-                  <StateMark status={isWaiting ? 'suspended' : run.status} size={12} />
+                  <StateMark
+                    status={isWaiting ? 'suspended' : shapeOf(node, edges, run)}
+                    size={12}
+                  />
                 )}
               </span>
             ),
@@ -89,6 +93,7 @@ export function RunGraph({ dag, time }: RunGraphProps) {
               <NodeRunBody
                 node={node}
                 edges={edges}
+                ranEdges={dag.edges}
                 isSink={edges.every(isErrorEdge)}
                 width={width}
                 print={13}

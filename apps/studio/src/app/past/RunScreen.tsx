@@ -8,6 +8,7 @@ import { listedRunAddress, subjectOf } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { isOpen } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
+import { hasPython } from '../../base/document/use-has-python.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
@@ -91,7 +92,7 @@ function LoadedRun({ page }: { readonly page: RunPage }) {
             invocation={invocation}
             time={time}
           />
-          <TimeCard run={record} time={time} />
+          <TimeCard run={record} time={time} isPlayable={!hasPython(program.functions)} />
         </div>
       </main>
     </SubjectScreen>

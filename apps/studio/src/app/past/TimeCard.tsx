@@ -33,9 +33,11 @@ function reveal(panel: HTMLElement | null): void {
 interface TimeCardProps {
   readonly run: InvocationStatus;
   readonly time: RunTime | undefined;
+  /** The Lab can play the run. */
+  readonly isPlayable: boolean;
 }
 
-export function TimeCard({ run, time }: TimeCardProps) {
+export function TimeCard({ run, time, isPlayable }: TimeCardProps) {
   const cause = time && causeOf(time);
   const { open } = useAddressQuery();
   const toggle = (id: string) => changeQuery({ open: open === id ? undefined : id });
@@ -51,14 +53,16 @@ export function TimeCard({ run, time }: TimeCardProps) {
               {title}
             </Button>
           ))}
-          <Link
-            href={runLabAddress(run.invocation)}
-            aria-label="Open in the Lab"
-            className={buttons['button'] ?? ''}
-            data-variant="link"
-          >
-            Lab
-          </Link>
+          {isPlayable && (
+            <Link
+              href={runLabAddress(run.invocation)}
+              aria-label="Open in the Lab"
+              className={buttons['button'] ?? ''}
+              data-variant="link"
+            >
+              Lab
+            </Link>
+          )}
           <Link
             href={listedRunAddress(run, { t: 0 })}
             className={buttons['button'] ?? ''}

@@ -1,14 +1,7 @@
 /**
  * Wires React Flow up: nodes and edges come from the flow model, and edits go to the document.
  */
-import {
-  Background,
-  BackgroundVariant,
-  MiniMap,
-  ReactFlow,
-  type ReactFlowInstance,
-  SelectionMode,
-} from '@xyflow/react';
+import { MiniMap, ReactFlow, type ReactFlowInstance, SelectionMode } from '@xyflow/react';
 import { type MouseEvent, type ReactNode, useRef, useState } from 'react';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { useTheme } from '../../base/design/theme.ts';
@@ -62,6 +55,7 @@ const panButtons = [1, 2];
 const snapGrid: [number, number] = [8, 8];
 const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 
+const proOptions = { hideAttribution: true };
 const minimapColor = () => 'var(--edge)';
 
 export function Canvas({ children }: { readonly children?: ReactNode }) {
@@ -140,9 +134,9 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           zoomOnDoubleClick={false}
           forceColorMode={theme}
           ariaLabelConfig={ariaLabels}
+          proOptions={proOptions}
           aria-label="Canvas"
         >
-          <Background variant={BackgroundVariant.Dots} gap={22} size={2} color="var(--dots)" />
           {hasMinimap && (
             <MiniMap
               pannable

@@ -1,12 +1,13 @@
 /**
  * The view while the workbench leaves only a strip of the canvas. Fitted into that, nothing could be read,
- * so the strip shows the row of the node. Afterwards the earlier view comes back.
+ * so the strip shows the row of the node. Afterwards the earlier view comes back, or a fitted one if that
+ * would leave out nodes.
  */
 import type { NodeId } from '@stormglass/core';
 import { useReactFlow } from '@xyflow/react';
 import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
 import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
-import { canvasElement, isViewFitted, keepFitted } from './viewport.ts';
+import { canvasElement, isViewFitted, keepFitted, refitWithRoom } from './viewport.ts';
 
 /** The lowest zoom at which nodes show all their details. */
 const STRIP_ZOOM = 0.72;
@@ -23,6 +24,7 @@ export function useStripView(node: NodeId | undefined): void {
     return () => {
       if (hasNode) void flow.setViewport(viewport);
       keepFitted(wasFitted);
+      refitWithRoom();
     };
   });
   useLayoutEffect(() => leave(), []);

@@ -179,6 +179,27 @@ export function useFitWhenKnown(): void {
   }, [isKnown, wasKnown, fit, getNodes]);
 }
 
+/** Whether the view leaves out a node that a fitted view would show with its value. */
+export function isCutOff(
+  nodes: readonly FlowNode[],
+  { x, y, zoom }: Viewport,
+  size: Size,
+): boolean {
+  const isOutside = ({ position, data }: FlowNode): boolean => {
+    const [left, top] = [x + position.x * zoom, y + position.y * zoom];
+    const [right, bottom] = [left + NODE_WIDTH * zoom, top + nodeHeight(data.rows) * zoom];
+    return left < 0 || top < 0 || right > size.width || bottom > size.height;
+  };
+  return nodes.some(isOutside) && fittedViewport(nodes, size).zoom >= FARTHER_ZOOM;
+}
+
+let isRoomReturning = false;
+
+/** Makes the next resize fit a view that {@link isCutOff}. */
+export function refitWithRoom(): void {
+  isRoomReturning = true;
+}
+
 /**
  * On resize, refits a fitted view. Any other view keeps its position on the screen, even if a panel opens.
  */
@@ -192,6 +213,8 @@ export function useSteadyView(region: RefObject<HTMLElement | null>): void {
       const now = current.getBoundingClientRect();
       const [dx, dy] = [now.left - corner.left, now.top - corner.top];
       corner = now;
+      if (isRoomReturning && isCutOff(getNodes(), getViewport(), now)) keepFitted(true);
+      isRoomReturning = false;
       if (fittedStore.getState().isFitted) {
         void setViewport(fittedViewport(getNodes(), now));
       } else if (dx !== 0 || dy !== 0) {

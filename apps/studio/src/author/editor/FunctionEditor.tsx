@@ -170,7 +170,7 @@ export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProp
         <FunctionMenu name={name} />
       </div>
       <NewerCode name={name} />
-      <RepairExample repair={repair} />
+      <RepairExample repair={repair} isPython={source.language === 'python'} />
       <PublishedWarnings saved={saved} />
       {inSource === undefined && refused === undefined ? null : (
         <div className={styles['notice']} data-testid="code-problem">

@@ -10,6 +10,7 @@ const EXAMPLES = new Map([
     {
       advice: 'Replace the get and the put with one update:',
       code: 'await cloud.update(key, (count = 0) => count + 1);',
+      python: 'cloud.update(key, lambda count: count + 1, 0)',
     },
   ],
   [
@@ -18,11 +19,18 @@ const EXAMPLES = new Map([
       advice:
         'Replace the get and the put with a merge into a new key. Its readers must change too:',
       code: 'await cloud.merge(`${key}:count`, cloud.lattice.counter(1));\nconst count = await cloud.get(`${key}:count`);',
+      python:
+        'cloud.merge(f"{key}:count", cloud.lattice.counter(1))\ncount = cloud.get(f"{key}:count")',
     },
   ],
 ]);
 
-export function RepairExample({ repair }: { readonly repair: string | undefined }) {
+interface RepairExampleProps {
+  readonly repair: string | undefined;
+  readonly isPython: boolean;
+}
+
+export function RepairExample({ repair, isPython }: RepairExampleProps) {
   const example = EXAMPLES.get(repair ?? '');
   if (example === undefined) return null;
   return (
@@ -37,7 +45,7 @@ export function RepairExample({ repair }: { readonly repair: string | undefined 
         }
       >
         {example.advice}
-        <pre className={styles['example']}>{example.code}</pre>
+        <pre className={styles['example']}>{isPython ? example.python : example.code}</pre>
         Then try the draft with <i>Send traffic</i>.
       </Notice>
     </div>

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { Redirect } from 'wouter';
 import { useBackend } from '../../base/backend/backend.ts';
 import { usePages, useRequest } from '../../base/backend/queries.ts';
+import { useHasPython } from '../../base/document/use-has-python.ts';
 import { ListEnd } from '../../base/page/ListEnd.tsx';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
@@ -58,6 +59,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
   const { pages, paging } = usePages([of.kind, name, deleted, 'versions'], (cursor) =>
     of.list(backend, name, { cursor, deleted }),
   );
+  const hasPython = useHasPython(current !== undefined && 'nodes' in current ? current.nodes : []);
   // A reload forgets the 404 for a moment. The dialog has to outlast that, or its message is lost.
   const [isCurrentKnown, setCurrentKnown] = useState(false);
   if (!isCurrentKnown && (current !== undefined || problem?.status === 404)) setCurrentKnown(true);
@@ -88,7 +90,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
           absence={isDeleted ? 'deleted' : undefined}
         />
       }
-      actions={of.kind === 'dag' && !isDeleted && <ToLab dag={name} />}
+      actions={of.kind === 'dag' && !isDeleted && !hasPython && <ToLab dag={name} />}
     >
       {isDeleted && (
         <Notice tone="warning">

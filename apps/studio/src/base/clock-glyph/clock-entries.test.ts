@@ -1,7 +1,7 @@
 import { compareVersions } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { clockWords, fittedText, legendOf } from './clock-entries.ts';
+import { clockWords, fittedText, legendOf, originText } from './clock-entries.ts';
 
 const at = (hours: number, minutes: number, seconds: number, ms: number, logical = 0) =>
   new Date(2026, 10, 23, hours, minutes, seconds, ms).getTime() * 4_096 + logical;
@@ -54,4 +54,14 @@ test('a vector without room is a name or a size, and never a part in braces', ()
   expect(fittedText({ version }, 23)).toBe('{w1: 19, w1′: 2, w2: 7}');
   expect(fittedText({ version, writer: 'w1' }, 22)).toBe('@w1·19');
   expect(fittedText({ version }, 22)).toBe('3 entries');
+});
+
+test('a version that stands alone names its time or its writers, and no number', () => {
+  const version = { lww: at(9, 5, 7, 12) };
+  expect(originText(version, new Date(2026, 10, 23, 18))).toBe('at 09:05:07');
+  expect(originText(version, new Date(2026, 10, 24))).toBe('on Nov 23 at 09:05:07');
+  expect(originText({ ...version, 'w2.1': 7, 'w1.1': 1_000_003, 'w1.1-2': 4 })).toBe(
+    'by w1 and w2',
+  );
+  expect(originText({ 'api.1': 3 })).toBe('by API');
 });

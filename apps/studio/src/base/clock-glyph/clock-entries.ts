@@ -85,6 +85,26 @@ export function legendOf(versions: readonly VersionVector[]): string {
     .join(' ');
 }
 
+const WRITERS_NAMED_MAX = 3;
+
+/**
+ * `at 10:42:07`, `on Mar 3 at 10:42:07` or `by w1 and w2`, for a version that stands alone. Small numbers
+ * only rank the versions of one key, so a lone one would always be 1.
+ */
+export function originText(version: VersionVector, now = new Date()): string {
+  const writers = Object.keys(withoutEras(version));
+  const workers = [...new Set(writers.flatMap((writer) => writerPartsOf(writer)?.worker ?? []))];
+  const names = [...new Set(workers.map((one) => (/^api\d*$/u.test(one) ? 'API' : one)))];
+  if (names.length > WRITERS_NAMED_MAX) return `by ${names.length} writers`;
+  if (names.length > 0) return `by ${new Intl.ListFormat('en').format(names.toSorted())}`;
+  const timestamp = version[LWW_WRITER];
+  if (timestamp === undefined) return '';
+  const time = new Date(wallMsOf(timestamp));
+  const day = time.toLocaleDateString('en', { month: 'short', day: 'numeric' });
+  const isToday = time.toDateString() === now.toDateString();
+  return `${isToday ? '' : `on ${day} `}at ${wallTimeText(timestamp).slice(0, 8)}`;
+}
+
 const WRITERS_SAID_MAX = 24;
 
 /** A line for each entry of the version. */

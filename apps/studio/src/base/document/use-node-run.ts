@@ -2,7 +2,7 @@
  * Finds the part of the shown run that belongs to a node of the open document.
  */
 import type { NodeRun } from '@stormglass/contract';
-import type { NodeId } from '@stormglass/core';
+import type { DagEdge, NodeId } from '@stormglass/core';
 import { type RunState, useRun } from '../backend/run-store.ts';
 import { skipCause } from '../text/skip-cause.ts';
 import {
@@ -37,12 +37,19 @@ function hasEdgesOfRun(
     : !hasUnsavedChanges(open) && open.saved?.version === summary?.dagVersion;
 }
 
-/** Names conditions only while the open document is the version that ran, since an edit may change them. */
-export function useSkipCause({ skipped }: NodeRun): string | undefined {
+/**
+ * Names conditions only while the open document is the version that ran, since an edit may change them.
+ * @param ranEdges those of the DAG as it ran, where the screen has them in place of a document
+ */
+export function useSkipCause(
+  { skipped }: NodeRun,
+  ranEdges?: readonly DagEdge[],
+): string | undefined {
   const open = useOpenDocument((now) => skipped && now);
-  return useRun(({ summary, outcome, nodes }) =>
-    skipped && open && hasEdgesOfRun(open, { summary, outcome })
-      ? skipCause(skipped, documentOf(open).edges, (node) => nodes.get(node)?.status)
-      : undefined,
-  );
+  return useRun(({ summary, outcome, nodes }) => {
+    const edges =
+      ranEdges ??
+      (open && hasEdgesOfRun(open, { summary, outcome }) ? documentOf(open).edges : undefined);
+    return skipped && edges && skipCause(skipped, edges, (node) => nodes.get(node)?.status);
+  });
 }

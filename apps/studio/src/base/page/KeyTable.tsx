@@ -1,7 +1,7 @@
-/** Keys with their values and versions, as the store or a cache holds them. */
+/** Keys with their values and the origin of their versions, as the store or a cache holds them. */
 import type { VersionVector } from '@stormglass/contract';
 import { Link } from 'wouter';
-import { VectorChips } from '../clock-glyph/VectorChips.tsx';
+import { clockWords, originText } from '../clock-glyph/clock-entries.ts';
 import { bytesText } from '../text/format-amount.ts';
 import { LinkedRow } from './LinkedRow.tsx';
 import styles from './Page.module.css';
@@ -33,7 +33,7 @@ export function KeyTable({ label, rows, hasDetails = false }: KeyTableProps) {
           <tr>
             <th style={{ width: '34%' }}>Key</th>
             <th>Value</th>
-            <th style={{ width: '26%' }}>Version</th>
+            <th style={{ width: '26%' }}>Written</th>
             {hasDetails && (
               <>
                 <th style={{ width: 84 }}>Kind</th>
@@ -64,8 +64,8 @@ export function KeyTable({ label, rows, hasDetails = false }: KeyTableProps) {
                   <code data-preview>{preview}</code>
                 )}
               </td>
-              <td>
-                {version && kind !== 'counter' && <VectorChips version={version} size="small" />}
+              <td className={styles['quiet']} title={version && clockWords(version)}>
+                {version && originText(version)}
               </td>
               {hasDetails && (
                 <>

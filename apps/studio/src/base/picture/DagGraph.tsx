@@ -236,6 +236,7 @@ export function DagGraph(props: DagGraphProps) {
             <EdgeLabelRenderer>
               <Wires
                 wires={arranged.wires}
+                boxes={arranged.boxes}
                 hasLabels={hasRows(arranged.form)}
                 wireLook={wireLook}
               />

@@ -40,6 +40,9 @@ interface CacheProps {
 export function Cache({ caches, rows, noKeys }: CacheProps) {
   const [only, ...others] = caches;
   const isShared = others.length > 0;
+  // A value needs the name of its key: once in the heading if all have the same, else in each row.
+  const leads = isShared && rows > 0 ? caches.flatMap(({ held }) => held?.[0] ?? []) : [];
+  const common = new Set(leads.map(({ key }) => key)).size === 1 ? leads[0] : undefined;
   const [noun, names] = cardTitleOf(caches).split(' of ');
   return (
     <li
@@ -58,9 +61,15 @@ export function Cache({ caches, rows, noKeys }: CacheProps) {
           </Named>
           {!isShared && only?.machine !== undefined && <small> on {only.machine}</small>}
         </b>
-        <small className={styles['summary']}>
-          {isShared ? `${caches.length} workers` : only?.summary}
-        </small>
+        {common === undefined ? (
+          <small className={styles['summary']}>
+            {isShared ? `${caches.length} workers` : only?.summary}
+          </small>
+        ) : (
+          <small className={styles['common']} title={common.key}>
+            <code>{common.name ?? common.key}</code>
+          </small>
+        )}
       </div>
       {isShared && rows > 0 && (
         <ul className={styles['workers']} tabIndex={0} aria-label={cardTitleOf(caches)}>
@@ -69,7 +78,14 @@ export function Cache({ caches, rows, noKeys }: CacheProps) {
               <b>
                 <Named href={href}>{worker}</Named>
               </b>
-              <small className={styles['summary']}>{summary}</small>
+              {lead && common === undefined ? (
+                <KeyName of={lead} />
+              ) : (
+                <>
+                  <small className={styles['summary']}>{summary}</small>
+                  {lead?.mark !== undefined && <Mark kind={lead.mark} size={13} isSpoken />}
+                </>
+              )}
               {lead && <Value value={lead.value} />}
             </li>
           ))}

@@ -1,5 +1,8 @@
 /** The lines of a shown DAG. A solid one always brings its value; a dashed one has a condition. */
 import { type DagEdge, isErrorEdge } from '@stormglass/core';
+import { useMemo } from 'react';
+import type { Placed } from './arrange.ts';
+import { labelPlacesOf } from './label-places.ts';
 import type { NodeLook } from './NodeCard.tsx';
 import { labelOf } from './use-drawing.ts';
 import type { WirePath } from './wire-paths.ts';
@@ -16,11 +19,12 @@ export interface WireLook {
 
 interface WiresProps {
   readonly wires: readonly WirePath[];
+  readonly boxes: readonly Placed[];
   readonly hasLabels: boolean;
   readonly wireLook: ((edge: DagEdge, index: number) => WireLook) | undefined;
 }
 
-export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
+export function Wires({ wires, boxes, hasLabels, wireLook }: WiresProps) {
   const drawn = wires.map((wire) => {
     const { edge, index } = wire;
     const { isUntaken, tone, label, title } = wireLook?.(edge, index) ?? {};
@@ -34,6 +38,11 @@ export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
     const text = [hasLabels && labelOf(edge), label].filter(Boolean).join(' · ');
     return { ...wire, state, rule, text, title: [rule, title].filter(Boolean).join('\n') };
   });
+  const texts = drawn.map(({ text }) => text).join('\0');
+  const places = useMemo(
+    () => labelPlacesOf(wires, texts.split('\0'), boxes),
+    [wires, texts, boxes],
+  );
   return (
     <>
       <svg className={styles['wires']} aria-hidden>
@@ -51,12 +60,12 @@ export function Wires({ wires, hasLabels, wireLook }: WiresProps) {
       </svg>
       <svg className={styles['runs']} data-layer="runs" aria-hidden />
       {drawn.map(
-        ({ index, middle, state, rule, text }) =>
+        ({ index, state, rule, text }, at) =>
           text !== '' && (
             <span
               key={index}
               className={styles['label']}
-              style={{ left: middle.x, top: middle.y }}
+              style={{ left: places[at]?.x, top: places[at]?.y }}
               title={rule}
               {...state}
             >

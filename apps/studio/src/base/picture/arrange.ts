@@ -39,7 +39,7 @@ export interface Arrangement extends Box {
 }
 
 /** An estimate in pixels, for Inter in half bold. */
-function textWidthOf(text: string, size: number): number {
+export function textWidthOf(text: string, size: number): number {
   const count = (letters: RegExp) => text.match(letters)?.length ?? 0;
   const ems =
     0.6 * text.length -
@@ -253,6 +253,20 @@ function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: B
   return { form, boxes, width: Math.floor(across.length), height: Math.floor(down.length) };
 }
 
+/** The pixels by which nodes with rows grow if there is room, the most first. */
+const WIDENINGS = [48, 32, 16];
+
+/** Wider nodes cut fewer values. Their lines get more room too. */
+function widened(form: NodeForm, measures: Measures, drawing: Drawing, room: Box) {
+  for (const more of hasRows(form) ? WIDENINGS : []) {
+    const gap = { ...measures.gap, width: measures.gap.width + more / 2 };
+    const wider = { ...measures, gap, widthMin: measures.widthMin + more };
+    const arrangement = arrangeAs(form, wider, drawing, room);
+    if (arrangement.width <= room.width && arrangement.height <= room.height) return arrangement;
+  }
+  return undefined;
+}
+
 /**
  * The height that the largest nodes need which fit the width. Full ones are not worth the lower floors'
  * room.
@@ -280,7 +294,8 @@ export function arrange(drawing: Drawing, room: Box, zoomMax = 1): Arrangement {
     const [width, height] = [room.width / zoom, room.height / zoom];
     const arrangement = { ...arrangeAs(form, measures, drawing, { width, height }), zoom };
     const share = Math.min(1, width / arrangement.width) * Math.min(1, height / arrangement.height);
-    if (share === 1) return arrangement;
+    if (share === 1)
+      return { ...(widened(form, measures, drawing, { width, height }) ?? arrangement), zoom };
     if (best === undefined || share >= best.share) best = { share, arrangement };
   }
   return must(best, 'a form of nodes').arrangement;

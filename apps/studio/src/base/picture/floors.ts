@@ -6,6 +6,8 @@ import type { MarkKind } from '../run/marks/mark-shapes.ts';
 /** One key in a cache. */
 export interface HeldKey {
   readonly key: Key;
+  /** The key's name without the prefix that the store's floor names. */
+  readonly name?: string | undefined;
   /** Replaces the key's name. */
   readonly label?: ReactNode;
   readonly mark?: MarkKind | undefined;

@@ -5,6 +5,7 @@
 import type { SampledRun } from '@stormglass/contract';
 import { markShapes } from '../run/marks/mark-shapes.ts';
 import { MARKS_MAX, type Sample, spacingMsOf, type Trip, tripsOf } from './trips.ts';
+import { type Sides, wayDown } from './way-down.ts';
 import styles from './Motion.module.css';
 
 const EASING = 'cubic-bezier(0.35, 0.15, 0.5, 0.9)';
@@ -138,9 +139,16 @@ export class MarkPlayer {
     if (from < 0 || from > frame.width) return undefined;
     // Each node has its own place on a card, as near below it as can be.
     const to = Math.round(middleOf(cache) + (from / frame.width - 0.5) * 0.7 * cache.width);
-    const [top, bottom] = [node.bottom - frame.top, cache.top - frame.top];
-    const half = (top + bottom) / 2;
-    return `M${from} ${top}C${from} ${half} ${to} ${half} ${to} ${bottom}`;
+    const inFrame = ({ left, right, top, bottom }: DOMRect): Sides => ({
+      left: Math.round(left - frame.left),
+      right: Math.round(right - frame.left),
+      top: Math.round(top - frame.top),
+      bottom: Math.round(bottom - frame.top),
+    });
+    const nodes = Array.from(this.#picture.querySelectorAll('[data-node]'), (one) =>
+      inFrame(one.getBoundingClientRect()),
+    );
+    return wayDown(inFrame(node), nodes, { x: to, y: inFrame(cache).top });
   }
 
   #travel(invocation: string, trip: Trip): void {

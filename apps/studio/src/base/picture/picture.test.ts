@@ -5,8 +5,10 @@ import { keepApart } from '../graph/keep-apart.ts';
 import { nodeHeight } from '../graph/node-geometry.ts';
 import { arrange, type Drawing, type Placed } from './arrange.ts';
 import { cardTitleOf, sharedCardsOf } from './floors.ts';
+import { labelBoxOf, labelPlacesOf } from './label-places.ts';
 import { slowestOf } from './slowest.ts';
 import { strideOf, tripsOf } from './trips.ts';
+import { wayDown } from './way-down.ts';
 import { wirePathsOf } from './wire-paths.ts';
 
 const drawingOf = (items: Drawing['items'], edges: Drawing['edges'] = []): Drawing => ({
@@ -14,7 +16,7 @@ const drawingOf = (items: Drawing['items'], edges: Drawing['edges'] = []): Drawi
   labelOf: ({ when }) => when,
 });
 
-const overlap = (a: Placed, b: Placed): boolean =>
+const overlap = (a: Omit<Placed, 'id'>, b: Omit<Placed, 'id'>): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 test('in any room no node covers another, and the nodes keep their order on both axes', () => {
@@ -90,6 +92,51 @@ test('a line passes the node between its ends, and edges with one condition shar
   const wires = wirePathsOf(boxes, edges);
   expect(wires.map(({ index }) => index)).toEqual([0, 2]);
   expect(wires.filter(({ middle: { y } }) => y >= 0 && y <= 40)).toEqual([]);
+  expect(Math.abs(wires[0]!.middle.y - wires[1]!.middle.y)).toBeGreaterThanOrEqual(7);
+});
+
+const TICKETS = drawingOf(
+  [
+    ...['basket', 'holdSeat', 'pay', 'mail'].map((id, at) => ({ id, x: 320 * at, y: 0 })),
+    ...['approve', 'close'].map((id, at) => ({ id, x: 320 + 320 * at, y: 200 })),
+  ],
+  [
+    { from: 'basket', to: 'approve', when: 'total > 500' },
+    ...['else', 'urgent', undefined].map((when) => ({ from: 'basket', to: 'pay', when })),
+    { from: 'basket', to: 'holdSeat' },
+    { from: 'holdSeat', to: 'pay' },
+    { from: 'approve', to: 'pay', when: 'ok' },
+    ...['timeout', 'else'].map((when) => ({ from: 'approve', to: 'close', when })),
+    { from: 'pay', to: 'mail' },
+  ],
+);
+
+test.each([860, 976, 1_300])('in %i pixels no label touches a node or another label', (width) => {
+  const { boxes } = arrange(TICKETS, { width, height: 260 });
+  const wires = wirePathsOf(boxes, TICKETS.edges);
+  const texts = wires.map(({ edge }) => edge.when ?? '');
+  const labels = labelPlacesOf(wires, texts, boxes).flatMap((place, at) =>
+    texts[at] === '' ? [] : labelBoxOf(texts[at]!, place),
+  );
+  expect(labels).toHaveLength(6);
+  for (const label of labels)
+    expect([...boxes, ...labels].filter((one) => one !== label && overlap(one, label))).toEqual([]);
+});
+
+test('nodes grow wider where there is room, so that they cut fewer values', () => {
+  const widthIn = (width: number) => arrange(SHOP, { width, height: 320 }).boxes[0]!.width;
+  expect([widthIn(1_300), widthIn(640)]).toEqual([216, 168]);
+});
+
+test('a mark leaves its node at the side if another node stands below', () => {
+  const upper = { left: 100, right: 200, top: 0, bottom: 50 };
+  const lower = { ...upper, top: 70, bottom: 120 };
+  const end = { x: 400, y: 200 };
+  expect(wayDown(lower, [upper, lower], end)).toMatch(/^M150 120V120C/u);
+  expect(wayDown(upper, [upper, lower], end)).toMatch(/^M200 36Q208 36 208 50V50C/u);
+  expect(wayDown(upper, [upper, lower], { x: 20, y: 200 })).toMatch(/^M100 36Q92 36 92 50/u);
+  const beside = { left: 260, right: 360, top: 70, bottom: 140 };
+  expect(wayDown(upper, [upper, beside], end)).toMatch(/^M150 50V140C/u);
 });
 
 const titles = (workers: readonly number[], machineOf?: (worker: number) => string) =>

@@ -1,4 +1,4 @@
-/** The lines between arranged nodes. A line passes the nodes between its ends on a free lane. Pure. */
+/** The lines between arranged nodes. A line passes the nodes between its ends on a lane of its own. Pure. */
 import type { DagEdge, NodePlace } from '@stormglass/core';
 import type { Placed } from './arrange.ts';
 
@@ -10,14 +10,17 @@ export interface WirePath {
   /** SVG path data. */
   readonly path: string;
   readonly end: NodePlace;
-  /** A place for its label. */
+  /** The best place for its label, and places all along it. */
   readonly middle: NodePlace;
+  readonly points: readonly NodePlace[];
 }
 
 const CLEARANCE = 5;
 /** The width of the curve by which a line changes its height. */
 const BEND = { min: 12, max: 96 };
 const PORT_DISTANCE = 18;
+const LANE_DISTANCE = 7;
+const POINT_DISTANCE = 10;
 
 const curveTo = (from: NodePlace, to: NodePlace): string => {
   const x = (from.x + to.x) / 2;
@@ -27,50 +30,110 @@ const curveTo = (from: NodePlace, to: NodePlace): string => {
 const covers = (box: Placed, a: number, b = a): boolean =>
   Math.max(a, b) > box.y - CLEARANCE + 1 && Math.min(a, b) < box.y + box.height + CLEARANCE - 1;
 
-/** The heights beside the boxes at which none of them stands, nearest to both ends first. */
-const lanesOf = (boxes: readonly Placed[], start: number, end: number): number[] =>
-  [...new Set(boxes.flatMap(({ y, height }) => [y - CLEARANCE, y + height + CLEARANCE]))]
+/** A level part of a line. */
+interface Stretch {
+  readonly y: number;
+  readonly left: number;
+  readonly right: number;
+  /** The ends of its line. */
+  readonly ends: readonly NodePlace[];
+}
+
+type Way = Pick<WirePath, 'path' | 'middle' | 'points'> & { readonly stretch?: Stretch };
+
+/** Two stretches would look like one line. Lines that fork from one port, or meet in it, may. */
+const merges = (one: Stretch, other: Stretch): boolean =>
+  Math.abs(one.y - other.y) < LANE_DISTANCE - 1 &&
+  Math.min(one.right, other.right) - Math.max(one.left, other.left) > BEND.min &&
+  !one.ends.some(({ x, y }) => y === one.y && other.ends.some((end) => end.x === x && end.y === y));
+
+/** The lanes beside the boxes and beside other lines at which no box stands, nearest to both ends first. */
+const lanesOf = (boxes: readonly Placed[], taken: readonly Stretch[], start: number, end: number) =>
+  [
+    ...new Set([
+      ...boxes.flatMap(({ y, height }) => [y - CLEARANCE, y + height + CLEARANCE]),
+      ...taken.flatMap(({ y }) => [y - LANE_DISTANCE, y + LANE_DISTANCE]),
+    ]),
+  ]
     .filter((lane) => !boxes.some((box) => covers(box, lane)))
     .toSorted(
       (a, b) => Math.abs(a - start) + Math.abs(a - end) - Math.abs(b - start) - Math.abs(b - end),
     );
 
-type Way = Pick<WirePath, 'path' | 'middle'>;
+/** Places on the curve of {@link curveTo}, without its start. */
+function pointsTo(from: NodePlace, to: NodePlace): NodePlace[] {
+  const length = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / POINT_DISTANCE);
+  return Array.from({ length }, (_, at) => {
+    const t = (at + 1) / length;
+    const [across, down] = [1.5 * t * (1 - t) + t ** 3, 3 * t * t - 2 * t ** 3];
+    return { x: from.x + across * (to.x - from.x), y: from.y + down * (to.y - from.y) };
+  });
+}
 
-function forward(start: NodePlace, end: NodePlace, boxes: readonly Placed[], isFork: boolean): Way {
+interface Surroundings {
+  readonly boxes: readonly Placed[];
+  /** The stretches of the lines that are drawn already. */
+  readonly taken: readonly Stretch[];
+}
+
+const nearby = ({ boxes, taken }: Surroundings, left: number, right: number): Surroundings => ({
+  boxes: boxes.filter(({ x, width }) => x + width > left && x < right),
+  taken: taken.filter((one) => one.right > left && one.left < right),
+});
+
+function forward(start: NodePlace, end: NodePlace, around: Surroundings, isFork: boolean): Way {
   const begin = `M${start.x} ${start.y}`;
-  const direct = {
+  const direct = (): Way => ({
     path: begin + curveTo(start, end),
     middle: { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 },
-  };
-  const between = boxes.filter(({ x, width }) => x + width > start.x && x < end.x);
-  if (end.x - start.x < 1.5 * BEND.max && !between.some((box) => covers(box, start.y, end.y)))
-    return direct;
+    points: pointsTo(start, end),
+  });
+  const { boxes, taken } = nearby(around, start.x, end.x);
+  if (end.x - start.x < 1.5 * BEND.max && !boxes.some((box) => covers(box, start.y, end.y)))
+    return direct();
   const own = isFork ? [end.y, start.y] : [start.y, end.y];
-  for (const y of [...own, ...lanesOf(between, start.y, end.y)]) {
+  const bend = Math.min(BEND.max, (end.x - start.x) / 2);
+  const passable = [...own, ...lanesOf(boxes, taken, start.y, end.y)].flatMap((y): Stretch[] => {
     const edgesAt = (port: number, side: (box: Placed) => number) =>
-      between.filter((box) => covers(box, port, y)).map(side);
-    const bend = Math.min(BEND.max, (end.x - start.x) / 2);
-    const from = { x: Math.min(start.x + bend, ...edgesAt(start.y, ({ x }) => x)), y };
-    const to = { x: Math.max(end.x - bend, ...edgesAt(end.y, ({ x, width }) => x + width)), y };
-    const isFree = !between.some((box) => covers(box, y));
-    if (isFree && from.x - start.x >= BEND.min && end.x - to.x >= BEND.min) {
-      // Near the end, the labels of a fork's lines are furthest apart.
-      const middle = { x: Math.max((from.x + to.x) / 2, to.x - (y === end.y ? 0 : 40)), y };
-      return { path: `${begin}${curveTo(start, from)}H${to.x}${curveTo(to, end)}`, middle };
-    }
-  }
-  return direct;
+      boxes.filter((box) => covers(box, port, y)).map(side);
+    const left = Math.min(start.x + bend, ...edgesAt(start.y, ({ x }) => x));
+    const right = Math.max(end.x - bend, ...edgesAt(end.y, ({ x, width }) => x + width));
+    const isFree = !boxes.some((box) => covers(box, y));
+    return isFree && left - start.x >= BEND.min && end.x - right >= BEND.min
+      ? [{ y, left, right, ends: [start, end] }]
+      : [];
+  });
+  const stretch = passable.find((one) => !taken.some((other) => merges(one, other))) ?? passable[0];
+  if (stretch === undefined) return direct();
+  const { y, left, right } = stretch;
+  const [from, to] = [
+    { x: left, y },
+    { x: right, y },
+  ];
+  return {
+    path: `${begin}${curveTo(start, from)}H${right}${curveTo(to, end)}`,
+    // Near the end, the labels of a fork's lines are furthest apart.
+    middle: { x: Math.max((left + right) / 2, right - (y === end.y ? 0 : 40)), y },
+    points: [...pointsTo(start, from), ...pointsTo(from, to), ...pointsTo(to, end)],
+    stretch,
+  };
 }
 
 /** In a DAG that is wrapped into rows. */
-function backward(start: NodePlace, end: NodePlace, boxes: readonly Placed[]): Way {
-  const between = boxes.filter(({ x, width }) => x + width > end.x && x < start.x);
-  const [y = end.y] = lanesOf(between, start.y, end.y);
+function backward(start: NodePlace, end: NodePlace, around: Surroundings): Way {
+  const { boxes, taken } = nearby(around, end.x, start.x);
+  const stretchAt = (y: number): Stretch => ({ y, left: end.x, right: start.x, ends: [] });
+  const lanes = lanesOf(boxes, taken, start.y, end.y);
+  const y =
+    lanes.find((lane) => !taken.some((other) => merges(stretchAt(lane), other))) ??
+    lanes[0] ??
+    end.y;
   const [right, left] = [start.x + BEND.min * 1.5, end.x - BEND.min * 1.5];
   return {
     path: `M${start.x} ${start.y}C${right} ${start.y} ${right} ${y} ${start.x} ${y}H${end.x}C${left} ${y} ${left} ${end.y} ${end.x} ${end.y}`,
     middle: { x: (start.x + end.x) / 2, y },
+    points: pointsTo({ x: start.x, y }, { x: end.x, y }),
+    stretch: stretchAt(y),
   };
 }
 
@@ -101,12 +164,23 @@ export function wirePathsOf(boxes: readonly Placed[], edges: readonly DagEdge[])
       box.y + box.height / 2 + (ports.indexOf(portName(wire)) - (ports.length - 1) / 2) * pitch
     );
   };
-  return wires.map((wire) => {
-    const { edge, index, source, target } = wire;
+  const ported = wires.map((wire) => {
+    const { source, target } = wire;
     const start = { x: source.x + source.width, y: portOf(source, leaving.get(source), wire) };
     const end = { x: target.x, y: portOf(target, arriving.get(target), wire) };
-    const isFork = (leaving.get(source)?.length ?? 0) > (arriving.get(target)?.length ?? 0);
-    const way = end.x > start.x ? forward(start, end, boxes, isFork) : backward(start, end, boxes);
-    return { edge, index, end, ...way };
+    return { ...wire, start, end, offCentre: Math.abs(start.y - source.y - source.height / 2) };
   });
+  const taken: Stretch[] = [];
+  // The inner lanes go to short lines and to those from inner ports, so that few lines cross.
+  return ported
+    .toSorted((a, b) => a.end.x - a.start.x - (b.end.x - b.start.x) || a.offCentre - b.offCentre)
+    .map(({ edge, index, source, target, start, end }) => {
+      const isFork = (leaving.get(source)?.length ?? 0) > (arriving.get(target)?.length ?? 0);
+      const around = { boxes, taken };
+      const { stretch, ...way } =
+        end.x > start.x ? forward(start, end, around, isFork) : backward(start, end, around);
+      if (stretch !== undefined) taken.push(stretch);
+      return { edge, index, end, ...way };
+    })
+    .toSorted((a, b) => a.index - b.index);
 }

@@ -21,5 +21,7 @@ export function failureWord(run: Pick<NodeRun, 'error'>): string {
 }
 
 /** A call that its edges have skipped was reached, unlike one whose run ended before its turn. */
-export const callWord = (run: Pick<CallRun, 'status' | 'skipped'>): string =>
-  run.skipped === undefined ? statusWords[run.status] : 'skipped';
+export function callWord(run: Pick<CallRun, 'status' | 'skipped' | 'timedOut'>): string {
+  if (run.timedOut === true) return 'timed out';
+  return run.skipped === undefined ? statusWords[run.status] : 'skipped';
+}

@@ -13,6 +13,7 @@ import { useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { useDocument, useOpenDocument } from '../../base/document/document-store.ts';
 import { levelOf } from '../../base/document/document.ts';
+import { useHasPython } from '../../base/document/use-has-python.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
@@ -127,12 +128,14 @@ function LiveActions({
   span: string | undefined;
 }) {
   const backend = useBackend();
-  const level = levelOf(useDocument());
+  const open = useDocument();
+  const level = levelOf(open);
+  const hasPython = useHasPython(open.nodes);
   const sent = useTraffic();
   const isSending = sent?.dag === name && sent.status === 'sending';
   return (
     <>
-      <ToLab dag={name} />
+      {!hasPython && <ToLab dag={name} />}
       {!isSending && (
         <SendTraffic
           dag={name}

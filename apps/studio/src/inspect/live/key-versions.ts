@@ -34,11 +34,28 @@ export function groupsOf(versions: readonly TrafficVersion[]): readonly OrderedG
   return groups;
 }
 
+/** The sibling that a get returns, and then the newest other one. A narrow card shows only the first. */
+export function leadingSiblingsOf(
+  siblings: readonly TrafficVersion[],
+  returned: string | undefined,
+): readonly TrafficVersion[] {
+  const isReturned = ({ preview, write }: TrafficVersion) =>
+    preview === returned && write?.lost !== true;
+  const first =
+    siblings.findLast(isReturned) ??
+    siblings.findLast(({ write }) => write?.lost !== true) ??
+    siblings.at(-1);
+  return first === undefined ? [] : [first, ...siblings.filter((one) => one !== first).slice(-1)];
+}
+
+export const storedOf = ({ versions = [] }: TrafficKey): readonly TrafficVersion[] =>
+  versions.filter(({ stored }) => stored);
+
 /** The small numbers of a key's versions, which the picture and the table share. */
-export const vectorsOf = ({ versions = [] }: TrafficKey) =>
+export const vectorsOf = (key: TrafficKey) =>
   smallVectorsOf(
-    versions.map(({ version, write }) => ({ version, writer: write?.worker })),
-    versions.flatMap(({ version, stored }) => (stored ? [version] : [])).slice(-2),
+    (key.versions ?? []).map(({ version, write }) => ({ version, writer: write?.worker })),
+    leadingSiblingsOf(storedOf(key), key.store?.preview).map(({ version }) => version),
   );
 
 /** The first part of the names, such as `shop:`, if several keys all have it. */

@@ -6,7 +6,14 @@ import type { CacheCard, HeldKey, StoreTile } from '../../base/picture/floors.ts
 import { ShortValue } from '../../base/picture/run-floors.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { isSampled, readsOf, shareText } from './figures.ts';
-import { prefixOf, siblingsText, storeText, vectorsOf } from './key-versions.ts';
+import {
+  leadingSiblingsOf,
+  prefixOf,
+  siblingsText,
+  storedOf,
+  storeText,
+  vectorsOf,
+} from './key-versions.ts';
 
 const OTHER_KEYS = 2;
 
@@ -29,7 +36,7 @@ export function floorsOfTraffic(
     held && <VectorChips version={held.version} writer={held.write?.worker} vectors={vectors} />;
 
   const heldOf = (of: TrafficKey, worker: string): HeldKey => {
-    const row = { key: of.key, label: nameOf(of) };
+    const row = { key: of.key, name: of.key.slice(prefix.length), label: nameOf(of) };
     const cached = of.caches.find((cache) => cache.worker === worker);
     if (cached === undefined)
       return {
@@ -67,8 +74,8 @@ export function floorsOfTraffic(
   });
   const store = keys.map((of): StoreTile => {
     const { key, lostUpdates } = of;
-    const stored = of.versions?.filter((one) => one.stored) ?? [];
-    const shown = of === followed ? stored.slice(-2) : [];
+    const stored = storedOf(of);
+    const shown = of === followed ? leadingSiblingsOf(stored, of.store?.preview) : [];
     const absence = storeText(of);
     const lost =
       lostUpdates > 0 && `${isSampled(traffic) ? '≈' : ''}${countText(lostUpdates, 'update')} lost`;

@@ -15,6 +15,7 @@ import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { findLastRun } from '../../base/backend/last-run.ts';
 import { useRequest } from '../../base/backend/queries.ts';
+import { hasPython } from '../../base/document/use-has-python.ts';
 import { SubjectTabs, ToLab } from '../../base/page/SubjectTabs.tsx';
 import { TopBar } from '../../base/page/TopBar.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
@@ -33,7 +34,7 @@ interface StepScreenProps {
   readonly name: string;
   readonly invocation: string | undefined;
   /** Tells the anomalies between a run and others, with parts of the Lab, which Step cannot import. */
-  readonly Findings: ComponentType<{ readonly invocation: string }>;
+  readonly Findings: ComponentType<{ readonly invocation: string; readonly isPlayable: boolean }>;
 }
 
 function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
@@ -49,13 +50,15 @@ function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
   const link = useStable(() => `${location.origin}${location.pathname}${searchOf(shown)}`);
   const kind = withoutSpace(location.pathname).startsWith('/d/') ? 'dag' : 'function';
   const ofDag = kind === 'dag' ? dagLabAddress(name) : undefined;
-  const labHref = run === undefined ? ofDag : runLabAddress(run.trace.invocation);
+  const isPlayable = !hasPython(run?.graph.functions ?? []);
+  const ofRun = run && isPlayable ? runLabAddress(run.trace.invocation) : undefined;
+  const labHref = run === undefined ? ofDag : ofRun;
   const mayRace =
     run?.trace.status === 'succeeded' &&
     run.trace.events.some((one) => one.kind === 'cache.read' || one.kind === 'keys.listed');
   const findings = useMemo(
-    () => mayRace && invocation !== undefined && <Findings invocation={invocation} />,
-    [mayRace, invocation, Findings],
+    () => mayRace && invocation !== undefined && <Findings {...{ invocation, isPlayable }} />,
+    [mayRace, invocation, isPlayable, Findings],
   );
   usePageTitle(`${title}, Step`);
   return (
@@ -68,6 +71,7 @@ function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
         name={title}
         invocation={invocation}
         isDeleted={run?.status?.deleted === true}
+        isPlayable={isPlayable}
         link={link}
         other={shown.with}
         followed={shown.with && shown.key}
@@ -96,6 +100,7 @@ export const StepScreen = memo(StepScreenView);
 interface StepBarProps extends Subject {
   readonly invocation: string | undefined;
   readonly isDeleted: boolean;
+  readonly isPlayable: boolean;
   readonly link: () => string;
   /** The run beside the opened one, and the key of both. */
   readonly other: string | undefined;
@@ -103,7 +108,7 @@ interface StepBarProps extends Subject {
 }
 
 const StepBar = memo(
-  ({ kind, name, invocation, isDeleted, link, other, followed }: StepBarProps) => (
+  ({ kind, name, invocation, isDeleted, isPlayable, link, other, followed }: StepBarProps) => (
     <TopBar
       section={kind === 'dag' ? 'DAGs' : 'Functions'}
       title={name}
@@ -116,11 +121,9 @@ const StepBar = memo(
         />
       }
     >
-      {invocation === undefined ? (
-        kind === 'dag' && <ToLab dag={name} />
-      ) : (
-        <ToLab invocation={invocation} query={{ with: other, key: followed }} />
-      )}
+      {invocation === undefined
+        ? kind === 'dag' && <ToLab dag={name} />
+        : isPlayable && <ToLab invocation={invocation} query={{ with: other, key: followed }} />}
       <CopyButton text={link} label="Copy link" isLabelShown />
     </TopBar>
   ),

@@ -9,6 +9,7 @@ import { useLocation } from 'wouter';
 import { runLabAddress } from '../../base/address/addresses.ts';
 import { isOpen } from '../../base/backend/run-store.ts';
 import { isInClass, mayPresent, useClass } from '../../base/class/class-store.ts';
+import { hasPython } from '../../base/document/use-has-python.ts';
 import { useEarlierNodes } from '../../base/run/marks/committed-nodes.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
@@ -100,6 +101,7 @@ export function Stepper(props: StepperProps) {
     const query = two ? { with: position.with } : { t: head.record.seq };
     navigate(runLabAddress(run.trace.invocation, { ...query, key: followed }));
   });
+  const toLab = hasPython(run.graph.functions) ? undefined : openInLab;
   const hasClass = useClass(isInClass);
   const mayLead = useClass(mayPresent) && hasClass;
   const earlier = useEarlierNodes(run.trace.retryOf);
@@ -115,7 +117,7 @@ export function Stepper(props: StepperProps) {
   const closeReason = () => onChange({ isExplained: false, a: undefined, b: undefined });
 
   useCommandKeys({
-    'open-in-lab': openInLab,
+    ...(toLab && { 'open-in-lab': toLab }),
     ...moveCommands(moves),
     'next-step': next,
     'previous-step': previous,
@@ -243,7 +245,7 @@ export function Stepper(props: StepperProps) {
             findings={!isPresenting && !isLed && <Suspense>{findings}</Suspense>}
             tab={isPresenting || isLed ? undefined : tab}
             onTab={setTab}
-            onLab={openInLab}
+            onLab={toLab}
             onClose={closeReason}
           />
         )}

@@ -45,7 +45,7 @@ export function nodeStateOf(
   const soFarUs = status === 'running' ? head.record.at - startedAt : durationUs;
   const time = soFarUs === undefined || soFarUs <= 0 ? '' : durationText(soFarUs);
   return {
-    status,
+    status: run.timedOut === true ? 'cancelled' : status,
     word: callWord(run),
     detail: stackOf(run)?.text ?? (run.retries && `after ${triesText(run)}`) ?? time,
   };

@@ -24,7 +24,13 @@ function scopeText({ run, findings, compared }: RunFindings): string {
     : scope;
 }
 
-export function FindingSections({ invocation }: { readonly invocation: InvocationId }) {
+interface FindingSectionsProps {
+  readonly invocation: InvocationId;
+  /** The Lab can play the run. */
+  readonly isPlayable: boolean;
+}
+
+export function FindingSections({ invocation, isPlayable }: FindingSectionsProps) {
   const backend = useBackend();
   const { value } = useRequest(['findings', invocation], () => loadFindings(backend, invocation));
   if (value === undefined) return null;
@@ -43,7 +49,7 @@ export function FindingSections({ invocation }: { readonly invocation: Invocatio
         </p>
         <p>{finding.remedy}</p>
         <div>
-          <OpenBoth finding={finding} />
+          {isPlayable && <OpenBoth finding={finding} />}
           {finding.writer && <Link href={sideBySideAddress(finding) ?? ''}>Side by side</Link>}
           {finding.name === 'Write skew' && (
             <Link href={runsAddress({ 'write-skew': 'true' })}>All runs with write skew</Link>

@@ -177,13 +177,19 @@ describe('the repairs of a lost update', () => {
   });
 });
 
-it('does not rewrite Python, and warns of what it uses', () => {
+it('offers Python all three repairs, rewrites nothing, and warns of what it uses', () => {
   const source = `import requests
 def main(order, cloud):
     # cloud.send(order)
     cloud.put("stock:tea", cloud.get("stock:tea") - 1)
     cloud.flush()`;
-  const [level, ...others] = repairsFor(functionOf(source, { language: 'python' })).repairs;
-  expect([level?.kind, others]).toEqual(['serializable', []]);
+  const { place, repairs } = repairsFor(functionOf(source, { language: 'python' }));
+  const [, level] = repairs;
+  expect(place).toMatchObject({ getLine: 4, putLine: 4 });
+  expect(repairs.map(({ kind, draft }) => [kind, draft !== undefined])).toEqual([
+    ['update', false],
+    ['serializable', true],
+    ['merge', false],
+  ]);
   expect(level?.warnings.map(({ uses }) => uses)).toEqual(['flush', 'fetch']);
 });

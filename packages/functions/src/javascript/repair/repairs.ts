@@ -86,6 +86,21 @@ function usesInPython({ source, files = {} }: FunctionDetail): ReadonlySet<strin
   return new Set([...methods, ...(PYTHON_HTTP.test(code) ? ['fetch'] : [])]);
 }
 
+/** Keys are not compared, so a line is named only if the source has no other get or put. */
+function linesInPython({ source }: FunctionDetail): Omit<UpdatePlace, 'function'> {
+  const lines = source.split(/\r\n?|\n/u).map((line) => line.replace(/^[ \t]*#.*/u, ''));
+  const onlyLineOf = (method: string): number | undefined => {
+    const [first, second] = lines.flatMap((line, at) =>
+      [...line.matchAll(PYTHON_CALL)].some(({ groups }) => groups?.['method'] === method)
+        ? at + 1
+        : [],
+    );
+    return second === undefined ? first : undefined;
+  };
+  const putLine = onlyLineOf('put');
+  return { getLine: putLine && onlyLineOf('get'), putLine };
+}
+
 function parseFunction(detail: FunctionDetail): ParsedFunction {
   if (detail.language === 'python')
     return { detail, parsed: undefined, used: usesInPython(detail) };
@@ -127,7 +142,8 @@ function writerOf(all: readonly ParsedFunction[], { dag, node, key }: LostUpdate
   return (
     writers.find(({ detail }) => detail.name === named) ??
     writers.find(({ puts }) => puts[0]?.get !== undefined) ??
-    writers.find(({ puts }) => puts.length > 0)
+    writers.find(({ puts }) => puts.length > 0) ??
+    writers.find(({ parsed, used }) => parsed === undefined && used.has('put'))
   );
 }
 
@@ -142,16 +158,19 @@ export function repairsOf(lost: LostUpdate): Repairs {
   const level: readonly Repair[] = isSerializable
     ? []
     : [{ kind: 'serializable', draft: { dag: { ...dag, consistency: 'serializable' } }, warnings }];
-  // The other repairs are written in JavaScript.
-  if (writer === undefined || writer.detail.language === 'python')
-    return { place: undefined, repairs: level, warnings: standing };
+  if (writer === undefined) return { place: undefined, repairs: level, warnings: standing };
   const { detail, parsed, puts } = writer;
   const ofUpdate = updateWarningsOf([writer], all, lost);
   // A flush fails after an update.
   const mayUpdate = parsed !== undefined && ofUpdate.every(({ uses }) => uses !== 'flush');
   const source = mayUpdate ? rewriteAsUpdates(detail, parsed, puts) : undefined;
   return {
-    place: { function: detail.name, getLine: lineOf(puts[0]?.get), putLine: lineOf(puts[0]?.put) },
+    place: {
+      function: detail.name,
+      ...(detail.language === 'python'
+        ? linesInPython(detail)
+        : { getLine: lineOf(puts[0]?.get), putLine: lineOf(puts[0]?.put) }),
+    },
     repairs: [
       {
         kind: 'update',

@@ -16,7 +16,7 @@ import { AccessMarks } from './AccessMarks.tsx';
 import { Mark } from './Mark.tsx';
 import { accessCountsOf, type ConflictOf, leadingAccessOf } from './node-accesses.ts';
 import { conditionFieldsOf, oneValueOf } from './one-value.ts';
-import { isRefused } from './refusal.ts';
+import { shapeOf } from './refusal.ts';
 import { StateMark } from './StateMark.tsx';
 import { ValueDialog } from './ValueDialog.tsx';
 import styles from './NodeParts.module.css';
@@ -56,7 +56,6 @@ export function NodeRunRows(props: NodeRunRowsProps) {
   const conflict = lead && conflictOf(lead);
   const reason = run.skipped && skipReason(run.skipped, run.triggeredBy);
   const below = note ?? reason;
-  const isNo = status === 'succeeded' && isRefused(props.node, props.edges, run.result);
   const hasMarks = below === undefined && reads + writes > 0;
   return (
     <div className={styles['rows']} data-state={status}>
@@ -65,7 +64,9 @@ export function NodeRunRows(props: NodeRunRowsProps) {
           {conflict !== undefined && status === 'succeeded' ? (
             <Mark kind={conflict} isSpoken />
           ) : (
-            <StateMark status={isNo ? 'cancelled' : status} />
+            <StateMark
+              status={status === run.status ? shapeOf(props.node, props.edges, run) : status}
+            />
           )}
           <Outcome {...props} />
         </p>
@@ -117,7 +118,7 @@ function Outcome(props: NodeRunRowsProps) {
     );
   }
   const text = word ?? (status === 'suspended' ? 'waits for an answer' : callWord(run));
-  if (run.result === undefined || status !== 'succeeded')
+  if (run.result === undefined || run.timedOut === true || status !== 'succeeded')
     return (
       <span className={styles['fit']}>
         <span className={styles['word']} title={text}>

@@ -27,6 +27,8 @@ interface NodeRunBodyProps {
   readonly node: DagNode;
   /** The edges that leave it. */
   readonly edges: readonly DagEdge[];
+  /** All edges of the DAG as it ran. The editor has its document instead. */
+  readonly ranEdges?: readonly DagEdge[];
   readonly isSink: boolean;
   /** Canvas pixels. */
   readonly width: number;
@@ -49,7 +51,7 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   const invocation = useRun((state) => state.invocation ?? '');
   const [wait] = waits;
   const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
-  const cause = useSkipCause(run);
+  const cause = useSkipCause(run, props.ranEdges);
   const conflictOf = (access: Access) => conflictKindOf(kinds, access);
   const lead = leadingAccessOf(run, conflictOf);
   const status = wait === undefined ? run.status : 'suspended';

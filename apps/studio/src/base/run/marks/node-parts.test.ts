@@ -1,10 +1,11 @@
 import type { NodeRun, ReadRecord, WriteRecord } from '@stormglass/contract';
 import { expect, test } from 'vitest';
+import { callWord } from '../../text/status-words.ts';
 import { accessTextsOf, firstAccessesOf, leadingAccessOf, readSharesOf } from './node-accesses.ts';
 import { conditionFieldsOf, oneValueOf } from './one-value.ts';
 import { accessValueText, keyParts, markOfRead, sourceWords } from './read-outcome.ts';
 import { outcomeWord } from '../../text/event-words.ts';
-import { refusalOf } from './refusal.ts';
+import { refusalOf, shapeOf } from './refusal.ts';
 
 const of = { invocation: 'i', attempt: 1, worker: 'w1', node: 'a' };
 const read = (seq: number, key = `k${seq}`, version = { 'w1.1': seq }): ReadRecord => ({
@@ -184,4 +185,20 @@ test('a refusal names the nodes that it has kept from running, and no others', (
   expect(textAfter('{"ok":false}')).toBe('approve got No, so pay and mail did not run');
   expect(textAfter('null')).toBe('approve got no answer, so pay and mail did not run');
   expect(textAfter('{"ok":true}')).toBeUndefined();
+});
+
+test('a wait has a tick only for an answer that is no No', () => {
+  const node = { id: 'approve', wait: {} };
+  const edges = [{ from: 'approve', to: 'pay', when: 'result.ok' }];
+  const timedOut = { status: 'succeeded', result: '{"question":1}', timedOut: true } as const;
+  const ended = ['{"ok":true}', '{"ok":false}', 'null'].map(
+    (result) => ({ status: 'succeeded', result }) as const,
+  );
+  expect([...ended, timedOut].map((run) => shapeOf(node, edges, run))).toEqual([
+    'succeeded',
+    'cancelled',
+    'cancelled',
+    'cancelled',
+  ]);
+  expect(callWord(timedOut)).toBe('timed out');
 });

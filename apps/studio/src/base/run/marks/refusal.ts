@@ -1,5 +1,5 @@
 /** A wait that got No, and the nodes that a No or a failure has kept from running. Pure. */
-import type { NodeRun } from '@stormglass/contract';
+import type { NodeRun, NodeStatus } from '@stormglass/contract';
 import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
 import { nodesText } from '../../text/wait-texts.ts';
 import { conditionFieldsOf, oneValueOf } from './one-value.ts';
@@ -11,10 +11,22 @@ interface Graph {
   readonly edges: readonly DagEdge[];
 }
 
-export function isRefused(node: DagNode, edges: readonly DagEdge[], result?: string): boolean {
+function isRefused(node: DagNode, edges: readonly DagEdge[], result?: string): boolean {
   if (node.wait === undefined || result === undefined) return false;
   const fields = conditionFieldsOf(node, edges);
   return oneValueOf(result, { room: Infinity, fields, isWait: true }).text === 'No';
+}
+
+/** The shape of a node's state. A wait that got No or no answer has ended, but it has no tick. */
+export function shapeOf(
+  node: DagNode,
+  edges: readonly DagEdge[],
+  { status, result, timedOut }: Pick<NodeRun, 'status' | 'result' | 'timedOut'>,
+): NodeStatus {
+  const isUnanswered = timedOut === true || (node.wait !== undefined && result === 'null');
+  return status === 'succeeded' && (isUnanswered || isRefused(node, edges, result))
+    ? 'cancelled'
+    : status;
 }
 
 function lacks(skipped: NodeRun['skipped'], edge: DagEdge): boolean {

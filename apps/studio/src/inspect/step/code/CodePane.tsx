@@ -15,19 +15,19 @@ const HIGHLIGHTED_LENGTH_MAX = 200_000;
 const ROOMY_LINE_MAX = 62;
 
 function useLines(ran: FunctionDetail | undefined): Highlighted {
-  const { source = '', language = 'javascript' } = ran ?? {};
   const [module, setModule] = useState<{ readonly highlight: typeof highlight }>();
   useEffect(() => {
     // Without it the text only lacks its colours.
     import('./highlight.ts').then(setModule, () => undefined);
   }, []);
   return useMemo(() => {
+    const { source = '', language } = ran ?? {};
     // Each language counts lines in its own way.
     const breaks = language === 'python' ? /\r\n?/gu : /\r\n?|[\u2028\u2029]/gu;
     const text = source.replaceAll(breaks, '\n').trimEnd();
-    if (module && text.length <= HIGHLIGHTED_LENGTH_MAX) return module.highlight(text, language);
+    if (module && ran && text.length <= HIGHLIGHTED_LENGTH_MAX) return module.highlight(text, ran);
     return { lines: text.split('\n').map((line) => [[line, '']]), entry: undefined };
-  }, [module, source, language]);
+  }, [module, ran]);
 }
 
 interface LineProps {
@@ -87,12 +87,13 @@ interface CodePaneProps {
 }
 
 const UNKNOWN_LINE = [['The trace has no line for this.', 'comment']] as const;
+const ENDED = [['The call has ended.', 'comment']] as const;
 
 export function CodePane({ call, ran, head, isCurrent, letter, run, children }: CodePaneProps) {
   const { node, worker, status, byLine, last, hasLines } = call;
   const { lines, entry } = useLines(ran);
   const hasReturned = last?.record.kind === 'function.finished' && status !== 'failed';
-  const endLine = hasLines && ran?.export === undefined ? entry?.[1] : undefined;
+  const endLine = hasLines ? entry?.[1] : undefined;
   const here = hasReturned ? endLine : call.line;
   const shown = here ?? [...byLine.keys()].at(-1) ?? call.firstLine ?? entry?.[0] ?? 1;
   const box = useRef<HTMLDivElement>(null);
@@ -178,8 +179,8 @@ export function CodePane({ call, ran, head, isCurrent, letter, run, children }: 
       {last !== undefined && here === undefined && (
         <div className={styles['code']} data-end>
           <Line
-            pieces={last.record.kind === 'function.finished' ? [] : UNKNOWN_LINE}
-            place={hasReturned && hasLines ? 'here' : undefined}
+            pieces={last.record.kind === 'function.finished' ? ENDED : UNKNOWN_LINE}
+            place={undefined}
             deed={last}
             isNow={last === head}
             isCommitted={isCommitted}

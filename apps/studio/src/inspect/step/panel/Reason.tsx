@@ -25,7 +25,7 @@ interface ReasonProps {
   /** `undefined`: Why, without tabs. */
   readonly tab: PanelTab | undefined;
   readonly onTab: (tab: PanelTab) => void;
-  readonly onLab: () => void;
+  readonly onLab: (() => void) | undefined;
   readonly onClose: () => void;
 }
 
@@ -93,7 +93,7 @@ const ShownContent = () => use(Content);
 interface PanelTabsProps {
   readonly tab: PanelTab;
   readonly onTab: (tab: PanelTab) => void;
-  readonly onLab: () => void;
+  readonly onLab: (() => void) | undefined;
   readonly keyCount: number;
   readonly onCompare: () => void;
 }
@@ -111,10 +111,12 @@ const PanelTabs = memo(({ tab, onTab, onLab, keyCount, onCompare }: PanelTabsPro
       ]}
     />
     <div className={styles['end']}>
-      <Button size="small" onPress={onLab}>
-        <FlaskConical size={15} aria-hidden />
-        Try it another way
-      </Button>
+      {onLab && (
+        <Button size="small" onPress={onLab}>
+          <FlaskConical size={15} aria-hidden />
+          Try it another way
+        </Button>
+      )}
       <Button size="small" onPress={onCompare}>
         <GitCompareArrows size={15} aria-hidden />
         Compare with another step

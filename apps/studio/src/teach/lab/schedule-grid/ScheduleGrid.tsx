@@ -3,6 +3,7 @@ import { Skull } from 'lucide-react';
 import { Fragment, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { type Cell, OUTSIDE_LANE } from './cells.ts';
+import { columnWidthOf } from './column-width.ts';
 import { useCellDrag } from './use-cell-drag.ts';
 import styles from './ScheduleGrid.module.css';
 
@@ -22,21 +23,6 @@ interface ScheduleGridProps {
 const FIRST_LANE_ROW = 3;
 const isWorker = (lane: string): boolean => lane !== OUTSIDE_LANE && !lane.includes(' ');
 const rankOf = (lane: string): number => (lane === OUTSIDE_LANE ? 0 : isWorker(lane) ? 1 : 2);
-
-const COLUMN_WIDTH_MAX = 160;
-
-/** An estimate of the pixels that the longest name, or key with its value, needs. */
-function widthOf(cells: readonly Cell[]): number {
-  const widths = cells.flatMap(({ name, values = [] }) => [
-    40 + 8 * name.length,
-    ...values.map(
-      ({ key, text }) =>
-        22 +
-        6.7 * (values.length > 1 ? key.length + text.length : Math.max(key.length, text.length)),
-    ),
-  ]);
-  return Math.ceil(Math.min(COLUMN_WIDTH_MAX, Math.max(0, ...widths)));
-}
 
 const describe = ({ label, values = [], isDifferent, absence }: Cell): string =>
   [
@@ -99,7 +85,7 @@ export function ScheduleGrid({
     onSelect(selected + by);
   };
   const rows = `${header === undefined ? 0 : 'auto'} 34px repeat(${lanes.length || 1}, minmax(56px, 60px))`;
-  const columns = `var(--lane-name-width) repeat(${cells.length || 1}, minmax(max(var(--column-width), ${widthOf(cells)}px), 1fr))`;
+  const columns = `var(--lane-name-width) repeat(${cells.length || 1}, minmax(max(var(--column-width), ${columnWidthOf(cells)}px), 1fr))`;
   return (
     <section ref={region} className={styles['schedule']} aria-label="Schedule">
       <div className={styles['grid']} style={{ gridTemplate: `${rows} / ${columns}` }}>
