@@ -1,6 +1,7 @@
 # One image for a single server and for the machines of a cluster (docs/containers.md).
-# The server runs on this base's Node. Name a digest here to build the same image again.
-ARG BASE=node:24-bookworm-slim
+# The server runs on this base's Node, and functions on its Debian's Python, here 3.13.
+# Name a digest to build the same image again.
+ARG BASE=node:24-trixie-slim
 
 FROM ${BASE} AS build
 WORKDIR /opt/stormglass
@@ -10,7 +11,7 @@ RUN node tools/launch/package/build-copy.mjs --this-node
 # With this base's npm and with pip, the server installs the packages of functions.
 FROM ${BASE}
 RUN apt-get update \
- && apt-get install -y --no-install-recommends bubblewrap ca-certificates python3 python3-pip tini \
+ && apt-get install -y --no-install-recommends bubblewrap ca-certificates python3 python3-pip python-is-python3 tini \
  && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/stormglass /opt/stormglass
 RUN ln -s /opt/stormglass/tools/launch/package/stormglass.mjs /usr/local/bin/stormglass \

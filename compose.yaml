@@ -3,7 +3,9 @@
 #   printf 'STORMGLASS_TOKEN=%s\nPOSTGRES_PASSWORD=%s\n' $(openssl rand -hex 24) $(openssl rand -hex 24) > .env
 #   docker compose up --build
 x-machine: &machine
-  build: .
+  build:
+    context: .
+    args: [BASE]
   restart: unless-stopped
   # Runs get 25 s to finish, and closing 8 s.
   stop_grace_period: 45s
@@ -18,8 +20,24 @@ x-machine: &machine
     ENDPOINTS_URL: ${ENDPOINTS_URL:-}
     TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
     OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT:-}
+    # These are passed on only if they are set.
+    JAIL:
+    PYTHON_UNJAILED:
+    PYTHON_MEMORY_MB:
+    PACKAGES:
+    PIP_INDEX_URL:
+    PIP_EXTRA_INDEX_URL:
+    PIP_FIND_LINKS:
+    PIP_NO_INDEX:
+    PIP_TRUSTED_HOST:
+    PIP_PROXY:
+    PIP_CERT:
   cap_drop: [ALL]
-  security_opt: ['no-new-privileges:true']
+  # Docker's own two profiles forbid the namespaces and mounts of the jails, without which Python is refused.
+  security_opt:
+    - no-new-privileges:true
+    - seccomp=./deploy/seccomp.json
+    - apparmor=unconfined
 
 services:
   machine-a: *machine

@@ -95,10 +95,51 @@ describe.skipIf(helm === undefined)('the chart', () => {
     ['autoscaling.kind=kida', 'keda'],
     ['autoscaling.kind=hpa,autoscaling.min=9', 'above autoscaling.max'],
     ['ingress.enabled=true,ingress.host=a.example,ingress.endpointsHost=a.example', 'different'],
+    ['httpRoute.enabled=true,httpRoute.host=a.example', 'Name a Gateway'],
   ])('refuses %s', (values, reason) => {
     expect(template(values)).toMatchObject({ status: 1, output: expect.stringContaining(reason) });
   });
 });
+
+test.skipIf(helm === undefined)('the chart routes each host of a Gateway to its port', () => {
+  const hosts = 'httpRoute.host=studio.example,httpRoute.endpointsHost=api.example';
+  const { stdout } = template('httpRoute.enabled=true,httpRoute.parentRefs[0].name=public', hosts);
+  const objects = parseAllDocuments(stdout).map((document) => document.toJS());
+  const service = objects.find(({ kind }) => kind === 'Service').metadata.name;
+  const routeOf = (suffix, host, port) => ({
+    metadata: { name: `${service}-${suffix}` },
+    spec: {
+      parentRefs: [{ name: 'public' }],
+      hostnames: [host],
+      rules: [{ backendRefs: [{ name: service, port }], timeouts: { request: '0s' } }],
+    },
+  });
+  expect(objects.filter(({ kind }) => kind === 'HTTPRoute')).toMatchObject([
+    routeOf('http', 'studio.example', 4600),
+    routeOf('endpoints', 'api.example', 4601),
+  ]);
+  expect(stdout).toContain('value: "https://api.example"');
+});
+
+test.skipIf(compose === undefined)(
+  'Compose allows the jail, and passes on what is set for pip',
+  () => {
+    const env = {
+      POSTGRES_PASSWORD: 'hush',
+      STORMGLASS_TOKEN: 'hush',
+      PIP_INDEX_URL: 'http://index',
+    };
+    const { stdout } = run(compose, ['--env-file', '/dev/null', 'config', '--format', 'json'], env);
+    const machine = JSON.parse(stdout).services['machine-a'];
+    expect(machine.environment).toMatchObject({
+      PIP_INDEX_URL: 'http://index',
+      PYTHON_UNJAILED: null,
+    });
+    expect(machine.security_opt.join()).toMatch(
+      /seccomp=.*deploy\/seccomp\.json,apparmor=unconfined/u,
+    );
+  },
+);
 
 test.skipIf(compose === undefined)('the Compose file needs its secrets, and fits its proxy', () => {
   const config = (env) => run(compose, ['--env-file', '/dev/null', 'config', '--services'], env);

@@ -49,6 +49,19 @@ ingress:
   # A Secret with a certificate for both names.
   tlsSecret: ''
 
+# The same for the Gateway API: one HTTPRoute for each of the two host names.
+httpRoute:
+  enabled: false
+  # The Gateways to attach to, such as [{ name: public, namespace: gateways }].
+  parentRefs: []
+  annotations: {}
+  host: ''
+  endpointsHost: ''
+  # The scheme under which callers reach the Gateway, for the addresses of endpoints.
+  scheme: https
+  # 0s lets runs, streams and uploads take their time. Leave it empty for a Gateway without time-outs.
+  timeout: 0s
+
 # Both need the Prometheus Operator.
 monitoring:
   podMonitor: false
@@ -61,7 +74,7 @@ resources:
     cpu: '1'
     memory: 2Gi
 
-# Scratch space: the controller's copy of the history (HISTORY_MB), and installed packages.
+# Scratch space: the controller's copy of the history (HISTORY_MB), installed packages, and the files of functions.
 scratchSize: 4Gi
 
 # With `required`, a machine does not start without the jail for its workers. The jail needs the next two values.

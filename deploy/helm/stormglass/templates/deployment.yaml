@@ -94,10 +94,15 @@ spec:
             - name: LABELS
               value: {{ join "," . | quote }}
             {{- end }}
+            {{- /* `helm upgrade --reuse-values` has no default for a newer key. */}}
+            {{- $route := .Values.httpRoute | default dict }}
             {{- with .Values.ingress }}
             {{- if and .enabled .endpointsHost (not (hasKey $.Values.env "ENDPOINTS_URL")) }}
             - name: ENDPOINTS_URL
               value: {{ printf "%s://%s" (.tlsSecret | empty | ternary "http" "https") .endpointsHost | quote }}
+            {{- else if and $route.enabled $route.endpointsHost (not (hasKey $.Values.env "ENDPOINTS_URL")) }}
+            - name: ENDPOINTS_URL
+              value: {{ printf "%s://%s" $route.scheme $route.endpointsHost | quote }}
             {{- end }}
             {{- end }}
             {{- range $name, $value := .Values.env }}
