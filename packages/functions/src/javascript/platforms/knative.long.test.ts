@@ -70,6 +70,16 @@ const ROWS: readonly Row[] = [
       time: 0,
     }),
   ],
+  [
+    "pino's children, bindings and levels",
+    {},
+    (context) => {
+      const child = context.log.child({ order: 7 }, { level: 'fatal' }).child({ step: 'pay' });
+      child.info({ cents: 5 }, 'charged');
+      const { order, step } = child.bindings();
+      return [order, step, child.level, ['fatal', 'info'].map((one) => child.isLevelEnabled(one))];
+    },
+  ],
   ['no result', {}, () => undefined],
   ['a text result', {}, () => 'ö'],
   ['a text body', {}, () => ({ body: 'ö', statusCode: 201 })],

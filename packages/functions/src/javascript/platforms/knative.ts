@@ -7,7 +7,8 @@ import qs from 'qs';
 import type { AdapterSettings } from '../host/analyze-function.ts';
 import { type Fields, fieldsOf, isFields } from './gateway-event.ts';
 import { type PlainRequest, respond, servePlain, toHeaders } from './messages.ts';
-import { callerOf, isFunction, log } from './own-function.ts';
+import { callerOf, isFunction } from './own-function.ts';
+import { pinoLogger } from './pino-logger.ts';
 import type { Call, Handler } from './serve.ts';
 
 const JSON_UTF8 = 'application/json; charset=utf-8';
@@ -80,7 +81,7 @@ function contextOf(request: PlainRequest, own: Fields, cloud: unknown): object {
   const version = { httpVersion: '1.1', httpVersionMajor: 1, httpVersionMinor: 1 };
   const data = { ...own, query, headers, method, ...version, contentType: headers['content-type'] };
   // Functions log their context, or return it.
-  const hidden = { log, cloud, cloudEventResponse, rawBody: bytes.toString() };
+  const hidden = { log: pinoLogger(), cloud, cloudEventResponse, rawBody: bytes.toString() };
   // The runtime lets the query replace the context's own members, too.
   const added = Object.entries(query).filter(([name]) => !(name in hidden) && !(name in data));
   return Object.assign(Object.create(hidden), data, Object.fromEntries(added));
