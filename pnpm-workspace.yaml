@@ -77,7 +77,7 @@ catalog:
   pg: 8.23.1
   pino: 10.4.0
   preact: 11.3.0
-  prom-client: 15.1.3
+  '@prometheus-io/client': 0.16.1
   playwright: 1.65.1
   puppeteer-core: 26.3.0
   pyright: 1.1.414

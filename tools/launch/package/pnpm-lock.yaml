@@ -90,6 +90,9 @@ catalogs:
     '@playwright/test':
       specifier: 1.65.1
       version: 1.65.1
+    '@prometheus-io/client':
+      specifier: 0.16.1
+      version: 0.16.1
     '@remix-run/multipart-parser':
       specifier: ^1.1.1
       version: 1.1.1
@@ -264,9 +267,6 @@ catalogs:
     preact:
       specifier: 11.3.0
       version: 11.3.0
-    prom-client:
-      specifier: 15.1.3
-      version: 15.1.3
     puppeteer-core:
       specifier: 26.3.0
       version: 26.3.0
@@ -455,6 +455,9 @@ importers:
       '@opentelemetry/sdk-trace':
         specifier: 'catalog:'
         version: 3.1.2(@opentelemetry/api@1.10.0)
+      '@prometheus-io/client':
+        specifier: 'catalog:'
+        version: 0.16.1
       '@remix-run/multipart-parser':
         specifier: 'catalog:'
         version: 1.1.1
@@ -500,9 +503,6 @@ importers:
       pino:
         specifier: 'catalog:'
         version: 10.4.0
-      prom-client:
-        specifier: 'catalog:'
-        version: 15.1.3
       ws:
         specifier: 'catalog:'
         version: 8.23.4
@@ -2323,6 +2323,10 @@ packages:
 
   '@polka/url@1.0.0-next.29':
     resolution: {integrity: sha512-wwQAWhWSuHaag8c4q/KN/vCoeOJYshAIvMQwD4GpSb3OiZklFfvAgmj0VCBBImRpuF/aFgIRzllXlVX93Jevww==}
+
+  '@prometheus-io/client@0.16.1':
+    resolution: {integrity: sha512-XkFPsGFGoSs/UMg/vh0QLDpanl/tsrOV5PLHdpGe8Ho+ir/Llhytr15j6y8ZwLrpIGzK9gTVVpIalA6C4UjUZw==}
+    engines: {node: ^22 || ^24 || >=26}
 
   '@puppeteer/browsers@3.3.3':
     resolution: {integrity: sha512-Spnk3z9f0kdpv2MDtrYKLBgfiOHZS8VpoSPUMRtvNSByTR6cwZqNoQkHebwKTfFiKhzYrFJs4TvEnegFjGAf2g==}
@@ -5601,6 +5605,11 @@ snapshots:
       playwright: 1.65.1
 
   '@polka/url@1.0.0-next.29': {}
+
+  '@prometheus-io/client@0.16.1':
+    dependencies:
+      '@opentelemetry/api': 1.10.0
+      tdigest: 0.1.3
 
   '@puppeteer/browsers@3.3.3':
     dependencies:

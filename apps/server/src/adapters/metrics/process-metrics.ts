@@ -2,17 +2,17 @@
  * The usual metrics of a Node process.
  */
 import { anonymousBytes } from '@stormglass/node';
-import type { Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
 import { counter, gauge } from './exposition.ts';
 
 let registry: Promise<Registry> | undefined;
 
 /** Loaded at the first request for metrics, so that no start waits for it. */
 async function makeRegistry(): Promise<Registry> {
-  const client = await import('prom-client');
+  const client = await import('@prometheus-io/client');
   const register = new client.Registry();
   client.collectDefaultMetrics({ register });
-  // prom-client would count CPU time from now instead of from the start of the process.
+  // The library would count CPU time from now instead of from the start of the process.
   for (const { name } of register.getMetricsAsArray()) {
     if (name.startsWith('process_cpu_')) register.removeSingleMetric(name);
   }
