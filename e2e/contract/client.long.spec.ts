@@ -108,6 +108,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const route of [sdk.getTrigger, sdk.deleteTrigger]) await route(client, 't');
 
   const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));
+  await sdk.unwrap(sdk.invokeDagConcurrently(client, 'f'));
   await sdk.pinInvocation(client, invocation, true);
   await sdk.dismissInvocation(client, invocation, false);
   await sdk.listRunsOfGroup(client, 'g');

@@ -169,6 +169,7 @@ export class ValidRequests {
       'PATCH /dags/{name}': { name: `renamed${this.#count}` },
       'POST /functions/{name}/invocations': { arguments: { x }, ...options },
       'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
+      'POST /dags/{name}/concurrent-invocations': { arguments: { a: { x } }, count: 2 },
       'POST /invocations/cancel': { ids: ['unknown'], status: 'suspended' },
       'PATCH /invocations/{id}': { pinned: isFailing },
       'POST /invocations/{id}/resume': { node: 'w', value: { list: [1] } },

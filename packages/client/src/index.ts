@@ -90,6 +90,7 @@ export {
   getWaits,
   type InvocationQuery,
   invokeDag,
+  invokeDagConcurrently,
   invokeDagUntilWait,
   resumeInvocation,
   invokeFunction,

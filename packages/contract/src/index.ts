@@ -267,7 +267,11 @@ export {
   type HeldBefore,
   type HistoryStatus,
   invocationAccepted,
+  type HoldOptions,
   type Rerun,
+  concurrentInvocations,
+  concurrentInvocationsBody,
+  type ConcurrentInvocationsBody,
   resumeBody,
   invocationList,
   type InvocationPage,
@@ -450,7 +454,12 @@ export {
   type WriteRecord,
 } from './views/run-view.ts';
 export { expiryFactsOf } from './values/expiry.ts';
-export { type RecordedResponse, recordedResponse } from './http/recorded-response.ts';
+export {
+  type MockResponse,
+  mockResponse,
+  type RecordedResponse,
+  recordedResponse,
+} from './http/recorded-response.ts';
 export type { Project } from './http/project.ts';
 export type { HeldBy } from './http/run-limits.ts';
 export type { OpenWait } from './values/open-wait.ts';

@@ -139,6 +139,7 @@ export { forgottenRetry, NO_CONTROLLER } from './directory/retries.ts';
 export { isUnsettled } from './directory/cancel-failed.ts';
 export { givenOfRerun, mocked } from './directory/rerun.ts';
 export { effectsOf } from './effects/effects.ts';
+export { parseArchived } from './responses/kept-responses.ts';
 export {
   type Family,
   jsonOrNothing,

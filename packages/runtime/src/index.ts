@@ -275,6 +275,8 @@ export type {
   SentRequest,
 } from './ports/fetch-service.ts';
 export { readableSecrets, isSafeRequest } from './protocol/values/outbound.ts';
+export { type Hold, hold } from './protocol/values/hold.ts';
+export { mocksFor, outcomeOfMock } from './gateway/mock-responses.ts';
 export type {
   FetchOutcome,
   FetchRequest,

@@ -20,7 +20,12 @@ export interface EndpointDescription {
   readonly on?: 'any' | 'controller' | undefined;
   /** Picks the requests that go to the controller despite `on: 'any'`. `name` is the path's parameter. */
   readonly needsController?:
-    | ((request: { path: string; name: string; headers: IncomingHttpHeaders }) => boolean)
+    | ((request: {
+        path: string;
+        name: string;
+        query: string;
+        headers: IncomingHttpHeaders;
+      }) => boolean)
     | undefined;
   /** False for a report on the state, which a machine gives even if what it knows may be outdated. */
   readonly needsLease?: boolean | undefined;

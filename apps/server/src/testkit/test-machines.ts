@@ -2,6 +2,7 @@
  * A cluster in one process: real membership, links, roles and apps, on the twin of the engine. A machine
  * starts without workers, so that its invocations wait until the test adds one. Events do not cross machines.
  */
+import { EventEmitter } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -145,6 +146,7 @@ async function joinCluster(engine: Engine) {
     emit: events.emit,
     merges,
     refusedRequests: new RefusedRequests(),
+    valueChanges: new EventEmitter(),
     whenWorkersJoined: async () => undefined,
     close: async () => {
       await machine.leave();

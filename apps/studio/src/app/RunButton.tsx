@@ -89,7 +89,7 @@ export function RunButton() {
         <MenuCommand
           Icon={SquarePlay}
           title="Run one node"
-          hint="Changes no key, but fetch sends"
+          hint="Only tries: writes and sends nothing"
           keys={commands['run-alone'].keys[0]}
           onChoose={runOneNode}
         />

@@ -2,6 +2,8 @@
 import {
   type CancellationBody,
   cancelledInvocations,
+  concurrentInvocations,
+  type ConcurrentInvocationsBody,
   type DagInvocationBody,
   type FunctionInvocationBody,
   type HistoryStatus,
@@ -22,6 +24,7 @@ import {
   type InvocationWaits,
   type LatestInvocation,
   latestInvocations,
+  type Problem,
   type RecordedResponse,
   recordedResponse,
   type RunGroupList,
@@ -40,12 +43,12 @@ import { skippingUnknownEvents } from '../unknown-values.ts';
 const path = (id: string) => `/api/v1/invocations/${segmentOf(id)}`;
 
 export interface InvokeOptions extends IdempotentOptions {
-  /** The run commits and flushes nothing. Its `fetch` does send. */
-  readonly dryRun?: boolean | undefined;
+  /** The run commits and flushes nothing. With `true` its `fetch` does send; with `hold` only if it is safe. */
+  readonly dryRun?: boolean | 'hold' | undefined;
 }
 
 const invokePath = (collection: 'dags' | 'functions', name: string, options?: InvokeOptions) =>
-  `/api/v1/${collection}/${segmentOf(name)}/invocations${options?.dryRun === true ? '?dryRun=true' : ''}`;
+  `/api/v1/${collection}/${segmentOf(name)}/invocations${options?.dryRun ? `?dryRun=${options.dryRun}` : ''}`;
 
 /** Runs a DAG, and resolves at its end, also if it is suspended on the way. */
 export async function invokeDag(
@@ -105,6 +108,22 @@ export const startDag = (
     body,
     deduplicated: true,
     headers: { ...options?.headers, prefer: 'respond-async' },
+  });
+
+/** Starts several runs of a DAG at the same moment, and resolves when each has ended or waits. */
+export const invokeDagConcurrently = (
+  client: Client,
+  name: string,
+  body: ConcurrentInvocationsBody = {},
+  options?: RequestOptions,
+): Promise<
+  ApiResult<{ readonly invocations: readonly string[]; readonly refused?: Problem | undefined }>
+> =>
+  client.request('POST', `/api/v1/dags/${segmentOf(name)}/concurrent-invocations`, {
+    ...options,
+    schema: concurrentInvocations,
+    body,
+    isLong: true,
   });
 
 /** Runs a function, and resolves when its writes are committed. */

@@ -1,6 +1,5 @@
 /**
- * A function's `fetch` has ended. Emitted by executors, without bodies, and without headers
- * other than an idempotency key.
+ * A function's `fetch` has ended. Emitted by executors, without headers other than an idempotency key.
  */
 import * as z from 'zod';
 import { line, ofNode } from './envelope.ts';
@@ -28,5 +27,11 @@ export const fetchFinished = z.object({
   request: z.number().optional(),
   /** The value of an unsafe request's idempotency header, cut like `url`, or empty if it has none. */
   idempotencyKey: z.string().optional(),
+  /** These three only in a dry run that holds requests. What has answered in place of the service, if anything. */
+  notSent: z.enum(['mocked', 'recorded', 'held']).optional(),
+  /** Names an unsafe request for `hold.send`. */
+  sendAs: z.string().optional(),
+  /** The body of an unsafe request, if it is text. Cut like `url`. */
+  body: z.string().optional(),
   line,
 });

@@ -33,6 +33,8 @@ const requestEffect = z.object({
   isSafe: z.boolean(),
   /** Over all attempts, tries and retries. A recorded response that was used again does not count. */
   count: z.number(),
+  /** How many of those a dry run has sent with the family's keys, by `hold.send`. */
+  byDryRuns: z.number().optional(),
   /** An attempt has ended in the middle of the call, so `count` may be too low. */
   isLowerBound: z.boolean().optional(),
   /** As in `fetch.finished`. */

@@ -10,6 +10,7 @@ import { bundledFunctions } from './bundles.ts';
 import { type DagBody, dagBody, dagDetail } from './dags.ts';
 import { functionDetail } from './functions.ts';
 import { problem } from './problem.ts';
+import { mockResponse } from './recorded-response.ts';
 import { heldBy } from './run-limits.ts';
 
 /** Repeats the length limits of `isKey`, because the published schema cannot show a refinement. */
@@ -53,6 +54,18 @@ const rerun = z
   });
 export type Rerun = z.infer<typeof rerun>;
 
+/** How a run with `?dryRun=hold` answers the requests of its functions. */
+const hold = z.strictObject({
+  /** The run whose keys and recorded responses it has. By default that of `rerun`. */
+  invocation: z.string().optional(),
+  /** For a function, or a DAG of one node: the node of that run whose place it takes. */
+  node: z.string().max(1_000).optional(),
+  mockResponses: z.array(mockResponse.strict()).max(200).optional(),
+  /** The one request that is sent: the `sendAs` of its event, or `next:PATH` for the first that this call would hold. */
+  send: z.string().max(2_000).optional(),
+});
+export type HoldOptions = z.infer<typeof hold>;
+
 /** Node → parameter → value. A value `{"$ref": key}` is read from the store. */
 export const dagInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.record(z.string(), z.unknown())).default({}),
@@ -61,10 +74,24 @@ export const dagInvocationBody = z.strictObject({
   /** Path → result. These calls are not made. */
   mockResults: z.record(z.string(), z.unknown()).optional(),
   rerun: rerun.optional(),
+  hold: hold.optional(),
 });
 export type DagInvocationBody = Omit<z.input<typeof dagInvocationBody>, 'draft'> & {
   draft?: Draft | undefined;
 };
+
+export const concurrentInvocationsBody = dagInvocationBody
+  .omit({ rerun: true, hold: true })
+  .extend({ count: z.number().int().min(2).max(8).default(2) });
+export type ConcurrentInvocationsBody = Omit<DagInvocationBody, 'rerun' | 'hold'> & {
+  count?: number | undefined;
+};
+
+/** `refused` tells why fewer runs than `count` have started. */
+export const concurrentInvocations = z.object({
+  invocations: z.array(z.string()),
+  refused: problem.optional(),
+});
 
 /** Parameter → value. */
 export const functionInvocationBody = z.strictObject({
@@ -73,6 +100,7 @@ export const functionInvocationBody = z.strictObject({
   draft: functionDraft.optional(),
   /** Retries the family of a failed accepted run. */
   rerun: z.strictObject({ invocation: z.string() }).optional(),
+  hold: hold.optional(),
 });
 export type FunctionInvocationBody = z.input<typeof functionInvocationBody>;
 
@@ -147,7 +175,7 @@ export const invocationStatus = z.object({
   draft: z.record(z.string(), z.unknown()).optional(),
   /** Names that draft by its content, for the DAG's traffic. Not in lists. */
   draftId: z.string().optional(),
-  /** The run had `?dryRun=true`, so none of its writes were committed. */
+  /** The run had `?dryRun`, so none of its writes were committed. */
   isDryRun: z.boolean().optional(),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled', 'suspended']),
   /** While the run is `suspended`. */

@@ -1,5 +1,5 @@
 /**
- * The outcome of a function's `fetch`, as the history keeps it.
+ * The outcome of a function's `fetch`, as the history keeps it, or as a person makes it up.
  */
 import * as z from 'zod';
 
@@ -18,3 +18,18 @@ export const recordedResponse = z.object({
   error: z.object({ code: z.string(), message: z.string() }).optional(),
 });
 export type RecordedResponse = z.infer<typeof recordedResponse>;
+
+/** An answer to `fetch` in place of a service's. `{url, body}` is enough; a recorded response's body fits too. */
+export const mockResponse = recordedResponse.extend({
+  /** The whole URL, or its beginning and `*`. */
+  url: z.string(),
+  /** Any by default. */
+  method: z.string().optional(),
+  /** Any by default. */
+  node: z.string().optional(),
+  /** 200 by default. */
+  status: z.number().int().min(200).max(999).optional(),
+  /** Anything but a text is sent as JSON. */
+  body: z.unknown().optional(),
+});
+export type MockResponse = z.infer<typeof mockResponse>;

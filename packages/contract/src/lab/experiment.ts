@@ -6,7 +6,7 @@ import * as z from 'zod';
 import { capsuleKinds, allLevels, isKey } from '@stormglass/core';
 import { dagBody } from '../http/dags.ts';
 import { functionArtifact, functionBody } from '../http/functions.ts';
-import { recordedResponse } from '../http/recorded-response.ts';
+import { mockResponse } from '../http/recorded-response.ts';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
 import { writeStamp } from './recording.ts';
 
@@ -78,22 +78,8 @@ const labRun = z.object({
 });
 export type LabRun = z.infer<typeof labRun>;
 
-/**
- * An answer to `fetch` in the Lab. `{url, body}` is enough; the body of a recorded response fits too. Several
- * for one request are given in turn, to each node of each run, and the last one again.
- */
-const labResponse = recordedResponse.extend({
-  /** The whole URL, or its beginning and `*`. */
-  url: z.string(),
-  /** Any by default. */
-  method: z.string().optional(),
-  /** Any by default. */
-  node: z.string().optional(),
-  /** 200 by default. */
-  status: z.number().int().min(200).max(999).optional(),
-  /** Anything but a text is sent as JSON. */
-  body: z.unknown().optional(),
-});
+/** Several answers to one request are given in turn, to each node of each run, and the last one again. */
+const labResponse = mockResponse;
 export type LabResponse = z.infer<typeof labResponse>;
 
 /** The size of a search's steps: one access through `cloud`, or a node's whole call. */

@@ -56,6 +56,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A list may have an `eachKey`, a retry `renamed`, and the end of a failed run the keys of its `family`.
  *     `invocation.committed`. A request may be `interrupted`.
  *     A function may have `streamFetch`.
+ *     A dry run may hold its requests, whose events then say `notSent`, `sendAs` and `body`.
  */
 export const CONTRACT_VERSION = 21;
 

@@ -61,6 +61,34 @@ function pastOf({
   };
 }
 
+/** The nodes that have sent an unsafe request. */
+export const sendersIn = (events: readonly EventRecord[]): string[] => [
+  ...new Set(
+    events.flatMap((one) =>
+      one.kind === 'fetch.finished' &&
+      !isSafeRequest(one) &&
+      one.notSent === undefined &&
+      one.node !== undefined
+        ? nodePathOf(one.node)
+        : [],
+    ),
+  ),
+];
+
+/** A retry has no events of the nodes that the run before it has committed, so it takes those from that run. */
+export function withCommittedBefore(retry: PastRun, before: PastRun): PastRun {
+  const isTaken = (node: NodeId): boolean =>
+    !retry.outcomes.has(node) && before.given?.has(node) !== false;
+  return {
+    ...retry,
+    outcomes: new Map([
+      ...[...before.outcomes].filter(([node]) => isTaken(node)),
+      ...retry.outcomes,
+    ]),
+    cut: [...retry.cut, ...before.cut.filter(isTaken)],
+  };
+}
+
 /** Only the last attempt of each segment counts. */
 export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastRun {
   const attempts = new Map<number | undefined, number>();
@@ -79,9 +107,6 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
   );
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const { status, consistency, arguments: args, program, related } = run;
-  const senders = events.flatMap((one) =>
-    one.kind === 'fetch.finished' && !isSafeRequest(one) ? (one.node ?? []) : [],
-  );
   const kept = end && parseKeptGiven(end.given ?? '[]');
   // A wait whose time-out has failed the run asks again.
   const isCause = (path: string, one: Given): boolean =>
@@ -99,7 +124,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     given,
     related,
     family: end?.family,
-    senders: [...new Set(senders.map(nodePathOf))],
+    senders: sendersIn(events),
     isRolledBack: end?.error?.type === 'rolled-back',
     ...(run.outputField === 'error' &&
       afterCommit.safeParse(jsonOrNothing(run.output.join(''))).success && { hasCommitted: true }),

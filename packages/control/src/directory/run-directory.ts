@@ -2,7 +2,7 @@
  * Finds, lists, pins and traces runs, whether they are in the invocation service, on another machine, or
  * in the history.
  */
-import type { RunMarks, RunTotal } from '@stormglass/contract';
+import type { EventRecord, RunMarks, RunTotal } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import { needsEvents, newestFirst, type RunFilter } from '../ports/run-filter.ts';
@@ -19,9 +19,9 @@ import { hasRunFailed, isTrial, listed, type RunRecord } from '../protocol/run-r
 import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import type { Catalog } from '../catalog/catalog.ts';
-import { type Dag, type Failure, type InvocationId, oneAtATime } from '@stormglass/core';
+import { type Dag, type Failure, type InvocationId, movedPath, oneAtATime } from '@stormglass/core';
 import { sleep } from '../service/repeat.ts';
-import { ignoreRefusal, isNoteId, type Store } from '@stormglass/runtime';
+import { ignoreRefusal, isNoteId, parseFamilyKeys, type Store } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
@@ -29,11 +29,15 @@ import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-recor
 import { asCancelled, cancelFailed } from './cancel-failed.ts';
 import { Dismissals } from './dismissals.ts';
 import type { RemoteRuns } from './remote-runs.ts';
-import { pastRunOf } from './rerun.ts';
+import { pastRunOf, sendersIn, withCommittedBefore } from './rerun.ts';
 import { RunGroups } from './run-groups.ts';
 import { candidatesAmong, newestOfEachProgram, SuspendedSearch } from './unfinished-runs.ts';
+import { SendingDryRuns } from './sending-dry-runs.ts';
 
 const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
+
+/** A rerun looks for a result in so many of the runs before a retry. */
+const RETRIES_READ_MAX = 50;
 
 const DELIVERY_PAUSES_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1_000];
 
@@ -58,6 +62,7 @@ export interface RunDirectoryDependencies {
 export class RunDirectory {
   readonly groups: RunGroups;
   readonly dismissals: Dismissals;
+  readonly sendingDryRuns: SendingDryRuns;
   readonly #inTurn = oneAtATime();
   readonly #deps: RunDirectoryDependencies;
   /** Invocations pinned while running. The history pins them when they end. */
@@ -69,11 +74,9 @@ export class RunDirectory {
     const { cluster, history, invocations, turns } = deps;
     const find = (id: InvocationId) => this.find(id);
     this.#suspended = new SuspendedSearch({ ...deps, pinned: this.#pinnedEarly });
-    this.dismissals = new Dismissals(
-      cluster,
-      history,
-      async (id) => (await find(id)) !== undefined,
-    );
+    const known = { history, isKnown: async (id: InvocationId) => (await find(id)) !== undefined };
+    this.dismissals = new Dismissals(cluster, known);
+    this.sendingDryRuns = new SendingDryRuns(cluster, known);
     this.groups = new RunGroups({
       ...{ history, turns, find },
       store: invocations.accepted.store,
@@ -424,15 +427,43 @@ export class RunDirectory {
     const isAccepted = this.#deps.invocations.accepted.table.get(id) !== undefined;
     const run = await this.find(id);
     if (run === undefined) return null;
-    const { events } = await this.trace(run, false);
     const { retries } = this.#deps.invocations.accepted.store;
     const [newest] = run.retriedBy === undefined ? [] : await retries.familyFrom(run.retriedBy);
-    const past = pastRunOf(isAccepted ? { ...run, isAccepted } : run, JSON.parse(events.join('')));
+    const past = await this.#pastOf(isAccepted ? { ...run, isAccepted } : run);
     const { firstRun } = run.related ?? {};
     const { trigger } = (firstRun === undefined ? run : await this.find(firstRun)) ?? {};
     const dags = hasRunFailed(run) ? (await this.dagsOf(id))?.slice() : undefined;
     const atStart = past.given === undefined && (await this.#givenAtStart(run));
-    return { ...past, newest, trigger, dags, ...atStart };
+    const whole = { ...past, newest, trigger, dags, ...atStart };
+    if (!hasRunFailed(run) || run.isDryRun === true) return whole;
+    const byDryRuns = await this.#sendersByDryRuns(firstRun ?? id, whole.family);
+    return { ...whole, senders: [...new Set([...(whole.senders ?? []), ...byDryRuns])] };
+  }
+
+  async #eventsOf(run: RunRecord): Promise<readonly EventRecord[]> {
+    return JSON.parse((await this.trace(run, false)).events.join(''));
+  }
+
+  async #pastOf(run: RunRecord, depth = 0): Promise<PastRun> {
+    const past = pastRunOf(run, await this.#eventsOf(run));
+    const { retryOf } = run.related ?? {};
+    const before =
+      retryOf === undefined || depth >= RETRIES_READ_MAX ? undefined : await this.find(retryOf);
+    return before === undefined
+      ? past
+      : withCommittedBefore(past, await this.#pastOf(before, depth + 1));
+  }
+
+  /** The nodes for which a dry run has sent a request, under the paths that they have in `family`. */
+  async #sendersByDryRuns(firstRun: InvocationId, family: string | undefined): Promise<string[]> {
+    const renamed = new Map(parseFamilyKeys(family).keyNames.map(([now, first]) => [first, now]));
+    const senders: string[] = [];
+    for (const { id, keyNames } of await this.sendingDryRuns.of(firstRun)) {
+      const run = await this.find(id);
+      for (const path of run === undefined ? [] : sendersIn(await this.#eventsOf(run)))
+        senders.push(movedPath(movedPath(path, new Map(keyNames)), renamed));
+    }
+    return senders;
   }
 
   /** A run that has ended in the queue has no events. Its origin may tell the outcomes that it was given. */

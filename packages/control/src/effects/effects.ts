@@ -12,6 +12,8 @@ import { writesOf } from './writes.ts';
 
 const LISTED_MAX = 200;
 const FORGOTTEN = 'The history lacks a run of its family.';
+const DRY_RUN_FORGOTTEN =
+  'The history lacks a dry run that was told to send a request with its keys.';
 
 const IN_DOUBT =
   'It failed while a part of the cluster was out of reach, so a commit may still have taken effect.';
@@ -36,14 +38,14 @@ function whyWritesUnknown(traced: TracedRun): string | undefined {
 }
 
 export function effectsOf(invocation: InvocationId, family: Family): InvocationEffects {
-  const { runs, lacksEarlier, lacksLater } = family;
+  const { runs, lacksEarlier, lacksLater, dryRuns, lacksDryRun } = family;
   const soFar = runs.slice(0, runs.findIndex(({ run }) => run.id === invocation) + 1);
   const writes = soFar.map(writesOf);
   const committed = writes.flatMap((ofRun) => ofRun.committed);
   // Where events are missing, a write without a merge may have been committed all the same.
   const isCertain = soFar.slice(-1).every((one) => one.missing === undefined && !isInDoubt(one));
   const dropped = (isCertain && writes.at(-1)?.dropped) || [];
-  const requests = requestsOf(runs).toSorted(
+  const requests = requestsOf(runs, dryRuns).toSorted(
     (a, b) =>
       Number(isRiskyToRepeat(b)) - Number(isRiskyToRepeat(a)) ||
       Number(a.isSafe) - Number(b.isSafe) ||
@@ -72,7 +74,12 @@ export function effectsOf(invocation: InvocationId, family: Family): InvocationE
     omitted: { committed: beyond(committed), dropped: beyond(dropped), requests: beyond(requests) },
     unknown: {
       writes: lacksEarlier ? FORGOTTEN : firstReason(soFar, whyWritesUnknown),
-      requests: lacksEarlier || lacksLater ? FORGOTTEN : firstReason(runs, whyRequestsUnknown),
+      requests:
+        lacksEarlier || lacksLater
+          ? FORGOTTEN
+          : lacksDryRun
+            ? DRY_RUN_FORGOTTEN
+            : firstReason([...runs, ...dryRuns], whyRequestsUnknown),
     },
   };
 }

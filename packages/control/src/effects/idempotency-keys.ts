@@ -10,6 +10,8 @@ export interface KeyUse {
   readonly invocation: string;
   /** Names one try of the call, in one attempt of one run. */
   readonly call: string;
+  /** A dry run is given its inputs, so its key proves nothing about a retry, which computes them anew. */
+  readonly isByDryRun?: boolean | undefined;
 }
 
 /** A shorter value may be part of a key by chance. */
@@ -66,7 +68,8 @@ export function keyJudgeOf(
   };
 
   function isConstant(key: string, uses: readonly KeyUse[]): boolean {
-    if (new Set(uses.map(({ invocation }) => invocation)).size > 1) return true;
+    const ofFamily = uses.filter(({ isByDryRun }) => isByDryRun !== true);
+    if (new Set(ofFamily.map(({ invocation }) => invocation)).size > 1) return true;
     const own = withoutCallKey(key);
     if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
     // That all tries had the same key proves nothing: it may be a hash of the run's id.

@@ -29,7 +29,7 @@ function sentBy(traced: TracedRun): Sent[] {
       const place = `${attemptOf(event)} ${event.node}`;
       tries.set(place, (tries.get(place) ?? 0) + 1);
     }
-    if (event.kind !== 'fetch.finished') continue;
+    if (event.kind !== 'fetch.finished' || event.notSent !== undefined) continue;
     const { segment = 1, replayed, request, idempotencyKey: key } = event;
     const number = `${segment} ${request}`;
     const isOfEarlier = replayed || event.error === 'interrupted';
@@ -121,8 +121,16 @@ function uncountedCallsOf(traced: TracedRun): (string | undefined)[] {
   return interruptedCallsOf(traced).flatMap(({ node }) => (replayed.has(node) ? [] : [node]));
 }
 
-export function requestsOf(runs: readonly TracedRun[]): RequestEffect[] {
-  const groups = Map.groupBy(runs.flatMap(sentBy), ({ event }) => nameOf(event));
+/** @param dryRuns have sent with the family's keys. Their safe requests are not the family's */
+export function requestsOf(
+  runs: readonly TracedRun[],
+  dryRuns: readonly TracedRun[],
+): RequestEffect[] {
+  const byDryRuns = dryRuns
+    .flatMap(sentBy)
+    .filter(({ event }) => !isSafeRequest(event))
+    .map((one) => ({ ...one, isByDryRun: true }));
+  const groups = Map.groupBy([...runs.flatMap(sentBy), ...byDryRuns], ({ event }) => nameOf(event));
   if (groups.size === 0) return [];
   const judge = keyJudgeOf(runs);
   const uncounted = new Set(runs.flatMap(uncountedCallsOf));
@@ -131,13 +139,15 @@ export function requestsOf(runs: readonly TracedRun[]): RequestEffect[] {
     if (last === undefined) return [];
     const { node = '', method, url } = last.event;
     const isSafe = isSafeRequest({ method });
+    const own = sent.filter(({ isByDryRun }) => isByDryRun !== true);
     return {
       ...{ node, method, url, isSafe, count: sent.length },
       ...(uncounted.has(node) && { isLowerBound: true }),
+      ...(own.length < sent.length && { byDryRuns: sent.length - own.length }),
       outcomes: outcomesOf(sent),
       invocations: [...new Set(sent.map(({ invocation }) => invocation))],
       idempotencyKey: isSafe ? undefined : judge(sent),
-      mayRepeat: !last.isCommitted,
+      mayRepeat: !(own.at(-1)?.isCommitted ?? runs.at(-1)?.run.status === 'succeeded'),
     };
   });
 }

@@ -26,6 +26,9 @@ export interface Family {
   readonly runs: readonly TracedRun[];
   readonly lacksEarlier: boolean;
   readonly lacksLater: boolean;
+  /** The dry runs that were told to send a request with its keys. Their events have the family's paths. */
+  readonly dryRuns: readonly TracedRun[];
+  readonly lacksDryRun: boolean;
 }
 
 interface OfAttempt {

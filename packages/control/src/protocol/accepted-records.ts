@@ -3,6 +3,7 @@
  */
 import { allLevels } from '@stormglass/core';
 import {
+  hold,
   type ResponseRecord,
   storedAnswer,
   storedDag,
@@ -27,6 +28,7 @@ export const storedDefinitions = z.object({
 export const trialFields = {
   definitions: storedDefinitions.optional(),
   isDryRun: z.boolean().optional(),
+  hold: hold.optional(),
   keepsResults: z.boolean().optional(),
   program: storedDefinitions.optional(),
   given: storedOutcomes.optional(),
@@ -94,7 +96,10 @@ export type Lineage = z.infer<typeof lineage>;
 
 /** The other runs that a run's record names. */
 export const relatedRuns = z.object({
-  /** For a retry: the run that it goes on with, and the first one of their family. */
+  /**
+   * For a retry: the run that it goes on with, and the first one of their family. A dry run with the keys
+   * of a family has only `firstRun`.
+   */
   retryOf: z.string().optional(),
   firstRun: z.string().optional(),
   /** For a run of `onFailure`, and for its retries: the run that has failed. */
@@ -190,6 +195,16 @@ export type WaitEnd = z.infer<typeof waitEnd>;
 
 /** A suspended run as a list shows it: the stored form of its record, and its waits as JSON text. */
 export const listedRun = z.object({ run: z.string(), waits: z.string() });
+
+/** The dry runs that may have sent a request with the keys of one family, oldest first. */
+export const sendingDryRuns = z.array(
+  z.object({
+    id: z.string(),
+    /** From each of its nodes that stands for another to that one's path in the family's first run. */
+    keyNames: z.array(z.tuple([z.string(), z.string()])),
+  }),
+);
+export type SendingDryRun = z.infer<typeof sendingDryRuns>[number];
 
 export const storedResponse: z.ZodType<ResponseRecord> = z.object({
   key: z.string(),

@@ -2,7 +2,9 @@
  * Keeps what the `fetch` of a space's runs got: with an accepted invocation until it ends, so that it does
  * not send again after a restart or on another machine, and in the history for Step and the Lab.
  */
-import type { RecordedResponse } from '@stormglass/contract';
+import { type RecordedResponse, recordedResponse } from '@stormglass/contract';
+import * as z from 'zod';
+import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
@@ -65,11 +67,24 @@ function publicFormOf(outcome: FetchOutcome): RecordedResponse {
   };
 }
 
-/** The text for the history; `undefined` if the budget has no room for the response. */
-export const archivedText = (outcome: FetchOutcome, budget: ReplacedBudget): string | undefined =>
+/**
+ * The text for the history; `undefined` if the budget has no room for the response.
+ * @param digest that of an unsafe request, by which a dry run finds the response
+ */
+export const archivedText = (
+  outcome: FetchOutcome,
+  budget: ReplacedBudget,
+  digest: string | undefined,
+): string | undefined =>
   budget.takeBytes(outcome.type === 'error' ? 0 : outcome.bytes)
-    ? JSON.stringify(publicFormOf(outcome))
+    ? JSON.stringify({ ...publicFormOf(outcome), digest })
     : undefined;
+
+const archived = recordedResponse.extend({ digest: z.string().optional() });
+
+/** `undefined` if the history has no response, or only a mark in its place. */
+export const parseArchived = (text: string | undefined): z.infer<typeof archived> | undefined =>
+  archived.safeParse(jsonOrNothing(text)).data;
 
 interface KeptResponsesDependencies {
   readonly ports: Pick<ControlPorts, 'codecOf' | 'timers'>;
@@ -162,8 +177,8 @@ export class KeptResponses implements ResponseKeeper {
       });
   }
 
-  archive(id: InvocationId, ordinal: number, outcome: FetchOutcome): void {
-    const text = this.#deps.history && archivedText(outcome, this.#budget);
+  archive(id: InvocationId, ordinal: number, outcome: FetchOutcome, digest?: string): void {
+    const text = this.#deps.history && archivedText(outcome, this.#budget, digest);
     if (text !== undefined) this.archiveText(id, ordinal, text);
   }
 

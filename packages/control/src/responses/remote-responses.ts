@@ -106,9 +106,9 @@ export class RemoteResponses implements ResponseKeeper {
       : undefined;
   }
 
-  archive(id: InvocationId, ordinal: number, outcome: FetchOutcome): void {
+  archive(id: InvocationId, ordinal: number, outcome: FetchOutcome, digest?: string): void {
     const controller = this.#machines.controller();
-    const text = archivedText(outcome, this.#budget);
+    const text = archivedText(outcome, this.#budget, digest);
     if (controller !== undefined && text !== undefined)
       this.#machines.calls.notify(controller, ARCHIVE_RESPONSE, {
         id,

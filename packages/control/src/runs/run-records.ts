@@ -122,6 +122,7 @@ export class RunRecords {
       target: request.target,
       trigger: request.trigger,
       note: request.note,
+      related: request.related,
       draft: request.draft,
       isDryRun: request.isDryRun,
       consistency: request.consistency,

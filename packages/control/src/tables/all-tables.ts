@@ -6,6 +6,7 @@ import * as z from 'zod';
 import {
   acceptedInvocation,
   listedRun,
+  sendingDryRuns,
   storedDefinitions,
   storedResponse,
   waitEnd,
@@ -91,6 +92,7 @@ export const RECORDS = {
   responses: { prefix: 'responses/', schema: storedResponse },
   dagVersions: { prefix: 'version/dag/', schema: storedDag },
   functionVersions: { prefix: 'version/function/', schema: storedFunction },
+  sendingDryRuns: { prefix: 'sending-dry-runs/', schema: sendingDryRuns },
   deploys: { prefix: 'deploy/', schema: deployRecord },
   spaces: { prefix: 'space/', schema: spaceRecord },
   eras: { prefix: 'era/', schema: eraRecord },

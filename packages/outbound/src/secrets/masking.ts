@@ -64,6 +64,7 @@ const TEXT_FIELDS = new Set([
   'cause',
   'because',
   'idempotencyKey',
+  'body',
 ]);
 
 const maskOf = (masked: readonly Masked[]): Mask | undefined =>

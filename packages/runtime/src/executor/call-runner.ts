@@ -217,7 +217,7 @@ export class CallRunner {
     });
   }
 
-  /** Ends a call with the failure of one of its callees, which nothing may catch. */
+  /** Ends a call with a failure that nothing may catch, such as one of its callees'. */
   failRun(call: Call, failure: Failure): void {
     this.#options.host.cancel(call.id);
     const outcome = { status: 'failed', failure } as const;
@@ -446,7 +446,11 @@ export class CallRunner {
       (answer) => {
         isAnswered = true;
         if (isAwaited) call.timer.end(waitOf(request));
-        if (call.onSettled === undefined) reply(answer);
+        if (call.onSettled !== undefined) return;
+        // A `catch` or an error edge would take it for the service's answer.
+        if (answer.status === 'refused' && answer.failure.type === 'request-held')
+          this.failRun(call, this.#failed(run, answer.failure).failure);
+        else reply(answer);
       },
       line,
     );

@@ -34,6 +34,7 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     traceparent: request.traceparent,
     definitions: request.definitions,
     isDryRun: request.isDryRun,
+    hold: request.hold,
     keepsResults: request.keepsResults,
     depth: request.depth,
     on5xx: request.on5xx,

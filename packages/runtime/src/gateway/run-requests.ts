@@ -26,6 +26,7 @@ import {
   tracedPartsOf,
   type UnsafeRequest,
 } from '../protocol/values/outbound.ts';
+import { answerInPlace } from './held-requests.ts';
 import { Intents } from './intents.ts';
 import { StreamedBodies } from './streamed-bodies.ts';
 import { SentLists } from './sent-lists.ts';
@@ -93,6 +94,12 @@ const isRefused = (outcome: FetchOutcome | undefined): boolean =>
 const isWhole = (outcome: FetchOutcome | undefined): outcome is FetchOutcome =>
   outcome !== undefined && (outcome.type === 'error' || outcome.isStreamed === undefined);
 
+/** Takes apart what `#nextKey` has joined. */
+function partsOfKey(key: string): { readonly earlier: number; readonly digest: string } {
+  const [count, , ...digest] = key.split(' ');
+  return { earlier: Number(count) - 1, digest: digest.join(' ') };
+}
+
 const TOO_LARGE = 'its response was too large to record';
 const ABORTED = 'aborted it';
 const UNKNOWN = fetchFailed('The outcome of the request is unknown.');
@@ -120,6 +127,8 @@ export class RunRequests {
   #hasEnded = false;
   #isCutShort = false;
   #isPaused = false;
+  /** An unsafe request has left, or may have. */
+  #hasSent = false;
 
   constructor(options: RunRequestsOptions) {
     this.#options = options;
@@ -141,7 +150,12 @@ export class RunRequests {
       return { outcome: fetchFailed(message), isReplayed: false };
     }
     this.#askedIn.set(key, Math.max(asked.attempt, this.#askedIn.get(key) ?? 0));
-    if (!isSafeRequest(fetch.fetch)) this.#sent.note(asked.node, fetch.items);
+    const isUnsafe = !isSafeRequest(fetch.fetch);
+    const named = asked.hold !== undefined && isUnsafe && { sendAs: key };
+    const inPlace = known === undefined ? this.#answerInPlace(asked, fetch, key) : undefined;
+    if (inPlace !== undefined) return { ...inPlace, ...named };
+    this.#hasSent ||= isUnsafe;
+    if (isUnsafe) this.#sent.note(asked.node, fetch.items);
     const entry = known ?? this.#send(key, asked, fetch);
     const { ordinal, outcome, opened } = entry;
     this.#unanswered.set(idOf(asked), key);
@@ -153,8 +167,21 @@ export class RunRequests {
     if (this.#isCutShort || entry.isDropped === true) return undefined;
     if (entry.unsafe === undefined) this.#intents.noteSafe(asked.node, key);
     const interrupted = this.#untoldTo(asked);
-    const answer = { ordinal, outcome: 'head' in first ? first.head : first };
+    const answer = { ordinal, outcome: 'head' in first ? first.head : first, ...named };
     return { ...answer, isReplayed: known !== undefined, ...(interrupted && { interrupted }) };
+  }
+
+  /** Nothing is recorded for a new attempt, which comes to the same answer. */
+  #answerInPlace({ hold, node }: Asked, { fetch }: Fetch, key: string): Answer | undefined {
+    if (hold === undefined) return undefined;
+    const { keeper, invocation, trace } = this.#options;
+    const asked = { node, request: fetch, key, ...partsOfKey(key) };
+    const answer = answerInPlace(hold, asked, this.#hasSent);
+    if (answer === undefined) return undefined;
+    if (answer.notSent === 'held') return { ...answer, isReplayed: false };
+    this.#lastOrdinal += 1;
+    if (trace) keeper?.archive(invocation, this.#lastOrdinal, answer.outcome);
+    return { ...answer, ordinal: this.#lastOrdinal, isReplayed: false };
   }
 
   /** Like {@link fetch}, for the body of a response that streams. */
@@ -275,6 +302,7 @@ export class RunRequests {
     this.#sent.noteSaved(records);
     for (const { key, ordinal, outcome, unsafe, intent } of records) {
       this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
+      this.#hasSent ||= unsafe !== undefined;
       if (intent !== undefined) {
         if (unsafe !== undefined) this.#intents.noteSent({ ...intent, ...unsafe, ordinal });
         continue;
@@ -284,7 +312,7 @@ export class RunRequests {
       this.#hasLoaded = true;
       this.#bytes += sizeOf(outcome);
       // The history may have lost it with the last server.
-      if (trace) keeper?.archive(invocation, ordinal, outcome);
+      if (trace) keeper?.archive(invocation, ordinal, outcome, unsafe && partsOfKey(key).digest);
     }
     for (const { ordinal } of records.filter(({ intent }) => intent !== undefined)) {
       if (answered.has(ordinal)) this.#intents.noteAnswered(ordinal);
@@ -329,8 +357,9 @@ export class RunRequests {
     const outcome = Promise.race([aborted.promise, sending]).then(async (received) => {
       entry.hasOutcome = true;
       if (!this.#hasEnded && entry.isDropped !== true) {
-        if (trace && isWhole(received)) keeper?.archive(invocation, ordinal, received);
         const hasLeft = sent !== undefined && !isRefused(received);
+        const digest = hasLeft ? unsafe && partsOfKey(key).digest : undefined;
+        if (trace && isWhole(received)) keeper?.archive(invocation, ordinal, received, digest);
         await this.#record({ key, ordinal, unsafe: hasLeft ? unsafe : undefined }, fetch, received);
         this.#intents.noteAnswered(ordinal);
       }

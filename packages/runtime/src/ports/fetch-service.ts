@@ -109,6 +109,11 @@ export interface ResponseKeeper {
   ) => Promise<Failure | undefined>;
   /** The parts in which the controller keeps the results of a suspended list's items. */
   readonly loadParts: (segment: InvocationId, parts: readonly string[]) => Promise<LoadedParts>;
-  /** Offers a response of a traced run to the history. */
-  readonly archive: (invocation: InvocationId, ordinal: number, outcome: FetchOutcome) => void;
+  /** Offers a response of a traced run to the history, with the digest of an unsafe request that has left. */
+  readonly archive: (
+    invocation: InvocationId,
+    ordinal: number,
+    outcome: FetchOutcome,
+    digest?: string,
+  ) => void;
 }

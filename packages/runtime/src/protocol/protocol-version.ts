@@ -22,6 +22,7 @@
  *     The `stream` of an invocation may be `head`.
  *     A function may have `streamFetch`, and its requests then say `streamsAnyType`.
  *     A scan of names may say `omitsEpochs`.
+ *     A dry run may have a `hold`, its start says `holds`, and a response `notSent` and `sendAs`.
  */
 export const PROTOCOL_VERSION = 26;
 

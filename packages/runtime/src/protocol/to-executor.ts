@@ -22,6 +22,7 @@ import { pathTime } from './values/path-time.ts';
 import { session } from './values/session.ts';
 import { subDag } from './values/sub-dag.ts';
 import { sentList } from './values/family-keys.ts';
+import { notSent } from './values/hold.ts';
 
 /**
  * A literal as JSON text, or the key that it is read from. With `change`, the JSON text of an object, the
@@ -88,6 +89,8 @@ const executorStart = z.object({
   store: z.string().optional(),
   /** As in `scheduler.invoke`. */
   isDryRun: z.boolean().optional(),
+  /** The run has a `hold`, by which it sends no unsafe request, or at most one. */
+  holds: z.enum(['all', 'all-but-one']).optional(),
   keepsResults: z.boolean().optional(),
   isTokenBinding: z.boolean().optional(),
   firstRun: z.string().optional(),
@@ -327,6 +330,9 @@ const executorFetched = z.object({
   isReplayed: z.boolean(),
   /** For the trace: this call's requests in earlier attempts whose outcome is unknown. */
   interrupted: z.array(interruptedRequest).optional(),
+  /** These two only in a run with a `hold`. `sendAs` is the key of an unsafe request. */
+  notSent: notSent.optional(),
+  sendAs: z.string().optional(),
 });
 
 /** The gateway's answer to the `scheduler.outbound` of a chunk. */

@@ -9,6 +9,7 @@ import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { invocationAnswer } from './values/request-identity.ts';
+import { hold } from './values/hold.ts';
 
 const registered = z.object({
   type: z.literal('registered'),
@@ -107,6 +108,8 @@ const outbound = z.object({
    * With an unsafe request of a run that may restart: the nodes of its DAG whose calls may have led up to it.
    */
   before: z.array(z.string()).readonly().optional(),
+  /** That of the run. */
+  hold: hold.optional(),
 });
 
 /** An invocation for which the scheduler has sent `outbound` has ended. */

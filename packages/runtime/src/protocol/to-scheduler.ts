@@ -18,6 +18,7 @@ import { requestIdentity } from './values/request-identity.ts';
 import { argumentMap } from './to-executor.ts';
 import { dependencies } from './values/capsule.ts';
 import { sentKeys } from './values/family-keys.ts';
+import { hold } from './values/hold.ts';
 
 const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string() };
 
@@ -369,6 +370,8 @@ const invokeOptions = {
   definitions: broughtDefinitions.optional(),
   /** The run's writes are neither flushed nor committed. */
   isDryRun: z.boolean().optional(),
+  /** Only beside `isDryRun`: the run sends no unsafe request, and no message to another run. */
+  hold: hold.optional(),
   /** Events have far more of the arguments and results of the DAG's own nodes. */
   keepsResults: z.boolean().optional(),
   /** The versions that a run began with. They hide `definitions`, but not from `cloud.invoke`. */

@@ -201,7 +201,8 @@ export class RunSpans {
   }
 
   #addFetch(run: Run, event: EventOf<'fetch.finished'>, at: number): void {
-    const { method, status, error } = event;
+    const { method, status, error, notSent } = event;
+    if (notSent !== undefined) return;
     const url = URL.parse(event.url);
     const attributes = {
       'http.request.method': method,

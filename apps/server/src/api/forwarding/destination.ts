@@ -83,7 +83,13 @@ export function destinationsOf(
         path.startsWith('/api/') &&
         readCookie(headers) !== undefined;
       const isForController =
-        isSignedIn || needsController?.({ path, name: match.groups?.['name'] ?? '', headers });
+        isSignedIn ||
+        needsController?.({
+          path,
+          name: match.groups?.['name'] ?? '',
+          query: url.slice(path.length),
+          headers,
+        });
       return { by: isForController === true ? 'controller' : 'machine', needsLease };
     }
     return NO_FILE.test(path) ? CONTROLLER : FILE;

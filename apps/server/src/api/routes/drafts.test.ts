@@ -33,8 +33,20 @@ test('a draft runs in place of the published code, for its request alone', async
   expect(invocations[0]).not.toHaveProperty('draft');
 });
 
+test('concurrent invocations are real runs of the draft', async () => {
+  await using server = await makeTestApp();
+  const source = "export default async (cloud) => cloud.merge('n', cloud.lattice.counter(1))";
+  const draft = {
+    dag: { nodes: [{ id: 'count', function: 'count' }] },
+    functions: [{ name: 'count', source }],
+  };
+  const answer = await server.send('POST', '/api/v1/dags/new/concurrent-invocations', { draft });
+  expect(new Set(answer.json().invocations).size).toBe(2);
+  expect(await get(server, '/keys/n')).toMatchObject({ value: 2 });
+});
+
 test('a machine other than the controller runs a draft that was read with its etag', async () => {
-  const [, machine] = await startTestMachines(2, { hasHistory: false });
+  const [controller, machine] = await startTestMachines(2, { hasHistory: false });
   await machine!.cluster.supervisor.addWorker();
   const path = '/api/v1/functions/square';
   await machine!.send('PUT', path, { source: 'export default (x) => x * x' });
@@ -42,6 +54,13 @@ test('a machine other than the controller runs a draft that was read with its et
   const draft = { functions: [{ name: 'square', source: 'export default (x) => -x', etag }] };
   const answer = await machine!.send('POST', `${path}/invocations`, { arguments: { x: 3 }, draft });
   expect(answer.json()).toMatchObject({ result: -3, invocation: expect.stringContaining('m2') });
+
+  // Only the controller has the past runs that a dry run may be answered from.
+  await controller!.cluster.supervisor.addWorker();
+  const held = await machine!.send('POST', `${path}/invocations?dryRun=hold`, {
+    arguments: { x: 3 },
+  });
+  expect(held.json()).toMatchObject({ result: 9, invocation: expect.stringMatching(/m1$/u) });
 });
 
 test('an accepted draft of a DAG that does not exist opens with its graph and code', async () => {

@@ -10,7 +10,13 @@ import {
   invocationWaits,
   recordedResponse,
 } from '@stormglass/contract';
-import { boundReached, boundsOf, effectsOf, type RunRecord } from '@stormglass/control';
+import {
+  boundReached,
+  boundsOf,
+  effectsOf,
+  parseArchived,
+  type RunRecord,
+} from '@stormglass/control';
 import { segmentIdOf } from '@stormglass/core';
 import * as z from 'zod';
 import {
@@ -156,9 +162,9 @@ function responseRoute(context: ServerContext): Endpoint {
           segmentIdOf(id, segment),
           input.param('request'),
         );
-        return text === undefined
-          ? refuse(problemFor('not-found', NO_RESPONSE))
-          : jsonText(200, [text]);
+        if (text === undefined) return refuse(problemFor('not-found', NO_RESPONSE));
+        const { digest, ...response } = parseArchived(text) ?? {};
+        return jsonText(200, [digest === undefined ? text : JSON.stringify(response)]);
       }),
   });
 }

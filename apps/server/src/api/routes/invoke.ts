@@ -3,8 +3,11 @@
  * service, and splices the results into the answer as JSON text.
  */
 import {
+  concurrentInvocations,
+  concurrentInvocationsBody,
   dagInvocationBody,
   functionInvocationBody,
+  type HoldOptions,
   invocationAccepted,
   invocationResult,
   problem,
@@ -26,12 +29,13 @@ import {
 import {
   type ConsistencyLevel,
   fail,
+  type Failure,
   invocationLevel,
   type ProblemType,
   type Result,
   succeed,
 } from '@stormglass/core';
-import type { ArgumentMap } from '@stormglass/runtime';
+import { type ArgumentMap, parseFamilyKeys } from '@stormglass/runtime';
 import * as z from 'zod';
 import { type HttpAnswer, jsonText, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput, paramOf } from '../../http/endpoint.ts';
@@ -51,6 +55,7 @@ import {
   type BoundGiven,
   type GivenRequest,
 } from './bind-given.ts';
+import { bindHold } from './bind-hold.ts';
 import type { ServerContext } from './server-context.ts';
 
 interface Options {
@@ -63,6 +68,7 @@ interface Options {
   readonly draft?: SentDraft | undefined;
   readonly mockResults?: unknown;
   readonly rerun?: Rerun | undefined;
+  readonly hold?: HoldOptions | undefined;
 }
 
 type Bind = (
@@ -76,9 +82,11 @@ type Bind = (
 
 const query = z.object({
   dryRun: z
-    .enum(['true', 'false'])
+    .enum(['true', 'false', 'hold'])
     .optional()
-    .describe('Nothing is committed or flushed. `fetch` does send.'),
+    .describe(
+      'Nothing is committed or flushed. With `true`, `fetch` does send. With `hold`, only safe requests leave.',
+    ),
 });
 
 /** Reads the arguments from the raw body, because a schema would drop an entry called `__proto__`. */
@@ -141,13 +149,14 @@ function invoke(
   input: EndpointInput,
   path: string,
   bound: Result<BoundRequest>,
+  id?: string,
 ): HttpAnswer | Promise<HttpAnswer> {
   const identity = requestIdentityOf(input, path);
   if (!identity.ok) return refuseFailure(identity.failure);
   const isAsync = hasPreference(input.header('prefer'), 'respond-async');
   const request = inTraceOf(input.header('traceparent'), bound);
   return invocations
-    .submit(request, identity.value, isAsync, { onClose: input.onClose, onRun: input.onRun })
+    .submit(request, identity.value, isAsync, { id, onClose: input.onClose, onRun: input.onRun })
     .then((submitted) => httpAnswerOf(submitted, isAsync));
 }
 
@@ -170,6 +179,34 @@ async function retry(
   };
   return httpAnswerOf(await retries.retry(request), isAsync);
 }
+
+/** A dry run that may send with the keys of a family is linked to that before it begins. */
+async function invokeHeld(
+  context: ServerContext,
+  input: EndpointInput,
+  path: string,
+  bound: Result<BoundRequest>,
+): Promise<HttpAnswer> {
+  const { invocations, runs } = context;
+  const { hold, firstRun, family } = bound.ok ? bound.value : {};
+  if (hold?.send === undefined || firstRun === undefined)
+    return invoke(context, input, path, bound);
+  const id = invocations.newId(!hasPreference(input.header('prefer'), 'respond-async'));
+  const refusal = await runs.sendingDryRuns.add(firstRun, {
+    id,
+    keyNames: parseFamilyKeys(family).keyNames,
+  });
+  if (refusal !== undefined) return refuseFailure(refusal);
+  const answer = await invoke(context, input, path, bound, id);
+  // The request was refused, or has got the answer of an equal one.
+  if ((await runs.find(id)) === undefined) await runs.sendingDryRuns.remove(firstRun, id);
+  return answer;
+}
+
+const HOLD_ALONE: Failure = {
+  type: 'invalid-request',
+  detail: '"hold" needs ?dryRun=hold. Without that, the run would send its requests.',
+};
 
 const hasGiven = ({ mockResults, rerun }: Options): boolean => (mockResults ?? rerun) !== undefined;
 
@@ -205,7 +242,9 @@ async function invokeTrial(
 ): Promise<HttpAnswer> {
   const parsed = parseQuery(query, input.rawQuery);
   if (!parsed.ok) return refuse(parsed.problem);
-  const isDryRun = parsed.query.dryRun === 'true' || undefined;
+  const { dryRun = 'false' } = parsed.query;
+  if (options.hold !== undefined && dryRun !== 'hold') return refuseFailure(HOLD_ALONE);
+  const isDryRun = dryRun !== 'false' || undefined;
   const drafted = options.draft && (await bindDraft(context, input, options.draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
   const { rawBody } = input;
@@ -215,13 +254,17 @@ async function invokeTrial(
     ? await findGiven(context, collection, name, { rawBody, rerun, brought, isDryRun })
     : undefined;
   // An idempotency key must not answer a real request with the result of a dry run.
-  const keyedPath = isDryRun ? `${path}?dryRun=true` : path;
+  const keyedPath = isDryRun ? `${path}?dryRun=${dryRun}` : path;
   if (found?.ok === false) return invoke(context, input, keyedPath, found);
   const given = found?.value;
   if (given !== undefined && 'newest' in given) return retry(context, input, path, given);
   const bound = bind(context, name, rawBody, options, brought, given);
   if (!bound.ok) return invoke(context, input, keyedPath, bound);
   const request = { ...bound.value, ...drafted, isDryRun };
+  if (dryRun === 'hold') {
+    const hold = { invocation: rerun?.invocation, ...options.hold };
+    return invokeHeld(context, input, keyedPath, await bindHold(context, request, hold));
+  }
   const newest = request.related?.retryOf;
   return newest === undefined
     ? invoke(context, input, keyedPath, succeed(request))
@@ -235,7 +278,7 @@ const handlerOf =
     const name = input.param('name');
     const path = `/api/v1/${collection}/${name}`;
     const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
-    return namesDryRun || options.draft !== undefined || hasGiven(options)
+    return namesDryRun || (options.draft ?? options.hold) !== undefined || hasGiven(options)
       ? invokeTrial(context, input, { collection, path, options, bind })
       : invoke(context, input, path, bind(context, name, rawBody, options, undefined));
   };
@@ -276,6 +319,7 @@ const problems: readonly ProblemType[] = [
   'invalid-idempotency-key',
   'idempotency-key-reused',
   'function-failed',
+  'request-held',
   'receiver-gone',
   'memory-limit',
   'value-too-large',
@@ -383,17 +427,64 @@ function isForController(
   return dag !== undefined && catalog.needsController({ kind, dag });
 }
 
-/** Only the controller has the queue and the runs that wait, counts limits, and knows former names. */
+/** Only the controller has the queue and the runs that wait, counts limits, and knows former names and past runs. */
 const placeOf = (
   { catalog }: ServerContext,
   kind: 'dag' | 'function',
 ): Pick<Endpoint, 'on' | 'needsController'> => ({
   on: 'any',
-  needsController: ({ name, headers: { prefer } }) =>
+  needsController: ({ name, query: search, headers: { prefer } }) =>
     hasPreference(prefer?.toString(), 'respond-async') ||
+    (search !== '' && new URLSearchParams(search).get('dryRun') === 'hold') ||
     !catalog.of(kind).follow(name) ||
     isForController(catalog, kind, name),
 });
+
+async function invokeTogether(
+  context: ServerContext,
+  input: EndpointInput,
+  { count, ...options }: Options & { readonly count: number },
+): Promise<HttpAnswer> {
+  const drafted = options.draft && (await bindDraft(context, input, options.draft));
+  if (drafted !== undefined && 'kind' in drafted) return drafted;
+  const { rawBody } = input;
+  const [name, brought] = [input.param('name'), drafted?.definitions];
+  const found = hasGiven(options)
+    ? await findGiven(context, 'dags', name, {
+        rawBody,
+        brought,
+        rerun: undefined,
+        isDryRun: undefined,
+      })
+    : undefined;
+  if (found?.ok === false) return refuseFailure(found.failure);
+  const given = found === undefined || 'newest' in found.value ? undefined : found.value;
+  const bound = bindDag(context, name, rawBody, options, brought, given);
+  if (!bound.ok) return refuseFailure(bound.failure);
+  const request = succeed({ ...bound.value, ...drafted, sharesTurn: true });
+  const submitted = await Promise.all(
+    Array.from({ length: count }, () => context.invocations.submit(request, undefined, false)),
+  );
+  const invocations = submitted.flatMap((one) =>
+    one.ok ? ('answer' in one.value ? one.value.answer : one.value).invocation : [],
+  );
+  const [failure] = submitted.flatMap((one) => (one.ok ? [] : one.failure));
+  return failure !== undefined && invocations.length === 0
+    ? refuseFailure(failure)
+    : jsonText(200, JSON.stringify({ invocations, refused: failure && problemOf(failure) }));
+}
+
+const dagProblems: readonly ProblemType[] = [
+  'dag-not-found',
+  ...problems,
+  'dag-empty',
+  'dag-cycle',
+  'unknown-function',
+  'unknown-dag',
+  'duplicate-node',
+  'invalid-condition',
+  'nested-wait',
+];
 
 export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
   return [
@@ -410,22 +501,30 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
       valuePath: ['arguments', '*', '*'],
       answers,
       problems: [
-        'dag-not-found',
-        ...problems,
-        'dag-empty',
-        'dag-cycle',
-        'unknown-function',
-        'unknown-dag',
-        'duplicate-node',
-        'invalid-condition',
+        ...dagProblems,
         'invocation-not-found',
         'result-not-kept',
         'already-handled',
         'retry-does-not-fit',
-        'nested-wait',
       ],
       refusalOf: refusalOfUnread(context, 'dag'),
       handle: handlerOf(context, 'dags', bindDag),
+    }),
+    bodyEndpoint({
+      method: 'POST',
+      path: '/api/v1/dags/{name}/concurrent-invocations',
+      tag: 'Invocations',
+      summary: 'Start several runs of a DAG at the same moment',
+      description:
+        'They are real runs with the same arguments, and overlap also in a space whose runs take turns. ' +
+        'The answer comes when each has ended or waits.',
+      body: concurrentInvocationsBody,
+      valuePath: ['arguments', '*', '*'],
+      answers: {
+        200: { description: 'The runs that have started.', schema: concurrentInvocations },
+      },
+      problems: dagProblems,
+      handle: (input, body) => invokeTogether(context, input, body),
     }),
     bodyEndpoint({
       method: 'POST',

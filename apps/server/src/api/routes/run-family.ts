@@ -12,6 +12,7 @@ import {
 import { sourcesOf } from './run-program.ts';
 import { missingOfTrace } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
+import { movedPath } from '@stormglass/core';
 
 /** The traces of so many runs on each side of a run are read. */
 const RELATIVES_MAX = 50;
@@ -67,6 +68,27 @@ async function relativesOf(
   return { found, isWhole: true };
 }
 
+async function dryRunsOf(context: ServerContext, { id, related, isDryRun }: RunRecord) {
+  // A dry run has only borrowed the keys of its `firstRun`.
+  const links = await context.runs.sendingDryRuns.of(
+    isDryRun === true ? id : (related?.firstRun ?? id),
+  );
+  const dryRuns: TracedRun[] = [];
+  for (const link of links) {
+    const run = await context.runs.find(link.id);
+    if (run === undefined) continue;
+    const traced = await tracedRunOf(context, run, false);
+    const moves = new Map(link.keyNames);
+    const events = traced.events.map((event) =>
+      event.kind === 'fetch.finished' && event.node !== undefined
+        ? { ...event, node: movedPath(event.node, moves) }
+        : event,
+    );
+    dryRuns.push({ ...traced, events });
+  }
+  return { dryRuns, lacksDryRun: dryRuns.length < links.length };
+}
+
 /** @param withKeys also loads what other runs did to their keys */
 export async function familyOf(
   context: ServerContext,
@@ -78,5 +100,6 @@ export async function familyOf(
   const runs: TracedRun[] = [];
   for (const one of [...earlier.found.toReversed(), run, ...later.found])
     runs.push(await tracedRunOf(context, one, withKeys));
-  return { runs, lacksEarlier: !earlier.isWhole, lacksLater: !later.isWhole };
+  const lacks = { lacksEarlier: !earlier.isWhole, lacksLater: !later.isWhole };
+  return { runs, ...lacks, ...(await dryRunsOf(context, run)) };
 }

@@ -20,6 +20,7 @@ import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { codeWords } from '../../base/run/again/start-rerun.ts';
 import { useRetry } from '../../base/run/again/use-retry.tsx';
+import { HeldRun } from '../../base/run/held/HeldRun.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { WaitAnswers } from '../../base/run/waits/WaitAnswers.tsx';
@@ -58,17 +59,17 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
     if (!fresh.ok) setQuestion({ unknown: fresh.problem.detail });
     else if (fresh.value.runs.at(-1)?.invocation !== record.invocation)
       await reloadQueries(backend);
-    else if (retryAsksFirst(fresh.value))
+    else if (record.isDryRun !== true && retryAsksFirst(fresh.value))
       setQuestion({ effects: fresh.value, unknown: fresh.value.unknown.requests });
     else setRefusal(await start());
     setPending(false);
   }
-  const warning = effects && repeatWarning(effects);
+  const warning = record.isDryRun === true ? undefined : effects && repeatWarning(effects);
   return (
     <>
       <div className={styles['main']}>
         <Button variant="primary" size="large" isPending={isPending} onPress={() => void press()}>
-          <RotateCw size={16} aria-hidden /> Retry
+          <RotateCw size={16} aria-hidden /> {record.isDryRun === true ? 'Dry run again' : 'Retry'}
         </Button>
         {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
         {warning !== undefined && <p className={styles['warning']}>{warning}</p>}
@@ -160,6 +161,7 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
   ].find(Boolean);
   return (
     <>
+      {record.isDryRun === true && !obstacle && <HeldRun key={record.invocation} run={record} />}
       {mayChange && (obstacle ? <p>{obstacle}</p> : <Retry page={page} />)}
       {(record.group !== undefined || record.dismissed === true) && <GroupLinks run={record} />}
     </>

@@ -141,8 +141,8 @@ function Sentence({ run }: { readonly run: RunState }) {
 function RetryWithDraft({ run }: { readonly run: InvocationStatus }) {
   const [isAsking, setAsking] = useState(false);
   const isLeft = run.status === 'failed' && (run.retriedBy ?? run.handledBy) === undefined;
-  if (!useIsDraft() || !isLeft || run.isDraft === true || run.error?.hasCommitted === true)
-    return null;
+  const isTrial = run.isDraft === true || run.isDryRun === true;
+  if (!useIsDraft() || !isLeft || isTrial || run.error?.hasCommitted === true) return null;
   return (
     <>
       <Button size="small" onPress={() => setAsking(true)}>

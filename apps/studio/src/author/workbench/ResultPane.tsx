@@ -17,9 +17,11 @@ import type { NodeOfRun } from './load-run.ts';
 import { writeRowsOf } from './node-accesses.ts';
 import { type Outcome, outcomeOf } from './node-outcome.ts';
 import { withReadableArrays } from '../../base/text/array-text.ts';
+import { isUnsafe } from '../../base/run/held/held-requests.ts';
 import styles from './Workbench.module.css';
 
 const ROWS_MAX = 100;
+const OUTCOME_WORDS = { value: 'done', error: 'failed', held: 'stopped' };
 
 interface RowsProps<Row> {
   readonly title: string;
@@ -42,7 +44,14 @@ function Rows<Row>({ title, rows, note, children }: RowsProps<Row>) {
   );
 }
 
-function Effects({ ran, isDry }: { readonly ran: NodeRun; readonly isDry: boolean }) {
+interface EffectsProps {
+  readonly ran: NodeRun;
+  readonly isDry: boolean;
+  /** The unsafe requests are shown above. */
+  readonly hasCards: boolean;
+}
+
+function Effects({ ran, isDry, hasCards }: EffectsProps) {
   const isDropped = ran.writes.every((write) => ran.uncommitted?.has(write) === true);
   return (
     <>
@@ -89,8 +98,7 @@ function Effects({ ran, isDry }: { readonly ran: NodeRun; readonly isDry: boolea
       </Rows>
       <Rows
         title="Requests"
-        rows={ran.requests}
-        note={isDry ? 'These were really sent.' : undefined}
+        rows={hasCards ? ran.requests.filter((one) => !isUnsafe(one)) : ran.requests}
       >
         {(request) => (
           <li key={request.seq} data-text>
@@ -103,7 +111,8 @@ function Effects({ ran, isDry }: { readonly ran: NodeRun; readonly isDry: boolea
 }
 
 function OutcomeView({ outcome }: { readonly outcome: Outcome }) {
-  if (outcome.kind === 'none') return <p className={styles['quiet']}>{outcome.text}</p>;
+  if (outcome.kind === 'none' || outcome.kind === 'held')
+    return <p className={styles['quiet']}>{outcome.text}</p>;
   return (
     <pre
       className={styles['value']}
@@ -126,9 +135,11 @@ interface ResultPaneProps {
   /** The run that the inputs are taken from. */
   readonly origin: NodeOfRun | undefined;
   readonly ref: Ref<HTMLElement>;
+  /** The trial's unsafe requests. */
+  readonly children: ReactNode;
 }
 
-export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) {
+export function ResultPane({ trial, isOutdated, origin, ref, children }: ResultPaneProps) {
   const shown = trial === undefined ? origin : 'run' in trial ? trial.run : undefined;
   const outcome = shown && outcomeOf(shown);
   const earlier = trial && origin && outcomeOf(origin);
@@ -140,7 +151,7 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
         <span role="status" data-kind={outcome?.kind}>
           {outcome !== undefined && outcome.kind !== 'none' && (
             <>
-              <b>{outcome.kind === 'value' ? 'done' : 'failed'}</b>
+              <b>{OUTCOME_WORDS[outcome.kind]}</b>
               {durationUs !== undefined && ` in ${durationText(durationUs)}`}
             </>
           )}
@@ -155,7 +166,10 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
           write.
         </p>
       )}
-      {outcome !== undefined && <OutcomeView outcome={outcome} />}
+      {outcome !== undefined && (outcome.kind !== 'held' || trial === undefined) && (
+        <OutcomeView outcome={outcome} />
+      )}
+      {children}
       {isOutdated && (
         <p className={styles['warning']}>The code or the inputs have changed since.</p>
       )}
@@ -168,7 +182,11 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
         </p>
       )}
       {shown?.ran !== undefined && shown.record.status !== 'running' && (
-        <Effects ran={shown.ran} isDry={shown.record.isDryRun === true} />
+        <Effects
+          ran={shown.ran}
+          isDry={shown.record.isDryRun === true}
+          hasCards={trial !== undefined}
+        />
       )}
       {trial !== undefined && shown?.missing !== undefined && (
         <p className={styles['quiet']}>{shown.missing}</p>

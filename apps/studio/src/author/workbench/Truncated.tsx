@@ -22,11 +22,16 @@ export function Truncated({ beginning, run, onRepeated }: TruncatedProps) {
   const backend = useBackend();
   const [isRunning, setRunning] = useState(false);
   const [refusal, setRefusal] = useState<string>();
-  const { dag, arguments: given, consistency } = run;
+  const { invocation, dag, arguments: given, consistency } = run;
   async function repeat(name: string, args: Readonly<Record<string, unknown>>) {
     setRunning(true);
-    const body = { arguments: argumentsByNode(args), consistency, keepResults: true };
-    const started = invocationOf(await invokeDag(backend, name, body, { dryRun: true }));
+    const body = {
+      arguments: argumentsByNode(args),
+      consistency,
+      keepResults: true,
+      hold: { invocation },
+    };
+    const started = invocationOf(await invokeDag(backend, name, body, { dryRun: 'hold' }));
     setRunning(false);
     if (started.ok) onRepeated(started.value);
     else setRefusal(started.problem.detail);
@@ -45,7 +50,10 @@ export function Truncated({ beginning, run, onRepeated }: TruncatedProps) {
           <Button size="small" isPending={isRunning} onPress={() => void repeat(dag, given)}>
             Get the whole value
           </Button>
-          <p>Repeats the run as a dry run: it writes no key, but fetch does send.</p>
+          <p>
+            Repeats the run as a dry run: it writes no key, and its requests get the recorded
+            answers.
+          </p>
         </>
       )}
       {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}

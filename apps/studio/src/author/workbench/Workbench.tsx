@@ -3,7 +3,7 @@
  * its parent.
  */
 import { listDags } from '@stormglass/client';
-import type { FunctionDetail } from '@stormglass/contract';
+import type { FunctionDetail, HoldOptions } from '@stormglass/contract';
 import type { FunctionName, InvocationId } from '@stormglass/core';
 import { Play, X } from 'lucide-react';
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
@@ -14,6 +14,7 @@ import { useFunctions } from '../../base/document/function-store.ts';
 import type { Texts } from '../../base/document/run-form-store.ts';
 import { onRequest } from '../../base/document/workbench-store.ts';
 import { Rerun } from '../../base/run/again/Rerun.tsx';
+import { HeldRequests } from '../../base/run/held/HeldRequests.tsx';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { commands, useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
@@ -24,7 +25,6 @@ import { useSource } from '../editor/use-source.ts';
 import { checkTyped, draftOf } from '../saving/function-drafts.ts';
 import { Changes, lineChangesOf } from './Changes.tsx';
 import { InputsPane } from './InputsPane.tsx';
-import { maySend } from './may-send.ts';
 import { readInputs, type RunInputs } from './node-inputs.ts';
 import { outcomeOf } from './node-outcome.ts';
 import type { Place } from './place.ts';
@@ -68,6 +68,8 @@ interface Tried {
   readonly trial: Trial;
   readonly source: string;
   readonly inputs: RunInputs;
+  /** The run whose keys and recorded responses it had. */
+  readonly like: Pick<HoldOptions, 'invocation' | 'node'>;
 }
 
 const portsOf = ({ parameters, optional }: Pick<FunctionDetail, 'parameters' | 'optional'>) =>
@@ -113,7 +115,17 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
     setChecked(false);
   }
 
-  async function run() {
+  /** Typed inputs have no run. Their first try lends its keys to the later ones, so that a service acts once. */
+  function likeOfNext(): Tried['like'] {
+    if (origin !== undefined) return { invocation: origin.record.invocation, node: origin.node };
+    if (tried?.inputs !== inputs || !('run' in tried.trial)) return {};
+    const { record, node } = tried.trial.run;
+    return tried.like.invocation === undefined
+      ? { invocation: record.invocation, node }
+      : tried.like;
+  }
+
+  async function run(send?: string) {
     if (isRunning || state.isLoading) return;
     setRunning(true);
     // The ports follow the code only when it loses the focus, which a shortcut leaves there.
@@ -123,8 +135,9 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
     const [invalid] = read.errors.keys();
     setChecked(invalid !== undefined);
     if (invalid === undefined) {
-      const trial = await runAlone(backend, saved, draft, place, read.values);
-      setTried({ trial, source, inputs });
+      const like = likeOfNext();
+      const trial = await runAlone(backend, saved, draft, place, read.values, { ...like, send });
+      setTried({ trial, source, inputs, like });
       resultPane.current?.scrollIntoView({ block: 'nearest' });
     } else {
       const field = `[data-testid="input-${CSS.escape(invalid)}"] .cm-content`;
@@ -145,6 +158,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
     return ran && outcomeOf(ran).thrown;
   }, [trial, ranAsShown]);
 
+  const isOutdated = tried !== undefined && (tried.source !== source || tried.inputs !== inputs);
   const title = place?.node.id ?? name;
   return (
     <section
@@ -162,9 +176,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
           {draft !== undefined && <Changes saved={saved} source={source} count={changes.count} />}
         </div>
         <div className={styles['actions']}>
-          <span className={styles['quiet']}>
-            {maySend(source) ? 'writes no key, but fetch does send' : 'writes nothing'}
-          </span>
+          <span className={styles['quiet']}>writes and sends nothing</span>
           {place !== undefined && origin?.record.dag === place.dag && (
             <Rerun run={origin.record} from={place.node.id} />
           )}
@@ -202,12 +214,17 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
             onMount={onCodeWanted}
           />
         </div>
-        <ResultPane
-          ref={resultPane}
-          trial={tried?.trial}
-          isOutdated={tried !== undefined && (tried.source !== source || tried.inputs !== inputs)}
-          origin={origin}
-        />
+        <ResultPane ref={resultPane} trial={tried?.trial} isOutdated={isOutdated} origin={origin}>
+          {tried !== undefined && 'run' in tried.trial && (
+            <HeldRequests
+              invocation={tried.trial.run.record.invocation}
+              requests={tried.trial.run.requests}
+              isOfRun={origin !== undefined}
+              isDisabled={isOutdated || isRunning}
+              onAgain={(send) => void run(send)}
+            />
+          )}
+        </ResultPane>
       </div>
     </section>
   );

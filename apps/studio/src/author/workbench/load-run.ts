@@ -1,7 +1,19 @@
 /** Loads the runs in which a function took part, and its part of one. */
 import { type ApiResult, getTrace } from '@stormglass/client';
-import { type InvocationStatus, type NodeRun, nodesAfter, RunCursor } from '@stormglass/contract';
-import type { DagName, FunctionName, InvocationId, NodeId } from '@stormglass/core';
+import {
+  type InvocationStatus,
+  type NodeRun,
+  nodesAfter,
+  type RecordOf,
+  RunCursor,
+} from '@stormglass/contract';
+import {
+  type DagName,
+  type FunctionName,
+  type InvocationId,
+  type NodeId,
+  topNodeOf,
+} from '@stormglass/core';
 import { listNewestRuns } from '../../base/backend/last-run.ts';
 import type { Backend } from '../../base/backend/backend.ts';
 import { loadPastRun } from '../../base/backend/past-run.ts';
@@ -11,6 +23,8 @@ export interface NodeOfRun {
   readonly node: NodeId;
   /** Absent if the run has no trace, or has not reached the node. */
   readonly ran: NodeRun | undefined;
+  /** Those of the node and of its nested calls, in the last attempt. */
+  readonly requests: readonly RecordOf<'fetch.finished'>[];
   /** The code that ran. */
   readonly source: string | undefined;
   /** Why the trace lacks events. */
@@ -37,7 +51,11 @@ export async function loadNodeOfRun(
     nodes.find((one) => one.function === (code?.name ?? name));
   const node = found?.id ?? wanted ?? name;
   const ran = nodesAfter(record.status, new RunCursor().seek(events).nodes).get(node);
-  return { ok: true, value: { record, node, ran, source: code?.source, missing } };
+  const own = events
+    .filter((one) => one.kind === 'fetch.finished')
+    .filter((one) => topNodeOf(one.node ?? '') === node);
+  const requests = own.filter(({ attempt }) => attempt === own.at(-1)?.attempt);
+  return { ok: true, value: { record, node, ran, requests, source: code?.source, missing } };
 }
 
 const NEWEST = 15;

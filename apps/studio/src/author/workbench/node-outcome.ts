@@ -8,12 +8,14 @@ import type { NodeOfRun } from './load-run.ts';
 
 export interface Outcome {
   /** `value` has JSON text, which may be truncated. The others have a sentence. */
-  readonly kind: 'value' | 'error' | 'none';
+  readonly kind: 'value' | 'error' | 'held' | 'none';
   readonly text: string;
   readonly thrown?: SourceProblem | undefined;
 }
 
-export function outcomeOf({ record, node, ran }: NodeOfRun): Outcome {
+export function outcomeOf({ record, node, ran }: Omit<NodeOfRun, 'requests'>): Outcome {
+  if (record.error?.type === 'request-held' && ran?.status !== 'succeeded')
+    return { kind: 'held', text: 'It has stopped at a request that was not sent.' };
   const failure = runFailureOf(undefined, record, new Map());
   const isAlone = record.dag === undefined;
   const own = isAlone || topNodeOf(failure?.node ?? '') === node ? failure : undefined;

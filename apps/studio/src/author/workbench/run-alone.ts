@@ -1,14 +1,16 @@
-/** Runs one function with its unpublished code, as a dry run, and loads what it did. */
+/** Runs one function with its unpublished code, as a dry run that holds its unsafe requests, and loads what it did. */
 import { type ApiResult, invokeDag, invokeFunction } from '@stormglass/client';
-import type { FunctionDetail, InvocationResult } from '@stormglass/contract';
+import type { FunctionDetail, HoldOptions, InvocationResult } from '@stormglass/contract';
 import type { DagNode, InvocationId } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { type FunctionCode, withCode } from '../../base/document/function-store.ts';
 import { loadNodeOfRun } from './load-run.ts';
 import type { Place } from './place.ts';
 import type { Trial } from './ResultPane.tsx';
+import { noteToldToSend } from '../../base/run/held/held-requests.ts';
+import { mocksOf } from '../../base/run/held/mock-store.ts';
 
-const DRY = { dryRun: true } as const;
+const DRY = { dryRun: 'hold' } as const;
 
 /** Such a node does more than call its function once, so it runs as a DAG of one node. */
 const hasOptions = ({ each, repeat, retry, timeoutMs }: DagNode): boolean =>
@@ -27,11 +29,16 @@ export async function runAlone(
   code: FunctionCode | undefined,
   place: Place | undefined,
   values: ReadonlyMap<string, unknown>,
+  hold: Omit<HoldOptions, 'mockResponses'> = {},
 ): Promise<Trial> {
   const { name } = saved;
   const functions = code && [{ ...withCode(saved, code), name: saved.name }];
   const args = Object.fromEntries(values);
-  const options = { consistency: place?.level, keepResults: true };
+  const options = {
+    consistency: place?.level,
+    keepResults: true,
+    hold: { ...hold, mockResponses: mocksOf(backend) },
+  };
   const response =
     place !== undefined && hasOptions(place.node)
       ? await invokeDag(
@@ -52,6 +59,7 @@ export async function runAlone(
         );
   const started = invocationOf(response);
   if (!started.ok) return { problem: started.problem };
+  if (hold.send !== undefined) noteToldToSend(started.value);
   const run = await loadNodeOfRun(backend, started.value, name, place?.node.id);
   if (run.ok) return { run: run.value };
   return { problem: response.ok ? run.problem : response.problem };

@@ -27,7 +27,7 @@ function keyWords({ idempotencyKey, count }: RequestEffect): string {
 
 /** `doubt` tells of the requests without an answer. */
 export function outcomeTexts(request: RequestEffect): { facts: string; doubt?: string } {
-  const { node, count, outcomes, isSafe } = request;
+  const { node, count, outcomes, isSafe, byDryRuns } = request;
   const who = (part: number): string => {
     if (part < count) return part === 1 ? 'One' : String(part);
     return count === 1 ? 'It' : 'Each';
@@ -36,6 +36,7 @@ export function outcomeTexts(request: RequestEffect): { facts: string; doubt?: s
     if (isRefusal(one)) return `${who(one.count)} ended with ${one.error}.`;
     return one.status === undefined ? [] : `${who(one.count)} got ${one.status}.`;
   });
+  if (byDryRuns !== undefined) facts.push(`${who(byDryRuns)} came from Send it in a dry run.`);
   const unanswered = outcomes
     .filter((one) => one.status === undefined && !isRefusal(one))
     .reduce((sum, one) => sum + one.count, 0);

@@ -27,13 +27,16 @@ function shortAddress(url: string): string {
 }
 
 /** `200`, or why there is no response. */
-export const fetchOutcomeText = ({ status, error = '' }: FetchRecord): string =>
-  status === undefined ? error : String(status);
+export function fetchOutcomeText({ status, error = '', notSent }: FetchRecord): string {
+  if (notSent === 'held') return 'not sent';
+  return `${notSent === undefined ? '' : `${notSent} `}${status ?? error}`;
+}
 
 export function fetchText(record: FetchRecord): string {
-  const { node, method, url, replayed } = record;
-  const outcome = `${replayed ? 'the recorded ' : ''}${fetchOutcomeText(record)}`;
+  const { node, method, url, replayed, notSent } = record;
+  const outcome = `${replayed ? 'the recorded ' : notSent ? 'the ' : ''}${fetchOutcomeText(record)}`;
   const request = `${method} ${shortAddress(url)}`;
+  if (notSent === 'held') return `The dry run holds ${request} of ${node}`;
   if (record.error === 'interrupted')
     return `A fault has interrupted an earlier ${request} of ${node}`;
   return record.error === 'aborted' || record.error === 'unanswered'
@@ -43,6 +46,7 @@ export function fetchText(record: FetchRecord): string {
 
 export function fetchExplanation(record: FetchRecord): string {
   const { status, error = '', bytes, durationUs, replayed } = record;
+  if (record.notSent !== undefined) return 'Nothing was sent: this is a dry run.';
   const after = `after ${durationText(durationUs)}`;
   const ending =
     status === undefined

@@ -21,8 +21,12 @@ export const RUN_WORDS = {
   cancelled: 'Cancelled',
 } as const;
 
+export const heldHeadline = ({ node }: RunFailure): string =>
+  `${node} has stopped at a request that was not sent.`;
+
 export function runHeadlineOf(facts: HeadlineFacts): string {
   const { status, failure, refusal, waitsAt, reads, hits } = facts;
+  if (failure?.type === 'request-held') return heldHeadline(failure);
   if (failure !== undefined) {
     const cause = failure.thrown === undefined ? failure.detail : failureHeadline(failure);
     return `${failure.node ?? 'The run'} failed: ${cause}`;

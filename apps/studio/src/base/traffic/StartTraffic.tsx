@@ -39,7 +39,8 @@ export function StartTraffic({ dag, draft, isPrimary = true }: StartTrafficProps
       >
         Send traffic
       </Button>
-      Calls the {draft === undefined ? 'published DAG' : 'draft'}, and writes real keys.
+      Calls the {draft === undefined ? 'published DAG' : 'draft'}, and writes real keys. Its
+      requests are sent.
       <Dialog
         title="Send traffic"
         isOpen={isEditing}

@@ -104,8 +104,8 @@ function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode 
       <div className={styles['form']}>
         <p>
           Calls the {isOfDraft ? 'draft' : 'published DAG'} at its own level, and{' '}
-          <strong>writes real keys</strong>. Each caller waits for its answer, and keeps its own
-          session.
+          <strong>writes real keys</strong>. Its requests are sent. Each caller waits for its
+          answer, and keeps its own session.
         </p>
         {children}
         {plan !== undefined &&

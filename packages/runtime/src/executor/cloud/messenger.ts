@@ -121,6 +121,11 @@ export class Messenger {
       reply(gone(mail.to));
       return undefined;
     }
+    if (call.local.start.holds !== undefined && place.invocation !== call.local.invocation) {
+      call.traceBudget?.log('warn', `The dry run has not sent the message to ${mail.to}.`);
+      reply({ status: 'done' });
+      return undefined;
+    }
     const outbox = this.#outboxOf(call);
     // A function that does not await its sends cannot be slowed down, only refused.
     if (outbox.waitingLength + mail.message.length > OUTBOX_LENGTH_MAX) {

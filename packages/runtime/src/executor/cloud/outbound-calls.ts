@@ -2,8 +2,15 @@
  * Takes a call's `fetch`, `cloud.hmac` and chunks to the server of its machine, since a worker has no network
  * and holds no secret, and adds each request to the trace.
  */
-import type { RuntimeEvent } from '@stormglass/contract';
-import { isValidating, isWaitPath, type Key, type VectorClock } from '@stormglass/core';
+import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
+import {
+  copyOfText,
+  type Failure,
+  isValidating,
+  isWaitPath,
+  type Key,
+  type VectorClock,
+} from '@stormglass/core';
 import { FETCH_GRACE_MS, FETCHES_PER_CALL_MAX, runLimitsOf } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
@@ -33,7 +40,10 @@ type Answer = MessageOf<
 >;
 type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 type FetchEvent = Extract<RuntimeEvent, { kind: 'fetch.finished' }>;
-type Ending = Pick<FetchEvent, 'status' | 'error' | 'bytes' | 'replayed' | 'request'>;
+type Ending = Pick<
+  FetchEvent,
+  'status' | 'error' | 'bytes' | 'replayed' | 'request' | 'notSent' | 'sendAs'
+>;
 
 interface Fetch {
   readonly id: number;
@@ -94,6 +104,11 @@ function refusalOf(request: FetchRequest, bodyBytesMax: number): string | undefi
     ? `The body is larger than ${bodyBytesMax / MEGABYTE} MB.`
     : undefined;
 }
+
+const heldFailure = (request: FetchRequest): Failure => ({
+  type: 'request-held',
+  detail: `The dry run has not sent ${request.method} ${tracedPartsOf(request).url}, and has no answer to it.`,
+});
 
 export class OutboundCalls {
   readonly #ports: Ports;
@@ -342,16 +357,24 @@ export class OutboundCalls {
 
   #answer(call: Call, fetch: Fetch, fetched: Fetched): void {
     this.#trace(call, fetch, fetched);
-    fetch.reply({ status: 'fetched', outcome: fetched.outcome });
+    if (fetched.notSent === 'held')
+      fetch.reply({ status: 'refused', failure: heldFailure(fetch.request) });
+    else fetch.reply({ status: 'fetched', outcome: fetched.outcome });
   }
 
-  #trace(call: Call, fetch: Fetch, { outcome, ordinal, isReplayed }: Fetched): void {
+  #trace(
+    call: Call,
+    fetch: Fetch,
+    { outcome, ordinal, isReplayed, notSent, sendAs }: Fetched,
+  ): void {
     this.#emit(call, fetch, {
       ...(outcome.type === 'error'
         ? { error: outcome.code, bytes: 0 }
         : { status: outcome.status, bytes: outcome.bytes }),
       replayed: isReplayed,
       request: ordinal,
+      ...(notSent && { notSent }),
+      ...(sendAs !== undefined && { sendAs }),
     });
   }
 
@@ -359,9 +382,16 @@ export class OutboundCalls {
     if (call.traceBudget === undefined) return;
     const { idempotencyKey, ...parts } = tracedPartsOf(request);
     const durationUs = this.#ports.clock.nowUs() - startedUs;
+    const holds = isSafeRequest(request) ? undefined : call.local.start.holds;
+    const { body, isBase64Encoded } = request;
     this.#emitEvent(call, {
       ...parts,
       ...(!isSafeRequest(request) && { idempotencyKey }),
+      // The function may have ended before the gateway could say so.
+      ...(holds === 'all' && { notSent: 'held' }),
+      ...(holds &&
+        body !== undefined &&
+        !isBase64Encoded && { body: copyOfText(body.slice(0, PREVIEW_LENGTH_MAX)) }),
       durationUs,
       ...ending,
       line,
@@ -370,7 +400,8 @@ export class OutboundCalls {
 
   #emitEvent(
     call: Call,
-    fields: Ending & Pick<FetchEvent, 'method' | 'url' | 'idempotencyKey' | 'durationUs' | 'line'>,
+    fields: Ending &
+      Pick<FetchEvent, 'method' | 'url' | 'idempotencyKey' | 'durationUs' | 'line' | 'body'>,
   ): void {
     if (call.traceBudget?.take('fetch.finished') !== true) return;
     const { space, invocation, attempt } = call.local;

@@ -121,6 +121,7 @@ export class Answers {
             ? undefined
             : { type: failure.type, detail: failure.detail, node: failure.node },
         ...(failure && { ...keptGiven(request.given), ...keptFamily(request.family, sent) }),
+        ...(failure === undefined && request.hold && keptFamily(request.family)),
         ...(watched && { watched: [...watched] }),
         ...(failure === undefined &&
           answer.invocation === id &&

@@ -130,6 +130,7 @@ export class Dispatcher {
         secrets: request.secrets,
         store: request.store,
         isDryRun: request.isDryRun,
+        ...(request.hold && { holds: request.hold.send === undefined ? 'all' : 'all-but-one' }),
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),

@@ -199,7 +199,7 @@ export class Gate {
   #send(invocation: Invocation, message: Outbound): void {
     const { ports, commits, onExit } = this.#options;
     const { request, from, attempt, node, ask } = message;
-    const { from: gateway, space, trace } = invocation.request;
+    const { from: gateway, space, trace, hold } = invocation.request;
     commits.whenCommitted(invocation, message, () => {
       const isUnsafe = ask.type === 'fetch' && isExit(message);
       if (isUnsafe) onExit(invocation, { kind: 'request', path: node, attempt });
@@ -219,6 +219,7 @@ export class Gate {
           trace,
           ask,
         },
+        ...(hold && { hold }),
         ...(isUnsafe &&
           mayRestart(invocation.exits) && { before: nodesBefore(invocation.plan.dag, node) }),
       });

@@ -74,6 +74,8 @@
  *    A function may have `streamFetch`.
  * 16: an answer that has no room goes, and the fact that its request took effect stays.
  *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
+ *    The request of a dry run may have a `hold`. A family has a record of the dry runs that send with its keys.
+ *    The history keeps the `digest` of an unsafe request with its response.
  */
 export const STORAGE_VERSION = 16;
 

@@ -1,6 +1,7 @@
 /** Names the writes and requests of a run that a new one would make again. */
 import { getEffects } from '@stormglass/client';
-import { type InvocationId, type NodeId, topNodeOf } from '@stormglass/core';
+import type { InvocationStatus } from '@stormglass/contract';
+import { type NodeId, topNodeOf } from '@stormglass/core';
 import { useBackend } from '../../backend/backend.ts';
 import { useRequest } from '../../backend/queries.ts';
 import { requestText } from '../../text/effect-texts.ts';
@@ -8,17 +9,22 @@ import { nodesText } from '../../text/wait-texts.ts';
 import { Notice } from '../../ui/Notice.tsx';
 
 interface RepeatsProps {
-  readonly invocation: InvocationId;
+  readonly run: Pick<InvocationStatus, 'invocation' | 'isDryRun'>;
   /** The nodes that run again; by default all. */
   readonly nodes?: ReadonlySet<NodeId> | undefined;
-  readonly isDryRun?: boolean;
 }
 
-export function Repeats({ invocation, nodes, isDryRun = false }: RepeatsProps) {
+export function Repeats({ run: { invocation, isDryRun }, nodes }: RepeatsProps) {
   const backend = useBackend();
   const { value, problem } = useRequest(['repeats', invocation], () =>
     getEffects(backend, invocation),
   );
+  if (isDryRun === true)
+    return (
+      <Notice tone="warning" data-testid="repeats">
+        That was a dry run. The new run writes real keys, and sends its requests.
+      </Notice>
+    );
   if (value === undefined) {
     return problem === undefined ? (
       <p role="status">Looking up what it has written and sent…</p>
@@ -28,16 +34,15 @@ export function Repeats({ invocation, nodes, isDryRun = false }: RepeatsProps) {
   }
   const runsAgain = ({ node = '' }: { readonly node?: string | undefined }): boolean =>
     nodes?.has(topNodeOf(node)) ?? true;
-  const writes = isDryRun ? [] : [...value.committed, ...value.dropped].filter(runsAgain);
+  const writes = [...value.committed, ...value.dropped].filter(runsAgain);
   const keys = [...new Set(writes.map(({ key }) => key))];
   const requests = [...new Set(value.requests.filter(runsAgain).map(requestText))];
-  const unknown = value.unknown.requests ?? (isDryRun ? undefined : value.unknown.writes);
+  const unknown = value.unknown.requests ?? value.unknown.writes;
   const isCut = Object.values(value.omitted).some((count) => count > 0);
   if (keys.length + requests.length === 0 && unknown === undefined && !isCut) {
-    const what = isDryRun ? 'sent no request' : 'wrote no key and sent no request';
     return (
       <p data-testid="repeats">
-        Last time {nodes ? 'these nodes' : 'it'} {what}.
+        Last time {nodes ? 'these nodes' : 'it'} wrote no key and sent no request.
       </p>
     );
   }

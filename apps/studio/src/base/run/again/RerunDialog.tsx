@@ -47,13 +47,16 @@ export function RerunDialog({ run, from: first, onClose }: RerunDialogProps) {
       </p>
       <label className={styles['choice']}>
         <input type="checkbox" checked={dryRun} onChange={() => setDryRun(!dryRun)} />
-        Dry run: no key is written and waits time out at once, but fetch does send
+        Dry run: it writes no key, and waits time out at once
       </label>
-      <Repeats
-        invocation={invocation}
-        nodes={dag && withAllBehind([from], dag)}
-        isDryRun={dryRun}
-      />
+      {dryRun ? (
+        <p data-testid="repeats">
+          Nothing is sent that could act. Such a request gets its mock or the response that this run
+          got, or else stops the dry run.
+        </p>
+      ) : (
+        <Repeats run={run} nodes={dag && withAllBehind([from], dag)} />
+      )}
     </ActionDialog>
   );
 }

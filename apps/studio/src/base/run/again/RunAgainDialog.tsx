@@ -98,7 +98,7 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
               {pressRun ? 'as it is in the editor' : 'as it is published now'}, and{' '}
               <strong>writes real keys</strong>. To try a draft or change the inputs, edit first.
             </p>
-            <Repeats invocation={invocation} />
+            <Repeats run={run} />
             <pre tabIndex={0} role="group" aria-label="Inputs">
               {JSON.stringify(given, undefined, 2)}
             </pre>

@@ -7,6 +7,8 @@ import type { Backend } from '../../backend/backend.ts';
 import { retryKeyOf } from '../../backend/retry-key.ts';
 import { preparerOf } from '../form/editor-draft.ts';
 import { rememberOwnRun } from '../form/own-run.ts';
+import { noteToldToSend } from '../held/held-requests.ts';
+import { mocksOf } from '../held/mock-store.ts';
 
 export function codeWords({ dag = '', isDraft }: InvocationStatus): string {
   if (preparerOf(dag) !== undefined) return 'as it is in the editor';
@@ -16,6 +18,8 @@ export function codeWords({ dag = '', isDraft }: InvocationStatus): string {
 interface RerunOptions {
   readonly from?: NodeId;
   readonly dryRun: boolean;
+  /** For a dry run: the one unsafe request that may leave. */
+  readonly send?: string | undefined;
   readonly renamed?: Record<NodeId, NodeId | null> | undefined;
   /** Words the refusal of a retry that would make the call of a node again, under another id. */
   readonly onGone?: (node: NodeId) => string;
@@ -25,7 +29,7 @@ interface RerunOptions {
 export async function startRerun(
   backend: Backend,
   run: InvocationStatus,
-  { from, dryRun, renamed, onGone }: RerunOptions,
+  { from, dryRun, send, renamed, onGone }: RerunOptions,
   navigate: (address: string) => void,
 ): Promise<string | undefined> {
   const { invocation, dag = '', consistency } = run;
@@ -34,14 +38,19 @@ export async function startRerun(
   if (prepared === undefined) return 'The draft has a problem, which the editor shows.';
   const { name, draft } = prepared;
   const rerun = { invocation, from: from === undefined ? undefined : [from], renamed };
-  const body = { rerun, draft, consistency, keepResults: true };
+  const hold = dryRun ? { mockResponses: mocksOf(backend), send } : undefined;
+  const body = { rerun, hold, draft, consistency, keepResults: true };
   const isRetry = from === undefined && draft === undefined && !dryRun;
   const idempotencyKey = isRetry ? retryKeyOf(invocation) : undefined;
-  const response = await startDag(backend, name, body, { dryRun, idempotencyKey });
+  const response = await startDag(backend, name, body, {
+    dryRun: dryRun && 'hold',
+    idempotencyKey,
+  });
   if (!response.ok) {
     const { type, node, detail } = response.problem;
     return (type === 'retry-does-not-fit' && typeof node === 'string' && onGone?.(node)) || detail;
   }
+  if (send !== undefined) noteToldToSend(response.value.invocation);
   if (prepare !== undefined) rememberOwnRun(response.value.invocation);
   navigate((prepare === undefined ? runAddress : editAddress)(name, response.value.invocation));
   return undefined;

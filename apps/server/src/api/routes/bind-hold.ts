@@ -1,0 +1,127 @@
+/**
+ * Turns `hold` into the terms of a dry run that sends no unsafe request: its mocks, and the keys and the
+ * recorded responses of an earlier run. Only the controller takes such a request.
+ */
+import type { HoldOptions } from '@stormglass/contract';
+import {
+  type BoundRequest,
+  type Family,
+  parseArchived,
+  refusalDuringUpgrade,
+  shown,
+  type TracedRun,
+} from '@stormglass/control';
+import { fail, movedPath, type Result, segmentIdOf, succeed } from '@stormglass/core';
+import {
+  type FetchOutcome,
+  type Hold,
+  isSafeRequest,
+  outcomeOfMock,
+  parseFamilyKeys,
+} from '@stormglass/runtime';
+import { familyOf } from './run-family.ts';
+import type { ServerContext } from './server-context.ts';
+
+/** The responses travel with the request. One that does not fit counts as not recorded. */
+const RECORDED_LENGTH_MAX = 4 * 2 ** 20;
+const RECORDED_MAX = 1_000;
+
+const invalid = (detail: string) => fail({ type: 'invalid-request', detail });
+
+/** By the digest of each unsafe request, the responses of the newest run that has sent it. */
+async function recordedIn(
+  { history }: ServerContext,
+  { runs, dryRuns }: Family,
+): Promise<Hold['recorded']> {
+  const recorded: Hold['recorded'] = new Map();
+  let [count, length] = [0, 0];
+  for (const { run, events } of [...runs, ...dryRuns].toSorted(
+    (a, b) => b.run.ordinal - a.run.ordinal,
+  )) {
+    const own = new Map<string, FetchOutcome[]>();
+    for (const { segment, request } of unsafeRequestsIn(events).slice(0, RECORDED_MAX - count)) {
+      count += 1;
+      const text = await history.response(segmentIdOf(run.id, segment), String(request));
+      const { digest, ...response } = parseArchived(text) ?? {};
+      if (digest === undefined || recorded.has(digest)) continue;
+      length += text?.length ?? 0;
+      if (length <= RECORDED_LENGTH_MAX)
+        own.set(digest, [...(own.get(digest) ?? []), outcomeOfMock(response, '')]);
+    }
+    for (const [digest, outcomes] of own) recorded.set(digest, outcomes);
+  }
+  return recorded;
+}
+
+/** Each request once, however many attempts have got its response. */
+function unsafeRequestsIn(events: TracedRun['events']) {
+  const requests = events.flatMap((event) => {
+    if (event.kind !== 'fetch.finished' || isSafeRequest(event) || event.notSent !== undefined)
+      return [];
+    const { segment = 1, request } = event;
+    return request === undefined ? [] : [[`${segment} ${request}`, { segment, request }] as const];
+  });
+  return [...new Map(requests).values()];
+}
+
+/** The path of the run's only node, if it has only one. */
+function onlyNodeOf({ target }: BoundRequest): string | undefined {
+  if (target.kind === 'function') return target.name;
+  return target.dag.nodes.length === 1 ? target.dag.nodes[0]?.id : undefined;
+}
+
+/** The fields of the request by which its calls have the keys that they had in the earlier run. */
+function keysOf(request: BoundRequest, { run, events }: TracedRun, { node, send }: HoldOptions) {
+  const end = events.findLast((event) => event.kind === 'invocation.finished');
+  const family = parseFamilyKeys(request.family ?? end?.family);
+  const own = onlyNodeOf(request);
+  const keyNames: typeof family.keyNames =
+    node === undefined || own === undefined
+      ? family.keyNames
+      : [[own, movedPath(node, new Map(family.keyNames))]];
+  // A list may have other items for as long as none of their keys leaves.
+  const lists = send === undefined ? [] : family.lists;
+  const firstRun = run.related?.firstRun ?? run.id;
+  return {
+    firstRun,
+    related: { firstRun },
+    family: JSON.stringify({ ...family, lists, keyNames }),
+  };
+}
+
+export async function bindHold(
+  context: ServerContext,
+  request: BoundRequest,
+  options: HoldOptions,
+): Promise<Result<BoundRequest>> {
+  const tooEarly = refusalDuringUpgrade(context.cluster, 'A dry run that holds its requests');
+  if (tooEarly !== undefined) return fail(tooEarly);
+  const { invocation, node, mockResponses = [], send } = options;
+  if (send !== undefined && !request.trace)
+    return invalid('"hold.send" needs a trace, from which the request is counted.');
+  if (node !== undefined && (invocation === undefined || onlyNodeOf(request) === undefined))
+    return invalid('"hold.node" needs "hold.invocation", and a function or a DAG of one node.');
+  const mocks = mockResponses.map(({ url, method, node: asker, ...response }) => ({
+    ...{ url, method, node: asker },
+    outcome: outcomeOfMock(response, url),
+  }));
+  if (invocation === undefined)
+    return succeed({ ...request, hold: { mocks, recorded: new Map(), send } });
+  const earlier = await context.runs.find(invocation);
+  if (earlier === undefined)
+    return fail({
+      type: 'invocation-not-found',
+      detail: `No invocation ${shown(invocation)} is known here.`,
+    });
+  const own = await familyOf(context, earlier, false);
+  // A dry run stands for the family whose keys it has.
+  const lender = earlier.isDryRun === true && earlier.related?.firstRun;
+  const first = lender ? await context.runs.find(lender) : undefined;
+  const family = first === undefined ? own : await familyOf(context, first, false);
+  const traced = own.runs.find(({ run }) => run.id === invocation);
+  return succeed({
+    ...request,
+    ...(traced && keysOf(request, traced, options)),
+    hold: { mocks, recorded: await recordedIn(context, family), send },
+  });
+}

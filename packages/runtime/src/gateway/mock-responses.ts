@@ -1,0 +1,60 @@
+/**
+ * Answers to `fetch` that come from no service: which fit a request, and what the function gets.
+ */
+import type { MockResponse } from '@stormglass/contract';
+import type { FetchOutcome } from '../protocol/values/outbound.ts';
+
+type Pattern = Pick<MockResponse, 'url' | 'method' | 'node'>;
+
+/** `fetch` writes a bare host with a slash, and a person may not. */
+const fits = (pattern: string, url: string): boolean =>
+  pattern.endsWith('*')
+    ? url.startsWith(pattern.slice(0, -1))
+    : url === pattern || url === `${pattern}/`;
+
+/** The mocks that fit the request. Those with its whole URL hide those with a `*`. */
+export function mocksFor<Mock extends Pattern>(
+  mocks: readonly Mock[],
+  { node, method, url }: Readonly<Record<keyof Pattern, string>>,
+): readonly Mock[] {
+  const fitting = mocks.filter(
+    (one) =>
+      fits(one.url, url) &&
+      (one.method?.toUpperCase() ?? method) === method &&
+      (one.node ?? node) === node,
+  );
+  const whole = fitting.filter((one) => !one.url.endsWith('*'));
+  return whole.length > 0 ? whole : fitting;
+}
+
+const sizeOf = (body: string, isBase64Encoded: boolean): number =>
+  isBase64Encoded
+    ? Math.floor((body.replace(/=+$/u, '').length * 3) / 4)
+    : encodeURIComponent(body).replaceAll(/%../gu, '.').length;
+
+export function outcomeOfMock(
+  response: Omit<MockResponse, keyof Pattern>,
+  url: string,
+): FetchOutcome {
+  const { error, status = 200, statusText = '', redirectedTo, body: value = '' } = response;
+  if (error !== undefined) return { type: 'error', ...error };
+  const isText = typeof value === 'string';
+  const body = (isText ? value : JSON.stringify(value)).toWellFormed();
+  const isBase64Encoded = isText && response.isBase64Encoded === true;
+  const headers = Object.entries(response.headers ?? {}).flatMap(([name, values]) =>
+    [values].flat().map((one): [string, string] => [name.toLowerCase(), one]),
+  );
+  if (!isText && headers.every(([name]) => name !== 'content-type'))
+    headers.push(['content-type', 'application/json']);
+  return {
+    type: 'response',
+    status,
+    statusText,
+    url: redirectedTo ?? url,
+    isRedirected: redirectedTo !== undefined,
+    headers,
+    body,
+    isBase64Encoded,
+    bytes: sizeOf(body, isBase64Encoded),
+  };
+}
