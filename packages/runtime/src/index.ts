@@ -38,7 +38,9 @@ export type { KeyWrite } from './gateway/key-writer.ts';
 export {
   acceptedIdentity,
   differingParts,
+  ENDPOINT_KEY_PREFIX,
   identifyRequest,
+  isFact,
   keyReused,
   READER_PART,
 } from './idempotency/request-identity.ts';

@@ -9,6 +9,7 @@ import {
   type GivenOutcomes,
   ignoreRefusal,
   type InvocationAnswer,
+  isFact,
   isPlatformFault,
   keptFamily,
   keptGiven,
@@ -206,7 +207,8 @@ export class AcceptedRuns {
   answer(run: Run, answer: InvocationAnswer, type: 'answered' | 'recalled' = 'answered') {
     const { cluster, masking } = this.#deps;
     const { id, startedAtMs, waiting } = run.saved;
-    const { checkpoint } = answer;
+    // No segment can follow the empty checkpoint of a fact.
+    const checkpoint = isFact(answer) ? undefined : answer.checkpoint;
     const isLater = waiting !== undefined && (waiting.segment > 1 || checkpoint !== undefined);
     const signed = forClient(
       cluster,
@@ -217,7 +219,7 @@ export class AcceptedRuns {
     const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
     return this.table.send(id, {
       type,
-      answer: sealed ? { ...signed, checkpoint: sealed } : signed,
+      answer: answer.checkpoint ? { ...signed, checkpoint: sealed } : signed,
     });
   }
 
@@ -392,9 +394,15 @@ export class AcceptedRuns {
   #leaveSegment(run: Run): void {
     const { cluster, masking, onSegmentEnded } = this.#deps;
     const { id, request } = run.saved;
-    if (request !== undefined) cluster.gateway.idempotency.release(request.identity.key);
+    const segment = segmentIdOfRun(run);
+    if (request !== undefined) {
+      const { key } = request.identity;
+      cluster.gateway.idempotency.release(key);
+      const isDiscarded = cluster.machines.isAlone && key === acceptedIdentity(segment).key;
+      if (!isDiscarded) cluster.gateway.releaseAnswer(key, segment);
+    }
     masking.endRun(id);
-    onSegmentEnded?.(segmentIdOfRun(run));
+    onSegmentEnded?.(segment);
   }
 
   /** A retry must not go on with a mark in place of a secret's value. */

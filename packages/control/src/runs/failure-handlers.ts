@@ -215,6 +215,8 @@ export class FailureHandlers {
     const { related, isDryRun, consistency, traceparent, depth = 0 } = request;
     if (failure === undefined || isDryRun === true || related?.handles !== undefined)
       return undefined;
+    // The work may have succeeded, and must then stay.
+    if (failure.type === 'answer-not-kept') return undefined;
     const onFailure = this.#onFailureOf(request);
     if (onFailure === undefined) return undefined;
     const given: GivenOutcomes = request.given ?? new Map();

@@ -29,6 +29,7 @@ export interface LmdbStoreOptions {
 }
 
 export interface LmdbStore extends Required<Store> {
+  readonly bytes: () => number;
   /** The keys of the damaged records found so far that have not been replaced or removed. */
   readonly damaged: () => readonly string[];
   /** Checks the next few records. False when all have been checked. */

@@ -160,6 +160,8 @@ export class MachineRoles {
     const opened = this.#nodes.follow(state);
     if (state.founder !== id) for (const node of opened) this.#takeOver(node);
     else if (before?.founder !== id) this.#found(opened).catch(this.#options.onStartFailed);
+    if (before && admitsLastRelease(before.protocol) && !admitsLastRelease(state.protocol))
+      for (const node of this.#nodes.open()) if (!opened.includes(node)) node.term.onUpgraded();
     const self = memberOf(state, id);
     if (this.#calls === undefined && self !== undefined && isServing(self)) {
       if (state.founding !== undefined) this.#serve(state.founding);

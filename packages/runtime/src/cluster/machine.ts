@@ -54,7 +54,7 @@ export interface MachineOptions extends Pick<
   readonly network: MachineNetwork;
   /** For the simulator, whose few keys must reach the code for many. */
   readonly tuning?:
-    | Pick<StorageNodeOptions, 'pace' | 'writesPerPartMax' | 'deltaSizes'>
+    | Pick<StorageNodeOptions, 'pace' | 'writesPerPartMax' | 'deltaSizes' | 'answerBudgets'>
     | undefined;
   readonly address: string;
   readonly release: string;

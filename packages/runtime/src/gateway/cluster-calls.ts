@@ -362,6 +362,12 @@ export class ClusterCalls {
     this.#ports.transport.send(this.#ownerOf(key), { type: 'storage.discard-answer', key });
   }
 
+  releaseAnswer(key: string, invocation: InvocationId): void {
+    if (this.#ports.isUpgrading?.() === true) return;
+    const message = { type: 'storage.release-answer', key, invocation } as const;
+    this.#ports.transport.send(this.#ownerOf(key), message);
+  }
+
   /** Asks each storage node once, and resolves with a lookup of the nodes' shares of one of the spaces. */
   async usage(spaces: readonly SpaceId[]): Promise<(space: SpaceId) => NodeUsage[]> {
     const replies = await Promise.all(

@@ -151,7 +151,7 @@ export class KeyWriter {
     const { idempotency, machine, recall } = this.#options;
     this.#lastIdempotentWrite += 1;
     const invocation = writeIdOf(this.#name, this.#lastIdempotentWrite);
-    return idempotency.runOnce(identity, invocation, {
+    const written = idempotency.runOnce<Result<WrittenKey>>(identity, invocation, {
       replay: (answer) => writtenOf(answer, key, true),
       run: async () => {
         const committed = await this.#makeAndStore(write, (capsule) =>
@@ -165,9 +165,10 @@ export class KeyWriter {
         // The same request may have been committed through another machine since the look-up, and this one
         // refused because of that very write.
         const isAnswered = machine !== undefined && (await recall(identity.key)) !== undefined;
-        return isAnswered ? this.writeOnce(identity, write) : committed;
+        return isAnswered ? this.writeOnce(identity, write).then(succeed) : committed;
       },
     });
+    return written.then((outcome) => (outcome.ok ? outcome.value : outcome));
   }
 
   /**
@@ -343,12 +344,18 @@ const ETAG_RESULT = '';
 const conditionsOf = ({ key, precondition }: KeyWrite) =>
   precondition && { conditions: new Map([[key, precondition]]) };
 
-function writtenOf({ results }: InvocationAnswer, key: Key, isReplayed: boolean): WrittenKey {
+/** Fails if only the fact is left of the answer. */
+function writtenOf(
+  { results, failure }: InvocationAnswer,
+  key: Key,
+  isReplayed: boolean,
+): Result<WrittenKey> {
+  if (failure !== undefined) return fail(failure);
   const text = must(results.get(localName(key)), 'the answer to a write names its key');
   const version: VersionVector = JSON.parse(text);
   assert(
     Object.values(version).every((count) => Number.isFinite(count)),
     'the answer to a write is a version',
   );
-  return { version, etag: results.get(ETAG_RESULT), isReplayed };
+  return succeed({ version, etag: results.get(ETAG_RESULT), isReplayed });
 }

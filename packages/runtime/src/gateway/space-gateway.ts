@@ -145,6 +145,11 @@ export class SpaceGateway {
     this.#calls.discardAnswer(this.#qualify(key));
   }
 
+  /** Lets storage drop the answer of an accepted run for lack of room. The run's outcome must be saved. */
+  releaseAnswer(key: string, invocation: InvocationId): void {
+    this.#calls.releaseAnswer(this.#qualify(key), invocation);
+  }
+
   /** See {@link ClusterCalls.replicas}. */
   replicas(key: Key, count?: number | null): Promise<KeyHolders | undefined> {
     return this.#calls.replicas(this.#qualify(key), count);

@@ -17,6 +17,13 @@ export class IdempotencyQueue {
     task();
   }
 
+  /** Like {@link take}, for a task that ends when its promise settles. */
+  run(key: string, task: () => Promise<void>): Promise<void> {
+    return new Promise<void>((resolve) => this.take(key, resolve))
+      .then(task)
+      .finally(() => this.leave(key));
+  }
+
   leave(key: string): void {
     const queue = this.#queues.get(key);
     queue?.shift();

@@ -49,6 +49,17 @@ export const acceptedIdentity = (id: InvocationId): RequestIdentity => ({
   digests: new Map(),
 });
 
+/** Begins the key of a record that only a commit's coordinator reads, and that goes with the reply. */
+export const OWN_RECORD_PREFIX = 'commit\n';
+
+export const isKeyOfOwnRecord = (key: string): boolean => key.startsWith(OWN_RECORD_PREFIX);
+
+/** Begins the key of a request to an HTTP endpoint. */
+export const ENDPOINT_KEY_PREFIX = 'endpoint\n';
+
+/** False for a qualified key of a space other than `main`. */
+export const isKeyOfEndpoint = (key: string): boolean => key.startsWith(ENDPOINT_KEY_PREFIX);
+
 /** A part that is recorded and not compared: it says who may see the answer, whoever repeats the request. */
 export const READER_PART = '\nreader';
 
@@ -89,3 +100,31 @@ export const keyReused = (key: string, differs: readonly string[]): Failure => (
     `The key ${JSON.stringify(localName(key))} belongs to a request with other ${differs.join(', ')}. ` +
     'Use a new key for a new request.',
 });
+
+/**
+ * The *fact* that stays of an answer: which invocation has taken effect, and nothing that it has returned or
+ * thrown. It is a failure, so that no reader takes it for a result. A run that was suspended keeps an empty
+ * checkpoint, since its repeat only needs the run's id.
+ */
+export function factOf(answer: InvocationAnswer): InvocationAnswer {
+  if (isFact(answer)) return answer;
+  const { invocation, consistency, attempts, durationUs, workers, commit, failure } = answer;
+  const end = failure === undefined ? 'succeeded' : `failed with ${failure.type}`;
+  const detail =
+    `A request with this idempotency key has already run, and has ${end}. It did not run again. ` +
+    'Its answer is no longer kept.';
+  return {
+    ...{ invocation, consistency, attempts, durationUs, workers, commit },
+    ...(answer.checkpoint && { checkpoint: new Map() }),
+    results: new Map(),
+    sessionToken: '',
+    failure: {
+      type: 'answer-not-kept',
+      detail,
+      ...(failure?.hasCommitted && { hasCommitted: true }),
+    },
+  };
+}
+
+export const isFact = ({ failure }: Pick<InvocationAnswer, 'failure'>): boolean =>
+  failure?.type === 'answer-not-kept';

@@ -3,7 +3,7 @@
  * is known.
  */
 import type { Failure } from '@stormglass/core';
-import { type Batch, type Engine, EngineFailure } from '../ports/engine.ts';
+import { type Engine, EngineFailure } from '../ports/engine.ts';
 import { StoreRefusal } from '../ports/store.ts';
 import type { Timers } from '../ports/timers.ts';
 import type { EngineRetries } from './engine-retries.ts';
@@ -28,7 +28,6 @@ export interface EngineSavesOptions {
   readonly nowMs: () => number;
   /** Called for each answered statement. */
   readonly onAnswered: (durationMs: number) => void;
-  readonly onSaved: (store: HeldStore, batch: Batch) => void;
 }
 
 type Statement = readonly (readonly [HeldStore, OpenBatch])[];
@@ -138,10 +137,7 @@ export class EngineSaves {
 
   #onCounted(store: HeldStore, open: OpenBatch): void {
     this.#options.stalls.onDone(open);
-    if (!store.isClosed) {
-      store.acknowledge(open);
-      this.#options.onSaved(store, open.batch);
-    }
+    if (!store.isClosed) store.acknowledge(open);
     this.#release(store);
   }
 

@@ -334,19 +334,4 @@ describe('reads', () => {
     await stage.answer('scan', 's1');
     expect((await scanned).map(({ key }) => key)).toEqual(['a', 'b', 'c']);
   });
-
-  test('the size includes earlier terms, and soon counts a replaced record once', async () => {
-    const stage = new Stage();
-    const earlier = await stage.open('s1');
-    save(earlier, { a: 'x'.repeat(999) });
-    await stage.answer('save', 's1#1');
-    await earlier.close();
-    const store = await stage.open('s1', 2);
-    await stage.advance(1_000);
-    expect(store.bytes()).toBe(1_000);
-    save(store, { a: 'x'.repeat(499) });
-    await stage.answer('save', 's1#1');
-    await stage.advance(10_000);
-    expect(store.bytes()).toBe(500);
-  });
 });

@@ -11,12 +11,11 @@ import { EngineRetries } from './engine-retries.ts';
 import { EngineSaves } from './engine-saves.ts';
 import { EngineStalls, type Stall } from './engine-stalls.ts';
 import { HeldStore, type StoreTie } from './held-store.ts';
-import { StoreSize } from './store-size.ts';
 
 /** A longer scan takes several statements, so that each meets its deadline. */
 const SCAN_PAGE = { limit: 10_000, bytesMax: 4 * 1024 * 1024 };
 
-/** A count reads every row of a store, so it is slow without being stalled. */
+/** A count reads every row of its range, so it is slow without being stalled. */
 const COUNT_ALLOWED_MS = 30_000;
 
 export interface EngineMeter {
@@ -45,7 +44,7 @@ export class EngineStores {
   readonly #heldOf = new WeakMap<Store, HeldStore>();
   #ties = 0;
   readonly #options: EngineStoresOptions;
-  readonly #held = new Map<HeldStore, StoreSize>();
+  readonly #held = new Set<HeldStore>();
   readonly #retries: EngineRetries;
   readonly #saves: EngineSaves;
   readonly #reads: EngineReads;
@@ -71,7 +70,6 @@ export class EngineStores {
       stalls,
       nowMs,
       onAnswered: (durationMs) => meter?.onSave(durationMs),
-      onSaved: (store, batch) => this.#held.get(store)?.note(batch),
     });
   }
 
@@ -80,26 +78,21 @@ export class EngineStores {
    * @param onFenced called when the store turns out to be in a later term; it is closed by then
    */
   open(name: StoreName, term: number, { onFenced }: { readonly onFenced: () => void }): Store {
-    const { engine, nowMs } = this.#options;
+    const { engine } = this.#options;
     const store: HeldStore = new HeldStore(name, term, () => {
       this.#held.delete(store);
       onFenced();
     });
     const count = (prefix: string) =>
       this.#reads.read(store, () => engine.count(name, prefix), COUNT_ALLOWED_MS);
-    const size = new StoreSize({
-      measure: async () => (await count('')).bytes,
-      after: (delayMs, wake) => this.#retries.after(delayMs, wake),
-      nowMs,
-    });
-    this.#held.set(store, size);
+    this.#held.add(store);
     const port: Store = {
       load: (key) => this.#reads.load(store, key),
       save: (entries, removed = []) => this.#save(store, entries, removed, true),
       remove: (keys) => this.#save(store, [], keys, false),
       scan: (range) => this.#scan(store, range),
       count: async (prefix) => (await count(prefix)).keys,
-      bytes: () => size.bytes,
+      bytes: () => undefined,
       reserve: (bytes) => (bytes === 0 ? undefined : this.#saves.shortage),
       close: async () => {
         this.#held.delete(store);
@@ -116,13 +109,13 @@ export class EngineStores {
 
   /** Resolves when the store has nothing left to save, or is closed. */
   async flushed(name: StoreName): Promise<void> {
-    const stores = [...this.#held.keys()].filter((store) => store.name === name);
+    const stores = [...this.#held].filter((store) => store.name === name);
     await Promise.all(stores.map((store) => store.flushed()));
   }
 
   /** Closes every store and cancels all timers. */
   close(): void {
-    for (const store of this.#held.keys()) store.close();
+    for (const store of this.#held) store.close();
     this.#held.clear();
     this.#retries.close();
   }

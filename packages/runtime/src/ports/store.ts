@@ -61,8 +61,8 @@ export interface Store {
   readonly scan: (range: StoreRange) => Promise<readonly StoreEntry[]>;
   /** Counts the keys that start with `prefix`, without reading their values. */
   readonly count: (prefix: string) => Promise<number>;
-  /** Approximate size of all entries. */
-  readonly bytes: () => number;
+  /** Approximate size of all entries; always `undefined` if only reading them would tell. */
+  readonly bytes: () => number | undefined;
   /**
    * Reserves room for everything that the caller has yet to save, or returns why it cannot. With 0 bytes,
    * checks whether the store is writable. Absent if the store has no limits.

@@ -90,7 +90,14 @@ const usageResult = z.object({
   usage: z.map(z.string(), z.object({ keys: z.number(), bytes: z.number() })),
   /** About the whole node. Absent from an older machine. */
   totals: z
-    .object({ term: z.number(), tombstones: z.number(), memoryBytes: z.number() })
+    .object({
+      term: z.number(),
+      tombstones: z.number(),
+      memoryBytes: z.number(),
+      /** The large answers in the fuller of the two budgets of `main`, and its limit. */
+      answerBytes: z.number().optional(),
+      answerBytesMax: z.number().optional(),
+    })
     .optional(),
 });
 

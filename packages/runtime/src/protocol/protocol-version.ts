@@ -23,6 +23,7 @@
  *     A function may have `streamFetch`, and its requests then say `streamsAnyType`.
  *     A scan of names may say `omitsEpochs`.
  *     A dry run may have a `hold`, its start says `holds`, and a response `notSent` and `sendAs`.
+ *     An answer may be a fact, a commit may say `isAwaited` of its answer; `storage.release-answer`.
  */
 export const PROTOCOL_VERSION = 26;
 

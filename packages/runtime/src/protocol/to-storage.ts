@@ -339,6 +339,16 @@ const storageDiscardAnswer = z.object({
   key: z.string(),
 });
 
+/**
+ * The controller has saved the outcome of an accepted run, so its answer may go for lack of room. Not
+ * answered: if the message is lost, the answer stays until it expires.
+ */
+const storageReleaseAnswer = z.object({
+  type: z.literal('storage.release-answer'),
+  key: z.string(),
+  invocation: z.string(),
+});
+
 /** Requests the recipient's share of these spaces. Answered with `storage.usage-result`. */
 const storageUsage = z.object({
   type: z.literal('storage.usage'),
@@ -392,6 +402,7 @@ export const toStorage = [
   storageScan,
   storageClearAnswers,
   storageDiscardAnswer,
+  storageReleaseAnswer,
   storageUsage,
   storageForget,
   storageStability,

@@ -10,6 +10,8 @@ import {
   type StorageId,
 } from '@stormglass/core';
 import {
+  ANSWER_BUDGETS,
+  type AnswerBudgets,
   ATTEMPT_TIMEOUT_MS_DEFAULT,
   DELTA_SIZES,
   type DeltaSizes,
@@ -44,7 +46,7 @@ import { Scans } from './reads/scans.ts';
 import type { CommitRecord } from './records/commit-record.ts';
 import type { IdempotencyRecord } from './records/idempotency-record.ts';
 import type { OutboxRecord } from './records/outbox-record.ts';
-import { ANSWER_PREFIX, storeKeyOf } from './records/store-key.ts';
+import { storeKeyOf } from './records/store-key.ts';
 import type { StoredCapsule } from './records/stored-capsule.ts';
 import { ownedValuesOf } from './replicas/owned-values.ts';
 import type { HolderOf } from './replicas/place-replicas.ts';
@@ -85,6 +87,8 @@ export interface StorageNodeOptions {
   readonly keyBytesMax?: number | undefined;
   /** Default {@link DELTA_SIZES}. */
   readonly deltaSizes?: DeltaSizes | undefined;
+  /** Default {@link ANSWER_BUDGETS}. */
+  readonly answerBudgets?: AnswerBudgets | undefined;
   /** The writes a second above which a key gets replicas. With 0, the default, only a request adds any. */
   readonly hotKeyWrites?: number | undefined;
   /** For simulations whose schedule decides when gossip arrives: the pause before it is sent. */
@@ -138,6 +142,7 @@ export function buildNodeParts(
   const failed = (cause: unknown): void => {
     if (!isClosed() && !(cause instanceof StoreRefusal)) options.onStoreFailure(cause);
   };
+  const isUpgrading = (): boolean => ports.isUpgrading?.() === true;
   let arrivals = 0;
   const nextArrival = (): number => (arrivals += 1);
   const ownerOf = (key: Key): StorageId => ring.ownerOf('user', key);
@@ -155,6 +160,7 @@ export function buildNodeParts(
     pieces,
     bytesMax: options.memoryBytesMax ?? STORAGE_BYTES_MAX,
     deltaSizes,
+    isUpgrading,
     // Dependency records are read only during recovery.
     isNeeded: (key) => stability.hasDependencies(key) || replication.owned.has(key),
     onLoaded: (key, capsule) => stability.onDurable(key, capsule),
@@ -170,7 +176,8 @@ export function buildNodeParts(
     failed,
   });
   const { codec, durable, groupCommit, heldOf } = values;
-  const quotas = new SpaceQuotas(heldOf);
+  const clusterStart = (): number | undefined => values.clusterStart;
+  const quotas = new SpaceQuotas({ store, codec, heldOf, clusterStart, failed });
   const admission = new WriteAdmission({
     store,
     codec,
@@ -217,11 +224,14 @@ export function buildNodeParts(
     holderOf: options.holderOf ?? (() => undefined),
   });
   const idempotency = new IdempotencyStore({
-    prefix: ANSWER_PREFIX,
     store,
     codec: options.answerCodec,
     clock,
     timers,
+    tally: values.tally,
+    groupCommit,
+    budgets: options.answerBudgets ?? ANSWER_BUDGETS,
+    isUpgrading,
     failed,
   });
   const commitRecords = new CommitRecords({
@@ -322,7 +332,6 @@ export function buildNodeParts(
   const gets = new Gets({ ...base, watchers, pacer, nextArrival });
   const term = new Term({
     ...base,
-    codec: options.codec,
     ring,
     rollCall,
     idempotency,

@@ -6,7 +6,13 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import { identifyRequest, READER_PART, type RequestIdentity } from '@stormglass/runtime';
+import {
+  ENDPOINT_KEY_PREFIX,
+  identifyRequest,
+  isFact,
+  READER_PART,
+  type RequestIdentity,
+} from '@stormglass/runtime';
 import { digestOf } from '../../http/read-body.ts';
 import { type Content, keyOf } from '../../http/read-content.ts';
 import { apiKeySecretsIn } from './api-key-headers.ts';
@@ -70,10 +76,10 @@ export async function identityOf(
   const { apiKeys, cluster } = address.services;
   const credentials = CREDENTIALS.map((name) => parts.headers().get(name) ?? null);
   // No header has a line break, so the key is none of the API's.
-  const shared = `endpoint\n${route.trigger.id}\n${sent.value}`;
+  const shared = `${ENDPOINT_KEY_PREFIX}${route.trigger.id}\n${sent.value}`;
   // Earlier releases stored one answer for all callers, and a sender may still repeat such a request.
   const earlier = await cluster.gateway.recall(shared);
-  if (earlier !== undefined && earlier.answer.failure === undefined) {
+  if (earlier !== undefined && (earlier.answer.failure === undefined || isFact(earlier.answer))) {
     const isPublic = credentials.every((one) => one === null) && parts.params.size === 0;
     const mayBeShown = route.idempotencyPath !== undefined || isPublic;
     return mayBeShown ? succeed(identityWith(shared)) : fail(OF_UNKNOWN_CALLER);

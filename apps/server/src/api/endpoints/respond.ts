@@ -6,7 +6,7 @@ import type { ServerResponse } from 'node:http';
 import { problemTypes } from '@stormglass/contract';
 import { outputOf } from '@stormglass/control';
 import type { Failure, ProblemType } from '@stormglass/core';
-import type { InvocationAnswer } from '@stormglass/runtime';
+import { type InvocationAnswer, isFact } from '@stormglass/runtime';
 import type { RefusalReason } from '../../adapters/cluster/refused-requests.ts';
 import { writeProblem } from '../../http/answer.ts';
 import {
@@ -160,9 +160,18 @@ export function isSuccess(answer: InvocationAnswer): boolean {
   return made !== undefined && 'status' in made && made.status < 400;
 }
 
+/** For a repeat whose first response is no longer kept. Returns false for any other. */
+function respondWithFact(response: ServerResponse, answer: InvocationAnswer): boolean {
+  const { invocation, failure } = answer;
+  if (failure === undefined || !isFact(answer)) return false;
+  response.setHeader('idempotent-replayed', 'true');
+  refuse(response, failure.type, failure.detail, { invocation });
+  return true;
+}
+
 /** Tells a sender how its earlier request has ended, and nothing of what the function has returned. */
 export function respondWithStatus(response: ServerResponse, answer: InvocationAnswer): void {
-  if (response.headersSent) return;
+  if (response.headersSent || respondWithFact(response, answer)) return;
   const made = hasResponse(answer) ? responseOf(answer) : undefined;
   const status = made !== undefined && 'status' in made ? made.status : 500;
   // A redirect would lack its `Location`.
@@ -188,6 +197,7 @@ export function respondWithRun(
   if (response.headersSent) return;
   const { invocation, failure } = answer;
   response.setHeader('x-invocation-id', invocation);
+  if (respondWithFact(response, answer)) return;
   if (isReplayed) response.setHeader('idempotent-replayed', 'true');
   if (failure !== undefined && !hasResponse(answer)) {
     const isPassing = problemTypes[failure.type].status === 503;

@@ -318,6 +318,7 @@ const problems: readonly ProblemType[] = [
   'invalid-session',
   'invalid-idempotency-key',
   'idempotency-key-reused',
+  'answer-not-kept',
   'function-failed',
   'request-held',
   'receiver-gone',

@@ -80,7 +80,11 @@ const READ_AT_ONCE = { first: 8, max: 128, bytes: 8 * 1024 * 1024 };
 const ONCE =
   'With `Idempotency-Key` the same request, sent again within 24 hours, writes once and is answered ' +
   'the same; a replayed answer says `idempotent-replayed: true`.';
-const ONCE_PROBLEMS = ['invalid-idempotency-key', 'idempotency-key-reused'] as const;
+const ONCE_PROBLEMS = [
+  'invalid-idempotency-key',
+  'idempotency-key-reused',
+  'answer-not-kept',
+] as const;
 
 const listQuery = keyPageQuery.extend({
   prefix: z.string().max(KEY_LENGTH_MAX).default(''),

@@ -50,5 +50,10 @@ export const invocationAnswer = z.object({
 export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 
 /** An idempotent request with its answer. */
-export const idempotentResult = z.object({ identity: requestIdentity, answer: invocationAnswer });
+export const idempotentResult = z.object({
+  identity: requestIdentity,
+  answer: invocationAnswer,
+  /** In a commit: the controller may have to recall the answer, so it stays whole until it is released. */
+  isAwaited: z.literal(true).optional(),
+});
 export type IdempotentResult = z.infer<typeof idempotentResult>;

@@ -23,6 +23,7 @@ import {
   versionsToValidate,
   writesToCommit,
 } from '@stormglass/core';
+import { isKeyOfOwnRecord } from '../../idempotency/request-identity.ts';
 import {
   CONDITIONAL_ATTEMPTS_MAX,
   ENDED_ATTEMPTS_MAX,
@@ -46,7 +47,7 @@ import type { ReplicaRoutes } from './replica-routes.ts';
 import { refusalOfStarts, startNotesOf } from './start-notes.ts';
 import { validateReads } from '../../messaging/validate-reads.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
-import { isKeyOfOwnRecord, ownRecordOf, withValidation } from './validated-commit.ts';
+import { ownRecordOf, withValidation } from './validated-commit.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -455,7 +456,7 @@ export class Commits {
     writes: WritesByKey,
     answer?: InvocationAnswer,
   ): MessageOf<'storage.commit'> {
-    const { identity, trace, depth, watch } = invocation.request;
+    const { identity, trace, depth, watch, isAccepted } = invocation.request;
     const { artifactBytes } = invocation.plan;
     return {
       type: 'storage.commit',
@@ -465,7 +466,8 @@ export class Commits {
       attempt: invocation.attempt.number,
       ordinal: this.#options.ordinalBase + invocation.attempt.commits.nextOrdinal(),
       writes: [...writes],
-      idempotentResult: answer && identity && { identity, answer },
+      idempotentResult: answer &&
+        identity && { identity, answer, ...(isAccepted === true && { isAwaited: true }) },
       trace,
       ...(depth !== undefined && { depth }),
       ...(watch !== undefined && { watch }),

@@ -8,6 +8,7 @@ import {
   levelTraits,
   type Session,
 } from '@stormglass/core';
+import { OWN_RECORD_PREFIX } from '../../idempotency/request-identity.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { WriteCondition } from '../../protocol/to-storage.ts';
 import type { IdempotentResult } from '../../protocol/values/request-identity.ts';
@@ -32,11 +33,6 @@ export function withValidation(
   }
   return { ...commit, conditions, ...(reads.size > 0 && { reads }) };
 }
-
-/** No header can contain a line break, so no client's key begins like this. */
-const OWN_RECORD_PREFIX = 'commit\n';
-
-export const isKeyOfOwnRecord = (key: string): boolean => key.startsWith(OWN_RECORD_PREFIX);
 
 /**
  * An idempotency record for a commit whose request has none. Repeated after a take-over, the commit would

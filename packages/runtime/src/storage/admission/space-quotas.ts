@@ -1,6 +1,7 @@
 /**
  * Counts the keys and bytes of the limited spaces that this node owns, and refuses writes beyond their
  * limits. Writes on their way to the disk hold a reservation, so concurrent writes cannot overshoot together.
+ * A space is measured when it is first needed, so a start reads none.
  */
 import {
   type Capsule,
@@ -14,6 +15,7 @@ import {
   MAIN_SPACE,
   type MapField,
   mapSum,
+  qualify,
   setSum,
   SPACE_LIMITS,
   spaceFull,
@@ -24,7 +26,7 @@ import {
 } from '@stormglass/core';
 import type { Codec } from '../../ports/codec.ts';
 import { ignoreRefusal, type Store, type StoreEntry } from '../../ports/store.ts';
-import { DELETED_PREFIX, parseStoreKey, SPACES_PREFIX } from '../records/store-key.ts';
+import { DELETED_PREFIX, parseStoreKey, storeKeyOf } from '../records/store-key.ts';
 import type { StoredCapsule } from '../records/stored-capsule.ts';
 import type { MergeRequest } from './storage-requests.ts';
 import { readLayers } from '../values/value-layers.ts';
@@ -53,44 +55,59 @@ const TOMBSTONE_BYTES = 200;
 /** Limits for one page of the scan. */
 const STEP = { limit: 500, bytesMax: 4 * 1024 * 1024 };
 
+export interface SpaceQuotasOptions {
+  readonly store: Store;
+  readonly codec: Pick<Codec<StoredCapsule>, 'decode'>;
+  /** The key's value including pending writes, if it is in memory. */
+  readonly heldOf: (key: Key) => Capsule | undefined;
+  readonly clusterStart: () => number | undefined;
+  readonly failed: (cause: unknown) => void;
+}
+
+interface Measuring {
+  /** The keys that have expired or been recovered meanwhile, which the scan may show or not. */
+  readonly changed: Map<Key, Capsule>;
+  readonly waiting: (() => void)[];
+}
+
 export class SpaceQuotas {
-  readonly #heldOf: (key: Key) => Capsule | undefined;
+  readonly #options: SpaceQuotasOptions;
+  readonly #heldOf: SpaceQuotasOptions['heldOf'];
   /** As the latest write to each space has told. */
   readonly #artifactBytes = new Map<SpaceId, number>();
   readonly #accounts = new Map<SpaceId, Account>();
+  readonly #measured = new Set<SpaceId>();
+  readonly #measuring = new Map<SpaceId, Measuring>();
 
-  /** @param heldOf the key's value including pending writes, if it is in memory */
-  constructor(heldOf: (key: Key) => Capsule | undefined) {
-    this.#heldOf = heldOf;
+  constructor(options: SpaceQuotasOptions) {
+    this.#options = options;
+    this.#heldOf = options.heldOf;
   }
 
-  /**
-   * Measures the stored values. No write to a space may be in progress meanwhile.
-   * @param clusterStart the current one, if it may have left tombstones
-   */
-  async load(
-    store: Store,
-    codec: Pick<Codec<StoredCapsule>, 'decode'>,
-    clusterStart?: number,
-  ): Promise<void> {
-    // Recovered commits were counted against tombstones of the start before.
+  isMeasured(space: SpaceId): boolean {
+    return space === MAIN_SPACE || this.#measured.has(space);
+  }
+
+  /** Measures a space that is not measured yet. Callbacks run in their order. */
+  measure(space: SpaceId, then: () => void): void {
+    const known = this.#measuring.get(space);
+    const measuring: Measuring = known ?? { changed: new Map(), waiting: [] };
+    measuring.waiting.push(then);
+    this.#measuring.set(space, measuring);
+    if (known === undefined) this.#measure(space, measuring).catch(this.#options.failed);
+  }
+
+  /** Calls back when no request waits for a space to be measured. */
+  whenNoneWaits(then: () => void): void {
+    const [first] = this.#measuring.values();
+    if (first === undefined) then();
+    else first.waiting.push(() => this.whenNoneWaits(then));
+  }
+
+  /** Call at a cluster start, whose tombstones are others. No write may be in progress. */
+  forget(): void {
     this.#accounts.clear();
-    const heads: (readonly [string, StoredCapsule])[] = [];
-    await visitEntries(store, SPACES_PREFIX, ({ key, bytes }) => {
-      const stored = codec.decode(bytes);
-      if (stored.layerCount === undefined) this.onDurable(parseStoreKey(key).key, stored);
-      else heads.push([key, stored]);
-    });
-    for (const [key, head] of heads) {
-      const read = await readLayers({ store, codec }, key, head).catch(ignoreRefusal);
-      if (read !== undefined) this.onDurable(parseStoreKey(key).key, read.stored);
-    }
-    if (clusterStart === undefined) return;
-    await visitEntries(store, DELETED_PREFIX + SPACES_PREFIX, ({ key, bytes }) => {
-      const tombstone = codec.decode(bytes);
-      if (tombstone.start === clusterStart)
-        this.onDurable(parseStoreKey(key.slice(DELETED_PREFIX.length)).key, tombstone);
-    });
+    this.#measured.clear();
   }
 
   usageOf(space: SpaceId): KeyUsage {
@@ -114,7 +131,8 @@ export class SpaceQuotas {
    */
   reserve(writes: MergeRequest['writes']): Failure | undefined {
     const space = spaceOfWrites(writes);
-    if (space === MAIN_SPACE) return undefined;
+    // Only expiries and recovered commits come before their space is measured.
+    if (!this.#measured.has(space)) return undefined;
     const account = this.#accountOf(space);
     const isNew = ([key]: (typeof writes)[number]): boolean =>
       !account.durable.has(key) && this.#heldOf(key) === undefined;
@@ -149,12 +167,57 @@ export class SpaceQuotas {
 
   /** @param before the durable state that the capsule replaces */
   onDurable(key: Key, capsule: Capsule, before: CapsuleOrAbsent = 'absent'): void {
-    const account = this.#accountOf(spaceOf(key));
+    const space = spaceOf(key);
+    if (!this.#measured.has(space)) {
+      this.#measuring.get(space)?.changed.set(key, capsule);
+      return;
+    }
+    const account = this.#accountOf(space);
     account.deletedBytes += tombstoneBytesOf(key, capsule) - tombstoneBytesOf(key, before);
     const size = sizeOf(key, capsule);
     account.durableBytes += size - (account.durable.get(key) ?? 0);
     if (size === 0) account.durable.delete(key);
     else account.durable.set(copyOfText(key), size);
+  }
+
+  async #measure(space: SpaceId, measuring: Measuring): Promise<void> {
+    const { clusterStart } = this.#options;
+    const start = clusterStart();
+    const found = await this.#read(space, start);
+    if (start !== clusterStart()) {
+      measuring.changed.clear();
+      return this.#measure(space, measuring);
+    }
+    this.#measuring.delete(space);
+    this.#measured.add(space);
+    for (const [key, capsule] of new Map([...found, ...measuring.changed]))
+      this.onDurable(key, capsule);
+    for (const then of measuring.waiting) then();
+  }
+
+  /** The space's values, and its tombstones of this cluster start. Its limits bound both. */
+  async #read(space: SpaceId, start: number | undefined): Promise<ReadonlyMap<Key, Capsule>> {
+    const { store, codec } = this.#options;
+    const prefix = storeKeyOf('user', qualify(space, ''));
+    const found = new Map<Key, Capsule>();
+    const heads: (readonly [string, StoredCapsule])[] = [];
+    await Promise.all([
+      visitEntries(store, prefix, ({ key, bytes }) => {
+        const stored = codec.decode(bytes);
+        if (stored.layerCount === undefined) found.set(parseStoreKey(key).key, stored);
+        else heads.push([key, stored]);
+      }),
+      visitEntries(store, DELETED_PREFIX + prefix, ({ key, bytes }) => {
+        const tombstone = codec.decode(bytes);
+        if (tombstone.start === start)
+          found.set(parseStoreKey(key.slice(DELETED_PREFIX.length)).key, tombstone);
+      }),
+    ]);
+    for (const [key, head] of heads) {
+      const read = await readLayers({ store, codec }, key, head).catch(ignoreRefusal);
+      if (read !== undefined) found.set(parseStoreKey(key).key, read.stored);
+    }
+    return found;
   }
 
   #sizeAfter({ durable }: Account, key: Key, incoming: Capsule): number {

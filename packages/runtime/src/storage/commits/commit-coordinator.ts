@@ -8,7 +8,7 @@
  * has a record, and takes each step in parts so that other requests run in between.
  */
 import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
-import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
+import type { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
 import {
   differingParts,
   isSameRun,
@@ -104,12 +104,13 @@ export class CommitCoordinator {
    * again.
    */
   readonly #answered = new RecentSet(COMMITTED_MAX);
-  readonly #idempotencyQueue = new IdempotencyQueue();
+  readonly #idempotencyQueue: IdempotencyQueue;
   #isClosed = false;
   #whenIdle: (() => void)[] = [];
 
   constructor(options: CommitCoordinatorOptions) {
     this.#options = options;
+    this.#idempotencyQueue = options.idempotency.queue;
     this.#requests = new Requests(options.ports, options.incarnation);
   }
 
@@ -254,8 +255,8 @@ export class CommitCoordinator {
     const encoded =
       commit.idempotentResult === undefined
         ? undefined
-        : idempotency.entryOf(commit.idempotentResult);
-    const beside = [...(encoded === undefined ? [] : [encoded.entry]), ...(starts ?? [])];
+        : idempotency.encode(commit.idempotentResult);
+    const beside = [...(encoded?.entries ?? []), ...(starts ?? [])];
     const noteBytes = starts === undefined ? 0 : bytesOfNotes(starts);
     const isSmall = !commit.isLarge && (reads?.size ?? 0) <= KEYS_PER_TURN_MAX;
     // Two parts here, for the owner and for a replica, would not be saved in one batch.
@@ -266,7 +267,7 @@ export class CommitCoordinator {
       reads?.keys().some((key) => ownerOf(key) !== id) !== true;
     const isVoid = follows && (() => follows.some((one) => this.#refused.of(one) !== undefined));
     const request = { records: beside, noteBytes, isVoid, ...commit.mergeOf() };
-    const onDurable = (): void => encoded && idempotency.onDurable(encoded);
+    const onDurable = (): void => encoded?.onDurable();
     const done: OnResult = (failure) => {
       if (failure === ELSEWHERE) {
         this.#reroute(commit);

@@ -1,105 +1,217 @@
-// What a storage node does with its recorded answers while it rebuilds their index.
+// What becomes of a storage node's idempotency records when their budget is used up, and when they expire.
 import { qualify } from '@stormglass/core';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
+import { createStorageNode } from '../../cluster/server-roles.ts';
 import { ANSWER_GRACE_MS, ANSWER_LIFE_MS } from '../../limits.ts';
 import { memoryStore } from '../../memory/memory-store.ts';
 import { plainDataCodec } from '../../memory/plain-data-codec.ts';
 import type { Store } from '../../ports/store.ts';
-import type { IdempotentResult } from '../../protocol/values/request-identity.ts';
-import { idempotencyRecord } from '../records/idempotency-record.ts';
+import type { MessageOf, RoleMessage } from '../../protocol/role-message.ts';
+import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
-import { IdempotencyStore } from './idempotency-store.ts';
+import { HashRing } from '../hash-ring.ts';
+import type { StorageNode } from '../storage-node.ts';
 
-const resultOf = (key: string): IdempotentResult => ({
-  identity: { key, digests: new Map() },
-  answer: {
-    invocation: `for ${key}`,
-    consistency: 'lww',
-    attempts: 1,
-    durationUs: 5,
-    results: new Map(),
-    sessionToken: '',
-  },
-});
+const LARGE = 10_000;
+/** Three large answers fit, and two in a space. */
+const answerBudgets = {
+  smallBytes: 1_024,
+  mainBytes: 3.5 * LARGE,
+  spaceBytes: 2.5 * LARGE,
+  allSpacesBytes: 4.5 * LARGE,
+};
 
-/** Restarts over these records. The disk answers no scan until `letScan` is called. */
-async function restartWith(keys: readonly string[]) {
-  const [stage, disk, scans] = [new RoleStage(), memoryStore(), Promise.withResolvers<void>()];
-  const store: Store = { ...disk, scan: (range) => scans.promise.then(() => disk.scan(range)) };
-  const answers = new IdempotencyStore({
-    store,
-    codec: plainDataCodec((value) => idempotencyRecord.parse(value)),
-    prefix: 'answer/',
-    clock: stage.ports.clock,
-    timers: {
-      ...stage.ports.timers,
-      after: (_delayMs, action) => {
-        const next = setImmediate(action);
-        return () => clearImmediate(next);
+const numbered = (name: string, count: number): string[] =>
+  Array.from({ length: count }, (_, index) => `${name}${index}`);
+
+class Stage extends RoleStage {
+  readonly store: Store = memoryStore();
+  isUpgrading = false;
+  node!: StorageNode;
+  #requests = 0;
+
+  async start(): Promise<this> {
+    this.node?.close();
+    const ports = { ...this.ports, isUpgrading: () => this.isUpgrading };
+    this.node = createStorageNode(
+      { codecOf: plainDataCodec, onStoreFailure: (_, cause) => expect.unreachable(String(cause)) },
+      {
+        ...{ id: 's1', incarnation: (this.#requests += 1), ring: new HashRing(['s1']) },
+        ...{ ports, store: this.store, answerBudgets },
       },
-    },
-    failed: (cause) => expect.unreachable(String(cause)),
-  });
-  await disk.save(keys.map((key) => answers.entryOf(resultOf(key)).entry));
-  answers.rebuildIndex();
-  return {
-    stage,
-    answers,
-    letScan: () => scans.resolve(),
-    count: () => disk.count('answer/'),
-    find: (key: string, asker?: string) =>
-      new Promise((resolve) =>
-        answers.find(key, asker, (found) => resolve(found?.answer.invocation)),
-      ),
-    save: async (key: string) => {
-      const record = answers.entryOf(resultOf(key));
-      await disk.save([record.entry]);
-      answers.onDurable(record);
-    },
-  };
+    );
+    await this.node.term.recover();
+    await this.settle();
+    return this;
+  }
+
+  /** The store in memory answers within a turn. */
+  async settle(): Promise<void> {
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+
+  async ask<Type extends RoleMessage['type']>(type: Type, message): Promise<MessageOf<Type>> {
+    this.node.receive({ request: (this.#requests += 1), from: 'client', ...message });
+    await this.settle();
+    return this.take(type)[0]!;
+  }
+
+  /** Resolves with the answer that came first, if another did. */
+  async commit(key: string, bytes = LARGE, { invocation = `for ${key}`, ...rest } = {}) {
+    this.advance(1);
+    const answer: InvocationAnswer = {
+      ...{ invocation, consistency: 'lww', attempts: 1, durationUs: 5, sessionToken: '' },
+      // The codec takes two bytes for a character.
+      results: new Map([['f', 'x'.repeat(bytes / 2)]]),
+    };
+    const { earlier } = await this.ask('storage.write-result', {
+      ...{ type: 'storage.commit', invocation, attempt: 1, ordinal: 1, writes: [], trace: false },
+      idempotentResult: { identity: { key, digests: new Map() }, answer, ...rest },
+    });
+    return earlier;
+  }
+
+  async commitAll(keys: readonly string[], bytes = LARGE): Promise<void> {
+    for (const key of keys) await this.commit(key, bytes);
+  }
+
+  async statesOf(keys: readonly string[], isOwn = false): Promise<string[]> {
+    const states: string[] = [];
+    for (const key of keys) {
+      const recall = { type: 'storage.recall', key, invocation: isOwn ? `for ${key}` : undefined };
+      const { found } = await this.ask('storage.recall-result', recall);
+      states.push(found === undefined ? 'none' : found.answer.failure ? 'fact' : 'answer');
+    }
+    return states;
+  }
+
+  async usedBytes(): Promise<number | undefined> {
+    const usage = { type: 'storage.usage', spaces: [] };
+    return (await this.ask('storage.usage-result', usage)).totals?.answerBytes;
+  }
+
+  /** Saves once an hour, until all that has expired by now may go. */
+  async passGrace(): Promise<void> {
+    for (const key of numbered('hourly', 3)) {
+      await this.commit(key, 1);
+      this.advance(ANSWER_GRACE_MS);
+    }
+  }
 }
 
-test('[STO7] answers are found, and expire, before their index is rebuilt', async () => {
-  const { stage, find, save } = await restartWith(['old']);
-  expect([await find('old'), await find('new')]).toEqual(['for old', undefined]);
-  stage.advance(ANSWER_LIFE_MS + 1);
-  await save('new');
-  expect([await find('old'), await find('new')]).toEqual([undefined, 'for new']);
+test('[STO50] a request whose answer has had to go does not run again, also after a restart', async () => {
+  const stage = await new Stage().start();
+  const keys = numbered('k', 6);
+  await stage.commitAll(keys.slice(0, 3));
+  await stage.start();
+  await stage.commitAll(keys.slice(3));
+  await stage.start();
+  expect(await stage.statesOf(keys)).toEqual([
+    'fact',
+    'fact',
+    'fact',
+    'answer',
+    'answer',
+    'answer',
+  ]);
+  expect(stage.store.bytes()).toBeLessThan(answerBudgets.mainBytes);
+  stage.advance(ANSWER_LIFE_MS - 10);
+  expect(await stage.commit('k0', 1, { invocation: 'repeat' })).toMatchObject({
+    invocation: 'for k0',
+    results: new Map(),
+    failure: { type: 'answer-not-kept', detail: expect.stringContaining('has succeeded') },
+  });
 });
 
-test('[STO7] the rebuilt index has the answers of all pages and those saved meanwhile', async () => {
-  const old = Array.from({ length: 600 }, (_, n) => `old ${n}`);
-  const { stage, answers, letScan, count, find, save } = await restartWith([
-    ...old,
-    qualify('gone', 'old'),
+test('[STO50] small answers, and those of endpoints and spaces, do not give way to others', async () => {
+  const stage = await new Stage().start();
+  const others = ['endpoint\nhook\n1', qualify('ann', 'k')];
+  await stage.commit('small', 100);
+  await stage.commitAll([...others, ...numbered('k', 6), ...numbered(qualify('bob', 'k'), 4)]);
+  expect(await stage.statesOf(['small', ...others])).toEqual(['answer', 'answer', 'answer']);
+  expect(await stage.statesOf(numbered(qualify('bob', 'k'), 4))).toEqual([
+    ...['fact', 'fact'],
+    ...['answer', 'answer'],
   ]);
+});
+
+test('[STO50] past the total of all spaces the largest gives way, and keeps its newest answer', async () => {
+  const stage = await new Stage().start();
+  const keys = ['a', 'b', 'large', 'large', 'c'].map((space, at) => qualify(space, `k${at}`));
+  await stage.commitAll(keys);
+  expect(await stage.statesOf(keys)).toEqual(['answer', 'answer', 'fact', 'answer', 'answer']);
+  await stage.commit('huge', 10 * LARGE);
+  expect(await stage.statesOf(['huge'])).toEqual(['answer']);
+});
+
+test('[STO51] the answer of an accepted run stays whole until it is released', async () => {
+  const stage = await new Stage().start();
+  await stage.commit('run', LARGE, { isAwaited: true });
+  await stage.commitAll(numbered('k', 6));
+  stage.node.receive({ type: 'storage.release-answer', key: 'run', invocation: 'another' });
+  await stage.settle();
+  expect(await stage.statesOf(['run'], true)).toEqual(['answer']);
+  stage.node.receive({ type: 'storage.release-answer', key: 'run', invocation: 'for run' });
+  await stage.settle();
+  expect(await stage.statesOf(['run'], true)).toEqual(['fact']);
+});
+
+test('[STO7] answers and facts leave the disk after their day, but not a new record of the same key', async () => {
+  const stage = await new Stage().start();
+  await stage.commitAll(numbered('k', 6));
   stage.advance(ANSWER_LIFE_MS + 1);
-  await save('meanwhile');
-  const cleared = new Promise((resolve) => answers.clear('gone', resolve));
-  letScan();
-  await cleared;
-  expect(await count()).toBe(601);
-  await save('later');
-  stage.advance(ANSWER_GRACE_MS);
-  await save('last');
-  await vi.waitFor(async () => expect(await count()).toBe(3));
-  expect(await find('meanwhile')).toBe('for meanwhile');
+  expect(await stage.commit('k5', 1, { invocation: 'next day' })).toBeUndefined();
+  await stage.start();
+  await stage.passGrace();
+  expect(await stage.statesOf(['k0', 'k4'], true)).toEqual(['none', 'none']);
+  expect(await stage.statesOf(['k5'])).toEqual(['answer']);
+  const counts = ['!answer/', '!answer-age/', '!answer-budget/'].map(stage.store.count);
+  expect([await Promise.all(counts), await stage.usedBytes()]).toEqual([[4, 4, 0], 0]);
 });
 
 test('[STO7] after a week without saves, an invocation has an hour to find its own answer', async () => {
-  const { stage, answers, letScan, find, save } = await restartWith(['before the start']);
-  letScan();
-  await new Promise((resolve) => answers.clear('indexed', resolve));
-  await save('before the outage');
-  const own = () =>
-    Promise.all(['before the start', 'before the outage'].map((key) => find(key, `for ${key}`)));
+  const stage = await new Stage().start();
+  const keys = ['before the start', 'before the outage'];
+  await stage.commit(keys[0]!, 1);
+  await stage.start();
+  await stage.commit(keys[1]!, 1);
   stage.advance(7 * ANSWER_LIFE_MS);
-  await save('first');
-  stage.advance(ANSWER_GRACE_MS - 1);
-  await save('second');
-  expect(await own()).toEqual(['for before the start', 'for before the outage']);
-  expect(await find('before the outage', 'another')).toBeUndefined();
-  stage.advance(1);
-  await save('third');
-  expect(await own()).toEqual([undefined, undefined]);
+  await stage.commit('first', 1);
+  stage.advance(ANSWER_GRACE_MS - 2);
+  await stage.commit('second', 1);
+  expect(await stage.statesOf(keys, true)).toEqual(['answer', 'answer']);
+  expect(await stage.statesOf(keys)).toEqual(['none', 'none']);
+  await stage.commit('third', 1);
+  expect(await stage.statesOf(keys, true)).toEqual(['none', 'none']);
+});
+
+test('[STO52] during an upgrade only plain records are saved, and they are indexed once it has ended', async () => {
+  const stage = new Stage();
+  stage.isUpgrading = true;
+  await stage.start();
+  await stage.commitAll(numbered('k', 5));
+  await stage.commitAll(numbered('small', 300), 1);
+  await stage.start();
+  expect(await stage.store.count('')).toBe(305);
+  expect(await stage.statesOf(['k0'])).toEqual(['answer']);
+  stage.isUpgrading = false;
+  stage.node.term.onUpgraded();
+  await stage.settle();
+  // The next term goes on where the first page has ended.
+  await stage.commit('meanwhile', 1);
+  await stage.start();
+  expect(await stage.store.count('!answer-age/')).toBe(306);
+  expect(await stage.statesOf(['k1', 'k2'])).toEqual(['fact', 'answer']);
+});
+
+test('a discarded record and the records of a cleared space leave nothing behind', async () => {
+  const stage = await new Stage().start();
+  await stage.commit('recovered', LARGE, { isAwaited: true });
+  await stage.start();
+  await stage.commit('run', LARGE, { isAwaited: true });
+  await stage.commitAll(numbered(qualify('ann', 'k'), 4));
+  for (const key of ['recovered', 'run'])
+    stage.node.receive({ type: 'storage.discard-answer', key });
+  await stage.ask('storage.write-result', { type: 'storage.clear-answers', space: 'ann' });
+  expect(await stage.store.count('!answer')).toBe(0);
 });

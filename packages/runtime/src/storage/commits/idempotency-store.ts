@@ -1,77 +1,75 @@
 /**
- * A storage node's recorded answers, by idempotency key. The records are on disk, and only their index is
- * in memory. They are limited by age, number and size; the oldest are evicted first.
+ * A storage node's idempotency records. They and their indexes are on disk, so memory holds only what is
+ * under way. A record stays for a day. If its answer has no room, it stays as a fact.
  *
  * A record never expires for the invocation that wrote it, which may be resumed after any downtime.
  */
-import { type Failure, type InvocationId, type SpaceId, totalLength } from '@stormglass/core';
-import { ANSWER_GRACE_MS, ANSWER_LIFE_MS } from '../../limits.ts';
-import type { Clock } from '../../ports/clock.ts';
-import type { Codec } from '../../ports/codec.ts';
-import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '../../ports/store.ts';
-import type { Timers } from '../../ports/timers.ts';
+import { type Failure, type InvocationId, type SpaceId } from '@stormglass/core';
+import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
+import { isKeyOfOwnRecord, OWN_RECORD_PREFIX } from '../../idempotency/request-identity.ts';
+import { ANSWER_LIFE_MS } from '../../limits.ts';
+import { StoreRefusal } from '../../ports/store.ts';
 import type { IdempotentResult } from '../../protocol/values/request-identity.ts';
+import {
+  ageKeyOf,
+  amountsOfEntry,
+  type AnswerEntry,
+  type AnswerName,
+  indexEntriesOf,
+  isWorthDropping,
+} from '../records/answer-index.ts';
 import type { IdempotencyRecord } from '../records/idempotency-record.ts';
-import { AnswerIndex, type IndexEntry } from './answer-index.ts';
+import { ANSWER_PREFIX } from '../records/store-key.ts';
+import { BYTES, type TalliedEntry } from '../records/tally-record.ts';
+import { AnswerUpkeep, type AnswerUpkeepOptions } from './answer-upkeep.ts';
 
 /** An encoded record that is not durable yet. */
 export interface PendingRecord {
-  readonly key: string;
-  readonly entry: StoreEntry;
-  readonly keptAtMs: number;
+  /** The record first, then its entries in the indexes. */
+  readonly entries: readonly TalliedEntry[];
+  readonly onDurable: () => void;
 }
 
-export interface IdempotencyStoreOptions {
-  readonly store: Store;
-  readonly codec: Codec<IdempotencyRecord>;
-  /** Begins the store key of every record. */
-  readonly prefix: string;
-  readonly clock: Clock;
-  readonly timers: Timers;
-  readonly failed: (cause: unknown) => void;
+/** A record that its writer will release or discard. */
+interface Awaited {
+  readonly name: AnswerName;
+  readonly invocation: InvocationId;
+  readonly entry: AnswerEntry;
+  /** Whether it counts towards its budget once it is released. */
+  readonly isLarge: boolean;
 }
 
-/** Limits for one page of the scan that rebuilds the index. */
-const STEP = { limit: 200, bytesMax: 1024 * 1024 };
-const INDEXED_PER_TURN_MAX = 2_000;
-/** The pause between two steps of a rebuilding that nobody waits for. It leaves the cores to requests. */
-const PAUSE_MS = 40;
-
-const isExpired = ({ keptAtMs }: Pick<IndexEntry, 'keptAtMs'>, atMs: number): boolean =>
-  atMs - keptAtMs > ANSWER_LIFE_MS;
+/** The most keys in each of the three collections in memory. They only save work. */
+const REMEMBERED_MAX = 10_000;
 
 export class IdempotencyStore {
-  readonly #options: IdempotencyStoreOptions;
-  readonly #index = new AnswerIndex();
-  /** Defined while the index is being rebuilt. */
-  #savedSinceStart: Map<string, IndexEntry> | undefined;
-  readonly #afterIndexed: (() => void)[] = [];
-  /** The time of a save that begins the current period of grace, and of the one that began the last. */
-  #graceSinceMs = -Infinity;
-  #evictAsOfMs = -Infinity;
-  #isClosed = false;
+  /** Whoever reads a key's record in order to act on it takes a turn here. */
+  readonly queue = new IdempotencyQueue();
+  readonly upkeep: AnswerUpkeep;
+  readonly #options: Omit<AnswerUpkeepOptions, 'queue'>;
+  /** Keys that were looked up and have no record, so that their commits need not look again. */
+  readonly #absent = new Set<string>();
+  readonly #awaited = new Map<string, Awaited>();
+  /** The keys of all commits' own records, if they are few. Most commits that have one are sent once. */
+  #ownKeys: Set<string> | undefined;
 
-  constructor(options: IdempotencyStoreOptions) {
+  constructor(options: Omit<AnswerUpkeepOptions, 'queue'>) {
     this.#options = options;
+    this.upkeep = new AnswerUpkeep({ ...options, queue: this.queue });
+  }
+
+  /** Call when the tally is loaded, before the first commit. */
+  async load(): Promise<void> {
+    const keys: string[] = [];
+    const note = (storeKey: string): void => void keys.push(storeKey.slice(ANSWER_PREFIX.length));
+    const range = { prefix: ANSWER_PREFIX + OWN_RECORD_PREFIX, limit: REMEMBERED_MAX };
+    for (const { key } of await this.#options.store.scan({ ...range, onDamaged: note })) note(key);
+    if (keys.length < REMEMBERED_MAX) this.#ownKeys = new Set(keys);
+    this.upkeep.indexEarlier();
   }
 
   /**
-   * Rebuilds the index from the disk. That takes seconds for a day's records, so nothing waits for it but
-   * {@link clear}: meanwhile {@link find} asks the disk, and no record is evicted.
-   */
-  rebuildIndex(): void {
-    this.#savedSinceStart = new Map();
-    this.#rebuild(this.#savedSinceStart).catch((cause: unknown) => {
-      if (!this.#isClosed) this.#options.failed(cause);
-    });
-  }
-
-  close(): void {
-    this.#isClosed = true;
-  }
-
-  /**
-   * `then` may run before this returns.
+   * Call in the key's turn. `then` may run before this returns.
    * @param asker the invocation that would run if there were no record
    */
   find(
@@ -79,122 +77,96 @@ export class IdempotencyStore {
     asker: InvocationId | undefined,
     then: (found: IdempotentResult | undefined, damage?: Failure) => void,
   ): void {
-    const indexed = this.#index.get(key);
-    if (this.#savedSinceStart === undefined && indexed === undefined) {
+    if (this.#absent.has(key) || (isKeyOfOwnRecord(key) && this.#ownKeys?.has(key) === false)) {
       then(undefined);
       return;
     }
     const { store, codec, clock, failed } = this.#options;
-    const counts = (record: IdempotencyRecord): boolean =>
-      record.answer.invocation === asker || !isExpired(record, clock.wallMs());
-    store.load(`${this.#options.prefix}${key}`).then(
+    const counts = ({ answer, keptAtMs }: IdempotencyRecord): boolean =>
+      answer.invocation === asker || clock.wallMs() - keptAtMs <= ANSWER_LIFE_MS;
+    store.load(ANSWER_PREFIX + key).then(
       (bytes) => {
         const record = bytes && codec.decode(bytes);
+        if (this.#absent.size >= REMEMBERED_MAX) this.#absent.clear();
+        if (record === undefined) this.#absent.add(key);
         if (record === undefined || !counts(record)) then(undefined);
         else then({ identity: record.identity, answer: record.answer });
       },
-      (cause: unknown) => {
-        if (!(cause instanceof StoreRefusal)) failed(cause);
-        // A damaged record blocks its key no longer than a whole one.
-        else if (indexed !== undefined && isExpired(indexed, clock.wallMs())) then(undefined);
-        else then(undefined, cause.failure);
-      },
+      (cause: unknown) =>
+        cause instanceof StoreRefusal ? then(undefined, cause.failure) : failed(cause),
     );
   }
 
-  /** Encodes the record. The caller saves it atomically with the invocation's writes. */
-  entryOf({ identity, answer }: IdempotentResult): PendingRecord {
-    const { codec, clock } = this.#options;
+  /** Encodes the record. The caller saves it atomically with the invocation's writes, in the key's turn. */
+  encode({ identity, answer, isAwaited = false }: IdempotentResult): PendingRecord {
+    const { codec, clock, budgets, isUpgrading } = this.#options;
+    const { key } = identity;
     const keptAtMs = clock.wallMs();
+    const name = { key, atMs: Math.floor(keptAtMs) };
     const bytes = codec.encode({ identity, answer, keptAtMs });
+    const isOwn = isKeyOfOwnRecord(key);
+    const isLarge = !isOwn && isWorthDropping(answer, bytes.length, budgets);
+    const entry = { bytes: bytes.length, isBudgeted: isLarge && !isAwaited };
+    const isIndexed = !isUpgrading();
+    const record = { key: ANSWER_PREFIX + key, bytes };
+    this.#absent.delete(key);
     return {
-      key: identity.key,
-      entry: { key: `${this.#options.prefix}${identity.key}`, bytes },
-      keptAtMs,
+      entries: isIndexed
+        ? [{ ...record, amounts: amountsOfEntry(key, entry) }, ...indexEntriesOf(name, entry)]
+        : [record],
+      onDurable: () => {
+        this.#awaited.delete(key);
+        if (isOwn) this.#noteOwn(key);
+        if (isOwn || (isAwaited && isIndexed))
+          this.#await({ name, invocation: answer.invocation, entry, isLarge });
+        if (isIndexed) this.upkeep.onSaved(keptAtMs, entry);
+        // The upgrade has ended meanwhile, and the pass over the earlier records may be beyond this one.
+        else if (!isUpgrading()) this.upkeep.index(name, entry).catch(this.#options.failed);
+      },
     };
   }
 
-  /** Indexes a saved record, and evicts records that are expired or over the limits. */
-  onDurable({ key, entry, keptAtMs }: PendingRecord): void {
-    const indexed = { keptAtMs, bytes: entry.bytes.length };
-    if (this.#savedSinceStart !== undefined) {
-      this.#savedSinceStart.set(key, indexed);
-      return;
-    }
-    this.#index.add(key, indexed);
-    // A clock that was set back begins a new period too.
-    if (Math.abs(keptAtMs - this.#graceSinceMs) >= ANSWER_GRACE_MS) {
-      this.#evictAsOfMs = Math.min(this.#graceSinceMs, keptAtMs);
-      this.#graceSinceMs = keptAtMs;
-    }
-    const evicted = this.#index.evict(key, (one) => isExpired(one, this.#evictAsOfMs));
-    if (evicted.length > 0) this.#removeRecords(evicted).catch(this.#options.failed);
+  /**
+   * The controller has saved the outcome of this accepted run, so its answer may go for lack of room. After
+   * a take-over, or without this call, the answer stays until it expires.
+   */
+  release(key: string, invocation: InvocationId): void {
+    const awaited = this.#awaited.get(key);
+    if (awaited?.invocation !== invocation) return;
+    this.#awaited.delete(key);
+    if (awaited.isLarge) this.upkeep.addToBudget(awaited.name).catch(this.#options.failed);
   }
 
-  /**
-   * Removes a record that nobody will ask for again. A record that is not indexed yet, or whose removal the
-   * disk refuses, stays and expires like any other.
-   */
+  /** Removes a record that nobody will ask for again. If the disk refuses, it expires like any other. */
   discard(key: string): void {
-    if (this.#isClosed || this.#index.get(key) === undefined) return;
-    this.#removeRecords([key])
-      .then(() => this.#index.remove(key), ignoreRefusal)
-      .catch(this.#options.failed);
+    const { store, tally, failed } = this.#options;
+    const { name, entry } = this.#awaited.get(key) ?? {};
+    this.#awaited.delete(key);
+    const isTallied = amountsOfEntry(key, entry).some(([sum]) => sum !== BYTES || tally.hasBytes);
+    // A removal that changes no sum need not hold up the node's next batch.
+    const removed =
+      name === undefined || isTallied
+        ? this.upkeep.remove(key)
+        : this.queue.run(key, () => store.remove([ANSWER_PREFIX + key, ageKeyOf(name)]));
+    removed.then(() => this.#ownKeys?.delete(key), failed);
   }
 
   /** Removes the records of a space other than `main`. */
   clear(space: SpaceId, then: (refusal?: Failure) => void): void {
-    if (this.#savedSinceStart !== undefined) {
-      this.#afterIndexed.push(() => this.clear(space, then));
-      return;
-    }
-    const keys = this.#index.keysOf(space);
-    this.#removeRecords(keys).then(
-      () => {
-        for (const key of keys) this.#index.remove(key);
-        then();
-      },
+    this.upkeep.removeSpace(space).then(
+      () => then(),
       (cause: unknown) =>
         cause instanceof StoreRefusal ? then(cause.failure) : this.#options.failed(cause),
     );
   }
 
-  async #rebuild(savedSince: ReadonlyMap<string, IndexEntry>): Promise<void> {
-    const oldestFirst = (await this.#scan()).toSorted(([, a], [, b]) => a.keptAtMs - b.keptAtMs);
-    for (const [position, [key, entry]] of oldestFirst.entries()) {
-      this.#index.add(key, entry);
-      if ((position + 1) % INDEXED_PER_TURN_MAX === 0) await this.#pause();
-    }
-    for (const [key, entry] of savedSince) this.#index.add(key, entry);
-    this.#savedSinceStart = undefined;
-    for (const waiting of this.#afterIndexed.splice(0)) waiting();
+  #noteOwn(key: string): void {
+    if ((this.#ownKeys?.add(key).size ?? 0) > REMEMBERED_MAX) this.#ownKeys = undefined;
   }
 
-  async #scan(): Promise<readonly (readonly [string, IndexEntry])[]> {
-    const { store, codec, clock, prefix } = this.#options;
-    const found: [string, IndexEntry][] = [];
-    const note = (storeKey: string, keptAtMs: number, bytes: number): void =>
-      void found.push([storeKey.slice(prefix.length), { keptAtMs, bytes }]);
-    // Damaged records stay indexed: their requests have taken effect and must not run again.
-    const onDamaged = (key: string): void => note(key, clock.wallMs(), 0);
-    let after: string | undefined;
-    do {
-      const page = await store.scan({ prefix, after, ...STEP, onDamaged });
-      for (const { key, bytes } of page) note(key, codec.decode(bytes).keptAtMs, bytes.length);
-      const pageBytes = totalLength(page.map(({ bytes }) => bytes));
-      if (page.length === STEP.limit || pageBytes >= STEP.bytesMax) await this.#pause();
-      after = page.at(-1)?.key;
-    } while (after !== undefined && !this.#isClosed);
-    return found;
-  }
-
-  #pause(): Promise<void> {
-    const pauseMs = this.#afterIndexed.length === 0 ? PAUSE_MS : 0;
-    return new Promise((resolve) => this.#options.timers.after(pauseMs, resolve));
-  }
-
-  #removeRecords(keys: readonly string[]): Promise<void> {
-    const { store, prefix } = this.#options;
-    return store.remove(keys.map((key) => prefix + key));
+  #await(awaited: Awaited): void {
+    this.#awaited.set(awaited.name.key, awaited);
+    if (this.#awaited.size <= REMEMBERED_MAX) return;
+    for (const key of this.#awaited.keys().take(REMEMBERED_MAX / 2)) this.#awaited.delete(key);
   }
 }

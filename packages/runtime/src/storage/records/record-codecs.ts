@@ -10,6 +10,7 @@ import { outboxRecord } from './outbox-record.ts';
 import {
   ANSWER_PREFIX,
   EXPIRY_PREFIX,
+  isOfAnswerIndex,
   NOTE_PREFIX,
   RECORD_PART_PREFIX,
   RECORD_PREFIX,
@@ -51,7 +52,7 @@ export function recordCheckOf(codecOf: CodecFactory): (key: string, bytes: Uint8
       commitRecord.parse(decode(bytes));
     else if (key.startsWith(NOTE_PREFIX) || key.startsWith(WATCHES_PREFIX))
       outboxRecord.parse(decode(bytes));
-    else if (key.includes('/') && !key.startsWith(EXPIRY_PREFIX)) {
+    else if (key.includes('/') && !key.startsWith(EXPIRY_PREFIX) && !isOfAnswerIndex(key)) {
       const capsule = parseStoredCapsule(decode(bytes));
       if (capsule.kind === 'register') JSON.parse(valueOf(capsule) ?? 'null');
     }

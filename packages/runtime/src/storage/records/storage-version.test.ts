@@ -2,12 +2,14 @@ import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { invocationAnswer } from '../../protocol/values/request-identity.ts';
 import { fingerprintOf } from '../../testkit/schema-fingerprint.ts';
+import { answerEntry } from './answer-index.ts';
 import { commitRecord } from './commit-record.ts';
 import { storedDag, storedFunction } from './definitions.ts';
 import { idempotencyRecord, storedAnswer } from './idempotency-record.ts';
 import { outboxRecord } from './outbox-record.ts';
 import { STORAGE_VERSION, STORAGE_VERSION_MIN } from './storage-version.ts';
 import { capsuleRecord } from './stored-capsule.ts';
+import { tallyRecord } from './tally-record.ts';
 
 /** The hash of each version's record schemas. Never change a line: raise `STORAGE_VERSION` and add one. */
 const fingerprints: Readonly<Record<number, string>> = {
@@ -33,6 +35,8 @@ test('the record schemas are those of this storage version', () => {
     storedDag,
     storedFunction,
     outboxRecord,
+    tallyRecord,
+    answerEntry,
   ];
   expect(fingerprintOf(schemas)).toBe(fingerprints[STORAGE_VERSION]);
   expect(Math.max(...Object.keys(fingerprints).map(Number))).toBe(STORAGE_VERSION);

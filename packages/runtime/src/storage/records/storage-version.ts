@@ -76,6 +76,8 @@
  *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
  *    The request of a dry run may have a `hold`. A family has a record of the dry runs that send with its keys.
  *    The history keeps the `digest` of an unsafe request with its response.
+ * 16: an idempotency record may be a fact, with the failure `answer-not-kept`. A storage node's store has two
+ *    indexes of those records, and a tally. It makes them in the background for what it had before.
  */
 export const STORAGE_VERSION = 16;
 

@@ -28,6 +28,13 @@ export const DEPENDENCIES_PREFIX = '!depends/';
 /** Prefix of idempotency records. */
 export const ANSWER_PREFIX = '!answer/';
 
+/** Prefixes of the two indexes of idempotency records. */
+export const ANSWER_AGE_PREFIX = '!answer-age/';
+export const ANSWER_BUDGET_PREFIX = '!answer-budget/';
+
+export const isOfAnswerIndex = (storeKey: string): boolean =>
+  storeKey.startsWith(ANSWER_AGE_PREFIX) || storeKey.startsWith(ANSWER_BUDGET_PREFIX);
+
 /** Prefix of both the lists of replicas and the values of replicas. */
 export const REPLICA_PREFIX = '!replica';
 const REPLICA_LIST_PREFIX = `${REPLICA_PREFIX}s/`;
@@ -78,7 +85,7 @@ export const WATCHES_PREFIX = '!watches/';
 export const DELETED_PREFIX = '!deleted/';
 
 /** Prefix of the layers of large sets and maps. A layer's number and the store key of its value follow. */
-const LAYER_PREFIX = '!layer/';
+export const LAYER_PREFIX = '!layer/';
 
 /** Prefix of the expiry index: one empty record for each key that expires, in the order of time. */
 export const EXPIRY_PREFIX = '!expiry/';
@@ -160,6 +167,11 @@ export const withoutLayer = (storeKey: string): string =>
  */
 export function isLeftOver(storeKey: string, deletedSpaces: ReadonlySet<SpaceId>): boolean {
   if (storeKey.startsWith(DEPENDENCIES_PREFIX)) return true;
+  // An entry outlives a record that was replaced.
+  if (storeKey.startsWith(ANSWER_AGE_PREFIX))
+    return deletedSpaces.has(
+      spaceOf(storeKey.slice(storeKey.indexOf('/', ANSWER_AGE_PREFIX.length) + 1)),
+    );
   const key = valueKeyOf(storeKey);
   const isOfValue = /^(?:user@[^/]+|functions|dags)\//u.test(key);
   return isOfValue && deletedSpaces.has(spaceOf(parseStoreKey(key).key));

@@ -4,6 +4,7 @@ import { memoryStore } from '../../memory/memory-store.ts';
 import { plainDataCodec } from '../../memory/plain-data-codec.ts';
 import { HashRing } from '../hash-ring.ts';
 import { changeNoteKeyOf, startNoteKeyOf, WATCHES_PREFIX } from '../records/store-key.ts';
+import { TALLY_KEY } from '../records/tally-record.ts';
 import { respreadRecords } from './respread.ts';
 
 test('[NOTE3] a note follows its key, and the watches of main reach every node', async () => {
@@ -27,5 +28,6 @@ test('[NOTE3] a note follows its key, and the watches of main reach every node',
     add: (node, { key }) => placed.set(key, [...(placed.get(key) ?? []), node]),
     onPage: async () => undefined,
   });
+  placed.delete(TALLY_KEY);
   expect(placed).toEqual(expected);
 });

@@ -2,16 +2,24 @@
  * Spreads the records of stopped storage nodes over another set of nodes. Unfinished commits go along, and
  * the next start finishes them as it does after a crash.
  */
-import { MAIN_SPACE, qualify, type StorageId } from '@stormglass/core';
+import { MAIN_SPACE, must, qualify, type StorageId } from '@stormglass/core';
+import { ANSWER_BUDGETS } from '../../limits.ts';
 import { type Store, type StoreEntry, scanPages } from '../../ports/store.ts';
 import { APART_KEY } from '../values/deleted-keys.ts';
+import { amountsOfRecord } from '../values/key-counts.ts';
 import { HashRing } from '../hash-ring.ts';
+import { amountsOfEntry, indexEntriesOf, isWorthDropping } from '../records/answer-index.ts';
+import { idempotencyRecord } from '../records/idempotency-record.ts';
+import { addAmounts, tallyEntry } from '../records/tally-record.ts';
 import { readStart, startEntry } from '../records/last-start.ts';
 import { commitIdentity } from '../records/commit-record.ts';
 import type { CodecFactory } from '../records/record-codecs.ts';
 import {
   ANSWER_PREFIX,
+  DELETED_PREFIX,
   DEPENDENCIES_PREFIX,
+  EXPIRY_PREFIX,
+  isOfAnswerIndex,
   NOTE_PREFIX,
   parseReplicaKey,
   parseStoreKey,
@@ -37,9 +45,9 @@ export interface RespreadOptions {
 const isOfCommit = (storeKey: string): boolean =>
   storeKey.startsWith(RECORD_PREFIX) || storeKey.startsWith(RECORD_PART_PREFIX);
 
-/** A record that describes its own store, or that the next start would drop unread. */
+/** A record that describes its own store, that is made anew, or that the next start would drop unread. */
 const staysBehind = (storeKey: string): boolean =>
-  !storeKey.includes('/') || storeKey.startsWith(DEPENDENCIES_PREFIX);
+  !storeKey.includes('/') || storeKey.startsWith(DEPENDENCIES_PREFIX) || isOfAnswerIndex(storeKey);
 
 /** The owner of a value, a layer, a tombstone, an entry of the expiry index or an idempotency record. */
 function ownerOf(ring: HashRing, storeKey: string): StorageId {
@@ -64,6 +72,25 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
   const [before, after] = [new HashRing([...from.keys()]), new HashRing(to)];
   const commits = options.codecOf((value) => commitIdentity.parse(value));
   const watched = new Set<string>();
+  const answers = options.codecOf((value) => idempotencyRecord.parse(value));
+  const marks = await Promise.all(Array.from(from.values(), (store) => store.load(APART_KEY)));
+  // Tombstones among the values would pass for keys. The next start then counts, and tells them apart.
+  const isApart = !marks.includes(undefined);
+  const sums = new Map(to.map((node) => [node, new Map<string, number>()]));
+  const addOwned = (entry: StoreEntry): void => {
+    const node = ownerOf(after, entry.key);
+    const tally = must(sums.get(node), 'the ring has these nodes');
+    add(node, entry);
+    if (entry.key.startsWith(ANSWER_PREFIX)) {
+      const { answer, keptAtMs } = answers.decode(entry.bytes);
+      const name = { key: entry.key.slice(ANSWER_PREFIX.length), atMs: Math.floor(keptAtMs) };
+      const bytes = entry.bytes.length;
+      const indexed = { bytes, isBudgeted: isWorthDropping(answer, bytes, ANSWER_BUDGETS) };
+      for (const one of indexEntriesOf(name, indexed)) add(node, one);
+      addAmounts(tally, amountsOfEntry(name.key, indexed));
+    } else if (isApart && ![DELETED_PREFIX, EXPIRY_PREFIX].some((one) => entry.key.startsWith(one)))
+      addAmounts(tally, amountsOfRecord(entry.key, entry.bytes.length));
+  };
   let strays = 0;
   for (const [node, store] of from) {
     for await (const { entries, bytes } of scanPages(store)) {
@@ -84,7 +111,7 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
           const { key, node: replica } = parseReplicaKey(entry.key);
           if (replica !== undefined || before.ownerOf('user', key) === node)
             add(after.ownerOf('user', key), entry);
-        } else if (ownerOf(before, entry.key) === node) add(ownerOf(after, entry.key), entry);
+        } else if (ownerOf(before, entry.key) === node) addOwned(entry);
         else strays += 1;
       }
       await options.onPage(bytes);
@@ -92,10 +119,10 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
   }
   // The nodes differ only after a crash during a start, when no commit is unfinished.
   const start = await lastStartOf(from.values());
-  const marks = await Promise.all(Array.from(from.values(), (store) => store.load(APART_KEY)));
-  for (const node of to) {
+  for (const [node, tally] of sums) {
     if (start > 0) add(node, startEntry(start));
-    if (!marks.includes(undefined)) add(node, { key: APART_KEY, bytes: new Uint8Array() });
+    if (isApart) add(node, { key: APART_KEY, bytes: new Uint8Array() });
+    add(node, tallyEntry(tally, { answersIndexed: true, ...(isApart && { counted: true }) }));
   }
   return strays;
 }

@@ -3,7 +3,6 @@
  */
 import type { MachineId, StorageId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
-import type { Codec } from '../../ports/codec.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { ignoreRefusal, type Store } from '../../ports/store.ts';
@@ -17,7 +16,6 @@ import type { CommitCoordinator } from '../commits/commit-coordinator.ts';
 import type { CommitRecords } from '../commits/commit-records.ts';
 import type { IdempotencyStore } from '../commits/idempotency-store.ts';
 import type { Outbox } from '../outbox/outbox.ts';
-import type { StoredCapsule } from '../records/stored-capsule.ts';
 import { type ReplicasOfNode, withRepairedLists } from '../replicas/repair-lists.ts';
 import type { Replication } from '../replicas/replication.ts';
 import type { Expiries } from '../values/expiries.ts';
@@ -30,7 +28,6 @@ interface TermParts {
   readonly id: StorageId;
   readonly ports: Ports;
   readonly store: Store;
-  readonly codec: Codec<StoredCapsule>;
   readonly ring: Ownership;
   readonly values: NodeValues;
   readonly expiries: Expiries;
@@ -46,7 +43,6 @@ interface TermParts {
   readonly reopening: Reopening;
   readonly waiting: WaitingMessages;
   readonly isClosed: () => boolean;
-  readonly failed: (cause: unknown) => void;
 }
 
 export class Term {
@@ -84,25 +80,21 @@ export class Term {
   async takeOver(): Promise<void> {
     await this.#load();
     const others = this.#parts.ring.nodes.filter((id) => id !== this.#parts.id).map(storageAddress);
-    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     if (this.#parts.isClosed()) return promise;
-    const measure = (): void => {
-      const measured = this.#parts.quotas.load(
-        this.#parts.store,
-        this.#parts.codec,
-        this.#parts.values.clusterStart,
-      );
-      measured.then(() => this.#parts.waiting.enter('open'), reject);
-    };
     this.startExpiring();
     this.#parts.waiting.whenOpen(resolve);
     // The earlier term may have been ended before it had removed them.
     if (this.#parts.values.clusterStart !== undefined)
-      this.#removeTombstonesBefore(this.#parts.values.clusterStart);
+      this.#parts.values.deletedKeys.removeEarlier(this.#parts.values.clusterStart);
     this.#parts.reopening.begin(others, () => {
-      // Recovered commits may write to spaces.
-      this.#parts.work.whenEnded(measure);
-      this.#parts.waiting.enter('measuring');
+      // Recovered commits may write to spaces. The writes that waited begin after those.
+      let isFinished = false;
+      this.#parts.work.whenEnded(() => {
+        isFinished = true;
+        this.#parts.waiting.enter('open');
+      });
+      if (!isFinished) this.#parts.waiting.enter('finishing');
     });
     if (others.length > 0) this.#parts.waiting.enter('reopening');
     this.#parts.rollCall.call();
@@ -138,8 +130,9 @@ export class Term {
    * settles if the node is closed first.
    */
   whenSettled(): Promise<void> {
+    const { waiting, quotas, work } = this.#parts;
     return new Promise((resolve) =>
-      this.#parts.waiting.whenOpen(() => this.#parts.work.whenEnded(resolve)),
+      waiting.whenOpen(() => quotas.whenNoneWaits(() => work.whenEnded(resolve))),
     );
   }
 
@@ -161,7 +154,8 @@ export class Term {
     await saveStart(this.#parts.store, clusterStart);
     this.#parts.index.onAllKnown();
     this.#parts.values.startAnew(clusterStart);
-    this.#removeTombstonesBefore(clusterStart);
+    this.#parts.quotas.forget();
+    this.#parts.values.deletedKeys.removeEarlier(clusterStart);
   }
 
   /**
@@ -188,14 +182,17 @@ export class Term {
     this.allowReplicas();
   }
 
-  /** Measures the spaces for their limits. Call after {@link startAnew}, before the first write. */
-  measureSpaces(): Promise<void> {
-    return this.#parts.quotas.load(this.#parts.store, this.#parts.codec);
+  /** No machine of the last release can hold the node any more, so it saves what that would not have kept. */
+  onUpgraded(): void {
+    this.#parts.waiting.whenOpen(() => {
+      this.#parts.idempotency.upkeep.indexEarlier();
+      this.#parts.values.groupCommit.save([], [], () => undefined);
+    });
   }
 
   /**
    * Deletes the writes that are overdue, and others from now on, and gives keys their replicas back. Call
-   * after {@link measureSpaces}.
+   * after {@link startAnew}.
    */
   startExpiring(): void {
     this.#parts.waiting.whenOpen(() => {
@@ -206,19 +203,21 @@ export class Term {
 
   async #load(allReplicas?: Promise<readonly ReplicasOfNode[]>): Promise<void> {
     this.#parts.waiting.enter('loading');
-    // Keys are counted before any merge changes their number.
     const [clusterStart, commits, replicas] = await Promise.all([
       readStart(this.#parts.store),
       this.#parts.commitRecords.recover(),
       allReplicas?.then((all) => withRepairedLists(this.#parts.id, all, this.#parts.ring)) ??
         this.#parts.replication.load(),
-      this.#parts.values.countKeys(),
+      this.#parts.values.tally.load(),
       this.#parts.outbox.watches.load(),
     ]);
     // Interrupted commits build on the values as of the previous cluster start.
     this.#parts.values.clusterStart = clusterStart;
-    this.#parts.idempotency.rebuildIndex();
-    const dependents = await this.#parts.values.records.recover(clusterStart);
+    const [dependents] = await Promise.all([
+      this.#parts.values.records.recover(clusterStart),
+      this.#parts.values.counts.load(),
+      this.#parts.idempotency.load(),
+    ]);
     this.#parts.values.durable.withLoaded(dependents, () =>
       this.#parts.values.records.onRestored(),
     );
@@ -240,14 +239,6 @@ export class Term {
         (wake) => void this.#parts.ports.timers.after(REQUEST_RETRY_MS, wake),
       );
     }
-    this.#parts.waiting.enter('measuring');
-    await this.measureSpaces();
     this.#parts.waiting.enter('open');
-  }
-
-  #removeTombstonesBefore(clusterStart: number): void {
-    this.#parts.values.deletedKeys.removeEarlier(clusterStart, () => {
-      this.#parts.values.countKeys().catch(this.#parts.failed);
-    });
   }
 }

@@ -8,9 +8,9 @@ import type { RoleMessage } from '../../protocol/role-message.ts';
  * The stages of a starting node, in order. It takes everything when it is `open`.
  * - `loading` its records: it takes nothing.
  * - `reopening`: it serves reads, and takes no write until its promises are back.
- * - `measuring` the spaces: it takes the writes of `main`.
+ * - `finishing` its recovered commits: it takes the writes of `main`, which has no limits to count them for.
  */
-export type Stage = 'loading' | 'reopening' | 'measuring' | 'open';
+export type Stage = 'loading' | 'reopening' | 'finishing' | 'open';
 
 const holdsWrite = (stage: Stage, key: Key = ''): boolean =>
   stage === 'reopening' || spaceOf(key) !== MAIN_SPACE;

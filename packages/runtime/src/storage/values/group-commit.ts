@@ -15,6 +15,8 @@ import { type Store, type StoreEntry, type StorePart, StoreRefusal } from '../..
 import type { Timers } from '../../ports/timers.ts';
 import type { DependencyRecords } from './dependency-records.ts';
 import { deletedKeyOf, expiryKeyOf } from '../records/store-key.ts';
+import type { Amounts, TalliedEntry } from '../records/tally-record.ts';
+import type { TallySave } from './tally.ts';
 import type { LayeredSave } from './value-layers.ts';
 
 /** Called when a save ends. After a failure none of its entries is or will be saved. */
@@ -36,13 +38,20 @@ interface Batch {
   records: StoreEntry[];
   /** Store keys of records. */
   removed?: Set<string>;
+  /** What the records add to the tally. */
+  readonly amounts: Amounts[];
   readonly announcements: (() => void)[];
   readonly callbacks: Saved[];
+  /** They run when the batch is served, before the next one begins. */
+  steps?: (() => void)[];
   /** By store key, the capsules that have layers or had some. Set when the save begins. */
   layered?: Map<string, LayeredSave>;
 }
 
 type Promote = (capsules: Batch['capsules'], layered: Batch['layered']) => void;
+
+/** The tally's part in a batch of these capsules, whose records have these amounts. */
+type TallyOf = (capsules: Batch['capsules'], amounts: Amounts) => TallySave;
 
 interface StoreChanges {
   readonly entries: StoreEntry[];
@@ -61,6 +70,7 @@ const isLarge = (capsules: ReadonlyMap<string, Capsule>): boolean => {
 const emptyBatch = (): Batch => ({
   capsules: new Map(),
   records: [],
+  amounts: [],
   announcements: [],
   callbacks: [],
 });
@@ -73,6 +83,7 @@ export class GroupCommit {
   readonly #records: DependencyRecords;
   readonly #durable: (storeKey: string) => CapsuleOrAbsent | undefined;
   readonly #layeredSaveOf: (storeKey: string, capsule: Capsule) => LayeredSave | undefined;
+  readonly #tallyOf: TallyOf;
   readonly #promote: Promote;
   readonly #failed: (cause: unknown) => void;
   #waiting = emptyBatch();
@@ -87,6 +98,7 @@ export class GroupCommit {
     /** The current durable value of a key in the batch. */
     readonly durable: (storeKey: string) => CapsuleOrAbsent | undefined;
     readonly layeredSaveOf: (storeKey: string, capsule: Capsule) => LayeredSave | undefined;
+    readonly tallyOf: TallyOf;
     /** Runs when a batch is durable, before the callbacks of its saves. */
     readonly promote: Promote;
     /** The store may have lost bytes: nothing of the batch may be acknowledged. */
@@ -97,6 +109,7 @@ export class GroupCommit {
     this.#records = options.records;
     this.#durable = options.durable;
     this.#layeredSaveOf = options.layeredSaveOf;
+    this.#tallyOf = options.tallyOf;
     this.#promote = options.promote;
     this.#failed = options.failed;
   }
@@ -119,7 +132,7 @@ export class GroupCommit {
    */
   save(
     capsules: readonly (readonly [string, Capsule])[],
-    records: readonly StoreEntry[],
+    records: readonly TalliedEntry[],
     durable: Saved,
     announce?: () => void,
   ): void {
@@ -127,19 +140,39 @@ export class GroupCommit {
     for (const [storeKey, capsule] of capsules) this.#waiting.capsules.set(storeKey, capsule);
     for (const record of records) {
       this.#waiting.records.push(record);
+      if (record.amounts !== undefined) this.#waiting.amounts.push(record.amounts);
       this.#waiting.removed?.delete(record.key);
     }
     this.#waiting.callbacks.push(durable);
     if (!this.#isBusy) this.#next();
   }
 
+  /** Runs `step` when all batches so far are served, and no other has begun. Resolves with whether it ran. */
+  betweenBatches(step: () => void): Promise<boolean> {
+    (this.#waiting.steps ??= []).push(step);
+    return new Promise((resolve) => this.save([], [], (failure) => resolve(failure === undefined)));
+  }
+
   /** Removes records, in order with their saves. */
   remove(storeKeys: readonly string[], durable: Saved): void {
+    this.change({ entries: [], removed: storeKeys, amounts: [] }, durable);
+  }
+
+  /** Saves and removes records, and adds to the tally, in one atomic batch. */
+  change(
+    changes: {
+      readonly entries: readonly StoreEntry[];
+      readonly removed: readonly string[];
+      readonly amounts: Amounts;
+    },
+    durable: Saved,
+  ): void {
     const batch = this.#waiting;
     const removed = (batch.removed ??= new Set());
-    for (const storeKey of storeKeys) removed.add(storeKey);
+    for (const storeKey of changes.removed) removed.add(storeKey);
+    batch.amounts.push(changes.amounts);
     batch.records = batch.records.filter(({ key }) => !removed.has(key));
-    this.save([], [], durable);
+    this.save([], changes.entries, durable);
   }
 
   /**
@@ -210,13 +243,17 @@ export class GroupCommit {
 
   #save(batch: Batch, { entries, removed }: StoreChanges, inTurn: InTurn): void {
     const store = this.#store;
+    const tally = this.#tallyOf(batch.capsules, batch.amounts.flat());
     const all = [...entries, ...batch.records];
+    if (tally.entry !== undefined) all.push(tally.entry);
     (batch.tie?.save({ store, entries: all, removed }) ?? store.save(all, removed)).then(
       () => {
         this.#saving = undefined;
+        tally.onDurable();
         for (const announce of batch.announcements) announce();
         this.#promote(batch.capsules, batch.layered);
         this.#records.release();
+        for (const step of batch.steps ?? []) step();
         inTurn(() => {
           this.#isBusy = false;
           for (const durable of batch.callbacks) durable();

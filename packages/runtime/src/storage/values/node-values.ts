@@ -6,23 +6,22 @@ import {
   afterRestart,
   type Capsule,
   type CapsuleOrAbsent,
-  hasValue,
   isDeleted,
   type Key,
-  MAIN_SPACE,
-  spaceOf,
 } from '@stormglass/core';
 import type { DeltaSizes } from '../../limits.ts';
 import type { Codec } from '../../ports/codec.ts';
 import type { Store } from '../../ports/store.ts';
 import type { Timers } from '../../ports/timers.ts';
 import type { Pieces } from '../../turns/pieces.ts';
-import { parseStoreKey, storeKeyOf, USER_PREFIX } from '../records/store-key.ts';
+import { parseStoreKey, storeKeyOf } from '../records/store-key.ts';
 import { type StoredCapsule, storedCapsuleOf } from '../records/stored-capsule.ts';
 import { DeletedKeys } from './deleted-keys.ts';
 import { DependencyRecords } from './dependency-records.ts';
 import { DurableValues } from './durable-values.ts';
 import { GroupCommit } from './group-commit.ts';
+import { KeyCounts } from './key-counts.ts';
+import { Tally } from './tally.ts';
 import { type LayeredSave, layeredSaveOf } from './value-layers.ts';
 
 /** A user key whose new value has become durable. */
@@ -40,6 +39,7 @@ interface NodeValuesOptions {
   readonly pieces: Pieces;
   readonly bytesMax: number;
   readonly deltaSizes: DeltaSizes;
+  readonly isUpgrading: () => boolean;
   /** Whether another part of the node needs the user key's value in memory. */
   readonly isNeeded: (key: Key) => boolean;
   readonly onLoaded: (key: Key, capsule: CapsuleOrAbsent) => void;
@@ -56,10 +56,11 @@ export class NodeValues {
   readonly durable: DurableValues;
   readonly deletedKeys: DeletedKeys;
   readonly groupCommit: GroupCommit;
+  readonly tally: Tally;
+  readonly counts: KeyCounts;
   /** The number of the latest cluster start. */
   clusterStart: number | undefined;
   readonly #options: NodeValuesOptions;
-  #userKeys = 0;
 
   constructor(options: NodeValuesOptions) {
     const { store, codec: plain, incarnation, failed } = options;
@@ -83,32 +84,38 @@ export class NodeValues {
       isEvictable: (storeKey) => this.#isEvictable(storeKey),
       failed,
     });
+    const tally = new Tally({ store, isUpgrading: options.isUpgrading });
+    this.tally = tally;
+    this.counts = new KeyCounts({
+      store,
+      codec,
+      timers: options.timers,
+      tally,
+      clusterStart: () => this.clusterStart,
+      betweenBatches: (step) => this.groupCommit.betweenBatches(step),
+      failed,
+    });
+    const durableOf = (storeKey: string) => this.durable.get(storeKey);
     this.deletedKeys = new DeletedKeys({
       store,
       codec,
+      tally,
       isWritten: (storeKey) => this.groupCommit.pending(storeKey) !== undefined,
-      save: (entry, durable) => this.groupCommit.save([], [entry], durable),
+      save: (entry) => this.groupCommit.save([], [entry], () => undefined),
       failed,
     });
     this.groupCommit = new GroupCommit({
       store,
       timers: options.timers,
       records: this.records,
-      durable: (storeKey) => this.durable.get(storeKey),
+      durable: durableOf,
+      tallyOf: (capsules, amounts) =>
+        tally.saveWith([...amounts, ...this.counts.amountsOf(capsules, durableOf)]),
       layeredSaveOf: (storeKey, capsule) =>
         layeredSaveOf(storeKey, this.durable.savedOf(storeKey), capsule, options.deltaSizes),
       promote: (capsules, layered) => this.#promote(capsules, layered),
       failed,
     });
-  }
-
-  /** The number of user keys of `main` that have a value. */
-  get userKeys(): number {
-    return this.#userKeys;
-  }
-
-  async countKeys(): Promise<void> {
-    this.#userKeys = await this.#options.store.count(USER_PREFIX);
   }
 
   /** A user key's value including pending writes. */
@@ -125,6 +132,7 @@ export class NodeValues {
   /** Drops the causal context and the dependencies of all values. */
   startAnew(clusterStart: number): void {
     this.clusterStart = clusterStart;
+    this.counts.onStart();
     this.records.forget();
     for (const [storeKey, found] of this.durable.all()) {
       if (found === 'absent' || parseStoreKey(storeKey).keyspace !== 'user') continue;
@@ -146,6 +154,7 @@ export class NodeValues {
   close(): void {
     this.durable.close();
     this.deletedKeys.close();
+    this.counts.close();
   }
 
   #restored(storeKey: string, stored: StoredCapsule): CapsuleOrAbsent {
@@ -172,14 +181,12 @@ export class NodeValues {
     for (const [storeKey, after] of capsules) {
       const { keyspace, key } = parseStoreKey(storeKey);
       const before = this.durable.get(storeKey);
-      const wasCounted = hasValue(before) || this.durable.damageOf(storeKey) !== undefined;
+      if (this.durable.damageOf(storeKey) !== undefined) this.counts.onDamagedReplaced(storeKey);
+      this.counts.onDurable(storeKey, after);
       this.durable.set(storeKey, after);
       const save = layered?.get(storeKey);
       if (save !== undefined) this.durable.setLayers(storeKey, save.layers);
       if (keyspace !== 'user') continue;
-      if (spaceOf(key) === MAIN_SPACE)
-        this.#userKeys += Number(hasValue(after)) - Number(wasCounted);
-      this.deletedKeys.onDurable(storeKey, before, after);
       const change = { key, before, after };
       changes.push(change);
       this.#options.onDurable(change);

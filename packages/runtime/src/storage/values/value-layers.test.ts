@@ -61,7 +61,6 @@ class NodeStage extends RoleStage {
       onStoreFailure: (cause) => expect.unreachable(String(cause)),
     });
     await this.node.term.recover();
-    await this.node.term.measureSpaces();
     return this;
   }
 

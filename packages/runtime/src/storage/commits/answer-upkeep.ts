@@ -1,0 +1,342 @@
+/**
+ * The background work on idempotency records: it removes those that have expired, turns the oldest answers
+ * of a full budget into facts, and indexes the records of earlier releases. Saves set it off, so an idle node
+ * reads nothing. Each change happens in its key's turn, and rests on what the store has then.
+ */
+import { MAIN_SPACE, qualify, type SpaceId } from '@stormglass/core';
+import type { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
+import { factOf, isKeyOfOwnRecord } from '../../idempotency/request-identity.ts';
+import { ANSWER_GRACE_MS, ANSWER_LIFE_MS, type AnswerBudgets } from '../../limits.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Codec } from '../../ports/codec.ts';
+import { ignoreRefusal, type Store, StoreRefusal } from '../../ports/store.ts';
+import type { Cancel, Timers } from '../../ports/timers.ts';
+import {
+  ageKeyOf,
+  amountsOfEntry,
+  type AnswerEntry,
+  answerEntry,
+  type AnswerName,
+  BUDGET_SUM,
+  budgetKeyOf,
+  budgetPrefixOf,
+  ENDPOINTS_BUDGET,
+  indexEntriesOf,
+  isWorthDropping,
+  nameOfEntry,
+} from '../records/answer-index.ts';
+import type { IdempotencyRecord } from '../records/idempotency-record.ts';
+import { parseJsonRecord } from '../records/json-record.ts';
+import { ANSWER_AGE_PREFIX, ANSWER_PREFIX } from '../records/store-key.ts';
+import type { GroupCommit } from '../values/group-commit.ts';
+import type { Tally } from '../values/tally.ts';
+
+export interface AnswerUpkeepOptions {
+  readonly store: Store;
+  readonly codec: Codec<IdempotencyRecord>;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly tally: Tally;
+  readonly groupCommit: Pick<GroupCommit, 'change'>;
+  readonly queue: IdempotencyQueue;
+  readonly budgets: AnswerBudgets;
+  /** The last release has no index. While it may hold the node, records get none, and none goes. */
+  readonly isUpgrading: () => boolean;
+  readonly failed: (cause: unknown) => void;
+}
+
+interface Listed {
+  readonly name: AnswerName;
+  /** Absent if it is damaged. */
+  readonly entry: AnswerEntry | undefined;
+}
+
+interface Revision {
+  /** The record's entry from now on. */
+  readonly entry: AnswerEntry | undefined;
+  /** Absent if the record stays as it is. */
+  readonly record?: Uint8Array | 'removed';
+}
+
+/** The records that are read together. */
+const PAGE = { limit: 200, bytesMax: 4 * 1024 * 1024 };
+/** The pause between two pages of work that nobody waits for. It leaves the cores to requests. */
+const PAUSE_MS = 40;
+const EXPIRY_STEP_MS = 60_000;
+/** A full budget is brought down to this share, so that not every new answer costs a pass. */
+const ROOMY_SHARE = 63 / 64;
+
+/** The first of the records, as many as fit a page or have `bytes` together. */
+function firstOf(listed: readonly Listed[], bytes = Infinity): readonly Listed[] {
+  let left = Math.min(bytes, PAGE.bytesMax);
+  const last = listed.findIndex(({ entry }) => (left -= entry?.bytes ?? 0) <= 0);
+  return last === -1 ? listed : listed.slice(0, last + 1);
+}
+
+export class AnswerUpkeep {
+  readonly #options: AnswerUpkeepOptions;
+  /** The passes under way → whether one more was asked for since. */
+  readonly #passes = new Map<string, boolean>();
+  readonly #pauses = new Set<Cancel>();
+  /** The time of the save that began the last period of grace. */
+  #lastPeriodMs = -Infinity;
+  /** Records that had expired by this time are removed. */
+  #expireAsOfMs = -Infinity;
+  #isClosed = false;
+
+  constructor(options: AnswerUpkeepOptions) {
+    this.#options = options;
+  }
+
+  /** The fuller of the two budgets of `main`. */
+  get usage(): { readonly bytes: number; readonly bytesMax: number } {
+    const { tally, budgets } = this.#options;
+    const sums = [MAIN_SPACE, ENDPOINTS_BUDGET].map((budget) => tally.sumOf(BUDGET_SUM + budget));
+    return { bytes: Math.max(...sums), bytesMax: budgets.mainBytes };
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const cancel of this.#pauses) cancel();
+  }
+
+  /** Call when an indexed record has become durable. */
+  onSaved(keptAtMs: number, { isBudgeted }: AnswerEntry): void {
+    const { tally } = this.#options;
+    const { graceSinceMs = -Infinity } = tally.marks;
+    // A clock that was set back begins a new period too.
+    if (Math.abs(keptAtMs - graceSinceMs) >= ANSWER_GRACE_MS) {
+      this.#lastPeriodMs = Math.min(graceSinceMs, keptAtMs);
+      tally.mark({ graceSinceMs: keptAtMs });
+    }
+    // It reaches the last period's beginning at this one's end, so an hour's records do not go at once.
+    const sinceMs = Math.max(0, keptAtMs - (tally.marks.graceSinceMs ?? keptAtMs));
+    const asOfMs = this.#lastPeriodMs - ANSWER_GRACE_MS + sinceMs;
+    if (Math.abs(asOfMs - this.#expireAsOfMs) >= EXPIRY_STEP_MS) {
+      this.#expireAsOfMs = asOfMs;
+      this.#start('expiry', () => this.#removeExpired());
+    }
+    if (isBudgeted) this.#makeRoomSoon();
+  }
+
+  /** Indexes the records that were saved without an index, unless that is done or has to wait. */
+  indexEarlier(): void {
+    const { tally, isUpgrading } = this.#options;
+    if (tally.marks.answersIndexed !== true && !isUpgrading())
+      this.#start('index', () => this.#indexAll());
+  }
+
+  /** Gives a record its entries, unless it has them. */
+  index(name: AnswerName, entry: AnswerEntry): Promise<void> {
+    const { tally } = this.#options;
+    return this.#revise({ name, entry: undefined }, async (before) => {
+      // The sums of a damaged tally lack the entries that there are.
+      if (before !== undefined && tally.isDamaged) tally.add(amountsOfEntry(name.key, before));
+      return before === undefined ? { entry } : undefined;
+    });
+  }
+
+  async addToBudget(name: AnswerName): Promise<void> {
+    await this.#revise({ name, entry: undefined }, async (before) =>
+      before?.isBudgeted === false ? { entry: { ...before, isBudgeted: true } } : undefined,
+    );
+    this.#makeRoomSoon();
+  }
+
+  /** Removes the key's record, if it has one. A damaged one leaves its entries, which expire. */
+  async remove(key: string): Promise<void> {
+    const record = await this.#load(key);
+    if (record === undefined) return;
+    const atMs = record === 'damaged' ? 0 : Math.floor(record.keptAtMs);
+    await this.#removeOne({ name: { key, atMs }, entry: undefined });
+  }
+
+  /** Nothing may be saved for the space meanwhile. */
+  async removeSpace(space: SpaceId): Promise<void> {
+    const prefix = ANSWER_PREFIX + qualify(space, '');
+    for (;;) {
+      const { names } = await this.#recordsAfter(prefix, undefined);
+      if (names.length === 0) return;
+      await Promise.all(names.map(({ name }) => this.#removeOne({ name, entry: undefined })));
+    }
+  }
+
+  #start(name: string, pass: () => Promise<void>): void {
+    const isUnderWay = this.#passes.has(name);
+    this.#passes.set(name, isUnderWay);
+    if (isUnderWay) return;
+    pass()
+      .catch(this.#options.failed)
+      .finally(() => {
+        const isAskedAgain = this.#passes.get(name) === true;
+        this.#passes.delete(name);
+        if (isAskedAgain && !this.#isClosed) this.#start(name, pass);
+      });
+  }
+
+  async #removeExpired(): Promise<void> {
+    for (;;) {
+      const listed = await this.#oldestOf(ANSWER_AGE_PREFIX);
+      const expired = listed.filter(({ name }) => this.#expireAsOfMs - name.atMs > ANSWER_LIFE_MS);
+      const page = firstOf(expired);
+      await Promise.all(page.map((one) => this.#removeOne(one)));
+      if (page.length === expired.length && expired.length < PAGE.limit) return;
+      await this.#pause();
+    }
+  }
+
+  #makeRoomSoon(): void {
+    if (this.#excesses(1).length > 0) this.#start('room', () => this.#makeRoom());
+  }
+
+  async #makeRoom(): Promise<void> {
+    const spent = new Set<string>();
+    const next = () => this.#excesses(1).find(([budget]) => !spent.has(budget));
+    for (let full = next(); full !== undefined && !this.#isClosed; full = next()) {
+      const [budget] = full;
+      // The newest answer stays, however large it is.
+      const older = (await this.#oldestOf(budgetPrefixOf(budget))).slice(0, -1);
+      const [, excess] = this.#excesses(ROOMY_SHARE).find(([one]) => one === budget) ?? [];
+      if (older.length === 0 || excess === undefined) spent.add(budget);
+      else await Promise.all(firstOf(older, excess).map((one) => this.#dropAnswer(one)));
+    }
+  }
+
+  /** The budgets that have to give way, with their bytes beyond this share of their limits. */
+  #excesses(share: number): (readonly [budget: string, bytes: number])[] {
+    const { mainBytes, spaceBytes, allSpacesBytes } = this.#options.budgets;
+    const sums = this.#options.tally.sumsUnder(BUDGET_SUM);
+    const isOfMain = (budget: string): boolean => [MAIN_SPACE, ENDPOINTS_BUDGET].includes(budget);
+    const ofSpaces = sums.filter(([budget]) => !isOfMain(budget));
+    const overTotal = ofSpaces.reduce((all, [, sum]) => all + sum, 0) - share * allSpacesBytes;
+    const overOwn = sums.map(
+      ([budget, sum]) =>
+        [budget, sum - share * (isOfMain(budget) ? mainBytes : spaceBytes)] as const,
+    );
+    const largestFirst = overTotal > 0 ? ofSpaces.toSorted(([, a], [, b]) => b - a) : [];
+    return [
+      ...overOwn.filter(([, excess]) => excess > 0),
+      ...largestFirst.map(([budget]) => [budget, overTotal] as const),
+    ];
+  }
+
+  async #indexAll(): Promise<void> {
+    const { tally, store } = this.#options;
+    while (tally.marks.answersIndexed !== true) {
+      const { names, last } = await this.#recordsAfter(ANSWER_PREFIX, tally.marks.answersIndexed);
+      // A refused batch would take waiting deletes with it. The next start goes on from here.
+      if (names.length > 0 && store.reserve?.(PAGE.bytesMax / 8) !== undefined) return;
+      await Promise.all(names.map(({ name, entry }) => this.index(name, entry)));
+      tally.mark({ answersIndexed: last ?? true });
+      if (names.length >= PAGE.limit) await this.#pause();
+    }
+    this.#makeRoomSoon();
+  }
+
+  /** A page of records. A damaged one counts as new: its request has taken effect, and must not run again. */
+  async #recordsAfter(prefix: string, after: string | undefined) {
+    const { store, codec, clock, budgets } = this.#options;
+    const names: { name: AnswerName; entry: AnswerEntry }[] = [];
+    const note = (storeKey: string, keptAtMs: number, entry: AnswerEntry): void => {
+      const name = { key: storeKey.slice(ANSWER_PREFIX.length), atMs: Math.floor(keptAtMs) };
+      names.push({ name, entry });
+    };
+    const onDamaged = (key: string): void =>
+      note(key, clock.wallMs(), { bytes: 0, isBudgeted: false });
+    const page = await store.scan({ prefix, after, ...PAGE, onDamaged });
+    for (const { key, bytes } of page) {
+      const { identity, answer, keptAtMs } = codec.decode(bytes);
+      const isBudgeted =
+        !isKeyOfOwnRecord(identity.key) && isWorthDropping(answer, bytes.length, budgets);
+      note(key, keptAtMs, { bytes: bytes.length, isBudgeted });
+    }
+    return { names, last: page.at(-1)?.key };
+  }
+
+  /** An entry's name says which record is its own, so a damaged one is listed too. */
+  async #oldestOf(prefix: string): Promise<readonly Listed[]> {
+    const listed: Listed[] = [];
+    const note = (key: string, entry?: AnswerEntry): void =>
+      void listed.push({ name: nameOfEntry(prefix, key), entry });
+    const page = await this.#options.store.scan({ prefix, limit: PAGE.limit, onDamaged: note });
+    for (const { key, bytes } of page) note(key, parseJsonRecord(answerEntry, bytes));
+    return listed.toSorted((a, b) => a.name.atMs - b.name.atMs);
+  }
+
+  #removeOne(listed: Listed): Promise<void> {
+    return this.#revise(listed, async () => {
+      const record = await this.#recordOf(listed.name);
+      return record === undefined ? { entry: undefined } : { entry: undefined, record: 'removed' };
+    });
+  }
+
+  #dropAnswer(listed: Listed): Promise<void> {
+    return this.#revise(listed, async (before) => {
+      const record = await this.#recordOf(listed.name);
+      if (record === undefined) return { entry: undefined };
+      if (record === 'damaged') return { entry: { bytes: before?.bytes ?? 0, isBudgeted: false } };
+      const fact = this.#options.codec.encode({ ...record, answer: factOf(record.answer) });
+      return { entry: { bytes: fact.length, isBudgeted: false }, record: fact };
+    });
+  }
+
+  /** `undefined` if the key has no record, or one of another time. */
+  async #recordOf({ key, atMs }: AnswerName): Promise<IdempotencyRecord | 'damaged' | undefined> {
+    const record = await this.#load(key);
+    return typeof record === 'object' && Math.floor(record.keptAtMs) !== atMs ? undefined : record;
+  }
+
+  #load(key: string): Promise<IdempotencyRecord | 'damaged' | undefined> {
+    const { store, codec } = this.#options;
+    return store.load(ANSWER_PREFIX + key).then(
+      (bytes) => bytes && codec.decode(bytes),
+      (cause: unknown) => ignoreRefusal(cause) ?? 'damaged',
+    );
+  }
+
+  /**
+   * Changes a record, its entries and the tally in one batch. Rejects with a {@link StoreRefusal}.
+   * @param decide gets the entry as it is now, and resolves with `undefined` to change nothing
+   */
+  #revise(
+    { name, entry: asListed }: Listed,
+    decide: (before: AnswerEntry | undefined) => Promise<Revision | undefined>,
+  ): Promise<void> {
+    const { store, queue, groupCommit } = this.#options;
+    const { key } = name;
+    return queue.run(key, async () => {
+      const before = await store.load(ageKeyOf(name)).then(
+        (bytes) => bytes && parseJsonRecord(answerEntry, bytes),
+        (cause: unknown) => ignoreRefusal(cause) ?? asListed,
+      );
+      const revision = await decide(before);
+      if (revision === undefined) return;
+      // Like the promises of a closed store.
+      if (this.#isClosed) await new Promise(() => undefined);
+      const { entry, record } = revision;
+      const entries = entry === undefined ? [] : indexEntriesOf(name, entry);
+      const removed = entry === undefined ? [ageKeyOf(name)] : [];
+      if (entry?.isBudgeted !== true) removed.push(budgetKeyOf(name));
+      if (record === 'removed') removed.push(ANSWER_PREFIX + key);
+      else if (record !== undefined) entries.push({ key: ANSWER_PREFIX + key, bytes: record });
+      const amounts = [...amountsOfEntry(key, before, -1), ...amountsOfEntry(key, entry)];
+      await new Promise<void>((resolve, reject) =>
+        groupCommit.change({ entries, removed, amounts }, (failure) =>
+          failure === undefined ? resolve() : reject(new StoreRefusal(failure)),
+        ),
+      );
+    });
+  }
+
+  /** Never ends once the node is closed. */
+  #pause(): Promise<void> {
+    return new Promise((resolve) => {
+      if (this.#isClosed) return;
+      const cancel = this.#options.timers.after(PAUSE_MS, () => {
+        this.#pauses.delete(cancel);
+        resolve();
+      });
+      this.#pauses.add(cancel);
+    });
+  }
+}
