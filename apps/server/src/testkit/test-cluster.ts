@@ -40,6 +40,7 @@ export interface TestCluster extends Cluster {
 }
 
 interface TestClusterOptions {
+  readonly tuning?: Parameters<typeof startMemoryRoles>[0]['tuning'];
   /** Default 1. With none, invocations wait at the scheduler until a worker is added. */
   readonly workers?: number;
   /** The number of the first worker. Default 1. */
@@ -118,6 +119,7 @@ export async function startTestCluster({
   restarts,
   stoodStillUs,
   onEvent,
+  tuning,
   atEnd = onTestFinished,
 }: TestClusterOptions = {}): Promise<TestCluster> {
   await restarts?.close();
@@ -149,7 +151,7 @@ export async function startTestCluster({
   await eras.begin(startedAtMs);
   const signer = await SessionTokenSigner.open(ownStore, eras);
   const roles = await startMemoryRoles({
-    ...{ ports, transport, nodeStore, incarnation, queueMs, workers, firstWorker },
+    ...{ ports, transport, nodeStore, incarnation, queueMs, workers, firstWorker, tuning },
     ...inIsolates(ports, signer.placeholderKey),
     codecOf: storedCodec,
     wrap: isDistant ? distant : undefined,

@@ -120,7 +120,7 @@ test.each([MAIN_SPACE, 'a'])(
     const logger = pino({ level: 'silent' });
     const cluster = space === MAIN_SPACE ? main : clusterOfSpace(main, space, logger);
     const { forget, isRecorded } = await endWithDefaultIdentity(cluster);
-    const records = await main.nodeStore.count('');
+    const records = await main.nodeStore.count('!answer');
     const durable = Promise.withResolvers<void>();
     vi.spyOn(main.ownStore, 'remove').mockReturnValueOnce(durable.promise);
     const forgotten = forget();
@@ -129,7 +129,7 @@ test.each([MAIN_SPACE, 'a'])(
     await forgotten;
     await untilIdle();
     expect(await isRecorded()).toBe(false);
-    expect(await main.nodeStore.count('')).toBe(records - 1);
+    expect(await main.nodeStore.count('!answer')).toBe(records - 2);
   },
 );
 

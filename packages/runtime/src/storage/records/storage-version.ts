@@ -78,6 +78,7 @@
  *    The history keeps the `digest` of an unsafe request with its response.
  * 16: an idempotency record may be a fact, with the failure `answer-not-kept`. A storage node's store has two
  *    indexes of those records, and a tally. It makes them in the background for what it had before.
+ *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
  */
 export const STORAGE_VERSION = 16;
 

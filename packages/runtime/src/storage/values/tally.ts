@@ -58,7 +58,8 @@ export class Tally {
       this.#isDamaged = true;
       return ignoreRefusal(cause);
     });
-    const { sums = [], marks = {} } = bytes === undefined ? {} : parseJsonRecord(tallyRecord, bytes);
+    const { sums = [], marks = {} } =
+      bytes === undefined ? {} : parseJsonRecord(tallyRecord, bytes);
     this.#sums = new Map(sums);
     this.#marks = marks;
   }
