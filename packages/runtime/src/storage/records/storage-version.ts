@@ -72,13 +72,11 @@
  *    A signal may say `takesFailed`. A failed run that is cancelled has a mark, and a link without a retry.
  *    The run of a handler may keep the `slot` of its failed run.
  *    A function may have `streamFetch`.
- * 16: an answer that has no room goes, and the fact that its request took effect stays.
- *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
- *    The request of a dry run may have a `hold`. A family has a record of the dry runs that send with its keys.
- *    The history keeps the `digest` of an unsafe request with its response.
  * 16: an idempotency record may be a fact, with the failure `answer-not-kept`. A storage node's store has two
  *    indexes of those records, and a tally. It makes them in the background for what it had before.
  *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
+ *    The request of a dry run may have a `hold`. A family has a record of the dry runs that send with its keys.
+ *    The history keeps the `digest` of an unsafe request with its response.
  */
 export const STORAGE_VERSION = 16;
 
