@@ -49,9 +49,9 @@ export class TrafficSum {
     this.runs += runs;
     this.failed += failed;
     this.failedRuns.push(...failedRuns.slice(0, FAILED_RUNS_MAX - this.failedRuns.length));
-    for (const [name, runs] of erringRuns) {
+    for (const [name, ids] of erringRuns) {
       const named = this.erringRuns.get(name) ?? [];
-      named.push(...runs.slice(0, FAILED_RUNS_MAX - named.length));
+      named.push(...ids.slice(0, FAILED_RUNS_MAX - named.length));
       this.erringRuns.set(name, named);
     }
     this.traced += traced;

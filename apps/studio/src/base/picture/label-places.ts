@@ -10,10 +10,14 @@ type Rectangle = NodePlace & Box;
 const LABEL = { height: 22, padding: 16, type: 12 };
 const ARROWHEAD = 10;
 const GAP = 2;
-/** A label may stand on its line, or just above or below it. */
-const SHIFTS = [0, -8, 8, -14, 14];
+/** The place on a node's upper border that a badge may take. */
+const BADGE = { width: 76, height: 14 };
+/** The picture ends this far above the nodes. */
+const ABOVE = { x: -1e6, y: -1e6 - 20, width: 2e6, height: 1e6 };
+/** A label may stand on its line or beside it. In a gap that is too narrow, it goes past the nodes' corners. */
+const SHIFTS = [0, -8, 8, -14, 14, -30, 30];
 /** The costs of a place, beside a half for each pixel between it and the middle of its line. */
-const COSTS = { coveredPixel: 20, pointOfOtherLine: 25, shiftedPixel: 3 };
+const COSTS = { coveredPixel: 20, badgePixel: 0.2, pointOfOtherLine: 25, shiftedPixel: 3 };
 
 export function labelBoxOf(text: string, { x, y }: NodePlace): Rectangle {
   const [width, height] = [textWidthOf(text, LABEL.type) + LABEL.padding, LABEL.height];
@@ -39,7 +43,12 @@ export function labelPlacesOf(
   const arrowheads = wires
     .filter(({ edge }) => edge.when !== undefined)
     .map(({ end }) => ({ x: end.x - ARROWHEAD, y: end.y - 4, width: ARROWHEAD, height: 8 }));
-  const covered = [...boxes, ...arrowheads];
+  const badges = boxes.map(({ x, y, width }) => ({
+    x: x + width - BADGE.width,
+    y: y - BADGE.height,
+    ...BADGE,
+  }));
+  const covered = [ABOVE, ...boxes, ...arrowheads];
   const places = wires.map(({ middle }) => middle);
   const inTurn = [...wires.entries()].toSorted(([, a], [, b]) => a.points.length - b.points.length);
   for (const [at, wire] of inTurn) {
@@ -62,6 +71,7 @@ export function labelPlacesOf(
       const cost =
         least +
         COSTS.coveredPixel * covered.reduce((sum, one) => sum + overlapOf(box, one), 0) +
+        COSTS.badgePixel * badges.reduce((sum, one) => sum + overlapOf(box, one), 0) +
         COSTS.pointOfOtherLine * others.filter((point) => holds(box, point)).length;
       if (cost < best.cost) best = { place, cost };
     }

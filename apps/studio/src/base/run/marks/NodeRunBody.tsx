@@ -23,6 +23,9 @@ import styles from './NodeRunBody.module.css';
 
 const NodeWaits = lazyComponent(async () => (await import('../waits/NodeWaits.tsx')).NodeWaits);
 
+/** Two lines of text hold about this many characters for each monospaced one of a row. */
+const CAUSE_LENGTH_PER_ROOM = 2.8;
+
 interface NodeRunBodyProps {
   readonly node: DagNode;
   /** The edges that leave it. */
@@ -51,7 +54,11 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   const invocation = useRun((state) => state.invocation ?? '');
   const [wait] = waits;
   const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
-  const cause = useSkipCause(run, props.ranEdges);
+  const room = roomIn(props.width, props.print);
+  const whole = useSkipCause(run, props.ranEdges) ?? '';
+  // A cause that would be cut gives way to the event's shorter reason. The inspector has it whole.
+  const isCut = props.ranEdges !== undefined && whole.length > CAUSE_LENGTH_PER_ROOM * room;
+  const cause = whole === '' || isCut ? undefined : whole;
   const conflictOf = (access: Access) => conflictKindOf(kinds, access);
   const lead = leadingAccessOf(run, conflictOf);
   const status = wait === undefined ? run.status : 'suspended';
@@ -87,7 +94,7 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
         node={node}
         edges={edges}
         run={run}
-        room={roomIn(props.width, props.print)}
+        room={room}
         status={status}
         word={status === 'waiting' ? 'not run yet' : wait && promptOf(wait)}
         note={answers ?? cause}

@@ -153,8 +153,8 @@ export function labelOfVersion(
   timeline: Timeline | undefined,
   key: string,
   shown: ShownVersion,
+  vectors = vectorsInRun(timeline, key, timeline === undefined ? [shown] : []),
 ): string | undefined {
-  const vectors = vectorsInRun(timeline, key, timeline === undefined ? [shown] : []);
   const [text, own] = [smallText(vectors, shown.version), vectors.ownOf(shown)];
   const [column, count] = [vectors.columns[own], vectors.countsOf(shown.version)?.[own]];
   if (text === undefined || text.length <= (column ? LABEL_ROOM : UNNAMED_LABEL_ROOM)) return text;

@@ -36,6 +36,7 @@ export function Panes({ comparison, step, followed, onLevel }: PanesProps) {
   return (
     <div className={styles['panes']}>
       {mapBoth(comparison.sides, (side, at) => {
+        const { key, cards, vectors } = contents[at];
         const place = at === 0 ? 'Left' : 'Right';
         return (
           <section
@@ -54,9 +55,16 @@ export function Panes({ comparison, step, followed, onLevel }: PanesProps) {
               <code className="ellipsis">{side.level}</code>
               <strong>{contents[at].figure}</strong>
             </div>
-            <SmallGraph graph={graph} run={run} side={side} step={step} followed={followed} />
+            <SmallGraph
+              graph={graph}
+              run={run}
+              side={side}
+              step={step}
+              followed={followed}
+              vectors={key === followed && cards.length > 0 ? vectors : undefined}
+            />
             <div className={styles['values']}>
-              <ValueCards content={contents[at]} all={contents.flatMap(({ cards }) => cards)} />
+              <ValueCards content={contents[at]} all={contents.flatMap((one) => one.cards)} />
               <p className={styles['sentence']}>{contents[at].sentence}</p>
             </div>
           </section>

@@ -8,10 +8,11 @@ import {
 } from '@stormglass/contract';
 import { type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
 import { useMemo } from 'react';
+import type { SmallVectors } from '../../../base/clock-glyph/small-vectors.ts';
 import { DagGraph } from '../../../base/picture/DagGraph.tsx';
 import type { NodeLook } from '../../../base/picture/NodeCard.tsx';
 import type { WireLook } from '../../../base/picture/Wires.tsx';
-import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
+import { labelOfVersion, versionInRun } from '../../../base/run/marks/access-versions.ts';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { takesEdge } from '../../../base/text/flow-texts.ts';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -42,9 +43,18 @@ interface SmallGraphProps {
   readonly side: Side;
   readonly step: number;
   readonly followed: string | undefined;
+  /** The numbers of the cards below it, while those show the followed key. */
+  readonly vectors: SmallVectors | undefined;
 }
 
-export function SmallGraph({ graph, run, side: { play, level }, step, followed }: SmallGraphProps) {
+export function SmallGraph({
+  graph,
+  run,
+  side: { play, level },
+  step,
+  followed,
+  vectors,
+}: SmallGraphProps) {
   const timeline = useMemo(
     () => timelineOf({ invocation: run, events: play.records }),
     [play, run],
@@ -83,7 +93,8 @@ export function SmallGraph({ graph, run, side: { play, level }, step, followed }
     if (trigger?.record.kind !== 'function.triggered' || !takesEdge(trigger.record, index))
       return { isUntaken: true };
     const version = versionSentBy(trigger, { followed, threads });
-    return { label: versionTextInRun(timeline, followed ?? '', version) };
+    const shown = version && versionInRun(timeline, followed ?? '', version);
+    return { label: shown && labelOfVersion(timeline, followed ?? '', shown, vectors) };
   };
   return (
     <div className={styles['graph']}>

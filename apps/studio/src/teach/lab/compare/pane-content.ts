@@ -31,7 +31,8 @@ export interface PaneContent {
   readonly cards: readonly ValueCard[];
   readonly areSiblings?: boolean;
   readonly sentence: string;
-  /** Set if the sentence may name a version, so that the cards take its numbers. */
+  /** The key of the cards, and the numbers that they share with the sentence and with the graph's lines. */
+  readonly key?: string | undefined;
   readonly vectors?: SmallVectors;
 }
 
@@ -109,10 +110,12 @@ function valuesAt(
   const state = access ?? stored.find(({ key }) => key === followed);
   if (state === undefined) return undefined;
   const writes = writesOf(experiment, sides[at], state.key, step);
+  const { key } = state;
   if (access === undefined || isRead(access))
-    return { access, writes, cards: cardsOf(state, writes) };
+    return { key, access, writes, cards: cardsOf(state, writes) };
   const { value, version, worker } = access;
   return {
+    key,
     access,
     writes,
     cards: value === undefined ? [] : [{ writer: nodeName(access), step, value, version, worker }],
@@ -166,6 +169,12 @@ export function paneContents(
     return version ? [{ version }] : [];
   });
   const shown = [...required, ...values.flatMap((one) => one?.cards ?? [])];
+  const numbered = (cards: readonly ValueCard[], key: string | undefined) => {
+    const accesses = sides.flatMap(({ play }) =>
+      play.accesses.filter((one) => one.key === key && one.step <= step),
+    );
+    return { cards, key, vectors: vectorsOfPane(cards, [...accesses, ...shown]) };
+  };
   const [restart] = sides
     .flatMap(({ steps }) => steps.slice(step - 1, step))
     .flatMap((one) => restartOf(one) ?? []);
@@ -176,10 +185,17 @@ export function paneContents(
     const interruption = interruptionOf(side, facts);
     const failure = failureOf(facts);
     if (failure !== undefined)
-      return { figure: 'fails', cards: values[at]?.cards ?? [], sentence: failure.detail };
+      return {
+        figure: 'fails',
+        ...numbered(values[at]?.cards ?? [], values[at]?.key),
+        sentence: failure.detail,
+      };
     if (restart !== undefined) {
       const cards = versionsRead(side, step, restart.invocation, followed);
-      return { ...(interruption ?? continuationOf(side, step, restart.invocation)), cards };
+      return {
+        ...(interruption ?? continuationOf(side, step, restart.invocation)),
+        ...numbered(cards, followed),
+      };
     }
     const own = values[at];
     if (own === undefined) return interruption ?? plainContent(facts, step);
@@ -187,8 +203,9 @@ export function paneContents(
       ...own.cards,
       ...replacedCards(own.cards, values[1 - at]?.cards ?? [], own.writes),
     ];
-    const vectors = vectorsOfPane(cards, shown);
+    const { key, vectors } = numbered(cards, own.key);
     return {
+      key,
       vectors,
       figure: own.cards.length === 0 ? 'no value' : countText(own.cards.length, 'value'),
       cards,

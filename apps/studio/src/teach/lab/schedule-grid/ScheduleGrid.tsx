@@ -3,7 +3,7 @@ import { Skull } from 'lucide-react';
 import { Fragment, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { type Cell, OUTSIDE_LANE } from './cells.ts';
-import { columnWidthOf } from './column-width.ts';
+import { columnWidthsOf } from './column-width.ts';
 import { useCellDrag } from './use-cell-drag.ts';
 import styles from './ScheduleGrid.module.css';
 
@@ -70,7 +70,7 @@ export function ScheduleGrid({
   const lanes = [...new Set(cells.map(({ lane }) => lane))].toSorted(
     (a, b) => rankOf(a) - rankOf(b) || a.localeCompare(b, 'en', { numeric: true }),
   );
-  const { drag, handlersOf, cancel } = useCellDrag(cells.length, onMove);
+  const { drag, handlersOf, cancel } = useCellDrag(onMove);
   const region = useRef<HTMLElement>(null);
   useEffect(() => {
     const cell = region.current?.querySelector<HTMLElement>(`button[data-step="${selected}"]`);
@@ -85,7 +85,10 @@ export function ScheduleGrid({
     onSelect(selected + by);
   };
   const rows = `${header === undefined ? 0 : 'auto'} 34px repeat(${lanes.length || 1}, minmax(56px, 60px))`;
-  const columns = `var(--lane-name-width) repeat(${cells.length || 1}, minmax(max(var(--column-width), ${columnWidthOf(cells)}px), 1fr))`;
+  const tracks = columnWidthsOf(cells, header !== undefined).map(
+    (width) => `minmax(max(var(--column-width), ${width}px), 1fr)`,
+  );
+  const columns = `var(--lane-name-width) ${tracks.join(' ') || '1fr'}`;
   return (
     <section ref={region} className={styles['schedule']} aria-label="Schedule">
       <div className={styles['grid']} style={{ gridTemplate: `${rows} / ${columns}` }}>

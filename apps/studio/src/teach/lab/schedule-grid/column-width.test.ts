@@ -1,11 +1,17 @@
 import { expect, test } from 'vitest';
-import { columnWidthOf } from './column-width.ts';
+import { columnWidthsOf } from './column-width.ts';
 
-const widthFor = (key: string, text: string) =>
-  columnWidthOf([{ name: 'f', detail: '', values: [1, 2].map(() => ({ key, text })) }]);
+const cell = (key: string, text: string) => ({
+  name: 'f',
+  detail: '',
+  values: [1, 2].map(() => ({ key, text })),
+});
 
-test('a long key widens the columns until it is whole, and a long value only a little', () => {
+test('a long key widens its own column until it is whole, and a long value only a little', () => {
   const key = 'order:held:samovar:large';
-  expect(widthFor(key, '12')).toBeGreaterThan(7.2 * (key.length + 2));
-  expect(widthFor('k', 'x'.repeat(200))).toBe(170);
+  const cells = [cell(key, '12'), cell('k', 'x'.repeat(200)), cell('k', '1')];
+  const [ofKey = 0, ...others] = columnWidthsOf(cells, false);
+  expect(ofKey).toBeGreaterThan(7.2 * (key.length + 2));
+  expect(others).toEqual([170, 48]);
+  expect(columnWidthsOf(cells, true)).toEqual([170, 170, 170]);
 });

@@ -10,10 +10,14 @@ interface Drag {
   readonly offsetPx: number;
 }
 
-export function useCellDrag(
-  count: number,
-  onMove: ((from: number, to: number) => void) | undefined,
-) {
+/** The middle of each step's column. A dragged cell leaves its slot where it is. */
+const middlesAround = (cell: Element): number[] =>
+  Array.from(cell.closest('section')?.querySelectorAll('button[data-step]') ?? [], (one) => {
+    const { left = 0, width = 0 } = one.parentElement?.getBoundingClientRect() ?? {};
+    return left + width / 2;
+  });
+
+export function useCellDrag(onMove: ((from: number, to: number) => void) | undefined) {
   const [drag, setDrag] = useState<Drag>();
   const hasDropped = useRef(false);
   const cancel = () => setDrag(undefined);
@@ -25,12 +29,14 @@ export function useCellDrag(
     },
     onPointerMove: ({ currentTarget, clientX }: PointerEvent) => {
       if (drag === undefined) return;
-      const columnPx = currentTarget.parentElement?.getBoundingClientRect().width ?? 1;
-      const columns = Math.max(
-        1 - from,
-        Math.min(count - from, (clientX - drag.startPx) / columnPx),
+      const middles = middlesAround(currentTarget);
+      const own = middles[from - 1] ?? 0;
+      const x = Math.max(
+        middles[0] ?? 0,
+        Math.min(middles.at(-1) ?? 0, own + clientX - drag.startPx),
       );
-      setDrag({ ...drag, to: from + Math.round(columns), offsetPx: columns * columnPx });
+      const distances = middles.map((middle) => Math.abs(middle - x));
+      setDrag({ ...drag, to: 1 + distances.indexOf(Math.min(...distances)), offsetPx: x - own });
     },
     onPointerUp: () => {
       const to = drag?.to ?? from;
