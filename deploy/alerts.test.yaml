@@ -131,6 +131,55 @@ tests:
           - { labels: '{alertname="StormglassCallsWait", instance="b"}', value: 1 }
           - { labels: '{alertname="StormglassAcceptedBacklog", instance="b"}', value: 1 }
 
+  # On a, a budget fills up and work is late. A space's quota and a disk that stays as it is alert nobody.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x40' }
+      - { series: 'stormglass_condition{instance="a", type="nearly-full"}', values: '0x20 1x20' }
+      - {
+          series: 'stormglass_budget_nearly_full{instance="a", budget="queue"}',
+          values: '0x20 1x20',
+        }
+      - {
+          series: 'stormglass_budget_nearly_full{instance="b", budget="space-keys"}',
+          values: '1x40',
+        }
+      - { series: 'stormglass_budget_used{instance="a", budget="disk"}', values: '700+5x40' }
+      - { series: 'stormglass_budget_limit{instance="a", budget="disk"}', values: '1000x40' }
+      - { series: 'stormglass_budget_used{instance="b", budget="disk"}', values: '900x40' }
+      - { series: 'stormglass_budget_limit{instance="b", budget="disk"}', values: '1000x40' }
+      - {
+          series: 'stormglass_work_oldest_age_seconds{instance="a", work="queued"}',
+          values: '0+45x40',
+        }
+      - { series: 'stormglass_work_late{instance="a", work="queued"}', values: '0x20 1x20' }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS[20m])', eval_time: 19m, exp_samples: [] }
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 39m
+        exp_samples:
+          - { labels: '{alertname="StormglassBudgetNearlyFull", instance="a"}', value: 1 }
+          - { labels: '{alertname="StormglassDiskFillsUp", instance="a"}', value: 1 }
+          - { labels: '{alertname="StormglassWorkLate", instance="a"}', value: 1 }
+
+  # Backups stop, and an upgrade does not end.
+  - interval: 5m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x600' }
+      - { series: 'stormglass_last_backup_timestamp_seconds{instance="a"}', values: '0x600' }
+      - { series: 'stormglass_upgrade_pending{instance="a"}', values: '1x12 0x548 1x40' }
+    promql_expr_test:
+      - {
+          expr: 'count_over_time(ALERTS{alertstate="firing"}[47h])',
+          eval_time: 47h,
+          exp_samples: [],
+        }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 49h30m
+        exp_samples:
+          - { labels: '{alertname="StormglassBackupOld"}', value: 1 }
+          - { labels: '{alertname="StormglassUpgradeUnfinished"}', value: 1 }
+
   # The last pod goes.
   - interval: 1m
     input_series:

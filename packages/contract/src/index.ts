@@ -173,6 +173,18 @@ export {
   type CachedKeyPage,
 } from './http/cluster.ts';
 export {
+  type Backlog,
+  budgetNamed,
+  BUDGETS,
+  type BudgetStatus,
+  fullestOf,
+  type Readings,
+  type Usage,
+  WORK,
+  workNamed,
+  type WorkStatus,
+} from './http/budgets.ts';
+export {
   type ClusterChange,
   clusterChange,
   type ClusterHistory,

@@ -77,6 +77,7 @@ export {
   type TraceText,
 } from './ports/run-history.ts';
 export type { ScalingClock } from './ports/scaling-clock.ts';
+export type { QueueBudgets } from './runs/dispatch.ts';
 export { within } from './ports/within.ts';
 export type { ClosedRuns, RunBounds } from './protocol/closed-batches.ts';
 export { periodOfInvocation } from './protocol/invocation-id.ts';

@@ -66,6 +66,14 @@ export class BodyBudget {
     this.#timers = timers;
   }
 
+  /** The bytes of the large bodies that have had their turn, and their limit. */
+  get usage(): { readonly used: number; readonly limit: number } {
+    return {
+      used: bytesOf([...this.#with('fresh'), ...this.#with('used')]),
+      limit: USED_BYTES_MAX,
+    };
+  }
+
   /** Resolves when the body is whole and may be used. */
   receive(stream: Readable, bytesMax: number): ReceivedBody {
     const { promise, resolve } = Promise.withResolvers<Buffer[] | BodyRefusal>();

@@ -11,6 +11,7 @@ import type { Config } from '../config/config.ts';
 import { canHoldFile } from '../data/backup-file.ts';
 import { FolderInUse } from '../data/data-lock.ts';
 import { folderOfStore, HISTORY_FOLDER } from '../data/folder-layout.ts';
+import { noteBackup } from '../data/last-backup.ts';
 import { hasLocalCluster, localClusterNotice } from '../data/local-cluster-folder.ts';
 import { Purge } from '../data/purge.ts';
 import { INSTANCE_HEADER, readAddress } from '../data/server-address.ts';
@@ -98,4 +99,5 @@ export async function* backupBytesOf(config: Config): AsyncGenerator<Buffer> {
   const purge = await Purge.load(ownStoreOf(folder.opened));
   const snapshot = new Snapshot(dataDir, folder.opened, purge.leftovers());
   yield* snapshot.encode({ files: historyFilesOf(dataDir), omissions: [] });
+  noteBackup(dataDir);
 }

@@ -21,6 +21,7 @@ import { CannotStart } from '../config/cannot-start.ts';
 import type { Conditions } from './conditions.ts';
 import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
 import { BACKUP_FOLDER, DATA_ENTRIES, PACKAGES_FOLDER } from './folder-layout.ts';
+import { LAST_BACKUP_FILE } from './last-backup.ts';
 import {
   DAMAGE_REMEDY,
   describeDamage,
@@ -36,7 +37,7 @@ import { StoreFailed } from './store-failed.ts';
 import { OWN_STORE, ownStoreOf, renewMarks, type OpenStore } from './store-marks.ts';
 import { latestTime, savingWatermark, watermarkOfFolder } from './time-watermark.ts';
 
-const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE, ADDRESS_FILE];
+const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE, ADDRESS_FILE, LAST_BACKUP_FILE];
 const WATCH_INTERVAL_MS = 500;
 /** The scrub pauses this long after its first step, to leave the CPU to start-up. */
 const SCRUB_DELAY_MS = 2_000;

@@ -25,6 +25,8 @@ const FAILURES: Readonly<Record<Exclude<BodyRefusal, 'too-large'>, Failure>> = {
 
 const budget = new BodyBudget();
 
+export const usageOfBodies = (): BodyBudget['usage'] => budget.usage;
+
 export interface BodyLimit {
   readonly bytesMax: number;
   readonly tooLarge: () => Failure;

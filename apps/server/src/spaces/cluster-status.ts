@@ -3,14 +3,17 @@
  */
 import type { ClusterStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
+import { budgetsOf, nearlyFullText } from '../adapters/cluster/gauges.ts';
 import { statusOfCluster } from '../adapters/cluster/joint-status.ts';
+import { quotasOf } from './gauge-sources.ts';
 import type { ServerSpaces } from './server-spaces.ts';
 import type { SpaceServices } from './space-services.ts';
 
 export async function clusterStatusIn(
-  { cluster, invocations }: SpaceServices,
+  services: SpaceServices,
   spaces: ServerSpaces,
 ): Promise<ClusterStatus> {
+  const { cluster, invocations } = services;
   const status = await statusOfCluster(spaces.main.cluster, cluster);
   const isMain = cluster === spaces.main.cluster;
   // A call can outlast its invocation. Such a call is shown in `main`, which only the owner reads.
@@ -34,6 +37,14 @@ export async function clusterStatusIn(
       detail: `${type}: ask the owner of this server.`,
     }),
   );
+  const budgets = budgetsOf([
+    quotasOf(cluster.client.usageWith(cluster.space, status.storage), services),
+  ]);
+  const detail = nearlyFullText(budgets);
+  const shown = [
+    ...conditions.filter(({ type }) => type !== 'nearly-full' || detail === undefined),
+    ...(detail === undefined ? [] : [{ type: 'nearly-full', detail } as const]),
+  ];
   const { startedAt, machines, epoch, generation, spares, storage, schedulers } = status;
   return {
     startedAt,
@@ -46,6 +57,7 @@ export async function clusterStatusIn(
     // These two count what all spaces have.
     storage: storage.map(({ tombstones: _tombstones, memoryBytes: _memoryBytes, ...node }) => node),
     schedulers,
-    ...(conditions.length > 0 && { conditions }),
+    budgets,
+    ...(shown.length > 0 && { conditions: shown }),
   };
 }

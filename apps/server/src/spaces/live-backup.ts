@@ -12,6 +12,7 @@ import { ignoreRefusal } from '@stormglass/runtime';
 import type { Eras } from '../adapters/cluster/eras.ts';
 import type { DataFolder } from '../data/data-folder.ts';
 import { BACKUP_FOLDER } from '../data/folder-layout.ts';
+import { noteBackup } from '../data/last-backup.ts';
 import type { HistoryFiles, Snapshot } from '../data/snapshot.ts';
 import type { ServerSpaces } from './server-spaces.ts';
 import type { Space } from './space.ts';
@@ -122,7 +123,9 @@ export async function takeLiveBackup(
       // The backup lacks this era, so after its restore the session tokens from now on are refused.
       eras.begin(Date.now()).catch(ignoreRefusal),
     ]);
-    return Readable.from(snapshot.encode(history), { objectMode: false }).once('close', release);
+    return Readable.from(snapshot.encode(history), { objectMode: false })
+      .once('end', () => noteBackup(folder.path))
+      .once('close', release);
   } catch (error) {
     release();
     throw error;

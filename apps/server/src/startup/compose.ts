@@ -28,6 +28,7 @@ import { Classroom } from '../class/classroom/classroom.ts';
 import { Cipher } from '../adapters/cluster/cipher.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { Compactions } from '../adapters/cluster/compactions.ts';
+import { Gauges } from '../adapters/cluster/gauges.ts';
 import { systemScalingClock } from '../adapters/cluster/node-ports.ts';
 import type { TelemetrySettings } from '../config/telemetry-settings.ts';
 import { resumeUrlsOf } from '../api/endpoints/link-address.ts';
@@ -35,6 +36,7 @@ import { addEndpointsApp, ownEndpointsPort } from '../api/endpoints/add-endpoint
 import { type DestinationOf, destinationsOf } from '../api/forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { addEndpoint, type Endpoint } from '../http/endpoint.ts';
+import { usageOfBodies } from '../http/receive-request.ts';
 import { LessonStore } from '../class/lessons/lesson-store.ts';
 import { Solutions } from '../class/lessons/solutions.ts';
 import { liveStream } from '../api/live/socket.ts';
@@ -86,6 +88,7 @@ import { triggerRoutes } from '../api/routes/triggers.ts';
 import { deletedRoute } from '../api/routes/versions.ts';
 import { classShop } from '../spaces/class-shop.ts';
 import { clusterStatusIn } from '../spaces/cluster-status.ts';
+import { gaugeSourcesOf } from '../spaces/gauge-sources.ts';
 import { outboundSettingsOf } from '../spaces/outbound-settings.ts';
 import { ServerSpaces } from '../spaces/server-spaces.ts';
 import type { EndpointsAccess } from '../spaces/endpoints-access.ts';
@@ -443,6 +446,15 @@ function servicesOfController(
   ];
 }
 
+function addGauges(app: FastifyInstance, { cluster, spaces }: ServerContext): void {
+  const ofHttp = () => ({
+    budgets: { bodies: usageOfBodies(), watches: app.endpoints.watches.usage },
+  });
+  const gauges = new Gauges(cluster, gaugeSourcesOf(spaces, ofHttp));
+  gauges.start();
+  app.addHook('preClose', async () => gauges.stop());
+}
+
 /** Resolves when the machine's services have started, and the controller's if it is the controller. */
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const { cluster, security } = dependencies;
@@ -475,6 +487,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     nowMs: context.nowMs,
   });
   context.metrics.watchConnections(app.endpoints.watches);
+  addGauges(app, context);
   const guard = addSecurity(app, security, signIns);
   const routes = allRoutes(context, parts);
   // In turns, since a machine's heartbeats need this thread.

@@ -26,11 +26,50 @@ groups:
           summary: '{{ $labels.instance }} reports {{ $labels.type }}. Its /readyz has the remedy.'
 
       - alert: StormglassDegraded
-        expr: stormglass_condition{type!~"engine-unreachable|storage-full|data-missing"} == 1
+        expr: stormglass_condition{type!~"engine-unreachable|storage-full|data-missing|nearly-full|work-late"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} reports {{ $labels.type }}. Its /readyz has the remedy.'
+
+      # The quota of a space is the matter of its people, who see it there.
+      - alert: StormglassBudgetNearlyFull
+        expr: stormglass_budget_nearly_full{budget!~"space-.*"} == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The budget {{ $labels.budget }} of {{ $labels.instance }} is nearly full. Its /readyz has the remedy.'
+
+      # The condition waits for the last 2 GB, which a large disk may fill in minutes.
+      - alert: StormglassDiskFillsUp
+        expr: |
+          stormglass_budget_used{budget="disk"} / stormglass_budget_limit{budget="disk"} > 0.8
+          and predict_linear(stormglass_budget_used{budget="disk"}[6h], 24 * 3600) > stormglass_budget_limit{budget="disk"}
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'At this rate the disk of {{ $labels.instance }} is full within a day.'
+
+      - alert: StormglassWorkLate
+        expr: stormglass_work_oldest_age_seconds and stormglass_work_late == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Work of the kind {{ $labels.work }} has waited on {{ $labels.instance }} for {{ $value | humanizeDuration }}. Its /readyz has the remedy.'
+
+      # A server that has never had a backup may be backed up in another way.
+      - alert: StormglassBackupOld
+        expr: time() - stormglass_last_backup_timestamp_seconds > 2 * 24 * 3600
+        labels: { severity: warning }
+        annotations:
+          summary: 'The last backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old.'
+
+      - alert: StormglassUpgradeUnfinished
+        expr: max without (instance, pod) (stormglass_upgrade_pending) == 1
+        for: 2h
+        labels: { severity: warning }
+        annotations:
+          summary: 'An upgrade has lasted two hours, and new features wait. stormglass_build_info names the machines of the older release.'
 
       - alert: StormglassNoWorkers
         expr: stormglass_workers{state="running"} == 0

@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';
+import { budgetStatus, workStatus } from './budgets.ts';
 
 /** A call that has occupied its worker's thread for a while and is still running. */
 export const computingStatus = z.object({
@@ -135,6 +136,8 @@ export const condition = z.object({
     'machine-unreachable',
     'storage-backlog',
     'trigger-loop',
+    'nearly-full',
+    'work-late',
   ]),
   /** The problem and its remedy. */
   detail: z.string(),
@@ -175,6 +178,12 @@ export const clusterStatus = z.object({
   newerConditions: z.array(condition.extend({ type: z.string() })).optional(),
   /** Damaged records found since the start that still exist; absent if there are none. */
   damagedRecords: z.number().optional(),
+  /** Those of each machine. In another space than `main`, only its quotas. */
+  budgets: z.array(budgetStatus).optional(),
+  /** What has been promised and is not done yet, in all spaces. Absent while no controller answers. */
+  work: z.array(workStatus).optional(),
+  /** ISO 8601. When the last backup of a single server was complete; absent if there was none. */
+  lastBackupAt: z.string().optional(),
   storage: z.array(storageStatus),
   schedulers: z.array(
     z.object({

@@ -2,6 +2,7 @@
  * An index in memory of the history's failed runs. It is made when somebody first asks, and then reads only
  * the blocks that have come since. So it needs no stored form, and a run that nobody looks at costs nothing.
  */
+import type { Usage } from '@stormglass/contract';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import type { FailedMember, HistoryPort } from '../ports/run-history.ts';
 import type { Group, Member } from '../protocol/run-groups.ts';
@@ -20,6 +21,10 @@ export class FailedRuns {
 
   constructor(history: HistoryPort) {
     this.#history = history;
+  }
+
+  get usage(): Usage {
+    return { used: this.#runs.size, limit: RUNS_MAX };
   }
 
   /** @param others failed runs that the history may lack */

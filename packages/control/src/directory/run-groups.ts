@@ -39,12 +39,12 @@ const mostUrgentFirst = (a: CountedGroup, b: CountedGroup): number =>
   b.toMs - a.toMs;
 
 export class RunGroups {
+  readonly failed: FailedRuns;
   readonly #deps: RunGroupsDependencies;
-  readonly #failed: FailedRuns;
 
   constructor(deps: RunGroupsDependencies) {
     this.#deps = deps;
-    this.#failed = new FailedRuns(deps.history);
+    this.failed = new FailedRuns(deps.history);
   }
 
   async count(targets: readonly TargetFilter[]): Promise<Totals & { groups: CountedGroup[] }> {
@@ -98,7 +98,7 @@ export class RunGroups {
     // Taken first, because a run leaves the memory when the history has it.
     const recent = (await recentFailures()).flatMap(membersOf);
     const [{ runs, exact }, asking, retried, cancelled, dismissed] = await Promise.all([
-      this.#failed.all(recent),
+      this.failed.all(recent),
       store.suspended.asking.of(targets),
       store.retries.ids.all(),
       store.retries.cancelled.all(),

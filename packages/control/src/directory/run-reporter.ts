@@ -2,6 +2,7 @@
  * Tells the controller of a machine's synchronous invocations: sends the records of those that have ended,
  * in batches, and answers questions about those that run. Records wait while there is no controller.
  */
+import type { Usage } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import { within } from '../ports/within.ts';
@@ -69,6 +70,10 @@ export class RunReporter {
     calls.serve(CANCEL_RUN, (id) => invocations.cancel(id), scope.signal);
   }
 
+  get backlog(): Usage {
+    return { used: this.#backlogLength, limit: BACKLOG_LENGTH_MAX };
+  }
+
   add(record: InvocationRecord): void {
     if (this.#backlogLength > BACKLOG_LENGTH_MAX) {
       this.#lost += 1;
@@ -86,7 +91,9 @@ export class RunReporter {
 
   async #running({ id, hasWholeArguments }: RunningQuery): Promise<readonly RunRecord[]> {
     // Taken before the flush: a run that ends in between is then told of twice, and not missed.
-    const records = id ? [this.#invocations.find(id) ?? []].flat() : this.#invocations.all();
+    const records = id
+      ? [this.#invocations.find(id) ?? []].flat()
+      : this.#invocations.all((runs) => runs.filter(({ saved }) => machineOfInvocation(saved.id)));
     const runs = records.flatMap((one) => (machineOfInvocation(one.id) ? runOf(one) : []));
     await this.#flush();
     return id || hasWholeArguments ? runs : runs.map(listed);

@@ -35,7 +35,7 @@ import {
   valuesOf,
   withFreshSession,
 } from './bound-request.ts';
-import { Dispatch } from './dispatch.ts';
+import { Dispatch, type QueueBudgets } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
 import { type BindHandler, FailureHandlers } from './failure-handlers.ts';
 import {
@@ -64,6 +64,7 @@ export interface AcceptedRunsDependencies {
   readonly schedulers: Schedulers;
   /** How many invocations a scheduler takes at a time. */
   readonly capacity?: number | undefined;
+  readonly budgets?: QueueBudgets | undefined;
   readonly catalog: RunCatalog;
   readonly bindHandler: BindHandler;
   readonly history: RunRecorder;
@@ -93,9 +94,9 @@ export class AcceptedRuns {
   readonly limits: RunLimits;
   readonly programs: KeptPrograms;
   readonly handlers: FailureHandlers;
+  readonly timer: DueTimer;
   readonly #deps: AcceptedRunsDependencies;
   readonly #records: RunRecords;
-  readonly #timer: DueTimer;
   #withWaits = 0;
   #isLeading = false;
 
@@ -116,6 +117,7 @@ export class AcceptedRuns {
     });
     this.limits = new RunLimits({
       ...{ scope, nowMs, onBug, table: this.table, allLimited: deps.catalog.allLimited },
+      heldMax: this.dispatch.budgets.heldMax,
       suspendedOf: (dag) => this.store.suspended.idsOf(dag),
     });
     this.handlers = new FailureHandlers(deps, records, this);
@@ -128,7 +130,7 @@ export class AcceptedRuns {
         if (run?.state.status !== 'suspended') return undefined;
         return (await take({ type: 'due' })).run === run ? lineOfRun(run) : undefined;
       });
-    this.#timer = new DueTimer({ store: this.store.suspended, scope, nowMs, onBug, hasRoom, wake });
+    this.timer = new DueTimer({ store: this.store.suspended, scope, nowMs, onBug, hasRoom, wake });
   }
 
   /** Whether this machine is the controller, and so has the runs. */
@@ -150,7 +152,7 @@ export class AcceptedRuns {
     await this.#recoverAll();
     this.limits.open();
     this.#isLeading = true;
-    const [hasPrograms, hasRuns] = await Promise.all([this.programs.open(), this.#timer.start()]);
+    const [hasPrograms, hasRuns] = await Promise.all([this.programs.open(), this.timer.start()]);
     await this.store.suspended.index.open(hasRuns, {
       scope: this.#deps.scope,
       withRun: (id, work) => this.table.withRun(id, work),
@@ -326,8 +328,7 @@ export class AcceptedRuns {
     const { waiting } = after?.saved ?? {};
     if (after !== undefined && isPinned(after) && !(before && isPinned(before)))
       this.programs.onSaved(waiting?.programKey);
-    if (after?.state.status === 'suspended')
-      this.#timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
+    if (after?.state.status === 'suspended') this.timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
     for (const effect of effects)
       if (effect.type === 'handle') this.limits.followSlot(effect.handler);
     this.limits.follow(before, after);

@@ -9,14 +9,27 @@ import type { Schedulers } from './assigner.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 import { lineOfRun, linesOf, type Run } from './run.ts';
 
-/** The queue is full when this many runs are held, queued or paused. */
-const WAITING_MAX = 10_000;
-/** The queue is also full when their arguments and given outcomes have this many characters. */
-const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
+/** The simulator draws small ones. */
+export interface QueueBudgets {
+  /** The queue is full when this many runs are held, queued or paused. */
+  readonly waitingMax: number;
+  /** The queue is also full when their arguments and given outcomes have this many characters. */
+  readonly charactersMax: number;
+  /** While this many runs wait in a line, those that are due for it stay among the suspended ones. */
+  readonly wokenMax: number;
+  /** With this many runs waiting for one key of a limit, a request for it is refused. */
+  readonly heldMax: number;
+}
+
+const QUEUE_BUDGETS: QueueBudgets = {
+  waitingMax: 10_000,
+  charactersMax: 256 * 1024 * 1024,
+  wokenMax: 2_000,
+  heldMax: 1_000,
+};
+
 /** Up to twice its size, a full queue takes the runs of a line that has less than this share of both. */
 const SMALL_SHARE = 1 / 100;
-/** While this many runs wait in a line, those that are due for it stay among the suspended ones. */
-const WOKEN_MAX = 2_000;
 
 interface Load {
   /** Held, queued and paused runs. */
@@ -37,12 +50,11 @@ export interface DispatchDependencies {
   readonly schedulers: Schedulers;
   /** How many invocations a scheduler takes at a time. */
   readonly capacity?: number | undefined;
+  readonly budgets?: QueueBudgets | undefined;
 }
 
-const exceeds = ({ waiting, characters }: Load, share: number): boolean =>
-  waiting >= WAITING_MAX * share || characters >= WAITING_CHARACTERS_MAX * share;
-
 export class Dispatch {
+  readonly budgets: QueueBudgets;
   readonly #deps: DispatchDependencies;
   readonly #start: (id: InvocationId) => Promise<void>;
   /** The line that has waited longest for a turn comes first. */
@@ -52,6 +64,7 @@ export class Dispatch {
 
   /** @param start resolves when the run has left its scheduler, and never rejects */
   constructor(deps: DispatchDependencies, start: (id: InvocationId) => Promise<void>) {
+    this.budgets = deps.budgets ?? QUEUE_BUDGETS;
     this.#deps = deps;
     this.#start = start;
   }
@@ -66,7 +79,12 @@ export class Dispatch {
   }
 
   get isFull(): boolean {
-    return exceeds(this.#all, 1);
+    return this.#exceeds(this.#all, 1);
+  }
+
+  /** The held, queued and paused runs, and the characters of their values. */
+  get load(): Readonly<Pick<Load, 'waiting' | 'characters'>> {
+    return this.#all;
   }
 
   /** The held runs of the function or DAG with this id. */
@@ -77,14 +95,18 @@ export class Dispatch {
   /** Whether the line takes a new run. */
   admits(name: string): boolean {
     const line = this.#lines.get(name);
-    return !this.isFull || !(exceeds(this.#all, 2) || (line && exceeds(line, SMALL_SHARE)));
+    return (
+      !this.isFull || !(this.#exceeds(this.#all, 2) || (line && this.#exceeds(line, SMALL_SHARE)))
+    );
   }
 
   /** Whether the line takes a run from among the suspended ones. */
   readonly hasRoom = (name: string): boolean => {
     const { waiting = 0, held = 0 } = this.#lines.get(name) ?? {};
     // A queue that is full of held runs may be waiting for just this one.
-    return waiting - held < WOKEN_MAX && (this.admits(name) || waiting + this.waiting === 0);
+    return (
+      waiting - held < this.budgets.wokenMax && (this.admits(name) || waiting + this.waiting === 0)
+    );
   };
 
   /** Call with each change of a run. */
@@ -102,6 +124,11 @@ export class Dispatch {
       this.#isRetrying = !this.#startWhileRoom();
       return this.#isRetrying ? undefined : true;
     });
+  }
+
+  #exceeds({ waiting, characters }: Load, share: number): boolean {
+    const { waitingMax, charactersMax } = this.budgets;
+    return waiting >= waitingMax * share || characters >= charactersMax * share;
   }
 
   #count(run: Run | undefined, sign: 1 | -1): void {

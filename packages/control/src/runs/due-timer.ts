@@ -2,6 +2,7 @@
  * Wakes suspended runs at their due times. Only the next of those times is in memory. A run whose line of
  * the queue is crowded stays suspended, and holds back no run of another line.
  */
+import type { Backlog } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { type Cancel, ignoreRefusal, StoreRefusal } from '@stormglass/runtime';
 import type { ControlPorts } from '../ports/ports.ts';
@@ -13,6 +14,7 @@ const WOKEN_AT_ONCE_MAX = 200;
 const LOOK_MS_MAX = 10_000;
 const CROWDED_MS = 50;
 const REFUSED_MS = 1_000;
+const COUNTED_PAGE = 2_000;
 
 interface DueTimerOptions {
   readonly store: SuspendedStore;
@@ -54,6 +56,22 @@ export class DueTimer {
     if (dueMs >= this.#dueMs) return;
     this.#dueMs = dueMs;
     this.#arm();
+  }
+
+  /** The runs that should have been woken by then, of which it reads `max` at most, and else none. */
+  async overdue(byMs: number, max: number): Promise<Backlog> {
+    const { store, nowMs } = this.#options;
+    const backlog = { count: 0, oldestMs: 0 };
+    if (!this.#isWaking && this.#behind.size === 0 && this.#dueMs > byMs) return backlog;
+    for (let after: string | undefined; backlog.count < max;) {
+      const limit = Math.min(backlog.count + 1, max - backlog.count, COUNTED_PAGE);
+      const due = (await store.firstDue(limit, after)).filter(({ dueMs }) => dueMs <= byMs);
+      backlog.oldestMs ||= due[0] === undefined ? 0 : nowMs() - due[0].dueMs;
+      backlog.count += due.length;
+      if (due.length < limit) break;
+      after = due.at(-1)?.key;
+    }
+    return backlog;
   }
 
   #arm(): void {

@@ -124,6 +124,11 @@ export class LimitCounts {
       .reduce((ms, count) => Math.min(ms, this.#deps.nowMs() + this.#waitMsOf(count)), Infinity);
   }
 
+  longestLine(): number {
+    const all = this.#counts.values().flatMap((counts) => counts.values());
+    return all.reduce((most, { line }) => Math.max(most, line.length), 0);
+  }
+
   isRunning(id: string): boolean {
     return this.#running.has(id);
   }

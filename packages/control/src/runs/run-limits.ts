@@ -18,6 +18,7 @@ interface LimitsDependencies extends CountsDependencies {
   readonly allLimited: () => readonly Limited[];
   /** The suspended runs of the DAG with this id, in pages. */
   readonly suspendedOf: (dag: string) => AsyncIterable<readonly InvocationId[]>;
+  readonly heldMax: number;
   readonly onBug: (error: unknown) => void;
 }
 
@@ -39,9 +40,6 @@ interface Target {
 interface TooManyRuns extends Failure {
   readonly retryAfterSeconds: number;
 }
-
-/** With this many runs waiting for one key, a request for it is refused. */
-const HELD_MAX = 1_000;
 
 const isResumed = ({ saved }: Run): boolean => (saved.waiting?.segment ?? 1) > 1;
 
@@ -93,6 +91,11 @@ export class RunLimits {
     return this.#refused;
   }
 
+  /** By the id of each function or DAG with limits, the most runs that wait in one of its lines. */
+  longestLines(): readonly (readonly [id: string, runs: number])[] {
+    return Array.from(this.#targets, ([id, { counts }]) => [id, counts.longestLine()]);
+  }
+
   /** When a rate next lets a held run begin; `Infinity` if none waits for one. */
   nextDueMs(): number {
     return Math.min(...this.#targets.values().map(({ counts }) => counts.nextDueMs()));
@@ -126,12 +129,15 @@ export class RunLimits {
   refusalOf(id: string, args: ArgumentMap, mayBeHeld: boolean): TooManyRuns | undefined {
     const target = this.#targets.get(id);
     const all = target?.counts.obstaclesOf(claimOfCall(target, { id: '', arguments: args })) ?? [];
-    const obstacle = all.find(({ waiting }) => !mayBeHeld || waiting >= HELD_MAX);
+    const { heldMax } = this.#deps;
+    const obstacle = all.find(({ waiting }) => !mayBeHeld || waiting >= heldMax);
     if (obstacle === undefined) return undefined;
     this.#refused += 1;
     const waitMs = mayBeHeld ? 0 : Math.max(...all.map((one) => one.waitMs));
     const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1_000));
-    const reason = mayBeHeld ? ', and 1,000 runs wait for it already' : '';
+    const reason = mayBeHeld
+      ? `, and ${heldMax.toLocaleString('en')} runs wait for it already`
+      : '';
     const limit = describeLimit(obstacle.limit);
     const { key: path } = obstacle.limit;
     const missing =

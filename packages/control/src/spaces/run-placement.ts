@@ -1,6 +1,7 @@
 /**
  * Where the runs of a space take place: on any machine, or on the controller's alone.
  */
+import type { Usage } from '@stormglass/contract';
 import type { InvocationId, MachineId } from '@stormglass/core';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
@@ -35,6 +36,8 @@ interface PlacedRuns {
   readonly remote?: RemoteRuns;
   /** Takes an ended run whose id names this machine. */
   readonly report?: (record: InvocationRecord) => void;
+  /** The reported runs that no controller has taken yet. */
+  readonly unreported?: () => Usage | undefined;
   readonly onMachine: Service;
   /** Starts when the accepted invocations have been resumed. */
   readonly onController: Service;
@@ -65,6 +68,7 @@ export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
     const drain = async (): Promise<void> => reporter?.drain();
     return {
       remote,
+      unreported: () => reporter?.backlog,
       report: (record) => {
         reporter?.add(record);
         invocations.release([record.id]);

@@ -4,7 +4,7 @@
  * controller.
  */
 import { failureOfRefusal, ignoreRefusal } from '@stormglass/runtime';
-import type { LogEntry } from '@stormglass/contract';
+import type { LogEntry, Readings } from '@stormglass/contract';
 import { fail, type InvocationId, MAIN_SPACE, succeed } from '@stormglass/core';
 import { BatchWriter } from '../batches/batch-writer.ts';
 import { Catalog } from '../catalog/catalog.ts';
@@ -15,6 +15,7 @@ import type { RunMasking } from '../ports/masking.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
 import { FIND_PAST_RUN, START_HANDLER } from '../protocol/run-topics.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
+import type { QueueBudgets } from '../runs/dispatch.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import { InvocationService, type OnRefused, type RefusalOf } from '../runs/invocation-service.ts';
 import { KeptResponses } from '../responses/kept-responses.ts';
@@ -30,6 +31,7 @@ import { bindPorts } from '../triggers/open-ports.ts';
 import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
 import { onAnyMachine, onController } from './run-placement.ts';
+import { readingsOfSpace } from './space-readings.ts';
 
 /** The owner of a table that the machines have copies of. */
 interface Copied {
@@ -56,6 +58,7 @@ export interface SpaceControlDependencies extends Pick<
   readonly whenAble: () => Promise<unknown>;
   /** Wakes the schedules and the paused runs; by default the cluster's timers. */
   readonly timers?: Scope['timers'] | undefined;
+  readonly budgets?: QueueBudgets | undefined;
   readonly refusalBySla?: RefusalOf | undefined;
   readonly refusalByLag?: RefusalOf | undefined;
   /** By default, runs that multiply are not slowed. */
@@ -74,6 +77,8 @@ export interface SpaceControl {
   readonly noteRuns: NoteRuns;
   readonly apiKeys: ApiKeys;
   readonly batches: BatchWriter;
+  /** The budgets and the promised work. */
+  readonly readings: () => Promise<readonly Readings[]>;
   /** Call with each event of the space's log, before the history gets it. */
   readonly onEvent: (entry: LogEntry) => void;
   /** Start it when the machine has joined, and stop it last. */
@@ -124,6 +129,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     ...{ cluster, schedulers, machine, catalog, history, masking, nowMs, onBug },
     scope: { timers: deps.timers ?? ports.timers, signal },
     endpoints: deps.endpoints,
+    budgets: deps.budgets,
     bindHandler: (target, values) =>
       bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? 'event' : name)),
     sentBy: (segment) => responses.sentBy(segment),
@@ -176,6 +182,12 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     scheduling.abort();
     await Promise.all([schedules.whenStopped(), noteRuns.whenStopped()]);
   };
+  const { accepted } = invocations;
+  const read = { accepted, catalog, runs, schedules, noteRuns, nowMs: () => cluster.ports.nowMs() };
+  const readings: SpaceControl['readings'] = async () => [
+    { budgets: { 'history-backlog': placed.unreported?.() } },
+    accepted.isLeading && !queueing.signal.aborted ? await readingsOfSpace(read) : {},
+  ];
   const ofMachine = new ServiceList([
     placed.onMachine,
     following(cluster, [triggers, apiKeys, ...settings]),
@@ -214,7 +226,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   ]);
   return {
     ...{ catalog, invocations, runs, retries, triggers, noteRuns, apiKeys, batches },
-    ...{ ofMachine, ofController, stopSchedules },
+    ...{ ofMachine, ofController, stopSchedules, readings },
     onEvent: (entry) => placed.remote?.onEvent(entry),
   };
 }

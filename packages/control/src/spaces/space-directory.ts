@@ -78,6 +78,11 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
     return [...names].flatMap((name) => this.find(name) ?? []);
   }
 
+  /** Like {@link all}, without those that nobody has asked for yet. */
+  known(): readonly Space[] {
+    return [...this.#byName.values()];
+  }
+
   /** Creates a shared space under a name that is free. */
   async create(name: string, fields: Partial<SpaceRecord>): Promise<Space> {
     if (this.all().filter(({ record }) => record.kind === 'shared').length >= SHARED_SPACES_MAX) {

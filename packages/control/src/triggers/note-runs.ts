@@ -52,6 +52,8 @@ interface Change {
   /** Its run was accepted before. */
   readonly isKnown: boolean;
   readonly onDone: OnDone;
+  /** When it was taken, or the first change that it has replaced. */
+  readonly sinceMs: number;
 }
 
 /** The run that a note asks for, or why it can only fail. */
@@ -75,6 +77,8 @@ export class NoteRuns {
   /** A request counts against a space's room while it is saved, also one that is then suspended. */
   readonly #admitted: <T>(work: () => Promise<T>) => Promise<T>;
   readonly #submitting = new Set<Promise<unknown>>();
+  /** By id, when each note was taken that is being delivered. */
+  readonly #delivering = new Map<string, number>();
   readonly #started = Promise.withResolvers<Scope>();
   #byId: ReadonlyMap<string, Trigger> = new Map();
 
@@ -113,6 +117,11 @@ export class NoteRuns {
     this.#started.resolve(scope);
   }
 
+  /** For each note that has been taken and has not done its work yet, when that was. */
+  undeliveredSince(): readonly number[] {
+    return [...this.#delivering.values(), ...this.#next.values().map(({ sinceMs }) => sinceMs)];
+  }
+
   /** Resolves when no further run can start. Call after the signal has ended. */
   async whenStopped(): Promise<void> {
     await Promise.allSettled([...this.#submitting, this.#signals.whenStopped()]);
@@ -128,10 +137,15 @@ export class NoteRuns {
     const known = await invocations.known(
       notes.flatMap(({ kind, id }) => (kind === 'signal' ? [] : id)),
     );
+    const sinceMs = cluster.ports.nowMs();
     await Promise.all(
       notes.map(async (note) => {
         if (note.kind === 'signal') {
-          await this.#signals.take(scope, note, () => onDone(note));
+          this.#delivering.set(note.id, this.#delivering.get(note.id) ?? sinceMs);
+          await this.#signals.take(scope, note, () => {
+            this.#delivering.delete(note.id);
+            onDone(note);
+          });
           return;
         }
         const isKnown = known.has(note.id);
@@ -140,7 +154,7 @@ export class NoteRuns {
           else await this.#takeStart(scope, note, onDone);
           return;
         }
-        const submitted = this.#takeChange(scope, { note, isKnown, onDone });
+        const submitted = this.#takeChange(scope, { note, isKnown, onDone, sinceMs });
         // The changes of a full space must not hold back the other spaces, and it has few keys.
         if (cluster.space === MAIN_SPACE) await submitted;
       }),
@@ -165,7 +179,11 @@ export class NoteRuns {
     const next = this.#next.get(name);
     // One run stands for both changes, so the end of a loop must not swallow a change from outside.
     const depth = Math.min(note.depth, next?.isKnown === false ? next.note.depth : Infinity);
-    this.#next.set(name, { ...change, note: { ...note, depth } });
+    this.#next.set(name, {
+      ...change,
+      note: { ...note, depth },
+      sinceMs: (next ?? change).sinceMs,
+    });
     if (next !== undefined) return undefined;
     const { promise, resolve } = Promise.withResolvers<void>();
     invocations.accepted.limits
@@ -197,6 +215,20 @@ export class NoteRuns {
 
   /** Resolves with true once the note needs no further try, and with false if the scope ends first. */
   async #submit(
+    scope: Scope,
+    note: StartNote | ChangeNote,
+    onSlowed: () => void,
+  ): Promise<boolean> {
+    const { id } = note;
+    this.#delivering.set(id, this.#delivering.get(id) ?? this.#deps.cluster.ports.nowMs());
+    try {
+      return await this.#deliver(scope, note, onSlowed);
+    } finally {
+      this.#delivering.delete(id);
+    }
+  }
+
+  async #deliver(
     scope: Scope,
     note: StartNote | ChangeNote,
     onSlowed: () => void,

@@ -124,6 +124,18 @@ export class Schedules implements ScheduleHooks {
     return isoTimeOf(nextMs);
   }
 
+  /** The first time of each schedule that was due by then, unless its last run is still at work. */
+  overdueSince(byMs: number): readonly number[] {
+    const { triggers, invocations } = this.#deps;
+    return triggers.all().flatMap((trigger) => {
+      const { nextMs = Infinity } = this.#plans.get(trigger) ?? {};
+      if (nextMs > byMs) return [];
+      const last = this.#marks.get(trigger.id)?.invocation;
+      const isAtWork = last !== undefined && invocations.whenSettled(last) !== undefined;
+      return isAtWork && !invocations.isHeldUp(last) ? [] : nextMs;
+    });
+  }
+
   /** `undefined` unless the trigger is an enabled schedule. */
   #planOf(trigger: Trigger): Plan | undefined {
     const { schedule, enabled } = trigger;

@@ -20,6 +20,7 @@ type Method = keyof HistoryService;
 
 /** The calls that need none of the earlier records. */
 const UNGATED: ReadonlySet<string> = new Set<Method>([
+  'usage',
   'append',
   'close',
   'endRebuild',

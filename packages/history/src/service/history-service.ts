@@ -103,6 +103,11 @@ export function makeHistoryService(settings: HistorySettings) {
     pastValue: (key: Key, etag: string) => findPastValue(database, key, etag),
     copyTo: (copy: string) => database.copyTo(copy),
     status: () => store.status(),
+    usage: () => ({
+      used: database.usedBytes(),
+      limit: database.bytesMax,
+      oldestMs: database.number('SELECT closed_ms FROM blocks ORDER BY id LIMIT 1'),
+    }),
     runCounts: (kind: DefinitionKind, id: string) => store.runCounts(kind, id),
     programs: () => store.programs(),
     known: (ids: readonly InvocationId[]) => store.known(ids),

@@ -5,7 +5,7 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
-import type { HistoryStatus, LogEntry } from '@stormglass/contract';
+import type { HistoryStatus, LogEntry, Readings } from '@stormglass/contract';
 import {
   type ClosedGroup,
   type ClosedRuns,
@@ -339,6 +339,17 @@ export class RunHistory implements HistoryPort {
     return recorded === undefined
       ? { runs: 0, bytes: 0, forgotten: 0, bytesMax: 0, lost: this.#lost }
       : { ...recorded, bytesMax: this.#bytesMax, lost: this.#lost };
+  }
+
+  async readings(): Promise<Readings> {
+    if (this.#file === undefined) return {};
+    const backlog = { used: this.#backlogLength, limit: BACKLOG_LENGTH_MAX };
+    // A history that cannot be read has a condition of its own.
+    const found = await this.#file.service.usage().catch(() => undefined);
+    if (found === undefined) return {};
+    const { oldestMs, ...usage } = found;
+    const keepsMs = oldestMs === 0 ? 0 : Math.max(0, this.nowMs() - oldestMs);
+    return { budgets: { history: { ...usage, keepsMs }, 'history-backlog': backlog } };
   }
 
   async close(): Promise<void> {

@@ -270,6 +270,11 @@ export class ServerHub {
     return true;
   }
 
+  /** By worker, the bytes that wait on its link. */
+  backlogs(): readonly (readonly [WorkerId, number])[] {
+    return Array.from(this.#links.values(), ({ worker, link }) => [worker, link.backlogBytes]);
+  }
+
   #linkTo(address: string): Link | undefined {
     const worker = workerOfAddress(address);
     return worker === undefined ? undefined : this.#links.get(worker)?.link;

@@ -141,18 +141,17 @@ export class Gateway extends SpaceGateway implements Role {
   /** Resolves with a lookup for these spaces. It costs one request to each storage node. */
   async usageOfAll(spaces: readonly SpaceId[]): Promise<(space: SpaceId) => SpaceUsage> {
     const sharesOf = await this.#calls.usage(spaces);
-    return (space) => {
-      const registry = this.#calls.registry.viewOf(space);
-      const shares = sharesOf(space);
-      return {
-        functions: registry.functions().length,
-        dags: registry.dags().length,
-        keys: shares.reduce((sum, { keys }) => sum + keys, 0),
-        bytes: shares.reduce(
-          (sum, { bytes }) => sum + bytes,
-          artifactBytesOf(registry.functions()),
-        ),
-      };
+    return (space) => this.usageWith(space, sharesOf(space));
+  }
+
+  /** The usage of a space of which the storage nodes have these shares. */
+  usageWith(space: SpaceId, shares: readonly Pick<NodeUsage, 'keys' | 'bytes'>[]): SpaceUsage {
+    const registry = this.#calls.registry.viewOf(space);
+    return {
+      functions: registry.functions().length,
+      dags: registry.dags().length,
+      keys: shares.reduce((sum, { keys }) => sum + keys, 0),
+      bytes: shares.reduce((sum, { bytes }) => sum + bytes, artifactBytesOf(registry.functions())),
     };
   }
 

@@ -2,8 +2,9 @@
  * Answers the `fetch`, `cloud.hmac` and `cloud.resumeUrl` of the functions that run on this machine. The
  * scheduler passes each on, so only attempts that are under way get here.
  */
+import { fullestOf, type Usage } from '@stormglass/contract';
 import { type InvocationId, MAIN_SPACE, segmentOfId, type SpaceId } from '@stormglass/core';
-import { runLimitsOf } from '../limits.ts';
+import { RECORDED_BYTES_MAX, runLimitsOf } from '../limits.ts';
 import type { ChunkListener, FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
 import type { Ports } from '../ports/ports.ts';
 import { SCHEDULER } from '../protocol/address.ts';
@@ -24,6 +25,13 @@ export class OutboundRequests {
 
   constructor(ports: Ports) {
     this.#ports = ports;
+  }
+
+  /** The recorded responses of the run that has the most. */
+  get recorded(): Usage {
+    const limit = RECORDED_BYTES_MAX;
+    const all = this.#runs.entries().map(([of, run]) => ({ used: run.recordedBytes, limit, of }));
+    return fullestOf([{ used: 0, limit }, ...all]) ?? { used: 0, limit };
   }
 
   /** Until this is called, every request fails. */

@@ -135,6 +135,10 @@ export class RunRequests {
     this.#loaded = this.#load();
   }
 
+  get recordedBytes(): number {
+    return this.#bytes;
+  }
+
   /** Resolves with `undefined` if the run is cut short: a call that has missed its cancel must not go on. */
   async fetch(asked: Asked, fetch: Fetch): Promise<Answer | undefined> {
     await this.#loaded;

@@ -55,7 +55,7 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
     | 'killWorker'
     | 'prepareRenewal'
   > &
-    Partial<Pick<Supervisor, 'pythonSocket'>>;
+    Partial<Pick<Supervisor, 'pythonSocket' | 'backlogs'>>;
   readonly signer: SessionTokenSigner;
   readonly eras: Eras;
   readonly disk: Disk & Pick<DataFolder, 'refreshConditions'>;

@@ -128,6 +128,8 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     spares: all.flatMap(({ spares }) => spares),
     ...(failedStarts !== undefined && { failedStarts }),
     ...(conditions.length > 0 && { conditions }),
+    budgets: all.flatMap(({ budgets = [] }) => budgets),
+    work: all.find(({ work }) => work !== undefined)?.work,
     storage: ring.nodes.map((id) => {
       const { keys = 0, bytes = 0, tombstones, memoryBytes } = usage.get(id) ?? {};
       const holder = view.holders.get(id);

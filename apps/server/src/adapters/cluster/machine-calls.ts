@@ -16,13 +16,16 @@ import {
   fail,
   type MachineId,
   machineOfWorker,
+  MAIN_SPACE,
   succeed,
   type Result,
   type SpaceId,
   type StorageId,
   type WorkerId,
 } from '@stormglass/core';
+import { lastBackupOf } from '../../data/last-backup.ts';
 import { type Cluster, healthOfCluster } from './cluster.ts';
+import { gaugesOf } from './gauges.ts';
 
 /** A storage node that is moving, or whose machine has no lease, does not answer. */
 const USAGE_WAIT_MS = 250;
@@ -66,6 +69,7 @@ const withCallsOf = (space: SpaceId, { client }: Cluster, worker: WorkerStatus):
 export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise<OwnStatus> {
   const { client, ring, machines } = cluster;
   const machine = machines.self;
+  const gauges = space === MAIN_SPACE ? await gaugesOf(cluster)?.read() : undefined;
   const health = await healthOfCluster(cluster);
   const workers = health.workers.map((worker) => withCallsOf(space, cluster, worker));
   const [shares, { running, waiting, completed }] = await Promise.all([
@@ -77,6 +81,8 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
   const scheduler = machines.isAlone ? 'scheduler' : `scheduler/${machine}`;
   return {
     ...health,
+    ...gauges,
+    ...(cluster.folder && { lastBackupAt: lastBackupOf(cluster.folder.path) }),
     workers: workers.map((worker) =>
       worker.machine === undefined ? { ...worker, machine } : { ...worker, lentTo: machine },
     ),

@@ -14,6 +14,7 @@ import {
 } from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
 import { AnswerCounts } from './answer-counts.ts';
+import { budgetMetrics } from './budget-metrics.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
 import { counter, Counts, Durations, gauge, histogram } from './exposition.ts';
 import { MachineMetrics } from './machine-metrics.ts';
@@ -181,6 +182,7 @@ export class Metrics {
       ),
       this.#answers.read(),
       clusterMetrics(status, runs.queued),
+      budgetMetrics(status),
       this.machine.read(),
       scalingMetrics(this.#scaling?.verdict()),
     ].join('');

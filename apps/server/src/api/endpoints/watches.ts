@@ -3,6 +3,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
+import type { Usage } from '@stormglass/contract';
 import { outputOf, type Submission } from '@stormglass/control';
 import { type Failure, MAIN_SPACE, SPACE_LIMITS, spaceFull } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
@@ -64,6 +65,10 @@ export class Watches {
 
   get size(): number {
     return this.#size;
+  }
+
+  get usage(): Usage {
+    return { used: this.#size, limit: CONNECTIONS_MAX };
   }
 
   open(services: SpaceServices, route: Route, response: ServerResponse, watch: Watch): void {

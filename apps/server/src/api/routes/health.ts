@@ -2,10 +2,13 @@
  * `/healthz`: the process answers. `/readyz`: it can run functions. `/metrics`: Prometheus.
  */
 import { readiness } from '@stormglass/contract';
+import { upgradeOf } from '@stormglass/control';
 import * as z from 'zod';
 import { healthOfCluster } from '../../adapters/cluster/cluster.ts';
+import { gaugesOf } from '../../adapters/cluster/gauges.ts';
 import { statusOfMachine } from '../../adapters/cluster/machine-calls.ts';
 import { whyAbsent } from '../../adapters/cluster/readiness.ts';
+import { releaseOf } from '../../adapters/cluster/release.ts';
 import { withoutDetails } from '../../data/conditions.ts';
 import { json, refuse } from '../../http/answer.ts';
 import { endpoint, type Endpoint } from '../../http/endpoint.ts';
@@ -52,6 +55,7 @@ export function healthRoutes({
       },
       problems: ['unavailable'],
       handle: async ({ headers }) => {
+        await gaugesOf(cluster)?.read(true);
         const { workers, conditions: found, damagedRecords } = await healthOfCluster(cluster);
         // This route needs no token.
         const isOwner = signIns.personOf(headers)?.role === 'owner';
@@ -83,8 +87,9 @@ export function healthRoutes({
       answers: { 200: { description: 'In its text format.' } },
       problems: [],
       handle: async () => {
+        const status = await statusOfMachine(cluster, cluster.space);
         const text = await metrics.read(
-          await statusOfMachine(cluster, cluster.space),
+          { ...status, version: releaseOf(), ...upgradeOf(cluster.machines.view()) },
           invocations.load,
           cluster,
         );

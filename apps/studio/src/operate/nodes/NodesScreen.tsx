@@ -16,6 +16,7 @@ import { Headline } from '../dashboard/Headline.tsx';
 import { outageHeadline } from '../dashboard/outages.ts';
 import { useClusterHistory } from '../dashboard/use-cluster-history.ts';
 import { countText } from '../../base/text/format-amount.ts';
+import { Budgets } from './Budgets.tsx';
 import { Compact } from './Compact.tsx';
 import { happeningsOf, outageInNews } from './happenings.ts';
 import { MachineCard, StorageTable } from './MachineCard.tsx';
@@ -111,6 +112,7 @@ function Nodes({ status, workers, isLive }: NodesProps) {
           </li>
         )}
       </ul>
+      <Budgets status={status} nowMs={nowMs} />
       {epoch === undefined && <GetACluster />}
       {dialog}
     </>

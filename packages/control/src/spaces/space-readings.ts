@@ -1,0 +1,64 @@
+/**
+ * Reads the budgets and the promised work of one space's services. It costs what is queued or overdue.
+ */
+import { type Backlog, fullestOf, type Readings, type Usage } from '@stormglass/contract';
+import type { Catalog } from '../catalog/catalog.ts';
+import type { RunDirectory } from '../directory/run-directory.ts';
+import type { AcceptedRuns } from '../runs/accepted-runs.ts';
+import type { NoteRuns } from '../triggers/note-runs.ts';
+import type { Schedules } from '../triggers/schedules.ts';
+
+/** A timer may take this long without being overdue. */
+const GRACE_MS = 1_000;
+const OVERDUE_COUNTED_MAX = 10_000;
+
+interface ReadParts {
+  readonly accepted: AcceptedRuns;
+  readonly catalog: Catalog;
+  readonly runs: RunDirectory;
+  readonly schedules: Schedules;
+  readonly noteRuns: NoteRuns;
+  readonly nowMs: () => number;
+}
+
+const backlogOf = (timesMs: readonly number[], nowMs: number): Backlog => ({
+  count: timesMs.length,
+  oldestMs: timesMs.reduce((ms, sinceMs) => Math.max(ms, nowMs - sinceMs), 0),
+});
+
+function longestLineOf({ accepted, catalog }: ReadParts): Usage {
+  const limit = accepted.dispatch.budgets.heldMax;
+  const lines = accepted.limits.longestLines().map(([id, used]) => ({ id, used, limit }));
+  const { id = '', used = 0 } = fullestOf(lines) ?? {};
+  if (used === 0) return { used, limit };
+  const named = { id, name: '', version: 0 };
+  return { used, limit, of: (catalog.dags.newest(named) ?? catalog.functions.newest(named))?.name };
+}
+
+/** Call on the controller only. */
+export async function readingsOfSpace(parts: ReadParts): Promise<Readings> {
+  const { accepted, runs, schedules, noteRuns } = parts;
+  const nowMs = parts.nowMs();
+  const { load, budgets } = accepted.dispatch;
+  const [queued, held]: [number[], number[]] = [[], []];
+  for (const { state, saved } of accepted.table.all()) {
+    const sinceMs = saved.waiting?.segmentAtMs ?? saved.startedAtMs;
+    if (state.status === 'held') held.push(sinceMs);
+    else if (state.status === 'queued' || state.status === 'paused') queued.push(sinceMs);
+  }
+  return {
+    budgets: {
+      queue: { used: load.waiting, limit: budgets.waitingMax },
+      'queue-bytes': { used: load.characters, limit: budgets.charactersMax },
+      held: longestLineOf(parts),
+      'to-do': runs.groups.failed.usage,
+    },
+    work: {
+      queued: backlogOf(queued, nowMs),
+      held: backlogOf(held, nowMs),
+      schedules: backlogOf(schedules.overdueSince(nowMs - GRACE_MS), nowMs),
+      notes: backlogOf(noteRuns.undeliveredSince(), nowMs),
+      overdue: await accepted.timer.overdue(nowMs - GRACE_MS, OVERDUE_COUNTED_MAX),
+    },
+  };
+}
