@@ -8,7 +8,7 @@ import { type Language, loadFunctionList, useFunctions } from './function-store.
 export const hasPython = (functions: readonly ({ readonly language: Language } | undefined)[]) =>
   functions.some((one) => one?.language === 'python');
 
-/** Of the functions as this browser has them, drafts included. False until they have loaded. */
+/** Whether the nodes call Python, by this browser's drafts too. False until the functions have loaded. */
 export function useHasPython(nodes: readonly Pick<DagNode, 'function' | 'dag'>[]): boolean {
   const backend = useBackend();
   const subDags = nodes.flatMap(({ dag }) => dag ?? []);

@@ -24,6 +24,11 @@ interface WiresProps {
   readonly wireLook: ((edge: DagEdge, index: number) => WireLook) | undefined;
 }
 
+/** @param texts joined by NUL, so that equal labels are not placed again */
+function useLabelPlaces(wires: readonly WirePath[], texts: string, boxes: readonly Placed[]) {
+  return useMemo(() => labelPlacesOf(wires, texts.split('\0'), boxes), [wires, texts, boxes]);
+}
+
 export function Wires({ wires, boxes, hasLabels, wireLook }: WiresProps) {
   const drawn = wires.map((wire) => {
     const { edge, index } = wire;
@@ -38,11 +43,7 @@ export function Wires({ wires, boxes, hasLabels, wireLook }: WiresProps) {
     const text = [hasLabels && labelOf(edge), label].filter(Boolean).join(' · ');
     return { ...wire, state, rule, text, title: [rule, title].filter(Boolean).join('\n') };
   });
-  const texts = drawn.map(({ text }) => text).join('\0');
-  const places = useMemo(
-    () => labelPlacesOf(wires, texts.split('\0'), boxes),
-    [wires, texts, boxes],
-  );
+  const places = useLabelPlaces(wires, drawn.map(({ text }) => text).join('\0'), boxes);
   return (
     <>
       <svg className={styles['wires']} aria-hidden>

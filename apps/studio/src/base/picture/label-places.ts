@@ -14,7 +14,7 @@ const GAP = 2;
 const BADGE = { width: 76, height: 14 };
 /** The picture ends this far above the nodes. */
 const ABOVE = { x: -1e6, y: -1e6 - 20, width: 2e6, height: 1e6 };
-/** A label may stand on its line or beside it. In a gap that is too narrow, it goes past the nodes' corners. */
+/** A label may stand on its line or beside it. From a narrow gap it goes past the nodes' corners. */
 const SHIFTS = [0, -8, 8, -14, 14, -30, 30];
 /** The costs of a place, beside a half for each pixel between it and the middle of its line. */
 const COSTS = { coveredPixel: 20, badgePixel: 0.2, pointOfOtherLine: 25, shiftedPixel: 3 };
