@@ -1,6 +1,6 @@
 // Installs the programs that tests need besides npm's packages. As root on Debian they come from apt;
 // elsewhere Playwright downloads a Chromium, and tests that need one of the others report a skip.
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { canUseApt, installPackages, isRootOnLinux, readPackageList } from '../launch/apt.mjs';
 import { findPostgres } from '../launch/find-postgres.mjs';
@@ -17,7 +17,7 @@ import {
   HEADLESS_SHELL,
   UNPACKED_FOLDER,
 } from './browsers.mjs';
-import { findPython, PYTHON_MODULES } from './python.mjs';
+import { findPython, OTHER_PYTHON_FOLDERS, PYTHON_MODULES } from './python.mjs';
 
 /** @typedef {keyof typeof debianPackages | 'helm'} Program */
 
@@ -53,9 +53,24 @@ async function installHelm() {
   await attempt('Installing Helm and Compose', micromamba, [...create, ...names], process.env);
 }
 
+async function installOtherPythons() {
+  const micromamba = findTool('micromamba');
+  for (const [version, folder] of OTHER_PYTHON_FOLDERS) {
+    if (micromamba === undefined || existsSync(folder)) continue;
+    const create = ['create', '-y', '-q', '-p', folder, '-c', 'conda-forge'];
+    await attempt(
+      `Installing Python ${version}`,
+      micromamba,
+      [...create, `python=${version}`],
+      process.env,
+    );
+  }
+}
+
 /** @param {readonly Program[]} programs */
 export async function installSystemPrograms(programs) {
   if (programs.includes('helm')) await installHelm();
+  if (programs.includes('python')) await installOtherPythons();
   if (!canUseApt()) return;
   const names = [...new Set(programs)]
     .flatMap((program) => (program === 'helm' ? [] : debianPackages[program]))

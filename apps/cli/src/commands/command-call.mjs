@@ -78,7 +78,7 @@ FOLDER is the current one by default:
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint, a schedule or a key trigger
   package.json        npm packages; their versions come from the lock file
-  requirements.txt    Python packages
+  requirements.txt    Python packages; or pyproject.toml
   stormglass.json     {"project", "env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
                        {"timeoutMs", "memoryMb", "objective", "onFailure", "limits",
                         "env", "needs", "export", "form"}}}

@@ -154,7 +154,7 @@ function remarkOnUnverified({ packages, reason }) {
 }
 
 /**
- * The markers of a requirements.txt are about the server's Python, so only they cost a request.
+ * The markers of requirements and lock files are about the server's Python, so only they cost a request.
  *
  * @param {CommandCall} call
  * @param {FolderReader} reader

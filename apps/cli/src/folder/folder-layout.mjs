@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 export const SETTINGS_FILE = 'stormglass.json';
 export const MANIFEST_FILE = 'package.json';
 export const REQUIREMENTS_FILE = 'requirements.txt';
+export const PROJECT_FILE = 'pyproject.toml';
 
 export const LISTS = ['functions', 'dags', 'triggers'];
 
@@ -74,3 +75,14 @@ export function meaningsOf(written) {
 /** @param {string} specifier */
 export const packageNameOf = (specifier) =>
   specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');
+
+/**
+ * pip's name of a package, without extras.
+ *
+ * @param {string} name
+ */
+export const normalName = (name) =>
+  name
+    .replace(/\[.*/u, '')
+    .toLowerCase()
+    .replaceAll(/[-_.]+/gu, '-');

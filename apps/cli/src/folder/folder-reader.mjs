@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
+import { parseToml } from '../base/toml.mjs';
 import { isIgnored, mayHaveComments } from './folder-layout.mjs';
 import {
   decodeText,
@@ -105,6 +106,13 @@ export class FolderReader {
     const object = this.#objects.get(path) ?? parseJsonObject(this.#json(path), path);
     this.#objects.set(path, object);
     return object;
+  }
+
+  /** @param {string} path */
+  toml(path) {
+    const table = this.#objects.get(path) ?? parseToml(this.text(path), path);
+    this.#objects.set(path, table);
+    return table;
   }
 
   /** @param {string} path */

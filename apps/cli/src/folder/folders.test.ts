@@ -1,36 +1,15 @@
 // Folders as people have them, and exports that deploy as they were.
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 import { readCall } from '../commands/command-call.mjs';
+import { bundleIn, type Files, folderWith, PY, sentFrom } from '../testkit/folders.ts';
 import { FolderReader } from './folder-reader.mjs';
 import { namesMeantBy } from './passed-over.mjs';
 import { planFolder } from './plan-folder.mjs';
 import { FolderBundle } from './read-folder.mjs';
 import { writeFolder } from './write-folder.mjs';
 
-type Files = Readonly<Record<string, string | Buffer>>;
-
-function folderWith(files: Files): string {
-  const folder = mkdtempSync(join(tmpdir(), 'stormglass-folder-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [path, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content);
-  }
-  return folder;
-}
-
-const bundleIn = (folder: string) => new FolderBundle(new FolderReader(folder));
 const read = (folder: string) => JSON.parse(bundleIn(folder).text);
 const F = 'export default () => 1';
 
@@ -480,9 +459,6 @@ test('an export writes neither through a link nor into git', () => {
   expect([readdirSync(outside), readdirSync(join(folder, 'functions'))]).toEqual([[], []]);
 });
 
-const PY = 'def main():\n    return 1\n';
-const sentFrom = (folder: string) =>
-  Object.fromEntries(read(folder).functions.map((one: { name: string }) => [one.name, one]));
 const packagesOf = (files: Files) =>
   sentFrom(folderWith({ 'functions/a.py': PY, ...files }))['a'].packages;
 
@@ -560,7 +536,7 @@ test('requirements.txt is read as people write it', () => {
   const folder = folderWith({ ...files, 'functions/a.py': PY });
   expect(bundleIn(folder).remarks).toEqual([
     expect.stringContaining('requirements.txt:2: --index-url has no effect'),
-    expect.stringContaining('checks no hash'),
+    expect.stringContaining('checks only a sha256'),
   ]);
   const older = { version: '3.9.2', machine: 'x86_64' };
   expect(new FolderBundle(new FolderReader(folder), undefined, older).text).toContain('"tomli"');

@@ -4,6 +4,7 @@
  * @typedef {object} PythonTarget
  * @property {string} version such as 3.12.1
  * @property {string} machine as `uname -m` prints it
+ * @property {Record<string, string>} [more] further variables of markers
  */
 
 /** For a folder that is read without a server. */
@@ -14,7 +15,7 @@ const OPERATOR = /^(?:===|[<>=!~]=|[<>]|in|not\s+in)$/u;
 const VERSION = /^\d+(?:\.\d+)*(?:\.\*)?$/u;
 
 /** @param {PythonTarget} target */
-const variablesOf = ({ version, machine }) =>
+const variablesOf = ({ version, machine, more = {} }) =>
   new Map([
     ['python_version', version.split('.', 2).join('.')],
     ['python_full_version', version],
@@ -26,6 +27,7 @@ const variablesOf = ({ version, machine }) =>
     ['platform_system', 'Linux'],
     ['platform_machine', machine],
     ['extra', ''],
+    ...Object.entries(more),
   ]);
 
 /**

@@ -24,6 +24,7 @@ import { readSettings, settingsOf } from './settings.mjs';
  * @property {string} [export]
  * @property {string} [form]
  * @property {Record<string, string>} [packages]
+ * @property {Record<string, string[]>} [hashes]
  * @property {Record<string, string>} [files]
  * @property {object} [project]
  * @typedef {object} Bundle
@@ -189,9 +190,9 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
   for (const { name, timeoutMs, memoryMb, env, packages = {}, project = {}, ...how } of functions) {
     const entry = entries.get(name) ?? '';
     const usualMemoryMb = how.language === 'python' ? DEFAULTS.pythonMemoryMb : DEFAULTS.memoryMb;
+    const { packages: lacking, hashes = [] } = requirements.own.get(name) ?? {};
     const others =
-      requirements.own.get(name) ??
-      Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
+      lacking ?? Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
     const ownEnv = Object.entries(env ?? {}).filter(
       ([one, value]) => !isDeepStrictEqual(shared[one], value),
     );
@@ -210,6 +211,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
       export: how.export,
       form: how.form,
       packages: others.length === 0 ? undefined : sortedTable(others),
+      hashes: hashes.length === 0 ? undefined : sortedTable(hashes),
       project: isAtHome || Object.keys(project).length === 0 ? undefined : project,
     };
     if (Object.values(own).every((value) => value === undefined)) settings.delete(name);

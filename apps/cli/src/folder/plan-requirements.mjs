@@ -4,31 +4,59 @@ import { allows, USUAL_TARGET } from './markers.mjs';
 import { nearestRequirements, Requirements } from './requirements.mjs';
 
 /**
- * A requirements.txt that the folder has stays, with its comments. A new one has the versions that all its
- * functions share. The other versions are a function's own, for stormglass.json.
+ * @typedef {import('./plan-folder.mjs').BundledFunction} BundledFunction
+ * @typedef {{ packages: [string, string][], hashes: [string, string[]][] }} OwnPackages
+ */
+
+/**
+ * @param {BundledFunction} definition
+ * @param {string} name of one of its packages
+ */
+function lineOf({ packages = {}, hashes = {} }, name) {
+  const pin = `${name}==${packages[name]}`;
+  return [pin, ...(hashes[pin] ?? [])].join(' \\\n    --hash=');
+}
+
+/**
+ * A list of packages that the folder has stays, with its comments. A new requirements.txt has the versions
+ * that all its functions share. The other versions and hashes are a function's own, for stormglass.json.
  *
  * @param {import('./folder-reader.mjs').FolderReader} reader
- * @param {readonly import('./plan-folder.mjs').BundledFunction[]} functions
+ * @param {readonly BundledFunction[]} functions
  * @param {ReadonlyMap<string, string>} entries
- * @returns {{ files: [string, string][], own: Map<string, [string, string][]> }}
+ * @returns {{ files: [string, string][], own: Map<string, OwnPackages> }}
  */
 export function planRequirements(reader, functions, entries) {
-  const all = functions.map(({ name, packages = {} }) => {
-    const file = nearestRequirements(reader, entries.get(name) ?? '');
-    return { name, packages, file, written: new Requirements(reader, file, USUAL_TARGET) };
-  });
-  const without = all.filter(({ file }) => file === undefined);
-  const shared = Object.entries(without[0]?.packages ?? {}).filter(([name, version]) =>
-    without.every(({ packages }) => packages[name] === version),
+  /** @param {BundledFunction} definition */
+  const fileOf = ({ name }) => nearestRequirements(reader, entries.get(name) ?? '');
+  const [first, ...others] = functions.filter((one) => fileOf(one) === undefined);
+  const shared = new Map(
+    Object.keys(first?.packages ?? {}).flatMap((name) => {
+      const line = first === undefined ? '' : lineOf(first, name);
+      return others.every((one) => lineOf(one, name) === line) ? [[name, line]] : [];
+    }),
   );
-  const own = all.map(({ name, packages, file, written }) => {
-    const lacking = Object.entries(packages).filter(([one, version]) => {
-      if (file === undefined) return shared.every(([other]) => other !== one);
-      const range = written.rangeOf(one);
+  const own = functions.map((definition) => {
+    const file = fileOf(definition);
+    const written = new Requirements(reader, file, USUAL_TARGET);
+    const known = new Map(written.hashes);
+    const packages = Object.entries(definition.packages ?? {}).filter(([name, version]) => {
+      if (file === undefined) return !shared.has(name);
+      const range = written.rangeOf(name);
       return range === undefined || !allows(range, version);
     });
-    return /** @type {const} */ ([name, lacking]);
+    const hashes = Object.entries(definition.hashes ?? {}).filter(([pin, all]) =>
+      file === undefined
+        ? !shared.has(pin.replace(/==.*/u, ''))
+        : known.get(pin)?.join() !== all.join(),
+    );
+    // A hash counts only beside its exact version.
+    const exact = hashes.map(([pin]) => /** @type {[string, string]} */ (pin.split('==')));
+    return /** @type {const} */ ([
+      definition.name,
+      { packages: [...new Map([...packages, ...exact])], hashes },
+    ]);
   });
-  const text = shared.map(([name, version]) => `${name}==${version}\n`).join('');
+  const text = Array.from(shared.values(), (line) => `${line}\n`).join('');
   return { files: text === '' ? [] : [[REQUIREMENTS_FILE, text]], own: new Map(own) };
 }

@@ -1,8 +1,8 @@
 // Finds the files and the packages that a Python function is sent with.
 import { posix } from 'node:path';
 import { CommandFailure } from '../base/command-failure.mjs';
-import { isPythonTest, LISTS, REQUIREMENTS_FILE } from './folder-layout.mjs';
-import { nearestRequirements, normalName, Requirements } from './requirements.mjs';
+import { isPythonTest, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';
+import { nearestRequirements, Requirements } from './requirements.mjs';
 
 /** @typedef {import('./folder-reader.mjs').FolderReader} FolderReader */
 

@@ -85,7 +85,7 @@ export class FolderBundle {
   /**
    * @param {FolderReader} reader
    * @param {string} [environment]
-   * @param {import('./markers.mjs').PythonTarget} [target] for the markers of requirements.txt
+   * @param {import('./markers.mjs').PythonTarget} [target] for the markers of Python's packages
    */
   constructor(reader, environment, target = USUAL_TARGET) {
     this.#reader = reader;
@@ -255,6 +255,10 @@ export class FolderBundle {
       export: exported,
       form,
       packages: tableOf(imports.ranges),
+      hashes: tableOf([
+        ...(this.#python.get(name)?.requirements.hashes ?? []),
+        ...Object.entries(reader.objectAt(SETTINGS_FILE, ['functions', name, 'hashes'])),
+      ]),
       files: tableOf(imports.files),
       project: this.#imports.get(name)?.project,
     };

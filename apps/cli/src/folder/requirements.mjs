@@ -1,13 +1,17 @@
-// Reads a requirements.txt of pip as the `packages` of a function.
+// Reads a requirements.txt, or a pyproject.toml and its lock file, as the `packages` of a function.
 import { posix } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
-import { REQUIREMENTS_FILE } from './folder-layout.mjs';
+import { textsAt } from '../base/toml.mjs';
+import { placeAt } from '../base/user-text.mjs';
+import { normalName, PROJECT_FILE, REQUIREMENTS_FILE } from './folder-layout.mjs';
 import { isMarkerTrue } from './markers.mjs';
+import { PYTHON_LOCKS, PythonLock, STANDARD_LOCK } from './python-locks.mjs';
+import { dependenciesOf } from './python-project.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
  * @typedef {{ file: string, line: number, column: number }} Place
- * @typedef {{ extras: string[], clauses: string[], place: Place }} Requirement
+ * @typedef {{ extras: string[], clauses: string[], hashes: string[], place: Place }} Requirement
  */
 
 const NAME = /^([a-z\d](?:[\w.-]*[a-z\d])?)\s*(?:\[([\w\s,.-]*)\])?\s*(.*)$/iu;
@@ -20,18 +24,10 @@ const OPTION_OF_PIP = new RegExp(
     String.raw`(?:no|only|prefer)-binary|require-hashes|use-feature)\b)`,
   'u',
 );
-const HASH = /\s--hash[\s=]+\S+/gu;
-
-/**
- * pip's name of a package, without extras.
- *
- * @param {string} name
- */
-export const normalName = (name) =>
-  name
-    .replace(/\[.*/u, '')
-    .toLowerCase()
-    .replaceAll(/[-_.]+/gu, '-');
+const HASH = /\s--hash[\s=]+(\S+)/gu;
+const SHA256 = /^sha256:[\da-f]{64}$/u;
+/** The lock files of other tools, which can all export a requirements.txt. */
+const UNREAD_LOCKS = ['pdm.lock', 'Pipfile.lock'];
 
 /**
  * The lines without comments, each joined with those that continue it.
@@ -50,15 +46,49 @@ function* logicalLines(text) {
 }
 
 /**
+ * The paths of these names in a folder and in those above it, the nearest first.
+ *
+ * @param {FolderReader} reader
+ * @param {string} folder
+ * @param {readonly string[]} names
+ * @returns {Generator<string>}
+ */
+function* filesFrom(reader, folder, names) {
+  yield* names
+    .map((name) => posix.join(folder, name))
+    .filter((file) => reader.kindOf(file) === 'file');
+  if (folder !== posix.dirname(folder)) yield* filesFrom(reader, posix.dirname(folder), names);
+}
+
+/**
+ * @param {FolderReader} reader
+ * @param {string} file
+ */
+function namesPackages(reader, file) {
+  if (file.endsWith(PROJECT_FILE)) return dependenciesOf(reader.toml(file)).length > 0;
+  return logicalLines(reader.text(file)).next().done !== true;
+}
+
+/**
+ * The nearest file that names packages. An empty requirements.txt counts if the pyproject.toml beside it
+ * names none, since it keeps those of the folders above from a function.
+ *
  * @param {FolderReader} reader
  * @param {string} entry the path of a function's source
  */
 export function nearestRequirements(reader, entry) {
-  for (let folder = posix.dirname(entry); ; folder = posix.dirname(folder)) {
-    const file = posix.join(folder, REQUIREMENTS_FILE);
-    if (reader.kindOf(file) === 'file') return file;
-    if (folder === posix.dirname(folder)) return undefined;
+  /** @type {string | undefined} */
+  let empty;
+  for (const file of filesFrom(reader, posix.dirname(entry), [
+    REQUIREMENTS_FILE,
+    PROJECT_FILE,
+    STANDARD_LOCK,
+  ])) {
+    if (empty !== undefined && posix.dirname(empty) !== posix.dirname(file)) break;
+    if (namesPackages(reader, file)) return file;
+    if (file.endsWith(REQUIREMENTS_FILE)) empty = file;
   }
+  return empty;
 }
 
 export class Requirements {
@@ -73,6 +103,8 @@ export class Requirements {
   /** @type {Set<string>} Sentences about the parts that have no effect. */
   remarks = new Set();
   hasMarkers = false;
+  /** @type {Set<string>} The paths of the files that were read. */
+  files = new Set();
 
   /**
    * @param {FolderReader} reader
@@ -82,7 +114,9 @@ export class Requirements {
   constructor(reader, file, target) {
     this.#reader = reader;
     this.#target = target;
-    if (file !== undefined) this.#readFile(file, false);
+    if (file?.endsWith(PROJECT_FILE) === true) this.#readProject(file);
+    else if (file?.endsWith(STANDARD_LOCK) === true) this.#follow(this.#lockAt(file));
+    else if (file !== undefined) this.#readFile(file, false);
   }
 
   /** @returns {[string, string][]} each name with its extras, and its range */
@@ -91,6 +125,20 @@ export class Requirements {
       extras.length === 0 ? name : `${name}[${[...new Set(extras)].join(',')}]`,
       this.rangeOf(name) ?? '*',
     ]);
+  }
+
+  /** @returns {[string, string[]][]} for each `NAME==VERSION` that has some, the hashes of its wheels */
+  get hashes() {
+    return [...this.#wanted].flatMap(([name, own]) => {
+      const limit = this.#constraints.get(name);
+      const pin = [...own.clauses, ...(limit?.clauses ?? [])].find((one) =>
+        /^==[^=*]+$/u.test(one),
+      );
+      const hashes = [...new Set([...own.hashes, ...(limit?.hashes ?? [])])].filter((one) =>
+        SHA256.test(one),
+      );
+      return pin === undefined || hashes.length === 0 ? [] : [[name + pin, hashes.toSorted()]];
+    });
   }
 
   /** @param {string} name */
@@ -104,6 +152,60 @@ export class Requirements {
     return this.#wanted.get(normalName(name))?.place;
   }
 
+  /** @param {string} file */
+  #lockAt(file) {
+    return new PythonLock(file, this.#reader.toml(file), this.#target);
+  }
+
+  /** @param {string} file */
+  #readProject(file) {
+    const [reader, folder] = [this.#reader, posix.dirname(file)];
+    this.files.add(file);
+    const text = reader.text(file);
+    const [project, listAt] = [reader.toml(file), text.search(/dependencies/u)];
+    for (const { name, line } of dependenciesOf(project)) {
+      const place = { file, ...placeAt(text, Math.max(0, text.indexOf(name, listAt))) };
+      this.#add(line, place, this.#wanted);
+    }
+    if (/^\s*\[\[tool\.(?:uv\.index|poetry\.source)\]\]/mu.test(text))
+      this.remarks.add(
+        `${file}: its indexes have no effect. The server's pip has its own settings.`,
+      );
+    const [name = ''] = textsAt(project, 'project', 'name');
+    for (const path of filesFrom(reader, folder, PYTHON_LOCKS)) {
+      const lock = this.#lockAt(path);
+      // A workspace of uv has one lock file for all its members.
+      if (posix.dirname(path) !== folder && !(path.endsWith('uv.lock') && lock.has(name))) continue;
+      this.#follow(lock);
+      return;
+    }
+    for (const path of UNREAD_LOCKS.map((one) => posix.join(folder, one)))
+      if (reader.kindOf(path) === 'file')
+        this.remarks.add(
+          `${path} is not read. Export it as ${REQUIREMENTS_FILE} or ${STANDARD_LOCK}.`,
+        );
+  }
+
+  /**
+   * Replaces the project's ranges with the locked versions of all that they need.
+   *
+   * @param {PythonLock} lock
+   */
+  #follow(lock) {
+    const { file } = lock;
+    this.hasMarkers = true;
+    this.files.add(file);
+    const direct = Array.from(this.#wanted, ([name, { extras }]) => ({
+      name,
+      extras,
+      range: this.rangeOf(name) ?? '*',
+    }));
+    for (const { name, version, extras, hashes } of lock.packagesFor(direct)) {
+      const place = this.placeOf(name) ?? { file, line: 1, column: 1 };
+      this.#wanted.set(name, { extras, clauses: [`==${version}`], hashes, place });
+    }
+  }
+
   /**
    * @param {string} file
    * @param {boolean} isConstraint
@@ -112,6 +214,7 @@ export class Requirements {
     // Files may include each other.
     if (this.#read.has(`${isConstraint} ${file}`)) return;
     this.#read.add(`${isConstraint} ${file}`);
+    this.files.add(file);
     for (const { text, line } of logicalLines(this.#reader.text(file))) {
       const place = { file, line, column: 1 };
       const [, option, , path] = INCLUDE.exec(text) ?? [];
@@ -136,8 +239,7 @@ export class Requirements {
    */
   #add(text, place, all) {
     const plain = text.replaceAll(HASH, '');
-    if (plain !== text)
-      this.remarks.add(`${place.file}: the server takes packages by version, and checks no hash.`);
+    const hashes = Array.from(text.matchAll(HASH), ([, hash = '']) => hash.toLowerCase());
     const [, written = '', marker] = /^([^;]*?)\s*(?:;(.*))?$/u.exec(plain.trim()) ?? [];
     if (marker !== undefined && !this.#applies(marker, place)) return;
     if (LOCATED.test(written))
@@ -152,10 +254,15 @@ export class Requirements {
         `'${written}' is no requirement. Write one package a line, such as numpy or numpy==2.1.0.`,
         place,
       );
+    if (hashes.length > 0 && !(hashes.some((one) => SHA256.test(one)) && /==[^*]*$/u.test(range)))
+      this.remarks.add(
+        `${place.file}:${place.line}: the server checks only a sha256 of an exact version.`,
+      );
     const before = all.get(normalName(name));
     all.set(normalName(name), {
       extras: [...(before?.extras ?? []), ...(extras.match(/[^\s,]+/gu) ?? [])],
       clauses: [...(before?.clauses ?? []), ...clauses],
+      hashes: [...(before?.hashes ?? []), ...hashes],
       place: before?.place ?? place,
     });
   }

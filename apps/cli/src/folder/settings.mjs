@@ -21,6 +21,7 @@ const FUNCTION_FIELDS = [
   ...SETTING_NAMES,
   'env',
   'packages',
+  'hashes',
   'main',
   'project',
   'export',

@@ -58,6 +58,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A function may have `streamFetch`.
  *     A dry run may hold its requests, whose events then say `notSent`, `sendAs` and `body`.
  *     The conditions `nearly-full` and `work-late`; the cluster's `budgets`, `work` and `lastBackupAt`.
+ *     A function may have `hashes`.
  */
 export const CONTRACT_VERSION = 21;
 

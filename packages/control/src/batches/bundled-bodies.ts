@@ -30,6 +30,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     // Another server does not know that this name has run with ports.
     form: definition.runsAs === 'ports' ? 'ports' : definition.form,
     packages: packages && sorted(Object.entries(packages)),
+    hashes: definition.hashes && sorted(Object.entries(definition.hashes)),
     files: files && sorted(Object.entries(files)),
     project: projectOf(definition),
     env: env && sorted(Object.entries(env)),

@@ -56,7 +56,12 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
-  const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env)];
+  const tables = [
+    inAnyOrder(texts),
+    inOneOrder(packages),
+    inOneOrder(draft.hashes),
+    inOneOrder(env),
+  ];
   const entry = [draft.export, draft.form, projectTextOf(draft), hasOlderAdapter(draft)];
   return [source, language, timeoutMs, memoryMb, ...entry, ...tables, settingsTextOf(draft)];
 }

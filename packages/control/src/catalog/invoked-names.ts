@@ -3,6 +3,7 @@
  * are read from the text, so the functions that earlier releases have saved have them too.
  */
 import {
+  codeTextsOf,
   type Dag,
   dagsCalledBy,
   type FunctionDefinition,
@@ -25,8 +26,8 @@ const CALL_IN_CODE = new RegExp(`${COMMENT_OR_TEXT.source}|${CALL.source}`, 'gu'
 const PYTHON_NO_CODE = /#.*|'''[^]*?'''|"""[^]*?"""|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u;
 const CALL_IN_PYTHON = new RegExp(`${PYTHON_NO_CODE.source}|${CALL.source}`, 'gu');
 
-function namesIn({ source, files = {} }: FunctionDraft, pattern: RegExp): readonly string[] {
-  const calls = [source, ...Object.values(files)].flatMap((text) =>
+function namesIn(draft: FunctionDraft, pattern: RegExp): readonly string[] {
+  const calls = codeTextsOf(draft).flatMap((text) =>
     text.includes('invoke') ? [...text.matchAll(pattern)] : [],
   );
   return [...new Set(calls.flatMap(({ groups }) => groups?.['name'] ?? []))];

@@ -10,18 +10,26 @@ import {
   fail,
   type Failure,
   type FunctionDefinition,
+  type FunctionWarning,
+  type PythonPackages,
   type Result,
   succeed,
 } from '@stormglass/core';
 import { readPython } from './read-python.ts';
 
-type PackageTable = Readonly<Record<string, string>>;
+type Warnings = readonly FunctionWarning[] | undefined;
 
 interface Interpreter {
   /** Takes texts by their paths, the source under the empty one. */
   readonly checkSyntax: (texts: ReadonlyMap<string, string>) => Promise<Failure | undefined>;
   /** Turns ranges into exact versions. */
-  readonly lock: (ranges: PackageTable) => Promise<Result<PackageTable>>;
+  readonly lock: (
+    sent: PythonPackages,
+  ) => Promise<Result<PythonPackages & { warnings?: Warnings }>>;
+  readonly checkImports: (
+    code: { texts: ReadonlyMap<string, string>; paths: string[]; withPorts: string | undefined },
+    pins: PythonPackages,
+  ) => Promise<Warnings>;
 }
 
 const unlessEmpty = <Table extends object>(table: Table | undefined): Table | undefined =>
@@ -34,13 +42,20 @@ export async function draftPython(
 ): Promise<Result<Omit<FunctionDefinition, 'version'>>> {
   const { source, files = {} } = body;
   const modules = Object.entries(files).filter(([path]) => path.endsWith('.py'));
-  const mistake = await interpreter.checkSyntax(new Map([['', source], ...modules]));
+  const texts = new Map([['', source], ...modules]);
+  const mistake = await interpreter.checkSyntax(texts);
   if (mistake !== undefined) return fail(mistake);
   const entry = readPython(source, body);
   if (!entry.ok) return entry;
-  const packages = await interpreter.lock(body.packages ?? {});
-  if (!packages.ok) return packages;
+  const locked = await interpreter.lock(body);
+  if (!locked.ok) return locked;
   const { exportName, form, isHandler, parameters, cloudPosition } = entry.value;
+  const code = {
+    texts,
+    paths: Object.keys(files),
+    withPorts: form === 'ports' ? exportName : undefined,
+  };
+  const ofImports = (await interpreter.checkImports(code, locked.value)) ?? [];
   return succeed({
     name,
     language: 'python',
@@ -54,7 +69,9 @@ export async function draftPython(
     ...(form !== 'ports' && { runsAs: form }),
     entry: { exportName },
     files: unlessEmpty(files),
-    packages: unlessEmpty(packages.value),
+    packages: unlessEmpty(locked.value.packages),
+    hashes: unlessEmpty(locked.value.hashes),
+    warnings: unlessEmpty([...(locked.value.warnings ?? []), ...ofImports]),
     env: unlessEmpty(body.env),
     timeoutMs: body.timeoutMs ?? FUNCTION_TIMEOUT_MS_DEFAULT,
     memoryMb: body.memoryMb ?? PYTHON_MEMORY_MB_DEFAULT,

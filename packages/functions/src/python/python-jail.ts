@@ -103,9 +103,15 @@ export class PythonJail implements Sandbox {
 
   constructor(options: JailOptions) {
     this.#options = options;
-    const { source, files = {}, packages = {}, needs = [], memoryMb } = options.definition;
+    const { source, files = {}, packages = {}, hashes, needs = [], memoryMb } = options.definition;
     this.#isForOne = [source, ...Object.values(files)].some((text) => text.includes('/tmp'));
-    const request: LeaseRequest = { holder: options.holder, packages, needs: [...needs], memoryMb };
+    const request: LeaseRequest = {
+      holder: options.holder,
+      packages,
+      hashes,
+      needs: [...needs],
+      memoryMb,
+    };
     this.#lease = createConnection(options.launcherPath);
     this.#lease.on('close', () => this.#break('The server has ended it.'));
     this.#lease.write(`${json(request)}\n`);

@@ -19,7 +19,7 @@ import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
 import { withoutOwnFiles } from './child-descriptors.ts';
 import { type JailAccount, MachineMemory } from './python-memory.ts';
-import type { PythonAccess, PythonSetup } from './python-setup.ts';
+import type { Environment, PythonAccess, PythonSetup } from './python-setup.ts';
 import { JAILED_HOME, JAILED_USER, searchPathOf, systemFiles } from './small-linux.ts';
 
 export const PYTHON_SOCKET = 'python';
@@ -42,24 +42,23 @@ const ignore = (): void => undefined;
 interface Launch {
   readonly setup: PythonSetup;
   readonly request: LeaseRequest;
-  /** The folders of the function's packages. */
-  readonly folders: readonly string[];
+  readonly environment: Environment;
   readonly home: string;
   /** The path of the fork server's socket. */
   readonly path: string;
 }
 
-const variablesOf = ({ setup, home }: Launch) => ({
+const variablesOf = ({ environment, home }: Launch) => ({
   ...ENVIRONMENT,
   HOME: home,
-  PATH: searchPathOf(setup.executable),
+  PATH: searchPathOf(environment.executable),
 });
 
 /** @param textPaths the files whose texts are written to the descriptors from {@link FIRST_TEXT_FD} on */
 function commandOf(launch: Launch, textPaths: readonly string[]): readonly string[] {
-  const { setup, request, folders } = launch;
-  const { executable, runtimePath, jail } = setup;
-  const python = [executable, '-I', '-B', '-c', START, runtimePath, ...folders];
+  const { setup, request, environment } = launch;
+  const { runtimePath, jail } = setup;
+  const python = [environment.executable, '-I', '-B', '-c', START, runtimePath];
   const devices = Object.entries(setup.devices).flatMap(([label, files]) =>
     request.needs.includes(label) ? files : [],
   );
@@ -70,7 +69,7 @@ function commandOf(launch: Launch, textPaths: readonly string[]): readonly strin
     readPaths: [
       ...setup.readPaths,
       runtimePath,
-      ...folders,
+      ...environment.readPaths,
       ...(devices.length > 0 ? ['/sys'] : []),
     ],
     devices,
@@ -203,14 +202,20 @@ export class PythonJails {
       return opened.failure.detail;
     }
     const setup = opened.value;
-    const folders = await setup.foldersOf(request.packages);
-    if (!folders.ok) return folders.failure.detail;
+    const environment = await setup.environmentOf(request);
+    if (!environment.ok) return environment.failure.detail;
     if (lease.destroyed) return 'It is no longer needed.';
     this.#count += 1;
     const path = this.#directory.socketPath(`python-${this.#count}`);
     const ownHome = setup.jail === undefined ? await mkdtemp(join(tmpdir(), 'python-')) : undefined;
     try {
-      const launch = { setup, request, folders: folders.value, home: ownHome ?? JAILED_HOME, path };
+      const launch = {
+        setup,
+        request,
+        environment: environment.value,
+        home: ownHome ?? JAILED_HOME,
+        path,
+      };
       return await runJail(launch, lease, account);
     } finally {
       await rm(path, { force: true });

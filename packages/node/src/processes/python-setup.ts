@@ -1,8 +1,15 @@
 /**
  * The parts of a machine's Python that the jails of its functions need.
  */
-import type { Result } from '@stormglass/core';
+import type { PythonPackages, Result } from '@stormglass/core';
 import type { Jail } from './jail.ts';
+
+/** An interpreter that has a function's packages. */
+export interface Environment {
+  readonly executable: string;
+  /** The folders that it needs besides those of the machine's interpreter. */
+  readonly readPaths: readonly string[];
+}
 
 export interface PythonSetup {
   readonly executable: string;
@@ -14,10 +21,8 @@ export interface PythonSetup {
   readonly jail: Jail | undefined;
   /** By label. */
   readonly devices: Readonly<Record<string, readonly string[]>>;
-  /** The folders of the packages that the interpreter lacks, installed if need be. Fails as `unavailable`. */
-  readonly foldersOf: (
-    pins: Readonly<Record<string, string>>,
-  ) => Promise<Result<readonly string[]>>;
+  /** Installs the packages if need be. Fails as `unavailable`. */
+  readonly environmentOf: (pins: PythonPackages) => Promise<Result<Environment>>;
 }
 
 export interface PythonAccess {

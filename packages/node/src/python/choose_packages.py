@@ -1,4 +1,4 @@
-"""Meets requirements from what this machine has: the interpreter's packages, and the store's.
+"""Meets requirements from what this machine has: the interpreter's packages, and installed wheels.
 
 It reads metadata only. pip would see the store only on its own path, where a package could run code.
 """
@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import importlib
 import json
-import os
 import sys
 from collections.abc import Iterator
 from importlib import metadata
@@ -16,8 +15,12 @@ from typing import Any, NamedTuple
 # Past this many steps, pip's resolver is the better one.
 STEPS_MAX = 5_000
 
+task = json.loads(sys.stdin.buffer.read())
+
 
 def packaging(module: str) -> Any:
+    own = sys.path[:]
+    sys.path += task["pipPaths"]
     try:
         return importlib.import_module(f"pip._vendor.packaging.{module}")
     except ImportError:
@@ -25,6 +28,9 @@ def packaging(module: str) -> Any:
             return importlib.import_module(f"packaging.{module}")
         except ImportError:
             sys.exit(f"{sys.executable} has no pip. Install it (Debian: python3-pip)")
+    finally:
+        # The packages beside a borrowed pip are not the interpreter's.
+        sys.path[:] = own
 
 
 Requirement = packaging("requirements").Requirement
@@ -48,9 +54,8 @@ def fits(requirement: Any, version: str) -> bool:
 
 
 class Chooser:
-    def __init__(self, store: str, pins: dict[str, str]) -> None:
-        self.store = store
-        self.stored = os.listdir(store) if os.path.isdir(store) else []
+    def __init__(self, wheels: list[dict[str, str]], pins: dict[str, str]) -> None:
+        self.wheels = wheels
         self.pins = pins
         self.steps = 0
         self.missing: str | None = None
@@ -58,12 +63,14 @@ class Chooser:
     def candidates(self, name: str, requirement: Any, takes_others: bool) -> list[Candidate]:
         """The pinned version first, then the interpreter's, then the store's from the newest."""
         found = [Candidate(one.version, None, one.requires or []) for one in own_package(name)]
-        versions = [entry.partition("==")[2] for entry in self.stored if entry.startswith(f"{name}==")]
-        for version in sorted(versions, key=Version, reverse=True):
-            folder = os.path.join(self.store, f"{name}=={version}")
+        pin = self.pins.get(name)
+        folders = {one["version"]: one["folder"] for one in self.wheels if one["name"] == name}
+        for version in sorted(folders, key=Version, reverse=True):
+            if Version(version).is_prerelease and version != pin and not requirement.specifier.prereleases:
+                continue
+            folder = folders[version]
             requires = [line for one in metadata.distributions(path=[folder]) for line in one.requires or []]
             found.append(Candidate(version, folder, requires))
-        pin = self.pins.get(name)
         pinned = [one for one in found if one.version == pin]
         # A pin that fits is installed again, and not replaced by whatever is here.
         if pin is not None and not pinned and not takes_others and fits(requirement, pin):
@@ -114,7 +121,6 @@ def dependencies(candidate: Candidate, extras: set[str]) -> Iterator[Any]:
 
 
 def main() -> dict[str, object]:
-    task = json.loads(sys.stdin.buffer.read())
     wanted: list[Any] = []
     for line in task["requirements"]:
         try:
@@ -122,7 +128,7 @@ def main() -> dict[str, object]:
         except ValueError:
             return {"status": "invalid", "requirement": line}
     sys.setrecursionlimit(STEPS_MAX + 1_000)
-    chooser = Chooser(task["store"], task["pins"])
+    chooser = Chooser(task["wheels"], task["pins"])
     chosen = chooser.choose(wanted, {}, set(), task["takesOthers"])
     if chosen is not None:
         found = [{"name": name, "version": one.version, "folder": one.folder} for name, one in chosen.items()]

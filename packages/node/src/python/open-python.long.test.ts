@@ -1,7 +1,11 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
-import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { buildWheels, pipWith, pythonForTests } from '../../../../tools/test/python.mjs';
 import { openPython, type PythonSettings } from './open-python.ts';
 
@@ -30,6 +34,30 @@ async function opened(settings?: Partial<PythonSettings>) {
 const refused = (type: string, text: string) => ({
   failure: { type, detail: expect.stringContaining(text) },
 });
+
+/** A server with a store of its own, and an index on loopback that answers with `status` if that is set. */
+async function withIndex() {
+  const wheels = mkdtempSync(join(root, 'wheels-'));
+  const index = { wheels, status: 0, requests: 0 };
+  const server = createServer(({ url = '' }, response) => {
+    index.requests += 1;
+    const [, first, name = ''] = url.split('/');
+    const files = readdirSync(wheels).filter((file) => file.startsWith(`${name}-`));
+    const page = files.map((file) => `<a href="/files/${file}">${file}</a>`).join('');
+    const isMissing = first !== 'files' && files.length === 0;
+    response.writeHead(index.status || (isMissing ? 404 : 200), { 'content-type': 'text/html' });
+    response.end(first === 'files' ? readFileSync(join(wheels, name)) : page);
+  });
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://ada:hush@127.0.0.1:${(server.address() as AddressInfo).port}/simple`;
+  // In the section that only `pip install` reads.
+  writeFileSync(join(wheels, 'pip.conf'), `[install]\nindex-url = ${url}\n[global]\nretries = 0`);
+  vi.stubEnv('PIP_CONFIG_FILE', join(wheels, 'pip.conf'));
+  vi.stubEnv('PIP_INDEX_URL', undefined);
+  vi.stubEnv('PIP_NO_CACHE_DIR', '1');
+  return { index, ...(await opened({ packagesFolder: join(wheels, 'store') })) };
+}
 
 describe.skipIf(withoutPython[0])('with Python', () => {
   test('a machine that cannot run functions safely names the cause', async () => {
@@ -70,8 +98,8 @@ describe.skipIf(withoutPython[0])('with Python', () => {
       mkdirSync(wheels);
       for (const [name, value] of Object.entries(pipWith(wheels))) vi.stubEnv(name, value);
       const [online, offline] = await Promise.all([opened(), opened({ isOffline: true })]);
-      const pins = { greet: '1.0' };
-      expect(await online.foldersOf(pins)).toMatchObject(refused('unavailable', 'greet==1.0'));
+      const pins = { packages: { greet: '1.0' } };
+      expect(await online.environmentOf(pins)).toMatchObject(refused('unavailable', 'greet==1.0'));
 
       // The machine that saved the function had `words` in its interpreter, so that has no pin.
       buildWheels(python, wheels, [
@@ -79,23 +107,77 @@ describe.skipIf(withoutPython[0])('with Python', () => {
         ['greet', '2.0'],
         ['words', '1.0'],
       ]);
-      expect(await offline.foldersOf(pins)).toMatchObject(
+      expect(await offline.environmentOf(pins)).toMatchObject(
         refused('unavailable', 'PACKAGES=offline'),
       );
       expect(await online.lock(pins, {}, false)).toMatchObject(refused('role-needed', 'Owner'));
-      const [first, second] = await Promise.all([online.foldersOf(pins), online.foldersOf(pins)]);
+      const [first, second] = await Promise.all([1, 2].map(() => online.environmentOf(pins)));
+      expect(first).toMatchObject({ ok: true });
       expect(second).toEqual(first);
-      const folders = first.ok ? first.value : [];
-      expect(folders.map((folder) => basename(folder))).toEqual(['greet==1.0', 'words==1.0']);
-      expect(readdirSync(join(folders[0]!, '..'))).toEqual(['greet==1.0', 'words==1.0']);
 
-      expect(await offline.lock({ greet: '*' }, {}, true)).toEqual({
-        ok: true,
-        value: { greet: '1.0', words: '1.0' },
+      expect(await offline.lock({ packages: { greet: '*' } }, {}, true)).toMatchObject({
+        value: { packages: { greet: '1.0', words: '1.0' } },
       });
-      expect(await offline.lock({ greet: '>1.0' }, pins, true)).toMatchObject(
+      expect(await offline.lock({ packages: { greet: '>1.0' } }, pins, true)).toMatchObject(
         refused('package-not-found', 'PACKAGES=offline'),
       );
     },
   );
+
+  test('the index decides the versions, and says why it cannot', async () => {
+    const { index, lock } = await withIndex();
+    const versionFor = async (demo: string, mayInstall = true, saved = {}) => {
+      const locked = await lock({ packages: { demo } }, saved, mayInstall);
+      return locked.ok ? [locked.value.packages?.['demo'], locked.value.warnings] : locked;
+    };
+    buildWheels(python, index.wheels, [
+      ['demo', '1.0'],
+      ['demo', '2.0'],
+      ['demo', '3.0rc1'],
+    ]);
+    expect(await versionFor('==3.0rc1')).toEqual(['3.0rc1', undefined]);
+    expect(await versionFor('>=1', false)).toMatchObject(refused('role-needed', 'Owner'));
+    expect(await versionFor('>=1')).toEqual(['2.0', undefined]);
+    const { requests } = index;
+    expect(await versionFor('*', true, { packages: { demo: '3.0rc1' } })).toEqual([
+      '3.0rc1',
+      undefined,
+    ]);
+    expect(index.requests).toBe(requests);
+
+    expect(await lock({ packages: { absent: '*' } }, {}, true)).toMatchObject(
+      refused('package-not-found', 'Check its name'),
+    );
+    index.status = 401;
+    const withoutLogin = await versionFor('<2');
+    expect(withoutLogin).toMatchObject(refused('unavailable', "refuses pip's login (401)"));
+    expect(JSON.stringify(withoutLogin)).not.toContain('hush');
+    index.status = 503;
+    expect(await versionFor('*')).toEqual([
+      '2.0',
+      [{ detail: expect.stringContaining('answers 503') }],
+    ]);
+  });
+
+  test('a wheel must have one of its locked hashes, also if its version is installed', async () => {
+    const { index, lock, environmentOf } = await withIndex();
+    const build = (text: string) => {
+      buildWheels(python, index.wheels, [['demo', '1.0', { 'demo.py': text }]]);
+      const sha256 = hash('sha256', readFileSync(join(index.wheels, 'demo-1.0-py3-none-any.whl')));
+      return { packages: { demo: '1.0' }, hashes: { 'demo==1.0': [`sha256:${sha256}`] } };
+    };
+    const [other, first] = [build('other'), build('first')];
+    expect(await lock(first, {}, true)).toMatchObject({ value: first });
+    expect(await lock(other, first, true)).toMatchObject(
+      refused('package-not-found', 'locked hashes'),
+    );
+    const second = build('second');
+    expect(await lock(second, {}, true)).toMatchObject({ value: second });
+    const textWith = async (pins: typeof first) => {
+      const environment = await environmentOf(pins);
+      const lib = join(environment.ok ? environment.value.executable : '', '../../lib');
+      return readFileSync(join(lib, readdirSync(lib).join(), 'site-packages/demo.py'), 'utf8');
+    };
+    expect([await textWith(first), await textWith(second)]).toEqual(['first', 'second']);
+  });
 });

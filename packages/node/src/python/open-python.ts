@@ -3,10 +3,22 @@
  */
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { fail, type Failure, fewAtATime, type Result, succeed } from '@stormglass/core';
+import {
+  fail,
+  type Failure,
+  fewAtATime,
+  type FunctionWarning,
+  type PythonPackages,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { SILENT_LOG } from '../log.ts';
 import { NoJail, openJail } from '../processes/jail.ts';
 import type { PythonSetup } from '../processes/python-setup.ts';
+import { checkImports, checkSyntax, type CodeToCheck } from './check-code.ts';
+import { Environments } from './environments.ts';
+import type { Interpreter } from './interpreter.ts';
+import { PackageResolver } from './package-resolver.ts';
 import { runScript } from './scripts.ts';
 import { WheelStore } from './wheel-store.ts';
 
@@ -41,24 +53,12 @@ export interface Python extends PythonSetup {
   readonly version: string;
   /** Takes texts by their paths, the source under the empty one. Resolves to the first `syntax-error`. */
   readonly checkSyntax: (texts: ReadonlyMap<string, string>) => Promise<Failure | undefined>;
-  readonly lock: WheelStore['lock'];
-}
-
-interface Description {
-  readonly version: string;
-  readonly executable: string;
-  readonly prefixes: readonly string[];
-  /** Equal for interpreters that can share installed wheels. */
-  readonly tag: string;
-}
-
-interface Checked {
-  readonly mistake?: {
-    readonly file: string;
-    readonly message: string;
-    readonly line?: number | null;
-    readonly column?: number | null;
-  };
+  /** Resolves to `undefined` if the check would have to install the packages first. */
+  readonly checkImports: (
+    code: CodeToCheck,
+    pins: PythonPackages,
+  ) => Promise<readonly FunctionWarning[] | undefined>;
+  readonly lock: PackageResolver['lock'];
 }
 
 const refuse = (detail: string) => fail({ type: 'unsupported-language', detail });
@@ -68,34 +68,42 @@ const isBelow = (path: string, folder: string): boolean =>
 
 const realPathOf = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
 
-async function checkSyntax(
-  { executable, readPaths, jail }: PythonSetup,
-  texts: ReadonlyMap<string, string>,
-): Promise<Failure | undefined> {
-  const commandOf = (args: readonly string[]): readonly string[] => {
-    const python = [executable, '-S', ...args];
-    return jail?.wrap(python, { environment: {}, readPaths }) ?? python;
+function pythonOf(
+  interpreter: Interpreter,
+  parts: Omit<PythonSetup, 'environmentOf'>,
+  settings: PythonSettings,
+): Python {
+  // No npm package has a name with this sign, so they share the folder.
+  const folder = join(settings.packagesFolder, `python+${interpreter.tag}`);
+  const resolver = new PackageResolver(
+    interpreter,
+    new WheelStore(interpreter, folder),
+    settings.isOffline,
+  );
+  const environments = new Environments(interpreter, `${folder}+environments`);
+  const environmentIn = async (wheels: Result<readonly string[]>) =>
+    wheels.ok ? environments.of(wheels.value) : wheels;
+  const setup: PythonSetup = {
+    ...parts,
+    environmentOf: (pins) => resolver.foldersOf(pins).then(environmentIn),
   };
-  const checked = await runScript<Checked>('check_syntax', commandOf, [...texts]);
-  if (!checked.ok)
-    return {
-      ...checked.failure,
-      detail: `Python did not check the source: ${checked.failure.detail}.`,
-    };
-  if (checked.value.mistake === undefined) return undefined;
-  const { file, message, line, column } = checked.value.mistake;
+  const inTurn = fewAtATime(CHECKS_AT_ONCE);
   return {
-    type: 'syntax-error',
-    detail: message.replace(/^./u, (first) => first.toUpperCase()).replace(/[^.?]$/u, '$&.'),
-    file: file || undefined,
-    line: line || undefined,
-    column: line ? Math.max(1, column ?? 1) : undefined,
+    ...setup,
+    version: interpreter.version,
+    checkSyntax: (texts) => inTurn(() => checkSyntax(setup, texts)),
+    checkImports: async (code, pins) => {
+      const environment = await resolver.knownFoldersOf(pins)?.then(environmentIn);
+      if (environment?.ok !== true) return undefined;
+      return inTurn(() => checkImports(setup, environment.value, code));
+    },
+    lock: (...args) => resolver.lock(...args),
   };
 }
 
 /** Fails as `unsupported-language`, with the cause and its remedy. */
 export async function openPython(settings: PythonSettings): Promise<Result<Python>> {
-  const { command, runtimePath, devices, dataDir, isOffline } = settings;
+  const { command, runtimePath, devices, dataDir } = settings;
   // First, because on macOS a missing Python opens a dialog.
   const options = { codePaths: [], limitsTmp: true, isRequired: true, log: SILENT_LOG };
   const opened = await openJail(options).catch((error: unknown) => {
@@ -110,9 +118,9 @@ export async function openPython(settings: PythonSettings): Promise<Result<Pytho
     );
   const jail = opened instanceof NoJail ? undefined : opened;
   const remedy = `Install Python 3.${MINOR_VERSION_MIN} or newer, or set PYTHON, and restart the server.`;
-  const found = await runScript<Description>('describe', (args) => [command, ...args], runtimePath);
+  const found = await runScript<Interpreter>('describe', (args) => [command, ...args], runtimePath);
   if (!found.ok) return refuse(`${command} does not run: ${found.failure.detail}. ${remedy}`);
-  const { version, executable, prefixes, tag } = found.value;
+  const { version, executable, prefixes } = found.value;
   if (Number(version.split('.')[1]) < MINOR_VERSION_MIN)
     return refuse(`${command} is Python ${version}. ${remedy}`);
   const readPaths = [...prefixes, ...SYSTEM_PATHS.filter((path) => existsSync(path))];
@@ -124,16 +132,7 @@ export async function openPython(settings: PythonSettings): Promise<Result<Pytho
       `DATA_DIR is below ${shown}, which every Python function can read. Move it elsewhere, and ` +
         'restart the server.',
     );
-  // No npm package has a name with this sign, so the two share the folder.
-  const folder = join(settings.packagesFolder, `python+${tag}`);
-  const wheels = new WheelStore({ executable, folder, isOffline });
-  const foldersOf: PythonSetup['foldersOf'] = (pins) => wheels.foldersOf(pins);
-  const setup = { executable, readPaths, runtimePath, jail, devices, foldersOf };
-  const inTurn = fewAtATime(CHECKS_AT_ONCE);
-  return succeed({
-    ...setup,
-    version,
-    checkSyntax: (texts) => inTurn(() => checkSyntax(setup, texts)),
-    lock: (...args) => wheels.lock(...args),
-  });
+  return succeed(
+    pythonOf(found.value, { executable, readPaths, runtimePath, jail, devices }, settings),
+  );
 }

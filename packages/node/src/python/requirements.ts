@@ -1,8 +1,7 @@
 /**
- * Turns the `packages` of a Python function into pip's requirements.
+ * Turns the `packages` and `hashes` of a Python function into pip's requirements.
  */
-import { fail, type Result, succeed } from '@stormglass/core';
-import { normalisedName } from './pip.ts';
+import { fail, type PythonPackages, type Result, succeed } from '@stormglass/core';
 
 /** Ranges or versions, by the names of packages. */
 export type PackageTable = Readonly<Record<string, string>>;
@@ -11,11 +10,16 @@ export interface Requirement {
   /** Normalised. */
   readonly name: string;
   readonly line: string;
+  /** As `sha256:…`. The wheel must have one of them. Only a requirement of one version has any. */
+  readonly hashes?: readonly string[] | undefined;
 }
 
 const NAME = /^(?<name>[a-z\d](?:[\w.-]*[a-z\d])?)(?<extras>\[[\w,. -]+\])?$/iu;
 /** Leaves no room for a URL, a path, a marker or an option. */
 const CLAUSE = /^\s*(?:[<>]=?|[=~!]=|===)\s*v?\d[\w.*+!-]*\s*$/u;
+
+export const normalisedName = (name: string): string =>
+  name.toLowerCase().replaceAll(/[-_.]+/gu, '-');
 
 export function invalidRange(name: string, range: string): Result<never> {
   const detail =
@@ -25,18 +29,25 @@ export function invalidRange(name: string, range: string): Result<never> {
   return fail({ type: 'invalid-request', detail, package: name.slice(0, 200) });
 }
 
-export function requirementsOf(ranges: PackageTable): Result<readonly Requirement[]> {
+/** A key of `hashes` is `NAME==VERSION`, and counts only while `packages` asks for that very version. */
+export function requirementsOf({
+  packages = {},
+  hashes = {},
+}: PythonPackages): Result<readonly Requirement[]> {
+  const byPin = new Map(
+    Object.entries(hashes).map(([pin, all]) => [pin.replace(/^[^=]*/u, normalisedName), all]),
+  );
   const requirements: Requirement[] = [];
-  for (const [written, text] of Object.entries(ranges)) {
-    const { name, extras = '' } = NAME.exec(written.trim())?.groups ?? {};
+  for (const [written, text] of Object.entries(packages)) {
+    const { name: spelt, extras = '' } = NAME.exec(written.trim())?.groups ?? {};
     const range = text.trim();
     const specifier = range === '*' ? '' : range.replace(/^\d/u, '==$&');
-    const isRange = specifier === '' || specifier.split(',').every((one) => CLAUSE.test(one));
-    if (name === undefined || !isRange) return invalidRange(written, text);
-    requirements.push({
-      name: normalisedName(name),
-      line: normalisedName(name) + extras + specifier,
-    });
+    const clauses = specifier === '' ? [] : specifier.split(',');
+    if (spelt === undefined || !clauses.every((one) => CLAUSE.test(one)))
+      return invalidRange(written, text);
+    const name = normalisedName(spelt);
+    const ofClauses = clauses.map((one) => byPin.get(name + one.replaceAll(/\s/gu, '')));
+    requirements.push({ name, line: name + extras + specifier, hashes: ofClauses.find(Boolean) });
   }
   return succeed(requirements);
 }

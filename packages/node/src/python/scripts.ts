@@ -22,9 +22,10 @@ export function causeOf(end: ProgramEnd): string {
  * @param commandOf makes the command line from the interpreter's arguments
  */
 export async function runScript<Answer>(
-  name: 'describe' | 'check_syntax' | 'choose_packages',
+  name: 'describe' | 'check_syntax' | 'check_imports' | 'choose_packages' | 'unpack_wheels',
   commandOf: (args: readonly string[]) => readonly string[],
   input: unknown,
+  timeLimitMs = SCRIPT_MS_MAX,
 ): Promise<Result<Answer>> {
   // As text, so that a jail needs no access to this folder.
   const script = await readFile(new URL(`${name}.py`, import.meta.url), 'utf8');
@@ -32,7 +33,7 @@ export async function runScript<Answer>(
     input: JSON.stringify(input),
     environment: process.env,
     folder: '/',
-    timeLimitMs: SCRIPT_MS_MAX,
+    timeLimitMs,
   });
   // A wrapper or a `sitecustomize` may print before the script does.
   const last = end.status === 'ended' && end.code === 0 ? end.output.trim().split('\n').at(-1) : '';

@@ -25,6 +25,7 @@
  *     A dry run may have a `hold`, its start says `holds`, and a response `notSent` and `sendAs`.
  *     An answer may be a fact, a commit may say `isAwaited` of its answer; `storage.release-answer`.
  *     A machine's status has its `budgets` and `work`.
+ *     A function may have `hashes`.
  */
 export const PROTOCOL_VERSION = 26;
 

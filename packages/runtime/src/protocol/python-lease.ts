@@ -9,6 +9,7 @@ export const leaseRequest = z.object({
   /** The same in all leases of one worker process. */
   holder: z.string(),
   packages: z.record(z.string(), z.string()),
+  hashes: z.record(z.string(), z.array(z.string())).optional(),
   needs: z.array(z.string()),
   memoryMb: z.number().int().positive(),
 });

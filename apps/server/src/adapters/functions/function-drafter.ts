@@ -119,12 +119,13 @@ async function draftInPython(
     const where = machines?.isAlone === false ? `${machines.self} must check the function. ` : '';
     return fail({ ...python.failure, detail: where + python.failure.detail });
   }
-  const { checkSyntax, lock } = python.value;
-  const pins = (saved?.language === 'python' && saved.packages) || {};
+  const { checkSyntax, checkImports, lock } = python.value;
+  const before = saved?.language === 'python' ? saved : {};
   const { draftPython } = await import('@stormglass/functions/python-draft');
   const drafted = await draftPython(name, body, {
     checkSyntax,
-    lock: (ranges) => lock(ranges, pins, mayInstall),
+    checkImports,
+    lock: (sent) => lock(sent, before, mayInstall),
   });
   return drafted.ok ? succeed(withNeeds(drafted.value, body.needs)) : drafted;
 }

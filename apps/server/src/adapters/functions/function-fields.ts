@@ -70,6 +70,7 @@ async function refusalInJavaScript(body: FunctionBody): Promise<Failure | undefi
   const { form, memoryMb = 0 } = body;
   if (form === 'openlambda' || form === 'cloudburst')
     return invalid(`The form ${form} needs "language": "python".`);
+  if (body.hashes !== undefined) return invalid('`hashes` needs "language": "python".');
   if (memoryMb > JAVASCRIPT_MEMORY_MB_MAX)
     return invalid(
       `\`memoryMb\` is at most ${JAVASCRIPT_MEMORY_MB_MAX}, unless the function is Python.`,

@@ -4,6 +4,7 @@
 import querystring from 'node:querystring';
 import {
   type Failure,
+  codeTextsOf,
   type FunctionDefinition,
   hasOlderAdapter,
   isAdapted,
@@ -79,7 +80,7 @@ export function getsInBase64(definition: FunctionDefinition, contentType = ''): 
   if (definition.runsAs !== 'lambda' || !FORM_TYPE.test(contentType)) return false;
   let known = takesBase64.get(definition);
   if (known === undefined) {
-    const code = [definition.source, ...Object.values(definition.files ?? {})].join('\n');
+    const code = codeTextsOf(definition).join('\n');
     const readsText =
       definition.language === 'python'
         ? pythonReadsText(code)

@@ -228,6 +228,7 @@ export const withCode = (
   ...saved,
   ...((saved?.language === 'python') !== (language === 'python') && {
     packages: undefined,
+    hashes: undefined,
     memoryMb: undefined,
     export: undefined,
     form: undefined,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gc
 import os
 import sys
+from importlib.machinery import PathFinder
 
 from . import instance
 
@@ -14,6 +15,23 @@ if TYPE_CHECKING:
 
     # The function, as load.ts sends it.
     Load = dict[str, Any]
+
+# An instance runs the source as the module `function`. With these, a child process can import it too.
+_SOURCE_MODULES = {
+    "function.py": """__file__ = {path!r}
+with open(__file__, encoding="utf-8-sig") as _source:
+    exec(compile(_source.read(), __file__, "exec"))
+""",
+    "main.py": "import sys, function\nsys.modules[__name__] = function\n",
+}
+
+
+def _write(path: str, text: str) -> None:
+    os.makedirs(os.path.dirname(path) or ".", exist_ok=True)
+    with open(path, "w", encoding="utf-8", errors="surrogatepass") as file:
+        file.write(text)
+    if text.startswith("#!"):
+        os.chmod(path, 0o755)
 
 
 def _unpack(load: Load, root: str) -> list[str]:
@@ -29,10 +47,23 @@ def _unpack(load: Load, root: str) -> list[str]:
     os.makedirs(folders[0])
     os.chdir(folders[0])
     for path, text in files.items():
-        os.makedirs(os.path.dirname(path) or ".", exist_ok=True)
-        with open(path, "w", encoding="utf-8") as file:
-            file.write(text)
+        _write(path, text)
     return folders
+
+
+def _write_source(load: Load, modules: str) -> None:
+    """The source is `NAME.py`, unless that would hide another module: a function may be called `email`."""
+
+    def is_free(name: str) -> bool:
+        found = PathFinder.find_spec(name)
+        return name != "function" and name not in sys.builtin_module_names and found is None
+
+    name = next(filter(is_free, (load["name"], "main")), "__function__")
+    load["file"] = os.path.join(load["folder"], f"{name}.py")
+    _write(load["file"], load["source"])
+    for file, text in _SOURCE_MODULES.items():
+        _write(os.path.join(modules, file), text.format(path=load["file"]))
+    sys.path_importer_cache.pop(load["folder"], None)
 
 
 def _run_leading_imports(load: Load) -> None:
@@ -48,10 +79,9 @@ def _run_leading_imports(load: Load) -> None:
             return  # The instance meets the error again, and has its line.
 
 
-def prepare(load: Load, packages: list[str], may_import: bool) -> None:
+def prepare(load: Load, may_import: bool) -> None:
     os.environ.update(load["env"])
     instance.adapt_interpreter()
-    sys.path[:0] = packages
     if may_import:
         _run_leading_imports(load)
     # Otherwise each instance's collector would write to, and so copy, every page.
@@ -60,7 +90,12 @@ def prepare(load: Load, packages: list[str], may_import: bool) -> None:
 
 def take_folder(load: Load, path: str) -> None:
     """Gives an instance its own working folder and `TMPDIR`, so that no other call's file has its name."""
-    sys.path[:0] = _unpack(load, os.path.join(path, "code"))
+    folders, modules = _unpack(load, os.path.join(path, "code")), os.path.join(path, "modules")
+    sys.path[:0] = folders
+    _write_source(load, modules)
+    sys.path.append(modules)
+    runtime = os.path.dirname(os.path.dirname(__file__))
+    os.environ.setdefault("PYTHONPATH", os.pathsep.join([*folders, modules, runtime]))
     os.environ["TMPDIR"] = os.path.join(path, "tmp")
     os.mkdir(os.environ["TMPDIR"])
     if "tempfile" in sys.modules:

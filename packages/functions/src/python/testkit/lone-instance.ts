@@ -19,6 +19,7 @@ os.set_blocking(3, True)
 own = wire.Wire(_socket.socket(fileno=3))
 load = own.receive()[0]
 sys.path.insert(0, load["folder"])
+load["file"] = os.path.join(load["folder"], "f.py")
 instance.adapt_interpreter()
 instance.serve(own, load)`;
 

@@ -77,6 +77,7 @@
  *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
  *    The request of a dry run may have a `hold`. A family has a record of the dry runs that send with its keys.
  *    The history keeps the `digest` of an unsafe request with its response.
+ *    A function may have `hashes`.
  */
 export const STORAGE_VERSION = 16;
 

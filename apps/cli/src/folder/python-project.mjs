@@ -1,0 +1,86 @@
+// Reads the dependencies of a pyproject.toml as lines of a requirements.txt. Groups and extras are left out.
+import { tableAt, tablesAt, textsAt } from '../base/toml.mjs';
+import { normalName } from './folder-layout.mjs';
+
+/** The fields with which uv and Poetry take a package from elsewhere than an index. */
+const LOCATIONS = ['git', 'url', 'path', 'file', 'workspace'];
+/** `init --python` writes this package into the folder, and the server provides it. */
+const OWN_KIT = 'stormglass';
+
+/** @param {Record<string, unknown>} table */
+const isLocated = (table) => LOCATIONS.some((field) => field in table);
+
+/**
+ * A range of Poetry as pip's clauses: `^1.2` is `>=1.2,<2`, and `~1.2` is `>=1.2,<1.3`.
+ *
+ * @param {string} range
+ */
+const clausesOf = (range) =>
+  range.split(/\s*,\s*|(?<=[\d*])\s+(?=[<>!])/u).flatMap((written) => {
+    const [, sign, version = ''] = /^([\^~])\s*(\d.*)$/u.exec(written) ?? [];
+    if (sign === undefined) return written === '*' ? [] : written.replace(/^=?(?=\d)/u, '==');
+    const numbers = version.split('.', 3).map((part) => Number.parseInt(part, 10));
+    const first = sign === '^' ? numbers.findIndex((number) => number > 0) : 1;
+    const at = first === -1 || first >= numbers.length ? numbers.length - 1 : first;
+    return [`>=${version}`, `<${[...numbers.slice(0, at), (numbers[at] ?? 0) + 1].join('.')}`];
+  });
+
+/** @param {string} range of Python's versions, which may have alternatives */
+const markerOfPythons = (range) =>
+  range
+    .split(/\s*\|\|?\s*/u)
+    .map((one) =>
+      clausesOf(one.replace(/^\d+\.\d+$/u, '$&.*'))
+        .map((clause) => clause.replace(/^([<>=!~]+)\s*(.*)$/u, 'python_full_version $1 "$2"'))
+        .join(' and '),
+    )
+    .join(' or ');
+
+/**
+ * The tables of one dependency of Poetry, which may be written as a range, a table or a list of tables.
+ *
+ * @param {unknown} written
+ */
+export const poetryEntriesOf = (written) =>
+  typeof written === 'string' ? [{ version: written }] : tablesAt(written);
+
+/** @param {Record<string, unknown>} dependencies */
+const linesOfPoetry = (dependencies) =>
+  Object.entries(dependencies).flatMap(([name, written]) =>
+    poetryEntriesOf(name === 'python' ? [] : written).flatMap((entry) => {
+      if (Reflect.get(entry, 'optional') === true) return [];
+      const extras = textsAt(entry, 'extras').join(',');
+      const markers = [
+        ...textsAt(entry, 'markers'),
+        ...textsAt(entry, 'python').map(markerOfPythons),
+        ...textsAt(entry, 'platform').map((one) => `sys_platform == "${one}"`),
+      ].flatMap((one) => (one === '' ? [] : `(${one})`));
+      const range = isLocated(entry)
+        ? ' @ .'
+        : textsAt(entry, 'version').flatMap(clausesOf).join(',');
+      const requirement = `${name}${extras && `[${extras}]`}${range}`;
+      return markers.length === 0 ? requirement : `${requirement};${markers.join(' and ')}`;
+    }),
+  );
+
+/**
+ * A package that does not come from an index is written with `@`.
+ *
+ * @param {Record<string, unknown>} project
+ */
+export function dependenciesOf(project) {
+  const ofPoetry = tableAt(project, 'tool', 'poetry', 'dependencies');
+  const sources = Object.entries({ ...ofPoetry, ...tableAt(project, 'tool', 'uv', 'sources') });
+  const located = sources.flatMap(([name, one]) =>
+    tablesAt(one).some(isLocated) ? normalName(name) : [],
+  );
+  const own = textsAt(project, 'project', 'dependencies');
+  return (own.length > 0 ? own : linesOfPoetry(ofPoetry)).flatMap((line) => {
+    const name = /^[\w.-]*/u.exec(line.trim())?.[0] ?? '';
+    if (normalName(name) === OWN_KIT) return [];
+    return {
+      name,
+      line: located.includes(normalName(name)) ? line.replace(/^[^;]*/u, `${name} @ .`) : line,
+    };
+  });
+}
