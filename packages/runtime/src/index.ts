@@ -33,6 +33,14 @@ export {
   type SentKeys,
 } from './protocol/values/family-keys.ts';
 export { SentLists } from './gateway/sent-lists.ts';
+export { SentRequests } from './gateway/sent-requests.ts';
+export {
+  EMPTY_REQUEST_LOG,
+  keptRequestLog,
+  listOfRequests,
+  type SegmentRequests,
+  withSegmentRequests,
+} from './protocol/values/request-log.ts';
 export type { SpaceGateway } from './gateway/space-gateway.ts';
 export type { KeyWrite } from './gateway/key-writer.ts';
 export {

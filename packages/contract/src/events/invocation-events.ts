@@ -94,4 +94,6 @@ export const invocationFinished = z.object({
   given: z.string().optional(),
   /** For a retry of a failed run: the keys that its family has sent, as JSON text of no public format. */
   family: z.string().optional(),
+  /** For a handler with the port `requests`, as JSON text of no public format. Empty if it is not kept. */
+  requestLog: z.string().optional(),
 });

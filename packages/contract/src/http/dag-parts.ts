@@ -32,6 +32,7 @@ const nodeOptions = {
       waitMs: z.number().optional(),
     })
     .optional(),
+  shield: z.boolean().optional(),
 };
 const edgeOptions = {
   when: z.string().optional(),
@@ -175,6 +176,7 @@ const dagNodeBody = z
         waitMs: waitMs.optional(),
       })
       .optional(),
+    shield: z.boolean().optional(),
   })
   .refine(
     (node) => [node.function, node.dag, node.wait].filter((one) => one !== undefined).length === 1,
@@ -186,6 +188,10 @@ const dagNodeBody = z
   .refine((node) => node.wait === undefined || node.timeoutMs === undefined, {
     path: ['timeoutMs'],
     error: 'expected inside "wait"',
+  })
+  .refine((node) => node.wait === undefined || node.shield !== true, {
+    path: ['shield'],
+    error: 'expected on the node that acts, since a cancellation always ends a wait',
   })
   .refine((node) => node.each === undefined || node.repeat === undefined, {
     path: ['repeat'],

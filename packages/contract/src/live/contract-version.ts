@@ -59,6 +59,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A dry run may hold its requests, whose events then say `notSent`, `sendAs` and `body`.
  *     The conditions `nearly-full` and `work-late`; the cluster's `budgets`, `work` and `lastBackupAt`.
  *     A function may have `hashes`.
+ *     A node may have a `shield`, and the end of a failed run the `requestLog` for its handler.
  */
 export const CONTRACT_VERSION = 21;
 

@@ -36,6 +36,7 @@ import {
   type OnFailure,
   type Precondition,
   refusalOfHandler,
+  requestsPortOf,
   type Result,
   signaturesOf,
   SPACE_LIMITS,
@@ -73,7 +74,7 @@ import { earlierDefinitionsOf } from './earlier-versions.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from './handlers.ts';
 import { type Lookup, reachOf } from './invoked-names.ts';
 import { refusalOfLimits } from './limit-paths.ts';
-import { refusalOfNewFields } from '../service/upgrade.ts';
+import { refusalDuringUpgrade, refusalOfNewFields } from '../service/upgrade.ts';
 
 const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
@@ -288,8 +289,16 @@ export class Catalog {
   }
 
   /** The reason why a rolling upgrade has to end before this definition is saved or run. */
-  refusalOfNewFields(draft: DagDraft | FunctionDraft): Failure | undefined {
-    const refusal = refusalOfNewFields(this.#cluster, draft);
+  refusalOfNewFields(
+    draft: DagDraft | FunctionDraft,
+    find: Parameters<typeof refusalOfOnFailure>[1] = this.lookup(),
+  ): Failure | undefined {
+    const port = requestsPortOf(draft.onFailure, signaturesOf(find.function, find.dag));
+    const refusal =
+      refusalOfNewFields(this.#cluster, draft) ??
+      (port?.required
+        ? refusalDuringUpgrade(this.#cluster, 'A handler with "requests"')
+        : undefined);
     return refusal && { ...refusal, [kindOf(draft)]: draft.name };
   }
 
@@ -339,6 +348,16 @@ export class Catalog {
     const found = this.#findHandler(onFailure);
     if (found !== undefined && 'nodes' in found) return { kind: 'dag', dag: found };
     return { kind: 'function', name: found?.name ?? calleeOf(handlerNodeOf(onFailure)) };
+  };
+
+  /** Whether the newest version of the handler has the port `requests`. */
+  readonly takesRequests = (onFailure: OnFailure | undefined): boolean => {
+    if (onFailure === undefined) return false;
+    const signatureOf = signaturesOf(
+      (name) => this.functions.find(name),
+      (name) => this.dags.find(name),
+    );
+    return requestsPortOf(onFailure, signatureOf) !== undefined;
   };
 
   #findHandler(onFailure: OnFailure): Definition | undefined {

@@ -10,7 +10,7 @@ import {
   type InvocationId,
   withCanceller,
 } from '@stormglass/core';
-import { resultsOfCalls } from '@stormglass/runtime';
+import { EMPTY_REQUEST_LOG, listOfRequests, resultsOfCalls } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import { jsonOrNothing } from '../effects/traced-run.ts';
@@ -34,7 +34,8 @@ const firstFailure = z.object({ detail: z.string(), hasCommitted: z.literal(true
 
 const NOT_KEPT: Failure = {
   type: 'result-not-kept',
-  detail: 'The history lacks the arguments or the results that its "onFailure" would get.',
+  detail:
+    'The history lacks the arguments, the results or the requests that its "onFailure" would get.',
 };
 
 function cancellationOf({ output }: RunRecord): Failure {
@@ -83,9 +84,12 @@ export async function cancelFailed(
       failure: withCanceller(cancellationOf(run), caller),
       arguments: past.arguments || '{}',
       results: resultsOfCalls(given ?? new Map()),
+      requests: listOfRequests(past.requestLog ?? EMPTY_REQUEST_LOG, run.related?.firstRun ?? id),
     });
   // A handler that finds no result takes it that nothing has to be undone.
-  if (values && (given === undefined || past.arguments.includes('"[not kept]"'))) return NOT_KEPT;
+  const lacksRequests = past.requestLog === undefined && catalog.takesRequests(onFailure);
+  if (values && (given === undefined || lacksRequests || past.arguments.includes('"[not kept]"')))
+    return NOT_KEPT;
   const consistency = allLevels.find((level) => level === run.consistency) ?? 'lww';
   const handling = onFailure && values && { failed: id, onFailure, values, consistency, depth: 1 };
   return table.withRun(id, async () => {

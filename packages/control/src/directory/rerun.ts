@@ -15,7 +15,13 @@ import {
   takenEdges,
   withAllBehind,
 } from '@stormglass/core';
-import { type Given, type GivenOutcomes, isSafeRequest, parseKeptGiven } from '@stormglass/runtime';
+import {
+  type Given,
+  type GivenOutcomes,
+  isSafeRequest,
+  parseKeptGiven,
+  withSegmentRequests,
+} from '@stormglass/runtime';
 import * as z from 'zod';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
@@ -89,6 +95,38 @@ export function withCommittedBefore(retry: PastRun, before: PastRun): PastRun {
   };
 }
 
+/** For a run that has kept no log, since its handler has got the port `requests` only afterwards. */
+function requestLogOf({ id }: RunRecord, events: readonly EventRecord[]): string | undefined {
+  const isCut = (one: EventRecord): boolean =>
+    one.kind === 'events.omitted' && (one.requests ?? 0) + (one.calls ?? 0) > 0;
+  if (events.some(isCut)) return undefined;
+  const committed = events.findLast((one) => one.kind === 'invocation.suspended');
+  const bySegment = Map.groupBy(events, (one) => ('segment' in one ? one.segment : undefined) ?? 1);
+  let log: string | undefined;
+  for (const [segment, own] of bySegment) {
+    const sent = own
+      .filter((one) => one.kind === 'fetch.finished')
+      .filter((one) => !isSafeRequest(one));
+    // Each attempt that gets a recorded response tells of the request again.
+    const requests = Array.from(
+      new Map(sent.map((one, at) => [one.request ?? -1 - at, one])).values(),
+      ({ node = '', method, url, idempotencyKey: key = '', status, error = 'unanswered' }) => ({
+        ...{ node, method, url, key },
+        outcome: status ?? error,
+      }),
+    );
+    const senders = new Set(requests.map(({ node }) => node));
+    const results = own
+      .filter((one) => one.kind === 'function.finished')
+      .flatMap(({ node = '', result = '' }): [string, string][] =>
+        senders.has(node) && isWhole(result) ? [[node, result]] : [],
+      );
+    const isCommitted = committed !== undefined && segment <= (committed.segment ?? 1);
+    log = withSegmentRequests(log, { requests, results }, { invocation: id, isCommitted });
+  }
+  return log;
+}
+
 /** Only the last attempt of each segment counts. */
 export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastRun {
   const attempts = new Map<number | undefined, number>();
@@ -125,6 +163,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     related,
     family: end?.family,
     senders: sendersIn(events),
+    requestLog: end && hasRunFailed(run) ? end.requestLog || requestLogOf(run, events) : undefined,
     isRolledBack: end?.error?.type === 'rolled-back',
     ...(run.outputField === 'error' &&
       afterCommit.safeParse(jsonOrNothing(run.output.join(''))).success && { hasCommitted: true }),

@@ -21,7 +21,13 @@ import { mapInSlices } from '../service/map-in-slices.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { type Dag, type Failure, type InvocationId, movedPath, oneAtATime } from '@stormglass/core';
 import { sleep } from '../service/repeat.ts';
-import { ignoreRefusal, isNoteId, parseFamilyKeys, type Store } from '@stormglass/runtime';
+import {
+  EMPTY_REQUEST_LOG,
+  ignoreRefusal,
+  isNoteId,
+  parseFamilyKeys,
+  type Store,
+} from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
@@ -474,11 +480,14 @@ export class RunDirectory {
     startedBy,
   }: RunRecord): Promise<Partial<PastRun>> {
     if (attempts > 0) return {};
-    if (related?.retryOf === undefined)
-      return (trigger ?? startedBy) === undefined ? {} : { given: new Map() };
+    if (related?.retryOf === undefined) {
+      const isKnown = (trigger ?? startedBy) !== undefined;
+      return isKnown ? { given: new Map(), requestLog: EMPTY_REQUEST_LOG } : {};
+    }
     // The paths in all of these are those of the run before.
-    const { given, family, senders, dags } = (await this.findPast(related.retryOf)) ?? {};
-    return { given, family, senders, dags };
+    const { given, family, senders, dags, requestLog } =
+      (await this.findPast(related.retryOf)) ?? {};
+    return { given, family, senders, dags, requestLog };
   }
 
   #withEarlyPin(run: RunRecord): RunRecord {

@@ -2,6 +2,7 @@
  * Judges whether a retry would send a request with the idempotency key that it had so far.
  */
 import type { RequestEffect } from '@stormglass/contract';
+import { withoutCallKey } from '@stormglass/core';
 import { committedSegmentsOf, jsonOrNothing, type TracedRun } from './traced-run.ts';
 
 export interface KeyUse {
@@ -17,8 +18,6 @@ export interface KeyUse {
 /** A shorter value may be part of a key by chance. */
 const TELLING_LENGTH_MIN = 3;
 const RESULT_LENGTH_MIN = 6;
-/** `cloud.invocation.key` is the id of the family's first run, a hyphen, and this hash. */
-const CALL_KEY_END = /^[\da-v]{24}/u;
 const WORD = /[\p{L}\p{N}]+/gu;
 
 function scalarsOf(value: unknown): string[] {
@@ -61,16 +60,10 @@ export function keyJudgeOf(
   const isFixed = (word: string): boolean =>
     lasting.has(word) || (/\p{N}/u.test(word) ? word.length === 1 : code.includes(word));
 
-  const withoutCallKey = (key: string): string => {
-    const at = key.indexOf(`${first}-`);
-    const rest = at < 0 ? '' : key.slice(at + first.length + 1);
-    return CALL_KEY_END.test(rest) ? key.slice(0, at) + rest.replace(CALL_KEY_END, '') : key;
-  };
-
   function isConstant(key: string, uses: readonly KeyUse[]): boolean {
     const ofFamily = uses.filter(({ isByDryRun }) => isByDryRun !== true);
     if (new Set(ofFamily.map(({ invocation }) => invocation)).size > 1) return true;
-    const own = withoutCallKey(key);
+    const own = withoutCallKey(key, first);
     if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
     // That all tries had the same key proves nothing: it may be a hash of the run's id.
     const rest = telling.reduce((text, value) => text.replaceAll(value, ' '), own);

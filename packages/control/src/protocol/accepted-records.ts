@@ -36,6 +36,7 @@ export const trialFields = {
   isTokenBinding: z.boolean().optional(),
   firstRun: z.string().optional(),
   family: z.string().optional(),
+  requestLog: z.string().optional(),
   depth: z.number().optional(),
   on5xx: z.enum(['roll-back', 'warn']).optional(),
   on4xx: z.enum(['roll-back', 'warn']).optional(),
@@ -229,6 +230,8 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
         .optional(),
     })
     .optional(),
+  shield: z.string().optional(),
+  returned: z.object({ node: z.string(), value: z.string() }).optional(),
   outcome: z.discriminatedUnion('type', [
     z.object({
       type: z.literal('response'),

@@ -120,6 +120,8 @@ const pastRun = z.object({
   dags: z.array(storedDag).optional(),
   family: z.string().optional(),
   senders: z.array(z.string()).optional(),
+  /** For a failed run: the log of its requests; absent if the history lacks some of them. */
+  requestLog: z.string().optional(),
   /** The trigger that has started the first run of its family. */
   trigger: z.string().optional(),
   /** The newest run of its family, if it has been retried. */
@@ -265,6 +267,7 @@ const assignment = z.object({
   isCancelled: z.boolean(),
   /** The controller has responses to requests that it sent before. */
   hasResponses: z.boolean().optional(),
+  shield: z.string().optional(),
 });
 export type Assignment = z.infer<typeof assignment>;
 

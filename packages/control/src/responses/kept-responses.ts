@@ -17,8 +17,10 @@ import {
   ignoreRefusal,
   type ResponseKeeper,
   type ResponseRecord,
+  type SegmentRequests,
   type SentKeys,
   SentLists,
+  SentRequests,
   type Store,
 } from '@stormglass/runtime';
 import { ReplacedBudget } from '../log/replaced-budget.ts';
@@ -29,10 +31,11 @@ const PREFIX = RECORDS.responses.prefix;
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
 
 function changeTexts(given: ResponseRecord, change: (text: string) => string): ResponseRecord {
-  const { outcome, unsafe, intent } = given;
+  const { outcome, unsafe, intent, returned } = given;
   const record = {
     ...given,
     ...(unsafe && { unsafe: { ...unsafe, host: change(unsafe.host) } }),
+    ...(returned && { returned: { ...returned, value: change(returned.value) } }),
     ...(intent && {
       intent: { ...intent, url: change(intent.url), idempotencyKey: change(intent.idempotencyKey) },
     }),
@@ -98,13 +101,26 @@ interface KeptResponsesDependencies {
   readonly onBug: (error: unknown) => void;
 }
 
-export class KeptResponses implements ResponseKeeper {
+/** The facts in the records of a segment, for a run that goes on or ends while no scheduler has it. */
+export interface SegmentFacts {
+  readonly sentBy: (segment: InvocationId) => SentKeys | undefined;
+  readonly requestsOf: (segment: InvocationId) => SegmentRequests | undefined;
+  /** The path of a shielded node that the segment has begun. */
+  readonly shieldOf: (segment: InvocationId) => string | undefined;
+}
+
+interface Facts {
+  readonly lists: SentLists;
+  readonly requests: SentRequests;
+  shield?: string | undefined;
+}
+
+export class KeptResponses implements ResponseKeeper, SegmentFacts {
   readonly loadParts: ResponseKeeper['loadParts'];
   readonly #deps: KeptResponsesDependencies;
   /** The keys in the store, by invocation. */
   readonly #keys = new Map<InvocationId, Set<string>>();
-  /** For a run that ends while no scheduler has it: what its intents say. */
-  readonly #sent = new Map<InvocationId, SentLists>();
+  readonly #facts = new Map<InvocationId, Facts>();
   readonly #budget: ReplacedBudget;
   readonly #codec: Codec<ResponseRecord>;
 
@@ -121,7 +137,7 @@ export class KeptResponses implements ResponseKeeper {
     const note = (key: string): void => this.#note(key.split('/')[1] ?? '', key);
     const range = { ...ALL, prefix: PREFIX, isKnown: () => true, onDamaged: note };
     for (const { key } of await store.scan(range)) note(key);
-    for (const id of this.#keys.keys()) this.#noteSent(id, await this.read(id).catch(() => []));
+    for (const id of this.#keys.keys()) this.#noteFacts(id, await this.read(id).catch(() => []));
   }
 
   /** Call once they are resumed. Removes what a crash has left of ended ones. */
@@ -130,7 +146,15 @@ export class KeptResponses implements ResponseKeeper {
   }
 
   sentBy(id: InvocationId): SentKeys | undefined {
-    return this.#sent.get(id)?.all();
+    return this.#facts.get(id)?.lists.all();
+  }
+
+  requestsOf(id: InvocationId): SegmentRequests | undefined {
+    return this.#facts.get(id)?.requests.all();
+  }
+
+  shieldOf(id: InvocationId): string | undefined {
+    return this.#facts.get(id)?.shield;
   }
 
   has(id: InvocationId): boolean {
@@ -167,7 +191,7 @@ export class KeptResponses implements ResponseKeeper {
     const refusal = store.reserve?.(bytes.length);
     if (refusal !== undefined) return refusal;
     this.#note(id, key);
-    if (record.unsafe !== undefined) this.#noteSent(id, [record]);
+    this.#noteFacts(id, [record]);
     return store
       .save([{ key, bytes }])
       .then(() => undefined, failureOfRefusal)
@@ -191,7 +215,7 @@ export class KeptResponses implements ResponseKeeper {
     const keys = this.#keys.get(id);
     if (keys === undefined) return;
     this.#keys.delete(id);
-    this.#sent.delete(id);
+    this.#facts.delete(id);
     const { store, onBug } = this.#deps;
     store
       .remove([...keys])
@@ -199,10 +223,12 @@ export class KeptResponses implements ResponseKeeper {
       .catch(onBug);
   }
 
-  #noteSent(id: InvocationId, records: readonly ResponseRecord[]): void {
-    const sent = this.#sent.get(id) ?? new SentLists();
-    this.#sent.set(id, sent);
-    sent.noteSaved(records);
+  #noteFacts(id: InvocationId, records: readonly ResponseRecord[]): void {
+    const facts = this.#facts.get(id) ?? { lists: new SentLists(), requests: new SentRequests() };
+    this.#facts.set(id, facts);
+    facts.lists.noteSaved(records);
+    facts.requests.note(records);
+    facts.shield ??= records.find(({ shield }) => shield !== undefined)?.shield;
   }
 
   #note(id: InvocationId, key: string): void {

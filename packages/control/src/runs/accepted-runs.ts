@@ -13,10 +13,10 @@ import {
   isPlatformFault,
   keptFamily,
   keptGiven,
+  keptRequestLog,
   type LoadedParts,
   type MachinePeer,
   PARTS_UNAVAILABLE,
-  type SentKeys,
   type StoreEntry,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -25,6 +25,7 @@ import type { RunMasking } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
+import type { SegmentFacts } from '../responses/kept-responses.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Schedulers } from './assigner.ts';
@@ -74,8 +75,7 @@ export interface AcceptedRunsDependencies {
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
-  /** The keys that a segment has sent, by its saved intents. */
-  readonly sentBy?: ((segment: InvocationId) => SentKeys | undefined) | undefined;
+  readonly facts?: SegmentFacts | undefined;
   /** A segment has ended, under this id. */
   readonly onSegmentEnded?: ((segment: InvocationId) => void) | undefined;
   /** `isAccepted`: the invocation was answered with 202. */
@@ -110,9 +110,16 @@ export class AcceptedRuns {
     const random = (): number => cluster.ports.random.next();
     const handlerOf: Circumstances['handlerOf'] = (...end) => this.handlers.ofAccepted(...end);
     const isHeld = (run: Run): boolean => this.limits.isHeld(run);
+    const isShielded = (run: Run): boolean =>
+      !this.handlers.isStopped && deps.facts?.shieldOf(segmentIdOfRun(run)) !== undefined;
+    const requestLogOf: Circumstances['requestLogOf'] = (run, answer) => {
+      const log = this.handlers.requestLogAfter(run, answer);
+      return log && masking.seal(log);
+    };
+    const asked = { random, hasRoom, isHeld, isShielded, handlerOf, requestLogOf };
     this.table = new RunTable({
       ...{ store: this.store, scope, onBug },
-      circumstances: () => ({ nowMs: nowMs(), random, hasRoom, isHeld, handlerOf }),
+      circumstances: () => ({ nowMs: nowMs(), ...asked }),
       onStep: (before, after, effects) => this.#onStep(before, after, effects),
     });
     this.limits = new RunLimits({
@@ -294,7 +301,11 @@ export class AcceptedRuns {
       if (run.state.status === 'held') return 'gone';
       const segment = must(segmentOf(run), 'a dispatched run has a segment');
       const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
-      const request = segmentRequestOf(this.#deps, run, program);
+      const request = {
+        ...segmentRequestOf(this.#deps, run, program),
+        requestLog: this.handlers.requestLogBefore(run),
+        shield: this.#deps.facts?.shieldOf(segmentIdOfRun(run)),
+      };
       const sent = this.limits.takesTurns(run) ? withFreshSession(request) : request;
       return { run, reply: schedulers.send(machine, sent, segment) };
     } finally {
@@ -375,7 +386,11 @@ export class AcceptedRuns {
           emit({
             ...finishedEvent(segment, cluster.space, answer),
             ...given,
-            ...(answer.failure && keptFamily(request?.family, this.#deps.sentBy?.(segment))),
+            ...(answer.failure && keptFamily(request?.family, this.#deps.facts?.sentBy(segment))),
+            ...(answer.failure &&
+              keptRequestLog(
+                this.handlers.requestLogAfter(before, { ...answer, checkpoint: effect.checkpoint }),
+              )),
           });
         const { related, times } = after.saved;
         const started = { ...recordOf(masking, before), related, times };

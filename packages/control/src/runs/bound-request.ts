@@ -35,6 +35,7 @@ export interface BoundRequest extends Omit<
   | 'identity'
   | 'earlier'
   | 'hasResponses'
+  | 'shield'
   | 'recordsOnlyWrites'
   | 'secrets'
 > {
@@ -83,7 +84,14 @@ export function savedOf(
   const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, ...options } = rest;
   const sealed = mapArguments(options.arguments, seal);
   const given = options.given && mapGiven(options.given, seal);
-  const request = { ...options, arguments: sealed, identity, ...(given && { given }) };
+  const requestLog = options.requestLog && seal(options.requestLog);
+  const request = {
+    ...options,
+    arguments: sealed,
+    identity,
+    ...(given && { given }),
+    ...(requestLog && { requestLog }),
+  };
   return {
     id,
     ordinal,

@@ -115,12 +115,14 @@ export class SynchronousCalls {
     let answer: InvocationAnswer;
     let handledBy: InvocationId | undefined;
     try {
+      const requestLog = handlers.requestLogOf(request);
+      const logged = requestLog === request.requestLog ? request : { ...request, requestLog };
       const invoked = await cluster.gateway.invokeUnlocked(
-        requestOf(this.#deps, id, request, identity),
+        requestOf(this.#deps, id, logged, identity),
       );
       if (identity !== undefined) {
         const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;
-        const { isUnrecorded = false, ...reply } = unsaved;
+        const { isUnrecorded = false, requestLog: _requestLog, ...reply } = unsaved;
         const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
         if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure))
           await cluster.gateway.recordAnswer(identity, reply);
@@ -138,7 +140,11 @@ export class SynchronousCalls {
       answer = forClient(cluster, invoked);
       if (answer.failure !== undefined && answer.invocation === id) {
         this.#failed.add(id);
-        handledBy = await handlers.startOfCall(request, answer, unrecorded);
+        handledBy = await handlers.startOfCall(
+          { ...request, requestLog: invoked.requestLog },
+          answer,
+          unrecorded,
+        );
       }
     } catch (error) {
       onBug(error);

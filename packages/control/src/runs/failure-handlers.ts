@@ -13,12 +13,15 @@ import {
 import {
   acceptedIdentity,
   type ArgumentMap,
+  EMPTY_REQUEST_LOG,
   type GivenOutcomes,
   ignoreRefusal,
   type InvocationAnswer,
+  listOfRequests,
   noteIdOf,
   resultsOfCalls,
   type StoreEntry,
+  withSegmentRequests,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
@@ -26,10 +29,11 @@ import type { RunRecorder } from '../ports/run-history.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import { type Handling, START_HANDLER } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
+import type { SegmentFacts } from '../responses/kept-responses.ts';
 import { type BoundRequest, changeArguments, savedOf, valuesOf } from './bound-request.ts';
 import { argumentsText, failedAnswer, mapArguments } from './invocation-record.ts';
 import type { RunCatalog } from './kept-programs.ts';
-import { NEW_SEGMENT, type Run } from './run.ts';
+import { NEW_SEGMENT, type Run, segmentIdOfRun } from './run.ts';
 import type { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
 import type { RunStore } from './run-store.ts';
@@ -49,6 +53,7 @@ interface HandlersDependencies {
   readonly bindHandler: BindHandler;
   readonly history: RunRecorder;
   readonly masking: RunMasking;
+  readonly facts?: SegmentFacts | undefined;
   readonly onBug: (error: unknown) => void;
 }
 
@@ -83,6 +88,41 @@ export class FailureHandlers {
     this.#accepted = accepted;
   }
 
+  get isStopped(): boolean {
+    return this.#isStopped;
+  }
+
+  /** The log of requests that a call or a segment begins with; `undefined` unless its handler takes them. */
+  requestLogOf(
+    request: Pick<BoundRequest, 'target' | 'definitions' | 'program' | 'requestLog' | 'related'>,
+  ): string | undefined {
+    if (request.related?.handles !== undefined) return undefined;
+    const isTaken = this.#deps.catalog.takesRequests(this.#onFailureOf(request));
+    return isTaken ? (request.requestLog ?? EMPTY_REQUEST_LOG) : undefined;
+  }
+
+  requestLogBefore({ saved: { request, target, related } }: Run): string | undefined {
+    const log = request && this.requestLogOf({ ...request, target, related });
+    return log && this.#deps.masking.unseal(log);
+  }
+
+  /** Every unsafe request of an accepted run has left a record, whichever try has sent it. */
+  requestLogAfter(
+    run: Run,
+    { checkpoint, failure }: Pick<InvocationAnswer, 'checkpoint' | 'failure'>,
+  ): string | undefined {
+    const before = this.requestLogBefore(run);
+    const invocation = segmentIdOfRun(run);
+    const isCommitted = checkpoint !== undefined || failure?.hasCommitted === true;
+    return (
+      before &&
+      withSegmentRequests(before, this.#deps.facts?.requestsOf(invocation), {
+        invocation,
+        isCommitted,
+      })
+    );
+  }
+
   /**
    * The run that the end of this accepted one starts, if any.
    * @param committed the answer of a segment that has committed its checkpoint although it was cancelled
@@ -104,6 +144,7 @@ export class FailureHandlers {
       related,
       ...valuesOf(masking, run),
       ...checkpoint,
+      requestLog: this.requestLogAfter(run, committed ?? answer),
     };
     // A retry goes on with another's work, and nobody hears of the refusal of a triggered run.
     if ((related?.retryOf ?? trigger ?? note) === undefined && isRefusal(answer)) return undefined;
@@ -224,6 +265,10 @@ export class FailureHandlers {
       ...{ invocation, failure },
       arguments: argumentsText(request),
       results: resultsOfCalls(given),
+      requests: listOfRequests(
+        request.requestLog ?? EMPTY_REQUEST_LOG,
+        request.firstRun ?? invocation,
+      ),
     });
     const sessionToken = request.isTokenBinding === true ? request.sessionToken : undefined;
     return (

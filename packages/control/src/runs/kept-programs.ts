@@ -32,6 +32,7 @@ export interface RunCatalog {
     drafts?: BroughtDefinitions,
   ) => OnFailure | undefined;
   readonly handlerOf: (onFailure: OnFailure) => InvocationTarget;
+  readonly takesRequests: (onFailure: OnFailure | undefined) => boolean;
   readonly limitedOf: (target: InvocationTarget) => Limited | undefined;
   readonly allLimited: () => readonly Limited[];
   readonly onChanged: (listener: () => void) => void;

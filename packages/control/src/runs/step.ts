@@ -158,6 +158,10 @@ export interface Circumstances {
   readonly hasRoom: (line: string) => boolean;
   /** Whether the run's limits have no place for it yet. */
   readonly isHeld: (run: Run) => boolean;
+  /** Whether the run's segment has begun a shielded node, in any of its tries. */
+  readonly isShielded: (run: Run) => boolean;
+  /** The sealed log of the run's requests after this checkpoint, if its handler takes them. */
+  readonly requestLogOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
   /**
    * The run of `onFailure` that this failure starts, if any.
    * @param committed the segment's own answer, if it has committed a checkpoint
@@ -314,7 +318,7 @@ function takeAnswer(run: Run, before: Segment, answer: InvocationAnswer, now: Ci
   if (failure === undefined || !isPlatformFault(failure)) return conclude(run, before, answer, now);
   const segment = withFault(before, { failure, attempts, lostValidations }, now);
   const paused = { ...run, state: { status: 'paused', segment } } as const;
-  if (segment.isCancelled) return stop(paused, segment, now);
+  if (segment.isCancelled && !now.isShielded(run)) return stop(paused, segment, now);
   if (hasLostTooOften(segment)) return withdraw(paused, segment, failure, now);
   if (isGivenUp(segment)) return withdraw(paused, segment, givenUp(failure), now);
   return { run: paused, effects: [{ type: 'wake', inMs: segment.pausedMs - before.pausedMs }] };
@@ -330,13 +334,16 @@ function withdraw(run: Run, segment: Segment, otherwise: Failure, now: Circumsta
   };
 }
 
-/** Carries out the cancellation of a segment. One that is busy meets it at its next event. */
+/**
+ * Carries out the cancellation of a segment. One that is busy meets it at its next event, and one that is
+ * shielded at its end. The scheduler that has a segment knows of its shield first, so that decides.
+ */
 function stop(run: Run, segment: Segment, now: Circumstances): Step {
   const { status } = run.state;
   const { machine, retry } = segment;
   if (status === 'recalling' || status === 'saving') return { run };
   if (machine !== undefined) return { run, effects: [{ type: 'cancel', machine }] };
-  if (status === 'running') return { run };
+  if (status === 'running' || now.isShielded(run)) return { run };
   const detail =
     retry === undefined
       ? 'It was cancelled before it ran.'
@@ -467,6 +474,7 @@ function passCheckpoint(
     // The caller has its 202, so the result is no response.
     on5xx: undefined,
     on4xx: undefined,
+    requestLog: now.requestLogOf(run, answer),
   };
   const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
   const { parts, left } = spillResults(given, segment);

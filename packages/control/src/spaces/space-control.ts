@@ -132,7 +132,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     budgets: deps.budgets,
     bindHandler: (target, values) =>
       bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? 'event' : name)),
-    sentBy: (segment) => responses.sentBy(segment),
+    facts: responses,
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
     refusalByLag: deps.refusalByLag,

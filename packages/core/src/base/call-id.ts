@@ -73,3 +73,13 @@ export const isNestedPath = (path: string): boolean => topNodeOf(path) !== path;
  */
 export const outerPathsOf = (path: string): string[] =>
   Array.from(path.matchAll(/[/[]/gu), ({ index }) => path.slice(0, index)).toReversed();
+
+/** `cloud.invocation.key` is the id of the family's first run, a hyphen, and this hash. */
+const CALL_KEY_END = /^[\da-v]{24}/u;
+
+/** An idempotency key without the `cloud.invocation.key` that it may contain. */
+export function withoutCallKey(key: string, firstRun: string): string {
+  const at = key.indexOf(`${firstRun}-`);
+  const rest = at < 0 ? '' : key.slice(at + firstRun.length + 1);
+  return CALL_KEY_END.test(rest) ? key.slice(0, at) + rest.replace(CALL_KEY_END, '') : key;
+}

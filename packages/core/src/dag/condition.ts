@@ -84,7 +84,7 @@ const ESCAPE =
   /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|u\{0*((?:10|[\da-fA-F])?[\da-fA-F]{1,4})\}|(0)(?!\d)|(.))/gu;
 const CONTROLS = new Map(Object.entries({ b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }));
 
-const ERROR_MEMBERS: readonly string[] = ['name', 'message', 'code', 'type', 'node'];
+const ERROR_TEXTS: readonly string[] = ['name', 'message', 'code', 'type', 'node'];
 
 /** An error has a `code` as text, also if it was thrown with a number. */
 function besideNumber(side: Expression, other: Expression): Expression {
@@ -236,10 +236,11 @@ class Parser {
       this.#refuse('A condition calls nothing. Compute it in the function and return it', call);
     }
     const [, member = 'name', ...below] = path;
-    // Every member of an error is a text.
-    const isKnown = ERROR_MEMBERS.includes(member) && /^(?:length|\d*)$/u.test(below.join());
+    const isKnown = ERROR_TEXTS.includes(member)
+      ? /^(?:length|\d*)$/u.test(below.join())
+      : member === 'hasCommitted' && below.length === 0;
     if (root === 'error' && !isKnown) {
-      const reason = `No error has \`${path.slice(1).join('.')}\`. It has the texts ${ERROR_MEMBERS.join(', ')}`;
+      const reason = `No error has \`${path.slice(1).join('.')}\`. It has the texts ${ERROR_TEXTS.join(', ')}, and hasCommitted`;
       this.#mistake ??= { reason, at: first.at };
     }
     return { kind: 'path', names: path };

@@ -5,18 +5,26 @@
 import type { Failure } from '../base/failure.ts';
 import type { EncodedValue, InvocationId } from '../base/ids.ts';
 import { conditionOf, parseCondition } from './condition.ts';
-import type { DagNode } from './dag.ts';
+import type { DagNode, Parameter } from './dag.ts';
 import { evaluate } from './expression.ts';
 import type { SignatureOf } from './signature.ts';
 import { errorOfFailure } from './taken-edges.ts';
 import type { OnFailure } from './settings.ts';
 
 /** `args` has the value of `arguments`, which no parameter of an ES module can be called. */
-const PORTS = ['error', 'arguments', 'args', 'results', 'invocation'];
+const PORTS = ['error', 'arguments', 'args', 'results', 'requests', 'invocation'];
 
 /** The handler as a node, for `calleeOf` and for its signature. */
 export const handlerNodeOf = ({ function: name = '', dag }: OnFailure): DagNode =>
   dag === undefined ? { id: 'onFailure', function: name } : { id: 'onFailure', dag };
+
+/** The handler's port `requests`, if it has one. Only then does a run keep a log of its requests. */
+export const requestsPortOf = (
+  onFailure: OnFailure | undefined,
+  signatureOf: SignatureOf,
+): Parameter | undefined =>
+  onFailure &&
+  signatureOf(handlerNodeOf(onFailure))?.parameters.find(({ name }) => name === 'requests');
 
 /** The field with the name that `rename` gives its handler. */
 export function withHandlerName(
@@ -91,6 +99,8 @@ export interface FailedRun {
   readonly arguments: EncodedValue;
   /** By path, the JSON text of the results of the calls whose writes are committed. */
   readonly results: Iterable<readonly [string, EncodedValue | undefined]>;
+  /** The JSON text of the list of its unsafe requests. */
+  readonly requests: EncodedValue;
 }
 
 /** A condition that orders any text and a number holds, since a clean-up must not be left out in silence. */
@@ -106,7 +116,7 @@ const objectText = (members: Iterable<readonly [string, EncodedValue | undefined
 
 /**
  * The JSON text for each port that a handler may have; `undefined` if `when` does not hold. The port `event`
- * has the others in one object, for a handler in the form of another platform.
+ * has four of them in one object, for a handler in the form of another platform.
  */
 export function handlerValuesOf(
   { when }: OnFailure,
@@ -120,5 +130,8 @@ export function handlerValuesOf(
     ['results', objectText(run.results)],
     ['invocation', JSON.stringify(run.invocation)],
   ]);
-  return values.set('event', objectText(values)).set('args', run.arguments);
+  return values
+    .set('event', objectText(values))
+    .set('args', run.arguments)
+    .set('requests', run.requests);
 }

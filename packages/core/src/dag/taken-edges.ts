@@ -18,12 +18,13 @@ export type NodeOutcome =
   | { readonly status: 'skipped' };
 
 /** A failure as conditions and handlers see it. */
-export const errorOfFailure = ({ type, detail, node, error }: Failure) => ({
+export const errorOfFailure = ({ type, detail, node, error, hasCommitted }: Failure) => ({
   name: error?.name ?? type,
   message: error?.message ?? detail,
   ...(error?.code !== undefined && { code: error.code }),
   type,
   node,
+  ...(hasCommitted === true && { hasCommitted }),
 });
 
 /**

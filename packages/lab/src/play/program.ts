@@ -22,6 +22,7 @@ import {
   type NodeId,
   type OnFailure,
   refusalOfHandler,
+  requestsPortOf,
   topologicalOrder,
   hasDefault,
   hasWaits,
@@ -52,6 +53,8 @@ export interface RunPlan {
   /** Absent for a run of `onFailure` itself, which `handles` the run that it continues. */
   readonly onFailure: OnFailure | undefined;
   readonly handles: string | undefined;
+  /** Its handler has the port `requests`. */
+  readonly logsRequests: boolean;
   /** The JSON text of the arguments, in the shape of a request. */
   readonly argumentsText: string;
 }
@@ -250,6 +253,7 @@ function planRun(
     continues: run.continues,
     onFailure,
     handles: isHandler ? run.continues : undefined,
+    logsRequests: requestsPortOf(onFailure, signaturesIn(definitions)) !== undefined,
     argumentsText: argumentsTextOf(run, dag, experiment),
     hasWaits: hasWaits(dag, (name) => definitions.dags.get(name)),
     placement: place(dag, run, experiment, index),

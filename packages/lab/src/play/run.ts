@@ -19,9 +19,11 @@ import {
 } from '@stormglass/core';
 import {
   type ArgumentMap,
+  EMPTY_REQUEST_LOG,
   type EventSink,
   type Gateway,
   type InvocationAnswer,
+  listOfRequests,
   type PlaceAttempt,
   resultsOfCalls,
 } from '@stormglass/runtime';
@@ -58,6 +60,7 @@ export class Run {
   #ports: RunPorts | undefined;
   #checkpointToken: string | undefined;
   #canceller: InvocationId | undefined;
+  #requestLog = EMPTY_REQUEST_LOG;
   /** Each attempt of a later segment begins with these. */
   #atCheckpoint: Pick<Run, 'results' | 'skipped'> | undefined;
 
@@ -119,7 +122,7 @@ export class Run {
     void this.#runSegment(ports, sessionToken);
   }
 
-  /** A segment whose commit is under way ends as it would have, but no further one begins. */
+  /** A segment that is shielded, or whose commit is under way, ends as it would have, but no further one begins. */
   cancel(caller: InvocationId): void {
     this.#canceller ??= caller;
     if (this.segments.isSuspended) this.#endBetweenSegments();
@@ -183,11 +186,12 @@ export class Run {
   }
 
   async #runSegment(ports: RunPorts, sessionToken: string | undefined): Promise<void> {
-    const { request, level, hasWaits } = this.plan;
+    const { request, level, hasWaits, logsRequests } = this.plan;
     const { segments } = this;
     this.attempt = 0;
     const answer = await ports.client.invoke({
       ...request,
+      ...(logsRequests && { requestLog: this.#requestLog }),
       ...(hasWaits && { given: segments.given, isTokenBinding: segments.number > 1 }),
       ...(this.handling && {
         arguments: this.handling,
@@ -200,6 +204,7 @@ export class Run {
       sessionToken,
       trace: ports.trace,
     });
+    this.#requestLog = answer.requestLog ?? this.#requestLog;
     if (answer.checkpoint === undefined) {
       this.#end(answer);
       return;
@@ -233,6 +238,7 @@ export class Run {
     const values = handlerValuesOf(onFailure, {
       ...{ invocation: this.name, failure, arguments: argumentsText },
       results: resultsOfCalls(this.segments.given),
+      requests: listOfRequests(this.#requestLog, this.name),
     });
     if (values !== undefined) this.#ports?.onHandled(values);
   }

@@ -96,7 +96,7 @@ function maskFields(
   if (typeof value === 'string') {
     if (bodies && (field === 'arguments' || field === 'result')) return NOT_KEPT;
     // A retry must not go on with masked values.
-    if (field === 'given') return '';
+    if (field === 'given' || field === 'requestLog') return '';
     if (JSON_FIELDS.has(field)) return masks.reduce((json, mask) => mask.inJson(json), value);
     return TEXT_FIELDS.has(field)
       ? masks.reduce((text, mask) => mask.inText(text, true), value)

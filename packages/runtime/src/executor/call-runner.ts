@@ -76,6 +76,8 @@ interface CallRunnerOptions {
   readonly effects: EffectGate;
   readonly messenger: Messenger;
   readonly outbound: OutboundCalls;
+  /** Tells the server a result for the log of the run's requests. */
+  readonly onReturned: (call: Call, value: EncodedValue | undefined, then: () => void) => void;
   readonly timeOuts: TimeOuts;
   readonly strategies: ProtocolStrategies;
 }
@@ -476,9 +478,12 @@ export class CallRunner {
     } else if (outcome.status === 'returned') {
       const { stream } = call;
       const returned = stream ? { ...outcome, value: stream.resultOf(outcome.value) } : outcome;
+      const goOn = (): void => this.#onReturned(run, call, returned);
       this.#cloud.whenWritten(call, (refused) => {
-        if (refused === undefined) this.#onReturned(run, call, returned);
-        else this.#fail(run, call, refused);
+        if (refused !== undefined) this.#fail(run, call, refused);
+        else if (call.hasSent && local.start.tellsResults)
+          this.#options.onReturned(call, returned.value, goOn);
+        else goOn();
       });
     } else if (isLost(outcome)) {
       this.#close(call, outcome, false);

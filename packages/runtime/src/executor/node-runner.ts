@@ -173,7 +173,10 @@ export class NodeRunner {
     else if (decision.kind === 'skip') this.#skip(readyIf(false), session, decision);
     else {
       const ready = readyIf(true);
-      this.#calls.whenFree(local, () => this.#run(ready, session, decision.values));
+      const begin = (): void =>
+        this.#calls.whenFree(local, () => this.#run(ready, session, decision.values));
+      if (local.nodeOf(node).shield !== true) begin();
+      else this.#options.nested.requests.shield(local, callIdOf(node), begin);
     }
   }
 

@@ -21,6 +21,7 @@ export type RunOptions = Omit<
   | 'isAccepted'
   | 'earlier'
   | 'hasResponses'
+  | 'shield'
 >;
 
 /** The options of a request that has further fields. A new option does not compile until it is here. */
@@ -46,5 +47,6 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     isTokenBinding: request.isTokenBinding,
     firstRun: request.firstRun,
     family: request.family,
+    requestLog: request.requestLog,
     sharesTurn: request.sharesTurn,
   }) satisfies Record<keyof RunOptions, unknown>;

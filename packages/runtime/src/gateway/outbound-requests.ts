@@ -82,6 +82,13 @@ export class OutboundRequests {
       void Promise.resolve(service && this.#runOf(asked, service).sent()).then((sent) =>
         answer({ type: 'executor.sent-list', request, list: sent?.get(ask.list) }),
       );
+    } else if (ask.type === 'shield' || ask.type === 'returned') {
+      const run = service && this.#runOf(asked, service);
+      const saved =
+        ask.type === 'shield' ? run?.shield(asked.node) : run?.noteReturned(asked.node, ask.value);
+      void Promise.resolve<unknown>(saved).then(
+        (isSaved) => isSaved !== false && answer({ type: 'executor.noted', request }),
+      );
     } else if (service === undefined) {
       const refused = { request, outcome: UNCONNECTED };
       answer(
@@ -111,12 +118,18 @@ export class OutboundRequests {
     run?.end(end);
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
-    void Promise.all([run?.abandonedBy(attempt) ?? [], run?.sent()]).then(([abandoned, sent]) =>
+    const told = [
+      run?.abandonedBy(attempt) ?? [],
+      run?.sent(),
+      end.wantsRequests && run?.requests(),
+    ] as const;
+    void Promise.all(told).then(([abandoned, sent, requests]) =>
       this.#ports.transport.send(SCHEDULER, {
         type: 'scheduler.outbound-ended',
         invocation,
         abandoned,
         ...(end.wantsSent && { sent: sent?.all() }),
+        ...(requests && { requests }),
       }),
     );
   }

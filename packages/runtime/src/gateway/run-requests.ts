@@ -30,6 +30,8 @@ import { answerInPlace } from './held-requests.ts';
 import { Intents } from './intents.ts';
 import { StreamedBodies } from './streamed-bodies.ts';
 import { SentLists } from './sent-lists.ts';
+import { SentRequests } from './sent-requests.ts';
+import type { SegmentRequests } from '../protocol/values/request-log.ts';
 
 type Asked = MessageOf<'outbound'>;
 type Fetch = Extract<Asked['ask'], { type: 'fetch' }>;
@@ -119,6 +121,8 @@ export class RunRequests {
   #hasLoaded = false;
   readonly #intents = new Intents();
   readonly #sent = new SentLists();
+  readonly #requests = new SentRequests();
+  #savedShield: Promise<boolean> | undefined;
   /** By call, the last attempt that has been told of its interrupted requests. */
   readonly #toldIn = new Map<string, number>();
   #attempt = 0;
@@ -197,6 +201,31 @@ export class RunRequests {
   async sent(): Promise<Pick<SentLists, 'get' | 'all'>> {
     await this.#loaded;
     return this.#sent;
+  }
+
+  async requests(): Promise<SegmentRequests> {
+    await this.#loaded;
+    return this.#requests.all();
+  }
+
+  /** Resolves with whether the shielded node at this path may begin. */
+  shield(path: string): Promise<boolean> {
+    const record = { key: 'shield', ordinal: 0, outcome: UNKNOWN, shield: path };
+    return (this.#savedShield ??= this.#saveFirst(record) ?? Promise.resolve(true));
+  }
+
+  /** Resolves when the result of the call at this path is as durable as the responses that it has got. */
+  async noteReturned(node: string, value: string): Promise<void> {
+    const { keeper, invocation } = this.#options;
+    const record = {
+      key: `result ${node}`,
+      ordinal: 0,
+      outcome: UNKNOWN,
+      returned: { node, value },
+    };
+    await this.#loaded;
+    this.#requests.note([record]);
+    await keeper?.save(invocation, record);
   }
 
   async abort(asked: Asked): Promise<void> {
@@ -304,7 +333,9 @@ export class RunRequests {
     const records = (await keeper?.load(invocation)) ?? [];
     const answered = new Set<number>();
     this.#sent.noteSaved(records);
+    this.#requests.note(records);
     for (const { key, ordinal, outcome, unsafe, intent } of records) {
+      if (ordinal === 0) continue;
       this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
       this.#hasSent ||= unsafe !== undefined;
       if (intent !== undefined) {
@@ -398,7 +429,6 @@ export class RunRequests {
     request: FetchRequest,
     items: Fetch['items'],
   ): Promise<boolean> | undefined {
-    const { keeper, invocation, isUpgrading, onRefused } = this.#options;
     if (before === undefined) return undefined;
     const { url, idempotencyKey } = tracedPartsOf(request);
     const intent = {
@@ -408,8 +438,6 @@ export class RunRequests {
       after: this.#intents.leadingTo(node, before),
     };
     this.#intents.noteSent({ ...intent, ...unsafe, ordinal });
-    // A machine of the last release would take an intent for a response.
-    if (isUpgrading()) return undefined;
     const record = {
       key: `intent ${ordinal}`,
       ordinal,
@@ -417,9 +445,20 @@ export class RunRequests {
       outcome: UNKNOWN,
       intent: { ...intent, ...(items && { items: this.#sent.toSave(items) }) },
     };
+    this.#requests.note([record]);
+    return this.#saveFirst(record, () => {
+      if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
+    });
+  }
+
+  /** Resolves with whether the record is durable. If it is not, the run cannot go on. */
+  #saveFirst(record: ResponseRecord, forget?: () => void): Promise<boolean> | undefined {
+    const { keeper, invocation, isUpgrading, onRefused } = this.#options;
+    // A machine of the last release would take the record for a response.
+    if (isUpgrading()) return undefined;
     return keeper?.saveIntent(invocation, record).then((refusal) => {
       if (refusal === undefined) return true;
-      if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
+      forget?.();
       if (!this.#hasEnded) onRefused(refusal);
       return false;
     });
@@ -438,6 +477,7 @@ export class RunRequests {
     const missing = inPlaceOfResponse(request, received === undefined ? ABORTED : TOO_LARGE);
     const kept = fits ? received : missing;
     const saved = bytes <= SAVED_RESPONSE_BYTES_MAX ? kept : missing;
+    this.#requests.note([{ key, ordinal, outcome: received ?? UNKNOWN }]);
     // Until then a new attempt waits like the first, so that no function acts on what a crash would forget.
     if (saved !== undefined)
       await keeper?.save(invocation, { key, ordinal, unsafe, outcome: saved });

@@ -85,6 +85,10 @@ export interface ResponseRecord {
    * `ordinal`, the outcome of that request is unknown.
    */
   readonly intent?: Intent | undefined;
+  /** The record is no response, and its `ordinal` is 0: the node at this path has a shield, and begins. */
+  readonly shield?: string | undefined;
+  /** Likewise: a call that has made an unsafe request has returned this JSON text. */
+  readonly returned?: { readonly node: string; readonly value: string } | undefined;
 }
 
 export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey'> {

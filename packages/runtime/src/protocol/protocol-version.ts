@@ -26,6 +26,8 @@
  *     An answer may be a fact, a commit may say `isAwaited` of its answer; `storage.release-answer`.
  *     A machine's status has its `budgets` and `work`.
  *     A function may have `hashes`.
+ *     A node may have a `shield`, for which its executor asks. An invocation may name it, and have a `requestLog`.
+ *     A start may say `tellsResults`, and a call then tells what it has `returned`; `executor.noted`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -97,6 +97,8 @@ const executorStart = z.object({
   family: z.string().optional(),
   /** An earlier attempt of the run may have sent an unsafe request. */
   hasSent: z.literal(true).optional(),
+  /** The run keeps a log of its requests, so a call that has made an unsafe one tells its result. */
+  tellsResults: z.literal(true).optional(),
   /** Holds for the DAG's only sink. */
   stream: streamMode.optional(),
   /** Only beside `stream`: a response of 400 to 499 is rolled back, so it must not leave before the end. */
@@ -382,6 +384,9 @@ const executorSentList = z.object({
   list: sentList.optional(),
 });
 
+/** The server has what a call has told it, as durably as it has the run. */
+const executorNoted = z.object({ type: z.literal('executor.noted'), request: z.number() });
+
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
@@ -424,6 +429,7 @@ export const toExecutor = [
   executorLinked,
   executorPartsLoaded,
   executorSentList,
+  executorNoted,
   executorProbe,
   executorEvict,
 ] as const;

@@ -65,6 +65,8 @@ const invoked = z.object({
   /** Present if the last attempt's executors have measured it. `elapsedUs` always includes the commit. */
   time: z.object({ elapsedUs: z.number(), commitUs: z.number(), path: pathTime }).optional(),
   nodeTimes: nodeTimes.optional(),
+  /** With a failure or a checkpoint: the request's log after this segment. No stored answer has it. */
+  requestLog: z.string().optional(),
   /** The keys that a successful run has passed to `cloud.watch`. No stored answer has them. */
   watched: z.array(z.string()).readonly().optional(),
   /**
@@ -105,7 +107,7 @@ const outbound = z.object({
   trace: z.boolean(),
   ask: outboundAsk,
   /**
-   * With an unsafe request of a run that may restart: the nodes of its DAG whose calls may have led up to it.
+   * With an unsafe request that needs an intent: the nodes of its DAG whose calls may have led up to it.
    */
   before: z.array(z.string()).readonly().optional(),
   /** That of the run. */
@@ -118,6 +120,8 @@ const outboundEnd = z.object({
   invocation: z.string(),
   /** With `attempt`: the run has failed, and its retry has to know which keys it has `sent`. */
   wantsSent: z.literal(true).optional(),
+  /** With `attempt`: the run keeps a log of its `requests`. */
+  wantsRequests: z.literal(true).optional(),
   /** It was cancelled or has timed out, so its requests under way end too. */
   isCutShort: z.boolean(),
   /** The server will send it again, so a request that has not left yet is dropped. */

@@ -19,6 +19,7 @@ import { argumentMap } from './to-executor.ts';
 import { dependencies } from './values/capsule.ts';
 import { sentKeys } from './values/family-keys.ts';
 import { hold } from './values/hold.ts';
+import { segmentRequests } from './values/request-log.ts';
 
 const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string() };
 
@@ -146,6 +147,7 @@ const schedulerOutboundEnded = z.object({
   /** The unsafe requests that only earlier attempts have made. */
   abandoned: z.array(unsafeRequest.extend({ wasInterrupted: z.boolean().optional() })),
   sent: sentKeys.optional(),
+  requests: segmentRequests.optional(),
 });
 
 /** The intent of an unsafe request could not be saved, so the gateway has not sent the request. */
@@ -386,6 +388,8 @@ const invokeOptions = {
   firstRun: z.string().optional(),
   /** For a retry: the `FamilyKeys` of the runs before it, as JSON text. */
   family: z.string().optional(),
+  /** Set if the run's handler takes `requests`: the log of those before this segment. */
+  requestLog: z.string().optional(),
 };
 
 /** Run a DAG or a function; answered with `invoked`. */
@@ -406,6 +410,8 @@ const schedulerInvoke = z.object({
   earlier: earlierAttempts.optional(),
   /** The server has saved responses to requests of an earlier try. */
   hasResponses: z.boolean().optional(),
+  /** The path of a shielded node that an earlier try has begun. */
+  shield: z.string().optional(),
   /**
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */

@@ -44,6 +44,14 @@ test('[EXIT2] only a fault breaks a stream, and an answer is paid for', () => {
   expect(judged({}, [...answered('ok'), at('chunk')], USAGE)).toEqual(['exit-effect']);
 });
 
+test('[EXIT7] a stream hears that its caller has left, and commits what follows', () => {
+  const run = { hangsUpAfterMs: 0 };
+  expect(judged(run, answered('ok'), CREDIT, USAGE)).toEqual([]);
+  expect(judged({}, answered('ok'), CREDIT, USAGE)).toEqual(['exit-effect']);
+  expect(judged(run, answered('ok'), CREDIT)).toEqual(['exit-effect']);
+  expect(judged(run, answered('timeout'))).toEqual(['broken-exit']);
+});
+
 test('[EXIT3] a run that has committed keeps its credit, is not called again, and has its handler', () => {
   const run = { commits: true };
   const failed = [...accepted('failed', 'stream-broken'), at('parcel')];

@@ -90,7 +90,7 @@ function violationsOfStep(
     if (credits > 1 || usage > 1 || handled > 1)
       broken('exit-effect', `has taken ${has}, and had ${handled} handlers`);
     if (outcome === 'ok') {
-      if (credits + usage !== 2 || handled > 0 || firstExit === undefined)
+      if (credits + usage !== 2 || handled > 0 || (firstExit ?? run.hangsUpAfterMs) === undefined)
         broken(
           'exit-effect',
           `has succeeded with ${has}, and sent ${parcels.length + chunks.length}`,
@@ -113,6 +113,10 @@ function violationsOfStep(
     meet(
       'a run that asks first books one parcel over a restart',
       parcels.length === 1 && isCalledAfter === true && !run.throwsOnce,
+    );
+    meet(
+      'a stream whose caller has left commits',
+      outcome === 'ok' && run.hangsUpAfterMs !== undefined && chunks.length < 2,
     );
     meet('a retry is refused after cloud.commit()', retry === 'retry-does-not-fit');
     meet(

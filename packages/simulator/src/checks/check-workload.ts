@@ -28,6 +28,7 @@ import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
 import { checkBills } from './check-bills.ts';
+import { checkShipments } from './check-shipments.ts';
 
 export function violationsIn(
   whole: SimHistory,
@@ -63,6 +64,7 @@ const violationsOfKept = (
   ...checkLimits(history, scenario, meet),
   ...checkExits(history, scenario, meet),
   ...checkBills(history, scenario, meet),
+  ...checkShipments(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),
   ...checkNotes(history, scenario, meet),
   ...checkJointLog(history, meet),

@@ -67,4 +67,20 @@ export const exitDefects: readonly Defect[] = [
       },
     })),
   ),
+  defect(
+    'forgotten-shield',
+    'SHIELD1',
+    'a cancellation ends a shielded node that has begun',
+    withPorts(({ transport }) => ({
+      transport: {
+        send: (to, message) =>
+          transport.send(
+            to,
+            message.type === 'executor.start'
+              ? { ...message, nodes: message.nodes.map((node) => ({ ...node, shield: false })) }
+              : message,
+          ),
+      },
+    })),
+  ),
 ];

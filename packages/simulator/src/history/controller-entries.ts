@@ -19,6 +19,7 @@ export interface RequestedEntry {
     | 'limited'
     | 'exits'
     | 'bill'
+    | 'ship'
     | 'retry'
     | 'resume'
     | 'cancel'

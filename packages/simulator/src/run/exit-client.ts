@@ -23,6 +23,7 @@ function requestOf(
     commits,
     throwsOnce,
     workMs,
+    listens: run.hangsUpAfterMs !== undefined,
   };
   return {
     target: { kind: 'dag', dag: must(catalog.dags.named(step.name), 'The scenario has the DAG') },
@@ -85,9 +86,16 @@ export async function sendExits(
       const request = succeed(requestOf(own, step, name, run));
       if (run.kind === 'parcel') return invocations.submit(request, undefined, true);
       const id = invocations.newId(true);
+      let isOpen = true;
+      const { hangsUpAfterMs } = run;
+      const left =
+        hangsUpAfterMs === undefined
+          ? Promise.withResolvers<void>().promise
+          : line.wait(hangsUpAfterMs);
       const stop = cluster.client.outbound.listen(id, {
-        hungUp: Promise.withResolvers<void>().promise,
+        hungUp: left.then(() => void (isOpen = false)),
         write: async (chunk) => {
+          if (!isOpen) return false;
           const value = chunk.kind === 'event' ? chunk.value : '';
           record({ kind: 'chunk', atUs: queue.nowUs, name, value });
           return true;

@@ -31,6 +31,7 @@ import {
 import { change, copyOf, planBatch, scheduleOf, submit } from './service-requests.ts';
 import { resumeLongWaits, runWithWaits } from './waiting-client.ts';
 import { sendBills } from './bill-client.ts';
+import { sendShipments } from './ship-client.ts';
 
 const KEYS_MAX = 2_000;
 
@@ -87,6 +88,7 @@ export class ServiceClients {
     if (step.do === 'order') return this.#orders.do(client, step);
     if (step.do === 'limited') return sendLimited(this.#line, client, step);
     if (step.do === 'bill') return sendBills(this.#line, this.#options, client, step);
+    if (step.do === 'ship') return sendShipments(this.#line, client, step);
     if (step.do === 'exits') return sendExits(this.#line, this.#options, client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
     if (step.do === 'start' || step.do === 'signal' || step.do === 'watch' || step.do === 'touch')

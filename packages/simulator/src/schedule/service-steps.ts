@@ -10,6 +10,7 @@ import type { LimitedStep } from './limited-step.ts';
 import type { OrderStep } from './order-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
 import type { BillStep } from './bill-step.ts';
+import type { ShipStep } from './ship-step.ts';
 
 /** Asks for a 202, and looks the invocation up. */
 export interface AcceptStep {
@@ -66,6 +67,7 @@ export type ServiceStep =
   | LimitedStep
   | ExitStep
   | BillStep
+  | ShipStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

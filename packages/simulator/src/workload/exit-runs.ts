@@ -23,8 +23,8 @@ const namesIn = (value: unknown): readonly unknown[] => (Array.isArray(value) ? 
 const serveCustomer: ScenarioFunction = {
   name: EXIT_FUNCTION,
   isOfServices: true,
-  parameters: ['name', 'step', 'credits', 'kind', 'commits', 'throwsOnce', 'workMs'],
-  *script(name, step, credits, kind, commits, throwsOnce, workMs) {
+  parameters: ['name', 'step', 'credits', 'kind', 'commits', 'throwsOnce', 'workMs', 'listens'],
+  *script(name, step, credits, kind, commits, throwsOnce, workMs, listens) {
     yield* update(exitKeyOf(String(step), 'credits'), (takers) => {
       if (namesIn(takers).length >= Number(credits)) throw new Error('No credit is left.');
       return [...namesIn(takers), name];
@@ -32,6 +32,7 @@ const serveCustomer: ScenarioFunction = {
     if (commits === true) yield* commit();
     if (kind === 'parcel') yield* bookUnlessBooked(String(name));
     else yield* stream(['first', 'last'], Number(workMs));
+    if (kind === 'answer' && listens === true) yield { type: 'chunk', chunk: { kind: 'hang-up' } };
     yield* work(Number(workMs));
     yield* update(exitKeyOf(String(step), 'usage'), (users) => [...namesIn(users), name]);
     if (throwsOnce === true && retryOf(yield* callId()) === 0) throw new Error('Planned.');
@@ -60,8 +61,13 @@ export function drawExits(random: Random, name: string, level: ConsistencyLevel)
     afterMs: drawOne(random, [0, 0, 0, 10, 100]),
     cancelsAfterMs: drawChance(random, 0.15) ? drawOne(random, [0, 10, 50, 200]) : undefined,
   }));
+  const leaving = random.fork('hang-ups');
+  const withHangUp = (run: ExitRun): ExitRun =>
+    run.kind === 'answer' && drawChance(leaving, 0.3)
+      ? { ...run, hangsUpAfterMs: drawOne(leaving, [0, 10, 100]) }
+      : run;
   return {
-    ...{ do: 'exits', name, level, runs },
+    ...{ do: 'exits', name, level, runs: runs.map(withHangUp) },
     credits: drawOne(random, [2, 4]),
     concurrent: drawOne(random, [undefined, undefined, 2, 3]),
     hasRetry: drawChance(random, 0.5),

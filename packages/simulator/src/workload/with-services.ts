@@ -25,6 +25,8 @@ import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
 import { billFunctions, drawBills } from './changing-lists.ts';
 import { billDagOf } from '../schedule/bill-step.ts';
+import { shipDagOf } from '../schedule/ship-step.ts';
+import { drawShipments, shipFunctions } from './shipments.ts';
 
 const CALM_AFTER_MS = 20_000;
 
@@ -83,6 +85,15 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
         ]),
     ),
     ...part('watches', 0.6, (own) => drawWatches(own, level, burstsAtMs.map(waitUntil))),
+    ...part('shipments', 0.25, (own) =>
+      burstsAtMs
+        .slice(0, 2)
+        .map((atMs, burst) => [
+          waitUntil(Math.max(0, atMs - drawOne(own, [0, 100, 300]))),
+          drawShipments(own, `shipments${burst}`, level),
+          waitUntil(atMs + 1_000),
+        ]),
+    ),
   ];
   const limited = part('limits', jump ? 0 : 0.2, (own) =>
     burstsAtMs.slice(0, 2).map((atMs, burst) => [
@@ -127,6 +138,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const limited = steps.filter((step) => step.do === 'limited');
   const bills = steps.filter((step) => step.do === 'bill');
   const exits = steps.filter((step) => step.do === 'exits');
+  const shipments = steps.filter((step) => step.do === 'ship');
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
   const hasSignals = steps.some((step) => step.do === 'signal');
   const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
@@ -142,6 +154,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(limited.length > 0 ? [takeTurn] : []),
       ...(bills.length > 0 ? billFunctions : []),
       ...(exits.length > 0 ? exitFunctions : []),
+      ...(shipments.length > 0 ? shipFunctions : []),
     ],
     dags: [
       ...scenario.dags,
@@ -150,6 +163,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...orders.map(orderDagOf),
       ...limited.map(limitedDagOf),
       ...exits.map(exitDagOf),
+      ...shipments.map(shipDagOf),
       ...bills.flatMap((step) => [billDagOf(step, false), billDagOf(step, true)]),
       ...(suspends ? [copyThenWait] : []),
     ],

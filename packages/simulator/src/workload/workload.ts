@@ -38,6 +38,7 @@ import { stageFunctions } from './stage-functions.ts';
 import { orderFunctions } from './with-orders.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 import { billFunctions } from './changing-lists.ts';
+import { shipFunctions } from './shipments.ts';
 
 /** The storage nodes of most drawn scenarios. */
 const DRAWN_STORAGES: readonly StorageId[] = ['s1', 's2'];
@@ -79,6 +80,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   takeTurn,
   ...exitFunctions,
   ...billFunctions,
+  ...shipFunctions,
   ...appendingFunctions,
 ];
 

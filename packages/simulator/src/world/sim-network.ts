@@ -432,6 +432,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'executor.start-checked',
   'executor.parts-loaded',
   'executor.sent-list',
+  'executor.noted',
   'scheduler.timed-out',
   'executor.timeout-stands',
   'storage.notes',

@@ -56,6 +56,7 @@ export interface BoundGiven {
   /** The first run of the family, if the new run is a retry. */
   readonly firstRun: string | undefined;
   readonly family: BoundRequest['family'];
+  readonly requestLog: BoundRequest['requestLog'];
   /** Set if the new run joins that family. */
   readonly related: BoundRequest['related'];
   readonly responseRules: ResponseRules | undefined;
@@ -205,6 +206,13 @@ function rulesOfRetry({ triggers }: Context, past: PastRun): ResponseRules {
   return { ...(http && responseRulesOf(http)), ...(past.isRolledBack && { on5xx: 'roll-back' }) };
 }
 
+/** The requests that the handler of a retry is to learn of too. */
+function requestLogOf({ catalog }: Context, dag: Dag, past: PastRun): string | undefined {
+  const { onFailure } =
+    (past.function === undefined ? dag : catalog.functions.find(dag.name)) ?? {};
+  return catalog.takesRequests(onFailure) ? past.requestLog : undefined;
+}
+
 /** The outcomes, arguments and keys of a failed run, under the paths that its nodes have in today's DAG. */
 function fitTo(
   { catalog, cluster }: Context,
@@ -332,6 +340,7 @@ function bindEarlier(
     only: rerun?.only && [...new Set(rerun.only)],
     firstRun,
     family: fitted?.value.family,
+    requestLog: retried && requestLogOf(context, dag, retried),
     related: isInFamily
       ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
       : undefined,

@@ -377,6 +377,7 @@ const withEarlierRun = (
   consistency: options.consistency ?? given.consistency ?? request.consistency,
   firstRun: given.firstRun,
   family: given.family,
+  requestLog: given.requestLog,
   related: given.related,
   ...given.responseRules,
 });

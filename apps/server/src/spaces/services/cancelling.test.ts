@@ -372,3 +372,160 @@ test('cloud.cancel takes a failed run only with "failed"', async () => {
   }
   expect(sent()).toEqual(['/cancelled/3/3']);
 });
+
+/** `ship` books a parcel, and `sent` is a checkpoint. The handler returns what it has got. */
+async function startShipping(ship: object, more: object = {}) {
+  const app = await start();
+  const { define, put, ended } = app;
+  await define('book', "async (to = 'slow') => ({ parcel: await (await post(to)).text() })");
+  await define('close', "(fails = false) => { if (fails) throw new Error('Planned.') }");
+  await define('undo', '(results, requests, event) => ({ results, requests, event })');
+  await put('dags/carrier', { nodes: [{ id: 'book', function: 'book', shield: true }], edges: [] });
+  const dag = {
+    nodes: [
+      { id: 'ship', ...ship },
+      { id: 'sent', wait: { timeoutMs: 0 } },
+      { id: 'close', function: 'close' },
+    ],
+    edges: [
+      { from: 'ship', to: 'sent' },
+      { from: 'sent', to: 'close' },
+    ],
+    onFailure: { function: 'undo' },
+    ...more,
+  };
+  await put('dags/d', dag);
+  const handled = async (id: string) => (await ended((await ended(id)).handledBy)).result;
+  return { ...app, dag, handled };
+}
+
+test.each([
+  ['a node', { function: 'book', shield: true }, 'ship'],
+  ['a node of a sub-DAG', { dag: 'carrier' }, 'ship/book'],
+  ['a sub-DAG', { dag: 'carrier', shield: true }, 'ship/book'],
+])(
+  '[SHIELD1] the shield of %s holds a cancellation until the checkpoint',
+  async (_, ship, node) => {
+    const { accept, arrived, send, cancel, ended, handled, sent } = await startShipping(ship);
+    const id = await accept('dags/d');
+    const response = await arrived('/slow');
+    const cancelled = cancel({ ids: [id] });
+    const isWaiting = async () =>
+      (await send('GET', `invocations/${id}/trace`)).events.some(({ text }) =>
+        text?.startsWith('A cancellation waits'),
+      );
+    await expect.poll(isWaiting).toBe(true);
+    response.end('p1');
+    expect(await cancelled).toMatchObject({ cancelled: [id] });
+    expect(await ended(id)).toMatchObject({ status: 'cancelled' });
+    const { results, requests } = await handled(id);
+    expect(results).toEqual({ ship: { parcel: 'p1' } });
+    const { requests: traced } = await send('GET', `invocations/${id}/effects`);
+    expect(requests).toEqual([{ ...traced[0], node, mayRepeat: false, result: { parcel: 'p1' } }]);
+    expect(sent()).toEqual(['/slow']);
+  },
+);
+
+test('[SHIELD1] a shielded run that ends before a checkpoint keeps its outcome', async () => {
+  const { put, accept, arrived, send, ended } = await startShipping({ function: 'book' });
+  const id = await accept('dags/carrier');
+  const response = await arrived('/slow');
+  expect(await send('DELETE', `invocations/${id}`)).toMatchObject({ status: 'running' });
+  response.end('p1');
+  expect(await ended(id)).toMatchObject({ status: 'succeeded', result: { parcel: 'p1' } });
+  const nodes = [{ id: 'ok', wait: {}, shield: true }];
+  expect(await send('PUT', 'dags/w', { nodes, edges: [] })).toMatchObject({ code: 400 });
+  await put('dags/w', { nodes: [{ ...nodes[0], shield: false }], edges: [] });
+});
+
+test('[SHIELD1] a shield that has not begun holds nothing back', async () => {
+  const { put, accept, arrived, send, sent } = await startShipping({ function: 'book' });
+  await put('dags/two', {
+    nodes: [
+      { id: 'first', function: 'book' },
+      { id: 'ship', function: 'book', shield: true, arguments: { to: 'parcels' } },
+    ],
+    edges: [{ from: 'first', to: 'ship' }],
+  });
+  const id = await accept('dags/two');
+  await arrived('/slow');
+  expect(await send('DELETE', `invocations/${id}`)).toMatchObject({ status: 'cancelled' });
+  expect(sent()).toEqual(['/slow']);
+});
+
+test('a handler learns of the request that a cancellation has cut off, also without a trace', async () => {
+  const { accept, arrived, cancel, handled } = await startShipping({ function: 'book' });
+  const id = await accept('dags/d', { trace: 'off' });
+  await arrived('/slow');
+  await cancel({ ids: [id] });
+  const { results, requests, event } = await handled(id);
+  expect(results).toEqual({});
+  expect(requests).toMatchObject([
+    { node: 'ship', method: 'POST', count: 1, outcomes: [{ error: 'unanswered', count: 1 }] },
+  ]);
+  expect(requests[0]).not.toHaveProperty('result');
+  expect(Object.keys(event)).toEqual(['error', 'arguments', 'results', 'invocation']);
+});
+
+test.each([
+  ['a synchronous call', undefined],
+  ['an accepted run', { prefer: 'respond-async' }],
+])('the handler of %s gets the results of uncommitted calls that have sent', async (_, headers) => {
+  const { put, send, dag, handled } = await startShipping({ function: 'book' });
+  await put('dags/d', {
+    ...dag,
+    nodes: [{ id: 'ship', function: 'book', each: 'to' }, dag.nodes[2]],
+    edges: [{ from: 'ship', to: 'close' }],
+  });
+  const body = { arguments: { ship: { to: ['a', 'b'] }, close: { fails: true } } };
+  const { invocation } = await send('POST', 'dags/d/invocations', body, headers);
+  const { results, requests } = await handled(invocation);
+  expect(results).toEqual({});
+  const sent = { mayRepeat: true, idempotencyKey: 'none', result: { parcel: '{}' } };
+  expect(requests.toSorted((a, b) => a.node.localeCompare(b.node))).toMatchObject([
+    { node: 'ship[0]', outcomes: [{ status: 200, count: 1 }], ...sent },
+    { node: 'ship[1]', ...sent },
+  ]);
+});
+
+test.each([
+  ['from the start', { function: 'undo', when: "error.type == 'cancelled'" }],
+  ['only afterwards', undefined],
+])('a handler that is named %s has the requests of all segments and retries', async (_, first) => {
+  const { put, define, accept, ended, cancel, dag, handled } = await startShipping(
+    { function: 'book' },
+    { onFailure: first },
+  );
+  await define('close', "async () => { await post('mail'); throw new Error('Planned.') }");
+  const id = await accept('dags/d', { arguments: { ship: { to: 'parcels' } } });
+  expect(await ended(id)).toMatchObject({ status: 'failed' });
+  await put('dags/d', {
+    ...dag,
+    onFailure: { function: 'undo', when: "error.type == 'cancelled'" },
+  });
+  const retry = await accept('dags/d', { rerun: { invocation: id } });
+  expect(await ended(retry)).toMatchObject({ status: 'failed' });
+  expect(await cancel({ ids: [retry], status: 'failed' })).toMatchObject({ cancelled: [retry] });
+  expect((await handled(retry)).requests).toMatchObject([
+    { node: 'ship', count: 1, invocations: [id], mayRepeat: false, result: { parcel: '{}' } },
+    { node: 'close', count: 2, invocations: [id, retry], mayRepeat: true },
+  ]);
+});
+
+test('a handler and its condition can tell that cloud.commit() has happened', async () => {
+  const { define, accept, ended } = await start();
+  await define('undo', '(error, requests) => ({ error, requests })');
+  const code = `async (commits, cloud) => {
+    if (commits) await cloud.commit();
+    await post('pay');
+    throw new Error('Planned.');
+  }`;
+  await define('pay', code, { onFailure: { function: 'undo', when: 'error.hasCommitted' } });
+  const run = async (commits: boolean) =>
+    ended(await accept('functions/pay', { arguments: { commits } }));
+  expect(await run(false)).not.toHaveProperty('handledBy');
+  expect((await ended((await run(true)).handledBy)).result).toMatchObject({
+    error: { message: 'Planned.', hasCommitted: true },
+    requests: [{ node: 'pay', outcomes: [{ status: 200 }], mayRepeat: false }],
+  });
+});

@@ -152,6 +152,8 @@ export interface Call extends CallId {
   updates?: Map<Key, VectorClock>;
   /** Made at the first chunk. */
   stream?: Streaming;
+  /** It has made an unsafe request. */
+  hasSent?: true;
   /** Made once a lock or a commit may hold the call's later requests back. */
   inTurn?: StepQueue;
   /** Made at the first `cloud.commit()`. */

@@ -297,6 +297,7 @@ export class OutboundCalls {
     fetches.sent.set(fetch.id, fetch);
     const timeoutMs = call.definition.timeoutMs + FETCH_GRACE_MS;
     const { request, streams } = fetch;
+    if (!isSafeRequest(request)) call.hasSent = true;
     const items = isSafeRequest(request) ? undefined : sentItemsOf(call.local.start, call, fetch);
     const ask = {
       type: 'fetch',

@@ -190,7 +190,15 @@ export class NestedRunner {
 
   /** Runs a node of a sub-DAG, or a callee. */
   #nestedNode(node: DagNode): RunStep {
-    return this.#admitted(node, (step, session, then) => this.#runNode(node, step, session, then));
+    return this.#admitted(node, (step, session, then) => {
+      if (node.shield !== true) return this.#runNode(node, step, session, then);
+      const steps = new Steps();
+      this.requests.shield(step.frame.local, step.id, () => {
+        if (steps.isAborted) then({ outcome: STOPPED, session });
+        else steps.next(() => this.#runNode(node, step, session, then));
+      });
+      return steps.abort;
+    });
   }
 
   /** Runs an item or a round of a node. */

@@ -1,10 +1,12 @@
 /**
  * The requests that nested calls make of the scheduler: for a callee of `cloud.invoke`, for the target of
- * `cloud.start`, for the results of earlier segments' items, and in a limited space for leave to begin.
+ * `cloud.start`, for the results of earlier segments' items, and for leave to begin under a shield or in a
+ * limited space. A call also tells its result here, for the log of its run's requests.
  */
 import {
   type CallId,
   type DagNode,
+  type EncodedValue,
   type ExecutorId,
   fail,
   type FunctionDefinition,
@@ -13,14 +15,14 @@ import {
   type SentList,
   succeed,
 } from '@stormglass/core';
-import { REQUEST_RETRY_MS } from '../../limits.ts';
+import { LOGGED_RESULTS_LENGTH_MAX, REQUEST_RETRY_MS } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { executorAddress, SCHEDULER } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { LoadedParts } from '../../protocol/values/item-results.ts';
 import type { Callees, Definitions } from '../attempt/callees.ts';
-import type { LocalAttempt } from '../attempt/local-attempt.ts';
+import type { Call, LocalAttempt } from '../attempt/local-attempt.ts';
 
 /** A function or DAG that `cloud.invoke` runs like a node. */
 export interface Invoked {
@@ -34,6 +36,7 @@ type Reply = MessageOf<
   | 'executor.start-checked'
   | 'executor.parts-loaded'
   | 'executor.sent-list'
+  | 'executor.noted'
 >;
 type Request = MessageOf<
   'scheduler.resolve' | 'scheduler.count-call' | 'scheduler.check-start' | 'scheduler.outbound'
@@ -79,6 +82,7 @@ export class SchedulerRequests {
   readonly #requests: Requests<Reply>;
   readonly #invoked = new Answers<Invoked>();
   readonly #started = new Answers<readonly Parameter[]>();
+  readonly #shielded = new Answers<undefined>();
 
   constructor(options: SchedulerRequestsOptions) {
     this.#options = options;
@@ -156,6 +160,25 @@ export class SchedulerRequests {
         if (reply.type === 'executor.sent-list') then(reply.list);
       },
     );
+  }
+
+  /** `then` runs once no cancellation can end the segment, and not at all if one has come first. */
+  shield(local: LocalAttempt, node: CallId, then: () => void): void {
+    const ask = (take: Take<undefined>): void =>
+      this.#send(
+        local,
+        { type: 'scheduler.outbound', ...this.#fieldsOf(local, node), ask: { type: 'shield' } },
+        () => take(succeed(undefined)),
+      );
+    this.#shielded.get(local, '', ask, then);
+  }
+
+  /** `then` runs once the server has the result of a call that has made an unsafe request. */
+  tellResult(call: Call, value: EncodedValue | undefined, then: () => void): void {
+    if (value === undefined || value.length > LOGGED_RESULTS_LENGTH_MAX) return then();
+    const ask = { type: 'returned', value } as const;
+    const fields = this.#fieldsOf(call.local, call);
+    return this.#send(call.local, { type: 'scheduler.outbound', ...fields, ask }, then);
   }
 
   #ask(

@@ -270,11 +270,13 @@ export class SubDagRun {
   #checkpoint(): CallOutcome | undefined {
     const isPending = (node: NodeId): boolean => this.#endOf(node).outcome.status === 'pending';
     if (!this.#ends.keys().some(isPending)) return undefined;
+    // A handler gets their results.
+    const shielded = new Set(this.#dag.nodes.flatMap(({ id, shield }) => (shield ? id : [])));
     return pending(
       this.#ends.entries().flatMap(([node, { outcome }]) => {
         if (outcome.status === 'pending') return outcome.inside;
         const { isSink, edges } = this.#outgoing(node);
-        const isNeeded = isSink || edges.some(({ to }) => isPending(to));
+        const isNeeded = isSink || shielded.has(node) || edges.some(({ to }) => isPending(to));
         return [[this.#idOf(node).path, givenOf(outcome, isNeeded)] as const];
       }),
     );

@@ -105,6 +105,10 @@ export const outboundAsk = z.discriminatedUnion('type', [
    * the run has its lock.
    */
   z.object({ type: z.literal('lock'), key: z.string() }),
+  /** The node has a shield, and begins when `executor.noted` has answered. May arrive more than once. */
+  z.object({ type: z.literal('shield') }),
+  /** The call has made an unsafe request, and ends with this JSON text when `executor.noted` has answered. */
+  z.object({ type: z.literal('returned'), value: z.string() }),
   /** Answered when that caller has hung up. */
   z.object({ type: z.literal('hang-up') }),
   /** Ends the fetch with the same `request` number. It gets no answer. */

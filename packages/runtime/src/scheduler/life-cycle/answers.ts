@@ -26,7 +26,9 @@ import {
   lostWithRequests,
 } from '../state/invocation.ts';
 import { dropsWrites } from './error-responses.ts';
-import { keptFamily, type SentKeys } from '../../protocol/values/family-keys.ts';
+import { keptFamily } from '../../protocol/values/family-keys.ts';
+import { keptRequestLog, withSegmentRequests } from '../../protocol/values/request-log.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;
@@ -95,7 +97,11 @@ export class Answers {
    * Emits `invocation.finished`, unless the run goes on, and answers the gateway.
    * @param answer this invocation's, or the earlier answer for the same idempotency key
    */
-  send(invocation: Invocation, answer: InvocationAnswer, sent?: SentKeys): void {
+  send(
+    invocation: Invocation,
+    answer: InvocationAnswer,
+    { sent, requests }: Pick<MessageOf<'scheduler.outbound-ended'>, 'sent' | 'requests'> = {},
+  ): void {
     const { id, request, attempt, startedUs } = invocation;
     const { ports } = this.#options;
     const { failure } = answer;
@@ -107,6 +113,12 @@ export class Answers {
     const durationUs = isRepeatable ? answer.durationUs : elapsedUs;
     const { time: path, committingUs = nowUs } = attempt;
     const watched = failure === undefined && answer.invocation === id ? attempt.watched : undefined;
+    const requestLog =
+      request.requestLog &&
+      withSegmentRequests(request.requestLog, requests, {
+        invocation: id,
+        isCommitted: (answer.checkpoint ?? answer.commit) !== undefined,
+      });
     if (request.trace && !isSentAgain(invocation, failure) && answer.checkpoint === undefined) {
       ports.events.emit({
         kind: 'invocation.finished',
@@ -122,6 +134,7 @@ export class Answers {
             : { type: failure.type, detail: failure.detail, node: failure.node },
         ...(failure && { ...keptGiven(request.given), ...keptFamily(request.family, sent) }),
         ...(failure === undefined && request.hold && keptFamily(request.family)),
+        ...(failure && keptRequestLog(requestLog)),
         ...(watched && { watched: [...watched] }),
         ...(failure === undefined &&
           answer.invocation === id &&
@@ -135,6 +148,7 @@ export class Answers {
       durationUs,
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
       nodeTimes: attempt.nodeTimes,
+      ...(requestLog !== undefined && (failure ?? answer.checkpoint) && { requestLog }),
       ...(watched && { watched }),
       ...(isUnrecorded(invocation, failure !== undefined) && { isUnrecorded: true }),
       ...(failure?.type === 'overloaded' && {

@@ -136,6 +136,7 @@ export class Dispatcher {
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
         ...(request.family !== undefined && { family: request.family }),
         ...(mayHaveSent(invocation) && { hasSent: true }),
+        ...(request.requestLog !== undefined && { tellsResults: true }),
         ...(request.stream &&
           sinksOf(plan.dag).length === 1 && {
             stream: request.stream,

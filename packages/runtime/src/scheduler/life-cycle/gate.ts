@@ -30,7 +30,12 @@ import {
 } from '../state/invocation.ts';
 import type { Answers } from './answers.ts';
 import { AttemptGate, type AttemptGateOptions, nodesBefore } from './attempt-gate.ts';
-import { abandonedWarnings, heldLockWarning, sequenceWarning } from './run-warnings.ts';
+import {
+  abandonedWarnings,
+  heldLockWarning,
+  sequenceWarning,
+  shieldWarning,
+} from './run-warnings.ts';
 import { type Verdict, verdictOfUpdates } from './verdict.ts';
 
 type Outbound = MessageOf<'scheduler.outbound'>;
@@ -82,6 +87,8 @@ export class Gate {
       return;
     }
     this.#options.onExit(invocation, { kind: 'question' });
+    if (ask.type === 'shield')
+      this.#options.onExit(invocation, { kind: 'shield', path: message.node });
     // A dry run commits nothing, so it must hold up no other run.
     const needsGate = basis !== undefined && invocation.request.isDryRun !== true;
     const gate = needsGate ? this.#gateOf(invocation) : this.#gates.get(invocation.id);
@@ -126,6 +133,17 @@ export class Gate {
     return this.#committing.get(id)?.push(then) !== undefined;
   }
 
+  /** Returns whether a shield holds the cancellation back. The controller carries it out at a checkpoint. */
+  defersCancellation(invocation: Invocation): boolean {
+    const { ports, onExit } = this.#options;
+    const { exits, request } = invocation;
+    if (exits.shield === undefined) return false;
+    if (request.trace && exits.shield.isCancelled === undefined)
+      ports.events.emit(shieldWarning(invocation, exits.shield.path));
+    onExit(invocation, { kind: 'cancellation' });
+    return true;
+  }
+
   /** The attempt makes no progress. One from which something has left keeps its keys, within its time-out. */
   onStalled(invocation: Invocation): void {
     if (!keepsLocks(invocation.exits) && this.#gates.get(invocation.id)?.isAsking !== true)
@@ -160,7 +178,8 @@ export class Gate {
     if (contention.sideBySideKey !== undefined && request.trace)
       ports.events.emit(sequenceWarning(invocation, contention.sideBySideKey));
     const wantsSent = mayBeRetried(invocation, failure) && mayHaveSent(invocation);
-    const isAsked = wantsSent || mayHaveAbandoned(invocation, failure, isEarlier);
+    const wantsRequests = needsRequests(invocation, answer) && mayHaveSent(invocation);
+    const isAsked = wantsSent || wantsRequests || mayHaveAbandoned(invocation, failure, isEarlier);
     if (isAsked) this.#ending.set(id, [invocation, answer]);
     if (isAsked || exits.usesGateway) {
       ports.transport.send(request.from, {
@@ -170,6 +189,7 @@ export class Gate {
         ...(isSentAgain(invocation, failure) && { isPaused: true }),
         ...(isAsked && { attempt: attempt.number, space: request.space }),
         ...(wantsSent && { wantsSent }),
+        ...(wantsRequests && { wantsRequests }),
       });
     }
     if (!isAsked) answers.send(invocation, answer);
@@ -179,13 +199,14 @@ export class Gate {
     invocation: id,
     abandoned,
     sent,
+    requests,
   }: MessageOf<'scheduler.outbound-ended'>): void {
     const { ports, answers } = this.#options;
     const ending = this.#ending.get(id);
     if (ending === undefined) return;
     this.#ending.delete(id);
     for (const warning of abandonedWarnings(ending[0], abandoned)) ports.events.emit(warning);
-    answers.send(...ending, sent);
+    answers.send(...ending, { sent, requests });
   }
 
   #gateOf(invocation: Invocation): AttemptGate {
@@ -221,7 +242,7 @@ export class Gate {
         },
         ...(hold && { hold }),
         ...(isUnsafe &&
-          mayRestart(invocation.exits) && { before: nodesBefore(invocation.plan.dag, node) }),
+          needsIntents(invocation) && { before: nodesBefore(invocation.plan.dag, node) }),
       });
     });
   }
@@ -325,4 +346,16 @@ const mayBeRetried = (invocation: Invocation, failure: Failure | undefined): boo
   failure !== undefined &&
   invocation.request.trace &&
   'dag' in invocation.request.target &&
+  !isSentAgain(invocation, failure);
+
+/** A run that cannot restart has no use for intents, unless its handler is to learn of its requests. */
+const needsIntents = ({ exits, request }: Invocation): boolean =>
+  mayRestart(exits) || request.requestLog !== undefined;
+
+const needsRequests = (
+  invocation: Invocation,
+  { failure, checkpoint }: InvocationAnswer,
+): boolean =>
+  invocation.request.requestLog !== undefined &&
+  (failure ?? checkpoint) !== undefined &&
   !isSentAgain(invocation, failure);

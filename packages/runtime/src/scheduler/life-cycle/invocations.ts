@@ -129,6 +129,7 @@ interface Owned extends Writable<Invocation> {
 }
 
 const ENDED: AttemptState = { status: 'ended' };
+const CANCELLED: Failure = { type: 'cancelled', detail: 'The invocation was cancelled.' };
 
 /** Each time that an accepted invocation is sent, it is another request. */
 const requestIdOf = ({ invocation, isAccepted, earlier }: Invocation['request']): string =>
@@ -985,7 +986,9 @@ export class Invocations {
   }
 
   cancel(id: InvocationId): void {
-    this.end(id, { type: 'cancelled', detail: 'The invocation was cancelled.' });
+    const invocation = this.#inFlight.get(id);
+    if (invocation === undefined || isDecided(invocation.attempt)) return;
+    if (!this.gate.defersCancellation(invocation)) this.#fail(invocation, CANCELLED);
   }
 
   /** Fails the invocation, unless its outcome is decided. */
@@ -1002,9 +1005,9 @@ export class Invocations {
     this.#fail(invocation, overloaded(invocation.request, cause));
   }
 
-  /** Cancels the space's invocations, the waiting ones first. Forgets the space before `then` runs. */
+  /** Ends the space's invocations, shielded ones too, the waiting ones first. Forgets it before `then` runs. */
   cancelSpace(space: SpaceId, then: () => void): void {
-    for (const { id } of this.#turns.invocationsOf(space).toReversed()) this.cancel(id);
+    for (const { id } of this.#turns.invocationsOf(space).toReversed()) this.end(id, CANCELLED);
     this.#turns.whenEmpty(space, () => {
       this.#placer.shares.forget(space);
       this.#registries.dropIfEmpty(space);

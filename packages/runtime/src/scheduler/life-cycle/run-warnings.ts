@@ -1,6 +1,6 @@
 /**
  * The scheduler's lines in a run's log: for requests that may have been repeated, for calls that ran again one
- * after another, and for a stream that holds others up.
+ * after another, for a stream that holds others up, and for a cancellation that waits.
  */
 import type { EmittedEvent } from '@stormglass/contract';
 import { type Key, localName, topNodeOf } from '@stormglass/core';
@@ -77,4 +77,12 @@ export const heldLockWarning = (invocation: Invocation, node: string, key: Key):
     node,
     `This stream has held the lock of ${quoted(key)} for over a second, so other updates of that key wait ` +
       'for its end. Call cloud.commit() after the update to free the key.',
+  );
+
+export const shieldWarning = (invocation: Invocation, node: string): Warning =>
+  lineOf(
+    invocation,
+    node,
+    `A cancellation waits, since ${node} has a shield and has begun. It takes effect at the next ` +
+      'checkpoint. If the run ends before that, it keeps its outcome.',
   );

@@ -19,10 +19,13 @@ export interface Exits {
   readonly hasResponded?: true;
   /** The run's latest `cloud.commit()`, as its provisional answer names it. */
   readonly commit?: { readonly id: string; readonly number: number };
+  /** The first shielded node that an attempt has begun. A cancellation then waits for the segment's end. */
+  readonly shield?: { readonly path: string; readonly isCancelled?: true };
 }
 
 export type Exit =
-  | { readonly kind: 'effect' | 'question' | 'response' }
+  | { readonly kind: 'effect' | 'question' | 'response' | 'cancellation' }
+  | { readonly kind: 'shield'; readonly path: string }
   | { readonly kind: 'request'; readonly path: string; readonly attempt: number }
   | { readonly kind: 'commit'; readonly commit: NonNullable<Exits['commit']> };
 
@@ -36,6 +39,12 @@ export function afterExit(before: Exits, exit: Exit): Exits {
       return before.usesGateway ? before : { ...before, usesGateway: true };
     case 'response':
       return before.hasResponded ? before : { ...before, hasResponded: true };
+    case 'shield':
+      return before.shield ? before : { ...before, shield: { path: exit.path } };
+    case 'cancellation':
+      return before.shield
+        ? { ...before, shield: { ...before.shield, isCancelled: true } }
+        : before;
     case 'commit':
       return { ...before, commit: exit.commit };
     case 'request': {

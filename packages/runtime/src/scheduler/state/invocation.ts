@@ -73,7 +73,7 @@ export const openInvocation = (
   attempt: firstAttempt(terms.plan, request.earlier),
   isolation: firstIsolation(request.earlier?.attempts),
   contention: UNCONTENDED,
-  exits: NO_EXITS,
+  exits: request.shield === undefined ? NO_EXITS : { shield: { path: request.shield } },
   waitedUs: 0,
   waitingSinceUs: startedUs,
   workers: NO_WORKERS,

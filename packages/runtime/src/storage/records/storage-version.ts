@@ -78,6 +78,8 @@
  *    The request of a dry run may have a `hold`. A family has a record of the dry runs that send with its keys.
  *    The history keeps the `digest` of an unsafe request with its response.
  *    A function may have `hashes`.
+ *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
+ *    The request of an accepted run may have a `requestLog`.
  */
 export const STORAGE_VERSION = 16;
 

@@ -1,0 +1,31 @@
+/**
+ * The unsafe requests of one segment with their outcomes, as its records tell them. The gateway has the
+ * records of every run, and the controller those of an accepted one.
+ */
+import type { ResponseRecord } from '../ports/fetch-service.ts';
+import type { SegmentRequests } from '../protocol/values/request-log.ts';
+
+export class SentRequests {
+  readonly #byOrdinal = new Map<number, SegmentRequests['requests'][number]>();
+  readonly #results = new Map<string, string>();
+
+  /** Takes records in any order, but no response before the call with its intent. */
+  note(records: readonly ResponseRecord[]): void {
+    for (const { ordinal, unsafe, intent, returned } of records) {
+      if (returned !== undefined) this.#results.set(returned.node, returned.value);
+      if (intent === undefined || unsafe === undefined || this.#byOrdinal.has(ordinal)) continue;
+      const [{ node, method }, { url, idempotencyKey: key }] = [unsafe, intent];
+      this.#byOrdinal.set(ordinal, { node, method, url, key, outcome: 'unanswered' });
+    }
+    for (const { ordinal, intent, outcome } of records) {
+      const sent = intent === undefined ? this.#byOrdinal.get(ordinal) : undefined;
+      if (sent !== undefined)
+        sent.outcome = outcome.type === 'error' ? outcome.code : outcome.status;
+    }
+  }
+
+  all(): SegmentRequests {
+    const inOrder = [...this.#byOrdinal].toSorted(([a], [b]) => a - b);
+    return { requests: inOrder.map(([, one]) => ({ ...one })), results: [...this.#results] };
+  }
+}

@@ -1,0 +1,107 @@
+/**
+ * The unsafe requests of a run and of those that it retries, for the port `requests` of its handler
+ * (docs/protocol.md#families-and-handlers). The log passes from segment to segment as JSON text.
+ */
+import type { RequestEffect } from '@stormglass/contract';
+import {
+  type EncodedValue,
+  type InvocationId,
+  segmentOfId,
+  withoutCallKey,
+} from '@stormglass/core';
+import * as z from 'zod';
+import { LOGGED_RESULTS_LENGTH_MAX } from '../../limits.ts';
+
+const loggedRequest = z.object({
+  node: z.string(),
+  method: z.string(),
+  url: z.string(),
+  /** Empty for a request without an idempotency key. */
+  key: z.string(),
+  /** A status, or the code of an error. */
+  outcome: z.union([z.number(), z.string()]),
+});
+
+/** The unsafe requests of one segment over all its attempts, and by path what their calls have returned. */
+export const segmentRequests = z.object({
+  requests: z.array(loggedRequest),
+  results: z.array(z.tuple([z.string(), z.string()])),
+});
+export type SegmentRequests = z.infer<typeof segmentRequests>;
+
+const requestLog = segmentRequests.extend({
+  requests: z.array(loggedRequest.extend({ invocation: z.string(), isCommitted: z.boolean() })),
+});
+type Logged = z.infer<typeof requestLog>['requests'][number];
+
+export const EMPTY_REQUEST_LOG = JSON.stringify({ requests: [], results: [] });
+
+/** An event has no longer log. */
+const KEPT_LENGTH_MAX = 1024 * 1024;
+
+interface SegmentEnd {
+  readonly invocation: InvocationId;
+  /** A checkpoint or a `cloud.commit()` has followed the requests, so no retry makes their calls again. */
+  readonly isCommitted: boolean;
+}
+
+/** The log after a further segment. */
+export function withSegmentRequests(
+  log: string | undefined,
+  own: SegmentRequests | undefined,
+  { invocation, isCommitted }: SegmentEnd,
+): string {
+  if (own === undefined || own.requests.length === 0) return log ?? EMPTY_REQUEST_LOG;
+  const before = requestLog.parse(JSON.parse(log ?? EMPTY_REQUEST_LOG));
+  const origin = { invocation: segmentOfId(invocation).run, isCommitted };
+  let length = 0;
+  const results = [...new Map([...before.results, ...own.results])].filter(([, text]) => {
+    const fits = length + text.length <= LOGGED_RESULTS_LENGTH_MAX;
+    if (fits) length += text.length;
+    return fits;
+  });
+  const requests = [...before.requests, ...own.requests.map((one) => ({ ...one, ...origin }))];
+  return JSON.stringify({ requests, results });
+}
+
+/** The field `requestLog` for the end of a failed run. */
+export const keptRequestLog = (log: string | undefined): { requestLog?: string } =>
+  log === undefined ? {} : { requestLog: log.length <= KEPT_LENGTH_MAX ? log : '' };
+
+/** Without a trace, only `cloud.invocation.key` and a key of two runs are known to be constant. */
+function keyKindOf(
+  sent: readonly Logged[],
+  firstRun: InvocationId,
+): RequestEffect['idempotencyKey'] {
+  const [key, ...others] = new Set(sent.map((one) => one.key));
+  if (others.length > 0) return 'changed';
+  if (!key) return 'none';
+  const isOfTwoRuns = new Set(sent.map(({ invocation }) => invocation)).size > 1;
+  return isOfTwoRuns || withoutCallKey(key, firstRun) === '' ? 'constant' : 'unproven';
+}
+
+/** The value of the port `requests`: the entries of `/effects`, each with the result of its call. */
+export function listOfRequests(log: string, firstRun: InvocationId): EncodedValue {
+  const { requests, results } = requestLog.parse(JSON.parse(log));
+  const resultOf = new Map(results);
+  const groups = Map.groupBy(requests, ({ node, method, url }) => `${node} ${method} ${url}`);
+  const entries = [...groups.values()].flatMap((sent) => {
+    const last = sent.at(-1);
+    if (last === undefined) return [];
+    const { node, method, url } = last;
+    const effect: RequestEffect = {
+      ...{ node, method, url, isSafe: false, count: sent.length },
+      outcomes: Array.from(
+        Map.groupBy(sent, ({ outcome }) => outcome),
+        ([outcome, { length: count }]) =>
+          typeof outcome === 'number' ? { status: outcome, count } : { error: outcome, count },
+      ),
+      invocations: [...new Set(sent.map(({ invocation }) => invocation))],
+      idempotencyKey: keyKindOf(sent, firstRun),
+      mayRepeat: !last.isCommitted,
+    };
+    const [text, result] = [JSON.stringify(effect), resultOf.get(node)];
+    return result === undefined ? text : `${text.slice(0, -1)},"result":${result}}`;
+  });
+  return `[${entries.join()}]`;
+}
