@@ -135,6 +135,7 @@ test('machines of the last release are replaced one by one, and refused once the
       ['PUT', 'dags/new', { nodes: [{ id: 'ask', wait: { answer: 'yes-no' } }] }],
       ['PUT', 'dags/new', { nodes: [{ id: 'ask', wait: { timeoutMs: 1 } }, end], edges: [late] }],
       ['PUT', 'dags/new', { nodes: [{ ...end, each: 'key', eachKey: '.' }] }],
+      ['PUT', 'dags/new', { nodes: [{ ...end, shield: true }] }],
       ['PUT', 'triggers/new', endpoint({ rollbackOn4xx: true })],
       ['PUT', 'triggers/new', endpoint({ async: true })],
       ['POST', 'dags/fails/invocations', renamed],

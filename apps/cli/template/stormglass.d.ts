@@ -145,8 +145,8 @@ interface Cloud {
    */
   sleep(ms: number): Promise<void>;
   /**
-   * Aborts when the caller of an endpoint with stream hangs up. Pass it to fetch. Uncaught, the abort
-   * cancels a run that has sent no chunk; any other run commits.
+   * Aborts when the caller of an endpoint with stream hangs up, or the run is cancelled. Pass it to
+   * fetch. Uncaught, the abort cancels a run that has sent no chunk; any other run commits.
    * @example cloud.signal.aborted
    */
   readonly signal: AbortSignal;

@@ -1,12 +1,7 @@
 // The `onFailure` of the order: it runs once after a cancellation, a time-out or an error that no edge takes.
-import { closeOrder, orderKey } from '../lib/order.ts';
+import { closeOrder, type Order } from '../lib/order.ts';
 
-export default async function undoOrder(
-  invocation: string,
-  error: { message: string },
-  cloud: Cloud,
-) {
-  // A run that has ended before its first checkpoint has left nothing.
-  if ((await cloud.get(orderKey(invocation))) === undefined) return;
-  await closeOrder(cloud, invocation, error.message);
+// A run that has ended before its first checkpoint has no results, and has left nothing.
+export default async function undoOrder(results: { take?: Order }, error: Error, cloud: Cloud) {
+  if (results.take !== undefined) await closeOrder(cloud, results.take.id, error.message);
 }

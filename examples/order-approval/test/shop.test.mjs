@@ -135,12 +135,12 @@ test('money that comes after a cancellation or a time-out goes back', async () =
   await assertNothingSold();
 });
 
-test('a cancellation during the charge refunds what the service has taken', async () => {
+test('a cancellation waits for the charge, and refunds what the service has taken', async () => {
   const { shop, ledger, report, assertNothingSold } = await openShop(async (request, answer) => {
     const response = await answer(request);
     if (request.url.endsWith('/payments')) {
       await report();
-      await shop.cancel(ledger.payments[0].reference);
+      assert.equal((await shop.cancel(ledger.payments[0].reference)).status, 'running');
     }
     return response;
   });

@@ -164,6 +164,7 @@ export { namesInvokedBy } from './catalog/invoked-names.ts';
 export { refusalOfMovedItems } from './directory/moved-items.ts';
 export { fitRetry } from './directory/renamed-nodes.ts';
 export { dagWarningsOf } from './catalog/dag-warnings.ts';
+export { warningsOfFunction } from './catalog/setting-warnings.ts';
 export { upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { SpaceDirectory } from './spaces/space-directory.ts';

@@ -50,6 +50,7 @@ export {
   identifyRequest,
   isFact,
   keyReused,
+  DELIVERY_PART,
   READER_PART,
 } from './idempotency/request-identity.ts';
 export {
@@ -304,7 +305,7 @@ export {
   STATE,
 } from './protocol/values/given.ts';
 export {
-  doneItemsOf,
+  begunIn,
   keptGiven,
   type LoadedParts,
   loadedParts,

@@ -109,6 +109,11 @@ async function retryOne(call, run) {
       call,
       `It has run the function ${run.function}. --functions takes such runs too.`,
     );
+  if (run.dag === undefined && newest.isAccepted !== true)
+    return passOver(
+      call,
+      `Only an accepted run of a function can be retried, and the caller of this one has had its answer. Invoke ${run.function} again.`,
+    );
   const renamed = options.renamed && Object.fromEntries(options.renamed.map(moveOf));
   if (options['dry-run']) return { outcome: 'retried' };
   const [collection, name = ''] =
@@ -116,15 +121,7 @@ async function retryOne(call, run) {
   const path = `/${collection}/${encodeURIComponent(name)}/invocations`;
   const body = JSON.stringify({ rerun: { invocation: run.invocation, renamed } });
   // Accepted, so that the retry goes on if this command ends.
-  const answer = await server
-    .send('POST', path, body, { prefer: 'respond-async' })
-    .catch((error) => {
-      const { type, detail } = failureOf(error).problem;
-      // Only the server knows whether the run of a function was accepted.
-      if (run.dag !== undefined || type !== 'invalid-request') throw error;
-      return passOver(call, detail);
-    });
-  if (typeof answer !== 'string') return answer;
+  const answer = await server.send('POST', path, body, { prefer: 'respond-async' });
   /** @type {{ invocation: string }} */
   const { invocation: retriedBy } = JSON.parse(answer);
   if (options.async) return { outcome: 'retried', retriedBy, detail: `Its retry is ${retriedBy}.` };

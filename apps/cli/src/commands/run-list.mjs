@@ -19,6 +19,7 @@ import { splitTarget, withTarget } from './target.mjs';
  * @property {string} [handles]
  * @property {boolean} [isDraft]
  * @property {boolean} [isDryRun]
+ * @property {boolean} [isAccepted]
  * @property {boolean} [deleted]
  * @property {{ limit: number, key?: unknown }} [heldBy]
  * @property {number} [durationMs]

@@ -177,6 +177,8 @@ export const invocationStatus = z.object({
   draftId: z.string().optional(),
   /** The run had `?dryRun`, so none of its writes were committed. */
   isDryRun: z.boolean().optional(),
+  /** Set for a failed or cancelled run of a function that was accepted. No other such run can be retried. */
+  isAccepted: z.boolean().optional(),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled', 'suspended']),
   /** While the run is `suspended`. */
   waits: z.array(openWait).optional(),

@@ -60,6 +60,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     The conditions `nearly-full` and `work-late`; the cluster's `budgets`, `work` and `lastBackupAt`.
  *     A function may have `hashes`.
  *     A node may have a `shield`, and the end of a failed run the `requestLog` for its handler.
+ *     The failed run of a function may say `isAccepted`.
  */
 export const CONTRACT_VERSION = 21;
 

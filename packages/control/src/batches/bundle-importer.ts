@@ -225,11 +225,12 @@ export class BundleImporter {
       ...planned.value.answer,
       ...formNotesOf(planned.value.functions),
       keys: written + kept > 0 ? { written, replaced, kept } : undefined,
-      warnings: unlessEmpty(
-        functions.flatMap(({ name, warnings = [] }) =>
+      warnings: unlessEmpty([
+        ...functions.flatMap(({ name, warnings = [] }) =>
           warnings.map((one) => ({ function: name, ...one })),
         ),
-      ),
+        ...(planned.value.answer.warnings ?? []),
+      ]),
       missingSecrets: unlessEmpty([...named].filter((name) => !this.#deps.hasSecret(name))),
     };
     const batch = { ...planned.value, keys: changes, answer };

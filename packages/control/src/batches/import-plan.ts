@@ -20,6 +20,7 @@ import {
 } from '@stormglass/core';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
 import { dagWarningsOf } from '../catalog/dag-warnings.ts';
+import { warningsOfFunction } from '../catalog/setting-warnings.ts';
 import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../catalog/drafts.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from '../catalog/handlers.ts';
 import { refusalOfLimits } from '../catalog/limit-paths.ts';
@@ -370,6 +371,30 @@ export class ImportPlan {
     });
   }
 
+  /** The definitions of the bundle warn of their own nodes and callees, so only the others count as users. */
+  #functionWarnings() {
+    const { catalog } = this.#deps;
+    const { removed } = this.#drafts;
+    const saved = [...this.#functions.drafts().values(), ...this.#functions.equal];
+    const dags = [...this.#dags.drafts().values(), ...this.#dags.equal];
+    const without = <One extends { name: string }>(
+      all: readonly One[],
+      own: readonly { name: string }[],
+      gone: readonly string[] = [],
+    ): One[] => {
+      const names = new Set([...own.map(({ name }) => name), ...gone]);
+      return all.filter(({ name }) => !names.has(name));
+    };
+    const surroundings = {
+      dags: without(catalog.dags.all(), dags, removed?.dags),
+      functions: without(catalog.functions.all(), saved, removed?.functions),
+      calleeNamed: (name: string) => this.#functionAfter(name) ?? this.#dagAfter(name),
+    };
+    return saved.flatMap((one) =>
+      warningsOfFunction(one, surroundings).map((warning) => ({ function: one.name, ...warning })),
+    );
+  }
+
   #checkTriggers(): Promise<Failure | undefined> {
     const changes = { function: this.#functions.changes, dag: this.#dags.changes };
     const affected = this.#triggers.equal.filter(({ function: name = '', dag }) =>
@@ -417,12 +442,13 @@ export class ImportPlan {
       copies: copies.length > 0 ? Object.fromEntries(copies) : undefined,
       deleted: unlessEmpty(pathsOf(removed)),
       breaks: unlessEmpty(broken),
-      warnings: unlessEmpty(
-        this.#lostCalls().map(({ caller, kind, name }) => ({
+      warnings: unlessEmpty([
+        ...this.#lostCalls().map(({ caller, kind, name }) => ({
           function: caller,
           detail: `It calls the ${NOUNS[kind]} ${name} with cloud.invoke, and that is deleted.`,
         })),
-      ),
+        ...this.#functionWarnings(),
+      ]),
     };
   }
 }

@@ -3,8 +3,6 @@
  */
 import type { DagWarning } from '@stormglass/contract';
 import {
-  calleeOf,
-  type DagNode,
   dagsCalledBy,
   describeDagProblem,
   edgeWarningsOf,
@@ -14,11 +12,14 @@ import {
   subDagTraitsOf,
   subDagWarningsOf,
   timeoutWarningsOf,
+  warningOfWhen,
   withSubDags,
 } from '@stormglass/core';
 import type { ControlPorts } from '../ports/ports.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
-import type { DagDraft } from './drafts.ts';
+import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { invokes } from './invoked-names.ts';
+import { warningsOfCall, warningsOfNode } from './setting-warnings.ts';
 
 const WARNINGS_PER_DAG_MAX = 50;
 
@@ -28,31 +29,16 @@ interface Saving {
   /** All that stay in the space. One with the name of a saved one does not count. */
   readonly present: readonly DagDraft[];
   readonly functionOf: (name: string) => FunctionDefinition | undefined;
+  /** The functions that may invoke a saved DAG, unless they get warnings of their own. */
+  readonly callers?: readonly FunctionDraft[];
 }
 
-type Settings = Pick<DagDraft, 'limits' | 'onFailure'>;
-
-/** `limits` and `onFailure` belong to a run, and a node is no run of its function or DAG. */
-function unusedSettingsOf(
-  outer: Settings,
-  node: DagNode,
-  { limits = [], onFailure }: Settings = {},
-) {
-  const callee = `${node.dag === undefined ? 'the function' : 'the DAG'} ${calleeOf(node)}`;
-  const isOuters =
-    onFailure?.function === outer.onFailure?.function && onFailure?.dag === outer.onFailure?.dag;
-  return [
-    limits.length > 0 &&
-      `The "limits" of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`,
-    onFailure !== undefined &&
-      !isOuters &&
-      `"onFailure" of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG an "onFailure".`,
-  ].flatMap((detail) => (detail === false ? [] : { node: node.id, detail }));
-}
+const unusedSettingsOf = (...at: Parameters<typeof warningsOfNode>) =>
+  warningsOfNode(...at).map((detail) => ({ node: at[1].id, detail }));
 
 export async function dagWarningsOf(
   turns: ControlPorts['turns'],
-  { saved, present, functionOf }: Saving,
+  { saved, present, functionOf, callers = [] }: Saving,
 ): Promise<DagWarning[]> {
   const all = new Map([...present, ...saved].map((dag) => [dag.name, dag]));
   const dagOf = (name: string): DagDraft | undefined => all.get(name);
@@ -74,12 +60,19 @@ export async function dagWarningsOf(
       (dag) => [dag.name, subDagTraitsOf(dag, signatureOf, dagOf)] as const,
     ),
   );
+  const ofSettings = (dag: DagDraft): string[] => [
+    ...[warningOfWhen(dag.onFailure) ?? []].flat(),
+    ...(dag.limits === undefined || functionOf(dag.name) !== undefined ? [] : callers)
+      .filter((one) => invokes(one, dag.name))
+      .flatMap((one) => warningsOfCall(one.name, dag)),
+  ];
   const lists = await mapInSlices(turns, concerned, (dag) => {
     const mistakes = names.has(dag.name) ? mistakesIn(dag) : [];
     const found = [
       ...mistakes.map((one) => ({ detail: describeDagProblem(one) })),
       ...(names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : []),
       ...(names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : []),
+      ...(names.has(dag.name) ? ofSettings(dag) : []).map((detail) => ({ detail })),
       ...subDagWarningsOf(dag, (inner) => (isAsked(dag, inner) ? traits.get(inner) : undefined)),
       ...dag.nodes.flatMap((node) => {
         if (node.dag !== undefined)

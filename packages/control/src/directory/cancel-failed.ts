@@ -5,6 +5,7 @@
 import { problemOf } from '@stormglass/contract';
 import {
   allLevels,
+  cancellationAfter,
   type Failure,
   handlerValuesOf,
   type InvocationId,
@@ -40,8 +41,7 @@ const NOT_KEPT: Failure = {
 
 function cancellationOf({ output }: RunRecord): Failure {
   const first = firstFailure.safeParse(jsonOrNothing(output.join(''))).data;
-  const detail = `It was cancelled after it had failed. ${first?.detail ?? ''}`;
-  return { type: 'cancelled', detail, ...(first?.hasCommitted && { hasCommitted: true }) };
+  return cancellationAfter(first ?? { detail: '' });
 }
 
 /** The record of a failed run, as it is shown after its cancellation. */

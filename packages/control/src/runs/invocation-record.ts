@@ -184,7 +184,11 @@ function timesOf(
   return { ...(queuedMs > 0 && { queuedMs }), ...(waitedMs > 0 && { waitedMs }) };
 }
 
-export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
+/** @param isAccepted by default whether it has `times`, as an accepted run has from its first answer on */
+export function runOf(
+  record: InvocationRecord,
+  isAccepted = record.times !== undefined,
+): RunRecord {
   const { answer } = record;
   const { outputField, output, onlySink } = answer === undefined ? NO_OUTPUT : outputOf(answer);
   return {

@@ -252,3 +252,18 @@ test('a failure is saved with its handler, and a cancelled segment passes on its
     ['cancelled', CHECKPOINT],
   ]);
 });
+
+test('[SHIELD1] a shielded segment that is cancelled goes on after a fault, and ends at its checkpoint', () => {
+  const shielded = { ...now, isShielded: () => true };
+  for (const status of ['held', 'queued', 'paused']) {
+    expect(outline(STATES[status], CANCELLED, shielded)).toMatch(
+      /^(?:queued|held|paused) \(record\)$/u,
+    );
+    expect(outline(STATES[status], CANCELLED)).toMatch(/^(?:ended|recalling)/u);
+  }
+  const { run } = step(STATES.running, CANCELLED, shielded);
+  const fault = answered({ ...RESULT, failure: FAULT });
+  expect(outline(run, fault, shielded)).toBe('paused wake');
+  expect(outline(run, fault)).toBe('recalling recall');
+  expect(outline(run, answered(CHECKPOINT), shielded)).toBe('ended (answer) end');
+});

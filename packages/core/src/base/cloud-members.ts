@@ -170,7 +170,7 @@ export const cloudMembers = {
   signal: {
     type: ': AbortSignal',
     description:
-      'Aborts when the caller of an endpoint with stream hangs up. Pass it to fetch. Uncaught, the abort cancels a run that has sent no chunk; any other run commits.',
+      'Aborts when the caller of an endpoint with stream hangs up, or the run is cancelled. Pass it to fetch. Uncaught, the abort cancels a run that has sent no chunk; any other run commits.',
     example: 'cloud.signal.aborted',
   },
   secret: {

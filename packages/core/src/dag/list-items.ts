@@ -118,3 +118,45 @@ export function changesOfList(
   }
   return succeed(changed.filter((at) => at < now.length));
 }
+
+/** A list as a checkpoint remembers it: the digests of its items in a row, or with `eachKey` of their names. */
+export type ListOutline = Pick<SentList, 'eachKey' | 'digests'>;
+
+export const outlineOf = (
+  items: readonly EncodedValue[],
+  eachKey: string | undefined,
+): ListOutline => ({
+  eachKey,
+  digests: digestsOf(
+    eachKey === undefined ? items : items.map((item) => itemNameOf(item, eachKey) ?? ''),
+  ),
+});
+
+/**
+ * The failure of a list in which one item would go on from the outcomes of another. A checkpoint knows an
+ * item by its position.
+ * @param begun the positions of which the checkpoint has outcomes
+ */
+export function refusalOfMoves(
+  path: string,
+  before: ListOutline,
+  begun: readonly number[],
+  items: readonly EncodedValue[],
+): Failure | undefined {
+  const { digests } = outlineOf(items, before.eachKey);
+  if (digests === before.digests) return undefined;
+  const [old, now] = [listOf(before.digests), listOf(digests)];
+  const fits =
+    before.eachKey === undefined
+      ? changesOfList(
+          path,
+          { ...before, sent: begun },
+          { eachKey: undefined, digests: () => digests },
+        ).ok
+      : begun.every((at) => at >= now.length || old[at] === now[at]);
+  if (fits) return undefined;
+  const detail =
+    `Items of ${path} have passed a checkpoint, which knows them by their positions, and the list now has others there. ` +
+    'Retry with those items in their former places. New items may follow them.';
+  return { type: 'retry-does-not-fit', node: path, detail };
+}

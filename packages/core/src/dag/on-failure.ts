@@ -41,16 +41,19 @@ export function withHandlerName(
 
 function refusalOfWhen(when: string): Failure | undefined {
   const parsed = parseCondition(when);
-  const notAboutError = { reason: 'It has to be about `error`', at: 0 };
-  const fault = parsed.ok
-    ? parsed.condition.about === 'error'
-      ? parsed.condition.mistake
-      : notAboutError
-    : parsed;
-  if (fault === undefined) return undefined;
-  const { reason, at } = fault;
+  if (parsed.ok && parsed.condition.about === 'error') return undefined;
+  const { reason, at } = parsed.ok ? { reason: 'It has to be about `error`', at: 0 } : parsed;
   const detail = `"when" of "onFailure" is invalid at position ${at}. ${reason}.`;
   return { type: 'invalid-condition', detail, at };
+}
+
+/** The warning of a `when` that runs, but probably not as meant. */
+export function warningOfWhen({ when = '' }: OnFailure = {}): string | undefined {
+  const parsed = parseCondition(when);
+  const mistake = parsed.ok && 'mistake' in parsed.condition ? parsed.condition.mistake : undefined;
+  return (
+    mistake && `"when" of "onFailure" is doubtful at position ${mistake.at}. ${mistake.reason}.`
+  );
 }
 
 /** The reason why the handler could never run; `undefined` if it can, or if there is none. */
@@ -80,6 +83,16 @@ export const CANCELLED_BETWEEN_SEGMENTS: Failure = {
   type: 'cancelled',
   detail: 'It was cancelled between two of its segments.',
 };
+
+/** The failure of a run that is cancelled after it has failed. */
+export const cancellationAfter = ({
+  detail,
+  hasCommitted,
+}: Pick<Failure, 'detail' | 'hasCommitted'>): Failure => ({
+  type: 'cancelled',
+  detail: `It was cancelled after it had failed. ${detail}`,
+  ...(hasCommitted === true && { hasCommitted }),
+});
 
 /** A cancellation names the run that has called `cloud.cancel`. */
 export const withCanceller = (failure: Failure, caller: InvocationId | undefined): Failure =>

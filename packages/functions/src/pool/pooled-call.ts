@@ -67,6 +67,8 @@ export interface Runner {
   open(active: PooledCall, sandbox: Sandbox): Instance;
   /** Begins the call in its instance, and sets its time-out. */
   begin(active: PooledCall, instance: Instance): void;
+  /** Aborts the signal of a call that is over, since its run was cancelled. */
+  abort?(active: PooledCall, instance: Instance): void;
   /** The call has left the instance, which is freed or discarded next. */
   leave(active: PooledCall, instance: Instance): void;
 }

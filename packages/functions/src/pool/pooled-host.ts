@@ -135,13 +135,15 @@ export class PooledHost implements FunctionHost {
     gate.advance(() => this.#run(active));
   };
 
-  readonly cancel = (id: string): void => {
+  readonly cancel = (id: string, isCancelled = false): void => {
     this.#early.delete(id);
     const active = this.calls.get(this.#slots.get(id) ?? 0);
     if (active === undefined) return;
     this.#forget(active);
     // Not `advance`: no other call's code may run on the canceller's behalf.
     gate.run(() => {
+      if (isCancelled && active.instance !== undefined)
+        active.runner.abort?.(active, active.instance);
       this.#leave(active, 'interrupted');
       this.reportDecided();
     });

@@ -224,6 +224,32 @@ def main(cloud):
     expect(f.fate).toBe('keep');
   });
 
+  test('warns of the threads and tasks that a call leaves at work', async () => {
+    using f = start(`import asyncio, threading
+from concurrent.futures import ThreadPoolExecutor
+never = threading.Event()
+pool = ThreadPoolExecutor(1)
+async def main(how):
+    if how == "task": asyncio.create_task(asyncio.Event().wait())
+    elif how == "pool": pool.submit(int).result()
+    else: threading.Thread(target=never.wait, daemon=how == "daemon").start()`);
+    for (const how of ['pool', 'daemon', 'thread', 'task']) await f.result({ how });
+    expect(f.lines.map((line) => /with (1 \w+) still/u.exec(line)?.[1])).toEqual([
+      '1 thread',
+      '1 task',
+    ]);
+  });
+
+  test('cancel passes failed=True on', async () => {
+    const source = 'def main(cloud): cloud.cancel("a", failed=True); cloud.cancel("b")';
+    using f = start(source, { answer: () => ({ status: 'done' }) });
+    await f.result();
+    expect(f.requests).toEqual([
+      { type: 'cancel', run: 'a', takesFailed: true },
+      { type: 'cancel', run: 'b' },
+    ]);
+  });
+
   test('refuses an earlier call, and gives up an instance whose thread still waits', async () => {
     let release = (): void => undefined;
     let waits = 0;

@@ -122,7 +122,9 @@ function signal(stage: Stage, move: SignalMove): MoveOutcome {
   const { note, choice } = sent;
   const run = must(stage.run(note.run), 'the run of a signal');
   const caller = segmentOfId(note.segment).run;
-  const missed = note.resume ? resumeWait(stage, run, note.resume, caller) : cancel(run, caller);
+  const missed = note.resume
+    ? resumeWait(stage, run, note.resume, caller)
+    : cancel(run, caller, note.takesFailed);
   const { sentAtStep } = choice;
   return missed === undefined
     ? { status: 'played', sentAtStep }
@@ -130,9 +132,10 @@ function signal(stage: Stage, move: SignalMove): MoveOutcome {
 }
 
 /** Returns the reason if it has no effect, as does {@link resumeWait}. */
-function cancel(run: Run, caller: string): string | undefined {
+function cancel(run: Run, caller: string, takesFailed = false): string | undefined {
   if (run.status === 'planned') return `${run.name} has not started.`;
-  if (run.hasEnded) return `${run.name} has ended.`;
+  if (run.hasEnded)
+    return takesFailed && run.cancelFailed(caller) ? undefined : `${run.name} has ended.`;
   run.cancel(caller);
   return undefined;
 }

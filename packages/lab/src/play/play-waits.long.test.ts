@@ -243,6 +243,26 @@ test('a call that fails sends no signal, and `when` keeps a handler from startin
   expect([kept.runs[2]?.status, kept.isOver]).toEqual(['planned', true]);
 });
 
+const SIGNAL = 'signal pay.hook>main cancel';
+
+test.each([
+  [`await cloud.cancel('main', { failed: true })`, 'cancelled', 'succeeded'],
+  [CANCEL, 'function-failed', 'planned'],
+])('after a failure, %s leaves the run %s', async (signal, type, status) => {
+  const base = shop(signal, {}, "error.type == 'cancelled'");
+  const source = 'export default (count) => { throw new Error() }';
+  const own = base.functions.map((one) => (one.name === 'take' ? { ...one, source } : one));
+  const { runs } = await play({ ...base, functions: own }, [TAKEN, HOOK, SIGNAL], 20);
+  expect(runs).toMatchObject([{ error: { type } }, {}, { status }]);
+});
+
+test('a shield keeps a signal from ending its node, whose result the handler then has', async () => {
+  const base = shop(CANCEL);
+  const nodes = base.dag.nodes.map((one) => (one.id === 'take' ? { ...one, shield: true } : one));
+  const { runs } = await play({ ...base, dag: { ...base.dag, nodes } }, [HOOK, SIGNAL], 20);
+  expect(runs[2]?.results).toMatchObject({ undo: ['cancelled', { take: 2 }, {}] });
+});
+
 const searchShop = (rule: string) =>
   searchExperiment(
     shop(CANCEL, { ...ruleOf(rule), resumes: { approve: 1 }, workers: ['w1'] }),

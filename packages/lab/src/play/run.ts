@@ -7,6 +7,7 @@ import {
   type EncodedValue,
   type Failure,
   CANCELLED_BETWEEN_SEGMENTS,
+  cancellationAfter,
   handlerValuesOf,
   type InvocationId,
   isFlow,
@@ -61,6 +62,7 @@ export class Run {
   #checkpointToken: string | undefined;
   #canceller: InvocationId | undefined;
   #requestLog = EMPTY_REQUEST_LOG;
+  #isHandled = false;
   /** Each attempt of a later segment begins with these. */
   #atCheckpoint: Pick<Run, 'results' | 'skipped'> | undefined;
 
@@ -127,6 +129,16 @@ export class Run {
     this.#canceller ??= caller;
     if (this.segments.isSuspended) this.#endBetweenSegments();
     else this.#ports?.client.cancel(this.segments.id);
+  }
+
+  /** Gives up a run that has failed and is not handled. Returns whether it is one. */
+  cancelFailed(caller: InvocationId): boolean {
+    const { failure: first } = this.#answer ?? {};
+    if (first === undefined || first.type === 'cancelled' || this.#isHandled) return false;
+    const failure = withCanceller(cancellationAfter(first), caller);
+    this.#answer = { sessionToken: '', failure };
+    this.#handle(failure);
+    return true;
   }
 
   /** Begins an attempt as planned. The nodes of a worker that is down move to the first live one. */
@@ -240,6 +252,7 @@ export class Run {
       results: resultsOfCalls(this.segments.given),
       requests: listOfRequests(this.#requestLog, this.name),
     });
+    this.#isHandled = values !== undefined;
     if (values !== undefined) this.#ports?.onHandled(values);
   }
 }

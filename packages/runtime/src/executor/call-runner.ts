@@ -226,11 +226,12 @@ export class CallRunner {
     this.#end(call, outcome, { ...outcome, isCatchable: false });
   }
 
-  cancelAll(local: LocalAttempt): void {
+  /** @param isCancelled the run itself was cancelled */
+  cancelAll(local: LocalAttempt, isCancelled?: boolean): void {
     local.isCancelled = true;
     local.cancelWaits();
     for (const call of local.calls) {
-      this.#options.host.cancel(call.id);
+      this.#options.host.cancel(call.id, isCancelled);
       this.#end(call, CANCELLED, STOPPED);
     }
   }

@@ -62,11 +62,14 @@ export const isKeyOfEndpoint = (key: string): boolean => key.startsWith(ENDPOINT
 
 /** A part that is recorded and not compared: it says who may see the answer, whoever repeats the request. */
 export const READER_PART = '\nreader';
+/** Likewise: it tells a delivery that comes again from another one with the same key. */
+export const DELIVERY_PART = '\ndelivery';
 
 /** The parts in which two requests with one key differ, sorted; empty for the same request. */
 export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly string[] =>
   [...new Set([...a.digests.keys(), ...b.digests.keys()])]
-    .filter((part) => part !== READER_PART && a.digests.get(part) !== b.digests.get(part))
+    .filter((part) => part !== READER_PART && part !== DELIVERY_PART)
+    .filter((part) => a.digests.get(part) !== b.digests.get(part))
     .toSorted();
 
 /**

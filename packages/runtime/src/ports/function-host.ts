@@ -210,8 +210,11 @@ export interface CallListener {
 /** Time limits count running time. */
 export interface FunctionHost {
   readonly start: (call: FunctionCall, listener: CallListener) => void;
-  /** Ends an unfinished call. Its listener is not called again. */
-  readonly cancel: (id: string) => void;
+  /**
+   * Ends an unfinished call. Its listener is not called again.
+   * @param isCancelled its run was cancelled. The host may then abort its signal, and pass on what that logs
+   */
+  readonly cancel: (id: string, isCancelled?: boolean) => void;
   /** Whether the function can neither wait nor leave work behind, so that its calls may share an entry. */
   readonly returnsAtOnce?: ((definition: FunctionDefinition) => boolean) | undefined;
   /** Frees the idle instances of a function version, if the host keeps any. */

@@ -28,6 +28,7 @@
  *     A function may have `hashes`.
  *     A node may have a `shield`, for which its executor asks. An invocation may name it, and have a `requestLog`.
  *     A start may say `tellsResults`, and a call then tells what it has `returned`; `executor.noted`.
+ *     A checkpoint has the outline of each unfinished list. An answer may say `isVoid`, and a cancel `isCancelled`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -240,6 +240,8 @@ const executorCancel = z.object({
   type: z.literal('executor.cancel'),
   invocation: z.string(),
   attempt: z.number(),
+  /** The run itself is cancelled, so the signals of its calls abort. */
+  isCancelled: z.literal(true).optional(),
 });
 
 /**

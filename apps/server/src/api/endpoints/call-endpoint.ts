@@ -14,7 +14,7 @@ import { inTraceOf, traceparentOf } from '../../http/traceparent.ts';
 import type { MachineTracing } from '../../adapters/telemetry/machine-tracing.ts';
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
-import { identityOf, isInBody, maySeeReplay } from './endpoint-identity.ts';
+import { digestOfRequest, identityOf, isInBody, maySeeReplay } from './endpoint-identity.ts';
 import { answersNull, getsInBase64, refusalOfOlderAction, textTypeOf } from './handler-rules.ts';
 import { receiveBody } from './receive-body.ts';
 import {
@@ -35,6 +35,7 @@ import {
   respondWithStatus,
 } from './respond.ts';
 import { paramsOf, type Route } from './route-table.ts';
+import { submitQueued } from './submit-queued.ts';
 import { submitStreamed } from './submit-streamed.ts';
 import { type Watches, watchOf } from './watches.ts';
 import { responseRulesOf } from '../../http/response-rules.ts';
@@ -189,8 +190,14 @@ export async function callEndpoint(
       unrecorded: unrecordedOf(parts, headers, route),
     };
     if (!identity.ok) return identity;
-    if (isAsync)
-      return invocations.submit(request, identity.value, true, { unrecorded: options.unrecorded });
+    if (isAsync) {
+      const delivery = {
+        address,
+        timers: deps.timers,
+        digestOf: () => digestOfRequest(parts, body),
+      };
+      return submitQueued(delivery, request, identity.value, { unrecorded: options.unrecorded });
+    }
     const mayBeEarly = ports.some(({ eventOf }) => isAdapted(eventOf?.runsAs));
     const made = await (route.http.stream === true || mayBeEarly
       ? submitStreamed(

@@ -119,6 +119,40 @@ const SMS = `export default async (id, request, cloud) => {
   return { statusCode: id === 'broken' ? 500 : 200 };
 }`;
 
+test('a forged delivery leaves the key of an endpoint with async to the true one', async () => {
+  await using shop = await startShop();
+  const arrived = Promise.withResolvers<() => void>();
+  const service = await startMockService((_, response) => arrived.resolve(() => response.end()));
+  await shop.put('/outbound-hosts', { hosts: [service.host] });
+  const code = `async (id, request, cloud) => {
+    const { signature } = request.headers;
+    if (signature === 'slow') await fetch('${service.url}');
+    if (signature === 'broken') throw new Error('No signature.');
+    if (!signature.startsWith('true')) return { statusCode: 401 };
+    await cloud.update('paid', (paid = []) => [...paid, id]);
+  }`;
+  const base = await shop.serve('hook', code, { async: true, idempotencyKey: 'request.body.id' });
+  const deliver = (id: string, signature: string) =>
+    call(`${base}/hook`, postJson({ id }, { signature }));
+  const runOf = async (id: string, signature: string) => {
+    const { status, json } = await deliver(id, signature);
+    expect(status).toBe(202);
+    await shop.settled();
+    return json.invocation;
+  };
+  const runs = [await runOf('a', 'forged'), await runOf('a', 'broken'), await runOf('a', 'true')];
+  expect(new Set(runs).size).toBe(3);
+  expect([await runOf('a', 'true, again'), await runOf('a', 'other')]).toEqual([runs[2], runs[2]]);
+
+  const slow = await deliver('b', 'slow');
+  const answer = await arrived.promise;
+  expect((await deliver('b', 'slow')).json).toEqual(slow.json);
+  expect((await deliver('b', 'true')).status).toBe(503);
+  answer();
+  expect(await runOf('b', 'true')).not.toBe(slow.json.invocation);
+  expect((await shop.get('keys/paid')).value).toEqual(['a', 'b']);
+});
+
 test('an endpoint with async queues what its limit would refuse, and runs each delivery once', async () => {
   await using shop = await startShop();
   await shop.put('/functions/sms', { source: SMS, limits: [{ concurrent: 1 }] });

@@ -4,6 +4,7 @@
  * the caller. Without one the credentials do, unless the trigger says where the key is: then it names a
  * delivery, whose sender may renew its credentials, and they only decide who sees the response.
  */
+import { createHash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import {
@@ -73,6 +74,8 @@ export async function identityOf(
   if (!sent.ok) return sent;
   if (sent.value === undefined) return succeed(undefined);
   const { address, route, request, parts } = keyed;
+  // It begins no generator, so it has no answer that a repeat could get.
+  if (request.method === 'HEAD' && route.http.stream === true) return succeed(undefined);
   const { apiKeys, cluster } = address.services;
   const credentials = CREDENTIALS.map((name) => parts.headers().get(name) ?? null);
   // No header has a line break, so the key is none of the API's.
@@ -97,6 +100,13 @@ export async function identityOf(
   if (apiKey !== null) return succeed(identityWith(ofAll));
   return succeed({ key: ofAll, digests: new Map([[READER_PART, digestOf(credentials)]]) });
 }
+
+/** Two requests to one path that have the same digest look the same to its function. */
+export const digestOfRequest = (parts: RequestParts, body: Uint8Array = new Uint8Array()): string =>
+  createHash('sha256')
+    .update(JSON.stringify([parts.queryText, [...parts.headers()]]))
+    .update(body)
+    .digest('base64url');
 
 /** Whether a request that repeats an earlier one may get its response. Rejects as {@link identityOf} does. */
 export async function maySeeReplay(

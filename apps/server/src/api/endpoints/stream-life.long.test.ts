@@ -53,6 +53,11 @@ test('HEAD does not begin a generator', async () => {
   expect((await server.ended(head)).status).toBe('succeeded');
   expect((await server.get('keys/credit')).status).toBe(404);
   expect((await call(`${base}/g`)).text).toBe(`data: 1\n\n${END}`);
+  await server.send('DELETE', '/api/v1/keys/credit');
+  await server.trigger('g', { ...STREAM, idempotencyKey: 'request.query.id' });
+  expect((await call(`${base}/g?id=1`, { method: 'HEAD' })).status).toBe(200);
+  await server.settled();
+  expect((await server.get('keys/credit')).status).toBe(404);
 });
 
 test('an uncaught abort cancels a run before its first chunk, and lets any other commit', async () => {
@@ -60,7 +65,12 @@ test('an uncaught abort cancels a run before its first chunk, and lets any other
   const code = `async function* (how, cloud) {
     await cloud.put(how, 1);
     if (how !== 'early') yield 1;
-    const asked = fetch('${server.mock.url}/' + cloud.invocation.id, { signal: cloud.signal });
+    const own = new AbortController();
+    cloud.signal.addEventListener('abort', () => own.abort());
+    const signal = how === 'package' ? own.signal : cloud.signal;
+    const asked = fetch('${server.mock.url}/' + cloud.invocation.id, how === 'other' ? {} : { signal });
+    const left = new Promise((resolve) => cloud.signal.addEventListener('abort', resolve));
+    if (how === 'other') await left.then(() => { throw new Error('no') });
     await asked.catch((cause) => {
       throw how === 'early' ? cause : new Error('no', how === 'late' ? { cause } : {});
     });
@@ -71,12 +81,13 @@ test('an uncaught abort cancels a run before its first chunk, and lets any other
     caller.end();
     const upstream = await server.upstream();
     caller.destroy();
-    await once(upstream, 'close');
+    if (how !== 'other') await once(upstream, 'close');
     const run = await server.ended({ headers: { 'x-invocation-id': upstream.req.url?.slice(1) } });
     return [run.status, (await server.get(`keys/${how}`)).value];
   };
   expect(await hangUp('early')).toEqual(['cancelled', undefined]);
   expect(await hangUp('late')).toEqual(['succeeded', 1]);
+  expect(await hangUp('package')).toEqual(['succeeded', 1]);
   expect(await hangUp('other')).toEqual(['failed', undefined]);
 });
 

@@ -121,6 +121,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
         saved: [definition],
         present: catalog.dags.all(),
         functionOf: catalog.functions.named,
+        callers: catalog.functions.all(),
       });
       const lines = warnings.map(({ dag, detail }) =>
         dag === name ? detail : `In the DAG ${dag}: ${detail}`,

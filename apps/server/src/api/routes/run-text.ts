@@ -12,6 +12,7 @@ import {
   beginningOf,
   groupIdOf,
   hasRunEnded,
+  hasRunFailed,
   type Catalog,
   type Program,
   resultsBeside,
@@ -82,6 +83,8 @@ export async function statusText(
     ...(await sinceThen(catalog, run)),
     startedAt: new Date(run.startedAtMs).toISOString(),
     durationMs: hasEnded ? run.durationUs / 1_000 : undefined,
+    isAccepted:
+      (run.isAccepted && run.program.kind === 'function' && hasRunFailed(run)) || undefined,
     queuedMs: run.queuedMs,
     waitedMs: run.waitedMs,
     attempts: run.attempts,

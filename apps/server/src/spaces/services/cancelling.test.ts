@@ -280,6 +280,36 @@ test('saving warns of limits and handlers that a node does not use', async () =>
   ]);
 });
 
+test('saving a limit warns of the nodes and callers that are there already, and so does a caller', async () => {
+  const { define, put, send } = await start();
+  const limits = [{ concurrent: 1 }];
+  const detailsOf = ({ warnings = [] }) => warnings.map(({ detail }) => detail);
+  const caller = () => define('caller', "(cloud) => cloud.invoke('sms', {})");
+  await define('sms', '() => 1');
+  await put('dags/d', { nodes: [{ id: 'text', function: 'sms' }], edges: [] });
+  expect(detailsOf(await caller())).toEqual([]);
+  const ofCall = expect.stringContaining('do not apply when caller calls it');
+  const both = [expect.stringMatching(/^In the DAG d: The "limits"/u), ofCall];
+  expect(detailsOf(await define('sms', '() => 1', { limits }))).toEqual(both);
+  expect(detailsOf(await caller())).toEqual([ofCall]);
+  const functions = [{ name: 'sms', source: 'export default () => 2', limits }];
+  const deployed = await send('POST', 'bundles', {
+    stormglass: 1,
+    functions,
+    onConflict: 'replace',
+  });
+  expect(detailsOf(deployed)).toEqual(both);
+});
+
+test('a handler whose condition names what no error has is saved with a warning', async () => {
+  const { define, put } = await start();
+  await define('alert', '() => 1');
+  const onFailure = { function: 'alert', when: "error.status == 503 || error.name == 'Busy'" };
+  const detail = expect.stringContaining('No error has `status`');
+  expect(await define('f', '() => 1', { onFailure })).toMatchObject({ warnings: [{ detail }] });
+  expect(await put('dags/d', { ...WAITS, onFailure })).toMatchObject({ warning: detail });
+});
+
 test('a run without a value at the key of a limit is told so', async () => {
   const { define, send, accept, settled } = await start();
   await define('ship', '(order) => 1', {
@@ -527,5 +557,28 @@ test('a handler and its condition can tell that cloud.commit() has happened', as
   expect((await ended((await run(true)).handledBy)).result).toMatchObject({
     error: { message: 'Planned.', hasCommitted: true },
     requests: [{ node: 'pay', outcomes: [{ status: 200 }], mayRepeat: false }],
+  });
+});
+
+test('a cancellation aborts cloud.signal, and nothing leaves the run after it', async () => {
+  const { define, accept, arrived, cancel, send, sent, settled } = await start();
+  const code = `async (cloud) => {
+    cloud.signal.addEventListener('abort', () => console.log(cloud.signal.reason.message));
+    post('slow').catch(() => {});
+    await new Promise((resolve) => cloud.signal.addEventListener('abort', resolve));
+    console.log('goes on');
+    await Promise.all([post('late'), cloud.put('late', 1)]);
+  }`;
+  await define('f', code);
+  const id = await accept('functions/f');
+  await arrived('/slow');
+  await cancel({ ids: [id] });
+  await settled();
+  const { events } = await send('GET', `invocations/${id}/trace`);
+  expect(events.flatMap(({ text }) => text ?? [])).toEqual(['The run was cancelled.', 'goes on']);
+  expect([sent(), (await send('GET', 'keys/late')).code]).toEqual([['/slow'], 404]);
+  expect(await send('GET', `invocations/${id}`)).toMatchObject({
+    status: 'cancelled',
+    isAccepted: true,
   });
 });

@@ -297,3 +297,41 @@ test.each([
   expect(await retry([{ ...ANN, due: 5 }, BEN, CY])).toMatchObject({ status: 'succeeded' });
   expect(paid()).toEqual(['ann', 'ben', 'cy']);
 });
+
+test.each(['in a sub-DAG', 'from a key', 'from a mock'])(
+  'a retry fails if the list %s has moved items that have a checkpoint',
+  async (how) => {
+    const { put, define, run, sent } = await start();
+    // No item sends its key, so only the checkpoint knows them.
+    await define('note', '(customer) => customer.id');
+    await define('pass', '(list) => list');
+    await put('dags/inner', paying('pay', { function: 'note' }));
+    const all = { id: 'all', dag: 'inner', each: 'customer' };
+    await put('dags/middle', { nodes: [all] });
+    const outer = {
+      'in a sub-DAG': { nodes: [{ id: 'all', dag: 'middle' }] },
+      'from a key': { nodes: [all] },
+      'from a mock': {
+        nodes: [{ id: 'due', function: 'pass', arguments: { list: [ANN, BEN] } }, all],
+        edges: [{ from: 'due', to: 'all', parameter: 'customer' }],
+      },
+    };
+    await put('dags/d', outer[how]);
+    await put('keys/broken', { value: true });
+    const withList = (customer) => ({ arguments: { all: { customer } } });
+    const { invocation } = await run(how === 'from a mock' ? {} : withList([ANN, BEN]));
+    await put('keys/broken', { value: false });
+    const retry = async (list: object[]) => {
+      await put('keys/due', { value: list });
+      const body =
+        how === 'from a mock'
+          ? { mockResults: { due: list } }
+          : withList(how === 'from a key' ? { $ref: 'due' } : list);
+      return run({ rerun: { invocation }, ...body });
+    };
+    for (const list of [[CY, ANN, BEN], [BEN]])
+      expect(await retry(list)).toMatchObject({ error: { type: 'retry-does-not-fit' } });
+    expect(await retry([{ ...ANN, due: 5 }, BEN, CY])).toMatchObject({ status: 'succeeded' });
+    expect(sent()).toEqual([]);
+  },
+);

@@ -76,8 +76,9 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
       </div>
       {question === undefined && questions}
       <p>
-        The run goes on from its last checkpoint, or else from its start, {codeWords(record)}. What
-        a checkpoint has committed does not run again.
+        {record.dag === undefined
+          ? `The function runs again ${codeWords(record)}, with the same arguments and idempotency key.`
+          : `The run goes on from its last checkpoint, or else from its start, ${codeWords(record)}. What a checkpoint has committed does not run again.`}
       </p>
       {question !== undefined && (
         <ActionDialog
@@ -153,8 +154,10 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
     );
   }
   const obstacle = [
-    dag === undefined && 'A function that was called alone has no retry. Again starts a new run.',
-    deleted && 'Restore the DAG to retry this run.',
+    dag === undefined &&
+      record.isAccepted !== true &&
+      'The caller of this function has had its answer, so it has no retry. Again starts a new run.',
+    deleted && `Restore the ${dag === undefined ? 'function' : 'DAG'} to retry this run.`,
     handledBy !== undefined && 'Its onFailure has started to undo its work, so it has no retry.',
     record.error?.hasCommitted === true &&
       'It has called cloud.commit(), so it has no retry. Again starts a new run.',

@@ -177,6 +177,11 @@ const callFormsOf = (language: Language) =>
       .map((id) => ({ id, label: id })),
   ] as const;
 
+const STREAMED_BODIES = [
+  { id: 'events', label: 'Only events and JSON lines' },
+  { id: 'all', label: 'All, such as text and audio' },
+] as const;
+
 function languageOfFile(path: string): Language {
   if (path.endsWith('.py')) return 'python';
   return path.endsWith('ts') ? 'typescript' : 'javascript';
@@ -222,6 +227,12 @@ function Settings({ saved, onOpen, onClose }: Props) {
         isMono
         value={form.needs}
         onChange={(needs) => setForm({ ...form, needs })}
+      />
+      <Select
+        label="Bodies that fetch streams"
+        choices={STREAMED_BODIES}
+        value={form.streamFetch ? 'all' : 'events'}
+        onChange={(id) => setForm({ ...form, streamFetch: id === 'all' })}
       />
       <div className={dialog['pair']}>
         <Field

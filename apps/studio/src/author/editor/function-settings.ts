@@ -12,7 +12,15 @@ import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/o
 
 type Settings = Pick<
   FunctionBody,
-  'timeoutMs' | 'memoryMb' | 'objective' | 'onFailure' | 'limits' | 'needs' | 'export' | 'form'
+  | 'timeoutMs'
+  | 'memoryMb'
+  | 'objective'
+  | 'onFailure'
+  | 'limits'
+  | 'needs'
+  | 'streamFetch'
+  | 'export'
+  | 'form'
 >;
 
 /** The choice that names no form, so that the server finds it in the source. */
@@ -22,6 +30,7 @@ export interface FunctionForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly timeout: string;
   readonly memory: string;
   readonly needs: string;
+  readonly streamFetch: boolean;
   readonly export: string;
   readonly callForm: NonNullable<Settings['form']> | typeof FOUND_FORM;
 }
@@ -33,6 +42,7 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
   timeout: String(saved.timeoutMs),
   memory: String(saved.memoryMb),
   needs: saved.needs?.join(', ') ?? '',
+  streamFetch: saved.streamFetch === true,
   export: saved.export ?? '',
   callForm: saved.form ?? FOUND_FORM,
 });
@@ -64,6 +74,7 @@ export function settingsOf(
     onFailure: onFailure ?? undefined,
     limits: limits ?? undefined,
     needs,
+    streamFetch: form.streamFetch || undefined,
     export: form.export.trim() || undefined,
     form: form.callForm === FOUND_FORM ? undefined : form.callForm,
   };

@@ -1,7 +1,7 @@
 /** A popover's field for a condition or a part. It completes paths, and shows the parser's error. */
 import type { NodeId } from '@stormglass/core';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
-import type { ExpressionProblem } from './expression-problem.ts';
+import { type ExpressionProblem, isRefusal } from './expression-problem.ts';
 import { ProblemAt } from './ProblemAt.tsx';
 import { usePastOutcomes } from './use-past-outcomes.ts';
 import { completed, type Member, membersFor } from './would-have.ts';
@@ -49,7 +49,7 @@ export function ExpressionInput({
     else if (key === 'ArrowUp') setActive(Math.max(active - 1, -1));
     else if ((key === 'Enter' || key === 'Tab') && member !== undefined) complete(member);
     else if (key !== 'Enter') return;
-    else if (problem === undefined) onSubmit();
+    else if (problem === undefined || !isRefusal(problem)) onSubmit();
     else {
       setRefused(text);
       input.current?.setSelectionRange(problem.at, problem.at);

@@ -3,7 +3,7 @@ import type { NodeId } from '@stormglass/core';
 import { type KeyboardEvent, useId, useState } from 'react';
 import { focusNode } from '../canvas/focus-node.ts';
 import { Field } from '../../base/ui/Field.tsx';
-import type { ExpressionProblem } from './expression-problem.ts';
+import { type ExpressionProblem, isRefusal } from './expression-problem.ts';
 import { ProblemAt } from './ProblemAt.tsx';
 import styles from './Forms.module.css';
 
@@ -28,8 +28,7 @@ export function KeptField({ node, value, check, onKeep, ...field }: KeptFieldPro
   const { text } = draft;
   const problem = text.trim() === '' ? undefined : check(text);
   function keep() {
-    if (problem === undefined && text !== kept)
-      onKeep(text.trim() === '' ? undefined : text.trim());
+    if (!isRefusal(problem) && text !== kept) onKeep(text.trim() === '' ? undefined : text.trim());
   }
   function keepOnKey(event: KeyboardEvent) {
     const { key, ctrlKey, metaKey } = event;

@@ -1,6 +1,6 @@
 /**
- * The Options tab: a node's wait or retries, the edges that it needs, its rounds, and the way to its ports
- * and outputs.
+ * The Options tab: a node's wait or retries, the edges that it needs, its rounds, its shield, and the way to
+ * its ports and outputs.
  */
 import { type DagNode, FLOW_LIMITS, ORIGIN_PATTERN, type Wait } from '@stormglass/core';
 import { Plus } from 'lucide-react';
@@ -152,6 +152,25 @@ function RetryFields({ node }: NodeProps) {
   );
 }
 
+function ShieldField({ node }: NodeProps) {
+  return (
+    <section className={styles['section']}>
+      <h3 className={styles['heading']}>If the run is cancelled</h3>
+      <label className={styles['check']}>
+        <input
+          type="checkbox"
+          checked={node.shield === true}
+          onChange={({ target }) => change(node, 'shield', { shield: target.checked || undefined })}
+        />
+        Shield this node
+      </label>
+      <p className={styles['quiet']}>
+        Once it has begun, a cancellation waits for the next checkpoint or the run’s end.
+      </p>
+    </section>
+  );
+}
+
 /** No parameter has this name. */
 const NO_PORT = ':';
 
@@ -222,6 +241,7 @@ export function OptionsTab({ node }: NodeProps) {
       )}
       <IncomingEdges node={node.id} />
       <RepeatFields node={node} />
+      {node.wait === undefined && <ShieldField node={node} />}
       {ports.length > 0 && (
         <section className={styles['section']}>
           <h3 className={styles['heading']}>A default, or each item of a list</h3>

@@ -12,7 +12,7 @@ import { performGesture, useDocument } from '../../base/document/document-store.
 import { type Output, outputText } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { type Choice, Choices } from './Choices.tsx';
-import { outputProblem } from './expression-problem.ts';
+import { isRefusal, outputProblem } from './expression-problem.ts';
 import { ExpressionInput } from './ExpressionInput.tsx';
 import { NodePopover } from './NodePopover.tsx';
 import { PopoverFoot } from './PopoverFoot.tsx';
@@ -98,7 +98,7 @@ export function OutputPopover({
         onSubmit={submit}
       />
       {problem === undefined && <WouldHave node={node} output={typed} />}
-      <PopoverFoot action="Keep" isDisabled={problem !== undefined} onPress={submit} />
+      <PopoverFoot action="Keep" isDisabled={isRefusal(problem)} onPress={submit} />
     </NodePopover>
   );
 }

@@ -5,7 +5,7 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { stopInteraction } from '../canvas/interaction-store.ts';
 import { useCallees } from '../../base/document/callee-store.ts';
 import { getDocument } from '../../base/document/document-store.ts';
-import { optionsProblem } from './expression-problem.ts';
+import { isRefusal, optionsProblem } from './expression-problem.ts';
 import { ExpressionInput } from './ExpressionInput.tsx';
 import { loopOf, loopRefusal, whileOf } from './loop-plan.ts';
 import { NodePopover } from './NodePopover.tsx';
@@ -64,7 +64,7 @@ export function RepeatPopover({ backEdge }: { readonly backEdge: DagEdge }) {
       )}
       <PopoverFoot
         action="Repeat"
-        isDisabled={(refusal ?? problem) !== undefined}
+        isDisabled={isRefusal(refusal ?? problem)}
         onPress={() => void submit()}
       />
     </NodePopover>

@@ -10,12 +10,21 @@ export interface ExpressionProblem {
   readonly reason: string;
   /** The position in the text, from 0. */
   readonly at: number;
+  /** The condition runs, but probably not as meant. */
+  readonly isWarning?: true;
 }
+
+/** Whether the text cannot be kept. */
+export const isRefusal = (problem: ExpressionProblem | string | undefined): boolean =>
+  typeof problem === 'object' ? problem.isWarning !== true : problem !== undefined;
 
 const problemsOf = (nodes: readonly DagNode[], edges: readonly DagEdge[]) =>
   [
     ...validateDag({ nodes, edges }, () => undefined),
-    ...mistakesIn({ nodes, edges }, documentStore.getState().saved?.document),
+    ...mistakesIn({ nodes, edges }, documentStore.getState().saved?.document).map((one) => ({
+      ...one,
+      isWarning: true as const,
+    })),
   ].filter((problem) => problem.type === 'invalid-condition');
 
 export const outputProblem = (output: Output, field: keyof Output): ExpressionProblem | undefined =>

@@ -76,7 +76,7 @@ export function calleeFieldOf(node: DagNode) {
 
 /** A node with only the fields that are set, in one order, so that equal nodes have equal texts. */
 export function nodeBody(node: DagNode): DagNode {
-  const { timeoutMs, retry, each, eachKey, concurrency, continueOnError, repeat } = node;
+  const { timeoutMs, retry, each, eachKey, concurrency, continueOnError, repeat, shield } = node;
   return withoutUndefined({
     id: node.id,
     ...calleeFieldOf(node),
@@ -97,6 +97,7 @@ export function nodeBody(node: DagNode): DagNode {
         into: repeat.into,
         waitMs: repeat.waitMs,
       }),
+    shield,
   });
 }
 

@@ -116,8 +116,9 @@ export function whyLeftOut(
     return isOffered === false ? `Its wait has no answer “${action.label}”.` : problem;
   }
   if (action.type !== 'retry') return undefined;
-  if (run.dag === undefined) return 'A function that was called alone has no retry.';
-  if (run.deleted === true) return 'Its DAG has been deleted.';
+  if (run.dag === undefined && run.isAccepted !== true) return 'Its caller has had its answer.';
+  if (run.deleted === true)
+    return `Its ${run.dag === undefined ? 'function' : 'DAG'} has been deleted.`;
   if (run.handledBy !== undefined) return 'Its failure handler has undone its work.';
   if (run.error?.hasCommitted === true) return 'It has called cloud.commit().';
   return effects !== undefined && retryAsksFirst(effects) ? riskText(effects) : problem;

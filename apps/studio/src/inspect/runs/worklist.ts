@@ -11,6 +11,7 @@ import {
   listRunsOfGroup,
   resumeInvocation,
   startDag,
+  startFunction,
 } from '@stormglass/client';
 import type { InvocationStatus, Problem, RunGroup } from '@stormglass/contract';
 import { oneAtATime } from '@stormglass/core';
@@ -44,12 +45,14 @@ const refused = ({ detail }: Problem): Outcome => ({ type: 'refused', text: deta
 async function retry(client: Client, { invocation }: InvocationStatus): Promise<Outcome> {
   const now = await getInvocation(client, invocation);
   if (!now.ok) return refused(now.problem);
-  const { dag = '', consistency, retriedBy, dismissed } = now.value;
+  const { dag, function: name = '', consistency, retriedBy, dismissed } = now.value;
   if (retriedBy !== undefined) return { type: 'late', text: 'Already retried' };
   if (dismissed === true) return { type: 'late', text: 'Already dismissed' };
   const options = { idempotencyKey: retryKeyOf(invocation) };
   const body = { rerun: { invocation }, consistency, keepResults: true };
-  const started = await startDag(client, dag, body, options);
+  const started = await (dag === undefined
+    ? startFunction(client, name, { rerun: body.rerun }, options)
+    : startDag(client, dag, body, options));
   if (!started.ok) return refused(started.problem);
   return { type: 'retried', retry: started.value.invocation, status: 'running' };
 }

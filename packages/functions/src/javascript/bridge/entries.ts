@@ -33,6 +33,7 @@ import { thrownText } from './thrown.ts';
 import { awaitsUpdates } from './updates.ts';
 
 export { connectLeaves } from './decode.ts';
+export { abortCancelled } from './hang-up.ts';
 export { hasWork } from './host.ts';
 export { connectLines } from './lines.ts';
 

@@ -10,6 +10,7 @@ import { Headers } from './fetch-headers.ts';
 import { Request } from './fetch-request.ts';
 import { type Received, receivedContent, receivedResponse, Response } from './fetch-response.ts';
 import { finishBody, streamedBody } from './fetch-streams.ts';
+import { noteAbortedRequest } from './hang-up.ts';
 import { currentSlot, hasReadKey, readNothing, sendRequest } from './host.ts';
 import { takeLine } from './lines.ts';
 
@@ -52,6 +53,7 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
       void sendRequest(slot, 'abort', [id], readNothing).catch(() => undefined);
     const abort = (): void => {
       reject(signal.reason);
+      noteAbortedRequest();
       giveUp();
     };
     signal.addEventListener('abort', abort, { once: true });

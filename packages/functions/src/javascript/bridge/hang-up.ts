@@ -1,11 +1,13 @@
 /**
- * The hang-up of a stream's caller, as one call hears of it: `cloud.signal`, and the abort that it causes.
+ * The hang-up of a stream's caller and the cancellation of a run, as one call hears of them: `cloud.signal`,
+ * and the abort that it causes.
  */
-import { type Read, sendRequest } from './host.ts';
+import { enterSlot, type Read, sendRequest, writeLine } from './host.ts';
 import { privateTable, subscribe } from './primordials.ts';
 import { refusal } from './refusal.ts';
 
 const HUNG_UP = 'The caller has hung up.';
+const TAKEN_FOR_ABORT = 'The hang-up has ended a request, so this error counts as its abort:';
 /** Causes may form a cycle. */
 const CAUSES_MAX = 8;
 
@@ -14,12 +16,17 @@ interface Caller {
   isAsked: boolean;
   hasHungUp: boolean;
   hasGotChunk: boolean;
+  /** The abort of its signal has ended a request of the call. */
+  hasCutRequest: boolean;
   controller: AbortController | undefined;
   cancelStream: (() => unknown) | undefined;
 }
 
 /** The caller of the latest call. Only a realm that serves one call at a time has callers who hang up. */
 let latest: Caller | undefined;
+
+/** The caller whose signal calls its listeners now. */
+let aborting: Caller | undefined;
 
 /** By the reason of an abort, whose hang-up has caused it. */
 const callersOfReasons = privateTable<Caller>();
@@ -31,6 +38,7 @@ function callerOf(slot: number): Caller {
     isAsked: false,
     hasHungUp: false,
     hasGotChunk: false,
+    hasCutRequest: false,
     controller: undefined,
     cancelStream: undefined,
   };
@@ -45,7 +53,21 @@ function tell(caller: Caller): void {
   if (caller.controller === undefined || caller.controller.signal.aborted) return;
   const reason = new DOMException(HUNG_UP, 'AbortError');
   callersOfReasons.set(reason, caller);
+  aborting = caller;
   caller.controller.abort(reason);
+  aborting = undefined;
+}
+
+/** Call when a signal has aborted a request. */
+export function noteAbortedRequest(): void {
+  if (aborting !== undefined) aborting.hasCutRequest = true;
+}
+
+/** The call has ended with its cancelled run. Its listeners can only log. */
+export function abortCancelled(slot: number): void {
+  if (latest?.slot !== slot) return;
+  enterSlot(slot);
+  latest.controller?.abort(new DOMException('The run was cancelled.', 'AbortError'));
 }
 
 function listen(caller: Caller): void {
@@ -87,8 +109,11 @@ function isAbort(caller: Caller, thrown: unknown): boolean {
   let error = thrown;
   try {
     for (let depth = 0; depth < CAUSES_MAX; depth += 1) {
-      if (callersOfReasons.get(error) === caller) return true;
-      error = (error as { cause?: unknown } | null | undefined)?.cause;
+      const { name, cause } = (error ?? {}) as { name?: unknown; cause?: unknown };
+      // The web's name for the abort of any signal, such as one that a package has tied to this.
+      const isOfOther = name === 'AbortError' && caller.controller !== undefined;
+      if (isOfOther || callersOfReasons.get(error) === caller) return true;
+      error = cause;
     }
   } catch {
     // A getter of the function's has thrown.
@@ -101,6 +126,11 @@ function isAbort(caller: Caller, thrown: unknown): boolean {
  * cancels its run for an abort before, and `undefined` for anything else.
  */
 export function endOfAbort(slot: number, thrown: unknown): 'commits' | Error | undefined {
-  if (latest?.slot !== slot || !latest.hasHungUp || !isAbort(latest, thrown)) return undefined;
+  if (latest?.slot !== slot || !latest.hasHungUp) return undefined;
+  if (!isAbort(latest, thrown)) {
+    // A package throws an error of its own for a request that the signal has ended.
+    if (!latest.hasCutRequest) return undefined;
+    writeLine(slot, 'warn', [TAKEN_FOR_ABORT, thrown]);
+  }
   return latest.hasGotChunk ? 'commits' : refusal('cancelled', HUNG_UP);
 }

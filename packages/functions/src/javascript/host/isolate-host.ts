@@ -66,6 +66,8 @@ const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-ba
 const UNNAMED = 'A function';
 /** Time limit of entries that run no user code. */
 const HOUSEKEEPING_MS = 1_000;
+/** Time limit of the listeners of a cancelled call's signal. */
+const ABORT_MS = 100;
 /** No further call begins in an entry this old. Its limits are this much longer, so the last has its own. */
 const HAND_OVER_MS = 1;
 
@@ -105,6 +107,9 @@ class ActiveCall extends PooledCall<Realm> {
   /** The number of requests in the call's current entry. */
   requests = 0;
 
+  /** The function has asked for its signal. */
+  hasSignal = false;
+
   /**
    * Passes a request to the listener. Returns the reply, or `undefined` if the reply is deferred. A
    * deferred reply goes to `later` unless the call has ended.
@@ -125,6 +130,7 @@ class ActiveCall extends PooledCall<Realm> {
       if (isWaiting) later(reply);
       else answer = reply;
     };
+    this.hasSignal ||= operation === 'chunk' && values[0] === 'hang-up';
     this.listener.request(parseRequest(operation, values), onReply, line);
     const known = answer;
     if (known !== undefined && !this.#isLong()) return known;
@@ -149,8 +155,8 @@ class ActiveCall extends PooledCall<Realm> {
     if (cpuBudget !== undefined) cpuBudget.leftMs -= cpuMs;
   }
 
-  log(level: unknown, text: unknown): boolean {
-    if (this.isOver) return false;
+  log(level: unknown, text: unknown, isAborting = false): boolean {
+    if (this.isOver && !isAborting) return false;
     this.logLines = logLine(this, this.logLines, level, text);
     return takesLogLines(this.logLines);
   }
@@ -183,6 +189,8 @@ class IsolateRunner implements Runner {
   readonly #leavingWork = new Set<string>();
   /** The call whose code runs now. */
   #entered: FunctionCall | undefined;
+  /** The cancelled call whose signal calls its listeners now. */
+  #aborting: ActiveCall | undefined;
   #enteredMs = 0;
   /** The time limit of the present entry, as the watchdog has it. */
   #limitMs = 0;
@@ -218,8 +226,8 @@ class IsolateRunner implements Runner {
       },
       log: (slot, level, text) => {
         this.#entryLimit.enforce();
-        const active = host.calls.get(slot);
-        if (active instanceof ActiveCall) return active.log(level, text);
+        const active = this.#aborting?.slot === slot ? this.#aborting : host.calls.get(slot);
+        if (active instanceof ActiveCall) return active.log(level, text, active === this.#aborting);
         this.#hasStrayLine ||= this.#hasHandedOver;
         return this.#hasHandedOver;
       },
@@ -276,6 +284,17 @@ class IsolateRunner implements Runner {
     active.instance = instance;
     this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isLoad: true });
     return instance;
+  }
+
+  abort(active: ActiveCall, instance: Realm): void {
+    if (!active.hasSignal || instance.sandbox.isDisposed) return;
+    active.deadlineMs = this.#host.runningMs() + ABORT_MS;
+    this.#aborting = active;
+    try {
+      this.#enter(active, (timeoutMs) => instance.abortCancelled(active.slot, timeoutMs));
+    } finally {
+      this.#aborting = undefined;
+    }
   }
 
   /** Drops an ended call's pending requests, so that the isolate can collect their promises. */

@@ -14,6 +14,7 @@ import type {
   connectList,
   deliver,
   drop,
+  abortCancelled,
   hasWork,
   HandOver,
   install,
@@ -186,6 +187,7 @@ interface Entries {
   readonly deliver: typeof deliver;
   readonly drop: typeof drop;
   readonly hasWork: typeof hasWork;
+  readonly abortCancelled: typeof abortCancelled;
 }
 
 /** The exports of `module-forms.ts`. */
@@ -353,6 +355,12 @@ export class Realm implements Instance {
   hasWork(slot: number, timeoutMs: number): boolean {
     this.#hasWork ??= this.#exportsOf<Entries>(ENTRIES)('hasWork');
     return this.#hasWork.applySync(undefined, [slot], { timeout: timeoutMs });
+  }
+
+  abortCancelled(slot: number, timeoutMs: number): void {
+    this.#exportsOf<Entries>(ENTRIES)('abortCancelled').applySync(undefined, [slot], {
+      timeout: timeoutMs,
+    });
   }
 
   drop(tickets: readonly number[], timeoutMs: number): void {

@@ -21,7 +21,7 @@ class _Log:
     lines = 0
 
 
-def _write_line(level: str, text: str) -> None:
+def write_line(level: str, text: str) -> None:
     if _Log.wire is not None and _Log.lines < _LINES_MAX and text.strip():
         _Log.lines += 1
         _Log.wire.send("log", level, text[:_LENGTH_MAX])
@@ -57,14 +57,14 @@ class Output(io.TextIOBase):
         thread = _thread.get_ident()
         whole = (self._begun.pop(thread, "") + text)[:_LENGTH_MAX]
         if text.endswith("\n"):
-            _write_line(self._level, whole)
+            write_line(self._level, whole)
         elif whole:
             self._begun[thread] = whole
         return len(text)
 
     def end_lines(self) -> None:
         while self._begun:
-            _write_line(self._level, self._begun.popitem()[1])
+            write_line(self._level, self._begun.popitem()[1])
 
     def writable(self) -> bool:
         return True
@@ -110,7 +110,7 @@ def patch_logging(logging: Any) -> None:
             return
         try:
             level = ("debug", "debug", "info", "warn", "error")[min(record.levelno // 10, 4)]
-            _write_line(level, handler.format(record))
+            write_line(level, handler.format(record))
             vars(record)["_is_logged"] = True
         except Exception:
             handler.handleError(record)

@@ -28,13 +28,15 @@ def _run(awaitable: Awaitable[Any]) -> Any:
     return _loop.run_until_complete(awaitable)
 
 
-def cancel_tasks() -> None:
-    """A task that a call has left would otherwise go on in the next call."""
-    if _loop is not None and not _loop.is_closed():
-        asyncio = sys.modules["asyncio"]
-        tasks = [task for task in asyncio.all_tasks(_loop) if task.cancel()]
-        if tasks:
-            _run(asyncio.gather(*tasks, return_exceptions=True))
+def cancel_tasks() -> int:
+    """Returns how many tasks the call has left. They would otherwise go on in the next call."""
+    if _loop is None or _loop.is_closed():
+        return 0
+    asyncio = sys.modules["asyncio"]
+    tasks = [task for task in asyncio.all_tasks(_loop) if task.cancel()]
+    if tasks:
+        _run(asyncio.gather(*tasks, return_exceptions=True))
+    return len(tasks)
 
 
 def awaited(result: Any) -> Any:

@@ -1,13 +1,19 @@
 /**
- * Keeps a list from beginning if the keys of its items would no longer mean the same items.
+ * Keeps a list from beginning if the keys of its items, or their places in a checkpoint, would no longer mean
+ * the same items.
  */
 import {
   changesOfList,
   type Failure,
   joinSentLists,
+  outlineOf,
+  refusalOfMoves,
   refusalOfNames,
   type SentList,
 } from '@stormglass/core';
+import * as z from 'zod';
+import { STATE, textOf } from '../../protocol/values/given.ts';
+import { begunIn } from '../../protocol/values/item-results.ts';
 import { inheritedBy, listTagOf } from '../attempt/call-keys.ts';
 import type { CallOutcome } from '../attempt/call-end.ts';
 import type { ListCall } from './chains.ts';
@@ -26,6 +32,28 @@ const changedText = (path: string, changed: readonly number[]): string =>
   `${changed.length > NAMED_MAX ? ` and ${changed.length - NAMED_MAX} more` : ''}. They keep those keys, so a service takes ` +
   'their requests for repeats. If they are other items, give the node an "eachKey".';
 
+const outline = z.object({ eachKey: z.string().optional(), digests: z.string() });
+
+/** Only a retry can give a list other items than its checkpoint has seen. */
+const keptOutlineOf = ({ id, frame }: ListCall['step']) => ({
+  text: textOf(frame.given?.get(id.path + STATE.outline)),
+  mayDiffer: frame.local.start.firstRun !== undefined,
+});
+
+/** The list's outline for its next checkpoint, as JSON text. */
+export function outlineTextOf({ step, whole }: ListCall, items: readonly string[]): string {
+  const { text, mayDiffer } = keptOutlineOf(step);
+  return text === undefined || mayDiffer ? JSON.stringify(outlineOf(items, whole.eachKey)) : text;
+}
+
+function refusalOfPlaces(step: ListCall['step'], items: readonly string[]): Failure | undefined {
+  const { text, mayDiffer } = keptOutlineOf(step);
+  const { given } = step.frame;
+  if (text === undefined || given === undefined || !mayDiffer) return undefined;
+  const { path } = step.id;
+  return refusalOfMoves(path, outline.parse(JSON.parse(text)), begunIn(given, path), items);
+}
+
 /** Calls `then` with the outcome of a list that must not begin, or else with none. */
 export function checkKeys(
   { step, whole, mayUseKeys }: ListCall,
@@ -40,6 +68,8 @@ export function checkKeys(
   // The `retry` of a node around the list runs it again within one attempt.
   const mayHaveSent = start.hasSent === true || id.name !== id.path;
   if (unnamed !== undefined) return then(failedAt(id, unnamed));
+  const moved = refusalOfPlaces(step, items);
+  if (moved !== undefined) return then({ status: 'failed', failure: moved, isCatchable: false });
   if (!mayUseKeys || (!mayHaveSent && start.family === undefined)) return then();
   const tag = listTagOf(start, id);
   const judge = (own: SentList | undefined): void => {

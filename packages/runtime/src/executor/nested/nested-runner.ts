@@ -64,7 +64,7 @@ import { runRounds } from './rounds.ts';
 import { SchedulerRequests } from './scheduler-requests.ts';
 import { SubDagRun } from './sub-dag-run.ts';
 import { judged, openWait } from './wait.ts';
-import { checkKeys } from './list-keys.ts';
+import { checkKeys, outlineTextOf } from './list-keys.ts';
 import { originOf } from '../attempt/call-events.ts';
 import { TraceBudget } from '../attempt/trace-budget.ts';
 
@@ -381,7 +381,11 @@ export class NestedRunner {
       else if (!items.ok) outer.end({ outcome: failedAt(step.id, items.failure), session });
       else {
         const options = { ports, executor, join: this.#join };
-        const then: Then = (end) => outer.end(isRead ? withState(end, state, text) : end);
+        const then: Then = (end) => {
+          if (end.outcome.status !== 'pending') outer.end(end);
+          else if (isRead || kept !== undefined) outer.end(withState(end, state, text));
+          else outer.end(withState(end, step.id.path + STATE.outline, outlineTextOf(list, texts)));
+        };
         texts = items.value;
         checkKeys(list, texts, this.#keyMeansOf(step), (refusal) => {
           const outcome = steps.isAborted ? STOPPED : refusal;

@@ -19,6 +19,7 @@ export const STATE = {
   round: ':round',
   into: ':into',
   list: ':list',
+  outline: ':outline',
   done: ':done',
   results: ':results',
 } as const;
@@ -67,10 +68,11 @@ export function textOf(one: Given | undefined): string | undefined {
   return one?.status === 'returned' ? one.value : undefined;
 }
 
-/** The characters of all paths, values, questions and failures. */
+/** The characters of all paths, values, questions and failures. The outline of a list is not the user's. */
 export function lengthOfGiven(outcomes: GivenOutcomes): number {
   let length = 0;
   for (const [path, one] of outcomes) {
+    if (path.endsWith(STATE.outline)) continue;
     length += path.length + (textOf(one)?.length ?? 0);
     if (one.status === 'waiting') length += one.prompt?.length ?? 0;
     if (one.status === 'failed') length += JSON.stringify(one.failure).length;

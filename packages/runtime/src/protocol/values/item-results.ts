@@ -40,6 +40,17 @@ export function doneItemsOf(given: GivenOutcomes | undefined, list: string): Don
   return text === undefined ? undefined : doneItems.parse(JSON.parse(text));
 }
 
+/** The positions whose items have ended, or have outcomes in the checkpoint. */
+export function begunIn(given: GivenOutcomes, list: string): number[] {
+  const done = (doneItemsOf(given, list)?.ranges ?? []).flatMap(([from, to]) =>
+    Array.from({ length: to - from }, (_, at) => from + at),
+  );
+  const open = [...given.keys()].flatMap((path) =>
+    path.startsWith(`${list}[`) ? Number.parseInt(path.slice(list.length + 1), 10) : [],
+  );
+  return [...new Set([...done, ...open])];
+}
+
 /** The first index from this one on whose item is not done. */
 export const nextUndone = (done: DoneItems | undefined, index: number): number =>
   done?.ranges.find(([from, to]) => from <= index && index < to)?.[1] ?? index;

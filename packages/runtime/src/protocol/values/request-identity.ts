@@ -32,6 +32,8 @@ export const invocationAnswer = z.object({
    * With the failure of an accepted run that has sent an unsafe request: the validations that it has lost.
    */
   lostValidations: z.number().optional(),
+  /** The accepted run of an endpoint has committed nothing, and nothing has left it. */
+  isVoid: z.boolean().optional(),
   /** Set once the run has called `cloud.commit()`, so that it must never run again. */
   commit: z
     .object({

@@ -5,6 +5,7 @@ import {
   emptySession,
   encodeSessionToken,
   type Failure,
+  hasChanges,
   isDistinct,
   localFailure,
   type MachineId,
@@ -24,6 +25,7 @@ import {
   isSentAgain,
   isUnrecorded,
   lostWithRequests,
+  mayHaveSent,
 } from '../state/invocation.ts';
 import { dropsWrites } from './error-responses.ts';
 import { keptFamily } from '../../protocol/values/family-keys.ts';
@@ -53,7 +55,8 @@ export class Answers {
   ): void {
     const { pieces } = this.#options;
     const clusterStart = this.#options.clusterStart();
-    const withToken = (token: string): void => then(this.#answerOf(invocation, token, undefined));
+    const withToken = (token: string): void =>
+      then(this.#answerOf(invocation, token, undefined, session));
     const { token } = invocation.attempt.results;
     if (token !== undefined) withToken(token);
     else if (session.causalContext.size + session.readRequirements.size <= KEYS_PER_TURN_MAX)
@@ -161,10 +164,13 @@ export class Answers {
   }
 
   #answerOf(
-    { id, level, attempt, startedUs, workers, request, exits: { commit } }: Invocation,
+    invocation: Invocation,
     sessionToken: string,
     failure: Failure | undefined,
+    committed?: Session,
   ): InvocationAnswer {
+    const { id, level, attempt, startedUs, workers, request } = invocation;
+    const { commit } = invocation.exits;
     const { only } = request;
     const checkpoint = failure === undefined ? attempt.results.checkpoint : undefined;
     const results = only === undefined ? attempt.results.values() : attempt.results.valuesOf(only);
@@ -178,6 +184,7 @@ export class Answers {
       results: checkpoint === undefined ? withoutSecrets(results, request) : new Map(),
       ...(hasOtherSinks && { hasOtherSinks: true }),
       ...(checkpoint && { checkpoint }),
+      ...(checkpoint === undefined && isVoid(invocation, committed) && { isVoid: true }),
       ...(commit && { commit: { id: commit.id, number: commit.number + 1 } }),
       sessionToken,
       failure,
@@ -185,6 +192,14 @@ export class Answers {
     };
   }
 }
+
+/** Only an endpoint asks, whose sender has had its 202 before the function could refuse it. */
+const isVoid = (invocation: Invocation, committed: Session | undefined): boolean =>
+  invocation.request.isAccepted === true &&
+  invocation.request.on5xx !== undefined &&
+  invocation.exits.hasEffects === undefined &&
+  !mayHaveSent(invocation) &&
+  (committed === undefined || !hasChanges(committed));
 
 /** Storage records an accepted run's results, and only the history shows them. */
 function withoutSecrets(

@@ -152,12 +152,13 @@ export class Dispatcher {
     for (const [address, message] of messages) ports.transport.send(address, message);
   }
 
-  cancel({ id, attempt }: Invocation): void {
+  cancel({ id, attempt }: Invocation, isCancelled = false): void {
     for (const executor of executorsOf(scheduleOf(attempt))) {
       this.#options.ports.transport.send(executorAddress(executor), {
         type: 'executor.cancel',
         invocation: id,
         attempt: attempt.number,
+        ...(isCancelled && { isCancelled }),
       });
     }
   }

@@ -875,10 +875,10 @@ export class Invocations {
   }
 
   /** Ends the attempt everywhere, without a commit. */
-  #stop(invocation: Invocation, participants: readonly CacheId[]): void {
+  #stop(invocation: Invocation, participants: readonly CacheId[], isCancelled = false): void {
     const { attempt } = invocation;
     attempt.results.cancelMerge();
-    this.#dispatcher.cancel(invocation);
+    this.#dispatcher.cancel(invocation, isCancelled);
     const placement = placementUnderWay(attempt);
     if (placement?.sliceMs !== undefined)
       this.#fleet.noteSlicedStop(workersOf(placement.schedule), invocation.plan.versionIds);
@@ -1029,7 +1029,7 @@ export class Invocations {
     const excuse = failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances);
     const cause = failureAfter(invocation.exits, excuse || failure);
     this.#placer.shares.onOutcome(invocation, cause);
-    this.#stop(invocation, []);
+    this.#stop(invocation, [], cause.type === 'cancelled');
     this.#answerFailure(invocation, cause);
   }
 

@@ -81,6 +81,7 @@ export const storedAnswer = z.object({
   workers: z.array(z.string()).readonly().optional(),
   checkpoint: storedOutcomes.optional(),
   lostValidations: z.number().optional(),
+  isVoid: z.boolean().optional(),
   commit: z
     .object({ id: z.string(), number: z.number(), runsOn: z.string().optional() })
     .optional(),

@@ -80,6 +80,7 @@
  *    A function may have `hashes`.
  *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
  *    The request of an accepted run may have a `requestLog`.
+ *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.
  */
 export const STORAGE_VERSION = 16;
 

@@ -1,8 +1,8 @@
-/** Starts a retry of a DAG's run, or a new run from one of its nodes. */
-import { startDag } from '@stormglass/client';
+/** Starts a retry of a run, or a new run from one of a DAG's nodes. */
+import { startDag, startFunction } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
-import { editAddress, runAddress } from '../../address/addresses.ts';
+import { editAddress, listedRunAddress, runAddress } from '../../address/addresses.ts';
 import type { Backend } from '../../backend/backend.ts';
 import { retryKeyOf } from '../../backend/retry-key.ts';
 import { preparerOf } from '../form/editor-draft.ts';
@@ -33,6 +33,13 @@ export async function startRerun(
   navigate: (address: string) => void,
 ): Promise<string | undefined> {
   const { invocation, dag = '', consistency } = run;
+  if (run.function !== undefined) {
+    const options = { dryRun, idempotencyKey: dryRun ? undefined : retryKeyOf(invocation) };
+    const made = await startFunction(backend, run.function, { rerun: { invocation } }, options);
+    if (!made.ok) return made.problem.detail;
+    navigate(listedRunAddress({ ...run, invocation: made.value.invocation }));
+    return undefined;
+  }
   const prepare = preparerOf(dag);
   const prepared = prepare === undefined ? { name: dag, draft: run.draft } : await prepare();
   if (prepared === undefined) return 'The draft has a problem, which the editor shows.';

@@ -1,0 +1,60 @@
+/**
+ * The warnings of saving a definition whose `limits` or `onFailure` will not apply. Both belong to a run, and
+ * neither a node nor a callee of `cloud.invoke` is a run of its own.
+ */
+import { calleeOf, type DagNode, warningOfWhen } from '@stormglass/core';
+import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { invokes, namesInvokedBy } from './invoked-names.ts';
+
+type Settings = Pick<DagDraft, 'limits' | 'onFailure'>;
+
+const hasOtherHandler = ({ onFailure: own }: Settings, { onFailure: outer }: Settings): boolean =>
+  own !== undefined && (own.function !== outer?.function || own.dag !== outer?.dag);
+
+export function warningsOfNode(outer: Settings, node: DagNode, inner: Settings = {}): string[] {
+  const callee = `${node.dag === undefined ? 'the function' : 'the DAG'} ${calleeOf(node)}`;
+  return [
+    (inner.limits?.length ?? 0) > 0 &&
+      `The "limits" of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`,
+    hasOtherHandler(inner, outer) &&
+      `"onFailure" of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG an "onFailure".`,
+  ].filter((detail) => detail !== false);
+}
+
+/** A caller gets its callee's failure, so only the limits are missed. */
+export const warningsOfCall = (
+  caller: string,
+  callee: DagDraft | FunctionDraft | undefined,
+): string[] =>
+  callee?.limits === undefined || callee.limits.length === 0
+    ? []
+    : [
+        `The "limits" of ${callee.name} do not apply when ${caller} calls it with cloud.invoke. Begin that work with cloud.start.`,
+      ];
+
+interface Surroundings {
+  /** The definitions that may use the function, apart from those that get warnings of their own. */
+  readonly dags: readonly DagDraft[];
+  readonly functions: readonly FunctionDraft[];
+  readonly calleeNamed: (name: string) => DagDraft | FunctionDraft | undefined;
+}
+
+export function warningsOfFunction(
+  saved: FunctionDraft,
+  { dags, functions, calleeNamed }: Surroundings,
+): { readonly detail: string }[] {
+  const { name, limits, onFailure } = saved;
+  const ofNodes = ((limits ?? onFailure) === undefined ? [] : dags).flatMap((dag) =>
+    dag.nodes
+      .flatMap((node) => (node.function === name ? warningsOfNode(dag, node, saved) : []))
+      .map((detail) => `In the DAG ${dag.name}: ${detail}`),
+  );
+  const ofCallers = (limits === undefined ? [] : functions)
+    .filter((one) => one.name !== name && invokes(one, name))
+    .flatMap((caller) => warningsOfCall(caller.name, saved));
+  const ofCallees = namesInvokedBy(saved).flatMap((one) =>
+    warningsOfCall(name, one === name ? saved : calleeNamed(one)),
+  );
+  const ofWhen = warningOfWhen(onFailure) ?? [];
+  return [ofWhen, ofNodes, ofCallers, ofCallees].flat().map((detail) => ({ detail }));
+}
