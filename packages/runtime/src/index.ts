@@ -71,6 +71,7 @@ export {
   MEMBERS_PER_TURN_MAX,
   RECEIPT_TIMEOUT_MS,
   REGISTRATION_PACE,
+  type AnswerBudgets,
   type DeltaSizes,
   type RegistrationPace,
   RESULTS_LENGTH_MAX,

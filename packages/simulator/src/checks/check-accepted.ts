@@ -68,7 +68,10 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
     ...[...Map.groupBy(requests, ({ name }) => name)]
       .flatMap(([name, own]) => wrongEffect(name, own, effects))
       .map(ofKind('accepted-effect')),
-    ...lookUps.flatMap((one) => wrongStatus(one, effects)).map(ofKind('accepted-status')),
+    ...lookUps
+      .filter((one) => !endsWithFact(one, history))
+      .flatMap((one) => wrongStatus(one, effects))
+      .map(ofKind('accepted-status')),
     ...(history.find((entry) => entry.kind === 'outdated-records')?.keys ?? [])
       .map((key) => `${key} is still stored, although its work is done`)
       .map(ofKind('outdated-record')),
@@ -94,6 +97,11 @@ function wrongEffect(
   const isRight = count === 1 || (count === 0 && !isPromised);
   return isRight ? torn : [`${name} has taken effect ${count} times`];
 }
+
+/** Only a synchronous twin's answer is not held for the accepted run that ends with it. */
+const endsWithFact = ({ name, output }: LookedUpEntry, history: SimHistory): boolean =>
+  output?.includes('"answer-not-kept"') === true &&
+  history.some((one) => one.kind === 'requested' && one.what === 'twin' && one.name === name);
 
 function wrongStatus(
   { name, run, status, output, isLast }: LookedUpEntry,

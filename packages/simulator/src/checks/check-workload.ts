@@ -19,6 +19,7 @@ import { checkNotes } from './check-notes.ts';
 import { checkPayments } from './check-payments.ts';
 import { checkLimits } from './check-limits.ts';
 import { checkOrders } from './check-orders.ts';
+import { checkRepeats } from './check-repeats.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
 import { checkWaits } from './check-waits.ts';
@@ -57,6 +58,7 @@ const violationsOfKept = (
   ...checkExpiries(history, scenario),
   ...checkLiveness(history, scenario),
   ...checkLists(history),
+  ...checkRepeats(history, scenario, meet),
   ...checkSpace(history, scenario),
   ...checkAccepted(history, meet),
   ...checkWaits(history, scenario, meet),

@@ -1,5 +1,6 @@
 // Each exception of the simulator's checks: the history that it accepts, and the nearest one that is refused.
 import { expect, test } from 'vitest';
+import { effectKeysOf } from '../schedule/service-steps.ts';
 import {
   acknowledged,
   alarmsIn,
@@ -22,6 +23,7 @@ import {
   stamped,
   writes,
 } from '../testkit/small-history.ts';
+import { checkAccepted } from './check-accepted.ts';
 
 const atUs = 0;
 const [one, two] = [stamped('"one"', 1), stamped('"two"', 2)];
@@ -291,4 +293,25 @@ test('[SIM17] a later dot of its writer is no proof of an unanswered write that 
   const scenario = { clients: [[invoke('i')]], machines };
   expect(alarmsIn(after(), scenario)).toEqual([]);
   expect(alarmsIn(after(lost), scenario)).toEqual(['below-dependency']);
+});
+
+test('[SIM27] an accepted run may end with a fact only beside a synchronous twin', () => {
+  const values = new Map(effectKeysOf('x').map((key) => [key, '1']));
+  const request = (what) => ({ kind: 'requested', atUs, what, name: 'x', outcome: 'ok' });
+  const output = '{"type":"answer-not-kept"}';
+  const end = [
+    { kind: 'looked-up', atUs, name: 'x', run: 'i', status: 'failed', output, isLast: true },
+    { kind: 'effects', atUs, healedAtMs: 0, values },
+  ];
+  expect(checkAccepted([request('twin'), request('accept'), ...end])).toEqual([]);
+  expect(checkAccepted([request('accept'), ...end])).toMatchObject([{ kind: 'accepted-status' }]);
+});
+
+test('[STO50] a repeat gets the first answer, or a fact if the budget is small, and never runs', () => {
+  const repeat = (more) => ({ kind: 'repeat', atUs, first: 'i', answeredAs: 'i', ...more });
+  const fact = repeat({ failure: 'answer-not-kept' });
+  const answerBudgets = { smallBytes: 0, mainBytes: 1, spaceBytes: 1, allSpacesBytes: 2 };
+  expect(alarmsIn([repeat({}), fact], { answerBudgets })).toEqual([]);
+  expect(alarmsIn([fact])).toEqual(['repeat']);
+  expect(alarmsIn([repeat({ answeredAs: 'i~9' })], { answerBudgets })).toEqual(['repeat']);
 });

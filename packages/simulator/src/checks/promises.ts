@@ -3,6 +3,7 @@
  * *meets* a promise if that rule had a case to judge. A rule that never has one cannot find anything.
  */
 export const PROMISES = {
+  'a repeat whose answer has gone does not run': 'STO50',
   'a 202 takes effect once': 'SVC1',
   'a 202 outlives its controller': 'SVC1',
   'a 202 outlasts a standstill beyond its time-out': 'SVC1',

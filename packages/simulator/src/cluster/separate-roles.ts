@@ -143,6 +143,7 @@ export class SeparateRoles implements SimServer {
       strategies: planted?.strategies,
       writesPerPartMax: scenario.writesPerPartMax,
       deltaSizes: scenario.deltaSizes,
+      answerBudgets: scenario.answerBudgets,
       pace: scenario.pace,
       hotKeyWrites: scenario.hotKeyWrites,
       gossipMs: deps.steering.gossipMs,

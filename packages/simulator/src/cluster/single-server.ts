@@ -207,13 +207,19 @@ export class SingleServer implements SimServer {
     const lastStart = await lastStartOf(journal.stores.values());
     if (!lifetime.isAlive) return;
     const incarnation = (this.#incarnation = Math.max(this.#incarnation, lastStart) + 1);
-    const { pace, writesPerPartMax, deltaSizes, hotKeyWrites } = scenario;
+    const { pace, writesPerPartMax, deltaSizes, answerBudgets, hotKeyWrites } = scenario;
     const options: ServerRolesOptions = {
       ...{ ports, codecOf, incarnation, hotKeyWrites },
       stores: journal.stores,
       storeGroup: scenario.sharesMachine === true ? journal : undefined,
       ring: ring instanceof HashRing ? ring : undefined,
-      tuning: { pace, writesPerPartMax, deltaSizes, strategies: planted?.strategies },
+      tuning: {
+        pace,
+        writesPerPartMax,
+        deltaSizes,
+        answerBudgets,
+        strategies: planted?.strategies,
+      },
       onStoreFailure: fail,
       onDrained: () => undefined,
       renewWorkers: () => this.#renewWorkers(life),

@@ -167,7 +167,17 @@ export interface SpaceEntry {
   readonly usage: { readonly keys: number; readonly bytes: number };
 }
 
+/** A call with an idempotency key that had succeeded as `first` was sent again. */
+export interface RepeatEntry {
+  readonly kind: 'repeat';
+  readonly atUs: number;
+  readonly first: InvocationId;
+  readonly answeredAs: InvocationId;
+  readonly failure?: string | undefined;
+}
+
 export type ServiceEntry =
+  | RepeatEntry
   | DisturbanceEntry
   | MachineEndEntry
   | WaitedEntry

@@ -264,6 +264,7 @@ export class SimMachine {
         pace: scenario.pace,
         writesPerPartMax: scenario.writesPerPartMax,
         deltaSizes: scenario.deltaSizes,
+        answerBudgets: scenario.answerBudgets,
       },
       found: async (_store, generation) => {
         this.#world.founded.add(generation);

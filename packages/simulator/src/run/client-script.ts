@@ -23,6 +23,7 @@ import {
   INVOCATION_TIMEOUT_MS_DEFAULT,
   INVOCATION_TIMEOUT_MS_MAX,
   type InvocationAnswer,
+  isFact,
   type Gateway,
   type KeyState,
   type RegistryChange,
@@ -122,6 +123,8 @@ const isUnanswered = (answer: unknown): answer is typeof UNANSWERED => answer ==
 export class ClientScripts {
   readonly open = new OpenSteps(() => this.#options.queue.nowUs);
   readonly #options: ClientScriptsOptions;
+  /** The calls with an idempotency key that have succeeded. */
+  readonly #succeeded: { client: number; step: InvokeStep; first: InvocationId }[] = [];
   #startedUs = 0;
   #lastRequest = 0;
 
@@ -158,6 +161,20 @@ export class ClientScripts {
     const { scenario, queue } = this.#options;
     this.#startedUs = queue.nowUs;
     await Promise.all(scenario.clients.map((steps, client) => this.#runClient(client, steps)));
+    if (scenario.answerBudgets !== undefined) await this.#repeatAll();
+  }
+
+  async #repeatAll(): Promise<void> {
+    const { queue, record } = this.#options;
+    for (const { client, step, first } of this.#succeeded) {
+      const invocation = tryOf(step.invocation, TRIES_MAX + 1);
+      const repeat = await this.#request({ client }, async (role) => ({
+        answer: await invokeAs(role, { invocation, step }),
+      }));
+      if (isUnanswered(repeat)) continue;
+      const { invocation: answeredAs, failure } = repeat.answer;
+      record({ kind: 'repeat', atUs: queue.nowUs, first, answeredAs, failure: failure?.type });
+    }
   }
 
   /** Records each worker's leftovers, and the state of these keys in storage and in every cache. */
@@ -236,7 +253,11 @@ export class ClientScripts {
         invokeAs(role, { invocation, step, sessionToken }),
       );
       if (!isUnanswered(answer)) {
+        // The outcome stays as open as the earlier try has left it.
+        if (isFact(answer)) return undefined;
         if (answer.invocation !== invocation) this.#recordReplayedAnswer(answer);
+        if (answer.failure === undefined && step.idempotencyKey !== undefined)
+          this.#succeeded.push({ client, step, first: answer.invocation });
         return answer.failure === undefined ? answer.sessionToken : undefined;
       }
       if (step.idempotencyKey === undefined) return undefined;
@@ -516,10 +537,16 @@ export function failureIn(answer: unknown): Failure | undefined {
 const isOfRun = (answer: unknown): answer is InvocationAnswer =>
   typeof answer === 'object' && answer !== null && 'attempts' in answer;
 
-const endingOf = (answer: unknown): Pick<WaitedEntry, 'failure' | 'run'> => ({
-  failure: failureIn(answer),
-  run: isOfRun(answer) ? { invocation: answer.invocation, attempts: answer.attempts } : undefined,
-});
+/** A fact leaves the outcome as open as the earlier try has. */
+const endingOf = (answer: unknown): Partial<Pick<WaitedEntry, 'failure' | 'run' | 'isAnswered'>> =>
+  isOfRun(answer) && isFact(answer)
+    ? { isAnswered: false }
+    : {
+        failure: failureIn(answer),
+        run: isOfRun(answer)
+          ? { invocation: answer.invocation, attempts: answer.attempts }
+          : undefined,
+      };
 
 export async function invokeAs(
   role: ClientGateway,

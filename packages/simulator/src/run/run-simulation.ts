@@ -10,6 +10,7 @@ import {
   LEASE_SWEEP_MS,
   REGISTRATION_PACE,
   diskCodecs,
+  isFact,
   plainDataCodec,
   type RoleMessage,
   RUN_SWEEP_MS,
@@ -288,6 +289,8 @@ function clusterOf(
       onDelivery?.(to, message);
     },
     onAnswer: ({ invocation, attempts, results, failure }) => {
+      // A fact is about an earlier try, and is no second answer to that.
+      if (isFact({ failure })) return;
       const entry = { kind: 'answer', atUs: queue.nowUs, invocation, attempts } as const;
       record({ ...entry, results: [...results], failure: failure?.type });
     },

@@ -123,6 +123,7 @@ function describeSettings(scenario: Scenario): readonly string[] {
     pace,
     writesPerPartMax: scenario.writesPerPartMax,
     deltaSizes: scenario.deltaSizes,
+    answerBudgets: scenario.answerBudgets,
     hotKeyWrites: scenario.hotKeyWrites,
     space: scenario.space,
     sharesMachine: scenario.sharesMachine,

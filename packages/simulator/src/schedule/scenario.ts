@@ -17,7 +17,7 @@ import type {
   StorageId,
   WorkerId,
 } from '@stormglass/core';
-import type { DeltaSizes, RegistrationPace } from '@stormglass/runtime';
+import type { AnswerBudgets, DeltaSizes, RegistrationPace } from '@stormglass/runtime';
 import type { Range } from '../world/draws.ts';
 import type { Script } from '../world/script.ts';
 import { EXACT_CLOCK, type ClockError } from '../world/sim-clock.ts';
@@ -141,6 +141,11 @@ export interface Scenario {
   readonly writesPerPartMax?: number | undefined;
   /** Defaults to the production values. With small ones, a few members are pushed and saved as deltas. */
   readonly deltaSizes?: DeltaSizes | undefined;
+  /**
+   * Defaults to the production values. With small ones answers become facts, and at the end each successful
+   * call with an idempotency key is repeated.
+   */
+  readonly answerBudgets?: AnswerBudgets | undefined;
   /**
    * Makes it {@link isSingleServer a single server}. With `true` its storage nodes commit in one batch, and with
    * `false` in two phases, as on a nearly full disk.

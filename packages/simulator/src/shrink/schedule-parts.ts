@@ -30,6 +30,7 @@ const settings = new Map<PartName, (scenario: Scenario) => Scenario>([
   ['disk', (scenario) => ({ ...scenario, diskUs: CALM_SCENARIO.diskUs })],
   ['parts', (scenario) => ({ ...scenario, writesPerPartMax: undefined })],
   ['deltas', (scenario) => ({ ...scenario, deltaSizes: undefined })],
+  ['answer budgets', (scenario) => ({ ...scenario, answerBudgets: undefined })],
   ['pace', (scenario) => ({ ...scenario, pace: CALM_SCENARIO.pace })],
   ['start', (scenario) => ({ ...scenario, functionStartUs: CALM_SCENARIO.functionStartUs })],
   ['detection', (scenario) => ({ ...scenario, crashDetectionUs: CALM_SCENARIO.crashDetectionUs })],

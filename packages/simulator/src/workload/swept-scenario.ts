@@ -3,7 +3,7 @@
  */
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import type { Scenario } from '../schedule/scenario.ts';
-import { drawChance } from '../world/draws.ts';
+import { drawChance, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { hasCompactions, withCompactions } from './draw-compactions.ts';
 import { drawMachinesScenario } from './machines-workload.ts';
@@ -31,6 +31,9 @@ const MACHINES_EVERY = 8;
 /** One seed in this many runs a single server with its services. */
 const SERVICES_EVERY = 4;
 const UPGRADE_ENDS_AT_MS = 200;
+const SMALL_ANSWER_BUDGET_SHARE = 0.3;
+/** In bytes: room for the newest answer only, or for a few. */
+const SMALL_ANSWER_BUDGETS = [1, 1, 4_000];
 
 /** The n-th of those seeds, counted from 0. */
 export const serverSeedAt = (index: number): number => SERVICES_EVERY * index + 1;
@@ -63,6 +66,25 @@ const SHARES = {
  *   no key becomes hot either.
  */
 export function drawSweptScenario(
+  seed: string,
+  level: ConsistencyLevel,
+  machines?: number,
+  hasReplicas?: boolean,
+): Scenario {
+  const scenario = drawWithFeatures(seed, level, machines, hasReplicas);
+  const random = seededRandom(`${seed}/${level}/answers`);
+  if (!drawChance(random, SMALL_ANSWER_BUDGET_SHARE)) return scenario;
+  const bytes = drawOne(random, SMALL_ANSWER_BUDGETS);
+  const answerBudgets = {
+    smallBytes: 0,
+    mainBytes: bytes,
+    spaceBytes: bytes,
+    allSpacesBytes: 2 * bytes,
+  };
+  return { ...scenario, answerBudgets };
+}
+
+function drawWithFeatures(
   seed: string,
   level: ConsistencyLevel,
   machines?: number,
