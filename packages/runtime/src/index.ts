@@ -249,6 +249,7 @@ export {
   decodeJournalRecord,
   JOURNAL_PREFIX,
 } from './storage/records/journal-record.ts';
+export { TALLY_KEY } from './storage/records/tally-record.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/records/last-start.ts';
 export { StorageNode } from './storage/storage-node.ts';

@@ -109,6 +109,7 @@ async function joinCluster(engine: Engine) {
     hasLease: machine.hasLease,
     waits: machine.waits,
     isRunning: machine.isRunning,
+    hasShare: () => true,
     isIsolated: machine.isIsolated,
     isLinked: links.isLinked,
     isQuiet: links.isQuiet,

@@ -85,6 +85,8 @@ const storageStatus = z.object({
   machine,
   /** Rises each time that a machine takes the node; on a single server, with each start. */
   term: z.number().optional(),
+  /** Present while `machine` has been taking the node over for more than a second. Its writes wait. */
+  isTakingOver: z.literal(true).optional(),
   /** Share of the hash ring that this node owns, 0 to 1. */
   ringShare: z.number(),
   keys: z.number(),

@@ -48,6 +48,7 @@ export function soleMachine(
     hasLease: () => true,
     waits: () => NO_WAITS,
     isRunning: () => false,
+    hasShare: () => true,
     isIsolated: () => false,
     isLinked: () => true,
     isQuiet: () => false,

@@ -79,7 +79,12 @@ export const machineTopics = {
 /** Asks a machine to send no more to the controller of this term. Answered when its requests are over. */
 export const CONTROLLER_CLOSING = topic({
   name: 'controller.closing',
-  request: z.object({ term: z.number(), waitMs: z.number() }),
+  request: z.object({
+    term: z.number(),
+    waitMs: z.number(),
+    /** The controller serves on, since a request has not ended in time. */
+    isCalledOff: z.literal(true).optional(),
+  }),
   answer: z.null(),
 });
 

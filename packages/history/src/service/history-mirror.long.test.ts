@@ -225,3 +225,36 @@ test('a file that is there already is not read, and none is left behind', async 
   await history.close();
   expect(existsSync(path)).toBe(false);
 });
+
+test('with ten times the runs a take-over reads no more records, and new values follow the stored ones', async () => {
+  const write = { writer: 'w1.1', timestamp: 1, context: EMPTY_CLOCK };
+  const state = registerOf({ ...write, dependencies: NO_DEPENDENCIES, value: '1' });
+  const readAt = async (size: number): Promise<number> => {
+    const store = memoryStore();
+    const first = await open(store);
+    for (let count = 0; count < size; count += 1) {
+      first.history.addResponse(first.run().id, 1, `${count}`);
+      first.history.addReplaced(`k${count % 40}`, state);
+    }
+    await first.history.close();
+    let blocks = 0;
+    const next = await open({
+      ...store,
+      scan: async (range) => {
+        const page = await store.scan(range);
+        if (range.prefix.includes('block')) blocks += page.length;
+        return page;
+      },
+    });
+    const { id } = next.run();
+    next.history.addResponse(id, 1, 'new');
+    next.history.addReplaced('k0', state);
+    expect(await next.reader().known([id, idOf(size)])).toHaveLength(2);
+    await next.history.close();
+    const last = await open(store);
+    const responses = [id, idOf(1), idOf(size)].map((run) => last.history.response(run, '1'));
+    expect(await Promise.all(responses)).toEqual(['new', '0', `${size - 1}`]);
+    return blocks;
+  };
+  expect(await readAt(500)).toBe(await readAt(50));
+});

@@ -1,6 +1,7 @@
 /**
  * Keeps a history in the controller's store, so that it outlives the machine. The file is then only an index
- * of the store's records: each opening makes it anew, newest blocks first, while runs are already added.
+ * of the store's records: each opening makes it anew, newest blocks first, while runs are already added. A
+ * take-over reads only the first few records. The others follow when a call waits for them, or a minute later.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
@@ -11,7 +12,7 @@ import {
   entryOfRecord,
   type HistoryRecord,
   keyOfRecord,
-  type RecordName,
+  lastValueOf,
   scanRecords,
 } from '../store/history-records.ts';
 import type { HistoryService } from './history-service.ts';
@@ -21,6 +22,7 @@ type Method = keyof HistoryService;
 /** The calls that need none of the earlier records. */
 const UNGATED: ReadonlySet<string> = new Set<Method>([
   'usage',
+  'addPastValues',
   'append',
   'close',
   'endRebuild',
@@ -53,6 +55,10 @@ const firstBlockRead = (method: string, args: readonly unknown[]): number | unde
     : undefined;
 
 const RETRY_MS = 5_000;
+/** The records of each kind that are loaded at once. */
+const FIRST_RECORDS = 32;
+/** Until then a take-over has the engine to itself, and a controller that is replaced soon loads no more. */
+const REST_AFTER_MS = 60_000;
 
 export interface MirrorOptions {
   readonly store: Store;
@@ -71,6 +77,13 @@ export class HistoryMirror {
   #fault: StoreRefusal | undefined;
   #progress = Promise.withResolvers<void>();
   #rebuilt: Promise<void> | undefined;
+  /** The calls that wait for records, each with its test of whether it still does. */
+  readonly #waiting = new Set<() => boolean>();
+  #demand = Promise.withResolvers<void>();
+  #isRestDue = false;
+  #restTimer: NodeJS.Timeout | undefined;
+  /** Resolves when the file has the newest replaced value, which new ones have to follow. */
+  #lastValue: Promise<void> | undefined;
 
   constructor(options: MirrorOptions) {
     this.#options = options;
@@ -86,6 +99,10 @@ export class HistoryMirror {
     await service.insertRecords(dropped);
     await service.insertRecords(newest);
     this.#rebuilt = this.#rebuild(newest[0]).catch(() => undefined);
+    this.#restTimer = setTimeout(() => {
+      this.#isRestDue = true;
+      this.#demand.resolve();
+    }, REST_AFTER_MS).unref();
   }
 
   /** Makes a call of the service once the file has what it reads, and saves what it changes. */
@@ -94,10 +111,9 @@ export class HistoryMirror {
     args: readonly unknown[],
     call: () => Promise<Result>,
   ): Promise<Result> {
-    while (!this.#canAnswer(method, args)) {
-      if (this.#fault !== undefined) throw this.#fault;
-      await this.#progress.promise;
-    }
+    if (!this.#canAnswer(method, args)) await this.#waitFor(method, args);
+    if (!this.#isComplete && (method === 'addPastValues' || method === 'pastValue'))
+      await this.#loadLastValue();
     const result = await call();
     if (CHANGING.has(method)) await this.#inTurn(() => this.#saveChanges());
     return result;
@@ -106,11 +122,55 @@ export class HistoryMirror {
   /** Ends the rebuild, and resolves when nothing is being saved. */
   async close(): Promise<void> {
     this.#closing.abort();
+    clearTimeout(this.#restTimer);
+    this.#demand.resolve();
     this.#fail('it has closed');
     await this.#rebuilt;
     // The calls that were sent before this one have their answers then, and their saves are queued first.
-    await this.#options.service.newest().catch(() => undefined);
+    const whenAnswered = () => this.#options.service.newest().catch(() => undefined);
+    await whenAnswered();
+    // Values that wait for the last stored one are sent only afterwards.
+    await this.#lastValue?.then(whenAnswered, () => undefined);
     await this.#inTurn(() => this.#saveChanges()).catch(() => undefined);
+  }
+
+  async #waitFor(method: string, args: readonly unknown[]): Promise<void> {
+    const isWaiting = (): boolean => !this.#canAnswer(method, args);
+    // No caller waits for this one.
+    if (method !== 'prepare') {
+      this.#waiting.add(isWaiting);
+      this.#demand.resolve();
+    }
+    try {
+      while (isWaiting()) {
+        if (this.#fault !== undefined) throw this.#fault;
+        await this.#progress.promise;
+      }
+    } finally {
+      this.#waiting.delete(isWaiting);
+    }
+  }
+
+  async #untilWanted(): Promise<void> {
+    const isWanted = (): boolean =>
+      this.#isRestDue ||
+      this.#closing.signal.aborted ||
+      this.#waiting.values().some((isWaiting) => isWaiting());
+    while (!isWanted()) {
+      this.#demand = Promise.withResolvers();
+      await this.#demand.promise;
+    }
+  }
+
+  #loadLastValue(): Promise<void> {
+    const { store, service } = this.#options;
+    this.#lastValue ??= lastValueOf(store)
+      .then((last) => last && service.insertRecords([last]))
+      .catch((error: unknown) => {
+        this.#lastValue = undefined;
+        throw error;
+      });
+    return this.#lastValue;
   }
 
   #canAnswer(method: string, args: readonly unknown[]): boolean {
@@ -128,7 +188,6 @@ export class HistoryMirror {
 
   async #rebuild(newest: HistoryRecord | undefined): Promise<void> {
     await this.#load('pin', undefined);
-    this.#noteLoaded(newest);
     if (newest !== undefined) await this.#load('block', newest);
     await this.#load('value', undefined);
     await this.#options.service.endRebuild();
@@ -137,14 +196,20 @@ export class HistoryMirror {
   }
 
   /** Rejects only when the mirror closes. */
-  async #load(kind: HistoryRecord['kind'], first: RecordName | undefined): Promise<void> {
+  async #load(kind: HistoryRecord['kind'], first: HistoryRecord | undefined): Promise<void> {
     const { store, service, onFault } = this.#options;
     const { signal } = this.#closing;
-    for (let after = first; ;) {
+    for (let after = first, loaded = 0; ;) {
+      if (loaded >= FIRST_RECORDS) await this.#untilWanted();
       signal.throwIfAborted();
       try {
-        const page = await scanRecords(store, kind, after);
-        if (page.length === 0) return;
+        const limit = loaded < FIRST_RECORDS ? FIRST_RECORDS - loaded : undefined;
+        const page = await scanRecords(store, kind, after, limit);
+        if (page.length === 0) {
+          this.#noteLoaded(after);
+          return;
+        }
+        loaded += page.length;
         await service.insertRecords(page);
         signal.throwIfAborted();
         after = page.at(-1);

@@ -183,6 +183,14 @@ export class FileRecords {
         .run(...row);
     else if (kind !== 'block') {
       const places = row.map(() => '?').join(', ');
+      if (kind === 'value') {
+        const insert = this.#database.statement(
+          `INSERT OR IGNORE INTO ${table} VALUES (${places})`,
+        );
+        // If the file has that state at another position, this record has to leave the store.
+        if (insert.run(...row).changes === 0) this.markChanged([{ kind, id }]);
+        return;
+      }
       this.#database.statement(`INSERT OR REPLACE INTO ${table} VALUES (${places})`).run(...row);
     } else if (id < this.#store.oldest) {
       // Its removal had not reached the store.

@@ -65,3 +65,17 @@ export async function scanRecords(
   const range = { prefix: `${HISTORY_PREFIX}${kind}/`, after: after && keyOfRecord(after) };
   return (await store.scan({ ...PAGE, ...range, limit })).map(recordOfEntry);
 }
+
+/** The replaced value with the highest position. A store scans only upwards, so this bisects. */
+export async function lastValueOf(store: Pick<Store, 'scan'>): Promise<HistoryRecord | undefined> {
+  let [last] = await scanRecords(store, 'value', undefined, 1);
+  // No value lies above `top`.
+  for (let step = 1024, top = Infinity; last !== undefined && Number(last.id) < top; step *= 16) {
+    const known = Number(last.id);
+    const id = Math.min(known + step, Math.floor((known + top) / 2));
+    const [next] = await scanRecords(store, 'value', { kind: 'value', id }, 1);
+    if (next === undefined) top = id;
+    else last = next;
+  }
+  return last;
+}

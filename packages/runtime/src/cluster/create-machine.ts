@@ -48,8 +48,9 @@ class ClusterMachine implements Machine {
   /** The engine's time by the last beat, and when that was answered. */
   #engineTime = { nowMs: 0, atMs: 0 };
   #lastFailure: EngineFailure | undefined;
-  /** Set once the host wants storage nodes. Resolves when the machine has its share. */
+  /** Set once the host wants storage nodes. Resolves when its share serves, or after a short while. */
   #taking: PromiseWithResolvers<void> | undefined;
+  #hasShare = false;
   #draining: PromiseWithResolvers<void> | undefined;
   #leaving: Promise<void> | undefined;
   /** Resolves when the roles are closed. */
@@ -89,6 +90,8 @@ class ClusterMachine implements Machine {
     await Promise.race([taking.promise, this.#closed.promise]);
     cancel();
   };
+
+  readonly hasShare = (): boolean => this.#hasShare;
 
   readonly sendOut = (to: Address, message: RoleMessage): boolean =>
     this.#roles?.sendOut(to, message) ?? false;
@@ -210,7 +213,9 @@ class ClusterMachine implements Machine {
     const hasShare = assignmentOf(state)
       .entries()
       .every(([node, machine]) => machine !== own.id || tenureOf(state, node).machine === own.id);
-    if (hasShare) this.#taking.resolve();
+    if (!hasShare || this.#roles?.isTakingOver === true) return;
+    this.#hasShare = true;
+    this.#taking.resolve();
   }
 
   #createRoles(self: Member, state: ClusterState): MachineRoles {
@@ -225,6 +230,7 @@ class ClusterMachine implements Machine {
           this.#starting?.resolve(ready);
           this.#starting = undefined;
         },
+        onTakenOver: () => this.#noteShare(),
         onStartFailed: (cause) => {
           const starting = this.#starting;
           this.close();

@@ -1,7 +1,7 @@
 /**
  * The storage nodes that one machine holds. Each is opened for a term, and closed when it is to move on.
  */
-import type { MachineId, StorageId } from '@stormglass/core';
+import { type MachineId, must, type StorageId } from '@stormglass/core';
 import { STORAGE_BYTES_MAX } from '../limits.ts';
 import {
   type ClusterState,
@@ -45,6 +45,8 @@ interface Held {
   readonly term: number;
   /** A closing node receives nothing, and still answers what it is saving. */
   status: 'open' | 'closing' | 'closed';
+  /** Set until its take-over has ended, on the machine's monotonic clock. */
+  takingOverSinceMs?: number | undefined;
 }
 
 export class HeldNodes {
@@ -81,6 +83,22 @@ export class HeldNodes {
   /** The nodes that receive messages. */
   open(): StorageNode[] {
     return [...this.#held.values()].flatMap(({ node, status }) => (status === 'open' ? node : []));
+  }
+
+  /** The nodes that do not take every message yet, with the time for which that has been so. */
+  takingOver(): { readonly id: StorageId; readonly forMs: number }[] {
+    const nowMs = this.#options.machine.monotonicMs();
+    return [...this.#held.values()].flatMap(({ node, status, takingOverSinceMs: sinceMs }) =>
+      status === 'open' && sinceMs !== undefined ? { id: node.id, forMs: nowMs - sinceMs } : [],
+    );
+  }
+
+  /** Call for a node that {@link follow} has returned. Never settles if that is closed first. */
+  async takeOver(node: StorageNode): Promise<void> {
+    const held = must(this.#held.get(node.address), 'the node was just opened');
+    held.takingOverSinceMs = this.#options.machine.monotonicMs();
+    await node.term.takeOver();
+    held.takingOverSinceMs = undefined;
   }
 
   released(): Set<StorageId> {

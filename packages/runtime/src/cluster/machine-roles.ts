@@ -10,7 +10,7 @@ import {
   NUMBERS_PER_MACHINE,
   type StorageId,
 } from '@stormglass/core';
-import { HAND_OVER_FLUSH_MS_MAX } from '../limits.ts';
+import { HAND_OVER_FLUSH_MS_MAX, SLOW_TAKE_OVER_MS } from '../limits.ts';
 import {
   type ClusterState,
   isServing,
@@ -57,6 +57,8 @@ interface MachineRolesOptions {
   /** The report or the intent has changed, or a store was fenced. */
   readonly hurry: () => void;
   readonly onReady: (ready: ReadyMachine) => void;
+  /** A storage node has begun to take every message. */
+  readonly onTakenOver: () => void;
   readonly onStartFailed: (cause: unknown) => void;
   readonly onEnd: (end: MachineEnd) => void;
 }
@@ -119,6 +121,10 @@ export class MachineRoles {
     return this.#nodes.size > 0;
   }
 
+  get isTakingOver(): boolean {
+    return this.#nodes.takingOver().length > 0;
+  }
+
   stall(): Stall | undefined {
     return this.#stores.stall();
   }
@@ -140,7 +146,9 @@ export class MachineRoles {
 
   report(): Omit<Report, 'unlinked'> {
     const scheduler = this.#calls?.scheduler;
+    const slow = this.#nodes.takingOver().filter(({ forMs }) => forMs >= SLOW_TAKE_OVER_MS);
     return {
+      ...(slow.length > 0 && { takingOver: slow.map(({ id }) => id) }),
       running: scheduler?.statistics().running ?? 0,
       busy: scheduler?.utilisation() ?? 0,
       settledEpoch: this.#settledEpoch,
@@ -254,9 +262,11 @@ export class MachineRoles {
   }
 
   #takeOver(node: StorageNode): void {
-    node.term
-      .takeOver()
-      .catch((cause: unknown) => this.#options.machine.onStoreFailure(node.id, cause));
+    this.#nodes
+      .takeOver(node)
+      .then(this.#options.onTakenOver, (cause: unknown) =>
+        this.#options.machine.onStoreFailure(node.id, cause),
+      );
   }
 
   #serve(founding: Founding): void {

@@ -111,8 +111,10 @@ export interface MachineWaits {
 export interface Machine {
   /** Resolves when the machine is ready and `client` has the registry, or with the reason why not. */
   readonly start: () => Promise<ReadyMachine | MachineEnd>;
-  /** Resolves when the others have handed over this machine's share, or after a short while. */
+  /** Resolves when {@link hasShare} is true, or after a short while. */
   readonly takeNodes: () => Promise<void>;
+  /** Turns true once, after {@link takeNodes}: its share of the storage nodes has come, and they all serve. */
+  readonly hasShare: () => boolean;
   /** Passes on a message for a role of another machine. Returns false if it is dropped. */
   readonly sendOut: (to: Address, message: RoleMessage) => boolean;
   readonly backlogBytes: (to: Address) => number;

@@ -141,3 +141,19 @@ test('[STO54] a store without a tally is counted beside the writes, and over sev
   expect(totals).toMatchObject({ keys: 6_000 + 10 * rounds, tombstones: 10 * rounds });
   expect(totals.bytes / bytes).toBeGreaterThan(0.5);
 });
+
+test('[MEMBER24] a machine that joins has its share only when its nodes serve, and the others hear why', async () => {
+  const stage = new Stage();
+  const first = await stage.start({ settings });
+  const second = await stage.start({ settings, takesNodesLater: true });
+  const { scan } = stage.engine;
+  const gate = Promise.withResolvers<void>();
+  stage.engine.scan = (store, range) => gate.promise.then(() => scan(store, range));
+  await stage.result(second.machine.takeNodes());
+  const reported = () => first.machine.view().machines.map(({ takingOver }) => takingOver);
+  expect([second.nodes, second.machine.hasShare()]).toEqual([['s2'], false]);
+  expect(reported()).toEqual([undefined, ['s2']]);
+  gate.resolve();
+  await stage.advance(1_000);
+  expect([second.machine.hasShare(), reported()]).toEqual([true, [undefined, undefined]]);
+});

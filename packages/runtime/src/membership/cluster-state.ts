@@ -195,6 +195,8 @@ const report = z.object({
   python: z.string().optional(),
   /** It has done the step of a compaction that the state had in this epoch, with the nodes held then. */
   compactedEpoch: z.number().optional(),
+  /** The storage nodes whose take-over has lasted for a second, and goes on. */
+  takingOver: z.array(z.string()).readonly().optional(),
   /** The members to which it has no link. */
   unlinked: z.array(z.string()),
   /** Its saves or reads fail or hang, although it beats. */

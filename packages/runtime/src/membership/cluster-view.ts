@@ -1,7 +1,7 @@
 /**
  * The membership as one machine last saw it.
  */
-import type { Labels, MachineId } from '@stormglass/core';
+import type { Labels, MachineId, StorageId } from '@stormglass/core';
 import type { StoreName } from '../ports/engine.ts';
 import type { MachinePeer } from '../ports/machine-network.ts';
 import { type ClusterState, memberIdOf, type Reports } from './cluster-state.ts';
@@ -17,6 +17,8 @@ export interface MachineView extends MachinePeer {
   /** The version of its Python, if it can run Python functions. */
   readonly python?: string | undefined;
   readonly leaseMs: number;
+  /** The storage nodes whose take-over has lasted for a second, by its last beat. */
+  readonly takingOver?: readonly StorageId[] | undefined;
   /** A fault in its last report that can cost it its membership. */
   readonly trouble?: 'stalled' | 'unlinked' | undefined;
 }
@@ -52,6 +54,7 @@ export function viewOf(state: ClusterState, reports: Reports): ClusterView {
       labels,
       python,
       isStalled,
+      takingOver,
       unlinked = [],
     } = reports.get(memberIdOf(member)) ?? {};
     const linkTrouble = unlinked.length > 0 ? 'unlinked' : undefined;
@@ -68,6 +71,7 @@ export function viewOf(state: ClusterState, reports: Reports): ClusterView {
       python,
       leaseMs,
       trouble,
+      ...(takingOver && { takingOver }),
     };
   });
   const holders = new Map<StoreName, Holder>();

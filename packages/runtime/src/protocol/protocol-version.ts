@@ -29,6 +29,7 @@
  *     A node may have a `shield`, for which its executor asks. An invocation may name it, and have a `requestLog`.
  *     A start may say `tellsResults`, and a call then tells what it has `returned`; `executor.noted`.
  *     A checkpoint has the outline of each unfinished list. An answer may say `isVoid`, and a cancel `isCancelled`.
+ *     A member reports the nodes that it is `takingOver`, and `controller.closing` may say `isCalledOff`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -72,7 +72,7 @@ export function machinesOf(options: MemberOptions): Machines {
   const { ports, machine, ready, links, onChange, isStopping } = options;
   const { view, hasLease, waits, isRunning, isIsolated } = machine;
   return {
-    ...{ view, hasLease, waits, isRunning, isIsolated, onChange, isStopping },
+    ...{ view, hasLease, waits, isRunning, hasShare: () => true, isIsolated, onChange, isStopping },
     self: ready.id,
     incarnation: ready.incarnation,
     isAlone: false,

@@ -266,6 +266,7 @@ async function startOn(
     hasLease: machine.hasLease,
     waits: machine.waits,
     isRunning: machine.isRunning,
+    hasShare: machine.hasShare,
     isIsolated: machine.isIsolated,
     isLinked: connections.links.isLinked,
     isQuiet: connections.links.isQuiet,

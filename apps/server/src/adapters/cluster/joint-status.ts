@@ -101,6 +101,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
   lastUsage.set(inSpace, usage);
   for (const node of all.flatMap(({ storage }) => storage)) usage.set(node.id, node);
   const conditions = conditionsOf(parts);
+  const takingOver = new Set(view.machines.flatMap((machine) => machine.takingOver ?? []));
   const { failedStarts } = all.find((part) => part.failedStarts !== undefined) ?? {};
   return {
     version: releaseOf(),
@@ -136,6 +137,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
       return {
         id,
         ...holder,
+        ...(takingOver.has(id) && { isTakingOver: true }),
         ringShare: ring.shareOf(id),
         keys,
         bytes,

@@ -9,11 +9,13 @@ import type { Machines } from '@stormglass/control';
  * long as a request would wait: without a ready one, the balancer would refuse them.
  */
 export function whyAbsent(
-  machines: Pick<Machines, 'isStopping' | 'isIsolated' | 'waits'>,
+  machines: Pick<Machines, 'isStopping' | 'isIsolated' | 'hasShare' | 'waits'>,
 ): string | undefined {
   if (machines.isStopping()) return 'This machine is stopping. Ask another.';
   if (machines.isIsolated()) return 'This machine reaches none of the others. Ask another.';
-  return machines.waits().engineMs < ENGINE_STORE_TIMEOUT_MS
+  if (machines.waits().engineMs >= ENGINE_STORE_TIMEOUT_MS)
+    return 'This machine cannot use the engine. Try again in a moment.';
+  return machines.hasShare()
     ? undefined
-    : 'This machine cannot use the engine. Try again in a moment.';
+    : 'This machine is joining, and is still taking over its storage nodes. Try again in a moment.';
 }

@@ -44,17 +44,20 @@ async function startMachine(id, cluster) {
     hasLease: true,
     received: 0,
     held: [],
+    closings: [],
     storageMs: 0,
     running: new Set(),
     answers: new Map(),
   };
+  const calls = testCalls(id, links);
+  const call = (to, topic, body) => (state.closings.push(body), calls.call(to, topic, body));
   const router = new RequestRouter({
     server,
     onForwarded: () => undefined,
     machines: {
       self: id,
       peers: links,
-      calls: testCalls(id, links),
+      calls: { call, serve: calls.serve.bind(calls) },
       view: () => ({ machines: cluster.peers, holders: new Map([['controller', cluster.holder]]) }),
       hasLease: () => state.hasLease,
       waits: () => ({ engineMs: 0, storageMs: state.storageMs }),
@@ -184,27 +187,27 @@ test('when the controller dies, a read and a new change go to the next, and a ch
   expect([await read, await later]).toEqual(['controller of m3', 'controller of m3: new']);
 });
 
-test('a controller that closes finishes what it has, and gets nothing new', async () => {
+test('a controller that stops serves on while it has long requests, and then gets nothing new', async () => {
   const [m1, m2, m3] = await startCluster();
   const put = (body, headers) => m2.ask('/api/v1/dags/d', { method: 'PUT', body, headers });
   const first = put('first', { 'x-hold': 'm1' });
   await expect.poll(() => m1.state.held.length).toBe(1);
-  let isClosed = false;
-  const closed = m1.router
-    .closeController(performance.now() + 20_000)
-    .then(() => (isClosed = true));
-  // Calls keep their order, so m2 has heard of the closing when this one is answered.
-  m2.links.serve('after', () => null);
-  await m1.links.call('m2', 'after', null);
-  const second = put('second');
-  await expect.poll(() => m2.state.received).toBe(2);
-  expect(isClosed).toBe(false);
+  const closed = m1.router.closeController(performance.now() + 60_000, 50);
+  const second = put('second', { 'x-hold': 'm1' });
+  await expect.poll(() => m1.state.held.length).toBe(2);
   m1.state.held[0]();
+  // The second outlasts the closing, which is called off.
+  await expect.poll(() => m1.state.closings.some((one) => one.isCalledOff)).toBe(true);
+  expect(await put('third')).toBe('controller of m1: third');
+  m1.state.held[1]();
   await closed;
+  const last = put('last');
+  await expect.poll(() => m2.state.received).toBe(4);
   m3.control();
-  expect([await first, await second]).toEqual([
+  expect(await Promise.all([first, second, last])).toEqual([
     'controller of m1: first',
-    'controller of m3: second',
+    'controller of m1: second',
+    'controller of m3: last',
   ]);
 });
 

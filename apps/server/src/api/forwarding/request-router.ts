@@ -18,6 +18,8 @@ import { StalledRequests } from './stalled-requests.ts';
 import { LOOK_MS, Unanswered, until } from './unanswered.ts';
 
 const CONTROLLER_WAIT_MS = 10_000;
+/** The longest that a controller which stops has requests kept back, well within their wait for the next. */
+const CLOSED_MS_MAX = 6_000;
 
 const NO_LEASE =
   'This machine cannot reach the engine. Nothing of this request has taken effect; try again in a moment.';
@@ -68,8 +70,9 @@ export class RequestRouter {
       options.onTunnel?.(tunnel);
       server.emit('connection', tunnel);
     });
-    machines.calls.serve(CONTROLLER_CLOSING, async ({ term, waitMs }) => {
-      this.#closedTerm = Math.max(term, this.#closedTerm);
+    machines.calls.serve(CONTROLLER_CLOSING, async ({ term, waitMs, isCalledOff }) => {
+      if (isCalledOff !== true) this.#closedTerm = Math.max(term, this.#closedTerm);
+      else if (term === this.#closedTerm) this.#closedTerm -= 1;
       await this.#forwarded.whenOver(performance.now() + waitMs);
       return null;
     });
@@ -114,18 +117,28 @@ export class RequestRouter {
     void this.#passUpgrade(request, socket, head);
   };
 
-  /** Makes the other machines keep their requests for the next controller, and finishes those under way. */
-  async closeController(deadlineMs: number): Promise<void> {
-    const { machines } = this.#options;
+  /**
+   * Makes the other machines keep their requests for the next controller, and finishes those under way. While
+   * a long one is under way, the controller serves on: nobody else could meanwhile.
+   */
+  async closeController(deadlineMs: number, closedMsMax = CLOSED_MS_MAX): Promise<void> {
     if (!this.#isController) return;
+    for (;;) {
+      await this.atController.whenPresentOver(deadlineMs);
+      const untilMs = Math.min(deadlineMs, performance.now() + closedMsMax);
+      await this.#tellClosing({ waitMs: Math.max(0, untilMs - performance.now()) });
+      await this.atController.whenOver(untilMs);
+      if (this.atController.changes === 0 || untilMs === deadlineMs) return;
+      await this.#tellClosing({ waitMs: 0, isCalledOff: true });
+    }
+  }
+
+  async #tellClosing(how: { readonly waitMs: number; readonly isCalledOff?: true }): Promise<void> {
+    const { machines } = this.#options;
     const { holders, machines: members } = machines.view();
-    const body = {
-      term: holders.get(CONTROLLER)?.term ?? 0,
-      waitMs: deadlineMs - performance.now(),
-    };
+    const body = { term: holders.get(CONTROLLER)?.term ?? 0, ...how };
     const others = members.filter(({ id, state }) => id !== machines.self && state !== 'joining');
     await Promise.all(others.map(({ id }) => machines.calls.call(id, CONTROLLER_CLOSING, body)));
-    await this.atController.whenOver(deadlineMs);
   }
 
   close(): void {

@@ -24,18 +24,30 @@ export async function until(isTrue: () => boolean, deadlineMs: number): Promise<
 /** Counts the requests that are not answered yet. */
 export class Unanswered {
   reads = 0;
-  changes = 0;
+  readonly #changes = new Set<ServerResponse>();
+
+  get changes(): number {
+    return this.#changes.size;
+  }
 
   /** Returns a function that ends the count before the answer does. */
   add(request: IncomingMessage, response: ServerResponse): () => void {
-    const kind = isRead(request) ? 'reads' : 'changes';
+    const isChange = !isRead(request);
     const remove = (): void => {
       response.off('close', remove);
-      this[kind] -= 1;
+      if (isChange) this.#changes.delete(response);
+      else this.reads -= 1;
     };
-    this[kind] += 1;
+    if (isChange) this.#changes.add(response);
+    else this.reads += 1;
     response.on('close', remove);
     return remove;
+  }
+
+  /** Waits only for the changes that are under way now. */
+  async whenPresentOver(deadlineMs: number): Promise<void> {
+    const present = new Set(this.#changes);
+    await until(() => present.isDisjointFrom(this.#changes), deadlineMs);
   }
 
   async whenOver(deadlineMs: number): Promise<void> {

@@ -98,7 +98,7 @@ export class IdempotencyStore {
   }
 
   /** Encodes the record. The caller saves it atomically with the invocation's writes, in the key's turn. */
-  encode({ identity, answer, isAwaited = false }: IdempotentResult): PendingRecord {
+  encode({ identity, answer, isAwaited }: IdempotentResult): PendingRecord {
     const { codec, clock, budgets, isUpgrading } = this.#options;
     const { key } = identity;
     const keptAtMs = clock.wallMs();
@@ -106,7 +106,7 @@ export class IdempotencyStore {
     const bytes = codec.encode({ identity, answer, keptAtMs });
     const isOwn = isKeyOfOwnRecord(key);
     const isLarge = !isOwn && isWorthDropping(answer, bytes.length, budgets);
-    const entry = { bytes: bytes.length, isBudgeted: isLarge && !isAwaited };
+    const entry = { bytes: bytes.length, isBudgeted: isLarge && isAwaited !== true };
     const isIndexed = !isUpgrading();
     const record = { key: ANSWER_PREFIX + key, bytes };
     this.#absent.delete(key);
@@ -117,7 +117,7 @@ export class IdempotencyStore {
       onDurable: () => {
         this.#awaited.delete(key);
         if (isOwn) this.#noteOwn(key);
-        if (isOwn || (isAwaited && isIndexed))
+        if (isOwn || (isAwaited === true && isIndexed))
           this.#await({ name, invocation: answer.invocation, entry, isLarge });
         if (isIndexed) this.upkeep.onSaved(keptAtMs, entry);
         // The upgrade has ended meanwhile, and the pass over the earlier records may be beyond this one.
