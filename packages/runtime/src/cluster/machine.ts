@@ -113,7 +113,7 @@ export interface Machine {
   readonly start: () => Promise<ReadyMachine | MachineEnd>;
   /** Resolves when {@link hasShare} is true, or after a short while. */
   readonly takeNodes: () => Promise<void>;
-  /** Turns true once, after {@link takeNodes}: its share of the storage nodes has come, and they all serve. */
+  /** Turns true once, when the share that {@link takeNodes} asks for has come, and all of it serves. */
   readonly hasShare: () => boolean;
   /** Passes on a message for a role of another machine. Returns false if it is dropped. */
   readonly sendOut: (to: Address, message: RoleMessage) => boolean;
