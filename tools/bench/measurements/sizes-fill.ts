@@ -1,6 +1,6 @@
 /**
- * Fills the data folder of a stopped server with keys, far faster than its API could. Each record is that of a
- * real put, with other bytes in place of its value.
+ * Fills the data folder of a stopped server with keys, far faster than its API could. Each record is that of
+ * a real put, with other bytes in place of its value.
  */
 import { randomBytes } from 'node:crypto';
 import { readdir } from 'node:fs/promises';

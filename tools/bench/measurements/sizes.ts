@@ -218,7 +218,7 @@ export async function measureSizes(args: readonly string[]): Promise<void> {
     const size = await measureSize(count);
     sizes.push(size);
     console.log(`${count.toLocaleString('en')} keys`);
-    for (const [label, cell] of cellsOf(size)) console.log(`  ${label.padEnd(52)}${cell}`);
+    for (const [label, cell] of cellsOf(size)) console.log(`  ${label.padEnd(54)}${cell}`);
     if (values.docs) await writeFile(PAGE, capacityPage(await readFile(PAGE, 'utf8'), size));
   }
   const [first, last] = [sizes[0], sizes.at(-1)];

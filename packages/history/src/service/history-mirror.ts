@@ -1,7 +1,7 @@
 /**
  * Keeps a history in the controller's store, so that it outlives the machine. The file is then only an index
  * of the store's records: each opening makes it anew, newest blocks first, while runs are already added. A
- * take-over reads only the first few records. The others follow when a call waits for them, or a minute later.
+ * take-over reads only the first few records. The others follow on demand, or a minute later.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type InvocationId, oneAtATime } from '@stormglass/core';

@@ -69,7 +69,7 @@ export const indexEntriesOf = (name: AnswerName, entry: AnswerEntry): StoreEntry
   ...(entry.isBudgeted ? [jsonEntry(budgetKeyOf(name), entry)] : []),
 ];
 
-/** What an entry adds to the tally, or with -1 takes from it. A commit's own record is gone at once. */
+/** The amounts that an entry adds to the tally, or with -1 takes from it. A commit's own record has none. */
 export function amountsOfEntry(key: string, entry: AnswerEntry | undefined, sign = 1): Amounts {
   if (entry === undefined || (isKeyOfOwnRecord(key) && !entry.isBudgeted)) return [];
   const total = [BYTES, sign * (entry.bytes + 2 * key.length + ENTRY_BYTES)] as const;

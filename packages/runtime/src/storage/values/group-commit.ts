@@ -38,11 +38,11 @@ interface Batch {
   records: StoreEntry[];
   /** Store keys of records. */
   removed?: Set<string>;
-  /** What the records add to the tally. */
+  /** The amounts that the records add to the tally. */
   readonly amounts: Amounts[];
   readonly announcements: (() => void)[];
   readonly callbacks: Saved[];
-  /** They run when the batch is served, before the next one begins. */
+  /** Steps that run when the batch is served, before the next one begins. */
   steps?: (() => void)[];
   /** By store key, the capsules that have layers or had some. Set when the save begins. */
   layered?: Map<string, LayeredSave>;

@@ -58,7 +58,7 @@ function bytesOf(capsule: Capsule): number {
 const recordKeyOf = (storeKey: string, state: Capsule): string =>
   (isDeleted(state) ? deletedKeyOf(storeKey) : undefined) ?? storeKey;
 
-/** What a record that is no tombstone of an earlier start adds to the tally. */
+/** The amounts that a record adds to the tally. It must be no tombstone of an earlier start. */
 export function amountsOfRecord(key: string, bytes: number, sign = 1): Amounts {
   if (key.startsWith(DELETED_PREFIX)) return [[TOMBSTONES, sign]];
   const size = [BYTES, sign * (key.length + bytes)] as const;
@@ -139,7 +139,7 @@ export class KeyCounts {
     tally.mark({ start: clusterStart() });
   }
 
-  /** What a batch changes. */
+  /** The changes that a batch makes to the tally. */
   amountsOf(
     capsules: ReadonlyMap<string, Capsule>,
     durableOf: (storeKey: string) => CapsuleOrAbsent | undefined,
