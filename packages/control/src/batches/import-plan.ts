@@ -12,7 +12,7 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
-  isNoteName,
+  belongsToLayout,
   type Result,
   succeed,
   validateDag,
@@ -211,7 +211,7 @@ export class ImportPlan {
     const present = this.#deps.catalog.dags.named(bundled.name)?.layout;
     const layout =
       bundled.layout ??
-      (present && new Map([...present].filter(([id]) => ids.has(id) || isNoteName(id))));
+      (present && new Map([...present].filter(([name]) => belongsToLayout(name, ids))));
     const draft = withHandler({ ...bundled, nodes, ...(layout && { layout }) }, this.#rename);
     this.#dags.add(draft, (before) => areEqualDags(before, draft), this.#drafts.onConflict);
   }

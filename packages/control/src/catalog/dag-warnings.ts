@@ -4,6 +4,7 @@
 import type { DagWarning } from '@stormglass/contract';
 import {
   dagsCalledBy,
+  describeCondition,
   describeDagProblem,
   edgeWarningsOf,
   type FunctionDefinition,
@@ -68,9 +69,13 @@ export async function dagWarningsOf(
   ];
   const lists = await mapInSlices(turns, concerned, (dag) => {
     const mistakes = names.has(dag.name) ? mistakesIn(dag) : [];
+    const ofEdges = names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [];
     const found = [
-      ...mistakes.map((one) => ({ detail: describeDagProblem(one) })),
-      ...(names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : []),
+      ...mistakes.map((one) => ({
+        detail: describeDagProblem(one),
+        plain: describeCondition(dag, one),
+      })),
+      ...ofEdges.map((one) => ({ ...one, isOfEdges: true })),
       ...(names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : []),
       ...(names.has(dag.name) ? ofSettings(dag) : []).map((detail) => ({ detail })),
       ...subDagWarningsOf(dag, (inner) => (isAsked(dag, inner) ? traits.get(inner) : undefined)),

@@ -8,7 +8,7 @@ import {
   type Dag,
   type DagNode,
   type FunctionDefinition,
-  isNoteName,
+  belongsToLayout,
   type NodeId,
   type NodePlace,
   type OnFailure,
@@ -18,18 +18,19 @@ import {
 } from '@stormglass/core';
 import type * as z from 'zod';
 
-/** Keeps the notes and the places of nodes. Reads own properties only, so a node may be called `__proto__`. */
+/** Keeps the notes, and what belongs to nodes. Reads only own properties: a node may be called `__proto__`. */
 function layoutOf(
   layout: Readonly<Record<string, NodePlace>>,
   nodes: readonly { readonly id: NodeId }[],
 ): ReadonlyMap<NodeId, NodePlace> {
   const places = new Map(Object.entries(layout));
+  const ids = new Set(nodes.map(({ id }) => id));
   return new Map([
     ...nodes.flatMap(({ id }) => {
       const place = places.get(id);
       return place === undefined ? [] : [[id, place] as const];
     }),
-    ...[...places].filter(([name]) => isNoteName(name)),
+    ...[...places].filter(([name]) => !ids.has(name) && belongsToLayout(name, ids)),
   ]);
 }
 

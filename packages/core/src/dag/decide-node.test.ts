@@ -93,6 +93,7 @@ test.each([
     ['take ask.optional result.total > 500', '!reserve ask'],
     'take → ask.optional (result.total > 500) is',
   ],
+  [['a b result.ok', 'a b.needed result.ok', 'a b else', 'a b.needed'], undefined],
   [['a c result.n > 5', 'a c 5 >= result.n'], undefined],
   [['a c result.n >= 5', 'a c result.n <= 5'], 'is not taken'],
   [["a b result.k == 'x'", "a c result['k'] == 'y'", 'b d', 'c d'], undefined],
@@ -192,8 +193,17 @@ test('saving warns of a node exactly if some run outvotes one of its edges', () 
           !others.some((other) => isAlternative(edge, other))
         );
       };
+      const hasTwin = ({ from, to, parameter, when }: DagEdge): boolean =>
+        parameter !== undefined &&
+        when !== undefined &&
+        edges.some(
+          (one) => !one.parameter && one.from === from && one.to === to && one.when === when,
+        );
       const due = edges.filter(
-        (edge) => edge.required === undefined && ways.some((way) => isOutvoted(edge, way)),
+        (edge) =>
+          edge.required === undefined &&
+          !hasTwin(edge) &&
+          ways.some((way) => isOutvoted(edge, way)),
       );
       const { outvoted = [], never = [] } = Object.groupBy(warningsOf(edges), ({ detail }) =>
         detail.includes('can never run') ? 'never' : 'outvoted',

@@ -72,7 +72,7 @@ export function answerResultOf(
 export const unanswered = (node: string): Failure => ({
   type: 'timeout',
   node,
-  detail: `Nobody has answered ${node} in time, and it has no edge with "when": "timeout".`,
+  detail: `Nobody has answered ${node} in time, and it has no edge for its timeout.`,
 });
 
 /** The subject of a condition. */

@@ -12,7 +12,10 @@ import type { SignatureOf } from './signature.ts';
 
 export interface NodeWarning {
   readonly node: NodeId;
+  /** In the terms of the DAG's JSON. */
   readonly detail: string;
+  /** The same without those terms, if `detail` has any. */
+  readonly plain?: string;
 }
 
 const NAMED_MAX = 5;
@@ -38,13 +41,22 @@ interface Outvoted {
   readonly hasAlternative: boolean;
 }
 
+/** Whether an edge without a parameter is taken together with this one, and so says when its node runs. */
+const hasTwin = (possible: PossibleRuns, { from, to, parameter, when }: DagEdge): boolean =>
+  parameter !== undefined &&
+  when !== undefined &&
+  possible
+    .edgesInto(to)
+    .some((other) => other.parameter === undefined && other.from === from && other.when === when);
+
 /** Finds a run in which the node runs by another edge, without this one and without an alternative to it. */
-function outvotedOf(possible: PossibleRuns, edge: DagEdge): Outvoted | undefined {
+export function outvotedOf(possible: PossibleRuns, edge: DagEdge): Outvoted | undefined {
   const { formulas, taken } = possible;
   const { to, parameter } = edge;
   const without = formulas.and(possible.runs(to), formulas.not(taken(edge)));
   if (edge.required !== undefined || without === NEVER) return undefined;
   formulas.spend(possible.edgesInto(to).length);
+  if (hasTwin(possible, edge)) return undefined;
   const isOptional = parameter !== undefined && !possible.isNeeded(to, parameter);
   const standsIn = (other: DagEdge): boolean =>
     isOptional ||
@@ -65,7 +77,7 @@ function outvotedOf(possible: PossibleRuns, edge: DagEdge): Outvoted | undefined
   return by && { edge, by, hasAlternative: alternatives.length > 0 };
 }
 
-function outvotingText(possible: PossibleRuns, node: NodeId): string | undefined {
+function outvotingWarning(possible: PossibleRuns, node: NodeId): NodeWarning | undefined {
   const found: Outvoted[] = [];
   for (const edge of possible.edgesInto(node)) {
     const one = possible.formulas.isExhausted ? undefined : outvotedOf(possible, edge);
@@ -76,21 +88,27 @@ function outvotingText(possible: PossibleRuns, node: NodeId): string | undefined
   );
   if (first === undefined) return undefined;
   const likewise = others.map(({ edge }) => edgeText(edge));
-  return [
+  const finding = [
     `${node} can run although the edge ${edgeText(first.edge)} is not taken, since ${edgeText(first.by)} is enough.`,
     ...(likewise.length > 0 ? [`It can also run without ${listText(likewise)}.`] : []),
-    `Set "required": true on each edge that ${node} always needs, or "required": false if this is meant.`,
   ].join(' ');
+  return {
+    node,
+    detail: `${finding} Set "required": true on each edge that ${node} always needs, or "required": false if this is meant.`,
+    plain: `${finding} Make each edge required that ${node} always needs.`,
+  };
 }
 
-function neverText(possible: PossibleRuns, node: NodeId): string | undefined {
+function neverWarning(possible: PossibleRuns, node: NodeId): NodeWarning | undefined {
   const required = possible.edgesInto(node).filter((edge) => edge.required === true);
   if (required.length === 0 || possible.runs(node) !== NEVER) return undefined;
   if (required.some((edge) => possible.taken(edge) === NEVER)) return undefined;
-  return (
-    `${node} can never run: no run takes ${listText(required.map(edgeText))} and all else that it needs. ` +
-    'Remove "required" from edges that are alternatives.'
-  );
+  const finding = `${node} can never run: no run takes ${listText(required.map(edgeText))} and all else that it needs.`;
+  return {
+    node,
+    detail: `${finding} Remove "required" from edges that are alternatives.`,
+    plain: `${finding} Edges that are alternatives must not be required.`,
+  };
 }
 
 /** @param dag is valid */
@@ -102,12 +120,12 @@ export function edgeWarningsOf(dag: DagShape, signatureOf: SignatureOf): readonl
     const incoming = possible.edgesInto(node);
     const isHandler = incoming.every((edge) => edge.required !== true && isErrorEdge(edge));
     if (incoming.length < 2 || isHandler) continue;
-    const detail = neverText(possible, node) ?? outvotingText(possible, node);
+    const warning = neverWarning(possible, node) ?? outvotingWarning(possible, node);
     if (possible.formulas.isExhausted) {
       const unknown = `The DAG has too many branches to check whether ${node} and later nodes can run without an edge that they need. Move a part into a sub-DAG.`;
       return [...warnings, { node, detail: unknown }];
     }
-    if (detail !== undefined) warnings.push({ node, detail });
+    if (warning !== undefined) warnings.push(warning);
   }
   return warnings;
 }

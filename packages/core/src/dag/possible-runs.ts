@@ -10,8 +10,7 @@ import type { DagEdge, DagNode } from './dag.ts';
 import { afterAlternatives } from './decide-node.ts';
 import type { Expression } from './expression.ts';
 import { ALWAYS, type Formula, Formulas, NEVER } from './formulas.ts';
-import { parameterOf } from './parameter-of.ts';
-import { hasDefault, type SignatureOf } from './signature.ts';
+import { isPortNeeded, type SignatureOf } from './signature.ts';
 
 /** The cost of reading a condition. */
 const ROWS_PER_CHARACTER = 4;
@@ -21,6 +20,13 @@ function expressionOf(when: string): Expression | 'else' | 'timeout' {
   const parsed = parseCondition(when);
   if (!parsed.ok) return { kind: 'path', names: [when] };
   return 'expression' in parsed.condition ? parsed.condition.expression : parsed.condition.about;
+}
+
+/** Edges into a node, of which one must be taken for it to run. */
+export interface Need {
+  /** A required edge, the alternatives without a parameter, the edges into one port, or all edges. */
+  readonly kind: 'required' | 'after' | 'port' | 'any';
+  readonly edges: readonly DagEdge[];
 }
 
 export class PossibleRuns {
@@ -74,10 +80,28 @@ export class PossibleRuns {
   /** Whether the node is skipped without a value for this port. That of an unknown function is needed. */
   isNeeded(id: NodeId, port: string): boolean {
     const node = this.#nodes.get(id);
-    if (node === undefined || hasDefault(node, port)) return false;
-    const signature = this.#signatureOf(node);
-    return signature === undefined || parameterOf(signature, port)?.required === true;
+    return node !== undefined && (isPortNeeded(node, port, this.#signatureOf) ?? true);
   }
+
+  /** The node runs exactly if all of these are met. None is empty. */
+  needsOf(node: NodeId): readonly Need[] {
+    const incoming = this.edgesInto(node);
+    const needs: readonly Need[] = [
+      ...incoming.flatMap((edge) =>
+        edge.required === true ? { kind: 'required' as const, edges: [edge] } : [],
+      ),
+      { kind: 'after', edges: afterAlternatives(incoming) },
+      ...[...Map.groupBy(incoming, ({ parameter }) => parameter)].flatMap(([port, edges]) =>
+        port !== undefined && this.isNeeded(node, port) ? { kind: 'port' as const, edges } : [],
+      ),
+      { kind: 'any', edges: incoming },
+    ];
+    return needs.filter(({ edges }) => edges.length > 0);
+  }
+
+  /** The runs that take at least one of the edges. */
+  readonly takesAny = (edges: readonly DagEdge[]): Formula =>
+    this.formulas.any(edges.map(this.taken));
 
   #endOf(node: NodeId) {
     while (!this.#ends.has(node) && !this.formulas.isExhausted) {
@@ -89,21 +113,12 @@ export class PossibleRuns {
   }
 
   #runsIf(node: NodeId): Formula {
-    const incoming = this.edgesInto(node);
-    const byPort = Map.groupBy(incoming, ({ parameter }) => parameter);
-    const groups = [
-      ...incoming.filter(({ required }) => required === true).map((edge) => [edge]),
-      afterAlternatives(incoming),
-      ...[...byPort].flatMap(([port, edges]) =>
-        port !== undefined && this.isNeeded(node, port) ? [edges] : [],
+    const { formulas } = this;
+    return formulas.all(
+      this.needsOf(node).map(({ edges }) =>
+        formulas.any(edges.map((edge) => this.#taken.get(edge) ?? NEVER)),
       ),
-      incoming,
-    ];
-    const oneOf = (edges: readonly DagEdge[]): Formula =>
-      edges.length === 0
-        ? ALWAYS
-        : this.formulas.any(edges.map((edge) => this.#taken.get(edge) ?? NEVER));
-    return this.formulas.all(groups.map(oneOf));
+    );
   }
 
   #decideEdges(node: NodeId, runs: Formula): void {

@@ -5,6 +5,7 @@ import type { DagName, FunctionName, NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
 import type { DagNode, FunctionDefinition, Parameter } from './dag.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
+import { parameterOf } from './parameter-of.ts';
 
 export type Signature = Pick<FunctionDefinition, 'parameters'>;
 
@@ -31,6 +32,17 @@ export interface OpenPort extends Parameter {
 
 export const hasDefault = (node: DagNode, port: string): boolean =>
   node.arguments !== undefined && Object.hasOwn(node.arguments, port);
+
+/** Whether the node is skipped without a value for this port. `undefined` if its function is not known. */
+export function isPortNeeded(
+  node: DagNode,
+  port: string,
+  signatureOf: SignatureOf,
+): boolean | undefined {
+  if (hasDefault(node, port)) return false;
+  const signature = signatureOf(node);
+  return signature && parameterOf(signature, port)?.required === true;
+}
 
 /** In the order of the nodes and their parameters. */
 export function openPorts(dag: DagShape, signatureOf: SignatureOf): readonly OpenPort[] {

@@ -62,13 +62,17 @@ export function subDagWarningsOf(
     if (node.dag === undefined) return [];
     const { id, dag: name, timeoutMs } = node;
     const { waits = false, varyingSinks: sinks } = traitsOf(name) ?? {};
+    const ofTimeout = `does not count the waits in the DAG ${name}, and begins anew after each. To limit a wait,`;
     return [
       waits &&
-        timeoutMs !== undefined &&
-        `"timeoutMs" of ${id} does not count the waits in the DAG ${name}, and begins anew after each. To limit a wait, set "timeoutMs" inside its "wait".`,
+        timeoutMs !== undefined && {
+          detail: `"timeoutMs" of ${id} ${ofTimeout} set "timeoutMs" inside its "wait".`,
+          plain: `The time-out of ${id} ${ofTimeout} give the wait a time-out of its own.`,
+        },
       sinks !== undefined &&
-        isResultUsed(node, outgoing.get(id) ?? []) &&
-        `The result of ${id} has two shapes. Of the sinks ${listText(sinks)} of the DAG ${name}, one gives its own result if it succeeds alone, and several give an object by their names. Lead them into one last node.`,
-    ].flatMap((detail) => (detail === false ? [] : { node: id, detail }));
+        isResultUsed(node, outgoing.get(id) ?? []) && {
+          detail: `The result of ${id} has two shapes. Of the sinks ${listText(sinks)} of the DAG ${name}, one gives its own result if it succeeds alone, and several give an object by their names. Lead them into one last node.`,
+        },
+    ].flatMap((words) => (words === false ? [] : { node: id, ...words }));
   });
 }

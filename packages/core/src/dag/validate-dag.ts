@@ -180,6 +180,17 @@ export function describeDagProblem(problem: DagProblem): string {
   return `${wrong}; ${remedy}.`;
 }
 
+/** The problem of a condition, without the terms of the DAG's JSON. */
+export function describeCondition({ edges }: DagShape, problem: DagProblem): string {
+  if (problem.type !== 'invalid-condition') return describeDagProblem(problem);
+  const edge = 'edge' in problem ? edges[problem.edge] : undefined;
+  const place =
+    'node' in problem
+      ? `The condition for the ${problem.field === 'while' ? 'rounds' : 'tries'} of ${problem.node}`
+      : `The output of ${edge?.from} to ${edge?.to}`;
+  return `${place} is invalid. ${problem.reason}.`;
+}
+
 function sentenceParts(
   problem: Exclude<DagProblem, { type: 'invalid-condition' }>,
 ): readonly [wrong: string, remedy: string] {

@@ -6,6 +6,7 @@ import { conditionOf, isTimeoutEdge } from './condition.ts';
 import { type DagShape, topologicalOrder } from './dag-shape.ts';
 import type { DagEdge } from './dag.ts';
 import { decideNode } from './decide-node.ts';
+import { type FunctionOf, isPortNeeded, type SignatureOf, signaturesOf } from './signature.ts';
 import { type NodeOutcome, takenEdges } from './taken-edges.ts';
 import { type NamedDag, resultWith, type WaitAnswers, waitAnswersOf } from './wait-answers.ts';
 import { nodeAtPath } from './waits.ts';
@@ -60,11 +61,15 @@ function decideEdges(taken: Taken, edges: readonly DagEdge[], outcome: NodeOutco
 }
 
 /** More taken edges never skip a node, so the two extremes of the unknown ones bound its decision. */
-function fateOf(incoming: readonly DagEdge[], taken: Taken): keyof Consequence {
+function fateOf(
+  incoming: readonly DagEdge[],
+  taken: Taken,
+  isNeeded: (port: string) => boolean | undefined,
+): keyof Consequence {
   const runsIf = (isLucky: boolean): boolean =>
     decideNode(
       incoming.map((edge) => ({ ...edge, isTaken: taken.get(edge) ?? isLucky })),
-      () => !isLucky,
+      (port) => isNeeded(port) ?? !isLucky,
     ).kind === 'run';
   if (runsIf(false)) return 'runs';
   return runsIf(true) ? 'mayRun' : 'skips';
@@ -78,7 +83,9 @@ function consequenceOf(
   wait: NodeId,
   end: NodeOutcome,
   outcomeOf: (node: NodeId) => NodeOutcome | undefined,
+  signatureOf: SignatureOf,
 ): Consequence {
+  const nodes = new Map(dag.nodes.map((node) => [node.id, node]));
   const edgesFrom = Map.groupBy(dag.edges, ({ from }) => from);
   const edgesTo = Map.groupBy(dag.edges, ({ to }) => to);
   const consequence: Consequence = { runs: [], mayRun: [], skips: [] };
@@ -91,7 +98,8 @@ function consequenceOf(
       decideEdges(taken, outgoing, outcome);
       continue;
     }
-    const fate = fateOf(incoming, taken);
+    const whole = nodes.get(node);
+    const fate = fateOf(incoming, taken, (port) => whole && isPortNeeded(whole, port, signatureOf));
     // A handler of failures is no consequence of an answer, only of a time-out that fails the wait.
     if (
       incoming.some(
@@ -117,12 +125,14 @@ function consequenceOf(
  * @param dags a validated DAG, followed by its sub-DAGs
  * @param outcomeAt by path, the outcome of a call that has ended
  * @param question its JSON text
+ * @param functionOf the run's functions. Without them it is not known which ports a node needs
  */
 export function waitChoicesOf(
   dags: readonly NamedDag[],
   path: string,
   outcomeAt: (path: string) => NodeOutcome | undefined,
   question?: string,
+  functionOf: FunctionOf = () => undefined,
 ): WaitChoices {
   const { wait, answers } = waitAnswersOf(dags, path);
   const prefix = path.slice(0, path.lastIndexOf('/') + 1);
@@ -134,7 +144,13 @@ export function waitChoicesOf(
   const after = (end: NodeOutcome): Consequence =>
     wait === undefined || dag?.nodes.some((node) => node.id === id) !== true
       ? { runs: [], mayRun: [], skips: [] }
-      : consequenceOf(dag, id, end, (node) => outcomeAt(prefix + node));
+      : consequenceOf(
+          dag,
+          id,
+          end,
+          (node) => outcomeAt(prefix + node),
+          signaturesOf(functionOf, dagOf),
+        );
   const { path: members, parts } = buttonsOf(answers);
   const resultOf = (value: string | undefined): string =>
     wait?.answer === undefined ? (value ?? 'null') : answerResultOf(value, question);

@@ -96,11 +96,13 @@ export function timeoutWarningsOf(dag: DagShape, dagOf: DagOf): readonly NodeWar
     const asking: DagEdge[] = taken.ok ? [...taken.value.keys()] : [];
     return asking
       .filter(({ when }) => when !== undefined && namesField(when))
-      .map((edge) => ({
-        node: node.id,
-        detail:
-          `If nobody answers ${node.id}, its result is null, and the edge ${edgeText(edge)} is taken. ` +
-          'Declare the wait’s "answer", or give it an edge with "when": "timeout".',
-      }));
+      .map((edge) => {
+        const finding = `If nobody answers ${node.id}, its result is null, and the edge ${edgeText(edge)} is taken.`;
+        return {
+          node: node.id,
+          detail: `${finding} Declare the wait’s "answer", or give it an edge with "when": "timeout".`,
+          plain: `${finding} Declare the wait’s answer, or give it an edge for its time-out.`,
+        };
+      });
   });
 }

@@ -3,7 +3,7 @@
  */
 import type { InvocationProgram } from '@stormglass/contract';
 import type { Catalog, RunRecord } from '@stormglass/control';
-import type { Dag } from '@stormglass/core';
+import type { Dag, FunctionOf, Parameter } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { DraftDetails } from './bind-draft.ts';
 import { dagDetailOf } from './dags.ts';
@@ -20,6 +20,18 @@ export async function graphOf(
   if (program.kind === 'function')
     return { nodes: [{ id: program.name, function: program.name }], edges: [] };
   return detailsOf(run).dag ?? (await catalog.dags.version(program)) ?? { nodes: [], edges: [] };
+}
+
+/** The parameters of the functions that a run calls. */
+export async function signaturesOfRun({ functions }: Catalog, run: RunRecord): Promise<FunctionOf> {
+  const known = new Map<string, { readonly parameters: readonly Parameter[] } | undefined>();
+  for (const reference of run.program.functions)
+    known.set(reference.name, await functions.version(reference));
+  for (const { name, parameters, optional } of detailsOf(run).functions)
+    known.set(name, {
+      parameters: parameters.map((one) => ({ name: one, required: !optional.includes(one) })),
+    });
+  return (name) => known.get(name);
 }
 
 export async function sourcesOf(

@@ -12,16 +12,19 @@ import { waitChoicesOf } from '@stormglass/core';
 import { refusalOf } from '../../spaces/space-rights.ts';
 import { resumeUrlsOf } from '../endpoints/link-address.ts';
 import { familyOf } from './run-family.ts';
+import { signaturesOfRun } from './run-program.ts';
 import type { ServerContext } from './server-context.ts';
 
 const WAITS_MAX = 100;
 
 async function openWaitsOf(
-  { cluster, endpoints, invocations, runs, spaces }: ServerContext,
-  { id, waits = [] }: RunRecord,
+  { catalog, cluster, endpoints, invocations, runs, spaces }: ServerContext,
+  run: RunRecord,
   caller: PersonDetail,
 ): Promise<AnswerableWait[]> {
+  const { id, waits = [] } = run;
   if (waits.length === 0) return [];
+  const functionOf = await signaturesOfRun(catalog, run);
   const dags = (await runs.dagsOf(id)) ?? [];
   const outcomes = await invocations.waits.outcomesOf(id);
   const outcomeAt = (path: string) => {
@@ -40,6 +43,7 @@ async function openWaitsOf(
       wait.node,
       outcomeAt,
       JSON.stringify(wait.question),
+      functionOf,
     );
     const link = mayResume ? (await linkTo(cluster.space, id, wait.node)).url : undefined;
     open.push({ ...wait, answers, onTimeout, link });

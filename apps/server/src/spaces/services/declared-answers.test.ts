@@ -192,3 +192,24 @@ test('saving warns of a time-out that passes for an answer, and an older client 
       'answer',
     );
 });
+
+test('a node that lacks a value after No is said to be skipped, whatever else it gets', async () => {
+  const { begin, openWait, send } = await start();
+  const nodes = [
+    { id: 'first', function: 'echo', arguments: { name: 1, value: 2 } },
+    { id: 'ask', ...YES_NO },
+    { id: 'pay', function: 'echo' },
+  ];
+  const edges = [
+    { from: 'first', to: 'ask', parameter: 'question' },
+    { from: 'first', to: 'pay', parameter: 'name' },
+    { from: 'ask', to: 'pay', parameter: 'value', when: 'result.ok', value: 'result.question' },
+  ];
+  const kept = { '!after-no pay ask': { x: 0, y: 0 } };
+  const layout = { ...kept, '!after-no gone ask': { x: 0, y: 0 } };
+  expect((await openWait(await begin({ nodes, edges, layout }))).answers).toMatchObject([
+    { label: 'Yes', runs: ['pay'], mayRun: [], skips: [] },
+    { label: 'No', runs: [], mayRun: [], skips: ['pay'] },
+  ]);
+  expect((await send('GET', 'dags/d')).layout).toEqual(kept);
+});

@@ -352,9 +352,13 @@ test('[WAIT5] saving warns of what would not run as drawn, and times are kept or
     name,
     ...dag,
   }));
-  expect(await call('POST', 'bundles?dryRun=true', { stormglass: 1, dags })).toMatchObject({
-    dagWarnings: [{ dag: 'other', node: 'ship' }, { dag: 'around' }, { dag: 'around' }],
-  });
+  const { dagWarnings } = await call('POST', 'bundles?dryRun=true', { stormglass: 1, dags });
+  expect(dagWarnings).toMatchObject([
+    { dag: 'other', node: 'ship', isOfEdges: true },
+    { dag: 'around' },
+    { dag: 'around' },
+  ]);
+  for (const { plain, detail } of dagWarnings) expect(plain ?? detail).not.toContain('"');
 
   const functions = [
     code('pair', '(key, value) => value'),

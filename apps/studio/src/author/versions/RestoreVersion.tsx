@@ -40,7 +40,7 @@ export function RestoreVersion<T extends Definition>({
       setWarnedOf(breaks);
       return `Version ${version} has other parameters, which breaks ${breaks.join(', ')}. Restore it all the same?`;
     }
-    const warnings = preview?.value.dagWarnings?.map(({ detail }) => detail) ?? [];
+    const warnings = preview?.value.dagWarnings?.map(({ plain, detail }) => plain ?? detail) ?? [];
     if (warnings.some((one) => !warnedOf.includes(one))) {
       setWarnedOf(warnings);
       return `${warnings.join(' ')} Restore it all the same?`;

@@ -7,6 +7,7 @@ import {
   type DagEdge,
   type DagNode,
   type FunctionName,
+  intentOf,
   isNoteName,
   settingLinesOf,
 } from '@stormglass/core';
@@ -91,9 +92,10 @@ export function dagText(dag: DagDetail): string {
     settingLinesOf(dag),
     nodes.flatMap((node) => [`node ${node.id} calls ${calleeText(node)}`, ...optionLines(node)]),
     edges.map((edge) => `edge ${edgeText(edge)}`),
-    Object.entries(layout).map(
-      ([id, { x, y }]) =>
-        `${isNoteName(id) ? `note ${JSON.stringify(id)}` : `place ${id}`} at ${x}, ${y}`,
+    Object.entries(layout).map(([id, { x, y }]) =>
+      intentOf(id) !== undefined
+        ? `intended ${id.slice(1)}`
+        : `${isNoteName(id) ? `note ${JSON.stringify(id)}` : `place ${id}`} at ${x}, ${y}`,
     ),
   ]
     .flatMap((lines) => lines.toSorted(compareTexts))

@@ -5,7 +5,11 @@ import type { FunctionWarning } from '@stormglass/core';
 import { Notice } from './Notice.tsx';
 import styles from './WarningList.module.css';
 
-type Warning = FunctionWarning & { readonly function?: string; readonly dag?: string };
+type Warning = FunctionWarning & {
+  readonly function?: string;
+  readonly dag?: string;
+  readonly plain?: string | undefined;
+};
 
 const placeOf = ({ function: name, dag, file, line }: Warning): string =>
   [name, dag, file, line === undefined ? undefined : `line ${line}`].filter(Boolean).join(', ');
@@ -30,7 +34,7 @@ export function WarningList({ title, warnings }: WarningListProps) {
       >
         {warnings.map((one) => (
           <li key={`${placeOf(one)} ${one.detail}`}>
-            <span className={styles['place']}>{placeOf(one)}</span> {one.detail}
+            <span className={styles['place']}>{placeOf(one)}</span> {one.plain ?? one.detail}
           </li>
         ))}
       </ul>
