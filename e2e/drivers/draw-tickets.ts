@@ -56,7 +56,10 @@ export async function drawTickets(
   await drop('Wait for approval', 'pay');
   await studio.expectLinks(5);
   await fit();
-  await link('basket-else', 'node-pay', 6);
-  await link('basket-total > 500', 'port-approve-question', 7);
+  await link('basket-total > 500', 'node-approve', 7);
+  await expect(page.getByTestId('marks')).toContainText('pay and mail do not run when total ≤ 500.');
+  await onPicture('marked');
+  await page.getByRole('button', { name: 'Run it then too' }).click();
+  await expect(page.getByTestId('when-pay')).toHaveText('Runs when approve says Yes, or total ≤ 500');
   await onPicture('drawn');
 }

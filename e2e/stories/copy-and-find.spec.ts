@@ -49,10 +49,14 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
 
     await studio.holdLink('a', 'c', 'x');
     await studio.release();
-    await studio.expectNote(/Now a feeds x of c, in place of b/u);
+    await expect(page.getByTestId('mark')).toContainText('Two lines lead to x');
+    await expectAccessible(page, 'a mark');
+    await page.getByRole('button', { name: 'Keep only a' }).click();
     await studio.expectLinks(2);
     await expect(edge('a feeds c, parameter x')).toBeAttached();
     await studio.undo();
+    await studio.undo();
+    await studio.expectLinks(2);
     await expect(edge('b feeds c, parameter x')).toBeAttached();
 
     await studio.holdLink('b', 'b', 'y');

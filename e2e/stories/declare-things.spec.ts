@@ -34,7 +34,7 @@ test('a wait gets choices and a time-out, a list its key, and the endpoint queue
   await page.getByLabel('Answer', { exact: true }).fill('now, never');
   await studio.press('Enter');
   await page.getByTestId('output-ask-else').click();
-  await page.getByTestId('output-form').getByText('Time-out', { exact: true }).first().click();
+  await page.getByTestId('output-form').getByText('Timed out', { exact: true }).first().click();
   await studio.save();
   await studio.expectSaved();
   expect((await api.http.get(`/api/v1/dags/${dag}`)).body).toMatchObject({

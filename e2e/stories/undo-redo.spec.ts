@@ -53,7 +53,7 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await studio.renameDag(dag);
     await studio.reload();
     await studio.press('Control+z');
-    await studio.expectLinks(9);
+    await studio.expectLinks(12);
     await studio.press('Control+y', 'Control+s');
     await studio.confirmPublish();
     await studio.expectSaved();

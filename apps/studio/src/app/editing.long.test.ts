@@ -8,7 +8,7 @@ import {
   unwrap,
 } from '@stormglass/client';
 import { afterAll, assert, beforeEach, describe, expect, test, vi } from 'vitest';
-import { connectPorts, disconnectInputs } from '../author/canvas/gestures.ts';
+import { disconnectInputs, drawLink } from '../author/canvas/gestures.ts';
 import { paste } from '../author/canvas/interactions/paste.ts';
 import { createFunction } from '../author/library/create-function.ts';
 import { catchUp, followSignatures } from '../author/saving/catch-up.ts';
@@ -249,7 +249,7 @@ describe('renaming', () => {
 
   test('parameters on Run holds after undo, until the draft is discarded', async () => {
     disconnectInputs(new Set(['b']));
-    connectPorts({ from: 'a', to: 'b', parameter: 'x' });
+    drawLink({ node: 'a' }, { node: 'b', parameter: 'x' });
     await typeSource(pair, RENAMED_SOURCE);
     expect(await resultOfRun()).toEqual([1, 42]);
     undoGesture();

@@ -15,9 +15,9 @@ export function warningsOfNode(outer: Settings, node: DagNode, inner: Settings =
   const callee = `${node.dag === undefined ? 'the function' : 'the DAG'} ${calleeOf(node)}`;
   return [
     (inner.limits?.length ?? 0) > 0 &&
-      `The "limits" of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`,
+      `The limits of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`,
     hasOtherHandler(inner, outer) &&
-      `"onFailure" of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG an "onFailure".`,
+      `The onFailure handler of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG a handler.`,
   ].filter((detail) => detail !== false);
 }
 
@@ -29,7 +29,7 @@ export const warningsOfCall = (
   callee?.limits === undefined || callee.limits.length === 0
     ? []
     : [
-        `The "limits" of ${callee.name} do not apply when ${caller} calls it with cloud.invoke. Begin that work with cloud.start.`,
+        `The limits of ${callee.name} do not apply when ${caller} calls it with cloud.invoke. Begin that work with cloud.start.`,
       ];
 
 interface Surroundings {

@@ -268,7 +268,7 @@ test('saving warns of limits and handlers that a node does not use', async () =>
   ];
   const warningsOf = async (path: string, body: object) =>
     (await put(path, body)).warning.split('\n');
-  const [ofLimits, ofHandler] = ['"limits" of the function sms', '"onFailure" of the function sms'];
+  const [ofLimits, ofHandler] = ['limits of the function sms', 'handler of the function sms'];
   expect(await warningsOf('dags/outer', { nodes, edges: [], onFailure })).toEqual([
     expect.stringContaining(ofLimits),
   ]);
@@ -276,7 +276,7 @@ test('saving warns of limits and handlers that a node does not use', async () =>
     [ofLimits, ofHandler].map((text) => expect.stringContaining(text)),
   );
   expect(await warningsOf('dags/inner', { ...WAITS, onFailure })).toEqual([
-    expect.stringContaining('In the DAG outer: "onFailure" of the DAG inner'),
+    expect.stringContaining('In the DAG outer: The onFailure handler of the DAG inner'),
   ]);
 });
 

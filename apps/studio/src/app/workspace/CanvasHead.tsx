@@ -10,6 +10,7 @@ import { useInput } from '../../base/run/form/use-input.ts';
 import styles from './CanvasHead.module.css';
 
 const useHeadline = deferredModule(() => import('./RunHeadline.tsx'));
+const useMarks = deferredModule(() => import('../../author/paths/MarkHeadline.tsx'));
 
 interface CanvasHeadProps {
   /** Absent while the library is open. */
@@ -19,6 +20,7 @@ interface CanvasHeadProps {
 
 export function CanvasHead({ onShowLibrary, otherRun }: CanvasHeadProps) {
   const headline = useHeadline();
+  const marks = useMarks();
   const { dag, mocked } = useInput();
   return (
     <div className={styles['head']}>
@@ -35,6 +37,7 @@ export function CanvasHead({ onShowLibrary, otherRun }: CanvasHeadProps) {
         </span>
       )}
       {headline && <headline.RunHeadline otherRun={otherRun} />}
+      {marks && <marks.MarkHeadline hasOtherRun={otherRun !== undefined} />}
       {mocked.length > 0 && (
         <Button
           data-mocks

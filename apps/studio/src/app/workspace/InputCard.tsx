@@ -1,6 +1,7 @@
 /** The card *Input* on the canvas: what the next run starts with, and lines to the ports that it fills. */
 import { useNodes, ViewportPortal } from '@xyflow/react';
 import { ChevronDown } from 'lucide-react';
+import type { FlowNode } from '../../author/canvas/flow-model.ts';
 import { inputCornerOf } from '../../author/canvas/input-geometry.ts';
 import { NODE_WIDTH, portMiddle } from '../../base/graph/node-geometry.ts';
 import { savedNameOf } from '../../author/inputs/saved-name.ts';
@@ -23,7 +24,9 @@ export function InputCard() {
   const { dag, functions, form, onCard } = useInput();
   const document = useDocument();
   const dags = useDags(document.nodes.some((node) => node.dag !== undefined));
-  const places = new Map(useNodes().map(({ id, position }) => [id, position]));
+  const places = new Map(
+    useNodes<FlowNode>().map(({ id, position, data }) => [id, { ...position, top: data.top }]),
+  );
   if (onCard.length === 0 || places.size === 0) return null;
   const { x, y } = inputCornerOf([...places.values()], document.notes ?? []);
   const ports = openPortsOf(
@@ -37,7 +40,7 @@ export function InputCard() {
     // A line to a node further right would pass behind others.
     return place === undefined || place.x >= x + NODE_WIDTH / 2
       ? []
-      : `M${x} ${y - REACH}h${8 - REACH}q-8 0-8 8V${place.y + portMiddle(row) - 8}q0 8 8 8H${place.x - 6}`;
+      : `M${x} ${y - REACH}h${8 - REACH}q-8 0-8 8V${place.y + portMiddle(place.top + row) - 8}q0 8 8 8H${place.x - 6}`;
   });
   const rows = inputRowsOf(onCard, form.texts);
   const current = savedNameOf(form.saved, form.texts);

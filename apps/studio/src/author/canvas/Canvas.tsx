@@ -63,7 +63,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
   const region = useRef<HTMLDivElement>(null);
   const [instance, setInstance] = useState<ReactFlowInstance<FlowNode, FlowEdge>>();
   const flow = useCanvasFlow();
-  const connecting = useConnecting(region);
+  const connecting = useConnecting();
   const paneClick = usePaneClick();
   const theme = useTheme();
   const announcement = useInteraction((state) => state.announcement);
@@ -120,7 +120,8 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           selectionOnDrag
           selectionMode={SelectionMode.Partial}
           panOnDrag={panButtons}
-          connectionRadius={28}
+          // The ports' own areas decide where a link ends.
+          connectionRadius={0}
           connectionDragThreshold={4}
           nodeDragThreshold={4}
           connectOnClick
@@ -152,6 +153,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
             <tools.CanvasLayers
               nodes={flow.nodes}
               edges={flow.edges}
+              missing={flow.missing}
               notes={notes}
               isDragging={flow.isDragging}
             />

@@ -16,7 +16,7 @@ import {
 } from '../../base/document/selection-store.ts';
 import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { openOptions } from '../../base/document/inspector-tab-store.ts';
-import { firstOutputOf, outputId, outputsOf, outputText } from '../../base/document/outputs.ts';
+import { firstOutputOf, outputId, outputLabel, outputsOf } from '../../base/document/outputs.ts';
 import { atSelectedOutput, editOutput, selectedOutput } from './selected-output.ts';
 import { leaveSubDag, openSubDag } from './sub-dag-navigation.ts';
 import { keepFitted, useFit, usePlaceInView, useReveal } from './viewport.ts';
@@ -33,6 +33,9 @@ import {
 import { duplicateSelected, useClipboard } from './interactions/use-clipboard.ts';
 import { startPicking, usePickingKeys } from './interactions/use-picking-keys.ts';
 import { focusNode } from './focus-node.ts';
+import { getCallees } from '../../base/document/callee-store.ts';
+import { closeMark, markStore, openNextMark } from '../paths/mark-store.ts';
+import { pathsOf } from '../paths/paths.ts';
 import { nudge } from './nudge.ts';
 import { useTidy } from './layout/tidy.ts';
 import { walk, type WalkDirection } from './walk.ts';
@@ -71,7 +74,7 @@ function walkOutputs(node: NodeId): void {
   const next = outputs[outputs.map(outputId).indexOf(outputId(selectedOutput() ?? {})) + 1];
   selectOutput(node, next && outputId(next));
   if (outputs.length === 1) showNote(`${node} has only its result. Press + to add an output.`);
-  else announce(`Output ${outputText(next ?? {})} of ${node}.`);
+  else announce(`Output ${outputLabel(getDocument(), node, next ?? {})} of ${node}.`);
 }
 
 function removeSelection(): void {
@@ -90,9 +93,19 @@ function stepBack(): void {
   const { selectedNode, nodes, edges, openFunction } = selectionStore.getState();
   clearRefusal();
   if (interaction.kind !== 'idle') stopInteraction();
+  else if (markStore.getState().name !== undefined) closeMark();
   else if (selectedNode !== undefined && selectedOutput() !== undefined) selectNode(selectedNode);
   else if (nodes.size + edges.size > 0 || openFunction !== undefined) clearSelection();
   else if (refusal === undefined) leaveSubDag();
+}
+
+function nextMark(backend: Backend): void {
+  const { marks } = pathsOf(getDocument(), getCallees(backend));
+  const { name, isAsked } = markStore.getState();
+  if (marks.length === 0) showNote('Nothing is marked.');
+  // A card that has opened by itself gets the focus first.
+  else if (name !== undefined && !isAsked) markStore.setState({ isAsked: true });
+  else openNextMark(marks);
 }
 
 function renameSelected(): void {
@@ -190,6 +203,7 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       ),
       options: onSelected(enterOptions),
       mock: onSelected((node) => interact({ kind: 'mocking', node })),
+      'next-mark': () => nextMark(backend),
       remove: removeSelection,
       'select-all': selectAll,
       duplicate: () => duplicateSelected(backend),

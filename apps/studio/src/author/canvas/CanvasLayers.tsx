@@ -1,9 +1,12 @@
-/** The parts of the canvas that its first view does without: routes, notes and a run's overlays. */
+/** The parts of the canvas that its first view does without: routes, notes, marks and a run's overlays. */
 import type { Note } from '@stormglass/core';
+import { useMemo } from 'react';
 import { RunOverlays } from '../../base/run/marks/RunOverlays.tsx';
 import { useRoutes } from './edges/use-routes.ts';
 import type { Flow } from './flow-model.ts';
 import { useInteraction } from './interaction-store.ts';
+import { Legend } from './marks/Legend.tsx';
+import { MarkLayer } from './marks/MarkLayer.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
 
@@ -16,13 +19,19 @@ interface CanvasLayersProps extends Flow {
   readonly isDragging: boolean;
 }
 
-export function CanvasLayers({ nodes, edges, notes = [], isDragging }: CanvasLayersProps) {
+export function CanvasLayers({ nodes, edges, missing, notes = [], isDragging }: CanvasLayersProps) {
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
-  useRoutes({ nodes, edges }, isDragging);
+  const lines = useMemo(() => [...edges, ...missing], [edges, missing]);
+  const hasBothKinds = nodes.some(
+    ({ data }) => data.after.length > 0 || data.outputs.some(({ kind }) => kind !== 'always'),
+  );
+  useRoutes({ nodes, edges: lines }, isDragging);
   return (
     <>
       <Suspense>{(notes.length > 0 || isWriting) && <StickyNotes notes={notes} />}</Suspense>
       <RunOverlays />
+      {hasBothKinds && <Legend />}
+      <MarkLayer nodes={nodes} missing={missing} />
     </>
   );
 }

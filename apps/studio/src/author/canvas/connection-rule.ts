@@ -3,7 +3,7 @@
  */
 import { canConnect, type DagEdge, type NodeId } from '@stormglass/core';
 import { type Callees, signatureIn, withCalleeKeys } from '../../base/document/callees.ts';
-import { type DagDocument, edgeKey } from '../../base/document/document.ts';
+import type { DagDocument } from '../../base/document/document.ts';
 
 export interface Refusal {
   readonly reason: string;
@@ -13,25 +13,13 @@ export interface Refusal {
   readonly backEdge?: DagEdge;
 }
 
-/** The edge that has to give way to a new one. With conditions, several edges may join in one parameter. */
-export const replacedBy = ({ edges }: DagDocument, edge: DagEdge): DagEdge | undefined =>
-  edge.parameter === undefined || [edge, ...edges].some(({ when }) => when !== undefined)
-    ? undefined
-    : edges.find(
-        (other) =>
-          other.to === edge.to &&
-          other.parameter === edge.parameter &&
-          edgeKey(other) !== edgeKey(edge),
-      );
-
-/** Like {@link refusalOf}, for an edge that is drawn to a port: it may replace the edge there. */
-export function refusalAtPort(
+/** Like {@link refusalOf}, for a line that is drawn: it may join any others at its target. */
+export function refusalOfLine(
   document: DagDocument,
   callees: Callees | undefined,
   edge: DagEdge,
 ): Refusal | undefined {
-  const replaced = replacedBy(document, edge);
-  const edges = document.edges.filter((other) => other !== replaced);
+  const edges = document.edges.filter(({ to }) => to !== edge.to);
   return refusalOf({ ...document, edges }, callees, edge);
 }
 

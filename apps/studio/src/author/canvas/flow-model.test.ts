@@ -4,7 +4,7 @@ import type { DagDocument } from '../../base/document/document.ts';
 import { AFTER_PORT, createFlowModel, type FlowInput } from './flow-model.ts';
 import { flowProblemsOf } from './flow-problems.ts';
 import { RESULT_PORT } from '../../base/document/outputs.ts';
-import { NODE_WIDTH, nodeHeight } from '../../base/graph/node-geometry.ts';
+import { NODE_WIDTH, nodeHeight, SENTENCE_ROWS } from '../../base/graph/node-geometry.ts';
 
 const summary = (name: string, parameters: string[], optional: string[] = []): FunctionSummary => ({
   name,
@@ -41,7 +41,7 @@ const input: FlowInput = {
   dragged: new Map(),
   tabStop: 'inc',
   functionProblems: new Map(),
-  findProblems: flowProblemsOf,
+  findProblems: (drawn) => flowProblemsOf(drawn, input.callees),
 };
 
 describe('the flow model', () => {
@@ -54,7 +54,7 @@ describe('the flow model', () => {
       [AFTER_PORT, 'target'],
     ]);
     expect(
-      square?.data.ports.map(({ name, isRequired, from }) => [name, isRequired, from]),
+      square?.data.ports.map(({ name, isOptional, from }) => [name, !isOptional, from]),
     ).toStrictEqual([
       ['x', true, ['inc']],
       ['limit', false, []],
@@ -63,8 +63,8 @@ describe('the flow model', () => {
 
   test('size and handles are known without drawing', () => {
     const [increment, square] = createFlowModel()(input).nodes;
-    expect(increment?.measured).toStrictEqual({ width: NODE_WIDTH, height: 132 });
-    expect(square?.measured?.height).toBe(nodeHeight(2));
+    expect(increment?.measured).toStrictEqual({ width: NODE_WIDTH, height: 168 });
+    expect(square?.measured?.height).toBe(nodeHeight(SENTENCE_ROWS + 2));
     expect(square?.handles?.every(({ width, height }) => width === 12 && height === 12)).toBe(true);
   });
 
@@ -120,33 +120,57 @@ describe('the flow model', () => {
       { from: 'sq', to: 'inc', parameter: 'x', when },
     );
     const outputs = nodes[1]?.data.outputs ?? [];
-    expect(outputs.map(({ text, row }) => [text, row])).toStrictEqual([
-      ['result', 0],
+    expect(outputs.map(({ text, row }) => [text, row - SENTENCE_ROWS])).toStrictEqual([
       ["kind == 'result.long enough'", 2],
-      ['error', 3],
+      ['result', 3],
+      ['error', 4],
     ]);
     expect(edges.map((edge) => [edge.sourceHandle, edge.targetHandle])).toStrictEqual([
       [outputs[2]?.id, AFTER_PORT],
-      [outputs[1]?.id, AFTER_PORT],
-      [outputs[1]?.id, 'x'],
+      [outputs[0]?.id, AFTER_PORT],
+      [outputs[0]?.id, 'x'],
+    ]);
+  });
+
+  test('a wait says what follows from an answer without a line, and both lines of Yes leave its tag', () => {
+    const yes = { from: 'inc', to: 'sq', when: 'result.ok' };
+    const { nodes, edges } = createFlowModel()({
+      ...input,
+      document: {
+        ...document,
+        nodes: document.nodes.with(0, { id: 'inc', wait: { answer: 'yes-no' } }),
+        edges: [yes, { ...yes, parameter: 'x', value: 'result.question' }],
+      },
+    });
+    const outputs = nodes[0]?.data.outputs ?? [];
+    expect(outputs.map(({ text, note }) => [text, note])).toStrictEqual([
+      ['Yes', undefined],
+      ['No', 'ends here'],
+      ['Timed out', 'fails the run'],
+    ]);
+    expect(edges.map(({ sourceHandle }) => sourceHandle)).toStrictEqual([
+      outputs[0]?.id,
+      outputs[0]?.id,
     ]);
   });
 
   test('a bad condition, and a join without any, show on their node and edges', () => {
     const edge = { from: 'inc', to: 'sq', parameter: 'x' };
     const bad = withEdges(edge, { ...edge, when: 'total > 1' });
-    const text = 'The output to sq is invalid. `total` is not known here. Say result.total.';
+    const text = 'The output of inc to sq is invalid. `total` is not known here. Say result.total.';
     expect(bad.nodes.map(({ data }) => data.problem)).toStrictEqual([text, undefined]);
     expect(bad.edges.map(({ data }) => data?.problem)).toStrictEqual([undefined, text]);
     const twice = withEdges(edge, { ...edge, value: 'result.a' });
-    expect(twice.nodes[1]?.data.problem).toContain('more than one edge');
-    expect(twice.edges[0]?.data?.problem).toContain('more than one edge');
+    expect(twice.nodes[1]?.data.mark).toMatchObject({ kind: 'two-values', isRefused: true });
   });
 
   test('a mistake in a condition is a problem only if the published DAG lacks it', () => {
     const drawn = { ...document, edges: [{ from: 'inc', to: 'sq', when: 'error.status == 503' }] };
-    expect(flowProblemsOf(drawn, document).edges.size).toBe(1);
-    expect(flowProblemsOf(drawn, drawn)).toEqual({ nodes: new Map(), edges: new Map() });
+    expect(flowProblemsOf(drawn, input.callees, document).edges.size).toBe(1);
+    expect(flowProblemsOf(drawn, input.callees, drawn)).toMatchObject({
+      nodes: new Map(),
+      edges: new Map(),
+    });
   });
 
   test('nodes that were saved too close are drawn apart, and stand still during a drag', () => {
@@ -155,7 +179,7 @@ describe('the flow model', () => {
       ['sq', { x: 40, y: 88 }],
     ]);
     const [model, close] = [createFlowModel(), { ...input, document: { ...document, places } }];
-    const apart = { x: 40, y: 152 };
+    const apart = { x: 40, y: 184 };
     expect(model(close).nodes.map(({ position }) => position)).toEqual([{ x: 0, y: 0 }, apart]);
     const dragged = new Map([['inc', { x: 40, y: 160 }]]);
     expect(model({ ...close, dragged }).nodes[1]?.position).toEqual(apart);
@@ -164,6 +188,8 @@ describe('the flow model', () => {
 
   test('a screen reader hears the name, the function and where each input comes from', () => {
     const [, square] = createFlowModel()(input).nodes;
-    expect(square?.ariaLabel).toBe('sq, function square. x from inc. limit not connected');
+    expect(square?.ariaLabel).toBe(
+      'sq, function square. Always runs. x from inc. limit not connected',
+    );
   });
 });

@@ -6,7 +6,6 @@ import {
   calleeOf,
   type DagEdge,
   type DagNode,
-  isFlow,
   type NodeId,
   type NodePlace,
 } from '@stormglass/core';
@@ -14,22 +13,26 @@ import { type Edge, type Node, Position } from '@xyflow/react';
 import { shallow } from 'zustand/shallow';
 import { calleeKey, type Callees } from '../../base/document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
-import { outputId, outputsAmong, outputText, RESULT_PORT } from '../../base/document/outputs.ts';
+import { outputId, outputOfEdge, RESULT_PORT } from '../../base/document/outputs.ts';
 import { graphModelOf, type GraphNode } from '../../base/graph/graph-model.ts';
+import type { Mark } from '../paths/mark.ts';
+import type { Sentence } from '../paths/sentence.ts';
 import type { FlowProblems } from './flow-problems.ts';
 import { keepApart } from '../../base/graph/keep-apart.ts';
 import { type NodeFace, nodeFaceOf } from './node-face.ts';
-import { NODE_WIDTH, nodeHeight, portBox, TITLE_ROW } from '../../base/graph/node-geometry.ts';
+import { NODE_WIDTH, nodeHeight, portBox, sentenceRow } from '../../base/graph/node-geometry.ts';
 
-/** The handle at a node's title, for the edges without a parameter. */
+/** The handle at a node's sentence, for the dashed lines. */
 export const AFTER_PORT = 'after:';
 
 export interface FunctionNodeData extends NodeFace, Record<string, unknown> {
   readonly node: DagNode;
-  /** The edges that the node comes after. */
+  /** The dashed lines into it. */
   readonly after: readonly DagEdge[];
-  /** The ids of the outputs that an edge leaves. Empty in a plain DAG, whose nodes have only one. */
-  readonly connected: ReadonlySet<string>;
+  /** Absent until its code and the functions have loaded. */
+  readonly sentence: Sentence | undefined;
+  /** The first open mark of the node, or else of an earlier one that concerns it too. */
+  readonly mark: Mark | undefined;
   readonly outgoing: readonly DagEdge[];
   readonly isSink: boolean;
   readonly usesCloud: boolean;
@@ -66,6 +69,8 @@ export interface FlowInput {
 export interface Flow {
   readonly nodes: FlowNode[];
   readonly edges: FlowEdge[];
+  /** The lines that marks miss. */
+  readonly missing: readonly FlowEdge[];
 }
 
 function problemOf(node: DagNode, { ports }: NodeFace, input: FlowInput): string | undefined {
@@ -78,7 +83,15 @@ function problemOf(node: DagNode, { ports }: NodeFace, input: FlowInput): string
   return input.functionProblems.get(calleeKey(node));
 }
 
-function describe({ node, ports, after, outputs, options, problem }: FunctionNodeData): string {
+function describe({
+  node,
+  ports,
+  sentence,
+  mark,
+  outputs,
+  options,
+  problem,
+}: FunctionNodeData): string {
   const callee =
     node.wait === undefined
       ? `${node.dag === undefined ? 'function' : 'DAG'} ${calleeOf(node)}`
@@ -89,34 +102,35 @@ function describe({ node, ports, after, outputs, options, problem }: FunctionNod
   });
   return [
     node.id === node.function ? node.id : `${node.id}, ${callee}`,
-    ...after.map(({ from }) => `after ${from}`),
+    ...(sentence === undefined ? [] : [sentence.text]),
     ...inputs,
-    ...outputs.slice(1).map(({ text }) => `output ${text}`),
+    ...outputs.filter(({ id }) => id !== RESULT_PORT).map(({ text }) => `output ${text}`),
     ...options.map(({ text }) => text),
     ...(problem === undefined ? [] : [problem]),
+    ...(mark === undefined ? [] : [`Marked: ${mark.title.replaceAll('`', '')}`]),
   ].join('. ');
 }
 
-function describeEdge(edge: DagEdge): string {
+function describeEdge(edge: DagEdge, output: string | undefined): string {
   const { from, to, parameter } = edge;
   const ends =
     parameter === undefined
       ? `${to} comes after ${from}`
       : `${from} feeds ${to}, parameter ${parameter}`;
-  const text = outputId(edge) === RESULT_PORT ? ends : `${ends}, by the output ${outputText(edge)}`;
+  const text = output === undefined ? ends : `${ends}, by the output ${output}`;
   return edge.required === true ? `${text}, required` : text;
 }
 
-function handlesOf({ ports, outputs }: NodeFace): NonNullable<FlowNode['handles']> {
+function handlesOf({ ports, outputs, top }: NodeFace): NonNullable<FlowNode['handles']> {
   const target = (id: string, row: number) =>
     ({ id, type: 'target', position: Position.Left, ...portBox('left', row) }) as const;
   return [
-    ...ports.map(({ name }, row) => target(name, row)),
+    ...ports.map(({ name }, row) => target(name, top + row)),
     ...outputs.map(
       ({ id, row }) =>
         ({ id, type: 'source', position: Position.Right, ...portBox('right', row) }) as const,
     ),
-    target(AFTER_PORT, TITLE_ROW),
+    target(AFTER_PORT, sentenceRow(top)),
   ];
 }
 
@@ -136,34 +150,55 @@ const sameKey = (a: readonly unknown[], b: readonly unknown[]): boolean =>
 
 /** The facts about a document that take a pass over all of it. A drag does not change them. */
 interface Survey extends Pick<FlowInput, 'document' | 'findProblems'> {
-  readonly isFlow: boolean;
   readonly problems: FlowProblems;
   readonly outgoing: ReadonlyMap<NodeId, readonly DagEdge[]>;
+  readonly marks: ReadonlyMap<NodeId, Mark>;
+  /** By the node that they would leave. */
+  readonly missing: ReadonlyMap<NodeId, readonly DagEdge[]>;
 }
 
-const surveyOf = ({ document, findProblems }: FlowInput): Survey => ({
-  document,
-  findProblems,
-  isFlow: isFlow(document),
-  problems: findProblems?.(document) ?? { nodes: new Map(), edges: new Map() },
-  outgoing: Map.groupBy(document.edges, ({ from }) => from),
-});
+const NO_PROBLEMS: FlowProblems = {
+  nodes: new Map(),
+  edges: new Map(),
+  sentences: new Map(),
+  marks: [],
+};
+
+function surveyOf({ document, findProblems }: FlowInput): Survey {
+  const problems = findProblems?.(document) ?? NO_PROBLEMS;
+  const marks = problems.marks.toReversed();
+  return {
+    ...{ document, findProblems, problems },
+    outgoing: Map.groupBy(document.edges, ({ from }) => from),
+    marks: new Map([
+      ...marks.flatMap((mark) => (mark.behind ?? []).map((node) => [node, mark] as const)),
+      ...marks.map((mark) => [mark.node, mark] as const),
+    ]),
+    missing: Map.groupBy(
+      marks.flatMap(({ missing }) => missing ?? []),
+      ({ from }) => from,
+    ),
+  };
+}
 
 function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): FlowNode {
   const { node, place, isSink } = model;
   const callee = input.callees?.get(calleeKey(node));
-  const outgoing = survey.outgoing.get(node.id);
-  const face = nodeFaceOf(
-    model,
-    callee,
-    outputsAmong(node, input.document.outputs?.get(node.id), outgoing),
-  );
+  const outgoing = survey.outgoing.get(node.id) ?? [];
+  const sentence = survey.problems.sentences.get(node.id);
+  const exits = {
+    outgoing,
+    added: input.document.outputs?.get(node.id),
+    missing: survey.missing.get(node.id),
+  };
+  const face = nodeFaceOf(model, callee, exits, sentence?.text);
   const data: FunctionNodeData = {
     ...face,
     node,
     after: model.inputs.filter(({ parameter }) => parameter === undefined),
-    connected: new Set(survey.isFlow ? outgoing?.map(outputId) : []),
-    outgoing: outgoing ?? [],
+    sentence,
+    mark: survey.marks.get(node.id),
+    outgoing,
     isSink,
     usesCloud: callee?.usesCloud ?? false,
     problem: problemOf(node, face, input) ?? survey.problems.nodes.get(node.id),
@@ -195,7 +230,9 @@ function keyOf(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): rea
     input.selectedNodes.has(node.id),
     input.tabStop === node.id,
     input.functionProblems.get(calleeKey(node)),
-    survey.isFlow,
+    survey.problems.sentences.get(node.id)?.text,
+    survey.marks.get(node.id),
+    ...(survey.missing.get(node.id) ?? []),
     survey.problems.nodes.get(node.id),
     input.document.outputs?.get(node.id),
     ...model.inputs,
@@ -203,17 +240,24 @@ function keyOf(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): rea
   ];
 }
 
-function flowEdge(data: NonNullable<FlowEdge['data']>, isSelected: boolean): FlowEdge {
+/** @param source the data of the node that the edge leaves */
+function flowEdge(
+  data: NonNullable<FlowEdge['data']>,
+  source: FunctionNodeData | undefined,
+  isSelected = false,
+): FlowEdge {
   const { edge } = data;
+  const handle = outputId(outputOfEdge(source?.node, edge));
+  const output = source?.outputs.find(({ id }) => id === handle && id !== RESULT_PORT);
   return {
     id: edgeKey(edge),
     type: 'function',
     source: edge.from,
-    sourceHandle: outputId(edge),
+    sourceHandle: handle,
     target: edge.to,
     targetHandle: edge.parameter ?? AFTER_PORT,
     selected: isSelected,
-    ariaLabel: describeEdge(edge),
+    ariaLabel: describeEdge(edge, output?.text),
     data,
   };
 }
@@ -252,19 +296,26 @@ export function createFlowModel(): (input: FlowInput) => Flow {
         movedTo(dragged.get(id) ?? apart.get(id) ?? { x, y }, entry),
       ]),
     );
+    const dataOf = (node: NodeId) => entries.get(node)?.node.data;
     edges = new Map(
       document.edges.map((edge, index) => {
         const before = edges.get(edge);
         const id = before?.id ?? edgeKey(edge);
         const [problem, isSelected] = [survey.problems.edges.get(id), input.selectedEdges.has(id)];
+        const now = flowEdge({ edge, index, problem }, dataOf(edge.from), isSelected);
         const isSame =
-          before?.selected === isSelected &&
-          before.data?.index === index &&
-          before.data.problem === problem;
-        return [edge, isSame ? before : flowEdge({ edge, index, problem }, isSelected)];
+          shallow({ ...before, data: now.data }, now) && shallow(before?.data, now.data);
+        return [edge, isSame ? (before ?? now) : now];
       }),
     );
-    return { nodes: [...entries.values()].map(({ node }) => node), edges: [...edges.values()] };
+    const missing = [...survey.missing.values()]
+      .flat()
+      .map((edge) => flowEdge({ edge, index: -1, problem: undefined }, dataOf(edge.from)));
+    return {
+      nodes: [...entries.values()].map(({ node }) => node),
+      edges: [...edges.values()],
+      missing,
+    };
   };
 
   return (input) => {
@@ -275,7 +326,7 @@ export function createFlowModel(): (input: FlowInput) => Flow {
         const position = dragged.get(node.id);
         return position === undefined ? node : { ...node, position };
       });
-      return { nodes, edges: drawn.flow.edges };
+      return { ...drawn.flow, nodes };
     }
     drawn = { input, flow: convert(input) };
     return drawn.flow;

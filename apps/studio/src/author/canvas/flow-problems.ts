@@ -1,41 +1,38 @@
 /**
- * The problems of a DAG's conditions and joins, by the node and the edge that have them. Pure.
+ * What the canvas shows about a DAG's conditions and lines, by the node and the edge that have it. Pure.
  */
-import { describeDagProblem, mistakesIn, type NodeId, validateDag } from '@stormglass/core';
+import { describeCondition, mistakesIn, type NodeId, validateDag } from '@stormglass/core';
+import type { Callees } from '../../base/document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
+import { type Paths, pathsOf } from '../paths/paths.ts';
 
-export interface FlowProblems {
+export interface FlowProblems extends Pick<Paths, 'sentences' | 'marks'> {
   readonly nodes: ReadonlyMap<NodeId, string>;
   readonly edges: ReadonlyMap<EdgeKey, string>;
 }
-
-type Shape = Pick<DagDocument, 'nodes' | 'edges'>;
 
 /**
  * Missing functions and parameters are left out: the node's own rows show those.
  *
  * @param published a doubtful condition that this has already is not marked
  */
-export function flowProblemsOf(document: Shape, published?: Shape): FlowProblems {
+export function flowProblemsOf(
+  document: DagDocument,
+  callees: Callees | undefined,
+  published?: DagDocument,
+): FlowProblems {
   const [nodes, edges] = [new Map<NodeId, string>(), new Map<EdgeKey, string>()];
   for (const problem of [
     ...validateDag(document, () => undefined),
     ...mistakesIn(document, published),
   ]) {
-    if (problem.type === 'parameter-bound-twice') {
-      const text = describeDagProblem(problem);
-      nodes.set(problem.node, text);
-      for (const edge of document.edges)
-        if (edge.to === problem.node && edge.parameter === problem.parameter)
-          edges.set(edgeKey(edge), text);
-    }
     if (problem.type !== 'invalid-condition') continue;
-    if ('node' in problem) nodes.set(problem.node, describeDagProblem(problem));
+    const text = describeCondition(document, problem);
+    if ('node' in problem) nodes.set(problem.node, text);
     const edge = 'edge' in problem ? document.edges[problem.edge] : undefined;
     if (edge === undefined) continue;
-    const text = `The output to ${edge.to} is invalid. ${problem.reason}.`;
     nodes.set(edge.from, text);
     edges.set(edgeKey(edge), text);
   }
-  return { nodes, edges };
+  return { ...pathsOf(document, callees), nodes, edges };
 }

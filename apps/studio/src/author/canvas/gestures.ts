@@ -5,51 +5,30 @@ import { type DagEdge, freeNoteId, type NodeId, type NodePlace, NOTES_MAX } from
 import type { Backend } from '../../base/backend/backend.ts';
 import { applyGesture, type Command } from '../../base/document/command.ts';
 import { getCallees } from '../../base/document/callee-store.ts';
-import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
+import type { CalleeName } from '../../base/document/callees.ts';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
-import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
+import { edgeKey, type EdgeKey } from '../../base/document/document.ts';
 import {
-  firstOutputOf,
-  isAnswer,
+  drawCommands,
+  edgeBetween,
+  isDashed,
+  linesOf,
+  type LinkSource,
+  type LinkTarget,
+} from '../../base/document/lines.ts';
+import {
+  nodeIn,
   type Output,
   outputId,
-  outputText,
+  outputLabel,
+  outputOfEdge,
 } from '../../base/document/outputs.ts';
 import { clearSelection, selectNode, selectOutput } from '../../base/document/selection-store.ts';
+import { type Drop, dropOf, onlyPortOf, portsOf } from './drop.ts';
 import { insertionInto } from './insertion.ts';
 import { announce, interact, type LinkEnd, showNote } from './interaction-store.ts';
-import { linkEdge } from './link-edge.ts';
 import { newNode } from './new-node.ts';
 import { freeShift, onGrid } from './placement.ts';
-
-/** The node must not run without such an edge, unless it has an alternative. */
-const isGate = (document: DagDocument, edge: DagEdge): boolean =>
-  edge.parameter === undefined ||
-  (edge.when !== 'else' &&
-    edge.when !== 'timeout' &&
-    isAnswer(document, { ...edge, node: edge.from }));
-
-/** Connects an edge that no other one rivals. */
-const connectFirst = (document: DagDocument, edge: DagEdge): Command => ({
-  type: 'connect',
-  edge: isGate(document, edge) ? { ...edge, required: true } : edge,
-});
-
-/** A new node takes the link in its first parameter. Without one, or behind an answer, it comes after. */
-function edgeTo(
-  document: DagDocument,
-  link: LinkEnd,
-  node: NodeId,
-  first: string | undefined,
-): DagEdge {
-  if (link.kind === 'result')
-    return linkEdge(link, { node, parameter: isAnswer(document, link) ? undefined : first });
-  const source = { node, ...firstOutputOf(document, node) };
-  return linkEdge(source, isAnswer(document, source) ? { ...link, parameter: undefined } : link);
-}
-
-const firstPortOf = (backend: Backend, callee: CalleeName): string | undefined =>
-  getCallees(backend)?.get(calleeKey(callee))?.parameters[0];
 
 const documentAfter = (commands: readonly Command[]) =>
   applyGesture(getDocument(), { label: '', commands });
@@ -68,15 +47,19 @@ export function addNodeOf(
     freeShift(getDocument(), [wanted])(wanted),
   );
   const document = documentAfter(commands);
-  const edge = link && edgeTo(document, link, id, firstPortOf(backend, callee));
-  performGesture(
-    `Add ${id}`,
-    ...commands,
-    ...(edge === undefined ? [] : [connectFirst(document, edge)]),
-  );
+  const drop = link && dropOf(document, getCallees(backend), link, { node: id });
+  const isClear = drop?.targets.length === 1;
+  const lines = isClear ? linesOf(document, drop.source, drop.targets[0]) : [];
+  performGesture(`Add ${id}`, ...commands, ...drawCommands(lines));
   selectNode(id);
-  announce(edge === undefined ? `Added ${id}.` : `Added ${id}, connected.`);
+  announce(isClear ? `Added ${id}, connected.` : `Added ${id}.`);
+  if (drop !== undefined && !isClear) askForPortOfNew(id, drop.source);
   return id;
+}
+
+/** The popover hangs on the node, which must be drawn first. */
+function askForPortOfNew(node: NodeId, source: LinkSource, moved?: EdgeKey): void {
+  requestAnimationFrame(() => interact({ kind: 'choosing-port', node, source, moved }));
 }
 
 export const edgeWithKey = (key: EdgeKey | undefined): DagEdge | undefined =>
@@ -92,12 +75,17 @@ export function insertNode(
   const place = onGrid(wanted);
   const { id, commands } =
     node.id === undefined ? newNode(getDocument(), node, place) : { id: node.id, commands: [] };
-  const parameter = firstPortOf(backend, node);
+  const [document, callees] = [documentAfter(commands), getCallees(backend)];
+  const parameter = onlyPortOf(document, callees, id);
   performGesture(
     `Insert ${id}`,
     ...commands,
-    ...insertionInto(documentAfter(commands), edge, { id, place, parameter }),
+    ...insertionInto(document, edge, { id, place, parameter }),
   );
+  if (parameter === undefined && !isDashed(edge) && portsOf(document, callees, id).length > 0) {
+    const source = { node: edge.from, ...outputOfEdge(nodeIn(document, edge.from), edge) };
+    askForPortOfNew(id, source, edgeKey(edgeBetween(document, source, { node: id, parameter })));
+  }
   selectNode(id);
   showNote(`Inserted ${id} between ${edge.from} and ${edge.to}.`);
   return id;
@@ -111,55 +99,44 @@ export function startNote(place: NodePlace): void {
     interact({ kind: 'writing-note', note: { id: freeNoteId(notes), text: '', ...onGrid(place) } });
 }
 
-/** If the rules cannot be loaded the edge says nothing, and publishing warns where that matters. */
-const loadAfterEdge = () => import('./after-edge.ts').catch(() => undefined);
-
-async function connectFurther(edge: DagEdge, isRivalled: boolean): Promise<void> {
-  const rules = await loadAfterEdge();
-  const document = getDocument();
-  const commands = isRivalled
-    ? (rules?.afterEdgeCommands(document, edge) ?? [{ type: 'connect', edge }])
-    : [connectFirst(document, edge)];
-  connectBy(edge, [
-    ...(rules?.newAlternatives(document, documentAfter(commands)) ?? []),
-    ...commands,
-  ]);
+/** Draws the lines of one drag, in place of the edge that it has moved. That keeps its `required`. */
+export function drawLink(source: LinkSource, target: LinkTarget, moved?: EdgeKey): void {
+  const [document, old] = [getDocument(), edgeWithKey(moved)];
+  const { node, parameter } = target;
+  const lines = linesOf(document, source, target).map((line) =>
+    old?.required !== undefined && isDashed(line) === isDashed(old)
+      ? { ...line, required: old.required }
+      : line,
+  );
+  const isKept = moved === undefined || lines.some((line) => edgeKey(line) === moved);
+  performGesture(
+    isKept ? `Connect ${source.node} to ${node}` : 'Move a connection',
+    { type: 'remove', nodes: [], edges: isKept ? [] : [moved] },
+    ...drawCommands(lines),
+  );
+  if (getDocument() !== document)
+    announce(
+      `Connected ${source.node} to ${parameter === undefined ? '' : `${parameter} of `}${node}.`,
+    );
+  else if (moved === undefined) showNote('That line is there already.');
 }
 
-export function connectPorts(edge: DagEdge): void {
-  const document = getDocument();
-  const rivals = document.edges.filter(
-    ({ to, parameter }) => to === edge.to && parameter === edge.parameter,
-  );
-  const hasGate = [edge, ...rivals].some((one) => isGate(document, one));
-  const isRivalled = hasGate && rivals.length > 0;
-  if (isRivalled || document.edges.filter(({ required }) => required === true).length > 1)
-    void connectFurther(edge, isRivalled);
-  else {
-    if (hasGate) void loadAfterEdge();
-    connectBy(edge, [connectFirst(document, edge)]);
-  }
-}
-
-function connectBy(edge: DagEdge, commands: readonly Command[]): void {
-  performGesture(`Connect ${edge.from} to ${edge.to}`, ...commands);
-  announce(
-    edge.parameter === undefined
-      ? `${edge.to} comes after ${edge.from}.`
-      : `Connected ${edge.from} to ${edge.parameter} of ${edge.to}.`,
-  );
+export function finishDrop({ source, targets: [target, other] }: Drop, moved?: EdgeKey): void {
+  if (other === undefined) drawLink(source, target, moved);
+  else interact({ kind: 'choosing-port', node: target.node, source, moved });
 }
 
 /** Adds an output, or changes `before`, and selects it. */
-export function putOutput(node: NodeId, before: Output | undefined, after: Output): void {
+export function putOutput(node: NodeId, before: Output | undefined, typed: Output): void {
   const label = `${before === undefined ? 'Add' : 'Change'} an output of ${node}`;
+  const after = before === undefined ? outputOfEdge(nodeIn(getDocument(), node), typed) : typed;
   performGesture(label, { type: 'set-output', node, before, after });
   selectOutput(node, outputId(after));
-  announce(`Output ${outputText(after)} of ${node}.`);
+  announce(`Output ${outputLabel(getDocument(), node, after)} of ${node}.`);
 }
 
 export function removeOutput(node: NodeId, before: Output): void {
-  const label = `Delete the output ${outputText(before)} of ${node}`;
+  const label = `Delete the output ${outputLabel(getDocument(), node, before)} of ${node}`;
   performGesture(label, { type: 'set-output', node, before });
   selectNode(node);
   showNote(`${label}. Undo brings it back.`);

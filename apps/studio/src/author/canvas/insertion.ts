@@ -2,14 +2,15 @@
 import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
 import type { Command } from '../../base/document/command.ts';
 import { type DagDocument, edgeKey } from '../../base/document/document.ts';
-import { firstOutputOf, type Output } from '../../base/document/outputs.ts';
-import { linkEdge } from './link-edge.ts';
+import { drawCommands, isDashed, linesOf } from '../../base/document/lines.ts';
+import { firstOutputOf, nodeIn, outputOfEdge } from '../../base/document/outputs.ts';
+import { passesQuestion } from '../../base/text/wait-outcomes.ts';
 import { COLUMN } from './placement.ts';
 
 export interface Inserted {
   readonly id: NodeId;
   readonly place: NodePlace;
-  /** Its first parameter, which takes what the edge carried. */
+  /** Its only port, which takes what the edge carried. Without one, a dashed line leads to it. */
   readonly parameter: string | undefined;
 }
 
@@ -27,63 +28,28 @@ function roomFor({ places }: DagDocument, { from, to }: DagEdge, { id, place }: 
 }
 
 /**
- * The edge's data still reaches its target, which also needs the answer. The other branch of the same
- * condition, if it joins in that port, stays a way past the wait.
- */
-function approvalOn(
-  { edges }: DagDocument,
-  edge: DagEdge,
-  { id, parameter }: Inserted,
-  ok: Output,
-): DagEdge[] {
-  const { from, to, when } = edge;
-  const into = edges.filter((other) => other.to === to && other !== edge);
-  const joined = into.filter((other) => other.parameter === edge.parameter);
-  const isOtherBranch = (other: DagEdge) =>
-    other.from === from &&
-    other.when !== undefined &&
-    when !== undefined &&
-    (other.when === 'else') !== (when === 'else');
-  const hasWayPast =
-    joined.length > 0 &&
-    joined.every(isOtherBranch) &&
-    into.every((other) => other.parameter !== undefined);
-  const answer = { from: id, to, ...ok };
-  const question = linkEdge({ ...edge, node: from }, { node: id, parameter });
-  if (edge.parameter === undefined)
-    return [question, { ...answer, ...(edge.required === true && { required: true }) }];
-  if (!hasWayPast) return [question, { ...answer, required: true }];
-  return [question, answer, ...joined.map((other) => ({ from, to, when: other.when }))];
-}
-
-/**
- * The edge's condition and value stay on its first half, and `required` on its second. An edge without data
- * becomes two of those.
+ * The edge's output leads to the node, and the node to where the edge led, with `required` if it had that. An
+ * approval goes on by its Yes, which then also says when in place of the edge's own outcome.
  */
 export function insertionInto(document: DagDocument, edge: DagEdge, node: Inserted): Command[] {
-  const output = firstOutputOf(document, node.id);
-  // Only a wait that asks begins with a condition.
-  if (output.when !== undefined)
-    return [
-      { type: 'move-nodes', places: roomFor(document, edge, node) },
-      { type: 'remove', nodes: [], edges: edge.parameter === undefined ? [edgeKey(edge)] : [] },
-      ...approvalOn(document, edge, node, output).map(
-        (one) => ({ type: 'connect', edge: one }) as const,
-      ),
-    ];
-  const parameter = edge.parameter === undefined ? undefined : node.parameter;
-  const first = linkEdge({ ...edge, node: edge.from }, { node: node.id, parameter });
-  const second = {
-    ...linkEdge({ node: node.id }, { node: edge.to, parameter: edge.parameter }),
-    ...(edge.required !== undefined && { required: edge.required }),
-  };
+  const { from, to, parameter, when } = edge;
+  const isAsking = passesQuestion(nodeIn(document, node.id));
+  const source = { node: from, ...outputOfEdge(nodeIn(document, from), edge) };
+  const port = isDashed(edge) && !isAsking ? undefined : node.parameter;
+  const output = { node: node.id, ...(isAsking && firstOutputOf(document, node.id)) };
+  const into = document.edges.filter((other) => other.to === to);
+  const isTwin = (other: DagEdge) => isDashed(other) && other.from === from && other.when === when;
+  const replaced = [edge, ...(isAsking && when !== undefined ? into.filter(isTwin) : [])];
+  const onward = linesOf(document, output, { node: to, parameter }).map((line) => {
+    const required = replaced.find((one) => one.parameter === line.parameter)?.required;
+    return required === undefined ? line : { ...line, required };
+  });
   // The order of the edges into one parameter counts, so those after the edge are connected anew.
-  const later = document.edges
-    .slice(document.edges.indexOf(edge) + 1)
-    .filter(({ to, parameter: port }) => to === edge.to && port === edge.parameter);
+  const later = into.slice(into.indexOf(edge) + 1).filter((other) => other.parameter === parameter);
   return [
     { type: 'move-nodes', places: roomFor(document, edge, node) },
-    { type: 'remove', nodes: [], edges: [edge, ...later].map(edgeKey) },
-    ...[first, second, ...later].map((one) => ({ type: 'connect', edge: one }) as const),
+    { type: 'remove', nodes: [], edges: [...replaced, ...later].map(edgeKey) },
+    ...drawCommands(linesOf(document, source, { node: node.id, parameter: port })),
+    ...[...onward, ...later].map((one) => ({ type: 'connect', edge: one }) as const),
   ];
 }

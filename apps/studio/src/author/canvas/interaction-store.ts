@@ -4,22 +4,17 @@
 import type { DagEdge, NodeId, NodePlace, Note } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { EdgeKey } from '../../base/document/document.ts';
+import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
 import type { Output } from '../../base/document/outputs.ts';
 import type { BlockId } from '../library/blocks.ts';
 import type { Refusal } from './connection-rule.ts';
 
-/** A parameter, or without one the node's title: the node then only comes after the link's other end. */
-export interface LinkTarget {
-  readonly node: NodeId;
-  readonly parameter: string | undefined;
-}
-
 /** Where a link that is being drawn begins. */
 export type LinkEnd =
-  | ({ readonly kind: 'result'; readonly node: NodeId } & Output)
+  | ({ readonly kind: 'result' } & LinkSource)
   | ({ readonly kind: 'parameter' } & LinkTarget);
 
-/** Connecting by keyboard offers parameters, titles, or the parameters to which a loop could lead back. */
+/** Connecting by keyboard offers parameters, sentences, or the parameters to which a loop could lead back. */
 export type TargetKind = 'parameter' | 'after' | 'back';
 
 export type Interaction =
@@ -32,6 +27,13 @@ export type Interaction =
       readonly offers: TargetKind;
       readonly targets: readonly LinkTarget[];
       readonly active: number;
+    }
+  /** A value was dropped on a node with several ports. The line replaces the edge `moved`. */
+  | {
+      readonly kind: 'choosing-port';
+      readonly node: NodeId;
+      readonly source: LinkSource;
+      readonly moved: EdgeKey | undefined;
     }
   | { readonly kind: 'adding-output'; readonly node: NodeId }
   | { readonly kind: 'choosing-list'; readonly node: NodeId }

@@ -1,39 +1,27 @@
 /** Sending a list through a node item by item. Pure. */
-import { type DagEdge, type DagNode, type NodeId, parseJsonText } from '@stormglass/core';
+import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
 import type { Command } from '../../base/document/command.ts';
 import { type DagDocument, edgeKey, optionsOf } from '../../base/document/document.ts';
+import { drawCommands, isDashed, linesOf } from '../../base/document/lines.ts';
 import { firstOutputOf } from '../../base/document/outputs.ts';
-import { isRecord } from '../../base/document/stored-document.ts';
-import { linkEdge } from './link-edge.ts';
-
-const DEPTH_MAX = 3;
-
-/** The paths of the lists in a result, such as `result.seats`. */
-export function listsIn(value: unknown, path = 'result', depth = DEPTH_MAX): string[] {
-  if (Array.isArray(value)) return [path];
-  if (!isRecord(value) || depth === 0) return [];
-  return Object.entries(value)
-    .filter(([name]) => /^[A-Za-z_$][\w$]*$/u.test(name))
-    .flatMap(([name, member]) => listsIn(member, `${path}.${name}`, depth - 1));
-}
+import { listsIn } from '../fields/fields.ts';
 
 const isPlural = (name: string): boolean => /(?:[^su]s|list)$/iu.test(name);
 
 /**
  * Whether the edge brings a list to a port that is not named like one.
- * @param result the JSON of its source's last result. Without it the name of the part decides.
+ * @param known its source's last result. Without it the name of the part decides.
  */
 export function bringsList(
   { nodes }: DagDocument,
   edge: DagEdge,
-  result: string | undefined,
+  known: { readonly result: unknown } | undefined,
 ): boolean {
   const { from, to, parameter, value = 'result' } = edge;
   const [source, target] = [from, to].map((id) => nodes.find((node) => node.id === id));
   if (parameter === undefined || isPlural(parameter) || target === undefined) return false;
   if ((target.each ?? target.repeat ?? target.wait) !== undefined) return false;
-  const parsed = parseJsonText(result ?? '');
-  if (parsed.ok) return listsIn(parsed.value).includes(value);
+  if (known !== undefined) return listsIn(known.result).includes(value);
   return value === 'result' ? source?.each !== undefined : isPlural(value);
 }
 
@@ -59,23 +47,19 @@ export function listCommands(
 ): Command[] {
   const before = document.edges.filter(({ to, parameter }) => to === node.id && parameter === port);
   const isKept = before.some((edge) => edge.from === from);
-  const drawn =
-    from === undefined
-      ? []
-      : [
-          linkEdge(
-            { node: from, when: firstOutputOf(document, from).when },
-            { node: node.id, parameter: port },
-          ),
-        ];
-  const after = (isKept ? before : drawn).map((edge): DagEdge => {
-    if (edge.from !== from) return edge;
+  const withList = (edge: DagEdge): DagEdge => {
+    if (edge.from !== from || isDashed(edge)) return edge;
     const { value: _value, ...whole } = edge;
     return value === 'result' ? whole : { ...whole, value };
-  });
+  };
+  const source = from === undefined ? undefined : { node: from, ...firstOutputOf(document, from) };
+  const drawn =
+    source === undefined ? [] : linesOf(document, source, { node: node.id, parameter: port });
   return [
     { type: 'remove', nodes: [], edges: before.map(edgeKey) },
-    ...after.map((edge): Command => ({ type: 'connect', edge })),
+    ...(isKept
+      ? before.map((edge): Command => ({ type: 'connect', edge: withList(edge) }))
+      : drawCommands(drawn.map(withList))),
     eachCommand(node, port),
   ];
 }

@@ -1,4 +1,4 @@
-/** The commands that add a node. A wait with a prompt comes with the outputs `ok`, `else` and `timeout`. Pure. */
+/** The command that adds a node. Pure. */
 import { calleeOf, type NodeId, type NodePlace } from '@stormglass/core';
 import type { CalleeName } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
@@ -9,8 +9,6 @@ export const APPROVAL = {
   wait: { answer: 'yes-no' as const, timeoutMs: 3 * 24 * 3_600_000, prompt: 'May this go on?' },
 };
 
-const ANSWERS = ['result.ok', 'else', 'timeout'];
-
 export function newNode(
   document: DagDocument,
   callee: CalleeName,
@@ -18,13 +16,5 @@ export function newNode(
 ): { readonly id: NodeId; readonly commands: readonly Command[] } {
   const isApproval = callee.wait?.prompt !== undefined;
   const id = unusedNodeId(document, isApproval ? 'approve' : calleeOf({ id: '', ...callee }));
-  const outputs = ANSWERS.map((when): Command => ({
-    type: 'set-output',
-    node: id,
-    after: { when },
-  }));
-  return {
-    id,
-    commands: [{ type: 'add-node', id, ...callee, place }, ...(isApproval ? outputs : [])],
-  };
+  return { id, commands: [{ type: 'add-node', id, ...callee, place }] };
 }

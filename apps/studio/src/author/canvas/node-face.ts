@@ -1,17 +1,35 @@
 /**
- * The rows of a node on the canvas: ports on the left, outputs on the right, options below. Pure.
+ * The rows of a node on the canvas: its sentence, ports on the left, outputs on the right, options below. Pure.
  */
-import { type DagNode, hasDefault, type NodeId, portsNamedBy } from '@stormglass/core';
+import {
+  type DagEdge,
+  type DagNode,
+  hasDefault,
+  isErrorEdge,
+  type NodeId,
+  portsNamedBy,
+} from '@stormglass/core';
 import type { Callee } from '../../base/document/callees.ts';
 import { edgeKey, type EdgeKey } from '../../base/document/document.ts';
-import { type Output, outputId, outputText, RESULT_PORT } from '../../base/document/outputs.ts';
+import {
+  labelAmong,
+  type Output,
+  outputId,
+  outputOfEdge,
+  outputsAmong,
+  RESULT_PORT,
+  whensAmong,
+} from '../../base/document/outputs.ts';
 import { type OutputKind, outputKindOf, shortExpression } from '../../base/text/conditions.ts';
 import type { GraphNode } from '../../base/graph/graph-model.ts';
 import { countText, ttlText } from '../../base/text/format-amount.ts';
+import { SENTENCE_ROWS } from '../../base/graph/node-geometry.ts';
+import { passesQuestion, waitOutcomeOf } from '../../base/text/wait-outcomes.ts';
 
 export interface PortModel {
   readonly name: string;
-  readonly isRequired: boolean;
+  /** Its function has a default for it. No port of a wait is called so, although all may stay empty. */
+  readonly isOptional: boolean;
   /** The nodes that feed it. */
   readonly from: readonly NodeId[];
   /** The edge that a drag from the port takes along. */
@@ -28,6 +46,13 @@ export interface OutputModel {
   readonly output: Output;
   readonly kind: OutputKind;
   readonly text: string;
+  /** Stands before it, such as `ends here`. */
+  readonly note: string | undefined;
+  /** `missing` if a mark misses a line from it. */
+  readonly state: 'connected' | 'loose' | 'missing';
+  /** It is a condition or a field that the user has written. */
+  readonly isTyped: boolean;
+  /** Counted from below the title, like `top`. */
   readonly row: number;
 }
 
@@ -39,6 +64,12 @@ export interface NodeFace {
     readonly kind: 'retry' | 'time' | 'repeat' | 'wait';
     readonly text: string;
   }[];
+  /** The rows of the sentence, which need not be whole. The first port stands below them. */
+  readonly top: number;
+  readonly sentenceLines: number;
+  /** The rows of ports and outputs. */
+  readonly portRows: number;
+  /** All between the title and the foot. */
   readonly rows: number;
 }
 
@@ -53,7 +84,7 @@ export const fixedTag = ({ name, fixed }: PortModel): string | undefined =>
   fixed !== undefined && fixed.length > Math.max(5, PORT_LENGTH - name.length) ? 'default' : fixed;
 
 function lengthOf(port: PortModel): number {
-  const tag = fixedTag(port) ?? (port.isRequired ? undefined : 'optional');
+  const tag = fixedTag(port) ?? (port.isOptional ? 'optional' : undefined);
   return port.name.length + (port.isEach ? 6 : 0) + (tag === undefined ? 0 : tag.length + 2);
 }
 
@@ -67,7 +98,7 @@ function portsOf({ node, ports, inputs }: GraphNode<DagNode>, callee: Callee | u
     const last = edges.get(name)?.at(-1);
     return {
       name,
-      isRequired: !optional.has(name),
+      isOptional: optional.has(name) && node.wait === undefined,
       from: edges.get(name)?.map(({ from }) => from) ?? [],
       edge: last && edgeKey(last),
       isGone: callee !== undefined && !declared.has(name),
@@ -97,26 +128,106 @@ function optionsOf({ retry, timeoutMs, repeat, wait }: DagNode): NodeFace['optio
   return options;
 }
 
+/** The characters that a line of the sentence has, also when the canvas is zoomed out a little. */
+const LINE_LENGTH = 24;
+const LINES_MAX = 5;
+
+function linesOfText(text: string): number {
+  let [lines, length] = [1, -1];
+  for (const word of text.split(' ')) {
+    const fits = length + 1 + word.length <= LINE_LENGTH;
+    [lines, length] = fits ? [lines, length + 1 + word.length] : [lines + 1, word.length];
+  }
+  return Math.min(LINES_MAX, Math.max(2, lines));
+}
+
+/** What follows from an answer or a time-out that no line leaves. */
+function noteOf(node: DagNode, output: Output, { outgoing, added }: Exits): string | undefined {
+  const whens = whensAmong(added, outgoing);
+  const labelOf = ({ when }: Output) => waitOutcomeOf(node, when, whens)?.label;
+  const { errors = [], answers = [] } = Object.groupBy(outgoing, (edge) =>
+    isErrorEdge(edge) ? 'errors' : 'answers',
+  );
+  const label = passesQuestion(node) ? labelOf(output) : undefined;
+  if (label === undefined || answers.some((edge) => labelOf(edge) === label)) return undefined;
+  if (outputKindOf(output) === 'timeout')
+    return errors.length > 0 ? 'is an error' : 'fails the run';
+  // Any other line may be taken after this answer too.
+  const isEnd = node.repeat === undefined && answers.every((edge) => labelOf(edge) !== undefined);
+  return isEnd ? 'ends here' : undefined;
+}
+
+/** What leaves a node. */
+interface Exits {
+  readonly outgoing: readonly DagEdge[];
+  readonly added: readonly Output[] | undefined;
+  /** The lines that marks miss. */
+  readonly missing?: readonly DagEdge[] | undefined;
+}
+
+/** From the top, where the dashed lines end. */
+const KINDS_IN_ROWS: readonly OutputKind[] = ['when', 'else', 'timeout', 'always', 'error'];
+
+function outputModelsOf(node: DagNode, exits: Exits): Omit<OutputModel, 'row'>[] {
+  const { outgoing, added, missing = [] } = exits;
+  const left = (edges: readonly DagEdge[]) => edges.map((edge) => outputOfEdge(node, edge));
+  const [connected, missed] = [outgoing, missing].map(
+    (edges) => new Set(left(edges).map(outputId)),
+  );
+  const whens = whensAmong(added, outgoing);
+  const outputs = [...outputsAmong(node, added, outgoing), ...left(missing)];
+  return Array.from(
+    new Map(outputs.map((output) => [outputId(output), output])),
+    ([id, output]) => {
+      const kind = outputKindOf(output);
+      const isNamed =
+        waitOutcomeOf(node, output.when, whens) !== undefined || output.when === 'error';
+      const unmarked = connected?.has(id) === true ? 'connected' : 'loose';
+      return {
+        ...{
+          id,
+          output,
+          kind,
+          text: labelAmong(node, output, whens),
+          note: noteOf(node, output, exits),
+        },
+        state: missed?.has(id) === true ? 'missing' : unmarked,
+        isTyped: kind !== 'else' && kind !== 'timeout' && !isNamed,
+      } as const;
+    },
+  ).toSorted((a, b) => KINDS_IN_ROWS.indexOf(a.kind) - KINDS_IN_ROWS.indexOf(b.kind));
+}
+
 /** Each output takes the next row in which the port leaves it room. */
 export function nodeFaceOf(
   model: GraphNode<DagNode>,
   callee: Callee | undefined,
-  outputs: readonly Output[],
+  exits: Exits,
+  sentence = '',
 ): NodeFace {
   const ports = portsOf(model, callee);
+  const sentenceLines = linesOfText(sentence);
+  const top = (SENTENCE_ROWS / 2) * sentenceLines;
   let next = 0;
-  const placed = outputs.map((output): OutputModel => {
-    const [id, text] = [outputId(output), outputText(output)];
+  const outputs = outputModelsOf(model.node, exits).map((output): OutputModel => {
     const isTight = (port: PortModel | undefined): boolean => {
       if (port === undefined) return false;
-      if (model.node.wait !== undefined && next === 0) return true;
-      if (id !== RESULT_PORT) return lengthOf(port) + text.length + 2 > ROW_LENGTH;
+      if (output.id !== RESULT_PORT) return lengthOf(port) + output.text.length + 2 > ROW_LENGTH;
       // A long name alone is cut beside the result, as in a plain DAG.
       return (port.isEach || port.fixed !== undefined) && lengthOf(port) + 5 > ROW_LENGTH;
     };
     while (isTight(ports[next])) next += 1;
-    return { id, output, kind: outputKindOf(output), text, row: next++ };
+    return { ...output, row: top + next++ };
   });
   const options = optionsOf(model.node);
-  return { ports, outputs: placed, options, rows: Math.max(ports.length, next) + options.length };
+  const portRows = Math.max(ports.length, next);
+  return {
+    ports,
+    outputs,
+    options,
+    top,
+    sentenceLines,
+    portRows,
+    rows: top + portRows + options.length,
+  };
 }

@@ -30,7 +30,7 @@ export function freeShift(
 }
 
 /** The height of a typical node in canvas pixels. */
-const NODE_HEIGHT_USUAL = 160;
+const NODE_HEIGHT_USUAL = 192;
 
 /** How far apart the columns of a DAG stand. */
 export const COLUMN = NODE_WIDTH + 7 * GRID;

@@ -2,6 +2,7 @@
 import type { NodeId } from '@stormglass/core';
 import { getDocument } from '../../base/document/document-store.ts';
 import type { DagDocument } from '../../base/document/document.ts';
+import type { LinkSource } from '../../base/document/lines.ts';
 import { type Output, outputId, outputsOf } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import {
@@ -28,11 +29,15 @@ export function editOutput(node: NodeId, output: Output): void {
   interact({ kind: 'editing-output', node, output, field });
 }
 
+/** The place beside an output's node for a new node, and the link to that. */
+export function atOutput(source: LinkSource) {
+  const place = getDocument().places.get(source.node) ?? { x: 0, y: 0 };
+  return { link: { ...source, kind: 'result' } as const, place: clearPlace(getDocument(), place) };
+}
+
 /** A node that is added while an output is selected goes beside that, connected. */
 export function atSelectedOutput() {
   const { selectedNode: node = '' } = selectionStore.getState();
-  const [output, place] = [selectedOutput(), getDocument().places.get(node)];
-  if (output === undefined || place === undefined) return undefined;
-  const link = { kind: 'result', node, ...output } as const;
-  return { link, place: clearPlace(getDocument(), place) };
+  const output = selectedOutput();
+  return output && atOutput({ node, ...output });
 }

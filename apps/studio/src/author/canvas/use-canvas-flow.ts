@@ -112,15 +112,15 @@ const useFlowProblems = deferredModule(() => import('./flow-problems.ts'));
 export function useCanvasFlow() {
   const problemsOf = useFlowProblems()?.flowProblemsOf;
   const published = useOpenDocument(({ saved }) => saved?.document);
+  const callees = useCallees();
   const findProblems = useMemo(
-    () => problemsOf && ((drawn: DagDocument) => problemsOf(drawn, published)),
-    [problemsOf, published],
+    () => problemsOf && ((drawn: DagDocument) => problemsOf(drawn, callees, published)),
+    [problemsOf, callees, published],
   );
   const [model] = useState(createFlowModel);
   const { dragged, follow, aim, finish } = useDraggedPlaces();
   const document = useDocument();
   const selection = useStore(selectionStore);
-  const callees = useCallees();
   const hasDags = useDags(document.nodes.some(({ dag }) => dag !== undefined)) !== undefined;
   const problems = useFunctions((state) => state.problems);
 
@@ -133,7 +133,7 @@ export function useCanvasFlow() {
     [problems, document],
   );
   const tabStop = selection.selectedNode ?? document.nodes[0]?.id;
-  const { nodes, edges } = useMemo(
+  const flow = useMemo(
     () =>
       model({
         document,
@@ -168,8 +168,7 @@ export function useCanvasFlow() {
   );
 
   return {
-    nodes,
-    edges,
+    ...flow,
     isDragging: dragged.size > 0,
     onNodesChange,
     onEdgesChange: applyEdgeSelection,

@@ -66,7 +66,7 @@ export function ErrorPopover({ node }: { readonly node: DagNode }) {
       {wait === undefined ? (
         <Choices label="On error" choices={choices} />
       ) : (
-        <p>A wait is not tried again. After a No or its time-out, it goes on by else.</p>
+        <p>A wait is not tried again. Draw lines from its answers, and from its time-out.</p>
       )}
     </NodePopover>
   );

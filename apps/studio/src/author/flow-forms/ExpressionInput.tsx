@@ -2,9 +2,11 @@
 import type { NodeId } from '@stormglass/core';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { type ExpressionProblem, isRefusal } from './expression-problem.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { interact } from '../canvas/interaction-store.ts';
+import { useKnownSubjects } from '../fields/use-known-result.ts';
 import { ProblemAt } from './ProblemAt.tsx';
-import { usePastOutcomes } from './use-past-outcomes.ts';
-import { completed, type Member, membersFor } from './would-have.ts';
+import { comparisonsFor, completed, type Member, membersFor } from './would-have.ts';
 import styles from './Forms.module.css';
 
 interface ExpressionInputProps {
@@ -16,6 +18,8 @@ interface ExpressionInputProps {
   readonly onChange: (text: string) => void;
   /** Enter was pressed, and the text has no problem. */
   readonly onSubmit: () => void;
+  /** A field is then offered its comparisons. */
+  readonly isCondition?: boolean;
 }
 
 export function ExpressionInput({
@@ -26,15 +30,21 @@ export function ExpressionInput({
   problem,
   onChange,
   onSubmit,
+  isCondition = false,
 }: ExpressionInputProps) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const [active, setActive] = useState(-1);
   const [refused, setRefused] = useState<string>();
-  const members = membersFor(text, usePastOutcomes(node).value ?? []);
+  const subjects = useKnownSubjects(node);
+  const members = membersFor(text, subjects);
+  const comparisons = isCondition ? comparisonsFor(text, subjects) : [];
   // A text that only lacks its end is still being typed.
   const isShown = problem !== undefined && (problem.at < text.length || refused === text);
   useEffect(() => input.current?.focus(), []);
+  useEffect(() => {
+    document.querySelector(`[id="${id}-${active}"]`)?.scrollIntoView({ block: 'nearest' });
+  }, [id, active]);
 
   function change(next: string) {
     setActive(-1);
@@ -87,7 +97,40 @@ export function ExpressionInput({
           For example <code>{example}</code>
         </p>
       )}
-      <div id={`${id}-members`} role="listbox" aria-label="Members" hidden={members.length === 0}>
+      {comparisons.length > 0 && (
+        <div className={styles['buttons']} role="group" aria-label="Comparisons">
+          {comparisons.map((comparison) => (
+            <Button
+              key={comparison}
+              size="small"
+              onPress={() => {
+                change(`${text} ${comparison}`);
+                input.current?.focus();
+              }}
+            >
+              <code className="ellipsis" title={comparison}>
+                {comparison}
+              </code>
+            </Button>
+          ))}
+        </div>
+      )}
+      {text === 'result.' && members.length === 0 && (
+        <p className={styles['quiet']}>
+          No field of {node} is known yet. Run the DAG once, or{' '}
+          <Button variant="link" size="small" onPress={() => interact({ kind: 'mocking', node })}>
+            mock a result
+          </Button>
+          .
+        </p>
+      )}
+      <div
+        id={`${id}-members`}
+        role="listbox"
+        aria-label="Fields"
+        className={styles['members']}
+        hidden={members.length === 0}
+      >
         {members.map((member, index) => (
           <div
             key={member.path}

@@ -3,14 +3,17 @@ import type { DagNode } from '@stormglass/core';
 import { useMemo, useState } from 'react';
 import { useCallees } from '../../base/document/callee-store.ts';
 import { performGesture, useDocument } from '../../base/document/document-store.ts';
+import { shortExpression } from '../../base/text/conditions.ts';
+import { Button } from '../../base/ui/Button.tsx';
 import { refusalOf } from '../canvas/connection-rule.ts';
 import { announce, stopInteraction } from '../canvas/interaction-store.ts';
-import { listCommands, listsIn } from '../canvas/lists.ts';
+import { listCommands } from '../canvas/lists.ts';
+import { listsIn } from '../fields/fields.ts';
+import { useKnownSubjects } from '../fields/use-known-result.ts';
 import { outputProblem } from './expression-problem.ts';
 import { ExpressionInput } from './ExpressionInput.tsx';
 import { NodePopover } from './NodePopover.tsx';
 import { PopoverFoot } from './PopoverFoot.tsx';
-import { usePastOutcomes } from './use-past-outcomes.ts';
 import { usePorts } from './use-ports.ts';
 import styles from './Forms.module.css';
 
@@ -61,11 +64,13 @@ function ListForm({ node, ports }: { readonly node: DagNode; readonly ports: rea
   );
   const edge = document.edges.find(({ to, parameter }) => to === node.id && parameter === port);
   const from = chosen ?? edge?.from ?? INPUT;
-  const lists = (usePastOutcomes(from).value ?? []).flatMap(({ subject }) =>
-    typeof subject !== 'string' && 'result' in subject ? listsIn(subject.result) : [],
-  );
-  const guess = lists.find((path) => path.includes(`.${port}`)) ?? lists[0] ?? 'result';
-  const text = typed ?? (edge?.from === from ? edge.value : undefined) ?? guess;
+  const lists = [
+    ...new Set(
+      useKnownSubjects(from).flatMap((known) => ('result' in known ? listsIn(known.result) : [])),
+    ),
+  ];
+  const drawn = edge?.from === from ? edge.value : undefined;
+  const text = typed ?? drawn ?? (lists.length > 1 ? 'result.' : (lists[0] ?? 'result'));
   const problem = from === INPUT ? undefined : outputProblem({ value: text }, 'value');
   function keep() {
     stopInteraction();
@@ -110,6 +115,17 @@ function ListForm({ node, ports }: { readonly node: DagNode; readonly ports: rea
           onChange={setTyped}
           onSubmit={keep}
         />
+      )}
+      {lists.length > 1 && (
+        <div className={styles['buttons']} role="group" aria-label="Known lists">
+          {lists.map((path) => (
+            <Button key={path} size="small" onPress={() => setTyped(path)}>
+              <code className="ellipsis" title={path}>
+                {shortExpression(path)}
+              </code>
+            </Button>
+          ))}
+        </div>
       )}
       <PopoverFoot action="Keep" isDisabled={problem !== undefined} onPress={keep} />
     </>

@@ -6,6 +6,7 @@ import { ErrorPopover } from './ErrorPopover.tsx';
 import { ListPopover } from './ListPopover.tsx';
 import { MockPopover } from './MockPopover.tsx';
 import { AddOutputPopover, OutputPopover } from './OutputPopover.tsx';
+import { PortChoice } from './PortChoice.tsx';
 import { PortPopover } from './PortPopover.tsx';
 import { RepeatPopover } from './RepeatPopover.tsx';
 
@@ -21,6 +22,8 @@ export function OpenPopover({ interaction }: { readonly interaction: AtNode }) {
   switch (interaction.kind) {
     case 'adding-output':
       return <AddOutputPopover node={node.id} />;
+    case 'choosing-port':
+      return <PortChoice {...interaction} node={node} />;
     case 'choosing-list':
       return <ListPopover key={node.id} node={node} />;
     case 'handling-error':

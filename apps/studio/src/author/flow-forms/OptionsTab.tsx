@@ -70,7 +70,7 @@ function WaitFields({ node, wait }: NodeProps & { readonly wait: Wait }) {
         node={node.id}
         label="Answer"
         placeholder="any value"
-        hint="yes-no gives result.ok. Choices such as approve, reject give result.choice."
+        hint="yes-no, or choices such as approve, reject. Each becomes an output."
         value={answerText(wait.answer)}
         check={answerError}
         onKeep={(text) => set('answer', { answer: answerOf(text) })}
@@ -79,7 +79,7 @@ function WaitFields({ node, wait }: NodeProps & { readonly wait: Wait }) {
         node={node.id}
         label="Time-out"
         placeholder="a year"
-        hint={`Such as 30 s or 3 d. After it, or at the time in the port until, the output timeout goes on. Without that, ${wait.answer === undefined ? 'the result is null' : 'the wait fails'}.`}
+        hint={`Such as 30 s or 3 d. After it, or at the time in the port until, Timed out goes on. Without that, ${wait.answer === undefined ? 'the result is null' : 'the wait fails'}.`}
         value={timeText(wait.timeoutMs)}
         check={waitTimeError}
         onKeep={(text = '') => set('time-out', { timeoutMs: waitMsOf(text) })}

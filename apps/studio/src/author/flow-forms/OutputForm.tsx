@@ -9,7 +9,7 @@ import { interact } from '../canvas/interaction-store.ts';
 import { startPicking } from '../canvas/interactions/use-picking-keys.ts';
 import { performGesture, useDocument } from '../../base/document/document-store.ts';
 import { edgeKey } from '../../base/document/document.ts';
-import { leaves, type Output } from '../../base/document/outputs.ts';
+import { edgesOfOutput, type Output } from '../../base/document/outputs.ts';
 import { type OutputKind, outputKindOf } from '../../base/text/conditions.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { outputProblem } from './expression-problem.ts';
@@ -26,7 +26,7 @@ const KINDS: readonly (readonly [OutputKind, title: string, meaning: string])[] 
   ['always', 'Always', 'whenever it succeeds'],
   ['when', 'When', 'if this holds of its result'],
   ['else', 'Else', 'if it succeeds and none of its conditions holds'],
-  ['timeout', 'Time-out', 'if nobody answers in time. No other output goes on then'],
+  ['timeout', 'Timed out', 'if nobody answers in time. No other output goes on then'],
   ['error', 'On error', 'if it fails. The failed call leaves no writes'],
 ];
 
@@ -84,7 +84,7 @@ function Condition({ node, output }: OutputProps) {
 
 function Targets({ node, output }: OutputProps) {
   const backend = useBackend();
-  const edges = useDocument().edges.filter((edge) => leaves(edge, node, output));
+  const edges = edgesOfOutput(useDocument(), node, output);
   function connect() {
     focusNode(node);
     startPicking(backend, node, output);
@@ -101,7 +101,13 @@ function Targets({ node, output }: OutputProps) {
           <div key={edgeKey(edge)} className={styles['target']}>
             <p>
               <strong>{edge.to}</strong>{' '}
-              {edge.parameter === undefined ? 'comes after' : <code>{edge.parameter}</code>}
+              {edge.parameter === undefined ? (
+                'runs then'
+              ) : (
+                <>
+                  gets it as <code>{edge.parameter}</code>
+                </>
+              )}
             </p>
             <IconButton
               label={label}

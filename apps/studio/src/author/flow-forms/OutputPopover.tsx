@@ -9,8 +9,9 @@ import {
   stopInteraction,
 } from '../canvas/interaction-store.ts';
 import { performGesture, useDocument } from '../../base/document/document-store.ts';
-import { type Output, outputText } from '../../base/document/outputs.ts';
+import { nodeIn, type Output, outputText } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
+import { passesQuestion } from '../../base/text/wait-outcomes.ts';
 import { type Choice, Choices } from './Choices.tsx';
 import { isRefusal, outputProblem } from './expression-problem.ts';
 import { ExpressionInput } from './ExpressionInput.tsx';
@@ -21,7 +22,7 @@ import { WouldHave } from './WouldHave.tsx';
 export function keepOutput(node: NodeId, before: Output | undefined, after: Output): void {
   stopInteraction();
   putOutput(node, before, after);
-  if (before === undefined) showNote('Drag from the new output’s dot, or press C, to connect it.');
+  if (before === undefined) showNote('Drag the new output to a node, or press C, to connect it.');
 }
 
 function branch(node: NodeId, output: Output): void {
@@ -31,23 +32,24 @@ function branch(node: NodeId, output: Output): void {
     { type: 'set-output', node, after: output },
     { type: 'set-output', node, after: { when: 'else' } },
   );
-  showNote(`Drag from the dots of ${outputText(output)} and else to the nodes that follow.`);
+  showNote(`Drag ${outputText(output)} and else to the nodes that follow.`);
 }
 
 export function AddOutputPopover({ node }: { readonly node: NodeId }) {
   const type = (field: keyof Output) => () =>
     interact({ kind: 'editing-output', node, output: undefined, field });
   const add = (when: string) => () => keepOutput(node, undefined, { when });
-  const isWait = useDocument().nodes.some(({ id, wait }) => id === node && wait !== undefined);
+  const source = nodeIn(useDocument(), node);
+  const lacksTimeout = source?.wait !== undefined && !passesQuestion(source);
   const onTimeout = {
-    title: 'Time-out',
+    title: 'Timed out',
     hint: 'Goes on if nobody answers in time',
     choose: add('timeout'),
   };
   const choices: readonly Choice[] = [
     { title: 'When', hint: 'Goes on if a condition holds of the result', choose: type('when') },
     { title: 'Else', hint: 'Goes on if no condition holds', choose: add('else') },
-    ...(isWait ? [onTimeout] : []),
+    ...(lacksTimeout ? [onTimeout] : []),
     { title: 'On error', hint: 'Goes on if the call fails', choose: add('error') },
     { title: 'A part of it', hint: 'Carries only a part of the result', choose: type('value') },
   ];
@@ -96,6 +98,7 @@ export function OutputPopover({
         problem={problem}
         onChange={setText}
         onSubmit={submit}
+        isCondition={field === 'when'}
       />
       {problem === undefined && <WouldHave node={node} output={typed} />}
       <PopoverFoot action="Keep" isDisabled={isRefusal(problem)} onPress={submit} />

@@ -43,6 +43,7 @@ export function RepeatPopover({ backEdge }: { readonly backEdge: DagEdge }) {
             problem={problem}
             onChange={setText}
             onSubmit={() => void submit()}
+            isCondition
           />
           <p>
             {ids.length > 1 &&

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useDocument } from '../../base/document/document-store.ts';
 import { type Output, outputsOf } from '../../base/document/outputs.ts';
 import { ageText } from '../../base/text/format-amount.ts';
-import { usePastOutcomes } from './use-past-outcomes.ts';
+import { usePastOutcomes } from '../fields/use-past-outcomes.ts';
 import { verdictOf } from './would-have.ts';
 import styles from './Forms.module.css';
 

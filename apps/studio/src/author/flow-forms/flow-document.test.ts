@@ -16,7 +16,9 @@ import { argumentFieldsOf } from '../../base/run/form/invocation-form.ts';
 import { loopOf, loopRefusal, repeatCommands } from './loop-plan.ts';
 import { portErrorsOf, portFormOf, withPortForm } from './port-form.ts';
 import { waitMsOf, waitTimeError } from './wait-time.ts';
-import { completed, membersFor, type PastOutcome, verdictOf } from './would-have.ts';
+import { fieldsIn, listsIn, namedFieldsOf } from '../fields/fields.ts';
+import type { PastOutcome } from '../fields/use-past-outcomes.ts';
+import { comparisonsFor, completed, membersFor, verdictOf } from './would-have.ts';
 
 const functions = new Map([
   ['f', { parameters: ['x'], optional: [] }],
@@ -143,6 +145,7 @@ describe('recent runs', () => {
     startedAtMs: 0,
     subject,
   }));
+  const known = subjects.filter((subject) => typeof subject !== 'string');
   const big = { when: 'result.total > 500' };
 
   test.each([
@@ -157,11 +160,35 @@ describe('recent runs', () => {
 
   test('complete the path that is being typed', () => {
     const text = '!result.';
-    expect(membersFor(text, outcomes).map((member) => completed(text, member))).toStrictEqual([
+    expect(membersFor(text, known).map((member) => completed(text, member))).toStrictEqual([
       '!result.total',
       '!result["a b"]',
     ]);
-    expect(membersFor('result.total', outcomes)).toStrictEqual([]);
+    expect(membersFor('result.total', known)).toStrictEqual([]);
+    expect(comparisonsFor('result.total', known)).toContain('> ');
+    expect(comparisonsFor('result.total > 1', known)).toStrictEqual([]);
+  });
+
+  test('are not needed for the fields that edges name, or that a wait declares', () => {
+    const pathsOf = (node: DagDocument['nodes'][number]) =>
+      membersFor('result.', [namedFieldsOf(node, flow.edges)]).map(({ path }) => path.slice(7));
+    expect(pathsOf(flow.nodes[0]!)).toStrictEqual(['items']);
+    expect(pathsOf({ id: 'w', wait: { answer: 'yes-no' } })).toStrictEqual([
+      'ok',
+      'note',
+      'question',
+    ]);
+  });
+
+  test('give the fields that can be dragged, and the lists among them', () => {
+    const result = { who: { 'first name': 'Ann', tags: [] }, seats: [{ id: 1 }] };
+    expect(fieldsIn(result).map(({ path }) => path)).toStrictEqual([
+      'result.who',
+      'result.who["first name"]',
+      'result.who.tags',
+      'result.seats',
+    ]);
+    expect(listsIn(result)).toStrictEqual(['result.who.tags', 'result.seats']);
   });
 });
 

@@ -9,15 +9,8 @@ import {
 } from '@stormglass/core';
 import { type Output } from '../../base/document/outputs.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
-
-type Subject = ConditionSubject & { readonly isTimedOut?: boolean };
-
-export interface PastOutcome {
-  readonly invocation: string;
-  readonly startedAtMs: number;
-  /** The reason in words, if the outcome is not known. */
-  readonly subject: Subject | string;
-}
+import { type KnownSubject, memberPath } from '../fields/fields.ts';
+import type { PastOutcome } from '../fields/use-past-outcomes.ts';
 
 export interface Verdict {
   /** `undefined` if the outcome is not known. */
@@ -41,7 +34,7 @@ function valueOf(text: string, subject: ConditionSubject): unknown {
   return value?.ok === true ? value.value : undefined;
 }
 
-function isTaken(output: Output, siblings: readonly Output[], subject: Subject): boolean {
+function isTaken(output: Output, siblings: readonly Output[], subject: KnownSubject): boolean {
   const kind = outputKindOf(output);
   if (kind === 'timeout' || subject.isTimedOut === true)
     return kind === 'timeout' && subject.isTimedOut === true;
@@ -76,7 +69,7 @@ export interface Member {
   readonly text: string;
 }
 
-const MEMBERS_MAX = 5;
+const MEMBERS_MAX = 50;
 const TYPED_PATH = /(?:^|[\s(!&|=<>])((?:result|error)(?:\.[A-Za-z_$][\w$]*|\[\d+\])*)\.([\w$]*)$/u;
 const ERROR_MEMBERS = { name: undefined, message: undefined, code: undefined, type: undefined };
 
@@ -85,24 +78,20 @@ function entriesOf(holder: unknown): [string, unknown][] {
   return typeof holder === 'object' && holder !== null ? Object.entries(holder) : [];
 }
 
-/** The completions of the path at the end of `text`, from the newest outcome that has any. */
-export function membersFor(text: string, outcomes: readonly PastOutcome[]): readonly Member[] {
+/** The completions of the path at the end of `text`, from the first subject that has any. */
+export function membersFor(text: string, subjects: readonly KnownSubject[]): readonly Member[] {
   const [, holder, begun = ''] = TYPED_PATH.exec(text) ?? [];
   if (holder === undefined) return [];
   const entries =
-    outcomes
-      .map(({ subject }) =>
-        typeof subject === 'string' ? [] : entriesOf(valueOf(holder, subject)),
-      )
+    subjects
+      .map((subject) => entriesOf(valueOf(holder, subject)))
       .find((found) => found.length > 0) ??
     entriesOf(holder === 'error' ? ERROR_MEMBERS : undefined);
   return entries
     .filter(([name]) => name.startsWith(begun) && name !== begun)
     .slice(0, MEMBERS_MAX)
     .map(([name, value]) => ({
-      path: /^[A-Za-z_$][\w$]*$/u.test(name)
-        ? `${holder}.${name}`
-        : `${holder}[${JSON.stringify(name)}]`,
+      path: memberPath(holder, name),
       text: value === undefined ? '' : valueText(value),
     }));
 }
@@ -110,4 +99,14 @@ export function membersFor(text: string, outcomes: readonly PastOutcome[]): read
 export function completed(text: string, { path }: Member): string {
   const [, holder = '', begun = ''] = TYPED_PATH.exec(text) ?? [];
   return text.slice(0, -`${holder}.${begun}`.length) + path;
+}
+
+/** The comparisons that fit the field which is all of `text`, by its known value. */
+export function comparisonsFor(text: string, subjects: readonly KnownSubject[]): readonly string[] {
+  if (PATH.exec(text)?.[0] !== text) return [];
+  const value = subjects.map((subject) => valueOf(text, subject)).find((one) => one !== undefined);
+  if (typeof value === 'number') return ['> ', '>= ', '< ', '<= ', '== '];
+  return typeof value === 'string'
+    ? ['==', '!='].map((sign) => `${sign} ${JSON.stringify(value)}`)
+    : [];
 }

@@ -5,6 +5,7 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
+import { DagWarnings } from '../paths/DagWarnings.tsx';
 import type { Publication } from './publication.ts';
 import type { Choice } from './question-store.ts';
 import dialog from '../../base/ui/Dialog.module.css';
@@ -99,7 +100,11 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
         {warnings && (
           <WarningList title="The draft uses what does not exist here" warnings={warnings} />
         )}
-        {dagWarnings && <WarningList title="A DAG may not run as drawn" warnings={dagWarnings} />}
+        <DagWarnings
+          warnings={dagWarnings}
+          changes={question.changes}
+          onLeave={() => choose('cancel')}
+        />
         {isHarmful && (
           <Notice tone="warning">
             The new parameters do not fit <strong>{breaks.join(', ')}</strong>, or its callers must

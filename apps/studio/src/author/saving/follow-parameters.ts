@@ -85,6 +85,10 @@ export function followInOpenDocument(renames: ParameterRenames): void {
       if (command.type === 'add-node') return inNode(command, renames);
       if (command.type === 'set-options' && calls(document, command.id, renames.function))
         return { ...command, options: inOptions(command.options, renames) };
+      if (command.type === 'set-required') {
+        const edge = document.edges.find((one) => edgeKey(one) === command.edge);
+        return edge ? { ...command, edge: edgeKey(inEdge(document, edge, renames)) } : command;
+      }
       if (command.type !== 'remove') return command;
       const keys = new Set(command.edges);
       const removed = document.edges.filter((edge) => isAmong(keys, edge));

@@ -15,6 +15,7 @@ import { openPortsOf, sourceOf } from './open-ports.ts';
 import { kindOf, nearestRunText, triggerText } from './trigger-texts.ts';
 import { TriggerIcon } from './TriggerIcon.tsx';
 import { useNow, useRunsToday, useTriggers } from './use-triggers.ts';
+import type { FlowNode } from '../canvas/flow-model.ts';
 import styles from './TriggerPills.module.css';
 
 const PILL = { width: 216, height: 56, gap: 16, reach: 48 };
@@ -75,12 +76,14 @@ export function TriggerPills({ dag }: { readonly dag: DagName }) {
   const document = useDocument();
   const functions = useFunctions((state) => state.functions);
   const dags = useDags(document.nodes.some((node) => node.dag !== undefined));
-  const nodes = useNodes().toSorted((a, b) => a.position.x - b.position.x);
+  const nodes = useNodes<FlowNode>().toSorted((a, b) => a.position.x - b.position.x);
   const [first] = nodes;
   useRoom(shown.length > 0 && first !== undefined);
   if (first === undefined) return null;
   const { x, y } = first.position;
-  const places = new Map(nodes.map(({ id, position }) => [id, position]));
+  const places = new Map(
+    nodes.map(({ id, position, data }) => [id, { ...position, top: data.top }]),
+  );
   const ports = openPortsOf(
     document,
     (name) => functions?.get(name),
@@ -93,7 +96,7 @@ export function TriggerPills({ dag }: { readonly dag: DagName }) {
       // A line to a node further right would pass behind others.
       const isDrawn =
         place !== undefined && place.x < x + PILL.width && sourceOf(port, trigger) !== 'none';
-      return isDrawn ? { x: place.x, y: place.y + portMiddle(port.row) } : [];
+      return isDrawn ? { x: place.x, y: place.y + portMiddle(place.top + port.row) } : [];
     });
     return ends.length > 0 ? ends : [{ x, y: y + HEADER_HEIGHT / 2 }];
   };
@@ -106,7 +109,10 @@ export function TriggerPills({ dag }: { readonly dag: DagName }) {
           isChosen={trigger === chosen}
           from={{
             x: x - PILL.reach,
-            y: y + portMiddle(0) + (at - (pills.length - 1) / 2) * (PILL.height + PILL.gap),
+            y:
+              y +
+              portMiddle(first.data.top) +
+              (at - (pills.length - 1) / 2) * (PILL.height + PILL.gap),
           }}
           ends={endsOf(trigger)}
         />

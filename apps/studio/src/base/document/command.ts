@@ -6,6 +6,7 @@ import { connect, type Connect } from './commands/connect.ts';
 import { moveNodes, type MoveNodes } from './commands/move-nodes.ts';
 import { remove, type Remove } from './commands/remove.ts';
 import { renameNode, type RenameNode } from './commands/rename-node.ts';
+import { setIntent, type SetIntent } from './commands/set-intent.ts';
 import { setNote, type SetNote } from './commands/set-note.ts';
 import { setOptions, type SetOptions } from './commands/set-options.ts';
 import { setOutput, type SetOutput } from './commands/set-output.ts';
@@ -20,6 +21,7 @@ export type Command =
   | MoveNodes
   | Remove
   | RenameNode
+  | SetIntent
   | SetNote
   | SetOptions
   | SetOutput
@@ -45,6 +47,8 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
       return remove(document, command);
     case 'rename-node':
       return renameNode(document, command);
+    case 'set-intent':
+      return setIntent(document, command);
     case 'set-note':
       return setNote(document, command);
     case 'set-options':

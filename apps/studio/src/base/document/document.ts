@@ -8,6 +8,9 @@ import {
   type DagName,
   type DagNode,
   type DagSettings,
+  type Intent,
+  intentEntry,
+  intentOf,
   type NodeId,
   type NodePlace,
   type Note,
@@ -23,6 +26,8 @@ export interface DagDocument extends WithOutputs, DagSettings {
   /** Top left corner of every node, canvas pixels on the 8 px grid. */
   readonly places: ReadonlyMap<NodeId, NodePlace>;
   readonly notes?: readonly Note[] | undefined;
+  /** The marks that the author has called intended. */
+  readonly intents?: readonly Intent[] | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
 }
@@ -40,11 +45,13 @@ export function fromDagBody(body: DagBody | DagDetail): DagDocument {
     layout.get(node.id) ?? fallbackPlace(index),
   ]);
   const notes = notesIn(layout);
+  const intents = [...layout.keys()].flatMap((name) => intentOf(name) ?? []);
   return {
     nodes: body.nodes,
     edges: body.edges ?? [],
     places: new Map(places),
     ...(notes.length > 0 && { notes }),
+    ...(intents.length > 0 && { intents }),
     consistency: body.consistency,
     timeoutMs: body.timeoutMs,
     ...settingsOf(body),
@@ -113,7 +120,11 @@ export function toDagBody(document: DagDocument): DagBody {
     edges: edgesToSave(document).map(({ from, to, parameter, when, value, required }) =>
       withoutUndefined({ from, to, parameter, when, value, required }),
     ),
-    layout: Object.fromEntries([...document.places, ...(document.notes ?? []).map(noteEntry)]),
+    layout: Object.fromEntries([
+      ...document.places,
+      ...(document.notes ?? []).map(noteEntry),
+      ...(document.intents ?? []).map(intentEntry),
+    ]),
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),
     ...(document.timeoutMs === undefined ? {} : { timeoutMs: document.timeoutMs }),
     ...settingsOf(document),

@@ -2,12 +2,13 @@
  * A node's outputs. The format has conditions on edges; the editor shows the edges of one node that share
  * `when` and `value` as leaving one output. Pure.
  */
-import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
+import { type DagEdge, type DagNode, isErrorEdge, type NodeId } from '@stormglass/core';
 import { OUTPUT_KINDS, outputKindOf, shortExpression } from '../text/conditions.ts';
+import { declaredWhensOf, passesQuestion, QUESTION, waitOutcomeOf } from '../text/wait-outcomes.ts';
 
 export type Output = Pick<DagEdge, 'when' | 'value'>;
 
-export const outputOf = ({ when, value }: Output) => ({
+const outputOf = ({ when, value }: Output) => ({
   ...(when === undefined ? {} : { when }),
   ...(value === undefined ? {} : { value }),
 });
@@ -33,16 +34,75 @@ export const outputText = ({ when, value }: Output): string =>
 
 const isCondition = (output: Output): boolean => outputKindOf(output) === 'when';
 
+const isAnswer = (node: DagNode | undefined, output: Output): boolean =>
+  passesQuestion(node) && output.when !== undefined && !isErrorEdge(output);
+
+type Leaving = Output & Pick<DagEdge, 'parameter'>;
+
+/** The output that an edge leaves. A wait's answers pass on the question, which their dashed lines omit. */
+export const outputOfEdge = (node: DagNode | undefined, edge: Leaving): Output =>
+  outputOf(
+    isAnswer(node, edge) && (edge.parameter ?? edge.value) === undefined
+      ? { when: edge.when, value: QUESTION }
+      : edge,
+  );
+
+/** The edge that leaves an output. Without a parameter it names a value only if the output is told by that. */
+export function edgeFrom(
+  node: DagNode | undefined,
+  ends: DagEdge,
+  { when, value }: Output,
+): DagEdge {
+  const isImplied = when === undefined || (isAnswer(node, { when }) && value === QUESTION);
+  return {
+    ...ends,
+    ...outputOf(ends.parameter === undefined && isImplied ? { when } : { when, value }),
+  };
+}
+
+/** The outputs that a wait has by its declared answer. */
+export const declaredOutputsOf = (node: DagNode | undefined): readonly Output[] =>
+  declaredWhensOf(node).map((when) => ({ when, value: QUESTION }));
+
+/** The conditions that count in a run. Of the outputs without an edge, only a condition does: for `else`. */
+export const whensAmong = (
+  added: readonly Output[] = [],
+  edges: readonly Output[] = [],
+): string[] => [
+  ...new Set([...added.filter(isCondition), ...edges].flatMap(({ when }) => when ?? [])),
+];
+
+/** The words on an output: `Yes`, `total > 500` or `seats`. */
+export function labelAmong(
+  node: DagNode | undefined,
+  output: Output,
+  whens: readonly string[],
+): string {
+  const { when, value } = output;
+  const outcome = waitOutcomeOf(node, when, whens)?.label;
+  if (!isAnswer(node, output))
+    return outcome === undefined ? outputText(output) : outputText({ when: outcome, value });
+  const label = outcome ?? outputText({ when });
+  return value === QUESTION ? label : `${label} → ${outputText({ value })}`;
+}
+
 /**
- * The plain result, the outputs that were added, and those that the edges leave. A wait with a condition
- * does not offer its plain result, which would also go on after a No.
+ * The plain result, a wait's answers, the outputs that were added, and those that the edges leave. A wait with
+ * a condition does not offer its plain result, which would also go on after a No.
  */
 export function outputsAmong(
   node: DagNode | undefined,
   added: readonly Output[] = [],
-  edges: readonly Output[] = [],
+  edges: readonly Leaving[] = [],
 ): Output[] {
-  const distinct = new Map([{}, ...added, ...edges].map((one) => [outputId(one), outputOf(one)]));
+  const own = [...added, ...edges].map((one) => outputOfEdge(node, one));
+  const whens = passesQuestion(node) ? whensAmong(added, edges) : [];
+  // A stored `else` or another spelling stands for the answer that it means.
+  const declared = declaredOutputsOf(node).map((answer) => {
+    const label = labelAmong(node, answer, whens);
+    return own.find((one) => labelAmong(node, one, whens) === label) ?? answer;
+  });
+  const distinct = new Map([{}, ...declared, ...own].map((one) => [outputId(one), one]));
   const isAsking = node?.wait !== undefined && [...distinct.values()].some(isCondition);
   if (isAsking && edges.every((edge) => outputId(edge) !== RESULT_PORT))
     distinct.delete(RESULT_PORT);
@@ -57,28 +117,24 @@ export interface WithOutputs {
   readonly outputs?: ReadonlyMap<NodeId, readonly Output[]> | undefined;
 }
 
-export const outputsOf = (
-  { nodes, edges, outputs }: WithOutputs,
-  node: NodeId,
-): readonly Output[] =>
-  outputsAmong(
-    nodes.find(({ id }) => id === node),
-    outputs?.get(node),
-    edges.filter(({ from }) => from === node),
-  );
+export const nodeIn = ({ nodes }: WithOutputs, node: NodeId): DagNode | undefined =>
+  nodes.find(({ id }) => id === node);
+
+const edgesFrom = ({ edges }: WithOutputs, node: NodeId): readonly DagEdge[] =>
+  edges.filter(({ from }) => from === node);
+
+export const outputsOf = (document: WithOutputs, node: NodeId): readonly Output[] =>
+  outputsAmong(nodeIn(document, node), document.outputs?.get(node), edgesFrom(document, node));
+
+const whensOf = (document: WithOutputs, node: NodeId): readonly string[] =>
+  whensAmong(document.outputs?.get(node), edgesFrom(document, node));
+
+export const outputLabel = (document: WithOutputs, node: NodeId, output: Output): string =>
+  labelAmong(nodeIn(document, node), output, whensOf(document, node));
 
 /** The output that a link leaves if the user has named only the node. */
 export const firstOutputOf = (document: WithOutputs, node: NodeId): Output =>
   outputsOf(document, node)[0] ?? {};
-
-/** Whether the output is one of a wait's answers, such as `ok`. */
-export const isAnswer = (
-  { nodes }: WithOutputs,
-  source: Output & { readonly node: NodeId },
-): boolean =>
-  source.when !== undefined &&
-  source.value === undefined &&
-  nodes.some(({ id, wait }) => id === source.node && wait !== undefined);
 
 /**
  * The edges as the server must get them. It knows only the conditions that have an edge, so beside one
@@ -88,14 +144,19 @@ export function edgesToSave(document: WithOutputs): readonly DagEdge[] {
   const { edges, outputs } = document;
   return edges.map((edge) => {
     if (outputs?.has(edge.from) !== true || outputKindOf(edge) !== 'else') return edge;
-    const conditions = outputsOf(document, edge.from)
-      .filter(isCondition)
-      .map(({ when }) => when);
-    const hasEdge = (when?: string) =>
+    const conditions = whensOf(document, edge.from).filter((when) => isCondition({ when }));
+    const hasEdge = (when: string) =>
       edges.some((one) => one.from === edge.from && one.when === when);
     return conditions.every(hasEdge) ? edge : { ...edge, when: `!(${conditions.join(' || ')})` };
   });
 }
 
-export const leaves = (edge: DagEdge, node: NodeId, output: Output): boolean =>
-  edge.from === node && edge.when === output.when && edge.value === output.value;
+/** The edges that leave one output. */
+export function edgesOfOutput(
+  document: WithOutputs,
+  node: NodeId,
+  output: Output,
+): readonly DagEdge[] {
+  const [source, id] = [nodeIn(document, node), outputId(output)];
+  return edgesFrom(document, node).filter((edge) => outputId(outputOfEdge(source, edge)) === id);
+}

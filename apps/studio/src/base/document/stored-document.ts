@@ -58,6 +58,8 @@ const commandChecks: {
     Array.isArray(places) &&
     places.every((entry) => Array.isArray(entry) && isText(entry[0]) && isPlace(entry[1])),
   'rename-node': (value) => isText(value['from']) && isText(value['to']),
+  'set-intent': ({ kind, node, subject, isIntended }) =>
+    isTexts([kind, node, subject]) && typeof isIntended === 'boolean',
   'set-note': (note) => typeof note['id'] === 'number' && isText(note['text']) && isPlace(note),
   'set-options': ({ id, options, wait }) =>
     isRecord(options) &&

@@ -3,6 +3,7 @@
  */
 import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
+import { shallow } from 'zustand/shallow';
 import { type RunState, useRun } from '../backend/run-store.ts';
 import { skipCause } from '../text/skip-cause.ts';
 import {
@@ -29,12 +30,29 @@ export const useNodeRun = (node: NodeId | undefined): NodeRun | undefined =>
 
 function hasEdgesOfRun(
   open: OpenDocument,
-  { summary, outcome }: Pick<RunState, 'summary' | 'outcome'>,
+  version: number | undefined,
+  outcome: RunState['outcome'],
 ): boolean {
   const drafted = outcome?.draft?.['dag'];
   return isRecord(drafted)
     ? JSON.stringify(drafted['edges']) === JSON.stringify(toDagBody(documentOf(open)).edges)
-    : !hasUnsavedChanges(open) && open.saved?.version === summary?.dagVersion;
+    : !hasUnsavedChanges(open) && open.saved?.version === version;
+}
+
+let last: { readonly key: readonly unknown[]; readonly answer: boolean } | undefined;
+
+/** Whether the shown run had the document's edges. Each edge asks, so the last answer is kept. */
+export function useHasEdgesOfRun(): boolean {
+  const [version, outcome] = [
+    useRun((run) => run.summary?.dagVersion),
+    useRun((run) => run.outcome),
+  ];
+  return useOpenDocument((open) => {
+    const key = [open.history, open.saved, version, outcome];
+    if (last === undefined || !shallow(last.key, key))
+      last = { key, answer: hasEdgesOfRun(open, version, outcome) };
+    return last.answer;
+  });
 }
 
 /**
@@ -49,7 +67,10 @@ export function useSkipCause(
   return useRun(({ summary, outcome, nodes }) => {
     const edges =
       ranEdges ??
-      (open && hasEdgesOfRun(open, { summary, outcome }) ? documentOf(open).edges : undefined);
-    return skipped && edges && skipCause(skipped, edges, (node) => nodes.get(node)?.status);
+      (open && hasEdgesOfRun(open, summary?.dagVersion, outcome)
+        ? documentOf(open).edges
+        : undefined);
+    const drawn = ranEdges === undefined ? open && documentOf(open).nodes : undefined;
+    return skipped && edges && skipCause(skipped, edges, (node) => nodes.get(node)?.status, drawn);
   });
 }

@@ -20,8 +20,11 @@ export const nodeHeight = (rows: number): number =>
 export const portMiddle = (row: number): number =>
   HEADER_HEIGHT + PORT_HEIGHT * row + PORT_HEIGHT / 2;
 
-/** The row in which the edges end that a node comes after: its title. */
-export const TITLE_ROW = -4 / 3;
+/** The rows that the sentence takes in Edit, between the title and the ports, unless it is long. */
+export const SENTENCE_ROWS = 1.5;
+
+/** The row in which dashed lines end: the middle of a sentence of so many rows. */
+export const sentenceRow = (rows: number): number => (rows - 1) / 2;
 
 export interface PortBox {
   readonly x: number;

@@ -1,14 +1,19 @@
 /** The conditions that kept a skipped node from running. Pure. */
 import type { RecordOf } from '@stormglass/contract';
-import type { DagEdge, NodeId } from '@stormglass/core';
+import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
 import { outputKindOf, shortExpression } from './conditions.ts';
 import { namesText } from './phrases.ts';
+import { waitOutcomeOf } from './wait-outcomes.ts';
 
-/** @param mayTimeOut the sender has an edge for its time-out, which then takes no other */
+/**
+ * @param mayTimeOut the sender has an edge for its time-out, which then takes no other
+ * @param answer the one that the edge stands for, if its sender is a wait
+ */
 function causeOf(
   edge: DagEdge,
   senderStatus: string | undefined,
   mayTimeOut: boolean,
+  answer: string | undefined,
 ): string | undefined {
   const { from, when = '' } = edge;
   const kind = outputKindOf(edge);
@@ -17,6 +22,7 @@ function causeOf(
   if (senderStatus === 'succeeded' && kind === 'error') return `${from} had no error`;
   if (senderStatus === undefined) return undefined;
   if (kind === 'timeout') return `${from} was answered in time`;
+  if (answer !== undefined) return `${from} did not say ${answer}`;
   if (mayTimeOut)
     return `${from} ${kind === 'always' ? 'timed out' : 'got another answer or none'}`;
   if (kind === 'always') return undefined;
@@ -38,6 +44,7 @@ export function skipCause(
   }: Pick<RecordOf<'function.skipped'>, 'node' | 'because' | 'parameter' | 'from'>,
   edges: readonly DagEdge[],
   statusOf: (node: NodeId) => string | undefined,
+  nodes: readonly DagNode[] = [],
 ): string | undefined {
   if (because === 'not-rerun') return undefined;
   const isLacking = (edge: DagEdge): boolean =>
@@ -47,13 +54,21 @@ export function skipCause(
   const lacking = edges.filter((edge) => edge.to === node && isLacking(edge));
   // The event does not tell which of several required edges from one node was not taken.
   if (from !== undefined && lacking.length > 1 && statusOf(from) === 'succeeded') return undefined;
-  const causes = lacking.map((edge) =>
-    causeOf(
+  const causes = lacking.map((edge) => {
+    const whens = edges.flatMap((one) => (one.from === edge.from && one.when) || []);
+    const outcome = waitOutcomeOf(
+      nodes.find(({ id }) => id === edge.from),
+      edge.when,
+      whens,
+    );
+    const mayTimeOut = whens.some((when) => outputKindOf({ when }) === 'timeout');
+    return causeOf(
       edge,
       statusOf(edge.from),
-      edges.some((one) => one.from === edge.from && outputKindOf(one) === 'timeout'),
-    ),
-  );
+      mayTimeOut,
+      outcome?.kind === 'no' ? 'No' : outcome?.label,
+    );
+  });
   const known = causes.filter((cause) => cause !== undefined);
   if (known.length === 0 || known.length < causes.length) return undefined;
   return namesText([...new Set(known)]);

@@ -61,6 +61,7 @@ export const commands = {
   'edit-port': { title: 'Port: each, default', scope: 'canvas', keys: ['e'] },
   options: { title: 'Retry, time-out, repeat', scope: 'canvas', keys: ['r'] },
   mock: { title: 'Mock a result', scope: 'canvas', keys: ['p'] },
+  'next-mark': { title: 'Next mark, to mend it', scope: 'canvas', keys: ['m'] },
   disconnect: { title: 'Disconnect the parameters', scope: 'canvas', keys: ['x'] },
   remove: { title: 'Delete the selection', scope: 'canvas', keys: ['Delete', 'Backspace'] },
   'select-all': { title: 'Select everything', scope: 'canvas', keys: ['$mod+a'] },

@@ -1,6 +1,6 @@
 /**
- * An edge of the DAG. It shows whether the run has sent a result along it and with which versions, and a
- * delete button while selected.
+ * An edge of the DAG: solid if it brings a value, dashed if it says when. It fades unless the shown run has
+ * taken it, and has a delete button while selected.
  */
 import { isErrorEdge } from '@stormglass/core';
 import { BaseEdge, EdgeLabelRenderer, type EdgeProps } from '@xyflow/react';
@@ -9,7 +9,7 @@ import { memo } from 'react';
 import { useStore } from 'zustand';
 import { performGesture } from '../../../base/document/document-store.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
-import { runOfNode } from '../../../base/document/use-node-run.ts';
+import { runOfNode, useHasEdgesOfRun } from '../../../base/document/use-node-run.ts';
 import { useEarlierOfShown } from '../../../base/run/marks/use-shown-node.ts';
 import type { FlowEdge } from '../flow-model.ts';
 import { useRun } from '../../../base/backend/run-store.ts';
@@ -17,7 +17,7 @@ import { useInteraction } from '../interaction-store.ts';
 import { carriedText } from '../../../base/run/marks/carried-versions.ts';
 import { takesEdge } from '../../../base/text/flow-texts.ts';
 import { routeStore } from './route-store.ts';
-import { lineOf } from './wires.ts';
+import { arrowAt, lineOf } from './wires.ts';
 import styles from './FunctionEdge.module.css';
 
 const liesOn = (path: readonly string[], from: string, to: string): boolean => {
@@ -55,7 +55,9 @@ function FunctionEdgeView({
     selectionStore,
     ({ selectedNode }) => selectedNode === source || selectedNode === target,
   );
-  const isTaken = trigger && takesEdge(trigger, data?.index ?? 0);
+  // A run names edges by their positions, which an edit shifts.
+  const isTaken = useHasEdgesOfRun() ? trigger && takesEdge(trigger, data?.index ?? 0) : undefined;
+  const isDashed = data?.edge.parameter === undefined;
   const route = useStore(routeStore, (routes) => routes.get(id));
   const isDropTarget = useInteraction(({ dropEdge }) => dropEdge === id);
   const { path, from, to } = lineOf({ x: sourceX, y: sourceY }, { x: targetX, y: targetY }, route);
@@ -65,20 +67,19 @@ function FunctionEdgeView({
   return (
     <>
       <g
+        className={styles['line']}
+        data-state={state}
         data-delivered={isInRun ? trigger !== undefined : undefined}
         data-drop-target={isDropTarget || undefined}
+        data-dashed={isDashed || undefined}
         data-near={isOfSelectedNode || undefined}
         data-taken={isTaken}
         data-error={(data !== undefined && isErrorEdge(data.edge)) || undefined}
         data-problem={data?.problem !== undefined || undefined}
       >
         {data?.problem !== undefined && <title>{data.problem}</title>}
-        <BaseEdge path={path} interactionWidth={20} className={styles[state] ?? ''} />
-        {data?.edge.required === true && (
-          <text x={labelX} y={labelY} className={styles['required']}>
-            required
-          </text>
-        )}
+        <BaseEdge path={path} interactionWidth={20} className={styles['stroke'] ?? ''} />
+        {isDashed && <path d={arrowAt({ x: targetX, y: targetY })} className={styles['head']} />}
         {isTaken === true && trigger && <title>{carriedText(trigger)}</title>}
       </g>
       {selected && isAlone ? (

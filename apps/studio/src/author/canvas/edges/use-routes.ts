@@ -12,7 +12,10 @@ const SETTLE_MS = 80;
 
 const clearRoutes = (): void => routeStore.setState(new Map(), true);
 
-export function useRoutes({ nodes, edges }: Flow, isDragging: boolean): void {
+export function useRoutes(
+  { nodes, edges }: Pick<Flow, 'nodes' | 'edges'>,
+  isDragging: boolean,
+): void {
   const last = useRef<{ readonly text: string; readonly asking: AbortController }>(undefined);
   useEffect(() => {
     if (isDragging) return undefined;

@@ -40,6 +40,9 @@ export const curveOf = (start: NodePlace, end: NodePlace): string =>
     ...{ targetX: end.x, targetY: end.y, targetPosition: Position.Left },
   })[0];
 
+/** The head of a dashed line that ends at this point, as an SVG path. */
+export const arrowAt = ({ x, y }: NodePlace): string => `M${x + 3} ${y}l-8-4.5v9z`;
+
 const SAMPLE_STEP = 12;
 
 function samplesBetween(from: NodePlace, to: NodePlace, at: (share: number) => NodePlace) {
@@ -112,7 +115,7 @@ export function wireThrough(
 }
 
 const CORNER = 12;
-/** React Flow measures ports, which a border shifts, and a title's port is narrower than the others. */
+/** React Flow measures ports, which a border shifts. */
 const TOLERANCE = 5;
 
 const isNear = (a: NodePlace | undefined, b: NodePlace): boolean =>

@@ -9,7 +9,7 @@ export function CanvasNote() {
   if (note === undefined) return null;
   // Hidden from screen readers, which get the same text from the canvas's live region.
   return (
-    <p key={note} aria-hidden className={styles['note']} data-testid="canvas-note">
+    <p key={note} aria-hidden className={styles['note']} data-canvas-note data-testid="canvas-note">
       {note}
     </p>
   );

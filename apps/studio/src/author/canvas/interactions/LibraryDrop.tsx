@@ -10,7 +10,12 @@ import { type BlockId, BLOCKS, isForNode } from '../../library/blocks.ts';
 import { DRAG_TYPE, type LibraryEntry, libraryStore } from '../../library/library-store.ts';
 import { nodeElement } from '../focus-node.ts';
 import { useInteraction } from '../interaction-store.ts';
-import { HEADER_HEIGHT, NODE_WIDTH, portMiddle } from '../../../base/graph/node-geometry.ts';
+import {
+  HEADER_HEIGHT,
+  NODE_WIDTH,
+  portMiddle,
+  SENTENCE_ROWS,
+} from '../../../base/graph/node-geometry.ts';
 import { atSelectedOutput } from '../selected-output.ts';
 import { keepFitted, usePlaceInView, useReveal } from '../viewport.ts';
 import { nodeUnder } from './pointer-targets.ts';
@@ -80,7 +85,10 @@ export function LibraryDrop({ region }: { readonly region: RefObject<HTMLDivElem
     );
     if (event.type !== 'drop') return;
     const edge = takeDropEdge();
-    const place = { x: x - NODE_WIDTH / 2, y: y - (edge ? portMiddle(0) : HEADER_HEIGHT / 2) };
+    const place = {
+      x: x - NODE_WIDTH / 2,
+      y: y - (edge ? portMiddle(SENTENCE_ROWS) : HEADER_HEIGHT / 2),
+    };
     take(dragged, { place, anchor, link: undefined, ...(edge && { edge: edgeKey(edge) }) }, node);
   });
 

@@ -6,9 +6,9 @@ import {
   useDocument,
   useOpenDocument,
 } from '../../../base/document/document-store.ts';
-import { useNodeRun } from '../../../base/document/use-node-run.ts';
 import { shortExpression } from '../../../base/text/conditions.ts';
 import { Button, IconButton } from '../../../base/ui/Button.tsx';
+import { useKnownResult } from '../../fields/use-known-result.ts';
 import { bringsList, eachCommand } from '../lists.ts';
 import styles from './LibraryDrop.module.css';
 
@@ -20,7 +20,7 @@ export function ListOffer() {
   const [dismissed, dismiss] = useState(last);
   const command = last === dismissed ? undefined : last?.commands.at(-1);
   const edge = command?.type === 'connect' ? command.edge : undefined;
-  const result = useNodeRun(edge?.from)?.result;
+  const result = useKnownResult(edge?.from);
   const node = document.nodes.find(({ id }) => id === edge?.to);
   if (edge?.parameter === undefined || !node || !bringsList(document, edge, result)) return null;
   const { from, parameter, value } = edge;

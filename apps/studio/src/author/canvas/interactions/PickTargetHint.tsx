@@ -2,7 +2,8 @@
  * The hint while connecting by keyboard: source, current target, and the keys to use.
  */
 import { Panel } from '@xyflow/react';
-import { outputText } from '../../../base/document/outputs.ts';
+import { getDocument } from '../../../base/document/document-store.ts';
+import { outputLabel } from '../../../base/document/outputs.ts';
 import { useInteraction } from '../interaction-store.ts';
 import styles from './PickTargetHint.module.css';
 
@@ -10,7 +11,7 @@ export function PickTargetHint() {
   const interaction = useInteraction((state) => state.interaction);
   if (interaction.kind !== 'picking-target') return null;
   const { from, offers } = interaction;
-  const output = outputText(interaction.output);
+  const output = outputLabel(getDocument(), from, interaction.output);
   const target = interaction.targets[interaction.active];
   return (
     <Panel position="bottom-center" className={styles['hint'] ?? ''} data-testid="picking-target">
@@ -35,10 +36,10 @@ export function PickTargetHint() {
         )}
       </span>
       <span className={styles['keys']}>
-        arrows or digits choose · <kbd>Enter</kbd> connects · <kbd>Esc</kbd> leaves
+        arrows, digits or a click choose · <kbd>Enter</kbd> connects · <kbd>Esc</kbd> leaves
       </span>
       <span className={styles['keys']}>
-        <kbd>0</kbd> {offers === 'after' ? 'to a parameter' : 'comes after, without data'} ·{' '}
+        <kbd>0</kbd> {offers === 'after' ? 'to a parameter' : 'only says when, without a value'} ·{' '}
         <kbd>R</kbd> {offers === 'back' ? 'to a parameter' : 'back, to repeat'}
       </span>
     </Panel>

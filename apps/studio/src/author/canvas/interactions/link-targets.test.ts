@@ -2,7 +2,8 @@ import type { FunctionSummary } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import type { DagDocument } from '../../../base/document/document.ts';
 import { refusalOf } from '../connection-rule.ts';
-import { edgesToNode, targetsOf } from './link-targets.ts';
+import { dropOf } from '../drop.ts';
+import { targetsOf } from './link-targets.ts';
 
 const summary = (name: string, ...parameters: string[]): [string, FunctionSummary] => [
   name,
@@ -34,38 +35,23 @@ const document: DagDocument = {
 describe('where a link may end', () => {
   const [a, c] = [{ node: 'a' }, { node: 'c' }];
 
-  test('only free parameters downstream are offered, until a condition allows joins', () => {
+  test('the parameters downstream are offered, the free ones first, and no line twice', () => {
     const [right, left] = ['right', 'left'].map((parameter) => ({ node: 'c', parameter }));
-    expect(targetsOf(document, functions, a, 'parameter')).toStrictEqual([right]);
+    expect(targetsOf(document, functions, a, 'parameter')).toStrictEqual([right, left]);
     expect(targetsOf(document, functions, c, 'parameter')).toStrictEqual([]);
-    expect(targetsOf(document, functions, { ...a, when: 'else' }, 'parameter')).toStrictEqual([
-      right,
-      { node: 'b', parameter: 'x' },
-      left,
-    ]);
   });
 
-  test('titles lie downstream, and loops lead upstream', () => {
+  test('sentences lie downstream, and loops lead upstream', () => {
     const nodesOf = (kind: 'after' | 'back') =>
       targetsOf(document, functions, { node: 'b' }, kind).map(({ node }) => node);
     expect([nodesOf('after'), nodesOf('back')]).toStrictEqual([['c'], ['a', 'b']]);
   });
 
-  test('a link dropped on a node tries its free parameters first, and on the title none', () => {
-    const from = { kind: 'result', node: 'a', when: 'error' } as const;
-    const edge = { from: 'a', to: 'c', when: 'error' };
-    expect(edgesToNode(document, functions, from, { ...c, isOnTitle: false })).toStrictEqual([
-      { ...edge, parameter: 'right' },
-      { ...edge, parameter: 'left' },
-    ]);
-    expect(edgesToNode(document, functions, from, { ...c, isOnTitle: true })).toStrictEqual([edge]);
-  });
-
-  test('a link drawn backwards from a parameter takes the result', () => {
+  test('a link drawn backwards from a parameter takes the output under it, or else the result', () => {
     const from = { kind: 'parameter', node: 'c', parameter: 'right' } as const;
-    expect(edgesToNode(document, functions, from, { ...a, isOnTitle: true })).toStrictEqual([
-      { from: 'a', to: 'c', parameter: 'right' },
-    ]);
+    const end = { kind: 'result', node: 'a', when: 'else' } as const;
+    expect(dropOf(document, functions, from, a)).toStrictEqual({ source: a, targets: [from] });
+    expect(dropOf(document, functions, from, { ...a, end }).source).toBe(end);
   });
 });
 

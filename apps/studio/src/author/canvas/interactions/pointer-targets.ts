@@ -1,11 +1,11 @@
 /**
- * Hit testing for the end of a dragged link: a port, a node, or the empty pane.
+ * Hit testing for the end of a dragged link: a port, an output, a node, or the empty pane.
  */
-import type { DagEdge, NodeId } from '@stormglass/core';
+import type { NodeId } from '@stormglass/core';
 import { outputOfId } from '../../../base/document/outputs.ts';
+import type { Aim } from '../drop.ts';
 import { AFTER_PORT } from '../flow-model.ts';
 import type { LinkEnd } from '../interaction-store.ts';
-import { linkEdge } from '../link-edge.ts';
 
 export type PointerLike = MouseEvent | TouchEvent;
 
@@ -23,9 +23,6 @@ function elementUnder(event: PointerLike): Element | null {
 export const nodeUnder = (event: PointerLike): NodeId | undefined =>
   elementUnder(event)?.closest('.react-flow__node')?.getAttribute('data-id') ?? undefined;
 
-export const isOverTitle = (event: PointerLike): boolean =>
-  elementUnder(event)?.matches('[data-title], [data-title] *') === true;
-
 export const isOverPane = (event: PointerLike): boolean =>
   elementUnder(event)?.classList.contains('react-flow__pane') === true;
 
@@ -40,22 +37,12 @@ export function linkEndOf(
     : { kind: 'parameter', node, parameter: handle === AFTER_PORT ? undefined : handle };
 }
 
-export function portUnder(event: PointerLike): LinkEnd | undefined {
-  const handle = elementUnder(event)?.closest('.react-flow__handle');
-  const type = handle?.classList.contains('source') === true ? 'source' : 'target';
-  return linkEndOf(
-    handle?.getAttribute('data-nodeid'),
-    handle?.getAttribute('data-handleid'),
-    type,
-  );
-}
-
-/** The edge between a result and a parameter, whichever came first; two of a kind make none. */
-export function edgeBetween(
-  first: LinkEnd | undefined,
-  second: LinkEnd | undefined,
-): DagEdge | undefined {
-  if (first?.kind === 'result' && second?.kind === 'parameter') return linkEdge(first, second);
-  if (first?.kind === 'parameter' && second?.kind === 'result') return linkEdge(second, first);
-  return undefined;
+/** An element with `data-port` or `data-output` stands for the handle of that id. */
+export function aimOf(event: PointerLike): Aim | undefined {
+  const [node, element] = [nodeUnder(event), elementUnder(event)];
+  const endAt = (name: string, type: 'source' | 'target') =>
+    linkEndOf(node, element?.closest(`[${name}]`)?.getAttribute(name), type);
+  return node === undefined
+    ? undefined
+    : { node, end: endAt('data-port', 'target') ?? endAt('data-output', 'source') };
 }

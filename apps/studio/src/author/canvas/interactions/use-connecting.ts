@@ -1,13 +1,11 @@
 /**
- * Drawing a link with the pointer: where it may end, what happens when it ends elsewhere.
+ * Drawing a link with the pointer. React Flow draws it, and the place of the drop alone decides what it makes.
  */
-import { type Edge, type FinalConnectionState, type HandleType, useReactFlow } from '@xyflow/react';
-import { type RefObject, useMemo } from 'react';
-import { type Backend, useBackend } from '../../../base/backend/backend.ts';
-import { getCallees } from '../../../base/document/callee-store.ts';
-import { edgeKey } from '../../../base/document/document.ts';
-import { type Refusal, refusalAtPort, refusalOf } from '../connection-rule.ts';
-import { NODE_WIDTH, portMiddle } from '../../../base/graph/node-geometry.ts';
+import { type Edge, type HandleType, useReactFlow } from '@xyflow/react';
+import { useCallback, useMemo } from 'react';
+import { useBackend } from '../../../base/backend/backend.ts';
+import { NODE_WIDTH, portMiddle, SENTENCE_ROWS } from '../../../base/graph/node-geometry.ts';
+import { finishDrop } from '../gestures.ts';
 import {
   clearRefusal,
   interact,
@@ -17,40 +15,14 @@ import {
   showRefusal,
   stopInteraction,
 } from '../interaction-store.ts';
-import { edgesToNode } from './link-targets.ts';
-import {
-  edgeBetween,
-  isOverPane,
-  isOverTitle,
-  linkEndOf,
-  nodeUnder,
-  type PointerLike,
-  pointOf,
-  portUnder,
-} from './pointer-targets.ts';
-import { documentForLink, finishLink } from './moved-link.ts';
-
-type CanvasRef = RefObject<HTMLDivElement | null>;
-
-interface Ends {
-  readonly source: string;
-  readonly target: string;
-  readonly sourceHandle?: string | null;
-  readonly targetHandle?: string | null;
-}
+import { canvasElement } from '../viewport.ts';
+import { dropAt } from './dragged-link.ts';
+import { isOverPane, linkEndOf, type PointerLike, pointOf } from './pointer-targets.ts';
 
 interface StartParams {
   readonly nodeId: string | null;
   readonly handleId: string | null;
   readonly handleType: HandleType | null;
-}
-
-const edgeOf = ({ source, sourceHandle, target, targetHandle }: Ends) =>
-  edgeBetween(linkEndOf(source, sourceHandle, 'source'), linkEndOf(target, targetHandle, 'target'));
-
-function finishEnds(ends: Ends): void {
-  const edge = edgeOf(ends);
-  if (edge !== undefined) finishLink(edge);
 }
 
 function start(_event: PointerLike, { nodeId, handleId, handleType }: StartParams): void {
@@ -60,92 +32,57 @@ function start(_event: PointerLike, { nodeId, handleId, handleType }: StartParam
 }
 
 /** Where the pointer is, in pixels from the corner of the canvas region. */
-function pointIn(region: CanvasRef, event: PointerLike) {
-  const bounds = region.current?.getBoundingClientRect();
+export function pointInCanvas(event: PointerLike) {
+  const bounds = canvasElement()?.getBoundingClientRect();
   const { x, y } = pointOf(event);
   return { x: x - (bounds?.left ?? 0), y: y - (bounds?.top ?? 0) };
 }
 
-function refuse(region: CanvasRef, event: PointerLike, refusal: Refusal): void {
-  showRefusal({ ...refusal, ...pointIn(region, event) });
-  letRefusalFade();
-}
-
-/** A link dropped on a node connects to the first port that fits. */
-function finishOnNode(
-  backend: Backend,
-  region: CanvasRef,
-  event: PointerLike,
-  from: LinkEnd,
-  node: string,
-): void {
-  if (from.node === node) return;
-  const [document, callees] = [documentForLink(), getCallees(backend) ?? new Map()];
-  const edges = edgesToNode(document, callees, from, { node, isOnTitle: isOverTitle(event) });
-  // Among several taken ports, the pointer has to say which edge is replaced.
-  const rule = edges.length === 1 ? refusalAtPort : refusalOf;
-  const refusals = edges.map((edge) => rule(document, callees, edge));
-  const edge = edges[refusals.indexOf(undefined)];
-  const loop = refusals.find((refusal) => refusal?.backEdge !== undefined);
-  if (edge !== undefined) finishLink(edge);
-  else
-    refuse(region, event, loop ?? { reason: `Nothing of ${node} can take this link.`, path: [] });
-}
-
-/** One click on a port begins a link, the second ends it. React Flow connects what is allowed. */
-function finishClick(backend: Backend, region: CanvasRef, event: PointerLike): void {
-  const { interaction } = interactionStore.getState();
-  const to = portUnder(event);
-  stopInteraction();
-  if (interaction.kind !== 'dragging-link' || to === undefined) return;
-  const edge = edgeBetween(interaction.from, to);
-  if (
-    edge === undefined ||
-    documentForLink().edges.some((other) => edgeKey(other) === edgeKey(edge))
-  )
-    return;
-  const refusal = refusalAtPort(documentForLink(), getCallees(backend), edge);
-  if (refusal !== undefined) refuse(region, event, refusal);
-}
-
-export function useConnecting(region: CanvasRef) {
+/** Returns a function that ends a link at the pointer. On the empty pane, that opens quick add. */
+export function useEndLink(): (event: PointerLike, from: LinkEnd) => void {
   const backend = useBackend();
   const { screenToFlowPosition } = useReactFlow();
-  return useMemo(() => {
-    /** A link dropped on the empty pane opens quick add, placing the new node's port at the pointer. */
-    function finishInVoid(event: PointerLike, link: LinkEnd): void {
-      const point = screenToFlowPosition(pointOf(event));
-      const left = link.kind === 'result' ? point.x : point.x - NODE_WIDTH;
-      const place = { x: left, y: point.y - portMiddle(0) };
-      interact({ kind: 'adding', place, anchor: pointIn(region, event), link });
-    }
+  return useCallback(
+    (event, link) => {
+      const { movedEdge } = interactionStore.getState();
+      const drop = dropAt(backend, event, link);
+      stopInteraction();
+      clearRefusal();
+      if (drop?.refusal !== undefined) {
+        showRefusal({ ...drop.refusal, ...pointInCanvas(event) });
+        letRefusalFade();
+      } else if (drop !== undefined) finishDrop(drop, movedEdge);
+      else if (movedEdge === undefined && isOverPane(event)) {
+        const { x, y } = screenToFlowPosition(pointOf(event));
+        const place = {
+          x: link.kind === 'result' ? x : x - NODE_WIDTH,
+          y: y - portMiddle(SENTENCE_ROWS),
+        };
+        interact({ kind: 'adding', place, anchor: pointInCanvas(event), link });
+      }
+    },
+    [backend, screenToFlowPosition],
+  );
+}
 
+export function useConnecting() {
+  const endLink = useEndLink();
+  return useMemo(() => {
+    function end(event: PointerLike): void {
+      const { interaction } = interactionStore.getState();
+      if (interaction.kind === 'dragging-link') endLink(event, interaction.from);
+    }
     return {
-      isValidConnection: (ends: Ends) => {
-        const edge = edgeOf(ends);
-        return (
-          edge !== undefined &&
-          refusalAtPort(documentForLink(), getCallees(backend), edge) === undefined
-        );
-      },
       onConnectStart: start,
+      onConnectEnd: end,
+      // One click on a port begins a link, and the second ends it.
       onClickConnectStart: start,
-      onClickConnectEnd: (event: PointerLike) => finishClick(backend, region, event),
-      onConnect: finishEnds,
+      onClickConnectEnd: end,
       onReconnectStart: (_event: unknown, { id }: Edge) =>
         interactionStore.setState({ movedEdge: id }),
-      onReconnect: (_edge: Edge, ends: Ends) => finishEnds(ends),
+      // React Flow lets an edge's ends be dragged only if this is there.
+      onReconnect: () => undefined,
       onReconnectEnd: () => interactionStore.setState({ movedEdge: undefined }),
-      onConnectEnd: (event: PointerLike, { isValid }: FinalConnectionState) => {
-        const { interaction, movedEdge } = interactionStore.getState();
-        stopInteraction();
-        letRefusalFade();
-        if (isValid !== null || interaction.kind !== 'dragging-link') return;
-        const node = nodeUnder(event);
-        if (node !== undefined) finishOnNode(backend, region, event, interaction.from, node);
-        else if (movedEdge === undefined && isOverPane(event))
-          finishInVoid(event, interaction.from);
-      },
     };
-  }, [backend, region, screenToFlowPosition]);
+  }, [endLink]);
 }

@@ -1,15 +1,16 @@
 /**
- * The keys while a target is picked: arrows and digits choose, Enter connects, Esc leaves. 0 offers titles
- * in place of parameters, and R the parameters that a loop could lead back to.
+ * The keys while a target is picked: arrows and digits choose, Enter connects, Esc leaves. 0 offers dashed lines
+ * in place of parameters, and R the parameters that a loop could lead back to. A click is a drop.
  */
 import { type RefObject, useEffect } from 'react';
 import type { NodeId } from '@stormglass/core';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
 import { getDocument } from '../../../base/document/document-store.ts';
-import { type Output, outputText } from '../../../base/document/outputs.ts';
+import { edgeBetween } from '../../../base/document/lines.ts';
+import { type Output, outputLabel } from '../../../base/document/outputs.ts';
 import { goesByCode } from '../../../base/ui/commands.ts';
-import { connectPorts } from '../gestures.ts';
+import { drawLink } from '../gestures.ts';
 import {
   announce,
   interact,
@@ -19,29 +20,33 @@ import {
   stopInteraction,
   type TargetKind,
 } from '../interaction-store.ts';
-import { linkEdge } from '../link-edge.ts';
 import { targetsOf } from './link-targets.ts';
+import { nodeUnder } from './pointer-targets.ts';
+import { useEndLink } from './use-connecting.ts';
 
 type Picking = Extract<Interaction, { kind: 'picking-target' }>;
 
-/** Offers the targets of the first of these kinds that has any. */
+/** Offers the targets of the first of these kinds that has any. False if none has. */
 export function startPicking(
   backend: Backend,
   from: NodeId,
   output: Output,
   kinds: readonly TargetKind[] = ['parameter', 'after', 'back'],
-): void {
+): boolean {
   const callees = getCallees(backend) ?? new Map();
   for (const offers of kinds) {
     const targets = targetsOf(getDocument(), callees, { node: from, ...output }, offers);
     if (targets.length === 0) continue;
     interact({ kind: 'picking-target', from, output, offers, targets, active: 0 });
     const places = targets.length === 1 ? '1 place fits' : `${targets.length} places fit`;
-    const purpose = { parameter: '', after: ' to come after', back: ' to repeat from' }[offers];
-    announce(`Connecting from ${from}, ${outputText(output)}. ${places}${purpose}.`);
-    return;
+    const purpose = { parameter: '', after: ' for a dashed line', back: ' to repeat from' }[offers];
+    announce(
+      `Connecting from ${from}, ${outputLabel(getDocument(), from, output)}. ${places}${purpose}.`,
+    );
+    return true;
   }
   showNote(`Nothing here can take the result of ${from}.`);
+  return false;
 }
 
 function toggle(backend: Backend, { from, output, offers }: Picking, kind: TargetKind): void {
@@ -52,16 +57,17 @@ function activate(picking: Picking, index: number): void {
   const active = (index + picking.targets.length) % picking.targets.length;
   const target = picking.targets[active];
   interact({ ...picking, active });
-  if (target !== undefined) announce(`${target.parameter ?? 'Title'} of ${target.node}.`);
+  if (target !== undefined) announce(`${target.parameter ?? 'Sentence'} of ${target.node}.`);
 }
 
 function finish(picking: Picking, index: number): void {
   const target = picking.targets[index];
   if (target === undefined) return;
   stopInteraction();
-  const edge = linkEdge({ node: picking.from, ...picking.output }, target);
+  const source = { ...picking.output, node: picking.from };
+  const edge = edgeBetween(getDocument(), source, target);
   if (picking.offers === 'back') interact({ kind: 'repeating', node: edge.from, backEdge: edge });
-  else connectPorts(edge);
+  else drawLink(source, target);
 }
 
 function press(backend: Backend, picking: Picking, key: string): boolean {
@@ -80,6 +86,7 @@ function press(backend: Backend, picking: Picking, key: string): boolean {
 
 export function usePickingKeys(region: RefObject<HTMLDivElement | null>): void {
   const backend = useBackend();
+  const endLink = useEndLink();
   useEffect(() => {
     const element = region.current;
     if (element === null) return undefined;
@@ -92,7 +99,20 @@ export function usePickingKeys(region: RefObject<HTMLDivElement | null>): void {
       event.preventDefault();
       event.stopPropagation();
     };
-    element.addEventListener('keydown', onKeyDown, { capture: true });
-    return () => element.removeEventListener('keydown', onKeyDown, { capture: true });
-  }, [backend, region]);
+    const onClick = (event: MouseEvent) => {
+      const { interaction } = interactionStore.getState();
+      if (
+        interaction.kind !== 'picking-target' ||
+        (nodeUnder(event) ?? interaction.from) === interaction.from
+      )
+        return;
+      event.stopPropagation();
+      endLink(event, { ...interaction.output, kind: 'result', node: interaction.from });
+    };
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    element.addEventListener('keydown', onKeyDown, options);
+    element.addEventListener('click', onClick, options);
+    return () => listening.abort();
+  }, [backend, region, endLink]);
 }

@@ -4,7 +4,6 @@
 import type { DagNode, NodePlace } from '@stormglass/core';
 import { calleeKey, type Callees } from '../../../base/document/callees.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
-import { outputsOf } from '../../../base/document/outputs.ts';
 import { edgesByPort, graphModelOf } from '../../../base/graph/graph-model.ts';
 import { beginWork } from '../../../base/ui/busy.ts';
 import { nodeFaceOf } from '../node-face.ts';
@@ -29,10 +28,14 @@ export function layoutRequestOf(
   callees: Callees | undefined,
 ): LayoutRequest {
   const parametersOf = (node: DagNode) => callees?.get(calleeKey(node))?.parameters;
+  const edgesFrom = Map.groupBy(document.edges, ({ from }) => from);
   const nodes = graphModelOf(document, () => undefined, parametersOf).map((model) => {
     const { id } = model.node;
     const callee = callees?.get(calleeKey(model.node));
-    const { rows } = nodeFaceOf(model, callee, outputsOf(document, id));
+    const { rows } = nodeFaceOf(model, callee, {
+      outgoing: edgesFrom.get(id) ?? [],
+      added: document.outputs?.get(id),
+    });
     return { id, height: nodeHeight(rows) };
   });
   return { nodes, edges: edgesByPort(document, parametersOf), shape: canvasShape() };

@@ -4,6 +4,7 @@ import type { Backend } from '../../../base/backend/backend.ts';
 import { runStoreOf } from '../../../base/backend/run-store.ts';
 import { getDocument } from '../../../base/document/document-store.ts';
 import { edgeKey } from '../../../base/document/document.ts';
+import { nodeIn, outputLabel, outputOfEdge } from '../../../base/document/outputs.ts';
 import { selectionStore, selectMany, selectNode } from '../../../base/document/selection-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
 import { carriedBy } from '../../../base/run/marks/carried-value.ts';
@@ -80,9 +81,15 @@ const canvasMenu = (backend: Backend, where: MenuPlace): MenuModel => ({
   ],
 });
 
+function sourceText(edge: DagEdge): string {
+  const document = getDocument();
+  const label = outputLabel(document, edge.from, outputOfEdge(nodeIn(document, edge.from), edge));
+  return label === 'result' ? edge.from : `${edge.from} (${label})`;
+}
+
 /** The keyboard reaches an edge through the menu of the node that it leads to. */
 const edgeItem = (edge: DagEdge, { at }: MenuPlace): MenuItem => ({
-  title: `Edge from ${edge.from}${edge.parameter === undefined ? '' : ` to ${edge.parameter}`}`,
+  title: `Edge from ${sourceText(edge)}${edge.parameter === undefined ? '' : ` to ${edge.parameter}`}`,
   run() {
     selectMany(new Set(), new Set([edgeKey(edge)]));
     interact({ kind: 'menu', at });

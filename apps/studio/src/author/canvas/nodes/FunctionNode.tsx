@@ -1,6 +1,6 @@
 /**
- * A function, a sub-DAG or a wait on the canvas: its name, one port for each parameter on the left, its
- * outputs on the right, its options and its run below.
+ * A function, a sub-DAG or a wait on the canvas: its name, when it runs, one port for each parameter on the
+ * left, its outputs on the right, its options and its run below.
  */
 import { calleeOf } from '@stormglass/core';
 import { type NodeProps, useUpdateNodeInternals, useViewportStore } from '@xyflow/react';
@@ -18,6 +18,13 @@ import { useStore } from 'zustand';
 import { documentStore } from '../../../base/document/document-store.ts';
 import { openTab } from '../../../base/document/inspector-tab-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
+import { selectionStore } from '../../../base/document/selection-store.ts';
+import { passesQuestion } from '../../../base/text/wait-outcomes.ts';
+import { lazyComponent } from '../../../base/ui/lazy-component.ts';
+import { Suspense } from '../../../base/ui/Suspense.tsx';
+import { openMark } from '../../paths/mark-store.ts';
+import { withCode } from '../../paths/Words.tsx';
+import { dropHintStore } from '../interactions/dragged-link.ts';
 import { NodeIcon } from '../../../base/picture/NodeCard.tsx';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { FlowNode } from '../flow-model.ts';
@@ -27,11 +34,14 @@ import { openSubDag } from '../sub-dag-navigation.ts';
 import { printAt } from '../viewport.ts';
 import { NodeName } from './NodeName.tsx';
 import { AddOutput, OutputRow } from './OutputRow.tsx';
-import { PortRow, TitlePort } from './PortRow.tsx';
+import { PortRow } from './PortRow.tsx';
+import { SentenceRow } from './SentenceRow.tsx';
 import { withBreaks } from '../../../base/ui/with-breaks.tsx';
 import styles from './FunctionNode.module.css';
 
 const useRunBody = deferredModule(() => import('../../../base/run/marks/NodeRunBody.tsx'));
+
+const FieldList = lazyComponent(async () => (await import('./FieldList.tsx')).FieldList);
 
 const OPTION_ICONS = { retry: RotateCw, time: Timer, repeat: Repeat, wait: Hourglass };
 
@@ -41,12 +51,29 @@ const NAME_LENGTH_MIN = 11;
 /** The characters that one line of a name has from afar. */
 const END_LENGTH = 10;
 
-function NodeMarks({ usesCloud, problem }: Pick<FlowNode['data'], 'usesCloud' | 'problem'>) {
+function NodeMarks({ data: { usesCloud, problem, mark } }: Pick<FlowNode, 'data'>) {
+  const title = mark?.title.replaceAll('`', '');
   return (
     <>
       {usesCloud ? (
         <Database size={14} className={styles['cloud']} aria-label="Uses keys of the store" />
       ) : null}
+      {problem === undefined && mark !== undefined && (
+        <button
+          type="button"
+          tabIndex={-1}
+          className={`nodrag ${styles['problem'] ?? ''}`}
+          aria-label={title}
+          title={title}
+          onClick={(event) => {
+            // The inspector would open, and move the node away.
+            event.stopPropagation();
+            openMark(mark);
+          }}
+        >
+          <TriangleAlert size={14} aria-hidden />
+        </button>
+      )}
       {problem === undefined ? null : (
         <span className={styles['problem']} title={problem}>
           <TriangleAlert size={14} aria-hidden />
@@ -69,7 +96,6 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
       data-title
       onDoubleClick={() => interact({ kind: 'renaming', node: id })}
     >
-      <TitlePort node={id} after={data.after} />
       {node.dag === undefined ? (
         <NodeIcon node={node} />
       ) : (
@@ -110,7 +136,7 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
           </span>
         </span>
       )}
-      <NodeMarks usesCloud={data.usesCloud} problem={data.problem} />
+      <NodeMarks data={data} />
     </div>
   );
 }
@@ -143,33 +169,47 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
     forms.get(documentStore.getState().name)?.mocks.has(mockId(id)),
   );
   useMeasuredHandles(id, data);
-  const { ports, outputs, options, rows, connected, problem } = data;
+  const hint = useStore(dropHintStore, (now) => (now?.node === id ? now.text : undefined));
+  const isAlone = useStore(selectionStore, ({ nodes }) => nodes.size === 1 && nodes.has(id));
+  const { node, ports, outputs, options, rows, top, portRows, problem, mark } = data;
+  const isAsking = passesQuestion(node);
   return (
     <div
       className={styles['node']}
       style={{ height: nodeHeight(rows) }}
       data-testid={`node-${id}`}
       data-selected={selected}
-      data-problem={problem !== undefined}
+      data-problem={problem !== undefined || mark?.node === id}
+      data-marked={mark?.node === id || undefined}
+      data-asking={isAsking || undefined}
       data-source={isLinkSource}
-      data-each={data.node.each !== undefined || undefined}
+      data-each={node.each !== undefined || undefined}
     >
       {isMocked === true && <span className={styles['mock']}>mocked</span>}
+      {hint !== undefined && (
+        <p className={styles['hint']} data-testid="link-hint">
+          {withCode(hint)}
+        </p>
+      )}
       <NodeTitle data={data} />
+      <SentenceRow data={data} isSelected={isAlone} />
       <div>
-        {Array.from({ length: rows - options.length }, (_, row) => {
-          const [port, output] = [ports[row], outputs.find((one) => one.row === row)];
+        {Array.from({ length: portRows }, (_, at) => {
+          const row = top + at;
+          const [port, output] = [ports[at], outputs.find((one) => one.row === row)];
           return (
-            <div key={row} className={styles['row']}>
-              {port && <PortRow key={port.name} node={id} port={port} row={row} />}
-              {output && (
-                <OutputRow
-                  key={output.id}
+            <div key={at} className={styles['row']}>
+              {port && (
+                <PortRow
+                  key={port.name}
                   node={id}
-                  model={output}
-                  isConnected={connected.has(output.id)}
+                  port={port}
+                  row={row}
+                  hasOutput={output !== undefined}
+                  isAside={isAsking && port.name === 'until'}
                 />
               )}
+              {output && <OutputRow key={output.id} node={id} model={output} />}
             </div>
           );
         })}
@@ -192,6 +232,7 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
         <AddOutput node={id} />
       </div>
       <Foot data={data} />
+      <Suspense>{isAlone && !isAsking && <FieldList node={id} />}</Suspense>
     </div>
   );
 }

@@ -1,32 +1,25 @@
 /**
  * An input port: its dot, its name, and while a link is drawn whether it would fit.
  */
-import type { DagEdge } from '@stormglass/core';
 import { Handle, Position } from '@xyflow/react';
 import { memo, type MouseEvent } from 'react';
+import { useStore } from 'zustand';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
-import { edgeKey } from '../../../base/document/document.ts';
-import { refusalAtPort } from '../connection-rule.ts';
-import { AFTER_PORT } from '../flow-model.ts';
-import {
-  interact,
-  type Interaction,
-  type LinkTarget,
-  useInteraction,
-} from '../interaction-store.ts';
-import { linkEdge } from '../link-edge.ts';
-import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
+import type { LinkTarget } from '../../../base/document/lines.ts';
+import { refusalOfDrop } from '../drop.ts';
+import { interact, type Interaction, useInteraction } from '../interaction-store.ts';
+import { documentForLink, dropHintStore, grabEdgeEnd } from '../interactions/dragged-link.ts';
 import { fixedTag, type PortModel } from '../node-face.ts';
-import { portMiddle, TITLE_ROW } from '../../../base/graph/node-geometry.ts';
+import { portMiddle } from '../../../base/graph/node-geometry.ts';
 import styles from './FunctionNode.module.css';
 
 type Fit = 'fits' | 'refused' | undefined;
 
 function fitOf(backend: Backend, interaction: Interaction, target: LinkTarget): Fit {
   if (interaction.kind === 'dragging-link' && interaction.from.kind === 'result') {
-    const edge = linkEdge(interaction.from, target);
-    return refusalAtPort(documentForLink(), getCallees(backend), edge) === undefined
+    const drop = { source: interaction.from, targets: [target] } as const;
+    return refusalOfDrop(documentForLink(), getCallees(backend), drop) === undefined
       ? 'fits'
       : 'refused';
   }
@@ -39,13 +32,20 @@ const pickIndexOf = (interaction: Interaction, { node, parameter }: LinkTarget):
     ? interaction.targets.findIndex((one) => one.node === node && one.parameter === parameter)
     : -1;
 
-function useLinkFit(target: LinkTarget): Fit {
+/** Whether the dragged link would end here. */
+export const useIsAimedAt = ({ node, parameter }: LinkTarget): boolean =>
+  useStore(
+    dropHintStore,
+    (hint) => hint?.target?.node === node && hint.target.parameter === parameter,
+  );
+
+export function useLinkFit(target: LinkTarget): Fit {
   const backend = useBackend();
   return useInteraction(({ interaction }) => fitOf(backend, interaction, target));
 }
 
 /** The number to type for a target while one is picked by keyboard. */
-function PickNumber(target: LinkTarget) {
+export function PickNumber(target: LinkTarget) {
   const index = useInteraction(({ interaction }) => pickIndexOf(interaction, target));
   const isActive = useInteraction(
     ({ interaction }) => interaction.kind === 'picking-target' && interaction.active === index,
@@ -57,59 +57,38 @@ function PickNumber(target: LinkTarget) {
   );
 }
 
-/** The end of the edges that a node comes after. */
-export function TitlePort({
-  node,
-  after,
-}: {
-  readonly node: string;
-  readonly after: readonly DagEdge[];
-}) {
-  const fit = useLinkFit({ node, parameter: undefined });
-  const isDragging = useInteraction(({ interaction }) => interaction.kind === 'dragging-link');
-  const last = after.at(-1);
-  return (
-    <>
-      <Handle
-        type="target"
-        id={AFTER_PORT}
-        position={Position.Left}
-        className={`${styles['handle'] ?? ''} ${styles['titleHandle'] ?? ''}`}
-        style={{ top: portMiddle(TITLE_ROW) }}
-        title="Comes after"
-        onMouseDownCapture={(event) => grabEdgeEnd(event, last && edgeKey(last))}
-        data-bound={last !== undefined}
-        data-fit={fit}
-        data-testid={`after-${node}`}
-      />
-      {fit === 'fits' && isDragging && (
-        <span className={styles['after']}>comes after, without data</span>
-      )}
-      {fit === 'fits' && <PickNumber node={node} parameter={undefined} />}
-    </>
-  );
-}
-
-/** The characters of a name that fit beside the word "optional". The first row also has the result. */
-const roomBesideOptional = (row: number): number => (row === 0 ? 8 : 14);
+/** The characters of a name that fit beside the word "optional". */
+const roomBesideOptional = (hasOutput: boolean): number => (hasOutput ? 8 : 14);
 
 interface PortRowProps {
   readonly node: string;
   readonly port: PortModel;
   readonly row: number;
+  readonly hasOutput: boolean;
+  /** A link reaches it only at its dot. Unused, it shows only while it could be wanted. */
+  readonly isAside: boolean;
 }
 
-function PortRowView({ node, port, row }: PortRowProps) {
+function PortRowView({ node, port, row, hasOutput, isAside }: PortRowProps) {
   const { name, fixed } = port;
   const fit = useLinkFit({ node, parameter: name });
+  const isAimedAt = useIsAimedAt({ node, parameter: name });
   function edit(event: MouseEvent) {
     if (event.shiftKey) return;
     event.preventDefault();
     interact({ kind: 'editing-port', node, parameter: name });
   }
-  const isOptional = !port.isRequired && fixed === undefined && !port.isEach;
+  const isOptional = port.isOptional && fixed === undefined && !port.isEach;
   return (
-    <div className={styles['port']} data-fit={fit} data-gone={port.isGone} onContextMenu={edit}>
+    <div
+      className={styles['port']}
+      data-port={isAside ? undefined : name}
+      data-quiet={(isAside && (port.edge ?? fixed) === undefined) || undefined}
+      data-aimed={isAimedAt || undefined}
+      data-fit={fit}
+      data-gone={port.isGone}
+      onContextMenu={edit}
+    >
       <Handle
         type="target"
         id={port.name}
@@ -117,6 +96,7 @@ function PortRowView({ node, port, row }: PortRowProps) {
         className={styles['handle']}
         style={{ top: portMiddle(row) }}
         onMouseDownCapture={(event) => grabEdgeEnd(event, port.edge)}
+        data-port={name}
         data-bound={port.edge !== undefined}
         data-fit={fit}
         data-gone={port.isGone}
@@ -129,7 +109,7 @@ function PortRowView({ node, port, row }: PortRowProps) {
         data-testid={`port-name-${node}-${name}`}
         onClick={edit}
       >
-        <span className={styles['portName']} title={port.isRequired ? name : `${name}, optional`}>
+        <span className={styles['portName']} title={port.isOptional ? `${name}, optional` : name}>
           {name}
         </span>
         {port.isEach && <span className={styles['each']}>each</span>}
@@ -138,7 +118,7 @@ function PortRowView({ node, port, row }: PortRowProps) {
             {fixedTag(port)}
           </span>
         )}
-        {isOptional && name.length <= roomBesideOptional(row) && (
+        {isOptional && name.length <= roomBesideOptional(hasOutput) && (
           <span className={styles['optional']} title="Has a default">
             optional
           </span>

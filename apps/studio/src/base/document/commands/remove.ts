@@ -25,6 +25,11 @@ export function remove(document: DagDocument, command: Remove): DagDocument {
     ...(document.outputs && {
       outputs: new Map([...document.outputs].filter(([id]) => !nodes.has(id))),
     }),
+    ...(document.intents && {
+      intents: document.intents.filter(
+        ({ node, subject }) => !nodes.has(node) && !nodes.has(subject),
+      ),
+    }),
     places: new Map([...document.places].filter(([id]) => !nodes.has(id))),
   };
 }

@@ -25,6 +25,13 @@ export function renameNode(document: DagDocument, { from, to }: RenameNode): Dag
     ...(document.outputs && {
       outputs: new Map([...document.outputs].map(([id, outputs]) => [named(id), outputs])),
     }),
+    ...(document.intents && {
+      intents: document.intents.map((one) => ({
+        ...one,
+        node: named(one.node),
+        subject: named(one.subject),
+      })),
+    }),
     places: new Map([...document.places].map(([id, place]) => [named(id), place])),
   };
 }

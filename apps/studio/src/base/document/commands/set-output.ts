@@ -3,7 +3,16 @@
  */
 import type { NodeId } from '@stormglass/core';
 import { type DagDocument, edgeKey } from '../document.ts';
-import { leaves, type Output, outputId, outputOf, outputsOf } from '../outputs.ts';
+import {
+  declaredOutputsOf,
+  edgeFrom,
+  edgesOfOutput,
+  nodeIn,
+  type Output,
+  outputId,
+  outputOfEdge,
+  outputsOf,
+} from '../outputs.ts';
 
 export interface SetOutput {
   readonly type: 'set-output';
@@ -22,13 +31,22 @@ export function setOutput(document: DagDocument, { node, before, after }: SetOut
   const at = indexOf(before);
   const isIdle = before === undefined ? indexOf(after) !== -1 : at === -1 || at === indexOf(after);
   if (isIdle || !document.places.has(node)) return document;
-  const put = after === undefined ? [] : [outputOf(after)];
+  const source = nodeIn(document, node);
+  const put = after === undefined ? [] : [after];
+  const moved = new Set(before && edgesOfOutput(document, node, before));
   const edges = document.edges.flatMap((edge) => {
-    if (before === undefined || !leaves(edge, node, before)) return [edge];
+    if (!moved.has(edge)) return [edge];
     const { when: _when, value: _value, ...ends } = edge;
-    return put.map((output) => ({ ...ends, ...output }));
+    return put.map((output) => edgeFrom(source, ends, output));
   });
-  const outputs = at === -1 ? [...shown, ...put] : shown.toSpliced(at, 1, ...put);
+  // A wait has its declared answers anyway. As added outputs they would change what its `else` means.
+  const added = new Set(
+    document.outputs?.get(node)?.map((one) => outputId(outputOfEdge(source, one))),
+  );
+  const declared = new Set(declaredOutputsOf(source).map(outputId)).difference(added);
+  const outputs = (at === -1 ? [...shown, ...put] : shown.toSpliced(at, 1, ...put))
+    .map((one) => outputOfEdge(source, one))
+    .filter((one) => !declared.has(outputId(one)));
   return {
     ...document,
     edges: [...new Map(edges.map((edge) => [edgeKey(edge), edge])).values()],

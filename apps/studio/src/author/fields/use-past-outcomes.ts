@@ -8,7 +8,14 @@ import { useRequest } from '../../base/backend/queries.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { useOpenDocument } from '../../base/document/document-store.ts';
 import { idsOverTime } from '../../base/document/node-renames.ts';
-import type { PastOutcome } from './would-have.ts';
+import type { KnownSubject } from './fields.ts';
+
+export interface PastOutcome {
+  readonly invocation: string;
+  readonly startedAtMs: number;
+  /** The reason in words, if the outcome is not known. */
+  readonly subject: KnownSubject | string;
+}
 
 const RUNS_MAX = 5;
 

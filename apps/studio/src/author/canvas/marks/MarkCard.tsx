@@ -1,0 +1,146 @@
+/** The card of one mark, beside its node: what is wrong, and the buttons that mend it. */
+import { intentName } from '@stormglass/core';
+import { type Rect, useViewport } from '@xyflow/react';
+import { TriangleAlert, X } from 'lucide-react';
+import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useBackend } from '../../../base/backend/backend.ts';
+import { useCallees } from '../../../base/document/callee-store.ts';
+import { performGesture, useDocument } from '../../../base/document/document-store.ts';
+import { Button, IconButton } from '../../../base/ui/Button.tsx';
+import { closeMark, openNextMark } from '../../paths/mark-store.ts';
+import type { Mark, Mend } from '../../paths/mark.ts';
+import { mendsOf } from '../../paths/paths.ts';
+import { SentenceBox, withCode } from '../../paths/Words.tsx';
+import { focusNode } from '../focus-node.ts';
+import { announce, interact } from '../interaction-store.ts';
+import { startPicking } from '../interactions/use-picking-keys.ts';
+import { atOutput } from '../selected-output.ts';
+import { canvasElement } from '../viewport.ts';
+import { cardPlaceOf } from './card-place.ts';
+import styles from './Marks.module.css';
+
+interface MarkCardProps {
+  readonly mark: Mark;
+  /** All that are open. */
+  readonly marks: readonly Mark[];
+  /** Those of the mark's node and of all nodes, in canvas pixels. */
+  readonly box: Rect;
+  readonly boxes: readonly Rect[];
+  readonly isAsked: boolean;
+}
+
+export function MarkCard({ mark, marks, box, boxes, isAsked }: MarkCardProps) {
+  const backend = useBackend();
+  const [drawn, callees, id] = [useDocument(), useCallees(), useId()];
+  const card = useRef<HTMLDivElement>(null);
+  const [sizes, setSizes] = useState<{ readonly card: Rect; readonly room: Rect }>();
+  const { x, y, zoom } = useViewport();
+  const mends = useMemo(
+    () => (callees ? mendsOf(drawn, callees, mark) : []),
+    [drawn, callees, mark],
+  );
+  const name = intentName(mark);
+  useLayoutEffect(() => {
+    const [own, room] = [card.current, canvasElement()];
+    if (own === null || room === null) return undefined;
+    const measure = () =>
+      setSizes({ card: own.getBoundingClientRect(), room: room.getBoundingClientRect() });
+    const observer = new ResizeObserver(measure);
+    for (const element of [own, room]) observer.observe(element);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  useEffect(() => {
+    if (isAsked)
+      card.current
+        ?.querySelector<HTMLElement>('[data-mends] button')
+        ?.focus({ preventScroll: true });
+  }, [isAsked, name]);
+  useEffect(() => {
+    const leave = ({ target }: Event) => {
+      if (target instanceof Element && target.closest('[data-mark]') === null) closeMark();
+    };
+    window.addEventListener('pointerdown', leave, true);
+    return () => window.removeEventListener('pointerdown', leave, true);
+  }, []);
+
+  function close() {
+    closeMark();
+    focusNode(mark.node);
+  }
+  function apply(mend: Mend) {
+    close();
+    if (mend.kind === 'edit') {
+      performGesture(mend.label, ...mend.commands);
+      announce(`Changed the lines of ${mark.node}.`);
+    } else if (mend.kind === 'default')
+      interact({ kind: 'editing-port', node: mark.node, parameter: mend.parameter });
+    else if (!startPicking(backend, mark.node, mend.source, ['after']))
+      interact({ kind: 'adding', anchor: { x: at.left, y: at.top }, ...atOutput(mend.source) });
+  }
+  function intend() {
+    const { kind, node, subject } = mark;
+    close();
+    performGesture(`Unmark ${node}`, { type: 'set-intent', kind, node, subject, isIntended: true });
+  }
+
+  const onScreen = (one: Rect): Rect => ({
+    ...{ x: x + one.x * zoom, y: y + one.y * zoom },
+    ...{ width: one.width * zoom, height: one.height * zoom },
+  });
+  const at = sizes
+    ? cardPlaceOf(onScreen(box), boxes.map(onScreen), sizes.card, sizes.room)
+    : { left: 0, top: 0 };
+  const [{ mend: first, after } = { mend: undefined, after: undefined }] = mends;
+  const subject = after?.node === mark.node ? 'it' : after?.node;
+  return (
+    <div
+      ref={card}
+      role="group"
+      aria-labelledby={id}
+      className={`nodrag nopan nowheel ${styles['card'] ?? ''}`}
+      style={{ left: at.left, top: at.top }}
+      data-mark
+      data-testid="mark"
+      onKeyDownCapture={(event) => {
+        if (event.key !== 'Escape') return;
+        event.stopPropagation();
+        close();
+      }}
+    >
+      {'tip' in at && at.tip !== undefined && (
+        <i className={styles['tip']} data-side={at.tip.side} style={{ left: at.tip.left }} />
+      )}
+      <div className={styles['head']}>
+        <TriangleAlert size={16} aria-hidden />
+        <h2 id={id}>{withCode(mark.title)}</h2>
+        <IconButton label="Close" onPress={close}>
+          <X size={14} aria-hidden />
+        </IconButton>
+      </div>
+      <p>
+        {withCode(mark.text)}
+        {after && ` ${mark.missing ? 'With the missing line' : 'Mended,'} ${subject} would say:`}
+      </p>
+      {after && <SentenceBox sentence={after.sentence} />}
+      {first?.kind === 'edit' && first.note !== undefined && <p>{withCode(first.note)}</p>}
+      <div className={styles['buttons']} data-mends>
+        {mends.map(({ mend }, index) => (
+          <Button
+            key={mend.label}
+            variant={index === 0 ? 'primary' : 'outline'}
+            onPress={() => apply(mend)}
+          >
+            {mend.label}
+          </Button>
+        ))}
+        {mark.isRefused !== true && <Button onPress={intend}>That is intended</Button>}
+        {marks.length > 1 && (
+          <Button variant="plain" onPress={() => openNextMark(marks)}>
+            Next mark
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+/** Where a mark's card stands: beside its node, inside the canvas, and over as little of the nodes as it can. Pure. */
+import type { Rect } from '@xyflow/react';
+
+type Size = Pick<Rect, 'width' | 'height'>;
+
+interface CardPlace {
+  readonly left: number;
+  readonly top: number;
+  /** Points to the node, from the card's top or bottom. */
+  readonly tip?: { readonly side: 'top' | 'bottom'; readonly left: number };
+}
+
+const GAP = 20;
+const MARGIN = 8;
+/** The tip stays clear of the card's round corners. */
+const TIP_INSET = 24;
+
+const within = (value: number, least: number, most: number): number =>
+  Math.max(least, Math.min(value, most));
+
+const sharedArea = (a: Rect, b: Rect): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
+
+/** All boxes are in pixels from the corner of the canvas. `nodes` has `node` too. */
+export function cardPlaceOf(
+  node: Rect,
+  nodes: readonly Rect[],
+  { width, height }: Size,
+  room: Size,
+): CardPlace {
+  const [below, above] = [node.y + node.height + GAP, node.y - height - GAP];
+  const corners = [
+    ...[below, above].flatMap((y) => [node.x, node.x + node.width - width].map((x) => ({ x, y }))),
+    ...[node.x + node.width + GAP, node.x - width - GAP].map((x) => ({ x, y: node.y })),
+  ];
+  const boxes = corners.map(({ x, y }) => ({
+    x: within(x, MARGIN, room.width - width - MARGIN),
+    y: within(y, MARGIN, room.height - height - MARGIN),
+    ...{ width, height },
+  }));
+  const costOf = (box: Rect) =>
+    [node, node, node, ...nodes].reduce((sum, other) => sum + sharedArea(box, other), 0);
+  const [{ x: left, y: top } = node] = boxes.toSorted((a, b) => costOf(a) - costOf(b));
+  if (top !== below && top !== above) return { left, top };
+  const middle = within(node.x + node.width / 2 - left, TIP_INSET, width - TIP_INSET);
+  return { left, top, tip: { side: top === below ? 'top' : 'bottom', left: middle } };
+}

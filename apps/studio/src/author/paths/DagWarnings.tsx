@@ -1,0 +1,57 @@
+/** The warnings of publishing. Those about the open DAG's lines are its marks, in the words of the canvas. */
+import type { DagWarning } from '@stormglass/contract';
+import { intentName } from '@stormglass/core';
+import { useOpenDocument } from '../../base/document/document-store.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Notice } from '../../base/ui/Notice.tsx';
+import { WarningList } from '../../base/ui/WarningList.tsx';
+import { openMark } from './mark-store.ts';
+import { headlineOf, type Mark } from './mark.ts';
+import { usePaths } from './use-paths.ts';
+import { withCode } from './Words.tsx';
+import styles from './Words.module.css';
+
+interface DagWarningsProps {
+  /** The server's. */
+  readonly warnings: readonly DagWarning[] | undefined;
+  readonly changes: readonly { readonly kind: string; readonly name: string }[];
+  /** Closes the dialog, so that the canvas can show a mark. */
+  readonly onLeave: () => void;
+}
+
+export function DagWarnings({ warnings = [], changes, onLeave }: DagWarningsProps) {
+  const open = useOpenDocument(({ name }) => name);
+  const isPublished = changes.some(({ kind, name }) => kind === 'dag' && name === open);
+  const { marks } = usePaths();
+  const others = warnings.filter(({ dag, isOfEdges }) => dag !== open || isOfEdges !== true);
+  const [first] = isPublished ? marks : [];
+  function show(mark: Mark) {
+    onLeave();
+    // The dialog must have given the focus back before the card takes it.
+    requestAnimationFrame(() => requestAnimationFrame(() => openMark(mark)));
+  }
+  return (
+    <>
+      {first && (
+        <Notice
+          tone="warning"
+          data-testid="open-marks"
+          actions={
+            <Button size="small" onPress={() => show(first)}>
+              Mend…
+            </Button>
+          }
+        >
+          <ul className={styles['marks']} aria-label="Open marks">
+            {marks.map((mark) => (
+              <li key={intentName(mark)}>
+                <strong>{withCode(headlineOf(mark))}</strong> {withCode(mark.title)}.
+              </li>
+            ))}
+          </ul>
+        </Notice>
+      )}
+      {others.length > 0 && <WarningList title="A DAG may not run as drawn" warnings={others} />}
+    </>
+  );
+}

@@ -1,0 +1,111 @@
+/** The sentences and the marks of a drawing. Pure, and loaded after the first script. */
+import { findCycles, intentName, NEVER, type NodeId } from '@stormglass/core';
+import { shallow } from 'zustand/shallow';
+import type { Callees } from '../../base/document/callees.ts';
+import { applyGesture } from '../../base/document/command.ts';
+import type { DagDocument } from '../../base/document/document.ts';
+import type { Mark, Mend } from './mark.ts';
+import { PathAnalysis } from './path-analysis.ts';
+import { notNeededMarks, twoValuesMarks } from './rival-marks.ts';
+import { type Sentence, sentenceOf } from './sentence.ts';
+import { neverMarks, noLineMarks, noValueMarks, unusedMarks } from './skip-marks.ts';
+import { afterNoMarks, noYesMarks } from './wait-marks.ts';
+
+export interface Paths {
+  readonly sentences: ReadonlyMap<NodeId, Sentence>;
+  /** Those that are open. */
+  readonly marks: readonly Mark[];
+  readonly intended: readonly Mark[];
+}
+
+const NO_PATHS: Paths = { sentences: new Map(), marks: [], intended: [] };
+
+type Finder = (paths: PathAnalysis, node: NodeId) => readonly Mark[];
+
+/** In each row, a later finder would only find the consequence of an earlier one's mark. */
+const FINDERS: readonly (readonly Finder[])[] = [
+  [noValueMarks, unusedMarks, neverMarks],
+  [twoValuesMarks],
+  [afterNoMarks, notNeededMarks],
+  [noYesMarks],
+];
+
+const uncheckedMark = (node: NodeId): Mark => ({
+  ...{ kind: 'unchecked', node, subject: node, mends: [] },
+  headline: ['Not every path is checked', ''],
+  title: 'The DAG has too many branches',
+  text: `${node} and later nodes may lack marks. Move a part into a sub-DAG.`,
+});
+
+function marksOf(paths: PathAnalysis): Mark[] {
+  const marks = new Map<string, Mark>();
+  const searches = [
+    ...paths.loose.map((edge) => [edge.from, () => noLineMarks(paths, edge)] as const),
+    ...paths.document.nodes.flatMap(({ id }) =>
+      FINDERS.map((row) => {
+        const found = () => row.values().map((find) => find(paths, id));
+        return [id, () => found().find(({ length }) => length > 0) ?? []] as const;
+      }),
+    ),
+  ];
+  for (const [node, search] of searches) {
+    const found = search();
+    if (paths.formulas.isExhausted) return [...marks.values(), uncheckedMark(node)];
+    for (const mark of found) marks.set(intentName(mark), marks.get(intentName(mark)) ?? mark);
+  }
+  return [...marks.values()];
+}
+
+function analyse(document: DagDocument, callees: Callees | undefined): Paths {
+  if (callees === undefined || findCycles(document).length > 0) return NO_PATHS;
+  const paths = new PathAnalysis(document, callees);
+  const sentences = new Map(document.nodes.map((node) => [node.id, sentenceOf(paths, node)]));
+  const intents = new Set(document.intents?.map(intentName));
+  const { marks = [], intended = [] } = Object.groupBy(marksOf(paths), (mark) =>
+    mark.isRefused !== true && intents.has(intentName(mark)) ? 'intended' : 'marks',
+  );
+  return { sentences, marks, intended };
+}
+
+let last: { readonly key: readonly unknown[]; readonly paths: Paths } | undefined;
+
+/** Several parts of the editor ask after each edit, and a move changes nothing, so the last answer is kept. */
+export function pathsOf(document: DagDocument, callees: Callees | undefined): Paths {
+  const key = [document.nodes, document.edges, document.outputs, document.intents, callees];
+  if (last === undefined || !shallow(last.key, key))
+    last = { key, paths: analyse(document, callees) };
+  return last.paths;
+}
+
+export interface TriedMend {
+  readonly mend: Mend;
+  /** The sentence that the mend gives a node, if it changes one. */
+  readonly after?: { readonly node: NodeId; readonly sentence: Sentence } | undefined;
+}
+
+const MENDS_MAX = 2;
+
+/** The mends that work: each edit is tried, and must take the mark away and leave the node able to run. */
+export function mendsOf(document: DagDocument, callees: Callees, mark: Mark): readonly TriedMend[] {
+  const before = pathsOf(document, callees).sentences;
+  const tried = (mend: Mend): TriedMend | [] => {
+    if (mend.kind !== 'edit') return { mend };
+    const mended = applyGesture(document, mend);
+    if (mended === document || findCycles(mended).length > 0) return [];
+    const { sentences, marks } = analyse(mended, callees);
+    // A port with three lines keeps its mark when one of them goes.
+    const isLeft =
+      mark.kind !== 'two-values' &&
+      marks.some((one) => intentName(one) === intentName(mark) && one.text === mark.text);
+    if (isLeft || new PathAnalysis(mended, callees).possible.runs(mark.node) === NEVER) return [];
+    const node = [mark.node, ...sentences.keys()].find(
+      (id) => sentences.get(id)?.text !== before.get(id)?.text,
+    );
+    const sentence = node === undefined ? undefined : sentences.get(node);
+    return {
+      mend,
+      after: node === undefined || sentence === undefined ? undefined : { node, sentence },
+    };
+  };
+  return mark.mends.flatMap(tried).slice(0, MENDS_MAX);
+}

@@ -1,0 +1,81 @@
+/** The marks of lines into one node that stand in for each other. Pure. */
+import { type DagEdge, isErrorEdge, type NodeId, outvotedOf } from '@stormglass/core';
+import { isDashed } from '../../base/document/lines.ts';
+import { situationText } from './edge-words.ts';
+import { type Mark, type Mend, removeCommand } from './mark.ts';
+import type { PathAnalysis } from './path-analysis.ts';
+import { requireCommands } from './sentence.ts';
+import { carriedText, originKey, originsOf } from './value-origins.ts';
+
+/** The first two lines that can bring different values in one run. A handler is meant for any failure. */
+function clashOf(paths: PathAnalysis, node: NodeId, lines: readonly DagEdge[]) {
+  const runs = paths.possible.runs(node);
+  const clashes = (one: DagEdge, other: DagEdge): boolean =>
+    !(isErrorEdge(one) && isErrorEdge(other)) &&
+    originsOf(paths, one).some((a) =>
+      originsOf(paths, other).some(
+        (b) => originKey(a) !== originKey(b) && paths.can(runs, a.runs, b.runs),
+      ),
+    );
+  for (const [at, first] of lines.entries()) {
+    const second = lines.slice(at + 1).find((other) => clashes(first, other));
+    if (second !== undefined) return [first, second];
+  }
+  return [];
+}
+
+/** The ports that two different values can reach in one run. */
+export function twoValuesMarks(paths: PathAnalysis, node: NodeId): Mark[] {
+  const ports = Map.groupBy(paths.possible.edgesInto(node), ({ parameter }) => parameter);
+  return [...ports].flatMap(([parameter, lines]): Mark | [] => {
+    if (parameter === undefined || lines.length < 2) return [];
+    const isRefused = paths.document.edges.every(({ when }) => when === undefined);
+    const [first, second] = isRefused ? lines : clashOf(paths, node, lines);
+    if (first === undefined || second === undefined) return [];
+    const keep = (kept: DagEdge, other: DagEdge): Mend => ({
+      kind: 'edit',
+      label: `Keep only ${kept.from === other.from ? paths.labelOf(kept) : kept.from}`,
+      commands: [removeCommand([other])],
+    });
+    const effect = isRefused ? 'The DAG cannot run like this.' : 'Only the first of them counts.';
+    return {
+      ...{ kind: 'two-values', node, subject: `.${parameter}`, isRefused },
+      headline: [`${node} gets two values`, `for \`${parameter}\``],
+      title: `Two lines lead to \`${parameter}\``,
+      text: `One run can bring both ${carriedText(first)} and ${carriedText(second)}. ${effect}`,
+      mends: [keep(first, second), keep(second, first)],
+    };
+  });
+}
+
+const isOnlyAfter = (edge: DagEdge): boolean => isDashed(edge) && edge.when === undefined;
+
+/** A line that the node can do without, because a default or a line that only orders it is enough. */
+export function notNeededMarks(paths: PathAnalysis, node: NodeId): Mark[] {
+  const lines = paths.possible.edgesInto(node);
+  if (lines.length < 2 || lines.every(isErrorEdge)) return [];
+  return lines.flatMap((line): Mark | [] => {
+    const { by } = outvotedOf(paths.possible, line) ?? {};
+    if (by === undefined) return [];
+    const { from, parameter } = line;
+    const needed = parameter === undefined ? [line, by].filter(isOnlyAfter) : [line];
+    if (needed.length === 0 || (parameter !== undefined && parameter === by.parameter)) return [];
+    const situation = situationText(paths, line);
+    return {
+      ...{ kind: 'not-needed', node, subject: from },
+      headline: [`${node} runs not only`, situation],
+      title: `${node} does not need the line from ${from}`,
+      text:
+        parameter === undefined
+          ? `Any one dashed line is enough, and ${node} also runs ${situationText(paths, by)}.`
+          : `If that line brings nothing, ${node} runs with the default of \`${parameter}\`.`,
+      mends: [
+        {
+          kind: 'edit',
+          label: `Run it only ${situation}`,
+          commands: requireCommands(needed, true),
+        },
+      ],
+    };
+  });
+}
