@@ -41,7 +41,7 @@ export function CanvasHead({ onShowLibrary, otherRun }: CanvasHeadProps) {
       {mocked.length > 0 && (
         <Button
           data-mocks
-          aria-label={`Remove the mocks of ${mocked.join(', ')}`}
+          aria-label={`${countText(mocked.length, 'mock')}. Remove the mocks of ${mocked.join(', ')}`}
           onPress={() => changeForm(dag.name, { mocks: new Map() })}
         >
           {countText(mocked.length, 'mock')}

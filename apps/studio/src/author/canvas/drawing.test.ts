@@ -372,6 +372,17 @@ describe('marks', () => {
     ]);
   });
 
+  test('a field that would hide the result of a branch can be kept for the other branch', () => {
+    const document = mended(canvasFor(['a:n > 5 -> b', 'a:n -> b', 'b -> c', 'a:n -> c']));
+    const received = (n: number) =>
+      runOf(document, (node) => returned(node === 'a' ? { n } : 'less'))?.get('c');
+    expect([headlinesOf(document), received(9), received(1)]).toEqual([
+      [],
+      { x: 'less' },
+      { x: 1 },
+    ]);
+  });
+
   test('or becomes and, and back', () => {
     const either = canvasFor(['ask:Yes -> c', 'ask2:Yes -> c']);
     const both = pressed(either, 'c', 'or');

@@ -63,7 +63,7 @@ describe('the flow model', () => {
 
   test('size and handles are known without drawing', () => {
     const [increment, square] = createFlowModel()(input).nodes;
-    expect(increment?.measured).toStrictEqual({ width: NODE_WIDTH, height: 168 });
+    expect(increment?.measured).toStrictEqual({ width: NODE_WIDTH, height: 174 });
     expect(square?.measured?.height).toBe(nodeHeight(SENTENCE_ROWS + 2));
     expect(square?.handles?.every(({ width, height }) => width === 12 && height === 12)).toBe(true);
   });
@@ -179,7 +179,7 @@ describe('the flow model', () => {
       ['sq', { x: 40, y: 88 }],
     ]);
     const [model, close] = [createFlowModel(), { ...input, document: { ...document, places } }];
-    const apart = { x: 40, y: 184 };
+    const apart = { x: 40, y: 192 };
     expect(model(close).nodes.map(({ position }) => position)).toEqual([{ x: 0, y: 0 }, apart]);
     const dragged = new Map([['inc', { x: 40, y: 160 }]]);
     expect(model({ ...close, dragged }).nodes[1]?.position).toEqual(apart);

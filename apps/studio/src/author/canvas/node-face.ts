@@ -131,6 +131,8 @@ function optionsOf({ retry, timeoutMs, repeat, wait }: DagNode): NodeFace['optio
 /** The characters that a line of the sentence has, also when the canvas is zoomed out a little. */
 const LINE_LENGTH = 24;
 const LINES_MAX = 5;
+/** The rows that each line after the second adds. */
+const LINE_ROWS = 0.75;
 
 function linesOfText(text: string): number {
   let [lines, length] = [1, -1];
@@ -207,7 +209,7 @@ export function nodeFaceOf(
 ): NodeFace {
   const ports = portsOf(model, callee);
   const sentenceLines = linesOfText(sentence);
-  const top = (SENTENCE_ROWS / 2) * sentenceLines;
+  const top = SENTENCE_ROWS + LINE_ROWS * (sentenceLines - 2);
   let next = 0;
   const outputs = outputModelsOf(model.node, exits).map((output): OutputModel => {
     const isTight = (port: PortModel | undefined): boolean => {

@@ -83,7 +83,7 @@ export interface TriedMend {
   readonly after?: { readonly node: NodeId; readonly sentence: Sentence } | undefined;
 }
 
-const MENDS_MAX = 2;
+const MENDS_MAX = 3;
 
 /** The mends that work: each edit is tried, and must take the mark away and leave the node able to run. */
 export function mendsOf(document: DagDocument, callees: Callees, mark: Mark): readonly TriedMend[] {

@@ -1,6 +1,7 @@
 /** The marks of lines into one node that stand in for each other. Pure. */
 import { type DagEdge, isErrorEdge, type NodeId, outvotedOf } from '@stormglass/core';
-import { isDashed } from '../../base/document/lines.ts';
+import { drawCommands, isDashed } from '../../base/document/lines.ts';
+import { outputKindOf } from '../../base/text/conditions.ts';
 import { situationText } from './edge-words.ts';
 import { type Mark, type Mend, removeCommand } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
@@ -24,6 +25,22 @@ function clashOf(paths: PathAnalysis, node: NodeId, lines: readonly DagEdge[]) {
   return [];
 }
 
+/** The mends that give a line without a condition one of its node's outcomes, in which the other line is idle. */
+function narrowingMends(paths: PathAnalysis, line: DagEdge, other: DagEdge): Mend[] {
+  if (line.when !== undefined || paths.node(line.from)?.wait !== undefined) return [];
+  return paths.possible
+    .edgesFrom(line.from)
+    .filter(
+      (edge) => /when|else/u.test(outputKindOf(edge)) && paths.possible.areExclusive(edge, other),
+    )
+    .slice(0, 1)
+    .map((outcome) => ({
+      kind: 'edit',
+      label: `From ${line.from} only ${situationText(paths, outcome)}`,
+      commands: [removeCommand([line]), ...drawCommands([{ ...line, when: outcome.when }])],
+    }));
+}
+
 /** The ports that two different values can reach in one run. */
 export function twoValuesMarks(paths: PathAnalysis, node: NodeId): Mark[] {
   const ports = Map.groupBy(paths.possible.edgesInto(node), ({ parameter }) => parameter);
@@ -43,7 +60,12 @@ export function twoValuesMarks(paths: PathAnalysis, node: NodeId): Mark[] {
       headline: [`${node} gets two values`, `for \`${parameter}\``],
       title: `Two lines lead to \`${parameter}\``,
       text: `One run can bring both ${carriedText(first)} and ${carriedText(second)}. ${effect}`,
-      mends: [keep(first, second), keep(second, first)],
+      mends: [
+        ...narrowingMends(paths, first, second),
+        ...narrowingMends(paths, second, first),
+        keep(first, second),
+        keep(second, first),
+      ],
     };
   });
 }

@@ -21,7 +21,7 @@ export const portMiddle = (row: number): number =>
   HEADER_HEIGHT + PORT_HEIGHT * row + PORT_HEIGHT / 2;
 
 /** The rows that the sentence takes in Edit, between the title and the ports, unless it is long. */
-export const SENTENCE_ROWS = 1.5;
+export const SENTENCE_ROWS = 1.75;
 
 /** The row in which dashed lines end: the middle of a sentence of so many rows. */
 export const sentenceRow = (rows: number): number => (rows - 1) / 2;

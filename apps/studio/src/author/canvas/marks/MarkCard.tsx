@@ -39,7 +39,7 @@ export function MarkCard({ mark, marks, box, boxes, isAsked }: MarkCardProps) {
     () => (callees ? mendsOf(drawn, callees, mark) : []),
     [drawn, callees, mark],
   );
-  const name = intentName(mark);
+  const [name, hasRoom] = [intentName(mark), (sizes?.card.width ?? 0) > 0];
   useLayoutEffect(() => {
     const [own, room] = [card.current, canvasElement()];
     if (own === null || room === null) return undefined;
@@ -51,11 +51,11 @@ export function MarkCard({ mark, marks, box, boxes, isAsked }: MarkCardProps) {
     return () => observer.disconnect();
   }, []);
   useEffect(() => {
-    if (isAsked)
+    if (isAsked && hasRoom)
       card.current
         ?.querySelector<HTMLElement>('[data-mends] button')
         ?.focus({ preventScroll: true });
-  }, [isAsked, name]);
+  }, [isAsked, hasRoom, name]);
   useEffect(() => {
     const leave = ({ target }: Event) => {
       if (target instanceof Element && target.closest('[data-mark]') === null) closeMark();

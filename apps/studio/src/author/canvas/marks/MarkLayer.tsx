@@ -4,6 +4,7 @@ import { ViewportPortal } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { documentStore } from '../../../base/document/document-store.ts';
+import { clearSelection } from '../../../base/document/selection-store.ts';
 import { closeMark, markStore, openMark } from '../../paths/mark-store.ts';
 import { headlineOf, type Mark } from '../../paths/mark.ts';
 import { usePaths } from '../../paths/use-paths.ts';
@@ -11,12 +12,13 @@ import { routeStore } from '../edges/route-store.ts';
 import { arrowAt, boxOf, lineOf, wiresOf } from '../edges/wires.ts';
 import type { Flow } from '../flow-model.ts';
 import { interactionStore, useInteraction } from '../interaction-store.ts';
-import { useReveal } from '../viewport.ts';
+import { canvasElement, useReveal } from '../viewport.ts';
 import { MarkCard } from './MarkCard.tsx';
 import styles from './Marks.module.css';
 
 /** A shorter stretch has no room for the words. */
 const LABEL_ROOM = 130;
+const CARD_ROOM = 280;
 
 function MissingLines({ nodes, missing }: Pick<Flow, 'nodes' | 'missing'>) {
   const routes = useStore(routeStore);
@@ -82,7 +84,11 @@ export function MarkLayer({ nodes, missing }: Pick<Flow, 'nodes' | 'missing'>) {
   }, [isGone]);
   useOpenAtEdit(marks);
   useEffect(() => {
-    if (asked !== undefined) reveal(asked);
+    if (asked === undefined) return;
+    const { width = 0, height = 0 } = canvasElement()?.getBoundingClientRect() ?? {};
+    // The inspector or the workbench has left no room for the card.
+    if (Math.min(width, height) < CARD_ROOM) clearSelection();
+    reveal(asked);
   }, [asked, reveal]);
   return (
     <>

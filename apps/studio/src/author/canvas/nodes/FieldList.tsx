@@ -23,8 +23,9 @@ import { useEndLink } from '../interactions/use-connecting.ts';
 import { startPicking } from '../interactions/use-picking-keys.ts';
 import styles from './FieldList.module.css';
 
-/** As in the style sheet, in canvas pixels. */
+/** As in the style sheet: on the screen a row is never lower. */
 const ROW_HEIGHT = 26;
+/** In canvas pixels. */
 const MARGINS = 24;
 const ROWS_MAX = 6;
 const FIELDS_MAX = 200;
@@ -89,12 +90,15 @@ function useFieldDrag(node: NodeId) {
 
 /** The rows that fit below the node without covering another. */
 function useRoomBelow(node: NodeId): number {
-  const { getNodes } = useReactFlow<FlowNode>();
+  const { getNodes, getZoom } = useReactFlow<FlowNode>();
   const boxes = new Map(getNodes().map((one) => [one.id, boxOf(one)]));
   const { x = 0, y = 0, height = 0 } = boxes.get(node) ?? {};
   const below = boxes.values().filter((box) => box.y > y && Math.abs(box.x - x) < NODE_WIDTH);
   const gap = Math.min(...below.map((box) => box.y - y - height));
-  return Math.max(0, Math.min(ROWS_MAX, Math.floor((gap - MARGINS) / ROW_HEIGHT)));
+  return Math.max(
+    0,
+    Math.min(ROWS_MAX, Math.floor(((gap - MARGINS) * Math.min(1, getZoom())) / ROW_HEIGHT)),
+  );
 }
 
 function Fields({ node, result }: { readonly node: NodeId; readonly result: unknown }) {
