@@ -42,8 +42,11 @@ export function quotasOf(usage: SpaceUsage, services?: SpaceServices, of?: strin
   };
 }
 
+/** Only spaces in use are asked about, since storage reads a space's keys for its first answer. */
 async function quotasOfAll(spaces: ServerSpaces): Promise<readonly Readings[]> {
-  const limited = spaces.known().filter((space) => space !== spaces.main);
+  const limited = spaces
+    .known()
+    .filter((space) => space !== spaces.main && space.openedServices !== undefined);
   if (limited.length === 0) return [];
   const { client } = spaces.main.cluster;
   const usageOf = await client.usageOfAll(limited.map(({ record }) => record.id));
