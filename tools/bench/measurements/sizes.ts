@@ -13,7 +13,7 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseArgs, promisify } from 'node:util';
+import { parseArgs } from 'node:util';
 import { assert } from '@stormglass/core';
 import { LocalPostgres } from '../../../packages/node/src/stores/local-postgres.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../../launch/find-postgres.mjs';
@@ -36,8 +36,16 @@ const STATISTICS_MS = 11_000;
 const AFTER_KILL_MS = 6_000;
 const MB = 1024 * 1024;
 
-const run = (program: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) =>
-  promisify(execFile)(program, args, { env: { ...process.env, ...env } });
+const run = (
+  program: string,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv = {},
+): Promise<void> =>
+  new Promise((resolve, reject) => {
+    execFile(program, args, { env: { ...process.env, ...env } }, (error) =>
+      error === null ? resolve() : reject(error),
+    );
+  });
 
 const launch = (script: string, args: readonly string[], env?: NodeJS.ProcessEnv) =>
   run(process.execPath, [join(ROOT, 'tools/launch', script), ...args], env);

@@ -8,7 +8,7 @@ import { MAIN_SPACE, spaceOf } from '@stormglass/core';
 import { isFact, isKeyOfEndpoint, isKeyOfOwnRecord } from '../../idempotency/request-identity.ts';
 import type { AnswerBudgets } from '../../limits.ts';
 import type { StoreEntry } from '../../ports/store.ts';
-import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
+import type { IdempotencyRecord } from './idempotency-record.ts';
 import { jsonEntry } from './json-record.ts';
 import { ANSWER_AGE_PREFIX, ANSWER_BUDGET_PREFIX } from './store-key.ts';
 import { type Amounts, BYTES } from './tally-record.ts';
@@ -34,12 +34,11 @@ export const ENDPOINTS_BUDGET = `${MAIN_SPACE}:endpoints`;
 /** Begins the name of a budget's sum in the tally. */
 export const BUDGET_SUM = 'answers/';
 
-export const budgetOf = (key: string): string =>
-  isKeyOfEndpoint(key) ? ENDPOINTS_BUDGET : spaceOf(key);
+const budgetOf = (key: string): string => (isKeyOfEndpoint(key) ? ENDPOINTS_BUDGET : spaceOf(key));
 
 /** A small answer takes hardly more room than its fact, and a provisional one is still needed. */
 export const isWorthDropping = (
-  answer: InvocationAnswer,
+  answer: IdempotencyRecord['answer'],
   bytes: number,
   { smallBytes }: AnswerBudgets,
 ): boolean => bytes > smallBytes && !isFact(answer) && answer.commit?.runsOn === undefined;

@@ -115,7 +115,7 @@ type StoredKeyspace = (typeof keyspaces)[number];
 export const USER_PREFIX = 'user/';
 
 /** Prefix of the user keys of all other spaces. */
-export const SPACES_PREFIX = 'user@';
+const SPACES_PREFIX = 'user@';
 
 /**
  * A user key is stored under its local name, so the keys of `main` are where they have always been, whatever
