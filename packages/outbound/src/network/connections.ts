@@ -36,16 +36,22 @@ export interface Exchange extends Parts {
   readonly signal: AbortSignal;
 }
 
+/** `as-sent` leaves a compressed body as it is. */
+type Form = 'decompressed' | 'as-sent';
+
 /** Whoever has one must call `read` or `discard`, or get its `parts`. */
 export interface Incoming {
   readonly status: number;
   readonly statusText: string;
   /** Names are in lower case. Values have one character for each byte. */
   readonly headers: HeaderList;
-  /** The body, decompressed. */
-  readonly read: (bytesMax: number) => Promise<Buffer>;
-  /** The same as it arrives; `undefined` if only `read` can decompress it. The request's signal ends it. */
-  readonly parts: () => AsyncIterable<Buffer> | undefined;
+  /** The header `Content-Encoding`, or the empty text. */
+  readonly encoding: string;
+  readonly read: (bytesMax: number, form: Form) => Promise<Buffer>;
+  /** The body as it arrives; `undefined` if only `read` can decompress it. The request's signal ends it. */
+  readonly parts: (form: Form) => AsyncIterable<Buffer> | undefined;
+  /** For the body that was read as it was sent. */
+  readonly decompress: (sent: Buffer, bytesMax: number) => Promise<Buffer>;
   readonly discard: () => void;
 }
 
@@ -110,16 +116,19 @@ export class Connections {
       throw error;
     });
     const encoding = String(response.headers['content-encoding'] ?? '');
+    const toUndo = (form: Form): string => (form === 'as-sent' ? '' : encoding);
     return {
       status: response.statusCode,
       statusText: response.statusText,
       headers: Object.entries(response.headers).flatMap(([name, values = []]) =>
         [values].flat().map((value) => [name, value] as const),
       ),
-      read: (bytesMax) =>
-        this.#bodies.read(response.body, encoding, { bytesMax, signal }).finally(release),
-      parts: () => {
-        const parts = partsOf(response.body, encoding);
+      encoding,
+      read: (bytesMax, form) =>
+        this.#bodies.read(response.body, toUndo(form), { bytesMax, signal }).finally(release),
+      decompress: (sent, bytesMax) => this.#bodies.decompress(sent, encoding, { bytesMax, signal }),
+      parts: (form) => {
+        const parts = partsOf(response.body, toUndo(form));
         // An error may come before the first read, which then throws it.
         return parts?.on('error', () => undefined).once('close', release);
       },

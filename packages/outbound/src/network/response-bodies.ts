@@ -67,6 +67,9 @@ export const remainingCodings = (header: string): readonly string[] =>
 export const staysCompressed = (header: string): boolean =>
   codingsOf(header).some((coding) => OTHER_COMPRESSION.test(coding));
 
+export const isCompressed = (header: string): boolean =>
+  staysCompressed(header) || codingsOf(header).some((coding) => DECOMPRESS.has(coding));
+
 const IN_PARTS = new Map<string, () => Transform>([
   ['gzip', () => createGunzip({ finishFlush: constants.Z_SYNC_FLUSH })],
   ['br', () => createBrotliDecompress({ finishFlush: constants.BROTLI_OPERATION_FLUSH })],
@@ -98,7 +101,7 @@ export class ResponseBodies {
       const received = await chunks;
       if (typeof received !== 'string') {
         const sent = Buffer.concat(received.splice(0));
-        return sent.length === 0 ? sent : await this.#decompress(sent, encoding, reading);
+        return sent.length === 0 ? sent : await this.decompress(sent, encoding, reading);
       }
       if (body.errored !== null) throw body.errored;
       body.destroy();
@@ -110,7 +113,7 @@ export class ResponseBodies {
     }
   }
 
-  async #decompress(sent: Buffer, header: string, reading: Reading): Promise<Buffer> {
+  async decompress(sent: Buffer, header: string, reading: Reading): Promise<Buffer> {
     if (staysCompressed(header)) return sent;
     const encodings = codingsOf(header).filter((coding) => DECOMPRESS.has(coding));
     if (encodings.length > ENCODINGS_MAX)

@@ -1,5 +1,6 @@
 // The sender against services on loopback ports. Names are resolved by the test, always to loopback.
 import { once } from 'node:events';
+import type { ServerResponse } from 'node:http';
 import {
   brotliCompressSync,
   deflateRawSync,
@@ -342,4 +343,60 @@ test('a proxy gets the requests to listed hosts, except those that NO_PROXY name
       },
     },
   ]);
+});
+
+const VERBATIM = { isVerbatim: true, redirect: 'manual', streamedBytesMax: Infinity } as const;
+
+test('a verbatim request has the path that was written, and asks for no compression', async () => {
+  const { host, url, received } = await startMockService();
+  const { send } = makeSender([host]);
+  const targets = ['/./a.csv', '/a/../b', '//a/%2e%2E/{b}\\c?d=\'"&e=/../', '/?'];
+  for (const target of targets) await send(url + target, VERBATIM);
+  expect(received.map((one) => one.url)).toEqual(targets);
+  expect(received[0]?.headers).not.toHaveProperty('accept-encoding');
+});
+
+test('a verbatim response stays compressed, unless a secret has to be hidden in it', async () => {
+  const { host, url } = await startMockService(({ url: path }, response) => {
+    const body = gzipSync(path === '/secret' ? `is ${VALUE}` : 'plain');
+    response.writeHead(path === '/range' ? 206 : 200, { 'content-encoding': 'gzip' });
+    response.end(path === '/range' ? body.subarray(3) : body);
+  });
+  const packed = gzipSync('plain');
+  // A simple value is hidden only in the responses of its own hosts.
+  for (const secret of [{}, { value: 'simple', secretHosts: [] }]) {
+    const { send } = makeSender([host], secret);
+    expect(await send(`${url}/`, VERBATIM)).toMatchObject({
+      body: packed.toString(),
+      headers: expect.arrayContaining([['content-encoding', 'gzip']]),
+    });
+    const range = await send(`${url}/range`, VERBATIM);
+    expect(range).toMatchObject({ body: packed.subarray(3).toString() });
+  }
+  expect(await makeSender([host]).send(`${url}/secret`, VERBATIM)).toMatchObject({
+    body: `is ${PAY}`,
+    headers: expect.not.arrayContaining([['content-encoding', 'gzip']]),
+  });
+});
+
+test('a verbatim response of any type streams, and no secret is replaced in its bytes', async () => {
+  const open: ServerResponse[] = [];
+  const { host, url } = await startMockService((_received, response) => {
+    response.writeHead(200, { 'content-type': 'application/vnd.amazon.eventstream' }).write('1 ');
+    open.push(response);
+  });
+  const readAfter = async (last: Buffer): Promise<string> => {
+    const response = await makeSender([host]).send(`${url}/`, VERBATIM);
+    let text = '';
+    for (;;) {
+      const part = await ('next' in response ? response.next?.() : undefined);
+      if (part?.ok !== true) return text + String(part?.message);
+      if (part.value === undefined) return text;
+      text += Buffer.from(part.value).toString();
+      if (text === '1 ') open.shift()?.end(last);
+    }
+  };
+  expect(await readAfter(Buffer.from(VALUE))).toBe(`1 ${PAY}`);
+  const binary = Buffer.concat([Buffer.of(0xff), Buffer.from(`${VALUE} `)]);
+  expect(await readAfter(binary)).toMatch(/^1 The response has the value.*would damage/u);
 });

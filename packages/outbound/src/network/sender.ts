@@ -21,9 +21,8 @@ import { addressOfHost, entryOf, isListed, type Target, targetOf } from '../base
 import { NameResolver } from './name-resolver.ts';
 import { proxyFor, type ProxySettings } from './proxies.ts';
 import { RequestSecrets } from '../secrets/request-secrets.ts';
-import { remainingCodings, staysCompressed } from './response-bodies.ts';
+import { hideInText, type Receiving, receive } from './responses.ts';
 import type { OpenSecret } from '../secrets/secrets.ts';
-import { TEXT_TYPE, typeOf } from '../secrets/substitution.ts';
 
 const REDIRECTS_MAX = 20;
 const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308]);
@@ -32,8 +31,6 @@ const CONNECTION_HEADER =
   /^(?:host|connection|keep-alive|content-length|transfer-encoding|te|trailer|upgrade|expect)$/u;
 const BODY_HEADER = /^content-(?:type|encoding|language|location)$/u;
 const CREDENTIAL_HEADER = /^(?:authorization|proxy-authorization|cookie)$/u;
-const STREAMED_TYPE = /^\s*(?:text\/event-stream|application\/x-ndjson)\s*(?:;|$)/iu;
-const WITHOUT_BODY = new Set([204, 205, 304]);
 const DEFAULT_HEADERS: HeaderList = [
   ['accept', '*/*'],
   ['accept-encoding', 'gzip, deflate, br'],
@@ -60,16 +57,15 @@ export interface SenderOptions {
 interface Hop {
   readonly method: string;
   readonly url: URL;
+  /** The path and the query as they were written. `url` has resolved their dots and escaped some signs. */
+  readonly written?: { readonly path: string; readonly query: string };
   readonly headers: HeaderList;
   readonly body: OutboundRequest['body'];
 }
 
-interface Sending {
+interface Sending extends Receiving {
   readonly hosts: readonly string[];
-  readonly secrets: RequestSecrets;
   readonly signal: AbortSignal;
-  readonly streams: boolean;
-  readonly streamsAnyType: boolean;
 }
 
 type Followed = OutboundResponse & { readonly parts?: AsyncIterator<Buffer> };
@@ -93,7 +89,7 @@ async function unlessAborted<T>(signal: AbortSignal, work: Promise<T>): Promise<
 }
 
 function firstHop(
-  { method, url: text, headers: given, body }: OutboundRequest,
+  { method, url: text, headers: given, body, isVerbatim }: OutboundRequest,
   secrets: RequestSecrets,
 ): Hop {
   const url = URL.parse(secrets.revealUrl(text));
@@ -103,7 +99,14 @@ function firstHop(
     .map(([name, value]) => [name.toLowerCase(), value] as const)
     .filter(([name]) => !CONNECTION_HEADER.test(name));
   const missing = DEFAULT_HEADERS.filter(([name]) => headers.every(([other]) => other !== name));
-  return { method, url, headers: [...headers, ...missing], body };
+  if (isVerbatim !== true) return { method, url, headers: [...headers, ...missing], body };
+  if (!text.startsWith(`${url.origin}/`)) throw failed('The URL cannot be read.');
+  const target = text.slice(url.origin.length);
+  const [path = ''] = target.split('?', 1);
+  const written = { path, query: target.slice(path.length) };
+  // The library has to undo a compression itself, so only the library may ask for one.
+  const added = missing.filter(([name]) => name !== 'accept-encoding');
+  return { method, url, written, headers: [...headers, ...added], body };
 }
 
 /** Follows the Fetch standard, except that a header with a secret is left to that secret's hosts. */
@@ -133,45 +136,6 @@ function nextHop(hop: Hop, status: number, location: string, secrets: RequestSec
   }
   return { method: becomesGet ? 'GET' : hop.method, url, headers, body };
 }
-
-function responseOf(
-  { status, statusText, headers: sent }: Incoming,
-  read: Buffer,
-  secrets: RequestSecrets,
-): Omit<OutboundResponse, 'url' | 'isRedirected'> {
-  const body = secrets.hideInBody(read, TEXT_TYPE.test(typeOf(sent)));
-  // The function may pass the response on, so its headers describe the body as it is now.
-  const headers = sent.flatMap(([name, value]): HeaderList => {
-    if (read.length > 0 && name === 'content-encoding') {
-      if (secrets.hidesAny && staysCompressed(value))
-        throw failed(
-          "The server cannot undo the response's Content-Encoding to search it for secrets.",
-        );
-      const remaining = remainingCodings(value).join(', ');
-      return remaining === '' ? [] : [[name, secrets.hide(remaining, { ignoresCase: true })]];
-    }
-    if (read.length > 0 && name === 'content-length') return [[name, String(body.length)]];
-    return [[secrets.hide(name, { ignoresCase: true }).toLowerCase(), secrets.hide(value)]];
-  });
-  return { status, statusText: hideInText(statusText, secrets), headers, body };
-}
-
-/** `undefined` unless the response streams. Its headers describe the body as the function will get it. */
-function streamOf(incoming: Incoming, { secrets, streamsAnyType }: Sending) {
-  const { status, headers: sent } = incoming;
-  const streams = (streamsAnyType || STREAMED_TYPE.test(typeOf(sent))) && !WITHOUT_BODY.has(status);
-  const parts = streams ? incoming.parts() : undefined;
-  if (parts === undefined) return undefined;
-  const mayChange = secrets.hidesAny || sent.some(([name]) => name === 'content-encoding');
-  const headers = sent.filter(
-    ([name]) => !mayChange || !/^content-(?:encoding|length)$/u.test(name),
-  );
-  const head = responseOf({ ...incoming, headers }, Buffer.alloc(0), secrets);
-  return { ...head, parts: secrets.hideInParts(parts) };
-}
-
-const hideInText = (text: string, secrets: RequestSecrets): string =>
-  secrets.hideInBody(Buffer.from(text)).toString();
 
 function reasonOf(error: unknown): string {
   // Each address that was tried has an error of its own.
@@ -226,8 +190,9 @@ export class Sender {
     };
     const streams = streamedBytesMax !== undefined && request.method !== 'HEAD';
     try {
-      const sending = { hosts, secrets, signal, streams, streamsAnyType };
-      const followed = this.#follow(request, sending, responseBytesMax);
+      const receiving = { secrets, streams, streamsAnyType, bytesMax: responseBytesMax };
+      const isVerbatim = request.isVerbatim === true;
+      const followed = this.#follow(request, { ...receiving, isVerbatim, hosts, signal });
       const { parts, ...response } = await unlessAborted(signal, followed);
       if (parts === undefined) {
         cancelTimeout();
@@ -248,8 +213,8 @@ export class Sender {
     return this.#connections.close();
   }
 
-  async #follow(request: OutboundRequest, sending: Sending, bytesMax: number): Promise<Followed> {
-    const { secrets, streams } = sending;
+  async #follow(request: OutboundRequest, sending: Sending): Promise<Followed> {
+    const { secrets } = sending;
     let hop = firstHop(request, secrets);
     let isSecretUrl = !URL.canParse(request.url);
     for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
@@ -258,9 +223,7 @@ export class Sender {
         ? incoming.headers.find(([name]) => name === 'location')?.[1]
         : undefined;
       if (location === undefined || request.redirect === 'manual') {
-        const response =
-          (streams ? streamOf(incoming, sending) : undefined) ??
-          responseOf(incoming, await incoming.read(bytesMax), secrets);
+        const response = await receive(incoming, sending);
         const href = hop.url.href.replace(/#.*/u, '');
         const url = isSecretUrl ? secrets.hide(href) : href;
         return { ...response, url, isRedirected: redirects > 0 };
@@ -276,7 +239,8 @@ export class Sender {
     throw failed(`The request was redirected more than ${REDIRECTS_MAX} times.`);
   }
 
-  async #exchange({ method, url, headers, body }: Hop, sending: Sending): Promise<Incoming> {
+  async #exchange(hop: Hop, sending: Sending): Promise<Incoming> {
+    const { method, url, written = { path: url.pathname, query: url.search }, headers, body } = hop;
     const { hosts, secrets, signal } = sending;
     const target = targetOf(url);
     if (target === undefined) throw failed('Only URLs of http: and https: can be fetched.');
@@ -288,7 +252,7 @@ export class Sender {
     }
     if (url.username !== '' || url.password !== '')
       throw failed('A URL cannot have a user or a password. Use the header Authorization.');
-    const parts = secrets.reveal({ path: url.pathname, query: url.search, headers, body }, target);
+    const parts = secrets.reveal({ ...written, headers, body }, target);
     const { proxies, ownPort } = this.#options;
     const proxy = proxies && proxyFor(proxies, url.protocol, target);
     // Behind a proxy the server may be unable to resolve names, and the proxy decides where they lead.

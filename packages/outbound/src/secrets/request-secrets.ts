@@ -13,6 +13,7 @@ import { type Parts, substitute } from './substitution.ts';
 /** A value that was sent and comes back is an echo, unless it is shorter than this. */
 const ECHO_LENGTH_MIN = 6;
 const LEADING_PLACEHOLDER = /^secret-[\w-]+?--[\da-f]{32}/u;
+const IN_BYTES = 'in bytes that a placeholder would damage';
 
 const finders = new WeakMap<OpenSecret, ValueFinder>();
 
@@ -116,14 +117,28 @@ export class RequestSecrets {
     if (hidden === text) return body;
     if (isText || isUtf8(body)) return Buffer.from(hidden, 'latin1');
     const found = all.find((one) => redact(text, [one], { lengthMax: Infinity }) !== text);
-    throw cannotHide(found?.name ?? '', 'in bytes that a placeholder would damage');
+    throw cannotHide(found?.name ?? '', IN_BYTES);
   }
 
-  /** The parts of a body of text, without the values. Some may be empty. */
-  async *hideInParts(parts: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-    const redactor = new StreamRedactor(this.#all(), this.#lengthMax);
-    for await (const part of parts)
-      yield Buffer.from(redactor.push(part.toString('latin1')), 'latin1');
+  /**
+   * The parts of a body, without the values. Some may be empty.
+   * @param hasLength the function has been told the body's length, so nothing in it can be replaced
+   */
+  async *hideInParts(
+    parts: AsyncIterable<Buffer>,
+    { isText, hasLength }: { readonly isText: boolean; readonly hasLength: boolean },
+  ): AsyncGenerator<Buffer> {
+    if (this.#all().length === 0) return yield* parts;
+    let last: Buffer = Buffer.alloc(0);
+    const hidden = this.#all().map((one) => ({
+      ...one,
+      placeholder: (): string => {
+        if (hasLength || !(isText || isUtf8(last))) throw cannotHide(one.name ?? '', IN_BYTES);
+        return one.placeholder();
+      },
+    }));
+    const redactor = new StreamRedactor(hidden, this.#lengthMax);
+    for await (last of parts) yield Buffer.from(redactor.push(last.toString('latin1')), 'latin1');
     yield Buffer.from(redactor.end(), 'latin1');
   }
 

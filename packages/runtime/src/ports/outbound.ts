@@ -14,9 +14,14 @@ export interface OutboundRequest {
   readonly headers: HeaderList;
   readonly body?: string | Uint8Array | undefined;
   readonly redirect: 'follow' | 'manual' | 'error';
+  /**
+   * A library that speaks HTTP itself has written the request, and follows redirects. The URL's path is sent
+   * as it is, the response keeps its compression, and a body of any type may stream.
+   */
+  readonly isVerbatim?: true | undefined;
 }
 
-/** The body is decompressed. The values of secrets are replaced by their placeholders everywhere. */
+/** The headers describe the body. The values of secrets are replaced by their placeholders everywhere. */
 export interface OutboundResponse {
   readonly status: number;
   readonly statusText: string;

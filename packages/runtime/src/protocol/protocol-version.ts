@@ -21,6 +21,7 @@
  *     A past run may name its `function`, and a signal may say `takesFailed`.
  *     The `stream` of an invocation may be `head`.
  *     A function may have `streamFetch`, and its requests then say `streamsAnyType`.
+ *     A request may say `isVerbatim`.
  *     A scan of names may say `omitsEpochs`.
  *     A dry run may have a `hold`, its start says `holds`, and a response `notSent` and `sendAs`.
  *     An answer may be a fact, a commit may say `isAwaited` of its answer; `storage.release-answer`.

@@ -15,6 +15,8 @@ const fetchRequest = z.object({
   body: z.string().optional(),
   isBase64Encoded: z.boolean(),
   redirect: z.enum(['follow', 'manual', 'error']),
+  /** As in `OutboundRequest`. */
+  isVerbatim: z.literal(true).optional(),
 });
 export type FetchRequest = z.infer<typeof fetchRequest>;
 
