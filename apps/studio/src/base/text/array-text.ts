@@ -1,12 +1,7 @@
-/** Shows the numpy arrays in a JSON text, which may be indented or cut, in place of their bytes. Pure. */
+/** Shows Python's arrays, tables and pickles in a JSON text, which may be indented or cut. Pure. */
+import { type Marked, replaceMarked } from './marked-values.ts';
+import { columnsText, tableText } from './table-text.ts';
 
-const HEAD = String.raw`\{\s*"\$ndarray":\s*"(\w+)",\s*"shape":\s*\[([\d,\s]*)\]`;
-const DATA = String.raw`,\s*"data":\s*\{\s*"\$bytes":\s*"([\w+/=]*)`;
-const CUT = '[^{[]{0,40}$';
-const ARRAY = new RegExp(
-  String.raw`${HEAD}(?:${DATA}(?:"\s*\}\s*\}|${CUT})|(?:,"data":\{)?${CUT})`,
-  'gu',
-);
 const ELEMENTS_MAX = 12;
 
 const TYPES = new Map<
@@ -26,11 +21,40 @@ const TYPES = new Map<
   ['bool', Uint8Array],
 ]);
 
-const headOf = (type: string, shape: string): string => `${type}[${shape.replaceAll(/\s/gu, '')}]`;
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-/** Each array as its type and shape: `float32[2,3]`. */
+/** `undefined` for an object that only has the mark. */
+function shortTextOf({ $table, $pickle, $ndarray, columns, shape }: Marked['fields']) {
+  if (typeof $pickle === 'string') return $pickle.replaceAll(/\s+/gu, ' ');
+  if (typeof $table === 'string') return `${$table}[${columnsText(listOf(columns))}]`;
+  return typeof $ndarray === 'string' && Array.isArray(shape)
+    ? `${$ndarray}[${shape.join(',')}]`
+    : undefined;
+}
+
+function readableTextOf(marked: Marked): string | undefined {
+  const { $table, $pickle, $ndarray, shape, data } = marked.fields;
+  const short = shortTextOf(marked.fields);
+  if (short === undefined) return undefined;
+  if (typeof $pickle === 'string') return `pickle of ${$pickle}`;
+  if (typeof $table === 'string') return tableText($table, marked);
+  const base64: unknown = Object(data).$bytes;
+  const first =
+    typeof base64 === 'string'
+      ? firstElements(String($ndarray), base64)
+      : listOf(data)
+          .slice(0, ELEMENTS_MAX)
+          .map((one) => JSON.stringify(one));
+  const count = listOf(shape).reduce<number>((all, one) => all * Number(one), 1);
+  return `${short} (${[...first, ...(first.length < count ? ['…'] : [])].join(', ')})`;
+}
+
+/** Each array as its type and shape, `float32[2,3]`, and each table with its columns. */
 export const withShortArrays = (json: string, quote = ''): string =>
-  json.replaceAll(ARRAY, (_, type: string, shape: string) => quote + headOf(type, shape) + quote);
+  replaceMarked(json, ({ fields }) => {
+    const text = shortTextOf(fields);
+    return text === undefined || quote === '' ? text : JSON.stringify(text);
+  });
 
 function firstElements(type: string, base64: string): readonly string[] {
   const Elements = TYPES.get(type);
@@ -45,10 +69,5 @@ function firstElements(type: string, base64: string): readonly string[] {
   });
 }
 
-/** Each array with its first elements too: `float32[2,3] (1, 2.5, …)`. */
-export const withReadableArrays = (json: string): string =>
-  json.replaceAll(ARRAY, (_, type: string, shape: string, base64 = '') => {
-    const first = firstElements(type, String(base64));
-    const count = (shape.match(/\d+/gu) ?? []).reduce((all, one) => all * Number(one), 1);
-    return `${headOf(type, shape)} (${[...first, ...(first.length < count ? ['…'] : [])].join(', ')})`;
-  });
+/** Each array with its first elements too, `float32[2,3] (1, 2.5, …)`, and each table with its first rows. */
+export const withReadableArrays = (json: string): string => replaceMarked(json, readableTextOf);

@@ -2,6 +2,7 @@
 import { type DagEdge, type DagNode, parseCondition } from '@stormglass/core';
 import { withShortArrays } from '../../text/array-text.ts';
 import { countText } from '../../text/format-amount.ts';
+import { valueWithin } from '../../text/short-value.ts';
 
 type Path = readonly string[];
 type Expression = Extract<
@@ -110,6 +111,8 @@ interface Choice {
  */
 export function oneValueOf(json: string, { room, fields = [], isWait }: Choice): OneValue {
   if (json.startsWith('{"$ndarray"')) return { text: withShortArrays(json) };
+  if (/^\{"\$(?:table|pickle)"/u.test(json))
+    return { text: valueWithin(withShortArrays(json), room) };
   const { value, isCut } = parsedOf(withShortArrays(json, '"'));
   const fits = (text: string) => text.length <= room;
   const answer = fields.map((path) => memberAt(value, path)).find((one) => one !== undefined);
