@@ -5,7 +5,16 @@ import { delimiter } from 'node:path';
 import { CONDA_FOLDER } from './browsers.mjs';
 
 /** Debian's packages for these modules have the same names, after `python3-`. */
-export const PYTHON_MODULES = ['pip', 'numpy', 'requests', 'httpx', 'boto3'];
+export const PYTHON_MODULES = [
+  'pip',
+  'numpy',
+  'requests',
+  'httpx',
+  'aiohttp',
+  'boto3',
+  'pandas',
+  'cloudpickle',
+];
 
 /** Importing the modules would take seconds. */
 const PROBE = `import sys, importlib.util

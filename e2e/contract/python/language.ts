@@ -244,6 +244,80 @@ def main(cloud):
 }
 
 function streamTests(): void {
+  test('a form gives typed arguments to a function that streams bytes with its own head', async ({
+    api,
+    unique,
+  }) => {
+    const name = unique('csv');
+    await putPython(
+      api,
+      name,
+      `def main(cloud, qty: int, gift: bool = False):
+    def rows():
+        cloud.merge("${name}:begun", cloud.lattice.counter(1))
+        yield f"{qty * 2},{gift}\\n"
+        while cloud.get("${name}") is None: cloud.sleep(10)
+        yield b"\\xff"
+    return {"statusCode": 201, "headers": {"content-type": "text/csv"}, "body": rows()}`,
+    );
+    const url = await putEndpoint(api, name, { method: 'GET', stream: true });
+    const refused = await fetch(`${url}?qty=three`);
+    expect([refused.status, await refused.json()]).toMatchObject([400, { parameter: 'qty' }]);
+    expect((await fetch(`${url}?qty=3`, { method: 'HEAD' })).status).toBe(201);
+    const response = await fetch(`${url}?qty=3&gift=false`);
+    expect([response.status, response.headers.get('content-type')]).toEqual([201, 'text/csv']);
+    let text = '';
+    for await (const part of response.body ?? []) {
+      text += Buffer.from(part).toString('latin1');
+      if (text.endsWith('\n')) await api.http.send('PUT', `/api/v1/keys/${name}`, { value: 1 });
+    }
+    expect(text).toBe('6,False\n\u00FF');
+    expect((await api.key(`${name}:begun`)).value).toBe(1);
+  });
+
+  test('boto3 gets the object that it names as it is stored, also above 16 MB', async ({
+    api,
+    unique,
+  }) => {
+    const seen: (string | undefined)[] = [];
+    await using service = createServer(({ url }, response) => {
+      seen.push(url);
+      const body = url?.endsWith('large') ? Buffer.alloc(17_000_000, 0xff) : gzipSync('a,b');
+      const encoding = url?.endsWith('large') ? {} : { 'content-encoding': 'gzip' };
+      response.writeHead(200, { 'content-length': body.length, ...encoding }).end(body);
+    }).listen(0, '127.0.0.1');
+    await once(service, 'listening');
+    const host = `127.0.0.1:${(service.address() as AddressInfo).port}`;
+    await api.http.send('PUT', '/api/v1/outbound-hosts', { hosts: [host] });
+    const name = unique('s3');
+    await putPython(
+      api,
+      name,
+      `import boto3, gzip
+def main():
+    s3 = boto3.client("s3", "eu-north-1", endpoint_url="http://${host}",
+        aws_access_key_id="id", aws_secret_access_key="key")
+    small, large = (s3.get_object(Bucket="b", Key=key) for key in ("./a.csv", "large"))
+    return gzip.decompress(small["Body"].read()).decode(), large["ContentLength"], len(large["Body"].read())`,
+    );
+    expect((await api.invokeFunction(name)).result).toEqual(['a,b', 17_000_000, 17_000_000]);
+    expect(seen).toEqual(['/b/./a.csv', '/b/large']);
+  });
+
+  test('a time-out names the host that was refused', async ({ api, unique }) => {
+    const name = unique('stubborn');
+    const source = `import time, urllib.request
+def main():
+    try: urllib.request.urlopen("http://127.0.0.1:9/")
+    except OSError: time.sleep(60)`;
+    await api.putFunction(name, source, { language: 'python', timeoutMs: 3_000 });
+    const { body } = await api.http.send('POST', `/api/v1/functions/${name}/invocations`, {});
+    expect(body).toMatchObject({
+      type: 'timeout',
+      detail: expect.stringContaining('127.0.0.1:9 is not an outbound host'),
+    });
+  });
+
   test('a generator relays a streamed response, and commits when its caller hangs up', async ({
     api,
     unique,

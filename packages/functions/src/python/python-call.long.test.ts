@@ -308,6 +308,11 @@ loop.append(loop)`;
         true,
         { 4: 5 },
       ],
+      'decimal.Decimal("0.10"), decimal.Decimal(0.1), {"7": {7: 1}}': [0.1, 0.1, { 7: { 7: 1 } }],
+      'np.array([["a", "é"]]), np.array(["2030-01-02", "NaT"], "M8[ns]")': [
+        { $ndarray: 'str', shape: [1, 2], data: ['a', 'é'] },
+        { $ndarray: 'datetime64[ns]', shape: [2], data: ['2030-01-02', null] },
+      ],
       'Point(datetime.date(2030, 1, 2)), np.datetime64("2030-01-02", "ns")': [
         { x: '2030-01-02' },
         '2030-01-02T00:00:00.000000000',
@@ -330,7 +335,12 @@ loop.append(loop)`;
       'Point({1})': "at ['x'] is of the type set, which JSON does not have: use sorted(it)",
       'decimal.Decimal("Infinity")': 'is inf',
       '{(1, 2): 3}': 'has the key (1, 2)',
-      'np.array(["a"])': 'use .tolist()',
+      '{"v": {"7": 1, 7: 2}}': "at ['v'] has the keys '7' and 7, which are one key",
+      '{None: 1, "null": 2}': 'one key',
+      '{datetime.date(2030, 1, 2): 1, "2030-01-02": 2}': 'one key',
+      'decimal.Decimal("12345678901234567.89")': 'would lose digits',
+      'decimal.Decimal(1) / 3': 'would lose digits',
+      'np.zeros(1, "i4,i4")': 'use .tolist()',
       'np.ma.array([1], mask=[1])': 'masked array',
       'collections.deque()': 'use list(it)',
       '-(2**60)': 'too large for a number',
@@ -374,6 +384,8 @@ loop.append(loop)`;
       { $bytes: 'eA' },
       { $ndarray: 'float32', shape: [9], data: bytes('abcd') },
       { $ndarray: 'object', shape: [1], data: bytes('12345678') },
+      { $ndarray: 'str', shape: [2], data: ['a', null] },
+      { $table: 'DataFrame', columns: ['a'], rows: [[1, 2]] },
       ['NaN', bytes('x'.repeat(9_000))],
     ];
     expect(await f.result({ code: 'given', given: lookAlikes })).toEqual(lookAlikes);
@@ -610,11 +622,45 @@ describe.skipIf(isSkipped).each(['def', 'async def'])(
         { type: 'put', key: 'last', value: '1' },
       ]);
     });
+
+    const asBody = `${keyword} rows(cloud, last):
+    try:
+        yield "é,"
+        yield last
+    finally:
+        cloud.delete("closed")
+def main(cloud, last):
+    return {"statusCode": 201, "headers": {"x-a": "1"}, "body": rows(cloud, last)}`;
+    const head = { statusCode: 201, headers: { 'x-a': '1' } };
+
+    test("is a response's whole body if the call does not stream", async () => {
+      using f = start(asBody);
+      expect(await f.result({ last: 'b' })).toEqual({ ...head, body: 'é,b' });
+      const encoded = { ...head, body: bytes('é,b').$bytes, isBase64Encoded: true };
+      expect(await f.result({ last: bytes('b') })).toEqual(encoded);
+      expect((await f.failure({ last: 1 })).detail).toContain('a str or bytes');
+    });
+
+    test("streams as a response's body, until the caller hangs up", async () => {
+      using f = start(asBody, {
+        answer: ({ type }) => (type === 'chunk' ? values(f.requests.length < 2) : undefined),
+      });
+      await f.result({ last: 'b' });
+      expect(f.requests).toEqual([
+        { type: 'chunk', chunk: { kind: 'open', response: JSON.stringify(head), isLazy: true } },
+        { type: 'chunk', chunk: { kind: 'bytes', base64: bytes('é,').$bytes } },
+        { type: 'delete', key: 'closed' },
+      ]);
+    });
   },
 );
 
 describe.skipIf(isSkipped)('HTTP', slow, () => {
   const head = `import asyncio, http.client, smtplib, socket, urllib.error, urllib.request, httpx, requests
+async def _speak(data):
+    reader, writer = await asyncio.open_connection("cache.example", 6379)
+    writer.write(data)
+    await reader.read()
 def _catch(kind, action):
     try: action()
     except kind as error: return str(error)`;
@@ -664,7 +710,15 @@ def _catch(kind, action):
       expect(await f.result({ code }), code).toBe('{"é":1}');
       const headers = expect.arrayContaining([['x-a', '1']]);
       expect(sent(f), code).toEqual([
-        { method: 'POST', url, headers, body: 'é', isBase64Encoded: false, redirect: 'manual' },
+        {
+          method: 'POST',
+          url,
+          headers,
+          body: 'é',
+          isBase64Encoded: false,
+          redirect: 'manual',
+          isVerbatim: true,
+        },
       ]);
     }
     const binary = 'requests.put("http://[fd00::7]:81/binary", b"\\xff").content';
@@ -706,8 +760,7 @@ def _catch(kind, action):
     for (const code of [
       'smtplib.SMTP("mail.example", local_hostname="f")',
       'socket.create_connection(("cache.example", 6379)).sendall(b"*1\\r\\n")',
-      'asyncio.run(asyncio.open_connection("api.example", 80))',
-      'asyncio.run(httpx.AsyncClient().get("http://api.example"))',
+      'asyncio.run(_speak(b"*1\\r\\n"))',
     ])
       expect((await f.failure({ code })).detail, code).toContain('A function has no sockets');
   });
@@ -717,7 +770,6 @@ def _catch(kind, action):
       AWS_REGION: 'eu-north-1',
       AWS_ACCESS_KEY_ID: 'id',
       AWS_SECRET_ACCESS_KEY: 'key',
-      AWS_MAX_ATTEMPTS: '1',
     };
     using f = start(evaluating('import boto3'), { env, answer });
     await f.result({
@@ -733,6 +785,94 @@ def _catch(kind, action):
     ]);
     const code = 'boto3.client("dynamodb", endpoint_url="https://refused.example").list_tables()';
     expect((await f.failure({ code })).detail).toContain('host-not-allowed');
+    expect(sent(f)).toHaveLength(1);
+  });
+
+  test('a refused host is logged once, and a library does not ask for it again', async () => {
+    using f = start(
+      `import requests
+def main():
+    session = requests.Session()
+    session.mount("https://", requests.adapters.HTTPAdapter(max_retries=requests.adapters.Retry(5)))
+    for _ in range(2):
+        try: session.get("https://refused.example")
+        except requests.ConnectionError: pass`,
+      { answer },
+    );
+    await f.result();
+    expect(sent(f)).toHaveLength(2);
+    expect(f.lines).toEqual(["warn A request was refused: It isn't listed. (host-not-allowed)"]);
+  });
+
+  const ASYNC_CLIENTS = {
+    httpx: `async with httpx.AsyncClient(timeout=seconds) as client:
+        async with client.stream("POST", url, content=b"x" * 300_000) as response:
+            async for part in response.aiter_bytes(): yield part`,
+    aiohttp: `async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(seconds)) as client:
+        async with client.post(url, data=b"x" * 300_000, expect100=True) as response:
+            async for part in response.content.iter_any(): yield part`,
+  };
+
+  test.each(Object.entries(ASYNC_CLIENTS))(
+    '%s sends side by side under asyncio, streams, times out and names a refusal',
+    async (library, body) => {
+      const held: (() => void)[] = [];
+      const parts = ['one', 'two'.repeat(200_000), ''];
+      using f = start(
+        `import asyncio, ${library}
+async def parts(url, seconds):
+    ${body}
+async def main(cloud, urls, seconds=60):
+    async def read(url):
+        whole = b""
+        async for part in parts(url, seconds):
+            if part == b"one": cloud.delete("first")
+            whole += part
+        return whole[-9:].decode(), len(whole)
+    return await asyncio.gather(*map(read, urls))`,
+        {
+          answer: (asked, reply) => {
+            if (asked.type === 'read')
+              return response(parts.shift() ?? '', parts.length > 0 ? { isStreamed: true } : {});
+            if (asked.type !== 'fetch') return undefined;
+            const { url } = asked.request;
+            if (url.includes('model')) return response('', { isStreamed: true });
+            if (!url.includes('both')) return answer(asked);
+            held.unshift(() => reply(response(url.slice(0, 5))));
+            if (held.length === 2) for (const release of held) release();
+            return 'later';
+          },
+        },
+      );
+      expect(await f.result({ urls: ['https://both.example', 'http://both.example'] })).toEqual([
+        ['https', 5],
+        ['http:', 5],
+      ]);
+      expect(sent(f).map((one) => one.body?.length)).toEqual([300_000, 300_000]);
+      expect(await f.result({ urls: ['https://model.example'] })).toEqual([['twotwotwo', 600_003]]);
+      const steps = f.requests.map(({ type }) => type);
+      expect(steps.indexOf('delete')).toBeGreaterThan(0);
+      const late = await f.failure({ urls: ['https://api.example/silent'], seconds: 0.5 });
+      expect([late.error?.name, f.fate]).toEqual([expect.stringContaining('Timeout'), 'keep']);
+      const { detail } = await f.failure({ urls: ['https://refused.example'] });
+      expect(detail).toContain('host-not-allowed');
+    },
+  );
+
+  test('a streamed body keeps its length, and is read to its end before its last byte is given', async () => {
+    const parts = ['ab', 'c', ''];
+    using f = start(evaluating(head), {
+      answer: ({ type }) =>
+        type === 'fetch'
+          ? response('', { isStreamed: true, headers: [['content-length', '3']] })
+          : response(parts.shift() ?? '', parts.length > 0 ? { isStreamed: true } : {}),
+    });
+    const post = 'urllib.request.urlopen("http://api.example/./a/../%7e", b"1")';
+    const code = `(lambda r: [r.length, r.read().decode()])(${post})`;
+    expect(await f.result({ code })).toEqual([3, 'abc']);
+    await f.result({ code: `${post}.close()` });
+    expect(f.requests.map(({ type }) => type)).toEqual(['fetch', 'read', 'read', 'read', 'fetch']);
+    expect(sent(f)[0]?.url).toBe('http://api.example/./a/../%7e');
   });
 
   test.each([

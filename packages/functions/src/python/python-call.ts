@@ -130,6 +130,12 @@ export class PythonCall {
     this.#fetches?.end();
   }
 
+  /** The call's time-out. It names a refused request, which a library may have repeated all that time. */
+  withRefusal(failure: Failure): Failure {
+    const refused = this.#fetches?.refusal;
+    return refused === undefined ? failure : { ...failure, detail: `${failure.detail} ${refused}` };
+  }
+
   #onLog(level: unknown, text: unknown): void {
     if (typeof text !== 'string') return;
     // Without its end of line, a secret that has one would not be masked.
@@ -154,7 +160,9 @@ export class PythonCall {
       answer((frame) => replyFields(replied, frame, ticket));
     };
     if (operation === 'fetch' || operation === 'response') {
-      const fetches = (this.#fetches ??= new PythonFetches(listener.request));
+      const fetches = (this.#fetches ??= new PythonFetches(listener.request, (text) =>
+        this.#onLog('warn', text),
+      ));
       const [id, ...fields] = given;
       if (operation === 'response') fetches.read(Number(id), fields[0], answer);
       else {
@@ -193,6 +201,15 @@ export class PythonCall {
           if (!streams) this.#yielded = { texts: [], length: 1 };
           reply(opened);
         });
+    }
+    if (operation === 'respond') {
+      const response = encode('The response', given[0]);
+      return () =>
+        listener.request({ type: 'chunk', chunk: { kind: 'open', response, isLazy: true } }, reply);
+    }
+    if (operation === 'write') {
+      const base64 = String(Object(given[0]).$bytes);
+      return () => listener.request({ type: 'chunk', chunk: { kind: 'bytes', base64 } }, reply);
     }
     if (operation === 'aborted') return () => known(this.#isAborted())();
     if (operation === 'yield') {
@@ -253,6 +270,8 @@ export class PythonCall {
     const error = thrownOf(thrown);
     if (error.name === 'MemoryError') return { ...memoryFailure(definition), error };
     const failure = functionFailure(definition, error);
+    const unfit = definition.parameters.find(({ name }) => name === Object(thrown).parameter);
+    if (unfit !== undefined) return { ...failure, parameter: unfit.name };
     // Other types decide whether a run starts again, so they come only from the refusals that were sent.
     if (ticket === null || ticket === undefined)
       return error.code === 'value-too-large'

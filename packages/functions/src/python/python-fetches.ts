@@ -3,11 +3,18 @@
  * written it, and its response waits here until Python reads it.
  */
 import { isUtf8 } from 'node:buffer';
-import type { CallListener, FetchOutcome, FetchRequest } from '@stormglass/runtime';
+import {
+  type CallListener,
+  type FetchOutcome,
+  type FetchRequest,
+  isSafeRequest,
+} from '@stormglass/runtime';
 import type { OutgoingFrame } from './wire.ts';
 
 const json = JSON.stringify;
 const TOKEN = /^[\w!#$%&'*+.^`|~-]+$/u;
+const TARGET = /^\/[!-~\u0080-\u00FF]*$/u;
+const EVENTS_TYPE = /event-?stream|ndjson/iu;
 const FORBIDDEN_METHOD = /^(?:CONNECT|TRACE|TRACK)$/iu;
 /** Responses that nobody has read lie in the worker's memory. */
 const UNREAD_BYTES_MAX = 256 * 2 ** 20;
@@ -21,6 +28,8 @@ export type Answer = (fieldsOf: (frame: OutgoingFrame) => readonly string[]) => 
 interface Fetch {
   /** Python has the head, and reads the body in parts. */
   isInBody: boolean;
+  /** It is unsafe, and its response is still to be recorded whole for a later attempt. */
+  needsRecord: boolean;
   unread?: FetchOutcome | undefined;
   reader?: Answer | undefined;
   timer?: NodeJS.Timeout | undefined;
@@ -36,11 +45,15 @@ const sizeOf = (outcome: FetchOutcome | undefined): number =>
   outcome?.type === 'response' ? outcome.body.length : 0;
 
 /** Makes the checks of JavaScript's `Request`. Returns the reason of a refusal as text. */
-function requestOf([method, url, sent, body]: readonly unknown[]): FetchRequest | string {
+function requestOf([method, origin, target, sent, body]: readonly unknown[]):
+  | FetchRequest
+  | string {
   if (typeof method !== 'string' || !TOKEN.test(method) || FORBIDDEN_METHOD.test(method))
     return `${json(String(method).slice(0, 50))} is not a method that fetch can send.`;
-  const address = URL.parse(String(url));
-  if (address === null || !/^https?:$/u.test(address.protocol)) return 'The URL is invalid.';
+  const address = URL.parse(String(origin));
+  const isOrigin =
+    /^https?:$/u.test(address?.protocol ?? '') && address?.href === `${address?.origin}/`;
+  if (!isOrigin || !TARGET.test(String(target))) return 'The URL is invalid.';
   const headers = (Array.isArray(sent) ? sent : []).map((pair): [string, string] => [
     String(pair[0]).toLowerCase(),
     String(pair[1]),
@@ -55,30 +68,40 @@ function requestOf([method, url, sent, body]: readonly unknown[]): FetchRequest 
   const isBase64Encoded = bytes !== undefined && !isUtf8(bytes);
   return {
     method: method.toUpperCase(),
-    url: address.href,
+    url: address.origin + String(target),
     headers,
     body: bytes?.toString(isBase64Encoded ? 'base64' : 'utf8'),
     isBase64Encoded,
     // The library follows redirects by its own rules, and each hop is a request.
     redirect: 'manual',
+    isVerbatim: true,
   };
 }
 
 export class PythonFetches {
   readonly #request: CallListener['request'];
   readonly #open = new Map<number, Fetch>();
+  readonly #warn: (text: string) => void;
+  readonly #refusals = new Set<string>();
   #unreadBytes = 0;
 
-  constructor(request: CallListener['request']) {
+  constructor(request: CallListener['request'], warn: (text: string) => void) {
     this.#request = request;
+    this.#warn = warn;
   }
 
-  /** @param fields the method, the URL, the headers, the body, and whether the call has read its key */
+  /** The message of the first request that the server has refused for its host or its secret. */
+  get refusal(): string | undefined {
+    return this.#refusals.values().next().value;
+  }
+
+  /** @param fields the method, origin, target, headers and body, and whether the call has read its key */
   send(id: number, fields: readonly unknown[], line?: number): void {
     if (this.#open.has(id) || this.#open.size >= OPEN_MAX) return;
-    const fetch: Fetch = { isInBody: false };
-    this.#open.set(id, fetch);
     const request = requestOf(fields);
+    const needsRecord = typeof request !== 'string' && !isSafeRequest(request);
+    const fetch: Fetch = { isInBody: false, needsRecord };
+    this.#open.set(id, fetch);
     if (typeof request === 'string') this.#arrive(id, fetch, failed(request));
     else
       this.#ask(
@@ -89,7 +112,7 @@ export class PythonFetches {
           id,
           request,
           streams: true,
-          ...(fields[4] === true && { hasReadKey: true }),
+          ...(fields[5] === true && { hasReadKey: true }),
         },
         line,
       );
@@ -118,14 +141,18 @@ export class PythonFetches {
     };
     if (typeof timeoutMs === 'number')
       fetch.timer = setTimeout(expire, Math.min(timeoutMs, DELAY_MS_MAX));
-    if (fetch.isInBody) this.#ask(id, fetch, { type: 'read', id, what: 'part' });
+    if (!fetch.isInBody) return;
+    fetch.needsRecord = false;
+    this.#ask(id, fetch, { type: 'read', id, what: 'part' });
   }
 
   /** A request whose response has not begun is still sent, like one that JavaScript does not await. */
   close(id: number): void {
-    const isInBody = this.#open.get(id)?.isInBody === true;
+    const fetch = this.#open.get(id);
     this.#forget(id);
-    if (isInBody) this.#request({ type: 'abort', id }, () => undefined);
+    if (fetch?.isInBody === true && !fetch.needsRecord)
+      this.#request({ type: 'abort', id }, () => undefined);
+    fetch?.reader?.(() => ['"error"', '"The connection was closed."', '"fetch-failed"']);
   }
 
   end(): void {
@@ -141,6 +168,7 @@ export class PythonFetches {
     this.#request(
       request,
       (reply) => {
+        if (reply.status === 'fetched') this.#noteRefusal(reply.outcome);
         if (this.#open.get(id) !== fetch) return;
         const reason =
           reply.status === 'refused' ? reply.failure.detail : 'The request was aborted.';
@@ -148,6 +176,15 @@ export class PythonFetches {
       },
       line,
     );
+  }
+
+  /** A library may catch the error, or try again until the call's time is up. */
+  #noteRefusal(outcome: FetchOutcome): void {
+    if (outcome.type !== 'error' || outcome.code === 'fetch-failed') return;
+    const text = `A request was refused: ${outcome.message} (${outcome.code})`;
+    if (this.#refusals.has(text) || this.#refusals.size >= OPEN_MAX) return;
+    this.#refusals.add(text);
+    this.#warn(text);
   }
 
   #arrive(id: number, fetch: Fetch, outcome: FetchOutcome): void {
@@ -161,8 +198,11 @@ export class PythonFetches {
     clearTimeout(fetch.timer);
     fetch.reader = undefined;
     const goesOn = outcome.type === 'response' && outcome.isStreamed === true;
-    if (goesOn) fetch.isInBody = true;
-    else this.#forget(id);
+    if (goesOn) {
+      fetch.isInBody = true;
+      // Whoever closes a stream of events wants its host to stop.
+      fetch.needsRecord &&= !EVENTS_TYPE.test(new Map(outcome.headers).get('content-type') ?? '');
+    } else this.#forget(id);
     reader((frame) => {
       if (outcome.type === 'error') return ['"error"', json(outcome.message), json(outcome.code)];
       const { status, statusText, headers, body, isBase64Encoded } = outcome;

@@ -146,7 +146,9 @@ export class PythonRunner implements Runner {
     const leftMs = Math.min(definition.timeoutMs, active.deadlineMs - host.runningMs());
     // The result may have arrived while this thread was busy, so the sockets are read first.
     host.wakeAfter(active, leftMs, () =>
-      setImmediate(() => gate.advance(() => this.#fail(active, timeoutFailure(definition)))),
+      setImmediate(() =>
+        gate.advance(() => this.#fail(active, running.withRefusal(timeoutFailure(definition)))),
+      ),
     );
     const finished = (outcome: Outcome, instance: 'keep' | 'discard'): void => {
       active.isInterrupted ||= instance === 'discard';

@@ -43,9 +43,10 @@ export type Chunk =
   /**
    * Comes first. `response` is `{statusCode, headers}`, and absent for a generator. After `false` the call
    * does not stream: it returns the list of the generator's values, or the whole response. After `null`
-   * nobody wants the generator's values, and the call returns without beginning it.
+   * nobody wants the generator's values, and the call returns without beginning it. `isLazy`: the body of
+   * the response is a generator too.
    */
-  | { readonly kind: 'open'; readonly response?: EncodedValue | undefined }
+  | { readonly kind: 'open'; readonly response?: EncodedValue | undefined; readonly isLazy?: true }
   /**
    * A generator's value, or a part of a response's body. After `false` the caller has hung up: the call
    * ends the generator or cancels the stream, and returns. Its result does not count once it has streamed.

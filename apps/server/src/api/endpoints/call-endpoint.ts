@@ -229,6 +229,7 @@ export async function callEndpoint(
         isReplayed: status === 'replayed',
         nothing,
         textType: handler && textTypeOf(handler),
+        ports,
       });
     if (status === 'replayed') return;
     deps.tracing?.onAnswered(

@@ -4,7 +4,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import { problemTypes } from '@stormglass/contract';
-import { outputOf } from '@stormglass/control';
+import { outputOf, type Port } from '@stormglass/control';
 import type { Failure, ProblemType } from '@stormglass/core';
 import { type InvocationAnswer, isFact } from '@stormglass/runtime';
 import type { RefusalReason } from '../../adapters/cluster/refused-requests.ts';
@@ -185,13 +185,19 @@ interface Responding {
   readonly nothing: string;
   /** The type of a described response's text that names none, if it is not plain text. */
   readonly textType?: string | undefined;
+  readonly ports: readonly Port[];
 }
+
+/** Whether a Python function has refused one of the request's own values for its type. */
+const isUnfitValue = ({ type, node, parameter }: Failure, ports: readonly Port[]): boolean =>
+  type === 'function-failed' &&
+  ports.some((port) => port.fixed === undefined && port.node === node && port.name === parameter);
 
 export function respondWithRun(
   response: ServerResponse,
   route: Route,
   answer: InvocationAnswer,
-  { isReplayed, nothing, textType }: Responding,
+  { isReplayed, nothing, textType, ports }: Responding,
 ): void {
   // The response has streamed, or the request outlasted an outage of the engine and has had its 503.
   if (response.headersSent) return;
@@ -199,6 +205,12 @@ export function respondWithRun(
   response.setHeader('x-invocation-id', invocation);
   if (respondWithFact(response, answer)) return;
   if (isReplayed) response.setHeader('idempotent-replayed', 'true');
+  if (failure !== undefined && isUnfitValue(failure, ports)) {
+    const { parameter } = failure;
+    const detail = `The value for ${parameter} does not have the type that this endpoint takes.`;
+    refuse(response, 'invalid-request', detail, { parameter, invocation });
+    return;
+  }
   if (failure !== undefined && !hasResponse(answer)) {
     const isPassing = problemTypes[failure.type].status === 503;
     const detail = isPassing

@@ -16,25 +16,28 @@ if TYPE_CHECKING:
 
 _REQUEST_LINE = re.compile(r"(\S+) (\S+) HTTP/1\.[01]")
 _FRAMING = {"connection", "content-length", "keep-alive", "transfer-encoding"}
+# Stands for the handshake of a library that does TLS in memory (outbound.py).
+TLS_HELLO = b"\x16TLS"
 _ids = itertools.count(1)
 
 
 def only_http() -> OSError:
     return NetworkError(
         errno.ENETUNREACH,
-        "A function has no sockets. Only blocking HTTP leaves it, "
-        "as from urllib, requests, httpx.Client or boto3.",
+        "A function has no sockets. Only HTTP leaves it, as from urllib, requests, httpx, aiohttp or boto3.",
     )
 
 
-def _refusal(reason: str) -> OSError:
+def _refusal(message: str, code: str = "fetch-failed") -> OSError:
     """urllib wraps only the errors of sending, and its callers expect a `URLError`."""
     urllib = sys.modules.get("urllib.error")
     bases = (NetworkError, ConnectionRefusedError, *([urllib.URLError] if urllib else []))
     kind = type(
         ConnectionRefusedError.__name__, bases, {"__init__": OSError.__init__, "__str__": OSError.__str__}
     )
+    reason = f"{message} ({code})"
     error: Any = kind(errno.ECONNREFUSED, reason)
+    error.is_final = code != "fetch-failed"
     error.reason = ConnectionRefusedError(errno.ECONNREFUSED, reason)
     return error
 
@@ -44,6 +47,7 @@ class Exchange:
 
     def __init__(self, wire: Wire, host: str, port: int) -> None:
         self.host, self.scheme = host, "http"
+        self.address = (host, port)
         self._wire = wire
         self._authority = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
         self._id = next(_ids)
@@ -52,12 +56,16 @@ class Exchange:
         self._headers: list[tuple[str, str]] = []
         self._unread = memoryview(b"")
         self._is_sent = self._has_ended = False
+        # The bytes that a streamed body still lacks, if it has a length. Otherwise it is in chunks.
+        self._missing: int | None = None
 
     def write(self, data: memoryview) -> None:
         if self._is_sent:
             raise only_http()
         self._written += data
-        if (self._method or self._take_head()) and self._take_body():
+        if not self._method and self._written.startswith(TLS_HELLO):
+            self.scheme, self._written = "https", self._written[len(TLS_HELLO) :]
+        if (self._method or (self._written and self._take_head())) and self._take_body():
             self._send()
 
     def read_into(self, buffer: memoryview, timeout_s: float | None) -> int:
@@ -65,15 +73,18 @@ class Exchange:
             if not self._is_sent:
                 raise only_http()
             self._unread = memoryview(self._receive(timeout_s))
-        count = min(len(buffer), len(self._unread))
-        buffer[:count] = self._unread[:count]
-        self._unread = self._unread[count:]
-        return count
+        return self._take(buffer)
 
     def close(self) -> None:
         if self._is_sent and not self._has_ended:
             self._has_ended = True
             self._wire.send("close", self._id)
+
+    def _take(self, buffer: memoryview) -> int:
+        count = min(len(buffer), len(self._unread))
+        buffer[:count] = self._unread[:count]
+        self._unread = self._unread[count:]
+        return count
 
     def _header(self, wanted: str) -> str:
         return next((value.lower() for name, value in self._headers if name == wanted), "")
@@ -87,9 +98,7 @@ class Exchange:
         if not is_whole or line is None:
             return False
         if not line[2].startswith("/"):
-            raise _refusal(
-                "A function cannot choose a proxy, since the server sends its requests. (fetch-failed)"
-            )
+            raise _refusal("A function cannot choose a proxy, since the server sends its requests.")
         self._method, self._target, self._written = line[1], line[2], rest
         fields = (one.partition(":") for one in head.decode("latin-1").split("\r\n")[1:])
         self._headers = [(name.lower(), value.strip(" \t")) for name, _, value in fields]
@@ -115,16 +124,17 @@ class Exchange:
         return False
 
     def _send(self) -> None:
-        # The server undoes the compression that it asks for. A client with checksums asks for none.
         headers = [
-            (name, value)
-            for name, value in self._headers
-            if name not in {*_FRAMING, "expect", "host"}
-            and (name != "accept-encoding" or value == "identity")
+            (name, value) for name, value in self._headers if name not in {*_FRAMING, "expect", "host"}
         ]
-        url = f"{self.scheme}://{self._authority}{self._target}"
-        body = self._body or None
-        self._wire.ask("fetch", self._id, self._method, url, headers, body, Invocation.has_read_key)
+        request = (
+            self._method,
+            f"{self.scheme}://{self._authority}",
+            self._target,
+            headers,
+            self._body or None,
+        )
+        self._wire.ask("fetch", self._id, *request, Invocation.has_read_key)
         self._is_sent, self._unread = True, memoryview(b"")
         self._written = self._body = bytearray()
 
@@ -136,14 +146,23 @@ class Exchange:
             raise sys.modules["socket"].timeout("timed out")
         if status == "error":
             self._has_ended = True
-            raise _refusal(f"{fields[0]} ({fields[1]})")
+            raise _refusal(*fields)
         head, body, goes_on = fields
-        self._has_ended = not goes_on
-        if head is not None and not goes_on:
-            return self._head_of(head, f"content-length: {len(body)}") + body
-        begin = b"" if head is None else self._head_of(head, "transfer-encoding: chunked")
-        chunk = b"%x\r\n%b\r\n" % (len(body), body) if body else b""
-        return begin + chunk + (b"" if goes_on else b"0\r\n\r\n")
+        self._has_ended = self._has_ended or not goes_on
+        begin = b""
+        if head is not None:
+            length = next((int(value) for name, value in head[2] if name == "content-length"), None)
+            self._missing = length if goes_on else len(body)
+            framing = (
+                "transfer-encoding: chunked" if self._missing is None else f"content-length: {self._missing}"
+            )
+            begin = self._head_of(head, framing)
+        if self._missing is None:
+            chunk = b"%x\r\n%b\r\n" % (len(body), body) if body else b""
+            return begin + chunk + (b"" if goes_on else b"0\r\n\r\n")
+        self._missing -= len(body)
+        # The library closes at the last byte, which would abort a request that is not recorded yet.
+        return begin + body + (self._receive(timeout_s) if goes_on and self._missing == 0 else b"")
 
     def _head_of(self, head: list[Any], framing: str) -> bytes:
         status, reason, headers = head

@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+import binascii
 import sys
-from collections.abc import AsyncGenerator, Awaitable, Generator
+from collections.abc import Awaitable
 from types import AsyncGeneratorType, GeneratorType
 from typing import TYPE_CHECKING, Any, Callable
 
 from .cloud import values_of
+from .errors import CloudError
 
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
 
     from .wire import Wire
+
+_BODY_BYTES_MAX = 16 * 2**20
 
 # One for all calls, since the locks and queues in a module's variables belong to a loop.
 _loop: AbstractEventLoop | None = None
@@ -43,37 +47,71 @@ def awaited(result: Any) -> Any:
     return _run(result) if hasattr(result.__class__, "__await__") else result
 
 
-def _drain(generator: Generator[Any, None, Any], take: Callable[[Any], bool]) -> None:
-    try:
-        all(map(take, generator))
-    finally:
-        generator.close()
+async def _drain_async(parts: Any, take: Callable[[Any], bool]) -> None:
+    async for part in parts:
+        if not take(part):
+            break
 
 
-async def _drain_async(generator: AsyncGenerator[Any, None], take: Callable[[Any], bool]) -> None:
+def _drain(parts: Any, take: Callable[[Any], bool] | None) -> None:
+    """Ends when `take` returns false. Without `take`, it closes a generator that has not begun."""
     try:
-        async for value in generator:
-            if not take(value):
-                break
+        if take is not None and hasattr(parts, "__anext__"):
+            _run(_drain_async(parts, take))
+        elif take is not None:
+            all(map(take, parts))
     finally:
-        await generator.aclose()
+        if close := getattr(parts, "aclose", None) or getattr(parts, "close", None):
+            awaited(close())
+
+
+def _answer(wire: Wire, *request: object) -> Any:
+    return values_of(wire.ask(*request))[0][0]
+
+
+def _bytes_of(part: object) -> bytes:
+    if isinstance(part, str):
+        return part.encode()
+    if isinstance(part, (bytes, bytearray, memoryview)):
+        return bytes(part)  # pyright: ignore[reportUnknownArgumentType]
+    raise TypeError(f"A part of a response's body is a str or bytes, not of the type {type(part).__name__}.")
+
+
+def _respond(response: dict[str, Any], wire: Wire) -> dict[str, Any]:
+    """Streams the body if the caller takes a stream. Otherwise the result has the whole body."""
+    head = {name: value for name, value in response.items() if name != "body"}
+    if head.get("isBase64Encoded"):
+        raise TypeError("A body in parts is not encoded: yield bytes, and leave out isBase64Encoded.")
+    streams = _answer(wire, "respond", head)
+    whole, is_text = bytearray(), True
+
+    def send(part: object) -> bool:
+        return _answer(wire, "write", _bytes_of(part))
+
+    def collect(part: object) -> bool:
+        nonlocal is_text
+        whole.extend(_bytes_of(part))
+        is_text = is_text and isinstance(part, str)
+        if len(whole) > _BODY_BYTES_MAX:
+            raise CloudError(
+                "The body is larger than 16 MB, and this call does not stream.", "value-too-large"
+            )
+        return True
+
+    _drain(response["body"], None if streams is None else send if streams else collect)
+    if is_text:
+        return {**head, "body": whole.decode()}
+    return {**head, "body": binascii.b2a_base64(whole, newline=False).decode(), "isBase64Encoded": True}
 
 
 def finish(result: Any, wire: Wire) -> Any:
     """The worker streams a generator's values, or collects them. It says when the caller has left."""
-
-    def take(value: Any) -> bool:
-        return values_of(wire.ask("yield", value))[0][0]
-
     result = awaited(result)
-    whole: Any = result
-    if not isinstance(result, (GeneratorType, AsyncGeneratorType)):
+    if result.__class__ is dict and "statusCode" in result:
+        is_in_parts = any(hasattr(result.get("body"), step) for step in ("__next__", "__anext__"))
+        return _respond(result, wire) if is_in_parts else result
+    if result.__class__ not in (GeneratorType, AsyncGeneratorType):
         return result
-    is_wanted = values_of(wire.ask("generate"))[0][0] is not None
-    if not is_wanted:
-        awaited(whole.close() if isinstance(result, GeneratorType) else whole.aclose())
-    elif isinstance(result, GeneratorType):
-        _drain(whole, take)
-    else:
-        _run(_drain_async(whole, take))
+    is_wanted = _answer(wire, "generate") is not None
+    _drain(result, (lambda value: _answer(wire, "yield", value)) if is_wanted else None)
     return None

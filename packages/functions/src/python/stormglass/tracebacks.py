@@ -5,10 +5,9 @@ from __future__ import annotations
 import os
 import re
 import sys
-from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from .errors import CloudError, NetworkError
+from .errors import ArgumentError, CloudError, NetworkError, members_of, wrapped_in
 
 if TYPE_CHECKING:
     from traceback import FrameSummary
@@ -50,19 +49,6 @@ def _cause_of(error: BaseException) -> BaseException | None:
     return error.__cause__ or (None if error.__suppress_context__ else error.__context__)
 
 
-def _members_of(error: BaseException) -> tuple[BaseException, ...]:
-    is_group = any(kind.__name__ == "BaseExceptionGroup" for kind in type(error).__mro__)
-    return getattr(error, "exceptions", ()) if is_group else ()
-
-
-def _wrapped_in(error: BaseException) -> Iterator[BaseException]:
-    errors = [error]
-    for one in errors:
-        yield one
-        if len(errors) < _ERRORS_MAX:
-            errors.extend(filter(None, (one.__cause__ or one.__context__, *_members_of(one))))
-
-
 def _message_of(error: BaseException, line: str) -> str:
     try:
         message = str(error)[:_LENGTH_MAX]
@@ -75,7 +61,7 @@ def _message_of(error: BaseException, line: str) -> str:
         return f"{message}. Leave out the leading dots, as in `from lib import money` or `import helper`"
     if isinstance(error, TypeError) and "await" in message and re.search(r"\bawait\s+[\w.]*cloud\.", line):
         return f"{message}. The methods of cloud block, so leave out `await`"
-    reason = next((one.strerror for one in _wrapped_in(error) if isinstance(one, NetworkError)), None)
+    reason = next((one.strerror for one in wrapped_in(error) if isinstance(one, NetworkError)), None)
     # The code is at the end, and a library may have escaped the quotes before it.
     return message if reason is None or reason[-20:] in message else f"{message.rstrip('.')}. {reason}"
 
@@ -124,9 +110,11 @@ def describe(error: BaseException, sources: Sources) -> dict[str, object]:
         # An exception's own `code`, as that of `SystemExit`, may be any object.
         if isinstance(code := getattr(error, "__dict__", {}).get("code"), (str, int)):
             found["code"] = str(code)
+        if isinstance(error, ArgumentError):
+            found["parameter"] = error.parameter
         if (cause := _cause_of(error)) is not None and left > 0:
             found["cause"] = described(cause)
-        found["errors"] = [described(one) for one in _members_of(error) if left > 0]
+        found["errors"] = [described(one) for one in members_of(error) if left > 0]
         return found
 
     return described(error)

@@ -31,6 +31,8 @@ const TOO_LARGE: Failure = {
   detail: `A chunk may have ${CHUNK_BYTES_MAX / 2 ** 20} MB.`,
 };
 
+const NO_EVENT = { kind: 'event', value: 'null' } as const;
+const NO_BYTES = { kind: 'bytes', base64: '' } as const;
 const NOT_WANTED: CloudReply = { status: 'values', values: ['null'] };
 
 const answer = (reply: Reply, yes: boolean): void =>
@@ -83,8 +85,8 @@ export class CallStream implements Streaming {
       if (opens)
         [this.#format, this.#head] = [response === undefined ? 'event' : 'bytes', response];
       // The gateway makes the head from the first chunk, and sends no body.
-      if (opens && mode === 'head' && response === undefined)
-        this.#sendPart({ kind: 'event', value: 'null' }, () => reply(NOT_WANTED));
+      if (opens && mode === 'head' && (response === undefined || chunk.isLazy === true))
+        this.#sendPart(response === undefined ? NO_EVENT : NO_BYTES, () => reply(NOT_WANTED));
       else answer(reply, opens && isLive(mode));
     } else if (chunk.kind === 'response' && this.#call.commits?.isAllCommitted === true)
       this.#send(chunk, () => answer(reply, true));

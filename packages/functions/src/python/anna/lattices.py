@@ -1,0 +1,5 @@
+"""Anna's register."""
+
+from stormglass.cloudburst_form import LWWPairLattice
+
+__all__ = ["LWWPairLattice"]

@@ -1,0 +1,332 @@
+"""Gives each argument the type with which its parameter is annotated.
+
+A query has only text, and JSON has no dates and no classes. Only loaded modules can have a type that an
+annotation names, so none is imported here.
+"""
+
+from __future__ import annotations
+
+import collections.abc
+import enum
+import functools
+import math
+import re
+import sys
+import types
+import typing
+from typing import Any, Callable
+
+from .errors import ArgumentError
+from .output import write_line
+
+# Takes a value, and a list for the remarks on values that it passes on although they have another type.
+Convert = Callable[[Any, list[str]], Any]
+
+_NUMBER = r"[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?"
+_WORDS = {
+    **dict.fromkeys(("true", "1", "yes", "on"), True),
+    **dict.fromkeys(("false", "0", "no", "off"), False),
+}
+_COLLECTIONS: dict[object, type] = {
+    **{kind: kind for kind in (list, tuple, set, frozenset)},
+    **dict.fromkeys((collections.abc.Sequence, collections.abc.Iterable, collections.abc.Collection), list),
+}
+_NONE = type(None)
+
+
+class _UnfitError(Exception):
+    def __init__(self, reason: str) -> None:
+        super().__init__(reason)
+        self.path = ""
+
+
+def _unfit(kind: Any, value: object) -> _UnfitError:
+    return _UnfitError(f"takes {getattr(kind, '__name__', kind)}, not {value!r:.60}")
+
+
+def _at(step: object, convert: Convert, value: Any, remarks: list[str]) -> Any:
+    try:
+        return convert(value, remarks)
+    except _UnfitError as error:
+        error.path = f"[{step!r}]{error.path}"
+        raise
+
+
+def _unchanged(value: Any, _remarks: list[str]) -> Any:
+    return value
+
+
+def _spelt(pattern: str, text: str) -> str:
+    """Python's own parsers also take `1_000` and `nan`."""
+    if re.fullmatch(pattern, text) is None:
+        raise ValueError(text)
+    return text
+
+
+def _parse_int(text: str) -> int:
+    return int(_spelt(r"[+-]?[0-9]+(?:\.0*)?", text).partition(".")[0])
+
+
+def _parse_float(text: str) -> float:
+    if not math.isfinite(number := float(_spelt(_NUMBER, text))):
+        raise ValueError(text)
+    return number
+
+
+def _parser_of(kind: Any) -> Callable[[str], Any] | None:
+    name = f"{kind.__module__}.{kind.__name__}"
+    if name in ("datetime.date", "datetime.datetime", "datetime.time"):
+        # Before 3.11 Python does not know the Z of JavaScript's dates.
+        return lambda text: kind.fromisoformat(re.sub("Z$", "+00:00", text))
+    parsers: dict[str, Callable[[str], Any]] = {
+        "builtins.int": _parse_int,
+        "builtins.float": _parse_float,
+        "builtins.bool": lambda text: _WORDS[text.lower()],
+        "builtins.str": str,
+        "decimal.Decimal": lambda text: kind(_spelt(_NUMBER, text)),
+        "uuid.UUID": kind,
+    }
+    return parsers.get(name)
+
+
+def _of_scalar(kind: Any, parse: Callable[[str], Any]) -> Convert:
+    fitting = (kind, int) if kind is float else kind
+
+    def convert(value: Any, remarks: list[str]) -> Any:
+        if value is None or isinstance(value, fitting):
+            return value
+        given = value.__class__
+        if given is str or (kind.__name__ == "Decimal" and given in (int, float)):
+            try:
+                return parse(str(value).strip())
+            except (ValueError, KeyError, ArithmeticError):
+                raise _unfit(kind, value) from None
+        # A name that a query or a form repeats gives a list of texts.
+        if given is list and kind is not str and {one.__class__ for one in value} == {str}:
+            raise _unfit(kind, value)
+        remarks.append(f"{given.__name__} in place of {kind.__name__}")
+        return value
+
+    return convert
+
+
+def _of_choices(choices: list[tuple[Any, Any]]) -> Convert:
+    """Each choice has the value that stands for it, and then itself."""
+
+    def convert(value: Any, _remarks: list[str]) -> Any:
+        for plain, choice in choices:
+            if plain == value:
+                return choice
+        for plain, choice in choices:
+            if value == (str(plain).lower() if isinstance(plain, bool) else str(plain)):
+                return choice
+        if value is not None:
+            raise _unfit(" or ".join(repr(plain) for plain, _ in choices)[:200], value)
+
+    return convert
+
+
+def _of_union(members: list[Any], scope: dict[str, Any]) -> Convert:
+    kinds = [_resolved(one, scope) for one in members]
+    converters = [_converter_of(one, scope) for one in kinds if one is not _NONE]
+    if _unchanged in converters:
+        return _unchanged
+
+    def convert(value: Any, remarks: list[str]) -> Any:
+        if value is None or value.__class__ in kinds:
+            return value
+        # A form sends an empty text for a field that was left blank.
+        if value.__class__ is str and not value and _NONE in kinds:
+            return None
+        loose: list[tuple[Any, list[str]]] = []
+        errors: list[_UnfitError] = []
+        for one in converters:
+            own: list[str] = []
+            try:
+                converted = one(value, own)
+            except _UnfitError as error:
+                errors.append(error)
+                continue
+            if not own:
+                return converted
+            loose.append((converted, own))
+        if not loose:
+            raise errors[0]
+        remarks += loose[0][1]
+        return loose[0][0]
+
+    return convert
+
+
+def _of_collection(kind: type, members: tuple[Any, ...], scope: dict[str, Any]) -> Convert:
+    is_fixed = kind is tuple and len(members) > 0 and members[-1] is not ...
+    converters = [_converter_of(one, scope) for one in (members if is_fixed else members[:1] or [Any])]
+    fitting = {one for one in (int, float, str, bool) if not is_fixed and members[:1] == (one,)}
+    fitting |= {int} if float in fitting else set[type]()
+
+    def convert(value: Any, remarks: list[str]) -> Any:
+        # A name that a query has only once gives a text.
+        items: Any = ([value] if value else []) if value.__class__ is str else value
+        if items.__class__ is not list:
+            return value
+        if is_fixed and len(items) != len(converters):
+            raise _unfit(f"{len(converters)} items", value)
+        if converters != [_unchanged] and not set(map(type, items)) <= fitting:
+            items = [_at(at, converters[at * is_fixed], one, remarks) for at, one in enumerate(items)]
+        try:
+            return kind(items)
+        except TypeError:
+            raise _unfit(kind, value) from None
+
+    return convert
+
+
+def _of_dict(key_kind: Any, value_kind: Any, scope: dict[str, Any]) -> Convert:
+    to_key, to_value = _converter_of(key_kind, scope), _converter_of(value_kind, scope)
+
+    def convert(value: Any, remarks: list[str]) -> Any:
+        if value.__class__ is not dict:
+            return value
+        converted = {to_key(key, remarks): _at(key, to_value, one, remarks) for key, one in value.items()}
+        if len(converted) < len(value):
+            raise _UnfitError("has two keys that spell the same value")
+        return converted
+
+    return convert
+
+
+def _of_dataclass(kind: Any) -> Convert:
+    dataclasses = sys.modules["dataclasses"]
+    scope = vars(sys.modules.get(kind.__module__, kind))
+    fields = {one.name: one for one in dataclasses.fields(kind)}
+    missing = dataclasses.MISSING
+    required = [name for name, one in fields.items() if one.default is one.default_factory is missing]
+    # Filled at the first value, since a class may contain itself.
+    converters: dict[str, Convert] = {}
+
+    def convert(value: Any, remarks: list[str]) -> Any:
+        if value is None:
+            return None
+        if value.__class__ is not dict:
+            raise _unfit(kind, value)
+        if not converters:
+            converters.update({name: _converter_of(one.type, dict(scope)) for name, one in fields.items()})
+        for name in value.keys() - fields.keys():
+            raise _UnfitError(f"takes {kind.__name__}, which has no field {name!r:.60}")
+        for name in required:
+            if name not in value and fields[name].init:
+                raise _UnfitError(f"takes {kind.__name__}, which needs the field {name!r}")
+        given = {name: _at(name, converters[name], one, remarks) for name, one in value.items()}
+        made = kind(**{name: one for name, one in given.items() if fields[name].init})
+        for name in given:
+            if not fields[name].init:
+                object.__setattr__(made, name, given[name])
+        return made
+
+    return convert
+
+
+def _of_model(kind: Any) -> Convert:
+    validate = getattr(kind, "model_validate", None) or kind.parse_obj
+
+    def convert(value: Any, _remarks: list[str]) -> Any:
+        try:
+            return None if value is None else validate(value)
+        except ValueError as error:
+            raise _UnfitError(f"takes {kind.__name__}: {' '.join(str(error).split())[:1000]}") from None
+
+    return convert
+
+
+def _resolved(annotation: Any, scope: dict[str, Any]) -> Any:
+    """`Any` for a text that names what the module imports only for a type checker."""
+    text = getattr(annotation, "__forward_arg__", annotation)
+    if not isinstance(text, str):
+        return _NONE if annotation is None else annotation
+    try:
+        found = eval(text, scope)
+    except TypeError:
+        # Python 3.9 cannot evaluate `int | None`.
+        members = re.split(r"\|(?![^\[]*\])", text)
+        union: Any = typing.Union
+        return union[tuple(_resolved(one.strip(), scope) for one in members)] if len(members) > 1 else Any
+    except Exception:
+        return Any
+    return Any if isinstance(found, str) and found == text else _resolved(found, scope)
+
+
+def _lazily(annotation: Any, scope: dict[str, Any]) -> Convert:
+    """For a type that may contain itself."""
+    converter = functools.cache(lambda: _converter_of(annotation, scope))
+    return lambda value, remarks: converter()(value, remarks)
+
+
+def _converter_of(annotation: Any, scope: dict[str, Any]) -> Convert:
+    kind = _resolved(annotation, scope)
+    origin: Any = typing.get_origin(kind) or kind
+    members = typing.get_args(kind)
+    if members and kind is not annotation:
+        return _lazily(kind, scope)
+    if origin is typing.Annotated:
+        return _converter_of(members[0], scope)
+    if hasattr(kind, "__supertype__"):
+        return _converter_of(kind.__supertype__, scope)
+    if kind.__class__.__name__ == "TypeAliasType" and not kind.__type_params__:
+        try:
+            return _lazily(kind.__value__, scope)
+        except NameError:
+            return _unchanged
+    if origin is typing.Literal:
+        return _of_choices([(getattr(one, "value", one), one) for one in members])
+    if members and (origin is typing.Union or origin is getattr(types, "UnionType", None)):
+        return _of_union(list(members), scope)
+    if not isinstance(origin, type):
+        return _unchanged
+    # A text is a sequence too.
+    if origin in _COLLECTIONS and (members or not issubclass(str, origin)):
+        return _of_collection(_COLLECTIONS[origin], members, scope)
+    if origin in (dict, collections.abc.Mapping) and len(members) == 2:
+        return _of_dict(members[0], members[1], scope)
+    if issubclass(origin, enum.Enum) and not issubclass(origin, enum.Flag):
+        return _of_choices([(one.value, one) for one in origin])
+    if hasattr(origin, "__dataclass_fields__"):
+        return _of_dataclass(origin)
+    if any(f"{base.__module__}.{base.__name__}" == "pydantic.main.BaseModel" for base in origin.__mro__):
+        return _of_model(origin)
+    parse = _parser_of(origin)
+    return _unchanged if parse is None else _of_scalar(origin, parse)
+
+
+def _annotations_of(function: Any) -> dict[str, Any]:
+    try:
+        return getattr(function, "__annotations__", {})
+    except NameError:
+        # Since 3.14 they are evaluated when they are read.
+        annotationlib: Any = __import__("annotationlib")
+        return annotationlib.get_annotations(function, format=annotationlib.Format.STRING)
+
+
+def converter_for(function: Any, defaults: dict[str, Any]) -> Callable[[dict[str, Any]], dict[str, Any]]:
+    """Returns what converts a call's arguments by name. That raises `ArgumentError`."""
+    scope: dict[str, Any] = getattr(function, "__globals__", {})
+    annotations = _annotations_of(function)
+    converters: dict[str, Convert] = {}
+
+    def convert(values: dict[str, Any]) -> dict[str, Any]:
+        converted = dict(values)
+        for name in [name for name in values if name in annotations]:
+            remarks: list[str] = []
+            if name not in converters:
+                converters[name] = _converter_of(annotations[name], scope)
+            try:
+                converted[name] = converters[name](values[name], remarks)
+            except _UnfitError as error:
+                if values[name].__class__ is not str or values[name] or name not in defaults:
+                    raise ArgumentError(f"The parameter {name}{error.path} {error}.", name) from None
+                # The field of a form was left blank.
+                del converted[name]
+            if remarks:
+                write_line("warn", f"The parameter {name} has got {remarks[0]}, which is passed on as it is.")
+        return converted
+
+    return convert
