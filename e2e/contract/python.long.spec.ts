@@ -1,4 +1,5 @@
 /** Python functions on one real server. The tests are in the folder `python`, by subject. */
+import { cloudburstTests } from './python/cloudburst.ts';
 import { folderTests } from './python/folder.ts';
 import { languageTests } from './python/language.ts';
 import { test, withoutPython } from './python/python-fixture.ts';
@@ -11,3 +12,4 @@ test.skip(...withoutPython);
 test.describe('saving', savingTests);
 test.describe('the language', languageTests);
 test.describe('from a folder', folderTests);
+test.describe('Cloudburst', cloudburstTests);

@@ -1,5 +1,13 @@
 // `stormglass init`: the first files of a folder.
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { entryPathsOf, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
@@ -11,10 +19,9 @@ const HELLO = 'functions/hello.ts';
 /** The folder's own copy of `stormglass/testing`, so that its tests run where Stormglass is not installed. */
 const KIT = '.stormglass';
 const PYTHON_KIT = `${KIT}/python`;
-const PYTHON_SOURCES = new URL(
-  '../../../../packages/functions/src/python/stormglass/',
-  import.meta.url,
-);
+const PYTHON_SOURCES = new URL('../../../../packages/functions/src/python/', import.meta.url);
+/** Cloudburst's client, and what its programs import of Anna's. */
+const CLOUDBURST_PACKAGES = ['cloudburst', 'anna'];
 const KIT_MANIFEST = {
   name: 'stormglass',
   private: true,
@@ -114,6 +121,7 @@ async function provideKit(folder, isNew) {
 
 /**
  * Writes the package `stormglass`: the server's own modules, as far as a test or a client imports them.
+ * Cloudburst's client lies beside it.
  * @param {string} folder
  */
 async function providePythonKit(folder) {
@@ -121,10 +129,17 @@ async function providePythonKit(folder) {
   rmSync(join(folder, home), { recursive: true, force: true });
   const modules = new Set(['__init__', 'client', 'testing']);
   for (const name of modules) {
-    const source = readFileSync(new URL(`${name}.py`, PYTHON_SOURCES), 'utf8');
+    const source = readFileSync(new URL(`stormglass/${name}.py`, PYTHON_SOURCES), 'utf8');
     write(folder, `${home}/${name}.py`, source);
     for (const [, from, names = ''] of source.matchAll(/^ *from \.(\w*) import (.*)/gmu))
       for (const one of from ? [from] : names.split(', ')) modules.add(one.replace(/\W.*/u, ''));
+  }
+  for (const name of CLOUDBURST_PACKAGES) {
+    rmSync(join(folder, PYTHON_KIT, name), { recursive: true, force: true });
+    cpSync(new URL(name, PYTHON_SOURCES), join(folder, PYTHON_KIT, name), {
+      recursive: true,
+      filter: (path) => basename(path) !== '__pycache__',
+    });
   }
   write(folder, `${home}/cloud.pyi`, template('python/package/cloud.pyi'));
   write(folder, `${home}/py.typed`, '');

@@ -1,0 +1,1 @@
+"""What a connection takes and returns."""
