@@ -81,7 +81,7 @@ export const sendersIn = (events: readonly EventRecord[]): string[] => [
   ),
 ];
 
-/** A retry has no events of the nodes that the run before it has committed, so it takes those from that run. */
+/** A retry has no events of the nodes that the run before it has committed, so it takes that run's. */
 export function withCommittedBefore(retry: PastRun, before: PastRun): PastRun {
   const isTaken = (node: NodeId): boolean =>
     !retry.outcomes.has(node) && before.given?.has(node) !== false;

@@ -8,6 +8,7 @@ import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
+import type { SegmentFacts } from '../ports/segment-facts.ts';
 import { storedResponse } from '../protocol/accepted-records.ts';
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
@@ -99,14 +100,6 @@ interface KeptResponsesDependencies {
   readonly isDurable: (id: InvocationId) => boolean;
   readonly loadParts: ResponseKeeper['loadParts'];
   readonly onBug: (error: unknown) => void;
-}
-
-/** The facts in the records of a segment, for a run that goes on or ends while no scheduler has it. */
-export interface SegmentFacts {
-  readonly sentBy: (segment: InvocationId) => SentKeys | undefined;
-  readonly requestsOf: (segment: InvocationId) => SegmentRequests | undefined;
-  /** The path of a shielded node that the segment has begun. */
-  readonly shieldOf: (segment: InvocationId) => string | undefined;
 }
 
 interface Facts {

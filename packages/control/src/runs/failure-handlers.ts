@@ -26,10 +26,10 @@ import {
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
+import type { SegmentFacts } from '../ports/segment-facts.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import { type Handling, START_HANDLER } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
-import type { SegmentFacts } from '../responses/kept-responses.ts';
 import { type BoundRequest, changeArguments, savedOf, valuesOf } from './bound-request.ts';
 import { argumentsText, failedAnswer, mapArguments } from './invocation-record.ts';
 import type { RunCatalog } from './kept-programs.ts';

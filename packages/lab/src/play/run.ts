@@ -124,7 +124,7 @@ export class Run {
     void this.#runSegment(ports, sessionToken);
   }
 
-  /** A segment that is shielded, or whose commit is under way, ends as it would have, but no further one begins. */
+  /** A shielded or committing segment ends as it would have, but no further one begins. */
   cancel(caller: InvocationId): void {
     this.#canceller ??= caller;
     if (this.segments.isSuspended) this.#endBetweenSegments();

@@ -121,7 +121,7 @@ export class OutboundRequests {
     const told = [
       run?.abandonedBy(attempt) ?? [],
       run?.sent(),
-      end.wantsRequests && run?.requests(),
+      end.wantsRequests ? run?.requests() : undefined,
     ] as const;
     void Promise.all(told).then(([abandoned, sent, requests]) =>
       this.#ports.transport.send(SCHEDULER, {

@@ -178,8 +178,8 @@ const callFormsOf = (language: Language) =>
   ] as const;
 
 const STREAMED_BODIES = [
-  { id: 'events', label: 'Only events and JSON lines' },
-  { id: 'all', label: 'All, such as text and audio' },
+  { id: 'events', label: 'Events and JSON lines' },
+  { id: 'all', label: 'All types' },
 ] as const;
 
 function languageOfFile(path: string): Language {
@@ -221,19 +221,21 @@ function Settings({ saved, onOpen, onClose }: Props) {
       <HandlerFields form={form} onChange={setForm} />
       <LimitFields form={form} onChange={setForm} keyExample="parameter.field" />
       <ObjectiveFields form={form} onChange={setForm} />
-      <Field
-        label="Labels that it needs"
-        hint="It runs only on a machine whose LABELS has them all. Without any, it runs anywhere."
-        isMono
-        value={form.needs}
-        onChange={(needs) => setForm({ ...form, needs })}
-      />
-      <Select
-        label="Bodies that fetch streams"
-        choices={STREAMED_BODIES}
-        value={form.streamFetch ? 'all' : 'events'}
-        onChange={(id) => setForm({ ...form, streamFetch: id === 'all' })}
-      />
+      <div className={dialog['pair']}>
+        <Field
+          label="Labels that it needs"
+          hint="Its machine must have them all in LABELS. Empty: any machine"
+          isMono
+          value={form.needs}
+          onChange={(needs) => setForm({ ...form, needs })}
+        />
+        <Select
+          label="Streaming of fetched bodies"
+          choices={STREAMED_BODIES}
+          value={form.streamFetch ? 'all' : 'events'}
+          onChange={(id) => setForm({ ...form, streamFetch: id === 'all' })}
+        />
+      </div>
       <div className={dialog['pair']}>
         <Field
           label="Export to call"

@@ -1,0 +1,12 @@
+/**
+ * The facts in the records of a segment, for a run that goes on or ends while no scheduler has it.
+ */
+import type { InvocationId } from '@stormglass/core';
+import type { SegmentRequests, SentKeys } from '@stormglass/runtime';
+
+export interface SegmentFacts {
+  readonly sentBy: (segment: InvocationId) => SentKeys | undefined;
+  readonly requestsOf: (segment: InvocationId) => SegmentRequests | undefined;
+  /** The path of a shielded node that the segment has begun. */
+  readonly shieldOf: (segment: InvocationId) => string | undefined;
+}
