@@ -117,7 +117,7 @@ export function ExpressionInput({
       )}
       {text === 'result.' && members.length === 0 && (
         <p className={styles['quiet']}>
-          No field of {node} is known yet. Run the DAG once, or{' '}
+          No field of {node} is known yet. Run it once, or{' '}
           <Button variant="link" size="small" onPress={() => interact({ kind: 'mocking', node })}>
             mock a result
           </Button>

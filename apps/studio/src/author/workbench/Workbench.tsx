@@ -22,6 +22,7 @@ import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { FunctionEditor } from '../editor/FunctionEditor.tsx';
 import { sourceProblemOf } from '../editor/source-problem.ts';
 import { useSource } from '../editor/use-source.ts';
+import { noteTriedResult } from '../fields/tried-store.ts';
 import { checkTyped, draftOf } from '../saving/function-drafts.ts';
 import { Changes, lineChangesOf } from './Changes.tsx';
 import { InputsPane } from './InputsPane.tsx';
@@ -138,6 +139,8 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
       const like = likeOfNext();
       const trial = await runAlone(backend, saved, draft, place, read.values, { ...like, send });
       setTried({ trial, source, inputs, like });
+      const result = 'run' in trial ? trial.run.ran?.result : undefined;
+      if (place && result !== undefined) noteTriedResult(backend, place.dag, place.node.id, result);
       resultPane.current?.scrollIntoView({ block: 'nearest' });
     } else {
       const field = `[data-testid="input-${CSS.escape(invalid)}"] .cm-content`;

@@ -237,7 +237,7 @@ export function DagGraph(props: DagGraphProps) {
               <Wires
                 wires={arranged.wires}
                 boxes={arranged.boxes}
-                hasLabels={hasRows(arranged.form)}
+                labelOf={hasRows(arranged.form) ? drawing?.labelOf : undefined}
                 wireLook={wireLook}
               />
             </EdgeLabelRenderer>

@@ -1,10 +1,9 @@
-/** The lines of a shown DAG. A solid one always brings its value; a dashed one has a condition. */
+/** The lines of a shown DAG. A solid one always brings its value; a dashed one says when. */
 import { type DagEdge, isErrorEdge } from '@stormglass/core';
 import { useMemo } from 'react';
 import type { Placed } from './arrange.ts';
 import { labelPlacesOf } from './label-places.ts';
 import type { NodeLook } from './NodeCard.tsx';
-import { labelOf } from './use-drawing.ts';
 import type { WirePath } from './wire-paths.ts';
 import styles from './DagGraph.module.css';
 
@@ -20,7 +19,8 @@ export interface WireLook {
 interface WiresProps {
   readonly wires: readonly WirePath[];
   readonly boxes: readonly Placed[];
-  readonly hasLabels: boolean;
+  /** Absent if there is no room for labels. */
+  readonly labelOf: ((edge: DagEdge) => string | undefined) | undefined;
   readonly wireLook: ((edge: DagEdge, index: number) => WireLook) | undefined;
 }
 
@@ -29,18 +29,19 @@ function useLabelPlaces(wires: readonly WirePath[], texts: string, boxes: readon
   return useMemo(() => labelPlacesOf(wires, texts.split('\0'), boxes), [wires, texts, boxes]);
 }
 
-export function Wires({ wires, boxes, hasLabels, wireLook }: WiresProps) {
+export function Wires({ wires, boxes, labelOf, wireLook }: WiresProps) {
   const drawn = wires.map((wire) => {
     const { edge, index } = wire;
     const { isUntaken, tone, label, title } = wireLook?.(edge, index) ?? {};
-    const kind = isErrorEdge(edge) ? 'error' : edge.when && 'when';
+    const says = edge.when !== undefined || wire.isOnlyAfter ? 'when' : undefined;
+    const kind = isErrorEdge(edge) ? 'error' : says;
     const rule = [edge.when, edge.required === true && 'required'].filter(Boolean).join(', ');
     const state = {
       'data-kind': kind,
       'data-tone': tone,
       'data-untaken': isUntaken === true || undefined,
     };
-    const text = [hasLabels && labelOf(edge), label].filter(Boolean).join(' · ');
+    const text = [labelOf?.(edge), label].filter(Boolean).join(' · ');
     return { ...wire, state, rule, text, title: [rule, title].filter(Boolean).join('\n') };
   });
   const places = useLabelPlaces(wires, drawn.map(({ text }) => text).join('\0'), boxes);
@@ -51,7 +52,7 @@ export function Wires({ wires, boxes, hasLabels, wireLook }: WiresProps) {
           <g key={index} data-testid="wire" {...state}>
             {title !== '' && <title>{title}</title>}
             <path d={path} data-wire={`${edge.from} ${edge.to}`} data-index={index} />
-            {edge.when !== undefined && (
+            {state['data-kind'] !== undefined && (
               <polygon
                 points={`${end.x},${end.y} ${end.x - 9},${end.y - 5} ${end.x - 9},${end.y + 5}`}
               />

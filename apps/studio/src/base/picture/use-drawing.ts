@@ -5,6 +5,7 @@ import { keepApart } from '../graph/keep-apart.ts';
 import { NODE_WIDTH, nodeHeight } from '../graph/node-geometry.ts';
 import type { tidyLayout } from '../graph/tidy-layout.ts';
 import { outputKindOf, shortExpression } from '../text/conditions.ts';
+import { waitOutcomeOf } from '../text/wait-outcomes.ts';
 import { type Drawing, LABEL_LENGTH_MAX } from './arrange.ts';
 
 export interface ShownDag {
@@ -17,9 +18,13 @@ export interface ShownDag {
 /** The shapes that a tidy layout fills. Shown nodes are flatter than the editor's, so these are tall. */
 const SHAPES = { wide: { width: 720, height: 640 }, narrow: { width: 280, height: 640 } };
 
-export function labelOf(edge: DagEdge): string | undefined {
+function labelOf({ nodes, edges }: ShownDag, edge: DagEdge): string | undefined {
   if (edge.when === undefined) return edge.required === true ? 'required' : undefined;
-  const text = outputKindOf(edge) === 'error' ? 'on error' : shortExpression(edge.when.trim());
+  const wait = nodes.find((node) => node.id === edge.from && node.wait !== undefined);
+  const whens = wait && edges.flatMap(({ from, when }) => (from === edge.from && when) || []);
+  const answer = waitOutcomeOf(wait, edge.when, whens ?? [])?.label;
+  const text =
+    outputKindOf(edge) === 'error' ? 'on error' : (answer ?? shortExpression(edge.when.trim()));
   return text.length > LABEL_LENGTH_MAX ? `${text.slice(0, LABEL_LENGTH_MAX - 1)}…` : text;
 }
 
@@ -82,7 +87,7 @@ export function useDrawing(
     ];
     const apart = keepApart(items);
     const moved = items.map((item) => ({ ...item, ...apart.get(item.id) }));
-    return { items: moved, edges, rowsHeight, labelOf };
+    return { items: moved, edges, rowsHeight, labelOf: (edge) => labelOf(dag, edge) };
     // eslint-disable-next-line react/exhaustive-deps -- the defaults of a DAG's parts are new in each render
   }, [dag, rowsHeight, shape, tidy]);
 }

@@ -7,6 +7,8 @@ export interface WirePath {
   /** The first of those edges, and its position in the DAG. */
   readonly edge: DagEdge;
   readonly index: number;
+  /** None of those edges brings a value. */
+  readonly isOnlyAfter: boolean;
   /** SVG path data. */
   readonly path: string;
   readonly end: NodePlace;
@@ -137,9 +139,11 @@ function backward(start: NodePlace, end: NodePlace, around: Surroundings): Way {
   };
 }
 
+const keyOf = ({ from, to, when }: DagEdge): string => `${from} ${to} ${when}`;
+
 export function wirePathsOf(boxes: readonly Placed[], edges: readonly DagEdge[]): WirePath[] {
   const byId = new Map(boxes.map((box) => [box.id, box]));
-  const alike = Map.groupBy(edges.entries(), ([, { from, to, when }]) => `${from} ${to} ${when}`);
+  const alike = Map.groupBy(edges.entries(), ([, edge]) => keyOf(edge));
   const wires = [...alike.values()]
     .flatMap((group) => group.slice(0, 1))
     .flatMap(([index, edge]) => {
@@ -180,7 +184,9 @@ export function wirePathsOf(boxes: readonly Placed[], edges: readonly DagEdge[])
       const { stretch, ...way } =
         end.x > start.x ? forward(start, end, around, isFork) : backward(start, end, around);
       if (stretch !== undefined) taken.push(stretch);
-      return { edge, index, end, ...way };
+      const group = alike.get(keyOf(edge)) ?? [];
+      const isOnlyAfter = group.every(([, { parameter }]) => parameter === undefined);
+      return { edge, index, isOnlyAfter, end, ...way };
     })
     .toSorted((a, b) => a.index - b.index);
 }
