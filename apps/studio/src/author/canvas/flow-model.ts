@@ -262,6 +262,11 @@ function flowEdge(
   };
 }
 
+const isSameEdge = (
+  { data: one, ...first }: FlowEdge,
+  { data: other, ...second }: FlowEdge,
+): boolean => shallow(first, second) && shallow(one, other);
+
 /** Returns a memoising converter: unchanged nodes and edges keep their identity, so React Flow skips them. */
 export function createFlowModel(): (input: FlowInput) => Flow {
   let entries = new Map<NodeId, NodeEntry>();
@@ -303,9 +308,7 @@ export function createFlowModel(): (input: FlowInput) => Flow {
         const id = before?.id ?? edgeKey(edge);
         const [problem, isSelected] = [survey.problems.edges.get(id), input.selectedEdges.has(id)];
         const now = flowEdge({ edge, index, problem }, dataOf(edge.from), isSelected);
-        const isSame =
-          shallow({ ...before, data: now.data }, now) && shallow(before?.data, now.data);
-        return [edge, isSame ? (before ?? now) : now];
+        return [edge, before !== undefined && isSameEdge(before, now) ? before : now];
       }),
     );
     const missing = [...survey.missing.values()]

@@ -13,7 +13,11 @@ import { SentenceBox, withCode } from '../paths/Words.tsx';
 import styles from './Forms.module.css';
 
 const CHOICES: readonly Choice<'true' | 'undefined' | 'false'>[] = [
-  { id: 'undefined', label: 'One of several', description: 'Another line may be enough.' },
+  {
+    id: 'undefined',
+    label: 'As drawn',
+    description: 'Another dashed line, or another line to its port, may stand in.',
+  },
   { id: 'true', label: 'Required', description: 'The node is skipped without this line.' },
   {
     id: 'false',

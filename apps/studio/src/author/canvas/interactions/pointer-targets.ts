@@ -16,6 +16,8 @@ export function pointOf(event: PointerLike): { readonly x: number; readonly y: n
 }
 
 function elementUnder(event: PointerLike): Element | null {
+  // By the time of a click, the cover that awaits a double click may lie under the pointer.
+  if (event.type === 'click' && event.target instanceof Element) return event.target;
   const { x, y } = pointOf(event);
   return document.elementFromPoint(x, y);
 }

@@ -12,6 +12,8 @@ interface CardPlace {
 
 const GAP = 20;
 const MARGIN = 8;
+/** The canvas's headline may stand above this. */
+const HEADLINE = 60;
 /** The tip stays clear of the card's round corners. */
 const TIP_INSET = 24;
 
@@ -36,7 +38,7 @@ export function cardPlaceOf(
   ];
   const boxes = corners.map(({ x, y }) => ({
     x: within(x, MARGIN, room.width - width - MARGIN),
-    y: within(y, MARGIN, room.height - height - MARGIN),
+    y: within(y, Math.min(HEADLINE, room.height - height), room.height - height - MARGIN),
     ...{ width, height },
   }));
   const costOf = (box: Rect) =>
