@@ -1,4 +1,4 @@
-/** Flows are drawn in the first way that comes to mind. Each is right or marked, and then runs on every path. */
+/** Flows drawn in the first way that comes to mind. Each is right or marked, and runs on every path. */
 import { getDag, resumeInvocation, unwrap } from '@stormglass/client';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';

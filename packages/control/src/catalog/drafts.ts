@@ -18,7 +18,7 @@ import {
 } from '@stormglass/core';
 import type * as z from 'zod';
 
-/** Keeps the notes, and what belongs to nodes. Reads only own properties: a node may be called `__proto__`. */
+/** Keeps notes, and what belongs to nodes. Reads only own properties: a node may be called `__proto__`. */
 function layoutOf(
   layout: Readonly<Record<string, NodePlace>>,
   nodes: readonly { readonly id: NodeId }[],

@@ -52,7 +52,8 @@ export function warningOfWhen({ when = '' }: OnFailure = {}): string | undefined
   const parsed = parseCondition(when);
   const mistake = parsed.ok && 'mistake' in parsed.condition ? parsed.condition.mistake : undefined;
   return (
-    mistake && `The condition of the onFailure handler is doubtful at position ${mistake.at}. ${mistake.reason}.`
+    mistake &&
+    `The condition of the onFailure handler is doubtful at position ${mistake.at}. ${mistake.reason}.`
   );
 }
 

@@ -1,5 +1,5 @@
 /**
- * The rows of a node on the canvas: its sentence, ports on the left, outputs on the right, options below. Pure.
+ * The rows of a node in Edit: its sentence, ports on the left, outputs on the right, options below. Pure.
  */
 import {
   type DagEdge,

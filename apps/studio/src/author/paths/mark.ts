@@ -75,7 +75,7 @@ export const sourceOf = (paths: PathAnalysis, { from, when }: DagEdge): LinkSour
   ...outputOfEdge(paths.node(from), { when }),
 });
 
-/** A solid line from the edge's outcome. It brings what the port's other lines have from that node, if any. */
+/** A solid line from the edge's outcome. It brings what the port gets from that node anyway, if any. */
 export function solidLineOf(
   paths: PathAnalysis,
   edge: DagEdge,

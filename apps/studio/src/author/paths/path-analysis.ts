@@ -18,7 +18,7 @@ import { type WaitOutcome, waitOutcomeOf } from '../../base/text/wait-outcomes.t
 /** The end of a loose outcome. No node has this name. */
 const NOWHERE = '';
 
-/** An edge for each condition that has no line, and for the `else` beside conditions, also if it is not shown. */
+/** An edge for each condition without a line, and for an `else` without one, even if that is not shown. */
 function looseEdgesOf({ nodes, edges, outputs }: DagDocument): DagEdge[] {
   const edgesFrom = Map.groupBy(edges, ({ from }) => from);
   return nodes.flatMap(({ id: from }) => {

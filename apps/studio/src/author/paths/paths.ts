@@ -69,7 +69,7 @@ function analyse(document: DagDocument, callees: Callees | undefined): Paths {
 
 let last: { readonly key: readonly unknown[]; readonly paths: Paths } | undefined;
 
-/** Several parts of the editor ask after each edit, and a move changes nothing, so the last answer is kept. */
+/** The last answer is kept: several parts of the editor ask after each edit, and a move changes nothing. */
 export function pathsOf(document: DagDocument, callees: Callees | undefined): Paths {
   const key = [document.nodes, document.edges, document.outputs, document.intents, callees];
   if (last === undefined || !shallow(last.key, key))

@@ -25,7 +25,7 @@ function clashOf(paths: PathAnalysis, node: NodeId, lines: readonly DagEdge[]) {
   return [];
 }
 
-/** The mends that give a line without a condition one of its node's outcomes, in which the other line is idle. */
+/** The mend that limits a line to an outcome of its node in which the other line brings nothing. */
 function narrowingMends(paths: PathAnalysis, line: DagEdge, other: DagEdge): Mend[] {
   if (line.when !== undefined || paths.node(line.from)?.wait !== undefined) return [];
   return paths.possible

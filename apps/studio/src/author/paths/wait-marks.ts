@@ -22,7 +22,11 @@ function afterNoMends(paths: PathAnalysis, yes: DagEdge, culprits: readonly DagE
   const { possible, formulas, document } = paths;
   const { from: wait, to: node } = yes;
   const askOnly = paths.loose
-    .filter((loose) => paths.node(loose.from)?.wait === undefined && !withAllBehind([wait], document).has(loose.from))
+    .filter(
+      (loose) =>
+        paths.node(loose.from)?.wait === undefined &&
+        !withAllBehind([wait], document).has(loose.from),
+    )
     .filter((loose) => culprits.some(({ from, when }) => from === loose.from && when !== undefined))
     .map((loose): Mend => {
       const line = edgeBetween(document, sourceOf(paths, loose), {
@@ -89,7 +93,9 @@ function readsAnswer(paths: PathAnalysis, edge: DagEdge): boolean {
   const kind = paths.waitOutcomeOf(edge)?.kind;
   if (kind === 'no' || kind === 'timeout' || isErrorEdge(edge)) return false;
   return (
-    kind === 'yes' || outputKindOf(edge) === 'when' || (!isDashed(edge) && questionPartOf(paths, edge) === undefined)
+    kind === 'yes' ||
+    outputKindOf(edge) === 'when' ||
+    (!isDashed(edge) && questionPartOf(paths, edge) === undefined)
   );
 }
 

@@ -47,7 +47,7 @@ export const outputOfEdge = (node: DagNode | undefined, edge: Leaving): Output =
       : edge,
   );
 
-/** The edge that leaves an output. Without a parameter it names a value only if the output is told by that. */
+/** The edge that leaves an output. A dashed one names a value only if that tells its output apart. */
 export function edgeFrom(
   node: DagNode | undefined,
   ends: DagEdge,
@@ -87,8 +87,8 @@ export function labelAmong(
 }
 
 /**
- * The plain result, a wait's answers, the outputs that were added, and those that the edges leave. A wait with
- * a condition does not offer its plain result, which would also go on after a No.
+ * The plain result, a wait's answers, the outputs that were added, and those that the edges leave. A
+ * wait with a condition does not offer its plain result, which would also go on after a No.
  */
 export function outputsAmong(
   node: DagNode | undefined,

@@ -53,6 +53,7 @@ export function ConnectionHint({ region }: { readonly region: RefObject<HTMLDivE
   return (
     <div
       className={styles['hint']}
+      data-refusal
       data-side={isRight ? 'left' : 'right'}
       style={{ transform: `translate(${refusal.x}px, ${refusal.y}px)` }}
     >

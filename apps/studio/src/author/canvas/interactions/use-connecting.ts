@@ -1,5 +1,5 @@
 /**
- * Drawing a link with the pointer. React Flow draws it, and the place of the drop alone decides what it makes.
+ * Drawing a link with the pointer. React Flow draws it, and the place of the drop decides what it makes.
  */
 import { type Edge, type HandleType, useReactFlow } from '@xyflow/react';
 import { useCallback, useMemo } from 'react';

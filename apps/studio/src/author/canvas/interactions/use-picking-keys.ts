@@ -1,6 +1,6 @@
 /**
- * The keys while a target is picked: arrows and digits choose, Enter connects, Esc leaves. 0 offers dashed lines
- * in place of parameters, and R the parameters that a loop could lead back to. A click is a drop.
+ * The keys while a target is picked: arrows and digits choose, Enter connects, Esc leaves. 0 offers dashed
+ * lines in place of parameters, and R the parameters that a loop could lead back to. A click is a drop.
  */
 import { type RefObject, useEffect } from 'react';
 import type { NodeId } from '@stormglass/core';

@@ -1,4 +1,4 @@
-/** Where a mark's card stands: beside its node, inside the canvas, and over as little of the nodes as it can. Pure. */
+/** Where a mark's card stands: beside its node, inside the canvas, and over the fewest nodes. Pure. */
 import type { Rect } from '@xyflow/react';
 
 type Size = Pick<Rect, 'width' | 'height'>;

@@ -53,8 +53,8 @@ export function canvasWith(
 }
 
 /**
- * Drags an output, by its words, or else a field: `basket:else -> pay` or `basket:seats -> holdSeat.seat`. The
- * port `after` is the arrow of the sentence. From a menu, the last choice is taken.
+ * Drags an output, by its words, or else a field: `basket:else -> pay` or `basket:seats -> holdSeat.seat`.
+ * The port `after` is the arrow of the sentence. From a menu, the last choice is taken.
  */
 export function drag(document: DagDocument, text: string): DagDocument {
   const [, from = '', label = 'result', node = '', port] =
