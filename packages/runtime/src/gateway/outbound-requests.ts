@@ -118,12 +118,12 @@ export class OutboundRequests {
     run?.end(end);
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
-    const told = [
+    const told = Promise.all([
       run?.abandonedBy(attempt) ?? [],
       run?.sent(),
       end.wantsRequests ? run?.requests() : undefined,
-    ] as const;
-    void Promise.all(told).then(([abandoned, sent, requests]) =>
+    ]);
+    void told.then(([abandoned, sent, requests]) =>
       this.#ports.transport.send(SCHEDULER, {
         type: 'scheduler.outbound-ended',
         invocation,
