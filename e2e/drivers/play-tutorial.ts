@@ -8,6 +8,7 @@ import { sectionOf } from './manual-page.ts';
 import { expect } from './patient-expect.ts';
 import { writeRule } from './play-driver.ts';
 import type { StudioDriver } from './studio-driver.ts';
+import { switchTo } from './switch-to.ts';
 
 /** Called where the page shows `docs/images/tutorial-<name>.png`. */
 type OnPicture = (name: string) => Promise<void>;
@@ -29,13 +30,38 @@ function read(words: string) {
   };
 }
 
-async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
+async function drawJar(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
   const { page } = studio;
-  const { nextBlock, label, typed } = read('Write two functions');
+  const { nextBlock, label, typed } = read('Draw a jar');
+  const press = (name: string) =>
+    page.getByRole('button', { name: label(name), exact: true }).click();
+  const chooseKey = () => page.getByTestId(`quick-add-choice-${typed('jar')}`).click();
   await studio.open();
   await expect(page.getByTestId('start-empty')).toHaveText(label('New DAG'));
   await studio.startEmpty();
-  await studio.renameDag(typed('welcome'));
+  await press('Get a key');
+  await chooseKey();
+  await studio.expectNodes('get');
+  await press('Add to a number');
+  await studio.expectNodes('get', 'add');
+  await press('Put a key');
+  await chooseKey();
+  await studio.expectLinks(2);
+  await press('Run');
+  await expect(page.getByTestId('provenance')).toContainText(nextBlock());
+  await onPicture('blocks');
+  await press('Run two at once');
+  await expect(page).toHaveURL(/[?&]key=jar/u);
+  await expect(page.getByTestId('step-code')).toHaveCount(2);
+  await onPicture('why');
+}
+
+async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
+  const { page } = studio;
+  const { nextBlock, label, typed } = read('Write two functions');
+  await switchTo(page, './');
+  await expect(page.getByTestId('start-empty')).toHaveText(label('New DAG'));
+  await studio.startEmpty();
   await expect(page.getByTestId('new-function')).toHaveText(label('New function'));
   for (const name of [typed('count'), typed('greet')]) {
     await studio.newFunction(name);
@@ -73,7 +99,7 @@ async function runTwice(studio: StudioDriver, onPicture: OnPicture): Promise<voi
   }
   await studio.explain('count', KEY);
   await expect(page.getByRole('tab', { name: label('Why'), selected: true })).toBeVisible();
-  await studio.expectWhy(['hit', 'lww/local']);
+  await studio.expectWhy(['hit', 'causal/']);
   await onPicture('hit');
 }
 
@@ -124,11 +150,13 @@ async function repair({ page }: StudioDriver): Promise<void> {
 
 async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
   const { page } = studio;
-  const { nextBlock, label } = read('under real traffic');
+  const { nextBlock, label, typed } = read('under real traffic');
   await page.getByRole('link', { name: label('Back to Edit') }).click();
   await page.getByRole('button', { name: label('Publish…'), exact: true }).click();
+  await page.getByLabel('Name of the DAG').fill(typed('welcome'));
   await studio.confirmPublish();
   await studio.expectSaved();
+  await expect(page).toHaveURL(/\/d\/welcome/u);
   await studio.fromRunMenu(label('Send traffic'));
   await page
     .getByRole('dialog')
@@ -150,6 +178,7 @@ async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<
 }
 
 export async function playTutorial(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
+  await drawJar(studio, onPicture);
   await writeFunctions(studio, onPicture);
   await connect(studio, onPicture);
   await runTwice(studio, onPicture);

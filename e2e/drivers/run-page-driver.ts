@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { switchTo } from './switch-to.ts';
 
 export const headline = (page: Page) =>
-  page.getByRole('region', { name: 'This run' }).getByRole('heading');
+  page.getByRole('region', { name: 'This run' }).getByRole('heading', { level: 2 });
 
 /** A card, or the panel of events, log or keys, by its title. */
 export const part = (page: Page, title: string) =>

@@ -40,7 +40,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     expect(kinds).toContain('invocation.finished');
   });
 
-  await test.step('the editor has at most 35 controls, and 60 % of the window for its canvas', async () => {
+  await test.step('the editor has at most 40 controls, and 60 % of the window for its canvas', async () => {
     await studio.withArgument('increment', 'x', async () => {
       await studio.answer('Save these inputs');
       await page.getByLabel('Name of these inputs').fill('Nine');
@@ -55,7 +55,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
       await page.setViewportSize(size);
       await expect(page.getByTestId('more-functions')).toBeVisible();
       await expect.poll(async () => (await measureEditor(page)).canvasShare).toBeGreaterThan(0.6);
-      expect((await measureEditor(page)).controls).toBeLessThanOrEqual(35);
+      expect((await measureEditor(page)).controls).toBeLessThanOrEqual(40);
       expect((await page.getByRole('banner').boundingBox())?.height, 'one row').toBeLessThan(60);
     }
   });

@@ -147,6 +147,7 @@ export {
   lacksCheckpoint,
   type TracedRun,
   withCountedAttempts,
+  withMovedNodes,
 } from './effects/traced-run.ts';
 export { writesOf } from './effects/writes.ts';
 export { hasWaitAt, type LateResume, unknownWait } from './runs/waits.ts';

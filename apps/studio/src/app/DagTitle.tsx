@@ -1,7 +1,7 @@
 /**
  * The name of the open DAG, with its menu, its settings and the field that renames it.
  */
-import { Download, Trash2 } from 'lucide-react';
+import { CopyPlus, Download, Trash2 } from 'lucide-react';
 import { lazy } from 'react';
 import { Link, useSearch } from 'wouter';
 import { outerDagsOf, subDagAddress } from '../base/address/addresses.ts';
@@ -11,7 +11,7 @@ import { useBackend } from '../base/backend/backend.ts';
 import { DagMenu } from '../base/page/DagMenu.tsx';
 import { MenuCommand } from '../base/ui/MenuCommand.tsx';
 import { discardDraft } from './load-saving.ts';
-import { download } from './use-editor-entries.ts';
+import { download, useDuplicate } from './use-editor-entries.ts';
 import { useIsDraft } from '../base/document/use-is-draft.ts';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
 import { Suspense } from '../base/ui/Suspense.tsx';
@@ -56,6 +56,7 @@ export function DagTitle() {
   const name = useOpenDocument((document) => document.name);
   const isPublished = useOpenDocument((document) => document.saved !== undefined);
   const isDraft = useIsDraft();
+  const duplicate = useDuplicate();
   const { open } = useAddressQuery();
   if (open === 'rename') {
     return (
@@ -68,6 +69,7 @@ export function DagTitle() {
     <div className={styles['title']}>
       <OuterDag />
       <DagMenu dag={name}>
+        <MenuCommand Icon={CopyPlus} title="Duplicate" onChoose={duplicate} />
         {isPublished && (
           <MenuCommand
             Icon={Download}

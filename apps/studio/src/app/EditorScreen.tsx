@@ -105,7 +105,7 @@ function NotOpen({ name, phase }: NotOpenProps) {
           <Button
             variant="primary"
             onPress={() => {
-              createDocument(new Set(), name);
+              createDocument(name);
               void openDocument(backend, name, placeNodes);
             }}
           >

@@ -3,6 +3,7 @@ import {
   Activity,
   Braces,
   ChevronDown,
+  Copy,
   FlaskConical,
   Play,
   SlidersHorizontal,
@@ -92,6 +93,13 @@ export function RunButton() {
           hint="Only tries: writes and sends nothing"
           keys={commands['run-alone'].keys[0]}
           onChoose={runOneNode}
+        />
+        <MenuCommand
+          Icon={Copy}
+          title="Run two at once"
+          hint="Two real runs. Shows why, if an update is lost"
+          keys={commands['run-two'].keys[0]}
+          onChoose={state.runTwo}
         />
         <MenuCommand
           Icon={Activity}

@@ -8,8 +8,10 @@ import {
   unwrap,
 } from '@stormglass/client';
 import { afterAll, assert, beforeEach, describe, expect, test, vi } from 'vitest';
-import { disconnectInputs, drawLink } from '../author/canvas/gestures.ts';
+import { addNodeOf, disconnectInputs, drawLink } from '../author/canvas/gestures.ts';
 import { paste } from '../author/canvas/interactions/paste.ts';
+import { groupNodes } from '../author/flow-forms/group-nodes.ts';
+import { calleeOfBlock } from '../author/library/code-blocks.ts';
 import { createFunction } from '../author/library/create-function.ts';
 import { catchUp, followSignatures } from '../author/saving/catch-up.ts';
 import { discard, hasEditorDraft } from '../author/saving/editor-draft.ts';
@@ -25,6 +27,7 @@ import {
   getDocument,
   performGesture,
   redoGesture,
+  setLevel,
   undoGesture,
 } from '../base/document/document-store.ts';
 import {
@@ -33,12 +36,15 @@ import {
   loadFunctions,
   loadSource,
 } from '../base/document/function-store.ts';
-import { createDocument, openDocument } from '../base/document/open-document.ts';
+import { getCallees } from '../base/document/callee-store.ts';
+import { duplicateDag, newDag as createDag } from '../base/document/new-dag.ts';
+import { openDocument } from '../base/document/open-document.ts';
 import { renameDocument } from '../base/document/rename-document.ts';
 import { changeForm, formOf, openForm, runFormStore } from '../base/document/run-form-store.ts';
 import { startRun } from '../base/run/form/start-run.ts';
 import { memoryStorage } from '../base/storage/testkit/memory-storage.ts';
 import { prepareDraft } from './use-run-form.ts';
+import type { CodeBlockId } from '../base/picture/block-look.ts';
 
 const PAIR_SOURCE = 'export default (x = 0, y = 0) => [x, y]';
 const RENAMED_SOURCE = 'export default (left = 0, right = 0) => [left, right]';
@@ -241,7 +247,7 @@ describe('renaming', () => {
     expect(await resultOfRun()).toEqual([42, 1]);
     expect((await published(pair)).name).toBe(newPair);
 
-    await loadPage(createDocument(new Set()));
+    await loadPage(await createDag(backend));
     expect(await renameDocument(backend, dag)).toBeUndefined();
     performGesture('Add', { type: 'add-node', id: 'only', function: one, place: { x: 0, y: 0 } });
     expect(await resultOfRun()).toBe(1);
@@ -303,7 +309,7 @@ test('the body of a GET can be pasted unchanged', async () => {
   const causal = await api.putDag(dag, { ...graphOf(), consistency: 'causal' });
   const body = await published(pair);
   const pasteJson = async (text: string) => expect(await paste(backend, [text])).toBeUndefined();
-  await loadPage(createDocument(new Set()));
+  await loadPage(await createDag(backend));
   await pasteJson(`\uFEFF${JSON.stringify(causal)}`);
   await loadPage(openName());
   expect(getDocument()).toMatchObject({ edges: graphOf().edges, consistency: 'causal' });
@@ -314,4 +320,73 @@ test('the body of a GET can be pasted unchanged', async () => {
   expect(await answering(() => publishFunction(backend, pair), 'cancel')).toMatchObject([
     conflictOf(PAIR_SOURCE, '=> 7'),
   ]);
+});
+
+/** Adds a block, behind the node `from` if there is one. */
+async function addBlock(block: CodeBlockId, defaults: Record<string, unknown>, from?: string) {
+  const callee = await calleeOfBlock(backend, block, defaults);
+  assert(typeof callee !== 'string', JSON.stringify(callee));
+  return addNodeOf(
+    backend,
+    callee,
+    { x: 0, y: 0 },
+    from === undefined ? undefined : { kind: 'result', node: from },
+  );
+}
+
+test('blocks count without code, also as a sub-DAG, and leave a function of their name alone', async () => {
+  await api.putFunction('putKey', 'export default () => 0');
+  await loadPage(await createDag(backend));
+  const key = `${dag}:jar`;
+  await addBlock(
+    'put',
+    { key },
+    await addBlock('add', { amount: 1 }, await addBlock('get', { key })),
+  );
+  await addBlock('add', { amount: 10 }, 'put');
+  expect(getDocument().nodes.map((node) => node.function)).toEqual([
+    'getKey',
+    'addToNumber',
+    'putKey2',
+    'addToNumber',
+  ]);
+  expect([await resultOfRun(), await resultOfRun()]).toEqual([11, 12]);
+
+  const ids = new Set(['get', 'add', 'put']);
+  const grouping = {
+    document: getDocument(),
+    ids,
+    callees: getCallees(backend),
+    dags: undefined,
+    texts: new Map(),
+  };
+  expect(await groupNodes(backend, grouping, `${dag}_count`)).toBeUndefined();
+  expect(nodeIds()).toEqual(['add2', `${dag}_count`]);
+  expect(await resultOfRun()).toBe(13);
+  undoGesture();
+  expect(await resultOfRun()).toBe(14);
+});
+
+test('a new DAG starts at Causal without the runs of the last, and publishing names it and its changes', async () => {
+  const first = await createDag(backend);
+  await loadPage(first);
+  performGesture('Add', { type: 'add-node', id: 'only', function: one, place: { x: 0, y: 0 } });
+  await resultOfRun();
+  expect(
+    await answering(
+      () => publishOpen(backend),
+      () => renameDocument(backend, `${dag}_named`),
+    ),
+  ).toMatchObject([{ open: { name: first, lines: ['1 node, at the level Causal'] } }]);
+  expect(await unwrap(getDag(api.client, `${dag}_named`))).toMatchObject({ consistency: 'causal' });
+  expect(hasEditorDraft(backend)).toBe(false);
+  expect(await createDag(backend)).not.toBe(first);
+
+  setLevel('serializable');
+  renameNode('only', 'sole');
+  expect(await answering(() => publishOpen(backend), 'cancel')).toMatchObject([
+    { open: { lines: ['Level: Causal → Serializable', 'Added node: sole', 'Removed node: only'] } },
+  ]);
+  await loadPage(await duplicateDag(backend));
+  expect([openName(), nodeIds(), await resultOfRun()]).toEqual([`${dag}_named-copy`, ['sole'], 1]);
 });

@@ -3,7 +3,7 @@
  */
 import type { DagName } from '@stormglass/core';
 import { useLocation } from 'wouter';
-import { triggersAddress } from '../base/address/addresses.ts';
+import { dagAddress, triggersAddress } from '../base/address/addresses.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { addNodeOf } from '../author/canvas/gestures.ts';
 import { showNote } from '../author/canvas/interaction-store.ts';
@@ -20,12 +20,26 @@ export async function download(backend: Backend, dag: DagName): Promise<void> {
   showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is published.`);
 }
 
+export function useDuplicate(): () => void {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  async function duplicate() {
+    const copy = await (await import('../base/document/new-dag.ts')).duplicateDag(backend);
+    navigate(dagAddress(copy), {
+      state: 'This copy is a draft. It calls the same functions as the original.',
+    });
+  }
+  return () => void duplicate();
+}
+
 export function useEditorEntries(dag: DagName): ScreenEntries {
   const backend = useBackend();
   const reveal = useReveal();
   const { next } = usePlaceInView();
   const [, navigate] = useLocation();
+  const duplicate = useDuplicate();
   return () => [
+    { kind: 'command', title: 'Duplicate the DAG', run: duplicate },
     { kind: 'command', title: 'Download as a bundle', run: () => void download(backend, dag) },
     { kind: 'command', title: 'Discard the draft', run: () => void discardDraft(backend) },
     ...getDocument().nodes.map(({ id }) => ({

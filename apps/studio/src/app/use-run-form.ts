@@ -1,10 +1,11 @@
 /** Runs the DAG as it is on the screen. A run brings the draft, and saves nothing. */
-import type { Problem } from '@stormglass/contract';
+import type { DagInvocationBody, Problem } from '@stormglass/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
-import { editAddress } from '../base/address/addresses.ts';
+import { showNote } from '../author/canvas/interaction-store.ts';
+import { editAddress, whyAddress } from '../base/address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { useRun } from '../base/backend/run-store.ts';
@@ -16,9 +17,10 @@ import { useOfferedDraft } from '../base/run/form/editor-draft.ts';
 import { argumentFieldsOf, type FieldErrors } from '../base/run/form/invocation-form.ts';
 import { startRun } from '../base/run/form/start-run.ts';
 import { textsOfRun } from '../base/run/form/texts-of-run.ts';
-import { useOfferedCommands } from '../base/ui/commands.ts';
+import { useCommandKeys, useOfferedCommands } from '../base/ui/commands.ts';
 import { loadEditorDraft } from './load-saving.ts';
 import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
+import type { TwoRuns } from './run-two.ts';
 
 const NO_ERRORS: FieldErrors = new Map();
 
@@ -72,12 +74,19 @@ export function useRunForm() {
     if (texts.size > 0) changeForm(name, { texts });
   }, [name, fields, nodes]);
 
-  const start = async () => {
+  const start = async (isTwice = false) => {
     if (isStarting || dag.nodes.length === 0) return;
     setIsStarting(true);
     setProblem(undefined);
     setErrors(NO_ERRORS);
+    const two: Partial<TwoRuns> = {};
+    async function sendTwo(to: string, body: DagInvocationBody) {
+      const response = await (await import('./run-two.ts')).runTwo(backend, to, body);
+      if (response.ok) Object.assign(two, response.value);
+      return response;
+    }
     const begun = await startRun(backend, {
+      send: isTwice ? sendTwo : undefined,
       session: form.continuesSession ? session : undefined,
       mocked,
       prepare,
@@ -85,6 +94,9 @@ export function useRunForm() {
     setIsStarting(false);
     if (begun.status === 'started') navigate(editAddress(begun.dag, begun.invocation, { from }));
     else changeQuery({ open: begun.status === 'incomplete' ? 'input' : undefined });
+    if (begun.status === 'started' && two.key !== undefined)
+      navigate(whyAddress(begun.invocation, two.key));
+    if (two.note !== undefined) showNote(two.note);
     if (begun.status === 'refused') setProblem(begun.problem);
     if (begun.status === 'incomplete') setErrors(begun.errors);
   };
@@ -94,7 +106,9 @@ export function useRunForm() {
     event.stopPropagation();
     run();
   });
+  const runTwo = () => void start(true);
   useOfferedCommands({ run });
+  useCommandKeys({ 'run-two': runTwo });
   // In the capture phase: the code editor has a meaning of its own for this key.
   useEffect(
     () =>
@@ -105,5 +119,5 @@ export function useRunForm() {
       ),
     [],
   );
-  return { ...input, session, errors, setErrors, problem, setProblem, isStarting, run };
+  return { ...input, session, errors, setErrors, problem, setProblem, isStarting, run, runTwo };
 }

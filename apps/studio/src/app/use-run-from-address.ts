@@ -8,7 +8,7 @@ import { useAddressQuery } from '../base/address/use-address-query.ts';
 import { runStoreOf } from '../base/backend/run-store.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { placeNodes } from '../author/canvas/layout/tidy.ts';
-import { documentStore } from '../base/document/document-store.ts';
+import { documentStore, useOpenDocument } from '../base/document/document-store.ts';
 import { hasDraft, openDocument } from '../base/document/open-document.ts';
 import { functionStoreOf, loadFunctions, sameCode } from '../base/document/function-store.ts';
 import { fromDagBody, sameDocument } from '../base/document/document.ts';
@@ -81,7 +81,13 @@ export function useRunFromAddress(dag: string): ListedRun | undefined {
   }, [backend, run]);
   const isJudged = judged !== undefined && judged.run === run;
   const other = isJudged ? judged.other : undefined;
-  const isShown = isJudged ? other === undefined : run === undefined || run === ownRun();
+  // The runs under the name of a DAG that was never published are those of an earlier one.
+  const isFollowing = useOpenDocument((open) => open.saved !== undefined);
+  const isShown = isJudged
+    ? other === undefined
+    : run === undefined
+      ? isFollowing
+      : run === ownRun();
   useEffect(() => {
     runStoreOf(backend).show(isShown ? dag : undefined, isShown ? run : undefined, ownRun());
   }, [backend, dag, run, isShown]);

@@ -68,7 +68,7 @@ function pastOf({
 }
 
 /** The nodes that have sent an unsafe request. */
-export const sendersIn = (events: readonly EventRecord[]): string[] => [
+const sendersIn = (events: readonly EventRecord[]): string[] => [
   ...new Set(
     events.flatMap((one) =>
       one.kind === 'fetch.finished' &&
@@ -96,17 +96,21 @@ export function withCommittedBefore(retry: PastRun, before: PastRun): PastRun {
 }
 
 /** For a run that has kept no log, since its handler has got the port `requests` only afterwards. */
-function requestLogOf({ id }: RunRecord, events: readonly EventRecord[]): string | undefined {
+function requestLogOf(
+  { id }: RunRecord,
+  events: readonly EventRecord[],
+  before?: string,
+): string | undefined {
   const isCut = (one: EventRecord): boolean =>
     one.kind === 'events.omitted' && (one.requests ?? 0) + (one.calls ?? 0) > 0;
   if (events.some(isCut)) return undefined;
   const committed = events.findLast((one) => one.kind === 'invocation.suspended');
   const bySegment = Map.groupBy(events, (one) => ('segment' in one ? one.segment : undefined) ?? 1);
-  let log: string | undefined;
+  let log = before;
   for (const [segment, own] of bySegment) {
     const sent = own
       .filter((one) => one.kind === 'fetch.finished')
-      .filter((one) => !isSafeRequest(one));
+      .filter((one) => !isSafeRequest(one) && one.notSent === undefined);
     // Each attempt that gets a recorded response tells of the request again.
     const requests = Array.from(
       new Map(sent.map((one, at) => [one.request ?? -1 - at, one])).values(),
@@ -125,6 +129,25 @@ function requestLogOf({ id }: RunRecord, events: readonly EventRecord[]): string
     log = withSegmentRequests(log, { requests, results }, { invocation: id, isCommitted });
   }
   return log;
+}
+
+/**
+ * A failed run with the request that a dry run has sent with its keys, for its retry and its handler.
+ * @param events those of the dry run, under the paths of the failed run
+ */
+export function withSentBy(
+  past: PastRun,
+  dryRun: RunRecord,
+  events: readonly EventRecord[],
+): PastRun {
+  const { senders = [], requestLog } = past;
+  // A retry has begun with the log of the run before it.
+  const isToAdd = requestLog?.includes(`"invocation":"${dryRun.id}"`) === false;
+  return {
+    ...past,
+    senders: [...new Set([...senders, ...sendersIn(events)])],
+    requestLog: isToAdd ? requestLogOf(dryRun, events, requestLog) : requestLog,
+  };
 }
 
 /** Only the last attempt of each segment counts. */

@@ -19,7 +19,7 @@ import { hasRunFailed, isTrial, listed, type RunRecord } from '../protocol/run-r
 import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import type { Catalog } from '../catalog/catalog.ts';
-import { type Dag, type Failure, type InvocationId, movedPath, oneAtATime } from '@stormglass/core';
+import { type Dag, type Failure, type InvocationId, oneAtATime } from '@stormglass/core';
 import { sleep } from '../service/repeat.ts';
 import {
   EMPTY_REQUEST_LOG,
@@ -29,13 +29,14 @@ import {
   type Store,
 } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
+import { withMovedNodes } from '../effects/traced-run.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
 import { asCancelled, cancelFailed } from './cancel-failed.ts';
 import { Dismissals } from './dismissals.ts';
 import type { RemoteRuns } from './remote-runs.ts';
-import { pastRunOf, sendersIn, withCommittedBefore } from './rerun.ts';
+import { pastRunOf, withCommittedBefore, withSentBy } from './rerun.ts';
 import { RunGroups } from './run-groups.ts';
 import { candidatesAmong, newestOfEachProgram, SuspendedSearch } from './unfinished-runs.ts';
 import { SendingDryRuns } from './sending-dry-runs.ts';
@@ -441,9 +442,9 @@ export class RunDirectory {
     const dags = hasRunFailed(run) ? (await this.dagsOf(id))?.slice() : undefined;
     const atStart = past.given === undefined && (await this.#givenAtStart(run));
     const whole = { ...past, newest, trigger, dags, ...atStart };
-    if (!hasRunFailed(run) || run.isDryRun === true) return whole;
-    const byDryRuns = await this.#sendersByDryRuns(firstRun ?? id, whole.family);
-    return { ...whole, senders: [...new Set([...(whole.senders ?? []), ...byDryRuns])] };
+    return hasRunFailed(run) && run.isDryRun !== true
+      ? this.#withDryRuns(whole, firstRun ?? id)
+      : whole;
   }
 
   async #eventsOf(run: RunRecord): Promise<readonly EventRecord[]> {
@@ -460,16 +461,18 @@ export class RunDirectory {
       : withCommittedBefore(past, await this.#pastOf(before, depth + 1));
   }
 
-  /** The nodes for which a dry run has sent a request, under the paths that they have in `family`. */
-  async #sendersByDryRuns(firstRun: InvocationId, family: string | undefined): Promise<string[]> {
-    const renamed = new Map(parseFamilyKeys(family).keyNames.map(([now, first]) => [first, now]));
-    const senders: string[] = [];
+  async #withDryRuns(failed: PastRun, firstRun: InvocationId): Promise<PastRun> {
+    const renamed = new Map(
+      parseFamilyKeys(failed.family).keyNames.map(([now, first]) => [first, now]),
+    );
+    let past = failed;
     for (const { id, keyNames } of await this.sendingDryRuns.of(firstRun)) {
       const run = await this.find(id);
-      for (const path of run === undefined ? [] : sendersIn(await this.#eventsOf(run)))
-        senders.push(movedPath(movedPath(path, new Map(keyNames)), renamed));
+      if (run === undefined) continue;
+      const events = withMovedNodes(await this.#eventsOf(run), new Map(keyNames));
+      past = withSentBy(past, run, withMovedNodes(events, renamed));
     }
-    return senders;
+    return past;
   }
 
   /** A run that has ended in the queue has no events. Its origin may tell the outcomes that it was given. */

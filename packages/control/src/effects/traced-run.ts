@@ -2,6 +2,7 @@
  * A run with all that its effects are read from.
  */
 import type { EventRecord, HeldBefore, InvocationProgram } from '@stormglass/contract';
+import { movedPath, type NodeMoves } from '@stormglass/core';
 import type { RunRecord } from '../protocol/run-record.ts';
 
 export interface TracedRun {
@@ -54,6 +55,14 @@ export function withCountedAttempts(events: readonly EventRecord[]) {
   });
   return { events: counted, wasCutOff: bySegment.values().some(({ offset }) => offset > 0) };
 }
+
+/** The events of a dry run whose nodes stand for others, under the paths of those. */
+export const withMovedNodes = (events: readonly EventRecord[], moves: NodeMoves): EventRecord[] =>
+  events.map((event) =>
+    'node' in event && event.node !== undefined
+      ? { ...event, node: movedPath(event.node, moves) }
+      : event,
+  );
 
 /** A crash can lose the events of a segment whose checkpoint is durable. */
 export function lacksCheckpoint(

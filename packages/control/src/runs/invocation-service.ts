@@ -59,7 +59,7 @@ import { Waits } from './waits.ts';
 
 interface SubmitOptions extends CallOptions {
   /** From {@link InvocationService.newId}, for a caller that has to know it beforehand. */
-  readonly id?: InvocationId;
+  readonly id?: InvocationId | undefined;
   /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */
   readonly savedWith?: readonly StoreEntry[];
   /** For a retry: the values that have come before their waits. */

@@ -49,4 +49,5 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     family: request.family,
     requestLog: request.requestLog,
     sharesTurn: request.sharesTurn,
+    startedWith: request.startedWith,
   }) satisfies Record<keyof RunOptions, unknown>;

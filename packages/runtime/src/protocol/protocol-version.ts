@@ -24,6 +24,7 @@
  *     A request may say `isVerbatim`.
  *     A scan of names may say `omitsEpochs`.
  *     A dry run may have a `hold`, its start says `holds`, and a response `notSent` and `sendAs`.
+ *     An invocation may name the runs that it is `startedWith`.
  *     An answer may be a fact, a commit may say `isAwaited` of its answer; `storage.release-answer`.
  *     A machine's status has its `budgets` and `work`.
  *     A function may have `hashes`.

@@ -418,6 +418,8 @@ const schedulerInvoke = z.object({
   isAccepted: z.boolean().optional(),
   /** In a limited space, the run overlaps with its neighbours in the queue that say so too. */
   sharesTurn: z.boolean().optional(),
+  /** The runs that have started together with this one. It commits only when they have done their work. */
+  startedWith: z.array(z.string()).readonly().optional(),
   secrets: readableSecrets.optional(),
   /** Set if the result becomes the response of an HTTP endpoint: what a status of 500 or above does. */
   on5xx: z.enum(['roll-back', 'warn']).optional(),

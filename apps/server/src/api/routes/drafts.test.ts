@@ -33,16 +33,20 @@ test('a draft runs in place of the published code, for its request alone', async
   expect(invocations[0]).not.toHaveProperty('draft');
 });
 
-test('concurrent invocations are real runs of the draft', async () => {
+test('concurrent invocations are real runs that overlap, so they can lose an update', async () => {
   await using server = await makeTestApp();
-  const source = "export default async (cloud) => cloud.merge('n', cloud.lattice.counter(1))";
+  const source =
+    "export default async (cloud) => cloud.put('n', ((await cloud.get('n')) ?? 0) + 1)";
   const draft = {
     dag: { nodes: [{ id: 'count', function: 'count' }] },
     functions: [{ name: 'count', source }],
   };
   const answer = await server.send('POST', '/api/v1/dags/new/concurrent-invocations', { draft });
   expect(new Set(answer.json().invocations).size).toBe(2);
-  expect(await get(server, '/keys/n')).toMatchObject({ value: 2 });
+  expect(await get(server, '/keys/n')).toMatchObject({ value: 1 });
+  const checked = { draft, count: 3, consistency: 'serializable' };
+  await server.send('POST', '/api/v1/dags/new/concurrent-invocations', checked);
+  expect(await get(server, '/keys/n')).toMatchObject({ value: 4 });
 });
 
 test('a machine other than the controller runs a draft that was read with its etag', async () => {

@@ -136,7 +136,7 @@ test('[FETCH11] a dry run that holds answers from a mock or a recording, or stop
 });
 
 test('[FETCH12] a request that a dry run is told to send has the keys of its run, which counts it', async () => {
-  const { bank, service, send, define, run, posts, order, tryAlone, requestsOf, effectsOf } =
+  const { bank, service, send, define, run, dag, posts, order, tryAlone, requestsOf, effectsOf } =
     await start();
   bank.isDown = true;
   const failed = await order();
@@ -164,6 +164,20 @@ test('[FETCH12] a request that a dry run is told to send has the keys of its run
   });
   expect(posts()).toBe(3);
 
+  // The handler of a run that is given up must know what there is to undo.
+  bank.isDown = true;
+  const givenUp = await order();
+  bank.isDown = false;
+  const next = { invocation: givenUp.invocation, node: 'pay', send: 'next:charge' };
+  await tryAlone(next, { total: 31 });
+  await define('undo', '(requests) => requests');
+  await send('PUT', 'dags/shop', { ...dag, onFailure: { function: 'undo' } });
+  await send('POST', 'invocations/cancel', { ids: [givenUp.invocation], status: 'failed' });
+  const { handledBy } = await send('GET', `invocations/${givenUp.invocation}`);
+  expect(await send('GET', `invocations/${handledBy}?wait=30000`)).toMatchObject({
+    result: [{ node: 'pay', outcomes: [{ status: 503 }, { status: 200 }], result: { receipt: 2 } }],
+  });
+
   await define(
     'twice',
     `async () => { for (const n of [1, 2]) await fetch('${service.url}/' + n, { method: 'POST' }) }`,
@@ -172,5 +186,5 @@ test('[FETCH12] a request that a dry run is told to send has the keys of its run
     hold: { send: 'next:twice' },
   });
   expect(tried.detail).toContain(`POST ${service.url}/2`);
-  expect(posts()).toBe(4);
+  expect(posts()).toBe(6);
 });

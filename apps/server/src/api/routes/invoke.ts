@@ -463,9 +463,11 @@ async function invokeTogether(
   const given = found === undefined || 'newest' in found.value ? undefined : found.value;
   const bound = bindDag(context, name, rawBody, options, brought, given);
   if (!bound.ok) return refuseFailure(bound.failure);
-  const request = succeed({ ...bound.value, ...drafted, sharesTurn: true });
+  const isSynchronous = !context.catalog.mayWait(bound.value.target, brought);
+  const startedWith = Array.from({ length: count }, () => context.invocations.newId(isSynchronous));
+  const request = succeed({ ...bound.value, ...drafted, sharesTurn: true, startedWith });
   const submitted = await Promise.all(
-    Array.from({ length: count }, () => context.invocations.submit(request, undefined, false)),
+    startedWith.map((id) => context.invocations.submit(request, undefined, false, { id })),
   );
   const invocations = submitted.flatMap((one) =>
     one.ok ? ('answer' in one.value ? one.value.answer : one.value).invocation : [],
@@ -518,7 +520,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
       tag: 'Invocations',
       summary: 'Start several runs of a DAG at the same moment',
       description:
-        'They are real runs with the same arguments, and overlap also in a space whose runs take turns. ' +
+        'They are real runs with the same arguments. None commits before the others have done their work. ' +
         'The answer comes when each has ended or waits.',
       body: concurrentInvocationsBody,
       valuePath: ['arguments', '*', '*'],

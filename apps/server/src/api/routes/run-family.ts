@@ -8,11 +8,11 @@ import {
   type RunRecord,
   type TracedRun,
   withCountedAttempts,
+  withMovedNodes,
 } from '@stormglass/control';
 import { sourcesOf } from './run-program.ts';
 import { missingOfTrace } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
-import { movedPath } from '@stormglass/core';
 
 /** The traces of so many runs on each side of a run are read. */
 const RELATIVES_MAX = 50;
@@ -78,13 +78,7 @@ async function dryRunsOf(context: ServerContext, { id, related, isDryRun }: RunR
     const run = await context.runs.find(link.id);
     if (run === undefined) continue;
     const traced = await tracedRunOf(context, run, false);
-    const moves = new Map(link.keyNames);
-    const events = traced.events.map((event) =>
-      event.kind === 'fetch.finished' && event.node !== undefined
-        ? { ...event, node: movedPath(event.node, moves) }
-        : event,
-    );
-    dryRuns.push({ ...traced, events });
+    dryRuns.push({ ...traced, events: withMovedNodes(traced.events, new Map(link.keyNames)) });
   }
   return { dryRuns, lacksDryRun: dryRuns.length < links.length };
 }

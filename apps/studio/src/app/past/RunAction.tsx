@@ -76,9 +76,11 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
       </div>
       {question === undefined && questions}
       <p>
-        {record.dag === undefined
-          ? `The function runs again ${codeWords(record)}, with the same arguments and idempotency key.`
-          : `The run goes on from its last checkpoint, or else from its start, ${codeWords(record)}. What a checkpoint has committed does not run again.`}
+        {record.isDryRun === true
+          ? `It tries the same nodes again, ${codeWords(record)}, and writes and sends nothing.`
+          : record.dag === undefined
+            ? `The function runs again ${codeWords(record)}, with the same arguments and idempotency key.`
+            : `The run goes on from its last checkpoint, or else from its start, ${codeWords(record)}. What a checkpoint has committed does not run again.`}
       </p>
       {question !== undefined && (
         <ActionDialog

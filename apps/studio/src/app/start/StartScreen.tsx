@@ -20,7 +20,7 @@ import {
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
-import { createDocument } from '../../base/document/open-document.ts';
+import { newDag } from '../../base/document/new-dag.ts';
 import { storedNames } from '../../base/document/stored-document.ts';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { TopBar } from '../../base/page/TopBar.tsx';
@@ -159,7 +159,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
           <Button
             variant={shop === undefined ? 'primary' : 'outline'}
             data-testid="start-empty"
-            onPress={() => navigate(dagAddress(createDocument(names)))}
+            onPress={() => void newDag(backend).then((name) => navigate(dagAddress(name)))}
           >
             <Plus size={16} aria-hidden />
             New DAG

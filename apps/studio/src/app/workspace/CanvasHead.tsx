@@ -38,6 +38,14 @@ export function CanvasHead({ onShowLibrary, otherRun }: CanvasHeadProps) {
       )}
       {headline && <headline.RunHeadline otherRun={otherRun} />}
       {marks && <marks.MarkHeadline hasOtherRun={otherRun !== undefined} />}
+      <p className={styles['idle']}>
+        <strong>
+          {dag.nodes.length === 0 ? 'A new DAG.' : `${countText(dag.nodes.length, 'node')}.`}
+        </strong>{' '}
+        {dag.nodes.length === 0
+          ? 'Take its first node from the library.'
+          : 'Press Run to see what happens.'}
+      </p>
       {mocked.length > 0 && (
         <Button
           data-mocks

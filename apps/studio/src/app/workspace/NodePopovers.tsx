@@ -8,8 +8,18 @@ const OpenPopover = lazyComponent(
   async () => (await import('../../author/flow-forms/OpenPopover.tsx')).OpenPopover,
 );
 
+const GroupDialog = lazyComponent(
+  async () => (await import('../../author/flow-forms/GroupDialog.tsx')).GroupDialog,
+);
+
 export function NodePopovers() {
   const interaction = useInteraction((state) => state.interaction);
+  if (interaction.kind === 'grouping')
+    return (
+      <Suspense fallback={<TypeAhead />}>
+        <GroupDialog ids={interaction.ids} />
+      </Suspense>
+    );
   if (!('node' in interaction) || interaction.kind === 'renaming') return null;
   return (
     <Suspense fallback={<TypeAhead />}>

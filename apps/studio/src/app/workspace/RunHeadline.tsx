@@ -1,7 +1,7 @@
 /** The headline of the run on the canvas. A failure, a conflict or a lost update takes it. */
 import { isCurrent } from '@stormglass/client';
 import type { InvocationStatus, Problem } from '@stormglass/contract';
-import { X } from 'lucide-react';
+import { Copy, X } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
@@ -38,7 +38,9 @@ import { namesText } from '../../base/text/phrases.ts';
 import { runFailureOf } from '../../base/text/run-failure.ts';
 import { runHeadlineOf } from '../../base/text/run-headline.ts';
 import { anomaliesOf, behindText, shortId } from '../../base/text/run-texts.ts';
+import { updateOf } from '../../base/text/update-text.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { offeredCommands } from '../../base/ui/commands.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useOutdatedRun } from './use-outdated-run.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
@@ -47,6 +49,13 @@ import styles from './RunHeadline.module.css';
 const RetryDraftDialog = lazyComponent(
   async () => (await import('../../base/run/again/RetryDraftDialog.tsx')).RetryDraftDialog,
 );
+
+const HeldRun = lazyComponent(
+  async () => (await import('../../base/run/held/HeldRun.tsx')).HeldRun,
+);
+
+/** A longer sentence gets smaller print, and two lines. */
+const SHORT_LENGTH_MAX = 48;
 
 /** More reads than this have only their count. */
 const MARKS_MAX = 12;
@@ -63,6 +72,25 @@ function problemWords(problem: Problem, isRetained: boolean): string {
   return 'The server started anew and no longer knows this run; this page kept it.';
 }
 
+/** The update of a real run that has succeeded, and has committed all of its writes. */
+function shownUpdateOf(run: RunState) {
+  if (
+    shownStatus(run) !== 'succeeded' ||
+    run.outcome === undefined ||
+    run.outcome.isDryRun === true
+  )
+    return undefined;
+  const nodes = [...run.nodes.values()];
+  if (
+    nodes.some(({ uncommitted, omitted }) => (uncommitted?.size ?? 0) > 0 || omitted !== undefined)
+  )
+    return undefined;
+  return updateOf(
+    nodes.flatMap(({ reads }) => reads),
+    nodes.flatMap(({ writes }) => writes),
+  );
+}
+
 /** The facts that the sentence leaves out. Most runs have only their duration. */
 function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boolean }) {
   const { summary, outcome, problem, nodes, records } = run;
@@ -75,7 +103,10 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
   const hasDraft = useIsDraft();
   // The canvas also follows the runs of other callers, which ran what is published or their own draft.
   const isOfOthers = outcome !== undefined && outcome.invocation !== ownRun();
+  const mayLose =
+    shownUpdateOf(run)?.isUnchecked === true && outcome?.consistency !== 'serializable';
   const notes = [
+    mayLose && 'Two runs at once can lose an update',
     isOfOthers && (outcome.isDraft === true ? 'a draft' : hasDraft && 'without your draft'),
     isOfOthers && outcome.consistency !== level && levelWords(outcome.consistency),
     !isLive && isOpen(shownStatus(run)) && 'last known state',
@@ -88,7 +119,11 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
       : durationText(durationUs),
     problem && problemWords(problem, records.length > 0),
   ];
-  return <span>{notes.filter((note) => typeof note === 'string').join(' · ')}</span>;
+  return (
+    <span className={styles['notes']}>
+      {notes.filter((note) => typeof note === 'string').join(' · ')}
+    </span>
+  );
 }
 
 function Sentence({ run }: { readonly run: RunState }) {
@@ -103,7 +138,7 @@ function Sentence({ run }: { readonly run: RunState }) {
   if (anomaly !== undefined) {
     const text = `Done, but marked: ${anomaly.name} on ${namesText(anomaly.keys)}.`;
     return (
-      <span className={styles['sentence']} data-marked>
+      <span className={styles['sentence']} data-marked data-long={text.length > SHORT_LENGTH_MAX}>
         <Mark kind="lost" size={16} />
         <strong title={text}>{text}</strong>
       </span>
@@ -112,27 +147,41 @@ function Sentence({ run }: { readonly run: RunState }) {
   const reads = [...run.nodes.values()].flatMap((node) => node.reads);
   const failure = runFailureOf(run.summary, run.outcome, run.nodes);
   const refusal = status === 'succeeded' ? refusalOf(graph, run.nodes)?.text : undefined;
-  const text = runHeadlineOf({
-    status,
-    refusal,
-    failure,
-    waitsAt: run.summary?.waitsAt ?? [],
-    reads: reads.length,
-    hits: reads.filter(({ outcome }) => outcome === 'hit').length,
-  });
+  const update = refusal === undefined ? shownUpdateOf(run) : undefined;
+  const text = update?.change
+    ? `Done: ${update.key} ${update.change}.`
+    : runHeadlineOf({
+        status,
+        refusal,
+        failure,
+        waitsAt: run.summary?.waitsAt ?? [],
+        reads: reads.length,
+        hits: reads.filter(({ outcome }) => outcome === 'hit').length,
+      });
   return (
-    <span className={styles['sentence']}>
+    <span className={styles['sentence']} data-long={text.length > SHORT_LENGTH_MAX}>
       <StateMark status={refusal === undefined ? status : 'cancelled'} size={16} />
-      <strong title={text}>{text}</strong>
-      {failure === undefined && reads.length > 0 && reads.length <= MARKS_MAX && (
-        <span className={styles['marks']}>
-          {reads
-            .toSorted((a, b) => a.outcome.localeCompare(b.outcome))
-            .map(({ seq, outcome }) => (
-              <Mark key={seq} kind={outcome} />
-            ))}
-        </span>
-      )}
+      <strong title={text}>
+        {update?.change ? (
+          <>
+            Done: <code>{update.key}</code> {update.change}.
+          </>
+        ) : (
+          text
+        )}
+      </strong>
+      {failure === undefined &&
+        !update?.change &&
+        reads.length > 0 &&
+        reads.length <= MARKS_MAX && (
+          <span className={styles['marks']}>
+            {reads
+              .toSorted((a, b) => a.outcome.localeCompare(b.outcome))
+              .map(({ seq, outcome }) => (
+                <Mark key={seq} kind={outcome} />
+              ))}
+          </span>
+        )}
     </span>
   );
 }
@@ -196,6 +245,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   if (invocation === undefined) return null;
   const status = shownStatus(run);
   const failed = runFailureOf(run.summary, run.outcome, run.nodes);
+  const isHeld = failed?.type === 'request-held';
   const culprit = failed?.function === undefined ? undefined : failed.node;
   const behind = outdated === undefined ? 0 : versionsBehind(outdated);
   return (
@@ -205,7 +255,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
       aria-live="off"
       data-testid="provenance"
       data-kind={provenanceOf(run, isLive)}
-      data-status={status}
+      data-status={isHeld ? 'held' : status}
       data-run={invocation}
     >
       <div className={styles['words']}>
@@ -230,8 +280,21 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
           </Button>
         )}
         {run.outcome && <RetryWithDraft key={`retry ${invocation}`} run={run.outcome} />}
+        {shownUpdateOf(run) !== undefined && (
+          <Button data-testid="run-two" onPress={() => offeredCommands().get('run-two')?.()}>
+            <Copy size={14} aria-hidden />
+            Run two at once
+          </Button>
+        )}
         <Links run={{ dag, invocation }} />
       </span>
+      {run.outcome?.isDryRun === true && status === 'failed' && (
+        <div className={styles['held']}>
+          <Suspense>
+            <HeldRun key={invocation} run={run.outcome} />
+          </Suspense>
+        </div>
+      )}
     </div>
   );
 }

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { useStripView } from '../../author/canvas/use-strip-view.ts';
 import { Workbench } from '../../author/workbench/Workbench.tsx';
 import { useRun } from '../../base/backend/run-store.ts';
-import { useDocument } from '../../base/document/document-store.ts';
+import { useDocument, useOpenDocument } from '../../base/document/document-store.ts';
 import { levelOf } from '../../base/document/document.ts';
 import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
 import { closeWorkbench } from '../../base/document/workbench-store.ts';
@@ -26,6 +26,7 @@ export function SelectionWorkbench({ dag }: { readonly dag: DagName }) {
   const { selectedNode, openFunction } = useStore(selectionStore);
   const { nodes, edges, consistency } = useDocument();
   const level = levelOf({ consistency });
+  const isPublished = useOpenDocument((open) => open.saved !== undefined);
   const chosen = useRun((run) => run.chosen);
   // While the canvas follows traffic, the inputs stay those of the run that it showed at first.
   const [first] = useState(useRun((run) => run.invocation));
@@ -50,7 +51,7 @@ export function SelectionWorkbench({ dag }: { readonly dag: DagName }) {
       <Workbench
         key={node?.id}
         name={name}
-        place={node && { dag, node, edges, level }}
+        place={node && { dag, isPublished, node, edges, level }}
         invocation={node && (chosen ?? first)}
         onClose={close}
       />

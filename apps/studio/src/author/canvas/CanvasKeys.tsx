@@ -108,6 +108,12 @@ function nextMark(backend: Backend): void {
   else openNextMark(marks);
 }
 
+function groupSelected(): void {
+  const { nodes } = selectionStore.getState();
+  if (nodes.size < 2) showNote('Select at least two nodes first.');
+  else interact({ kind: 'grouping', ids: nodes });
+}
+
 function renameSelected(): void {
   const { selectedNode } = selectionStore.getState();
   if (selectedNode !== undefined) interact({ kind: 'renaming', node: selectedNode });
@@ -207,6 +213,7 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       remove: removeSelection,
       'select-all': selectAll,
       duplicate: () => duplicateSelected(backend),
+      group: groupSelected,
       tidy: () => void tidyAll(),
       fit: () => fit(),
       'fit-selection': () => fit(selectionStore.getState().nodes),

@@ -13,11 +13,11 @@ export function EmptyCanvas() {
   if (isAdding) return null;
   return (
     <div className={styles['empty']}>
-      <p className={styles['title']}>Begin with a function</p>
+      <p className={styles['title']}>Begin with a block or a function</p>
       <p className={styles['text']}>
-        Choose <strong>New function</strong> in the library, or drag a function here. Draw a line
-        from a result to a parameter. Then drop <strong>If</strong>, <strong>For each</strong> or{' '}
-        <strong>On error</strong> on a node.
+        <strong>Get a key</strong>, <strong>Add to a number</strong> and <strong>Put a key</strong>{' '}
+        make a counter without code. <strong>New function</strong> makes your own. Draw a line from
+        a result to a port.
       </p>
       <Button
         variant="primary"

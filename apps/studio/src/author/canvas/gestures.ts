@@ -47,7 +47,9 @@ export function addNodeOf(
     freeShift(getDocument(), [wanted])(wanted),
   );
   const document = documentAfter(commands);
-  const drop = link && dropOf(document, getCallees(backend), link, { node: id });
+  const end =
+    callee.preset && ({ kind: 'parameter', node: id, parameter: callee.preset.port } as const);
+  const drop = link && dropOf(document, getCallees(backend), link, { node: id, end });
   const isClear = drop?.targets.length === 1;
   const lines = isClear ? linesOf(document, drop.source, drop.targets[0]) : [];
   performGesture(`Add ${id}`, ...commands, ...drawCommands(lines));
@@ -76,7 +78,7 @@ export function insertNode(
   const { id, commands } =
     node.id === undefined ? newNode(getDocument(), node, place) : { id: node.id, commands: [] };
   const [document, callees] = [documentAfter(commands), getCallees(backend)];
-  const parameter = onlyPortOf(document, callees, id);
+  const parameter = node.preset ? node.preset.port : onlyPortOf(document, callees, id);
   performGesture(
     `Insert ${id}`,
     ...commands,

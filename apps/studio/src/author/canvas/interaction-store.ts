@@ -52,6 +52,7 @@ export type Interaction =
   /** Without a parameter, the node's ports are offered first. */
   | { readonly kind: 'editing-port'; readonly node: NodeId; readonly parameter: string | undefined }
   | { readonly kind: 'repeating'; readonly node: NodeId; readonly backEdge: DagEdge }
+  | { readonly kind: 'grouping'; readonly ids: ReadonlySet<NodeId> }
   | { readonly kind: 'mocking'; readonly node: NodeId }
   | { readonly kind: 'renaming'; readonly node: NodeId }
   /** A new note has no text, and is not in the document yet. */

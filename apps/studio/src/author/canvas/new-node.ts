@@ -11,10 +11,12 @@ export const APPROVAL = {
 
 export function newNode(
   document: DagDocument,
-  callee: CalleeName,
+  { preset, ...callee }: CalleeName,
   place: NodePlace,
 ): { readonly id: NodeId; readonly commands: readonly Command[] } {
   const isApproval = callee.wait?.prompt !== undefined;
-  const id = unusedNodeId(document, isApproval ? 'approve' : calleeOf({ id: '', ...callee }));
-  return { id, commands: [{ type: 'add-node', id, ...callee, place }] };
+  const stem = isApproval ? 'approve' : (preset?.id ?? calleeOf({ id: '', ...callee }));
+  const id = unusedNodeId(document, stem);
+  const defaults = preset && { arguments: preset.arguments };
+  return { id, commands: [{ type: 'add-node', id, ...callee, ...defaults, place }] };
 }

@@ -12,6 +12,7 @@ import {
 } from '../../base/document/selection-store.ts';
 import { interact } from './interaction-store.ts';
 import { clearPlace } from './placement.ts';
+import type { BlockId } from '../library/blocks.ts';
 
 /** `undefined` also if an undo has taken the output away. */
 export function selectedOutput(
@@ -40,4 +41,17 @@ export function atSelectedOutput() {
   const { selectedNode: node = '' } = selectionStore.getState();
   const output = selectedOutput();
   return output && atOutput({ node, ...output });
+}
+
+/** *Add to a number* and *Put a key* need a value. Unless they are dragged, they take the selected function's. */
+export function behindSelected(block: BlockId | undefined) {
+  const { nodes, places } = getDocument();
+  const node = nodes.find(({ id }) => id === selectionStore.getState().selectedNode);
+  const place = places.get(node?.id ?? '');
+  if ((block !== 'add' && block !== 'put') || node?.function === undefined || place === undefined)
+    return undefined;
+  return {
+    link: { kind: 'result', node: node.id } as const,
+    place: clearPlace(getDocument(), place),
+  };
 }

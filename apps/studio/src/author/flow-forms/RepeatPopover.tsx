@@ -47,8 +47,8 @@ export function RepeatPopover({ backEdge }: { readonly backEdge: DagEdge }) {
           />
           <p>
             {ids.length > 1 &&
-              'The nodes move into a new DAG, which is published now. ' +
-                'Your changes to code and to this DAG stay a draft. '}
+              'The nodes move into a new DAG, which is published now, with their new functions. ' +
+                'The change to this DAG stays a draft. '}
             {backEdge.parameter !== undefined && (
               <>
                 Each further round gets the last result as <code>{backEdge.parameter}</code>.{' '}

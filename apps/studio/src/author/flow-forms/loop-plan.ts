@@ -7,6 +7,7 @@ import { calleeKey, type Callees, signatureIn } from '../../base/document/callee
 import type { Command } from '../../base/document/command.ts';
 import { type DagDocument, edgeKey, optionsOf } from '../../base/document/document.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
+import { groupCommands } from './group-plan.ts';
 
 function reached(start: NodeId, edges: readonly DagEdge[], near: 'from' | 'to'): Set<NodeId> {
   const nodes = new Set([start]);
@@ -87,19 +88,6 @@ export function loopRefusal(
 export const whileOf = (backEdge: DagEdge): string | undefined =>
   outputKindOf(backEdge) === 'else' ? undefined : backEdge.when;
 
-/** The loop as a DAG of its own, with its top left corner at the origin. */
-export function roundOf(loop: DagDocument): DagDocument {
-  const places = [...loop.places.values()];
-  const [left, top] = [
-    Math.min(...places.map(({ x }) => x)),
-    Math.min(...places.map(({ y }) => y)),
-  ];
-  const moved = [...loop.places].map(
-    ([id, { x, y }]) => [id, { x: x - left, y: y - top }] as const,
-  );
-  return { ...loop, places: new Map(moved) };
-}
-
 /** @param round the new node and the DAG that it runs; `undefined` for a loop of one node */
 export function repeatCommands(
   document: DagDocument,
@@ -116,15 +104,5 @@ export function repeatCommands(
       options: { ...optionsOf(node), repeat: { ...node.repeat, ...repeat } },
     }));
   }
-  const named = (node: NodeId) => (loop.places.has(node) ? round.id : node);
-  const outer = document.edges.filter((edge) => !loop.edges.includes(edge));
-  // All edges are drawn anew, so that they keep their order: in a join the first counts.
-  return [
-    { type: 'remove', nodes: [...loop.places.keys()], edges: outer.map(edgeKey) },
-    { type: 'add-node', ...round, repeat, place: loop.places.get(backEdge.to) ?? { x: 0, y: 0 } },
-    ...outer.map((edge): Command => ({
-      type: 'connect',
-      edge: { ...edge, from: named(edge.from), to: named(edge.to) },
-    })),
-  ];
+  return groupCommands({ document, ids: new Set(loop.places.keys()) }, { ...round, repeat });
 }

@@ -1,15 +1,14 @@
 /** Repeats the nodes of a loop. Several are first saved as a new DAG: a node runs only a saved one. */
-import { ifUnchanged, listDags, putDag } from '@stormglass/client';
+import { listDags } from '@stormglass/client';
 import type { DagEdge, DagName } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { showNote } from '../canvas/interaction-store.ts';
-import { loadDags } from '../../base/document/callee-store.ts';
 import { documentStore, getDocument, performGesture } from '../../base/document/document-store.ts';
-import { toDagBody } from '../../base/document/document.ts';
 import { selectNode } from '../../base/document/selection-store.ts';
 import { storedNames } from '../../base/document/stored-document.ts';
 import { unusedNodeId } from '../../base/document/unused-node-id.ts';
-import { loopOf, repeatCommands, roundOf } from './loop-plan.ts';
+import { loopOf, repeatCommands } from './loop-plan.ts';
+import { draftRefusal, publishPart } from './publish-part.ts';
 
 /** Leaves room for `-round` and a number in a name's 64 characters. */
 const STEM_LENGTH_MAX = 54;
@@ -40,9 +39,8 @@ export async function repeatNodes(
   if (!listed.ok) return listed.problem.detail;
   const taken = new Set([...listed.value.map(({ name }) => name), ...storedNames()]);
   const dag = unusedName(documentStore.getState().name, taken);
-  const saved = await putDag(backend, dag, toDagBody(roundOf(loop)), ifUnchanged(undefined));
-  if (!saved.ok) return saved.problem.detail;
-  await loadDags(backend);
+  const refusal = draftRefusal(backend, loop) ?? (await publishPart(backend, dag, loop));
+  if (refusal !== undefined) return refusal;
   if (getDocument() !== document)
     return `The nodes are published as ${dag}, but this DAG has changed meanwhile.`;
   const id = unusedNodeId(document, 'round');
@@ -51,7 +49,6 @@ export async function repeatNodes(
     ...repeatCommands(document, backEdge, condition, { id, dag }),
   );
   selectNode(id);
-  const caution = saved.value.warning === undefined ? '' : ', which may not run as drawn';
-  showNote(`The nodes are now the DAG ${dag}${caution}. Enter opens it.`);
+  showNote(`The nodes are now the DAG ${dag}. Enter opens it.`);
   return undefined;
 }

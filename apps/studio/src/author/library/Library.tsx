@@ -1,4 +1,4 @@
-/** The blocks of a flow and the functions: found by typing, and dragged or clicked onto the canvas. */
+/** The blocks and the functions: found by typing, and dragged or clicked onto the canvas. */
 import type { FunctionSummary } from '@stormglass/contract';
 import { PanelLeftClose, Search } from 'lucide-react';
 import { useState } from 'react';
@@ -12,7 +12,8 @@ import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { LongList } from '../../base/ui/LongList.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
-import { BLOCKS, matchBlocks } from './blocks.ts';
+import { blockOf, isCodeBlock } from '../../base/picture/block-look.ts';
+import { type Block, BLOCKS, matchBlocks } from './blocks.ts';
 import { pickEntry } from './library-store.ts';
 import { BlockItem, FunctionItem } from './LibraryItem.tsx';
 import { foldFunctions, matchFunctions } from './match-functions.ts';
@@ -89,6 +90,41 @@ function FunctionList({ text }: { readonly text: string }) {
   );
 }
 
+function BlockList({
+  title,
+  blocks,
+}: {
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}) {
+  if (blocks.length === 0) return null;
+  return (
+    <>
+      <h2 className={styles['title']}>{title}</h2>
+      <ul aria-label={title}>
+        {blocks.map((block) => (
+          <BlockItem key={block.id} block={block} onPress={() => pickEntry({ block: block.id })} />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** Stands below the list while the DAG has a block without code, if the window is high enough. */
+function BlockTip() {
+  if (useDocument().nodes.every((node) => blockOf(node) === undefined)) return null;
+  return (
+    <p className={styles['tip']}>
+      <strong>A block is a function.</strong>
+      Enter opens its code.
+      <code>
+        {'(key, cloud) =>\n  '}
+        <b>cloud.get</b>(key)
+      </code>
+    </p>
+  );
+}
+
 export function Library({ onHide }: { readonly onHide: () => void }) {
   const [text, setText] = useState('');
   const [isCreating, setCreating] = useState(false);
@@ -110,16 +146,8 @@ export function Library({ onHide }: { readonly onHide: () => void }) {
         </IconButton>
       </div>
       <div className={styles['list']}>
-        {blocks.length > 0 && <h2 className={styles['title']}>Flow</h2>}
-        <ul aria-label="Flow">
-          {blocks.map((block) => (
-            <BlockItem
-              key={block.id}
-              block={block}
-              onPress={() => pickEntry({ block: block.id })}
-            />
-          ))}
-        </ul>
+        <BlockList title="Without code" blocks={blocks.filter(({ id }) => isCodeBlock(id))} />
+        <BlockList title="Flow" blocks={blocks.filter(({ id }) => !isCodeBlock(id))} />
         <h2 className={styles['title']}>Functions</h2>
         <ul>
           <BlockItem block={BLOCKS.new} onPress={() => setCreating(true)} />
@@ -136,6 +164,7 @@ export function Library({ onHide }: { readonly onHide: () => void }) {
         )}
         <FunctionList text={text} />
       </div>
+      <BlockTip />
     </nav>
   );
 }

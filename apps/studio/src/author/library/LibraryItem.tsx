@@ -46,15 +46,13 @@ export function BlockItem({
       <Row
         entry={{ block: id }}
         onPress={onPress}
+        title={hint || undefined}
         data-testid={id === 'new' ? 'new-function' : `block-${id}`}
       >
         <span className={styles['tile']}>
-          <Icon size={18} aria-hidden />
+          <Icon size={15} aria-hidden />
         </span>
-        <span className={styles['words']}>
-          <strong>{title}</strong>
-          <span className={styles['hint']}>{hint}</span>
-        </span>
+        {title}
       </Row>
     </li>
   );
@@ -82,22 +80,20 @@ function FunctionItemView({ name, ports }: { readonly name: string; readonly por
       >
         <span className={styles['tile']}>
           {usesCloud ? (
-            <Database size={16} aria-label="Uses keys of the store" />
+            <Database size={15} aria-label="Uses keys of the store" />
           ) : (
-            <Code size={16} aria-hidden />
+            <Code size={15} aria-hidden />
           )}
         </span>
-        <span className={styles['words']}>
-          <span className="ellipsis" title={name}>
-            {name}
-          </span>
-          <span className={styles['hint']}>
-            <code className="ellipsis" title={ports}>
-              {ports}
-            </code>
-            {state !== undefined && <span data-problem={hasProblem}>{state}</span>}
-          </span>
+        <span className={`${styles['name']} ellipsis`} title={`${name}(${ports})`}>
+          {name}
         </span>
+        <span className="visually-hidden">{ports}</span>
+        {state !== undefined && (
+          <span className={styles['state']} data-problem={hasProblem}>
+            {state}
+          </span>
+        )}
       </Row>
       <span className={styles['add']}>
         <IconButton

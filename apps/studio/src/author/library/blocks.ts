@@ -1,8 +1,9 @@
 /** The blocks with which the library and quick add begin. */
 import { foldText } from '@stormglass/core';
 import { Copy, Hourglass, type LucideIcon, Plus, RotateCw, Split, Workflow } from 'lucide-react';
+import { BLOCK_LOOKS, type CodeBlockId } from '../../base/picture/block-look.ts';
 
-export type BlockId = 'if' | 'each' | 'wait' | 'dag' | 'error' | 'new';
+export type BlockId = CodeBlockId | 'if' | 'each' | 'wait' | 'dag' | 'error' | 'new';
 
 export interface Block {
   readonly id: BlockId;
@@ -14,6 +15,20 @@ export interface Block {
 }
 
 export const BLOCKS = {
+  get: { ...BLOCK_LOOKS.get, id: 'get', hint: 'Read a value from the store', words: 'read load' },
+  put: {
+    ...BLOCK_LOOKS.put,
+    id: 'put',
+    hint: 'Write a value to the store',
+    words: 'write set save',
+  },
+  add: { ...BLOCK_LOOKS.add, id: 'add', hint: 'Add an amount to it', words: 'plus sum increment' },
+  request: {
+    ...BLOCK_LOOKS.request,
+    id: 'request',
+    hint: 'Call another service',
+    words: 'fetch api url post',
+  },
   if: {
     id: 'if',
     title: 'If',

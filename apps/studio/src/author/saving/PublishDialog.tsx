@@ -1,11 +1,15 @@
-/** Names what publishing will change, and whom it reaches. */
+/** Names what publishing will change, and whom it reaches. It asks a new DAG for its name. */
+import { useId, useState } from 'react';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { renameDocument } from '../../base/document/rename-document.ts';
 import { scheduleText } from '../../base/text/schedule-text.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
+import { Field } from '../../base/ui/Field.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
 import { DagWarnings } from '../paths/DagWarnings.tsx';
+import { followInAddress } from './catch-up.ts';
 import type { Publication } from './publication.ts';
 import type { Choice } from './question-store.ts';
 import dialog from '../../base/ui/Dialog.module.css';
@@ -16,6 +20,7 @@ interface Row {
   readonly kind: string;
   readonly name: string;
   readonly note: string;
+  readonly lines?: readonly string[] | undefined;
 }
 
 function Rows({ title, rows }: { readonly title: string; readonly rows: readonly Row[] }) {
@@ -23,10 +28,15 @@ function Rows({ title, rows }: { readonly title: string; readonly rows: readonly
     <table className={styles['rows']}>
       <caption>{title}</caption>
       <tbody>
-        {rows.map(({ key, kind, name, note }) => (
+        {rows.map(({ key, kind, name, note, lines }) => (
           <tr key={key}>
             <td>{kind}</td>
-            <th scope="row">{name}</th>
+            <th scope="row">
+              {name}
+              {lines?.map((line) => (
+                <small key={line}>{line}</small>
+              ))}
+            </th>
             <td>{note}</td>
           </tr>
         ))}
@@ -35,11 +45,19 @@ function Rows({ title, rows }: { readonly title: string; readonly rows: readonly
   );
 }
 
-const changedRows = ({ changes, followers }: Publication): Row[] =>
+const changedRows = ({ changes, followers, open }: Publication, typed: string): Row[] =>
   changes.map(({ kind, name, isNew }) => {
-    const follows = kind === 'dag' && followers.includes(name);
-    const note = follows ? 'follows the renamed parameters' : isNew ? 'new' : 'new version';
-    return { key: `${kind} ${name}`, kind: kind === 'dag' ? 'DAG' : 'Function', name, note };
+    const key = `${kind} ${name}`;
+    if (kind === 'function')
+      return { key, kind: 'Function', name, note: isNew ? 'new' : 'new code' };
+    const note = followers.includes(name)
+      ? 'follows the renamed parameters'
+      : isNew
+        ? 'new'
+        : 'new version';
+    return name === open?.name
+      ? { key, kind: 'DAG', name: typed || name, note, lines: open.lines }
+      : { key, kind: 'DAG', name, note };
   });
 
 const reachedRows = ({ triggers, dags, breaks }: Publication, now: Date): Row[] => [
@@ -63,7 +81,23 @@ interface PublishDialogProps {
 }
 
 export function PublishDialog({ question, choose }: PublishDialogProps) {
-  const reached = reachedRows(question, nowOf(useBackend()));
+  const backend = useBackend();
+  const reached = reachedRows(question, nowOf(backend));
+  const { open, changes } = question;
+  const isNew = changes.some((one) => one.kind === 'dag' && one.name === open?.name && one.isNew);
+  const form = useId();
+  const [text, setText] = useState(open?.name ?? '');
+  const [error, setError] = useState<string>();
+  async function confirm() {
+    const name = text.trim();
+    if (isNew && open !== undefined && name !== open.name) {
+      const refusal = await renameDocument(backend, name);
+      setError(refusal);
+      if (refusal !== undefined) return;
+      followInAddress(open.name, name);
+    }
+    choose('confirm');
+  }
   const { signatures, breaks, warnings, dagWarnings } = question;
   const isHarmful = breaks.length > 0;
   return (
@@ -77,15 +111,39 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
           <Button
             variant={isHarmful ? 'danger' : 'primary'}
             data-testid="confirm-publish"
-            onPress={() => choose('confirm')}
+            type="submit"
+            form={form}
           >
             {isHarmful ? 'Publish anyway' : 'Publish'}
           </Button>
         </>
       }
     >
-      <div className={dialog['form']}>
-        <Rows title="It changes, all at once" rows={changedRows(question)} />
+      <form
+        id={form}
+        className={dialog['form']}
+        onSubmit={(event) => {
+          event.preventDefault();
+          void confirm();
+        }}
+      >
+        {isNew && (
+          <Field
+            label="Name of the DAG"
+            isMono
+            autoFocus
+            isSelectedAtFirst
+            hint="Programs call it by this name."
+            data-testid="publish-name"
+            value={text}
+            error={error}
+            onChange={(value) => {
+              setText(value);
+              setError(undefined);
+            }}
+          />
+        )}
+        <Rows title="It changes, all at once" rows={changedRows(question, text.trim())} />
         {reached.length > 0 && <Rows title="It reaches" rows={reached} />}
         <p className={styles['quiet']}>
           {reached.length === 0 && 'No trigger or other DAG uses it. '}
@@ -111,7 +169,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
             send other arguments.
           </Notice>
         )}
-      </div>
+      </form>
     </Dialog>
   );
 }

@@ -24,6 +24,8 @@ export interface Publication {
   /** The DAGs among `changes` whose edges only move to renamed parameters. */
   readonly followers: readonly DagName[];
   readonly breaks: readonly DagName[];
+  /** The open DAG, if it is among `changes`, with the lines that say how it changes. */
+  readonly open?: { readonly name: DagName; readonly lines: readonly string[] } | undefined;
   readonly warnings?: BundleImported['warnings'];
   readonly dagWarnings?: BundleImported['dagWarnings'];
 }

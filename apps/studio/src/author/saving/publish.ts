@@ -29,9 +29,12 @@ import {
   noteRefusal,
   setDraft,
 } from '../../base/document/function-store.ts';
+import { freshName, isUntitled } from '../../base/document/new-dag.ts';
 import { fetchDag } from '../../base/document/open-document.ts';
+import { moveDocument } from '../../base/document/rename-document.ts';
 import { compareWithServer } from '../../base/document/save-document.ts';
-import { catchUp } from './catch-up.ts';
+import { catchUp, followInAddress } from './catch-up.ts';
+import { changeLinesOf } from './change-lines.ts';
 import { hasEditorDraft } from './editor-draft.ts';
 import { followInFields, inGraph, isAffected } from './follow-parameters.ts';
 import { type CheckedDraft, checkDrafts, draftOf, mayReplace } from './function-drafts.ts';
@@ -75,6 +78,14 @@ async function dagToPublish(backend: Backend): Promise<Pick<Parts, 'dag'> | Outc
   if (documentStore.getState().name !== open.name) return 'ended';
   if (!found.ok) return found.problem;
   const current = found.value;
+  if (current !== undefined && open.saved === undefined && isUntitled(open.name)) {
+    // Somebody else has published under a name that neither has chosen.
+    const name = await freshName(backend);
+    if (documentStore.getState().name !== open.name) return 'ended';
+    moveDocument(name);
+    followInAddress(open.name, name);
+    return { dag: { name, document: getDocument(), etag: undefined } };
+  }
   if (current !== undefined) compareWithServer(current);
   const { newer, saved } = documentStore.getState();
   const isContested = current === undefined ? saved !== undefined : newer !== undefined;
@@ -128,9 +139,8 @@ async function confirmAndSend(
   parts: Parts,
   dags: readonly DagDetail[],
 ): Promise<Outcome> {
-  const bundle = bundleOf(parts);
   const [preview, triggers] = await Promise.all([
-    previewBundle(backend, bundle),
+    previewBundle(backend, bundleOf(parts)),
     listTriggers(backend),
   ]);
   if (!preview.ok) {
@@ -148,11 +158,20 @@ async function confirmAndSend(
   });
   const reach = reachOf(preview.value, dags, triggers.value);
   const followers = parts.followers.map(({ name }) => name);
-  const question = { kind: 'publish', ...reach, signatures, followers } as const;
+  const { dag } = parts;
+  const before = dags.find(({ name }) => name === dag?.name);
+  const open = dag && {
+    name: dag.name,
+    lines: changeLinesOf(before, toDagDetail(dag.document, dag.name, 0)),
+  };
+  const question = { kind: 'publish', ...reach, signatures, followers, open } as const;
   if (reach.changes.length > 0 && (await promptUser(question)) !== 'confirm') return 'ended';
-  const response = await importBundle(backend, bundle);
+  // The dialog gives a new DAG its name.
+  const isNew = dag !== undefined && dag.etag === undefined;
+  const named = isNew ? { ...parts, dag: { ...dag, name: documentStore.getState().name } } : parts;
+  const response = await importBundle(backend, bundleOf(named));
   if (!response.ok) return isConflict(response) ? 'changed-meanwhile' : response.problem;
-  await notePublished(backend, parts);
+  await notePublished(backend, named);
   return 'ended';
 }
 

@@ -3,6 +3,8 @@ import type { ConsistencyLevel, DagEdge, DagName, DagNode } from '@stormglass/co
 /** Where the workbench's function stands in the open DAG. */
 export interface Place {
   readonly dag: DagName;
+  /** Otherwise only the runs of drafts can be this DAG's. */
+  readonly isPublished: boolean;
   readonly node: DagNode;
   readonly edges: readonly DagEdge[];
   /** The level of the DAG's next run. */

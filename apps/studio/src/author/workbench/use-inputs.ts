@@ -55,12 +55,15 @@ export function useInputs(
     () => loadRunChoices(backend, subjects),
     CHOICES_POLL_MS,
   );
+  const runs =
+    listed.value?.filter(({ dagVersion }) => place?.isPublished !== false || dagVersion === 0) ??
+    [];
   const [choice, choose] = useState<Choice>({ given, from: given, edits: NO_EDITS });
   const isListed = listed.problem !== undefined || (listed.value && (place ?? users)) !== undefined;
   if (choice.given !== given) choose({ given, from: given, edits: NO_EDITS });
   // Chosen once, so that traffic does not change the inputs under the user's hands.
   else if (choice.from === undefined && isListed)
-    choose({ ...choice, from: listed.value?.[0]?.invocation ?? TYPED });
+    choose({ ...choice, from: runs[0]?.invocation ?? TYPED });
 
   const { from, edits } = choice;
   const invocation = from === TYPED ? undefined : from;
@@ -80,7 +83,7 @@ export function useInputs(
 
   return {
     from,
-    runs: listed.value ?? [],
+    runs,
     run: run ?? undefined,
     problem: problem ?? listed.problem,
     isLoading: from === undefined || (run === undefined && problem === undefined),

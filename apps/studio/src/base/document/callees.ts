@@ -23,10 +23,14 @@ export type Callees = ReadonlyMap<string, Callee>;
 
 export type Dags = ReadonlyMap<DagName, Pick<Dag, 'nodes' | 'edges'>>;
 
-export type CalleeName =
+export type CalleeName = (
   | { readonly function: string; readonly dag?: undefined; readonly wait?: undefined }
   | { readonly dag: DagName; readonly function?: undefined; readonly wait?: undefined }
-  | { readonly wait: Wait; readonly function?: undefined; readonly dag?: undefined };
+  | { readonly wait: Wait; readonly function?: undefined; readonly dag?: undefined }
+) & {
+  /** For a new node: the stem of its id, its defaults, and the port that a first value goes to, if any. */
+  readonly preset?: Pick<DagNode, 'id' | 'arguments'> & { readonly port: string | undefined };
+};
 
 const WAIT_KEY = ':wait';
 const WAIT_PORTS = WAIT_SIGNATURE.parameters.map(({ name }) => name);

@@ -122,8 +122,7 @@ describe('opening', () => {
   test('a DAG that nobody has is missing; one that only this browser has is open', async () => {
     await openDocument(backend, 'nobody', placeNodes);
     expect(open().phase.status).toBe('missing');
-    expect(createDocument(new Set(['untitled']))).toBe('untitled-2');
-    await openDocument(backend, 'untitled-2', placeNodes);
+    await openDocument(backend, createDocument('untitled'), placeNodes);
     expect([open().phase.status, hasUnsavedChanges(open())]).toStrictEqual(['open', true]);
   });
 

@@ -5,7 +5,13 @@ import { type ApiResult, getDag, listDags } from '@stormglass/client';
 import type { DagBody, DagDetail, Problem } from '@stormglass/contract';
 import type { DagName, NodeId, NodePlace } from '@stormglass/core';
 import type { Backend } from '../backend/backend.ts';
-import { type DagDocument, fromDagBody, lacksPlaces, sameDocument } from './document.ts';
+import {
+  type DagDocument,
+  EMPTY_DOCUMENT,
+  fromDagBody,
+  lacksPlaces,
+  sameDocument,
+} from './document.ts';
 import {
   closedDocument,
   documentStore,
@@ -21,11 +27,10 @@ import {
   removeStored,
   type SavedRevision,
   type StoredDocument,
-  storedNames,
   writeStored,
 } from './stored-document.ts';
 import { clearSelection } from './selection-store.ts';
-import { copyForm } from './run-form-store.ts';
+import { changeForm, copyForm, EMPTY_FORM } from './run-form-store.ts';
 import { followNodeRenames } from './node-renames.ts';
 
 /** Finds places for a document that came without them. */
@@ -155,11 +160,12 @@ export async function openDocument(
   persistDocument(documentStore.getState());
 }
 
-/** Creates an empty local document under an unused name, and returns that name. */
-export function createDocument(taken: ReadonlySet<DagName>, wanted = 'untitled'): DagName {
-  const names = new Set([...taken, ...storedNames()]);
-  let name = wanted;
-  for (let count = 2; names.has(name); count++) name = `${wanted}-${count}`;
-  writeStored(name, { history: closedDocument.history, saved: undefined });
+/** The weakest level at which a run never sees an effect without its cause. */
+const NEW_DOCUMENT: DagDocument = { ...EMPTY_DOCUMENT, consistency: 'causal' };
+
+/** Creates a local document, in place of all that this browser has under its name. */
+export function createDocument(name: DagName, document = NEW_DOCUMENT): DagName {
+  writeStored(name, { history: startHistory(document), saved: undefined });
+  changeForm(name, EMPTY_FORM);
   return name;
 }

@@ -18,7 +18,7 @@ export interface RunForm {
   readonly traces: boolean;
 }
 
-const EMPTY_FORM: RunForm = {
+export const EMPTY_FORM: RunForm = {
   texts: new Map(),
   saved: new Map(),
   mocks: new Map(),

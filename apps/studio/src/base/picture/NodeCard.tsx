@@ -4,6 +4,7 @@ import { Code, Copy, Hourglass, Repeat, Workflow } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { withBreaks } from '../ui/with-breaks.tsx';
 import { hasRows, type NodeForm } from './arrange.ts';
+import { BLOCK_LOOKS, blockOf } from './block-look.ts';
 import styles from './NodeCard.module.css';
 
 export interface NodeLook {
@@ -26,7 +27,9 @@ export function NodeIcon({ node }: { readonly node: DagNode }) {
     [node.repeat, Repeat],
     [node.dag, Workflow],
   ] as const;
-  const [, Icon = Code] = kinds.find(([option]) => option !== undefined) ?? [];
+  const block = blockOf(node);
+  const [, Icon = block ? BLOCK_LOOKS[block].icon : Code] =
+    kinds.find(([option]) => option !== undefined) ?? [];
   return (
     <span className={styles['icon']} data-icon>
       <Icon size={15} aria-hidden />

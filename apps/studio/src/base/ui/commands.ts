@@ -17,6 +17,7 @@ interface CommandInfo {
 export const commands = {
   run: { title: 'Run', scope: 'everywhere', keys: ['$mod+Enter'] },
   'run-alone': { title: 'Run one node', scope: 'everywhere', keys: ['$mod+Shift+Enter'] },
+  'run-two': { title: 'Run two at once', scope: 'everywhere', keys: ['$mod+Alt+Enter'] },
   save: { title: 'Publish', scope: 'everywhere', keys: ['$mod+s'] },
   undo: { title: 'Undo', scope: 'everywhere', keys: ['$mod+z'] },
   redo: { title: 'Redo', scope: 'everywhere', keys: ['$mod+Shift+z', 'Control+y'] },
@@ -69,6 +70,7 @@ export const commands = {
   cut: { title: 'Cut', scope: 'canvas', keys: ['$mod+x'] },
   paste: { title: 'Paste', scope: 'canvas', keys: ['$mod+v'] },
   duplicate: { title: 'Duplicate', scope: 'canvas', keys: ['$mod+d'] },
+  group: { title: 'Make a sub-DAG of the selection', scope: 'canvas', keys: ['$mod+g'] },
   tidy: { title: 'Tidy up', scope: 'canvas', keys: ['l'] },
   fit: { title: 'Fit everything in view', scope: 'canvas', keys: ['1'] },
   'fit-selection': { title: 'Fit the selection in view', scope: 'canvas', keys: ['2'] },

@@ -110,6 +110,7 @@ import {
   afterPlacement,
   lastAttemptOf,
 } from '../state/isolation.ts';
+import { Rendezvous } from './rendezvous.ts';
 import { type Verdict, verdictOf } from './verdict.ts';
 import {
   afterExit,
@@ -190,6 +191,7 @@ export class Invocations {
   readonly #registries: Registries;
   readonly #retired: RetiredVersions;
   readonly #turns = new SpaceTurns();
+  readonly #rendezvous: Rendezvous;
   readonly #inFlight = new InFlightMap<InvocationId, Owned>();
   /** Recently ended invocations, to ignore duplicate requests. */
   readonly #ended = new RecentSet(ENDED_ATTEMPTS_MAX);
@@ -205,6 +207,10 @@ export class Invocations {
     this.#placer = options.placer;
     this.#history = options.history;
     this.#onWaiting = options.onWaiting;
+    this.#rendezvous = new Rendezvous(ports.timers, (id) => {
+      const attempt = this.#inFlight.get(id)?.attempt;
+      return attempt !== undefined && !isDecided(attempt);
+    });
     this.#merging = { mergeSessions: options.strategies.mergeSessions, pieces };
     this.queue = new RunQueue({
       ports,
@@ -286,6 +292,7 @@ export class Invocations {
     this.queue.close();
     this.#watch.close();
     this.gate.close();
+    this.#rendezvous.close();
     this.locks.close();
     this.#merging.pieces.close();
   }
@@ -649,7 +656,10 @@ export class Invocations {
         attempt.committingUs = this.#ports.clock.nowUs();
         line.enterStorage(attempt);
       }
-      if (mayRestart(invocation.exits)) this.#commits.take(invocation, session);
+      // The others may be waiting for a lock that this run holds.
+      if (request.startedWith && mayRestart(invocation.exits) && !this.locks.has(invocation.id))
+        this.#rendezvous.arrive(request.startedWith, () => this.#commits.take(invocation, session));
+      else if (mayRestart(invocation.exits)) this.#commits.take(invocation, session);
       else
         this.gate.lockForCommit(invocation, session, () => this.#commits.take(invocation, session));
     }
@@ -1063,6 +1073,7 @@ export class Invocations {
     this.#endAttempt(invocation);
     const next = this.#turns.leave(invocation);
     this.gate.answer(invocation, answer, isEarlier);
+    this.#rendezvous.check();
     this.queue.dispatch();
     for (const one of next) if (one.attempt.state.status === 'waiting') this.#begin(one);
   }

@@ -16,7 +16,7 @@ import {
   portMiddle,
   SENTENCE_ROWS,
 } from '../../../base/graph/node-geometry.ts';
-import { atSelectedOutput } from '../selected-output.ts';
+import { atSelectedOutput, behindSelected } from '../selected-output.ts';
 import { keepFitted, usePlaceInView, useReveal } from '../viewport.ts';
 import { nodeUnder } from './pointer-targets.ts';
 import { takeDropEdge, useAimAtEdge } from './use-drop-edge.ts';
@@ -60,7 +60,12 @@ export function LibraryDrop({ region }: { readonly region: RefObject<HTMLDivElem
     if (getDocument().nodes.length === 0) keepFitted(true);
     take(
       entry,
-      { anchor: middle().anchor, place: next(), link: undefined, ...atSelectedOutput() },
+      {
+        anchor: middle().anchor,
+        place: next(),
+        link: undefined,
+        ...(atSelectedOutput() ?? behindSelected(entry.block)),
+      },
       node,
     );
   });

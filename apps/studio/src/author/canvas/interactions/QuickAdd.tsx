@@ -4,9 +4,11 @@ import { useBackend } from '../../../base/backend/backend.ts';
 import { getDocument } from '../../../base/document/document-store.ts';
 import { openTab } from '../../../base/document/inspector-tab-store.ts';
 import { selectionStore, selectNode } from '../../../base/document/selection-store.ts';
+import { isCodeBlock } from '../../../base/picture/block-look.ts';
 import { type BlockId, BLOCKS, isForNode } from '../../library/blocks.ts';
 import { createFunction, nameErrorOf } from '../../library/create-function.ts';
 import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
+import { behindSelected } from '../selected-output.ts';
 import { useReveal } from '../viewport.ts';
 import { nodeUnder } from './pointer-targets.ts';
 import { type AddOption, useAddOptions } from './use-add-options.ts';
@@ -19,6 +21,8 @@ function questionOf(block: BlockId | undefined): string {
   if (block === undefined) return 'Type a name to add a node';
   if (block === 'new') return 'Name of the new function';
   if (block === 'dag') return 'Which DAG?';
+  if (block === 'get' || block === 'put') return `Which key to ${block}?`;
+  if (block === 'request') return 'Which URL?';
   const { title } = BLOCKS[block];
   return getDocument().nodes.length === 0
     ? `${title} needs a function. Type a name`
@@ -32,7 +36,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
   const [active, setActive] = useState(0);
   const [error, setError] = useState<string>();
   const input = useRef<HTMLInputElement>(null);
-  const { add, take } = useTakeEntry();
+  const { add, take, takeBlock } = useTakeEntry();
   const reveal = useReveal();
   const options = useAddOptions(text.trim(), block, (adding.link ?? adding.edge) !== undefined);
   useEffect(() => input.current?.focus(), []);
@@ -65,9 +69,15 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
       setError(
         block === undefined || block === 'new' ? nameErrorOf(backend, text.trim()) : undefined,
       );
+    else if (isCodeBlock(block)) await takeBlock(block, option.defaults, adding);
     else if (option.block !== undefined) {
       const node = isForNode(option.block) ? selectionStore.getState().selectedNode : undefined;
-      take({ block: option.block }, adding, node);
+      const isLinked = (adding.link ?? adding.edge) !== undefined;
+      take(
+        { block: option.block },
+        { ...adding, ...(!isLinked && behindSelected(option.block)) },
+        node,
+      );
     } else if (option.callee === undefined) applyTo(option.node);
     else {
       const problem =

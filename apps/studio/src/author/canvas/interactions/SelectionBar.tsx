@@ -2,13 +2,14 @@
  * The toolbar for a selection of several nodes.
  */
 import { Panel } from '@xyflow/react';
-import { CopyPlus, Scan, Trash2 } from 'lucide-react';
+import { CopyPlus, Scan, Trash2, Workflow } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { commands } from '../../../base/ui/commands.ts';
-import { IconButton } from '../../../base/ui/Button.tsx';
+import { Button, IconButton } from '../../../base/ui/Button.tsx';
 import { selectionStore } from '../../../base/document/selection-store.ts';
 import { removeSelected } from '../gestures.ts';
+import { interact } from '../interaction-store.ts';
 import { useFit } from '../viewport.ts';
 import { duplicateSelected } from './use-clipboard.ts';
 import styles from './SelectionBar.module.css';
@@ -29,6 +30,14 @@ export function SelectionBar() {
       aria-label="Selected nodes"
     >
       <span className={styles['count']}>{nodes.size} selected</span>
+      <Button
+        size="small"
+        variant="plain"
+        onPress={() => interact({ kind: 'grouping', ids: nodes })}
+      >
+        <Workflow size={16} aria-hidden />
+        Make a sub-DAG
+      </Button>
       <IconButton
         label="Duplicate"
         shortcut={commands.duplicate.keys[0]}

@@ -1,10 +1,13 @@
 /** The rows of quick add for a typed text: blocks, functions and DAGs, or only what one block needs. */
-import { foldText, type NodeId, withSubDags } from '@stormglass/core';
+import { listKeys } from '@stormglass/client';
+import { type DagNode, foldText, type NodeId, withSubDags } from '@stormglass/core';
 import { Hourglass, type LucideIcon, Plus, Workflow } from 'lucide-react';
 import { useBackend } from '../../../base/backend/backend.ts';
+import { useRequest } from '../../../base/backend/queries.ts';
 import { useCallees, useDags } from '../../../base/document/callee-store.ts';
 import { calleeKey, type CalleeName } from '../../../base/document/callees.ts';
 import { useDocument, useOpenDocument } from '../../../base/document/document-store.ts';
+import { keyChoices, requestChoices } from '../../library/block-choices.ts';
 import { type BlockId, isForNode, matchBlocks } from '../../library/blocks.ts';
 import { nameErrorOf } from '../../library/create-function.ts';
 import { matchFunctions } from '../../library/match-functions.ts';
@@ -13,7 +16,7 @@ import { useListedFunctions } from '../../library/use-listed-functions.ts';
 const MATCHES_MAX = 7;
 const DAG_MATCHES_MAX = 3;
 
-/** It has one of `callee`, `block` and `node`. */
+/** It has one of `callee`, `block`, `node` and `defaults`. */
 export interface AddOption {
   readonly id: string;
   readonly name: string;
@@ -23,6 +26,8 @@ export interface AddOption {
   readonly isNew?: boolean;
   readonly block?: BlockId;
   readonly node?: NodeId;
+  /** Those of the block without code that has asked. */
+  readonly defaults?: DagNode['arguments'];
 }
 
 const PLAIN_WAIT: AddOption = {
@@ -54,6 +59,27 @@ function useDagOptions(text: string): readonly AddOption[] {
     });
 }
 
+/** `undefined` unless the block asks for a key or a URL. */
+function useBlockOptions(
+  text: string,
+  block: BlockId | undefined,
+): readonly AddOption[] | undefined {
+  const backend = useBackend();
+  const { nodes } = useDocument();
+  const asksForKey = block === 'get' || block === 'put';
+  const { value } = useRequest<{ keys: readonly { key: string }[] }>(
+    ['keys for a block', asksForKey && text],
+    async () =>
+      asksForKey
+        ? listKeys(backend, { prefix: text, limit: MATCHES_MAX })
+        : { ok: true, value: { keys: [] } },
+  );
+  if (!asksForKey && block !== 'request') return undefined;
+  const stored = value?.keys.map(({ key }) => key) ?? [];
+  const choices = asksForKey ? keyChoices(text, nodes, stored) : requestChoices(text);
+  return choices.map((choice) => ({ ...choice, id: `choice-${choice.name}` }));
+}
+
 /** @param isLinked the new node gets an edge, so a block that only changes a node makes no sense */
 export function useAddOptions(
   text: string,
@@ -63,6 +89,7 @@ export function useAddOptions(
   const backend = useBackend();
   const { nodes } = useDocument();
   const dags = useDagOptions(text);
+  const ofBlock = useBlockOptions(text, block);
   const found = matchFunctions(useListedFunctions() ?? [], text)
     .slice(0, MATCHES_MAX)
     .map(({ name, parameters }) => ({
@@ -80,6 +107,7 @@ export function useAddOptions(
     isNew: true,
   };
   const created = nameErrorOf(backend, text) === undefined ? [fresh] : [];
+  if (ofBlock !== undefined) return ofBlock;
   if (block === 'new') return created;
   if (block === 'dag') return dags;
   if (block !== undefined && nodes.length === 0) return [...found, ...created];

@@ -1,17 +1,20 @@
 /** Puts an entry of the library on the canvas, or opens the form or the list that it needs first. */
-import type { NodeId, NodePlace } from '@stormglass/core';
+import type { DagNode, NodeId, NodePlace } from '@stormglass/core';
 import { useBackend } from '../../../base/backend/backend.ts';
 import type { CalleeName } from '../../../base/document/callees.ts';
 import { getDocument } from '../../../base/document/document-store.ts';
 import { selectionStore, selectNode } from '../../../base/document/selection-store.ts';
 import { openWorkbench } from '../../../base/document/workbench-store.ts';
+import type { CodeBlockId } from '../../../base/picture/block-look.ts';
+import { whileBusy } from '../../../base/ui/busy.ts';
 import { isForNode } from '../../library/blocks.ts';
 import type { LibraryEntry } from '../../library/library-store.ts';
+import { focusNode } from '../focus-node.ts';
 import { addNodeOf, edgeWithKey, insertNode } from '../gestures.ts';
-import { interact, type Interaction, stopInteraction } from '../interaction-store.ts';
+import { interact, type Interaction, showNote, stopInteraction } from '../interaction-store.ts';
 import { APPROVAL } from '../new-node.ts';
 import { clearPlace, COLUMN, onGrid } from '../placement.ts';
-import { useReveal } from '../viewport.ts';
+import { isViewFitted, useFit, useReveal } from '../viewport.ts';
 
 /** Where a new node goes, and what it is connected to. */
 export type Destination = Omit<Extract<Interaction, { kind: 'adding' }>, 'kind' | 'block'>;
@@ -36,6 +39,7 @@ export function openNewCode(): void {
 export function useTakeEntry() {
   const backend = useBackend();
   const reveal = useReveal();
+  const fit = useFit();
 
   function add(callee: CalleeName, { place, link, edge: key }: Destination): NodeId {
     const edge = edgeWithKey(key);
@@ -44,9 +48,24 @@ export function useTakeEntry() {
         ? addNodeOf(backend, callee, place, link)
         : insertNode(backend, callee, place, edge);
     stopInteraction();
-    requestAnimationFrame(() => reveal(id));
+    // A drawing of blocks stays whole in view, since no workbench opens over it.
+    requestAnimationFrame(() => (callee.preset && isViewFitted() ? fit() : reveal(id)));
     return id;
   }
+
+  async function addBlock(block: CodeBlockId, defaults: DagNode['arguments'], to: Destination) {
+    stopInteraction();
+    const { calleeOfBlock } = await import('../../library/code-blocks.ts');
+    const callee = await calleeOfBlock(backend, block, defaults);
+    if (typeof callee === 'string') return showNote(callee);
+    // Another block may have taken the place while this one's function was checked.
+    const id = add(callee, {
+      ...to,
+      place: to.edge ? to.place : clearPlace(getDocument(), to.place),
+    });
+    return void requestAnimationFrame(() => focusNode(id));
+  }
+  const takeBlock: typeof addBlock = (...given) => whileBusy(addBlock(...given));
 
   /** @param node the node that the entry was dropped on, or is meant for */
   function take(entry: LibraryEntry, to: Destination, node?: NodeId): void {
@@ -57,7 +76,8 @@ export function useTakeEntry() {
     if (block === undefined) {
       add({ function: entry.function }, to);
       if (entry.isNew === true) openNewCode();
-    } else if (block === 'wait' && node !== undefined) {
+    } else if (block === 'add') void takeBlock(block, { amount: 1 }, to);
+    else if (block === 'wait' && node !== undefined) {
       const link = { kind: 'parameter', node, parameter: undefined } as const;
       add(APPROVAL, { ...to, place: placeBefore(node), link });
     } else if (block === 'wait') add(APPROVAL, to);
@@ -67,5 +87,5 @@ export function useTakeEntry() {
     else interact({ kind: block === 'each' ? 'choosing-list' : 'handling-error', node });
   }
 
-  return { add, take };
+  return { add, take, takeBlock };
 }

@@ -172,6 +172,14 @@ export function menuOf(backend: Backend, where: MenuPlace, note: Note | undefine
   if (node === undefined && edge === undefined) return canvasMenu(backend, where);
   if (node === undefined && edge !== undefined && edges.size === 1)
     return edgeMenu(backend, edge, where);
-  const ofNodes = [[copy, command('duplicate'), command('disconnect'), command('fit-selection')]];
+  const ofNodes = [
+    [
+      copy,
+      command('duplicate'),
+      command('group', 'Make a sub-DAG…'),
+      command('disconnect'),
+      command('fit-selection'),
+    ],
+  ];
   return { label: 'Selection', groups: [...(node ? ofNodes : []), [command('remove')]] };
 }

@@ -25,6 +25,7 @@ import { Suspense } from '../../../base/ui/Suspense.tsx';
 import { openMark } from '../../paths/mark-store.ts';
 import { withCode } from '../../paths/Words.tsx';
 import { dropHintStore } from '../interactions/dragged-link.ts';
+import { blockTitleOf } from '../../../base/picture/block-look.ts';
 import { NodeIcon } from '../../../base/picture/NodeCard.tsx';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { FlowNode } from '../flow-model.ts';
@@ -87,6 +88,10 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
   const { node } = data;
   const { id } = node;
   const callee = calleeOf(node);
+  const title = blockTitleOf(node, (name) =>
+    data.ports.some((one) => one.name === name && one.edge !== undefined),
+  );
+  const shown = title ?? id;
   const isRenaming = useInteraction(
     ({ interaction }) => interaction.kind === 'renaming' && interaction.node === id,
   );
@@ -115,15 +120,15 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
       ) : (
         <span
           className={styles['name']}
-          title={id}
-          data-long={id.length >= NAME_LENGTH_MIN - 1}
-          data-end={id.length > 2 * END_LENGTH ? id.slice(-END_LENGTH) : undefined}
-          data-wraps={id.length > NAME_LENGTH_MIN}
+          title={title === undefined ? id : `${title}, the node ${id}`}
+          data-long={shown.length >= NAME_LENGTH_MIN - 1}
+          data-end={shown.length > 2 * END_LENGTH ? shown.slice(-END_LENGTH) : undefined}
+          data-wraps={shown.length > NAME_LENGTH_MIN}
         >
-          {withBreaks(id)}
+          {withBreaks(shown)}
         </span>
       )}
-      {callee === id || node.wait !== undefined || isRenaming ? null : (
+      {callee === id || title !== undefined || node.wait !== undefined || isRenaming ? null : (
         <span
           className={styles['function']}
           title={`${node.dag === undefined ? 'Function' : 'DAG'} ${callee}`}

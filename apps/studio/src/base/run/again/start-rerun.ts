@@ -33,10 +33,14 @@ export async function startRerun(
   navigate: (address: string) => void,
 ): Promise<string | undefined> {
   const { invocation, dag = '', consistency } = run;
+  const hold = dryRun ? { mockResponses: mocksOf(backend), send } : undefined;
+  const held = dryRun && 'hold';
   if (run.function !== undefined) {
-    const options = { dryRun, idempotencyKey: dryRun ? undefined : retryKeyOf(invocation) };
-    const made = await startFunction(backend, run.function, { rerun: { invocation } }, options);
+    const idempotencyKey = dryRun ? undefined : retryKeyOf(invocation);
+    const body = { rerun: { invocation }, hold, draft: dryRun ? run.draft : undefined };
+    const made = await startFunction(backend, run.function, body, { dryRun: held, idempotencyKey });
     if (!made.ok) return made.problem.detail;
+    if (send !== undefined) noteToldToSend(made.value.invocation);
     navigate(listedRunAddress({ ...run, invocation: made.value.invocation }));
     return undefined;
   }
@@ -45,12 +49,11 @@ export async function startRerun(
   if (prepared === undefined) return 'The draft has a problem, which the editor shows.';
   const { name, draft } = prepared;
   const rerun = { invocation, from: from === undefined ? undefined : [from], renamed };
-  const hold = dryRun ? { mockResponses: mocksOf(backend), send } : undefined;
   const body = { rerun, hold, draft, consistency, keepResults: true };
   const isRetry = from === undefined && draft === undefined && !dryRun;
   const idempotencyKey = isRetry ? retryKeyOf(invocation) : undefined;
   const response = await startDag(backend, name, body, {
-    dryRun: dryRun && 'hold',
+    dryRun: held,
     idempotencyKey,
   });
   if (!response.ok) {

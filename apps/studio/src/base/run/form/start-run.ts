@@ -28,6 +28,10 @@ export interface RunRequest {
   readonly session: string | undefined;
   /** The nodes of the DAG that have a mock in the form. */
   readonly mocked?: readonly NodeId[];
+  /** Sends the request. By default it starts one run. */
+  readonly send?:
+    | ((dag: DagName, body: DagInvocationBody) => ReturnType<typeof startDag>)
+    | undefined;
   /** Resolves to `undefined` if the draft is refused. */
   readonly prepare: () => Promise<PreparedDag | undefined>;
 }
@@ -72,7 +76,7 @@ export async function startRun(backend: Backend, request: RunRequest): Promise<R
     draft,
     keepResults: true,
   };
-  const response = await startDag(backend, name, body);
+  const response = await (request.send?.(name, body) ?? startDag(backend, name, body));
   if (response.ok) {
     rememberOwnRun(response.value.invocation);
     return { status: 'started', invocation: response.value.invocation, dag: name };

@@ -4,15 +4,18 @@ import { type NodeId, parseJsonText } from '@stormglass/core';
 import { hasHiddenPart } from './hidden-inputs.ts';
 import { type ArgumentField, typedText } from './invocation-form.ts';
 
-/** Values that the trace has truncated or hidden are left out, since nothing in the form would tell. */
+/**
+ * Values that the trace has truncated or hidden are left out, since nothing in the form would tell. So is a
+ * port with a default, whose next change the text would override.
+ */
 export function textsOfRun(
   fields: readonly ArgumentField[],
   nodes: ReadonlyMap<NodeId, Pick<NodeRun, 'arguments'>>,
 ): ReadonlyMap<string, string> {
   return new Map(
-    fields.flatMap(({ id, node, parameter }): readonly [string, string][] => {
+    fields.flatMap(({ id, node, parameter, defaultText }): readonly [string, string][] => {
       const args = new Map(Object.entries(nodes.get(node)?.arguments ?? {})).get(parameter);
-      if (args === undefined || hasHiddenPart(args)) return [];
+      if (args === undefined || defaultText !== undefined || hasHiddenPart(args)) return [];
       const parsed = parseJsonText(args);
       return parsed.ok ? [[id, typedText(parsed.value)]] : [];
     }),

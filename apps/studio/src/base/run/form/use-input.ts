@@ -19,10 +19,11 @@ export function useInput() {
   const fields = useMemo(() => argumentFieldsOf(dag, functions), [dag, functions]);
   const mocked = dag.nodes.map(({ id }) => id).filter((id) => form.mocks.has(mockId(id)));
   const waits = new Set(dag.nodes.flatMap(({ id, wait }) => (wait === undefined ? [] : id)));
-  // The card leaves out a wait's `until`, which few runs set. The dialog has it.
+  // The card leaves out a default, which its node shows, and a wait's `until`. The dialog has them.
   const onCard = fields.filter(
-    ({ id, node, parameter }) =>
-      !waits.has(node) || parameter !== 'until' || (form.texts.get(id) ?? '').trim() !== '',
+    ({ id, node, parameter, defaultText }) =>
+      (defaultText === undefined && (!waits.has(node) || parameter !== 'until')) ||
+      (form.texts.get(id) ?? '').trim() !== '',
   );
   return { dag, functions, form, fields, onCard, mocked };
 }

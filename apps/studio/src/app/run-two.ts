@@ -1,0 +1,61 @@
+/** Starts two real runs at the same moment, and finds out whether they have lost an update. */
+import { type ApiResult, getInvocation, getTrace, invokeDagConcurrently } from '@stormglass/client';
+import type { DagInvocationBody, InvocationStatus } from '@stormglass/contract';
+import type { DagName, InvocationId, Key } from '@stormglass/core';
+import type { Backend } from '../base/backend/backend.ts';
+import { findMarkedRun } from '../base/backend/search-runs.ts';
+
+export interface TwoRuns {
+  /** The run to show: the one that has lost an update or failed, or else the later one. */
+  readonly invocation: InvocationId;
+  /** Set if an update of this key was lost, or the two have write skew on it. */
+  readonly key?: Key;
+  /** Says what has happened instead. */
+  readonly note?: string;
+}
+
+async function markedRun(
+  backend: Backend,
+  id: InvocationId,
+): Promise<InvocationStatus | undefined> {
+  // A trace is answered only once the history has the run's events, from which the marks are made.
+  const [run] = await Promise.all([getInvocation(backend, id), getTrace(backend, id)]);
+  const marked = run.ok ? await findMarkedRun(backend, run.value) : run;
+  return (marked.ok && marked.value) || undefined;
+}
+
+function noteOf(runs: readonly (InvocationStatus | undefined)[]): string {
+  if (runs.some((run) => run?.status === 'suspended')) return 'Two runs have started, and wait.';
+  if (runs.some((run) => run?.status === 'failed'))
+    return 'Two runs have started, and not both succeeded.';
+  if (
+    runs.some((run) => run?.marks?.['lost-update'] === undefined || run.marks.incomplete === true)
+  )
+    return 'Both runs are done. The history cannot tell whether they lost an update.';
+  return runs.some((run) => (run?.attempts ?? 1) > 1)
+    ? 'No update was lost: one of the two runs started again.'
+    : 'Both runs are done, and no update was lost this time.';
+}
+
+export async function runTwo(
+  backend: Backend,
+  dag: DagName,
+  body: DagInvocationBody,
+): Promise<ApiResult<TwoRuns>> {
+  const started = await invokeDagConcurrently(backend, dag, { ...body, trace: 'full' });
+  if (!started.ok) return started;
+  const { invocations, refused } = started.value;
+  const last = invocations.at(-1) ?? '';
+  if (refused !== undefined)
+    return {
+      ok: true,
+      value: { invocation: last, note: `Only one run has started. ${refused.detail}` },
+    };
+  const runs = await Promise.all(invocations.map((id) => markedRun(backend, id)));
+  const [anomaly] = runs.flatMap((run) => {
+    const [mark] = [...(run?.marks?.['lost-update'] ?? []), ...(run?.marks?.['write-skew'] ?? [])];
+    return run && mark ? { invocation: run.invocation, key: mark.key } : [];
+  });
+  const invocation = runs.find((run) => run?.status === 'failed')?.invocation ?? last;
+  return { ok: true, value: anomaly ?? { invocation, note: noteOf(runs) } };
+}

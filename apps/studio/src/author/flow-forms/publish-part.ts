@@ -1,0 +1,67 @@
+/** Publishes some nodes as a new DAG, since a node runs only a published one. */
+import { importBundle } from '@stormglass/client';
+import { type DagName, type FunctionName, functionsCalledBy } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import { loadDags } from '../../base/document/callee-store.ts';
+import { type DagDocument, toDagBody } from '../../base/document/document.ts';
+import {
+  functionStoreOf,
+  loadSource,
+  unpublishedOf,
+  withCode,
+} from '../../base/document/function-store.ts';
+
+/** The part's functions that were never published. They are published with it, which nobody else can notice. */
+export const newFunctionsOf = (backend: Backend, part: DagDocument): FunctionName[] =>
+  [...new Set(functionsCalledBy(part))].filter(
+    (name) => unpublishedOf(functionStoreOf(backend).getState(), name) !== undefined,
+  );
+
+/** A run brings only the drafts of its own nodes, so one inside the part would silently stop counting. */
+export function draftRefusal(backend: Backend, part: DagDocument): string | undefined {
+  const state = functionStoreOf(backend).getState();
+  const changed = functionsCalledBy(part).find(
+    (name) => state.drafts.has(name) && unpublishedOf(state, name) === undefined,
+  );
+  return (
+    changed &&
+    `A sub-DAG runs the published code, and ${changed} has a draft. Publish or discard that first.`
+  );
+}
+
+/** The part with its top left corner at the origin. */
+function atOrigin(part: DagDocument): DagDocument {
+  const places = [...part.places.values()];
+  const [left, top] = [
+    Math.min(...places.map(({ x }) => x)),
+    Math.min(...places.map(({ y }) => y)),
+  ];
+  const moved = [...part.places].map(
+    ([id, { x, y }]) => [id, { x: x - left, y: y - top }] as const,
+  );
+  return { ...part, places: new Map(moved) };
+}
+
+/** Resolves to an error message, or to `undefined` on success. It replaces nothing that exists. */
+export async function publishPart(
+  backend: Backend,
+  name: DagName,
+  part: DagDocument,
+): Promise<string | undefined> {
+  const { drafts } = functionStoreOf(backend).getState();
+  const functions = newFunctionsOf(backend, part).flatMap((one) => {
+    const draft = drafts.get(one);
+    return draft === undefined ? [] : { ...withCode(draft.unpublished, draft), name: one };
+  });
+  const paths = [`dags/${name}`, ...functions.map((one) => `functions/${one.name}`)];
+  const saved = await importBundle(backend, {
+    stormglass: 1,
+    onConflict: 'replace',
+    functions,
+    dags: [{ ...toDagBody(atOrigin(part)), name }],
+    ifMatch: Object.fromEntries(paths.map((path) => [path, null])),
+  });
+  if (!saved.ok) return saved.problem.detail;
+  await Promise.all([loadDags(backend), ...functions.map((one) => loadSource(backend, one.name))]);
+  return undefined;
+}

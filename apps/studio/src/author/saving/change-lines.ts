@@ -1,0 +1,60 @@
+/** Says in a few lines how a draft differs from the published DAG. Pure. */
+import type { DagDetail } from '@stormglass/contract';
+import { canonicalJson, settingLinesOf } from '@stormglass/core';
+import { type Change, dagChangesOf } from '../../base/diff/dag-changes.ts';
+import { levelOf } from '../../base/document/document.ts';
+import { countText, durationText } from '../../base/text/format-amount.ts';
+import { levelWords } from '../../base/text/levels.ts';
+import { capital, namesText } from '../../base/text/phrases.ts';
+
+const timeText = (ms: number | undefined): string =>
+  ms === undefined ? 'the default' : durationText(ms * 1_000);
+
+function settingLines(before: DagDetail, after: DagDetail): string[] {
+  const [earlier, later] = [settingLinesOf(before), settingLinesOf(after)];
+  const changed = [...new Set(earlier).symmetricDifference(new Set(later))];
+  // A line is a label, and then a value as JSON or as one word.
+  const labels = new Set(changed.map((line) => line.replace(/ (?:[{["].*|\S+)$/u, '')));
+  return labels.size === 0 ? [] : [`Settings: ${[...labels].join(', ')}`];
+}
+
+/** @param before `undefined` if the DAG is new */
+export function changeLinesOf(before: DagDetail | undefined, after: DagDetail): string[] {
+  const level = levelWords(levelOf(after));
+  if (before === undefined)
+    return [`${countText(after.nodes.length, 'node')}, at the level ${level}`];
+  const { nodes, edges } = dagChangesOf(before, after, []);
+  const line = (change: Change, noun: string, names: readonly string[]) =>
+    names.length === 0
+      ? []
+      : `${capital(change)} ${noun}${names.length > 1 ? 's' : ''}: ${namesText(names)}`;
+  const lines = [
+    levelOf(before) === levelOf(after) ? [] : `Level: ${levelWords(levelOf(before))} → ${level}`,
+    before.timeoutMs === after.timeoutMs
+      ? []
+      : `Time-out: ${timeText(before.timeoutMs)} → ${timeText(after.timeoutMs)}`,
+    settingLines(before, after),
+    ...(['added', 'changed', 'removed'] as const).map((change) =>
+      line(
+        change,
+        'node',
+        nodes.flatMap((one) => (one.change === change ? one.node.id : [])),
+      ),
+    ),
+    ...(['added', 'removed'] as const).map((change) =>
+      line(change, 'line', [
+        ...new Set(
+          edges.flatMap((one) => (one.change === change ? `${one.from} → ${one.to}` : [])),
+        ),
+      ]),
+    ),
+  ].flat();
+  if (lines.length > 0) return lines;
+  const isMoved = canonicalJson(before.layout ?? {}) !== canonicalJson(after.layout ?? {});
+  const isReordered = canonicalJson(before.edges) !== canonicalJson(after.edges);
+  return isReordered
+    ? ['The order of its lines']
+    : isMoved
+      ? ['Only the drawing: places and notes']
+      : [];
+}
