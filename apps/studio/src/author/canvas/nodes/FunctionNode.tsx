@@ -25,7 +25,7 @@ import { Suspense } from '../../../base/ui/Suspense.tsx';
 import { openMark } from '../../paths/mark-store.ts';
 import { withCode } from '../../paths/Words.tsx';
 import { dropHintStore } from '../interactions/dragged-link.ts';
-import { blockTitleOf } from '../../../base/picture/block-look.ts';
+import { blockOf, blockTitleOf } from '../../../base/picture/block-look.ts';
 import { NodeIcon } from '../../../base/picture/NodeCard.tsx';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { FlowNode } from '../flow-model.ts';
@@ -52,11 +52,11 @@ const NAME_LENGTH_MIN = 11;
 /** The characters that one line of a name has from afar. */
 const END_LENGTH = 10;
 
-function NodeMarks({ data: { usesCloud, problem, mark } }: Pick<FlowNode, 'data'>) {
+function NodeMarks({ data: { node, usesCloud, problem, mark } }: Pick<FlowNode, 'data'>) {
   const title = mark?.title.replaceAll('`', '');
   return (
     <>
-      {usesCloud ? (
+      {usesCloud && blockOf(node) === undefined ? (
         <Database size={14} className={styles['cloud']} aria-label="Uses keys of the store" />
       ) : null}
       {problem === undefined && mark !== undefined && (
