@@ -1,4 +1,5 @@
 /** `@stormglass/client` against a real server. */
+import { hash } from 'node:crypto';
 import * as sdk from '@stormglass/client';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 import { publishedOperations } from '../drivers/published-api.ts';
@@ -169,6 +170,10 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   ])
     await route(client);
   await sdk.putScaling(client, { machinesMax: 4 });
+  const sha256 = hash('sha256', 'model');
+  expect(await sdk.unwrap(sdk.lookUpBlobs(client, [sha256]))).toEqual([sha256]);
+  await sdk.putBlob(client, sha256, new Blob(['model']));
+  expect(await new Response(await sdk.unwrap(sdk.getBlob(client, sha256))).text()).toBe('model');
   const backup = await sdk.unwrap(sdk.takeBackup(client));
   expect(await new Response(backup).text()).toMatch(/^Stormglass backup 1\n/u);
   await sdk.listCachedKeys(client, 'w1');

@@ -1,5 +1,6 @@
 /** Python functions on one real server. The tests are in the folder `python`, by subject. */
 import { cloudburstTests } from './python/cloudburst.ts';
+import { fileTests } from './python/files.ts';
 import { folderTests } from './python/folder.ts';
 import { languageTests } from './python/language.ts';
 import { test, withoutPython } from './python/python-fixture.ts';
@@ -13,3 +14,4 @@ test.describe('saving', savingTests);
 test.describe('the language', languageTests);
 test.describe('from a folder', folderTests);
 test.describe('Cloudburst', cloudburstTests);
+test.describe('files', fileTests);

@@ -89,7 +89,7 @@ const pathOf = (path: string, params: ValidRequest['params']): string =>
 
 export function validRequest(
   operation: Operation,
-  { params, query, body }: ValidRequest,
+  { params, query, body, bytes }: ValidRequest,
   format: Format,
 ): DrawnRequest {
   const type = `application/${format}`;
@@ -98,6 +98,10 @@ export function validRequest(
     path: pathOf(operation.path, params) + (query === undefined ? '' : `?${query}`),
     headers: body === undefined ? { accept: type } : { accept: type, 'content-type': type },
     body: body && encode(format, body, (_place, usual) => usual),
+    ...(bytes !== undefined && {
+      headers: { accept: type, 'content-type': 'application/octet-stream' },
+      body: Buffer.from(bytes),
+    }),
   };
 }
 

@@ -1,6 +1,7 @@
 /**
  * The fuzzer's corpus: a valid request for each operation, and the resources that it needs.
  */
+import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DagBody, TriggerBody } from '@stormglass/client';
 import type { ApiDriver } from '../../drivers/api-driver.ts';
@@ -45,6 +46,8 @@ const triggerAt = (path: string) =>
     enabled: true,
   }) satisfies TriggerBody;
 
+const BLOB = 'model';
+
 const SECRET = { value: 'open sesame', hosts: ['api.pay.example', '*.chat.example:8443'] };
 
 const LESSON_FILE = new URL('../../../lessons/04-the-lost-passenger.md', import.meta.url);
@@ -74,6 +77,8 @@ export interface ValidRequest {
   /** The required part of the query, without `?`. */
   readonly query?: string | undefined;
   readonly body?: object | undefined;
+  /** A file, in place of `body`. */
+  readonly bytes?: string;
 }
 
 export class ValidRequests {
@@ -103,8 +108,8 @@ export class ValidRequests {
       const { params, ...rest } = await this.of({ ...operation, path }, isFailing);
       // The resources are in `main`, so only requests that need none go to another space.
       const isSelfContained =
-        (!/\{|api-keys|rollback/u.test(path) && rest.query === undefined) ||
-        (operation.method === 'PUT' && !/dags|triggers/u.test(path));
+        (!/\{|api-keys|rollback|blob/u.test(path) && rest.query === undefined) ||
+        (operation.method === 'PUT' && !/dags|triggers|blobs/u.test(path));
       return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, ...rest };
     }
     if (/\/key(?:\/|$|-replicas$)/u.test(operation.path)) {
@@ -113,6 +118,13 @@ export class ValidRequests {
         : operation.path.replace('/key', '/keys/{key}');
       const { params, body } = await this.of({ ...operation, path }, isFailing);
       return { params: {}, query: `name=${params['key']}`, body };
+    }
+    if (operation.path.includes('/blobs/')) {
+      const sha256 = hash('sha256', BLOB);
+      const sent = { body: BLOB, headers: { 'content-type': 'application/octet-stream' } };
+      if (operation.method === 'PUT') return { params: { sha256 }, bytes: BLOB };
+      await this.#api.http.request('PUT', `/api/v1/blobs/${sha256}`, sent);
+      return { params: { sha256 } };
     }
     this.#count += 1;
     const params = await this.#paramsOf(operation, isFailing);
@@ -154,6 +166,7 @@ export class ValidRequests {
         memoryMb: 64,
         parameters: ['x'],
       },
+      'POST /blob-lookups': { hashes: [hash('sha256', BLOB)] },
       'PUT /dags/{name}': dag,
       'PUT /cluster/scaling': {
         objective: { p99Ms: 60_000 },

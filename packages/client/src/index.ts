@@ -36,6 +36,7 @@ export {
   putSecret,
 } from './routes/secrets.ts';
 export { takeBackup } from './routes/backups.ts';
+export { getBlob, lookUpBlobs, putBlob } from './routes/blobs.ts';
 export {
   addWorker,
   drainWorker,

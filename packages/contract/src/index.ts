@@ -272,6 +272,16 @@ export {
   SOURCE_LENGTH_MAX,
 } from './http/functions.ts';
 export {
+  BLOB_BYTES_MAX,
+  blobLookupsBody,
+  type BlobReceived,
+  blobReceived,
+  BLOBS_MAX,
+  blobTable,
+  missingBlobs,
+  sha256,
+} from './http/blobs.ts';
+export {
   dagInvocationBody,
   type DagInvocationBody,
   functionInvocationBody,

@@ -50,7 +50,7 @@ export class WholeEntries {
   /** Gives `work` an empty folder on the same disk, which is removed when the work has ended. */
   async withUnfinished<T>(work: (folder: string) => Promise<T>): Promise<T> {
     await mkdir(this.folder, { recursive: true });
-    await this.removeUnfinished(ABANDONED_MS);
+    await this.#removeAbandoned();
     const unfinished = await mkdtemp(join(this.folder, UNFINISHED));
     try {
       return await work(unfinished);
@@ -67,11 +67,11 @@ export class WholeEntries {
   }
 
   /** Removes what a killed server has left. */
-  async removeUnfinished(ageMs: number): Promise<void> {
+  async #removeAbandoned(): Promise<void> {
     const all = await readdir(this.folder).catch(() => []);
     for (const name of all.filter((one) => one.startsWith(UNFINISHED))) {
       const found = await stat(this.pathOf(name)).catch(() => undefined);
-      if (found !== undefined && Date.now() - found.mtimeMs >= ageMs)
+      if (found !== undefined && Date.now() - found.mtimeMs > ABANDONED_MS)
         await removeQuietly(this.pathOf(name));
     }
   }

@@ -1,7 +1,14 @@
 // Requests to one space of a server. Not through `fetch`, which refuses some ports and gives up on a run
 // after five minutes.
+import { Readable } from 'node:stream';
 import { text as textOf } from 'node:stream/consumers';
-import { refused, unreachable, wrongUsage } from './command-failure.mjs';
+import { CommandFailure, refused, unreachable, wrongUsage } from './command-failure.mjs';
+
+/**
+ * @typedef {'GET' | 'PUT' | 'POST' | 'DELETE'} Method
+ * @typedef {string | AsyncIterable<Buffer>} Body JSON text, or the bytes of a file
+ * @typedef {import('node:http').IncomingMessage} Response
+ */
 
 /** The server keeps the stored fields that are newer than this. */
 export const CONTRACT_VERSION = 21;
@@ -9,7 +16,7 @@ export const CONTRACT_VERSION = 21;
 export const URL_DEFAULT = 'http://127.0.0.1:4600';
 
 const CONNECT_MS_MAX = 10_000;
-/** The longest silence of a server. A run may take ten minutes. */
+/** The longest silence of a server. A run may take ten minutes, and so may storing a file. */
 const SILENCE_MS_MAX = { GET: 60_000, PUT: 60_000, DELETE: 60_000, POST: 11 * 60_000 };
 
 /**
@@ -57,6 +64,23 @@ function placeOf({ hostname, port, pathname }) {
   return `${isLocal ? 'localhost' : host}:${port}${prefixOf(pathname)}`;
 }
 
+/**
+ * An answer that comes early is a refusal, and the rest of the file is then not sent.
+ *
+ * @param {AsyncIterable<Buffer>} pieces
+ * @param {import('node:http').ClientRequest} sent
+ */
+function sendFile(pieces, sent) {
+  const file = Readable.from(pieces, { objectMode: false });
+  file.on('error', (error) => sent.destroy(error)).pipe(sent);
+  sent.on('close', () => file.destroy());
+  sent.on('response', (response) => {
+    if (sent.writableEnded) return;
+    file.unpipe(sent);
+    response.on('end', () => sent.destroy());
+  });
+}
+
 export class Server {
   #url;
   #root;
@@ -89,21 +113,47 @@ export class Server {
   /**
    * Resolves to the JSON text of the answer, and rejects with the failure of the command.
    *
-   * @param {'GET' | 'PUT' | 'POST' | 'DELETE'} method
+   * @param {Method} method
    * @param {string} path below `/api/v1`
-   * @param {string} [body] JSON text
+   * @param {Body} [body]
    * @param {Record<string, string>} [headers]
    */
   async send(method, path, body, headers) {
-    const { status, text, location } = await this.#exchange(method, path, body, headers).catch(
-      (/** @type {NodeJS.ErrnoException} */ error) => {
-        throw unreachable(
-          `No server answers at ${this.address} (${error.code ?? error.message}). ` +
-            'Start one with `stormglass`, or name another with --url.',
-        );
-      },
+    const response = await this.#exchange(method, path, body, headers).catch(this.#noAnswer);
+    if (response.statusCode !== 204 || method !== 'DELETE') return this.#read(response);
+    response.resume();
+    return '';
+  }
+
+  /**
+   * Resolves to the bytes of a file, and rejects like `send`.
+   *
+   * @param {string} path
+   * @returns {Promise<AsyncIterable<Buffer>>}
+   */
+  async download(path) {
+    const response = await this.#exchange('GET', path).catch(this.#noAnswer);
+    if (response.statusCode !== 200) await this.#read(response);
+    return response;
+  }
+
+  /** @param {NodeJS.ErrnoException} error */
+  #noAnswer = (error) => {
+    // The file that is being sent may have failed.
+    if (error instanceof CommandFailure || error.path !== undefined) throw error;
+    throw unreachable(
+      `No server answers at ${this.address} (${error.code ?? error.message}). ` +
+        'Start one with `stormglass`, or name another with --url.',
     );
-    if (status === 204 && method === 'DELETE') return '';
+  };
+
+  /** @param {Response} response */
+  async #read(response) {
+    const {
+      statusCode: status = 0,
+      headers: { location },
+    } = response;
+    const text = await textOf(response).catch(this.#noAnswer);
     const answer = parseObject(text);
     if (answer !== undefined && status < 300) return text;
     if (answer !== undefined && 'type' in answer && 'detail' in answer) {
@@ -128,31 +178,34 @@ export class Server {
   }
 
   /**
-   * @param {'GET' | 'PUT' | 'POST' | 'DELETE'} method
+   * @param {Method} method
    * @param {string} path
-   * @param {string | undefined} body
-   * @param {Record<string, string> | undefined} more
+   * @param {Body} [body]
+   * @param {Record<string, string>} [more]
+   * @returns {Promise<Response>}
    */
   async #exchange(method, path, body, more) {
     const { request } =
       this.#url.protocol === 'https:' ? await import('node:https') : await import('node:http');
+    const isFile = typeof body === 'object';
     const headers = {
       accept: 'application/json',
       // The commands pass on values that they do not know, so the server may list everything.
       'stormglass-contract': String(CONTRACT_VERSION),
-      ...(body !== undefined && { 'content-type': 'application/json' }),
+      ...(body !== undefined && {
+        'content-type': isFile ? 'application/octet-stream' : 'application/json',
+      }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
       ...more,
     };
-    /** @type {import('node:http').IncomingMessage} */
-    const response = await new Promise((resolve, reject) => {
+    return new Promise((resolve, reject) => {
       const options = { method, headers, path: this.#root + path, timeout: CONNECT_MS_MAX };
       const sent = request(this.#url, options, resolve).on('error', reject);
       // This replaces the time-out above once the connection stands.
-      sent.setTimeout(SILENCE_MS_MAX[method], () => sent.destroy(new Error('no answer in time')));
-      sent.end(body);
+      const silenceMs = SILENCE_MS_MAX[isFile ? 'POST' : method];
+      sent.setTimeout(silenceMs, () => sent.destroy(new Error('no answer in time')));
+      if (isFile) sendFile(body, sent);
+      else sent.end(body);
     });
-    const { statusCode: status = 0, headers: answered } = response;
-    return { status, location: answered.location, text: await textOf(response) };
   }
 }

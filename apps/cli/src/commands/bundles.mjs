@@ -1,20 +1,22 @@
 // `stormglass export` and `stormglass import`.
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { failureOf, refused, wrongUsage } from '../base/command-failure.mjs';
 import { FolderReader } from '../folder/folder-reader.mjs';
 import { remark } from '../base/output.mjs';
 import { planFolder } from '../folder/plan-folder.mjs';
+import { downloadBlobs, uploadBlobs } from './blobs.mjs';
 import { counted, sendBundle } from './send-bundle.mjs';
 import {
   decodeText,
+  isObject,
   parseJsonObject,
   placeOfField,
   readStandardInput,
   STANDARD_INPUT,
   wrongFieldOf,
 } from '../base/user-text.mjs';
-import { writeFolder } from '../folder/write-folder.mjs';
+import { blobsLackingIn, holds, writeFolder } from '../folder/write-folder.mjs';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
@@ -54,6 +56,26 @@ function replaceFile(path, text) {
   }
 }
 
+/**
+ * The blobs that a bundle's functions name. Those of `shop.json` lie in the folder `shop.blobs`.
+ *
+ * @param {string} bundlePath
+ * @param {unknown} functions as the bundle has them, which nobody may have checked yet
+ */
+function blobsBeside(bundlePath, functions) {
+  const folder = `${bundlePath.replace(/\.json$/iu, '')}.blobs`;
+  const all = [functions]
+    .flat()
+    .flatMap((one) => (isObject(one) && isObject(one['blobs']) ? Object.values(one['blobs']) : []));
+  const blobs = all.filter(isObject).flatMap(({ sha256, bytes }) => {
+    if (typeof sha256 !== 'string' || !/^[\da-f]{64}$/u.test(sha256) || typeof bytes !== 'number')
+      return [];
+    const path = join(folder, sha256);
+    return { sha256, bytes, path, file: path };
+  });
+  return { folder, blobs: [...new Map(blobs.map((one) => [one.sha256, one])).values()] };
+}
+
 /** @param {CommandCall} call */
 export async function exportSpace({ server, operands: [path = ''], options }) {
   const isBundle = /\.json$/iu.test(path);
@@ -63,6 +85,14 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
   /** @type {Bundle} */
   const bundle = await server.get(options.data ? '/bundle?data=true' : '/bundle');
   if (isBundle) {
+    const { folder, blobs } = blobsBeside(path, bundle.functions);
+    const reader = new FolderReader(folder);
+    await downloadBlobs(
+      server,
+      blobs.filter((one) => !holds(reader, one.sha256, one)),
+    );
+    if (blobs.length > 0)
+      await remark(`The functions' blobs are in ${folder}. Keep it beside ${path}.`);
     const text = textOfBundle(bundle);
     replaceFile(path, text);
     if (Buffer.byteLength(text) > IMPORT_MAX.bytes || (bundle.data?.length ?? 0) > IMPORT_MAX.keys)
@@ -71,7 +101,9 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
       );
   } else {
     const plan = planFolder(new FolderReader(path), bundle, options.env);
-    const written = writeFolder(path, plan);
+    const blobs = blobsLackingIn(path, plan);
+    await downloadBlobs(server, blobs);
+    const written = [...blobs.map(({ file }) => file), ...writeFolder(path, plan)];
     for (const file of plan.replaced) await remark(`removed  ${file}`);
     for (const file of written) await remark(`wrote    ${file}`);
   }
@@ -94,7 +126,10 @@ export async function importBundle(call) {
     throw wrongUsage(`${path} is a folder. \`stormglass deploy\` takes those.`);
   const file = path === '-' ? STANDARD_INPUT : path;
   const text = path === '-' ? await readStandardInput() : decodeText(readFileSync(path), file);
-  parseJsonObject(text, file);
+  const { blobs } = blobsBeside(path, parseJsonObject(text, file)['functions']);
+  // The server may have the others, and otherwise names them.
+  const present = blobs.filter((one) => existsSync(one.path));
+  if (!call.options['dry-run']) await uploadBlobs(call.server, present);
   try {
     await sendBundle(call, text, { onConflict, enableTriggers });
   } catch (error) {

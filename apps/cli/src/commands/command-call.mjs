@@ -73,7 +73,7 @@ stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no 
 FOLDER is the current one by default:
 
   functions/NAME.ts   a function: .js, .mjs, .cjs or .ts; or NAME/index.js
-  functions/NAME.py   a Python function; or NAME/main.py
+  functions/NAME.py   a Python function; or NAME/main.py, with all its files
   lib/                shared code, which functions import by its path
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint, a schedule or a key trigger

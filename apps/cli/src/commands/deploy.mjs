@@ -19,6 +19,7 @@ import { USUAL_TARGET } from '../folder/markers.mjs';
 import { namesMeantBy } from '../folder/passed-over.mjs';
 import { endOnSignal, print, remark, report } from '../base/output.mjs';
 import { FolderBundle } from '../folder/read-folder.mjs';
+import { uploadBlobs } from './blobs.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
 import { projectOf, readSettings } from '../folder/settings.mjs';
 import { withFields } from '../base/user-text.mjs';
@@ -40,6 +41,29 @@ const NO_PROJECTS = 'This server is of an earlier release and knows no projects'
 function knowsNoProjects(error) {
   const { errors = [] } = failureOf(error).problem;
   return errors.some(({ field, message }) => field === '/project' && message.includes('no such'));
+}
+
+/**
+ * Whether the refusal is that of version 1.0.0, which has neither blobs nor the hashes of packages.
+ *
+ * @param {import('../base/command-failure.mjs').Problem} problem
+ */
+const knowsNoBlobs = ({ errors = [] }) =>
+  errors.some(
+    ({ field, message }) => /\/(?:blobs|hashes)$/u.test(field) && message.includes('no such'),
+  );
+
+/**
+ * A server or a space that has no blobs refuses the bundle next, and names the function then.
+ *
+ * @param {CommandCall} call
+ * @param {FolderBundle} bundle
+ */
+async function sendBlobs({ server, options }, { blobs }) {
+  if (options['dry-run']) return;
+  await uploadBlobs(server, blobs).catch((/** @type {unknown} */ error) => {
+    if (!['not-found', 'unsupported-language'].includes(failureOf(error).problem.type)) throw error;
+  });
 }
 
 /**
@@ -133,6 +157,7 @@ async function send(call, reader, bundle) {
     return await postDeploy(call, bundle.text, projectOf(reader));
   } catch (error) {
     const { exitCode, problem } = failureOf(error);
+    if (knowsNoBlobs(problem) && bundle.leaveOutBlobsAndHashes()) return send(call, reader, bundle);
     const { function: name = '' } = problem;
     const mayGo = exitCode === EXIT_CODES.refused && bundle.mayBeHelper(name);
     if (!mayGo || (await hasInPython(call, name)) || !bundle.leaveOut(problem)) throw error;
@@ -181,6 +206,7 @@ async function deployOnce(call, reader, told) {
   const bundle = await readBundle(call, reader);
   checkEnvironment(call, reader);
   for (const [name, failure] of bundle.unread) if (await hasInPython(call, name)) throw failure;
+  await sendBlobs(call, bundle);
   /** @param {readonly string[]} sentences */
   const remarkNew = async (sentences) => {
     for (const sentence of sentences) if (told?.includes(sentence) !== true) await remark(sentence);

@@ -32,6 +32,9 @@ export function languageOf(path) {
 }
 
 /** @param {string} path */
+export const isScript = (path) => /\.[cm]?[jt]sx?$/iu.test(path);
+
+/** @param {string} path */
 export const isPythonTest = (path) => /(?:^|\/)(?:test_[^/]*|[^/]*_test|conftest)\.py$/u.test(path);
 
 /**

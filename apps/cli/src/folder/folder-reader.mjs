@@ -1,6 +1,15 @@
 // Reads files of a folder, and remembers what it looked at: only a change there can change a deployment.
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { createHash } from 'node:crypto';
+import {
+  closeSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
+import { join, posix, resolve } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
 import { parseToml } from '../base/toml.mjs';
 import { isIgnored, mayHaveComments } from './folder-layout.mjs';
@@ -12,24 +21,52 @@ import {
   withoutComments,
 } from '../base/user-text.mjs';
 
-/** Links can lead in a circle. */
-const DEPTH_MAX = 12;
+/** @typedef {{ sha256: string, bytes: number }} Blob */
+
+/** @type {Map<string, { state: string, blob: Blob }>} By full path, so that a watched model is read once. */
+const hashed = new Map();
+
+/** @param {string} path */
+function blobAt(path) {
+  const [hash, piece, file] = [
+    createHash('sha256'),
+    Buffer.allocUnsafe(2 ** 20),
+    openSync(path, 'r'),
+  ];
+  try {
+    let bytes = 0;
+    for (let length = readSync(file, piece); length > 0; length = readSync(file, piece)) {
+      hash.update(piece.subarray(0, length));
+      bytes += length;
+    }
+    return { sha256: hash.digest('hex'), bytes };
+  } finally {
+    closeSync(file);
+  }
+}
 
 /**
  * A folder's state is its names, so that an editor's swap file changes nothing.
  *
  * @param {string} path
- * @returns {{ kind: 'file' | 'folder' | 'none', state: string, names?: string[] }}
+ * @returns {{ kind: 'file' | 'folder' | 'none', state: string, size?: number, names?: string[],
+ *   ignored?: string[] }}
  */
 function look(path) {
   try {
     const stats = statSync(path);
     if (stats.isDirectory()) {
-      const names = readdirSync(path).filter((name) => !isIgnored(name));
-      return { kind: 'folder', state: `/${names.toSorted().join('/')}`, names: names.toSorted() };
+      const all = readdirSync(path).toSorted();
+      const names = all.filter((name) => !isIgnored(name));
+      return {
+        kind: 'folder',
+        state: `/${names.join('/')}`,
+        names,
+        ignored: all.filter(isIgnored),
+      };
     }
     const state = [stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join(' ');
-    return { kind: stats.isFile() ? 'file' : 'none', state };
+    return { kind: stats.isFile() ? 'file' : 'none', state, size: stats.size };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : undefined;
     return { kind: 'none', state: String(code) };
@@ -73,6 +110,52 @@ export class FolderReader {
   }
 
   /**
+   * The paths that `list` leaves out.
+   *
+   * @param {string} path
+   */
+  ignoredIn(path) {
+    return (this.#look(path).ignored ?? []).map((name) => posix.join(path, name));
+  }
+
+  /**
+   * Whether the path is a link to a folder on the way to it.
+   *
+   * @param {string} path
+   */
+  leadsBack(path) {
+    if (this.kindOf(path) !== 'folder') return false;
+    const real = realpathSync(join(this.folder, path));
+    const steps = path.split('/');
+    return steps.some(
+      (_step, at) => realpathSync(join(this.folder, ...steps.slice(0, at))) === real,
+    );
+  }
+
+  /** @param {string} path */
+  sizeOf(path) {
+    return this.#look(path).size ?? 0;
+  }
+
+  /** @param {string} path */
+  bytes(path) {
+    this.#look(path);
+    return readFileSync(join(this.folder, path));
+  }
+
+  /**
+   * @param {string} path
+   * @returns {Blob}
+   */
+  blob(path) {
+    const [{ state }, full] = [this.#look(path), resolve(this.folder, path)];
+    const known = hashed.get(full);
+    const blob = known?.state === state ? known.blob : blobAt(full);
+    hashed.set(full, { state, blob });
+    return blob;
+  }
+
+  /**
    * The paths at any depth below a folder, without those of virtual environments.
    *
    * @param {string} folder
@@ -82,16 +165,13 @@ export class FolderReader {
     const paths = this.list(folder);
     if (paths.includes(`${folder}/pyvenv.cfg`)) return [];
     return paths.flatMap((path) =>
-      this.kindOf(path) === 'folder' && path.split('/').length < DEPTH_MAX
-        ? this.filesBelow(path)
-        : path,
+      this.kindOf(path) === 'folder' && !this.leadsBack(path) ? this.filesBelow(path) : path,
     );
   }
 
   /** @param {string} path */
   text(path) {
-    this.#look(path);
-    const text = this.#texts.get(path) ?? decodeText(readFileSync(join(this.folder, path)), path);
+    const text = this.#texts.get(path) ?? decodeText(this.bytes(path), path);
     this.#texts.set(path, text);
     return text;
   }

@@ -495,7 +495,12 @@ test('a Python function has its folder, lib, and what it names beside it', () =>
   const bundle = bundleIn(folder);
   expect(bundle.passedOver.map(({ file }) => file)).toEqual(['functions/_unused.py']);
   expect(bundle.missedDefinitions).toEqual([]);
-  expect(bundle.remarks).toEqual([expect.stringContaining('functions/m.onnx is not deployed')]);
+  expect(Object.keys(a.blobs)).toEqual(['m.onnx']);
+  expect(bundle.remarks.map((sentence) => sentence.split(' ')[0])).toEqual([
+    'functions/.env.local',
+    'functions/ocr/env',
+    'functions/ocr/test_ocr.py',
+  ]);
   const problem = { type: 'syntax-error', detail: '', function: 'ocr', line: 2 };
   expect(bundle.locate({ ...problem, file: '../../lib/money.py' }).file).toBe('lib/money.py');
   expect(bundle.locate({ ...problem, line: undefined, package: 'Pillow' })).toMatchObject({

@@ -5,15 +5,21 @@ import { refused } from '../base/command-failure.mjs';
 import {
   entryPathsOf,
   functionAt,
+  isIgnored,
+  isPythonTest,
   languageOf,
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
 import { planRequirements } from './plan-requirements.mjs';
-import { readSettings, settingsOf } from './settings.mjs';
+import { matcherOf } from './path-patterns.mjs';
+import { patternsOf, readSettings, settingsOf } from './settings.mjs';
+import { holds } from './write-folder.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
+ * @typedef {import('./folder-reader.mjs').Blob} Blob
+ * @typedef {string | Buffer | Blob} Content a text, the exact bytes of a Python function's data, or a blob
  * @typedef {object} BundledFunction
  * @property {string} name
  * @property {string} source
@@ -26,6 +32,7 @@ import { readSettings, settingsOf } from './settings.mjs';
  * @property {Record<string, string>} [packages]
  * @property {Record<string, string[]>} [hashes]
  * @property {Record<string, string>} [files]
+ * @property {Record<string, Blob>} [blobs]
  * @property {object} [project]
  * @typedef {object} Bundle
  * @property {BundledFunction[]} functions
@@ -52,9 +59,35 @@ const sortedTable = (entries) =>
 /** @param {string} path */
 const foldersOf = (path) => [...path.matchAll(/\//gu)].map(({ index }) => path.slice(0, index));
 
+/**
+ * @param {BundledFunction} definition
+ * @returns {[string, Content][]} by their paths from the source
+ */
+function filesOf({ language, files = {}, blobs = {} }) {
+  /** @type {[string, Content][]} */
+  const texts = Object.entries(files).map(([file, text]) => [
+    file,
+    language === 'python' && !file.endsWith('.py') ? Buffer.from(text) : text,
+  ]);
+  return [...texts, ...Object.entries(blobs)];
+}
+
+/**
+ * Whether two contents can share a path. A script's text and Python's data can, if their bytes are equal.
+ *
+ * @param {Content | undefined} present
+ * @param {Content} added
+ */
+function agree(present, added) {
+  const [a, b] = [present ?? added, added].map((one) =>
+    typeof one === 'string' ? Buffer.from(one) : one,
+  );
+  return isDeepStrictEqual(a, b);
+}
+
 /** The sources of functions and their `files`, at paths where each import finds the text that it has now. */
 class CodeLayout {
-  /** @type {Map<string, string>} */
+  /** @type {Map<string, Content>} */
   files = new Map();
   /** @type {Map<string, string>} The path of each function's source. */
   entries = new Map();
@@ -73,14 +106,16 @@ class CodeLayout {
    * @param {BundledFunction} definition
    * @param {string} entry
    */
-  tryAt({ name, source, language, files = {} }, entry) {
+  tryAt(definition, entry) {
+    const { name, source, language } = definition;
     if (languageOf(entry) !== language) return false;
+    /** @type {Map<string, Content>} */
     const added = new Map([[entry, source]]);
-    for (const [file, text] of Object.entries(files)) {
+    for (const [file, text] of filesOf(definition)) {
       // Python imports `../lib/money.py` as `lib.money`, however deep the source is.
       const isShared = language === 'python' && file.startsWith('../');
       const path = isShared ? file.replace(/^(?:\.\.\/)+/u, '') : posix.join(entry, '..', file);
-      if ((added.get(path) ?? text) !== text) return false;
+      if (!agree(added.get(path), text)) return false;
       // At a path like this the file would become a function.
       if (functionAt(path) !== undefined && path !== entry && !this.files.has(path)) return false;
       added.set(path, text);
@@ -98,13 +133,16 @@ class CodeLayout {
    * Others than the exporter may have chosen the paths, so only two folders take new text.
    *
    * @param {string} path
-   * @param {string} text
+   * @param {Content} text
    */
   #hasRoom(path, text) {
-    if (this.#folders.has(path) || (this.files.get(path) ?? text) !== text) return false;
+    if (this.#folders.has(path) || !agree(this.files.get(path), text)) return false;
     if (/(?:^|\/)\.git(?:\/|$)|[\\\0]/iu.test(path)) return false;
     if (/^(?:functions|lib)\//u.test(path)) return true;
-    return this.#reader.kindOf(path) === 'file' && this.#reader.text(path) === text;
+    if (this.#reader.kindOf(path) !== 'file') return false;
+    return typeof text === 'string'
+      ? this.#reader.text(path) === text
+      : holds(this.#reader, path, text);
   }
 }
 
@@ -119,11 +157,11 @@ const endingOf = ({ language }) => ENDINGS.get(language) ?? '.js';
  * @param {unknown} main
  */
 function usualEntries(reader, definition, main) {
-  const { name, files = {} } = definition;
+  const { name } = definition;
   const present = [...(typeof main === 'string' ? [main] : []), ...entryPathsOf(name)];
   const inFolder = `${name}/${definition.language === 'python' ? 'main' : 'index'}`;
   const fresh = [name, inFolder].map((stem) => `functions/${stem}${endingOf(definition)}`);
-  const hasOwnFiles = Object.keys(files).some((file) => !file.startsWith('../'));
+  const hasOwnFiles = filesOf(definition).some(([file]) => !file.startsWith('../'));
   return [
     ...present
       .filter((path) => reader.kindOf(path) === 'file')
@@ -138,8 +176,8 @@ function usualEntries(reader, definition, main) {
  * @param {BundledFunction} definition
  */
 function* ownEntries(definition) {
-  const { name, files = {} } = definition;
-  const ups = Object.keys(files).map((file) => /^(?:\.\.\/)*/u.exec(file)?.[0].length ?? 0);
+  const { name } = definition;
+  const ups = filesOf(definition).map(([file]) => /^(?:\.\.\/)*/u.exec(file)?.[0].length ?? 0);
   const depth = 1 + Math.max(0, ...ups) / '../'.length;
   for (let number = 1; number <= OWN_FOLDERS_MAX; number += 1) {
     const suffix = number === 1 ? '' : number;
@@ -172,10 +210,34 @@ function layOutCode(reader, functions, settings) {
 }
 
 /**
+ * The function's patterns in the folder, and those of its files that a deploy would otherwise leave out.
+ *
+ * @param {FolderReader} reader
+ * @param {BundledFunction} definition
+ */
+function patternsFor(reader, definition) {
+  if (definition.language !== 'python') return {};
+  const [written, exclude] = [
+    patternsOf(reader, definition.name, 'include'),
+    patternsOf(reader, definition.name, 'exclude'),
+  ];
+  const isIncluded = matcherOf('.', written);
+  const more = filesOf(definition)
+    .map(([file]) => posix.normalize(file))
+    .filter((file) => !file.startsWith('../') && !isIncluded(file))
+    .filter((file) => isPythonTest(file) || file.split('/').some(isIgnored));
+  const include = [...written, ...more];
+  return {
+    include: include.length === 0 ? undefined : include,
+    exclude: exclude.length === 0 ? undefined : exclude,
+  };
+}
+
+/**
  * @param {FolderReader} reader the folder as it is, whose own settings and dependencies stay
  * @param {Bundle} bundle
  * @param {string} [environment] whose variables, like the shared ones, are no function's own
- * @returns {{ files: Map<string, string>, replaced: string[] }} `replaced` are sources of functions that
+ * @returns {{ files: Map<string, Content>, replaced: string[] }} `replaced` are sources of functions that
  * are at another path now
  */
 export function planFolder(reader, { functions, dags, triggers }, environment) {
@@ -187,7 +249,8 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
   const ofPip = functions.filter(({ language }) => language === 'python');
   const requirements = planRequirements(reader, ofPip, entries);
   for (const [file, text] of requirements.files) files.set(file, text);
-  for (const { name, timeoutMs, memoryMb, env, packages = {}, project = {}, ...how } of functions) {
+  for (const definition of functions) {
+    const { name, timeoutMs, memoryMb, env, packages = {}, project = {}, ...how } = definition;
     const entry = entries.get(name) ?? '';
     const usualMemoryMb = how.language === 'python' ? DEFAULTS.pythonMemoryMb : DEFAULTS.memoryMb;
     const { packages: lacking, hashes = [] } = requirements.own.get(name) ?? {};
@@ -212,6 +275,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
       form: how.form,
       packages: others.length === 0 ? undefined : sortedTable(others),
       hashes: hashes.length === 0 ? undefined : sortedTable(hashes),
+      ...patternsFor(reader, definition),
       project: isAtHome || Object.keys(project).length === 0 ? undefined : project,
     };
     if (Object.values(own).every((value) => value === undefined)) settings.delete(name);

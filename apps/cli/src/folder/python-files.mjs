@@ -1,14 +1,37 @@
-// Finds the files and the packages that a Python function is sent with.
+// Finds the files and the packages that a Python function is sent with (docs/python.md#files).
 import { posix } from 'node:path';
-import { CommandFailure } from '../base/command-failure.mjs';
-import { isPythonTest, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';
+import { unreadable } from '../base/command-failure.mjs';
+import { isPythonTest, isScript, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';
+import { matcherOf } from './path-patterns.mjs';
 import { nearestRequirements, Requirements } from './requirements.mjs';
 
-/** @typedef {import('./folder-reader.mjs').FolderReader} FolderReader */
+/**
+ * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
+ * @typedef {import('./folder-reader.mjs').Blob} Blob
+ * @typedef {object} PythonSettings those of stormglass.json
+ * @property {Record<string, unknown>} packages they win over the folder's
+ * @property {readonly string[]} include
+ * @property {readonly string[]} exclude
+ */
+
+/** The server's limits: on a function's texts together, on a blob, and on the number of blobs. */
+const TEXTS_LENGTH_MAX = 512 * 1024;
+const BLOB_BYTES_MAX = 2 ** 30;
+const BLOBS_MAX = 10_000;
+/** Data that no code names stays text only up to this sum, since a bundle has the texts of all functions. */
+const UNNAMED_LENGTH_MAX = 64 * 1024;
+
+/** The order in which files get room among the texts. */
+const RANKS = { imported: 0, module: 1, named: 2, other: 3 };
 
 const IMPORT =
   /(?:^|[;:])[ \t]*(?:from[ \t]+\.?(\w+)[\w.]*[ \t]+import\b|import[ \t]+([\w., \t]+))/gmu;
 const QUOTED_FILE = /(["'])([\w./ -]+\.\w+)\1/gu;
+/** As Python finds the name of another encoding than UTF-8. */
+const OTHER_ENCODING = /^(?:.*\n)?[ \t]*#.*?coding[:=][ \t]*(?!utf-?8)[\w.-]/iu;
+/** Nobody misses these, so they are left out without a word. */
+const LITTER =
+  /(?:^|\/)(?:__pycache__|\.DS_Store|\.\w+_cache|\.gitignore|\.gitkeep|\.?#.*|.*~|\..*\.sw\w)$/u;
 
 /** @param {string} source */
 const modulesImportedBy = (source) =>
@@ -16,23 +39,44 @@ const modulesImportedBy = (source) =>
     ([, from, list = '']) => from ?? list.split(',').flatMap((one) => /\w+/u.exec(one) ?? []),
   );
 
+/**
+ * The text that gives these very bytes again; `undefined` for other data.
+ *
+ * @param {Buffer} bytes
+ */
+function exactTextOf(bytes) {
+  const text = bytes.toString();
+  return !text.includes('\0') && Buffer.from(text).equals(bytes) ? text : undefined;
+}
+
 export class PythonFiles {
   #reader;
   #entry;
-  #folder;
+  #isExcluded;
+  /** @type {Map<string, number>} The rank of each file that is sent, by its path in the folder. */
+  #ranks = new Map();
+  /** @type {Map<string, string>} By path, why a file or a folder may not be sent. */
+  #leftOut = new Map();
+  /** @type {Set<string>} */
+  #walked = new Set();
   /** @type {Map<string, string>} The texts, by their path from the source. */
   files = new Map();
+  /** @type {Map<string, Blob>} The other files, likewise. */
+  blobs = new Map();
 
   /**
    * @param {FolderReader} reader
    * @param {string} entry
-   * @param {Record<string, unknown>} packages those of stormglass.json, which win
+   * @param {PythonSettings} settings
    * @param {import('./markers.mjs').PythonTarget} target
    */
-  constructor(reader, entry, packages, target) {
+  constructor(reader, entry, { packages, include, exclude }, target) {
     this.#reader = reader;
     this.#entry = entry;
-    this.#folder = posix.dirname(entry);
+    this.folder = posix.dirname(entry);
+    // Sending all of functions/ would change each function with every other.
+    this.hasOwnFolder = !['.', ...LISTS].includes(this.folder);
+    this.#isExcluded = matcherOf(this.folder, exclude);
     this.requirements = new Requirements(reader, nearestRequirements(reader, entry), target);
     const own = new Set(Object.keys(packages).map(normalName));
     /** @type {Map<string, unknown>} */
@@ -41,30 +85,104 @@ export class PythonFiles {
       ...Object.entries(packages),
     ]);
     this.#follow(entry);
-    // Sending all of functions/ would change each function with every other.
-    if (!['.', ...LISTS].includes(this.#folder)) this.#addModules(this.#folder);
+    if (this.hasOwnFolder) this.#addFolder(this.folder);
     // As in Python, a package beside the source hides the shared one.
-    if (reader.kindOf(posix.join(this.#folder, 'lib')) !== 'folder') this.#addModules('lib');
+    const isHidden = reader.kindOf(posix.join(this.folder, 'lib')) === 'folder';
+    if (!isHidden && reader.filesBelow('lib').some((path) => path.endsWith('.py')))
+      this.#addFolder('lib', isScript);
+    if (include.length > 0) this.#addIncluded(this.folder, matcherOf(this.folder, include));
+    this.#divide();
   }
 
-  /** @param {string} file one of `files`, or empty for the source */
+  /** @param {string} file one of `files` or `blobs`, or empty for the source */
   pathOf(file) {
-    return file === '' ? this.#entry : posix.join(this.#folder, file);
+    return file === '' ? this.#entry : posix.join(this.folder, file);
   }
 
-  /** @param {string} folder */
-  #addModules(folder) {
-    for (const path of this.#reader.filesBelow(folder))
-      if (path.endsWith('.py') && !isPythonTest(path)) this.#add(posix.normalize(path));
+  /**
+   * Whether the file is sent, or left out on purpose.
+   *
+   * @param {string} path
+   */
+  accountsFor(path) {
+    return path === this.#entry || this.#ranks.has(path) || this.#isExcluded(path);
   }
 
-  /** @param {string} path */
-  #add(path) {
-    const file = posix.relative(this.#folder, path);
-    if (path === this.#entry || this.files.has(file) || this.#reader.kindOf(path) !== 'file')
+  /** Sentences about the files that are not sent, and about the parts of the requirements without effect. */
+  get remarks() {
+    const sent = [...this.#ranks.keys()];
+    const leftOut = [...this.#leftOut].filter(
+      ([path]) => !this.accountsFor(path) && !sent.some((one) => one.startsWith(`${path}/`)),
+    );
+    return [
+      ...this.requirements.remarks,
+      ...leftOut.map(([path, why]) => `${path} is not deployed: ${why}.`),
+    ];
+  }
+
+  /**
+   * @param {string} folder
+   * @param {(path: string) => boolean} [isForOthers]
+   */
+  #addFolder(folder, isForOthers = () => false) {
+    const reader = this.#reader;
+    if (this.#walked.has(folder) || this.#isExcluded(folder)) return;
+    this.#walked.add(folder);
+    const advice = 'Name it in "include" of stormglass.json if the function needs it';
+    if (reader.kindOf(`${folder}/pyvenv.cfg`) === 'file') {
+      this.#leftOut.set(folder, 'it is a virtual environment');
       return;
-    this.files.set(file, this.#reader.text(path));
-    if (path.endsWith('.py')) this.#follow(path);
+    }
+    for (const path of reader.ignoredIn(folder))
+      if (!LITTER.test(path) && !isForOthers(path))
+        this.#leftOut.set(path, `it is hidden, or has the name of a tool's file. ${advice}`);
+    for (const path of reader.list(folder).map((one) => posix.normalize(one))) {
+      const kind = reader.kindOf(path);
+      if (kind === 'none') this.#leftOut.set(path, 'it is a link to nothing, or no file');
+      else if (reader.leadsBack(path)) this.#leftOut.set(path, 'it is a link to a folder above it');
+      else if (kind === 'folder') this.#addFolder(path, isForOthers);
+      else if (isPythonTest(path)) this.#leftOut.set(path, `it is a test. ${advice}`);
+      else if (!isForOthers(path) && !this.requirements.files.has(path))
+        this.#add(path, path.endsWith('.py') ? RANKS.module : RANKS.other);
+    }
+  }
+
+  /**
+   * @param {string} folder
+   * @param {ReturnType<typeof matcherOf>} isIncluded
+   */
+  #addIncluded(folder, isIncluded) {
+    const reader = this.#reader;
+    for (const written of [...reader.list(folder), ...reader.ignoredIn(folder)]) {
+      const path = posix.normalize(written);
+      if (/(?:^|\/)(?:\.git|__pycache__)$/u.test(path) || reader.leadsBack(path)) continue;
+      if (reader.kindOf(path) === 'folder') this.#addIncluded(path, isIncluded);
+      else if (isIncluded(path)) this.#add(path, path.endsWith('.py') ? RANKS.module : RANKS.other);
+    }
+  }
+
+  /**
+   * @param {string} path
+   * @param {number} rank
+   */
+  #add(path, rank) {
+    if (path === this.#entry || this.#isExcluded(path) || this.#reader.kindOf(path) !== 'file')
+      return;
+    const before = this.#ranks.get(path);
+    this.#ranks.set(path, Math.min(rank, before ?? rank));
+    if (before === undefined && path.endsWith('.py')) this.#follow(path);
+  }
+
+  /**
+   * A module's text; `undefined` if it names another encoding than UTF-8, and must stay as it is.
+   *
+   * @param {string} path
+   */
+  #codeOf(path) {
+    const bytes = this.#reader.bytes(path);
+    const isOther =
+      OTHER_ENCODING.test(bytes.toString('latin1', 0, 1_000)) && exactTextOf(bytes) === undefined;
+    return isOther ? undefined : this.#reader.text(path);
   }
 
   /**
@@ -73,29 +191,75 @@ export class PythonFiles {
    * @param {string} path
    */
   #follow(path) {
-    const source = this.#reader.text(path);
+    const source = this.#codeOf(path) ?? this.#reader.bytes(path).toString('latin1');
     for (const name of modulesImportedBy(source)) {
-      this.#add(posix.join(this.#folder, `${name}.py`));
-      const folder = posix.join(this.#folder, name);
+      this.#add(posix.join(this.folder, `${name}.py`), RANKS.imported);
+      const folder = posix.join(this.folder, name);
+      if (this.#walked.has(folder)) continue;
       // The folder of a function may be named like the package that it is about.
-      if (this.#reader.kindOf(`${folder}/main.py`) === 'none') this.#addModules(folder);
+      const isPackage = this.#reader.filesBelow(folder).some((one) => one.endsWith('.py'));
+      if (isPackage && this.#reader.kindOf(`${folder}/main.py`) === 'none')
+        this.#addFolder(folder, folder === 'lib' ? isScript : undefined);
     }
     for (const [, , name = ''] of source.matchAll(QUOTED_FILE)) {
-      const isHidden = name.split('/').some((part) => /^\.[^/]/u.test(part));
+      if (name.endsWith('.py') || name === REQUIREMENTS_FILE) continue;
       const named = posix.join(path, '..', name);
-      if (!isHidden && name !== REQUIREMENTS_FILE && this.#isText(named)) this.#add(named);
+      const isBeside = !name.split('/').some((part) => /^\.[^/]/u.test(part));
+      if (isBeside) this.#add(named, RANKS.named);
+      // At home, the code may run in the top folder.
+      const other = [named, posix.normalize(name)].find(
+        (one) => this.#reader.kindOf(one) === 'file',
+      );
+      if (other !== undefined && !this.#leftOut.has(other))
+        this.#leftOut.set(
+          other,
+          `${path} names it, but it is hidden or outside the function's folder`,
+        );
     }
   }
 
-  /** @param {string} path */
-  #isText(path) {
-    if (path.endsWith('.py') || this.#reader.kindOf(path) !== 'file') return false;
-    try {
-      if (!this.#reader.text(path).includes('\0')) return true;
-    } catch (error) {
-      if (!(error instanceof CommandFailure)) throw error;
+  /** Makes each file a text, if it is one and has room, and otherwise a blob. */
+  #divide() {
+    const reader = this.#reader;
+    const room = {
+      all: TEXTS_LENGTH_MAX - reader.text(this.#entry).length,
+      unnamed: UNNAMED_LENGTH_MAX,
+    };
+    /** @type {Map<string, string | undefined>} */
+    const texts = new Map();
+    const inOrder = [...this.#ranks].toSorted(
+      ([a, x], [b, y]) => x - y || reader.sizeOf(a) - reader.sizeOf(b),
+    );
+    for (const [path, rank] of inOrder) {
+      const most = rank === RANKS.other ? Math.min(room.all, room.unnamed) : room.all;
+      // A character has at most three bytes.
+      if (reader.sizeOf(path) > 3 * most) continue;
+      const text = path.endsWith('.py') ? this.#codeOf(path) : exactTextOf(reader.bytes(path));
+      if (text === undefined || text.length > most) continue;
+      texts.set(path, text);
+      room.all -= text.length;
+      if (rank === RANKS.other) room.unnamed -= text.length;
     }
-    this.requirements.remarks.add(`${path} is not deployed: it is no text. Keep it in a key.`);
-    return false;
+    this.#checkBlobs([...this.#ranks.keys()].filter((path) => !texts.has(path)));
+    for (const path of this.#ranks.keys()) {
+      const [file, text] = [posix.relative(this.folder, path), texts.get(path)];
+      if (text === undefined) this.blobs.set(file, reader.blob(path));
+      else this.files.set(file, text);
+    }
+  }
+
+  /** @param {readonly string[]} paths */
+  #checkBlobs(paths) {
+    const advice =
+      'Move away what the function does not need, or name it in "exclude" of stormglass.json.';
+    const large = paths.find((path) => this.#reader.sizeOf(path) > BLOB_BYTES_MAX);
+    if (large !== undefined) {
+      const megabytes = Math.ceil(this.#reader.sizeOf(large) / 2 ** 20);
+      throw unreadable(`A file may have 1 GB, and this has ${megabytes} MB. ${advice}`, {
+        file: large,
+      });
+    }
+    if (paths.length > BLOBS_MAX)
+      throw unreadable(`A function may have ${BLOBS_MAX} files. ${advice}`, { file: this.folder });
   }
 }

@@ -1,5 +1,5 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
-import { posix } from 'node:path';
+import { join, posix } from 'node:path';
 import { CommandFailure, unreadable } from '../base/command-failure.mjs';
 import { functionAt, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
@@ -7,7 +7,8 @@ import { whyNoIntegrity } from './lock-files.mjs';
 import { USUAL_TARGET } from './markers.mjs';
 import { findPassedOver, mayDefine } from './passed-over.mjs';
 import { PythonFiles } from './python-files.mjs';
-import { environmentNamed, readSettings, settingsOf } from './settings.mjs';
+import { environmentNamed, patternsOf, readSettings, settingsOf } from './settings.mjs';
+import { findUnsentData } from './unsent-data.mjs';
 import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
 
 /**
@@ -81,6 +82,8 @@ export class FolderBundle {
   unread = new Map();
   /** @type {string[][]} The paths in stormglass.json of the variables of all functions; the last wins. */
   #sharedEnvs = [['env']];
+  /** @type {string[]} Sentences about what the server is too old for. */
+  #ofOlderServer = [];
 
   /**
    * @param {FolderReader} reader
@@ -165,16 +168,53 @@ export class FolderBundle {
     return true;
   }
 
-  get passedOver() {
-    const sent = [...this.#imports.values(), ...this.#python.values()].flatMap((one) =>
+  /** The blobs of the Python functions, with their paths. */
+  get blobs() {
+    return [...this.#python.values()].flatMap((one) =>
+      Array.from(one.blobs, ([name, blob]) => {
+        const file = one.pathOf(name);
+        return { ...blob, file, path: join(this.#reader.folder, file) };
+      }),
+    );
+  }
+
+  /** For a server of version 1.0.0, leaves out what that lacks. Returns whether there was any. */
+  leaveOutBlobsAndHashes() {
+    const before = this.text;
+    for (const [name, text] of this.#functions)
+      this.#functions.set(
+        name,
+        JSON.stringify({ ...JSON.parse(text), blobs: undefined, hashes: undefined }),
+      );
+    if (this.text === before) return false;
+    this.#ofOlderServer = [
+      'This server is of an earlier release. It checks no hashes of packages, and takes no blobs.',
+      ...this.blobs.map(
+        ({ file }) => `${file} is not deployed: it is too large for this server, or no text.`,
+      ),
+    ];
+    return true;
+  }
+
+  /** The paths of all that is sent. */
+  get #sent() {
+    const ofFunctions = [...this.#imports.values(), ...this.#python.values()].flatMap((one) =>
       ['', ...one.files.keys()].map((file) => one.pathOf(file)),
     );
-    return findPassedOver(this.#reader, new Set([...sent, ...this.#bodies.keys()])).map((one) => {
-      const { file } = one;
-      const rival = isPython(file) ? this.#entries.get(functionAt(file) ?? '') : undefined;
-      const reason = rival === undefined ? this.#helpers.get(file) : `${rival} has its name`;
-      return reason === undefined ? one : { file, reason };
-    });
+    return [...ofFunctions, ...this.blobs.map(({ file }) => file), ...this.#bodies.keys()];
+  }
+
+  get passedOver() {
+    const python = [...this.#python.values()];
+    const found = findPassedOver(this.#reader, new Set(this.#sent));
+    return found
+      .filter(({ file }) => !python.some((one) => one.hasOwnFolder && one.accountsFor(file)))
+      .map((one) => {
+        const { file } = one;
+        const rival = isPython(file) ? this.#entries.get(functionAt(file) ?? '') : undefined;
+        const reason = rival === undefined ? this.#helpers.get(file) : `${rival} has its name`;
+        return reason === undefined ? one : { file, reason };
+      });
   }
 
   /** Those of `passedOver` that may be meant as a function, a DAG or a trigger. */
@@ -189,7 +229,16 @@ export class FolderBundle {
 
   /** Sentences about the parts of Python functions that are not sent. */
   get remarks() {
-    return [...new Set([...this.#python.values()].flatMap((one) => [...one.requirements.remarks]))];
+    const python = [...this.#python.values()];
+    const folders = new Set(Array.from(this.#entries.values(), (entry) => posix.dirname(entry)));
+    const unsent = findUnsentData(this.#reader, python, this.#sent, folders).map(
+      (path) =>
+        `${path} is not deployed: no function names it. A function in a folder of its own, such as ` +
+        'functions/NAME/main.py, gets all the files there.',
+    );
+    return [
+      ...new Set([...python.flatMap(({ remarks }) => remarks), ...unsent, ...this.#ofOlderServer]),
+    ];
   }
 
   /** The versions that are sent without an integrity, by the cause. */
@@ -233,9 +282,18 @@ export class FolderBundle {
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
     const packages = reader.objectAt(SETTINGS_FILE, ['functions', name, 'packages']);
     const project = reader.objectAt(SETTINGS_FILE, ['functions', name, 'project']);
+    const [include, exclude] = [
+      patternsOf(reader, name, 'include'),
+      patternsOf(reader, name, 'exclude'),
+    ];
+    if (!isPython(entry) && include.length + exclude.length > 0) {
+      const detail =
+        '"include" and "exclude" are for Python. A script is sent with the files that it imports.';
+      throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['functions', name]));
+    }
     const imports =
       languageOf(entry) === 'python'
-        ? new PythonFiles(reader, entry, packages, this.#target)
+        ? new PythonFiles(reader, entry, { packages, include, exclude }, this.#target)
         : new FunctionImports(resolvers, entry, { packages, project });
     if (imports instanceof PythonFiles) this.#python.set(name, imports);
     else this.#imports.set(name, imports);
@@ -260,6 +318,7 @@ export class FolderBundle {
         ...Object.entries(reader.objectAt(SETTINGS_FILE, ['functions', name, 'hashes'])),
       ]),
       files: tableOf(imports.files),
+      blobs: tableOf(this.#python.get(name)?.blobs ?? []),
       project: this.#imports.get(name)?.project,
     };
   }

@@ -22,6 +22,8 @@ const FUNCTION_FIELDS = [
   'env',
   'packages',
   'hashes',
+  'include',
+  'exclude',
   'main',
   'project',
   'export',
@@ -101,4 +103,19 @@ export function findEnvironment(name, folder) {
         `--env names one of the "environments" in ${SETTINGS_FILE}, which is missing.`,
       );
   }
+}
+
+/**
+ * The patterns with which a Python function chooses its files.
+ *
+ * @param {FolderReader} reader
+ * @param {string} name of the function
+ * @param {'include' | 'exclude'} field
+ * @returns {string[]}
+ */
+export function patternsOf(reader, name, field) {
+  const { [field]: patterns = [] } = reader.objectAt(SETTINGS_FILE, ['functions', name]);
+  if (Array.isArray(patterns) && patterns.every((one) => typeof one === 'string')) return patterns;
+  const detail = `"${field}" must be a list of paths from the source's folder, such as ["data", "*.csv"].`;
+  throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['functions', name, field]));
 }

@@ -1,7 +1,14 @@
 // Writes the files of an export, and nothing outside its folder.
-import { lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
+import { FolderReader } from './folder-reader.mjs';
+
+/**
+ * @typedef {import('./folder-reader.mjs').Blob} Blob
+ * @typedef {import('./plan-folder.mjs').Content} Content
+ * @typedef {{ files: ReadonlyMap<string, Content>, replaced: readonly string[] }} Plan
+ */
 
 /**
  * Where a write to the path would end up, after all links; `undefined` behind a link to nothing.
@@ -19,43 +26,77 @@ function realPathOf(path) {
 }
 
 /**
- * @param {string} path
- * @param {Buffer} bytes
+ * @param {FolderReader} reader
+ * @param {string} file
+ * @param {Buffer | Blob} content
  */
-function holds(path, bytes) {
-  try {
-    return readFileSync(path).equals(bytes);
-  } catch {
-    return false;
-  }
+export function holds(reader, file, content) {
+  const size = Buffer.isBuffer(content) ? content.length : content.bytes;
+  if (reader.kindOf(file) !== 'file' || reader.sizeOf(file) !== size) return false;
+  return Buffer.isBuffer(content)
+    ? reader.bytes(file).equals(content)
+    : reader.blob(file).sha256 === content.sha256;
 }
 
 /**
- * Leaves a file alone that has its text already, so that nothing that watches the folder wakes.
+ * The files that do not have their content yet.
  *
  * @param {string} folder
- * @param {{ files: ReadonlyMap<string, string>, replaced: readonly string[] }} plan
- * @returns {string[]} the files that have changed
+ * @param {Plan} plan
  */
-export function writeFolder(folder, { files, replaced }) {
+function lackingIn(folder, { files }) {
+  const reader = new FolderReader(folder);
+  // Reading drops one byte order mark, so a text that begins with one needs two.
+  return Array.from(files, ([file, content]) => ({
+    file,
+    content:
+      typeof content === 'string' ? Buffer.from(content.replace(/^\uFEFF/u, '$&$&')) : content,
+  })).filter(({ file, content }) => !holds(reader, file, content));
+}
+
+/**
+ * Like `lackingIn`, and refuses a plan that would change anything outside the folder.
+ *
+ * @param {string} folder
+ * @param {Plan} plan
+ */
+function changesIn(folder, plan) {
   mkdirSync(join(folder, 'functions'), { recursive: true });
   const root = join(realpathSync(folder), sep);
-  // Reading drops one byte order mark, so a text that begins with one needs two.
-  const wanted = Array.from(files, ([file, text]) => ({
-    file,
-    bytes: Buffer.from(text.replace(/^\uFEFF/u, '$&$&')),
-  }));
-  const changed = wanted.filter(({ file, bytes }) => !holds(join(folder, file), bytes));
-  for (const file of [...changed.map((one) => one.file), ...replaced]) {
+  const changed = lackingIn(folder, plan);
+  for (const file of [...changed.map((one) => one.file), ...plan.replaced]) {
     if (`${realPathOf(join(folder, file))}${sep}`.startsWith(root)) continue;
     throw unreadable('A link leads this path out of the folder. Nothing was written.', { file });
   }
-  for (const file of replaced) rmSync(join(folder, file));
-  for (const { file, bytes } of changed) {
+  return changed;
+}
+
+/**
+ * The blobs to download before `writeFolder`.
+ *
+ * @param {string} folder
+ * @param {Plan} plan
+ */
+export const blobsLackingIn = (folder, plan) =>
+  changesIn(folder, plan).flatMap(({ file, content }) =>
+    Buffer.isBuffer(content) ? [] : { ...content, file, path: join(folder, file) },
+  );
+
+/**
+ * Leaves a file alone that has its content already, so that nothing that watches the folder wakes.
+ *
+ * @param {string} folder
+ * @param {Plan} plan
+ * @returns {string[]} the files that have changed
+ */
+export function writeFolder(folder, plan) {
+  const changed = changesIn(folder, plan);
+  for (const file of plan.replaced) rmSync(join(folder, file));
+  for (const { file, content } of changed) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), bytes);
+    if (Buffer.isBuffer(content)) writeFileSync(join(folder, file), content);
   }
-  const lost = wanted.find(({ file, bytes }) => !holds(join(folder, file), bytes));
+  const [lost] = lackingIn(folder, plan);
   if (lost === undefined) return changed.map(({ file }) => file);
   const detail =
     'Another file took its place: this disk does not tell capitals from small letters.';

@@ -28,7 +28,9 @@ export type Manifest = z.infer<typeof manifest>;
 /** The share of the backup that is complete with this frame, from 0 to 1. */
 const progress = z.number();
 /** Relative to the data folder, which no path can leave. */
-const path = z.string().regex(/^(?:token|secrets\.key|history(?:\/[\w-][\w.-]*)+)$/u);
+const path = z
+  .string()
+  .regex(/^(?:token|secrets\.key|blobs\/[\da-f]{64}|history(?:\/[\w-][\w.-]*)+)$/u);
 
 const frameHead = z.discriminatedUnion('kind', [
   manifest,

@@ -10,13 +10,22 @@ import { TOKEN_FILE } from './token-file.ts';
 
 export const NODES_FOLDER = 'storage';
 export const HISTORY_FOLDER = 'history';
+/** The large and the binary files of functions. */
+export const BLOBS_FOLDER = 'blobs';
 /** Installed packages. No backup has them: a function's version has its own code, or its wheels' pins. */
 export const PACKAGES_FOLDER = 'packages';
 /** The folder that has the copies of the history while a backup reads them. */
 export const BACKUP_FOLDER = 'backup.copying';
 
 /** The entries that a backup holds, and a restore replaces. */
-export const DATA_ENTRIES = [OWN_STORE, NODES_FOLDER, HISTORY_FOLDER, TOKEN_FILE, SECRETS_KEY_FILE];
+export const DATA_ENTRIES = [
+  OWN_STORE,
+  NODES_FOLDER,
+  HISTORY_FOLDER,
+  BLOBS_FOLDER,
+  TOKEN_FILE,
+  SECRETS_KEY_FILE,
+];
 
 export const historyFileOf = (dataDir: string): string =>
   join(dataDir, HISTORY_FOLDER, 'history.sqlite');

@@ -7,8 +7,10 @@
  */
 import { createReadStream, existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { BlobFolder } from '@stormglass/node';
 import { sizeOf } from '@stormglass/node/files';
-import { encodeBackup, type Frame } from './backup-file.ts';
+import { canHoldFile, encodeBackup, type Frame } from './backup-file.ts';
+import { BLOBS_FOLDER } from './folder-layout.ts';
 import type { KeyTest } from './purge.ts';
 import { SECRETS_KEY_FILE } from './secrets-key-file.ts';
 import { formatOf, OWN_STORE, type OpenStore } from './store-marks.ts';
@@ -16,7 +18,7 @@ import { TOKEN_FILE } from './token-file.ts';
 
 const PIECE_BYTES = 1024 * 1024;
 
-/** The files that a backup holds beside the stores, the token and the key of secrets. */
+/** The files that a backup holds beside the stores, the blobs, the token and the key of secrets. */
 export interface HistoryFiles {
   /** For each path in the data folder, the file that has its content and does not change. */
   readonly files: ReadonlyMap<string, string>;
@@ -42,7 +44,7 @@ export class Snapshot {
     }));
   }
 
-  /** The bytes of the backup. Can be read once. */
+  /** The bytes of the backup. Can be read once. No blob may be removed from the snapshot's moment on. */
   encode(history: HistoryFiles): AsyncGenerator<Buffer> {
     return encodeBackup(this.#frames(history));
   }
@@ -57,6 +59,10 @@ export class Snapshot {
       const path = join(this.#dataDir, name);
       if (existsSync(path)) files.set(name, path);
     }
+    const blobs = new BlobFolder(join(this.#dataDir, BLOBS_FOLDER));
+    for (const name of await blobs.names())
+      if (canHoldFile(`${BLOBS_FOLDER}/${name}`))
+        files.set(`${BLOBS_FOLDER}/${name}`, blobs.pathOf(name));
     const sizes = [...this.#stores.map(({ bytes }) => bytes), ...files.values().map(sizeOf)];
     const totalBytes = sizes.reduce((sum, bytes) => sum + bytes, 1);
     let doneBytes = 0;
@@ -88,6 +94,8 @@ export class Snapshot {
       const pieces: AsyncIterable<Buffer> = createReadStream(source, {
         highWaterMark: PIECE_BYTES,
       });
+      if (sizeOf(source) === 0)
+        yield { head: { kind: 'file', path, progress: progressBy(0) }, body: Buffer.alloc(0) };
       for await (const body of pieces)
         yield { head: { kind: 'file', path, progress: progressBy(body.length) }, body };
     }

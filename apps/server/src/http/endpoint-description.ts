@@ -58,6 +58,8 @@ export interface EndpointDescription {
   readonly takesSource?: boolean | undefined;
   /** A Markdown file may stand for the body `{"text"}`. */
   readonly takesMarkdown?: boolean | undefined;
+  /** The body is `application/octet-stream` of any size. The handler gets it unread, as a stream. */
+  readonly takesBytes?: boolean | undefined;
   readonly ignoredFields?: BodyToRead['ignoredFields'];
   /** For a WebSocket: the schemas of the client's frames and of the server's. */
   readonly frames?: { readonly up: z.ZodType; readonly down: z.ZodType } | undefined;

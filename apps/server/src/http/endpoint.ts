@@ -157,6 +157,7 @@ export function addEndpoint(app: FastifyInstance, operation: Endpoint, codec: Bo
       valuePath,
       takesSource,
       takesMarkdown,
+      takesBytes: operation.takesBytes,
       ignoredFields,
       isCompressed,
       hasSecretBody: operation.hasSecretBody,

@@ -95,6 +95,11 @@ const SOURCE_CONTENT = {
   'text/x-python': { schema: { type: 'string' } },
 };
 
+const BYTES_BODY = {
+  required: true,
+  content: { 'application/octet-stream': { schema: { type: 'string', format: 'binary' } } },
+};
+
 const requestBodyOf = (
   body: z.ZodType,
   { takesSource, takesMarkdown }: EndpointDescription,
@@ -142,6 +147,7 @@ function operationOf(endpoint: EndpointDescription): JsonObject {
     ...(description === undefined ? {} : { description }),
     ...(parameters.length === 0 ? {} : { parameters }),
     ...(body === undefined ? {} : { requestBody: requestBodyOf(body, endpoint) }),
+    ...(endpoint.takesBytes === true && { requestBody: BYTES_BODY }),
     ...(endpoint.frames === undefined
       ? {}
       : {

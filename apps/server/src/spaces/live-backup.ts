@@ -110,8 +110,10 @@ export async function takeLiveBackup(
   spaces: ServerSpaces,
 ): Promise<Readable> {
   const copier = new HistoryCopier(folder.path);
+  const releaseBlobs = spaces.main.services.cluster.blobs?.hold();
   let snapshot: Snapshot | undefined;
   const release = (): void => {
+    releaseBlobs?.();
     snapshot?.release();
     void copier.removeCopies();
   };

@@ -16,7 +16,7 @@ import {
   type SpaceControl,
   idOf,
 } from '@stormglass/control';
-import { hasAllLabels, MAIN_SPACE, START_LIMITS } from '@stormglass/core';
+import { type FunctionDefinition, hasAllLabels, MAIN_SPACE, START_LIMITS } from '@stormglass/core';
 import { draftIdOf, problemOf } from '@stormglass/contract';
 import {
   type HistorySettings,
@@ -28,6 +28,7 @@ import { Masking, OutboundHosts, Secrets } from '@stormglass/outbound';
 import type { Timers } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
+import { missingBlobOf } from '../adapters/functions/missing-blob.ts';
 import type { Cipher } from '../adapters/cluster/cipher.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { pythonVersionOf } from '../adapters/cluster/load-python.ts';
@@ -91,10 +92,15 @@ function withApiServices(
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
   const loadFunctions: FunctionLoader = async (all) => {
     // A Python module may open a device that only other machines have.
-    const definitions = all.filter(
-      ({ language, needs = [] }) =>
-        language !== 'python' || hasAllLabels(cluster.labels ?? [], needs),
-    );
+    const definitions: FunctionDefinition[] = [];
+    for (const one of all) {
+      if (one.language === 'python' && !hasAllLabels(cluster.labels ?? [], one.needs ?? []))
+        continue;
+      const missing = await missingBlobOf(cluster.blobs, one);
+      if (!missing.ok) return missing;
+      // Only a dry run gets here without its blobs.
+      if (missing.value === undefined) definitions.push(one);
+    }
     const hasPython = definitions.some(({ language }) => language === 'python');
     const launcherPath = hasPython ? cluster.supervisor.pythonSocket : undefined;
     const { loadCheck } = await deps.loadBuilder();

@@ -48,6 +48,7 @@ import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
 import { addSecurity, type SecurityConfig } from '../api/plugins/security.ts';
 import { apiKeyRoutes } from '../api/routes/api-keys.ts';
 import { backupRoute } from '../api/routes/backups.ts';
+import { blobRoutes } from '../api/routes/blobs.ts';
 import { bundleRoutes } from '../api/routes/bundles.ts';
 import { classRoutes } from '../api/routes/class.ts';
 import {
@@ -86,6 +87,7 @@ import { spaceRoutes } from '../api/routes/spaces.ts';
 import { trafficOverviewRoute, trafficRoute } from '../api/routes/traffic.ts';
 import { triggerRoutes } from '../api/routes/triggers.ts';
 import { deletedRoute } from '../api/routes/versions.ts';
+import { cacheTrimOf, storeSweepOf } from '../spaces/blob-sweeps.ts';
 import { classShop } from '../spaces/class-shop.ts';
 import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import { gaugeSourcesOf } from '../spaces/gauge-sources.ts';
@@ -269,6 +271,7 @@ function liveDependenciesOf(
 
 const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...functionRoutes(context),
+  ...blobRoutes(context),
   ...dagRoutes(context),
   trafficRoute(context),
   trafficOverviewRoute(context),
@@ -417,6 +420,7 @@ const servicesOfMachine = (
   },
   following(cluster, [cipher]),
   spaces.main.ofMachine,
+  cacheTrimOf(spaces.main.services),
 ];
 
 function servicesOfController(
@@ -443,6 +447,7 @@ function servicesOfController(
     { start: () => classroom.rounds.resume(), stop: () => classroom.shutDown() },
     { start: (term) => autoscaler.start(term) },
     { start: (term) => compactions.watch(term) },
+    storeSweepOf(spaces.main.services),
   ];
 }
 

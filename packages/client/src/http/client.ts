@@ -47,6 +47,7 @@ export interface IdempotentOptions extends RequestOptions {
 export interface ApiRequest<T> extends WriteOptions, IdempotentOptions {
   /** Validates the response body: parsed JSON, or text where the body is not JSON. */
   readonly schema: Schema<T>;
+  /** Sent as JSON, unless it is a `Blob`. */
   readonly body?: unknown;
   /** Whether `schema` gets the body of a success as a stream of bytes. */
   readonly isStreamed?: boolean;
@@ -78,6 +79,14 @@ export interface ClientOptions {
   /** The space of functions, DAGs, invocations, keys and events. By default the caller's own. */
   readonly space?: string | undefined;
 }
+
+/** The schema of a response that `isStreamed`. */
+export const byteStream: Schema<ReadableStream<Uint8Array>> = {
+  safeParse: (data) =>
+    data instanceof ReadableStream
+      ? { success: true, data }
+      : { success: false, error: new Error('The answer has no body.') },
+};
 
 /** The schema of a response whose body is ignored. */
 export const ignoredBody: Schema<undefined> = {
@@ -139,7 +148,9 @@ function headersOf(request: ApiRequest<unknown>, { url, token }: ClientOptions):
   return new Headers({
     accept: 'application/json',
     [CONTRACT_HEADER]: String(CONTRACT_VERSION),
-    ...(body !== undefined && { 'content-type': 'application/json' }),
+    ...(body !== undefined && {
+      'content-type': body instanceof Blob ? 'application/octet-stream' : 'application/json',
+    }),
     ...(token !== undefined && { authorization: `Bearer ${token}` }),
     // The server needs it for the cookie's path and for links, and not every proxy sends it.
     ...(basePath !== '' && { 'x-forwarded-prefix': basePath }),
@@ -183,7 +194,7 @@ export const createClient = ({ url, token, space }: ClientOptions): Client => ({
     };
     // By default a page of another origin neither keeps nor sends the cookie.
     if (token === undefined) init.credentials = 'include';
-    if (body !== undefined) init.body = JSON.stringify(body);
+    if (body !== undefined) init.body = body instanceof Blob ? body : JSON.stringify(body);
     try {
       const response = await fetch(urlOf(url, pathIn(space, path)), init);
       if (request.isStreamed && response.ok) return resultOf(response, response.body, schema);

@@ -1,12 +1,5 @@
 /** `/api/v1/backups`: a backup of the running server. */
-import type { ApiRequest, ApiResult, Client, RequestOptions } from '../http/client.ts';
-
-const byteStream: ApiRequest<ReadableStream<Uint8Array>>['schema'] = {
-  safeParse: (data) =>
-    data instanceof ReadableStream
-      ? { success: true, data }
-      : { success: false, error: new Error('The answer has no body.') },
-};
+import { type ApiResult, byteStream, type Client, type RequestOptions } from '../http/client.ts';
 
 /**
  * The bytes of a file for `stormglass restore`. Read the stream to its end, or cancel it. If it fails, the

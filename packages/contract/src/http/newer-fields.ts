@@ -15,6 +15,7 @@ interface NewerField {
 
 const newerFields: readonly NewerField[] = [
   ...settingNames.map((name) => ({ path: [name], since: settingTable[name].since })),
+  { path: ['blobs'], since: 21, qualifies: 'language' },
   { path: ['hashes'], since: 21, qualifies: 'language' },
   { path: ['edges', 'required'], since: 20 },
   { path: ['nodes', 'wait', 'cors'], since: 20 },

@@ -58,10 +58,10 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A function may have `streamFetch`.
  *     A dry run may hold its requests, whose events then say `notSent`, `sendAs` and `body`.
  *     The conditions `nearly-full` and `work-late`; the cluster's `budgets`, `work` and `lastBackupAt`.
- *     A function may have `hashes`.
  *     A node may have a `shield`, and the end of a failed run the `requestLog` for its handler.
  *     The failed run of a function may say `isAccepted`.
  *     A DAG's warning may have `plain` and `isOfEdges`, and its layout the marks that are intended.
+ *     A function may have `hashes` and `blobs`.
  */
 export const CONTRACT_VERSION = 21;
 

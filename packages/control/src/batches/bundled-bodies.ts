@@ -32,6 +32,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     packages: packages && sorted(Object.entries(packages)),
     hashes: definition.hashes && sorted(Object.entries(definition.hashes)),
     files: files && sorted(Object.entries(files)),
+    blobs: definition.blobs && sorted(Object.entries(definition.blobs)),
     project: projectOf(definition),
     env: env && sorted(Object.entries(env)),
   };

@@ -40,7 +40,7 @@ const codecIn = ({ ports }: ControlCluster) =>
   ports.codecOf((stored) => deployRecord.parse(stored));
 
 /** Oldest first. */
-async function deploysIn(cluster: ControlCluster): Promise<readonly Remembered[]> {
+export async function deploysIn(cluster: ControlCluster): Promise<readonly Remembered[]> {
   const { ownStore, ports } = cluster;
   const codec = codecIn(cluster);
   const entries = await ownStore.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER });

@@ -56,8 +56,13 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
+  const blobs = Object.entries(draft.blobs ?? {}).map(([path, { sha256 }]) => [
+    normalPathOf(path),
+    sha256,
+  ]);
   const tables = [
     inAnyOrder(texts),
+    inAnyOrder(blobs),
     inOneOrder(packages),
     inOneOrder(draft.hashes),
     inOneOrder(env),

@@ -11,6 +11,8 @@ export interface DraftOptions {
   readonly mayInstall: boolean;
   /** The body comes from a folder, whose locked versions must fit its ranges. */
   readonly isDeploy?: boolean | undefined;
+  /** Nothing will be saved, so a blob that is missing is only a warning. */
+  readonly isDryRun?: boolean | undefined;
 }
 
 /** The function that has this name now keeps the versions of its packages. A failure names the function. */

@@ -113,4 +113,7 @@ export const RECORDS = {
   /** One record, which says that `suspendedBy` has all suspended runs. */
   suspendedIndexed: { prefix: 'indexed-suspended' },
   programUsers: { prefix: 'program-user/' },
+  // Only a cluster has these two. A blob has its size as text, and a piece the bytes from its offset on.
+  blobs: { prefix: 'blob/' },
+  blobPieces: { prefix: 'blob-piece/' },
 } as const;

@@ -1,6 +1,7 @@
 /**
  * Turns the body of a Python function into its definition. Nothing of the source runs.
  */
+import { posix } from 'node:path';
 import {
   FUNCTION_TIMEOUT_MS_DEFAULT,
   type FunctionBody,
@@ -50,9 +51,14 @@ export async function draftPython(
   const locked = await interpreter.lock(body);
   if (!locked.ok) return locked;
   const { exportName, form, isHandler, parameters, cloudPosition } = entry.value;
+  // An older client replaces a file that it knows only as text, and the other blobs stay.
+  const textPaths = new Set(Object.keys(files).map((path) => posix.normalize(path)));
+  const blobs = Object.fromEntries(
+    Object.entries(body.blobs ?? {}).filter(([path]) => !textPaths.has(posix.normalize(path))),
+  );
   const code = {
     texts,
-    paths: Object.keys(files),
+    paths: Object.keys({ ...files, ...blobs }),
     withPorts: form === 'ports' ? exportName : undefined,
   };
   const ofImports = (await interpreter.checkImports(code, locked.value)) ?? [];
@@ -69,6 +75,7 @@ export async function draftPython(
     ...(form !== 'ports' && { runsAs: form }),
     entry: { exportName },
     files: unlessEmpty(files),
+    blobs: unlessEmpty(blobs),
     packages: unlessEmpty(locked.value.packages),
     hashes: unlessEmpty(locked.value.hashes),
     warnings: unlessEmpty([...(locked.value.warnings ?? []), ...ofImports]),

@@ -19,6 +19,7 @@ export function loadOf(
     source,
     memoryMb,
     files,
+    blobs: Object.keys(definition.blobs ?? {}),
     env: Object.fromEntries(variables),
     form: definition.runsAs ?? 'ports',
     export: definition.entry?.exportName,

@@ -103,12 +103,21 @@ export class PythonJail implements Sandbox {
 
   constructor(options: JailOptions) {
     this.#options = options;
-    const { source, files = {}, packages = {}, hashes, needs = [], memoryMb } = options.definition;
+    const {
+      source,
+      files = {},
+      packages = {},
+      hashes,
+      blobs,
+      needs = [],
+      memoryMb,
+    } = options.definition;
     this.#isForOne = [source, ...Object.values(files)].some((text) => text.includes('/tmp'));
     const request: LeaseRequest = {
       holder: options.holder,
       packages,
       hashes,
+      blobs,
       needs: [...needs],
       memoryMb,
     };

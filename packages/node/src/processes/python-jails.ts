@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { type LeaseNotice, type LeaseRequest, leaseRequest, leaseUsage } from '@stormglass/runtime';
+import type { BlobTree } from '../blobs/blob-folder.ts';
 import { listenAt, type SocketDirectory } from '../links/socket-directory.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
@@ -43,6 +44,8 @@ interface Launch {
   readonly setup: PythonSetup;
   readonly request: LeaseRequest;
   readonly environment: Environment;
+  /** `undefined` for a function without blobs. */
+  readonly tree: BlobTree | undefined;
   readonly home: string;
   /** The path of the fork server's socket. */
   readonly path: string;
@@ -56,9 +59,9 @@ const variablesOf = ({ environment, home }: Launch) => ({
 
 /** @param textPaths the files whose texts are written to the descriptors from {@link FIRST_TEXT_FD} on */
 function commandOf(launch: Launch, textPaths: readonly string[]): readonly string[] {
-  const { setup, request, environment } = launch;
+  const { setup, request, environment, tree } = launch;
   const { runtimePath, jail } = setup;
-  const python = [environment.executable, '-I', '-B', '-c', START, runtimePath];
+  const python = [environment.executable, '-I', '-B', '-c', START, runtimePath, tree?.folder ?? ''];
   const devices = Object.entries(setup.devices).flatMap(([label, files]) =>
     request.needs.includes(label) ? files : [],
   );
@@ -70,6 +73,7 @@ function commandOf(launch: Launch, textPaths: readonly string[]): readonly strin
       ...setup.readPaths,
       runtimePath,
       ...environment.readPaths,
+      ...(tree === undefined ? [] : [tree.root]),
       ...(devices.length > 0 ? ['/sys'] : []),
     ],
     devices,
@@ -204,19 +208,31 @@ export class PythonJails {
     const setup = opened.value;
     const environment = await setup.environmentOf(request);
     if (!environment.ok) return environment.failure.detail;
-    if (lease.destroyed) return 'It is no longer needed.';
+    const tree = request.blobs && (await this.#access.treeOf(request.blobs));
+    if (tree?.ok === false) return tree.failure.detail;
+    try {
+      if (lease.destroyed) return 'It is no longer needed.';
+      return await this.#run(
+        { setup, request, environment: environment.value, tree: tree?.value },
+        lease,
+        account,
+      );
+    } finally {
+      await tree?.value.remove();
+    }
+  }
+
+  async #run(
+    parts: Omit<Launch, 'home' | 'path'>,
+    lease: Socket,
+    account: JailAccount,
+  ): Promise<string> {
     this.#count += 1;
     const path = this.#directory.socketPath(`python-${this.#count}`);
-    const ownHome = setup.jail === undefined ? await mkdtemp(join(tmpdir(), 'python-')) : undefined;
+    const ownHome =
+      parts.setup.jail === undefined ? await mkdtemp(join(tmpdir(), 'python-')) : undefined;
     try {
-      const launch = {
-        setup,
-        request,
-        environment: environment.value,
-        home: ownHome ?? JAILED_HOME,
-        path,
-      };
-      return await runJail(launch, lease, account);
+      return await runJail({ ...parts, home: ownHome ?? JAILED_HOME, path }, lease, account);
     } finally {
       await rm(path, { force: true });
       if (ownHome !== undefined) await rm(ownHome, { force: true, recursive: true });

@@ -1,7 +1,8 @@
 /**
  * The parts of a machine's Python that the jails of its functions need.
  */
-import type { PythonPackages, Result } from '@stormglass/core';
+import type { BlobTable, PythonPackages, Result } from '@stormglass/core';
+import type { BlobTree } from '../blobs/blob-folder.ts';
 import type { Jail } from './jail.ts';
 
 /** An interpreter that has a function's packages. */
@@ -30,4 +31,6 @@ export interface PythonAccess {
   readonly memoryMb: number;
   /** The first call starts processes. A failure has the cause and its remedy. */
   readonly open: () => Promise<Result<PythonSetup>>;
+  /** Fetches the blobs that this machine lacks. */
+  readonly treeOf: (blobs: BlobTable) => Promise<Result<BlobTree>>;
 }

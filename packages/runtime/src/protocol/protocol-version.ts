@@ -27,11 +27,11 @@
  *     An invocation may name the runs that it is `startedWith`.
  *     An answer may be a fact, a commit may say `isAwaited` of its answer; `storage.release-answer`.
  *     A machine's status has its `budgets` and `work`.
- *     A function may have `hashes`.
  *     A node may have a `shield`, for which its executor asks. An invocation may name it, and have a `requestLog`.
  *     A start may say `tellsResults`, and a call then tells what it has `returned`; `executor.noted`.
  *     A checkpoint has the outline of each unfinished list. An answer may say `isVoid`, and a cancel `isCancelled`.
  *     A member reports the nodes that it is `takingOver`, and `controller.closing` may say `isCalledOff`.
+ *     A function may have `hashes` and `blobs`.
  */
 export const PROTOCOL_VERSION = 26;
 

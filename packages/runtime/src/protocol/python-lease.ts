@@ -2,6 +2,7 @@
  * The lines of a lease: a worker's connection to its own machine's server, for which one Python jail lives.
  * Both ends are of one release, so these have no version.
  */
+import { blobTable } from '@stormglass/contract';
 import * as z from 'zod';
 
 /** The worker's first line. */
@@ -10,6 +11,7 @@ export const leaseRequest = z.object({
   holder: z.string(),
   packages: z.record(z.string(), z.string()),
   hashes: z.record(z.string(), z.array(z.string())).optional(),
+  blobs: blobTable.optional(),
   needs: z.array(z.string()),
   memoryMb: z.number().int().positive(),
 });

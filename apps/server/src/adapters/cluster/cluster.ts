@@ -13,7 +13,7 @@ import {
   type Service,
 } from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
-import type { Supervisor } from '@stormglass/node';
+import type { Blobs, Supervisor } from '@stormglass/node';
 import type { EventSink, ServerRoles } from '@stormglass/runtime';
 import type { Conditions } from '../../data/conditions.ts';
 import type { DataFolder } from '../../data/data-folder.ts';
@@ -42,6 +42,8 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   readonly labels?: readonly string[] | undefined;
   /** Absent where functions run in the server's own process, as in tests. */
   readonly loadPython?: LoadPython | undefined;
+  /** Absent there too, and in every space but `main`. */
+  readonly blobs?: Blobs | undefined;
   readonly supervisor: Pick<
     Supervisor,
     | 'workers'

@@ -3,9 +3,11 @@
  * in a process of its own.
  */
 import { EventEmitter } from 'node:events';
+import { join } from 'node:path';
 import { EventRouter, soleMachine } from '@stormglass/control';
 import { MAIN_SPACE, PYTHON_LABEL, type StorageId } from '@stormglass/core';
 import {
+  Blobs,
   monotonicNs,
   type ServerHub,
   startMemoryTrimmer,
@@ -24,6 +26,7 @@ import type { Logger } from 'pino';
 import type { Config } from '../../config/config.ts';
 import { Conditions } from '../../data/conditions.ts';
 import { DataFolder } from '../../data/data-folder.ts';
+import { BLOBS_FOLDER } from '../../data/folder-layout.ts';
 import { createLogWithImages } from './cluster-image.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
@@ -53,6 +56,7 @@ interface PartDependencies {
   readonly placeholderKey: string;
   readonly conditions: Conditions;
   readonly loadPython: LoadPython;
+  readonly blobs: Blobs;
   readonly router: EventRouter;
   readonly valueChanges: ValueChanges | undefined;
 }
@@ -134,6 +138,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     placeholderKey: signer.placeholderKey,
     conditions,
     loadPython: pythonLoaderOf(config),
+    blobs: await Blobs.open(join(config.dataDir, BLOBS_FOLDER)),
   };
   // Start watching before recovery, so that a commit blocked by a full disk is reported.
   folder.watch();
@@ -152,6 +157,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     supervisor,
     labels: config.labels,
     loadPython: deps.loadPython,
+    blobs: deps.blobs,
     signer,
     eras,
     ownStore,

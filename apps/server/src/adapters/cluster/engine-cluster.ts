@@ -4,6 +4,7 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
+import { join as joinPath } from 'node:path';
 import {
   Calls,
   EventRouter,
@@ -15,6 +16,7 @@ import {
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
 import { eventPacker } from '@stormglass/history';
 import {
+  Blobs,
   delayedMs,
   EngineClock,
   Lending,
@@ -35,6 +37,7 @@ import type { Logger } from 'pino';
 import { CannotStart } from '../../config/cannot-start.ts';
 import type { Config, EngineConfig } from '../../config/config.ts';
 import type { Conditions } from '../../data/conditions.ts';
+import { BLOBS_FOLDER } from '../../data/folder-layout.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../../data/scratch-folder.ts';
 import { createLogWithImages } from './cluster-image.ts';
 import { watchBacklog } from './backlog.ts';
@@ -179,6 +182,20 @@ function controlOf(
   };
 }
 
+/** Each machine reads blobs from the engine itself, so that they do not pass through the controller. */
+function openBlobs(
+  scratch: string,
+  { engine }: MachineConnections,
+  whenHeld: Promise<Store>,
+): Promise<Blobs> {
+  let held: Store | undefined;
+  void whenHeld.then((store) => (held = store));
+  const load = async (key: string) => (await engine.load([{ store: CONTROLLER, key }]))[0]?.bytes;
+  return Blobs.open(joinPath(scratch, BLOBS_FOLDER), {
+    engine: { reader: { load }, store: termStore(() => held) },
+  });
+}
+
 async function startOn(
   connections: MachineConnections,
   options: EngineClusterOptions,
@@ -189,10 +206,13 @@ async function startOn(
   const clock = new EngineClock();
   const { log, images } = createLogWithImages();
   const router = new EventRouter();
+  const controller = Promise.withResolvers<Store>();
+  const blobs = await openBlobs(scratch.path, connections, controller.promise);
   const host = new RoleHost(config, logger, {
     clock,
     conditions,
     loadPython,
+    blobs,
     onEvent: (entry) => jointLog.add(router.append(entry), router.isMasking),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
@@ -214,7 +234,6 @@ async function startOn(
     'change',
     logLosses(logger, () => performance.now()),
   );
-  const controller = Promise.withResolvers<Store>();
   const onController = controller.resolve;
   const machine = makeMachine(options, {
     connections,
@@ -293,6 +312,7 @@ async function startOn(
     supervisor,
     labels: config.labels,
     loadPython,
+    blobs,
     ...controlOf(controller.promise, log, jointLog, config),
     disk: WITHOUT_FOLDER,
     machines,

@@ -17,6 +17,7 @@ export function clusterOfSpace(main: Cluster, space: SpaceId, logger: Logger): C
     space,
     // The data folder reports on the records of all spaces, so only `main` has it.
     folder: undefined,
+    blobs: undefined,
     disk: { ...WITHOUT_FOLDER, reserve: (bytes) => main.disk.reserve(bytes) },
     gateway: main.client.in(space),
     ownStore: storeOfSpace(main, space),

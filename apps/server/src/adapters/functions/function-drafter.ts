@@ -29,10 +29,12 @@ import type { BuildPlan } from '@stormglass/functions/source';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { LoadBuilder } from './load-builder.ts';
 import type { FunctionAnalyzer } from './function-analyzer.ts';
+import { missingBlobOf } from './missing-blob.ts';
 import { refusalOfFields, refusalOfSize } from './function-fields.ts';
 
 interface Dependencies {
-  readonly cluster: Pick<Cluster, 'space' | 'loadPython'> & Partial<Pick<Cluster, 'machines'>>;
+  readonly cluster: Pick<Cluster, 'space' | 'loadPython' | 'blobs'> &
+    Partial<Pick<Cluster, 'machines'>>;
   readonly catalog: Catalog;
   readonly analyzeFunction: FunctionAnalyzer;
   readonly loadBuilder: LoadBuilder;
@@ -107,10 +109,14 @@ async function build(
 const NO_PYTHON = fail({ type: 'unsupported-language', detail: 'Python needs a real server.' });
 
 async function draftInPython(
-  { cluster: { loadPython, machines } }: Dependencies,
+  { cluster: { loadPython, machines, blobs } }: Dependencies,
   name: string,
   body: FunctionBody,
-  { saved, mayInstall }: DraftOptions & { readonly saved: FunctionDefinition | undefined },
+  {
+    saved,
+    mayInstall,
+    isDryRun,
+  }: DraftOptions & { readonly saved: FunctionDefinition | undefined },
 ): Promise<Result<FunctionDraft>> {
   const tooLarge = refusalOfSize(body);
   if (tooLarge !== undefined) return fail(tooLarge);
@@ -119,6 +125,9 @@ async function draftInPython(
     const where = machines?.isAlone === false ? `${machines.self} must check the function. ` : '';
     return fail({ ...python.failure, detail: where + python.failure.detail });
   }
+  const missing = await missingBlobOf(blobs, body);
+  if (!missing.ok) return missing;
+  if (missing.value !== undefined && isDryRun !== true) return fail(missing.value);
   const { checkSyntax, checkImports, lock } = python.value;
   const before = saved?.language === 'python' ? saved : {};
   const { draftPython } = await import('@stormglass/functions/python-draft');
@@ -127,7 +136,10 @@ async function draftInPython(
     checkImports,
     lock: (sent) => lock(sent, before, mayInstall),
   });
-  return drafted.ok ? succeed(withNeeds(drafted.value, body.needs)) : drafted;
+  if (!drafted.ok) return drafted;
+  const detail = 'The server does not have this file yet, so a dry run cannot load the function.';
+  const warnings = missing.value && [{ detail, file: missing.value.file }];
+  return succeed(withWarnings(withNeeds(drafted.value, body.needs), warnings));
 }
 
 const savedFormOf = (saved: FunctionDefinition | undefined) =>

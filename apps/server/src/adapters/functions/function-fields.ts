@@ -1,8 +1,9 @@
 /**
- * The rules for `packages`, `files` and `env` that their schema does not state.
+ * The rules for `packages`, `files`, `blobs` and `env` that their schema does not state.
  */
 import { posix } from 'node:path';
 import {
+  BLOBS_MAX,
   type FunctionBody,
   JAVASCRIPT_MEMORY_MB_MAX,
   SOURCE_LENGTH_MAX,
@@ -15,15 +16,16 @@ const ENV_LENGTH_MAX = 64 * 1024;
 
 const invalid = (detail: string): Failure => ({ type: 'invalid-request', detail });
 
-function refusalOfFiles(files: FunctionBody['files'] = {}): Failure | undefined {
+function refusalOfPaths(field: 'files' | 'blobs', body: FunctionBody): Failure | undefined {
   const seen = new Set<string>();
-  for (const file of Object.keys(files)) {
+  for (const file of Object.keys(body[field] ?? {})) {
     const path = posix.normalize(file);
     if (file.length > PATH_LENGTH_MAX || /^\/|[\\\p{Cc}]|(?:^|\/)\.{0,2}$/u.test(file))
       return invalid(
-        `A key of \`files\` is a path from the source's folder, such as lib/money.js; this is ${shown(file)}.`,
+        `A key of \`${field}\` is a path from the source's folder, such as lib/money.js; ` +
+          `this is ${shown(file)}.`,
       );
-    if (seen.has(path)) return invalid(`Two keys of \`files\` mean ${shown(path)}.`);
+    if (seen.has(path)) return invalid(`Two keys of \`${field}\` mean ${shown(path)}.`);
     seen.add(path);
   }
   return undefined;
@@ -60,7 +62,15 @@ async function refusalOfProject(project: FunctionBody['project']): Promise<Failu
     : invalid(`${shown(wrong)} of \`project.lock\` is no version of a package of the registry.`);
 }
 
-function refusalInPython({ form }: FunctionBody): Failure | undefined {
+function refusalInPython({ form, files = {}, blobs = {} }: FunctionBody): Failure | undefined {
+  if (Object.keys(blobs).length > BLOBS_MAX)
+    return invalid(`A function may have ${BLOBS_MAX} \`blobs\`. Pack small files into an archive.`);
+  const paths = new Set(Object.keys({ ...files, ...blobs }).map((path) => posix.normalize(path)));
+  const isInFile = (path: string): boolean =>
+    path.includes('/') && (paths.has(posix.dirname(path)) || isInFile(posix.dirname(path)));
+  const inner = paths.values().find(isInFile);
+  if (inner !== undefined)
+    return invalid(`The folder of ${shown(inner)} is a file of the function too.`);
   return isAdapted(form)
     ? invalid(`Python has the forms ports, lambda, openlambda and cloudburst, but not ${form}.`)
     : undefined;
@@ -70,7 +80,8 @@ async function refusalInJavaScript(body: FunctionBody): Promise<Failure | undefi
   const { form, memoryMb = 0 } = body;
   if (form === 'openlambda' || form === 'cloudburst')
     return invalid(`The form ${form} needs "language": "python".`);
-  if (body.hashes !== undefined) return invalid('`hashes` needs "language": "python".');
+  const field = (['hashes', 'blobs'] as const).find((one) => body[one] !== undefined);
+  if (field !== undefined) return invalid(`\`${field}\` needs "language": "python".`);
   if (memoryMb > JAVASCRIPT_MEMORY_MB_MAX)
     return invalid(
       `\`memoryMb\` is at most ${JAVASCRIPT_MEMORY_MB_MAX}, unless the function is Python.`,
@@ -79,7 +90,8 @@ async function refusalInJavaScript(body: FunctionBody): Promise<Failure | undefi
 }
 
 export const refusalOfFields = async (body: FunctionBody): Promise<Failure | undefined> =>
-  refusalOfFiles(body.files) ??
+  refusalOfPaths('files', body) ??
+  refusalOfPaths('blobs', body) ??
   refusalOfEnv(body.env) ??
   (body.language === 'python' ? refusalInPython(body) : refusalInJavaScript(body));
 

@@ -9,7 +9,13 @@ import { fileURLToPath } from 'node:url';
 import type { FunctionDefinition } from '@stormglass/core';
 import { createWorkerHost } from '@stormglass/functions';
 import { draftPython } from '@stormglass/functions/python-draft';
-import { makeSocketDirectory, PYTHON_SOCKET, PythonJails, SILENT_LOG } from '@stormglass/node';
+import {
+  Blobs,
+  makeSocketDirectory,
+  PYTHON_SOCKET,
+  PythonJails,
+  SILENT_LOG,
+} from '@stormglass/node';
 import { openPython } from '@stormglass/node/python';
 import type { Outcome } from '@stormglass/runtime';
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -73,7 +79,8 @@ async function savedAndCalled(
   if (!drafted.ok) throw new Error(drafted.failure.detail);
   const definition: FunctionDefinition = { ...drafted.value, version: 1, timeoutMs: 120_000 };
   const directory = await makeSocketDirectory();
-  const access = { memoryMb: 4_096, open: () => Promise.resolve(opened) };
+  const { treeOf } = await Blobs.open(join(dataDir, 'blobs'));
+  const access = { memoryMb: 4_096, treeOf, open: () => Promise.resolve(opened) };
   const listener = await new PythonJails(directory, access, SILENT_LOG).listen();
   const host = createWorkerHost(directory.socketPath(PYTHON_SOCKET));
   onTestFinished(async () => {

@@ -20,6 +20,8 @@ const { python: command, withoutPython } = pythonForTests();
 const RUNTIME = new URL('../../../../../packages/functions/src/python', import.meta.url);
 const IMPORTS = 'import os, subprocess, sys, tempfile, threading, time\n';
 
+const noBlobs = () => Promise.reject(new Error('No function has blobs.'));
+
 let python: Python;
 let count = 0;
 
@@ -58,7 +60,7 @@ async function openStage({
   const processes = (): number[] => descendantsOf(process.pid).filter((pid) => !others.has(pid));
   const directory = await makeSocketDirectory();
   const open = () => Promise.resolve(succeed({ ...python, ...setup }));
-  const jails = new PythonJails(directory, { memoryMb, open }, SILENT_LOG);
+  const jails = new PythonJails(directory, { memoryMb, open, treeOf: noBlobs }, SILENT_LOG);
   const listener = await jails.listen();
   // Running time stands still until `thaw`, so that no slow machine misses a deadline.
   let thawedMs: number | undefined;

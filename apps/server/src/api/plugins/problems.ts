@@ -28,6 +28,8 @@ export class UnreadableBody extends Error {
 
 export function mediaTypeDetail({ headers, routeOptions }: FastifyRequest): string {
   const came = headers['content-type'] ?? 'no content type';
+  if (routeOptions.config.takesBytes === true)
+    return `Send the file as application/octet-stream; this one came as ${came}.`;
   if (routeOptions.config.takesMarkdown === true) {
     return `Send the file as text/markdown; this one came as ${came}.`;
   }

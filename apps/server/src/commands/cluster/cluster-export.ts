@@ -7,7 +7,14 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { must } from '@stormglass/core';
 import { HistoryFileMaker, spaceOfHistoryKey } from '@stormglass/history';
-import { storedCodec } from '@stormglass/node';
+import {
+  BlobFolder,
+  blobsIn,
+  bytesOfBlob,
+  isBlobRecord,
+  piecesOfBlob,
+  storedCodec,
+} from '@stormglass/node';
 import {
   type ClusterState,
   CONTROLLER,
@@ -31,7 +38,7 @@ import { writeSecretsKey } from '../../data/secrets-key-file.ts';
 import { OWN_STORE, type OpenStore, ownStoreOf } from '../../data/store-marks.ts';
 import { latestWatermark, watermarkEntry } from '../../data/time-watermark.ts';
 import { TOKEN_FILE, TOKEN_KEY } from '../../data/token-file.ts';
-import { historyFileIn } from '../../data/folder-layout.ts';
+import { BLOBS_FOLDER, historyFileIn } from '../../data/folder-layout.ts';
 import { CommandFailed } from '../command-failed.ts';
 import {
   isSamePosition,
@@ -155,7 +162,8 @@ async function copyController(
   try {
     for await (const { entries, bytes } of scanPages(controller)) {
       for (const [space, group] of Map.groupBy(entries, ({ key }) => spaceOfHistoryKey(key))) {
-        if (space === undefined) await own.save(group.filter(({ key }) => !KEYS_OF_FILES.has(key)));
+        if (space === undefined)
+          await own.save(group.filter(({ key }) => !KEYS_OF_FILES.has(key) && !isBlobRecord(key)));
         else await histories.add(space, group);
       }
       count(bytes);
@@ -167,6 +175,16 @@ async function copyController(
   if (token !== undefined) writeFileSync(join(folder, TOKEN_FILE), token, { mode: 0o600 });
   const key = await controller.load(SECRETS_KEY_RECORD.key);
   if (key !== undefined) writeSecretsKey(folder, SECRETS_KEY_RECORD.codec.decode(key));
+}
+
+async function copyBlobs(controller: ReadableStore, folder: BlobFolder): Promise<void> {
+  for (const sha256 of await blobsIn(controller)) {
+    if ((await bytesOfBlob(controller, sha256)) === undefined) continue;
+    if (!(await folder.write(sha256, piecesOfBlob(controller, sha256))))
+      throw new CommandFailed(
+        `The engine's blob ${sha256} is damaged. Restore the database from a backup.`,
+      );
+  }
 }
 
 /** Lets the folder's first start go on from the cluster's numbers, its time and its last era. */
@@ -190,6 +208,7 @@ async function fill(folder: string, source: Source, options: ExportOptions): Pro
       const [own, count] = [ownStoreOf(opened), shareCounter(sizes, onProgress)];
       await copyNodes(source, opened.slice(1), count);
       await copyController(source.storeOf(CONTROLLER), { own, folder }, count);
+      await copyBlobs(source.storeOf(CONTROLLER), new BlobFolder(join(folder, BLOBS_FOLDER)));
       await copyCounters(source, own);
       await source.checkUnchanged();
       return STORAGE_VERSION;

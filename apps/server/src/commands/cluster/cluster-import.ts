@@ -12,7 +12,7 @@ import {
   orUndefined,
 } from '@stormglass/core';
 import { historyEntriesOf } from '@stormglass/history';
-import { storedCodec } from '@stormglass/node';
+import { BlobFolder, recordsOfBlob, storedCodec } from '@stormglass/node';
 import { sizeOf } from '@stormglass/node/files';
 import {
   CONTROLLER,
@@ -27,7 +27,7 @@ import {
 import { SECRETS_KEY_RECORD } from '../../adapters/cluster/cipher.ts';
 import { lastStartIn, workerIncarnationsIn } from '../../adapters/cluster/incarnations.ts';
 import { FolderInUse } from '../../data/data-lock.ts';
-import { HISTORY_FOLDER, historyFilesIn } from '../../data/folder-layout.ts';
+import { BLOBS_FOLDER, HISTORY_FOLDER, historyFilesIn } from '../../data/folder-layout.ts';
 import { describeDamage } from '../../data/open-stores.ts';
 import { type KeyTest, Purge } from '../../data/purge.ts';
 import { readSecretsKey } from '../../data/secrets-key-file.ts';
@@ -96,6 +96,15 @@ async function copyHistories(dataDir: string, { filling, onPage }: Copying): Pro
   }
 }
 
+async function copyBlobs(blobs: BlobFolder, { filling, onPage }: Copying): Promise<void> {
+  for (const sha256 of await blobs.names()) {
+    for await (const entry of recordsOfBlob(sha256, blobs.read(sha256))) {
+      filling.add(CONTROLLER, entry);
+      await onPage(entry.bytes.length);
+    }
+  }
+}
+
 /** Resolves with the number of records that no read could find. */
 async function copyFolder(opened: readonly OpenStore[], options: ImportOptions): Promise<number> {
   const { engine, dataDir, storageNodes = STORAGE_NODES_DEFAULT, report } = options;
@@ -109,7 +118,9 @@ async function copyFolder(opened: readonly OpenStore[], options: ImportOptions):
   const generation = await lastStartIn(own, nodes.values());
   const machines = [...incarnations.keys()];
   const filling = await EngineFilling.begin(engine, { storageNodes, generation, machines });
+  const blobs = new BlobFolder(join(dataDir, BLOBS_FOLDER));
   const sizes = [
+    ...(await blobs.names()).map((name) => sizeOf(blobs.pathOf(name))),
     ...opened.map(({ store }) => store.bytes()),
     ...historyFilesIn(dataDir).values().map(sizeOf),
   ];
@@ -135,6 +146,7 @@ async function copyFolder(opened: readonly OpenStore[], options: ImportOptions):
     const { key, codec } = SECRETS_KEY_RECORD;
     if (secretsKey !== undefined) add(CONTROLLER, { key, bytes: codec.encode(secretsKey) });
     await copyHistories(dataDir, { filling, onPage });
+    await copyBlobs(blobs, { filling, onPage });
     await filling.finish();
     return strays;
   });

@@ -1,5 +1,6 @@
 // What stops an import or an export, on real data folders and the engine's twin.
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { EMPTY_CLOCK, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
@@ -115,6 +116,21 @@ test('an export fails if a store changes meanwhile, and can be repeated', async 
   await using folder = await openStoppedFolder(dataDir, '');
   const counts = await Promise.all(folder.opened.map(({ store }) => store.count('user/')));
   expect([counts.length, counts.reduce((a, b) => a + b)]).toEqual([3, 100]);
+});
+
+test('blobs become records of the engine, and files again', async () => {
+  const [engine, source, dataDir] = [memoryEngine(), await folderWith([]), newFolder()];
+  const contents = [Buffer.alloc(2.5 * 2 ** 20, 'model'), Buffer.alloc(0)];
+  const pathOf = (folder: string, content: Buffer) =>
+    join(folder, 'blobs', hash('sha256', content));
+  mkdirSync(join(source, 'blobs'));
+  for (const content of contents) writeFileSync(pathOf(source, content), content);
+  await importInto(engine, source);
+  await exportFolder({ engine, dataDir, report });
+  for (const content of contents)
+    expect(readFileSync(pathOf(dataDir, content)).equals(content)).toBe(true);
+  await using folder = await openStoppedFolder(dataDir, '');
+  expect(await folder.opened[0]?.store.count('blob')).toBe(0);
 });
 
 test('a folder without data, an engine without a cluster and a used folder are refused', async () => {

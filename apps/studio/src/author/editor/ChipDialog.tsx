@@ -332,7 +332,26 @@ function Files({ saved, onClose }: Props) {
           </Region>
         </div>
       )}
+      <Blobs blobs={Object.entries(saved.blobs ?? {})} />
     </PublishingDialog>
+  );
+}
+
+const BLOBS_NAMED_MAX = 5;
+
+/** The largest of the files that the editor cannot open. */
+function Blobs({ blobs }: { readonly blobs: readonly [string, { readonly bytes: number }][] }) {
+  if (blobs.length === 0) return null;
+  const named = blobs
+    .toSorted(([, a], [, b]) => b.bytes - a.bytes)
+    .slice(0, BLOBS_NAMED_MAX)
+    .map(([path, { bytes }]) => `${path} (${sizeText(bytes)})`);
+  const more = blobs.length > named.length ? ` and ${blobs.length - named.length} more` : '';
+  return (
+    <p>
+      Large and binary files, which only a deploy changes: {named.join(', ')}
+      {more}.
+    </p>
   );
 }
 

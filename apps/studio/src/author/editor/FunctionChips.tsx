@@ -47,8 +47,9 @@ interface FunctionChipsProps {
 
 export function FunctionChips({ saved, code }: FunctionChipsProps) {
   const [open, setOpen] = useState<OpenChip>();
-  const { packages = {}, packageBytes = {}, files, env } = saved;
-  const filesText = counted(Object.keys(files ?? {}).length, 'file');
+  const { packages = {}, packageBytes = {}, env } = saved;
+  const files = saved.files ?? saved.blobs;
+  const filesText = counted(Object.keys({ ...saved.files, ...saved.blobs }).length, 'file');
   const limitMs = saved.objective?.p95Ms ?? saved.objective?.p99Ms;
   const settingsText = [
     ttlText(saved.timeoutMs),

@@ -229,6 +229,7 @@ export const withCode = (
   ...((saved?.language === 'python') !== (language === 'python') && {
     packages: undefined,
     hashes: undefined,
+    blobs: undefined,
     memoryMb: undefined,
     export: undefined,
     form: undefined,

@@ -17,7 +17,10 @@ import type { LoadTask } from './load-task.ts';
 
 const ENTRY = fileURLToPath(new URL('../../load-main.ts', import.meta.url));
 const CHECKS_AT_ONCE = 2;
-/** A function has its own time-out within these bounds. A busy host must not refuse a good function. */
+/**
+ * A function has its own time-out within these bounds. A busy host must not refuse a good function.
+ * Python has no upper bound, since it may load a model.
+ */
 const LOAD_MS = { min: 5_000, max: 20_000 };
 const START_MS_MAX = 60_000;
 /** The limit for all functions of one deploy. */
@@ -25,7 +28,10 @@ const CHECK_MS_MAX = 300_000;
 
 const withLoadTime = (definition: FunctionDefinition): FunctionDefinition => ({
   ...definition,
-  timeoutMs: Math.min(Math.max(definition.timeoutMs, LOAD_MS.min), LOAD_MS.max),
+  timeoutMs: Math.min(
+    Math.max(definition.timeoutMs, LOAD_MS.min),
+    definition.language === 'python' ? Infinity : LOAD_MS.max,
+  ),
 });
 
 function refusalOf({ name }: FunctionDefinition, { detail, error, ...failure }: Failure): Failure {

@@ -34,20 +34,32 @@ def _write(path: str, text: str) -> None:
         os.chmod(path, 0o755)
 
 
+def _link(blob: str, path: str) -> None:
+    os.makedirs(os.path.dirname(path) or ".", exist_ok=True)
+    if not path.endswith(".py"):
+        os.symlink(os.path.normpath(blob), path)
+        return
+    # A module is copied, since it may look for its neighbours by its resolved path.
+    with open(blob, "rb") as source, open(path, "wb") as copy:
+        copy.writelines(source)
+
+
 def _unpack(load: Load, root: str) -> list[str]:
-    """Writes the files, so that `open` finds them too, and returns the folders to import from.
+    """Writes the files, links the blobs, and returns the folders to import from.
 
     `../lib/money.py` is imported as `lib.money`.
     """
     files: dict[str, str] = load["files"]
     folders = [root]
-    for _ in range(max((path.count("../") for path in files), default=0)):
+    for _ in range(max((path.count("../") for path in [*files, *load["blobs"]]), default=0)):
         folders.insert(0, os.path.join(folders[0], "function"))
     load["folder"], load["root"] = folders[0], folders[-1]
     os.makedirs(folders[0])
     os.chdir(folders[0])
     for path, text in files.items():
         _write(path, text)
+    for path in load["blobs"]:
+        _link(os.path.join(load["tree"], path), path)
     return folders
 
 
@@ -68,8 +80,8 @@ def _write_source(load: Load, modules: str) -> None:
 
 def _run_leading_imports(load: Load) -> None:
     """The author's own modules are left to each instance: they may open a device or start threads."""
-    files: dict[str, str] = load["files"]
-    own = {os.path.splitext(part)[0] for path in files for part in path.split("/")}
+    paths: list[str] = [path for path in [*load["files"], *load["blobs"]] if path.endswith((".py", ".so"))]
+    own = {part.partition(".")[0] for path in paths for part in path.split("/")}
     for statement, names in load["leadingImports"]:
         if own.intersection(names):
             return

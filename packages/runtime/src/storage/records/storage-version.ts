@@ -77,10 +77,10 @@
  *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
  *    The request of a dry run may have a `hold`. A family has a record of the dry runs that send with its keys.
  *    The history keeps the `digest` of an unsafe request with its response.
- *    A function may have `hashes`.
  *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
  *    The request of an accepted run may have a `requestLog`.
  *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.
+ *    A function may have `hashes` and `blobs`. A folder has `blobs/`, and an engine their records.
  */
 export const STORAGE_VERSION = 16;
 

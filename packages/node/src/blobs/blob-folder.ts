@@ -1,0 +1,172 @@
+/**
+ * The blobs on this machine's disk, each a file named by its SHA-256. Only one server uses the folder.
+ */
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import {
+  chmod,
+  type FileHandle,
+  mkdir,
+  mkdtemp,
+  open,
+  rm,
+  stat,
+  statfs,
+  utimes,
+} from 'node:fs/promises';
+import { dirname, join, posix } from 'node:path';
+import type { Readable } from 'node:stream';
+import type { BlobTable } from '@stormglass/core';
+import { linkFile, removeQuietly, WholeEntries } from '../whole-entries.ts';
+
+/** Has the unfinished files, and the trees of running jails. */
+const PASSING = '.passing';
+/** A blob may be a program. */
+const READ_AND_RUN = 0o500;
+const PIECE_BYTES = 1024 * 1024;
+/** A blob leaves so much of the disk to the keys. */
+const SPARED_BYTES = 64 * 1024 * 1024;
+
+async function flush(folder: string): Promise<void> {
+  await using handle = await open(folder, 'r');
+  await handle.sync();
+}
+
+/** A file that becomes a blob if it turns out to have the blob's hash. */
+export class BlobWriter {
+  bytes = 0;
+  readonly #hash = createHash('sha256');
+  readonly #entries: WholeEntries;
+  readonly #path: string;
+  readonly #file: FileHandle;
+
+  constructor(entries: WholeEntries, path: string, file: FileHandle) {
+    this.#entries = entries;
+    this.#path = path;
+    this.#file = file;
+  }
+
+  async append(piece: Uint8Array): Promise<void> {
+    this.#hash.update(piece);
+    this.bytes += piece.length;
+    await this.#file.appendFile(piece);
+  }
+
+  /** Resolves to whether the hash is right. The blob is then durable. Call {@link discard} in any case. */
+  async finish(sha256: string): Promise<boolean> {
+    if (this.#hash.digest('hex') !== sha256) return false;
+    await this.#file.sync();
+    // Linux runs no file that is open for writing.
+    await this.#file.close();
+    await this.#entries.finish(this.#path, sha256);
+    await Promise.all([this.#entries.folder, dirname(this.#entries.folder)].map(flush));
+    return true;
+  }
+
+  async discard(): Promise<void> {
+    await this.#file.close().catch(() => undefined);
+    await removeQuietly(dirname(this.#path));
+  }
+}
+
+/** A function's blobs under their own paths, which keeps them on the disk until it is removed. */
+export interface BlobTree {
+  readonly root: string;
+  /** The folder from which the paths count. `../lib/model.bin` is below `root` too. */
+  readonly folder: string;
+  readonly remove: () => Promise<void>;
+}
+
+/** The methods reject with the errors of the disk. */
+export class BlobFolder {
+  readonly #entries: WholeEntries;
+
+  constructor(folder: string) {
+    this.#entries = new WholeEntries(folder);
+  }
+
+  /** Removes what a killed server has left. Call it before any other method that writes. */
+  tidy(): Promise<void> {
+    return removeQuietly(this.#entries.pathOf(PASSING));
+  }
+
+  names(): Promise<readonly string[]> {
+    return this.#entries.names();
+  }
+
+  pathOf(sha256: string): string {
+    return this.#entries.pathOf(sha256);
+  }
+
+  /** `undefined` if the blob is missing. */
+  async find(
+    sha256: string,
+  ): Promise<{ readonly bytes: number; readonly usedAtMs: number } | undefined> {
+    const found = await stat(this.pathOf(sha256)).catch(() => undefined);
+    return found && { bytes: found.size, usedAtMs: found.mtimeMs };
+  }
+
+  /** Notes the time of a use in the file, so that it outlasts a restart. */
+  async touch(sha256: string, nowMs: number): Promise<void> {
+    await utimes(this.pathOf(sha256), new Date(nowMs), new Date(nowMs)).catch(() => undefined);
+  }
+
+  read(sha256: string): Readable {
+    return createReadStream(this.pathOf(sha256), { highWaterMark: PIECE_BYTES });
+  }
+
+  remove(sha256: string): Promise<void> {
+    return rm(this.pathOf(sha256), { force: true });
+  }
+
+  /** Some file systems report no size. */
+  async hasRoomFor(bytes: number): Promise<boolean> {
+    await mkdir(this.#entries.folder, { recursive: true });
+    const { bavail, blocks, bsize } = await statfs(this.#entries.folder);
+    return blocks === 0 || bavail * bsize >= bytes + SPARED_BYTES;
+  }
+
+  async begin(): Promise<BlobWriter> {
+    const path = join(await this.#passingFolder(), 'blob');
+    return new BlobWriter(this.#entries, path, await open(path, 'wx', READ_AND_RUN));
+  }
+
+  /** Resolves to whether the pieces have this hash. Otherwise nothing is kept. */
+  async write(sha256: string, pieces: AsyncIterable<Uint8Array>): Promise<boolean> {
+    const writer = await this.begin();
+    try {
+      for await (const piece of pieces) await writer.append(piece);
+      return await writer.finish(sha256);
+    } finally {
+      await writer.discard();
+    }
+  }
+
+  /** The folder must have all the blobs. */
+  async treeOf(blobs: BlobTable): Promise<BlobTree> {
+    const root = await this.#passingFolder();
+    const remove = () => removeQuietly(root);
+    const depth = Math.max(0, ...Object.keys(blobs).map((path) => path.split('../').length - 1));
+    const below = '/function'.repeat(depth);
+    try {
+      await mkdir(join(root, below), { recursive: true });
+      for (const [path, { sha256 }] of Object.entries(blobs)) {
+        // No path leads above a leading slash.
+        const place = join(root, posix.join('/', below, path));
+        await mkdir(dirname(place), { recursive: true });
+        await linkFile(this.pathOf(sha256), place);
+        await chmod(place, READ_AND_RUN);
+      }
+    } catch (error) {
+      await remove();
+      throw error;
+    }
+    return { root, folder: join(root, below), remove };
+  }
+
+  async #passingFolder(): Promise<string> {
+    const parent = this.#entries.pathOf(PASSING);
+    await mkdir(parent, { recursive: true });
+    return mkdtemp(join(parent, '/'));
+  }
+}
