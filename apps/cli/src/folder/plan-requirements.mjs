@@ -51,11 +51,12 @@ export function planRequirements(reader, functions, entries) {
         : known.get(pin)?.join() !== all.join(),
     );
     // A hash counts only beside its exact version.
-    const exact = hashes.map(([pin]) => /** @type {[string, string]} */ (pin.split('==')));
-    return /** @type {const} */ ([
-      definition.name,
-      { packages: [...new Map([...packages, ...exact])], hashes },
-    ]);
+    const exact = Object.entries(definition.packages ?? {}).filter(([name, version]) =>
+      hashes.some(([pin]) => pin === `${name}==${version}`),
+    );
+    /** @type {[string, OwnPackages]} */
+    const entry = [definition.name, { packages: [...new Map([...packages, ...exact])], hashes }];
+    return entry;
   });
   const text = Array.from(shared.values(), (line) => `${line}\n`).join('');
   return { files: text === '' ? [] : [[REQUIREMENTS_FILE, text]], own: new Map(own) };

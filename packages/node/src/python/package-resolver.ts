@@ -61,7 +61,7 @@ function lockOf(wanted: readonly Requirement[], { packages, ofIndex }: Provided)
   const pinned = packages.filter(({ name, folder }) => folder !== null || named.has(name));
   const hashes = pinned.flatMap(({ name, version }) => {
     const own = named.get(name)?.hashes;
-    return own === undefined ? [] : [[`${name}==${version}`, [...own]] as const];
+    return own === undefined ? [] : [[`${name}==${version}`, own.slice()] as const];
   });
   const detail = `${ofIndex?.detail} So the function has the versions that were installed already.`;
   return {

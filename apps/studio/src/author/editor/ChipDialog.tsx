@@ -20,6 +20,7 @@ import { draftOf } from '../saving/function-drafts.ts';
 import { HandlerFields } from '../objective/HandlerFields.tsx';
 import { LimitFields } from '../objective/LimitFields.tsx';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
+import { bytesText } from '../../base/text/format-amount.ts';
 import { ActionDialog, type ActionDialogProps } from '../../base/ui/ActionDialog.tsx';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
@@ -345,7 +346,7 @@ function Blobs({ blobs }: { readonly blobs: readonly [string, { readonly bytes: 
   const named = blobs
     .toSorted(([, a], [, b]) => b.bytes - a.bytes)
     .slice(0, BLOBS_NAMED_MAX)
-    .map(([path, { bytes }]) => `${path} (${sizeText(bytes)})`);
+    .map(([path, { bytes }]) => `${path} (${bytesText(bytes)})`);
   const more = blobs.length > named.length ? ` and ${blobs.length - named.length} more` : '';
   return (
     <p>
