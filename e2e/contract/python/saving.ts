@@ -137,6 +137,35 @@ function bundleTests(): void {
   });
 }
 
+function warmTests(): void {
+  const source = 'import time\nLOADED = time.time() * 1000\ndef main():\n    return LOADED';
+
+  test('a deploy ends with its function loaded', async ({ api, unique }) => {
+    const name = unique('warm');
+    const functions = [{ name, language: 'python', source }];
+    await api.http.send('POST', '/api/v1/bundles', { ...DEPLOY, project: name, functions });
+    const deployedMs = Date.now();
+    expect((await api.invokeFunction(name)).result).toBeLessThan(deployedMs);
+  });
+
+  test('keepWarm loads a function without a call, also after its worker has died', async ({
+    api,
+    unique,
+  }) => {
+    const name = unique('kept');
+    const holder = async () =>
+      (await api.cluster()).workers.find(({ executors }) =>
+        executors[0]?.pinnedFunctions.includes(name),
+      );
+    await put(api, name, { source, keepWarm: 1 });
+    await expect.poll(holder).toBeDefined();
+    const { id, pid } = (await holder()) ?? {};
+    await api.http.send('POST', `/api/v1/cluster/workers/${id}/kill`);
+    await expect.poll(async () => ((await holder())?.pid ?? pid) !== pid).toBe(true);
+    await api.http.send('DELETE', `/api/v1/functions/${name}`);
+  });
+}
+
 function callerTests(): void {
   test('the list names what Python invokes, but not what a comment names', async ({
     api,
@@ -201,6 +230,7 @@ function packageTests(): void {
 export function savingTests(): void {
   bodyTests();
   bundleTests();
+  warmTests();
   callerTests();
   packageTests();
 }

@@ -27,7 +27,12 @@ export {
   withLimitsOf,
 } from './catalog/drafts.ts';
 export { foldEqual, graphOf, haveEqualCode } from './catalog/equal-versions.ts';
-export type { DraftOptions, FunctionDrafter, FunctionLoader } from './catalog/function-ports.ts';
+export type {
+  DraftOptions,
+  FunctionDrafter,
+  FunctionLoader,
+  FunctionWarmer,
+} from './catalog/function-ports.ts';
 export { reachOf } from './catalog/invoked-names.ts';
 export { projectOf, projectTextOf, withProject } from './catalog/function-project.ts';
 export type { Skipped } from './log/closed-backlog.ts';
@@ -92,6 +97,7 @@ export {
   OPEN_ENDPOINTS,
   type OwnStatus,
   PREPARE_WAIT_MS,
+  WARM_FUNCTIONS,
 } from './protocol/machine-topics.ts';
 export {
   type Definition,

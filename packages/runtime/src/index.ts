@@ -152,6 +152,8 @@ export type {
   CloudReply,
   CloudRequest,
   Outcome,
+  WarmOutcome,
+  WarmRequest,
 } from './ports/function-host.ts';
 export type {
   MachineNetwork,

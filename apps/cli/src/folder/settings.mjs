@@ -14,7 +14,14 @@ import { FolderReader } from './folder-reader.mjs';
 
 const FIELDS = ['project', 'functions', 'env', 'environments', '$schema'];
 /** The settings that pass between this file and the server as they are. A test holds them to core. */
-export const SETTING_NAMES = ['objective', 'onFailure', 'limits', 'needs', 'streamFetch'];
+export const SETTING_NAMES = [
+  'objective',
+  'onFailure',
+  'limits',
+  'needs',
+  'streamFetch',
+  'keepWarm',
+];
 const FUNCTION_FIELDS = [
   'timeoutMs',
   'memoryMb',

@@ -36,6 +36,7 @@ import { type ExampleCatalog, makeExampleCatalog } from './examples/example-cata
 import type { Metrics } from '../adapters/metrics/metrics.ts';
 import { callsNameOf } from '../adapters/cluster/refused-requests.ts';
 import { trafficSourcesOf } from '../adapters/cluster/traffic-sources.ts';
+import { warmerOf } from '../adapters/functions/function-warmer.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
 
@@ -128,6 +129,7 @@ function withApiServices(
     copies: new Copies(cluster, catalog, batches),
     bundles: new BundleImporter({
       ...{ cluster, catalog, triggers, batches, endpoints, draftFunction, loadFunctions },
+      warmFunctions: warmerOf(cluster),
       suspended: parts.invocations.accepted.store.suspended,
       hasSecret: (name) => secrets.get(name) !== undefined,
     }),

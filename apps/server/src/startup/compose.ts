@@ -93,6 +93,7 @@ import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import { gaugeSourcesOf } from '../spaces/gauge-sources.ts';
 import { outboundSettingsOf } from '../spaces/outbound-settings.ts';
 import { ServerSpaces } from '../spaces/server-spaces.ts';
+import { warmingOf } from '../spaces/warm-functions.ts';
 import type { EndpointsAccess } from '../spaces/endpoints-access.ts';
 
 declare module 'fastify' {
@@ -421,6 +422,7 @@ const servicesOfMachine = (
   following(cluster, [cipher]),
   spaces.main.ofMachine,
   cacheTrimOf(spaces.main.services),
+  warmingOf(spaces.main.services),
 ];
 
 function servicesOfController(

@@ -11,6 +11,7 @@ import { objective, shownObjective } from './scaling.ts';
 type ShapeOf<Settings> = { readonly [Name in keyof Settings]-?: z.ZodType<Settings[Name]> };
 
 const NEEDS_MAX = 16;
+const KEPT_WARM_MAX = 32;
 
 const label = z
   .string()
@@ -33,6 +34,13 @@ export const functionSettings = {
     .optional()
     .describe('Labels that a machine must have to run it.'),
   streamFetch: z.boolean().optional().describe('A fetched body of any type streams.'),
+  keepWarm: z
+    .number()
+    .int()
+    .min(1)
+    .max(KEPT_WARM_MAX)
+    .optional()
+    .describe('For Python: each machine keeps so many instances loaded.'),
 } satisfies ShapeOf<FunctionSettings>;
 
 export const shownDagSettings = {
@@ -47,4 +55,6 @@ export const shownFunctionSettings = {
   needs: z.array(z.string()).optional(),
   /** A fetched body of any type streams. */
   streamFetch: z.boolean().optional(),
+  /** Each machine keeps so many instances loaded. */
+  keepWarm: z.number().optional(),
 } satisfies ShapeOf<FunctionSettings>;

@@ -61,7 +61,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A node may have a `shield`, and the end of a failed run the `requestLog` for its handler.
  *     The failed run of a function may say `isAccepted`.
  *     A DAG's warning may have `plain` and `isOfEdges`, and its layout the marks that are intended.
- *     A function may have `hashes` and `blobs`.
+ *     A function may have `hashes`, `blobs` and `keepWarm`.
  */
 export const CONTRACT_VERSION = 21;
 

@@ -23,7 +23,12 @@ import type * as z from 'zod';
 import { invalidName } from '../catalog/catalog.ts';
 import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import { areEqualFunctions } from '../catalog/equal-versions.ts';
-import type { DraftOptions, FunctionDrafter, FunctionLoader } from '../catalog/function-ports.ts';
+import type {
+  DraftOptions,
+  FunctionDrafter,
+  FunctionLoader,
+  FunctionWarmer,
+} from '../catalog/function-ports.ts';
 import type { SuspendedStore } from '../runs/suspended-store.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
@@ -49,6 +54,7 @@ interface ImporterDependencies extends BatchDependencies {
   readonly batches: BatchWriter;
   readonly draftFunction: FunctionDrafter;
   readonly loadFunctions: FunctionLoader;
+  readonly warmFunctions?: FunctionWarmer;
   readonly endpoints: Endpoints;
   readonly suspended: SuspendedStore;
   readonly hasSecret: (name: string) => boolean;
@@ -105,20 +111,38 @@ export class BundleImporter {
       if (saved !== undefined && areEqualFunctions(saved, draft))
         this.#builtFrom.set(saved, digest);
     }
-    return taken;
+    return body.deploy === true ? this.#warmed(taken, options) : taken;
   }
 
   /** Takes back the last deploy: of the project, or for an empty one the last that named none. */
-  rollBack(
+  async rollBack(
     options: Pick<ImportOptions, 'isDryRun'>,
     project?: string,
   ): Promise<Result<BundleImported>> {
-    return this.#deps.batches.write(async () => {
+    const undone = await this.#deps.batches.write(async () => {
       const planned = await planRollback(this.#deps, project);
       if (!planned.ok) return planned;
       const waitingRuns = await countWaitingRuns(this.#deps, planned.value);
       return succeed({ ...planned.value, answer: { ...planned.value.answer, waitingRuns } });
     }, options);
+    return this.#warmed(undone, options);
+  }
+
+  /** Resolves when the Python functions that have changed are warm. JavaScript starts in milliseconds. */
+  async #warmed(
+    taken: Result<BundleImported>,
+    { isDryRun }: Pick<ImportOptions, 'isDryRun'>,
+  ): Promise<Result<BundleImported>> {
+    const { catalog, warmFunctions } = this.#deps;
+    if (!taken.ok || isDryRun || warmFunctions === undefined) return taken;
+    const { created, updated, warnings = [] } = taken.value;
+    const names = [...created, ...updated]
+      .flatMap((path) => /^functions\/(.+)/u.exec(path)?.[1] ?? [])
+      .filter((name) => catalog.functions.named(name)?.language === 'python');
+    const failed = names.length === 0 ? [] : await warmFunctions(names);
+    return failed.length === 0
+      ? taken
+      : succeed({ ...taken.value, warnings: [...warnings, ...failed] });
   }
 
   /** Checks and builds functions as an import does, and saves nothing. */

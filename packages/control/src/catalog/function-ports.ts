@@ -26,3 +26,8 @@ export type FunctionDrafter = (
 export type FunctionLoader = (
   definitions: readonly FunctionDefinition[],
 ) => Promise<Result<readonly string[]>>;
+
+/** Loads these saved functions where their calls will run. Resolves to a warning for each that has failed. */
+export type FunctionWarmer = (
+  names: readonly string[],
+) => Promise<readonly { readonly function: string; readonly detail: string }[]>;

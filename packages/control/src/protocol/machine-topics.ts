@@ -88,6 +88,14 @@ export const CONTROLLER_CLOSING = topic({
   answer: z.null(),
 });
 
+/** Has a machine load these Python functions. Answered with those that have failed. */
+export const WARM_FUNCTIONS = topic({
+  name: 'functions.warm',
+  request: z.array(z.string()),
+  answer: z.array(z.object({ function: z.string(), detail: z.string() })),
+  timeoutMs: 120_000,
+});
+
 /** Asks a machine to open its endpoints' port, and says whether it goes on trying if that is taken. */
 export const OPEN_ENDPOINTS = topic({
   name: 'endpoints.open',

@@ -43,6 +43,8 @@ export interface FunctionSettings extends DagSettings {
   readonly needs?: readonly string[] | undefined;
   /** `fetch` resolves at the headers of a response of any type, whose body then streams. */
   readonly streamFetch?: boolean | undefined;
+  /** Each machine that can run this Python function keeps so many instances of it loaded. */
+  readonly keepWarm?: number | undefined;
 }
 
 export type SettingName = keyof FunctionSettings;
@@ -63,6 +65,7 @@ export const settingTable: Readonly<Record<SettingName, Setting>> = {
   limits: { label: 'limit', since: 20 },
   needs: { label: 'needs', since: 15, isUnordered: true },
   streamFetch: { label: 'stream fetch', since: 21 },
+  keepWarm: { label: 'keep warm', since: 21 },
 };
 
 const isSettingName = (name: string): name is SettingName => Object.hasOwn(settingTable, name);

@@ -31,6 +31,11 @@ export class FunctionInstances<Call> {
   bytes = 0;
   /** An attempt to open another instance is scheduled for the next turn. */
   isGrowing = false;
+  /** So many instances stay although they are unused, and go last when memory is short. */
+  kept = 0;
+  /** The instances that are known to have loaded. Only a runner that loads slowly has any. */
+  readonly #loaded = new Set<Instance>();
+  readonly #onWarmth: (isWarm: boolean) => void;
   /**
    * The instances of each sandbox, oldest first. Calls take the first idle one, so the newest fall out of
    * use.
@@ -40,7 +45,12 @@ export class FunctionInstances<Call> {
   #separateUntilMs = Number.NEGATIVE_INFINITY;
   #cutOffMs = Number.NEGATIVE_INFINITY;
 
-  constructor(definition: FunctionDefinition, budget: MemoryBudget) {
+  constructor(
+    definition: FunctionDefinition,
+    budget: MemoryBudget,
+    onWarmth: (isWarm: boolean) => void,
+  ) {
+    this.#onWarmth = onWarmth;
     this.budget = budget;
     this.#sandboxesMbMax = budget.sandboxesMbMax(definition);
     this.definition = definition;
@@ -48,6 +58,22 @@ export class FunctionInstances<Call> {
 
   get isEmpty(): boolean {
     return this.#sandboxes.size === 0;
+  }
+
+  get isWarm(): boolean {
+    return this.#loaded.size > 0;
+  }
+
+  /** Does nothing for an instance that has been discarded. */
+  noteLoaded(instance: Instance): void {
+    if (this.#loaded.has(instance) || this.#sandboxes.get(instance.sandbox)?.has(instance) !== true)
+      return;
+    this.#loaded.add(instance);
+    if (this.#loaded.size === 1) this.#onWarmth(true);
+  }
+
+  #forgetLoaded(instance: Instance): void {
+    if (this.#loaded.delete(instance) && this.#loaded.size === 0) this.#onWarmth(false);
   }
 
   get size(): number {
@@ -136,6 +162,7 @@ export class FunctionInstances<Call> {
   discard(instance: Instance): void {
     const kept = this.#sandboxes.get(instance.sandbox);
     kept?.delete(instance);
+    this.#forgetLoaded(instance);
     instance.release();
     if (kept === undefined || kept.size === 0) this.dispose(instance.sandbox);
   }
@@ -163,11 +190,12 @@ export class FunctionInstances<Call> {
   }
 
   /**
-   * Discards the instances that no call has taken since the last time, but not the first, which is used most.
+   * Discards the instances that no call has taken since the last time, but not the first ones.
    */
   discardUnused(): void {
-    const [first, ...others] = [...this.#sandboxes.values()].flatMap((kept) => [...kept]);
-    this.discardIdle((instance) => instance !== first && !instance.isUsed);
+    const all = [...this.#sandboxes.values()].flatMap((kept) => [...kept]);
+    const others = new Set(all.slice(Math.max(1, this.kept)));
+    this.discardIdle((instance) => others.has(instance) && !instance.isUsed);
     for (const instance of others) instance.isUsed = false;
   }
 
@@ -182,6 +210,8 @@ export class FunctionInstances<Call> {
   }
 
   dispose(sandbox: Sandbox): void {
+    for (const instance of this.#loaded)
+      if (instance.sandbox === sandbox) this.#forgetLoaded(instance);
     this.#sandboxes.delete(sandbox);
     sandbox.dispose();
   }

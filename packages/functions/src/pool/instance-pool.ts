@@ -17,6 +17,8 @@ const MEASURE_INTERVAL_MS = 20;
 const BURST_MARGIN_MB = 128;
 
 export class InstancePool<Call> {
+  /** As in `FunctionHost`. */
+  onWarmth: ((versionId: string, isWarm: boolean) => void) | undefined;
   readonly #functions = new Map<string, FunctionInstances<Call>>();
   /** The functions whose memory may have changed since it was measured. */
   readonly #changed = new Set<FunctionInstances<Call>>();
@@ -31,7 +33,9 @@ export class InstancePool<Call> {
     let instances = this.#functions.get(label);
     if (instances === undefined) {
       this.#disposeReplaced(definition);
-      instances = new FunctionInstances<Call>(definition, budget);
+      instances = new FunctionInstances<Call>(definition, budget, (isWarm) =>
+        this.onWarmth?.(label, isWarm),
+      );
       this.#functions.set(label, instances);
     }
     this.#uses += 1;
@@ -78,6 +82,7 @@ export class InstancePool<Call> {
   }
 
   close(): void {
+    this.onWarmth = undefined;
     clearTimeout(this.#sweep);
     for (const instances of this.#functions.values()) instances.disposeAll();
     this.#functions.clear();
@@ -107,19 +112,28 @@ export class InstancePool<Call> {
     for (const one of this.#functions.values()) if (one.budget === budget) heldBytes += one.bytes;
     let excess = budget.excessBytes(heldBytes, roomMb);
     if (excess <= 0) return true;
-    for (const other of [...this.#functions.values()].toSorted((a, b) => a.lastUse - b.lastUse)) {
+    const inOrder = [...this.#functions.values()].toSorted(
+      (a, b) => Math.sign(a.kept) - Math.sign(b.kept) || a.lastUse - b.lastUse,
+    );
+    for (const other of inOrder) {
       if (other === spared || other.budget !== budget) continue;
+      // A function that is kept warm gives way to memory that is in use, and not to a reserve.
+      if (other.kept > 0 && budget.excessBytes(heldBytes, 0) <= 0) break;
+      heldBytes -= other.bytes;
       excess -= other.bytes;
       this.#disposeIdle(other);
+      heldBytes += other.bytes;
       excess += other.bytes;
       if (excess <= 0) return true;
     }
     return false;
   }
 
-  #disposeReplaced({ space, name }: FunctionDefinition): void {
+  /** A draft, or a waiting run's copy, replaces no version that is kept warm. */
+  #disposeReplaced({ space, name, version }: FunctionDefinition): void {
     for (const other of this.#functions.values()) {
       const { definition } = other;
+      if (other.kept > 0 && version < definition.version) continue;
       if (definition.name === name && definition.space === space) this.#disposeIdle(other);
     }
   }

@@ -35,6 +35,8 @@ export class PooledCall<Own extends Instance = Instance> implements CallParts {
   isRerun = false;
   /** Its instance was opened beyond the limit. */
   isExtra = false;
+  /** Set for the call of a spare instance, which loads that much and calls nothing. */
+  loads: 'imports' | 'module' | undefined;
   /** The listener must not be called any more. */
   isOver = false;
   cancelTimer: Cancel | undefined;
@@ -59,6 +61,8 @@ export class PooledCall<Own extends Instance = Instance> implements CallParts {
 /** Runs the calls of one language. It is only ever given the calls, sandboxes and instances that it made. */
 export interface Runner {
   readonly memory: MemoryBudget;
+  /** Its instances may take seconds to load, so the pool loads spare ones. It heeds a call's `loads`. */
+  readonly loadsSlowly?: true;
   /** As in `FunctionHost`. */
   readonly returnsAtOnce?: (definition: FunctionDefinition) => boolean;
   makeCall(parts: CallParts): PooledCall;

@@ -5,7 +5,7 @@
  * A call has an instance of its function to itself until it ends, so no other call sees its module
  * variables. If all instances are busy, more are opened between other work; at the limit, calls
  * wait. A callee of `cloud.invoke` goes first, and may exceed the limit: its callers hold instances until
- * it has ended.
+ * it has ended. Python's further instances load as spares (spare-instances.ts).
  *
  * Deadlines are in running time.
  */
@@ -21,12 +21,15 @@ import {
   runningTimers,
   type Timers,
   TurnQueue,
+  type WarmOutcome,
+  type WarmRequest,
 } from '@stormglass/runtime';
 import type { FunctionInstances } from './function-instances.ts';
 import { InstancePool } from './instance-pool.ts';
 import type { PooledCall, Runner } from './pooled-call.ts';
 import { withoutSecrets } from './readable-secrets.ts';
 import type { Instance, Sandbox } from './sandbox.ts';
+import { SpareInstances } from './spare-instances.ts';
 
 /** How long a call waits for a free instance. */
 const INSTANCE_WAIT_MS_DEFAULT = 10_000;
@@ -75,6 +78,12 @@ function busyFailure({ name }: FunctionDefinition, instances: number): Failure {
   return { type: 'overloaded', detail, function: name };
 }
 
+const loadingFailure = ({ name }: FunctionDefinition): Failure => ({
+  type: 'overloaded',
+  detail: `An instance of the function ${name} was still loading, and none came free. Call it again later.`,
+  function: name,
+});
+
 /** The methods beyond those of the port are for runners, which call them inside the {@link gate}. */
 export class PooledHost implements FunctionHost {
   /** The instances that were opened for a call. */
@@ -91,7 +100,7 @@ export class PooledHost implements FunctionHost {
   #python: Runner | undefined;
   #isPythonAskedFor = false;
   /** By id, the starts of the calls that came before Python's runner was loaded. */
-  readonly #early = new Map<string, () => void>();
+  readonly #early = new Map<string | symbol, () => void>();
   /** Functions that wait for an instance because other functions' calls fill the pool. */
   readonly #starved = new Set<FunctionInstances<PooledCall>>();
   /** The calls that have callers. */
@@ -99,6 +108,10 @@ export class PooledHost implements FunctionHost {
   readonly #slots = new Map<string, number>();
   /** Calls whose outcome is known. Their listeners are notified after user code has stopped. */
   readonly #decided: PooledCall[] = [];
+  readonly #spares = new SpareInstances({
+    startInNew: (...args) => this.#startInNew(...args),
+    cancel: (id) => this.cancel(id),
+  });
   #lastSlot = 0;
   #isClosed = false;
 
@@ -125,14 +138,23 @@ export class PooledHost implements FunctionHost {
     const runner =
       definition.language === 'python' ? this.#pythonFor(call, listener) : this.#isolates;
     if (runner === undefined) return;
-    this.#lastSlot += 1;
-    const instances = this.pool.of(definition, runner.memory);
-    instances.calls += 1;
-    const active = runner.makeCall({ slot: this.#lastSlot, call, listener, instances, runner });
-    this.calls.set(active.slot, active);
-    this.#slots.set(id, active.slot);
-    if (active.callers > 0) this.#callees.add(active);
+    const active = this.#add(runner, call, listener);
     gate.advance(() => this.#run(active));
+  };
+
+  readonly warm = (request: WarmRequest, done: (outcome: WarmOutcome) => void): void => {
+    if (this.#isClosed) return;
+    const python = this.#python;
+    if (python !== undefined)
+      gate.advance(() =>
+        this.#spares.warm(this.pool.of(request.definition, python.memory), request, done),
+      );
+    else if (this.#loadPython === undefined) done({ hasLoaded: false });
+    else this.#whenPythonLoaded(Symbol(), () => this.warm(request, done));
+  };
+
+  readonly onWarmth: NonNullable<FunctionHost['onWarmth']> = (listener) => {
+    this.pool.onWarmth = listener;
   };
 
   readonly cancel = (id: string, isCancelled = false): void => {
@@ -263,11 +285,40 @@ export class PooledHost implements FunctionHost {
       return undefined;
     }
     if (this.#python !== undefined) return this.#python;
-    this.#early.set(call.id, () => this.start(call, listener));
-    if (!this.#isPythonAskedFor)
-      void this.#loadPython(this).then((runner) => this.#startEarly(runner));
-    this.#isPythonAskedFor = true;
+    this.#whenPythonLoaded(call.id, () => this.start(call, listener));
     return undefined;
+  }
+
+  #whenPythonLoaded(id: string | symbol, start: () => void): void {
+    this.#early.set(id, start);
+    if (!this.#isPythonAskedFor)
+      void this.#loadPython?.(this).then((runner) => this.#startEarly(runner));
+    this.#isPythonAskedFor = true;
+  }
+
+  #add(runner: Runner, call: FunctionCall, listener: CallListener): PooledCall {
+    this.#lastSlot += 1;
+    const instances = this.pool.of(call.definition, runner.memory);
+    instances.calls += 1;
+    const active = runner.makeCall({ slot: this.#lastSlot, call, listener, instances, runner });
+    this.calls.set(active.slot, active);
+    this.#slots.set(call.id, active.slot);
+    if (active.callers > 0) this.#callees.add(active);
+    return active;
+  }
+
+  #startInNew(
+    call: FunctionCall,
+    loads: PooledCall['loads'],
+    listener: CallListener,
+  ): PooledCall | undefined {
+    if (this.#python === undefined || this.#isClosed) return undefined;
+    const spare = this.#add(this.#python, call, listener);
+    spare.loads = loads;
+    const instance = this.#open(spare);
+    if (instance === undefined) this.#forget(spare);
+    else spare.runner.begin(spare, instance);
+    return instance && spare;
   }
 
   #startEarly(python: Runner): void {
@@ -303,11 +354,15 @@ export class PooledHost implements FunctionHost {
     this.wakeAfter(active, waitMs, () => {
       if (!instances.waiting.has(active)) return;
       // No instance is busy while the first ones install or import their packages.
-      if (waitMs < leftMs && instances.starting > 0 && instances.starting === instances.size) {
+      const isStarting = instances.starting > 0 && instances.starting === instances.size;
+      const isLoading = isStarting || this.#spares.isLoading(instances);
+      if (waitMs < leftMs && isLoading) {
         this.#giveUpLater(active, leftMs - waitMs);
         return;
       }
-      const failure = busyFailure(call.definition, instances.size);
+      const failure = isLoading
+        ? loadingFailure(call.definition)
+        : busyFailure(call.definition, instances.size);
       this.decide(active, { status: 'failed', failure });
       this.reportDecided();
     });
@@ -316,7 +371,12 @@ export class PooledHost implements FunctionHost {
   #grow(instances: FunctionInstances<PooledCall>): void {
     const first = this.#nextWaiting(instances);
     if (first === undefined) return;
-    const instance = first.takeIdleInstance() ?? this.#open(first);
+    const idle = first.takeIdleInstance();
+    const way =
+      idle === undefined && first.runner.loadsSlowly ? this.#spares.provideFor(first) : 'own';
+    if (way === 'started') this.growLater(instances);
+    if (way !== 'own') return;
+    const instance = idle ?? this.#open(first);
     if (instance !== undefined) {
       instances.waiting.delete(first);
       first.runner.begin(first, instance);
@@ -390,6 +450,10 @@ export class PooledHost implements FunctionHost {
     active.runner.leave(active, instance);
     if (end === 'interrupted' || instance.sandbox.isRetired || active.isExtra)
       instances.discard(instance);
+    else if (active.runner.loadsSlowly) {
+      instances.noteLoaded(instance);
+      this.#spares.onLoaded(instances);
+    }
     instance.isBusy = false;
     this.pool.trim(instances);
     if (instances.waiting.size > 0) gate.advance(() => this.#grow(instances));

@@ -30,6 +30,8 @@ export interface PythonCallOptions {
   readonly placeholderOf: PlaceholderOf;
   /** Told of each secret that the function asks for. */
   readonly onSecret?: ((name: string) => void) | undefined;
+  /** The instance runs the module's top level, and not the function. */
+  readonly loadsOnly?: boolean | undefined;
   /** The instance's connection. */
   readonly socket: Socket;
   /** The time that the function may take from now. */
@@ -95,7 +97,8 @@ export class PythonCall {
     const frame = new OutgoingFrame();
     const { handler } = formSettingsOf(call.definition);
     const head = ['"call"', json(call.id), json(this.#cloud.invocation), leftMs];
-    frame.send(socket, ...head, argumentsText(call, frame), ...(handler ? [json(handler)] : []));
+    const values = options.loadsOnly === true ? 'null' : argumentsText(call, frame);
+    frame.send(socket, ...head, values, ...(handler ? [json(handler)] : []));
   }
 
   /** Takes each frame of the instance after its `ready`, as `readFrames` gives it. */

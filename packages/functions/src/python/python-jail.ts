@@ -7,6 +7,7 @@ import { createConnection, Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { FunctionDefinition } from '@stormglass/core';
 import {
+  type CallListener,
   type Cancel,
   type LeaseNotice,
   leaseNotice,
@@ -68,6 +69,8 @@ export class PythonProcess implements Instance {
   isBusy = false;
   isUsed = true;
   isReady = false;
+  /** The lines that its module has logged while it was a spare. They go into the log of its first call. */
+  readonly earlyLog: Parameters<CallListener['log']>[] = [];
   /** Takes the frames after `ready`. */
   onFrame: Parameters<typeof readFrames>[1] = ignore;
 

@@ -65,6 +65,7 @@ function processFailure(definition: FunctionDefinition, end: ProcessEnd): Failur
 }
 
 export class PythonRunner implements Runner {
+  readonly loadsSlowly = true;
   readonly memory: MemoryBudget = {
     instancesMax: INSTANCES_MAX,
     sandboxesMbMax: ({ memoryMb }) => JAILS_MAX * memoryMb,
@@ -139,7 +140,7 @@ export class PythonRunner implements Runner {
   /** The function's own time begins here. Installing and importing count only for the run. */
   #send(active: ActiveCall, process: PythonProcess): void {
     const host = this.#host;
-    const { call, listener } = active;
+    const { call, listener, loads } = active;
     const { definition } = call;
     const { socket, sandbox } = process;
     call.meter?.setWaitsForInstance(false);
@@ -155,9 +156,16 @@ export class PythonRunner implements Runner {
       host.decide(active, outcome);
       gate.advance(() => host.reportDecided());
     };
+    if (loads === 'imports') {
+      finished({ status: 'returned', value: undefined }, 'keep');
+      return;
+    }
+    for (const line of process.earlyLog.splice(0)) listener.log(...line);
+    const keepLine: typeof listener.log = (...line) => void process.earlyLog.push(line);
     const running = new PythonCall({
       call,
-      listener,
+      listener: loads === 'module' ? { request: listener.request, log: keepLine } : listener,
+      loadsOnly: loads === 'module',
       socket,
       leftMs,
       finished,

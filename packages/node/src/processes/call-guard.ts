@@ -41,6 +41,8 @@ export class CallGuard {
       cancel: (id) => host.cancel(id),
       returnsAtOnce: host.returnsAtOnce,
       evict: (versionId) => host.evict?.(versionId),
+      warm: host.warm,
+      onWarmth: host.onWarmth,
       pinnedFunctions: () => host.pinnedFunctions(),
       close: () => host.close(),
       start: (call, listener) => {

@@ -24,6 +24,7 @@ import { Requests } from '../messaging/requests.ts';
 import type { KeyRange } from '../messaging/scan-answers.ts';
 import { groupsByMachine } from '../messaging/scan-requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
+import type { WarmOutcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import { StoreRefusal } from '../ports/store.ts';
 import type { Address } from '../ports/transport.ts';
@@ -76,6 +77,7 @@ type GatewayReply = MessageOf<
   | 'subscribed'
   | 'scheduler-status'
   | 'run-found'
+  | 'warmed'
   | 'family-taken'
   | 'invoked'
   | 'peeked'
@@ -87,6 +89,8 @@ type GatewayReply = MessageOf<
 const PEEK_TIMEOUT_MS = 250;
 
 const LIST_TIMEOUT_MS = 2_000;
+
+const WARM_TIMEOUT_MS = 60_000;
 
 const PROVISIONAL_POLL_MS = 250;
 /** Together as long as the members wait for a heartbeat. */
@@ -161,6 +165,7 @@ export class ClusterCalls {
       case 'subscribed':
       case 'scheduler-status':
       case 'run-found':
+      case 'warmed':
       case 'family-taken':
       case 'peeked':
       case 'listed':
@@ -432,6 +437,20 @@ export class ClusterCalls {
         (resolve) => void this.#ports.timers.after(PROVISIONAL_POLL_MS, resolve),
       );
     }
+  }
+
+  /** A worker that dies or takes too long gives no answer, which counts as having loaded. */
+  warm(
+    fields: Pick<MessageOf<'scheduler.warm'>, 'name' | 'keeps' | 'secrets'>,
+  ): Promise<WarmOutcome> {
+    return new Promise((resolve) => {
+      this.#requests.send(
+        SCHEDULER,
+        { type: 'scheduler.warm', ...this.envelope(), ...fields },
+        (reply) => resolve(reply.type === 'warmed' ? reply : { hasLoaded: false }),
+        { timeoutMs: WARM_TIMEOUT_MS, onTimeout: () => resolve({ hasLoaded: true }) },
+      );
+    });
   }
 
   /** A machine that does not answer counts as lost. */

@@ -115,6 +115,14 @@ export class Gateway extends SpaceGateway implements Role {
     return this.#calls.request('scheduler-status', SCHEDULER, message);
   }
 
+  /**
+   * Has this machine load a Python function of `main`, if it can run it.
+   * @param keeps how many instances stay loaded from then on
+   */
+  warm(name: string, keeps: number | undefined, secrets: MessageOf<'scheduler.warm'>['secrets']) {
+    return this.#calls.warm({ name, keeps, secrets });
+  }
+
   /** Resolves with the number that the writer ids of a starting worker process contain. */
   async takeFamily(worker: WorkerId): Promise<number> {
     const message = { type: 'scheduler.take-family', ...this.#calls.envelope(), worker } as const;

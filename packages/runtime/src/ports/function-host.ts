@@ -208,6 +208,17 @@ export interface CallListener {
   readonly finished: (outcome: Outcome) => void;
 }
 
+export interface WarmRequest extends Pick<FunctionCall, 'definition' | 'secrets'> {
+  /** So many instances are loaded, and stay while there is memory. By default one is loaded. */
+  readonly keeps?: number | undefined;
+}
+
+export interface WarmOutcome {
+  /** `false` if the function had its instances already. */
+  readonly hasLoaded: boolean;
+  readonly failure?: Failure | undefined;
+}
+
 /** Time limits count running time. */
 export interface FunctionHost {
   readonly start: (call: FunctionCall, listener: CallListener) => void;
@@ -220,6 +231,14 @@ export interface FunctionHost {
   readonly returnsAtOnce?: ((definition: FunctionDefinition) => boolean) | undefined;
   /** Frees the idle instances of a function version, if the host keeps any. */
   readonly evict?: (versionId: string) => void;
+  /** Loads a Python function without a call, if the host keeps instances. */
+  readonly warm?:
+    | ((request: WarmRequest, done: (outcome: WarmOutcome) => void) => void)
+    | undefined;
+  /** Sets the listener for a Python function that gets its first loaded instance, or loses its last. */
+  readonly onWarmth?:
+    | ((listener: (versionId: string, isWarm: boolean) => void) => void)
+    | undefined;
   /** Names of the functions of `main` that are compiled and warm. */
   readonly pinnedFunctions: () => readonly string[];
   readonly close: () => void;

@@ -31,7 +31,7 @@
  *     A start may say `tellsResults`, and a call then tells what it has `returned`; `executor.noted`.
  *     A checkpoint has the outline of each unfinished list. An answer may say `isVoid`, and a cancel `isCancelled`.
  *     A member reports the nodes that it is `takingOver`, and `controller.closing` may say `isCalledOff`.
- *     A function may have `hashes` and `blobs`.
+ *     A function may have `hashes`, `blobs` and `keepWarm`. The messages and the topic of warming.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -402,6 +402,17 @@ const executorEvict = z.object({
   versionIds: z.array(z.string()),
 });
 
+/** Has the worker load a Python function without a call. */
+const executorWarm = z.object({
+  type: z.literal('executor.warm'),
+  definition: functionDefinition,
+  secrets: readableSecrets.optional(),
+  /** The worker loads so many instances, and keeps them while it has the memory. */
+  keeps: z.number().optional(),
+  /** Gets `warmed`. */
+  asker: z.object({ request: z.number(), from: z.string() }).optional(),
+});
+
 /** Answers `cache.prefetch` if the cached value is not a register. */
 const cacheOtherKind = z.object({ type: z.literal('cache.other-kind'), key: z.string() });
 
@@ -434,4 +445,5 @@ export const toExecutor = [
   executorNoted,
   executorProbe,
   executorEvict,
+  executorWarm,
 ] as const;

@@ -47,6 +47,14 @@ const runFound = z.object({
   isRunning: z.boolean(),
 });
 
+/** Answers `scheduler.warm`. Without `hasLoaded` the function was warm, or is none for this machine. */
+const warmed = z.object({
+  type: z.literal('warmed'),
+  request: z.number(),
+  hasLoaded: z.boolean(),
+  failure: failure.optional(),
+});
+
 /** Answers `scheduler.take-family`. */
 const familyTaken = z.object({
   type: z.literal('family-taken'),
@@ -152,6 +160,7 @@ export const toGateway = [
   subscribed,
   schedulerStatus,
   runFound,
+  warmed,
   familyTaken,
   invoked,
   peeked,

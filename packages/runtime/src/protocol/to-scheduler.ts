@@ -173,6 +173,25 @@ const schedulerFindRun = z.object({
   invocation: z.string(),
 });
 
+/** Asks this machine to load a Python function of `main`. Answered with `warmed`. */
+const schedulerWarm = z.object({
+  type: z.literal('scheduler.warm'),
+  request: z.number(),
+  from: z.string(),
+  name: z.string(),
+  /** As in `executor.warm`. */
+  keeps: z.number().optional(),
+  secrets: readableSecrets.optional(),
+});
+
+/** A worker has its first loaded instance of a Python function, or has lost its last. */
+const schedulerWarmth = z.object({
+  type: z.literal('scheduler.warmth'),
+  worker: z.string(),
+  versionId: z.string(),
+  isWarm: z.boolean(),
+});
+
 /** Asks for the callee of a `cloud.invoke`. Answered with `executor.resolved`; may arrive more than once. */
 const schedulerResolve = z.object({
   type: z.literal('scheduler.resolve'),
@@ -487,6 +506,8 @@ export const toScheduler = [
   schedulerOutboundRefused,
   schedulerBlocked,
   schedulerFindRun,
+  schedulerWarm,
+  schedulerWarmth,
   schedulerStarted,
   schedulerProgress,
   schedulerReport,

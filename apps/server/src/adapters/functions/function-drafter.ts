@@ -185,6 +185,11 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
   return async (name, body, options) => {
     const drafted = await draftOf(name, body, options);
     if (!drafted.ok) return fail({ ...drafted.failure, function: name });
-    return succeed({ ...settingsOf(body), ...drafted.value });
+    const isIdle = body.keepWarm !== undefined && body.language !== 'python';
+    const detail = '`keepWarm` has no effect on JavaScript, whose instances start in milliseconds.';
+    return succeed({
+      ...settingsOf(body),
+      ...withWarnings(drafted.value, isIdle ? [{ detail }] : []),
+    });
   };
 }

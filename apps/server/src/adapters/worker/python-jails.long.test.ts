@@ -226,6 +226,61 @@ return [os.read(device, 4).decode(), os.path.exists("/sys/class"), os.access("/s
     expect([host.coldStarts, host.pinnedFunctions()]).toEqual([4, [own.name]]);
   });
 
+  /** Only the first instance of a jail loads. The others wait at their top level for good. */
+  const loadsOnce = (): FunctionDefinition => {
+    const { source, ...fields } = define('cloud.sleep(1)\nreturn os.getpid()');
+    const top =
+      'try:\n    os.mkdir(os.path.expanduser("~/first"))\nexcept OSError:\n    time.sleep(600)\n';
+    return { ...fields, source: source + top };
+  };
+
+  test('[JAIL10] a call takes the instance that comes free while another one loads', async () => {
+    const { start, host } = await openStage();
+    const definition = loadsOnce();
+    const first = start(definition);
+    await first.asleep;
+    const second = start(definition);
+    await expect.poll(() => host.coldStarts).toBe(2);
+    expect(await first.finish()).toBe(await second.finish());
+  });
+
+  test.each([
+    ['loads', 'print("loaded")', 2, ['loaded']],
+    ['sends a request', 'import urllib.request; urllib.request.urlopen("http://a.test")', 3, []],
+  ])(
+    '[JAIL10] a function whose module %s is warm before its call',
+    async (_what, top, starts, lines) => {
+      const { host } = await openStage();
+      const { source, ...fields } = define('return 1');
+      const definition = { ...fields, source: source + top };
+      const reports: boolean[] = [];
+      host.onWarmth((_version, isWarm) => reports.push(isWarm));
+      const warm = () => new Promise((done) => host.warm({ definition, keeps: 2 }, done));
+      expect([await warm(), await warm()]).toEqual([{ hasLoaded: true }, { hasLoaded: false }]);
+      const logged: string[] = [];
+      // The request of the module is the call's own.
+      await new Promise((end) =>
+        host.start(
+          { id: 'first', definition, arguments: [] },
+          { log: (_level, text) => logged.push(text), request: end, finished: end },
+        ),
+      );
+      expect([host.coldStarts, logged, reports]).toEqual([starts, lines, [true]]);
+      host.cancel('first');
+      host.evict(`${definition.name}@1`);
+      await expect.poll(() => reports).toEqual([true, false]);
+    },
+  );
+
+  test('[JAIL10] a module that fails is the failure of its warm-up, and of each call', async () => {
+    const { host, run } = await openStage();
+    const { source, ...fields } = define('return 1');
+    const definition = { ...fields, source: `${source}1 / 0` };
+    const failure = { error: { name: 'ZeroDivisionError' } };
+    expect(await new Promise((done) => host.warm({ definition }, done))).toMatchObject({ failure });
+    expect(await Promise.all([run(definition), run(definition)])).toMatchObject([failure, failure]);
+  });
+
   describe.each([
     ['its own /proc', () => ({})],
     ["a container's /proc", withLentProc],

@@ -1,21 +1,14 @@
 /**
  * Gives each `each` node one executor on every further worker that is not busy, up to its `concurrency`.
  */
-import {
-  type DagNode,
-  FLOW_LIMITS,
-  must,
-  type NodeId,
-  type Schedule,
-  type WorkerId,
-} from '@stormglass/core';
+import { type DagNode, FLOW_LIMITS, must, type Schedule, type WorkerId } from '@stormglass/core';
 import { shareIdOf } from '../../protocol/values/shares.ts';
 import { hasRoom, type WorkerState } from '../workers/fleet.ts';
 import { isBusy } from './locality.ts';
 
 export interface ShareCandidates {
   /** The workers that may run the node. */
-  readonly workersFor: (node: NodeId) => readonly WorkerState[];
+  readonly workersFor: (node: DagNode, home: WorkerId) => readonly WorkerState[];
   /** A worker that stays free for short calls. */
   readonly spared: WorkerId | undefined;
   /** Microseconds since the cluster started. */
@@ -28,9 +21,10 @@ export function withShares(
   { workersFor, spared, nowUs }: ShareCandidates,
 ): Schedule {
   const places = new Map(schedule);
-  for (const { id, concurrency = FLOW_LIMITS.concurrencyDefault } of lists) {
+  for (const node of lists) {
+    const { id, concurrency = FLOW_LIMITS.concurrencyDefault } = node;
     const home = must(schedule.get(id), `${id} is placed`).worker;
-    workersFor(id)
+    workersFor(node, home)
       .filter((worker) => worker.id !== home && worker.id !== spared && hasRoom(worker))
       .filter(({ executors }) => !executors.some((executor) => isBusy(executor, nowUs)))
       .flatMap(({ executors }) => executors.toSorted((a, b) => a.load - b.load).slice(0, 1))

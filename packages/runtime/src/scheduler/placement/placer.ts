@@ -27,6 +27,7 @@ import { withShares } from './list-shares.ts';
 import { placeByLocality, type PlacementRequest } from './locality.ts';
 import type { RemoteNodes } from './remote-nodes.ts';
 import { SpaceShares } from './space-shares.ts';
+import type { WarmWorkers } from './warm-workers.ts';
 
 /** How long a Python call holds its worker's thread. */
 const PYTHON_THREAD_MS = 0.2;
@@ -41,6 +42,8 @@ export interface PlacerOptions {
   readonly fleet: Fleet;
   readonly history: FunctionHistory;
   readonly remote: RemoteNodes;
+  /** Without it, Python is placed like JavaScript. */
+  readonly warm?: WarmWorkers | undefined;
   readonly place: PlaceAttempt | undefined;
   /** The limit of the worker pool; 0 without a pool. */
   readonly workersMax: number;
@@ -198,7 +201,12 @@ export class Placer {
         })
       : this.#onThisMachine(plan, request, needs);
     if (ofNodes === undefined) return undefined;
-    const schedule = this.#withShares(ofNodes, plan, needs);
+    // An attempt with workers of its own must not take the one that stays free.
+    const warm = plan.python === 'none' || needs.isAlone ? undefined : this.#options.warm;
+    const redirected = warm?.redirect(ofNodes, plan, request.secrets, ({ id }) =>
+      this.#workersFor(plan, id),
+    );
+    const schedule = this.#withShares(redirected ?? ofNodes, invocation, needs, warm);
     return {
       schedule,
       sliceMs: plan.python === 'all' ? undefined : this.#sliceFor(schedule, needs),
@@ -206,13 +214,25 @@ export class Placer {
   }
 
   /** A limited space has only short lists, which are no reason to take further workers. */
-  #withShares(schedule: Schedule, plan: Plan, { isAlone }: Needs): Schedule {
+  #withShares(
+    schedule: Schedule,
+    { plan, request }: Invocation,
+    { isAlone }: Needs,
+    warm: WarmWorkers | undefined,
+  ): Schedule {
     if (plan.lists.length === 0 || plan.limits.isLimited) return schedule;
     return withShares(schedule, plan.lists, {
-      workersFor: (node) => this.remote.lentWorkersFor(plan, node) ?? this.#fleet.freeWorkers(),
+      workersFor: (node, home) => {
+        const workers = this.#workersFor(plan, node.id);
+        return warm?.sharersOf(workers, { plan, node, home }, request.secrets) ?? workers;
+      },
       spared: isAlone ? this.#sparedWorker() : undefined,
       nowUs: this.#options.ports.clock.nowUs(),
     });
+  }
+
+  #workersFor(plan: Plan, node: NodeId): readonly WorkerState[] {
+    return this.remote.lentWorkersFor(plan, node) ?? this.#fleet.freeWorkers();
   }
 
   #onThisMachine(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {

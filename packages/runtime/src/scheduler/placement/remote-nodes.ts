@@ -4,6 +4,7 @@
 import {
   calleeOf,
   type Failure,
+  type FunctionDefinition,
   hasAllLabels,
   type Labels,
   must,
@@ -58,6 +59,10 @@ export class RemoteNodes {
   constructor(labels: Labels, borrowing = NO_LOANS) {
     this.#labels = labels;
     this.#borrowing = borrowing;
+  }
+
+  runsHere(definition: FunctionDefinition): boolean {
+    return hasAllLabels(this.#labels, neededLabels(definition));
   }
 
   /** Whether a node of the plan has to run on another machine. */

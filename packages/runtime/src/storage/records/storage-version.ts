@@ -80,7 +80,8 @@
  *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
  *    The request of an accepted run may have a `requestLog`.
  *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.
- *    A function may have `hashes` and `blobs`. A folder has `blobs/`, and an engine their records.
+ *    A function may have `hashes`, `blobs` and `keepWarm`.
+ *    A folder has `blobs/`, and an engine their records.
  */
 export const STORAGE_VERSION = 16;
 

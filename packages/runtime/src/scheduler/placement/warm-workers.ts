@@ -1,0 +1,153 @@
+/**
+ * Knows on which workers a version of a Python function is warm. Starting one may take seconds, and a worker
+ * can run any number of its calls at once. So a call goes to a warm worker, and the cold one that the policy
+ * has chosen loads the function meanwhile (docs/protocol.md#scheduling).
+ */
+import {
+  type DagNode,
+  type FunctionDefinition,
+  functionVersionId,
+  must,
+  type Schedule,
+  type WorkerId,
+} from '@stormglass/core';
+import type { Ports } from '../../ports/ports.ts';
+import { executorAddress } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import { definitionsIn, type Plan } from '../registry/plan.ts';
+import { type Fleet, hasRoom, type WorkerState } from '../workers/fleet.ts';
+
+/** A worker that has not become warm by then is asked again. */
+const ASK_AGAIN_US = 30_000_000;
+
+type Secrets = MessageOf<'executor.warm'>['secrets'];
+
+interface Warmth {
+  /** Version ids. */
+  readonly warm: Set<string>;
+  /** By version id, when the worker was asked to load it. */
+  readonly askedUs: Map<string, number>;
+}
+
+const pythonOf = (plan: Plan, node: DagNode): readonly FunctionDefinition[] =>
+  definitionsIn(plan, node).filter(({ language }) => language === 'python');
+
+export class WarmWorkers {
+  readonly #ports: Ports;
+  readonly #fleet: Fleet;
+  /** A worker that joins again is another object, and cold. */
+  readonly #warmth = new WeakMap<WorkerState, Warmth>();
+
+  constructor(ports: Ports, fleet: Fleet) {
+    this.#ports = ports;
+    this.#fleet = fleet;
+  }
+
+  onWarmth({ worker, versionId, isWarm }: MessageOf<'scheduler.warmth'>): void {
+    const state = this.#fleet.worker(worker);
+    if (state === undefined) return;
+    const { warm } = this.#warmthOf(state);
+    if (isWarm) warm.add(versionId);
+    else warm.delete(versionId);
+  }
+
+  /**
+   * Passes the gateway's request to the worker that the function's next call would go to.
+   * @param definition `undefined` if this machine cannot run a function of that name
+   */
+  onWarm(
+    { request, from, keeps, secrets }: MessageOf<'scheduler.warm'>,
+    definition: FunctionDefinition | undefined,
+  ): void {
+    const own = this.#fleet
+      .workers()
+      .filter(({ lender, isDraining }) => lender === undefined && !isDraining);
+    const lasting = own.toSorted((a, b) => Number(a.isExtra) - Number(b.isExtra));
+    const worker =
+      definition &&
+      (lasting.find((one) => this.#isWarm(one, [definition])) ??
+        lasting.find(
+          ({ executors, isExtra }) => !isExtra && executors[0]?.warm.has(definition.name),
+        ) ??
+        lasting[0]);
+    const executor = worker?.executors[0];
+    if (definition === undefined || executor === undefined) {
+      this.#ports.transport.send(from, { type: 'warmed', request, hasLoaded: false });
+      return;
+    }
+    this.#fleet.warm(executor, definition.name);
+    const message = {
+      type: 'executor.warm',
+      definition,
+      secrets,
+      keeps,
+      asker: { request, from },
+    } as const;
+    this.#ports.transport.send(executorAddress(executor.id), message);
+  }
+
+  /**
+   * The schedule with each Python node on a warm worker, if there is one.
+   * @param workersFor the workers that may run a node
+   */
+  redirect(
+    schedule: Schedule,
+    plan: Plan,
+    secrets: Secrets,
+    workersFor: (node: DagNode) => readonly WorkerState[],
+  ): Schedule {
+    let places = schedule;
+    for (const node of plan.dag.nodes) {
+      const needed = pythonOf(plan, node);
+      const chosen = this.#fleet.worker(schedule.get(node.id)?.worker ?? '');
+      if (chosen === undefined || this.#isWarm(chosen, needed)) continue;
+      const [executor] = workersFor(node)
+        .filter((worker) => hasRoom(worker) && this.#isWarm(worker, needed))
+        .flatMap(({ executors }) => executors)
+        .toSorted((a, b) => a.load - b.load);
+      if (executor === undefined) continue;
+      this.#ask(chosen, needed, secrets);
+      places = new Map(places).set(node.id, { worker: executor.worker, executor: executor.id });
+    }
+    return places;
+  }
+
+  /** Those of these workers that may share a list with its home. The cold ones load its function instead. */
+  sharersOf(
+    workers: readonly WorkerState[],
+    { plan, node, home }: { readonly plan: Plan; readonly node: DagNode; readonly home: WorkerId },
+    secrets: Secrets,
+  ): readonly WorkerState[] {
+    const [needed, own] = [pythonOf(plan, node), this.#fleet.worker(home)];
+    if (own === undefined || !this.#isWarm(own, needed)) return workers;
+    const { warm = [], cold = [] } = Object.groupBy(workers, (one) =>
+      this.#isWarm(one, needed) ? 'warm' : 'cold',
+    );
+    for (const worker of cold) this.#ask(worker, needed, secrets);
+    return warm;
+  }
+
+  #ask(worker: WorkerState, needed: readonly FunctionDefinition[], secrets: Secrets): void {
+    const { clock, transport } = this.#ports;
+    const { askedUs } = this.#warmthOf(worker);
+    for (const [id, atUs] of askedUs) if (clock.nowUs() - atUs >= ASK_AGAIN_US) askedUs.delete(id);
+    for (const definition of needed) {
+      const id = functionVersionId(definition);
+      if (askedUs.has(id) || this.#isWarm(worker, [definition])) continue;
+      askedUs.set(id, clock.nowUs());
+      const executor = must(worker.executors[0], 'a worker has an executor');
+      transport.send(executorAddress(executor.id), { type: 'executor.warm', definition, secrets });
+    }
+  }
+
+  #isWarm(worker: WorkerState, needed: readonly FunctionDefinition[]): boolean {
+    const warm = this.#warmth.get(worker)?.warm;
+    return needed.every((one) => warm?.has(functionVersionId(one)) === true);
+  }
+
+  #warmthOf(worker: WorkerState): Warmth {
+    const warmth = this.#warmth.get(worker) ?? { warm: new Set(), askedUs: new Map() };
+    this.#warmth.set(worker, warmth);
+    return warmth;
+  }
+}
