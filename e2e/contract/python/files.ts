@@ -138,9 +138,12 @@ export function fileTests(): void {
       file: 'model.bin',
     });
     const sent = { body: 'other', headers: { 'content-type': 'application/octet-stream' } };
-    const statusOf = async (query: string) =>
-      (await api.http.request('PUT', `/api/v1/blobs/${sha256}${query}`, sent)).status;
-    expect([await statusOf(''), await statusOf(`?bytes=${2 ** 30 + 1}`)]).toEqual([400, 413]);
+    const problemOf = async (query: string) =>
+      (await api.http.request('PUT', `/api/v1/blobs/${sha256}${query}`, sent)).body;
+    expect([await problemOf(''), await problemOf(`?bytes=${2 ** 30 + 1}`)]).toMatchObject([
+      { status: 400, detail: expect.stringContaining('another SHA-256') },
+      { status: 413 },
+    ]);
     expect((await api.http.get(`/api/v1/blobs/${sha256}`)).status).toBe(404);
   });
 }

@@ -60,7 +60,7 @@ export function unknownInputCheck(
   return (request) => {
     const unknown = checksQuery ? namesIn(request.query).filter(isUnknown) : [];
     if (unknown.length > 0) return parameterProblem(endpoint, unknown);
-    const fields = body === undefined ? namesIn(request.body) : [];
+    const fields = body === undefined && endpoint.takesBytes !== true ? namesIn(request.body) : [];
     if (fields.length > 0) return bodyProblem(fields);
     const header = unevaluated.find((name) => request.headers[name.toLowerCase()] !== undefined);
     if (header === undefined) return undefined;
