@@ -1,4 +1,5 @@
 /** The files of a function's folder: deploys, uploads that break, rollbacks, exports and backups. */
+import { execFile } from 'node:child_process';
 import { hash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -6,9 +7,12 @@ import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
 import { COMMAND, startCommand, writeFiles } from '../../drivers/command-process.ts';
 import { expect, test } from './python-fixture.ts';
 
+const BACKUP_MAIN = join(import.meta.dirname, '../../../apps/server/src/commands/backup-main.ts');
+const run = promisify(execFile);
 const MB = 2 ** 20;
 
 const READS = `import glob, hashlib, os, pathlib
@@ -19,9 +23,9 @@ def main():
 `;
 
 const commandAt =
-  (url: string, more: NodeJS.ProcessEnv = {}) =>
+  (url: string) =>
   (...args: string[]) =>
-    startCommand(args, { PATH: dirname(COMMAND[0]), STORMGLASS_URL: url, ...more }).ended;
+    startCommand(args, { PATH: dirname(COMMAND[0]), STORMGLASS_URL: url }).ended;
 
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, withFileTypes: true }).flatMap((one) =>
@@ -115,12 +119,10 @@ export function fileTests(): void {
     expect(readFileSync(join(`${exported}.blobs`, hash('sha256', first))).equals(first)).toBe(true);
 
     const backup = join(temporary.path, 'backup');
-    expect(await commandAt('', { DATA_DIR: server.dataDir })('backup', backup)).toMatchObject({
-      code: 0,
+    await run(process.execPath, [BACKUP_MAIN, 'backup', backup], {
+      env: { DATA_DIR: server.dataDir },
     });
-    expect(await commandAt('', { DATA_DIR: exported })('restore', backup)).toMatchObject({
-      code: 0,
-    });
+    await run(process.execPath, [BACKUP_MAIN, 'restore', backup], { env: { DATA_DIR: exported } });
     expect(readFileSync(join(exported, 'blobs', hash('sha256', first))).equals(first)).toBe(true);
   });
 
