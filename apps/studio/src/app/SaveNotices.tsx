@@ -33,6 +33,8 @@ function useSaveProblem(): Problem | undefined {
 function SaveProblem({ problem }: { readonly problem: Problem }) {
   const { nodes } = useDocument();
   const functionName = textOf(problem['function']);
+  // The detail of such a problem names fields of the DAG's JSON.
+  const reason = problem.type === 'invalid-condition' ? textOf(problem['reason']) : undefined;
   const node = nodes.find(
     ({ id, function: used }) =>
       id === textOf(problem['node']) || (used !== undefined && used === functionName),
@@ -65,7 +67,7 @@ function SaveProblem({ problem }: { readonly problem: Problem }) {
       }
     >
       <strong>The draft is refused.</strong> {functionName === undefined ? '' : `${functionName}: `}
-      {problem.detail}
+      {reason === undefined ? problem.detail : `A condition is invalid. ${reason}.`}
     </Notice>
   );
 }
