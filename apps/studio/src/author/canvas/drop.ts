@@ -75,7 +75,7 @@ function valueWords({ node, when, value }: LinkSource): string {
 
 const FIXED_LENGTH_MAX = 24;
 
-/** What the drop will do. Backticks stand around ports and fields. */
+/** The sentence that says what the drop will do. Backticks stand around ports and fields. */
 export function dropText(document: DagDocument, { source, targets }: Drop): string {
   const [{ node, parameter }, other] = targets;
   if (other !== undefined) return `Drop on a port, or here to choose one.`;

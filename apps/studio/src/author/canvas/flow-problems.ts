@@ -1,5 +1,5 @@
 /**
- * What the canvas shows about a DAG's conditions and lines, by the node and the edge that have it. Pure.
+ * The problems of a DAG's conditions by node and edge, with its sentences and marks. Pure.
  */
 import { describeCondition, mistakesIn, type NodeId, validateDag } from '@stormglass/core';
 import type { Callees } from '../../base/document/callees.ts';

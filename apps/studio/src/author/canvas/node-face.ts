@@ -143,7 +143,7 @@ function linesOfText(text: string): number {
   return Math.min(LINES_MAX, Math.max(2, lines));
 }
 
-/** What follows from an answer or a time-out that no line leaves. */
+/** The consequence of an answer or a time-out that no line leaves. */
 function noteOf(node: DagNode, output: Output, { outgoing, added }: Exits): string | undefined {
   const whens = whensAmong(added, outgoing);
   const labelOf = ({ when }: Output) => waitOutcomeOf(node, when, whens)?.label;
@@ -159,7 +159,7 @@ function noteOf(node: DagNode, output: Output, { outgoing, added }: Exits): stri
   return isEnd ? 'ends here' : undefined;
 }
 
-/** What leaves a node. */
+/** The edges and outputs that leave a node. */
 interface Exits {
   readonly outgoing: readonly DagEdge[];
   readonly added: readonly Output[] | undefined;

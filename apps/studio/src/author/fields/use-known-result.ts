@@ -1,4 +1,4 @@
-/** What a node is known to give, without asking the server. */
+/** The results that a node is known to give. */
 import { type NodeId, parseJsonText } from '@stormglass/core';
 import { useMemo } from 'react';
 import { useStore } from 'zustand';

@@ -97,7 +97,7 @@ function clausesOf(paths: PathAnalysis, node: NodeId): readonly Clause[] {
 
 const edgesOf = (ways: readonly Way[]): DagEdge[] => ways.flatMap(({ edges }) => edges);
 
-/** Of several alternatives, the first `or` sets the one before it apart, and each other the one after it. */
+/** The alternatives that an `or` makes required: the first `or` the one before it, any other the next. */
 const apartAt = (ways: readonly Way[], at: number): readonly Way[] =>
   ways.length === 2 ? ways : ways.slice(at === 1 ? 0 : at).slice(0, 1);
 

@@ -56,7 +56,7 @@ export function canvasWith(
  * Drags an output, by its words, or else a field: `basket:else -> pay` or `basket:seats -> holdSeat.seat`.
  * The port `after` is the arrow of the sentence. From a menu, the last choice is taken.
  */
-export function drag(document: DagDocument, text: string): DagDocument {
+function drag(document: DagDocument, text: string): DagDocument {
   const [, from = '', label = 'result', node = '', port] =
     /^(\w+)(?::(.+))? -> (\w+)(?:\.(\w+))?$/u.exec(text) ?? [];
   const output = outputsOf(document, from).find(

@@ -11,7 +11,7 @@ export interface Connect {
   readonly isSorted?: boolean;
 }
 
-/** Of the edges into one port the first counts: outcomes come first, and then they go by their source. */
+/** The key to sort by. The first edge into a port counts: outcomes lead, and then edges go by source. */
 const rankOf = ({ to, parameter = '', from, when, value = '' }: DagEdge): string =>
   [to, parameter, when === undefined ? 'value' : 'outcome', from, when, value].join('\0');
 
