@@ -1,9 +1,10 @@
 /**
  * A DAG spans machines, because one of its functions needs a label, or Python.
  */
+import { hash, randomBytes } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import type { InvocationResult } from '@stormglass/client';
+import { type InvocationResult, putBlob, unwrap, type WorkerStatus } from '@stormglass/client';
 import { buildWheels, pipWith, pythonForTests } from '../../tools/test/python.mjs';
 import { TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
@@ -49,15 +50,28 @@ test.afterEach(async () => {
   await engine?.dispose();
 });
 
-/** The third machine has no Python, and the first no label. So the second installs the pin, and lends. */
+/** The third machine has no Python, and the first no label. So the second installs, fetches and lends. */
 async function callPython(ids: readonly string[]): Promise<void> {
   const { outputDir } = test.info();
   mkdirSync(outputDir, { recursive: true });
   buildWheels(python, outputDir, [['greet', '1.0']]);
-  const source = 'import greet\ndef main():\n    return greet.VERSION';
-  const fields = { language: 'python', packages: { greet: '*' }, needs: ['big'] } as const;
-  await cluster.api(2).putFunction('greeting', source, fields);
-  expect((await cluster.api(2).invokeFunction('greeting')).result).toBe('1.0');
+  const model = randomBytes(3_000_000);
+  const blob = { sha256: hash('sha256', model), bytes: model.length };
+  const { client, http } = cluster.api(2);
+  await unwrap(putBlob(client, blob.sha256, new Blob([model])));
+  const source = `import greet, hashlib
+def main():
+    return [greet.VERSION, hashlib.sha256(open("model.bin", "rb").read()).hexdigest()]`;
+  const fields = { language: 'python', packages: { greet: '*' }, needs: ['big'], memoryMb: 512 };
+  const functions = [{ name: 'greeting', source, ...fields, blobs: { 'model.bin': blob } }];
+  const deploy = { stormglass: 1, deploy: true, onConflict: 'replace', functions };
+  expect((await http.send('POST', '/api/v1/bundles', deploy)).body).not.toHaveProperty('warnings');
+  const isWarm = ({ executors }: WorkerStatus) =>
+    executors[0]?.pinnedFunctions.includes('greeting');
+  await expect
+    .poll(async () => (await cluster.status()).workers.filter(isWarm).map(({ machine }) => machine))
+    .toEqual([ids[1]]);
+  expect((await cluster.api(2).invokeFunction('greeting')).result).toEqual(['1.0', blob.sha256]);
   const { machines = [] } = await cluster.status();
   const hasPython = (id: string) => machines.find((one) => one.id === id)?.python !== undefined;
   expect(ids.map((id) => hasPython(id))).toEqual([true, true, false]);
