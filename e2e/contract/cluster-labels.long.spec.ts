@@ -4,7 +4,8 @@
 import { hash, randomBytes } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { type InvocationResult, putBlob, unwrap, type WorkerStatus } from '@stormglass/client';
+import { type InvocationResult, putBlob, unwrap } from '@stormglass/client';
+import type { WorkerStatus } from '@stormglass/contract';
 import { buildWheels, pipWith, pythonForTests } from '../../tools/test/python.mjs';
 import { TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';

@@ -1,4 +1,5 @@
 /** The files of a function's folder: deploys, uploads that break, rollbacks, exports and backups. */
+import assert from 'node:assert';
 import { execFile } from 'node:child_process';
 import { hash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -9,6 +10,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { COMMAND, startCommand, writeFiles } from '../../drivers/command-process.ts';
+import { ServerProcess } from '../../drivers/server-process.ts';
 import { expect, test } from './python-fixture.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../../apps/server/src/commands/backup-main.ts');
@@ -67,6 +69,7 @@ export function fileTests(): void {
     server,
     api,
   }) => {
+    assert(server instanceof ServerProcess);
     using temporary = mkdtempDisposableSync(join(tmpdir(), 'stormglass-files-'));
     const [home, exported] = [join(temporary.path, 'home'), join(temporary.path, 'exported')];
     const command = commandAt(server.url);

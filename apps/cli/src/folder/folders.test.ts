@@ -1,5 +1,5 @@
 // Folders as people have them, and exports that deploy as they were.
-import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readCall } from '../commands/command-call.mjs';
