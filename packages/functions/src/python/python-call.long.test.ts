@@ -379,6 +379,9 @@ loop.append(loop)`;
       await f.result({ code: `cloud.put("a", ${value})` });
       const found = await f.result({ code: `${check}(cloud.get("${key}"))` });
       expect(found).toEqual([true, [size, 2], 2 * size, 'bytes', size, bytes('z')]);
+      // As between two nodes of a DAG.
+      const given = await f.result({ code: value });
+      expect(await f.result({ code: `${check}(given)`, given })).toEqual(found);
     }
     const lookAlikes = [
       { $bytes: 'eA' },
