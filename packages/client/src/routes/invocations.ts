@@ -43,7 +43,7 @@ import { skippingUnknownEvents } from '../unknown-values.ts';
 const path = (id: string) => `/api/v1/invocations/${segmentOf(id)}`;
 
 export interface InvokeOptions extends IdempotentOptions {
-  /** The run commits and flushes nothing. With `true` its `fetch` does send; with `hold` only if it is safe. */
+  /** The run commits and flushes nothing. With `true` it sends requests, with `hold` only safe ones. */
   readonly dryRun?: boolean | 'hold' | undefined;
 }
 

@@ -27,7 +27,7 @@ export const fetchFinished = z.object({
   request: z.number().optional(),
   /** The value of an unsafe request's idempotency header, cut like `url`, or empty if it has none. */
   idempotencyKey: z.string().optional(),
-  /** These three only in a dry run that holds requests. What has answered in place of the service, if anything. */
+  /** The stand-in for the service's answer. Only a dry run that holds has it, or the next two fields. */
   notSent: z.enum(['mocked', 'recorded', 'held']).optional(),
   /** Names an unsafe request for `hold.send`. */
   sendAs: z.string().optional(),

@@ -61,7 +61,7 @@ const hold = z.strictObject({
   /** For a function, or a DAG of one node: the node of that run whose place it takes. */
   node: z.string().max(1_000).optional(),
   mockResponses: z.array(mockResponse.strict()).max(200).optional(),
-  /** The one request that is sent: the `sendAs` of its event, or `next:PATH` for the first that this call would hold. */
+  /** The one request that is sent: its event's `sendAs`, or `next:PATH` for that call's first held one. */
   send: z.string().max(2_000).optional(),
 });
 export type HoldOptions = z.infer<typeof hold>;

@@ -19,7 +19,7 @@ export const recordedResponse = z.object({
 });
 export type RecordedResponse = z.infer<typeof recordedResponse>;
 
-/** An answer to `fetch` in place of a service's. `{url, body}` is enough; a recorded response's body fits too. */
+/** An answer to `fetch` in place of a service's. `{url, body}` is enough; a recorded body fits too. */
 export const mockResponse = recordedResponse.extend({
   /** The whole URL, or its beginning and `*`. */
   url: z.string(),

@@ -1,5 +1,5 @@
 /**
- * Decides each request of a dry run that holds them: it gets a mock or a recorded response, is held, or leaves.
+ * Decides each request of a dry run that holds: it gets a mock or a recorded response, is held, or leaves.
  */
 import { nodePathOf } from '@stormglass/core';
 import type { Hold, NotSent } from '../protocol/values/hold.ts';

@@ -429,7 +429,7 @@ function isForController(
   return dag !== undefined && catalog.needsController({ kind, dag });
 }
 
-/** Only the controller has the queue and the runs that wait, counts limits, and knows former names and past runs. */
+/** Only the controller has the queue and waiting runs, counts limits, and knows old names and past runs. */
 const placeOf = (
   { catalog }: ServerContext,
   kind: 'dag' | 'function',

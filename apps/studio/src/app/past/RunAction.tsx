@@ -20,7 +20,7 @@ import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { codeWords } from '../../base/run/again/start-rerun.ts';
 import { useRetry } from '../../base/run/again/use-retry.tsx';
-import { HeldRun } from '../../base/run/held/HeldRun.tsx';
+import { HeldRun } from '../../base/run/again/HeldRun.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { WaitAnswers } from '../../base/run/waits/WaitAnswers.tsx';

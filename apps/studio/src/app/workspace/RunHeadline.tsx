@@ -51,7 +51,7 @@ const RetryDraftDialog = lazyComponent(
 );
 
 const HeldRun = lazyComponent(
-  async () => (await import('../../base/run/held/HeldRun.tsx')).HeldRun,
+  async () => (await import('../../base/run/again/HeldRun.tsx')).HeldRun,
 );
 
 /** A longer sentence gets smaller print, and two lines. */

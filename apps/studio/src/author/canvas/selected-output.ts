@@ -43,7 +43,7 @@ export function atSelectedOutput() {
   return output && atOutput({ node, ...output });
 }
 
-/** *Add to a number* and *Put a key* need a value. Unless they are dragged, they take the selected function's. */
+/** *Add to a number* and *Put a key* need a value. Unless dragged, they take the selected function's. */
 export function behindSelected(block: BlockId | undefined) {
   const { nodes, places } = getDocument();
   const node = nodes.find(({ id }) => id === selectionStore.getState().selectedNode);

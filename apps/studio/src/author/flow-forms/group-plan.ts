@@ -1,6 +1,6 @@
 /**
- * Turns several nodes into one that runs them as a sub-DAG. It is refused unless, in every possible run, the same
- * nodes run with the same values. Pure.
+ * Turns several nodes into one that runs them as a sub-DAG. It is refused unless, in every possible run,
+ * the same nodes run with the same values. Pure.
  */
 import {
   type DagEdge,
@@ -29,7 +29,7 @@ export interface Grouping {
   readonly ids: ReadonlySet<NodeId>;
   readonly callees: Callees | undefined;
   readonly dags: Dags | undefined;
-  /** What is typed into the DAG's input. */
+  /** The texts of the DAG's input. */
   readonly texts: Texts;
 }
 
@@ -67,7 +67,7 @@ function exitRefusal(inner: DagDocument, exits: readonly DagEdge[]): string | un
     : undefined;
 }
 
-/** A sub-DAG has one port for all its open ports of one name, and none for a port that an inner edge feeds. */
+/** A sub-DAG has one port for all its open ports of one name, and none where an inner edge ends. */
 function portRefusal(
   { callees, texts }: Grouping,
   inner: DagDocument,
@@ -203,7 +203,7 @@ export function groupCommands(
   ];
 }
 
-/** The input with what was typed for the selected nodes also under the new node's ports. Undo finds the former. */
+/** The input, in which the new node has the texts of the selected ones. Theirs stay, for Undo. */
 export function textsAfter({ texts, callees, ...selection }: Grouping, group: NodeId): Texts {
   const moved = openPorts(groupOf(selection), signatureFor(callees)).flatMap(({ node, name }) => {
     const text = texts.get(fieldId(node, name));

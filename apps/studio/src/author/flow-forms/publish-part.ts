@@ -11,7 +11,7 @@ import {
   withCode,
 } from '../../base/document/function-store.ts';
 
-/** The part's functions that were never published. They are published with it, which nobody else can notice. */
+/** The part's functions that were never published. They go with it, which nobody else can notice. */
 export const newFunctionsOf = (backend: Backend, part: DagDocument): FunctionName[] =>
   [...new Set(functionsCalledBy(part))].filter(
     (name) => unpublishedOf(functionStoreOf(backend).getState(), name) !== undefined,

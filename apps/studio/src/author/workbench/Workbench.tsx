@@ -116,7 +116,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
     setChecked(false);
   }
 
-  /** Typed inputs have no run. Their first try lends its keys to the later ones, so that a service acts once. */
+  /** Typed inputs have no run. Their first try lends its keys to later ones, so a service acts once. */
   function likeOfNext(): Tried['like'] {
     if (origin !== undefined) return { invocation: origin.record.invocation, node: origin.node };
     if (tried?.inputs !== inputs || !('run' in tried.trial)) return {};

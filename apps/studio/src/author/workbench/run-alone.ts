@@ -1,4 +1,4 @@
-/** Runs one function with its unpublished code, as a dry run that holds its unsafe requests, and loads what it did. */
+/** Runs one function with its unpublished code, as a dry run that holds, and loads what it did. */
 import { type ApiResult, invokeDag, invokeFunction } from '@stormglass/client';
 import type { FunctionDetail, HoldOptions, InvocationResult } from '@stormglass/contract';
 import type { DagNode, InvocationId } from '@stormglass/core';

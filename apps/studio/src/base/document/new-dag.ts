@@ -16,7 +16,7 @@ const STEM_LENGTH_MAX = 52;
 
 export const isUntitled = (name: DagName): boolean => /^untitled(?:-\w+)?$/u.test(name);
 
-/** Runs belong to a name: those of a deleted DAG, of a renamed one, and of a draft that was never published. */
+/** Runs belong to a name: those of a deleted DAG, of a renamed one, and of an unpublished draft. */
 export async function freshName(backend: Backend, stem = UNTITLED): Promise<DagName> {
   const listed = await listDags(backend);
   const taken = new Set([

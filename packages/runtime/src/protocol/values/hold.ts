@@ -1,5 +1,5 @@
 /**
- * The terms of a dry run that sends no unsafe request unless it is told to (docs/effects.md#trying-never-acts).
+ * The terms of a dry run that sends an unsafe request only if told to (docs/effects.md#trying-never-acts).
  */
 import * as z from 'zod';
 import { fetchOutcome } from './outbound.ts';
@@ -15,11 +15,11 @@ export const hold = z.object({
   ),
   /** By the digest of an unsafe request: what an earlier run got each time that it sent it. */
   recorded: z.map(z.string(), z.array(fetchOutcome)),
-  /** The key of the one request that may leave, or `next:` and a call's path for its first one without an answer. */
+  /** The key of the one request that may leave, or `next:PATH` for that call's first without an answer. */
   send: z.string().optional(),
 });
 export type Hold = z.infer<typeof hold>;
 
-/** What has answered a request in place of its service. `held`: nothing has, so its call stops. */
+/** The stand-in for a service's answer. `held`: there is none, so the call stops. */
 export const notSent = z.enum(['mocked', 'recorded', 'held']);
 export type NotSent = z.infer<typeof notSent>;

@@ -1,6 +1,6 @@
 /**
- * Makes runs that were started together overlap: each commits only when the others have done their work. Without
- * it, a run on a warm worker ends before the other has loaded its code.
+ * Makes runs that were started together overlap: each commits only when the others have done their work.
+ * Without it, a run on a warm worker ends before the other has loaded its code.
  */
 import type { InvocationId } from '@stormglass/core';
 import type { Cancel, Timers } from '../../ports/timers.ts';

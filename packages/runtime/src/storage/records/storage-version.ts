@@ -75,7 +75,7 @@
  * 16: an idempotency record may be a fact, with the failure `answer-not-kept`. A storage node's store has two
  *    indexes of those records, and a tally. It makes them in the background for what it had before.
  *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
- *    The request of a dry run may have a `hold`. A family has a record of the dry runs that send with its keys.
+ *    A dry run's request may have a `hold`. A family has a record of the dry runs that use its keys.
  *    The history keeps the `digest` of an unsafe request with its response.
  *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
  *    The request of an accepted run may have a `requestLog`.

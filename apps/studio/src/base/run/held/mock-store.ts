@@ -1,4 +1,4 @@
-/** The answers that a person has made up for requests. They stay in this browser, and count only in dry runs. */
+/** Made-up answers to requests. They stay in this browser, and count only in dry runs. */
 import { type MockResponse, mockResponse } from '@stormglass/contract';
 import { parseJsonText } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';

@@ -6,8 +6,8 @@ import { useBackend } from '../../backend/backend.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { useMayChange } from '../../backend/use-rights.ts';
 import { Notice } from '../../ui/Notice.tsx';
-import { startRerun } from '../again/start-rerun.ts';
-import { HeldRequests } from './HeldRequests.tsx';
+import { startRerun } from './start-rerun.ts';
+import { HeldRequests } from '../held/HeldRequests.tsx';
 
 export function HeldRun({ run }: { readonly run: InvocationStatus }) {
   const backend = useBackend();
