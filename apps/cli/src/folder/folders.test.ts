@@ -542,6 +542,7 @@ test('requirements.txt is read as people write it', () => {
   expect(bundleIn(folder).remarks).toEqual([
     expect.stringContaining('requirements.txt:2: --index-url has no effect'),
     expect.stringContaining('checks only a sha256'),
+    expect.stringMatching(/^limits\.txt:2: constraints limit only .* so not unused\./u),
   ]);
   const older = { version: '3.9.2', machine: 'x86_64' };
   expect(new FolderBundle(new FolderReader(folder), undefined, older).text).toContain('"tomli"');

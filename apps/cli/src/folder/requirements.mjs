@@ -117,6 +117,14 @@ export class Requirements {
     if (file?.endsWith(PROJECT_FILE) === true) this.#readProject(file);
     else if (file?.endsWith(STANDARD_LOCK) === true) this.#follow(this.#lockAt(file));
     else if (file !== undefined) this.#readFile(file, false);
+    const [first, ...others] = [...this.#constraints].filter(([name]) => !this.#wanted.has(name));
+    if (first === undefined) return;
+    const [name, { place }] = first;
+    const more = others.length === 0 ? '' : ` and ${others.length} more`;
+    this.remarks.add(
+      `${place.file}:${place.line}: constraints limit only the packages that ${file} names, ` +
+        `so not ${name}${more}. Name there those that the function needs.`,
+    );
   }
 
   /** @returns {[string, string][]} each name with its extras, and its range */
