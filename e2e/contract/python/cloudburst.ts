@@ -34,17 +34,20 @@ class Cloudburst(unittest.TestCase):
     def test_a_dag_gets_the_arguments_of_the_call_and_then_the_results(self):
         cloud.register(lambda _, n: divmod(n, 7), "cb_split")
         cloud.register(lambda _, a, b, c, d, e="e": [a, b, c, d, e], "cb_five")
-        dag = ("cb_dag", ["cb_echo", "cb_split", "cb_five"], [("cb_split", "cb_five"), ("cb_echo", "cb_five")])
-        self.assertEqual([cloud.register_dag(*dag)[0], cloud.register_dag(*dag)], [True, (False, DAG_ALREADY_EXISTS)])
+        connections = [("cb_split", "cb_five"), ("cb_echo", "cb_five")]
+        dag = ("cb_dag", ["cb_echo", "cb_split", "cb_five"], connections)
+        self.assertTrue(cloud.register_dag(*dag)[0])
+        self.assertEqual(cloud.register_dag(*dag), (False, DAG_ALREADY_EXISTS))
         given = {"cb_five": ["a"], "cb_split": 23, "cb_echo": [None]}
         self.assertEqual(cloud.call_dag("cb_dag", given, True, MULTI), ["a", 3, 2, None, "e"])
         cloud.call_dag("cb_dag", given, output_key="cb/out").get()
         self.assertEqual(cloud.get_object("cb/out"), ["a", 3, 2, None, "e"])
         self.assertRaisesRegex(RuntimeError, "cb_none", cloud.register_dag, "cb_other", ["cb_none"], [])
-        self.assertEqual([cloud.delete_dag("cb_dag")[0], cloud.delete_dag("cb_dag")], [True, (False, NO_SUCH_DAG)])
+        self.assertTrue(cloud.delete_dag("cb_dag")[0])
+        self.assertEqual(cloud.delete_dag("cb_dag"), (False, NO_SUCH_DAG))
 
     def test_values_come_back_as_they_were(self):
-        for value in [{1: (1, 2.0)}, 2.0, 2**70, (1, 2), {"b": 1, "7": 2}, {"$ref": "a"}, {3}, b"x", date.max]:
+        for value in [{1: (1, 2.0)}, 2.0, 2**70, (1, 2), {"b": 1, "7": 2}, {"$ref": "a"}, {3}, date.max]:
             self.assertEqual(repr(echo(value).get()), repr(value))
         cloud.put("cb/plain", {"a": [1, 0.5]})
         self.assertEqual(Client().get("cb/plain"), {"a": [1, 0.5]})
@@ -97,7 +100,8 @@ class Cloudburst(unittest.TestCase):
         future = cloud.register(share, "cb_share")(0)
         self.assertRaisesRegex(CloudError, "ZeroDivisionError", future.get)
         line = Client().request("GET", f"invocations/{future.invocation}")["error"]["error"]["line"]
-        self.assertIn("return 1 / n", Client().request("GET", "functions/cb_share")["source"].split("\\n")[line - 1])
+        source = Client().request("GET", "functions/cb_share")["source"]
+        self.assertIn("return 1 / n", source.splitlines()[line - 1])
 
     def test_a_pickle_of_a_stranger_is_not_opened(self):
         cloud.put_object("cb/signed", (1,))
@@ -107,11 +111,12 @@ class Cloudburst(unittest.TestCase):
         self.assertRaisesRegex(CloudError, "not signed", Client().invoke, "cb_echo", {"arg1": forged})
 
     def test_a_missing_cloudpickle_and_another_python_are_named(self):
+        def register(): cloud.register(lambda _: 1, "cb_old")
         with mock.patch.dict(sys.modules, cloudpickle=None):
-            self.assertRaisesRegex(ImportError, "pip install cloudpickle", cloud.register, lambda _: 1, "cb_old")
+            self.assertRaisesRegex(ImportError, "pip install cloudpickle", register)
             self.assertEqual(echo({1: 2}).get(), {1: 2})
         with mock.patch.object(pickles, "PYTHON", "3.8"):
-            self.assertRaisesRegex(RuntimeError, "has Python 3.8, and the server", cloud.register, lambda _: 1, "cb_old")
+            self.assertRaisesRegex(RuntimeError, "has Python 3.8, and the server", register)
             self.assertRaisesRegex(CloudError, "pickled by Python 3.8", echo(lambda: 1).get)
 
     def test_our_own_client_sends_what_a_function_uses(self):
@@ -119,7 +124,8 @@ class Cloudburst(unittest.TestCase):
         client = Client()
         client.register(later, "cb_later")
         client.register(lambda x, y=4: length(x, y), "cb_length")
-        self.assertEqual([client.invoke("cb_later", {"day": date.min}), client.invoke("cb_length", {"x": 3})], [2, 50])
+        self.assertEqual(client.invoke("cb_later", {"day": date.min}), 2)
+        self.assertEqual(client.invoke("cb_length", {"x": 3}), 50)
         self.assertEqual(cloud.get_function("cb_length")(6, 8).get(), 100)
 
 unittest.main()

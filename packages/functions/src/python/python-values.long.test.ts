@@ -149,9 +149,7 @@ def main(code, cloud, given=None):
       column('pd.cut([1, 5, 99], [0, 2.5, 10])'),
       column('[pd.Timestamp("2030-01-02 03:04:05.000000006"), pd.NaT]'),
       column('days.tz_localize("Europe/Oslo")'),
-      column(
-        'pd.to_datetime(["2030-01-02T03:04+01:00"]).tz_convert(datetime.timezone(datetime.timedelta(hours=1)))',
-      ),
+      column('days.tz_localize(datetime.timezone(datetime.timedelta(hours=1)))'),
       column('[pd.Timedelta(days=400), pd.NaT]'),
       column('days.to_period("M")'),
       column('[datetime.date(2030, 1, 2), None]'),

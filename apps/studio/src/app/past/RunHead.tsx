@@ -47,7 +47,7 @@ import { RunChanges } from './RunChanges.tsx';
 import type { RunTime } from './time/run-time.ts';
 import { causeOf, SLOW_US } from './time/time-cause.ts';
 import type { RunPage } from './use-run-page.ts';
-import { withReadableArrays } from '../../base/text/array-text.ts';
+import { ValueText } from '../../base/ui/ValueText.tsx';
 import styles from './Run.module.css';
 
 interface Props {
@@ -143,7 +143,7 @@ function Facts({ page }: Props) {
         <details className={styles['whole']} data-testid="run-input">
           <summary>The whole input</summary>
           <pre tabIndex={0}>
-            {withReadableArrays(JSON.stringify(record.arguments, undefined, 2) ?? '')}
+            <ValueText json={JSON.stringify(record.arguments, undefined, 2) ?? ''} />
           </pre>
         </details>
       )}

@@ -16,7 +16,7 @@ import { spreadText } from '../inputs/input-text.ts';
 import type { NodeOfRun } from './load-run.ts';
 import { writeRowsOf } from './node-accesses.ts';
 import { type Outcome, outcomeOf } from './node-outcome.ts';
-import { withReadableArrays } from '../../base/text/array-text.ts';
+import { ValueText } from '../../base/ui/ValueText.tsx';
 import { isUnsafe } from '../../base/run/held/held-requests.ts';
 import styles from './Workbench.module.css';
 
@@ -120,7 +120,7 @@ function OutcomeView({ outcome }: { readonly outcome: Outcome }) {
       data-testid="node-result"
       tabIndex={0}
     >
-      {outcome.kind === 'value' ? withReadableArrays(spreadText(outcome.text)) : outcome.text}
+      {outcome.kind === 'value' ? <ValueText json={spreadText(outcome.text)} /> : outcome.text}
     </pre>
   );
 }

@@ -69,5 +69,5 @@ function firstElements(type: string, base64: string): readonly string[] {
   });
 }
 
-/** Each array with its first elements too, `float32[2,3] (1, 2.5, …)`, and each table with its first rows. */
+/** Each array with its first elements, `float32[2,3] (1, 2.5, …)`, and each table with its first rows. */
 export const withReadableArrays = (json: string): string => replaceMarked(json, readableTextOf);

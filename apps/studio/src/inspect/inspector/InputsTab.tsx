@@ -20,7 +20,7 @@ import { streamedText } from '../../base/text/streamed-text.ts';
 import { LogLevel } from '../../base/run/marks/LogLevel.tsx';
 import { type ArgumentRow, argumentRowsOf } from './argument-source.ts';
 import { NoRunYet } from './NoRunYet.tsx';
-import { withReadableArrays } from '../../base/text/array-text.ts';
+import { ValueText } from '../../base/ui/ValueText.tsx';
 import styles from './Inspector.module.css';
 
 interface InputsTabProps {
@@ -107,7 +107,7 @@ function ArgumentView({ row }: { readonly row: ArgumentRow }) {
         )}
       </figcaption>
       <pre className={styles['json']} tabIndex={0}>
-        {withReadableArrays(row.text ?? 'waiting')}
+        <ValueText json={row.text ?? 'waiting'} />
       </pre>
     </figure>
   );
@@ -133,7 +133,7 @@ function ResultView({ run }: { readonly run: NodeRun }) {
   if (run.result !== undefined) {
     return (
       <pre className={styles['json']} tabIndex={0}>
-        {withReadableArrays(prettyJson(run.result) ?? '')}
+        <ValueText json={prettyJson(run.result) ?? ''} />
       </pre>
     );
   }

@@ -9,7 +9,7 @@ import { useEffect, useState } from 'react';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { VersionColumns } from '../../base/clock-glyph/VersionColumns.tsx';
 import { writtenText } from '../../base/run/marks/written-text.ts';
-import { withReadableArrays } from '../../base/text/array-text.ts';
+import { ValueText } from '../../base/ui/ValueText.tsx';
 import styles from './Inspector.module.css';
 
 const ORDER_WORDS = { before: 'older', after: 'newer', concurrent: 'concurrent' };
@@ -82,7 +82,7 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
 function Json({ value }: { readonly value: unknown }) {
   return (
     <pre className={styles['json']} tabIndex={0}>
-      {withReadableArrays(JSON.stringify(value, undefined, 2) ?? 'nothing')}
+      <ValueText json={JSON.stringify(value, undefined, 2) ?? 'nothing'} />
     </pre>
   );
 }

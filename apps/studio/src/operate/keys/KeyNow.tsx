@@ -10,7 +10,7 @@ import { ExpiryBadge } from './ExpiryBadge.tsx';
 import { lostUpdateRemedy } from '../../base/text/levels.ts';
 import { lostUpdatesText } from './key-rows.ts';
 import page from '../../base/page/Page.module.css';
-import { withReadableArrays } from '../../base/text/array-text.ts';
+import { ValueText } from '../../base/ui/ValueText.tsx';
 import styles from './Keys.module.css';
 
 const SHOWN_LENGTH_MAX = 20_000;
@@ -23,7 +23,6 @@ interface ValueProps {
 
 function Value({ value, caption, expiresAt }: ValueProps) {
   const text = JSON.stringify(value, undefined, 2) ?? 'nothing';
-  const shown = withReadableArrays(text);
   return (
     <figure>
       <figcaption className={styles['caption']}>
@@ -33,8 +32,7 @@ function Value({ value, caption, expiresAt }: ValueProps) {
         <CopyButton text={text} label="Copy the value" />
       </figcaption>
       <pre className={styles['value']} tabIndex={0}>
-        {shown.slice(0, SHOWN_LENGTH_MAX)}
-        {shown.length > SHOWN_LENGTH_MAX && '\n… Copy it to get the rest.'}
+        <ValueText json={text} lengthMax={SHOWN_LENGTH_MAX} />
       </pre>
     </figure>
   );

@@ -12,7 +12,7 @@ import { ExpiryBadge } from './ExpiryBadge.tsx';
 import { MomentLink } from './MomentLink.tsx';
 import { ReadTable } from './ReadTable.tsx';
 import page from '../../base/page/Page.module.css';
-import { withReadableArrays } from '../../base/text/array-text.ts';
+import { ValueText } from '../../base/ui/ValueText.tsx';
 import styles from './Keys.module.css';
 
 interface VersionProps {
@@ -45,8 +45,7 @@ function Preview({ text }: { readonly text: string | undefined }) {
   if (text === undefined) return <p className={page['quiet']}>Its value was not recorded.</p>;
   return (
     <pre className={styles['value']}>
-      {withReadableArrays(text)}
-      {text.length >= VALUE_PREVIEW_LENGTH_MAX && '…'}
+      <ValueText json={text} ending={text.length >= VALUE_PREVIEW_LENGTH_MAX ? '…' : ''} />
     </pre>
   );
 }

@@ -158,8 +158,8 @@ def _of_union(members: list[Any], scope: dict[str, Any]) -> Convert:
     return convert
 
 
-def _of_collection(kind: type, members: tuple[Any, ...], scope: dict[str, Any]) -> Convert:
-    is_fixed = kind is tuple and len(members) > 0 and members[-1] is not ...
+def _of_collection(kind: Any, members: tuple[Any, ...], scope: dict[str, Any]) -> Convert:
+    is_fixed = kind.__name__ == "tuple" and len(members) > 0 and members[-1] is not ...
     converters = [_converter_of(one, scope) for one in (members if is_fixed else members[:1] or [Any])]
     fitting = {one for one in (int, float, str, bool) if not is_fixed and members[:1] == (one,)}
     fitting |= {int} if float in fitting else set[type]()
@@ -280,14 +280,14 @@ def _converter_of(annotation: Any, scope: dict[str, Any]) -> Convert:
         return _of_choices([(getattr(one, "value", one), one) for one in members])
     if members and (origin is typing.Union or origin is getattr(types, "UnionType", None)):
         return _of_union(list(members), scope)
-    if not isinstance(origin, type):
+    if not issubclass(origin.__class__, type):
         return _unchanged
     # A text is a sequence too.
     if origin in _COLLECTIONS and (members or not issubclass(str, origin)):
         return _of_collection(_COLLECTIONS[origin], members, scope)
     if origin in (dict, collections.abc.Mapping) and len(members) == 2:
         return _of_dict(members[0], members[1], scope)
-    if issubclass(origin, enum.Enum) and not issubclass(origin, enum.Flag):
+    if enum.Enum in origin.__mro__ and enum.Flag not in origin.__mro__:
         return _of_choices([(one.value, one) for one in origin])
     if hasattr(origin, "__dataclass_fields__"):
         return _of_dataclass(origin)

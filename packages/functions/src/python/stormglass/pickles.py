@@ -159,8 +159,8 @@ def unpack(value: Any, keys: Keys) -> Any:
     if not is_pickle(value):
         return value
     data: Any = get_parts(value["parts"], keys) if "parts" in value else value.get("data")
-    key = keys.get(SIGNING_KEY)
-    is_whole = isinstance(data, bytes) and key is not None
+    key: Any = keys.get(SIGNING_KEY) or b""
+    is_whole = isinstance(data, bytes) and len(key) > 0
     if not is_whole or not hmac.compare_digest(ascii(value["signature"]), ascii(_signature_of(data, key))):
         raise ValueError(f"The pickle is not opened, since it was not signed with the key {SIGNING_KEY}.")
     return load(data, value.get("python"), "The value")

@@ -83,12 +83,13 @@ def _checking(function: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def _patch_hashlib(hashlib: Any) -> None:
-    for name in hashlib.algorithms_guaranteed & vars(hashlib).keys():
+    names: set[str] = set(dir(hashlib))
+    for name in names.intersection(hashlib.algorithms_guaranteed):
         make = getattr(hashlib, name)
         sizes = {size: getattr(make, size) for size in dir(make) if size.isupper()}
         fields: dict[str, Any] = {"__slots__": (), "__module__": "hashlib", "make": make, **sizes}
         setattr(hashlib, name, type(name, (_Hash,), fields))
-    for name in {"pbkdf2_hmac", "scrypt", "new"} & vars(hashlib).keys():
+    for name in {"pbkdf2_hmac", "scrypt", "new"} & names:
         setattr(hashlib, name, _checking(getattr(hashlib, name)))
     by_name = hashlib.new
 

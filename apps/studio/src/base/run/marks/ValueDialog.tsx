@@ -1,6 +1,6 @@
 /** The whole of a value that a node returned or an edge carried. */
 import { useRun } from '../../backend/run-store.ts';
-import { withReadableArrays } from '../../text/array-text.ts';
+import { ValueText } from '../../ui/ValueText.tsx';
 import { sinkResultsOf } from '../../text/sink-results.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
@@ -47,7 +47,7 @@ export function ValueDialog(props: OpenValue & { readonly onClose?: () => void }
         </p>
       )}
       <pre className={styles['value']} tabIndex={0} data-testid="whole-value">
-        {withReadableArrays(whole ?? json)}
+        <ValueText json={whole ?? json} />
       </pre>
     </Dialog>
   );

@@ -3,7 +3,7 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { useRun } from '../../backend/run-store.ts';
 import { type SinkResult, sinkResultsOf } from '../../text/sink-results.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { withReadableArrays } from '../../text/array-text.ts';
+import { ValueText } from '../../ui/ValueText.tsx';
 import styles from './ResultPanel.module.css';
 
 const SHORT_LENGTH_MAX = 60;
@@ -26,7 +26,7 @@ function Result({ result }: { readonly result: SinkResult }) {
         {text !== undefined && <CopyButton text={text} label="Copy the result" />}
       </figcaption>
       <pre data-testid="result-value" data-node={node} tabIndex={0} className={styles['value']}>
-        {withReadableArrays(text ?? 'nothing')}
+        <ValueText json={text ?? 'nothing'} />
       </pre>
     </figure>
   );

@@ -1,7 +1,7 @@
 /** The parts that the panel is made of. */
 import type { ReactNode } from 'react';
 import stripAnsi from 'strip-ansi';
-import { withReadableArrays } from '../../../base/text/array-text.ts';
+import { ValueText } from '../../../base/ui/ValueText.tsx';
 import styles from './Panel.module.css';
 
 export function Section({
@@ -42,7 +42,9 @@ export function Texts({ title, texts }: TextsProps) {
       {shown.map(([name, text]) => (
         <figure key={name} className={styles['text']}>
           {name !== '' && <figcaption>{name}</figcaption>}
-          <pre tabIndex={0}>{withReadableArrays(indented(text))}</pre>
+          <pre tabIndex={0}>
+            <ValueText json={indented(text)} />
+          </pre>
         </figure>
       ))}
     </Section>
