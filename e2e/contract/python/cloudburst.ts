@@ -154,6 +154,7 @@ export function cloudburstTests(): void {
       'invocations?function=cb_listen',
     );
     const events = await api.trace(invocations[0]?.invocation ?? '');
+    expect(JSON.stringify(events)).not.toContain('signing-key');
     const line = Number(events.find(({ kind }) => kind === 'cache.write')?.['line']);
     const { source } = await read<{ source: string }>('functions/cb_listen');
     expect(source.split('\n')[line - 1]).toContain('cloudburst.put("cb/listener"');

@@ -1,4 +1,4 @@
-/** What keeps a Python function's results right: typed arguments, tables, and hashes without placeholders. */
+/** Python's typed arguments, its tables, and its hashes without placeholders. */
 import { createHash, createHmac } from 'node:crypto';
 import { unsignedPlaceholderOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';

@@ -22,7 +22,7 @@ export interface Receiving {
   readonly streams: boolean;
   readonly streamsAnyType: boolean;
   readonly isVerbatim: boolean;
-  /** Of a whole body. */
+  /** The limit of a whole body. */
   readonly bytesMax: number;
 }
 

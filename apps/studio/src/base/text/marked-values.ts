@@ -1,7 +1,7 @@
 /** Finds the objects that stand for Python's arrays, tables and pickles in a JSON text. Pure. */
 
 export interface Marked {
-  /** Of a cut object, the members that are whole, and the beginning of its bytes. */
+  /** The members. A cut object has those that are whole, and the beginning of its bytes. */
   readonly fields: Readonly<Record<string, unknown>>;
   readonly isCut: boolean;
   /** The blanks that begin its line; `undefined` if it is the whole text. */
@@ -10,7 +10,7 @@ export interface Marked {
 
 const START = /\{\s*"\$(?:ndarray|table|pickle)":/gu;
 const CLOSING: Readonly<Partial<Record<string, string>>> = { '{': '}', '[': ']' };
-/** In the object, in a list of it, and in a row. */
+/** The depth of a table's row: in the object, and in its list of rows. */
 const ROW_DEPTH = 3;
 
 /** The place after the quote that ends a string, or -1. A pattern would overflow on megabytes of base64. */

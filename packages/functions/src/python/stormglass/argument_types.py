@@ -31,6 +31,7 @@ _COLLECTIONS: dict[object, type] = {
     **{kind: kind for kind in (list, tuple, set, frozenset)},
     **dict.fromkeys((collections.abc.Sequence, collections.abc.Iterable, collections.abc.Collection), list),
 }
+_MAPPINGS: set[object] = {dict, collections.abc.Mapping}
 _NONE = type(None)
 
 
@@ -53,6 +54,12 @@ def _at(step: object, convert: Convert, value: Any, remarks: list[str]) -> Any:
 
 
 def _unchanged(value: Any, _remarks: list[str]) -> Any:
+    return value
+
+
+def _passed_on(value: Any, kind: Any, remarks: list[str]) -> Any:
+    if value is not None:
+        remarks.append(f"{value.__class__.__name__} in place of {kind.__name__}")
     return value
 
 
@@ -104,8 +111,7 @@ def _of_scalar(kind: Any, parse: Callable[[str], Any]) -> Convert:
         # A name that a query or a form repeats gives a list of texts.
         if given is list and kind is not str and {one.__class__ for one in value} == {str}:
             raise _unfit(kind, value)
-        remarks.append(f"{given.__name__} in place of {kind.__name__}")
-        return value
+        return _passed_on(value, kind, remarks)
 
     return convert
 
@@ -168,7 +174,7 @@ def _of_collection(kind: Any, members: tuple[Any, ...], scope: dict[str, Any]) -
         # A name that a query has only once gives a text.
         items: Any = ([value] if value else []) if value.__class__ is str else value
         if items.__class__ is not list:
-            return value
+            return _passed_on(value, kind, remarks)
         if is_fixed and len(items) != len(converters):
             raise _unfit(f"{len(converters)} items", value)
         if converters != [_unchanged] and not set(map(type, items)) <= fitting:
@@ -186,7 +192,7 @@ def _of_dict(key_kind: Any, value_kind: Any, scope: dict[str, Any]) -> Convert:
 
     def convert(value: Any, remarks: list[str]) -> Any:
         if value.__class__ is not dict:
-            return value
+            return _passed_on(value, dict, remarks)
         converted = {to_key(key, remarks): _at(key, to_value, one, remarks) for key, one in value.items()}
         if len(converted) < len(value):
             raise _UnfitError("has two keys that spell the same value")
@@ -285,7 +291,7 @@ def _converter_of(annotation: Any, scope: dict[str, Any]) -> Convert:
     # A text is a sequence too.
     if origin in _COLLECTIONS and (members or not issubclass(str, origin)):
         return _of_collection(_COLLECTIONS[origin], members, scope)
-    if origin in (dict, collections.abc.Mapping) and len(members) == 2:
+    if origin in _MAPPINGS and len(members) == 2:
         return _of_dict(members[0], members[1], scope)
     if enum.Enum in origin.__mro__ and enum.Flag not in origin.__mro__:
         return _of_choices([(one.value, one) for one in origin])

@@ -21,11 +21,14 @@ from _blake2 import blake2b
 from types import CodeType
 from typing import Any, Callable, Protocol
 
+from .cloud import Cloud
 from .errors import CloudError
 
 # Of a value's JSON text. It leaves room for the rest of a request.
 LENGTH_MAX = 15 * 2**20
 SIGNING_KEY = "cloudburst/signing-key"
+# A readable copy for functions. Reads of the key would fill their traces, and show its value there.
+SIGNING_SECRET = "CLOUDBURST_SIGNING_KEY"
 PYTHON = "{}.{}".format(*sys.version_info)
 _PART_BYTES = 8 * 2**20
 # The parts of an argument, a message or a result between two nodes outlast their run by so much.
@@ -74,16 +77,19 @@ def _length_of(value: Any, depth: int = 0) -> float:
     return length
 
 
-def signing_key(keys: Keys) -> bytes:
+def signing_key(keys: Keys) -> str:
+    """In hexadecimal. The first caller makes it."""
+    if isinstance(keys, Cloud) and not (secret := keys.secret(SIGNING_SECRET)).startswith("secret-"):
+        return secret
     if (key := keys.get(SIGNING_KEY)) is None:
-        keys.put_if_absent(SIGNING_KEY, os.urandom(32))
+        keys.put_if_absent(SIGNING_KEY, os.urandom(32).hex())
         key = keys.get(SIGNING_KEY)
     return key
 
 
-def _signature_of(data: bytes, key: bytes) -> str:
+def _signature_of(data: bytes, keys: Keys) -> str:
     """`hashlib` would refuse a value that holds a secret's placeholder."""
-    return blake2b(data, key=key, digest_size=32).hexdigest()
+    return blake2b(data, key=bytes.fromhex(signing_key(keys)), digest_size=32).hexdigest()
 
 
 def put_parts(data: bytes, keys: Keys, prefix: str, ttl_ms: float | None = None) -> list[str]:
@@ -109,7 +115,7 @@ def pack(value: Any, keys: Keys, *, room: int = LENGTH_MAX, key: str | None = No
 
     data, has_code = pickled(value)
     packed: dict[str, Any] = {"$pickle": reprlib.repr(value)[:_TEXT_LENGTH_MAX]}
-    packed.update({"python": PYTHON} if has_code else {}, signature=_signature_of(data, signing_key(keys)))
+    packed.update({"python": PYTHON} if has_code else {}, signature=_signature_of(data, keys))
     if _length_of(data) + 3000 <= room:
         return {**packed, "data": data}
     prefix = f"{key or 'cloudburst'}/parts/{os.urandom(8).hex()}"
@@ -159,8 +165,7 @@ def unpack(value: Any, keys: Keys) -> Any:
     if not is_pickle(value):
         return value
     data: Any = get_parts(value["parts"], keys) if "parts" in value else value.get("data")
-    key: Any = keys.get(SIGNING_KEY) or b""
-    is_whole = isinstance(data, bytes) and len(key) > 0
-    if not is_whole or not hmac.compare_digest(ascii(value["signature"]), ascii(_signature_of(data, key))):
+    given = ascii(value["signature"])
+    if not isinstance(data, bytes) or not hmac.compare_digest(given, ascii(_signature_of(data, keys))):
         raise ValueError(f"The pickle is not opened, since it was not signed with the key {SIGNING_KEY}.")
     return load(data, value.get("python"), "The value")

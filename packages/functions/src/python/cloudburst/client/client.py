@@ -131,8 +131,8 @@ class CloudburstConnection:
         """`function` may also be a class with a method `run`, or such a class with its arguments."""
         body = pickling.positional_function(function, self._client)
         self._client.save_pickled(name, body, {**self._settings, **settings})
-        # Its results may have to be signed.
-        pickles.signing_key(self._client)
+        secret: dict[str, Any] = {"value": pickles.signing_key(self._client), "hosts": [], "readable": True}
+        self._client.request("PUT", f"secrets/{pickles.SIGNING_SECRET}", secret)
         self._nodes.clear()
         return CloudburstFunction(name, self._start_function)
 
