@@ -134,6 +134,12 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const key of ['a', 'a/b']) {
     await sdk.putKey(client, key, 1);
     await sdk.lookUpKeys(client, [{ key }]);
+    await sdk.putIndex(client, 'by-value', { prefix: key, fields: ['$value'] });
+    await sdk.getIndex(client, 'by-value');
+    await sdk.listIndexes(client);
+    await sdk.queryKeys(client, { prefix: key });
+    await sdk.countKeys(client, { prefix: key });
+    await sdk.deleteIndex(client, 'by-value');
     await sdk.putKeyReplicas(client, key, 2);
     for (const route of [sdk.getKeyReplicas, sdk.deleteKeyReplicas]) await route(client, key);
     for (const route of [sdk.getKey, sdk.getKeyHistory, sdk.deleteKey]) await route(client, key);

@@ -54,7 +54,6 @@ const PROGRAMS = [
   [`${ADDED} await cloud.commit(); ${FLUSHED} return cloud.get(k)`, 1],
   [`${FLUSHED} await cloud.commit(); return cloud.update(k, (n) => n + 1)`, 2],
   ["await cloud.invoke('commit')", fails('commit-not-allowed')],
-  ['await cloud.list(k)', fails('not-serializable'), 'serializable'],
   [startIn(3 * 365), fails('invalid-request')],
   [`return typeof (${startIn(300)})`, 'string'],
   ["await cloud.start('add', { k }, { at: 'soon' })", fails('invalid-request')],

@@ -114,6 +114,14 @@ export {
 } from './routes/keys.ts';
 export { listDeleted, type OfDeleted } from './routes/deleted.ts';
 export { deleteKeyReplicas, getKeyReplicas, putKeyReplicas } from './routes/key-replicas.ts';
+export {
+  countKeys,
+  deleteIndex,
+  getIndex,
+  listIndexes,
+  putIndex,
+  queryKeys,
+} from './routes/queries.ts';
 export { lookUpKeys } from './routes/key-lookups.ts';
 export {
   changeInvitation,

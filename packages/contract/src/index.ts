@@ -363,6 +363,20 @@ export {
   keyStates,
 } from './http/key-lookups.ts';
 export {
+  type CountBody,
+  countBody,
+  type IndexBody,
+  indexBody,
+  type IndexDetail,
+  indexDetail,
+  indexList,
+  type QueryBody,
+  queryBody,
+  queryCount,
+  type QueryPage,
+  queryPage,
+} from './http/queries.ts';
+export {
   HELP_PATH,
   problem,
   type Problem,

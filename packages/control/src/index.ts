@@ -227,4 +227,4 @@ export { triggerNotFound } from './triggers/triggers.ts';
 export type { CountedGroup } from './directory/run-groups.ts';
 export type { FailedMember, FailurePage } from './ports/run-history.ts';
 export { groupIdOf, membersOf } from './protocol/run-groups.ts';
-export { refusalDuringUpgrade } from './service/upgrade.ts';
+export { isUpgrading, refusalDuringUpgrade } from './service/upgrade.ts';

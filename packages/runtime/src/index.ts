@@ -19,7 +19,6 @@ export {
 } from './cluster/server-roles.ts';
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
-export { LIST_NOT_SERIALIZABLE } from './executor/cloud/cloud-api.ts';
 export { FLUSH_NOT_SERIALIZABLE } from './executor/cloud/flushes.ts';
 export { tooDeep } from './executor/nested/invokes.ts';
 export { stillSideBySide, updatedAfterFlush } from './scheduler/life-cycle/lost-validations.ts';
@@ -340,3 +339,5 @@ export type { KeyState } from './gateway/watched-keys.ts';
 export type { ChunkListener, OpenResponse } from './ports/fetch-service.ts';
 export type { SentChunk } from './protocol/values/outbound.ts';
 export { NOT_THE_SINK } from './executor/cloud/call-commits.ts';
+export { isWithin, type KeyBounds, keysWithin, leastKeyOf, orderOf } from './ports/store.ts';
+export { replyOfQuery, replyOfQueryFailure } from './executor/cloud/call-queries.ts';

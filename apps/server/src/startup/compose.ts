@@ -68,6 +68,7 @@ import { inSpaces } from '../api/routes/in-spaces.ts';
 import { invitationRoutes } from '../api/routes/invitations.ts';
 import { invocationRoutes } from '../api/routes/invocations.ts';
 import { invokeRoutes } from '../api/routes/invoke.ts';
+import { queryRoutes } from '../api/routes/queries.ts';
 import { keyLookupRoute } from '../api/routes/key-lookups.ts';
 import { keyReplicaRoutes } from '../api/routes/key-replicas.ts';
 import { keyRoutes } from '../api/routes/keys.ts';
@@ -284,6 +285,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...invocationRoutes(context),
   ...keyRoutes(context),
   keyLookupRoute(context),
+  ...queryRoutes(context),
   ...keyReplicaRoutes(context),
   ...exampleRoutes(context),
   ...outboundHostRoutes(context),

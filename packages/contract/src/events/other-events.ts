@@ -37,6 +37,32 @@ export const keysListed = z.object({
   line,
 });
 
+/** A call of `cloud.query` or `cloud.count`. The rows of a query are `cache.read` events before it. */
+export const keysQueried = z.object({
+  kind: z.literal('keys.queried'),
+  ...ofNode,
+  /** It has `index` and `indexed`, or `prefix`. */
+  index: z.string().optional(),
+  /** The definition of the index. */
+  indexed: z.object({ prefix: z.string(), fields: z.array(z.string()) }).optional(),
+  prefix: z.string().optional(),
+  /** By field, a value or a range. */
+  where: z.record(z.string(), z.unknown()),
+  order: z.enum(['asc', 'desc']).optional(),
+  limit: z.number().optional(),
+  /** The cursor that the call has passed. */
+  cursor: z.string().optional(),
+  isCount: z.boolean().optional(),
+  /** The rows of the page, or the result of a count. */
+  count: z.number(),
+  /** The first ten of a page. */
+  keys: z.array(z.string()),
+  /** The page has a cursor. */
+  hasMore: z.boolean().optional(),
+  durationUs: z.number(),
+  line,
+});
+
 export const logLine = z.object({
   kind: z.literal('log'),
   ...ofNode,

@@ -62,6 +62,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     The failed run of a function may say `isAccepted`.
  *     A DAG's warning may have `plain` and `isOfEdges`, and its layout the marks that are intended.
  *     A function may have `hashes`, `blobs` and `keepWarm`.
+ *     Indexes; `keys.queried`; `commit.refused` may say `isPhantom`.
  */
 export const CONTRACT_VERSION = 21;
 
@@ -104,6 +105,7 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'invocation.suspended': 19,
   'invocation.resumed': 19,
   'invocation.committed': 21,
+  'keys.queried': 21,
 };
 
 /** The version that added the event's kind, its `change`, its level, or the newest of its actions. */

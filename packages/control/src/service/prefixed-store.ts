@@ -15,11 +15,13 @@ export function prefixedStore(store: Store, prefix: string): Store {
         removed?.map(outer),
       ),
     remove: (keys) => store.remove(keys.map(outer)),
-    scan: async ({ after, isKnown, onDamaged, ...range }) => {
+    scan: async ({ after, from, before, isKnown, onDamaged, ...range }) => {
       const entries = await store.scan({
         ...range,
         prefix: outer(range.prefix),
         after: after === undefined ? undefined : outer(after),
+        from: from === undefined ? undefined : outer(from),
+        before: before === undefined ? undefined : outer(before),
         isKnown: isKnown && ((key) => isKnown(inner(key))),
         onDamaged: onDamaged && ((key) => onDamaged(inner(key))),
       });

@@ -46,6 +46,21 @@ export const cloudMembers = {
     example: "await cloud.list('fruit:', { limit: 2 })",
     request: { hasEffect: false, isMail: false, step: 'list', verb: 'lists keys' },
   },
+  query: {
+    type: "(query: { index?: string, prefix?: string, where?: Record<string, Value>, order?: 'asc' | 'desc', limit?: number, cursor?: string }): Promise<{ rows: { key: string, value: Value, expiresAt?: string }[], cursor?: string }>",
+    description:
+      'Keys and their values in the order of an index, or of their names under a prefix. where has values for the leading fields, and gt, gte, lt or lte for the next. Each row is a read. A page has 100 rows, or limit, at most 1,000, and a cursor if more follow.',
+    example:
+      "await cloud.query({ prefix: 'log:', where: { $key: { gt: 'log:2026' } }, order: 'desc' })",
+    request: { hasEffect: false, isMail: false, step: 'query', verb: 'queries keys' },
+  },
+  count: {
+    type: '(query: { index?: string, prefix?: string, where?: Record<string, Value>, limit?: number }): Promise<number>',
+    description:
+      'The number of rows that a query would have, with this session’s own writes. It walks what it counts, and stops at limit.',
+    example: "await cloud.count({ prefix: 'seat:' })",
+    request: { hasEffect: false, isMail: false, step: 'count', verb: 'counts keys' },
+  },
   put: {
     type: '(key: string, value: Value, options?: { ttlMs?: number }): Promise<void>',
     description:

@@ -33,6 +33,16 @@ export const pythonCloudMembers = {
     type: '(prefix: str = "", *, after: str | None = None, limit: int | None = None) -> list[str]',
     example: 'cloud.list("fruit:", limit=2)',
   },
+  query: {
+    name: 'query',
+    type: '(*, index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None, order: str | None = None, limit: int | None = None, cursor: str | None = None) -> dict[str, Any]',
+    example: 'cloud.query(prefix="log:", where={"$key": {"gt": "log:2026"}}, order="desc")["rows"]',
+  },
+  count: {
+    name: 'count',
+    type: '(*, index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None, limit: int | None = None) -> int',
+    example: 'cloud.count(prefix="seat:")',
+  },
   put: {
     name: 'put',
     type: '(key: str, value: Any, *, ttl_ms: float | None = None) -> None',

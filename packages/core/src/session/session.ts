@@ -92,6 +92,8 @@ export interface Session {
    * `serializable` of the keys that were put unread. Absent if there are none.
    */
   readonly validated?: ReadonlyMap<Key, VectorClock> | undefined;
+  /** At `serializable`, the version of each range that was queried or listed. Absent if there are none. */
+  readonly ranges?: ReadonlyMap<string, VectorClock> | undefined;
   /** A validated key that two branches have used in no serial order. The attempt must not commit. */
   readonly putSideBySide?: Key | undefined;
   /** By the id of the new run. They share the fate of `writes`. Absent if there are none. */
@@ -132,6 +134,7 @@ export const isEmptySession = (session: Session): boolean =>
   session.participants.length === 0 &&
   session.reportedBy === undefined &&
   session.validated === undefined &&
+  session.ranges === undefined &&
   session.starts === undefined &&
   session.watched === undefined;
 

@@ -7,6 +7,7 @@ import { covers, type VectorClock } from '../clock/vector-clock.ts';
 import { entriesToJoin, joinEntries, writableMap } from '../collections/grown-map.ts';
 import { versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule } from '../lattice/capsule.ts';
+import { phantomOf, rangeVersionsOf } from './ranges.ts';
 import { hasSeen } from './session-steps.ts';
 import type { Session } from './session.ts';
 
@@ -33,7 +34,7 @@ export function validatedByEither(a: Session, b: Session): Pick<Session, 'valida
   return { validated: a.validated ? joinEntries(a.validated, b.validated, staler) : b.validated };
 }
 
-/** By key, the version that storage must still have. `undefined` if the commit is not validated. */
+/** By key or range name, the version that storage must still have. `undefined` if the commit is not validated. */
 export function versionsToValidate(session: Session): Map<Key, VectorClock> | undefined {
   if (!isValidating(session)) return undefined;
   const versions = new Map(session.validated);
@@ -41,6 +42,7 @@ export function versionsToValidate(session: Session): Map<Key, VectorClock> | un
   for (const [key, { version, isAhead }] of session.reads) {
     if (isAhead !== true) versions.set(key, staler(versions.get(key) ?? version, version));
   }
+  for (const [name, version] of rangeVersionsOf(session)) versions.set(name, version);
   return versions;
 }
 
@@ -54,7 +56,7 @@ export const isPutSideBySide = (
   own.writes.length > 1 &&
   (levelTraits[level].validatesAll || validated?.has(key) === true);
 
-/** A key that `reader` has read without a write that `writer` has. */
+/** A key that `reader` has read, or may have in a range, without a write that `writer` has. */
 function missedKeyOf(reader: Session, writer: Session): Key | undefined {
   for (const [key, written] of entriesToJoin(reader.writes, writer.writes)) {
     // A key that only the token has seen was not read by this run.
@@ -62,7 +64,7 @@ function missedKeyOf(reader: Session, writer: Session): Key | undefined {
       (reader.reads.has(key) || reader.validated?.has(key) === true) && hasSeen(reader, key);
     if (isRead && !covers(versionOf(reader.writes.get(key)), versionOf(written))) return key;
   }
-  return undefined;
+  return phantomOf(reader, writer);
 }
 
 /**

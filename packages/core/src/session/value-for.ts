@@ -48,3 +48,16 @@ function isDeletedBeside(found: RegisterCapsule, own: MergedCapsule): boolean {
 
 const isSame = (a: RegisterWrite, b: RegisterWrite): boolean =>
   a.writer === b.writer && a.counter === b.counter && a.timestamp === b.timestamp;
+
+/** When the value of {@link valueFor} expires, in milliseconds since 1970; `undefined` if it does not. */
+export function expiryFor(
+  { writes }: Pick<Session, 'writes'>,
+  key: Key,
+  found: CapsuleOrAbsent,
+): number | undefined {
+  if (found === 'absent' || found.kind !== 'register') return undefined;
+  const own = writes.get(key);
+  const there = own?.kind === 'register' ? own.writes : [];
+  const mine = there.filter((one) => found.writes.some((write) => isSame(write, one)));
+  return (mine.length > 0 ? mine : found.writes).find(({ value }) => value !== null)?.expiresAtMs;
+}

@@ -33,3 +33,18 @@ export function msOfIsoTime(value: unknown): number | undefined {
   const ms = Number((parts[7] ?? '').padEnd(3, '0').slice(0, 3));
   return ((days * 24 * 60 + minutes - zoneMinutes) * 60 + at(6)) * 1_000 + ms;
 }
+
+const DAY_MS = 24 * 60 * 60 * 1_000;
+
+/** The time in UTC, with milliseconds. For the years 1970 to 9999. */
+export function isoTimeOfMs(ms: number): string {
+  const days = Math.floor(ms / DAY_MS);
+  let [year, month] = [1970 + Math.floor(days / 366), 1];
+  while (daysBefore(year + 1, 1) <= days) year += 1;
+  while (month < 12 && daysBefore(year, month + 1) <= days) month += 1;
+  const two = (number: number): string => String(Math.floor(number)).padStart(2, '0');
+  const seconds = (ms % DAY_MS) / 1_000;
+  const time = `${two(seconds / 3_600)}:${two((seconds / 60) % 60)}:${two(seconds % 60)}`;
+  const fraction = String(Math.floor(ms % 1_000)).padStart(3, '0');
+  return `${year}-${two(month)}-${two(days - daysBefore(year, month) + 1)}T${time}.${fraction}Z`;
+}

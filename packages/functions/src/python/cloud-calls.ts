@@ -106,6 +106,7 @@ export function replyFields(
     return ['"values"', json([reply.from]), `[${frame.value(reply.message)}]`];
   if (reply.status === 'threw')
     return texts('error', reply.error.message, reply.error.code, reply.error.name);
+  if (reply.status === 'misused') return texts('misused', reply.detail);
   if (reply.status === 'refused')
     return texts('error', reply.failure.detail, reply.failure.type, null, ticket);
   if (reply.status !== 'signed') return texts('values');

@@ -54,6 +54,8 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'get':
     case 'siblings':
     case 'list':
+    case 'query':
+    case 'count':
     case 'merge':
     case 'delete':
     case 'flush':

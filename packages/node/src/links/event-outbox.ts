@@ -57,6 +57,7 @@ const highVolumeKinds: ReadonlySet<EventKind> = new Set([
   'cache.pinned',
   'cache.released',
   'keys.listed',
+  'keys.queried',
   'message.sent',
   'message.received',
   'log',

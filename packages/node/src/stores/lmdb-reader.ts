@@ -1,11 +1,17 @@
 /**
  * Reads, scans and checks the records of an LMDB database, and remembers those that are damaged.
  */
-import { compareTexts } from '@stormglass/core';
-import type { StoreEntry, StoreRange } from '@stormglass/runtime';
+import {
+  isWithin,
+  leastKeyOf,
+  orderOf,
+  type StoreEntry,
+  type StoreRange,
+} from '@stormglass/runtime';
 import type { RootDatabase } from 'lmdb';
 import {
   encodeKey,
+  endOfBounds,
   isTruncated,
   keyOfStored,
   type RecordCheck,
@@ -43,8 +49,8 @@ export class LmdbReader {
     this.#damaged.delete(storedKey.toString('latin1'));
   }
 
-  keysFrom(start: Buffer): Iterable<Buffer> {
-    return this.#database.getKeys({ start });
+  keysFrom(start: Buffer, reverse = false): Iterable<Buffer> {
+    return this.#database.getKeys({ start, reverse });
   }
 
   find(storedKey: Buffer): Unpacked | undefined {
@@ -92,6 +98,10 @@ const NO_BYTES = new Uint8Array();
 
 const startOf = (storedKey: Buffer): Buffer => storedKey.subarray(0, WHOLE_KEY_BYTES_MAX);
 
+/** No stored key of a key below `end` is greater than this. A truncated one ends with a digest of 32 bytes. */
+const lastOf = (end: Buffer): Buffer =>
+  isTruncated(end) ? Buffer.concat([startOf(end), Buffer.alloc(32, 0xff)]) : end;
+
 /** A key found by a scan. Its value is read lazily, because reading copies it. */
 interface Found {
   readonly key: string;
@@ -104,17 +114,18 @@ interface Found {
  * digest, so each such group is sorted here.
  */
 function* foundFrom(reader: LmdbReader, range: StoreRange): Generator<Found> {
-  const first =
-    range.after !== undefined && range.after > range.prefix ? range.after : range.prefix;
+  const isDescending = range.isDescending === true;
+  const first = isDescending ? lastOf(endOfBounds(range)) : startOf(encodeKey(leastKeyOf(range)));
+  const compare = orderOf(range);
   let group: Found[] = [];
   let groupStart: Buffer | undefined;
   const takeGroup = (): Found[] => {
-    const taken = group.toSorted((a, b) => compareTexts(a.key, b.key));
+    const taken = group.toSorted((a, b) => compare(a.key, b.key));
     group = [];
     groupStart = undefined;
     return taken;
   };
-  for (const storedKey of reader.keysFrom(startOf(encodeKey(first)))) {
+  for (const storedKey of reader.keysFrom(first, isDescending)) {
     if (
       groupStart !== undefined &&
       !(isTruncated(storedKey) && startOf(storedKey).equals(groupStart))
@@ -131,14 +142,15 @@ function* foundFrom(reader: LmdbReader, range: StoreRange): Generator<Found> {
 }
 
 export function scanOf(reader: LmdbReader, range: StoreRange): readonly StoreEntry[] {
-  const { prefix, after, limit, bytesMax = Infinity, isKnown = () => false } = range;
+  const { limit, bytesMax = Infinity, isDescending = false, isKnown = () => false } = range;
+  const least = leastKeyOf(range);
   const entries: StoreEntry[] = [];
   let bytesFound = 0;
   for (const { key, read } of foundFrom(reader, range)) {
     if (entries.length >= limit || bytesFound >= bytesMax) break;
-    if (after !== undefined && key <= after) continue;
-    if (key < prefix) continue;
-    if (!key.startsWith(prefix)) {
+    if (!isWithin(range, key)) {
+      // The walk may begin a little before the range.
+      if (key < least !== isDescending) continue;
       // A damaged key may stand out of order.
       if (reader.hasDamage && read() === undefined) continue;
       break;

@@ -7,6 +7,7 @@
  */
 import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
+import type { KeyBounds } from '@stormglass/runtime';
 
 /** LMDB limits keys to 1,978 bytes. A longer key than this is truncated and gets a digest of the rest. */
 export const WHOLE_KEY_BYTES_MAX = 1_900;
@@ -44,6 +45,12 @@ export function decodeKey(bytes: Buffer): string {
     index += 1 + extra;
   }
   return key;
+}
+
+/** All encoded keys within the bounds are less than this. No encoded key contains 0xff. */
+export function endOfBounds({ prefix, before }: KeyBounds): Buffer {
+  const isSooner = before !== undefined && (before < prefix || before.startsWith(prefix));
+  return isSooner ? encodeKey(before) : Buffer.concat([encodeKey(prefix), Buffer.of(0xff)]);
 }
 
 export const isTruncated = (storedKey: Buffer): boolean => storedKey.length > WHOLE_KEY_BYTES_MAX;

@@ -3,9 +3,15 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { assert, compareTexts } from '@stormglass/core';
-import type { Engine, EngineView, StorePosition } from '@stormglass/runtime';
+import {
+  type Engine,
+  type EngineView,
+  leastKeyOf,
+  orderOf,
+  type StorePosition,
+} from '@stormglass/runtime';
 import type { Log } from '../log.ts';
-import { decodeKey, encodeKey } from './lmdb-record.ts';
+import { decodeKey, encodeKey, endOfBounds } from './lmdb-record.ts';
 import { DEADLINE_MS } from './postgres-connection.ts';
 import { PostgresPool } from './postgres-pool.ts';
 import { findPrimary, NoPrimary, type PostgresStatus, type Primary } from './postgres-primary.ts';
@@ -47,8 +53,6 @@ const SAVED_PER_MS = { bytes: 4 * 1024, records: 5 };
 /** A count reads a whole store before it answers. */
 const COUNT_DEADLINE_MS = 30_000;
 
-/** No encoded key contains this byte. */
-const endOf = (prefix: string): Buffer => Buffer.concat([encodeKey(prefix), Buffer.of(0xff)]);
 const bounded = (number = Infinity): number => Math.min(Math.ceil(number), Number.MAX_SAFE_INTEGER);
 const plain = (bytes: Buffer): Uint8Array =>
   new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -121,17 +125,19 @@ const readsOn = (pool: PostgresPool): Pick<Engine, 'load' | 'scan' | 'count'> =>
       .toSorted((a, b) => a.n - b.n)
       .map(({ term, batch, value }) => ({ term, batch, bytes: value ? plain(value) : undefined }));
   },
-  async scan(store, { prefix, after, limit, bytesMax, isKeysOnly = false }) {
-    const from = encodeKey(after !== undefined && after >= prefix ? `${after}\0` : prefix);
+  async scan(store, range) {
+    const { limit, bytesMax, isKeysOnly = false, isDescending = false } = range;
+    const [from, end] = [encodeKey(leastKeyOf(range)), endOfBounds(range)];
     const rows = await pool.run<StorePosition & { key: Buffer | null; value: Buffer }>(
       'read',
-      isKeysOnly ? SCAN_KEYS : SCAN,
-      [store, from, endOf(prefix), bounded(limit), ...(isKeysOnly ? [] : [bounded(bytesMax)])],
+      isKeysOnly ? SCAN_KEYS[isDescending ? 'down' : 'up'] : SCAN,
+      [store, from, end, bounded(limit), ...(isKeysOnly ? [] : [bounded(bytesMax)])],
     );
     const { term, batch } = first(rows);
+    const compare = orderOf(range);
     const entries = rows
       .flatMap(({ key, value }) => (key ? [{ key: decodeKey(key), bytes: plain(value) }] : []))
-      .toSorted((a, b) => compareTexts(a.key, b.key));
+      .toSorted((a, b) => compare(a.key, b.key));
     return { term, batch, entries };
   },
   count: async (store, prefix) =>
@@ -139,7 +145,7 @@ const readsOn = (pool: PostgresPool): Pick<Engine, 'load' | 'scan' | 'count'> =>
       await pool.run<StorePosition & { keys: number; bytes: number }>(
         'read',
         COUNT,
-        [store, encodeKey(prefix), endOf(prefix)],
+        [store, encodeKey(prefix), endOfBounds({ prefix })],
         COUNT_DEADLINE_MS,
       ),
     ),

@@ -185,13 +185,15 @@ export const SCAN: Statement = {
     ) r ON r.before < $5::int8`,
 };
 
-export const SCAN_KEYS: Statement = {
-  name: 'scan-keys',
+const scanKeys = (direction: 'ASC' | 'DESC'): Statement => ({
+  name: `scan-keys-${direction}`,
   text: `
     SELECT ${POSITION}, r.key, ''::bytea AS value ${OF_STORE} LEFT JOIN (
-      SELECT head || tail AS key ${IN_RANGE} ORDER BY head, tail LIMIT $4
+      SELECT head || tail AS key ${IN_RANGE} ORDER BY head ${direction}, tail ${direction} LIMIT $4
     ) r ON true`,
-};
+});
+
+export const SCAN_KEYS = { up: scanKeys('ASC'), down: scanKeys('DESC') };
 
 export const COUNT: Statement = {
   name: 'count',

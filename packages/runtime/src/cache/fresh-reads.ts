@@ -1,6 +1,7 @@
 /**
  * Lets a fresh session see all that was committed before it began, at every level. Before its first read of a
- * key the cache fetches that key, and the session then requires the version that has come.
+ * key the cache fetches that key, and the session then requires the version that has come. The rows of
+ * a query are read in the same way.
  */
 import {
   type CapsuleOrAbsent,
@@ -32,6 +33,11 @@ export function needsRefresh(session: Session, key: Key): boolean {
   return levelTraits[session.level].recordsReads || !session.readRequirements.has(key);
 }
 
+/** Storage has found the row by its newest value, which an older copy need not match. */
+const needsRefreshAsRow = (session: Session, key: Key): boolean =>
+  !(levelTraits[session.level].repeatsReads && session.reads.has(key)) &&
+  session.writes.get(key)?.kind !== 'register';
+
 /** Calls `then` with the message to serve, unless a key cannot be fetched: that is answered here. */
 export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin'>>(
   state: CacheState,
@@ -40,7 +46,9 @@ export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin
 ): void {
   const { fetches, versions, ports, storeTimeoutMs } = state;
   let { session } = message;
-  const awaited = new Set(message.keys.filter((key) => needsRefresh(session, key)));
+  const isOfQuery = message.type === 'cache.get' && message.isOfQuery === true;
+  const needsFetch = isOfQuery ? needsRefreshAsRow : needsRefresh;
+  const awaited = new Set(message.keys.filter((key) => needsFetch(session, key)));
   if (awaited.size === 0) {
     then(message);
     return;

@@ -36,6 +36,7 @@ import { KeyWriter } from './key-writer.ts';
 import { RegistryCopy } from './registry-copy.ts';
 import type { WriteReply } from './unanswered-writes.ts';
 import { WatchedKeys, type WatchListener } from './watched-keys.ts';
+import type { IndexList } from '../protocol/values/query.ts';
 
 export interface GatewayOptions {
   readonly ports: Ports;
@@ -71,6 +72,7 @@ type GatewayReply = MessageOf<
   | 'storage.get-result'
   | 'storage.write-result'
   | 'storage.scan-result'
+  | 'storage.indexes-result'
   | 'storage.recall-result'
   | 'storage.usage-result'
   | 'registered'
@@ -159,6 +161,7 @@ export class ClusterCalls {
       case 'storage.get-result':
       case 'storage.write-result':
       case 'storage.scan-result':
+      case 'storage.indexes-result':
       case 'storage.recall-result':
       case 'storage.usage-result':
       case 'registered':
@@ -319,10 +322,10 @@ export class ClusterCalls {
   /** Answers that cover all storage nodes. For user keys, each other machine is asked once. */
   scan(
     keyspace: Keyspace,
-    range: KeyRange & Pick<MessageOf<'storage.scan'>, 'isNamesOnly' | 'omitsEpochs'>,
+    range: KeyRange & Pick<MessageOf<'storage.scan'>, 'isNamesOnly' | 'omitsEpochs' | 'positions'>,
+    nodes = this.ring.nodes,
   ): Promise<MessageOf<'storage.scan-result'>[]> {
     const { machine, machineOf } = this.#options;
-    const { nodes } = this.ring;
     const groups =
       machineOf === undefined || keyspace !== 'user'
         ? nodes.map((node) => [node])
@@ -338,6 +341,15 @@ export class ClusterCalls {
         }),
       ),
     );
+  }
+
+  indexes(
+    node: StorageId,
+    space: SpaceId,
+    list?: IndexList,
+  ): Promise<MessageOf<'storage.indexes-result'>> {
+    const message = { type: 'storage.indexes', ...this.envelope(), space, list } as const;
+    return this.#requestWithRetry('storage.indexes-result', storageAddress(node), message);
   }
 
   clearAnswers(space: SpaceId): Promise<MessageOf<'storage.write-result'>> {

@@ -12,10 +12,17 @@ import {
   localName,
   MAIN_SPACE,
   qualify,
+  type Query,
+  type QueryAnswer,
+  type QueryMethod,
+  QueryPlan,
   type Result,
+  type Row,
   type SpaceId,
   type StorageId,
   succeed,
+  valueExpiryMs,
+  valueOf,
   withDependencies,
   type WorkerId,
 } from '@stormglass/core';
@@ -43,6 +50,8 @@ import type { KeyWrite, WrittenKey } from './key-writer.ts';
 import type { RegistryView } from './registry-copy.ts';
 import type { WatchListener } from './watched-keys.ts';
 import type { InvocationRequest } from './invocation-request.ts';
+import { joinPositions, nodesOfSpace, scanOfStep } from '../messaging/position-scans.ts';
+import { SpaceIndexes } from './space-indexes.ts';
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
 const CLEARED_AT_ONCE_MAX = 250;
@@ -51,6 +60,7 @@ export class SpaceGateway {
   readonly idempotency: Pick<IdempotencyLocks, 'runOnce' | 'release'>;
   /** Empty until the gateway has subscribed to the registry. */
   readonly registry: RegistryView;
+  readonly indexes: SpaceIndexes;
   readonly #calls: ClusterCalls;
   /** `undefined` for `main`, as in messages. */
   readonly #space: SpaceId | undefined;
@@ -59,6 +69,7 @@ export class SpaceGateway {
     this.#calls = calls;
     this.#space = space === MAIN_SPACE ? undefined : space;
     this.registry = calls.registry.viewOf(space);
+    this.indexes = new SpaceIndexes(calls, space);
     this.idempotency = {
       runOnce: (identity, invocation, handlers) =>
         calls.idempotency.runOnce(this.#qualifyIdentity(identity), invocation, handlers),
@@ -233,7 +244,43 @@ export class SpaceGateway {
   }
 
   /**
-   * Deletes the space's DAGs, functions, keys, answers and notes, and cancels its invocations. The caller
+   * Answers a query or a count. Each row is read from storage, as by {@link get}.
+   * @param textOf makes a value's text, which may take long for a large set or map
+   */
+  async query(
+    method: QueryMethod,
+    query: Query,
+    textOf: (
+      capsule: Capsule,
+    ) => EncodedValue | undefined | Promise<EncodedValue | undefined> = valueOf,
+  ): Promise<Result<QueryAnswer>> {
+    const plan = new QueryPlan(method, query);
+    const nodes = nodesOfSpace(this.#calls.ring, this.#space);
+    const rowOf = async (key: Key): Promise<Row> => {
+      const capsule = await this.get(key);
+      return {
+        key,
+        value: capsule && (await textOf(capsule)),
+        expiresAtMs: capsule && valueExpiryMs(capsule),
+      };
+    };
+    for (let step = plan.next(); ; step = plan.next()) {
+      if (step.type === 'done') return succeed(step.answer);
+      if (step.type === 'failed') return fail(step.failure);
+      if (step.type === 'scan') {
+        const scan = scanOfStep(plan, step, { space: this.#space, nodes: nodes.length });
+        const answers = await this.#calls.scan('user', scan, nodes);
+        plan.onScanned(joinPositions(answers, step.limit, query.order === 'desc'));
+        continue;
+      }
+      const rows = await Promise.all(step.keys.map(rowOf)).catch(failureOfRefusal);
+      if (!Array.isArray(rows)) return fail(rows);
+      plan.onRead(rows);
+    }
+  }
+
+  /**
+   * Deletes the space's DAGs, functions, keys, indexes, answers and notes, and cancels its invocations. The caller
    * must send nothing more to the space. After a failure or a crash, a second call finishes the work.
    */
   async clear(): Promise<Result<void>> {

@@ -4,7 +4,14 @@
  */
 import { must, totalLength } from '@stormglass/core';
 import type { Engine, StoreName } from '../ports/engine.ts';
-import type { Store, StoreEntry, StoreGroup, StorePart, StoreRange } from '../ports/store.ts';
+import {
+  boundsBehind,
+  type Store,
+  type StoreEntry,
+  type StoreGroup,
+  type StorePart,
+  type StoreRange,
+} from '../ports/store.ts';
 import type { Timers } from '../ports/timers.ts';
 import { EngineReads } from './engine-reads.ts';
 import { EngineRetries } from './engine-retries.ts';
@@ -155,14 +162,24 @@ export class EngineStores {
   }
 
   async #scan(store: HeldStore, range: StoreRange): Promise<readonly StoreEntry[]> {
-    const { prefix, limit, bytesMax = Infinity, isKnown } = range;
+    const {
+      prefix,
+      after,
+      from,
+      before,
+      isDescending,
+      limit,
+      bytesMax = Infinity,
+      isKnown,
+    } = range;
+    const bounds = { prefix, after, from, before, isDescending };
     const found: StoreEntry[] = [];
     let bytes = 0;
     while (found.length < limit && bytes < bytesMax) {
+      const last = found.at(-1)?.key;
       const page = {
-        prefix,
+        ...(last === undefined ? bounds : boundsBehind(bounds, last)),
         isKeysOnly: range.isKeysOnly,
-        after: found.at(-1)?.key ?? range.after,
         limit: Math.min(limit - found.length, SCAN_PAGE.limit),
         bytesMax: Math.min(bytesMax - bytes, SCAN_PAGE.bytesMax),
       };

@@ -2,7 +2,7 @@
  * The Engine port without a database: the twin of PostgreSQL, for tests and the simulator. Each statement
  * takes effect when it is called.
  */
-import { assert, compareTexts } from '@stormglass/core';
+import { assert } from '@stormglass/core';
 import type {
   Batch,
   Engine,
@@ -14,7 +14,7 @@ import type {
   StoreName,
   StorePosition,
 } from '../ports/engine.ts';
-import type { StoreEntry } from '../ports/store.ts';
+import { keysWithin, type StoreEntry } from '../ports/store.ts';
 
 export interface MemoryEngine extends Engine {
   /** An engine with the same data, which sees no later change: a backup, or a deposed primary. */
@@ -77,15 +77,13 @@ function save(tables: Tables, saved: Batch): boolean {
 }
 
 function scan(records: ReadonlyMap<string, Uint8Array>, range: EngineRange): StoreEntry[] {
-  const { prefix, after, limit, bytesMax = Infinity } = range;
-  const inRange = [...records]
-    .filter(([key]) => key.startsWith(prefix) && (after === undefined || key > after))
-    .toSorted(([a], [b]) => compareTexts(a, b));
+  const { limit, bytesMax = Infinity } = range;
   const entries: StoreEntry[] = [];
   let found = 0;
-  for (const [key, stored] of inRange) {
+  for (const key of keysWithin(range, records.keys())) {
     if (entries.length >= limit || found >= bytesMax) break;
-    const bytes = range.isKeysOnly === true ? new Uint8Array() : stored.slice();
+    const bytes =
+      (range.isKeysOnly === true ? undefined : records.get(key)?.slice()) ?? new Uint8Array();
     entries.push({ key, bytes });
     found += bytes.length;
   }

@@ -2,8 +2,8 @@
  * The Store port without a disk: for tests, and for clusters that may forget everything when they
  * stop.
  */
-import { assert, compareTexts, totalLength } from '@stormglass/core';
-import type { Store, StoreEntry } from '../ports/store.ts';
+import { assert, totalLength } from '@stormglass/core';
+import { keysWithin, type Store, type StoreEntry } from '../ports/store.ts';
 
 export function memoryStore(): Store {
   const entries = new Map<string, Uint8Array>();
@@ -23,11 +23,9 @@ export function memoryStore(): Store {
       assertOpen();
       for (const key of keys) entries.delete(key);
     },
-    scan: async ({ prefix, after, limit, bytesMax = Infinity, isKeysOnly, isKnown }) => {
+    scan: async ({ limit, bytesMax = Infinity, isKeysOnly, isKnown, ...bounds }) => {
       assertOpen();
-      const keys = [...entries.keys()]
-        .filter((key) => key.startsWith(prefix) && (after === undefined || key > after))
-        .toSorted(compareTexts);
+      const keys = keysWithin(bounds, entries.keys());
       const found: StoreEntry[] = [];
       let bytesFound = 0;
       for (const key of keys) {

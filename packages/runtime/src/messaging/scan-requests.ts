@@ -44,7 +44,7 @@ export class ScanRequests {
   /** @param then gets `undefined` if a group has not answered in time */
   scan(
     groups: NodeGroups,
-    query: KeyRange & Pick<MessageOf<'storage.scan'>, 'isNamesOnly' | 'omitsEpochs'>,
+    query: KeyRange & Pick<MessageOf<'storage.scan'>, 'isNamesOnly' | 'omitsEpochs' | 'positions'>,
     then: (answers: readonly ScanResult[] | undefined) => void,
   ): Cancel {
     const requests: number[] = [];

@@ -2,8 +2,20 @@
  * The second round of a validated commit, as its sender sees it: a coordinator, or the scheduler of a run
  * that saves nothing.
  */
-import type { Dependencies, Failure, Key, StorageId, VectorClock } from '@stormglass/core';
+import {
+  type Dependencies,
+  type Failure,
+  type Key,
+  nodeOfRange,
+  type StorageId,
+  type VectorClock,
+} from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';
+import type { Ownership } from '../ports/ownership.ts';
+
+/** The node that validates and locks a key, or a node's part of a range. */
+export const ownerOfRead = (ring: Ownership, name: Key): StorageId =>
+  nodeOfRange(name) ?? ring.ownerOf('user', name);
 
 /** Sends `storage.validate` until it is answered. `then` may run before this returns. */
 type Ask = (owner: StorageId, reads: Dependencies, then: (failure?: Failure) => void) => void;

@@ -3,7 +3,7 @@
  * `membership/` decides what to repeat. Only an acknowledged write proves anything: a read may come from a
  * deposed primary.
  */
-import type { StoreEntry } from './store.ts';
+import type { KeyBounds, StoreEntry } from './store.ts';
 
 /** A storage node (`s1`), a machine's own store (`m1`), or {@link CONTROLLER}. */
 export type StoreName = string;
@@ -46,9 +46,7 @@ export interface Batch extends StorePosition {
   readonly tie?: number | undefined;
 }
 
-export interface EngineRange {
-  readonly prefix: string;
-  readonly after?: string | undefined;
+export interface EngineRange extends KeyBounds {
   readonly limit: number;
   /** The answer ends with the entry that reaches this many bytes. */
   readonly bytesMax?: number | undefined;

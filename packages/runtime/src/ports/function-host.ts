@@ -74,6 +74,9 @@ type MethodRequest = RequestsWith<{
   siblings: { readonly key: Key; readonly isWithPrevious?: true };
   /** Answered as `values`: the JSON text of each key. */
   list: { readonly prefix: string; readonly after?: Key | undefined; readonly limit: number };
+  /** These two have the function's options as JSON, unchecked. Answered with one value, or as `misused`. */
+  query: { readonly options: EncodedValue };
+  count: { readonly options: EncodedValue };
   put: {
     readonly key: Key;
     readonly value: EncodedValue;
@@ -127,6 +130,8 @@ export type CloudReply =
   | { readonly status: 'fetched'; readonly outcome: FetchOutcome }
   /** The error that an invoked function has thrown. */
   | { readonly status: 'threw'; readonly error: ThrownError }
+  /** The arguments are wrong. Thrown inside the function as a `TypeError`. */
+  | { readonly status: 'misused'; readonly detail: string }
   /** `recv` timed out. */
   | { readonly status: 'none' }
   /** Thrown inside the function as an error whose `code` is the failure's type. */

@@ -1,7 +1,7 @@
 /**
  * Durable bytes by key. Keys are any strings of at most 2,000 characters. One owner at a time.
  */
-import type { Failure } from '@stormglass/core';
+import { compareTexts, type Failure } from '@stormglass/core';
 
 /**
  * A recoverable rejection: a record is damaged, or a write has no room. Nothing has changed and the store
@@ -37,10 +37,42 @@ export interface StoreEntry {
   readonly bytes: Uint8Array;
 }
 
-export interface StoreRange {
+/** The keys with a prefix, within all bounds that are given. */
+export interface KeyBounds {
   readonly prefix: string;
-  /** The scan starts after this key. */
   readonly after?: string | undefined;
+  /** The least key, which `after` would leave out. */
+  readonly from?: string | undefined;
+  readonly before?: string | undefined;
+  /** The scan begins with the greatest key. Only with `isKeysOnly`. */
+  readonly isDescending?: boolean | undefined;
+}
+
+/** No key within the bounds is less than this. */
+export function leastKeyOf({ prefix, after, from = '' }: KeyBounds): string {
+  const next = after === undefined ? '' : `${after}\0`;
+  return [next, from].reduce((a, b) => (b > a ? b : a), prefix);
+}
+
+export const isWithin = ({ prefix, after, from = '', before }: KeyBounds, key: string): boolean =>
+  key.startsWith(prefix) &&
+  key >= from &&
+  (after === undefined || key > after) &&
+  (before === undefined || key < before);
+
+/** Compares keys in the order of the scan. */
+export const orderOf = ({ isDescending }: KeyBounds): ((a: string, b: string) => number) =>
+  isDescending === true ? (a, b) => compareTexts(b, a) : compareTexts;
+
+/** The keys that are within the bounds, in the order of the scan. */
+export const keysWithin = (bounds: KeyBounds, keys: Iterable<string>): string[] =>
+  [...keys].filter((key) => isWithin(bounds, key)).toSorted(orderOf(bounds));
+
+/** The bounds of the scan that goes on behind a key. */
+export const boundsBehind = <Bounds extends KeyBounds>(bounds: Bounds, last: string): Bounds =>
+  bounds.isDescending === true ? { ...bounds, before: last } : { ...bounds, after: last };
+
+export interface StoreRange extends KeyBounds {
   readonly limit: number;
   /** The answer ends with the entry that reaches this many bytes; without it only `limit` counts. */
   readonly bytesMax?: number | undefined;
@@ -57,7 +89,7 @@ export interface Store {
   /** Writes and removes atomically; durable when the promise resolves. */
   readonly save: (entries: readonly StoreEntry[], removed?: readonly string[]) => Promise<void>;
   readonly remove: (keys: readonly string[]) => Promise<void>;
-  /** Entries whose key starts with `prefix`, in key order. Empty only when nothing is left. */
+  /** Entries within the bounds, in key order. Empty only when nothing is left. */
   readonly scan: (range: StoreRange) => Promise<readonly StoreEntry[]>;
   /** Counts the keys that start with `prefix`, without reading their values. */
   readonly count: (prefix: string) => Promise<number>;
@@ -92,9 +124,10 @@ const PAGE = { limit: 5_000, bytesMax: 4 * 1024 * 1024 };
 /** All entries of a store that nothing changes meanwhile. `bytes` counts a page's keys and values. */
 export async function* scanPages(
   store: Pick<Store, 'scan'>,
+  prefix = '',
 ): AsyncGenerator<{ readonly entries: readonly StoreEntry[]; readonly bytes: number }> {
   for (let after: string | undefined; ;) {
-    const entries = await store.scan({ prefix: '', after, ...PAGE });
+    const entries = await store.scan({ prefix, after, ...PAGE });
     if (entries.length === 0) return;
     const bytes = entries.reduce((sum, entry) => sum + entry.key.length + entry.bytes.length, 0);
     yield { entries, bytes };

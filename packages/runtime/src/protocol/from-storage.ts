@@ -8,6 +8,7 @@ import { invocationAnswer, idempotentResult } from './values/request-identity.ts
 import { keyedCapsule } from './values/packed-writes.ts';
 import { keyspace, term } from './to-storage.ts';
 import { conflict } from './values/conflict.ts';
+import { foundPositions, indexList } from './values/query.ts';
 
 const keyAnswer = z.object({
   key: z.string(),
@@ -78,8 +79,20 @@ const scanResult = z.object({
   entries: z.array(keyedCapsule),
   /** Each key with its epoch, which is 0 for a register. */
   names: z.array(z.tuple([z.string(), z.number()])).optional(),
+  found: foundPositions.optional(),
   /** False if `limit` truncated the result. */
   complete: z.boolean(),
+});
+
+const indexesResult = z.object({
+  type: z.literal('storage.indexes-result'),
+  request: z.number(),
+  from: z.string(),
+  /** The node's durable list. */
+  list: indexList,
+  /** The ids of the indexes that the node has not built yet. */
+  building: z.array(z.string()),
+  failure: failure.optional(),
 });
 
 const usageResult = z.object({
@@ -107,6 +120,7 @@ export const fromStorage = [
   writeResult,
   recallResult,
   scanResult,
+  indexesResult,
   usageResult,
 ] as const;
 

@@ -32,6 +32,8 @@
  *     A checkpoint has the outline of each unfinished list. An answer may say `isVoid`, and a cancel `isCancelled`.
  *     A member reports the nodes that it is `takingOver`, and `controller.closing` may say `isCalledOff`.
  *     A function may have `hashes`, `blobs` and `keepWarm`. The messages and the topic of warming.
+ *     `storage.indexes`; a scan may ask for `positions`, and a get be `isOfQuery`.
+ *     A session may have `ranges`, which are validated and locked by names like keys.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -53,6 +53,8 @@ const cacheGet = z.object({
   together: z.number().optional(),
   /** For the `cache.read` event: the function asked with `cloud.siblings`. */
   allSiblings: z.boolean().optional(),
+  /** The keys are a query's rows, and are fetched first, unless the session has to repeat its read. */
+  isOfQuery: z.boolean().optional(),
   isValidated,
 });
 

@@ -10,6 +10,7 @@ import { capsule, dependencies, vectorClock } from './values/capsule.ts';
 import { commitNote } from './values/note.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { idempotentResult } from './values/request-identity.ts';
+import { indexList, positionScan } from './values/query.ts';
 
 export const keyspaces = ['user', 'functions', 'dags'] as const;
 export const keyspace = z.enum(keyspaces);
@@ -84,6 +85,8 @@ const writeCondition = z.object({
   validatedBy: z.string().optional(),
   /** With `validatedBy`: the key must have this version, and no prepared write. Absent for a blind merge. */
   ifVersion: vectorClock.optional(),
+  /** With `validatedBy`: the run cannot restart, so no lock of a range refuses it. */
+  isFinal: z.boolean().optional(),
 });
 export type WriteCondition = z.infer<typeof writeCondition>;
 
@@ -177,7 +180,10 @@ const storageValidate = z.object({
   type: z.literal('storage.validate'),
   request: z.number(),
   from: z.string(),
+  /** By key, or by the name of this node's part of a range. */
   reads: dependencies,
+  /** The commit whose own promises do not count. */
+  commit: z.string().optional(),
   term,
 });
 
@@ -316,13 +322,27 @@ const storageScan = z.object({
   isNamesOnly: z.boolean().optional(),
   /** With `isNamesOnly`, for user keys: their epochs may be 0, so no value has to be read. */
   omitsEpochs: z.boolean().optional(),
+  /** Asks for `found` in place of `entries`. `prefix` then only names the space, and a prefix of all its keys. */
+  positions: positionScan.optional(),
   /** For user keys: the recipient also answers for these nodes, in the same page. */
   moreNodes: z.array(z.string()).optional(),
   /** When a new controller loads the registry: its term. */
   controllerTerm: z.number().optional(),
 });
 
-/** Removes the idempotency records, notes and watches of a space. Answered with `storage.write-result`. */
+/**
+ * Asks for the indexes of a space. The recipient first takes `list`, if that is newer than its own. Answered
+ * with `storage.indexes-result`.
+ */
+const storageIndexes = z.object({
+  type: z.literal('storage.indexes'),
+  request: z.number(),
+  from: z.string(),
+  space: z.string(),
+  list: indexList.optional(),
+});
+
+/** Removes the answers, notes, watches and indexes of a space. Answered with `storage.write-result`. */
 const storageClearAnswers = z.object({
   type: z.literal('storage.clear-answers'),
   request: z.number(),
@@ -400,6 +420,7 @@ export const toStorage = [
   storageCommit,
   storageRecall,
   storageScan,
+  storageIndexes,
   storageClearAnswers,
   storageDiscardAnswer,
   storageReleaseAnswer,

@@ -61,6 +61,13 @@ import { Merges } from './writes/merges.ts';
 import { Prepares } from './writes/prepares.ts';
 import { KeyLocks } from './admission/key-locks.ts';
 import { Validation } from './writes/validation.ts';
+import { ownerOfRead } from '../messaging/validate-reads.ts';
+import { IndexBuilder } from './indexes/index-builder.ts';
+import { IndexLists } from './indexes/index-lists.ts';
+import { NodeIndexes } from './indexes/node-indexes.ts';
+import { RangeChanges } from './indexes/range-changes.ts';
+import { Queries } from './reads/queries.ts';
+import { RangeValidation } from './writes/range-validation.ts';
 
 export interface StorageNodeOptions {
   readonly id: StorageId;
@@ -112,6 +119,8 @@ export interface NodeParts {
   readonly promises: KindPromises;
   readonly expiries: Expiries;
   readonly outbox: Outbox;
+  readonly indexBuilder: IndexBuilder;
+  readonly indexLists: IndexLists;
   readonly replication: Replication;
   readonly idempotency: IdempotencyStore;
   readonly coordinator: CommitCoordinator;
@@ -145,7 +154,7 @@ export function buildNodeParts(
   const isUpgrading = (): boolean => ports.isUpgrading?.() === true;
   let arrivals = 0;
   const nextArrival = (): number => (arrivals += 1);
-  const ownerOf = (key: Key): StorageId => ring.ownerOf('user', key);
+  const ownerOf = (key: Key): StorageId => ownerOfRead(ring, key);
   const lifetimeMs = pace.leaseMs + SILENT_ATTEMPT_TIMEOUTS * attemptTimeoutMs;
   const pieces = new Pieces(timers);
   const work = new OpenWork();
@@ -164,14 +173,18 @@ export function buildNodeParts(
     // Dependency records are read only during recovery.
     isNeeded: (key) => stability.hasDependencies(key) || replication.owned.has(key),
     onLoaded: (key, capsule) => stability.onDurable(key, capsule),
-    onDurable: ({ key, before, after }) => {
+    placeEntries: (storeKey, before, after, batch) => indexes.place(storeKey, before, after, batch),
+    onDurable: (change) => {
+      const { key, before, after } = change;
+      changes.onDurable(change);
+      indexBuilder.onDurable(key);
       if (spaceOf(key) !== MAIN_SPACE) quotas.onDurable(key, after, before);
       stability.onDurable(key, after);
       expiries.onDurable(after);
     },
-    onBatch: (changes) => {
-      pushes.send(changes);
-      if (watchers.hasAny) watchers.onChanged(changes);
+    onBatch: (changed) => {
+      pushes.send(changed);
+      if (watchers.hasAny) watchers.onChanged(changed);
     },
     failed,
   });
@@ -184,6 +197,18 @@ export function buildNodeParts(
     heldOf,
     damageOf: (key) => durable.damageOf(storeKeyOf('user', key)),
     keyBytesMax: options.keyBytesMax,
+  });
+  const indexes: NodeIndexes = new NodeIndexes({ store, tally: values.tally, groupCommit });
+  const changes: RangeChanges = new RangeChanges({
+    id,
+    term: incarnation,
+    values,
+    admission,
+    indexes,
+  });
+  const indexBuilder: IndexBuilder = new IndexBuilder({
+    ...{ store, timers, indexes, failed },
+    readPage: (range) => scans.durableValues(range),
   });
   const expiries = new Expiries({
     ports,
@@ -220,6 +245,7 @@ export function buildNodeParts(
     values: ownedValuesOf(values, admission, (capsule) => stability.pruned(capsule)),
     hotKeyWrites: options.hotKeyWrites ?? 0,
     isWatched: (key) => outbox.watches.triggersOf(key).length > 0,
+    isIndexed: (key) => indexes.covers(key),
     gossipMs: options.gossipMs,
     holderOf: options.holderOf ?? (() => undefined),
   });
@@ -269,6 +295,10 @@ export function buildNodeParts(
     restoreAt: (owner, done) => coordinator.restoreAt(owner, done),
     release: (commit) => prepares.release(commit),
   });
+  const indexLists = new IndexLists({
+    ...{ ...self, id, ring, indexes, builder: indexBuilder, failed },
+    settleReplicas: (then) => replication.owned.settle(then),
+  });
   const rollCall = new RollCall({ ...self, index });
   const stability = new Stability({
     incarnation,
@@ -291,7 +321,16 @@ export function buildNodeParts(
   });
   const promises = new KindPromises();
   const locks = new KeyLocks(timers);
-  const validation = new Validation({ ports, values, admission, expiries, replication, locks });
+  const ranges = new RangeValidation({ ring, locks, changes });
+  const validation = new Validation({
+    ports,
+    values,
+    admission,
+    expiries,
+    replication,
+    locks,
+    ranges,
+  });
   const prepares = new Prepares({
     validation,
     values,
@@ -330,8 +369,11 @@ export function buildNodeParts(
   localNodes?.add({ ...base, validation, merges, isOpen: () => waiting.stage === 'open' });
   const pacer = new ReplyPacer(pieces, transport);
   const gets = new Gets({ ...base, watchers, pacer, nextArrival });
+  const scans: Scans = new Scans({ ...base, queries: new Queries({ ...base, indexes, changes }) });
   const term = new Term({
     ...base,
+    indexes,
+    indexLists,
     ring,
     rollCall,
     idempotency,
@@ -361,7 +403,9 @@ export function buildNodeParts(
     prepares,
     merges,
     gets,
-    scans: new Scans({ ...base, expiries }),
+    scans,
+    indexBuilder,
+    indexLists,
     jointScans: new JointScans({ id, address, incarnation, ports, holderOf: options.holderOf }),
     term,
   };

@@ -1,5 +1,5 @@
 // `cloud.list` over a network that loses and repeats messages.
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
 import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
@@ -51,21 +51,13 @@ const scenario: Scenario = {
   ],
 };
 
-// `cloud.list` is refused at serializable.
-test.each(consistencyLevels)(
-  '[EXEC14] %s: full pages, with the writes of the run',
-  async (level) => {
-    const clients = [
-      ['fill', 'page'].map((dag) => ({ do: 'invoke', invocation: dag, dag, level }) as const),
-    ];
-    const { history } = await runSimulation(
-      level,
-      { ...scenario, clients },
-      { recordsRest: false },
-    );
-    const pages = [['k0', 'k4'], ['k6', 'k7'], ['k8', 'k9'], []];
-    expect(history.findLast(({ kind }) => kind === 'answer')).toMatchObject({
-      results: [['page', JSON.stringify(pages)]],
-    });
-  },
-);
+test.each(allLevels)('[EXEC14] %s: full pages, with the writes of the run', async (level) => {
+  const clients = [
+    ['fill', 'page'].map((dag) => ({ do: 'invoke', invocation: dag, dag, level }) as const),
+  ];
+  const { history } = await runSimulation(level, { ...scenario, clients }, { recordsRest: false });
+  const pages = [['k0', 'k4'], ['k6', 'k7'], ['k8', 'k9'], []];
+  expect(history.findLast(({ kind }) => kind === 'answer')).toMatchObject({
+    results: [['page', JSON.stringify(pages)]],
+  });
+});

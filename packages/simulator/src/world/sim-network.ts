@@ -441,6 +441,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'storage.find-start',
   'storage.start-found',
   'storage.watch',
+  'storage.indexes',
   'storage.renew-watch',
   'watch-notice',
   'storage.relay',

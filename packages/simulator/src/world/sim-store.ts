@@ -4,7 +4,13 @@
  * never overtake earlier ones.
  */
 import { totalLength } from '@stormglass/core';
-import type { Random, Store, StoreEntry, StoreRange } from '@stormglass/runtime';
+import {
+  keysWithin,
+  type Random,
+  type Store,
+  type StoreEntry,
+  type StoreRange,
+} from '@stormglass/runtime';
 import { drawChance, drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { SimLifetime } from './sim-lifetime.ts';
@@ -66,12 +72,11 @@ export class SimStore implements Store {
     return this.#read(() => this.#options.disk.entries.get(key)?.slice());
   }
 
-  scan({ prefix, after, limit, bytesMax = Infinity }: StoreRange): Promise<readonly StoreEntry[]> {
+  scan({ limit, bytesMax = Infinity, ...bounds }: StoreRange): Promise<readonly StoreEntry[]> {
     return this.#read(() => {
-      const keys = this.#keysWith(prefix).filter((key) => after === undefined || key > after);
       const found: StoreEntry[] = [];
       let bytesFound = 0;
-      for (const key of keys.toSorted()) {
+      for (const key of keysWithin(bounds, this.#options.disk.entries.keys())) {
         if (found.length >= limit || bytesFound >= bytesMax) break;
         const bytes = this.#options.disk.entries.get(key)?.slice() ?? new Uint8Array();
         found.push({ key, bytes });

@@ -308,6 +308,16 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
       ...(prefix === '' ? [] : [' with the prefix ', { key: prefix }]),
     ],
   },
+  'keys.queried': {
+    group: 'reads',
+    noun: 'query',
+    detail: ({ durationUs }) => durationText(durationUs),
+    sentence: ({ node, index, prefix = '', count, isCount }) => [
+      `${node} ${isCount === true ? 'counts' : 'finds'} ${countText(count, 'key')}`,
+      ...(index === undefined ? [] : [` in the index ${index}`]),
+      ...(prefix === '' ? [] : [' with the prefix ', { key: prefix }]),
+    ],
+  },
   log: {
     group: 'logs',
     sentence: ({ level, text }) => [`${level}: ${stripAnsi(text)}`],

@@ -12,7 +12,6 @@ export const REPAIR_TITLES: Readonly<
 };
 
 export function warningText({ function: name, uses }: Repair['warnings'][number]): string {
-  if (uses === 'list') return `${name} lists keys, which fails at Serializable.`;
   if (uses === 'flush') return `${name} flushes, which fails with this repair.`;
   if (uses === 'invoke')
     return `${name} invokes other code. With this repair, a flush there fails and a request can be repeated.`;

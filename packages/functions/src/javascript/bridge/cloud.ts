@@ -330,6 +330,40 @@ function listKeys(
   return sendRequest(slot, 'list', [prefix, start, limit], readAll, line);
 }
 
+/** JSON would drop an `undefined`, and the query would then find more than was meant. */
+function checkDefined(place: string, value: unknown, depth: number): void {
+  if (value === undefined)
+    throw new TypeErrorConstructor(`${place} is undefined; leave it out, or use null.`);
+  const names = depth > 0 && isOptions(value) ? keysOf(value) : undefined;
+  for (let index = 0; names !== undefined && index < names.length; index += 1) {
+    const name = names[index] ?? '';
+    checkDefined(`${place}.${name}`, (value as Readonly<Record<string, unknown>>)[name], depth - 1);
+  }
+}
+
+/** The executor checks the rest, since only storage knows the index. */
+function query(
+  slot: number,
+  line: number,
+  method: 'query' | 'count',
+  options: unknown,
+): Promise<unknown> {
+  const where = isOptions(options) && 'where' in options ? options.where : undefined;
+  checkDefined(`cloud.${method}: where`, where ?? null, 2);
+  const text = encode(`cloud.${method}: the ${method}`, options) ?? 'null';
+  const callSite = new TypeErrorConstructor();
+  return sendRequest(
+    slot,
+    method,
+    texts(text),
+    (tag, reply) => {
+      if (tag === 'misused') throw asThrown(callSite, 'TypeError', reply[0] ?? '');
+      return readOne(tag, reply);
+    },
+    line,
+  );
+}
+
 function get(slot: number, line: number, keys: unknown): Promise<unknown> {
   if (isArray(keys)) return getAll(slot, line, keys);
   checkKey('cloud.get', keys);
@@ -553,6 +587,8 @@ export function makeCloud(
     },
     list: (prefix: unknown = '', options?: unknown) =>
       listKeys(slot, takeLine(ownList), prefix, options),
+    query: (options: unknown) => query(slot, takeLine(ownQuery), 'query', options),
+    count: (options: unknown) => query(slot, takeLine(ownCount), 'count', options),
     put: (key: unknown, value: unknown, options?: unknown) =>
       put(slot, takeLine(ownPut), key, value, options),
     update: (key: unknown, change: unknown, options?: unknown) =>
@@ -615,7 +651,7 @@ export function makeCloud(
   // User code may replace the members, so each method knows itself by these.
   const { get: ownGet, siblings: ownSiblings, list: ownList, put: ownPut, send: ownSend } = cloud;
   const { update: ownUpdate, putIfAbsent: ownPutIfAbsent, merge: ownMerge } = cloud;
-  const { delete: ownDelete, commit: ownCommit } = cloud;
+  const { delete: ownDelete, commit: ownCommit, query: ownQuery, count: ownCount } = cloud;
   noteCloud(cloud);
   return cloud;
 }

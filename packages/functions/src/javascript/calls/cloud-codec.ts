@@ -102,6 +102,9 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
         after: values[1] === '' ? undefined : asText(values[1]),
         limit: asNumber(values[2] ?? KEY_PAGE_SIZE_DEFAULT),
       };
+    case 'query':
+    case 'count':
+      return { type, options: asText(values[0]) };
     case 'put':
       return parsePut(values);
     case 'put-validated':
@@ -180,6 +183,8 @@ export function replyTexts(reply: CloudReply): [string, ...(string | undefined)[
       return fetchedTexts(reply.outcome);
     case 'threw':
       return ['threw', reply.error.name, reply.error.message, reply.error.code];
+    case 'misused':
+      return ['misused', reply.detail];
     case 'refused':
       return ['refused', reply.failure.type, reply.failure.detail];
     default:

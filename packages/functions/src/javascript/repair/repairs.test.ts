@@ -171,7 +171,7 @@ describe('the repairs of a lost update', () => {
     const { repairs } = repairsFor(functionOf(around(`${GET}\n${PUT}`)), other);
     expect(repairs.map(({ warnings }) => warnings.map(({ uses }) => uses))).toEqual([
       ['fetch'],
-      ['list', 'fetch'],
+      ['fetch'],
       [],
     ]);
   });

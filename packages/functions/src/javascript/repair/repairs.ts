@@ -27,12 +27,12 @@ export interface UpdatePlace {
 }
 
 /**
- * `list` and `flush` fail under the repair. A `fetch` or a `send` is repeated when a run starts again.
+ * `flush` fails under the repair. A `fetch` or a `send` is repeated when a run starts again.
  * The callee of an `invoke` may do any of these.
  */
 export interface RepairWarning {
   readonly function: string;
-  readonly uses: 'list' | 'flush' | 'fetch' | 'send' | 'invoke';
+  readonly uses: 'flush' | 'fetch' | 'send' | 'invoke';
 }
 
 export interface Repair {
@@ -58,7 +58,7 @@ interface ParsedFunction {
   readonly used: ReadonlySet<string>;
 }
 
-const WARNED = ['list', 'flush', 'fetch', 'send', 'invoke'] as const;
+const WARNED = ['flush', 'fetch', 'send', 'invoke'] as const;
 /** These count on any object, because a helper may know `cloud` under any name. */
 const ON_ANY_OBJECT = new Set(['flush', 'fetch', 'invoke']);
 
@@ -128,9 +128,7 @@ function updateWarningsOf(
     .filter((functions) => functions.some((one) => isAmong(updaters, one)))
     .flatMap((functions) => functions.filter((one) => !isAmong(all, one)));
   const distinct = [...new Map(others.map((one) => [one.name, one])).values()];
-  return [...all, ...distinct.map((one) => parseFunction(one))]
-    .flatMap((one) => warningsOf(one))
-    .filter(({ uses }) => uses !== 'list');
+  return [...all, ...distinct.map((one) => parseFunction(one))].flatMap((one) => warningsOf(one));
 }
 
 const lineOf = (call: CloudCall | undefined): number | undefined => call?.node.loc?.start.line;

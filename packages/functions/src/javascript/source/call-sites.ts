@@ -6,7 +6,8 @@ import type { AnyNode, CallExpression, Position } from 'acorn';
 import { keyOf, nodesOf, parseModule } from './parse-module.ts';
 
 /** The methods whose requests have events. */
-const METHODS = 'get siblings list put update putIfAbsent merge delete send commit'.split(' ');
+const METHODS =
+  'get siblings list query count put update putIfAbsent merge delete send commit'.split(' ');
 const MAY_CALL = new RegExp(`\\b(?:fetch|${METHODS.join('|')})\\b`, 'u');
 
 /**

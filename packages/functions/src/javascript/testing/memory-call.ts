@@ -6,6 +6,7 @@ import {
   type Failure,
   hmacData,
   hmacSettings,
+  type KeyIndex,
 } from '@stormglass/core';
 import { type CloudReply, type CloudRequest, NOT_THE_SINK } from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
@@ -13,6 +14,7 @@ import { encode } from '../bridge/encode.ts';
 import { type GivenSecrets, secretsOf } from './given.ts';
 import type { MemoryKeys } from './memory-keys.ts';
 import type { MemoryRun } from './memory-run.ts';
+import { answerQuery } from './memory-queries.ts';
 
 export type Callee = (values: Record<string, unknown>, cloud: unknown) => unknown;
 
@@ -33,6 +35,7 @@ interface Deferred {
 
 export interface TestCloudOptions extends Partial<Deferred> {
   readonly keys?: Readonly<Record<string, unknown>>;
+  readonly indexes?: Readonly<Record<string, KeyIndex>>;
   readonly secrets?: GivenSecrets;
   readonly consistency?: ConsistencyLevel;
   readonly functions?: Readonly<Record<string, Callee>>;
@@ -99,6 +102,9 @@ export class MemoryCall {
         const names = keys.list(request.prefix, request.after, request.limit);
         return { status: 'values', values: names.map((name) => JSON.stringify(name)) };
       }
+      case 'query':
+      case 'count':
+        return answerQuery(keys, this.#options.given.indexes, request);
       case 'put':
       case 'merge':
       case 'delete':

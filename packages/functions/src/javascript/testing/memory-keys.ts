@@ -3,6 +3,7 @@ import {
   applyMerge,
   type Capsule,
   compareTexts,
+  EMPTY_CLOCK,
   type EncodedValue,
   type Failure,
   isMismatch,
@@ -12,8 +13,8 @@ import {
   mismatchFailure,
   NO_DEPENDENCIES,
   registerOf,
+  type Row,
   valueOf,
-  EMPTY_CLOCK,
 } from '@stormglass/core';
 import { type CloudRequest, stillSideBySide } from '@stormglass/runtime';
 
@@ -63,6 +64,11 @@ export class MemoryKeys {
       .filter((key) => this.#held(key) !== undefined)
       .toSorted(compareTexts)
       .slice(0, limit);
+  }
+
+  /** The key as a row of a query. */
+  rowOf(key: Key): Row {
+    return { key, value: this.get(key), expiresAtMs: this.#entries.get(key)?.expiresAtMs };
   }
 
   write(write: Write): Failure | undefined {

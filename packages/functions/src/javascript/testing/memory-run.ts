@@ -17,7 +17,6 @@ import {
 import {
   type CloudRequest,
   FLUSH_NOT_SERIALIZABLE,
-  LIST_NOT_SERIALIZABLE,
   tooDeep,
   updatedAfterFlush,
 } from '@stormglass/runtime';
@@ -47,7 +46,6 @@ export class MemoryRun {
    * @param depth the calls that wait for this one in `cloud.invoke`
    */
   take(request: CloudRequest, depth: number): Failure | undefined {
-    if (request.type === 'list') return this.#validatesAll ? LIST_NOT_SERIALIZABLE : undefined;
     if (request.type === 'flush') return this.#flush();
     if (request.type === 'commit' && depth === 0) this.#commit();
     if (request.type === 'start') return this.#start(request);

@@ -10,6 +10,7 @@ import { MemoryCall, type TestCloudOptions } from './memory-call.ts';
 import { MemoryKeys } from './memory-keys.ts';
 import { MemoryRun } from './memory-run.ts';
 import { newTicket, openSlot } from './slots.ts';
+import { checkIndexes } from './memory-queries.ts';
 
 type Cloud = ReturnType<typeof makeCloud>;
 
@@ -84,6 +85,7 @@ export function testCloud(options: TestCloudOptions & CallOptions = {}): Cloud {
   const earlier = after && settings.get(after);
   if (after !== undefined && earlier === undefined)
     throw new TypeError('testCloud: after is a cloud that testCloud has returned.');
+  checkIndexes(own.indexes);
   const { keys = new MemoryKeys(), given: inherited } = earlier ?? {};
   for (const [key, value] of Object.entries(own.keys ?? {})) {
     keys.write({ type: 'delete', key });

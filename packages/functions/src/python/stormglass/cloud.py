@@ -111,6 +111,29 @@ class Cloud:
     ) -> builtins.list[str]:
         return self._all("list", prefix, _given(after=after, limit=limit))
 
+    def query(
+        self,
+        *,
+        index: str | None = None,
+        prefix: str | None = None,
+        where: dict[str, Any] | None = None,
+        order: str | None = None,
+        limit: int | None = None,
+        cursor: str | None = None,
+    ) -> dict[str, Any]:
+        options = _given(index=index, prefix=prefix, where=where, order=order, limit=limit, cursor=cursor)
+        return self._one("query", options)
+
+    def count(
+        self,
+        *,
+        index: str | None = None,
+        prefix: str | None = None,
+        where: dict[str, Any] | None = None,
+        limit: int | None = None,
+    ) -> int:
+        return self._one("count", _given(index=index, prefix=prefix, where=where, limit=limit))
+
     def put(self, key: str, value: Any, *, ttl_ms: float | None = None) -> None:
         self._ask("put", key, value, _given(ttlMs=ttl_ms))
 

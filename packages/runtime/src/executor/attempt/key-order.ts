@@ -52,14 +52,21 @@ export class KeyOrder {
 
   /** Sends a flush, or begins a list, when the session has all earlier writes, and none of the later ones. */
   flush(send: () => void): void {
+    this.alone((end) => {
+      send();
+      end();
+    });
+  }
+
+  /** Like {@link flush}, for a query. Later accesses wait until it calls `end`. */
+  alone(begin: (end: () => void) => void): void {
     this.#behindFlush.add((next) => {
-      const sendAndGoOn = (): void => {
+      const beginNow = (): void => {
         this.#onAllEnded = undefined;
-        send();
-        next();
+        begin(next);
       };
-      if (this.#last.size === 0) sendAndGoOn();
-      else this.#onAllEnded = sendAndGoOn;
+      if (this.#last.size === 0) beginNow();
+      else this.#onAllEnded = beginNow;
     });
   }
 

@@ -9,9 +9,11 @@ import type { EventSink } from '../../ports/event-sink.ts';
 type OmittedEvent = Extract<RuntimeEvent, { kind: 'events.omitted' }>;
 type LogEvent = Extract<RuntimeEvent, { kind: 'log' }>;
 type ListedEvent = Extract<RuntimeEvent, { kind: 'keys.listed' }>;
+type QueriedEvent = Extract<RuntimeEvent, { kind: 'keys.queried' }>;
 type AccessKind =
   | 'cache.read'
   | 'keys.listed'
+  | 'keys.queried'
   | 'cache.write'
   | 'message.sent'
   | 'message.received'
@@ -20,6 +22,7 @@ type AccessKind =
 const countOf = {
   'cache.read': 'reads',
   'keys.listed': 'reads',
+  'keys.queried': 'reads',
   'cache.write': 'writes',
   'message.sent': 'messages',
   'message.received': 'messages',
@@ -64,6 +67,12 @@ export class TraceBudget {
   listed(facts: Omit<ListedEvent, 'kind' | keyof CallOrigin>): void {
     if (this.take('keys.listed'))
       this.#events.emit({ kind: 'keys.listed', ...this.#origin, ...facts });
+  }
+
+  /** Adds a query or a count to the trace. It counts as one read, beside its rows. */
+  queried(facts: Omit<QueriedEvent, 'kind' | keyof CallOrigin>): void {
+    if (this.take('keys.queried'))
+      this.#events.emit({ kind: 'keys.queried', ...this.#origin, ...facts });
   }
 
   /** @param calls all the nested calls of this one that the trace lacks so far */

@@ -10,6 +10,7 @@ import {
   type CloudRequestType,
   type EncodedValue,
   type ExecutorId,
+  expiryFor,
   type Failure,
   joinWatched,
   type Key,
@@ -17,6 +18,7 @@ import {
   localFailure,
   type NodeId,
   type ProtocolStrategies,
+  type Row,
   type Session,
   siblingsOf,
   traitsOfRequest,
@@ -49,13 +51,15 @@ import { duringUpgrade } from './during-upgrade.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
 import { mustTakeTurn, takeTurn } from './in-turn.ts';
-import type { KeyLister } from './key-lister.ts';
+import { type KeyLister, LISTED_KEYS_TRACED_MAX } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
 import { awaited, type Call, type Callings, type LocalAttempt } from '../attempt/local-attempt.ts';
 import type { Messenger } from './messenger.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 import { PutPipeline } from '../attempt/put-pipeline.ts';
 import { qualifyRequest } from '../attempt/space-requests.ts';
+import { CallQueries, type QueryRequest } from './call-queries.ts';
+import type { Ownership } from '../../ports/ownership.ts';
 
 /** Longer than any function may run, and within the range of a timer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
@@ -63,20 +67,13 @@ const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
 /** A function waits for the put of a longer value, so that a pipeline holds little memory. */
 const PIPELINED_LENGTH_MAX = 64 * 1024;
 
-/** The keys of a list that its event names. */
-const LISTED_KEYS_TRACED_MAX = 10;
-
-export const LIST_NOT_SERIALIZABLE: Failure = {
-  type: 'not-serializable',
-  detail:
-    'cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. ' +
-    'Keep the names in a set or map, and read that.',
-};
-
 type List = Extract<CloudRequest, { type: 'list' }>;
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
 /** The fields of a get that say how the function asked. */
-type Asked = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings' | 'isValidated' | 'line'>;
+type Asked = Pick<
+  MessageOf<'cache.get'>,
+  'together' | 'allSiblings' | 'isValidated' | 'isOfQuery' | 'line'
+>;
 /** The line of a request in the function's source, for its events. */
 type Line = number | undefined;
 type Get = Extract<CloudRequest, { type: 'get' }>;
@@ -105,6 +102,7 @@ interface CloudApiOptions {
   readonly messenger: Messenger;
   readonly outbound: OutboundCalls;
   readonly lister: KeyLister;
+  readonly ring: Ownership;
   readonly decodedValueOf: DecodedValueOf | undefined;
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
@@ -120,7 +118,8 @@ export class CloudApi {
   readonly #gets: Requests<GetResult>;
   readonly #writes: Requests<WriteResult>;
   readonly #flushes: Flushes;
-  /** Cancels the pending sleeps, lists and flushes of each call. */
+  readonly #queries: CallQueries;
+  /** Cancels the pending sleeps, scans and flushes of each call. */
   readonly #cancels = new Map<Call, Set<Cancel>>();
   readonly #pieces: Pieces;
   readonly #compacting = new Set<AttemptId>();
@@ -133,6 +132,13 @@ export class CloudApi {
     this.#gets = new Requests(options.ports);
     this.#writes = new Requests(options.ports);
     this.#flushes = new Flushes({ ...options, cancelsOf: (call) => this.#cancelsOf(call) });
+    this.#queries = new CallQueries({
+      ...options,
+      flushes: this.#flushes,
+      cancelsOf: (call) => this.#cancelsOf(call),
+      readRows: (call, { keys, line }, then, refuse) =>
+        this.#readRows(call, keys, line, then, refuse),
+    });
     this.#pieces = new Pieces(options.ports.timers);
   }
 
@@ -430,8 +436,12 @@ export class CloudApi {
           ([found]) => siblingValues(found),
         );
         break;
+      case 'query':
+      case 'count':
+        this.#query(call, request, reply, line);
+        break;
       case 'list':
-        if (levelTraits[call.session.level].validatesAll) reply(doneOr(LIST_NOT_SERIALIZABLE));
+        if (levelTraits[call.session.level].validatesAll) this.#query(call, request, reply, line);
         else if (call.keyOrder === undefined) this.#list(call, request, reply, line);
         else call.keyOrder.flush(() => this.#list(call, request, reply, line));
         break;
@@ -581,6 +591,47 @@ export class CloudApi {
     });
   }
 
+  /** It reads its rows late, so the call's later accesses wait until it is answered. */
+  #query(call: Call, request: QueryRequest, reply: Reply, line: Line): void {
+    (call.keyOrder ??= new KeyOrder(this.#pieces)).alone((end) =>
+      this.#queries.ask(
+        call,
+        request,
+        (answer) => {
+          reply(answer);
+          end();
+        },
+        line,
+      ),
+    );
+  }
+
+  #readRows(
+    call: Call,
+    keys: readonly Key[],
+    line: Line,
+    then: (rows: readonly Row[]) => void,
+    refuse: Reply,
+  ): void {
+    let expiries: readonly (number | undefined)[] = [];
+    const valuesOf: ValuesOf = (found) => {
+      expiries = found.map((one, at) => expiryFor(call.session, keys[at] ?? '', one));
+      return this.#valuesFor(call.session, keys, found);
+    };
+    const onReply: Reply = (reply) =>
+      reply.status === 'values'
+        ? then(keys.map((key, at) => ({ key, value: reply.values[at], expiresAtMs: expiries[at] })))
+        : refuse(reply);
+    call.readGroup += 1;
+    this.#sendRead(
+      call,
+      keys,
+      { together: call.readGroup, isOfQuery: true, line },
+      onReply,
+      valuesOf,
+    );
+  }
+
   #sleep(call: Call, delayMs: number, reply: Reply): void {
     const cancels = this.#cancelsOf(call);
     const cancel = this.#options.ports.timers.after(Math.min(delayMs, SLEEP_MS_MAX), () => {
@@ -611,7 +662,7 @@ export class CloudApi {
   #sendRead(
     call: Call,
     keys: readonly Key[],
-    { together, allSiblings, isValidated, line }: Asked,
+    { together, allSiblings, isValidated, isOfQuery, line }: Asked,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
@@ -631,6 +682,7 @@ export class CloudApi {
       together,
       ...(allSiblings === true && { allSiblings }),
       ...(isValidated === true && { isValidated }),
+      ...(isOfQuery === true && { isOfQuery }),
       keys: [...keys],
     };
     this.#reportIfBulk(call, keys.length, 0);

@@ -2,6 +2,7 @@
  * Takes the `cloud.flush()` and `cloud.commit()` of calls to the scheduler, which carries them out.
  */
 import {
+  emptySession,
   type Failure,
   isValidating,
   recordFlush,
@@ -75,6 +76,18 @@ export class Flushes {
     }
     call.commits ??= new CallCommits(call);
     call.commits.commit(reply, (session, then) => this.#commit(call, { session, line }, then));
+  }
+
+  /** Calls `then` when the writes that the call has read early are durable, as a flush of nothing does. */
+  afterEarlyReads(call: Call, then: () => void): void {
+    const { invocation, attempt, level, commitsAfter } = call.session;
+    if (commitsAfter === undefined) then();
+    else
+      this.#send(
+        call,
+        { session: { ...emptySession(invocation, attempt, level), commitsAfter } },
+        then,
+      );
   }
 
   onFlushed({ flush, failure }: MessageOf<'executor.flushed'>): void {

@@ -1,5 +1,5 @@
 /**
- * Serves `cloud.list`: has one storage node scan them all, and lays the session's writes over the
+ * Serves `cloud.list` below `serializable`: has one storage node scan them all, and lays the session's writes over the
  * result. No cache takes part, since none knows which keys it lacks, and the session records nothing.
  */
 import {
@@ -37,7 +37,10 @@ export interface Listing extends KeyRange {
   readonly writes: Session['writes'];
 }
 
-const UNANSWERED: Failure = {
+/** The keys of a list or a query that its event names. */
+export const LISTED_KEYS_TRACED_MAX = 10;
+
+export const UNANSWERED: Failure = {
   type: 'unavailable',
   detail: `Storage did not list its keys within ${ENGINE_STORE_TIMEOUT_MS} ms. Try again.`,
 };
@@ -65,7 +68,7 @@ export class KeyLister {
       const wanted = limit - stored.length + own.size - written.length;
       const range = { prefix, after, limit: Math.min(wanted, KEY_PAGE_SIZE_MAX) };
       const query = { ...qualifyRange(space, range), isNamesOnly: true, omitsEpochs };
-      cancel = this.scans.scan(this.#nextGroups(), query, (answers) => {
+      cancel = this.scans.scan(this.nextGroups(), query, (answers) => {
         if (answers === undefined) {
           then(fail(UNANSWERED));
           return;
@@ -88,7 +91,7 @@ export class KeyLister {
   }
 
   /** The nodes take turns at being asked, so that no machine gathers all lists. */
-  #nextGroups(): NodeGroups {
+  nextGroups(): NodeGroups {
     const { storages } = this.#options;
     const first = this.#scanCount % storages.length;
     this.#scanCount += 1;

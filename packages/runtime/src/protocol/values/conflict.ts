@@ -12,6 +12,8 @@ export const conflict = z.object({
   because: z.enum(['changed', 'prepared', 'locked']),
   /** The key's durable version. */
   found: vectorClock,
+  /** For a conflict about a range: its lock at each node. */
+  rangeLocks: z.array(z.string()).optional(),
 });
 export type Conflict = z.infer<typeof conflict>;
 

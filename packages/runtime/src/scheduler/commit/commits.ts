@@ -45,9 +45,10 @@ import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
 import { type Invocation, isUnrecorded, lockHolderOf } from '../state/invocation.ts';
 import type { ReplicaRoutes } from './replica-routes.ts';
 import { refusalOfStarts, startNotesOf } from './start-notes.ts';
-import { validateReads } from '../../messaging/validate-reads.ts';
+import { ownerOfRead, validateReads } from '../../messaging/validate-reads.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import { ownRecordOf, withValidation } from './validated-commit.ts';
+import { mayRestart } from '../state/exits.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -172,7 +173,7 @@ export class Commits {
     validateReads(
       seen,
       {
-        ownerOf: (key) => ring.ownerOf('user', key),
+        ownerOf: (key) => ownerOfRead(ring, key),
         ask: (owner, reads, onAnswer) =>
           requests.send(
             storageAddress(owner),
@@ -436,12 +437,10 @@ export class Commits {
     const plain = starts === undefined ? next : { ...next, starts };
     const conditions = conditionsOf({ invocation, session });
     if (seen !== undefined) {
-      const commit = withValidation(
-        { ...plain, conditions },
-        session,
-        seen,
-        lockHolderOf(invocation),
-      );
+      const commit = withValidation({ ...plain, conditions }, session, seen, {
+        validatedBy: lockHolderOf(invocation),
+        ...(!mayRestart(invocation.exits) && { isFinal: true }),
+      });
       const needsRecord = answer === undefined && this.#options.hasTakeOvers;
       return needsRecord ? { ...commit, idempotentResult: ownRecordOf(commit, session) } : commit;
     }

@@ -9,6 +9,8 @@ import {
   type Dependencies,
   type InvocationId,
   type Key,
+  lockOf,
+  shownKeyOf,
   type StorageId,
   type VectorClock,
 } from '@stormglass/core';
@@ -26,6 +28,7 @@ import type { LockWaiters } from '../../protocol/values/lock-waiters.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { type Invocation, lockHolderOf } from '../state/invocation.ts';
 import { pathBehind } from './deadlocks.ts';
+import { ownerOfRead } from '../../messaging/validate-reads.ts';
 
 interface RunLocksOptions {
   readonly ports: Ports;
@@ -83,12 +86,12 @@ export class RunLocks {
 
   /** One of the keys whose locks the run holds. */
   firstHeldBy(invocation: InvocationId): Key | undefined {
-    return this.#byRun.get(invocation)?.held.values().next().value;
+    return this.#byRun.get(invocation)?.held.values().map(shownKeyOf).next().value;
   }
 
   /** Whether the run holds the lock of this key, as far as this scheduler knows. */
   holds(invocation: InvocationId, key: Key): boolean {
-    return this.#byRun.get(invocation)?.held.has(key) === true;
+    return this.#byRun.get(invocation)?.held.has(lockOf(key)) === true;
   }
 
   /**
@@ -142,7 +145,7 @@ export class RunLocks {
     onDeadlock: (key: Key) => void,
   ): void {
     const locking = this.#lockingOf(invocation);
-    locking.wait = { mayYield: false, onVictim: onDeadlock };
+    locking.wait = { mayYield: false, onVictim: (key) => onDeadlock(shownKeyOf(key)) };
     this.#askInTurn(locking, this.#asksFor(locking, keys, false), new Map(), (versions) => {
       this.#endWait(locking);
       then(versions);
@@ -230,8 +233,8 @@ export class RunLocks {
   /** The requests for the keys that the run does not hold, in the order of their owners. */
   #asksFor({ invocation, held }: Locking, keys: ReadonlySet<Key>, ifFree: boolean): readonly Ask[] {
     const { ring, requests } = this.#options;
-    const missing = keys.values().filter((key) => !held.has(key));
-    const byOwner = Map.groupBy(missing, (key) => ring.ownerOf('user', key));
+    const missing = new Set(keys.values().map(lockOf)).difference(held);
+    const byOwner = Map.groupBy(missing, (key) => ownerOfRead(ring, key));
     const sender = {
       from: SCHEDULER,
       invocation: lockHolderOf(invocation),

@@ -23,13 +23,13 @@ export function withValidation(
   commit: Commit,
   { level, writes }: Session,
   seen: Dependencies,
-  holder: string,
+  holder: Pick<WriteCondition, 'validatedBy' | 'isFinal'>,
 ): Commit {
   const conditions = new Map<Key, WriteCondition>(commit.conditions);
   const reads = new Map(seen);
   for (const key of writes.keys()) {
     if (reads.delete(key) || levelTraits[level].validatesAll)
-      conditions.set(key, { validatedBy: holder, ifVersion: seen.get(key) });
+      conditions.set(key, { ...holder, ifVersion: seen.get(key) });
   }
   return { ...commit, conditions, ...(reads.size > 0 && { reads }) };
 }

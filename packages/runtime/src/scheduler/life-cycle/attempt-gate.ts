@@ -167,7 +167,7 @@ export class AttemptGate {
     const keys = all.filter((key) => before === 'a request' || this.#writtenKeys.has(key));
     this.#options.onLost(this.#invocation, {
       before,
-      keys: (conflict ?? keys[0]) === undefined ? all : keys,
+      keys: (conflict ?? keys[0]) === undefined ? all : [...keys, ...(conflict?.rangeLocks ?? [])],
       conflict,
     });
   }

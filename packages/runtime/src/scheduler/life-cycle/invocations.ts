@@ -736,7 +736,8 @@ export class Invocations {
   /** The attempt has lost its validation. The next begins when the run has the locks of its keys. */
   #onRefused(invocation: Owned, conflict: Conflict, seen: Dependencies): void {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
-    invocation.contention = afterLoss(invocation.contention, conflict.key, seen.keys());
+    const keys = [...seen.keys(), ...(conflict.rangeLocks ?? [])];
+    invocation.contention = afterLoss(invocation.contention, conflict.key, keys);
     this.#restartForLocks(invocation, causeOfConflict(conflict), keepsLocks(invocation.exits));
   }
 

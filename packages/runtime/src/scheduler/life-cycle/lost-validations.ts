@@ -21,14 +21,21 @@ const REASONS = {
   locked: 'was locked by another run',
 } as const;
 
-export const causeOfConflict = ({ key, because }: Conflict): string =>
-  `Its commit was refused: ${quoted(key)} ${REASONS[because]}.`;
+const REASONS_OF_RANGE = {
+  changed: 'had changed what the run had queried or listed',
+  prepared: 'was just being written, and may change what the run had queried or listed',
+  locked: 'is in a range that another run had locked',
+} as const;
+
+const reasonOfConflict = ({ key, because, rangeLocks }: Conflict): string =>
+  `${quoted(key)} ${(rangeLocks === undefined ? REASONS : REASONS_OF_RANGE)[because]}`;
+
+export const causeOfConflict = (conflict: Conflict): string =>
+  `Its commit was refused: ${reasonOfConflict(conflict)}.`;
 
 /** @param conflict absent if storage has not answered in time */
 export const reasonOfHeldExit = (conflict: Conflict | undefined): string =>
-  conflict === undefined
-    ? 'its keys could not be locked at once'
-    : `${quoted(conflict.key)} ${REASONS[conflict.because]}`;
+  conflict === undefined ? 'its keys could not be locked at once' : reasonOfConflict(conflict);
 
 export const causeOfDeadlock = (key: Key): string =>
   `It waited for the lock of ${quoted(key)}, whose holder waited for one of its own locks. ` +
@@ -36,7 +43,7 @@ export const causeOfDeadlock = (key: Key): string =>
 
 export function refusedEvent(
   { id, attempt }: Invocation,
-  { key, found, because }: Conflict,
+  { key, found, because, rangeLocks }: Conflict,
   seen: Dependencies,
 ): RuntimeEvent {
   const read = seen.get(key);
@@ -48,6 +55,7 @@ export function refusedEvent(
     read: read && toVersionVector(read),
     found: toVersionVector(found),
     because,
+    ...(rangeLocks && { isPhantom: true }),
   };
 }
 

@@ -2,7 +2,7 @@
  * The validations that a run has lost, against other runs or among its own calls
  * (docs/protocol.md#validation).
  */
-import type { Key } from '@stormglass/core';
+import { type Key, lockOf, shownKeyOf } from '@stormglass/core';
 
 export interface LostValidations {
   /** It leaves out the losses before a request that have added a key, since those cannot go on for ever. */
@@ -11,7 +11,7 @@ export interface LostValidations {
   readonly hasHeldRequest: boolean;
   /** The key of the last refusal. */
   readonly key: Key;
-  /** The keys that the run locks: all that it has validated or lost on. */
+  /** The keys and ranges that the run locks: all that it has validated or lost on. */
   readonly keys: ReadonlySet<Key>;
 }
 
@@ -43,9 +43,9 @@ export function afterLoss(
   isBeforeRequest = false,
 ): Contention & { readonly lost: LostValidations } {
   const { lost } = before;
-  const keys = new Set([...(lost?.keys ?? []), ...validated, key]);
+  const keys = new Set([...(lost?.keys ?? []), ...[...validated, key].map(lockOf)]);
   const isCounted = !isBeforeRequest || keys.size === lost?.keys.size;
   const count = (lost?.count ?? 0) + Number(isCounted);
   const hasHeldRequest = isBeforeRequest || lost?.hasHeldRequest === true;
-  return { ...before, lost: { count, hasHeldRequest, key, keys } };
+  return { ...before, lost: { count, hasHeldRequest, key: shownKeyOf(key), keys } };
 }

@@ -6,7 +6,7 @@
  * in one order, so no two wait for each other. The tries of one request share a place, since only one of them
  * can commit.
  */
-import type { Key } from '@stormglass/core';
+import { isRangeName, type Key } from '@stormglass/core';
 import { LOCK_LIFE_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
@@ -40,6 +40,8 @@ interface Place extends Pick<LockRequest, 'holder' | 'keys'> {
 }
 
 export class KeyLocks {
+  /** The names of the ranges that have a queue. */
+  readonly ranges = new Set<Key>();
   readonly #timers: Timers;
   readonly #claims = new Map<string, Claim>();
   /** The latest place of each holder. */
@@ -114,8 +116,10 @@ export class KeyLocks {
   #enter({ holder, keys }: LockRequest): Place {
     const place = { holder, keys, claims: new Set<Claim>(), isHeld: false };
     this.#places.set(holder, place);
-    for (const key of keys)
+    for (const key of keys) {
       this.#queues.set(key, (this.#queues.get(key) ?? new Set<Place>()).add(place));
+      if (isRangeName(key)) this.ranges.add(key);
+    }
     return place;
   }
 
@@ -130,8 +134,10 @@ export class KeyLocks {
     for (const key of place.keys) {
       this.#queues.get(key)?.delete(place);
       const first = this.#firstOf(key);
-      if (first === undefined) this.#queues.delete(key);
-      else next.add(first);
+      if (first === undefined) {
+        this.#queues.delete(key);
+        this.ranges.delete(key);
+      } else next.add(first);
     }
     for (const one of next) this.#grant(one);
   }

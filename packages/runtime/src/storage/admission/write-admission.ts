@@ -234,6 +234,14 @@ export class WriteAdmission {
     return unmetCondition(key, incoming, condition, { held, promised: this.promisedOf(key) });
   }
 
+  /** The keys that commits have prepared, each with its writes by the id of their promise. */
+  prepared(): readonly (readonly [Key, ReadonlyMap<string, Capsule>])[] {
+    return Array.from(this.#byKey.keys(), (key) => [
+      key,
+      must(this.#byKey.get(key), 'the key is prepared'),
+    ]);
+  }
+
   /** The writes of the key that commits have prepared. */
   promisedOf(key: Key): readonly Capsule[] {
     return [...(this.#byKey.get(key)?.values() ?? [])];

@@ -341,7 +341,11 @@ export class CommitCoordinator {
       {
         ownerOf: this.#options.ownerOf,
         ask: (owner, reads, onResult) =>
-          this.#send(owner, { type: 'storage.validate', ...this.#header(), reads }, onResult),
+          this.#send(
+            owner,
+            { type: 'storage.validate', ...this.#header(), reads, commit: commit.id },
+            onResult,
+          ),
       },
       (refused) => (refused === undefined ? then() : this.#abort(commit, refused)),
     );

@@ -1,8 +1,14 @@
 /**
  * A store with the changes that are durable in the journal, and that it does not have yet. Reads see both.
  */
-import { compareTexts } from '@stormglass/core';
-import type { Store, StoreEntry, StoreRange } from '../../ports/store.ts';
+import {
+  boundsBehind,
+  isWithin,
+  orderOf,
+  type Store,
+  type StoreEntry,
+  type StoreRange,
+} from '../../ports/store.ts';
 import { APPLIED_KEY } from '../records/journal-record.ts';
 import { numberEntry } from '../records/number-record.ts';
 
@@ -79,10 +85,9 @@ export class LaggingStore {
     return this.#changes.keys().some((key) => key.startsWith(prefix));
   }
 
-  #changesIn({ prefix, after }: StoreRange): Map<string, Uint8Array | undefined> {
+  #changesIn(range: StoreRange): Map<string, Uint8Array | undefined> {
     const found = new Map<string, Uint8Array | undefined>();
-    for (const [key, { bytes }] of this.#changes)
-      if (key.startsWith(prefix) && (after === undefined || key > after)) found.set(key, bytes);
+    for (const [key, { bytes }] of this.#changes) if (isWithin(range, key)) found.set(key, bytes);
     return found;
   }
 
@@ -97,11 +102,12 @@ export class LaggingStore {
     const all: StoreEntry[] = [];
     let keptBytes = 0;
     // The base's unchanged entries must fill the answer alone, or else an added key could skip some of them.
-    for (let { after } = range; all.length < limit && keptBytes < bytesMax;) {
+    for (let rest = range; all.length < limit && keptBytes < bytesMax;) {
       const left = { limit: limit - all.length, bytesMax: bytesMax - keptBytes };
-      const page = await this.base.scan({ ...range, ...left, after, onDamaged });
-      after = page.at(-1)?.key;
-      if (after === undefined) break;
+      const page = await this.base.scan({ ...rest, ...left, onDamaged });
+      const last = page.at(-1)?.key;
+      if (last === undefined) break;
+      rest = boundsBehind(rest, last);
       for (const entry of page.filter(({ key }) => !changes.has(key))) {
         all.push(entry);
         keptBytes += entry.bytes.length;
@@ -110,7 +116,8 @@ export class LaggingStore {
     for (const [key, bytes] of changes) if (bytes) all.push({ key, bytes: bytes.slice() });
     const found: StoreEntry[] = [];
     let foundBytes = 0;
-    for (const entry of all.toSorted((a, b) => compareTexts(a.key, b.key))) {
+    const compare = orderOf(range);
+    for (const entry of all.toSorted((a, b) => compare(a.key, b.key))) {
       if (found.length >= limit || foundBytes >= bytesMax) break;
       found.push(entry);
       foundBytes += entry.bytes.length;

@@ -3,7 +3,7 @@
  * machine, and one node of each other machine for all that are there. That node divides its share again if
  * some have moved meanwhile, so the page is whole even where the holders are known wrongly.
  */
-import type { StorageId } from '@stormglass/core';
+import { parseQueryText, type StorageId } from '@stormglass/core';
 import { memoryBytesOf } from '../../encoding/capsule-size.ts';
 import { mergeAnswers } from '../../messaging/scan-answers.ts';
 import { groupsByMachine, namesOf, ScanRequests } from '../../messaging/scan-requests.ts';
@@ -12,9 +12,10 @@ import type { Address } from '../../ports/transport.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { HolderOf } from '../replicas/place-replicas.ts';
 import { RESULT_BYTES_MAX } from './scan-range.ts';
+import { joinPositions } from '../../messaging/position-scans.ts';
 
 type ScanResult = MessageOf<'storage.scan-result'>;
-type Page = Pick<ScanResult, 'entries' | 'names' | 'complete'>;
+type Page = Pick<ScanResult, 'entries' | 'names' | 'found' | 'complete'>;
 
 interface JointScansOptions {
   readonly id: StorageId;
@@ -45,6 +46,7 @@ export class JointScans {
       limit,
       isNamesOnly,
       omitsEpochs,
+      positions,
       moreNodes = [],
     } = message;
     const { id, address, ports, holderOf } = this.#options;
@@ -54,18 +56,33 @@ export class JointScans {
     this.#underWay.add(messageId);
     const machineOf = (node: StorageId) => holderOf?.(node)?.machine;
     const groups = groupsByMachine([id, ...moreNodes], machineOf(id), machineOf);
-    this.scans.scan(groups, { prefix, after, limit, isNamesOnly, omitsEpochs }, (answers) => {
-      this.#underWay.delete(messageId);
-      // The sender has given up by now, or asks again.
-      if (answers === undefined) return;
-      ports.transport.send(from, {
-        type: 'storage.scan-result',
-        request,
-        from: address,
-        ...(isNamesOnly === true ? pageOfNames : pageOfValues)(answers, limit),
-      });
-    });
+    this.scans.scan(
+      groups,
+      { prefix, after, limit, isNamesOnly, omitsEpochs, positions },
+      (answers) => {
+        this.#underWay.delete(messageId);
+        // The sender has given up by now, or asks again.
+        if (answers === undefined) return;
+        ports.transport.send(from, {
+          type: 'storage.scan-result',
+          request,
+          from: address,
+          ...pageOf(message, answers),
+        });
+      },
+    );
   }
+}
+
+function pageOf(
+  { limit, isNamesOnly, positions }: MessageOf<'storage.scan'>,
+  answers: readonly ScanResult[],
+): Page {
+  if (positions === undefined)
+    return (isNamesOnly === true ? pageOfNames : pageOfValues)(answers, limit);
+  const query = parseQueryText(positions.method, positions.options);
+  const found = joinPositions(answers, limit, query.ok && query.value.order === 'desc');
+  return { entries: [], found, complete: true };
 }
 
 function pageOfNames(answers: readonly ScanResult[], limit: number): Page {

@@ -1,7 +1,7 @@
 /**
  * Answers `storage.scan` from the store, with what memory and the replicas know better.
  */
-import { epochOf, type Key } from '@stormglass/core';
+import { type Capsule, epochOf, type Key, spaceOf } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
 import { ignoreRefusal, type Store } from '../../ports/store.ts';
 import type { Address } from '../../ports/transport.ts';
@@ -12,8 +12,10 @@ import { APART_KEY } from '../values/deleted-keys.ts';
 import type { Expiries } from '../values/expiries.ts';
 import type { NodeValues } from '../values/node-values.ts';
 import { scanNames, scanRange, type ScanRangeOptions } from './scan-range.ts';
+import type { Queries } from './queries.ts';
+import type { KeyRange, ScannedKeys } from '../../messaging/scan-answers.ts';
 
-type Page = Pick<MessageOf<'storage.scan-result'>, 'entries' | 'names' | 'complete'>;
+type Page = Pick<MessageOf<'storage.scan-result'>, 'entries' | 'names' | 'found' | 'complete'>;
 
 interface ScansParts {
   readonly address: Address;
@@ -22,6 +24,7 @@ interface ScansParts {
   readonly values: NodeValues;
   readonly expiries: Expiries;
   readonly replication: Replication;
+  readonly queries: Queries;
   readonly failed: (cause: unknown) => void;
 }
 
@@ -49,8 +52,22 @@ export class Scans {
     this.#pageOf(message).then(reply, (cause: unknown) => failed(cause));
   }
 
+  /** A page of this node's own durable values, with those that are overdue. */
+  durableValues(range: KeyRange): Promise<ScannedKeys<Capsule>> {
+    return scanRange({ ...range, keyspace: 'user' }, { ...this.#optionsOf([]), nowMs: -Infinity });
+  }
+
   async #pageOf(message: MessageOf<'storage.scan'>): Promise<Page> {
-    const { isNamesOnly = false, omitsEpochs = false } = message;
+    const { ports, queries } = this.#parts;
+    const { isNamesOnly = false, omitsEpochs = false, positions } = message;
+    if (positions !== undefined) {
+      const dueKeys = () => this.#dueKeys(ports.clock.wallMs());
+      return {
+        entries: [],
+        found: await queries.find(spaceOf(message.prefix), positions, dueKeys),
+        complete: true,
+      };
+    }
     // Replicas neither add nor delete a key, so names need no collecting.
     const options = this.#optionsOf(
       isNamesOnly ? [] : this.#parts.replication.owned.replicatedKeys(),

@@ -9,7 +9,9 @@ import { idempotencyRecord } from './idempotency-record.ts';
 import { outboxRecord } from './outbox-record.ts';
 import {
   ANSWER_PREFIX,
+  ENTRY_PREFIX,
   EXPIRY_PREFIX,
+  INDEXES_PREFIX,
   isOfAnswerIndex,
   NOTE_PREFIX,
   RECORD_PART_PREFIX,
@@ -17,6 +19,8 @@ import {
   WATCHES_PREFIX,
 } from './store-key.ts';
 import { parseStoredCapsule } from './stored-capsule.ts';
+import { indexRecord } from './index-record.ts';
+import { parseJsonRecord } from './json-record.ts';
 
 /** Makes a codec from a parser that throws on anything but a `T`. */
 export type CodecFactory = <T>(parse: (value: unknown) => T) => Codec<T>;
@@ -43,6 +47,10 @@ function withQualifiedKeys(record: CommitRecord): CommitRecord {
   };
 }
 
+/** Whether the record's key says all. */
+const isEmptyByDesign = (key: string): boolean =>
+  key.startsWith(EXPIRY_PREFIX) || key.startsWith(ENTRY_PREFIX) || isOfAnswerIndex(key);
+
 /** Returns a check that throws on any record that a storage node could not read. */
 export function recordCheckOf(codecOf: CodecFactory): (key: string, bytes: Uint8Array) => void {
   const { decode } = codecOf((value) => value);
@@ -52,7 +60,8 @@ export function recordCheckOf(codecOf: CodecFactory): (key: string, bytes: Uint8
       commitRecord.parse(decode(bytes));
     else if (key.startsWith(NOTE_PREFIX) || key.startsWith(WATCHES_PREFIX))
       outboxRecord.parse(decode(bytes));
-    else if (key.includes('/') && !key.startsWith(EXPIRY_PREFIX) && !isOfAnswerIndex(key)) {
+    else if (key.startsWith(INDEXES_PREFIX)) parseJsonRecord(indexRecord, bytes);
+    else if (key.includes('/') && !isEmptyByDesign(key)) {
       const capsule = parseStoredCapsule(decode(bytes));
       if (capsule.kind === 'register') JSON.parse(valueOf(capsule) ?? 'null');
     }

@@ -82,6 +82,7 @@
  *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.
  *    A function may have `hashes`, `blobs` and `keepWarm`.
  *    A folder has `blobs/`, and an engine their records.
+ *    A storage node's store may have indexes: a record for each space, and an entry for each index and key.
  */
 export const STORAGE_VERSION = 16;
 

@@ -6,6 +6,7 @@ import {
   assert,
   hasSpacePrefix,
   type Key,
+  keyOfEntry,
   localName,
   MAIN_SPACE,
   must,
@@ -100,8 +101,24 @@ export function parseExpiryKey(key: string): { readonly dueMs: number; readonly 
   return { dueMs: Number(key.slice(EXPIRY_PREFIX.length, end)), storeKey: key.slice(end + 1) };
 }
 
-/** The store key of the value that a layer, tombstone or expiry entry is about; else `storeKey`. */
+/** Prefix of the record of a space's indexes. The space follows. */
+export const INDEXES_PREFIX = '!indexes/';
+
+/** Prefix of the entries of indexes: empty records, whose keys have the space, the index's id and a position. */
+export const ENTRY_PREFIX = '!index/';
+
+export const entryPrefixOf = (space: SpaceId, id: string): string =>
+  `${ENTRY_PREFIX}${space}/${id}/`;
+
+/** The store key of the value that a layer, a tombstone or an entry is about; else `storeKey`. */
 export function valueKeyOf(storeKey: string): string {
+  if (storeKey.startsWith(ENTRY_PREFIX)) {
+    const [, space = '', id = ''] = storeKey.split('/', 3);
+    return storeKeyOf(
+      'user',
+      qualify(space, keyOfEntry(storeKey.slice(entryPrefixOf(space, id).length))),
+    );
+  }
   if (storeKey.startsWith(EXPIRY_PREFIX)) return parseExpiryKey(storeKey).storeKey;
   return withoutLayer(
     storeKey.slice(storeKey.startsWith(DELETED_PREFIX) ? DELETED_PREFIX.length : 0),
@@ -167,6 +184,8 @@ export const withoutLayer = (storeKey: string): string =>
  */
 export function isLeftOver(storeKey: string, deletedSpaces: ReadonlySet<SpaceId>): boolean {
   if (storeKey.startsWith(DEPENDENCIES_PREFIX)) return true;
+  if (storeKey.startsWith(INDEXES_PREFIX))
+    return deletedSpaces.has(storeKey.slice(INDEXES_PREFIX.length));
   // An entry outlives a record that was replaced.
   if (storeKey.startsWith(ANSWER_AGE_PREFIX))
     return deletedSpaces.has(
@@ -185,6 +204,7 @@ const NOUNS = [
   [`${REPLICA_PREFIX}/`, 'the replica'],
   [NOTE_PREFIX, 'the note'],
   [WATCHES_PREFIX, 'the watched prefixes of the space'],
+  [INDEXES_PREFIX, 'the indexes of the space'],
   [RECORD_PREFIX, 'the unfinished commit'],
   [RECORD_PART_PREFIX, 'the unfinished commit'],
 ] as const;

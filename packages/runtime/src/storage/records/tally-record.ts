@@ -28,6 +28,8 @@ export const tallyRecord = z.object({
     answersIndexed: progress,
     /** A damaged record was replaced, of which nobody knows how it had been counted. */
     isInDoubt: z.boolean().optional(),
+    /** The store has had a record of indexes. */
+    hasIndexes: z.boolean().optional(),
     /** The cluster start whose tombstones are counted. */
     start: z.number().optional(),
     /** The tombstones from before this cluster start have been removed. */

@@ -32,6 +32,7 @@ export interface OwnedReplicasOptions {
   readonly hotKeyWrites: number;
   readonly holderOf: HolderOf;
   readonly isWatched: (key: Key) => boolean;
+  readonly isIndexed: (key: Key) => boolean;
 }
 
 /** On fewer machines the policy still gives this many, although more than one a machine gains no speed. */
@@ -39,6 +40,7 @@ const PLANNED_REPLICAS_MAX = 3;
 
 /** Only the owner leaves notes, in the batch of the value. */
 const WATCHED = 'A key that a trigger watches stays with its owner.';
+const INDEXED = 'A key that is in an index stays with its owner.';
 
 export class OwnedReplicas {
   schedulers: readonly Address[] = [SCHEDULER];
@@ -53,7 +55,7 @@ export class OwnedReplicas {
   #tenures = 0;
 
   constructor(context: ReplicaContext, options: OwnedReplicasOptions) {
-    const { values, hotKeyWrites, holderOf, isWatched } = options;
+    const { values, hotKeyWrites, holderOf, isWatched, isIndexed } = options;
     const { id, term, ports, ring } = context;
     this.#context = context;
     this.#values = values;
@@ -64,7 +66,10 @@ export class OwnedReplicas {
     this.#owner = {
       context,
       values,
-      whyNone: (key) => (isWatched(key) ? WATCHED : this.#whyNone()),
+      whyNone: (key) => {
+        if (isWatched(key)) return WATCHED;
+        return isIndexed(key) ? INDEXED : this.#whyNone();
+      },
       candidates: () => nodesForReplicas(id, ring.nodes, holderOf),
       nextTenure: () => `${term}.${(this.#tenures += 1)}`,
       announce: (key, nodes) => {

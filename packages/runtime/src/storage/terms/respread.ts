@@ -2,7 +2,7 @@
  * Spreads the records of stopped storage nodes over another set of nodes. Unfinished commits go along, and
  * the next start finishes them as it does after a crash.
  */
-import { MAIN_SPACE, must, qualify, type StorageId } from '@stormglass/core';
+import { MAIN_SPACE, must, qualify, type SpaceId, type StorageId } from '@stormglass/core';
 import { ANSWER_BUDGETS } from '../../limits.ts';
 import { type Store, type StoreEntry, scanPages } from '../../ports/store.ts';
 import { APART_KEY } from '../values/deleted-keys.ts';
@@ -18,7 +18,9 @@ import {
   ANSWER_PREFIX,
   DELETED_PREFIX,
   DEPENDENCIES_PREFIX,
+  ENTRY_PREFIX,
   EXPIRY_PREFIX,
+  INDEXES_PREFIX,
   isOfAnswerIndex,
   NOTE_PREFIX,
   parseReplicaKey,
@@ -30,6 +32,14 @@ import {
   valueKeyOf,
   WATCHES_PREFIX,
 } from '../records/store-key.ts';
+import {
+  type IndexRecord,
+  indexRecord,
+  indexRecordEntry,
+  respreadIndexRecord,
+} from '../records/index-record.ts';
+import { parseJsonRecord } from '../records/json-record.ts';
+import { nodesOfSpace } from '../../messaging/position-scans.ts';
 
 export type ReadableStore = Pick<Store, 'load' | 'scan'>;
 
@@ -47,9 +57,12 @@ const isOfCommit = (storeKey: string): boolean =>
 
 /** A record that describes its own store, that is made anew, or that the next start would drop unread. */
 const staysBehind = (storeKey: string): boolean =>
-  !storeKey.includes('/') || storeKey.startsWith(DEPENDENCIES_PREFIX) || isOfAnswerIndex(storeKey);
+  !storeKey.includes('/') ||
+  storeKey.startsWith(INDEXES_PREFIX) ||
+  storeKey.startsWith(DEPENDENCIES_PREFIX) ||
+  isOfAnswerIndex(storeKey);
 
-/** The owner of a value, a layer, a tombstone, an entry of the expiry index or an idempotency record. */
+/** The owner of a value, a layer, a tombstone, an entry of an index or an idempotency record. */
 function ownerOf(ring: HashRing, storeKey: string): StorageId {
   if (storeKey.startsWith(ANSWER_PREFIX))
     return ring.ownerOf('user', storeKey.slice(ANSWER_PREFIX.length));
@@ -63,6 +76,32 @@ export async function lastStartOf(nodes: Iterable<ReadableStore>): Promise<numbe
   return Math.max(0, ...starts.map((start) => Number(start) || 0));
 }
 
+/** Gives each node the records of its spaces' indexes. Resolves with the nodes that have got one. */
+async function respreadIndexes(
+  { from, add }: RespreadOptions,
+  [before, after]: readonly [HashRing, HashRing],
+): Promise<ReadonlySet<StorageId>> {
+  const records = new Map<SpaceId, Map<StorageId, IndexRecord>>();
+  for (const [node, store] of from) {
+    for await (const { entries } of scanPages(store, INDEXES_PREFIX)) {
+      for (const { key, bytes } of entries) {
+        const space = key.slice(INDEXES_PREFIX.length);
+        const ofSpace = records.get(space) ?? new Map<StorageId, IndexRecord>();
+        records.set(space, ofSpace.set(node, parseJsonRecord(indexRecord, bytes)));
+      }
+    }
+  }
+  const indexed = new Set<StorageId>();
+  for (const [space, byNode] of records) {
+    const record = respreadIndexRecord(nodesOfSpace(before, space).map((node) => byNode.get(node)));
+    for (const node of nodesOfSpace(after, space)) {
+      add(node, indexRecordEntry(space, record));
+      indexed.add(node);
+    }
+  }
+  return indexed;
+}
+
 /**
  * Resolves with the number of records that were left out because their node does not own them. A change of
  * the number of nodes leaves such records behind, and no read finds them.
@@ -73,9 +112,9 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
   const commits = options.codecOf((value) => commitIdentity.parse(value));
   const watched = new Set<string>();
   const answers = options.codecOf((value) => idempotencyRecord.parse(value));
-  const marks = await Promise.all(Array.from(from.values(), (store) => store.load(APART_KEY)));
+  const apart = await Promise.all(Array.from(from.values(), (store) => store.load(APART_KEY)));
   // Tombstones among the values would pass for keys. The next start then counts, and tells them apart.
-  const isApart = !marks.includes(undefined);
+  const isApart = !apart.includes(undefined);
   const sums = new Map(to.map((node) => [node, new Map<string, number>()]));
   const addOwned = (entry: StoreEntry): void => {
     const node = ownerOf(after, entry.key);
@@ -88,7 +127,10 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
       const indexed = { bytes, isBudgeted: isWorthDropping(answer, bytes, ANSWER_BUDGETS) };
       for (const one of indexEntriesOf(name, indexed)) add(node, one);
       addAmounts(tally, amountsOfEntry(name.key, indexed));
-    } else if (isApart && ![DELETED_PREFIX, EXPIRY_PREFIX].some((one) => entry.key.startsWith(one)))
+    } else if (
+      isApart &&
+      ![DELETED_PREFIX, EXPIRY_PREFIX, ENTRY_PREFIX].some((one) => entry.key.startsWith(one))
+    )
       addAmounts(tally, amountsOfRecord(entry.key, entry.bytes.length));
   };
   let strays = 0;
@@ -117,12 +159,17 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
       await options.onPage(bytes);
     }
   }
+  const indexed = await respreadIndexes(options, [before, after]);
   // The nodes differ only after a crash during a start, when no commit is unfinished.
   const start = await lastStartOf(from.values());
   for (const [node, tally] of sums) {
     if (start > 0) add(node, startEntry(start));
     if (isApart) add(node, { key: APART_KEY, bytes: new Uint8Array() });
-    add(node, tallyEntry(tally, { answersIndexed: true, ...(isApart && { counted: true }) }));
+    const marks = {
+      ...(isApart && { counted: true as const }),
+      ...(indexed.has(node) && { hasIndexes: true }),
+    };
+    add(node, tallyEntry(tally, { answersIndexed: true, ...marks }));
   }
   return strays;
 }

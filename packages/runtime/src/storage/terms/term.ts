@@ -23,6 +23,8 @@ import { readStart, saveStart } from '../records/last-start.ts';
 import type { NodeValues } from '../values/node-values.ts';
 import type { Reopening } from './reopening.ts';
 import type { WaitingMessages } from './waiting-messages.ts';
+import type { NodeIndexes } from '../indexes/node-indexes.ts';
+import type { IndexLists } from '../indexes/index-lists.ts';
 
 interface TermParts {
   readonly id: StorageId;
@@ -36,6 +38,8 @@ interface TermParts {
   readonly work: OpenWork;
   readonly quotas: SpaceQuotas;
   readonly outbox: Outbox;
+  readonly indexes: NodeIndexes;
+  readonly indexLists: IndexLists;
   readonly replication: Replication;
   readonly idempotency: IdempotencyStore;
   readonly commitRecords: CommitRecords;
@@ -191,13 +195,14 @@ export class Term {
   }
 
   /**
-   * Deletes the writes that are overdue, and others from now on, and gives keys their replicas back. Call
-   * after {@link startAnew}.
+   * Deletes the writes that are overdue, and others from now on, gives keys their replicas back, and goes on
+   * building indexes. Call after {@link startAnew}.
    */
   startExpiring(): void {
     this.#parts.waiting.whenOpen(() => {
       this.#parts.expiries.start();
       this.#parts.replication.owned.start();
+      this.#parts.indexLists.start();
     });
   }
 
@@ -217,6 +222,7 @@ export class Term {
       this.#parts.values.records.recover(clusterStart),
       this.#parts.values.counts.load(),
       this.#parts.idempotency.load(),
+      this.#parts.indexes.load(),
     ]);
     this.#parts.values.durable.withLoaded(dependents, () =>
       this.#parts.values.records.onRestored(),

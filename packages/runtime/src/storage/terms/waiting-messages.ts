@@ -24,9 +24,13 @@ function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean 
       return stage === 'reopening' && message.isRecall;
     case 'storage.replicas':
     case 'storage.watch':
+    case 'storage.indexes':
     case 'storage.notes':
     case 'storage.find-start':
       return true;
+    // It has to wait for prepared writes, and may expire keys.
+    case 'storage.scan':
+      return message.positions !== undefined;
     case 'storage.release':
       return stage === 'reopening';
     // Unlike a get, these rest on the promises. They may also expire a key, which is a write.

@@ -44,6 +44,7 @@ interface Batch {
   readonly callbacks: Saved[];
   /** Steps that run when the batch is served, before the next one begins. */
   steps?: (() => void)[];
+  derived?: Derive[];
   /** By store key, the capsules that have layers or had some. Set when the save begins. */
   layered?: Map<string, LayeredSave>;
 }
@@ -53,10 +54,20 @@ type Promote = (capsules: Batch['capsules'], layered: Batch['layered']) => void;
 /** The tally's part in a batch of these capsules, whose records have these amounts. */
 type TallyOf = (capsules: Batch['capsules'], amounts: Amounts) => TallySave;
 
-interface StoreChanges {
+export interface StoreChanges {
   readonly entries: StoreEntry[];
   readonly removed: string[];
 }
+
+/** Adds to a batch what follows from a user key's new value. */
+export type Place = (
+  storeKey: string,
+  before: CapsuleOrAbsent | undefined,
+  after: Capsule,
+  changes: StoreChanges,
+) => void;
+
+type Derive = (capsules: ReadonlyMap<string, Capsule>, changes: StoreChanges) => void;
 
 /** Runs a step synchronously or in a separate turn. */
 type InTurn = (step: () => void) => void;
@@ -84,6 +95,7 @@ export class GroupCommit {
   readonly #durable: (storeKey: string) => CapsuleOrAbsent | undefined;
   readonly #layeredSaveOf: (storeKey: string, capsule: Capsule) => LayeredSave | undefined;
   readonly #tallyOf: TallyOf;
+  readonly #placeEntries: Place;
   readonly #promote: Promote;
   readonly #failed: (cause: unknown) => void;
   #waiting = emptyBatch();
@@ -99,6 +111,7 @@ export class GroupCommit {
     readonly durable: (storeKey: string) => CapsuleOrAbsent | undefined;
     readonly layeredSaveOf: (storeKey: string, capsule: Capsule) => LayeredSave | undefined;
     readonly tallyOf: TallyOf;
+    readonly placeEntries: Place;
     /** Runs when a batch is durable, before the callbacks of its saves. */
     readonly promote: Promote;
     /** The store may have lost bytes: nothing of the batch may be acknowledged. */
@@ -110,6 +123,7 @@ export class GroupCommit {
     this.#durable = options.durable;
     this.#layeredSaveOf = options.layeredSaveOf;
     this.#tallyOf = options.tallyOf;
+    this.#placeEntries = options.placeEntries;
     this.#promote = options.promote;
     this.#failed = options.failed;
   }
@@ -117,6 +131,24 @@ export class GroupCommit {
   /** The newest joined capsule that is not durable yet. */
   pending(storeKey: string): Capsule | undefined {
     return this.#waiting.capsules.get(storeKey) ?? this.#saving?.capsules.get(storeKey);
+  }
+
+  /** The capsules that are not durable yet, by store key. A key may come twice. */
+  unsaved(): readonly (readonly [string, Capsule])[] {
+    return [...(this.#saving?.capsules ?? []), ...this.#waiting.capsules];
+  }
+
+  /** Calls back when the capsules of {@link unsaved} are durable or refused. It needs no batch of its own. */
+  afterUnsaved(then: Saved): void {
+    const last = this.#waiting.capsules.size > 0 ? this.#waiting : this.#saving;
+    if (last === undefined) then();
+    else last.callbacks.push(then);
+  }
+
+  /** Like {@link save}, for changes that `derive` adds when the batch begins and has all its capsules. */
+  derive(derive: Derive, durable: Saved, announce: () => void): void {
+    (this.#waiting.derived ??= []).push(derive);
+    this.save([], [], durable, announce);
   }
 
   /** Keys whose delete the store may show already, although it is not durable. */
@@ -202,6 +234,7 @@ export class GroupCommit {
     const batch = this.#takeWaiting();
     this.#saving = batch;
     const changes: StoreChanges = { entries: [], removed: [...(batch.removed ?? [])] };
+    for (const derive of batch.derived ?? []) derive(batch.capsules, changes);
     const written = this.#recordsOf(batch, changes);
     const encoded = this.#records.entriesOf(written);
     // Only one batch is saved at a time, so it is safe to yield between steps.
@@ -281,13 +314,10 @@ export class GroupCommit {
 
   /**
    * Tombstones have their own prefix, so deleting or recreating a key also removes its other record. The
-   * key's entry in the expiry index changes in the same batch.
+   * key's entries in the expiry index and in its space's indexes change in the same batch.
    */
-  #place(
-    entry: StoreEntry,
-    capsules: ReadonlyMap<string, Capsule>,
-    { entries, removed }: StoreChanges,
-  ): void {
+  #place(entry: StoreEntry, capsules: ReadonlyMap<string, Capsule>, changes: StoreChanges): void {
+    const { entries, removed } = changes;
     const capsule = capsules.get(entry.key);
     const deletedKey = deletedKeyOf(entry.key);
     if (capsule === undefined || deletedKey === undefined) {
@@ -295,6 +325,7 @@ export class GroupCommit {
       return;
     }
     const before = this.#durable(entry.key);
+    this.#placeEntries(entry.key, before, capsule, changes);
     const [dueBeforeMs, dueMs] = [nextExpiryMs(before), nextExpiryMs(capsule)];
     if (dueBeforeMs !== dueMs) {
       if (dueBeforeMs < Infinity) removed.push(expiryKeyOf(dueBeforeMs, entry.key));

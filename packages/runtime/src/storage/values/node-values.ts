@@ -19,7 +19,7 @@ import { type StoredCapsule, storedCapsuleOf } from '../records/stored-capsule.t
 import { DeletedKeys } from './deleted-keys.ts';
 import { DependencyRecords } from './dependency-records.ts';
 import { DurableValues } from './durable-values.ts';
-import { GroupCommit } from './group-commit.ts';
+import { GroupCommit, type Place } from './group-commit.ts';
 import { KeyCounts } from './key-counts.ts';
 import { Tally } from './tally.ts';
 import { type LayeredSave, layeredSaveOf } from './value-layers.ts';
@@ -42,6 +42,7 @@ interface NodeValuesOptions {
   readonly isUpgrading: () => boolean;
   /** Whether another part of the node needs the user key's value in memory. */
   readonly isNeeded: (key: Key) => boolean;
+  readonly placeEntries: Place;
   readonly onLoaded: (key: Key, capsule: CapsuleOrAbsent) => void;
   readonly onDurable: (change: ValueChange) => void;
   /** Follows the last {@link onDurable} of a batch. */
@@ -113,6 +114,7 @@ export class NodeValues {
         tally.saveWith([...amounts, ...this.counts.amountsOf(capsules, durableOf)]),
       layeredSaveOf: (storeKey, capsule) =>
         layeredSaveOf(storeKey, this.durable.savedOf(storeKey), capsule, options.deltaSizes),
+      placeEntries: options.placeEntries,
       promote: (capsules, layered) => this.#promote(capsules, layered),
       failed,
     });

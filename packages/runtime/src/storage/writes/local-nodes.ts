@@ -14,7 +14,7 @@ import type { Replication } from '../replicas/replication.ts';
 import { BatchTie } from '../values/batch-tie.ts';
 import type { NodeValues } from '../values/node-values.ts';
 import type { Merges } from './merges.ts';
-import type { Validation } from './validation.ts';
+import { type Validation, withoutRanges } from './validation.ts';
 
 interface LocalNode {
   readonly id: StorageId;
@@ -125,7 +125,7 @@ export class LocalNodes {
         conditions: conditions && new Map(conditions.entries().filter(isOwned)),
         reads: reads && new Map([...reads].filter(isOwned)),
       };
-      shares.push({ node, keys, request: share });
+      shares.push({ node, keys: withoutRanges(keys), request: share });
     }
     return shares;
   }

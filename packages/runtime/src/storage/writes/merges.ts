@@ -33,7 +33,7 @@ import type { Replication } from '../replicas/replication.ts';
 import type { Saved } from '../values/group-commit.ts';
 import type { NodeValues } from '../values/node-values.ts';
 import type { Prepares } from './prepares.ts';
-import type { Validation } from './validation.ts';
+import { type Validation, withoutRanges } from './validation.ts';
 
 /** Ends a commit whose predecessor was refused. Its waiting requesters get no reply. */
 const VOID: Failure = { type: 'unavailable', detail: 'A commit that it counts on was refused.' };
@@ -105,7 +105,9 @@ export class Merges {
 
   #mergeOwned(request: MergeRequest, done: Parameters<Merge>[1]): void {
     const storeKeys = request.writes.map(([key]) => storeKeyOf(request.keyspace, key));
-    for (const key of request.reads?.keys() ?? []) storeKeys.push(storeKeyOf('user', key));
+    if (request.reads !== undefined)
+      for (const key of withoutRanges(request.reads.keys()))
+        storeKeys.push(storeKeyOf('user', key));
     const arrival = this.#parts.nextArrival();
     this.#parts.values.durable.withLoaded(storeKeys, () => {
       if (
@@ -206,10 +208,10 @@ export class Merges {
   }
 
   /** Both rounds of a validated commit whose keys are all this node's. */
-  #conflictOf({ conditions, reads }: MergeRequest): Failure | undefined {
+  #conflictOf({ writes, conditions, reads }: MergeRequest): Failure | undefined {
     const { validation } = this.#parts;
-    for (const [key, condition] of conditions ?? []) {
-      const conflict = validation.checkWrite(key, condition);
+    for (const [key, write] of conditions === undefined ? [] : writes) {
+      const conflict = validation.checkWrite(key, conditions?.get(key), write);
       if (conflict !== undefined) return conflict;
     }
     return validation.checkReads(reads);

@@ -90,8 +90,8 @@ export class Prepares {
     const { admission, validation } = this.#parts;
     // A copy of a granted prepare would meet its own promise.
     if (admission.hasPromised(commit)) return undefined;
-    for (const { key, condition } of offers) {
-      const conflict = validation.checkWrite(key, condition);
+    for (const { key, condition, capsule } of offers) {
+      const conflict = validation.checkWrite(key, condition, capsule);
       if (conflict !== undefined) return conflict;
     }
     return undefined;

@@ -3,11 +3,14 @@
  * (docs/protocol.md#validation). The first round is a part of a prepare or of a one-turn commit.
  */
 import {
+  type Capsule,
   clocksEqual,
   type Dependencies,
   type Failure,
+  isRangeName,
   type Key,
   nextExpiryMs,
+  shownKeyOf,
   type VectorClock,
   versionOf,
 } from '@stormglass/core';
@@ -21,6 +24,7 @@ import { storeKeyOf } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
 import type { Expiries } from '../values/expiries.ts';
 import type { NodeValues } from '../values/node-values.ts';
+import type { Phantom, RangeValidation } from './range-validation.ts';
 
 interface ValidationParts {
   readonly ports: Ports;
@@ -29,9 +33,13 @@ interface ValidationParts {
   readonly expiries: Expiries;
   readonly replication: Replication;
   readonly locks: KeyLocks;
+  readonly ranges: RangeValidation;
 }
 
 const userKeyOf = (key: Key): string => storeKeyOf('user', key);
+
+export const withoutRanges = (names: Iterable<Key>): Key[] =>
+  [...names].filter((name) => !isRangeName(name));
 
 export class Validation {
   readonly #parts: ValidationParts;
@@ -41,7 +49,11 @@ export class Validation {
   }
 
   /** The first round, for one written key. The key must be in memory. */
-  checkWrite(key: Key, condition: WriteCondition | undefined): Conflict | undefined {
+  checkWrite(
+    key: Key,
+    condition: WriteCondition | undefined,
+    write: Capsule | undefined,
+  ): Conflict | undefined {
     if (condition?.validatedBy === undefined) return undefined;
     const { validatedBy, ifVersion } = condition;
     const { locks, admission } = this.#parts;
@@ -50,28 +62,39 @@ export class Validation {
     if (stale !== undefined) return stale;
     if (admission.isValidated(key)) return this.#conflict(key, 'prepared');
     const holder = locks.holderOf(key) ?? validatedBy;
-    return holder === validatedBy ? undefined : this.#conflict(key, 'locked');
+    if (holder !== validatedBy) return this.#conflict(key, 'locked');
+    if (write === undefined || condition.isFinal === true) return undefined;
+    return this.#conflictOfPhantom(this.#parts.ranges.checkWrite(key, write, validatedBy));
   }
 
-  /** The second round. The keys must be in memory. */
-  checkReads(reads: Dependencies | undefined): Conflict | undefined {
+  /**
+   * The second round. The keys must be in memory.
+   * @param commit its own promises do not count
+   */
+  checkReads(reads: Dependencies | undefined, commit?: string): Conflict | undefined {
     for (const [key, version] of reads ?? []) {
-      const conflict = this.#checkRead(key, version);
+      const conflict = isRangeName(key)
+        ? this.#conflictOfPhantom(this.#parts.ranges.checkRead(key, version, commit))
+        : this.#checkRead(key, version);
       if (conflict !== undefined) return conflict;
     }
     return undefined;
   }
 
-  onValidate({ reads }: MessageOf<'storage.validate'>, reply: (failure?: Failure) => void): void {
-    this.withCurrent([...reads.keys()], () => reply(this.checkReads(reads)));
+  onValidate(
+    { reads, commit }: MessageOf<'storage.validate'>,
+    reply: (failure?: Failure) => void,
+  ): void {
+    this.withCurrent([...reads.keys()], () => reply(this.checkReads(reads, commit)));
   }
 
   /** Answers with the keys' versions once the run holds the locks, and the earlier writes are durable. */
   onLock(
-    { from, request, invocation, keys, ifFree, waiters }: MessageOf<'storage.lock'>,
+    { from, request, invocation, keys: names, ifFree, waiters }: MessageOf<'storage.lock'>,
     reply: (failure: Failure | undefined, versions: [Key, VectorClock][]) => void,
   ): void {
     const { locks, admission, values, ports } = this.#parts;
+    const keys = withoutRanges(names);
     const answer = (): void =>
       this.withCurrent(keys, () =>
         reply(
@@ -87,7 +110,7 @@ export class Validation {
     // A promise ends just before its write is joined, in the same turn.
     const onHeld = (): void =>
       admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
-    const asked = { id: `${from} ${request}`, holder: invocation, keys, waiters, onHeld };
+    const asked = { id: `${from} ${request}`, holder: invocation, keys: names, waiters, onHeld };
     if (ifFree !== true) {
       locks.lock(asked);
       const obstacle = waiters && locks.obstacleOf(asked.id);
@@ -96,14 +119,15 @@ export class Validation {
     }
     const taken = locks.lockIfFree(asked);
     if (taken !== undefined)
-      this.withCurrent([taken], () => reply(this.#conflict(taken, 'locked'), []));
+      this.withCurrent([taken], () => reply(this.#conflict(shownKeyOf(taken), 'locked'), []));
   }
 
   /**
    * Runs `then` when the keys are in memory, with every write that their replicas have acknowledged, and
-   * without the values that are due.
+   * without the values that are due. The names of ranges need nothing.
    */
-  withCurrent(keys: readonly Key[], then: () => void): void {
+  withCurrent(names: readonly Key[], then: () => void): void {
+    const keys = withoutRanges(names);
     const { replication, values } = this.#parts;
     const load = (): void =>
       values.durable.withLoaded(keys.map(userKeyOf), () => {
@@ -147,6 +171,10 @@ export class Validation {
   /** A pending write may still be lost, so no later attempt must be bound to its version. */
   #durableVersionOf(key: Key): VectorClock {
     return versionOf(this.#parts.values.durable.get(userKeyOf(key)));
+  }
+
+  #conflictOfPhantom(phantom: Phantom | undefined): Conflict | undefined {
+    return phantom && { ...this.#conflict(phantom.key, phantom.because), ...phantom };
   }
 
   #conflict(key: Key, because: Conflict['because']): Conflict {

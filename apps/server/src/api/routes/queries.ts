@@ -1,0 +1,151 @@
+/**
+ * `/api/v1/indexes`, `/api/v1/query` and `/api/v1/count`. Storage has the indexes, so every machine answers.
+ */
+import {
+  countBody,
+  indexBody,
+  indexDetail,
+  indexList,
+  queryBody,
+  queryCount,
+  queryPage,
+} from '@stormglass/contract';
+import { invalidName, isUpgrading, refusalDuringUpgrade } from '@stormglass/control';
+import {
+  fail,
+  indexNotFound,
+  NAME_PATTERN,
+  pageTexts,
+  parseQuery,
+  type QueryAnswer,
+  type QueryMethod,
+  type Result,
+} from '@stormglass/core';
+import {
+  answerResult,
+  type HttpAnswer,
+  json,
+  jsonText,
+  NO_CONTENT,
+  refuseFailure,
+} from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { valueInSlices } from '../../http/value-in-slices.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Queries';
+const path = '/api/v1/indexes/{name}';
+const QUERY_PROBLEMS = ['index-not-found', 'index-building', 'unavailable'] as const;
+
+/** A machine of the last release would not answer, and no index can exist beside one. */
+export const indexesOf = async ({ cluster }: Pick<ServerContext, 'cluster'>) =>
+  isUpgrading(cluster) ? [] : cluster.gateway.indexes.list();
+
+async function describe(context: ServerContext, name: string, status = 200): Promise<HttpAnswer> {
+  const index = (await indexesOf(context)).find((one) => one.name === name);
+  return index === undefined ? refuseFailure(indexNotFound(name)) : json(status, index);
+}
+
+async function ask(
+  { cluster }: ServerContext,
+  method: QueryMethod,
+  body: unknown,
+): Promise<Result<QueryAnswer>> {
+  const refusal = refusalDuringUpgrade(cluster, 'Queries');
+  const query = refusal === undefined ? parseQuery(method, body) : fail(refusal);
+  return query.ok ? cluster.gateway.query(method, query.value, valueInSlices) : query;
+}
+
+const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
+  endpoint({
+    method: 'GET',
+    path: '/api/v1/indexes',
+    on: 'any',
+    tag,
+    summary: 'List the indexes',
+    answers: { 200: { description: 'By name.', schema: indexList } },
+    problems: ['unavailable'],
+    handle: async () => json(200, { indexes: await indexesOf(context) }),
+  }),
+  endpoint({
+    method: 'GET',
+    path,
+    on: 'any',
+    tag,
+    summary: 'An index, and whether it is ready',
+    answers: { 200: { description: 'The index.', schema: indexDetail } },
+    problems: ['index-not-found', 'unavailable'],
+    handle: ({ param }) => describe(context, param('name')),
+  }),
+  bodyEndpoint({
+    method: 'PUT',
+    path,
+    on: 'any',
+    tag,
+    summary: 'Declare an index',
+    description: 'It is built in the background, and never changes.',
+    body: indexBody,
+    answers: {
+      200: { description: 'The index was there already.', schema: indexDetail },
+      201: { description: 'The new index.', schema: indexDetail },
+    },
+    problems: ['invalid-name', 'name-taken', 'unavailable'],
+    handle: async ({ param }, { prefix, fields }) => {
+      const { cluster } = context;
+      const name = param('name');
+      const refusal = NAME_PATTERN.test(name)
+        ? refusalDuringUpgrade(cluster, 'Indexes')
+        : invalidName(name);
+      if (refusal !== undefined) return refuseFailure(refusal);
+      const created = await cluster.gateway.indexes.create([{ name, prefix, fields }]);
+      if (!created.ok) return refuseFailure(created.failure);
+      return describe(context, name, created.value.length > 0 ? 201 : 200);
+    },
+  }),
+  endpoint({
+    method: 'DELETE',
+    path,
+    on: 'any',
+    tag,
+    summary: 'Delete an index',
+    answers: { 204: { description: 'No query finds it any more. The keys stay.' } },
+    problems: ['index-not-found', 'unavailable'],
+    handle: async ({ param }) => {
+      const { cluster } = context;
+      if (isUpgrading(cluster)) return refuseFailure(indexNotFound(param('name')));
+      return answerResult(await cluster.gateway.indexes.delete(param('name')), () => NO_CONTENT);
+    },
+  }),
+];
+
+export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
+  ...indexRoutes(context),
+  bodyEndpoint({
+    method: 'POST',
+    path: '/api/v1/query',
+    on: 'any',
+    isReadOnly: true,
+    tag,
+    summary: 'Keys and their values in the order of an index, or of their names, in pages',
+    description: 'A page is full, unless it is the last or has reached 8 MB.',
+    body: queryBody,
+    answers: { 200: { description: 'One page.', schema: queryPage } },
+    problems: QUERY_PROBLEMS,
+    handle: async (_input, body) =>
+      answerResult(await ask(context, 'query', body), (page) => jsonText(200, pageTexts(page))),
+  }),
+  bodyEndpoint({
+    method: 'POST',
+    path: '/api/v1/count',
+    on: 'any',
+    isReadOnly: true,
+    tag,
+    summary: 'The number of rows of a query',
+    description: 'It walks the entries that it counts, and stops at `limit`.',
+    body: countBody,
+    answers: { 200: { description: 'The count.', schema: queryCount } },
+    problems: QUERY_PROBLEMS,
+    handle: async (_input, body) =>
+      answerResult(await ask(context, 'count', body), ({ count }) => json(200, { count })),
+  }),
+];

@@ -1,0 +1,75 @@
+/**
+ * Indexes, and the bodies and answers of `POST /query` and `POST /count` (docs/http.md#queries).
+ */
+import * as z from 'zod';
+import { isPrefix, KEY_LENGTH_MAX, KEY_PAGE_SIZE_MAX, mistakeOfFields } from '@stormglass/core';
+
+const prefix = z.string().max(KEY_LENGTH_MAX).refine(isPrefix, 'expected well-formed text');
+
+export const indexBody = z.strictObject({
+  /** The index has every key that begins with it. */
+  prefix,
+  /** One to four dotted paths, or `$value` for the whole value. */
+  fields: z.array(z.string()).superRefine((fields, context) => {
+    const message = mistakeOfFields(fields);
+    if (message !== undefined) context.addIssue({ code: 'custom', message });
+  }),
+  /** These two are ignored, so that an answer can be sent back. */
+  name: z.string().optional(),
+  status: z.string().optional(),
+});
+export type IndexBody = z.input<typeof indexBody>;
+
+export const indexDetail = z.object({
+  name: z.string(),
+  prefix: z.string(),
+  fields: z.array(z.string()),
+  status: z.enum(['building', 'ready']),
+});
+export type IndexDetail = z.infer<typeof indexDetail>;
+
+export const indexList = z.object({ indexes: z.array(indexDetail) });
+
+const bound = z.union([z.string(), z.number()]).optional();
+
+/** By field, a value that it must equal, or a range. */
+const queryWhere = z.record(
+  z.string(),
+  z.union([
+    z.string(),
+    z.number(),
+    z.boolean(),
+    z.null(),
+    z.strictObject({ gt: bound, gte: bound, lt: bound, lte: bound }),
+  ]),
+);
+
+/** It names `index` or `prefix`. An option that is `null` counts as absent. */
+export const countBody = z.strictObject({
+  index: z.string().nullish(),
+  prefix: prefix.nullish(),
+  where: queryWhere.nullish(),
+  /** The count stops here. */
+  limit: z.int().min(1).nullish(),
+});
+export type CountBody = z.input<typeof countBody>;
+
+export const queryBody = countBody.extend({
+  order: z.enum(['asc', 'desc']).nullish(),
+  /** 100 by default. */
+  limit: z.int().min(1).max(KEY_PAGE_SIZE_MAX).nullish(),
+  /** From the last page of the same query. */
+  cursor: z.string().nullish(),
+});
+export type QueryBody = z.input<typeof queryBody>;
+
+export const queryPage = z.object({
+  rows: z.array(
+    z.object({ key: z.string(), value: z.unknown(), expiresAt: z.string().optional() }),
+  ),
+  /** Absent on the last page. */
+  cursor: z.string().optional(),
+});
+export type QueryPage = z.infer<typeof queryPage>;
+
+export const queryCount = z.object({ count: z.number() });

@@ -1,0 +1,50 @@
+/**
+ * The definition of an index (docs/cloud.md#indexes), and its limits.
+ */
+import { KEY_LENGTH_MAX } from '../base/ids.ts';
+import { MAIN_SPACE, type SpaceId } from '../base/space.ts';
+
+/** An order of the keys under a prefix. Without fields, it is the order of the keys' own names. */
+export interface KeyIndex {
+  readonly prefix: string;
+  readonly fields: readonly string[];
+}
+
+export interface NamedIndex extends KeyIndex {
+  readonly name: string;
+}
+
+/** The field that stands for the whole value. */
+export const VALUE_FIELD = '$value';
+/** The only field of a range of keys. */
+export const KEY_FIELD = '$key';
+
+export const INDEX_FIELDS_MAX = 4;
+const FIELD_LENGTH_MAX = 200;
+
+export const indexesMaxOf = (space: SpaceId): number => (space === MAIN_SPACE ? 32 : 4);
+
+export const isSameIndex = (a: KeyIndex, b: KeyIndex): boolean =>
+  a.prefix === b.prefix && JSON.stringify(a.fields) === JSON.stringify(b.fields);
+
+export const isPrefix = (text: unknown): text is string =>
+  typeof text === 'string' && text.length <= KEY_LENGTH_MAX && text.isWellFormed();
+
+function mistakeOfField(field: unknown): string | undefined {
+  if (field === KEY_FIELD) return `${KEY_FIELD} is no field: ties go by key anyway`;
+  const isPath =
+    typeof field === 'string' &&
+    field.length <= FIELD_LENGTH_MAX &&
+    field.isWellFormed() &&
+    !field.startsWith(`${VALUE_FIELD}.`) &&
+    !field.split('.').includes('');
+  return isPath ? undefined : `a field is a dotted path, such as "address.city", or ${VALUE_FIELD}`;
+}
+
+/** Why these are not the fields of an index, as the end of a sentence; `undefined` if they are. */
+export function mistakeOfFields(fields: unknown): string | undefined {
+  if (!Array.isArray(fields) || fields.length === 0 || fields.length > INDEX_FIELDS_MAX)
+    return `an index has one to ${INDEX_FIELDS_MAX} fields`;
+  if (new Set(fields).size < fields.length) return 'a field may come only once';
+  return fields.map(mistakeOfField).find((mistake) => mistake !== undefined);
+}

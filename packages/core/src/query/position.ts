@@ -1,0 +1,137 @@
+/**
+ * A key's *position* in an index: a well-formed text that sorts as the index does. It is the encoded fields, a
+ * colon and the key. Positions are stored, so this encoding never changes.
+ */
+import type { EncodedValue, Key } from '../base/ids.ts';
+import { hasValue, valueOf } from '../lattice/capsule-view.ts';
+import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
+import { type KeyIndex, VALUE_FIELD } from './key-index.ts';
+
+export type Position = string;
+
+/** The positions with this prefix, from `from` up to, but without, `before`. */
+export interface PositionRange {
+  readonly prefix: string;
+  readonly from?: Position | undefined;
+  readonly before?: Position | undefined;
+}
+
+export const isInRange = (
+  { prefix, from = '', before }: PositionRange,
+  position: Position | undefined,
+): boolean =>
+  position !== undefined &&
+  position.startsWith(prefix) &&
+  position >= from &&
+  (before === undefined || position < before);
+
+/** The least text that is greater. */
+export const justAfter = (position: Position): Position => `${position}\0`;
+
+/** An index compares strings by this many characters. */
+export const INDEXED_LENGTH_MAX = 200;
+
+/** The first character of an encoded field. */
+export const TAGS = { null: '1', false: '2', true: '3', number: '4', string: '5', other: '6' };
+
+/** Greater than the colon and than every tag, so it ends the positions that begin with some fields. */
+export const PAST_FIELDS = '~';
+
+const NUMBER_BYTES = new DataView(new ArrayBuffer(8));
+const SIGN = 0x80_00_00_00;
+const hex = (number: number, digits: number): string => number.toString(16).padStart(digits, '0');
+
+/** The bits of a double sort like its value once the sign is flipped, and all bits of a negative one. */
+function encodeNumber(number: number): string {
+  NUMBER_BYTES.setFloat64(0, number === 0 ? 0 : number);
+  const [high, low] = [NUMBER_BYTES.getUint32(0), NUMBER_BYTES.getUint32(4)];
+  return number < 0 ? hex(~high >>> 0, 8) + hex(~low >>> 0, 8) : hex(high + SIGN, 8) + hex(low, 8);
+}
+
+/** Code units that would be taken for the end of the string, or could leave half of a surrogate pair. */
+// oxlint-disable-next-line no-control-regex -- a user's string may have these two
+const ESCAPED = /[\0\u0001\uD7FF-\uFFFF]/g;
+
+function escaped(unit: string): string {
+  const code = unit.charCodeAt(0);
+  return code <= 1 ? `\u0001${code}` : `\uD7FF${hex(code, 4)}`;
+}
+
+/** No result is the beginning of another. */
+export function encodeField(value: unknown): string {
+  if (value === null || value === undefined) return TAGS.null;
+  if (typeof value === 'boolean') return value ? TAGS.true : TAGS.false;
+  if (typeof value === 'number') return TAGS.number + encodeNumber(value);
+  if (typeof value !== 'string') return TAGS.other;
+  return `${TAGS.string}${value.slice(0, INDEXED_LENGTH_MAX).replaceAll(ESCAPED, escaped)}\0`;
+}
+
+function fieldOf(value: unknown, field: string): unknown {
+  if (field === VALUE_FIELD) return value;
+  let found = value;
+  for (const name of field.split('.')) {
+    if (typeof found !== 'object' || found === null || !Object.hasOwn(found, name)) return null;
+    if (name === 'length' && Array.isArray(found)) return null;
+    found = Reflect.get(found, name);
+  }
+  return found;
+}
+
+/** @param value decoded */
+function positionOfDecoded({ fields }: KeyIndex, key: Key, value: unknown): Position {
+  let encoded = '';
+  for (const field of fields) encoded += encodeField(fieldOf(value, field));
+  return `${encoded}:${key}`;
+}
+
+/** `undefined` for a key that has no value, or is not under the index's prefix. Keys have local names here. */
+export function positionOfValue(
+  index: KeyIndex,
+  key: Key,
+  value: EncodedValue | undefined,
+): Position | undefined {
+  if (value === undefined || !key.startsWith(index.prefix)) return undefined;
+  return index.fields.length === 0 ? key : positionOfDecoded(index, key, JSON.parse(value));
+}
+
+/** The value as far as the indexes look into it. A merge into a large set or map must not cost its size. */
+function decodedFor(indexes: readonly KeyIndex[], capsule: Capsule): unknown {
+  if (capsule.kind !== 'set' && capsule.kind !== 'map')
+    return JSON.parse(valueOf(capsule) ?? 'null');
+  const names = indexes.flatMap(({ fields }) => fields.map((field) => field.split('.')[0] ?? ''));
+  if (capsule.kind === 'set')
+    return names.some((name) => /^\d+$/u.test(name)) ? JSON.parse(valueOf(capsule) ?? '[]') : [];
+  return Object.fromEntries(
+    names.map((name) => [name, JSON.parse(capsule.fields.get(name)?.value ?? 'null')]),
+  );
+}
+
+/** The key's position in each of these indexes, which all cover it. Empty if it has no value. */
+export function positionsOf(
+  indexes: readonly KeyIndex[],
+  key: Key,
+  found: CapsuleOrAbsent | undefined,
+): readonly Position[] {
+  if (found === undefined || found === 'absent' || !hasValue(found)) return [];
+  const value = indexes.some(({ fields }) => fields.length > 0) ? decodedFor(indexes, found) : null;
+  return indexes.map((index) =>
+    index.fields.length === 0 ? key : positionOfDecoded(index, key, value),
+  );
+}
+
+/** Like {@link positionOfValue}, for the value that a plain `get` returns. */
+export const positionOf = (
+  index: KeyIndex,
+  key: Key,
+  found: CapsuleOrAbsent | undefined,
+): Position | undefined =>
+  key.startsWith(index.prefix) ? positionsOf([index], key, found)[0] : undefined;
+
+// oxlint-disable-next-line no-control-regex -- this character ends an encoded string
+const FIELDS = /^(?:[1236]|4[\da-f]{16}|5[^\0]*\0)*:/u;
+
+/** The key of a position in an index that has fields. */
+export const keyOfEntry = (position: Position): Key => position.replace(FIELDS, '');
+
+export const keyOfPosition = ({ fields }: KeyIndex, position: Position): Key =>
+  fields.length === 0 ? position : keyOfEntry(position);

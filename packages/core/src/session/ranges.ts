@@ -1,0 +1,126 @@
+/**
+ * The ranges that a serializable run has queried, counted or listed (docs/protocol.md#phantoms).
+ *
+ * A range has a version like a key: for each storage node and term, the number of the node's last change. Each
+ * node's part of a range also has a name like a key. So it is validated and locked wherever keys are.
+ */
+import type { Key, StorageId } from '../base/ids.ts';
+import { localName, qualify, type SpaceId, spaceOf } from '../base/space.ts';
+import { covers, type VectorClock } from '../clock/vector-clock.ts';
+import { entriesToJoin, joinEntries, writableMap } from '../collections/grown-map.ts';
+import { versionOf } from '../lattice/capsule-view.ts';
+import type { KeyIndex } from '../query/key-index.ts';
+import { isInRange, type PositionRange } from '../query/position.ts';
+import type { Session } from './session.ts';
+
+export interface ReadRange extends PositionRange {
+  readonly space: SpaceId;
+  /** A range of keys has no `id`. */
+  readonly index: KeyIndex & { readonly id?: string | undefined };
+}
+
+/** No space has this id, so no key has such a name. */
+const NAME_PREFIX = qualify('?', '');
+
+const textOf = ({ space, index, prefix, from, before }: ReadRange): string =>
+  JSON.stringify([space, index.id, index.prefix, prefix, from, before, ...index.fields]);
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function rangeOfText(text: string): ReadRange | undefined {
+  const list = parsed(text);
+  if (!Array.isArray(list)) return undefined;
+  const texts = list.map((one: unknown) => (typeof one === 'string' ? one : undefined));
+  const [space, id, keys = '', prefix = '', from, before, ...rest] = texts;
+  const fields = rest.filter((field) => field !== undefined);
+  return space === undefined
+    ? undefined
+    : { space, index: { id, prefix: keys, fields }, prefix, from, before };
+}
+
+export const isRangeName = (name: Key): boolean => name.startsWith(NAME_PREFIX);
+
+const nameOf = (node: StorageId, text: string): Key => `${NAME_PREFIX}${node} ${text}`;
+
+/** `undefined` for a key. */
+export const nodeOfRange = (name: Key): StorageId | undefined =>
+  isRangeName(name) ? name.slice(NAME_PREFIX.length, name.indexOf(' ')) : undefined;
+
+/** `undefined` for a key. */
+export const rangeOfName = (name: Key): ReadRange | undefined =>
+  isRangeName(name) ? rangeOfText(name.slice(name.indexOf(' ') + 1)) : undefined;
+
+/** The lock of a range at one node. It leaves out the bounds, which may differ in the next attempt. */
+export const rangeLockOf = (range: ReadRange, node: StorageId): Key =>
+  nameOf(node, textOf({ ...range, from: undefined, before: undefined }));
+
+/** The lock of a key, which is the key itself, or of a range. */
+export function lockOf(name: Key): Key {
+  const range = rangeOfName(name);
+  return range === undefined ? name : rangeLockOf(range, nodeOfRange(name) ?? '');
+}
+
+/** The key that stands for a name in messages for people: the key itself, or a range's prefix. */
+export function shownKeyOf(name: Key): Key {
+  const range = rangeOfName(name);
+  return range === undefined ? name : qualify(range.space, range.index.prefix);
+}
+
+/** The entry of a node's term in the version of a range. */
+export const rangeWriterOf = (node: StorageId, term: number): string => `${node} ${term}`;
+
+/** Of two reads of a range, both must still hold. So the earlier number counts, and so do two terms of a node. */
+function earlier(a: VectorClock, b: VectorClock): VectorClock {
+  const both = new Map(a);
+  for (const [writer, count] of b) both.set(writer, Math.min(count, a.get(writer) ?? count));
+  return both.size === a.size && covers(both, a) ? a : both;
+}
+
+/** Notes that no other run may change the range between this version and the commit. */
+export function recordRange(session: Session, range: ReadRange, version: VectorClock): Session {
+  const { ranges = new Map<string, VectorClock>() } = session;
+  const text = textOf(range);
+  const before = ranges.get(text);
+  const kept = before === undefined ? version : earlier(before, version);
+  return kept === before
+    ? session
+    : { ...session, ranges: writableMap(ranges, false).set(text, kept) };
+}
+
+/** The `ranges` of two merged sessions, as fields to spread over the first. */
+export function rangesOfEither(a: Session, b: Session): Pick<Session, 'ranges'> {
+  if (b.ranges === undefined) return {};
+  return { ranges: a.ranges ? joinEntries(a.ranges, b.ranges, earlier) : b.ranges };
+}
+
+/** Each node's part of the session's ranges, by its name. */
+export function* rangeVersionsOf({ ranges }: Session): Generator<readonly [Key, VectorClock]> {
+  for (const [text, version] of ranges ?? [])
+    for (const [node, entries] of Map.groupBy(version, ([writer]) => writer.split(' ')[0] ?? ''))
+      yield [nameOf(node, text), new Map(entries)];
+}
+
+/** Whether a write of the key can change the range. In an index, that holds for every key under its prefix. */
+export const mayChangeRange = (range: ReadRange, key: Key): boolean =>
+  spaceOf(key) === range.space &&
+  (range.index.fields.length === 0
+    ? isInRange(range, localName(key))
+    : localName(key).startsWith(range.index.prefix));
+
+/** A key that `writer` has written, and that may belong into a range which `reader` has read without it. */
+export function phantomOf(reader: Session, writer: Session): Key | undefined {
+  if (reader.ranges === undefined) return undefined;
+  let ranges: readonly ReadRange[] | undefined;
+  for (const [key, written] of entriesToJoin(reader.writes, writer.writes)) {
+    if (covers(versionOf(reader.writes.get(key)), versionOf(written))) continue;
+    ranges ??= [...reader.ranges.keys()].flatMap((text) => rangeOfText(text) ?? []);
+    if (ranges.some((range) => mayChangeRange(range, key))) return key;
+  }
+  return undefined;
+}

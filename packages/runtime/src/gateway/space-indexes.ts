@@ -1,0 +1,142 @@
+/**
+ * Declares, lists and deletes the indexes of one space. The space's first storage node takes a change, so of two
+ * changes to one list only one counts, and the other is made again.
+ */
+import {
+  compareTexts,
+  fail,
+  indexesMaxOf,
+  indexNotFound,
+  isSameIndex,
+  type NamedIndex,
+  type Result,
+  type SpaceId,
+  type StorageId,
+  succeed,
+} from '@stormglass/core';
+import { nodesOfSpace } from '../messaging/position-scans.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { DeclaredIndex, IndexList } from '../protocol/values/query.ts';
+import type { ClusterCalls } from './cluster-calls.ts';
+
+export interface IndexState extends NamedIndex {
+  readonly status: 'building' | 'ready';
+}
+
+type Answer = MessageOf<'storage.indexes-result'>;
+
+/** The next indexes of a list, or `undefined` if it needs no change. */
+type Decide = (list: IndexList) => Result<readonly DeclaredIndex[] | undefined>;
+
+const newestOf = (answers: readonly Answer[]): IndexList =>
+  answers.reduce<IndexList>((a, { list }) => (list.revision > a.revision ? list : a), {
+    revision: 0,
+    indexes: [],
+  });
+
+/** Why these indexes cannot be added to those that a space has. Otherwise, the ones that it lacks. */
+export function indexesToAdd(
+  space: SpaceId,
+  present: readonly NamedIndex[],
+  wanted: readonly NamedIndex[],
+): Result<readonly NamedIndex[]> {
+  const added: NamedIndex[] = [];
+  for (const index of wanted) {
+    const other = present.find(({ name }) => name === index.name);
+    if (other === undefined) added.push(index);
+    else if (!isSameIndex(other, index)) {
+      const has = `${other.fields.join(', ')} of the prefix ${JSON.stringify(other.prefix)}`;
+      const detail = `The index ${index.name} has ${has}, and an index never changes. Use another name, or delete it first.`;
+      return fail({ type: 'name-taken', detail });
+    }
+  }
+  const max = indexesMaxOf(space);
+  if (present.length + added.length <= max) return succeed(added);
+  const detail = `The space ${space} may have ${max} indexes. Delete one that is no longer used.`;
+  return fail({ type: 'space-full', limit: 'indexes', detail });
+}
+
+export class SpaceIndexes {
+  readonly #calls: ClusterCalls;
+  readonly #space: SpaceId;
+
+  constructor(calls: ClusterCalls, space: SpaceId) {
+    this.#calls = calls;
+    this.#space = space;
+  }
+
+  /** By name. An index is ready once every node has built it. */
+  async list(): Promise<readonly IndexState[]> {
+    const answers = await this.#askAll();
+    const isReady = (id: string): boolean =>
+      answers.every(
+        ({ list, building }) => !building.includes(id) && list.indexes.some((one) => one.id === id),
+      );
+    return newestOf(answers)
+      .indexes.map(({ id, name, prefix, fields }): IndexState => {
+        return { name, prefix, fields, status: isReady(id) ? 'ready' : 'building' };
+      })
+      .toSorted((a, b) => compareTexts(a.name, b.name));
+  }
+
+  /** Adds all of them or none. Resolves with those that are new, which storage then builds. */
+  async create(wanted: readonly NamedIndex[]): Promise<Result<readonly NamedIndex[]>> {
+    let created: readonly NamedIndex[] = [];
+    const changed = await this.#change(({ revision, indexes }) => {
+      const added = indexesToAdd(this.#space, indexes, wanted);
+      if (!added.ok) return added;
+      if (added.value.length === 0) return succeed(undefined);
+      created = added.value;
+      const declared = created.map(({ name, prefix, fields }, at) => ({
+        id: `${revision + 1}.${at}`,
+        name,
+        prefix,
+        fields,
+      }));
+      return succeed([...indexes, ...declared]);
+    });
+    return changed.ok ? succeed(created) : changed;
+  }
+
+  /** Storage removes the entries in the background. */
+  delete(name: string): Promise<Result<undefined>> {
+    let id: string | undefined;
+    return this.#change(({ indexes }) => {
+      id ??= indexes.find((one) => one.name === name)?.id;
+      if (id === undefined) return fail(indexNotFound(name));
+      const others = indexes.filter((one) => one.id !== id);
+      return succeed(others.length < indexes.length ? others : undefined);
+    });
+  }
+
+  async #change(decide: Decide): Promise<Result<undefined>> {
+    const [first = ''] = nodesOfSpace(this.#calls.ring, this.#space);
+    for (;;) {
+      const list = newestOf(await this.#askAll());
+      const next = decide(list);
+      if (!next.ok) return next;
+      if (next.value === undefined) return succeed(undefined);
+      const { failure } = await this.#ask(first, {
+        revision: list.revision + 1,
+        indexes: next.value,
+      });
+      if (failure !== undefined) return fail(failure);
+    }
+  }
+
+  /** Brings the nodes that are behind up to date, so that a change is everywhere when it is answered. */
+  async #askAll(): Promise<readonly Answer[]> {
+    const nodes = nodesOfSpace(this.#calls.ring, this.#space);
+    const answers = await Promise.all(nodes.map((node) => this.#ask(node)));
+    const newest = newestOf(answers);
+    return Promise.all(
+      answers.map(async (answer, at) =>
+        answer.list.revision < newest.revision ? this.#ask(nodes[at] ?? '', newest) : answer,
+      ),
+    );
+  }
+
+  #ask(node: StorageId, list?: IndexList): Promise<Answer> {
+    return this.#calls.indexes(node, this.#space, list);
+  }
+}

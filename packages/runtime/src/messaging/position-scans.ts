@@ -1,0 +1,82 @@
+/**
+ * The scans of positions that a query makes, and the joining of their answers. Executors, the gateway and the
+ * storage node that gathers a joint scan all use these.
+ */
+import {
+  compareTexts,
+  joinAllClocks,
+  MAIN_SPACE,
+  qualify,
+  type QueryPlan,
+  type QueryStep,
+  type SpaceId,
+  type StorageId,
+} from '@stormglass/core';
+import type { Ownership } from '../ports/ownership.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { FoundPositions, PositionScan } from '../protocol/values/query.ts';
+
+/** The answer of a node that has no such index. */
+export const NO_POSITIONS: FoundPositions = { isReady: false, positions: [], count: 0 };
+
+/** The nodes that have keys of a space. The first of them decides about its indexes. */
+export function nodesOfSpace(ring: Ownership, space: SpaceId = MAIN_SPACE): readonly StorageId[] {
+  const first = ring.ownerOf('user', qualify(space, ''));
+  return space === MAIN_SPACE ? [first, ...ring.nodes.filter((node) => node !== first)] : [first];
+}
+
+/** Keys are spread by their hash, so a node seldom has more of a page than this. If it has, the plan asks again. */
+const shareOf = (limit: number, nodes: number): number =>
+  Math.min(limit, 2 * Math.ceil(limit / nodes) + 4);
+
+export function scanOfStep(
+  { method, query }: QueryPlan,
+  { limit, except }: Extract<QueryStep, { type: 'scan' }>,
+  of: {
+    readonly space: SpaceId | undefined;
+    readonly nodes: number;
+    readonly isValidated?: boolean;
+  },
+): Pick<MessageOf<'storage.scan'>, 'prefix' | 'limit'> & { readonly positions: PositionScan } {
+  const isCount = method === 'count';
+  return {
+    prefix: qualify(of.space, query.prefix ?? ''),
+    limit,
+    positions: {
+      method: isCount ? 'count' : 'query',
+      options: JSON.stringify(query),
+      share: isCount ? limit : shareOf(limit, of.nodes),
+      except,
+      isValidated: of.isValidated,
+    },
+  };
+}
+
+/** The one answer that a node with all these keys could have given. */
+export function joinPositions(
+  answers: readonly Pick<MessageOf<'storage.scan-result'>, 'found'>[],
+  limit: number,
+  isDescending: boolean,
+): FoundPositions {
+  const all = answers.map(({ found = NO_POSITIONS }) => found);
+  const index = all.find((one) => one.index !== undefined)?.index;
+  if (!all.every((one) => one.isReady && one.index?.id === index?.id))
+    return { ...NO_POSITIONS, index };
+  const compare = (a: string, b: string): number =>
+    isDescending ? compareTexts(b, a) : compareTexts(a, b);
+  // Beyond the end of an incomplete answer, that node's keys would be missing.
+  const [end] = all.flatMap((one) => one.end ?? []).toSorted(compare);
+  const positions = all
+    .flatMap((one) => one.positions)
+    .filter((position) => end === undefined || compare(position, end) <= 0)
+    .toSorted(compare);
+  const versions = all.flatMap(({ version }) => (version === undefined ? [] : [version]));
+  return {
+    index,
+    isReady: true,
+    positions: positions.slice(0, limit),
+    end: positions.length > limit ? positions[limit - 1] : end,
+    count: all.reduce((sum, { count }) => sum + count, 0),
+    version: versions.length === 0 ? undefined : joinAllClocks(versions),
+  };
+}

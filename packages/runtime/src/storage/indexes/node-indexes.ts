@@ -1,0 +1,142 @@
+/**
+ * The indexes of a storage node's keys (docs/protocol.md#indexes). Their definitions are in the node's own store,
+ * so they hold from the first write of a term, and a key's entries change in the batch of its value.
+ */
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  type Failure,
+  type Key,
+  oneAtATime,
+  positionsOf,
+  type SpaceId,
+  unqualify,
+} from '@stormglass/core';
+import type { Store, StoreEntry } from '../../ports/store.ts';
+import {
+  type IndexRecord,
+  indexRecord,
+  indexRecordEntry,
+  type StoredIndex,
+} from '../records/index-record.ts';
+import { parseJsonRecord } from '../records/json-record.ts';
+import { entryPrefixOf, INDEXES_PREFIX, parseStoreKey } from '../records/store-key.ts';
+import type { GroupCommit, StoreChanges } from '../values/group-commit.ts';
+import type { Tally } from '../values/tally.ts';
+
+interface NodeIndexesOptions {
+  readonly store: Store;
+  readonly tally: Tally;
+  readonly groupCommit: GroupCommit;
+}
+
+/** A space's next record, and the entries that change with it. */
+export interface IndexChange {
+  /** `undefined` removes the record. */
+  readonly record: IndexRecord | undefined;
+  /** Called when the batch begins, with the store keys of its values. */
+  readonly entries?: (written: ReadonlyMap<string, unknown>) => readonly StoreEntry[];
+  readonly removed?: readonly string[];
+}
+
+const NO_RECORD: IndexRecord = { revision: 0, indexes: [], swept: [] };
+const NO_BYTES = new Uint8Array();
+
+export const entryOf = (space: SpaceId, { id }: StoredIndex, position: string): StoreEntry => ({
+  key: entryPrefixOf(space, id) + position,
+  bytes: NO_BYTES,
+});
+
+export class NodeIndexes {
+  readonly #options: NodeIndexesOptions;
+  /** The durable records. */
+  readonly #records = new Map<SpaceId, IndexRecord>();
+  readonly #inTurn = oneAtATime();
+
+  constructor(options: NodeIndexesOptions) {
+    this.#options = options;
+  }
+
+  get spaces(): readonly SpaceId[] {
+    return [...this.#records.keys()];
+  }
+
+  /** Call when the tally is loaded. A damaged record counts as absent, until another node's list replaces it. */
+  async load(): Promise<void> {
+    const { store, tally } = this.#options;
+    if (tally.marks.hasIndexes !== true && !tally.isDamaged) return;
+    const range = { prefix: INDEXES_PREFIX, limit: Number.MAX_SAFE_INTEGER };
+    for (const { key, bytes } of await store.scan({ ...range, onDamaged: () => undefined }))
+      this.#records.set(key.slice(INDEXES_PREFIX.length), parseJsonRecord(indexRecord, bytes));
+    if (this.#records.size > 0) this.#mark();
+  }
+
+  of(space: SpaceId): IndexRecord {
+    return this.#records.get(space) ?? NO_RECORD;
+  }
+
+  /** Whether a qualified key is under the prefix of an index. */
+  covers(key: Key): boolean {
+    if (this.#records.size === 0) return false;
+    const { space, name } = unqualify(key);
+    return this.of(space).indexes.some(({ prefix }) => name.startsWith(prefix));
+  }
+
+  /** Adds to a batch the changes of a user key's entries. */
+  place(
+    storeKey: string,
+    before: CapsuleOrAbsent | undefined,
+    after: Capsule,
+    { entries, removed }: StoreChanges,
+  ): void {
+    if (this.#records.size === 0) return;
+    const { space, name } = unqualify(parseStoreKey(storeKey).key);
+    const indexes = this.of(space).indexes.filter(({ prefix }) => name.startsWith(prefix));
+    if (indexes.length === 0) return;
+    const [left, entered] = [positionsOf(indexes, name, before), positionsOf(indexes, name, after)];
+    for (const [at, index] of indexes.entries()) {
+      const [from, to] = [left[at], entered[at]];
+      if (from !== undefined && from !== to) removed.push(entryOf(space, index, from).key);
+      // A build leaves a key that is written meanwhile to that write.
+      if (to !== undefined && (from !== to || index.built !== true))
+        entries.push(entryOf(space, index, to));
+    }
+  }
+
+  /**
+   * Saves a change, which holds for all later batches. Resolves with its refusal, if any.
+   * @param decide runs when the earlier changes have ended; with `undefined` nothing changes
+   */
+  change(
+    space: SpaceId,
+    decide: (record: IndexRecord) => IndexChange | undefined,
+  ): Promise<Failure | undefined> {
+    return this.#inTurn(() => {
+      const change = decide(this.of(space));
+      return (
+        change && new Promise<Failure | undefined>((resolve) => this.#save(space, change, resolve))
+      );
+    });
+  }
+
+  #save(space: SpaceId, change: IndexChange, done: (failure?: Failure) => void): void {
+    const { record, entries, removed = [] } = change;
+    this.#mark();
+    this.#options.groupCommit.derive(
+      (written, changes) => {
+        changes.removed.push(...removed);
+        changes.entries.push(...(entries?.(written) ?? []));
+        if (record === undefined) changes.removed.push(INDEXES_PREFIX + space);
+        else changes.entries.push(indexRecordEntry(space, record));
+      },
+      done,
+      () => (record === undefined ? this.#records.delete(space) : this.#records.set(space, record)),
+    );
+  }
+
+  /** The mark spares a node without indexes a read at its start. */
+  #mark(): void {
+    const { tally } = this.#options;
+    if (tally.marks.hasIndexes !== true) tally.mark({ hasIndexes: true });
+  }
+}

@@ -1,0 +1,208 @@
+/**
+ * Knows which writes touch a range of positions: the durable ones since a numbered change, and those that are
+ * pending or prepared (docs/protocol.md#phantoms). It keeps nothing for an index that nobody validates.
+ */
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  hasValue,
+  isDeleted,
+  isInRange,
+  isMismatch,
+  joinCapsules,
+  type Key,
+  localName,
+  mayChangeRange,
+  type Position,
+  positionOf,
+  positionOfValue,
+  rangeWriterOf,
+  type ReadRange,
+  spaceOf,
+  type StorageId,
+  type VectorClock,
+} from '@stormglass/core';
+import type { WriteAdmission } from '../admission/write-admission.ts';
+import { isUserStoreKey, parseStoreKey, storeKeyOf } from '../records/store-key.ts';
+import type { NodeValues, ValueChange } from '../values/node-values.ts';
+import type { NodeIndexes } from './node-indexes.ts';
+
+interface RangeChangesOptions {
+  readonly id: StorageId;
+  readonly term: number;
+  readonly values: NodeValues;
+  readonly admission: WriteAdmission;
+  readonly indexes: NodeIndexes;
+}
+
+/** A durable change of a key's position. */
+export interface Move {
+  readonly key: Key;
+  readonly from: Position | undefined;
+  readonly to: Position | undefined;
+}
+
+type Source = Pick<ReadRange, 'space' | 'index'>;
+
+interface Follower {
+  readonly source: Source;
+  readonly onMove: (move: Move) => void;
+}
+
+const MOVES_KEPT = 10_000;
+
+/** The ranges of a space's keys share one source, since they share one order. */
+const sourceIdOf = ({ space, index }: Source): string => `${space}/${index.id ?? ''}`;
+
+const touches = (range: ReadRange, { from, to }: Move): boolean =>
+  from !== to && (isInRange(range, from) || isInRange(range, to));
+
+function moveOf(
+  { index }: Source,
+  key: Key,
+  before: CapsuleOrAbsent | undefined,
+  after: Capsule,
+): Move {
+  const name = localName(key);
+  return { key, from: positionOf(index, name, before), to: positionOf(index, name, after) };
+}
+
+/** Whether some of these writes, in some order, may change the key's place in the range. */
+export function mayTouch(
+  range: ReadRange,
+  key: Key,
+  held: CapsuleOrAbsent | undefined,
+  writes: readonly Capsule[],
+): boolean {
+  if (writes.length === 0 || !mayChangeRange(range, key)) return false;
+  if (range.index.fields.length === 0) return !hasValue(held) || writes.some(isDeleted);
+  if (held === undefined) return true;
+  const [only] = writes;
+  if (only !== undefined && writes.length === 1) {
+    const after = held === 'absent' ? only : joinCapsules(held, only);
+    return isMismatch(after) || touches(range, moveOf(range, key, held, after));
+  }
+  const from = positionOf(range.index, localName(key), held);
+  const mayWin = (value: string | null): boolean =>
+    touches(range, {
+      key,
+      from,
+      to: positionOfValue(range.index, localName(key), value ?? undefined),
+    });
+  return [...writes, ...(held === 'absent' ? [] : [held])].some(
+    (one) => one.kind !== 'register' || one.writes.some(({ value }) => mayWin(value)),
+  );
+}
+
+/** A large commit and one with replicas number their promises. */
+const isPartOf = (promise: string, commit: string | undefined): boolean =>
+  commit !== undefined &&
+  promise.startsWith(commit) &&
+  /^(?:$|[/@])/u.test(promise.slice(commit.length));
+
+export class RangeChanges {
+  readonly #options: RangeChangesOptions;
+  readonly #followers = new Set<Follower>();
+  /** The follower that keeps the moves of each validated source. */
+  readonly #logged = new Map<string, Follower>();
+  /** A ring of the last moves, each at its number. */
+  readonly #moves: (Move & { readonly sourceId: string })[] = [];
+  /** The number of the next move. A version has no entry of 0. */
+  #next = 1;
+
+  constructor(options: RangeChangesOptions) {
+    this.#options = options;
+  }
+
+  onDurable({ key, before, after }: ValueChange): void {
+    for (const { source, onMove } of this.#followers) {
+      if (spaceOf(key) !== source.space) continue;
+      const move = moveOf(source, key, before, after);
+      if (move.from !== move.to) onMove(move);
+    }
+  }
+
+  /** Reports each durable move, until the returned function is called. */
+  follow(source: Source, onMove: Follower['onMove']): () => void {
+    const follower = { source, onMove };
+    this.#followers.add(follower);
+    return () => void this.#followers.delete(follower);
+  }
+
+  /** This node's part in the version of a range, as it is now. */
+  versionOf({ space, index }: ReadRange): VectorClock {
+    const source = { space, index: index.id === undefined ? { prefix: '', fields: [] } : index };
+    const sourceId = sourceIdOf(source);
+    if (!this.#logged.has(sourceId)) {
+      this.#forgetDeleted();
+      const onMove = (move: Move): void => {
+        this.#moves[this.#next % MOVES_KEPT] = { ...move, sourceId };
+        this.#next += 1;
+      };
+      const follower = { source, onMove };
+      this.#logged.set(sourceId, follower);
+      this.#followers.add(follower);
+    }
+    return new Map([[this.#writer, this.#next]]);
+  }
+
+  /** A key that has entered or left the range since that version; `unknown` if this node cannot tell. */
+  movedSince(
+    range: ReadRange,
+    version: VectorClock,
+  ): { readonly key: Key } | 'unknown' | undefined {
+    const since = version.size === 1 ? version.get(this.#writer) : undefined;
+    const sourceId = sourceIdOf(range);
+    const isKept = this.#logged.has(sourceId) && this.#exists(range);
+    if (since === undefined || since < this.#next - MOVES_KEPT || !isKept) return 'unknown';
+    for (let number = since; number < this.#next; number += 1) {
+      const move = this.#moves[number % MOVES_KEPT];
+      if (move?.sourceId === sourceId && touches(range, move)) return move;
+    }
+    return undefined;
+  }
+
+  /** The keys whose writes are on their way to the disk, and touch the range. Each is at `from` until then. */
+  pendingIn(range: ReadRange): Move[] {
+    const { groupCommit, durable } = this.#options.values;
+    return groupCommit.unsaved().flatMap(([storeKey, capsule]) => {
+      const key = isUserStoreKey(storeKey) ? parseStoreKey(storeKey).key : undefined;
+      if (key === undefined || !mayChangeRange(range, key)) return [];
+      const move = moveOf(range, key, durable.get(storeKey), capsule);
+      return touches(range, move) ? [move] : [];
+    });
+  }
+
+  /** The keys whose prepared writes may touch the range, but for those of this commit. */
+  preparedIn(range: ReadRange, commit?: string): Key[] {
+    return this.#options.admission.prepared().flatMap(([key, promises]) => {
+      const writes = [...promises].flatMap(([id, capsule]) =>
+        isPartOf(id, commit) ? [] : [capsule],
+      );
+      return mayTouch(range, key, this.heldOf(key), writes) ? [key] : [];
+    });
+  }
+
+  /** The key's value including pending writes; `undefined` if it is not in memory. */
+  heldOf(key: Key): CapsuleOrAbsent | undefined {
+    const { groupCommit, durable } = this.#options.values;
+    const storeKey = storeKeyOf('user', key);
+    return groupCommit.pending(storeKey) ?? durable.get(storeKey);
+  }
+
+  get #writer(): string {
+    return rangeWriterOf(this.#options.id, this.#options.term);
+  }
+
+  #exists({ space, index: { id } }: Source): boolean {
+    return id === undefined || this.#options.indexes.of(space).indexes.some((one) => one.id === id);
+  }
+
+  #forgetDeleted(): void {
+    for (const [sourceId, follower] of this.#logged) {
+      if (this.#exists(follower.source)) continue;
+      this.#logged.delete(sourceId);
+      this.#followers.delete(follower);
+    }
+  }
+}

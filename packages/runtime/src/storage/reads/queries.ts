@@ -1,0 +1,139 @@
+/**
+ * Answers a scan of positions for this node's keys (docs/protocol.md#queries): after the writes under way that
+ * touch the range, and from one durable state.
+ */
+import {
+  type Key,
+  keyOfPosition,
+  mayChangeRange,
+  parseQueryText,
+  type QueryRange,
+  rangeOfQuery,
+  type ReadRange,
+  type SpaceId,
+} from '@stormglass/core';
+import { NO_POSITIONS } from '../../messaging/position-scans.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { FoundPositions, PositionScan } from '../../protocol/values/query.ts';
+import type { WriteAdmission } from '../admission/write-admission.ts';
+import type { NodeIndexes } from '../indexes/node-indexes.ts';
+import { parseStoreKey } from '../records/store-key.ts';
+import type { Replication } from '../replicas/replication.ts';
+import { expireDue, RangeWalk, type RangeWalkParts } from './range-walk.ts';
+
+interface QueriesParts extends RangeWalkParts {
+  readonly ports: Ports;
+  readonly admission: WriteAdmission;
+  readonly replication: Replication;
+  readonly indexes: NodeIndexes;
+}
+
+type Range = QueryRange & ReadRange;
+type Found = Omit<FoundPositions, 'index' | 'isReady'>;
+
+/** The entries that a count reads in one step. */
+const COUNT_STEP = 2_000;
+
+export class Queries {
+  readonly #parts: QueriesParts;
+
+  constructor(parts: QueriesParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * A wrong query gets the index and no positions, so that its sender finds the mistake.
+   * @param dueKeys resolves with the store keys that may be without a value; with `undefined` if any may be
+   */
+  async find(
+    space: SpaceId,
+    scan: PositionScan,
+    dueKeys: () => Promise<ReadonlySet<string> | undefined>,
+  ): Promise<FoundPositions> {
+    const query = parseQueryText(scan.method, scan.options);
+    if (!query.ok) return NO_POSITIONS;
+    const { index: name, prefix } = query.value;
+    const stored = () => this.#parts.indexes.of(space).indexes.find((one) => one.name === name);
+    const declared =
+      prefix === undefined ? stored() : { prefix, fields: [], id: undefined, built: true };
+    if (declared === undefined) return NO_POSITIONS;
+    const index = { id: declared.id, prefix: declared.prefix, fields: declared.fields };
+    const asked = rangeOfQuery(index, query.value);
+    if (!asked.ok || declared.built !== true) return { ...NO_POSITIONS, index };
+    const range = { ...asked.value, space, index };
+    await this.#afterWrites(range);
+    const due = await dueKeys();
+    const isOfRange = (storeKey: string): boolean =>
+      mayChangeRange(range, parseStoreKey(storeKey).key);
+    if (due !== undefined && due.size > 0) await expireDue(this.#parts, [...due].filter(isOfRange));
+    const found = await (scan.method === 'count'
+      ? this.#count(range, scan, due === undefined)
+      : this.#page(range, scan, due === undefined));
+    // The entries of an index that was deleted meanwhile are being removed.
+    return prefix === undefined && stored()?.id !== index.id
+      ? NO_POSITIONS
+      : { ...found, index, isReady: true };
+  }
+
+  /** A commit of which a part is visible elsewhere is prepared or pending here. */
+  async #afterWrites(range: Range): Promise<void> {
+    const { ports, changes, admission, values, replication } = this.#parts;
+    const isReplicated = (key: Key): boolean => mayChangeRange(range, key);
+    // Replicas neither add nor delete a key, and those of a new index's keys are being recalled.
+    if (range.index.id !== undefined && replication.owned.replicatedKeys().some(isReplicated))
+      await replication.owned.whenSteady();
+    const prepared = changes.preparedIn(range);
+    // A promise ends just before its write is joined, in the same turn.
+    if (prepared.length > 0)
+      await new Promise<void>((resolve) =>
+        admission.whenReleased(prepared, () => ports.timers.atTurnEnd(resolve)),
+      );
+    if (changes.pendingIn(range).length === 0) return;
+    const failure = await new Promise((resolve) => values.groupCommit.afterUnsaved(resolve));
+    // The part of a recorded commit that is refused gets its promise back.
+    if (failure !== undefined) await this.#afterWrites(range);
+  }
+
+  #versionOf(range: Range, { isValidated }: PositionScan): Found['version'] {
+    return isValidated === true ? this.#parts.changes.versionOf(range) : undefined;
+  }
+
+  #page(range: Range, scan: PositionScan, readsValues: boolean): Promise<Found> {
+    const walk = new RangeWalk(this.#parts, range, readsValues);
+    return walk
+      .next(Math.max(1, scan.share), (page) => ({
+        ...page,
+        count: 0,
+        version: this.#versionOf(range, scan),
+      }))
+      .finally(walk.close);
+  }
+
+  /** The count follows the moves within its earlier pages, so it is that of the last page's moment. */
+  async #count(range: Range, scan: PositionScan, readsValues: boolean): Promise<Found> {
+    const except = new Set(scan.except);
+    let count = 0;
+    const walk = new RangeWalk(this.#parts, range, readsValues, (key, change) => {
+      if (!except.has(key)) count += change;
+    });
+    const isCounted = (position: string): boolean =>
+      !except.has(keyOfPosition(range.index, position));
+    try {
+      for (;;) {
+        const limit = Math.min(COUNT_STEP, Math.max(1, scan.share - count) + except.size);
+        const found = await walk.next(limit, ({ positions, end }) => {
+          count += except.size === 0 ? positions.length : positions.filter(isCounted).length;
+          const isDone = end === undefined || count >= scan.share;
+          return isDone
+            ? { positions: [], count, version: this.#versionOf(range, scan) }
+            : undefined;
+        });
+        if (found !== undefined) return found;
+        // A store in this process answers at once, and a long count must not hold the thread.
+        await new Promise<void>((resolve) => this.#parts.ports.timers.inLaterTurn(resolve));
+      }
+    } finally {
+      walk.close();
+    }
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * Validates this node's part of the ranges that a commit has read, and keeps validated writers out of the ranges
+ * that other runs have locked (docs/protocol.md#phantoms).
+ */
+import {
+  type Capsule,
+  type Key,
+  rangeLockOf,
+  rangeOfName,
+  type ReadRange,
+  shownKeyOf,
+  type VectorClock,
+} from '@stormglass/core';
+import { nodesOfSpace } from '../../messaging/position-scans.ts';
+import type { Ownership } from '../../ports/ownership.ts';
+import type { Conflict } from '../../protocol/values/conflict.ts';
+import type { KeyLocks } from '../admission/key-locks.ts';
+import { mayTouch, type RangeChanges } from '../indexes/range-changes.ts';
+
+/** The part of a conflict that a range decides. */
+export type Phantom = Pick<Conflict, 'key' | 'because' | 'rangeLocks'>;
+
+interface RangeValidationParts {
+  readonly ring: Ownership;
+  readonly locks: KeyLocks;
+  readonly changes: RangeChanges;
+}
+
+export class RangeValidation {
+  readonly #parts: RangeValidationParts;
+
+  constructor(parts: RangeValidationParts) {
+    this.#parts = parts;
+  }
+
+  /** The second round. The commit's own prepared writes do not count. */
+  checkRead(name: Key, version: VectorClock, commit: string | undefined): Phantom | undefined {
+    const { changes } = this.#parts;
+    const range = rangeOfName(name);
+    if (range === undefined) return { key: '', because: 'changed' };
+    const moved = changes.movedSince(range, version);
+    if (moved !== undefined)
+      return this.#phantom(range, moved === 'unknown' ? shownKeyOf(name) : moved.key, 'changed');
+    const key = changes.pendingIn(range)[0]?.key ?? changes.preparedIn(range, commit)[0];
+    return key === undefined ? undefined : this.#phantom(range, key, 'prepared');
+  }
+
+  /** The first round, for a key that is in memory. */
+  checkWrite(key: Key, write: Capsule, holder: string): Phantom | undefined {
+    const { locks, changes } = this.#parts;
+    for (const name of locks.ranges) {
+      const range = (locks.holderOf(name) ?? holder) === holder ? undefined : rangeOfName(name);
+      if (range !== undefined && mayTouch(range, key, changes.heldOf(key), [write]))
+        return this.#phantom(range, key, 'locked');
+    }
+    return undefined;
+  }
+
+  #phantom(range: ReadRange, key: Key, because: Phantom['because']): Phantom {
+    const rangeLocks = nodesOfSpace(this.#parts.ring, range.space).map((node) =>
+      rangeLockOf(range, node),
+    );
+    return { key, because, rangeLocks };
+  }
+}
