@@ -30,6 +30,23 @@ interface Cloud {
    */
   list(prefix?: string, options?: { after?: string, limit?: number }): Promise<string[]>;
   /**
+   * Keys and their values in the order of an index, or of their names under a prefix. where has
+   * values for the leading fields, and gt, gte, lt or lte for the next. Each row is a read. A page
+   * has 100 rows, or limit, at most 1,000, and a cursor if more follow.
+   * @example await cloud.query({ prefix: 'log:', where: { $key: { gt: 'log:2026' } }, order: 'desc' })
+   */
+  query<T = Cloud.Value>(
+    query: { index?: string, prefix?: string, where?: Record<string, Cloud.Value>, order?: 'asc' | 'desc', limit?: number, cursor?: string },
+  ): Promise<{ rows: { key: string, value: T, expiresAt?: string }[], cursor?: string }>;
+  /**
+   * The number of rows that a query would have, with this session’s own writes. It walks what it
+   * counts, and stops at limit.
+   * @example await cloud.count({ prefix: 'seat:' })
+   */
+  count(
+    query: { index?: string, prefix?: string, where?: Record<string, Cloud.Value>, limit?: number },
+  ): Promise<number>;
+  /**
    * Writes. Visible to this session at once, to others when the invocation commits. At the causal
    * levels it replaces what this session has read of the key, else what its cache holds; what others
    * wrote at the same time is kept beside it. With ttlMs this version is deleted after so many

@@ -72,6 +72,25 @@ class Cloud:
 
         >>> cloud.list("fruit:", limit=2)
         """
+    def query(
+        self, *,
+        index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None, order: str | None = None, limit: int | None = None, cursor: str | None = None
+    ) -> dict[str, Any]:
+        """Keys and their values in the order of an index, or of their names under a prefix. where has
+        values for the leading fields, and gt, gte, lt or lte for the next. Each row is a read. A
+        page has 100 rows, or limit, at most 1,000, and a cursor if more follow.
+
+        >>> cloud.query(prefix="log:", where={"$key": {"gt": "log:2026"}}, order="desc")["rows"]
+        """
+    def count(
+        self, *,
+        index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None, limit: int | None = None
+    ) -> int:
+        """The number of rows that a query would have, with this session’s own writes. It walks what it
+        counts, and stops at limit.
+
+        >>> cloud.count(prefix="seat:")
+        """
     def put(self, key: str, value: Any, *, ttl_ms: float | None = None) -> None:
         """Writes. Visible to this session at once, to others when the invocation commits. With ttl_ms
         this version is deleted after so many milliseconds.
