@@ -4,7 +4,7 @@
 import { statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Readings, Usage } from '@stormglass/contract';
-import { SPACE_LIMITS } from '@stormglass/core';
+import { MAIN_SPACE, SPACE_LIMITS } from '@stormglass/core';
 import { INVOCATIONS_MAX, MAIL_BACKLOG_BYTES_MAX, type SpaceUsage } from '@stormglass/runtime';
 import type { Source } from '../adapters/cluster/gauges.ts';
 import { HISTORY_FOLDER, NODES_FOLDER } from '../data/folder-layout.ts';
@@ -61,6 +61,16 @@ async function suspendedOf({ invocations: { accepted } }: SpaceServices): Promis
   return count === undefined ? {} : { work: { suspended: { count } } };
 }
 
+/** Only the controller asks the storage nodes, wherever they are. */
+async function answersOf({ main }: ServerSpaces): Promise<readonly Readings[]> {
+  if (!main.services.invocations.accepted.isLeading) return [];
+  return (await main.cluster.client.usageByNode(MAIN_SPACE)).flatMap(({ id, totals }) => {
+    const { answerBytes: used, answerBytesMax: limit, answersKeptMs: keepsMs } = totals ?? {};
+    if (used === undefined || limit === undefined) return [];
+    return { budgets: { answers: { used, limit, ...(used > 0 && { of: id, keepsMs }) } } };
+  });
+}
+
 /** @param ofHttp the budgets of the machine's ports */
 export function gaugeSourcesOf(spaces: ServerSpaces, ofHttp: () => Readings): readonly Source[] {
   const { cluster, services: main } = spaces.main;
@@ -85,6 +95,7 @@ export function gaugeSourcesOf(spaces: ServerSpaces, ofHttp: () => Readings): re
     { read: ofProcess },
     { read: () => Promise.all(foldersOf(spaces).map(diskOf)) },
     { read: () => main.history.readings() },
+    { read: () => answersOf(spaces) },
     {
       read: async () => (await Promise.all(opened().map(({ readings }) => readings()))).flat(),
     },

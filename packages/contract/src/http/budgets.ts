@@ -77,6 +77,13 @@ export const BUDGETS = {
     atLimit: 'Further responses are not recorded, so a new attempt fails at their unsafe requests.',
     remedy: 'Spread the requests over several runs.',
   },
+  answers: {
+    title: 'Large answers kept for idempotency keys',
+    unit: 'bytes',
+    atLimit: 'A repeat of the oldest requests gets 409 in place of its answer, and does not run.',
+    remedy: 'Put large results into keys.',
+    keepsMsMin: 60 * MINUTE_MS,
+  },
   history: {
     title: 'History',
     unit: 'bytes',

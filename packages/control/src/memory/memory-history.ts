@@ -37,8 +37,12 @@ export class MemoryHistory implements HistoryPort {
   lastOrdinal = 0;
   /** The records that were added one by one. */
   runsHandled = 0;
+  /** Of the saved runs it shows only the last so many, as a full history does. */
+  runsMax = Infinity;
   readonly #options: MemoryHistoryOptions;
   readonly #runs = new Map<InvocationId, RunRecord>();
+  /** The saved runs → how many were saved before. */
+  readonly #saved = new Map<InvocationId, number>();
   readonly #block: RunRecord[] = [];
   readonly #inTurn = oneAtATime();
 
@@ -46,11 +50,20 @@ export class MemoryHistory implements HistoryPort {
     this.#options = options;
   }
 
+  get isFull(): boolean {
+    return this.#saved.size > this.runsMax;
+  }
+
+  hasForgotten(id: InvocationId): boolean {
+    return (this.#saved.get(id) ?? Infinity) < this.#saved.size - this.runsMax;
+  }
+
   async open(): Promise<void> {
     const { store, codec } = this.#options;
     const stored = await store.scan({ prefix: HISTORY_PREFIX, limit: Number.MAX_SAFE_INTEGER });
     for (const run of stored.flatMap(({ bytes }) => parseRuns(codec.decode(bytes)))) {
       this.#runs.set(run.id, run);
+      this.#noteSaved(run);
       this.addOrdinal(run.ordinal);
     }
     this.isRecording = true;
@@ -99,7 +112,8 @@ export class MemoryHistory implements HistoryPort {
   readonly addLost = (): void => undefined;
   readonly addResponse = (): void => undefined;
   readonly trace = async (): Promise<undefined> => undefined;
-  readonly find = async (id: InvocationId): Promise<RunRecord | undefined> => this.#runs.get(id);
+  readonly find = async (id: InvocationId): Promise<RunRecord | undefined> =>
+    this.hasForgotten(id) ? undefined : this.#runs.get(id);
 
   readonly matcherOf =
     ({ status }: RunFilter) =>
@@ -109,9 +123,11 @@ export class MemoryHistory implements HistoryPort {
   readonly reader = (): RunQueries | undefined => (this.isRecording ? this.#queries : undefined);
 
   readonly #queries: RunQueries = {
-    known: async (ids) => ids.filter((id) => this.#runs.has(id)),
+    known: async (ids) => ids.filter((id) => this.#runs.has(id) && !this.hasForgotten(id)),
     list: async (filter) => ({
-      runs: [...this.#runs.values()].filter(this.matcherOf(filter)),
+      runs: [...this.#runs.values()]
+        .filter(this.matcherOf(filter))
+        .filter(({ id }) => !this.hasForgotten(id)),
       reached: 0,
     }),
     count: notKept,
@@ -121,6 +137,10 @@ export class MemoryHistory implements HistoryPort {
     marks: notKept,
     pin: notKept,
   };
+
+  #noteSaved({ id }: RunRecord): void {
+    if (!this.#saved.has(id)) this.#saved.set(id, this.#saved.size);
+  }
 
   #write(): Promise<void> {
     const { store, codec, onRecorded } = this.#options;
@@ -133,7 +153,9 @@ export class MemoryHistory implements HistoryPort {
       if (runs.length === 0) return;
       const isSaved = await store.save(entries).then(() => true, ignoreRefusal);
       this.isFailing = isSaved !== true;
-      if (isSaved === true) onRecorded(runs.map(({ id }) => id));
+      if (isSaved !== true) return;
+      for (const run of runs) this.#noteSaved(run);
+      onRecorded(runs.map(({ id }) => id));
     });
   }
 }

@@ -49,6 +49,7 @@ import {
 import { missingKeyText } from './limit-keys.ts';
 import { type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
+import { OwnAnswers } from './own-answers.ts';
 import { isPinned, lineOfRun, NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf } from './run.ts';
 import { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
@@ -95,6 +96,7 @@ export class AcceptedRuns {
   readonly programs: KeptPrograms;
   readonly handlers: FailureHandlers;
   readonly timer: DueTimer;
+  readonly answers: OwnAnswers;
   readonly #deps: AcceptedRunsDependencies;
   readonly #records: RunRecords;
   #withWaits = 0;
@@ -104,6 +106,7 @@ export class AcceptedRuns {
     const { cluster, scope, masking, nowMs, onBug } = deps;
     this.#deps = deps;
     this.#records = records;
+    this.answers = new OwnAnswers(cluster);
     this.store = new RunStore(cluster, masking, nowMs);
     this.dispatch = new Dispatch({ ...deps, space: cluster.space }, (id) => this.#carry(id));
     const { hasRoom } = this.dispatch;
@@ -123,7 +126,7 @@ export class AcceptedRuns {
       onStep: (before, after, effects) => this.#onStep(before, after, effects),
     });
     this.limits = new RunLimits({
-      ...{ scope, nowMs, onBug, table: this.table, allLimited: deps.catalog.allLimited },
+      ...{ scope, nowMs, onBug, table: this.table, allLimited: () => deps.catalog.allLimited() },
       heldMax: this.dispatch.budgets.heldMax,
       suspendedOf: (dag) => this.store.suspended.idsOf(dag),
     });
@@ -179,6 +182,7 @@ export class AcceptedRuns {
     this.#withWaits += counted;
     const isNew = !this.table.isBusy(saved.id);
     if (isNew) this.limits.expect(run);
+    this.answers.onAccepted(saved.id);
     try {
       await this.table.accept(run, () => ({
         type: 'accepted',
@@ -364,7 +368,7 @@ export class AcceptedRuns {
       case 'checkpoint': {
         const waits = openWaitsOf(withState(effect.after, { kept: new Map() }), masking, true);
         emit({ kind: 'invocation.suspended', space, invocation: segment, waits });
-        this.#discardAnswer(segment);
+        this.answers.discard(segment);
         return this.#leaveSegment(before);
       }
       case 'begin':
@@ -400,7 +404,7 @@ export class AcceptedRuns {
         return this.#deps.onSettled(record, true);
       }
       case 'discard':
-        return this.#discardAnswer(segment);
+        return this.answers.discard(segment);
       case 'wake':
         return undefined;
     }
@@ -432,12 +436,6 @@ export class AcceptedRuns {
     return keptGiven(
       checkpoint ? mapGiven(checkpoint, masking.unseal) : valuesOf(masking, run).given,
     );
-  }
-
-  #discardAnswer(segment: InvocationId): void {
-    const { machines, gateway } = this.#deps.cluster;
-    // In a cluster, a second run may be under way on another machine.
-    if (machines.isAlone) gateway.discardAnswer(acceptedIdentity(segment).key);
   }
 
   async #recall(run: Run): Promise<unknown> {
@@ -477,6 +475,7 @@ export class AcceptedRuns {
   ): Promise<unknown> {
     const { cluster, catalog, history, masking } = this.#deps;
     const { id, request, waiting, answer } = stored;
+    this.answers.onAccepted(id);
     // The records of the first releases have neither.
     const program =
       stored.program === undefined

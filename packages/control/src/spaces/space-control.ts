@@ -59,6 +59,8 @@ export interface SpaceControlDependencies extends Pick<
   /** Wakes the schedules and the paused runs; by default the cluster's timers. */
   readonly timers?: Scope['timers'] | undefined;
   readonly budgets?: QueueBudgets | undefined;
+  /** How many invocations the queue takes a scheduler to have room for. */
+  readonly capacity?: number | undefined;
   readonly refusalBySla?: RefusalOf | undefined;
   readonly refusalByLag?: RefusalOf | undefined;
   /** By default, runs that multiply are not slowed. */
@@ -129,7 +131,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     ...{ cluster, schedulers, machine, catalog, history, masking, nowMs, onBug },
     scope: { timers: deps.timers ?? ports.timers, signal },
     endpoints: deps.endpoints,
-    budgets: deps.budgets,
+    ...{ budgets: deps.budgets, capacity: deps.capacity },
     bindHandler: (target, values) =>
       bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? 'event' : name)),
     facts: responses,

@@ -19,19 +19,21 @@ const spaceOfNote = (note: Note): SpaceId =>
 
 /** Returns the function that has a note removed from the node. Notes that come meanwhile go together. */
 function removerOf({ client, ports }: ControlCluster, scope: Scope, node: StorageId) {
-  const due: Note[] = [];
+  const due: { readonly note: Note; readonly onRemoved?: (() => void) | undefined }[] = [];
   let isRemoving = false;
   const removeAll = async (): Promise<void> => {
     while (due.length > 0 && !scope.signal.aborted) {
-      const notes = due.splice(0, REMOVED_AT_ONCE_MAX);
+      const taken = due.splice(0, REMOVED_AT_ONCE_MAX);
+      const notes = taken.map(({ note }) => note);
       const remove = async () =>
         (await client.notes.remove(node, notes)) === undefined || undefined;
-      await repeat(scope, remove, PAUSE_MS);
+      if ((await repeat(scope, remove, PAUSE_MS)) === true)
+        for (const { onRemoved } of taken) onRemoved?.();
     }
     isRemoving = false;
   };
-  return (note: Note): void => {
-    due.push(note);
+  return (note: Note, onRemoved?: () => void): void => {
+    due.push({ note, onRemoved });
     if (isRemoving) return;
     isRemoving = true;
     removeAll().catch(ports.onBug);

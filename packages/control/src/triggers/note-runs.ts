@@ -12,6 +12,7 @@ import {
   must,
   oneAtATime,
   type Result,
+  segmentOfId,
   START_LIMITS,
 } from '@stormglass/core';
 import {
@@ -45,7 +46,7 @@ const WITHOUT_PAUSES: LoopSettings = {
 };
 
 /** Takes a note that has done its work. */
-export type OnDone = (note: Note) => void;
+type OnDone = (note: Note) => void;
 
 interface Change {
   readonly note: ChangeNote;
@@ -130,9 +131,18 @@ export class NoteRuns {
   /**
    * Resolves when each note has its run, is slowed, or waits for an earlier run of its key. In `main` that
    * may take as long as the queue is full.
+   * @param remove calls `onRemoved` when the note is gone for good
    */
-  async take(notes: readonly Note[], onDone: OnDone): Promise<void> {
+  async take(
+    notes: readonly Note[],
+    remove: (note: Note, onRemoved: () => void) => void,
+  ): Promise<void> {
     const { cluster, invocations } = this.#deps;
+    const onDone: OnDone = (note) =>
+      remove(note, () => {
+        const starter = note.kind === 'start' && invocations.whenSettled(segmentOfId(note.by).run);
+        invocations.accepted.answers.onNoteRemoved(note.id, starter instanceof Promise);
+      });
     const scope = await this.#started.promise;
     const known = await invocations.known(
       notes.flatMap(({ kind, id }) => (kind === 'signal' ? [] : id)),

@@ -110,6 +110,8 @@ const usageResult = z.object({
       /** The large answers in the fuller of the two budgets of `main`, and its limit. */
       answerBytes: z.number().optional(),
       answerBytesMax: z.number().optional(),
+      /** The age that the last answer which they have dropped would have now. */
+      answersKeptMs: z.number().optional(),
     })
     .optional(),
 });

@@ -1,56 +1,34 @@
 /**
- * The promises of run limits (docs/protocol.md#run-limits). A run certainly has its place from the first call
- * of its function until that call's work is done, so only those times are compared.
+ * The promises of run limits (docs/limits.md). A run certainly has its place from the first call of its
+ * function until that call's work is done, so only those times are compared.
  */
 import type { RunLimit } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
-import { type LimitedRun, type LimitedStep, turnNameOf } from '../schedule/limited-step.ts';
+import { LIMITED_NODES, type LimitedStep } from '../schedule/limited-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
+import { HELD_RULES } from './check-held-runs.ts';
+import {
+  isInOneTerm,
+  isRefusal,
+  type Rule,
+  sharesCount,
+  type Turn,
+  type Turns,
+  turnsOf,
+} from './limited-turns.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
-
-interface Turn extends LimitedRun {
-  readonly name: string;
-  readonly outcome: string | undefined;
-  readonly isAccepted: boolean;
-  /** At rest, if it was accepted. */
-  readonly status: string | undefined;
-  /** The times of the calls of each node. */
-  readonly first: readonly number[];
-  readonly last: readonly number[];
-}
-
-function turnsOf(history: SimHistory, step: LimitedStep): readonly Turn[] {
-  const requests = history.filter((one) => one.kind === 'requested');
-  const lookUps = history.filter((one) => one.kind === 'looked-up');
-  const calls = history.filter((one) => one.kind === 'service-call');
-  return step.runs.map((run, index) => {
-    const name = turnNameOf(step.name, index);
-    const { outcome, isAccepted = false } = requests.find((one) => one.name === name) ?? {};
-    const { status } = lookUps.find((one) => one.name === name && one.isLast) ?? {};
-    const timesOf = (node: string) =>
-      calls.flatMap((one) => (one.name === turnNameOf(step.name, index, node) ? one.atUs : []));
-    return {
-      ...run,
-      name,
-      outcome,
-      isAccepted,
-      status,
-      first: timesOf('first'),
-      last: timesOf('last'),
-    };
-  });
-}
 
 /** The stretches in which the run has a place under this limit. */
 function spansOf(
   step: LimitedStep,
   limit: RunLimit,
-  turn: Turn,
+  { first, last, workMs, status, marks }: Turn,
 ): readonly (readonly [number, number])[] {
-  const { first, last, workMs } = turn;
-  const hasSucceeded = turn.isAccepted ? turn.status === 'succeeded' : turn.outcome === 'ok';
-  if (!hasSucceeded || first[0] === undefined || last[0] === undefined) return [];
+  if (first[0] === undefined) return [];
+  if (limit.whileSuspended === true && marks.first !== undefined && marks.handler !== undefined)
+    return [[first[0], marks.handler.atUs + workMs * 1_000]];
+  if (status !== 'succeeded' || last[0] === undefined) return [];
   if (step.waitMs === undefined || limit.whileSuspended === true)
     return [[first[0], last[0] + workMs * 1_000]];
   // A segment that was lost with its controller gets its place anew, after those that were resumed.
@@ -59,78 +37,187 @@ function spansOf(
   );
 }
 
-function* overlaps(step: LimitedStep, turns: readonly Turn[]): Iterable<string> {
-  for (const limit of step.limits) {
+function* overlaps({ step, turns, liftedUs, meet }: Turns): Iterable<string> {
+  for (const limit of step.limits.filter(({ concurrent }) => concurrent)) {
     const spans = turns.flatMap((turn) =>
       spansOf(step, limit, turn).map((span) => ({ turn, span })),
     );
-    for (const { turn, span } of spans) {
-      const beside = spans
-        .filter((other) => limit.key === undefined || other.turn.key === turn.key)
-        .filter(({ span: [fromUs, untilUs] }) => fromUs <= span[0] && span[0] < untilUs);
-      if (beside.length > (limit.concurrent ?? Infinity))
-        yield `has run ${beside.map((one) => one.turn.name).join(' and ')} at once`;
+    for (const { turn, span } of spans.filter((one) => one.span[0] < liftedUs)) {
+      const others = spans.filter((one) => one.turn !== turn && sharesCount(limit, one.turn, turn));
+      const beside = others.filter(({ span: [from, until] }) => from <= span[0] && span[0] < until);
+      if (beside.length >= (limit.concurrent ?? Infinity))
+        yield `has run ${beside.map((one) => one.turn.name).join(' and ')} and ${turn.name} at once`;
+      for (const { turn: other } of others.filter((one) => one.span[0] < span[0]))
+        meetTurns(limit, other, turn, meet);
     }
   }
 }
 
-/** With room for several, the second may reach its worker first. */
-function* overtakings({ limits }: LimitedStep, turns: readonly Turn[]): Iterable<string> {
-  if (limits[0]?.concurrent !== 1) return;
-  for (const [index, { name, key, status, first }] of turns.entries()) {
-    const isBefore = (later: Turn) => (later.first[0] ?? Infinity) < (first[0] ?? 0);
-    const passing = turns.slice(index + 1).find((later) => later.key === key && isBefore(later));
-    if (status === 'succeeded' && passing !== undefined)
-      yield `has begun ${passing.name} before ${name}`;
+function meetTurns({ key, whileSuspended }: RunLimit, before: Turn, turn: Turn, meet: Meet): void {
+  meet('a limit without a key counts all runs together', before.count !== turn.count);
+  if (key === undefined) return;
+  const kinds = new Set([typeof before.key, typeof turn.key]);
+  meet('the runs of one key take turns');
+  meet('a suspended run keeps its place', whileSuspended === true);
+  meet(
+    'a suspended run frees its place',
+    !whileSuspended && (turn.first[0] ?? 0) < (before.last[0] ?? 0),
+  );
+  meet(
+    'a failed run keeps its place until its handler has ended',
+    before.marks.handler !== undefined,
+  );
+  meet('runs without a value share one count', turn.count === undefined);
+  meet('7 and "7" are one value', kinds.has('number') && kinds.has('string'));
+  meet('a $ref is counted by its name', kinds.has('object') && kinds.has('string'));
+}
+
+/** With room for several, the second may reach its worker first. A start may take long to arrive. */
+function* overtakings({ step, turns, liftedUs, meet }: Turns): Iterable<string> {
+  if (step.limits[0]?.concurrent !== 1) return;
+  for (const [index, { name, count, status, first }] of turns.entries()) {
+    if (status !== 'succeeded') continue;
+    const later = turns.slice(index + 1).filter((one) => one.count === count);
+    const passing = later.find(
+      (one) => (one.first[0] ?? Infinity) < Math.min(first[0] ?? 0, liftedUs),
+    );
+    if (passing !== undefined) yield `has begun ${passing.name} before ${name}`;
+    const waited = later.filter(({ requests }) => (requests[0]?.atUs ?? 0) < (first[0] ?? 0));
+    meet(
+      'held runs begin in the order of their 202s',
+      waited.some(({ isAccepted }) => isAccepted),
+    );
   }
 }
 
-function* unfinished(turns: readonly Turn[]): Iterable<string> {
-  for (const { name, isAccepted, status, manner } of turns)
-    if (isAccepted && status !== 'succeeded' && !(manner === 'cancelled' && status === 'cancelled'))
+/** With one place, whatever has begun earlier had committed before. */
+function* staleReads({ step, history, turns, liftedUs, meet }: Turns): Iterable<string> {
+  if (step.limits[0]?.concurrent !== 1) return;
+  const calls = turns.flatMap((turn) =>
+    LIMITED_NODES.flatMap((node) => {
+      const mark = turn.marks[node];
+      return mark === undefined ? [] : { ...mark, turn, name: `${turn.name}/${node}` };
+    }),
+  );
+  for (const { turn, name, atUs, saw } of calls.filter((one) => one.atUs < liftedUs))
+    for (const earlier of calls) {
+      const { count, status } = earlier.turn;
+      if (earlier.turn === turn || count !== turn.count || earlier.atUs >= atUs) continue;
+      // What a lost machine or controller still runs has no place.
+      if (status !== 'succeeded' || !isInOneTerm(history, earlier.atUs, atUs)) continue;
+      if (!saw.includes(earlier.name))
+        yield `has not read the writes of ${earlier.name} at ${name}`;
+      meet('a run reads what the earlier ones under its limit have committed');
+    }
+}
+
+/** A run begins between its request and its first call. */
+function* tooOften({ step, history, turns, liftedUs, meet }: Turns): Iterable<string> {
+  const begun = turns.flatMap((turn) => {
+    const [askedUs, calledUs] = [turn.requests[0]?.sinceUs ?? 0, turn.first[0] ?? Infinity];
+    return calledUs < liftedUs ? { turn, askedUs, calledUs } : [];
+  });
+  for (const limit of step.limits) {
+    const { runs, perMs } = limit;
+    if (runs === undefined || perMs === undefined) continue;
+    for (const { turn, askedUs } of begun) {
+      const since = begun.filter(
+        (one) => one.askedUs >= askedUs && sharesCount(limit, one.turn, turn),
+      );
+      const tooManyUs = since.map(({ calledUs }) => calledUs).toSorted((a, b) => a - b)[runs];
+      if (tooManyUs === undefined || !isInOneTerm(history, askedUs, tooManyUs)) continue;
+      // The clock of a controller may be fast.
+      if (tooManyUs - askedUs < perMs * 990)
+        yield `has begun ${runs + 1} runs in ${(tooManyUs - askedUs) / 1_000} ms, from ${turn.name} on`;
+      meet('no more runs begin in a period than its rate allows');
+      meet(
+        'a run counts once for a rate',
+        since.some((one) => one.turn.last[0] && step.waitMs),
+      );
+    }
+  }
+}
+
+function* unfinished({ step, history, all, final, meet }: Turns): Iterable<string> {
+  for (const { name, isAccepted, status, manner, fails, requests, first, marks } of all) {
+    const isCancelled =
+      status === 'cancelled' && (manner === 'cancelled' || final?.what === 'cancel');
+    if (isAccepted && status !== (fails === true ? 'failed' : 'succeeded') && !isCancelled)
       yield `has left ${name} ${status ?? 'unknown'}`;
-  for (const { name, outcome, first } of turns)
-    if (outcome === 'too-many-runs' && first.length > 0) yield `has run ${name}, which it refused`;
+    const takenUs = requests.find((one) => !isRefusal(one))?.sinceUs ?? Infinity;
+    if ((first[0] ?? Infinity) < takenUs) yield `has run ${name}, which it refused`;
+    const [one, again] = requests;
+    if (one?.outcome === 'function-failed' && fails !== true) yield `has failed at ${name}`;
+    meet(
+      'a 429 leaves the idempotency key unused',
+      one?.outcome === 'too-many-runs' && !!again?.isAccepted,
+    );
+    meet('the limit of a function does not apply to a node', marks.last !== undefined);
+    const isLeft = (entry: SimHistory[number]): boolean =>
+      entry.kind === 'looked-up' && entry.name === name && entry.status === 'suspended';
+    const isResumed = step.finally === 'resumes all' && status === 'succeeded';
+    meet('a resume that finds its line crowded goes on', isResumed && history.some(isLeft));
+  }
 }
 
 /** The step's client sends one request after another, so only earlier runs can have a limit's places. */
-function* needlessRefusals({ limits }: LimitedStep, turns: readonly Turn[]): Iterable<string> {
-  for (const [index, { name, key, outcome }] of turns.entries()) {
-    if (outcome !== 'too-many-runs') continue;
-    const admitted = turns.slice(0, index).filter((one) => one.outcome !== 'too-many-runs');
-    const mayBeReached = (limit: RunLimit): boolean => {
-      const counted = admitted.filter((one) => limit.key === undefined || one.key === key);
-      const open = counted.filter((one) => one.isAccepted || one.outcome !== 'ok');
+function* needlessRefusals({ step, all, heldMax, meet }: Turns): Iterable<string> {
+  for (const [index, turn] of all.entries()) {
+    const { name, manner, requests } = turn;
+    const admitted = all.slice(0, index).filter((one) => !one.isRefused && one.manner !== 'dry');
+    const mayBeReached = (limit: RunLimit, isAsync: boolean): boolean => {
+      const counted = admitted.filter((one) => sharesCount(limit, one, turn));
+      const open = counted.filter((one) => one.isAccepted || one.status === undefined);
+      if (isAsync) return open.length >= heldMax;
       return (
         counted.length >= (limit.runs ?? Infinity) || open.length >= (limit.concurrent ?? Infinity)
       );
     };
-    if (!limits.some(mayBeReached)) yield `has refused ${name}, although every limit had a place`;
+    for (const [number, { outcome }] of requests.entries()) {
+      const isRepeat = number > 0 && requests[0]?.outcome === 'ok';
+      const isAsync = manner === 'accepted' || manner === 'cancelled' || (number > 0 && !isRepeat);
+      const isReached = step.limits.some((limit) => mayBeReached(limit, isAsync));
+      const isFree = isRepeat || manner === 'dry' || manner === 'started';
+      if (outcome === 'too-many-runs' && (isFree || !isReached))
+        yield `has refused ${name}, although every limit had a place`;
+      meet('a limit refuses a caller', outcome === 'too-many-runs' && !isAsync);
+      meet('no limit applies to a dry run', manner === 'dry' && isReached && outcome === 'ok');
+      meet('no limit applies to a replayed answer', isRepeat && outcome === 'ok');
+    }
   }
 }
 
+const RULES: readonly Rule[] = [
+  overlaps,
+  overtakings,
+  staleReads,
+  tooOften,
+  needlessRefusals,
+  unfinished,
+  ...HELD_RULES,
+];
+
 export function checkLimits(
   history: SimHistory,
-  { clients }: Scenario,
+  { clients, budgets }: Scenario,
   meet: Meet = UNCOUNTED,
 ): readonly Violation[] {
   if (!history.some((entry) => entry.kind === 'effects')) return [];
   const steps = clients.flat().filter((step) => step.do === 'limited');
   return steps.flatMap((step) => {
-    const turns = turnsOf(history, step);
-    const keys = turns.filter(({ status }) => status === 'succeeded').map(({ key }) => key);
-    const isShared = new Set(keys).size < keys.length;
-    meet('the runs of one key take turns', isShared);
-    meet('a suspended run keeps its place', isShared && step.limits[0]?.whileSuspended === true);
-    meet(
-      'a limit refuses a caller',
-      turns.some(({ outcome }) => outcome === 'too-many-runs'),
-    );
-    return [
-      ...overlaps(step, turns),
-      ...overtakings(step, turns),
-      ...needlessRefusals(step, turns),
-      ...unfinished(turns),
-    ].map((wrong) => ({ kind: 'run-limit', sentence: `${step.name} ${wrong}` }));
+    const all = turnsOf(history, step);
+    const own = history.filter((entry) => 'name' in entry && entry.name === step.name);
+    const final = own
+      .filter((entry) => entry.kind === 'requested')
+      .find(({ what }) => what === 'cancel' || what === 'lift limits');
+    const turns: Turns = {
+      ...{ step, history, all, final, meet },
+      turns: all.filter(({ manner }) => manner !== 'dry'),
+      looks: own.filter((entry) => entry.kind === 'held-runs'),
+      liftedUs: final?.what === 'lift limits' ? final.sinceUs : Infinity,
+      heldMax: budgets?.queue?.heldMax ?? Infinity,
+    };
+    const wrong = new Set(RULES.flatMap((rule) => [...rule(turns)]));
+    return Array.from(wrong, (what) => ({ kind: 'run-limit', sentence: `${step.name} ${what}` }));
   });
 }

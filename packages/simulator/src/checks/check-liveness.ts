@@ -78,6 +78,9 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
         // `checkLimits` judges whether the limit was reached.
         if (entry.failure?.type === 'too-many-runs' && limited.has(entry.key))
           return hang(entry, faults);
+        // `checkBudgets` judges whether the queue was full.
+        if (entry.failure?.type === 'overloaded' && entry.waiting !== undefined)
+          return hang(entry, faults);
         if (entry.failure?.type === 'retry-does-not-fit' && committing.has(entry.key))
           return hang(entry, faults);
         return [...hang(entry, faults), ...unexcusedFailure(entry, faults)];

@@ -17,6 +17,7 @@ import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkNotes } from './check-notes.ts';
 import { checkPayments } from './check-payments.ts';
+import { checkBudgets } from './check-budgets.ts';
 import { checkLimits } from './check-limits.ts';
 import { checkOrders } from './check-orders.ts';
 import { checkRepeats } from './check-repeats.ts';
@@ -64,6 +65,7 @@ const violationsOfKept = (
   ...checkWaits(history, scenario, meet),
   ...checkOrders(history, scenario, meet),
   ...checkLimits(history, scenario, meet),
+  ...checkBudgets(history, scenario, meet),
   ...checkExits(history, scenario, meet),
   ...checkBills(history, scenario, meet),
   ...checkShipments(history, scenario, meet),

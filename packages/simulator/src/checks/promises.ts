@@ -1,5 +1,5 @@
 /**
- * The promises of docs/waits.md, docs/triggers.md and `cloud.start`, each with its rule in SPEC.md. A schedule
+ * The promises of docs/waits.md, docs/triggers.md, docs/limits.md and `cloud.start`, each with its rule in SPEC.md. A schedule
  * *meets* a promise if that rule had a case to judge. A rule that never has one cannot find anything.
  */
 export const PROMISES = {
@@ -47,6 +47,34 @@ export const PROMISES = {
   'the runs of one key take turns': 'SVC22',
   'a suspended run keeps its place': 'SVC22',
   'a limit refuses a caller': 'SVC22',
+  'held runs begin in the order of their 202s': 'SVC22',
+  'a failed run keeps its place until its handler has ended': 'SVC22',
+  'a limit without a key counts all runs together': 'TURN1',
+  'runs without a value share one count': 'TURN1',
+  '7 and "7" are one value': 'TURN1',
+  'a $ref is counted by its name': 'TURN1',
+  'a run reads what the earlier ones under its limit have committed': 'TURN2',
+  'no more runs begin in a period than its rate allows': 'TURN3',
+  'a held run names its limit and its value': 'TURN4',
+  'a run waits until it fits all its limits': 'TURN4',
+  'held runs do not delay those of other values': 'TURN4',
+  'a suspended run frees its place': 'TURN4',
+  'a run counts once for a rate': 'TURN4',
+  'a resumed run is first in line': 'TURN5',
+  'a caller does not overtake held runs': 'TURN6',
+  'a full line refuses a 202': 'TURN6',
+  'a 429 leaves the idempotency key unused': 'TURN7',
+  'a run of cloud.start waits at a limit': 'TURN7',
+  'no limit applies to a dry run': 'TURN7',
+  'no limit applies to a replayed answer': 'TURN7',
+  'the limit of a function does not apply to a node': 'TURN7',
+  'a held run can be cancelled': 'TURN8',
+  'no run begins while many are cancelled': 'TURN8',
+  'new limits apply to held runs': 'TURN9',
+  'only a full queue refuses a 202': 'FULL1',
+  'held runs take room in the queue': 'FULL1',
+  'a resume that finds its line crowded goes on': 'FULL2',
+  'all promises hold when the history has forgotten runs': 'FULL2',
   'a run that asks first books one parcel over a restart': 'EXIT1',
   'streams that contend get no more answers than there are credits': 'EXIT2',
   'a run that fails after cloud.commit() keeps its credit, and does not run again': 'EXIT3',

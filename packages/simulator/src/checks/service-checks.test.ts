@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkLedger } from './check-ledger.ts';
-import { checkLimits } from './check-limits.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkOrders } from './check-orders.ts';
@@ -341,30 +340,6 @@ test('[SVC21] only the death of its machine excuses a synchronous run from its h
   expect(orderWith('synchronous', runs, { giveBack: 2 }, true)).toEqual(['x was handled 2 times']);
 });
 
-/** Two runs of one key, with the times of the calls of `first` and `last` in milliseconds. */
-const turnsWith = (whileSuspended: boolean, ...times: number[][][]) => {
-  const runs = times.map(() => ({ key: 'ann', workMs: 10, manner: 'accepted' }));
-  const limits = [{ key: 'first.key', concurrent: 1, whileSuspended }];
-  const history = times.flatMap((nodes, run) => [
-    { kind: 'requested', name: `x/${run}`, outcome: 'ok', isAccepted: true },
-    { kind: 'looked-up', name: `x/${run}`, status: 'succeeded', isLast: true },
-    ...['first', 'last'].flatMap((node, at) =>
-      nodes[at].map((ms) => ({ kind: 'service-call', name: `x/${run}/${node}`, atUs: ms * 1_000 })),
-    ),
-  ]);
-  const scenario = { clients: [[{ do: 'limited', name: 'x', limits, runs, waitMs: 100 }]] };
-  return checkLimits([...history, { kind: 'effects' }], scenario).map(({ sentence }) => sentence);
-};
-
-test('[SVC22] the runs of a key take turns, and only a segment that was lost may seem to overlap', () => {
-  const [first, both] = [[[0], [100]], ['x has run x/0 and x/1 at once']];
-  expect(turnsWith(false, first, [[20], [120]])).toEqual([]);
-  expect(turnsWith(true, first, [[20], [120]])).toEqual(both);
-  expect(turnsWith(false, first, [[95], [300]])).toEqual(both);
-  expect(turnsWith(false, first, [[95, 150], [300]])).toEqual([]);
-  expect(turnsWith(true, [[200], [300]], first)).toEqual(['x has begun x/1 before x/0']);
-});
-
 test('[SIM26] only a run that commits may be refused its retry', () => {
   const refusalOf = (commits) => {
     const clients = [[{ do: 'exits', name: 'x', runs: [{ commits }] }]];
@@ -372,29 +347,4 @@ test('[SIM26] only a run that commits may be refused its retry', () => {
     return kindsOf(checkLiveness(history, { ...CLUSTER, clients }));
   };
   expect([refusalOf(true), refusalOf(false)]).toEqual([[], ['needless-failure']]);
-});
-
-test('[SVC22] [SIM25] only a limit that an earlier run may have reached refuses a caller', () => {
-  const refusalAfter = (key, isAccepted, limit = { key: 'first.key', concurrent: 1 }) => {
-    const runs = [{ key }, { key: 'ann' }];
-    const history = [
-      { kind: 'requested', name: 'x/0', outcome: 'ok', isAccepted },
-      { kind: 'looked-up', name: 'x/0', status: 'succeeded', isLast: true },
-      { kind: 'requested', name: 'x/1', outcome: 'too-many-runs' },
-      { ...waited(0, 1, 'too-many-runs'), key: 'x/1' },
-      { kind: 'effects' },
-    ];
-    const scenario = {
-      ...CLUSTER,
-      clients: [[{ do: 'limited', name: 'x', limits: [limit], runs }]],
-    };
-    return kindsOf([...checkLimits(history, scenario), ...checkLiveness(history, scenario)]);
-  };
-  expect(refusalAfter('ann', true)).toEqual([]);
-  expect(refusalAfter('bob', true)).toEqual(['run-limit']);
-  expect(refusalAfter('ann', false)).toEqual(['run-limit']);
-  expect(refusalAfter('bob', false, { runs: 1, perMs: 500 })).toEqual([]);
-  expect(kindsOf(checkLiveness([waited(0, 1, 'too-many-runs')], CLUSTER))).toEqual([
-    'needless-failure',
-  ]);
 });

@@ -1,7 +1,7 @@
 /**
  * The hooks for planting a defect: replaced protocol decisions, and wrappers around roles and ports.
  */
-import type { Peers } from '@stormglass/control';
+import type { Peers, SpaceControl } from '@stormglass/control';
 import type { Key, ProtocolStrategies } from '@stormglass/core';
 import type {
   Address,
@@ -49,6 +49,8 @@ export interface Planted {
   readonly engine?: ((engine: Engine) => Engine) | undefined;
   /** With services: wraps the store that a controller gives them. */
   readonly controllerStore?: ((store: Store) => Store) | undefined;
+  /** With services: replaces methods of those of each machine, before they start. */
+  readonly services?: ((control: SpaceControl) => void) | undefined;
   /** With services: wraps the calls of each machine to the others. */
   readonly peers?: ((peers: Peers) => Peers) | undefined;
   /** With machines: creates each one, with wrapped ports or inside a wrapper. */

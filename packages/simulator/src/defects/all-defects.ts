@@ -4,6 +4,7 @@
 import type { Defect } from './defect.ts';
 import { exitDefects } from './exit-defects.ts';
 import { flowDefects } from './flow-defects.ts';
+import { limitDefects } from './limit-defects.ts';
 import { livenessDefects } from './liveness-defects.ts';
 import { machineDefects } from './machine-defects.ts';
 import { oneBatchDefects } from './one-batch-defects.ts';
@@ -42,4 +43,5 @@ export const allDefects: readonly Defect[] = [
   ...oneBatchDefects,
   ...paymentDefects,
   ...exitDefects,
+  ...limitDefects,
 ];

@@ -2,6 +2,7 @@
  * The entries of a history that concern the controller's services: accepted invocations, schedules, changes
  * of what machines copy, and batches.
  */
+import type { HeldBy } from '@stormglass/contract';
 import type { Failure, InvocationId, Key } from '@stormglass/core';
 
 /** A request to the services has ended. */
@@ -17,6 +18,7 @@ export interface RequestedEntry {
     | 'run-with-waits'
     | 'order'
     | 'limited'
+    | 'lift limits'
     | 'exits'
     | 'bill'
     | 'ship'
@@ -69,6 +71,31 @@ export interface LookedUpEntry {
     | undefined;
   /** All faults have healed, and the run has had the time to end. */
   readonly isLast: boolean;
+}
+
+/** One instant of the controller, as the client of a step with limits sees it. */
+export interface HeldRunsEntry {
+  readonly kind: 'held-runs';
+  readonly atUs: number;
+  readonly name: string;
+  /** The name of the request that is made at the same instant. */
+  readonly before: string | undefined;
+  /** The step's accepted runs that are neither suspended nor ended. */
+  readonly runs: readonly {
+    readonly name: string;
+    readonly isResumed: boolean;
+    readonly heldBy: HeldBy | undefined;
+  }[];
+  /** No run gets a place while the suspended ones are counted. */
+  readonly isCounting: boolean;
+  /** How many runs of all steps wait in the queue. */
+  readonly waiting: number;
+}
+
+/** When the clients were done, the history had forgotten runs. */
+interface HistoryFullEntry {
+  readonly kind: 'history-full';
+  readonly atUs: number;
 }
 
 /** The function of an accepted invocation or of a due time was called. */
@@ -184,6 +211,8 @@ export interface OrderEntry {
 
 export type ControllerEntry =
   | OrderEntry
+  | HeldRunsEntry
+  | HistoryFullEntry
   | NoteRemovedEntry
   | OutdatedRecordsEntry
   | JointLogEntry

@@ -35,6 +35,8 @@ export interface WaitedEntry {
   readonly key?: Key | undefined;
   readonly isAnswered: boolean;
   readonly failure?: Pick<Failure, 'type' | 'detail' | 'timedOutAfterMs'> | undefined;
+  /** For a request to the services: the most runs that waited in the queue, at its start or at its end. */
+  readonly waiting?: number | undefined;
   /** Set for the answer of an invocation: the try whose run it was, and the number of its attempts. */
   readonly run?: { readonly invocation: InvocationId; readonly attempts: number } | undefined;
 }

@@ -185,7 +185,11 @@ export class SimMachine {
       isStopping: () => this.isDraining,
     });
     const jointLogLinks = this.#world.plan.hasJointLog === true ? links : undefined;
-    const services = new SimServices({ ports, client: ready.client, machines, jointLogLinks });
+    const services = new SimServices({
+      ...{ ports, machines, jointLogLinks, planted },
+      client: ready.client,
+      budgets: this.#world.scenario.budgets,
+    });
     await services.all.ofMachine.start();
     this.services = services;
     this.#controllerStore.promise

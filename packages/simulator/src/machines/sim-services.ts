@@ -29,6 +29,8 @@ import {
   type ReadyMachine,
   type Store,
 } from '@stormglass/runtime';
+import type { Planted } from '../cluster/planted.ts';
+import type { SmallBudgets } from '../schedule/scenario.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
 import { SimJointLog } from './sim-joint-log.ts';
 import type { SimLinksPort } from './sim-machine-links.ts';
@@ -39,6 +41,8 @@ export interface SimServicesOptions {
   readonly machines: Machines;
   /** The links of a machine that sends its events to the controller. */
   readonly jointLogLinks?: SimLinksPort | undefined;
+  readonly budgets: SmallBudgets | undefined;
+  readonly planted: Planted | undefined;
 }
 
 interface MemberOptions {
@@ -64,6 +68,12 @@ export interface ServiceHost {
 export interface Services extends SpaceControl {
   readonly cluster: ControlCluster;
 }
+
+/** The runs that wait in the queue, counted anew. */
+export const waitingIn = ({ invocations }: Services): number =>
+  [...invocations.accepted.table.all()].filter(({ state }) =>
+    ['held', 'queued', 'paused'].includes(state.status),
+  ).length;
 
 const nothing = (): undefined => undefined;
 
@@ -99,7 +109,7 @@ export class SimServices {
   #isClosed = false;
 
   constructor(options: SimServicesOptions) {
-    const { ports, client, machines, jointLogLinks } = options;
+    const { ports, client, machines, jointLogLinks, budgets = {}, planted } = options;
     const ownStore = termStore(() => this.#store);
     const cluster: ControlCluster = {
       ...{ ports, client, ownStore, machines },
@@ -115,10 +125,11 @@ export class SimServices {
       codec: ports.codecOf(String),
       onRecorded: (ids) => this.all.invocations.release(ids),
     });
+    history.runsMax = budgets.historyRuns ?? Infinity;
     this.history = history;
     this.jointLog = jointLogLinks && new SimJointLog(cluster, jointLogLinks);
     const control = makeSpaceControl({
-      ...{ cluster, history },
+      ...{ cluster, history, budgets: budgets.queue, capacity: budgets.capacity },
       masking: NO_SECRETS,
       cipher: NO_CIPHER,
       endpoints: NO_ENDPOINTS,
@@ -129,6 +140,7 @@ export class SimServices {
       epochMs: 0,
       whenLogged: async () => undefined,
     });
+    planted?.services?.(control);
     this.all = { ...control, cluster };
     // Other spaces have no services here, and their functions start nothing.
     const inMain: InSpace = (_space, work) => work(control.noteRuns).then(() => true);

@@ -4,6 +4,7 @@
 import { isRecord } from '@stormglass/control';
 import { parseCallAddress } from '@stormglass/core';
 import type { HistoryEntry } from '../history/history.ts';
+import { LIMITED_FUNCTION } from '../schedule/limited-step.ts';
 import { EFFECT_FUNCTION, isServiceKey, isServiceRun } from '../schedule/service-steps.ts';
 import { copier } from '../workload/note-functions.ts';
 
@@ -21,7 +22,8 @@ export function entryBesideServices(entry: HistoryEntry): HistoryEntry | undefin
   if (entry.kind !== 'called') return undefined;
   const [name, , third] = entry.values.map((text): unknown => text && JSON.parse(text));
   return {
-    ...{ kind: 'service-call', atUs: entry.atUs, run: place.invocation, name: String(name) },
+    ...{ kind: 'service-call', atUs: entry.atUs, run: place.invocation },
+    name: entry.function === LIMITED_FUNCTION ? `${String(name)}/${place.node}` : String(name),
     scheduledAt:
       entry.function === EFFECT_FUNCTION && typeof third === 'string' ? third : undefined,
     changed: entry.function === copier.name && isRecord(third) ? String(third['key']) : undefined,

@@ -27,6 +27,7 @@ import type { ServiceHosts, ServiceLineOptions } from './service-line.ts';
 
 /** Starts the services of each life of the server. */
 class SoleHost implements ServiceHosts {
+  budgets: Scenario['budgets'];
   readonly #recording: Recording;
   readonly #onMoment: (moment: Moment) => void;
   readonly #disks: SimServer['disks'];
@@ -61,7 +62,13 @@ class SoleHost implements ServiceHosts {
     const random = deps.random.fork(`services of ${name}`);
     const ports = simControlPorts(deps.queue, lifetime, random, deps.wallOf(CONTROL_MACHINE));
     const machines = soleMachine(deps.ring.nodes, WALL_START_MS, ports, 'simulated');
-    const services = new SimServices({ ports, client, machines });
+    const services = new SimServices({
+      ports,
+      client,
+      machines,
+      budgets: this.budgets,
+      planted: deps.planted,
+    });
     const store = this.#recorded(server);
     await services.all.ofMachine.start();
     await services.lead(deps.planted?.controllerStore?.(store) ?? store);
@@ -93,6 +100,7 @@ export function runServer(
     const { queue, record } = recording;
     const onMoment = (moment: Moment): void => played.driver.onMoment(moment);
     const hosts: SoleHost = new SoleHost(recording, onMoment, () => played.cluster.server.disks());
+    hosts.budgets = scenario.budgets;
     const onDelivery: SimulationOptions['onDelivery'] = (to, message) => {
       options.onDelivery?.(to, message);
       if (message.type === 'invoked' && isServiceRun(message.invocation)) onMoment('committed');

@@ -18,7 +18,7 @@ import {
 import { SIGNALLED_WAIT } from '../workload/signal-functions.ts';
 import { NoteClients } from './note-clients.ts';
 import { sendExits } from './exit-client.ts';
-import { sendLimited } from './limited-client.ts';
+import { LimitedClient } from './limited-client.ts';
 import { OrderClients } from './order-clients.ts';
 import {
   REST_POLL_MS,
@@ -86,7 +86,8 @@ export class ServiceClients {
     if (step.do === 'accept') return this.#accept(client, step);
     if (step.do === 'run-with-waits') return runWithWaits(this.#line, client, step);
     if (step.do === 'order') return this.#orders.do(client, step);
-    if (step.do === 'limited') return sendLimited(this.#line, client, step);
+    if (step.do === 'limited')
+      return new LimitedClient(this.#line, this.#options, client, step).play();
     if (step.do === 'bill') return sendBills(this.#line, this.#options, client, step);
     if (step.do === 'ship') return sendShipments(this.#line, client, step);
     if (step.do === 'exits') return sendExits(this.#line, this.#options, client, step);
@@ -101,6 +102,7 @@ export class ServiceClients {
     const { queue, scenario, record } = this.#options;
     const line = this.#line;
     const healedAtMs = await line.nowMs();
+    line.liftHistoryBudget();
     const all = scenario.clients.flat();
     const steps = [...new Map(all.map((step) => [nameOf(step), step])).values()];
     const schedules = steps.filter((step) => step.do === 'schedule');

@@ -6,7 +6,7 @@ import { fail, type InvocationId, must, type Result, succeed } from '@stormglass
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { HistoryEntry } from '../history/history.ts';
-import type { ServiceHost, Services } from '../machines/sim-services.ts';
+import { type ServiceHost, type Services, waitingIn } from '../machines/sim-services.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import { MachineRequest } from './machine-request.ts';
@@ -57,6 +57,7 @@ export class ServiceLine {
   /** The invocations that were answered with 202 → the names of their steps. */
   readonly accepted = new Map<InvocationId, string>();
   readonly #options: ServiceLineOptions;
+  #isAtRest = false;
 
   constructor(options: ServiceLineOptions) {
     this.#options = options;
@@ -72,6 +73,14 @@ export class ServiceLine {
     return must(services, 'The controller has services').all.cluster.ports.nowMs();
   }
 
+  /** From now on the history shows all runs again, since the checks need their ends. */
+  liftHistoryBudget(): void {
+    const { hosts, queue, record } = this.#options;
+    if (hosts.controller?.services?.history.isFull === true)
+      record({ kind: 'history-full', atUs: queue.nowUs });
+    this.#isAtRest = true;
+  }
+
   async lookUp(name: string, run: InvocationId, isLast: boolean): Promise<void> {
     const { queue, record } = this.#options;
     const found = await this.read(async ({ runs }) => {
@@ -81,6 +90,8 @@ export class ServiceLine {
       );
       return { status, output: output?.join(''), waits: open };
     });
+    const isForgotten = this.#options.hosts.controller?.services?.history.hasForgotten(run);
+    if (found?.status === undefined && isForgotten === true) return;
     if (found) record({ kind: 'looked-up', atUs: queue.nowUs, name, run, ...found, isLast });
   }
 
@@ -92,11 +103,16 @@ export class ServiceLine {
   ): Promise<Result<Answer> | undefined> {
     const { queue, record, onAnswer } = this.#options;
     const sinceUs = queue.nowUs;
-    const answer = await this.ask(await this.#controller(), send);
+    let waiting = 0;
+    const answer = await this.ask(await this.#controller(), (own) => {
+      waiting = waitingIn(own);
+      return send(own).finally(() => (waiting = Math.max(waiting, waitingIn(own))));
+    });
     const atUs = queue.nowUs;
     const failure = answer?.ok === false ? answer.failure : undefined;
     const isAnswered = answer !== undefined;
-    record({ kind: 'waited', atUs, sinceUs, client, key: subject.name, isAnswered, failure });
+    const key = subject.name;
+    record({ kind: 'waited', atUs, sinceUs, client, key, isAnswered, failure, waiting });
     const outcome = failure?.type ?? (isAnswered ? 'ok' : 'unanswered');
     record({
       kind: 'requested',
@@ -140,6 +156,7 @@ export class ServiceLine {
     const { hosts, queue } = this.#options;
     for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
       const { controller } = hosts;
+      if (this.#isAtRest && controller?.services) controller.services.history.runsMax = Infinity;
       if (controller !== undefined) return controller;
       await queue.wait(POLL_MS);
     }

@@ -69,7 +69,7 @@ async function sendResume(
   return resumed.failure.type === 'already-resumed' ? succeed(resumed.failure) : resumed;
 }
 
-async function resume(line: ServiceLine, asked: Resume): Promise<void> {
+export async function resume(line: ServiceLine, asked: Resume): Promise<void> {
   const { run: _run, node: wait, ...subject } = asked;
   for (let tries = asked.hasKey === true ? TRIES_MAX : 1; tries > 0; tries -= 1) {
     const answer = await line.request(
@@ -124,7 +124,8 @@ export async function runWithWaits(line: ServiceLine, client: number, step: Wait
 
 /** Returns the function that resumes each long wait once, also in a run whose 202 was lost. */
 export function resumeLongWaits(line: ServiceLine, steps: readonly ClientStep[]) {
-  const names = new Set(steps.flatMap((step) => (step.do === 'run-with-waits' ? step.name : [])));
+  const waiting = steps.filter((step) => step.do === 'run-with-waits' || step.do === 'limited');
+  const names = new Set(waiting.map(({ name }) => name));
   const done = new Set<string>();
   return async (runs: readonly RunRecord[]): Promise<void> => {
     for (const { id: run, program, waits = [] } of runs) {

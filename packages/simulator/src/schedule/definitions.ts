@@ -15,6 +15,7 @@ export const definitionOf = ({
   required = [],
   usesCloud = true,
   needs,
+  limits,
 }: ScenarioFunction): FunctionDefinition => ({
   name,
   version: 0,
@@ -27,6 +28,7 @@ export const definitionOf = ({
   })),
   ...(usesCloud ? { cloudPosition: parameters.length } : {}),
   ...(needs && { needs }),
+  ...(limits && { limits: [...limits] }),
   timeoutMs: FUNCTION_TIMEOUT_MS,
   memoryMb: FUNCTION_MEMORY_MB,
 });

@@ -126,6 +126,7 @@ function describeSettings(scenario: Scenario): readonly string[] {
     answerBudgets: scenario.answerBudgets,
     hotKeyWrites: scenario.hotKeyWrites,
     space: scenario.space,
+    budgets: scenario.budgets,
     sharesMachine: scenario.sharesMachine,
     hasServices: scenario.hasServices,
     upgradeEndsAtMs: scenario.upgradeEndsAtMs,

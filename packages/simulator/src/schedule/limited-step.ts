@@ -1,15 +1,22 @@
 /**
  * The step that sends several runs to a DAG with `limits`, as plain data.
  */
-import type { ConsistencyLevel, Dag, RunLimit } from '@stormglass/core';
+import type { ConsistencyLevel, Dag, Key, RunLimit } from '@stormglass/core';
 
 export interface LimitedRun {
-  readonly key: string;
+  /** Its value at the `key` of a limit. */
+  readonly key?: string | number | null | { readonly ref: Key } | undefined;
   /** How long each of its two calls takes. */
   readonly workMs: number;
   /** The pause before its request. */
   readonly afterMs: number;
-  readonly manner: 'accepted' | 'cancelled' | 'synchronous';
+  /**
+   * A `keyed` one is synchronous, with an idempotency key. Its request is sent again: as it is after a result,
+   * and as an asynchronous one after a 429. A `started` one comes from `cloud.start`.
+   */
+  readonly manner: 'accepted' | 'cancelled' | 'synchronous' | 'keyed' | 'started' | 'dry';
+  /** Its last node throws, which starts a handler. */
+  readonly fails?: boolean | undefined;
 }
 
 export interface LimitedStep {
@@ -21,25 +28,45 @@ export interface LimitedStep {
   /** For how long a run is suspended between its calls, if at all. */
   readonly waitMs?: number | undefined;
   readonly runs: readonly LimitedRun[];
+  /** What the client does after its last request. */
+  readonly finally?: 'resumes all' | 'cancels all' | 'lifts the limits' | undefined;
 }
 
 export const LIMITED_FUNCTION = 'takeTurn';
+export const LIMITED_HANDLER = 'endTurn';
+export const LIMITED_STARTER = 'startTurn';
 export const LIMITED_KEY = 'first.key';
 export const LIMITED_NODES = ['first', 'last'] as const;
+export const LIMITED_WAIT = 'pause';
 
 /** The name of a run's request. That of its call has the node too. */
 export const turnNameOf = (
   ...parts: readonly [step: string, index: number, node?: string]
 ): string => parts.join('/');
 
+/** The value under which a limit has to count the run; `undefined` for those that have none. */
+export const countOf = ({ key }: Pick<LimitedRun, 'key'>): string | undefined =>
+  typeof key === 'object' ? key?.ref : key?.toString();
+
+/** What a call, or a handler, leaves under {@link turnMarkKeyOf}. */
+export interface TurnMark {
+  readonly atUs: number;
+  /** The calls of the same count whose writes it has read. */
+  readonly saw: readonly string[];
+}
+
+export const turnMarkKeyOf = (call: string): Key => `~/turn/${call}`;
+
 export function limitedDagOf({
   name,
   limits,
   waitMs,
-}: LimitedStep): Pick<Dag, 'name' | 'nodes' | 'edges' | 'limits'> {
+  runs,
+}: LimitedStep): Pick<Dag, 'name' | 'nodes' | 'edges' | 'limits' | 'onFailure'> {
   const [first, last] = LIMITED_NODES.map((id) => ({ id, function: LIMITED_FUNCTION }));
-  const wait = waitMs === undefined ? undefined : { id: 'pause', wait: { timeoutMs: waitMs } };
+  const wait = waitMs === undefined ? undefined : { id: LIMITED_WAIT, wait: { timeoutMs: waitMs } };
   const nodes = [first, wait, last].filter((node) => node !== undefined);
   const edges = nodes.slice(1).map(({ id: to }, at) => ({ from: nodes[at]?.id ?? '', to }));
-  return { name, nodes, edges, limits: [...limits] };
+  const handler = runs.some(({ fails }) => fails) && { onFailure: { function: LIMITED_HANDLER } };
+  return { name, nodes, edges, limits: [...limits], ...handler };
 }

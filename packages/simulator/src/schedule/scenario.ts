@@ -3,6 +3,7 @@
  * scripts is plain data.
  */
 import type { EventKind } from '@stormglass/contract';
+import type { QueueBudgets } from '@stormglass/control';
 import type {
   ConsistencyLevel,
   DagEdge,
@@ -47,6 +48,7 @@ export interface ScenarioFunction {
   readonly needs?: readonly string[] | undefined;
   /** Its runs come through the controller's services, and keep the usual time-out on machines too. */
   readonly isOfServices?: boolean | undefined;
+  readonly limits?: readonly RunLimit[] | undefined;
   readonly script: Script;
 }
 
@@ -116,6 +118,15 @@ export type ClientStep =
   | { readonly do: 'crash-worker'; readonly worker: WorkerId; readonly restartAfterMs: number }
   | { readonly do: 'crash-storage'; readonly storage: StorageId; readonly restartAfterMs: number };
 
+/** What is absent has its production value. */
+export interface SmallBudgets {
+  readonly queue?: QueueBudgets | undefined;
+  /** How many invocations the queue takes a scheduler to have room for. With few, runs stay queued. */
+  readonly capacity?: number | undefined;
+  /** How many runs the history keeps while the clients play. */
+  readonly historyRuns?: number | undefined;
+}
+
 export interface Scenario {
   readonly workers: readonly ScenarioWorker[];
   readonly storages: readonly StorageId[];
@@ -153,6 +164,8 @@ export interface Scenario {
   readonly sharesMachine?: boolean | undefined;
   /** Makes it a single server that starts the services of `packages/control`, which service steps need. */
   readonly hasServices?: boolean | undefined;
+  /** Those of the controller's services. */
+  readonly budgets?: SmallBudgets | undefined;
   /** Until then the roles of a single server behave as during a rolling upgrade. */
   readonly upgradeEndsAtMs?: number | undefined;
   /** `HOT_KEY_WRITES`; by default no key is hot. */

@@ -34,6 +34,8 @@ const settings = new Map<PartName, (scenario: Scenario) => Scenario>([
   ['pace', (scenario) => ({ ...scenario, pace: CALM_SCENARIO.pace })],
   ['start', (scenario) => ({ ...scenario, functionStartUs: CALM_SCENARIO.functionStartUs })],
   ['detection', (scenario) => ({ ...scenario, crashDetectionUs: CALM_SCENARIO.crashDetectionUs })],
+  ['queue budgets', (scenario) => withBudgets(scenario, { queue: undefined, capacity: undefined })],
+  ['history budget', (scenario) => withBudgets(scenario, { historyRuns: undefined })],
   ['duplicates', (scenario) => withNetwork(scenario, { duplicateShare: 0 })],
   ['loss', (scenario) => withNetwork(scenario, { lossShare: 0 })],
   ['reordering', (scenario) => withNetwork(scenario, { reorderShare: 0 })],
@@ -46,6 +48,11 @@ const settings = new Map<PartName, (scenario: Scenario) => Scenario>([
   ['refresh', (scenario) => withNetwork(scenario, { refreshMs: undefined })],
   ['local delay', (scenario) => withNetwork(scenario, { isLocalInline: true })],
 ]);
+
+const withBudgets = (scenario: Scenario, usual: Scenario['budgets']): Scenario => ({
+  ...scenario,
+  budgets: scenario.budgets && { ...scenario.budgets, ...usual },
+});
 
 const withCacheBudgets = (scenario: Scenario): Scenario => ({
   ...scenario,

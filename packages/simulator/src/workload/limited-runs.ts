@@ -1,37 +1,129 @@
 /**
- * Draws runs that meet limits, and has their function.
+ * Draws runs that meet limits, and has their functions.
  */
-import type { ConsistencyLevel, RunLimit } from '@stormglass/core';
+import { isRecord } from '@stormglass/control';
+import { type ConsistencyLevel, must, parseCallAddress, type RunLimit } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import { LIMITED_FUNCTION, LIMITED_KEY, type LimitedStep } from '../schedule/limited-step.ts';
+import {
+  LIMITED_FUNCTION,
+  LIMITED_HANDLER,
+  LIMITED_KEY,
+  LIMITED_STARTER,
+  type LimitedRun,
+  type LimitedStep,
+  type TurnMark,
+  turnMarkKeyOf,
+} from '../schedule/limited-step.ts';
 import type { ScenarioFunction } from '../schedule/scenario.ts';
 import { drawChance, drawOne } from '../world/draws.ts';
-import { work } from '../world/script.ts';
+import { callId, get, merge, nowUs, put, start, work } from '../world/script.ts';
 
-export const takeTurn: ScenarioFunction = {
+const HOUR_MS = 3_600_000;
+
+const takeTurn: ScenarioFunction = {
   name: LIMITED_FUNCTION,
   isOfServices: true,
-  parameters: ['name', 'workMs', 'key'],
-  *script(_name, workMs) {
+  parameters: ['name', 'workMs', 'key', 'trail', 'fails', 'home'],
+  // It only ever runs as a node. If this applied there, its second run would not end.
+  limits: [{ runs: 1, perMs: HOUR_MS }],
+  *script(name, workMs, _key, trail, fails) {
+    const { node } = must(parseCallAddress(yield* callId()), 'A call has an address');
+    const call = `${String(name)}/${node}`;
+    const atUs = yield* nowUs();
+    const saw = yield* get(String(trail));
+    const mark: TurnMark = { atUs, saw: Array.isArray(saw) ? saw.map(String) : [] };
     yield* work(Number(workMs));
+    yield* put(turnMarkKeyOf(call), mark);
+    yield* merge(String(trail), { kind: 'set', elements: [JSON.stringify(call)] });
+    if (fails === true && node === 'last') throw new Error('Planned.');
   },
 };
 
-const MANNERS = ['accepted', 'accepted', 'accepted', 'cancelled', 'synchronous'] as const;
+const endTurn: ScenarioFunction = {
+  name: LIMITED_HANDLER,
+  isOfServices: true,
+  parameters: ['arguments'],
+  *script(args) {
+    const { name, workMs } = isRecord(args) && isRecord(args['last']) ? args['last'] : {};
+    const mark: TurnMark = { atUs: yield* nowUs(), saw: [] };
+    yield* work(Number(workMs));
+    yield* put(turnMarkKeyOf(`${String(name)}/handler`), mark);
+  },
+};
+
+const startTurn: ScenarioFunction = {
+  name: LIMITED_STARTER,
+  isOfServices: true,
+  parameters: ['dag', 'values'],
+  *script(dag, values) {
+    return yield* start(String(dag), isRecord(values) ? values : {});
+  },
+};
+
+export const limitedFunctions = [takeTurn, endTurn, startTurn];
+
+const MANNERS: readonly LimitedRun['manner'][] = [
+  ...Array.from({ length: 7 }, () => 'accepted' as const),
+  ...(['cancelled', 'cancelled', 'synchronous', 'synchronous', 'keyed', 'keyed'] as const),
+  ...(['started', 'dry'] as const),
+];
 const LONG_WAIT_MS = 6_000;
 
-export function drawLimited(random: Random, name: string, level: ConsistencyLevel): LimitedStep {
+/** In each list, all but the last are counted together. `home-w1` holds `w1`. */
+const KEYS: readonly (readonly LimitedRun['key'][])[] = [
+  ['ann', 'ann', 'ann', 'bob'],
+  ['ann', 'ann', 'ann', 'bob'],
+  [7, 7, '7', '7', 8],
+  [null, null, undefined, undefined, 'null'],
+  [{ ref: 'home-w1' }, { ref: 'home-w1' }, 'home-w1', 'home-w1', 'w1'],
+];
+
+function drawLimits(random: Random, whileSuspended: boolean): readonly RunLimit[] {
+  const slots = { key: LIMITED_KEY, concurrent: drawOne(random, [1, 1, 1, 2]), whileSuspended };
+  const rate = { runs: drawOne(random, [1, 2, 2]), perMs: drawOne(random, [500, 1_500]) };
+  const ofSlots = [[slots], [slots], [slots], [slots, { concurrent: 2 }], [slots, rate]];
+  return drawOne(random, [...ofSlots, [rate], [{ ...rate, key: LIMITED_KEY }]]);
+}
+
+/** @param isCrowded the queue has small budgets, which runs that are resumed together exceed */
+export function drawLimited(
+  random: Random,
+  name: string,
+  level: ConsistencyLevel,
+  isCrowded: boolean,
+): LimitedStep {
+  const isResumed = drawChance(random, isCrowded ? 0.4 : 0.1);
   // The longest outlasts a change of controller.
-  const waitMs = drawOne(random, [undefined, 100, 1_000, LONG_WAIT_MS]);
-  const whileSuspended = waitMs !== undefined && drawChance(random, 0.7);
-  const concurrent = drawOne(random, [1, 1, 1, 2]);
-  const more: readonly RunLimit[][] = [[], [], [{ concurrent: 2 }], [{ runs: 2, perMs: 500 }]];
-  const limits = [{ key: LIMITED_KEY, concurrent, whileSuspended }, ...drawOne(random, more)];
-  const runs = Array.from({ length: waitMs === LONG_WAIT_MS ? 3 : 6 }, () => ({
-    key: drawOne(random, ['ann', 'ann', 'ann', 'bob']),
-    workMs: drawOne(random, [1, 20, 300]),
-    afterMs: drawOne(random, [0, 0, 10, 200]),
-    manner: drawOne(random, MANNERS),
-  }));
-  return { do: 'limited', name, level, limits, waitMs, runs };
+  const waitMs = isResumed ? HOUR_MS : drawOne(random, [undefined, 100, 1_000, LONG_WAIT_MS]);
+  const whileSuspended = waitMs !== undefined && !isResumed && drawChance(random, 0.7);
+  // Runs that a limit holds crowd no line.
+  const limits = isResumed && isCrowded ? [{ concurrent: 6 }] : drawLimits(random, whileSuspended);
+  const [keys, mayFail] = [drawOne(random, KEYS), whileSuspended && drawChance(random, 0.5)];
+  const runs = Array.from({ length: waitMs === LONG_WAIT_MS ? 3 : 6 }, (): LimitedRun => {
+    const [key, manner] = [drawOne(random, keys), drawOne(random, MANNERS)];
+    // `cloud.start` has only values.
+    const isFit = manner !== 'started' || !isRecord(key);
+    return {
+      ...{ key, manner: isFit ? manner : 'accepted' },
+      workMs: drawOne(random, [1, 20, 300]),
+      afterMs: drawOne(random, [0, 0, 10, 200]),
+      fails: mayFail && manner !== 'dry' && drawChance(random, 0.4),
+    };
+  });
+  const last = drawOne(random, [
+    undefined,
+    undefined,
+    undefined,
+    'cancels all',
+    'lifts the limits',
+  ] as const);
+  return {
+    do: 'limited',
+    name,
+    level,
+    limits,
+    waitMs,
+    runs,
+    finally: isResumed ? 'resumes all' : last,
+  };
 }

@@ -12,13 +12,14 @@ import { orderDagOf } from '../schedule/order-step.ts';
 import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
+import { drawBudgets } from './draw-budgets.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
 import { drawSignals, drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
 import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { drawExits, exitFunctions } from './exit-runs.ts';
 import { leaveEffect } from './leave-effect.ts';
-import { drawLimited, takeTurn } from './limited-runs.ts';
+import { drawLimited, limitedFunctions } from './limited-runs.ts';
 import { copyThenWait, noteFunctions } from './note-functions.ts';
 import { signalDags, signalFunctions } from './signal-functions.ts';
 import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
@@ -95,10 +96,12 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
         ]),
     ),
   ];
-  const limited = part('limits', jump ? 0 : 0.2, (own) =>
+  const budgets = drawBudgets(random.fork('budgets'));
+  const isCrowded = budgets?.queue !== undefined;
+  const limited = part('limits', jump ? 0 : isCrowded ? 0.6 : 0.3, (own) =>
     burstsAtMs.slice(0, 2).map((atMs, burst) => [
       waitUntil(Math.max(0, atMs - drawOne(own, [0, 300, 900]))),
-      drawLimited(own, `limited${burst}`, level),
+      drawLimited(own, `limited${burst}`, level, isCrowded),
       // No fault begins after the last client has ended.
       waitUntil(atMs + 1_000),
     ]),
@@ -114,7 +117,7 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('batches', machines ? 0.4 : 0.2, (own) => drawBatches(own, burstsAtMs)),
     ...(jump ? [[waitUntil(jump.atMs + (jump.byMs < 0 ? 6_500 : 1))]] : timed()),
   ];
-  const served = withNeedsOf({ ...scenario, clients: [...scenario.clients, ...clients] });
+  const served = withNeedsOf({ ...scenario, budgets, clients: [...scenario.clients, ...clients] });
   if (machines === undefined) {
     const aimed = drawServiceFaults(random.fork('faults'), scenario, burstsAtMs);
     return {
@@ -151,7 +154,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(hasNotes ? noteFunctions : []),
       ...(waiting.length > 0 ? stageFunctions : []),
       ...(orders.length > 0 ? failingOrderFunctions : []),
-      ...(limited.length > 0 ? [takeTurn] : []),
+      ...(limited.length > 0 ? limitedFunctions : []),
       ...(bills.length > 0 ? billFunctions : []),
       ...(exits.length > 0 ? exitFunctions : []),
       ...(shipments.length > 0 ? shipFunctions : []),

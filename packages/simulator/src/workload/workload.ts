@@ -30,7 +30,7 @@ import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { appendingFunctions } from './appending-functions.ts';
 import { leaveEffect } from './leave-effect.ts';
 import { exitFunctions } from './exit-runs.ts';
-import { takeTurn } from './limited-runs.ts';
+import { limitedFunctions } from './limited-runs.ts';
 import { noteFunctions } from './note-functions.ts';
 import { signalFunctions } from './signal-functions.ts';
 import { failingOrderFunctions } from './failing-orders.ts';
@@ -77,7 +77,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...stageFunctions,
   ...orderFunctions,
   ...failingOrderFunctions,
-  takeTurn,
+  ...limitedFunctions,
   ...exitFunctions,
   ...billFunctions,
   ...shipFunctions,

@@ -90,7 +90,11 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
     storage: shares.map(({ id, keys, bytes, totals }) => ({
       id,
       machine,
-      ...totals,
+      ...(totals && {
+        term: totals.term,
+        tombstones: totals.tombstones,
+        memoryBytes: totals.memoryBytes,
+      }),
       ringShare: ring.shareOf(id),
       keys,
       bytes,

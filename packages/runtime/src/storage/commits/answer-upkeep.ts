@@ -66,6 +66,8 @@ const EXPIRY_STEP_MS = 60_000;
 /** A full budget is brought down to this share, so that not every new answer costs a pass. */
 const ROOMY_SHARE = 63 / 64;
 
+const isOfMain = (budget: string): boolean => [MAIN_SPACE, ENDPOINTS_BUDGET].includes(budget);
+
 /** The first of the records, as many as fit a page or have `bytes` together. */
 function firstOf(listed: readonly Listed[], bytes = Infinity): readonly Listed[] {
   let left = Math.min(bytes, PAGE.bytesMax);
@@ -82,17 +84,20 @@ export class AnswerUpkeep {
   #lastPeriodMs = -Infinity;
   /** Records that had expired by this time are removed. */
   #expireAsOfMs = -Infinity;
+  /** When the answer was saved that a budget of `main` has dropped last. */
+  #droppedAtMs = -Infinity;
   #isClosed = false;
 
   constructor(options: AnswerUpkeepOptions) {
     this.#options = options;
   }
 
-  /** The fuller of the two budgets of `main`. */
-  get usage(): { readonly bytes: number; readonly bytesMax: number } {
-    const { tally, budgets } = this.#options;
+  /** The fuller of the two budgets of `main`, and for how long they have kept an answer at least. */
+  get usage(): Readonly<Record<'bytes' | 'bytesMax' | 'keepsMs', number>> {
+    const { tally, budgets, clock } = this.#options;
     const sums = [MAIN_SPACE, ENDPOINTS_BUDGET].map((budget) => tally.sumOf(BUDGET_SUM + budget));
-    return { bytes: Math.max(...sums), bytesMax: budgets.mainBytes };
+    const keepsMs = Math.min(clock.wallMs() - this.#droppedAtMs, ANSWER_LIFE_MS);
+    return { bytes: Math.max(...sums), bytesMax: budgets.mainBytes, keepsMs };
   }
 
   close(): void {
@@ -197,8 +202,11 @@ export class AnswerUpkeep {
       // The newest answer stays, however large it is.
       const older = (await this.#oldestOf(budgetPrefixOf(budget))).slice(0, -1);
       const [, excess] = this.#excesses(ROOMY_SHARE).find(([one]) => one === budget) ?? [];
-      if (older.length === 0 || excess === undefined) spent.add(budget);
-      else await Promise.all(firstOf(older, excess).map((one) => this.#dropAnswer(one)));
+      const dropped = excess === undefined ? [] : firstOf(older, excess);
+      const last = dropped.at(-1);
+      if (last === undefined) spent.add(budget);
+      else if (isOfMain(budget)) this.#droppedAtMs = last.name.atMs;
+      await Promise.all(dropped.map((one) => this.#dropAnswer(one)));
     }
   }
 
@@ -206,7 +214,6 @@ export class AnswerUpkeep {
   #excesses(share: number): (readonly [budget: string, bytes: number])[] {
     const { mainBytes, spaceBytes, allSpacesBytes } = this.#options.budgets;
     const sums = this.#options.tally.sumsUnder(BUDGET_SUM);
-    const isOfMain = (budget: string): boolean => [MAIN_SPACE, ENDPOINTS_BUDGET].includes(budget);
     const ofSpaces = sums.filter(([budget]) => !isOfMain(budget));
     const overTotal = ofSpaces.reduce((all, [, sum]) => all + sum, 0) - share * allSpacesBytes;
     const overOwn = sums.map(

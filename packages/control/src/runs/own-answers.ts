@@ -1,0 +1,43 @@
+/**
+ * Discards the answers that storage has recorded under the ids of accepted runs. That of a note's run stays
+ * while the note may come again, since the history may have forgotten the run by then.
+ */
+import type { InvocationId } from '@stormglass/core';
+import { acceptedIdentity, isNoteId } from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
+
+export class OwnAnswers {
+  readonly #cluster: ControlCluster;
+  /** `unused`: only its note keeps it. `lasting`: it stays until it expires. */
+  readonly #ofNotes = new Map<InvocationId, 'used' | 'unused' | 'lasting'>();
+
+  constructor(cluster: ControlCluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Call also for a run of an earlier controller. */
+  onAccepted(id: InvocationId): void {
+    if (isNoteId(id) && this.#cluster.machines.isAlone) this.#ofNotes.set(id, 'used');
+  }
+
+  /** @param mayReturn a further attempt of the run that has flushed the note may make it again */
+  onNoteRemoved(id: InvocationId, mayReturn: boolean): void {
+    const state = this.#ofNotes.get(id);
+    this.#ofNotes.delete(id);
+    if (!mayReturn && state === 'unused') this.discard(id);
+    if (mayReturn && state !== undefined && state !== 'unused') this.#ofNotes.set(id, 'lasting');
+  }
+
+  /** Call when no stored record leads to the segment any more. */
+  discard(segment: InvocationId): void {
+    const { machines, gateway } = this.#cluster;
+    // In a cluster, a second run may be under way on another machine.
+    if (!machines.isAlone) return;
+    const { key } = acceptedIdentity(segment);
+    const state = this.#ofNotes.get(segment);
+    if (state === undefined) return gateway.discardAnswer(key);
+    if (state === 'lasting') this.#ofNotes.delete(segment);
+    else this.#ofNotes.set(segment, 'unused');
+    return gateway.releaseAnswer(key, segment);
+  }
+}

@@ -1,0 +1,41 @@
+/**
+ * What a full queue and a full history may do (docs/operations.md#budgets). All other rules hold meanwhile.
+ */
+import type { SimHistory } from '../history/history.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import { type Meet, UNCOUNTED } from './promises.ts';
+import type { Violation } from './violation.ts';
+
+export function checkBudgets(
+  history: SimHistory,
+  { budgets }: Scenario,
+  meet: Meet = UNCOUNTED,
+): readonly Violation[] {
+  const { waitingMax = Infinity } = budgets?.queue ?? {};
+  const requests = history.filter((entry) => entry.kind === 'requested');
+  const wrong: string[] = [];
+  for (const entry of history) {
+    meet('all promises hold when the history has forgotten runs', entry.kind === 'history-full');
+    if (
+      entry.kind === 'waited' &&
+      entry.failure?.type === 'overloaded' &&
+      entry.waiting !== undefined
+    ) {
+      if (entry.waiting < waitingMax)
+        wrong.push(
+          `${entry.key} was refused for a full queue, in which ${entry.waiting} runs waited`,
+        );
+      meet('only a full queue refuses a 202');
+    }
+    if (entry.kind !== 'held-runs' || entry.waiting < 2 * waitingMax) continue;
+    // A request with an idempotency key is sent twice, and meets the queue later than its look.
+    const [request, again] = requests.filter(
+      ({ name, what }) => name === entry.before && what === 'limited',
+    );
+    if (request?.isAccepted === true && again === undefined)
+      wrong.push(`${request.name} was accepted while ${entry.waiting} runs waited in the queue`);
+    const isOfHeld = entry.runs.some(({ heldBy }) => heldBy);
+    meet('held runs take room in the queue', isOfHeld && request?.outcome === 'overloaded');
+  }
+  return wrong.map((sentence) => ({ kind: 'queue-budget', sentence }));
+}

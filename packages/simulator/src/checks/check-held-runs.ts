@@ -1,0 +1,128 @@
+/**
+ * The rules about runs that a limit holds. They judge the looks of the step's client, each of which shows one
+ * instant of the controller.
+ */
+import type { RunLimit } from '@stormglass/core';
+import type { HeldRunsEntry } from '../history/controller-entries.ts';
+import { isInOneTerm, type Rule, sharesCount, type Turn, type Turns } from './limited-turns.ts';
+
+const shownOf = ({ runs }: HeldRunsEntry, { name }: Turn) => runs.find((one) => one.name === name);
+const isHeld = (look: HeldRunsEntry, turn: Turn) => shownOf(look, turn)?.heldBy !== undefined;
+
+/** The looks for which the step's limits hold. */
+const looksOf = ({ looks, liftedUs }: Turns) =>
+  looks.filter(({ atUs, isCounting }) => atUs <= liftedUs && !isCounting);
+
+/** Whether the other run may take up a part of the limit at the look. */
+function mayCount({ history }: Turns, look: HeldRunsEntry, limit: RunLimit, other: Turn): boolean {
+  const [{ sinceUs = Infinity } = {}] = other.requests;
+  if (other.isRefused || sinceUs > look.atUs) return false;
+  const shown = shownOf(look, other);
+  const isKnown = other.isAccepted || other.status !== undefined;
+  if (!isKnown || (shown !== undefined && (limit.perMs === undefined || !shown.isResumed)))
+    return true;
+  if (limit.perMs === undefined) return limit.whileSuspended === true && other.isAccepted;
+  const beganUs = other.first.at(-1) ?? Infinity;
+  // The clock of a controller may be slow.
+  return beganUs >= look.atUs - limit.perMs * 1_010 || !isInOneTerm(history, sinceUs, look.atUs);
+}
+
+/** A run is held only by a limit that others may have used up, or at which one waits before it. */
+function* needlessHolds(all: Turns): Iterable<string> {
+  const { step, turns, meet } = all;
+  for (const look of looksOf(all))
+    for (const turn of turns) {
+      const { heldBy, isResumed = false } = shownOf(look, turn) ?? {};
+      const limit = heldBy && step.limits[heldBy.limit];
+      if (heldBy === undefined) continue;
+      if (limit === undefined || heldBy.key !== (limit.key && turn.count)) {
+        yield `shows ${turn.name} as held by ${JSON.stringify(heldBy)}`;
+        continue;
+      }
+      const others = turns.filter((one) => one !== turn && sharesCount(limit, one, turn));
+      const places = isResumed && limit.runs ? Infinity : (limit.concurrent ?? limit.runs ?? 0);
+      const counted = others.filter((one) => mayCount(all, look, limit, one));
+      if (counted.length < places && !others.some((one) => isHeld(look, one)))
+        yield `has held ${turn.name}, although the limit ${heldBy.limit} had a place`;
+      meet('a held run names its limit and its value');
+      meet('a run waits until it fits all its limits', heldBy.limit > 0);
+      meet('a run of cloud.start waits at a limit', turn.manner === 'started');
+      meet('a held run can be cancelled', turn.status === 'cancelled' && turn.first.length === 0);
+      const isUnderWay = (one: Turn) => shownOf(look, one) !== undefined && !isHeld(look, one);
+      meet(
+        'held runs do not delay those of other values',
+        turns.slice(turns.indexOf(turn)).some((one) => one.count !== turn.count && isUnderWay(one)),
+      );
+    }
+}
+
+function* resumedFirst(all: Turns): Iterable<string> {
+  const { step, turns, liftedUs, meet } = all;
+  const [limit] = step.limits;
+  if (limit?.concurrent !== 1) return;
+  for (const look of looksOf(all)) {
+    const held = turns.filter((turn) => isHeld(look, turn));
+    for (const resumed of held.filter((turn) => shownOf(look, turn)?.isResumed)) {
+      const goesOnUs = resumed.last.find((atUs) => atUs > look.atUs) ?? -Infinity;
+      for (const other of held.filter((turn) => shownOf(look, turn)?.isResumed === false)) {
+        const beginsUs = other.first.find((atUs) => atUs > look.atUs) ?? Infinity;
+        if (!sharesCount(limit, resumed, other)) continue;
+        if (beginsUs < Math.min(goesOnUs, liftedUs))
+          yield `has begun ${other.name} before the resumed ${resumed.name}`;
+        meet('a resumed run is first in line');
+      }
+    }
+  }
+}
+
+/** A request without an idempotency key meets the controller as its look shows it. */
+function* fullLines(all: Turns): Iterable<string> {
+  const { step, turns, heldMax, meet } = all;
+  for (const look of looksOf(all)) {
+    const turn = turns.find(({ name }) => name === look.before);
+    const [request] = turn?.requests ?? [];
+    if (turn === undefined || turn.manner === 'keyed' || turn.manner === 'started') continue;
+    const waiting = turns.filter((one) => {
+      const limit = step.limits[shownOf(look, one)?.heldBy?.limit ?? -1];
+      return limit !== undefined && limit === step.limits[0] && sharesCount(limit, one, turn);
+    });
+    const isSynchronous = turn.manner === 'synchronous';
+    if (waiting.length < (isSynchronous ? 1 : heldMax)) continue;
+    if (request?.outcome === 'ok')
+      yield `has taken ${turn.name}, although ${waiting.length} runs waited before it`;
+    const promise = isSynchronous
+      ? 'a caller does not overtake held runs'
+      : 'a full line refuses a 202';
+    meet(promise, request?.outcome === 'too-many-runs');
+  }
+}
+
+function* cancelledTogether({ step, history, turns, looks, final, meet }: Turns): Iterable<string> {
+  const look = looks.find(({ before }) => before === step.name);
+  if (final?.what !== 'cancel' || final.outcome !== 'ok' || look === undefined) return;
+  const held = turns.filter((turn) => isHeld(look, turn));
+  for (const { name, first, last, requests } of held) {
+    const calledUs = [...first, ...last].find((atUs) => atUs > look.atUs);
+    if (calledUs !== undefined && isInOneTerm(history, requests[0]?.sinceUs ?? 0, calledUs))
+      yield `has begun ${name} while all were cancelled`;
+  }
+  meet('no run begins while many are cancelled', held.length > 0);
+}
+
+function* lifted({ step, turns, looks, final, meet }: Turns): Iterable<string> {
+  if (final?.what !== 'lift limits' || final.outcome !== 'ok') return;
+  for (const look of looks) {
+    const held = turns.filter((turn) => isHeld(look, turn));
+    if (look.before === step.name) meet('new limits apply to held runs', held.length > 0);
+    else if (look.before === undefined && held[0] !== undefined)
+      yield `has held ${held[0].name} after its limits were lifted`;
+  }
+}
+
+export const HELD_RULES: readonly Rule[] = [
+  needlessHolds,
+  resumedFirst,
+  fullLines,
+  cancelledTogether,
+  lifted,
+];

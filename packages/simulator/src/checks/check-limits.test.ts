@@ -1,0 +1,181 @@
+import { expect, test } from 'vitest';
+import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { checkBudgets } from './check-budgets.ts';
+import { checkLimits } from './check-limits.ts';
+import { checkLiveness } from './check-liveness.ts';
+
+const SLOT = { key: 'first.key', concurrent: 1 };
+const RATE = { runs: 1, perMs: 500 };
+const NEW_TERM = [1, 2].map((term) => ({
+  kind: 'controller-saved',
+  atUs: (term - 1) * 50_000,
+  term,
+}));
+const CANCELLED = { kind: 'requested', name: 'x', what: 'cancel', outcome: 'ok' };
+
+/** The entries of a run. `first` and `last` are the times of its calls, in milliseconds. */
+const entriesOf = ({ outcomes = ['ok'], manner, first = [], last = [] }, index) => {
+  const name = `x/${index}`;
+  const isAccepted = manner === 'accepted' && outcomes.includes('ok');
+  return [
+    ...outcomes.map((outcome) => ({
+      kind: 'requested',
+      what: 'limited',
+      name,
+      outcome,
+      sinceUs: 0,
+    })),
+    ...(isAccepted ? [{ kind: 'looked-up', name, status: 'succeeded', isLast: true }] : []),
+    ...Object.entries({ first, last }).flatMap(([node, times]) =>
+      times.map((ms) => ({ kind: 'service-call', name: `${name}/${node}`, atUs: ms * 1_000 })),
+    ),
+  ];
+};
+
+function judged(limit, given, more = [], marks = {}) {
+  const runs = given.map((run) => ({ key: 'ann', workMs: 10, manner: 'accepted', ...run }));
+  const values = new Map(
+    Object.entries(marks).map(([call, mark]) => [`~/turn/x/${call}`, JSON.stringify(mark)]),
+  );
+  const step = { do: 'limited', name: 'x', limits: [limit], runs, waitMs: 100 };
+  const history = [...runs.flatMap(entriesOf), ...more, { kind: 'effects', values }];
+  const scenario = { clients: [[step]], budgets: { queue: { heldMax: 1 } } };
+  return checkLimits(history, scenario).map(({ sentence }) => sentence.slice('x '.length));
+}
+
+const at = (first: number, last = first + 100) => ({ first: [first], last: [last] });
+const held = (index: number, more = {}) => ({
+  ...{ name: `x/${index}`, isResumed: false, heldBy: { limit: 0, key: 'ann' } },
+  ...more,
+});
+const busy = (index: number) => held(index, { heldBy: undefined });
+const look = (runs: object[], before?: string) => ({
+  kind: 'held-runs',
+  name: 'x',
+  atUs: 5_000,
+  runs,
+  before,
+});
+
+test('[SVC22] the runs of a key take turns, and only a segment that was lost may seem to overlap', () => {
+  const [kept, both] = [{ ...SLOT, whileSuspended: true }, ['has run x/0 and x/1 at once']];
+  expect(judged(SLOT, [at(0), at(20)])).toEqual([]);
+  expect(judged(kept, [at(0), at(20)])).toEqual(both);
+  expect(judged(SLOT, [at(0), at(105, 300)])).toEqual(both);
+  expect(judged(SLOT, [at(0), { first: [105, 150], last: [300] }])).toEqual([]);
+  expect(judged(kept, [at(200), at(0)])).toEqual(['has begun x/1 before x/0']);
+  const marks = { '0/first': { atUs: 0, saw: [] }, '0/handler': { atUs: 200_000, saw: [] } };
+  expect(judged(kept, [at(0), at(150)], [], marks)).toEqual(both);
+});
+
+test('[TURN1] a value is counted by its text or its name', () => {
+  const overlap = (one, other) =>
+    judged(SLOT, [
+      { ...at(0), key: one },
+      { ...at(5, 200), key: other },
+    ]).length;
+  expect([overlap(7, '7'), overlap(null, undefined), overlap({ ref: 'a' }, 'a')]).toEqual([
+    1, 1, 1,
+  ]);
+  expect([overlap(7, 8), overlap(null, 'null')]).toEqual([0, 0]);
+});
+
+test('[TURN2] only a change of controller excuses a stale read', () => {
+  const readOf = (saw, more?) =>
+    judged(SLOT, [at(0), at(60)], more, {
+      '0/first': { atUs: 0, saw: [] },
+      '1/first': { atUs: 60_000, saw },
+    });
+  expect(readOf([])).toEqual(['has not read the writes of x/0/first at x/1/first']);
+  expect([readOf(['x/0/first']), readOf([], NEW_TERM)]).toEqual([[], []]);
+});
+
+test('[TURN3] only a new controller begins a rate anew', () => {
+  expect(judged(RATE, [at(0), at(60)])).toEqual([
+    'has begun 2 runs in 60 ms, from x/0 on',
+    'has begun 2 runs in 60 ms, from x/1 on',
+  ]);
+  expect([judged(RATE, [at(0), at(500)]), judged(RATE, [at(0), at(60)], NEW_TERM)]).toEqual([
+    [],
+    [],
+  ]);
+});
+
+test('[TURN4] a run is held only for runs of its own value that have a place', () => {
+  const needless = ['has held x/1, although the limit 0 had a place'];
+  expect(judged(SLOT, [{}, {}], [look([busy(0), held(1)])])).toEqual([]);
+  expect(judged(SLOT, [{ key: 'bob' }, {}], [look([busy(0), held(1)])])).toEqual(needless);
+  expect(judged(SLOT, [{}, {}], [look([held(1)])])).toEqual(needless);
+  expect(judged(SLOT, [{}, { key: 'bob' }], [look([held(1)])])).toEqual([
+    expect.stringMatching(/^shows x\/1/u),
+  ]);
+});
+
+test('[TURN5] a resumed run goes first', () => {
+  const both = [look([held(0, { isResumed: true }), held(1)])];
+  expect(judged(SLOT, [at(0, 20), at(40)], both)).toEqual([]);
+  expect(judged(SLOT, [at(0, 60), at(40)], both)).toEqual(['has begun x/1 before the resumed x/0']);
+});
+
+test('[TURN6] a full line takes no run', () => {
+  const full = [look([busy(0), held(1)], 'x/2')];
+  expect(judged(SLOT, [{}, {}, {}], full)).toEqual([
+    'has taken x/2, although 1 runs waited before it',
+  ]);
+  expect(judged(SLOT, [{}, {}, { outcomes: ['too-many-runs'] }], full)).toEqual([]);
+});
+
+test('[SVC22] [TURN7] [SIM25] only a limit that an earlier run may have reached refuses a caller', () => {
+  const refused = { manner: 'synchronous', outcomes: ['too-many-runs'] };
+  const isNeedless = (limit, ...runs) => judged(limit, runs).length > 0;
+  expect(isNeedless(SLOT, {}, refused)).toBe(false);
+  expect(isNeedless(SLOT, { key: 'bob' }, refused)).toBe(true);
+  expect(isNeedless(SLOT, { manner: 'synchronous' }, refused)).toBe(true);
+  expect(isNeedless(RATE, { key: 'bob', manner: 'synchronous' }, refused)).toBe(false);
+  expect(isNeedless(SLOT, {}, { ...refused, manner: 'dry' })).toBe(true);
+  expect(isNeedless(SLOT, {}, { manner: 'keyed', outcomes: ['ok', 'too-many-runs'] })).toBe(true);
+  const waited = {
+    kind: 'waited',
+    atUs: 1,
+    sinceUs: 0,
+    key: 'x/0',
+    failure: { type: 'too-many-runs' },
+  };
+  const clients = [[{ do: 'limited', name: 'x', runs: [{}] }]];
+  expect(checkLiveness([waited], { ...CALM_SCENARIO, clients })).toEqual([]);
+  expect(checkLiveness([waited], CALM_SCENARIO)).toMatchObject([{ kind: 'needless-failure' }]);
+});
+
+test('[TURN8] no run begins that is cancelled with others', () => {
+  const more = [look([busy(0), held(1)], 'x'), CANCELLED];
+  expect(judged(SLOT, [{}, {}], more)).toEqual([]);
+  expect(judged(SLOT, [{}, at(20)], more)).toEqual(['has begun x/1 while all were cancelled']);
+});
+
+test('[TURN9] no run is held by limits that are gone', () => {
+  const lifted = { ...CANCELLED, what: 'lift limits', sinceUs: 0 };
+  expect(judged(SLOT, [at(0), at(1)], [lifted, look([busy(0), busy(1)])])).toEqual([]);
+  expect(judged(SLOT, [{}, {}], [lifted, look([busy(0), held(1)])])).toEqual([
+    'has held x/1 after its limits were lifted',
+  ]);
+});
+
+test('[FULL1] [SIM28] only a full queue refuses a 202 without a fault', () => {
+  const scenario = { ...CALM_SCENARIO, budgets: { queue: { waitingMax: 2 } } };
+  const kindsAt = (waiting?: number) => {
+    const history = [
+      { kind: 'waited', atUs: 1, sinceUs: 0, failure: { type: 'overloaded' }, waiting },
+    ];
+    return [...checkBudgets(history, scenario), ...checkLiveness(history, scenario)].map(
+      ({ kind }) => kind,
+    );
+  };
+  expect([kindsAt(2), kindsAt(1), kindsAt()]).toEqual([[], ['queue-budget'], ['needless-failure']]);
+  const accepted = { kind: 'requested', what: 'limited', name: 'x/0', isAccepted: true };
+  expect(checkBudgets([{ ...look([], 'x/0'), waiting: 4 }, accepted], scenario)).toHaveLength(1);
+});
+
+test('[FULL2] a resumed run has to end', () => {
+  const stuck = { kind: 'looked-up', name: 'x/0', status: 'suspended', isLast: true };
+  expect(judged(SLOT, [{ manner: 'synchronous' }], [stuck])).toEqual(['has left x/0 suspended']);
+});

@@ -1,0 +1,88 @@
+/**
+ * All that a history knows of the runs of one step with limits.
+ */
+import type { RunLimit } from '@stormglass/core';
+import type { HeldRunsEntry, RequestedEntry } from '../history/controller-entries.ts';
+import type { SimHistory } from '../history/history.ts';
+import {
+  countOf,
+  type LimitedRun,
+  type LimitedStep,
+  type TurnMark,
+  turnMarkKeyOf,
+  turnNameOf,
+} from '../schedule/limited-step.ts';
+import type { Meet } from './promises.ts';
+
+export interface Turn extends LimitedRun {
+  readonly name: string;
+  readonly count: string | undefined;
+  readonly requests: readonly RequestedEntry[];
+  /** A 429 or a 503 has left nothing of it. */
+  readonly isRefused: boolean;
+  readonly isAccepted: boolean;
+  /** At rest, or from the answer that its caller has waited for. */
+  readonly status: string | undefined;
+  /** The times of the calls of each node. */
+  readonly first: readonly number[];
+  readonly last: readonly number[];
+  readonly marks: Readonly<Partial<Record<'first' | 'last' | 'handler', TurnMark>>>;
+}
+
+export interface Turns {
+  readonly step: LimitedStep;
+  readonly history: SimHistory;
+  readonly all: readonly Turn[];
+  /** Without dry runs. */
+  readonly turns: readonly Turn[];
+  readonly looks: readonly HeldRunsEntry[];
+  /** The request that ends the step by cancelling all, or by lifting the limits. */
+  readonly final: RequestedEntry | undefined;
+  /** From then on the limits may be gone. */
+  readonly liftedUs: number;
+  readonly heldMax: number;
+  readonly meet: Meet;
+}
+
+export type Rule = (turns: Turns) => Iterable<string>;
+
+export const isRefusal = ({ outcome }: RequestedEntry): boolean =>
+  outcome === 'too-many-runs' || outcome === 'overloaded';
+
+export const sharesCount = (limit: RunLimit, one: Turn, other: Turn): boolean =>
+  limit.key === undefined || one.count === other.count;
+
+/** Whether one controller has had the whole stretch. A new one shows only at its first save. */
+export function isInOneTerm(history: SimHistory, sinceUs: number, untilUs: number): boolean {
+  const saves = history.filter((entry) => entry.kind === 'controller-saved');
+  const before = saves.findLast(({ atUs }) => atUs <= sinceUs) ?? saves[0];
+  const after = saves.find(({ atUs }) => atUs >= untilUs) ?? saves.at(-1);
+  return before?.term === after?.term;
+}
+
+export function turnsOf(history: SimHistory, step: LimitedStep): readonly Turn[] {
+  const asked = history.filter((one) => one.kind === 'requested');
+  const lookUps = history.filter((one) => one.kind === 'looked-up');
+  const calls = history.filter((one) => one.kind === 'service-call');
+  const values = history.find((one) => one.kind === 'effects')?.values;
+  return step.runs.map((run, index) => {
+    const name = turnNameOf(step.name, index);
+    const requests = asked.filter((one) => one.name === name && one.what === 'limited');
+    const atRest = lookUps.find((one) => one.name === name && one.isLast);
+    const timesOf = (node: string) =>
+      calls.flatMap((one) => (one.name === turnNameOf(step.name, index, node) ? one.atUs : []));
+    const markOf = (node: string): TurnMark | undefined => {
+      const text = values?.get(turnMarkKeyOf(turnNameOf(step.name, index, node)));
+      return text === undefined ? undefined : JSON.parse(text);
+    };
+    const isAnswered = run.manner !== 'started' && requests[0]?.outcome === 'ok';
+    return {
+      ...{ ...run, name, requests, count: countOf(run) },
+      isRefused: requests.every(isRefusal),
+      isAccepted: atRest !== undefined,
+      status: atRest === undefined && isAnswered ? 'succeeded' : atRest?.status,
+      ...{ first: timesOf('first'), last: timesOf('last') },
+      marks: { first: markOf('first'), last: markOf('last'), handler: markOf('handler') },
+    };
+  });
+}

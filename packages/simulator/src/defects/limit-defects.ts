@@ -1,0 +1,115 @@
+/**
+ * Defects of run limits, and of the queue and the history at their budgets.
+ */
+import type { SpaceControl } from '@stormglass/control';
+import type { InvocationId } from '@stormglass/core';
+import type { Defect } from './defect.ts';
+
+type Change = (control: SpaceControl) => void;
+type Limited = ReturnType<SpaceControl['catalog']['allLimited']>[number];
+
+const withoutFreshSessions: Change = ({ invocations }) => {
+  invocations.accepted.limits.takesTurns = () => false;
+};
+
+const withoutPeriods = (limited: Limited): Limited => ({
+  ...limited,
+  limits: limited.limits.map((limit) => (limit.perMs ? { ...limit, perMs: 0 } : limit)),
+});
+
+const forgetsStarts: Change = ({ catalog }) => {
+  const { allLimited, limitedOf } = catalog;
+  Object.assign(catalog, {
+    allLimited: () => allLimited().map(withoutPeriods),
+    limitedOf: (target: Parameters<typeof limitedOf>[0]) => {
+      const limited = limitedOf(target);
+      return limited && withoutPeriods(limited);
+    },
+  });
+};
+
+const sleepsWithValue: Change = ({ invocations }) => {
+  const { dispatch, store } = invocations.accepted;
+  const [follow, firstDue] = [
+    dispatch.follow.bind(dispatch),
+    store.suspended.firstDue.bind(store.suspended),
+  ];
+  const resumed = new Set<InvocationId>();
+  dispatch.follow = (before, after) => {
+    const hasValue =
+      after?.state.status === 'suspended' && (after.saved.waiting?.kept.size ?? 0) > 0;
+    if (hasValue) resumed.add(after.saved.id);
+    else resumed.delete(after?.saved.id ?? '');
+    follow(before, after);
+  };
+  store.suspended.firstDue = async (...page) =>
+    (await firstDue(...page)).filter(({ id }) => !resumed.has(id));
+};
+
+const cancelsOneByOne: Change = ({ invocations }) => {
+  invocations.cancelTogether = async (ids) => {
+    for (const id of ids)
+      await invocations.cancelDurably(id).then(() => invocations.whenSettled(id));
+  };
+};
+
+const freesSlotOfHandler: Change = ({ invocations }) => {
+  invocations.accepted.limits.followSlot = () => undefined;
+};
+
+const keepsRoom: Change = ({ invocations: { accepted } }) => {
+  const follow = accepted.dispatch.follow.bind(accepted.dispatch);
+  accepted.dispatch.follow = (before, after) => {
+    if (before?.state.status !== 'held' || after?.state.status !== 'ended') follow(before, after);
+  };
+};
+
+const discardsAtOnce: Change = ({ invocations }) => {
+  invocations.accepted.answers.onAccepted = () => undefined;
+};
+
+const defect = (name: string, source: string, what: string, services: Change): Defect => ({
+  ...{ name, source, what },
+  ...{ level: 'lww', hasServices: true, isRare: true },
+  plant: () => ({ services }),
+});
+
+export const limitDefects: readonly Defect[] = [
+  defect(
+    'stale-turn',
+    'TURN2',
+    'a run that has had to take turns gets no fresh session',
+    withoutFreshSessions,
+  ),
+  defect('uncounted-start', 'TURN3', 'a rate remembers no start', forgetsStarts),
+  defect(
+    'slot-without-handler',
+    'SVC22',
+    'a failed run frees its slot before its handler has run',
+    freesSlotOfHandler,
+  ),
+  defect(
+    'cancelled-in-turn',
+    'TURN8',
+    'many runs are cancelled one after another',
+    cancelsOneByOne,
+  ),
+  defect(
+    'kept-room',
+    'FULL1',
+    'a held run that is cancelled keeps its room in the queue',
+    keepsRoom,
+  ),
+  defect(
+    'sleeping-resume',
+    'FULL2',
+    'a resume that finds its line crowded waits for the time-out',
+    sleepsWithValue,
+  ),
+  defect(
+    'forgotten-started-run',
+    'FULL2',
+    'only the history knows that a note has had its run',
+    discardsAtOnce,
+  ),
+];
