@@ -9,7 +9,7 @@ const MINUTE_MS = 60_000;
 export interface Budget {
   readonly title: string;
   readonly unit: 'bytes' | 'count';
-  /** What happens at the limit, as a sentence. */
+  /** A sentence that says what happens at the limit. */
   readonly atLimit: string;
   readonly remedy: string;
   /** It is not nearly full while this much is left. */
@@ -179,7 +179,7 @@ export type WorkStatus = z.infer<typeof workStatus>;
 export type Usage = Pick<BudgetStatus, 'used' | 'limit' | 'of' | 'keepsMs'>;
 export type Backlog = Pick<WorkStatus, 'count' | 'oldestMs'>;
 
-/** What some part of a server can tell. It leaves out the rest. */
+/** The figures that some part of a server can tell. It leaves out the rest. */
 export interface Readings {
   readonly budgets?: Readonly<Partial<Record<BudgetName, Usage | undefined>>>;
   readonly work?: Readonly<Partial<Record<WorkName, Backlog | undefined>>>;

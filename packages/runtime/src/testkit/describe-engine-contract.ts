@@ -91,6 +91,21 @@ export function describeEngineContract(name: string, open: OpenEngine): void {
       expect(await engine.save([batchOf(['s1', 1, 1], { a: 'early' })])).toEqual([false]);
     });
 
+    test('a scan of keys alone has those of any other', async () => {
+      const engine = await openEngine();
+      await move(engine, 1, 's1');
+      await engine.save([
+        batchOf(['s1', 1, 1], { a: '', 'p/a': '1', 'p/b': '2', 'p/c': '3', q: '' }),
+      ]);
+      const keysOf = async (limit: number, after?: string) => {
+        const found = await engine.scan('s1', { prefix: 'p/', limit, after, isKeysOnly: true });
+        return [found.term, ...found.entries.map(({ key }) => key)];
+      };
+      expect(await keysOf(2)).toEqual([1, 'p/a', 'p/b']);
+      expect(await keysOf(2, 'p/b')).toEqual([1, 'p/c']);
+      expect(await keysOf(2, 'p/c')).toEqual([1]);
+    });
+
     test('of changes from one epoch exactly one takes effect, and whole', async () => {
       const engine = await openEngine();
       const rivals = ['m1', 'm2', 'm3'];

@@ -1,5 +1,5 @@
 /**
- * What a full queue and a full history may do (docs/operations.md#budgets). All other rules hold meanwhile.
+ * The rules of a full queue (docs/operations.md#budgets). All others hold meanwhile, as with a full history.
  */
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';

@@ -1,6 +1,6 @@
 /**
- * The client of a DAG with limits. It sends its requests one after another, so their order is known. With each
- * it notes which of its runs the controller holds.
+ * The client of a DAG with limits. It sends its requests one after another, so their order is known.
+ * With each it notes which of its runs the controller holds.
  */
 import type { BoundRequest } from '@stormglass/control';
 import { type InvocationId, must, succeed } from '@stormglass/core';

@@ -11,8 +11,8 @@ export interface LimitedRun {
   /** The pause before its request. */
   readonly afterMs: number;
   /**
-   * A `keyed` one is synchronous, with an idempotency key. Its request is sent again: as it is after a result,
-   * and as an asynchronous one after a 429. A `started` one comes from `cloud.start`.
+   * A `keyed` one is synchronous, with an idempotency key. Its request is sent again: as it is after a
+   * result, and as an asynchronous one after a 429. A `started` one comes from `cloud.start`.
    */
   readonly manner: 'accepted' | 'cancelled' | 'synchronous' | 'keyed' | 'started' | 'dry';
   /** Its last node throws, which starts a handler. */
@@ -28,7 +28,7 @@ export interface LimitedStep {
   /** For how long a run is suspended between its calls, if at all. */
   readonly waitMs?: number | undefined;
   readonly runs: readonly LimitedRun[];
-  /** What the client does after its last request. */
+  /** The client's last action. */
   readonly finally?: 'resumes all' | 'cancels all' | 'lifts the limits' | undefined;
 }
 
@@ -48,7 +48,7 @@ export const turnNameOf = (
 export const countOf = ({ key }: Pick<LimitedRun, 'key'>): string | undefined =>
   typeof key === 'object' ? key?.ref : key?.toString();
 
-/** What a call, or a handler, leaves under {@link turnMarkKeyOf}. */
+/** The value that a call, or a handler, leaves under {@link turnMarkKeyOf}. */
 export interface TurnMark {
   readonly atUs: number;
   /** The calls of the same count whose writes it has read. */

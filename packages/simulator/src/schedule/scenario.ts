@@ -118,7 +118,7 @@ export type ClientStep =
   | { readonly do: 'crash-worker'; readonly worker: WorkerId; readonly restartAfterMs: number }
   | { readonly do: 'crash-storage'; readonly storage: StorageId; readonly restartAfterMs: number };
 
-/** What is absent has its production value. */
+/** A budget that is absent has its production value. */
 export interface SmallBudgets {
   readonly queue?: QueueBudgets | undefined;
   /** How many invocations the queue takes a scheduler to have room for. With few, runs stay queued. */

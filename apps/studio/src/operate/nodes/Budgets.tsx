@@ -97,7 +97,7 @@ interface BudgetsProps {
   readonly nowMs: number;
 }
 
-/** Of a budget that each machine has, it shows the fullest. */
+/** A budget that each machine has is shown once, for the fullest. */
 export function Budgets({ status, nowMs }: BudgetsProps) {
   const { budgets = [], work, machines = [] } = status;
   const fullest = [...new Set(budgets.map(({ name }) => name))].flatMap((name) => {
