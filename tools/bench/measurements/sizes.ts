@@ -58,7 +58,11 @@ async function secondsOf(work: () => Promise<unknown>): Promise<number> {
 
 async function withApi<T>({ url }: ChildServer, work: (api: ApiClient) => Promise<T>): Promise<T> {
   const api = new ApiClient(url);
-  return work(api).finally(() => api.close());
+  try {
+    return await work(api);
+  } finally {
+    await api.close();
+  }
 }
 
 /** Throws unless the server counts these keys, and has values for random ones. */

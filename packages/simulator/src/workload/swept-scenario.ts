@@ -3,7 +3,7 @@
  */
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import type { Scenario } from '../schedule/scenario.ts';
-import { drawChance, drawOne } from '../world/draws.ts';
+import { drawChance } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { hasCompactions, withCompactions } from './draw-compactions.ts';
 import { drawMachinesScenario } from './machines-workload.ts';
@@ -32,8 +32,8 @@ const MACHINES_EVERY = 8;
 const SERVICES_EVERY = 4;
 const UPGRADE_ENDS_AT_MS = 200;
 const SMALL_ANSWER_BUDGET_SHARE = 0.3;
-/** In bytes: room for the newest answer only, or for a few. */
-const SMALL_ANSWER_BUDGETS = [1, 1, 4_000];
+/** Only the newest answer stays. Room for a few would depend on the codec, which must not change a run. */
+const SMALL_ANSWER_BUDGETS = { smallBytes: 0, mainBytes: 1, spaceBytes: 1, allSpacesBytes: 2 };
 
 /** The n-th of those seeds, counted from 0. */
 export const serverSeedAt = (index: number): number => SERVICES_EVERY * index + 1;
@@ -73,15 +73,8 @@ export function drawSweptScenario(
 ): Scenario {
   const scenario = drawWithFeatures(seed, level, machines, hasReplicas);
   const random = seededRandom(`${seed}/${level}/answers`);
-  if (!drawChance(random, SMALL_ANSWER_BUDGET_SHARE)) return scenario;
-  const bytes = drawOne(random, SMALL_ANSWER_BUDGETS);
-  const answerBudgets = {
-    smallBytes: 0,
-    mainBytes: bytes,
-    spaceBytes: bytes,
-    allSpacesBytes: 2 * bytes,
-  };
-  return { ...scenario, answerBudgets };
+  const isSmall = drawChance(random, SMALL_ANSWER_BUDGET_SHARE);
+  return isSmall ? { ...scenario, answerBudgets: SMALL_ANSWER_BUDGETS } : scenario;
 }
 
 function drawWithFeatures(
