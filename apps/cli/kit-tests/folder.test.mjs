@@ -194,3 +194,11 @@ test('a cloud after another has its keys, and an invocation of its own', async (
   assert.notEqual(next.invocation.key, first.invocation.key);
   assert.equal(await next.get('n'), 1);
 });
+
+test("a folder's indexes are built over the keys of the test", async () => {
+  const source =
+    "export default async (cloud) => (await cloud.query({ index: 'top' })).rows.map((row) => row.key)";
+  const files = { 'indexes/top.json': { prefix: 'score:', fields: ['$value'] } };
+  const { result } = await call(source, { keys: { 'score:a': 10, 'score:b': 9 } }, files);
+  assert.deepEqual(result, ['score:b', 'score:a']);
+});

@@ -237,6 +237,12 @@ export class ValidRequests {
       case 'spaces':
         await api.http.send('PUT', '/api/v1/spaces/team', {});
         return { space: 'team' };
+      case 'indexes':
+        await api.http.send('PUT', '/api/v1/indexes/changed', {
+          prefix: 'kept',
+          fields: ['a.b', '$value'],
+        });
+        return { name: 'changed' };
       case 'key-replicas':
       case 'keys':
         if (

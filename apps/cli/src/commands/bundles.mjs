@@ -111,6 +111,7 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
     counted(bundle.functions.length, 'function'),
     counted(bundle.dags.length, 'DAG'),
     counted(bundle.triggers.length, 'trigger'),
+    ...(bundle.indexes === undefined ? [] : [counted(bundle.indexes.length, 'index', 'indexes')]),
     ...(bundle.data === undefined ? [] : [counted(bundle.data.length, 'key')]),
   ];
   await remark(`Exported ${new Intl.ListFormat('en-GB').format(counts)} to ${path}.`);

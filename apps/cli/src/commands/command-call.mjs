@@ -21,6 +21,9 @@ const OPTIONS = /** @type {const} */ ({
   all: { type: 'boolean' },
   follow: { type: 'boolean', short: 'f' },
   'ttl-ms': { type: 'string' },
+  prefix: { type: 'string' },
+  desc: { type: 'boolean' },
+  count: { type: 'boolean' },
   data: { type: 'boolean' },
   'on-conflict': { type: 'string' },
   'enable-triggers': { type: 'boolean' },
@@ -77,6 +80,7 @@ FOLDER is the current one by default:
   lib/                shared code, which functions import by its path
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint, a schedule or a key trigger
+  indexes/NAME.json   an index, {"prefix", "fields"}; the deploy waits until it is built
   package.json        npm packages; their versions come from the lock file
   requirements.txt    Python packages; or pyproject.toml
   stormglass.json     {"project", "env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
@@ -178,6 +182,32 @@ It may also be the id of a run. A failed run is a line of level error, with its 
 
   stormglass put greeting '"Hello"'`,
     options: { '--ttl-ms NUMBER': 'delete the value after so many milliseconds' },
+  },
+  query: {
+    operands: '[INDEX] [WHERE]',
+    summary: 'print keys and their values in the order of an index',
+    details: `WHERE is JSON: values for the leading fields, and perhaps a range for the next. - reads it
+from standard input. A terminal gets the first 50 rows, and a pipe or a file all.
+
+  stormglass query orders '{"customer": "ann", "at": {"gte": 100}}' --desc
+  stormglass query --prefix order: --count`,
+    options: {
+      '--prefix PREFIX': 'without INDEX: the keys that begin so, by name; WHERE may have "$key"',
+      '--desc': 'last first',
+      '--count': 'print only the number of rows',
+      '--limit NUMBER': 'at most so many',
+      '--all': 'print all, also on a terminal',
+    },
+  },
+  'index list': {
+    operands: '',
+    summary: 'list the indexes',
+    details: 'Each is building or ready. `stormglass deploy` makes them.',
+  },
+  'index delete': {
+    operands: 'NAME',
+    summary: 'delete an index',
+    details: 'Its keys stay. Queries of it fail from now on.',
   },
   'secret set': {
     operands: 'NAME',

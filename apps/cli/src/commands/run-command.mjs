@@ -11,6 +11,7 @@ import { invoke } from './invoke.mjs';
 import { get, put } from './keys.mjs';
 import { logs } from './logs.mjs';
 import { endWithReader, print, remark, report } from '../base/output.mjs';
+import { deleteIndex, listIndexes, query } from './queries.mjs';
 import { resume } from './resume.mjs';
 import { runs } from './runs.mjs';
 import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
@@ -27,6 +28,9 @@ const RUNNERS = {
   logs,
   get,
   put,
+  query,
+  'index list': listIndexes,
+  'index delete': deleteIndex,
   export: exportSpace,
   import: importBundle,
   'secret set': setSecret,

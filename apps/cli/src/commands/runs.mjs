@@ -115,7 +115,7 @@ async function showRun({ server, options }, run) {
 }
 
 /** @param {CommandCall} call */
-function limitOf({ options: { limit, all } }) {
+export function limitOf({ options: { limit, all } }) {
   if (limit === undefined) return process.stdout.isTTY && !all ? SHOWN_ON_TERMINAL : Infinity;
   if (all) throw wrongUsage("'--all' and '--limit' exclude each other.");
   if (!/^[1-9]\d*$/u.test(limit))

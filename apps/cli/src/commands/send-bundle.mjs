@@ -31,8 +31,10 @@ import { withFields } from '../base/user-text.mjs';
 /**
  * @param {number} count
  * @param {string} noun
+ * @param {string} [plural]
  */
-export const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+export const counted = (count, noun, plural = `${noun}s`) =>
+  `${count} ${count === 1 ? noun : plural}`;
 
 /**
  * The address of each endpoint, and the next time of each schedule, by `triggers/NAME`.

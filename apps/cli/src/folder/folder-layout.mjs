@@ -9,6 +9,21 @@ export const PROJECT_FILE = 'pyproject.toml';
 
 export const LISTS = ['functions', 'dags', 'triggers'];
 
+const INDEX_BYTES_MAX = 8_192;
+
+/**
+ * Whether a file of `indexes/` is meant as an index. A project may keep other files there, such as those of a
+ * search engine.
+ *
+ * @param {{ sizeOf(path: string): number, bytes(path: string): Buffer }} reader
+ * @param {string} path
+ */
+export const isIndexFile = (reader, path) =>
+  reader.sizeOf(path) <= INDEX_BYTES_MAX &&
+  /"prefix"\s*:|^\W*\{\s*"fields"\s*:\s*\[\s*"/u.test(
+    reader.bytes(path).toString().replaceAll('\0', ''),
+  );
+
 const CODE_EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts'];
 
 /** Hidden files, editors' backups, tests, declarations and installed packages. */
@@ -23,7 +38,7 @@ export const isIgnored = (name) => IGNORED.test(name);
  * @param {string} path
  */
 export const mayHaveComments = (path) =>
-  !/^(?:dags|triggers)\/|(?:^|\/)package(?:-lock)?\.json$/u.test(path);
+  !/^(?:dags|triggers|indexes)\/|(?:^|\/)package(?:-lock)?\.json$/u.test(path);
 
 /** @param {string} path */
 export function languageOf(path) {

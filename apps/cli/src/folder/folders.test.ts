@@ -593,3 +593,13 @@ test('an export of Python deploys as it was, and keeps a requirements.txt that i
   const again = exported(folderWith({ 'requirements.txt': 'numpy>=2 # ours\nsix<1.16' }));
   expect(again['test_b'].packages).toEqual({ numpy: '>=2', six: '1.16.0' });
 });
+
+test('the files of indexes/ that are indexes are sent and exported, and others are named', () => {
+  const index = { name: 'orders', prefix: 'order:', fields: ['at'] };
+  const folder = folderWith({ 'functions/a.js': F, 'indexes/words.json': '{"version": 2}' });
+  expect(read(folder)).not.toHaveProperty('indexes');
+  const bundle = { functions: [], dags: [], triggers: [], indexes: [index] };
+  writeFolder(folder, planFolder(new FolderReader(folder), bundle, undefined));
+  expect(read(folder).indexes).toEqual([index]);
+  expect(bundleIn(folder).passedOver.map(({ file }) => file)).toEqual(['indexes/words.json']);
+});

@@ -63,7 +63,7 @@ function listMeantBy(reader, file) {
  */
 export function mayDefine(reader, file, entries) {
   const [list, name = '', ...inner] = file.split('/');
-  if (list !== 'functions') return list !== 'lib';
+  if (list !== 'functions') return list !== 'lib' && list !== 'indexes';
   if (inner.length === 0) return !/^_.*\.py$/u.test(name);
   if (entries.has(name)) return false;
   return (
@@ -113,5 +113,12 @@ export function findPassedOver(reader, used) {
         { file, reason: reader.kindOf(file) === 'none' ? 'it is a link to nothing' : reason },
       ];
     });
-  return [...atTop, ...below];
+  const ofIndexes = reader
+    .list('indexes')
+    .filter((file) => DEFINITION.test(file) && !used.has(file))
+    .map((file) => ({
+      file,
+      reason: 'an index is a file indexes/NAME.json with "prefix" and "fields"',
+    }));
+  return [...atTop, ...below, ...ofIndexes];
 }

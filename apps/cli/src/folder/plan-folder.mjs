@@ -38,6 +38,7 @@ import { holds } from './write-folder.mjs';
  * @property {BundledFunction[]} functions
  * @property {{ name: string }[]} dags
  * @property {{ name: string }[]} triggers
+ * @property {{ name: string }[]} [indexes]
  * @property {unknown[]} [data]
  */
 
@@ -240,7 +241,7 @@ function patternsFor(reader, definition) {
  * @returns {{ files: Map<string, Content>, replaced: string[] }} `replaced` are sources of functions that
  * are at another path now
  */
-export function planFolder(reader, { functions, dags, triggers }, environment) {
+export function planFolder(reader, { functions, dags, triggers, indexes = [] }, environment) {
   const { functions: settings, environments, env: ofAll } = readSettings(reader);
   const shared = { ...ofAll, ...environments.find(({ name }) => name === environment)?.env };
   const { files, entries } = layOutCode(reader, functions, settings);
@@ -297,7 +298,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
       jsonFile({ ...(manifest || { private: true }), dependencies: sorted }),
     );
   }
-  for (const [list, items] of Object.entries({ dags, triggers }))
+  for (const [list, items] of Object.entries({ dags, triggers, indexes }))
     for (const { name, ...body } of items) files.set(`${list}/${name}.json`, jsonFile(body));
   const replaced = functions.flatMap(({ name }) => {
     const present = entryPathsOf(name).filter((path) => reader.kindOf(path) === 'file');

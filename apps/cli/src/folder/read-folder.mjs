@@ -1,7 +1,7 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
 import { join, posix } from 'node:path';
 import { CommandFailure, unreadable } from '../base/command-failure.mjs';
-import { functionAt, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
+import { functionAt, isIndexFile, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
 import { USUAL_TARGET } from './markers.mjs';
@@ -74,7 +74,7 @@ export class FolderBundle {
   #target;
   /** @type {Map<string, string>} The functions that are sent, as JSON text, by name. */
   #functions = new Map();
-  /** @type {Map<string, string>} The texts of the DAGs and triggers, by path. */
+  /** @type {Map<string, string>} The texts of the DAGs, triggers and indexes, by path. */
   #bodies = new Map();
   /** @type {Map<string, string>} By path, why a Python file is no function. */
   #helpers = new Map();
@@ -93,7 +93,7 @@ export class FolderBundle {
   constructor(reader, environment, target = USUAL_TARGET) {
     this.#reader = reader;
     this.#target = target;
-    if (LISTS.every((list) => reader.kindOf(list) !== 'folder')) {
+    if ([...LISTS, 'indexes'].every((list) => reader.kindOf(list) !== 'folder')) {
       const what = reader.kindOf('.') === 'folder' ? 'has no folder functions/' : 'is no folder';
       const name = reader.folder === '.' ? 'This folder' : reader.folder;
       throw unreadable(`${name} ${what}. \`stormglass init\` starts one.`);
@@ -118,6 +118,7 @@ export class FolderBundle {
     }
     this.#readBodiesIn('dags');
     this.#readBodiesIn('triggers');
+    this.#readBodiesIn('indexes');
     for (const [name, error] of this.unread)
       if (!this.leaveOut({ ...error.problem, function: name })) throw error;
   }
@@ -127,10 +128,13 @@ export class FolderBundle {
     /** @param {string} list */
     const bodiesIn = (list) =>
       [...this.#bodies].flatMap(([path, text]) => (path.startsWith(`${list}/`) ? text : []));
+    const indexes = bodiesIn('indexes');
     return {
       functions: [...this.#functions.values()],
       dags: bodiesIn('dags'),
       triggers: bodiesIn('triggers'),
+      // An earlier release refuses the list, also an empty one.
+      ...(indexes.length > 0 && { indexes }),
     };
   }
 
@@ -333,6 +337,7 @@ export class FolderBundle {
     const reader = this.#reader;
     for (const path of reader.list(list)) {
       if (!path.endsWith('.json') || reader.kindOf(path) !== 'file') continue;
+      if (list === 'indexes' && !isIndexFile(reader, path)) continue;
       reader.object(path);
       this.#bodies.set(
         path,
@@ -349,6 +354,7 @@ export class FolderBundle {
    */
   locate(problem) {
     const [list, index, ...field] = wrongFieldOf(problem);
+    if (list === 'indexes') return this.#locateInIndex(problem, index, field);
     const isInList = LISTS.includes(list ?? '') && index !== undefined;
     const path = isInList ? field : wrongFieldOf(problem);
     const told = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
@@ -357,6 +363,20 @@ export class FolderBundle {
       .replace(/ (?:PUT it first|Send it in `files`)\.$/u, ' Check the name, or add its file.')
       .replace(/or delete that trigger\.$/u, 'or remove its file and deploy with --prune.');
     return { ...problem, detail, ...this.#placeOf(problem, path) };
+  }
+
+  /**
+   * @param {Problem} problem
+   * @param {string | undefined} at the number of the index; none if the server knows no indexes
+   * @param {readonly string[]} path
+   * @returns {Problem}
+   */
+  #locateInIndex(problem, at, path) {
+    const file = [...this.#bodies.keys()].filter((one) => one.startsWith('indexes/'))[Number(at)];
+    if (file === undefined)
+      return { ...problem, detail: 'This server is of an earlier release, and has no indexes.' };
+    const detail = problem.detail.replace(`indexes/${at}/`, '');
+    return { ...problem, detail, ...this.#reader.placeOf(file, path) };
   }
 
   /**

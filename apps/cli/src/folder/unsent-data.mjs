@@ -23,7 +23,8 @@ export function findUnsentData(reader, python, sent, ownFolders) {
   /** @type {(path: string) => string[]} */
   const unsentAt = (written) => {
     const path = posix.normalize(written);
-    const isKnown = [...LISTS, 'lib'].includes(path) || ownFolders.has(path) || sent.includes(path);
+    const isKnown =
+      [...LISTS, 'indexes', 'lib'].includes(path) || ownFolders.has(path) || sent.includes(path);
     if (
       isKnown ||
       NO_DATA.test(path) ||

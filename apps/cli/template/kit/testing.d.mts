@@ -26,6 +26,8 @@ export interface TestCloudOptions {
   keys?: Values;
   /** For `cloud.secret` and `cloud.hmac`. A plain text is a readable secret. */
   secrets?: Record<string, string | TestSecret>;
+  /** For `cloud.query` and `cloud.count`, by name: what the files of `indexes/` have. */
+  indexes?: Record<string, { prefix: string; fields: readonly string[] }>;
   /** The functions of `cloud.invoke`. Each gets its values by name, and a `cloud` over the same keys. */
   functions?: Record<string, Mock>;
   /** Takes each `cloud.start`, except those of an invoked function that throws. None is run. */

@@ -63,6 +63,12 @@ export const readableDeploy = (
 ): BundleImported =>
   Number(headers[CONTRACT_HEADER]) < SPARED_CONTRACT ? { ...answer, spared: undefined } : answer;
 
+const INDEXES_CONTRACT = 21;
+
+/** An older client refuses a bundle with a field that it does not know. */
+export const readsIndexes = (headers: IncomingHttpHeaders): boolean =>
+  !(Number(headers[CONTRACT_HEADER]) < INDEXES_CONTRACT);
+
 const PYTHON_CONTRACT = 20;
 
 export const readsPython = (headers: IncomingHttpHeaders): boolean =>

@@ -1,11 +1,12 @@
 /**
- * Bundles: functions, DAGs, triggers and keys as one JSON document (docs/cli.md#bundles).
+ * Bundles: functions, DAGs, triggers, indexes and keys as one JSON document (docs/cli.md#bundles).
  */
 import * as z from 'zod';
 import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
 import { dagBody, dagWarning } from './dags.ts';
 import { functionBody, functionWarning } from './functions.ts';
 import { keyBody } from './keys.ts';
+import { indexBody } from './queries.ts';
 import { triggerBody } from './triggers.ts';
 
 const DEFINITIONS_MAX = 2_000;
@@ -41,6 +42,8 @@ export const bundle = z.strictObject({
   arguments: z.record(z.string(), z.unknown()).optional(),
   dags: z.array(bundledDag).max(DEFINITIONS_MAX).optional(),
   triggers: z.array(named(triggerBody)).max(DEFINITIONS_MAX).optional(),
+  /** They are ready before anything else changes. Nothing but its own route deletes one. */
+  indexes: z.array(named(indexBody)).max(DEFINITIONS_MAX).optional(),
   /** Names only. */
   secrets: z.array(z.string().max(200)).max(DEFINITIONS_MAX).optional(),
   data: z.array(bundledKey).max(KEYS_MAX).optional(),

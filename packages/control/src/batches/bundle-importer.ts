@@ -32,6 +32,7 @@ import type {
 import type { SuspendedStore } from '../runs/suspended-store.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
+import { buildIndexes, planIndexes, withIndexes } from './bundled-indexes.ts';
 import { formNotesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
 import { projectsIn } from './deploy-history.ts';
 import {
@@ -98,9 +99,27 @@ export class BundleImporter {
   }
 
   async take(body: Body, options: ImportOptions): Promise<Result<BundleImported>> {
-    const { catalog, batches } = this.#deps;
+    const { cluster } = this.#deps;
+    const { indexes = [] } = body;
     const refusal = this.#checkLists(body);
     if (refusal !== undefined) return fail(refusal);
+    if (indexes.length === 0) return this.#write(body, options);
+    const plan = await planIndexes(cluster, indexes, body.onConflict);
+    if (!plan.ok) return plan;
+    if (!options.isDryRun) {
+      // A bundle that is refused must leave no index.
+      const trial =
+        plan.value.added.length > 0 && (await this.#write(body, { ...options, isDryRun: true }));
+      if (trial !== false && !trial.ok) return trial;
+      const built = await buildIndexes(cluster, plan.value);
+      if (!built.ok) return built;
+    }
+    const taken = await this.#write(body, options);
+    return taken.ok ? succeed(withIndexes(taken.value, plan.value)) : taken;
+  }
+
+  async #write(body: Body, options: ImportOptions): Promise<Result<BundleImported>> {
+    const { catalog, batches } = this.#deps;
     const built: Built[] = [];
     const taken = await batches.write(
       () => this.#plan(body, { isDeploy: body.deploy, ...options }, built),
@@ -192,6 +211,11 @@ export class BundleImporter {
     for (const limit of ['functions', 'dags', 'keys'] as const)
       if (cluster.space !== MAIN_SPACE && lengths[limit] > SPACE_LIMITS[limit])
         return spaceFull(limit);
+    const indexNames = (body.indexes ?? []).map(({ name }) => name);
+    for (const [at, name] of indexNames.entries()) {
+      if (!NAME_PATTERN.test(name)) return invalidName(name);
+      if (indexNames.indexOf(name) < at) return invalid(`The bundle has indexes/${name} twice`, {});
+    }
     const bytesMax = boundsOf(cluster)?.bodyBytes;
     for (const [kind, list] of Object.entries({
       function: functions,

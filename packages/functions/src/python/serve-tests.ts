@@ -24,11 +24,13 @@ import {
   type TestCloudOptions,
 } from '../javascript/testing/memory-call.ts';
 import { MemoryKeys } from '../javascript/testing/memory-keys.ts';
+import { mistakeOfIndexes } from '../javascript/testing/memory-queries.ts';
 import { MemoryRun } from '../javascript/testing/memory-run.ts';
 
 interface PythonOptions {
   readonly secrets: GivenSecrets;
   readonly functions: readonly string[];
+  readonly indexes: NonNullable<TestCloudOptions['indexes']>;
   readonly consistency: ConsistencyLevel;
   /** The socket of an earlier test, whose keys this one goes on with. */
   readonly after?: string | null;
@@ -137,19 +139,19 @@ function openTest(path: string): void {
       new OutgoingFrame().send(control, ...taken);
       return;
     }
-    const { secrets, functions, consistency, after }: PythonOptions = Object(sent);
-    if (!allLevels.includes(consistency)) {
-      new OutgoingFrame().send(
-        control,
-        JSON.stringify(`consistency is one of ${allLevels.join(', ')}.`),
-      );
+    const { secrets, functions, indexes, consistency, after }: PythonOptions = Object(sent);
+    const mistake = allLevels.includes(consistency)
+      ? mistakeOfIndexes(indexes)
+      : `consistency is one of ${allLevels.join(', ')}`;
+    if (mistake !== undefined) {
+      new OutgoingFrame().send(control, JSON.stringify(`${mistake}.`));
       return;
     }
     new OutgoingFrame().send(control);
     const keys = keysOfTests.get(after ?? path) ?? keysOfTests.get(path) ?? new MemoryKeys();
     keysOfTests.set(path, keys);
     const mocks = Object.fromEntries(functions.map((name) => [name, mockNamed(name)]));
-    const given = { secrets, functions: mocks, ...lists };
+    const given = { secrets, functions: mocks, indexes, ...lists };
     const run = new MemoryRun(invocationLevel(consistency, undefined));
     lastRun += 1;
     void openCall(

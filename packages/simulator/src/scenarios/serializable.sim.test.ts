@@ -14,7 +14,6 @@ import {
   get,
   getAll,
   invoke,
-  list,
   merge,
   put,
   putIfAbsent,
@@ -347,24 +346,17 @@ describe('within one run', () => {
     });
   });
 
-  test('[VAL9] a list and a flush are refused, and so is a flush after an update', async () => {
+  test('[VAL9] a flush is refused, also after an update at another level', async () => {
     const played = await play({
       scripts: {
-        lists: () => list('', 10),
         *flushes(updates) {
           if (updates === true) yield* update('k', () => 1);
           yield* flush();
         },
       },
-      clients: [
-        [
-          calling('lists', '1', SERIAL),
-          calling('flushes', '2', SERIAL),
-          calling('flushes', '3', 'causal', [true]),
-        ],
-      ],
+      clients: [[calling('flushes', '2', SERIAL), calling('flushes', '3', 'causal', [true])]],
     });
-    expect(played.failures).toEqual(times(3, () => 'not-serializable'));
+    expect(played.failures).toEqual(times(2, () => 'not-serializable'));
     expect(played.valueOf('k')).toBeUndefined();
   });
 

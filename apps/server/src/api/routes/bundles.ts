@@ -36,9 +36,11 @@ import {
   contractHeader,
   readableDeploy,
   readableFunctions,
+  readsIndexes,
   readsPython,
   withStoredFields,
 } from '../../http/released-clients.ts';
+import { indexesOf } from './queries.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Bundles';
@@ -66,7 +68,7 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
     method: 'GET',
     path: '/api/v1/bundle',
     tag,
-    summary: 'The functions, DAGs and triggers of the space, and the names of its secrets',
+    summary: 'The functions, DAGs, triggers and indexes of the space, and the names of its secrets',
     description:
       '`data=true` adds the keys, each with the value that a read would return. They are read one after ' +
       'the other; only a backup is of one moment.',
@@ -74,15 +76,20 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
     headers: [contractHeader],
     hasFilters: true,
     answers: { 200: { description: 'The bundle.', schema: bundle } },
-    problems: [],
-    handle: ({ headers }, { data }) => {
+    problems: ['unavailable'],
+    handle: async ({ headers }, { data }) => {
       const { catalog, triggers, secrets } = context;
+      const indexes = readsIndexes(headers) ? await indexesOf(context) : [];
       const fields = {
         functions: streamedList(
           byName(readableFunctions(headers, catalog.functions.all())).map(bundledFunction),
         ),
         dags: streamedList(byName(catalog.dags.all()).map(bundledDag)),
         triggers: streamedList(triggers.all().map((one) => bundledTrigger(triggers, one))),
+        indexes:
+          indexes.length > 0
+            ? indexes.map(({ name, prefix, fields: paths }) => ({ name, prefix, fields: paths }))
+            : undefined,
         secrets: secrets.all().map(({ name }) => name),
       };
       if (data !== 'true') return whole(fields);
@@ -144,6 +151,8 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
     answers: { 200: { description: 'What became of each name.', schema: bundleImported } },
     problems: [
       'names-taken',
+      'name-taken',
+      'index-building',
       'invalid-name',
       'syntax-error',
       'unsupported-signature',

@@ -332,6 +332,8 @@ const problems: readonly ProblemType[] = [
   'too-many-runs',
   'no-placement',
   'not-serializable',
+  'index-not-found',
+  'index-building',
   'serialization-failure',
   // A draft is checked like a PUT.
   'invalid-name',

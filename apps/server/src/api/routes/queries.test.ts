@@ -37,6 +37,28 @@ async function makeShop() {
 }
 
 describe('indexes', () => {
+  it('[QRY5] of a bundle are ready when it is answered, and a refused bundle leaves none', async () => {
+    await using shop = await makeShop();
+    const { send, keysOf } = shop;
+    const indexes = [{ name: 'orders', ...ORDERS }];
+    const take = async (body: object, query = '') =>
+      (await send('POST', `/bundles${query}`, { stormglass: 1, indexes, ...body })).json();
+    expect((await take({ functions: [{ name: 'f', source: '(' }] })).type).toBe('syntax-error');
+    expect((await take({}, '?dryRun=true')).created).toEqual(['indexes/orders']);
+    expect((await send('GET', '/bundle')).json()).not.toHaveProperty('indexes');
+
+    const data = [{ key: 'order:0', value: { customer: 'ann', at: 0 } }];
+    expect((await take({ data })).created).toEqual(['indexes/orders']);
+    expect(await keysOf({ ...ANN, limit: 2 })).toEqual(['order:0', 'order:1']);
+    expect((await take({})).unchanged).toEqual(['indexes/orders']);
+
+    const other = { indexes: [{ name: 'orders', prefix: '', fields: ['at'] }] };
+    expect((await take({ ...other, onConflict: 'replace' })).type).toBe('name-taken');
+    expect((await take({ ...other, onConflict: 'keep' })).kept).toEqual(['indexes/orders']);
+    await take({ indexes: [], deploy: true, prune: true, onConflict: 'replace' });
+    expect((await send('GET', '/bundle')).json().indexes).toEqual(indexes);
+  });
+
   it('[QRY1] are built over the keys that exist, follow later writes, and never change', async () => {
     await using shop = await makeShop();
     const { send, put, keysOf } = shop;

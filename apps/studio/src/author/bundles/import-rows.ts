@@ -10,7 +10,12 @@ export interface ImportRow {
   readonly text: string;
 }
 
-const NOUNS = { dags: 'DAG', functions: 'Function', triggers: 'Trigger' } as const;
+const NOUNS = {
+  dags: 'DAG',
+  functions: 'Function',
+  triggers: 'Trigger',
+  indexes: 'Index',
+} as const;
 /** The rows that need a decision come first. */
 const ORDER = { replaced: 0, copied: 0, kept: 0, differs: 0, new: 1, unknown: 1, same: 2 };
 
@@ -57,12 +62,12 @@ function keyRows(count: number, answer: BundleImported | undefined): readonly Im
  * @param taken the names that have other content on the server
  */
 export function importRows(
-  { dag, dags = [], functions = [], triggers = [], data = [] }: Bundle,
+  { dag, dags = [], functions = [], triggers = [], indexes = [], data = [] }: Bundle,
   answer: BundleImported | undefined,
   taken: readonly string[],
 ): readonly ImportRow[] {
-  const lists = { dags: dag === undefined ? dags : [dag, ...dags], functions, triggers };
-  const rows = (['dags', 'functions', 'triggers'] as const).flatMap((list) =>
+  const lists = { dags: dag === undefined ? dags : [dag, ...dags], functions, triggers, indexes };
+  const rows = (['dags', 'functions', 'triggers', 'indexes'] as const).flatMap((list) =>
     lists[list].map(({ name }) => {
       const id = `${list}/${name}`;
       return { id, noun: NOUNS[list], name, ...outcomeOf(id, answer, taken) };

@@ -20,14 +20,19 @@ import type { MemoryKeys } from './memory-keys.ts';
 
 type Indexes = Readonly<Record<string, KeyIndex>> | undefined;
 
-/** Throws for a definition that a server would refuse. */
-export function checkIndexes(indexes: Indexes = {}): void {
-  if (Array.isArray(indexes))
-    throw new TypeError('testCloud: indexes is an object, { name: { prefix, fields } }.');
+/** Why a server would refuse one of the definitions, as the end of a sentence. */
+export function mistakeOfIndexes(indexes: Indexes = {}): string | undefined {
+  if (Array.isArray(indexes)) return 'indexes is an object, { name: { prefix, fields } }';
   for (const [name, { prefix, fields }] of Object.entries(indexes)) {
     const mistake = isPrefix(prefix) ? mistakeOfFields(fields) : 'prefix is a string';
-    if (mistake !== undefined) throw new TypeError(`testCloud: in the index ${name}, ${mistake}.`);
+    if (mistake !== undefined) return `in the index ${name}, ${mistake}`;
   }
+  return undefined;
+}
+
+export function checkIndexes(indexes: Indexes): void {
+  const mistake = mistakeOfIndexes(indexes);
+  if (mistake !== undefined) throw new TypeError(`testCloud: ${mistake}.`);
 }
 
 /** All positions that the query asks for, in its order. A wrong query has none, and its plan says why. */
@@ -55,7 +60,7 @@ export function answerQuery(
       ? new Map(Object.entries(indexes ?? {})).get(name)
       : { prefix, fields: [] };
   if (index === undefined) {
-    const detail = `This test has no index ${name}. Pass it as testCloud({ indexes: { ${name}: { prefix, fields } } }).`;
+    const detail = `This test has no index ${name}. Pass it as testCloud({ indexes: { ${name} } }), with its prefix and fields.`;
     return replyOfQueryFailure(type, { type: 'index-not-found', detail });
   }
   const plan = new QueryPlan(type, query.value);
