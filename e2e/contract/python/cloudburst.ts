@@ -21,7 +21,7 @@ from anna.lattices import LWWPairLattice
 from cloudburst.client.client import CloudburstConnection
 from cloudburst.shared.proto.cloudburst_pb2 import DAG_ALREADY_EXISTS, MULTI, NO_SUCH_DAG
 from cloudburst.shared.reference import CloudburstReference
-from stormglass import CloudError, pickles
+from stormglass import CloudError, pickles, typed
 from stormglass.client import Client
 from beside import Money, doubled
 
@@ -120,6 +120,7 @@ class Cloudburst(unittest.TestCase):
             self.assertRaisesRegex(CloudError, "pickled by Python 3.8", echo(lambda: 1).get)
 
     def test_our_own_client_sends_what_a_function_uses(self):
+        @typed
         def later(day: date, years: int = 1): return day.year + years
         client = Client()
         client.register(later, "cb_later")

@@ -10,8 +10,8 @@ const [isSkipped] = withoutPython;
 const start = (source: string, options?: Options) => new LoneInstance(python, source, options);
 
 describe.skipIf(isSkipped)('annotations', () => {
-  const source = (head: string): string => `${head}
-import dataclasses, datetime, enum, uuid
+  const source = (head: string, decorator = '@stormglass.typed'): string => `${head}
+import dataclasses, datetime, enum, stormglass, uuid
 from decimal import Decimal
 from typing import Annotated, Literal, Optional, Union
 Tree = Union[int, list["Tree"], dict[str, "Tree"]]
@@ -21,6 +21,7 @@ class Size(enum.Enum):
 class Order:
     due: datetime.date
     parts: "list[Order]" = dataclasses.field(default_factory=list)
+${decorator}
 def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = None, name: str = "",
          at: datetime.datetime = None, id: uuid.UUID = None, size: Size = None, order: Order = None,
          ids: list[int] = None, pair: tuple[int, bool] = None, votes: dict[int, int] = None,
@@ -102,6 +103,29 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
       ]);
     },
   );
+
+  test('[PY1] without `typed` only numbers and truth values are converted, and a class is warned of', async () => {
+    using f = start(source('', ''));
+    const given = [
+      ['qty', '3', '3'],
+      ['gift', 'false', 'False'],
+      ['ids', ['3', 4], '[3, 4]'],
+      ['short', '3', '3'],
+      ['noted', '3', '3'],
+      ['votes', { 7: 1 }, "{'7': 1}"],
+      ['pair', [3, true], '[3, True]'],
+      ['level', 3, '3'],
+      ['tree', { a: '3' }, "{'a': '3'}"],
+      ['at', '2030-01-02', "'2030-01-02'"],
+      ['order', { more: 1 }, "{'more': 1}"],
+    ] as const;
+    for (const [of, value, text] of given)
+      expect(await f.result({ of, [of]: value }), of).toBe(text);
+    expect(f.lines).toEqual([
+      expect.stringMatching(/^warn .*at has got str in place of datetime.*@stormglass.typed/u),
+      expect.stringMatching(/^warn .*order has got dict in place of Order/u),
+    ]);
+  });
 });
 
 describe.skipIf(isSkipped)('tables', () => {

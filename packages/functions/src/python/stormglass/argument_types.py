@@ -2,6 +2,9 @@
 
 A query has only text, and JSON has no dates and no classes. Only loaded modules can have a type that an
 annotation names, so none is imported here.
+
+A released function may parse a date itself, or index what it annotates as a dataclass. So only numbers and
+truth values are converted unless the function is `typed`.
 """
 
 from __future__ import annotations
@@ -16,6 +19,7 @@ import types
 import typing
 from typing import Any, Callable
 
+from .declarations import is_typed
 from .errors import ArgumentError
 from .output import write_line
 
@@ -33,6 +37,7 @@ _COLLECTIONS: dict[object, type] = {
 }
 _MAPPINGS: set[object] = {dict, collections.abc.Mapping}
 _NONE = type(None)
+_DEPTH_MAX = 4
 
 
 class _UnfitError(Exception):
@@ -303,6 +308,40 @@ def _converter_of(annotation: Any, scope: dict[str, Any]) -> Convert:
     return _unchanged if parse is None else _of_scalar(origin, parse)
 
 
+def _is_plain(annotation: Any, scope: dict[str, Any], depth: int = 0) -> bool:
+    """Whether it names only numbers, truth values and texts, also in lists and unions."""
+    kind = _resolved(annotation, scope)
+    origin: Any = typing.get_origin(kind)
+    members = typing.get_args(kind)
+    if origin is typing.Annotated:
+        return _is_plain(members[0], scope, depth)
+    if origin is None:
+        return kind in (int, float, bool, str, _NONE)
+    is_container = origin in (list, typing.Union, getattr(types, "UnionType", list))
+    # A type may contain itself.
+    return is_container and depth < _DEPTH_MAX and all(_is_plain(one, scope, depth + 1) for one in members)
+
+
+def _with_warning(name: str, annotation: Any, scope: dict[str, Any]) -> Convert:
+    """Passes every value on. For a class that `typed` would make, the log says so."""
+    kind = _resolved(annotation, scope)
+    is_union = typing.get_origin(kind) in (typing.Union, getattr(types, "UnionType", typing.Union))
+    members = [_resolved(one, scope) for one in typing.get_args(kind)] if is_union else [kind]
+    kinds = [one for one in members if one is not _NONE]
+    is_made = all(
+        isinstance(one, type) and one.__module__ != "builtins" and _converter_of(one, scope) is not _unchanged
+        for one in kinds
+    )
+
+    def convert(value: Any, _remarks: list[str]) -> Any:
+        if is_made and value is not None and not isinstance(value, tuple(kinds)):
+            got = f"{value.__class__.__name__} in place of {kinds[0].__name__}"
+            write_line("warn", f"The parameter {name} has got {got}. With @stormglass.typed it is converted.")
+        return value
+
+    return convert
+
+
 def _annotations_of(function: Any) -> dict[str, Any]:
     try:
         return getattr(function, "__annotations__", {})
@@ -323,7 +362,12 @@ def converter_for(function: Any, defaults: dict[str, Any]) -> Callable[[dict[str
         for name in [name for name in values if name in annotations]:
             remarks: list[str] = []
             if name not in converters:
-                converters[name] = _converter_of(annotations[name], scope)
+                annotation = annotations[name]
+                converters[name] = (
+                    _converter_of(annotation, scope)
+                    if is_typed(function) or _is_plain(annotation, scope)
+                    else _with_warning(name, annotation, scope)
+                )
             try:
                 converted[name] = converters[name](values[name], remarks)
             except _UnfitError as error:
