@@ -64,7 +64,7 @@ test('each file that is left out is named, unless the settings decide', () => {
     'models/top.bin': '',
     'functions/single.py': PY,
     'functions/rules/a.json': '{}',
-    'functions/README.md': '',
+    [join('functions', 'README.md')]: '',
     'stormglass.json': JSON.stringify(settings),
   });
   symlinkSync('..', join(folder, 'functions/f/z/up'));
@@ -72,7 +72,7 @@ test('each file that is left out is named, unless the settings decide', () => {
   const bundle = bundleIn(folder);
   expect(sentFrom(folder)['f'].files).toEqual({ 'z/.zarray': '' });
   expect(
-    bundle.remarks.map((sentence) => sentence.split(' is not deployed: ')[0]).toSorted(),
+    bundle.remarks.map((sentence) => sentence.replace(/ is not deployed: .*/u, '')).toSorted(),
   ).toEqual([
     ...['.env', 'broken', 'test_f.py', 'venv', 'z/up'].map((path) => `functions/f/${path}`),
     'functions/rules',

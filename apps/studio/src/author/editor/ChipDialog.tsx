@@ -338,7 +338,7 @@ function Files({ saved, onClose }: Props) {
   );
 }
 
-const BLOBS_NAMED_MAX = 5;
+const BLOBS_NAMED_MAX = 3;
 
 /** The largest of the files that the editor cannot open. */
 function Blobs({ blobs }: { readonly blobs: readonly [string, { readonly bytes: number }][] }) {

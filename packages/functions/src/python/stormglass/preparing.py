@@ -50,16 +50,18 @@ def _unpack(load: Load, root: str) -> list[str]:
     `../lib/money.py` is imported as `lib.money`.
     """
     files: dict[str, str] = load["files"]
+    blobs: list[str] = load["blobs"]
     folders = [root]
-    for _ in range(max((path.count("../") for path in [*files, *load["blobs"]]), default=0)):
+    for _ in range(max((path.count("../") for path in [*files, *blobs]), default=0)):
         folders.insert(0, os.path.join(folders[0], "function"))
     load["folder"], load["root"] = folders[0], folders[-1]
     os.makedirs(folders[0])
     os.chdir(folders[0])
     for path, text in files.items():
         _write(path, text)
-    for path in load["blobs"]:
-        _link(os.path.join(load["tree"], path), path)
+    for path in blobs:
+        tree: str = load["tree"]
+        _link(os.path.join(tree, path), path)
     return folders
 
 
