@@ -12,6 +12,8 @@ interface CardPlace {
 
 const GAP = 20;
 const MARGIN = 8;
+/** The marked node's name and sentence are covered last. */
+const OWN_WEIGHT = 20;
 /** The canvas's headline may stand above this. */
 const HEADLINE = 60;
 /** The tip stays clear of the card's round corners. */
@@ -41,8 +43,12 @@ export function cardPlaceOf(
     y: within(y, Math.min(HEADLINE, room.height - height), room.height - height - MARGIN),
     ...{ width, height },
   }));
+  const upperHalf = { ...node, height: node.height / 2 };
   const costOf = (box: Rect) =>
-    [node, node, node, ...nodes].reduce((sum, other) => sum + sharedArea(box, other), 0);
+    nodes.reduce(
+      (sum, other) => sum + sharedArea(box, other),
+      OWN_WEIGHT * sharedArea(box, upperHalf),
+    );
   const [{ x: left, y: top } = node] = boxes.toSorted((a, b) => costOf(a) - costOf(b));
   if (top !== below && top !== above) return { left, top };
   const middle = within(node.x + node.width / 2 - left, TIP_INSET, width - TIP_INSET);
