@@ -27,15 +27,20 @@ export function checkBudgets(
         );
       meet('only a full queue refuses a 202');
     }
-    if (entry.kind !== 'held-runs' || entry.waiting < 2 * waitingMax) continue;
+    if (entry.kind !== 'held-runs') continue;
+    if (entry.gauge !== entry.waiting)
+      wrong.push(`The queue has counted ${entry.gauge} runs while ${entry.waiting} waited`);
+    meet(
+      'held runs take room in the queue',
+      entry.runs.some(({ heldBy }) => heldBy),
+    );
+    if (entry.waiting < 2 * waitingMax) continue;
     // A request with an idempotency key is sent twice, and meets the queue later than its look.
     const [request, again] = requests.filter(
       ({ name, what }) => name === entry.before && what === 'limited',
     );
     if (request?.isAccepted === true && again === undefined)
       wrong.push(`${request.name} was accepted while ${entry.waiting} runs waited in the queue`);
-    const isOfHeld = entry.runs.some(({ heldBy }) => heldBy);
-    meet('held runs take room in the queue', isOfHeld && request?.outcome === 'overloaded');
   }
   return wrong.map((sentence) => ({ kind: 'queue-budget', sentence }));
 }

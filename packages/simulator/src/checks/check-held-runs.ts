@@ -45,7 +45,9 @@ function* needlessHolds(all: Turns): Iterable<string> {
       if (counted.length < places && !others.some((one) => isHeld(look, one)))
         yield `has held ${turn.name}, although the limit ${heldBy.limit} had a place`;
       meet('a held run names its limit and its value');
-      meet('a run waits until it fits all its limits', heldBy.limit > 0);
+      meet('a run waits until it fits all its limits', step.limits.length > 1);
+      meet('7 and "7" are one value', !!limit.key && typeof turn.key === 'number');
+      meet('a $ref is counted by its name', !!limit.key && turn.key instanceof Object);
       meet('a run of cloud.start waits at a limit', turn.manner === 'started');
       meet('a held run can be cancelled', turn.status === 'cancelled' && turn.first.length === 0);
       const isUnderWay = (one: Turn) => shownOf(look, one) !== undefined && !isHeld(look, one);

@@ -172,7 +172,10 @@ test('[FULL1] [SIM28] only a full queue refuses a 202 without a fault', () => {
   };
   expect([kindsAt(2), kindsAt(1), kindsAt()]).toEqual([[], ['queue-budget'], ['needless-failure']]);
   const accepted = { kind: 'requested', what: 'limited', name: 'x/0', isAccepted: true };
-  expect(checkBudgets([{ ...look([], 'x/0'), waiting: 4 }, accepted], scenario)).toHaveLength(1);
+  expect(
+    checkBudgets([{ ...look([], 'x/0'), waiting: 4, gauge: 4 }, accepted], scenario),
+  ).toHaveLength(1);
+  expect(checkBudgets([{ ...look([]), waiting: 0, gauge: 1 }], scenario)).toHaveLength(1);
 });
 
 test('[FULL2] a resumed run has to end', () => {

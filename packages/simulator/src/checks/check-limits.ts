@@ -4,7 +4,7 @@
  */
 import type { RunLimit } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
-import { LIMITED_NODES, type LimitedStep } from '../schedule/limited-step.ts';
+import { HANDLER_WORK_MS, LIMITED_NODES, type LimitedStep } from '../schedule/limited-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { HELD_RULES } from './check-held-runs.ts';
 import {
@@ -27,7 +27,7 @@ function spansOf(
 ): readonly (readonly [number, number])[] {
   if (first[0] === undefined) return [];
   if (limit.whileSuspended === true && marks.first !== undefined && marks.handler !== undefined)
-    return [[first[0], marks.handler.atUs + workMs * 1_000]];
+    return [[first[0], marks.handler.atUs + HANDLER_WORK_MS * 1_000]];
   if (status !== 'succeeded' || last[0] === undefined) return [];
   if (step.waitMs === undefined || limit.whileSuspended === true)
     return [[first[0], last[0] + workMs * 1_000]];
@@ -181,6 +181,7 @@ function* needlessRefusals({ step, all, heldMax, meet }: Turns): Iterable<string
       if (outcome === 'too-many-runs' && (isFree || !isReached))
         yield `has refused ${name}, although every limit had a place`;
       meet('a limit refuses a caller', outcome === 'too-many-runs' && !isAsync);
+      meet('a full line refuses a 202', outcome === 'too-many-runs' && isAsync);
       meet('no limit applies to a dry run', manner === 'dry' && isReached && outcome === 'ok');
       meet('no limit applies to a replayed answer', isRepeat && outcome === 'ok');
     }

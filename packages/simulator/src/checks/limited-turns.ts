@@ -26,7 +26,7 @@ export interface Turn extends LimitedRun {
   /** The times of the calls of each node. */
   readonly first: readonly number[];
   readonly last: readonly number[];
-  readonly marks: Readonly<Partial<Record<'first' | 'last' | 'handler', TurnMark>>>;
+  readonly marks: Readonly<Record<'first' | 'last' | 'handler', TurnMark | undefined>>;
 }
 
 export interface Turns {

@@ -48,8 +48,10 @@ const sleepsWithValue: Change = ({ invocations }) => {
 
 const cancelsOneByOne: Change = ({ invocations }) => {
   invocations.cancelTogether = async (ids) => {
-    for (const id of ids)
-      await invocations.cancelDurably(id).then(() => invocations.whenSettled(id));
+    for (const id of ids) {
+      await invocations.cancelDurably(id);
+      await new Promise<void>((resolve) => void invocations.scope.timers.after(20, resolve));
+    }
   };
 };
 

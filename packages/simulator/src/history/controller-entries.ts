@@ -90,6 +90,8 @@ export interface HeldRunsEntry {
   readonly isCounting: boolean;
   /** How many runs of all steps wait in the queue. */
   readonly waiting: number;
+  /** The same, by the queue's own count. */
+  readonly gauge: number;
 }
 
 /** When the clients were done, the history had forgotten runs. */

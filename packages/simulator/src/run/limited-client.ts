@@ -25,7 +25,7 @@ import { valuesOf } from './service-requests.ts';
 import { resume } from './waiting-client.ts';
 
 /** The pauses between the looks after the last request. */
-const LOOKS_MS = [30, 300, 300, 600];
+const LOOKS_MS = [30, 100, 100, 200, 300, 500];
 
 function portsOf(step: LimitedStep, index: number, run: LimitedRun) {
   const { key, workMs, fails = false } = run;
@@ -167,7 +167,7 @@ export class LimitedClient {
 
   #look(own: Services, before?: string): void {
     const { queue, record } = this.#options;
-    const { table, limits } = own.invocations.accepted;
+    const { table, limits, dispatch } = own.invocations.accepted;
     const runs = [...this.#ids].flatMap(([name, id]): HeldRunsEntry['runs'] => {
       const run = table.get(id);
       if (run === undefined || run.state.status === 'ended') return [];
@@ -177,7 +177,7 @@ export class LimitedClient {
     const limited = own.catalog.allLimited().filter(({ kind }) => kind === 'dag');
     const isCounting = limited.some((one) => limits.whenCounted(one) !== undefined);
     const { name } = this.#step;
-    const waiting = waitingIn(own);
-    record({ kind: 'held-runs', atUs: queue.nowUs, name, before, runs, isCounting, waiting });
+    const counts = { waiting: waitingIn(own), gauge: dispatch.load.waiting };
+    record({ kind: 'held-runs', atUs: queue.nowUs, name, before, runs, isCounting, ...counts });
   }
 }

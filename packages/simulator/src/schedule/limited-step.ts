@@ -38,6 +38,7 @@ export const LIMITED_STARTER = 'startTurn';
 export const LIMITED_KEY = 'first.key';
 export const LIMITED_NODES = ['first', 'last'] as const;
 export const LIMITED_WAIT = 'pause';
+export const HANDLER_WORK_MS = 200;
 
 /** The name of a run's request. That of its call has the node too. */
 export const turnNameOf = (

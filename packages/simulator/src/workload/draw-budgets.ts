@@ -7,10 +7,10 @@ import { drawChance, drawOne } from '../world/draws.ts';
 
 export function drawBudgets(random: Random): SmallBudgets | undefined {
   const queue = {
-    waitingMax: drawOne(random, [1, 2, 4, 100]),
+    waitingMax: drawOne(random, [1, 2, 4, 100, 100]),
     charactersMax: Number.MAX_SAFE_INTEGER,
     wokenMax: drawOne(random, [1, 1, 2]),
-    heldMax: drawOne(random, [1, 2, 100]),
+    heldMax: drawOne(random, [1, 1, 2]),
   };
   const budgets = {
     ...(drawChance(random.fork('has queue'), 0.3) && {

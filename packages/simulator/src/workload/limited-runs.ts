@@ -5,6 +5,7 @@ import { isRecord } from '@stormglass/control';
 import { type ConsistencyLevel, must, parseCallAddress, type RunLimit } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import {
+  HANDLER_WORK_MS,
   LIMITED_FUNCTION,
   LIMITED_HANDLER,
   LIMITED_KEY,
@@ -44,9 +45,9 @@ const endTurn: ScenarioFunction = {
   isOfServices: true,
   parameters: ['arguments'],
   *script(args) {
-    const { name, workMs } = isRecord(args) && isRecord(args['last']) ? args['last'] : {};
+    const { name } = isRecord(args) && isRecord(args['last']) ? args['last'] : {};
     const mark: TurnMark = { atUs: yield* nowUs(), saw: [] };
-    yield* work(Number(workMs));
+    yield* work(HANDLER_WORK_MS);
     yield* put(turnMarkKeyOf(`${String(name)}/handler`), mark);
   },
 };
@@ -72,7 +73,6 @@ const LONG_WAIT_MS = 6_000;
 /** In each list, all but the last are counted together. `home-w1` holds `w1`. */
 const KEYS: readonly (readonly LimitedRun['key'][])[] = [
   ['ann', 'ann', 'ann', 'bob'],
-  ['ann', 'ann', 'ann', 'bob'],
   [7, 7, '7', '7', 8],
   [null, null, undefined, undefined, 'null'],
   [{ ref: 'home-w1' }, { ref: 'home-w1' }, 'home-w1', 'home-w1', 'w1'],
@@ -94,8 +94,9 @@ export function drawLimited(
 ): LimitedStep {
   const isResumed = drawChance(random, isCrowded ? 0.4 : 0.1);
   // The longest outlasts a change of controller.
-  const waitMs = isResumed ? HOUR_MS : drawOne(random, [undefined, 100, 1_000, LONG_WAIT_MS]);
-  const whileSuspended = waitMs !== undefined && !isResumed && drawChance(random, 0.7);
+  const waitMs = isResumed ? HOUR_MS : drawOne(random, [undefined, 10, 100, 1_000, LONG_WAIT_MS]);
+  const whileSuspended =
+    waitMs !== undefined && !isResumed && drawChance(random, waitMs === 10 ? 0.1 : 0.7);
   // Runs that a limit holds crowd no line.
   const limits = isResumed && isCrowded ? [{ concurrent: 6 }] : drawLimits(random, whileSuspended);
   const [keys, mayFail] = [drawOne(random, KEYS), whileSuspended && drawChance(random, 0.5)];

@@ -28,7 +28,7 @@ function BudgetRow({
   const notes = [
     namesMachine && used > 0 && machine,
     of,
-    keepsMs >= 2_000 && `reaches back ${ageText(keepsMs)}`,
+    used > limit / 2 && keepsMs >= 2_000 && `reaches back ${ageText(keepsMs)}`,
   ].filter(Boolean);
   return (
     <li
