@@ -93,8 +93,8 @@ export function fileTests(): void {
     for (const [path, bytes] of Object.entries({ ...others, 'model.bin': first }))
       write(path, bytes);
 
-    expect((await command('deploy', home, '--dry-run')).stderr).toContain(
-      'does not have this file yet',
+    expect((await command('deploy', home, '--dry-run')).stderr).toMatch(
+      /now also gets rules\/a\.json, rules\/b\.csv\. .*does not have this file yet/su,
     );
     using cutting = await limitingProxy(server.url, 'cuts');
     const cut = await commandAt(cutting.url)('deploy', home);
@@ -109,7 +109,7 @@ export function fileTests(): void {
     const again = await command('deploy', home);
     expect([again.stdout, again.stderr]).toEqual([
       expect.stringMatching(/^unchanged/u),
-      expect.not.stringContaining('Upl'),
+      expect.not.stringMatching(/Upl|also gets/u),
     ]);
 
     write('model.bin', second);

@@ -29,6 +29,7 @@ const POLL_MS = 100;
 const QUIET_MS = 30;
 const RETRY_MS = 500;
 const PACKAGES_NAMED_MAX = 3;
+const FILES_NAMED_MAX = 20;
 const NO_PROJECTS = 'This server is of an earlier release and knows no projects';
 
 /** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
@@ -127,19 +128,54 @@ async function checkPrune(call, reader, { missedDefinitions, text }) {
 }
 
 /**
+ * @param {CommandCall} call
+ * @param {string} name
+ * @returns {Promise<{ language?: string, files?: object, blobs?: object }>} empty if the server has none
+ */
+async function savedFunction({ server }, name) {
+  try {
+    return await server.get(`/functions/${encodeURIComponent(name)}`);
+  } catch (error) {
+    if (failureOf(error).exitCode !== EXIT_CODES.refused) throw error;
+    return {};
+  }
+}
+
+/**
  * Whether the server has a Python function of this name, whose file is then no helper.
  *
  * @param {CommandCall} call
  * @param {string} name
  */
-async function hasInPython({ server }, name) {
-  try {
-    /** @type {{ language: string }} */
-    const { language } = await server.get(`/functions/${encodeURIComponent(name)}`);
-    return language === 'python';
-  } catch (error) {
-    if (failureOf(error).exitCode !== EXIT_CODES.refused) throw error;
-    return false;
+const hasInPython = async (call, name) => (await savedFunction(call, name)).language === 'python';
+
+/**
+ * @param {readonly string[]} names
+ * @param {number} namedMax
+ */
+function someOf(names, namedMax) {
+  const more = names.length - namedMax;
+  return `${names.slice(0, namedMax).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+}
+
+/**
+ * Names the data that leaves this computer for the first time, only because it lies in a function's folder.
+ *
+ * @param {CommandCall} call
+ * @param {FolderBundle} bundle
+ */
+async function tellOfNewData(call, { unnamedData }) {
+  for (const [name, paths] of unnamedData) {
+    if (paths.length === 0) continue;
+    const { files = {}, blobs = {} } = await savedFunction(call, name);
+    const added = paths
+      .filter((path) => !Object.hasOwn(files, path) && !Object.hasOwn(blobs, path))
+      .toSorted((a, b) => a.split('/').length - b.split('/').length);
+    if (added.length > 0)
+      await remark(
+        `functions/${name} now also gets ${someOf(added, FILES_NAMED_MAX)}. ` +
+          'Name what should stay on this computer in .gitignore, or in "exclude" of stormglass.json.',
+      );
   }
 }
 
@@ -173,8 +209,7 @@ const remarksOnFolder = ({ passedOver, remarks }) => [
 
 /** @param {FolderBundle['unverified'][number]} unverified */
 function remarkOnUnverified({ packages, reason }) {
-  const more = packages.length - PACKAGES_NAMED_MAX;
-  const named = `${packages.slice(0, PACKAGES_NAMED_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  const named = someOf(packages, PACKAGES_NAMED_MAX);
   return `The server takes ${named} from its registry by name and version, without an integrity check. ${reason}`;
 }
 
@@ -206,6 +241,7 @@ async function deployOnce(call, reader, told) {
   const bundle = await readBundle(call, reader);
   checkEnvironment(call, reader);
   for (const [name, failure] of bundle.unread) if (await hasInPython(call, name)) throw failure;
+  await tellOfNewData(call, bundle);
   await sendBlobs(call, bundle);
   /** @param {readonly string[]} sentences */
   const remarkNew = async (sentences) => {

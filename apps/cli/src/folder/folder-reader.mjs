@@ -1,7 +1,10 @@
 // Reads files of a folder, and remembers what it looked at: only a change there can change a deployment.
 import { createHash } from 'node:crypto';
 import {
+  accessSync,
   closeSync,
+  constants,
+  lstatSync,
   openSync,
   readdirSync,
   readFileSync,
@@ -9,7 +12,7 @@ import {
   realpathSync,
   statSync,
 } from 'node:fs';
-import { join, posix, resolve } from 'node:path';
+import { isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
 import { parseToml } from '../base/toml.mjs';
 import { isIgnored, mayHaveComments } from './folder-layout.mjs';
@@ -130,6 +133,28 @@ export class FolderReader {
     return steps.some(
       (_step, at) => realpathSync(join(this.folder, ...steps.slice(0, at))) === real,
     );
+  }
+
+  /**
+   * Whether the path itself is a link to something outside the folder.
+   *
+   * @param {string} path
+   */
+  leadsOut(path) {
+    const full = join(this.folder, path);
+    if (!lstatSync(full).isSymbolicLink()) return false;
+    const way = relative(realpathSync(this.folder), realpathSync(full));
+    return isAbsolute(way) || way.split(sep)[0] === '..';
+  }
+
+  /** @param {string} path */
+  isReadable(path) {
+    try {
+      accessSync(join(this.folder, path), constants.R_OK);
+      return true;
+    } catch {
+      return false;
+    }
   }
 
   /** @param {string} path */

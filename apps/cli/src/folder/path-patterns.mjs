@@ -7,11 +7,13 @@ const WILDCARDS = new Map([
   ['*', '[^/]*'],
 ]);
 
-/** @param {string} pattern */
-const sourceOf = (pattern) =>
-  pattern
-    .replace(/\/$/u, '')
-    .replaceAll(/\*\*\/?|[$()*+.?[\\\]^{|}]/gu, (sign) => WILDCARDS.get(sign) ?? `\\${sign}`);
+/**
+ * The source of a regular expression for a pattern.
+ *
+ * @param {string} pattern
+ */
+export const sourceOf = (pattern) =>
+  pattern.replaceAll(/\*\*\/?|[$()*+.?[\\\]^{|}]/gu, (sign) => WILDCARDS.get(sign) ?? `\\${sign}`);
 
 /**
  * A test for paths of the whole folder. A pattern that matches a folder matches all in it.
@@ -21,6 +23,8 @@ const sourceOf = (pattern) =>
  * @returns {(path: string) => boolean}
  */
 export function matcherOf(folder, patterns) {
-  const all = patterns.map((one) => new RegExp(`^${sourceOf(posix.normalize(one))}(?:/|$)`, 'u'));
+  const all = patterns
+    .map((one) => posix.normalize(one).replace(/\/$/u, ''))
+    .map((one) => new RegExp(`^${sourceOf(one)}(?:/|$)`, 'u'));
   return (path) => all.some((one) => one.test(posix.relative(folder, path)));
 }

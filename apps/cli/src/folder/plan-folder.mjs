@@ -11,6 +11,7 @@ import {
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
+import { gitIgnoresIn } from './git-ignores.mjs';
 import { planRequirements } from './plan-requirements.mjs';
 import { matcherOf } from './path-patterns.mjs';
 import { patternsOf, readSettings, settingsOf } from './settings.mjs';
@@ -215,18 +216,29 @@ function layOutCode(reader, functions, settings) {
  *
  * @param {FolderReader} reader
  * @param {BundledFunction} definition
+ * @param {string} entry
  */
-function patternsFor(reader, definition) {
+function patternsFor(reader, definition, entry) {
   if (definition.language !== 'python') return {};
   const [written, exclude] = [
     patternsOf(reader, definition.name, 'include'),
     patternsOf(reader, definition.name, 'exclude'),
   ];
   const isIncluded = matcherOf('.', written);
+  const isIgnoredByGit = gitIgnoresIn(reader);
+  /** @param {string} file */
+  const isWithheld = (file) =>
+    !file.endsWith('.py') &&
+    !isIgnoredByGit(entry, false) &&
+    file
+      .split('/')
+      .some((_step, at, steps) =>
+        isIgnoredByGit(posix.join(entry, '..', ...steps.slice(0, at + 1)), at < steps.length - 1),
+      );
   const more = filesOf(definition)
     .map(([file]) => posix.normalize(file))
     .filter((file) => !file.startsWith('../') && !isIncluded(file))
-    .filter((file) => isPythonTest(file) || file.split('/').some(isIgnored));
+    .filter((file) => isPythonTest(file) || file.split('/').some(isIgnored) || isWithheld(file));
   const include = [...written, ...more];
   return {
     include: include.length === 0 ? undefined : include,
@@ -276,7 +288,7 @@ export function planFolder(reader, { functions, dags, triggers, indexes = [] }, 
       form: how.form,
       packages: others.length === 0 ? undefined : sortedTable(others),
       hashes: hashes.length === 0 ? undefined : sortedTable(hashes),
-      ...patternsFor(reader, definition),
+      ...patternsFor(reader, definition, entry),
       project: isAtHome || Object.keys(project).length === 0 ? undefined : project,
     };
     if (Object.values(own).every((value) => value === undefined)) settings.delete(name);

@@ -2,6 +2,7 @@
 import { posix } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
 import { isPythonTest, isScript, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';
+import { gitIgnoresIn } from './git-ignores.mjs';
 import { matcherOf } from './path-patterns.mjs';
 import { nearestRequirements, Requirements } from './requirements.mjs';
 
@@ -12,6 +13,7 @@ import { nearestRequirements, Requirements } from './requirements.mjs';
  * @property {Record<string, unknown>} packages they win over the folder's
  * @property {readonly string[]} include
  * @property {readonly string[]} exclude
+ * @typedef {{ path: string, why: string }} Reason why a file, or all data below a folder, is not sent
  */
 
 /** The server's limits: on a function's texts together, on a blob, and on the number of blobs. */
@@ -21,8 +23,12 @@ const BLOBS_MAX = 10_000;
 /** Data that no code names stays text only up to this sum, since a bundle has the texts of all functions. */
 const UNNAMED_LENGTH_MAX = 64 * 1024;
 
-/** The order in which files get room among the texts. */
-const RANKS = { imported: 0, module: 1, named: 2, other: 3 };
+/** The server refuses such a path. */
+const UNFIT_PATH = /[\\\p{Cc}]|.{500}/u;
+const ADVICE = 'Name it in "include" of stormglass.json if the function needs it';
+
+/** The order in which files get room among the texts. Nothing says that the function needs the others. */
+const RANKS = { imported: 0, module: 1, named: 2, included: 3, other: 4 };
 
 const IMPORT =
   /(?:^|[;:])[ \t]*(?:from[ \t]+\.?(\w+)[\w.]*[ \t]+import\b|import[ \t]+([\w., \t]+))/gmu;
@@ -53,10 +59,13 @@ export class PythonFiles {
   #reader;
   #entry;
   #isExcluded;
+  #isIgnoredByGit;
   /** @type {Map<string, number>} The rank of each file that is sent, by its path in the folder. */
   #ranks = new Map();
   /** @type {Map<string, string>} By path, why a file or a folder may not be sent. */
   #leftOut = new Map();
+  /** @type {Map<string, Reason>} By path, the data that is sent only if the code or `include` names it. */
+  #withheld = new Map();
   /** @type {Set<string>} */
   #walked = new Set();
   /** @type {Map<string, string>} The texts, by their path from the source. */
@@ -77,6 +86,9 @@ export class PythonFiles {
     // Sending all of functions/ would change each function with every other.
     this.hasOwnFolder = !['.', ...LISTS].includes(this.folder);
     this.#isExcluded = matcherOf(this.folder, exclude);
+    const isIgnoredByGit = gitIgnoresIn(reader);
+    // The rules of a generated folder ignore its code too, and so say nothing of its data.
+    this.#isIgnoredByGit = isIgnoredByGit(entry, false) ? () => false : isIgnoredByGit;
     this.requirements = new Requirements(reader, nearestRequirements(reader, entry), target);
     const own = new Set(Object.keys(packages).map(normalName));
     /** @type {Map<string, unknown>} */
@@ -91,7 +103,15 @@ export class PythonFiles {
     if (!isHidden && reader.filesBelow('lib').some((path) => path.endsWith('.py')))
       this.#addFolder('lib', isScript);
     if (include.length > 0) this.#addIncluded(this.folder, matcherOf(this.folder, include));
+    if (this.#ranks.size > BLOBS_MAX) this.#withholdUnnamed();
     this.#divide();
+  }
+
+  /** The data that is sent only because it lies in the folder, by its path from the source. */
+  get unnamed() {
+    return [...this.#ranks].flatMap(([path, rank]) =>
+      rank === RANKS.other ? posix.relative(this.folder, path) : [],
+    );
   }
 
   /** @param {string} file one of `files` or `blobs`, or empty for the source */
@@ -111,39 +131,87 @@ export class PythonFiles {
   /** Sentences about the files that are not sent, and about the parts of the requirements without effect. */
   get remarks() {
     const sent = [...this.#ranks.keys()];
+    /** @param {string} folder */
+    const hasSent = (folder) => sent.some((one) => one.startsWith(`${folder}/`));
     const leftOut = [...this.#leftOut].filter(
-      ([path]) => !this.accountsFor(path) && !sent.some((one) => one.startsWith(`${path}/`)),
+      ([path]) => !this.accountsFor(path) && !hasSent(path),
+    );
+    const withheld = [...this.#withheld].flatMap(([file, reason]) =>
+      this.accountsFor(file) ? [] : reason,
     );
     return [
       ...this.requirements.remarks,
       ...leftOut.map(([path, why]) => `${path} is not deployed: ${why}.`),
+      ...Array.from(new Set(withheld), ({ path, why }) =>
+        hasSent(path)
+          ? `The data in ${path} that no code names is not deployed: ${why}.`
+          : `${path} is not deployed: ${why}.`,
+      ),
     ];
   }
 
   /**
    * @param {string} folder
    * @param {(path: string) => boolean} [isForOthers]
+   * @param {Reason} [above] why the data of a folder above it is not sent
    */
-  #addFolder(folder, isForOthers = () => false) {
+  #addFolder(folder, isForOthers = () => false, above) {
     const reader = this.#reader;
     if (this.#walked.has(folder) || this.#isExcluded(folder)) return;
     this.#walked.add(folder);
-    const advice = 'Name it in "include" of stormglass.json if the function needs it';
     if (reader.kindOf(`${folder}/pyvenv.cfg`) === 'file') {
       this.#leftOut.set(folder, 'it is a virtual environment');
       return;
     }
     for (const path of reader.ignoredIn(folder))
       if (!LITTER.test(path) && !isForOthers(path))
-        this.#leftOut.set(path, `it is hidden, or has the name of a tool's file. ${advice}`);
+        this.#leftOut.set(path, `it is hidden, or has the name of a tool's file. ${ADVICE}`);
     for (const path of reader.list(folder).map((one) => posix.normalize(one))) {
       const kind = reader.kindOf(path);
       if (kind === 'none') this.#leftOut.set(path, 'it is a link to nothing, or no file');
       else if (reader.leadsBack(path)) this.#leftOut.set(path, 'it is a link to a folder above it');
-      else if (kind === 'folder') this.#addFolder(path, isForOthers);
-      else if (isPythonTest(path)) this.#leftOut.set(path, `it is a test. ${advice}`);
+      else if (kind === 'folder') this.#addFolder(path, isForOthers, above ?? this.#whyNot(path));
+      else if (isPythonTest(path)) this.#leftOut.set(path, `it is a test. ${ADVICE}`);
       else if (!isForOthers(path) && !this.requirements.files.has(path))
-        this.#add(path, path.endsWith('.py') ? RANKS.module : RANKS.other);
+        this.#addFound(path, above);
+    }
+  }
+
+  /**
+   * @param {string} path
+   * @param {Reason | undefined} above
+   */
+  #addFound(path, above) {
+    const isModule = path.endsWith('.py');
+    const reason = isModule ? undefined : (above ?? this.#whyNot(path));
+    if (reason === undefined) this.#add(path, isModule ? RANKS.module : RANKS.other);
+    else this.#withheld.set(path, reason);
+  }
+
+  /**
+   * Data that only happens to lie in the folder must not leave against its owner's will, or stop a deploy.
+   *
+   * @param {string} path
+   * @returns {Reason | undefined}
+   */
+  #whyNot(path) {
+    const reader = this.#reader;
+    if (this.#isIgnoredByGit(path, reader.kindOf(path) === 'folder'))
+      return { path, why: `git ignores it. ${ADVICE}` };
+    if (reader.leadsOut(path)) return { path, why: `it is a link out of the project. ${ADVICE}` };
+    if (UNFIT_PATH.test(path))
+      return { path, why: 'its path is too long, or has a backslash or a control character' };
+    if (!reader.isReadable(path)) return { path, why: 'it cannot be read' };
+    return reader.sizeOf(path) > BLOB_BYTES_MAX ? { path, why: 'a file may have 1 GB' } : undefined;
+  }
+
+  /** All of it, since a function would take a part for the whole. */
+  #withholdUnnamed() {
+    const advice = 'Name those that it does not need in "exclude" of stormglass.json';
+    const reason = { path: this.folder, why: `a function may have ${BLOBS_MAX} files. ${advice}` };
+    for (const path of this.unnamed.map((file) => this.pathOf(file))) {
+      this.#ranks.delete(path);
+      this.#withheld.set(path, reason);
     }
   }
 
@@ -157,7 +225,8 @@ export class PythonFiles {
       const path = posix.normalize(written);
       if (/(?:^|\/)(?:\.git|__pycache__)$/u.test(path) || reader.leadsBack(path)) continue;
       if (reader.kindOf(path) === 'folder') this.#addIncluded(path, isIncluded);
-      else if (isIncluded(path)) this.#add(path, path.endsWith('.py') ? RANKS.module : RANKS.other);
+      else if (isIncluded(path))
+        this.#add(path, path.endsWith('.py') ? RANKS.module : RANKS.included);
     }
   }
 
@@ -231,14 +300,14 @@ export class PythonFiles {
       ([a, x], [b, y]) => x - y || reader.sizeOf(a) - reader.sizeOf(b),
     );
     for (const [path, rank] of inOrder) {
-      const most = rank === RANKS.other ? Math.min(room.all, room.unnamed) : room.all;
+      const most = rank > RANKS.named ? Math.min(room.all, room.unnamed) : room.all;
       // A character has at most three bytes.
       if (reader.sizeOf(path) > 3 * most) continue;
       const text = path.endsWith('.py') ? this.#codeOf(path) : exactTextOf(reader.bytes(path));
       if (text === undefined || text.length > most) continue;
       texts.set(path, text);
       room.all -= text.length;
-      if (rank === RANKS.other) room.unnamed -= text.length;
+      if (rank > RANKS.named) room.unnamed -= text.length;
     }
     this.#checkBlobs([...this.#ranks.keys()].filter((path) => !texts.has(path)));
     for (const path of this.#ranks.keys()) {

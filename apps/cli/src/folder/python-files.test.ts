@@ -81,8 +81,83 @@ test('each file that is left out is named, unless the settings decide', () => {
   expect(bundle.passedOver).toEqual([]);
 });
 
-test('a file of more than 1 GB is refused before it is read', () => {
-  const folder = folderWith(inOwnFolder({ 'main.py': PY, 'model.bin': '' }));
+test('data that nothing names stays at home if git ignores it, or a link leads out to it', () => {
+  const data = [
+    'prod.env',
+    'keep.env',
+    'key1.pem',
+    'dump/a.sql',
+    'dump/b.sql',
+    'model.pt',
+    'more.pt',
+  ];
+  const others = [
+    'top.txt',
+    'sub/top.txt',
+    'sub/a.log',
+    'made/schema.py',
+    'made/a.bin',
+    'sub/dump',
+  ];
+  const repository = folderWith({
+    '.git/HEAD': '',
+    '.gitignore': '# *.txt\r\n*.env\r\nkey?.p[e]m\r\n/app/functions/f/top.txt\r\n',
+    'app/.gitignore': '!keep.env\ndump/ \n*.pt\nmade\n',
+    'app/functions/f/sub/.gitignore': '*.log',
+    'app/functions/f/main.py': `open("model.pt")\n${PY}`,
+    'app/stormglass.json': '{"functions": {"f": {"include": ["more.pt"]}}}',
+    'app/shared/words.txt': '',
+    'home/credentials': '',
+    ...Object.fromEntries([...data, ...others].map((path) => [`app/functions/f/${path}`, ''])),
+  });
+  const folder = join(repository, 'app');
+  symlinkSync('../../../home', join(folder, 'functions/f/out'));
+  symlinkSync('../../shared', join(folder, 'functions/f/in'));
+  const { remarks, unnamedData } = bundleIn(folder);
+  const unnamed = ['in/words.txt', 'keep.env', 'sub/dump', 'sub/top.txt'];
+  expect(unnamedData).toEqual(new Map([['f', unnamed]]));
+  expect(Object.keys(sentFrom(folder)['f'].files).toSorted()).toEqual(
+    [...unnamed, 'made/schema.py', 'model.pt', 'more.pt'].toSorted(),
+  );
+  expect(remarks.map((sentence) => sentence.replace(/\. Name it in .*/u, ''))).toEqual([
+    'functions/f/dump is not deployed: git ignores it',
+    'functions/f/key1.pem is not deployed: git ignores it',
+    'The data in functions/f/made that no code names is not deployed: git ignores it',
+    'functions/f/out is not deployed: it is a link out of the project',
+    'functions/f/prod.env is not deployed: git ignores it',
+    'functions/f/sub/a.log is not deployed: git ignores it',
+    'functions/f/top.txt is not deployed: git ignores it',
+  ]);
+});
+
+test('rules of git that ignore the source say nothing of its data', () => {
+  const folder = folderWith({ '.gitignore': '*', ...inOwnFolder({ 'main.py': PY, 'a.txt': '' }) });
+  expect(sentFrom(folder)['f'].files).toEqual({ 'a.txt': '' });
+});
+
+test('data that nothing names and that the server would refuse stops no deploy', () => {
+  const folder = folderWith(inOwnFolder({ 'main.py': PY, 'train.bin': '', 'Icon\r': '' }));
+  truncateSync(join(folder, 'functions/f/train.bin'), 2 ** 30 + 1);
+  expect(sentFrom(folder)['f']).toEqual(sentFrom(folderWith(inOwnFolder({ 'main.py': PY })))['f']);
+  expect(bundleIn(folder).remarks).toEqual([
+    expect.stringContaining('Icon\r is not deployed'),
+    'functions/f/train.bin is not deployed: a file may have 1 GB.',
+  ]);
+});
+
+test('of too many files, a function gets those that its code names', () => {
+  const images = Array.from({ length: 100 }, (_one, at) => [`images/${at}.png`, '']);
+  const named = { 'main.py': `open("a.txt")\n${PY}`, 'a.txt': '' };
+  const folder = folderWith(inOwnFolder({ ...named, ...Object.fromEntries(images) }));
+  for (let at = 0; at < 100; at += 1) symlinkSync('images', join(folder, `functions/f/${at}`));
+  const { text, remarks } = bundleIn(folder);
+  expect(JSON.parse(text).functions[0].files).toEqual({ 'a.txt': '' });
+  expect(remarks).toEqual([expect.stringMatching(/^The data in functions\/f .* 10000 files/u)]);
+});
+
+test('a file of more than 1 GB that the code names is refused before it is read', () => {
+  const source = `open("model.bin")\n${PY}`;
+  const folder = folderWith(inOwnFolder({ 'main.py': source, 'model.bin': '' }));
   truncateSync(join(folder, 'functions/f/model.bin'), 2 ** 30 + 1);
   expect(() => bundleIn(folder)).toThrow(
     'functions/f/model.bin: A file may have 1 GB, and this has 1025 MB',
@@ -96,7 +171,7 @@ test('an export has the same bytes, and deploys as it was', () => {
     'stormglass.json': '{"functions": {"f": {"include": [".hidden"]}}}',
   });
   const functions = [{ ...sentFrom(home)['f'], timeoutMs: 10_000, memoryMb: 256 }];
-  const folder = folderWith({});
+  const folder = folderWith({ '.gitignore': '*.csv\nrules/' });
   const planned = () => planFolder(new FolderReader(folder), { functions, dags: [], triggers: [] });
   const plan = planned();
   for (const { file, path } of blobsLackingIn(folder, plan)) cpSync(join(home, file), path);

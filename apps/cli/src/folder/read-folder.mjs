@@ -182,6 +182,11 @@ export class FolderBundle {
     );
   }
 
+  /** By the name of each Python function, the data that it gets although no code or setting names it. */
+  get unnamedData() {
+    return new Map(Array.from(this.#python, ([name, { unnamed }]) => [name, unnamed]));
+  }
+
   /** For a server of version 1.0.0, leaves out what that lacks. Returns whether there was any. */
   leaveOutBlobsAndHashes() {
     const before = this.text;
