@@ -127,7 +127,11 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const route of [sdk.getInvocation, sdk.getTrace, sdk.getProgram, sdk.cancelInvocation])
     await route(client, invocation);
   for (const route of [sdk.getEffects, sdk.getWaits]) await route(client, waiting.invocation);
+  await sdk.moveInvocations(client, { ids: [waiting.invocation] });
   await sdk.cancelInvocations(client, { ids: [waiting.invocation] });
+  for (const target of [{ all: true }, { dag: 'f' }, { function: 'f' }])
+    for (const route of [sdk.putHold, sdk.deleteHold]) await route(client, target);
+  await sdk.listHolds(client);
   for (const route of [sdk.renameDag, sdk.renameFunction]) await route(client, 'f', 'g');
   for (const route of [sdk.deleteDag, sdk.deleteFunction]) await route(client, 'g');
 

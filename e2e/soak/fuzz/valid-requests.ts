@@ -109,7 +109,7 @@ export class ValidRequests {
       // The resources are in `main`, so only requests that need none go to another space.
       const isSelfContained =
         (!/\{|api-keys|rollback|blob/u.test(path) && rest.query === undefined) ||
-        (operation.method === 'PUT' && !/dags|triggers|blobs/u.test(path));
+        (operation.method === 'PUT' && !/dags|triggers|blobs|holds/u.test(path));
       return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, ...rest };
     }
     if (/\/key(?:\/|$|-replicas$)/u.test(operation.path)) {
@@ -140,8 +140,12 @@ export class ValidRequests {
     return { params, body };
   }
 
-  /** Drains the workers that a request has added. */
+  /** Ends the holds and drains the workers that a request has added. */
   async tidy({ method, path }: Operation): Promise<void> {
+    if (method === 'PUT' && path.includes('/holds/'))
+      for (const space of ['main', 'class'])
+        for (const held of ['all', 'dags/used', 'functions/used'])
+          await this.#api.http.send('DELETE', `/api/v1/spaces/${space}/holds/${held}`);
     if (method === 'GET' || !path.includes('/workers')) return;
     const { workers } = await this.#api.cluster();
     const surplus = workers.filter(({ state }) => state !== 'draining').slice(2);
@@ -184,6 +188,7 @@ export class ValidRequests {
       'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
       'POST /dags/{name}/concurrent-invocations': { arguments: { a: { x } }, count: 2 },
       'POST /invocations/cancel': { ids: ['unknown'], status: 'suspended' },
+      'POST /invocations/move': { dag: 'used', renamed: { a: 'b' }, dryRun: isFailing },
       'PATCH /invocations/{id}': { pinned: isFailing },
       'POST /invocations/{id}/resume': { node: 'w', value: { list: [1] } },
       'PUT /keys/{key}': { value: { list: [1] } },
@@ -285,6 +290,8 @@ export class ValidRequests {
         const opened = await api.http.send<{ round?: number }>('POST', '/api/v1/class/rounds', {});
         return { id: String(opened.body.round ?? 1) };
       }
+      case 'holds':
+        return { name: 'used' };
       case 'people':
         return { id: 'none' };
       case 'lessons':

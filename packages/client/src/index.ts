@@ -79,10 +79,12 @@ export {
   putFunction,
   renameFunction,
 } from './routes/functions.ts';
+export { deleteHold, type HoldTarget, listHolds, putHold } from './routes/holds.ts';
 export { getHealth, getMetrics, getReadiness } from './routes/health.ts';
 export {
   cancelInvocation,
   cancelInvocations,
+  moveInvocations,
   getInvocation,
   getProgram,
   getRecordedResponse,

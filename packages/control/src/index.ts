@@ -228,3 +228,5 @@ export type { CountedGroup } from './directory/run-groups.ts';
 export type { FailedMember, FailurePage } from './ports/run-history.ts';
 export { groupIdOf, membersOf } from './protocol/run-groups.ts';
 export { isUpgrading, refusalDuringUpgrade } from './service/upgrade.ts';
+export type { HoldScope } from './runs/holds.ts';
+export { holdAllSpaces } from './spaces/hold-all-spaces.ts';

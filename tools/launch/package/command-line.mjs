@@ -20,13 +20,14 @@ An option overrides the environment variable beside it; docs/install.md lists mo
 export const USAGE = `Usage: stormglass [class] [options]
        stormglass init|deploy|invoke|resume|logs|get|put|query|export|import …
        stormglass index|secret|host|api-key …
-       stormglass backup|restore FILE [--data-dir FOLDER]
+       stormglass backup|restore FILE [--data-dir FOLDER] [--hold]
        stormglass cluster local|import|export …
        stormglass lesson check|grade|pack …
 
 Runs Stormglass and serves its studio until Ctrl-C.
 With \`class\` it listens to the network, and prints a link that makes you the owner.
 \`backup\` saves all data in FILE, also while a server runs; \`restore\` brings it back.
+With \`--hold\` the restored data runs and sends nothing until \`stormglass unhold --all\`.
 
 ${optionLines('./stormglass-data')}
 The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.
@@ -139,8 +140,10 @@ export function readBackupCommandLine([verb, ...args], inherited) {
   const kind = verb === 'restore' ? verb : 'backup';
   const { tokens } = parseArgs({ args, options, strict: false, tokens: true });
   const files = tokens.filter((token) => token.kind === 'positional');
-  const rest = args.filter((_, at) => !files.some(({ index }) => index === at));
-  const command = readCommandLine(rest, inherited);
+  const others = args.filter((_, at) => !files.some(({ index }) => index === at));
+  const rest = kind === 'restore' ? others.filter((arg) => arg !== '--hold') : others;
+  const hold = rest.length < others.length && { HOLD: 'yes' };
+  const command = readCommandLine(rest, { ...inherited, ...hold });
   if (command.kind !== 'serve') return command;
   const [file = '', ...more] = files.map(({ value }) => value);
   if (file === '' || file === '-')

@@ -1,6 +1,7 @@
 // `stormglass retry` and `stormglass cancel`: for the runs that are named, or for all that match a filter.
 import { EXIT_CODES, failureOf, refused, wrongUsage } from '../base/command-failure.mjs';
 import { print, remark } from '../base/output.mjs';
+import { renamedOf } from './move.mjs';
 import { findRuns, pathOfRun, relativesOf, statusesOf } from './run-list.mjs';
 import { counted, DRY_RUN } from './send-bundle.mjs';
 
@@ -61,13 +62,6 @@ async function followWhile({ server }, id, goesOn) {
   }
 }
 
-/** @param {string} text of `--renamed` */
-function moveOf(text) {
-  const [from, to] = text.split('=');
-  if (from && to !== undefined) return [from, to || null];
-  throw wrongUsage(`--renamed takes OLD=NEW, or OLD= for a node that is gone, but got ${text}.`);
-}
-
 /** @type {Take} */
 async function retryOne(call, run) {
   const { server, options } = call;
@@ -114,7 +108,7 @@ async function retryOne(call, run) {
       call,
       `Only an accepted run of a function can be retried, and the caller of this one has had its answer. Invoke ${run.function} again.`,
     );
-  const renamed = options.renamed && Object.fromEntries(options.renamed.map(moveOf));
+  const renamed = renamedOf(options);
   if (options['dry-run']) return { outcome: 'retried' };
   const [collection, name = ''] =
     run.dag === undefined ? ['functions', run.function] : ['dags', run.dag];

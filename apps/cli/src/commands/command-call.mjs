@@ -34,6 +34,8 @@ const OPTIONS = /** @type {const} */ ({
   trigger: { type: 'string', multiple: true },
   functions: { type: 'boolean' },
   renamed: { type: 'string', multiple: true },
+  rename: { type: 'string', multiple: true },
+  move: { type: 'boolean' },
   function: { type: 'string', multiple: true },
 });
 
@@ -91,6 +93,7 @@ The project is "project" of stormglass.json, else "name" of package.json.`,
     options: {
       '--dry-run': 'check and tell, but change nothing',
       '--prune': "delete what the folder lacks, unless it is another project's",
+      '--move': 'then move the waiting runs that fit to the new code',
       '-w, --watch': 'deploy again at each save, until Ctrl-C',
     },
   },
@@ -162,6 +165,37 @@ earlier retry goes on or has succeeded. The command waits until each retry has e
       '--status STATUS': 'with --all: only the running ones, or the suspended ones',
       '--dry-run': 'count the runs, but change nothing',
     },
+  },
+  move: {
+    operands: '[ID…]',
+    summary: 'move waiting runs to the newest code',
+    details: `A moved run keeps its id, its links, its deadlines and its keys. One that does not fit stays
+as it is, and the command says why.
+
+  stormglass move --all order --dry-run`,
+    options: {
+      '--all NAME': 'all runs of this DAG that have not ended',
+      '--rename OLD=NEW': 'a node has another id now; OLD= says that it is gone',
+      '--dry-run': 'tell which runs fit, but change nothing',
+    },
+  },
+  hold: {
+    operands: '[NAME]',
+    summary: 'let no run of a function or DAG begin, until unhold',
+    details: `Accepted runs and resumes are kept, no wait times out, and a synchronous call is refused.
+NAME is a function, else a DAG; dags/NAME chooses the DAG.`,
+    options: { '--all': 'the whole space' },
+  },
+  unhold: {
+    operands: '[NAME]',
+    summary: 'end a hold, so that the work that is due goes on',
+    details: 'Other holds stay.',
+    options: { '--all': 'the hold on the whole space' },
+  },
+  holds: {
+    operands: '',
+    summary: 'list the holds, with the work that is due',
+    details: 'A wait is due if it was resumed, or if its time has come.',
   },
   logs: {
     operands: '[NAME]',

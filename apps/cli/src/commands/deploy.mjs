@@ -14,6 +14,7 @@ import {
   wrongUsage,
 } from '../base/command-failure.mjs';
 import { LISTS, SETTINGS_FILE } from '../folder/folder-layout.mjs';
+import { moveAfterDeploy } from './move.mjs';
 import { FolderReader } from '../folder/folder-reader.mjs';
 import { USUAL_TARGET } from '../folder/markers.mjs';
 import { namesMeantBy } from '../folder/passed-over.mjs';
@@ -231,6 +232,16 @@ async function readBundle({ server, options }, reader) {
 }
 
 /**
+ * With `--move`, the moves tell what becomes of the suspended runs.
+ *
+ * @param {Awaited<ReturnType<typeof post>>} answer
+ */
+const withoutSuspended = (answer) => ({
+  ...answer,
+  waitingRuns: (answer.waitingRuns ?? []).map((one) => ({ ...one, suspended: 0 })),
+});
+
+/**
  * @param {CommandCall} call
  * @param {FolderReader} reader
  * @param {readonly string[]} [told] the remarks of the deploy before, while the folder is watched
@@ -254,19 +265,24 @@ async function deployOnce(call, reader, told) {
     if (!options.watch) await remarkNew(remarksOnFolder(bundle));
     throw new CommandFailure(exitCode, bundle.locate(problem));
   });
+  // The DAGs that have not changed count too, so that a repeated command moves what the first has left.
+  const paths = [answer.updated, answer.unchanged, (answer.waitingRuns ?? []).map(({ name }) => name)];
+  const { remarks: ofMoves = [], ...moves } =
+    options.move && !options['dry-run'] ? await moveAfterDeploy(call, paths.flat()) : {};
   const { passedOver, unverified } = bundle;
   if (options.json) {
     const own = Object.entries({ passedOver, unverified, remarks: bundle.remarks }).filter(
       ([, list]) => list.length > 0,
     );
-    await print(JSON.stringify({ ...answer, ...Object.fromEntries(own) }));
+    await print(JSON.stringify({ ...answer, ...Object.fromEntries(own), ...moves }));
     return [];
   }
   await printOutcomes(call, answer, told === undefined);
   const remarks = [
     ...remarksOnFolder(bundle),
     ...unverified.map(remarkOnUnverified),
-    ...remarksOn(call, answer, (one) => bundle.pathOf(one.function, one.file)),
+    ...remarksOn(call, options.move ? withoutSuspended(answer) : answer, (one) => bundle.pathOf(one.function, one.file)),
+    ...ofMoves,
   ];
   await remarkNew(remarks);
   if (options['dry-run']) await remark(DRY_RUN);

@@ -5,11 +5,13 @@ import { cancel, retry } from './change-runs.mjs';
 import { helpOf, isCommand, listOfGroup, readCall, usageOf } from './command-call.mjs';
 import { EXIT_CODES, failureOf } from '../base/command-failure.mjs';
 import { deploy, rollback } from './deploy.mjs';
+import { hold, holds, unhold } from './holds.mjs';
 import { addHosts, listHosts, removeHosts } from './hosts.mjs';
 import { init } from './init.mjs';
 import { invoke } from './invoke.mjs';
 import { get, put } from './keys.mjs';
 import { logs } from './logs.mjs';
+import { move } from './move.mjs';
 import { endWithReader, print, remark, report } from '../base/output.mjs';
 import { deleteIndex, listIndexes, query } from './queries.mjs';
 import { resume } from './resume.mjs';
@@ -25,6 +27,10 @@ const RUNNERS = {
   runs,
   retry,
   cancel,
+  move,
+  hold,
+  unhold,
+  holds,
   logs,
   get,
   put,

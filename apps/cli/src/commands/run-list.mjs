@@ -22,6 +22,7 @@ import { splitTarget, withTarget } from './target.mjs';
  * @property {boolean} [isAccepted]
  * @property {boolean} [deleted]
  * @property {{ limit: number, key?: unknown }} [heldBy]
+ * @property {boolean} [onHold]
  * @property {number} [durationMs]
  * @property {number} [dagVersion]
  * @property {Record<string, number>} [functionVersions]

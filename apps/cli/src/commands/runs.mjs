@@ -76,7 +76,14 @@ async function showRun({ server, options }, run) {
     ['run', run.invocation],
     ['of', [targetOf(run), run.dagVersion && `v${run.dagVersion}`, run.deleted && '(deleted)']],
     ['functions', versions.join(', ')],
-    ['status', [run.status, run.waits?.length === 0 && '(waits for its start)']],
+    [
+      'status',
+      [
+        run.status,
+        run.waits?.length === 0 && '(waits for its start)',
+        run.onHold === true && '(on hold)',
+      ],
+    ],
     [
       'held by',
       heldBy && [

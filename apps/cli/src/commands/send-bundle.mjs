@@ -66,6 +66,8 @@ function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
     starts > 0 && `${counted(starts, 'delayed start')} will run the new version`,
     unfitStarts > 0 &&
       `${counted(unfitStarts, 'delayed start')} will run the earlier version, which the values fit`,
+    suspended > 0 &&
+      `\`stormglass move --all ${name.replace(/^dags\//u, '')}\` moves them to the newest versions`,
   ].flatMap((sentence) => (sentence === false ? [] : `${name}: ${sentence}.`));
 }
 

@@ -123,6 +123,9 @@ export interface TestFolder {
     run: TestRun | string,
     options?: { renamed?: Record<string, string | null> },
   ): Promise<TestRun>;
+  /** No run of this function or DAG begins until `unhold`. Without a name, none at all. */
+  hold(name?: string): Promise<void>;
+  unhold(name?: string): Promise<void>;
   /** Moves the clock. All that falls due on the way happens at its time. */
   advance(ms: number): Promise<void>;
   /** The run as it is now. */

@@ -10,6 +10,12 @@ import { restoreFolder } from '../data/restore.ts';
 import { CommandFailed } from './command-failed.ts';
 import { withProgress } from './progress-line.ts';
 
+const ON_HOLD =
+  'Every space is on hold. `stormglass holds` shows what is due, and `stormglass unhold --all` lets it go on.';
+const NOT_ON_HOLD =
+  'Warning: at its start this data goes on with its runs and schedules, and sends their requests again. ' +
+  'For a drill, or to look first, restore with --hold.';
+
 function lockFolder(dataDir: string): DataLock {
   mkdirSync(dataDir, { recursive: true });
   try {
@@ -23,7 +29,10 @@ function lockFolder(dataDir: string): DataLock {
   }
 }
 
-export async function restore({ dataDir, storageNodes }: Config, file: string): Promise<void> {
+export async function restore(
+  { dataDir, storageNodes, startsOnHold }: Config,
+  file: string,
+): Promise<void> {
   if (!existsSync(file)) throw new CommandFailed(`There is no file ${file}.`);
   if (!statSync(file).isFile())
     throw new CommandFailed(
@@ -40,12 +49,14 @@ export async function restore({ dataDir, storageNodes }: Config, file: string): 
     );
   const lock = lockFolder(dataDir);
   const replaced = await withProgress('Unpacking', (onProgress) =>
-    restoreFolder(dataDir, decodeBackup(createReadStream(file)), onProgress),
+    restoreFolder(dataDir, decodeBackup(createReadStream(file)), onProgress, startsOnHold),
   ).finally(() => lock.release());
   for (const omission of omissions) console.error(omission);
   console.log(`${dataDir} now has the data of ${takenAt}.`);
   if (replaced !== undefined)
     console.log(`What it had before is in ${replaced}. Delete that when you no longer need it.`);
+  if (startsOnHold) console.log(ON_HOLD);
+  else console.error(NOT_ON_HOLD);
   const nodes = stores.length - 1;
   if (nodes !== storageNodes) console.log(`Start the server with STORAGE_NODES=${nodes}.`);
 }

@@ -146,6 +146,8 @@ const environment = z.object({
    * How much the structured log on standard error says. Default `warn` on a terminal, else `info`.
    */
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
+  /** `yes` puts every space on hold at the start, so that restored data sends nothing. Default `no`. */
+  HOLD: z.enum(['yes', 'no']).default('no'),
   /** `yes` starts even if a data file is missing or damaged, and gives up its contents. Default `no`. */
   ACCEPT_DATA_LOSS: z.enum(['yes', 'no']).default('no'),
   /** `yes` checks the whole structure of the data files at the start, not only its top. Default `no`. */
@@ -257,6 +259,7 @@ export interface Config {
   readonly attemptTimeoutMs: number;
   readonly queueMs: number;
   readonly repeatsMax: number;
+  readonly startsOnHold: boolean;
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
@@ -397,6 +400,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
     queueMs: values.QUEUE_MS,
     repeatsMax: values.REPEATS_MAX,
+    startsOnHold: values.HOLD === 'yes',
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',
     arePackagesOffline: values.PACKAGES === 'offline',

@@ -6,13 +6,14 @@
  */
 import { appendFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { holdAllSpaces } from '@stormglass/control';
 import { must } from '@stormglass/core';
-import { dataFileOf, openLmdbStore } from '@stormglass/node';
+import { dataFileOf, openLmdbStore, storedCodec } from '@stormglass/node';
 import { flushToDisk, handOver } from '@stormglass/node/files';
 import { STORAGE_VERSION } from '@stormglass/runtime';
 import type { Frame } from './backup-file.ts';
 import { DATA_ENTRIES, folderOfStore } from './folder-layout.ts';
-import { type OpenStore, renewMarks } from './store-marks.ts';
+import { type OpenStore, ownStoreOf, renewMarks } from './store-marks.ts';
 
 export const UNPACKING = 'restore.unpacking';
 /** The folder's own data is being moved into {@link REPLACED}, inside this one. */
@@ -58,6 +59,7 @@ const unpack = (
   frames: AsyncIterable<Frame>,
   folder: string,
   onProgress: (share: number) => void,
+  isOnHold: boolean,
 ): Promise<void> =>
   withNewStores(folder, async (create) => {
     let opened: readonly OpenStore[] = [];
@@ -77,6 +79,8 @@ const unpack = (
       }
       onProgress(head.progress);
     }
+    if (isOnHold)
+      await holdAllSpaces(ownStoreOf(opened), { codecOf: storedCodec, nowMs: Date.now });
     return format;
   });
 
@@ -124,13 +128,17 @@ export function finishRestore(dataDir: string): string | undefined {
   return kept;
 }
 
-/** @returns the folder that now has the replaced data, if there was any */
+/**
+ * @param isOnHold the data arrives with every space on hold
+ * @returns the folder that now has the replaced data, if there was any
+ */
 export const restoreFolder = (
   dataDir: string,
   frames: AsyncIterable<Frame>,
   onProgress: (share: number) => void,
+  isOnHold = false,
 ): Promise<string | undefined> =>
-  replaceData(dataDir, (folder) => unpack(frames, folder, onProgress));
+  replaceData(dataDir, (folder) => unpack(frames, folder, onProgress, isOnHold));
 
 /** Like {@link restoreFolder}, with the data that `fill` writes into the folder that it is given. */
 export async function replaceData(

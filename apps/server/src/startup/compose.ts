@@ -7,6 +7,7 @@ import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
 import {
   deliverNotes,
+  holdAllSpaces,
   Autoscaler,
   following,
   MachineScaling,
@@ -64,6 +65,7 @@ import { eventRoutes } from '../api/routes/events.ts';
 import { exampleRoutes } from '../api/routes/examples.ts';
 import { functionRoutes } from '../api/routes/functions.ts';
 import { healthRoutes } from '../api/routes/health.ts';
+import { holdRoutes } from '../api/routes/holds.ts';
 import { inSpaces } from '../api/routes/in-spaces.ts';
 import { invitationRoutes } from '../api/routes/invitations.ts';
 import { invocationRoutes } from '../api/routes/invocations.ts';
@@ -145,6 +147,8 @@ export interface AppDependencies {
   readonly workers?: number | undefined;
   /** `QUEUE_MS`. */
   readonly queueMs?: number | undefined;
+  /** `HOLD`. */
+  readonly startsOnHold?: boolean | undefined;
   /** `REPEATS_MAX`. */
   readonly repeatsMax?: number | undefined;
   /** By default the system's. */
@@ -283,6 +287,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...apiKeyRoutes(context),
   ...invokeRoutes(context),
   ...invocationRoutes(context),
+  ...holdRoutes(context),
   ...keyRoutes(context),
   keyLookupRoute(context),
   ...queryRoutes(context),
@@ -428,8 +433,9 @@ const servicesOfMachine = (
 ];
 
 function servicesOfController(
-  { cluster, signIns, cipher, lessons, solutions, spaces }: ServerContext,
+  { cluster, signIns, cipher, lessons, solutions, spaces, holds }: ServerContext,
   { classroom, telemetry, autoscaler, compactions }: Parts,
+  startsOnHold = false,
 ): readonly Service[] {
   let stopExport: (() => Promise<void>) | undefined;
   return [
@@ -443,6 +449,11 @@ function servicesOfController(
       stop: () => Promise.all([lessons.close(), solutions.close()]),
     },
     { start: (term) => classroom.load(term) },
+    {
+      // A machine that has the holds of another controller has joined a cluster that runs.
+      start: () =>
+        startsOnHold && !holds.isCurrent && holdAllSpaces(cluster.ownStore, cluster.ports),
+    },
     { start: () => spaces.load(), stop: () => spaces.close() },
     { start: (term) => deliverNotes(cluster, spaces.withNoteRuns, term) },
     // These end before the spaces, although they have to start before them.
@@ -513,7 +524,10 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     { stop: () => parts.classroom.polls.close() },
     cluster.logCollector,
   ]);
-  const ofController = new ServiceList([...servicesOfController(context, parts), ofViewers]);
+  const ofController = new ServiceList([
+    ...servicesOfController(context, parts, dependencies.startsOnHold),
+    ofViewers,
+  ]);
   app.decorate('closeLiveStreams', () => ofViewers.stop());
   app.addHook('preClose', () => ofViewers.stop());
   app.addHook('onClose', () => ofController.stop().then(ofMachine.stop));

@@ -3,7 +3,13 @@
  */
 import { fileURLToPath } from 'node:url';
 import type { Rerun, RuntimeEvent } from '@stormglass/contract';
-import { hasWaitAt, notFound, type RunRecord, unknownWait } from '@stormglass/control';
+import {
+  hasWaitAt,
+  type HoldScope,
+  notFound,
+  type RunRecord,
+  unknownWait,
+} from '@stormglass/control';
 import { type MemoryServer, startMemoryServer, TestClock } from '@stormglass/control/memory';
 import { fail, type Result, valueOf } from '@stormglass/core';
 import {
@@ -116,6 +122,15 @@ class TestFolder {
     );
   }
 
+  /** @param name of a function, else of a DAG; without one, the whole folder is put on hold */
+  async hold(name?: string): Promise<void> {
+    accepted(await this.#clock.settle(this.#server.holds.put(this.#scopeOf(name))));
+  }
+
+  async unhold(name?: string): Promise<void> {
+    accepted(await this.#clock.settle(this.#server.holds.remove(this.#scopeOf(name))));
+  }
+
   async advance(ms: number): Promise<void> {
     if (!Number.isFinite(ms) || ms < 0)
       throw new TypeError('advance takes a number of milliseconds, 0 or more.');
@@ -153,6 +168,13 @@ class TestFolder {
       isComplete = page.complete;
     }
     return keys;
+  }
+
+  #scopeOf(name: string | undefined): HoldScope {
+    if (name === undefined) return 'all';
+    return this.#server.catalog.functions.named(name) === undefined
+      ? { kind: 'dag', name: name.replace(/^dags\//u, '') }
+      : { kind: 'function', name };
   }
 
   async #runOf(submitted: ReturnType<typeof submitRun>): Promise<TestRun> {
@@ -199,13 +221,13 @@ async function nextDueMs(
   nowMs: number,
 ) {
   for (const atMs of expiries) if (atMs < nowMs) expiries.delete(atMs);
-  const [wait] = await invocations.accepted.store.suspended.firstDue(1);
+  const waitMs = await invocations.accepted.timer.nextDueMs();
   const scheduled = triggers
     .all()
     .flatMap((one) => triggers.detailOf(one, () => '').nextRunAt ?? []);
   return [...expiries, ...scheduled.map((time) => Date.parse(time))].reduce(
     (first, atMs) => Math.min(first, atMs),
-    Math.min(wait?.dueMs ?? Infinity, invocations.accepted.limits.nextDueMs()),
+    Math.min(waitMs, invocations.accepted.limits.nextDueMs()),
   );
 }
 
@@ -258,7 +280,9 @@ async function start(folder: string, options: TestFolderOptions, clock: TestCloc
   );
   clock.activity = {
     isBusy: () =>
-      server.invocations.all().some(({ answer, heldBy }) => (answer ?? heldBy) === undefined),
+      server.invocations
+        .all()
+        .some(({ answer, heldBy, isOnHold }) => (answer ?? heldBy ?? isOnHold) === undefined),
     nextDueMs: () => nextDueMs(server, expiries, clock.nowMs()),
   };
   // Before the triggers, which would take them for changes.

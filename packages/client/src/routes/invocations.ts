@@ -2,6 +2,9 @@
 import {
   type CancellationBody,
   cancelledInvocations,
+  type MoveBody,
+  type MovedInvocations,
+  movedInvocations,
   concurrentInvocations,
   type ConcurrentInvocationsBody,
   type DagInvocationBody,
@@ -307,6 +310,14 @@ export const cancelInvocations = (
     schema: cancelledInvocations,
     body,
   });
+
+/** Moves waiting runs to the newest versions. With `dryRun` it only tells which of them fit. */
+export const moveInvocations = (
+  client: Client,
+  body: MoveBody,
+  options?: RequestOptions,
+): Promise<ApiResult<MovedInvocations>> =>
+  client.request('POST', '/api/v1/invocations/move', { ...options, schema: movedInvocations, body });
 
 /** The history keeps pinned invocations when it makes room. */
 export const pinInvocation = (

@@ -184,6 +184,24 @@ export const invocationStatus = z.object({
   waits: z.array(openWait).optional(),
   /** While a `running` run waits for one of the `limits` of its function or DAG. */
   heldBy: heldBy.optional(),
+  /** The run's next segment does not begin until a hold ends. */
+  onHold: z.boolean().optional(),
+  /** Its last 20 moves to newer versions, oldest first. */
+  moves: z
+    .array(
+      z.object({
+        /** ISO 8601. */
+        at: z.string(),
+        /** The first segment that has the newer versions. */
+        segment: z.number(),
+        /** The versions before the move. */
+        dagVersion: z.number(),
+        functionVersions: z.record(z.string(), z.number()),
+        /** The name of the token that has asked for it. */
+        actor: z.string().optional(),
+      }),
+    )
+    .optional(),
   /** The last fault of the platform while an accepted run is `running`, and when the pause after it ends. */
   retry: z.object({ at: z.string(), error: problem }).optional(),
   consistency: z.enum(allLevels),
@@ -258,6 +276,29 @@ export const cancellationBody = z
 export type CancellationBody = z.input<typeof cancellationBody>;
 
 export const cancelledInvocations = z.object({ cancelled: z.array(z.string()) });
+
+export const moveBody = z
+  .strictObject({
+    ids: z.array(z.string().max(100)).optional(),
+    /** Takes the runs of this DAG that have not ended. */
+    dag: z.string().optional(),
+    /** The new path of each node that has another one now, or `null` if it is gone. */
+    renamed: z.record(z.string(), z.string().nullable()).optional(),
+    dryRun: z.boolean().optional(),
+  })
+  .refine(
+    ({ ids, dag }) => (ids === undefined) !== (dag === undefined),
+    'expected either "ids" or "dag"',
+  );
+export type MoveBody = z.input<typeof moveBody>;
+
+export const movedInvocations = z.object({
+  /** These go on with the newest versions, or in a dry run would. */
+  moved: z.array(z.string()),
+  /** These stay as they are. */
+  unfit: z.array(z.object({ id: z.string(), detail: z.string() })),
+});
+export type MovedInvocations = z.infer<typeof movedInvocations>;
 
 export const historyStatus = z.object({
   /** Runs on disk. */

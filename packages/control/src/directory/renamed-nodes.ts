@@ -1,5 +1,5 @@
 /**
- * Fits a retry to a DAG whose nodes have changed (docs/waits.md#a-retry-after-a-change). A node that has
+ * Fits a retry or a move to a DAG whose nodes have changed (docs/waits.md#a-retry-after-a-change). A node that has
  * committed or sent keeps its outcomes and keys under a new path, and is never called anew by accident.
  */
 import type { Rerun } from '@stormglass/contract';
@@ -26,9 +26,9 @@ import { shown } from '../service/json-values.ts';
 type Nodes = Pick<Dag, 'nodes'>;
 
 /** A DAG with its sub-DAGs. */
-export interface NodeTree {
-  readonly dag: Nodes;
-  readonly dagOf: (name: string) => Nodes | undefined;
+export interface NodeTree<Shape extends Nodes = Nodes> {
+  readonly dag: Shape;
+  readonly dagOf: (name: string) => Shape | undefined;
 }
 
 export interface RetryTarget extends NodeTree {
@@ -56,7 +56,7 @@ function nodesAlong({ dag, dagOf }: NodeTree, path: string): DagNode[] {
   return found;
 }
 
-const nodeAt = (tree: NodeTree, path: string): DagNode | undefined =>
+export const nodeAt = (tree: NodeTree, path: string): DagNode | undefined =>
   nodesAlong(tree, path)[path.split('/').length - 1];
 
 const functionsOf = ({ dagOf }: NodeTree, { dag, function: own }: DagNode): string[] =>
@@ -95,7 +95,7 @@ function* callersOf(
   }
 }
 
-const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
+export const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 
 const isInLoop = (tree: NodeTree, path: string): boolean =>
   nodesAlong(tree, parentOf(path)).some(({ each, repeat }) => (each ?? repeat) !== undefined);
@@ -138,12 +138,16 @@ function keyNamesAfter(earlier: NodeMoves, moves: NodeMoves, gone: readonly stri
   return names;
 }
 
-/** @param given the outcomes that the retry would begin with, by their paths in the failed run */
+/**
+ * @param given the outcomes that the retry would begin with, by their paths in the failed run
+ * @param holder the part of the request that has `renamed`
+ */
 export function fitRetry(
-  { renamed = {} }: Rerun,
+  { renamed = {} }: Pick<Rerun, 'renamed'>,
   past: Pick<PastRun, 'dags' | 'family' | 'senders'>,
   given: GivenOutcomes,
   now: RetryTarget,
+  holder = '"rerun"',
 ): Result<FittedRetry> {
   const { dags = [], senders = [] } = past;
   const before: NodeTree = {
@@ -215,11 +219,12 @@ export function fitRetry(
     const heir = kind === 'dag' ? parentOf(again[0]) || again[0] : again[0];
     const detail =
       `${earlier} has committed or sent a request, and is gone. The new node ${again[0]} would call ${again[1]} again, with new keys. ` +
-      `Add "renamed": ${JSON.stringify({ [earlier]: heir })} to "rerun", or ${JSON.stringify({ [earlier]: null })} if that call is meant.`;
+      `Add "renamed": ${JSON.stringify({ [earlier]: heir })} to ${holder}, or ${JSON.stringify({ [earlier]: null })} if that call is meant.`;
     return fail({ type: 'retry-does-not-fit', node: earlier, detail });
   }
   const keyNames = [...keyNamesAfter(new Map(family.keyNames), moves, gone)];
-  const next = { lists: family.lists, senders: [], acted: [...stillActed], keyNames };
+  const renames = moves.size === 0 ? family.renames : [...(family.renames ?? []), [...moves]];
+  const next = { lists: family.lists, senders: [], acted: [...stillActed], keyNames, renames };
   const isEmpty = next.lists.length + next.acted.length + keyNames.length === 0;
   return succeed({ given: outcomes, family: isEmpty ? undefined : JSON.stringify(next), pathOf });
 }

@@ -230,6 +230,8 @@ export class RunDirectory {
 
   /** A run can be shown while the store is out of reach. A retry reads the link again before it starts. */
   async #withSettlement(run: RunRecord): Promise<RunRecord> {
+    if (run.status === 'suspended' && this.#deps.invocations.accepted.isOnHold(run))
+      return { ...run, isOnHold: true };
     if (!hasRunFailed(run)) return run;
     const [sequel, dismissal] = await Promise.all([
       this.#deps.invocations.accepted.store.retries.sequelOf(run.id).catch(ignoreRefusal),

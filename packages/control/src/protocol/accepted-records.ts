@@ -82,6 +82,8 @@ const waitingState = z.object({
   restarts: z.number().optional(),
   /** The store has had parts with the results of the run's items. */
   hasParts: z.boolean().optional(),
+  /** The paths of results that were not saved, which the DAG of a moved run no longer tells. */
+  unsaved: z.array(z.string()).readonly().optional(),
   unrecorded: z
     .object({ credentials: z.array(z.string()).readonly(), bodies: z.boolean() })
     .optional(),
@@ -120,6 +122,18 @@ const keptSlot = z.object({
 });
 export type KeptSlot = z.infer<typeof keptSlot>;
 
+/** A move to newer versions. */
+export const runMove = z.object({
+  /** Milliseconds since 1970. */
+  atMs: z.number(),
+  /** The first segment with the newer versions. */
+  segment: z.number(),
+  /** The program before it. */
+  from: z.string(),
+  actor: z.string().optional(),
+});
+export type RunMove = z.infer<typeof runMove>;
+
 export const acceptedInvocation = z.object({
   id: z.string(),
   /** The DAG or function at the time of the request. */
@@ -155,6 +169,8 @@ export const acceptedInvocation = z.object({
     .optional(),
   waiting: waitingState.optional(),
   slot: keptSlot.optional(),
+  /** The last ones, oldest first. */
+  moves: z.array(runMove).readonly().optional(),
   /**
    * The times of the segments that have ended. `queuedMs` lasted until a scheduler got the first.
    * `workedMs` sums all from their queue to their end, and begins with the first checkpoint.

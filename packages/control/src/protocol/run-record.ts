@@ -3,7 +3,7 @@
  */
 import type { HeldBy, OpenWait } from '@stormglass/contract';
 import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
-import type { RelatedRuns } from './accepted-records.ts';
+import type { RelatedRuns, RunMove } from './accepted-records.ts';
 import { parseProgram, type Program } from './program.ts';
 
 /** The last fault of the platform that an accepted run has met. */
@@ -34,6 +34,7 @@ export interface RunRecord {
   /** The run that called `cloud.start`, or that changed the key of `trigger`. */
   readonly startedBy?: InvocationId | undefined;
   readonly related?: RelatedRuns | undefined;
+  readonly moves?: readonly RunMove[] | undefined;
   readonly draft?: RecordedDraft | undefined;
   readonly isDryRun?: boolean | undefined;
   readonly consistency: string;
@@ -70,6 +71,8 @@ export interface RunRecord {
   readonly retry?: Retry | undefined;
   /** Only while a limit holds the run. */
   readonly heldBy?: HeldBy | undefined;
+  /** A hold keeps its next segment from beginning. Not stored. */
+  readonly isOnHold?: boolean | undefined;
   /** Only while the run is suspended. */
   readonly waits?: readonly OpenWait[] | undefined;
 }
@@ -81,10 +84,12 @@ const UNIT = '\u001F';
 const RELATIONS = ['retryOf', 'firstRun', 'handles', 'handledBy'] as const;
 const FIRST_RELATION_WORD = 14;
 const QUEUED_WORD = FIRST_RELATION_WORD + RELATIONS.length;
+const MOVES_WORD = QUEUED_WORD + 2;
 
 /** The words that most runs do without. */
-function optionalText({ trigger, startedBy, related, queuedMs, waitedMs }: RunRecord): string {
-  const times = (queuedMs ?? waitedMs) === undefined ? [] : [queuedMs, waitedMs];
+function optionalText({ trigger, startedBy, related, queuedMs, waitedMs, moves }: RunRecord): string {
+  const last = moves === undefined ? [] : [encodeURIComponent(JSON.stringify(moves))];
+  const times = (queuedMs ?? waitedMs ?? moves) === undefined ? [] : [queuedMs, waitedMs, ...last];
   if (related !== undefined || times.length > 0)
     return ['', trigger, startedBy, ...RELATIONS.map((name) => related?.[name]), ...times].join(
       ' ',
@@ -168,6 +173,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       }),
       ...(word(QUEUED_WORD) !== '' && { queuedMs: Number(word(QUEUED_WORD)) }),
       ...(word(QUEUED_WORD + 1) !== '' && { waitedMs: Number(word(QUEUED_WORD + 1)) }),
+      ...(word(MOVES_WORD) !== '' && { moves: JSON.parse(decodeURIComponent(word(MOVES_WORD))) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

@@ -46,11 +46,20 @@ import {
   type InvocationRecord,
   runOf,
 } from './invocation-record.ts';
+import type { Holds } from './holds.ts';
 import { missingKeyText } from './limit-keys.ts';
 import { type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
 import { OwnAnswers } from './own-answers.ts';
-import { isPinned, lineOfRun, NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf } from './run.ts';
+import {
+  idOfLine,
+  isPinned,
+  lineOfRun,
+  NEW_SEGMENT,
+  type Run,
+  segmentIdOfRun,
+  segmentOf,
+} from './run.ts';
 import { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
 import { RunStore } from './run-store.ts';
@@ -68,6 +77,7 @@ export interface AcceptedRunsDependencies {
   readonly capacity?: number | undefined;
   readonly budgets?: QueueBudgets | undefined;
   readonly catalog: RunCatalog;
+  readonly holds: Holds;
   readonly bindHandler: BindHandler;
   readonly history: RunRecorder;
   readonly masking: RunMasking;
@@ -119,7 +129,8 @@ export class AcceptedRuns {
       const log = this.handlers.requestLogAfter(run, answer);
       return log && masking.seal(log);
     };
-    const asked = { random, hasRoom, isHeld, isShielded, handlerOf, requestLogOf };
+    const { isOnHold } = this;
+    const asked = { random, hasRoom, isOnHold, isHeld, isShielded, handlerOf, requestLogOf };
     this.table = new RunTable({
       ...{ store: this.store, scope, onBug },
       circumstances: () => ({ nowMs: nowMs(), ...asked }),
@@ -140,7 +151,10 @@ export class AcceptedRuns {
         if (run?.state.status !== 'suspended') return undefined;
         return (await take({ type: 'due' })).run === run ? lineOfRun(run) : undefined;
       });
-    this.timer = new DueTimer({ store: this.store.suspended, scope, nowMs, onBug, hasRoom, wake });
+    this.timer = new DueTimer({
+      ...{ store: this.store.suspended, scope, nowMs, onBug, hasRoom, wake },
+      isOnHold: (line) => deps.holds.has(idOfLine(line)),
+    });
   }
 
   /** Whether this machine is the controller, and so has the runs. */
@@ -153,11 +167,26 @@ export class AcceptedRuns {
     return this.#withWaits;
   }
 
+  readonly isOnHold = ({ program }: Pick<Run, 'program'>): boolean =>
+    this.#deps.holds.isOn(program);
+
+  /** Whether a hold keeps the run's segment from beginning. One that a machine has goes on. */
+  isWaitingOnHold(run: Run): boolean {
+    const { state } = run;
+    const isUnsent = 'segment' in state && state.segment.machine === undefined;
+    return isUnsent && state.status !== 'saving' && this.isOnHold(run);
+  }
+
   /** Loads the runs of earlier controllers. Resolves when all can be looked up, and overdue waits can end. */
   async start(): Promise<void> {
-    const { cluster, catalog, endpoints } = this.#deps;
+    const { cluster, catalog, endpoints, holds } = this.#deps;
     if (boundsOf(cluster) !== undefined) this.#withWaits += await countSuspended(cluster.ownStore);
-    catalog.onChanged(() => this.limits.review());
+    catalog.onChanged(() => {
+      this.limits.review();
+      // A hold follows the name of a deleted definition only while no rename has led that away.
+      if (holds.all().length > 0) this.#release();
+    });
+    holds.onChange(() => this.#release());
     this.limits.review();
     await this.#recoverAll();
     this.limits.open();
@@ -197,6 +226,11 @@ export class AcceptedRuns {
     } finally {
       this.#withWaits -= counted;
     }
+  }
+
+  /** Whether a try of the run's segment has sent an unsafe request, also under an earlier controller. */
+  hasSent(run: Run): boolean {
+    return (this.#deps.facts?.sentBy(segmentIdOfRun(run))?.senders.length ?? 0) > 0;
   }
 
   /** Whether this is the id of a segment that is under way. */
@@ -251,6 +285,14 @@ export class AcceptedRuns {
       });
   }
 
+  /** Lets the runs go on that no hold stops any more, in the order of their acceptance. */
+  #release(): void {
+    const onHold = this.table.all(true).filter(({ state }) => state.status === 'on-hold');
+    for (const { saved } of [...onHold].toSorted((a, b) => a.saved.ordinal - b.saved.ordinal))
+      void this.table.send(saved.id, { type: 'released' });
+    this.timer.lookAgain();
+  }
+
   /** Takes a queued run to a scheduler, and to another if that one is full or its machine ends. */
   async #carry(id: InvocationId): Promise<void> {
     const { scope, onBug } = this.#deps;
@@ -302,7 +344,7 @@ export class AcceptedRuns {
         machine,
         ...(binding && { binding }),
       });
-      if (run.state.status === 'held') return 'gone';
+      if (run.state.status !== 'running') return 'gone';
       const segment = must(segmentOf(run), 'a dispatched run has a segment');
       const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
       const request = {
@@ -341,8 +383,10 @@ export class AcceptedRuns {
     this.#withWaits += Number(mayWait(after)) - Number(mayWait(before));
     this.dispatch.follow(before, after);
     const { waiting } = after?.saved ?? {};
-    if (after !== undefined && isPinned(after) && !(before && isPinned(before)))
+    const isMoved = before !== undefined && after?.saved.moves !== before.saved.moves;
+    if (after !== undefined && isPinned(after) && (isMoved || !(before && isPinned(before))))
       this.programs.onSaved(waiting?.programKey);
+    if (isMoved) this.programs.sweepLater();
     if (after?.state.status === 'suspended') this.timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
     for (const effect of effects)
       if (effect.type === 'handle') this.limits.followSlot(effect.handler);

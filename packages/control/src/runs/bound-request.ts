@@ -138,6 +138,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     trigger: saved.trigger,
     note: saved.note,
     related: saved.related,
+    moves: saved.moves,
     draft: saved.draft,
     isDryRun: saved.isDryRun,
     consistency: saved.consistency,

@@ -79,6 +79,7 @@ test('due runs of a crowded line hold back no later one, and are not read at eac
   let index = [...Array.from({ length: 1_000 }, (_, at) => due(at, 'job')), due(1_000, 'hook')];
   const seen = { room: 0, read: 0, woken: [], look: () => undefined };
   const timer = new DueTimer({
+    isOnHold: () => false,
     store: {
       firstDue: async (limit, after = '') => {
         const page = index.filter(({ key }) => key > after).slice(0, limit);

@@ -31,10 +31,13 @@ const QUEUE_BUDGETS: QueueBudgets = {
 /** Up to twice its size, a full queue takes the runs of a line that has less than this share of both. */
 const SMALL_SHARE = 1 / 100;
 
+const WAITING = new Set<Run['state']['status']>(['on-hold', 'held', 'queued', 'paused']);
+
 interface Load {
-  /** Held, queued and paused runs. */
+  /** Held, queued and paused runs, and those on hold. */
   waiting: number;
   held: number;
+  onHold: number;
   characters: number;
   running: number;
 }
@@ -59,7 +62,7 @@ export class Dispatch {
   readonly #start: (id: InvocationId) => Promise<void>;
   /** The line that has waited longest for a turn comes first. */
   readonly #lines = new Map<string, Line>();
-  readonly #all: Load = { waiting: 0, held: 0, characters: 0, running: 0 };
+  readonly #all: Load = { waiting: 0, held: 0, onHold: 0, characters: 0, running: 0 };
   #isRetrying = false;
 
   /** @param start resolves when the run has left its scheduler, and never rejects */
@@ -69,9 +72,9 @@ export class Dispatch {
     this.#start = start;
   }
 
-  /** Without those that a limit holds, which no machine would help. */
+  /** Without those that a limit or a hold keeps back, which no machine would help. */
   get waiting(): number {
-    return this.#all.waiting - this.#all.held;
+    return this.#all.waiting - this.#all.held - this.#all.onHold;
   }
 
   get held(): number {
@@ -111,7 +114,9 @@ export class Dispatch {
 
   /** Call with each change of a run. */
   follow(before: Run | undefined, after: Run | undefined): void {
-    if (before?.state.status === after?.state.status) return;
+    const isSame = before?.state.status === after?.state.status;
+    // A run that is moved may have other values. One that is queued cannot be moved.
+    if (isSame && before?.saved.moves === after?.saved.moves) return;
     this.#count(before, -1);
     this.#count(after, 1);
   }
@@ -133,12 +138,11 @@ export class Dispatch {
 
   #count(run: Run | undefined, sign: 1 | -1): void {
     const status = run?.state.status;
-    if (run === undefined || (status !== 'held' && status !== 'queued' && status !== 'paused'))
-      return;
+    if (run === undefined || !WAITING.has(run.state.status)) return;
     const name = lineOfRun(run);
     const line = this.#lines.get(name) ?? {
       ...{ name, queued: new Set<InvocationId>() },
-      ...{ waiting: 0, held: 0, characters: 0, running: 0 },
+      ...{ waiting: 0, held: 0, onHold: 0, characters: 0, running: 0 },
     };
     const { id, request } = run.saved;
     const given = request?.given === undefined ? 0 : lengthOfGiven(request.given);
@@ -146,6 +150,7 @@ export class Dispatch {
     for (const load of [line, this.#all]) {
       load.waiting += sign;
       if (status === 'held') load.held += sign;
+      if (status === 'on-hold') load.onHold += sign;
       load.characters += sign * characters;
     }
     if (status === 'queued' && sign > 0) line.queued.add(id);

@@ -1,6 +1,6 @@
 /**
  * Wakes suspended runs at their due times. Only the next of those times is in memory. A run whose line of
- * the queue is crowded stays suspended, and holds back no run of another line.
+ * the queue is crowded or on hold stays suspended, and holds back no run of another line.
  */
 import type { Backlog } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
@@ -23,6 +23,8 @@ interface DueTimerOptions {
   readonly onBug: ControlPorts['onBug'];
   /** Whether the line takes further runs. */
   readonly hasRoom: (line: string) => boolean;
+  /** Whether the line takes none until {@link DueTimer.lookAgain} is called. */
+  readonly isOnHold: (line: string) => boolean;
   /** Resolves with the run's line if that had no room for it. */
   readonly wake: (id: InvocationId) => Promise<string | undefined>;
 }
@@ -58,20 +60,41 @@ export class DueTimer {
     this.#arm();
   }
 
-  /** The runs that should have been woken by then, of which it reads `max` at most, and else none. */
-  async overdue(byMs: number, max: number): Promise<Backlog> {
-    const { store, nowMs } = this.#options;
-    const backlog = { count: 0, oldestMs: 0 };
-    if (!this.#isWaking && this.#behind.size === 0 && this.#dueMs > byMs) return backlog;
-    for (let after: string | undefined; backlog.count < max;) {
-      const limit = Math.min(backlog.count + 1, max - backlog.count, COUNTED_PAGE);
-      const due = (await store.firstDue(limit, after)).filter(({ dueMs }) => dueMs <= byMs);
-      backlog.oldestMs ||= due[0] === undefined ? 0 : nowMs() - due[0].dueMs;
-      backlog.count += due.length;
-      if (due.length < limit) break;
-      after = due.at(-1)?.key;
+  /** When the first run that is not on hold is due; `Infinity` if there is none. */
+  async nextDueMs(): Promise<number> {
+    const { store, isOnHold } = this.#options;
+    for (let page = await store.firstDue(1); page.length > 0;) {
+      const first = page.find(({ line }) => !isOnHold(line));
+      if (first !== undefined) return first.dueMs;
+      page = await store.firstDue(COUNTED_PAGE, page.at(-1)?.key);
     }
-    return backlog;
+    return Infinity;
+  }
+
+  /** Call when a hold has ended. */
+  lookAgain(): void {
+    if (this.#isWaking || this.#behind.size > 0) this.note(0, '');
+  }
+
+  /** The first `max` runs that are due by then, and have not been woken. */
+  async dueBy(byMs: number, max: number): Promise<readonly Due[]> {
+    const all: Due[] = [];
+    if (!this.#isWaking && this.#behind.size === 0 && this.#dueMs > byMs) return all;
+    while (all.length < max) {
+      const limit = Math.min(all.length + 1, max - all.length, COUNTED_PAGE);
+      const page = await this.#options.store.firstDue(limit, all.at(-1)?.key);
+      const due = page.filter(({ dueMs }) => dueMs <= byMs);
+      all.push(...due);
+      if (due.length < limit) break;
+    }
+    return all;
+  }
+
+  /** The runs that should have been woken by then, of which it reads `max` at most. */
+  async overdue(byMs: number, max: number): Promise<Backlog> {
+    const { isOnHold, nowMs } = this.#options;
+    const late = (await this.dueBy(byMs, max)).filter(({ line }) => !isOnHold(line));
+    return { count: late.length, oldestMs: late[0] === undefined ? 0 : nowMs() - late[0].dueMs };
   }
 
   #arm(): void {
@@ -98,14 +121,17 @@ export class DueTimer {
 
   /** Resolves with the time at which to look again. A run that cannot be woken holds back no other. */
   async #wakeDue(): Promise<number> {
-    const { store, scope, nowMs, hasRoom, wake, onBug } = this.#options;
+    const { store, scope, nowMs, isOnHold, wake, onBug } = this.#options;
+    const hasRoom = (line: string): boolean => !isOnHold(line) && this.#options.hasRoom(line);
     const [passed, behind] = [this.#passed, [...this.#behind]];
     const left = new Set<string>();
     [this.#passed, this.#behind] = [undefined, left];
     let againMs = Infinity;
+    let hasLeft = false;
     const leave = (line: string, pauseMs: number): void => {
       left.add(line);
-      againMs = Math.min(againMs, nowMs() + pauseMs);
+      hasLeft = true;
+      if (!isOnHold(line)) againMs = Math.min(againMs, nowMs() + pauseMs);
     };
     const wakeOne = async ({ id, line }: Due): Promise<void> => {
       try {
@@ -127,7 +153,7 @@ export class DueTimer {
       await Promise.all(due.map(wakeOne));
       last = due.at(-1) ?? last;
       if (due.length === first.length && first.length > 0) continue;
-      this.#passed = againMs === Infinity ? undefined : last;
+      this.#passed = hasLeft ? last : undefined;
       return Math.min(againMs, first[due.length]?.dueMs ?? Infinity);
     }
     return Infinity;

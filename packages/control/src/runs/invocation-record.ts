@@ -32,6 +32,7 @@ export interface InvocationRecord {
   readonly trigger: RunRecord['trigger'];
   readonly note?: AcceptedInvocation['note'];
   readonly related?: RunRecord['related'];
+  readonly moves?: RunRecord['moves'];
   readonly draft?: RunRecord['draft'];
   readonly isDryRun?: RunRecord['isDryRun'];
   readonly consistency: ConsistencyLevel;
@@ -49,6 +50,7 @@ export interface InvocationRecord {
   readonly isDuplicate: boolean;
   readonly retry?: RunRecord['retry'];
   readonly heldBy?: RunRecord['heldBy'];
+  readonly isOnHold?: RunRecord['isOnHold'];
   /** The attempts before its last checkpoint, without the first of each segment. */
   readonly restarts?: number | undefined;
   readonly times?: AcceptedInvocation['times'];
@@ -198,6 +200,7 @@ export function runOf(
     trigger: record.trigger,
     startedBy: record.note?.by,
     related: record.related,
+    ...(record.moves && { moves: record.moves }),
     draft: record.draft,
     isDryRun: record.isDryRun,
     consistency: record.consistency,
@@ -217,6 +220,7 @@ export function runOf(
     session: answer?.sessionToken ?? '',
     retry: answer === undefined ? record.retry : undefined,
     heldBy: record.heldBy,
+    ...(record.isOnHold === true && { isOnHold: true }),
   };
 }
 

@@ -82,7 +82,12 @@ interface ServiceDependencies extends AcceptedRunsDependencies {
   readonly onRefused?: OnRefused | undefined;
 }
 
-const FOR_LACK_OF_ROOM = new Set<Failure['type']>(['overloaded', 'too-many-runs', 'space-full']);
+const FOR_LACK_OF_ROOM = new Set<Failure['type']>([
+  'overloaded',
+  'too-many-runs',
+  'space-full',
+  'on-hold',
+]);
 const QUEUE_FULL: Failure = {
   type: 'overloaded',
   detail: 'As many accepted invocations wait for their turn as there is room for. Try again later.',
@@ -100,6 +105,9 @@ const UNDER_WAY: Failure = {
   type: 'unavailable',
   detail: 'An equal request is under way. Try again.',
 };
+
+const isKeptBack = (run: Run | undefined): boolean =>
+  run?.state.status === 'held' || run?.state.status === 'on-hold';
 
 export class InvocationService {
   /** These two only for the controller. */
@@ -284,11 +292,11 @@ export class InvocationService {
   readonly whenSettled = (id: InvocationId): Promise<InvocationAnswer | undefined> | undefined =>
     this.accepted.table.whenSettled(id) ?? this.#calls.whenSettled(id);
 
-  /** Whether the accepted run is held or queued, or has met a fault of the platform. */
+  /** Whether the accepted run is on hold, held or queued, or has met a fault of the platform. */
   isHeldUp(id: InvocationId): boolean {
     const run = this.accepted.table.get(id);
     const status = run?.state.status;
-    return status === 'held' || status === 'queued' || segmentOf(run)?.retry !== undefined;
+    return isKeptBack(run) || status === 'queued' || segmentOf(run)?.retry !== undefined;
   }
 
   /** Drops ended invocations that the history has taken over. */
@@ -303,7 +311,7 @@ export class InvocationService {
     isAsync: boolean,
     options: SubmitOptions,
   ): Promise<Result<Submission>> {
-    const { masking, cluster } = this.#deps;
+    const { masking, cluster, holds, catalog } = this.#deps;
     // From its start on, the run holds the lock of the idempotency key.
     let holdsLock = identity !== undefined;
     try {
@@ -313,6 +321,14 @@ export class InvocationService {
       const late = masking.isReady ? undefined : await masking.whenReady();
       if (late !== undefined) return fail(late);
       if (!bound.ok) return bound;
+      if (!isAsync && options.savedWith === undefined) {
+        const knowing = holds.whenKnown();
+        const { target, definitions } = bound.value;
+        const onHold =
+          (knowing && (await knowing)) ??
+          holds.refusalOf(() => catalog.programOf(target, definitions));
+        if (onHold !== undefined) return this.#counted(bound.value, options, fail(onHold));
+      }
       const limited = this.#limitedOf(bound.value);
       if (limited !== undefined) {
         if (!this.accepted.isLeading) return fail(NOT_COUNTING);
@@ -401,7 +417,8 @@ export class InvocationService {
   /** The key of a limit is an argument, and is as hidden as those. */
   #recordOf(run: Run): InvocationRecord {
     const { masking } = this.#deps;
-    const record = recordOf(masking, run);
+    const isOnHold = this.accepted.isWaitingOnHold(run) || undefined;
+    const record = { ...recordOf(masking, run), isOnHold };
     const heldBy = this.accepted.limits.heldBy(run);
     if (heldBy === undefined) return record;
     const isShown = heldBy.key !== undefined && run.saved.waiting?.unrecorded?.bodies !== true;
@@ -481,7 +498,7 @@ export class InvocationService {
     });
     if (isAsync || this.scope.signal.aborted) return {};
     onRun?.(id);
-    if (this.accepted.table.get(id)?.state.status === 'held') return {};
+    if (isKeptBack(this.accepted.table.get(id))) return {};
     const answer = new Promise<InvocationAnswer | undefined>((resolve) => {
       const stop = this.accepted.table.watch(id, (news) => {
         stop();

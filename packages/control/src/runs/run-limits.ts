@@ -288,7 +288,8 @@ export class RunLimits {
     if (run.state.status === 'suspended') {
       if (claim.isResumed) target.counts.leave(claim, 'suspended');
     } else if (hasBegun(run)) target.counts.occupy(claim);
-    else target.counts.wait(claim);
+    else if (run.state.status !== 'on-hold') target.counts.wait(claim);
+    else target.counts.leave(claim, isResumed(run) ? 'suspended' : 'refused');
   }
 
   /** Its place or its limits may have changed while its last step was saved. */

@@ -111,6 +111,7 @@ export class RunStore {
     const outdated = [
       ...(wasSuspended && isWaitingRun(before.saved) ? this.suspended.keysOf(before.saved) : []),
       ...(isSuspended && !wasSuspended ? [PREFIX + id] : []),
+      ...new Set(userKeysOf(before.saved)).difference(new Set(userKeysOf(saved))),
       ...new Set(partKeysOf(before.saved)).difference(new Set(partKeysOf(saved))),
     ];
     const ends = this.ends.entriesOf(saved, write.ends ?? []);

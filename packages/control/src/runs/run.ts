@@ -28,6 +28,8 @@ export interface Segment {
 }
 
 export type RunState =
+  /** Its function or DAG is on hold. It is in no line, so it uses up no limit. */
+  | { readonly status: 'on-hold'; readonly segment: Segment }
   /** It waits for a place under the `limits` of its function or DAG. */
   | { readonly status: 'held'; readonly segment: Segment }
   /** It is in line for a scheduler. */
@@ -73,6 +75,13 @@ export const segmentOf = (run: Run | undefined): Segment | undefined =>
 export const segmentIdOfRun = ({ saved }: Run): InvocationId =>
   segmentIdOf(saved.id, saved.waiting?.segment ?? 1);
 
+/** Whether no scheduler has had the run's next segment, and none is about to get it. */
+export function isAtRest({ state }: Run): boolean {
+  if (state.status !== 'held' && state.status !== 'on-hold') return state.status === 'suspended';
+  const { machine, retry, isRepeated, isCancelled } = state.segment;
+  return (machine ?? retry) === undefined && !isRepeated && !isCancelled;
+}
+
 /** Whether the run has fixed its versions, which it does once it is known to have a wait. */
 export const isPinned = ({ saved }: Run): boolean =>
   saved.waiting?.programKey !== undefined || saved.request?.program !== undefined;
@@ -87,5 +96,7 @@ export function lineOf({ id }: Pick<Program, 'id'>, waiting?: Run['saved']['wait
 }
 
 export const linesOf = ({ id }: Pick<Program, 'id'>): readonly string[] => [id, `${id}~`, `${id}@`];
+
+export const idOfLine = (line: string): string => line.replace(/[~@]$/u, '');
 
 export const lineOfRun = ({ program, saved }: Run): string => lineOf(program, saved.waiting);

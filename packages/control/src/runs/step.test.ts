@@ -7,7 +7,7 @@ const NOW = 1_000_000;
 const now = {
   ...{ nowMs: NOW, random: () => 1, handlerOf: () => undefined },
   ...{ isShielded: () => false, requestLogOf: () => undefined },
-  ...{ hasRoom: () => true, isHeld: () => false },
+  ...{ hasRoom: () => true, isHeld: () => false, isOnHold: () => false },
 };
 const machine = { id: 'm2', incarnation: 1, address: '' };
 const FAULT = { type: 'unavailable', detail: 'A worker died.' };

@@ -37,7 +37,7 @@ import {
 import type { InvocationTarget, Program } from '../protocol/program.ts';
 import { failedAnswer } from './invocation-record.ts';
 import { hasLostTooOften, isGivenUp, givenUp, withFault } from './pauses.ts';
-import { lineOfRun, NEW_SEGMENT, type Run, type Segment, segmentOf } from './run.ts';
+import { isAtRest, lineOfRun, NEW_SEGMENT, type Run, type Segment, segmentOf } from './run.ts';
 import { timesAfter } from './run-times.ts';
 import { progressOf, withProgress, withState } from './waiting-record.ts';
 
@@ -56,6 +56,12 @@ export interface Binding {
   readonly arguments?: ArgumentMap | undefined;
   /** The pin has earlier versions, since the arguments do not fit the newest. */
   readonly isEarlier?: boolean | undefined;
+}
+
+/** The parts of a run's record that are different under newer versions. */
+export interface FittedRun {
+  readonly request: Pick<WaitingRun['request'], 'arguments' | 'given' | 'family' | 'timeoutMs'>;
+  readonly waiting: Pick<WaitingRun['waiting'], 'kept' | 'unsaved'>;
 }
 
 export type RunEvent =
@@ -85,11 +91,22 @@ export type RunEvent =
   | { readonly type: 'due' }
   /** The run has got its place under its limits, or those have changed. */
   | { readonly type: 'limited' }
+  /** A hold has ended, which may have been the run's last. */
+  | { readonly type: 'released' }
   | {
       readonly type: 'resumed';
       readonly node: string;
       readonly resume: Resume;
       readonly request: WaitEnd['request'];
+    }
+  /** The run goes on with these versions. `fitted` was made from the run as it is in this turn. */
+  | {
+      readonly type: 'moved';
+      readonly target: InvocationTarget;
+      readonly program: Program;
+      readonly pin: Pin;
+      readonly fitted: FittedRun;
+      readonly actor?: string | undefined;
     }
   /** Without `isDurable` a full disk does not keep the run from ending. */
   | {
@@ -156,6 +173,8 @@ export interface Circumstances {
   readonly random: () => number;
   /** Whether the line takes a run from among the suspended ones. */
   readonly hasRoom: (line: string) => boolean;
+  /** Whether the run's function or DAG is on hold. */
+  readonly isOnHold: (run: Run) => boolean;
   /** Whether the run's limits have no place for it yet. */
   readonly isHeld: (run: Run) => boolean;
   /** Whether the run's segment has begun a shielded node, in any of its tries. */
@@ -174,6 +193,7 @@ export interface Circumstances {
 }
 
 const REFUSED_MS = 1_000;
+const KEPT_MOVES_MAX = 20;
 
 const cancelled = (detail: string): Failure => ({ type: 'cancelled', detail });
 
@@ -181,8 +201,13 @@ const cancelled = (detail: string): Failure => ({ type: 'cancelled', detail });
 export function step(run: Run, event: RunEvent, now: Circumstances): Step {
   const next = decide(run, event, now);
   const state = next.run?.state;
-  if (next.run === undefined || state?.status !== 'queued' || !now.isHeld(next.run)) return next;
-  // Every way into the queue leads past the limits.
+  if (next.run === undefined || state?.status !== 'queued') return next;
+  // A run that is in the queue already meets a hold when its turn comes.
+  const isNew = run.state.status !== 'queued' || event.type === 'accepted';
+  // Every way into the queue leads past the holds and the limits. A segment that a machine has may finish.
+  if (isNew && state.segment.machine === undefined && now.isOnHold(next.run))
+    return { ...next, run: { ...next.run, state: { ...state, status: 'on-hold' } } };
+  if (!now.isHeld(next.run)) return next;
   return { ...next, run: { ...next.run, state: { ...state, status: 'held' } } };
 }
 
@@ -224,8 +249,14 @@ function decide(run: Run, event: RunEvent, now: Circumstances): Step {
       return state.status === 'held' && !now.isHeld(run)
         ? { run: { ...run, state: { ...state, status: 'queued' } } }
         : { run };
+    case 'released':
+      return state.status === 'on-hold' && !now.isOnHold(run)
+        ? { run: { ...run, state: { ...state, status: 'queued' } } }
+        : { run };
     case 'resumed':
       return resume(run, event, now);
+    case 'moved':
+      return move(run, event, now);
     case 'cancelled':
       return cancel(run, event, now);
     case 'forgotten':
@@ -290,12 +321,15 @@ function dispatch(
   run: Run,
   segment: Segment,
   { machine, binding }: Extract<RunEvent, { type: 'dispatched' }>,
-  { nowMs, isHeld }: Circumstances,
+  { nowMs, isHeld, isOnHold }: Circumstances,
 ): Step {
   // The run may have followed its name to another definition, whose limits it has not passed.
-  const isStopped =
-    run.state.status === 'queued' &&
-    isHeld({ ...run, ...(binding && { program: binding.program }) });
+  const toSend = { ...run, ...(binding && { program: binding.program }) };
+  if (machine !== segment.machine && isOnHold(toSend))
+    return {
+      run: { ...run, state: { status: 'on-hold', segment: { ...segment, machine: undefined } } },
+    };
+  const isStopped = run.state.status === 'queued' && isHeld(toSend);
   const state: Run['state'] = isStopped
     ? { status: 'held', segment }
     : { status: 'running', segment: { sentAtMs: nowMs, ...segment, machine } };
@@ -311,6 +345,24 @@ function dispatch(
   return pin === undefined
     ? { run: bound }
     : { ...pinned(bound, pin, nowMs), ifRefused: { run: bound } };
+}
+
+function move(
+  run: Run,
+  { target, program, pin, fitted, actor }: Extract<RunEvent, { type: 'moved' }>,
+  { nowMs }: Circumstances,
+): Step {
+  const { saved: before } = run;
+  if (!isAtRest(run) || !isWaitingRun(before)) return { run };
+  const { segment } = before.waiting;
+  const record = { atMs: Math.floor(nowMs), segment, from: before.program, actor };
+  const saved = {
+    ...{ ...before, target, program: program.text },
+    request: { ...before.request, ...fitted.request, program: undefined },
+    waiting: { ...before.waiting, ...fitted.waiting },
+    moves: [...(before.moves ?? []), record].slice(-KEPT_MOVES_MAX),
+  };
+  return pinned(withSegment({ ...run, saved, program }, { values: undefined }), pin, nowMs);
 }
 
 function takeAnswer(run: Run, before: Segment, answer: InvocationAnswer, now: Circumstances): Step {
@@ -497,6 +549,10 @@ function passCheckpoint(
   };
 }
 
+/** The time by which the run's waits are overdue. None is on hold, so a resume that comes then wins. */
+export const timeOfWaits = (run: Run, now: Pick<Circumstances, 'nowMs' | 'isOnHold'>): number =>
+  now.isOnHold(run) ? -Infinity : now.nowMs;
+
 function resume(
   run: Run,
   { node, resume: value, request }: Extract<RunEvent, { type: 'resumed' }>,
@@ -505,7 +561,7 @@ function resume(
   const { saved, state } = run;
   if (!isWaitingRun(saved) || segmentOf(run)?.isCancelled === true)
     return { run, refusal: alreadyResumed(node, 'its run has ended') };
-  const progress = withResume(progressOf(saved), node, value, now.nowMs);
+  const progress = withResume(progressOf(saved), node, value, timeOfWaits(run, now));
   if (!progress.ok) return { run, refusal: progress.failure };
   // A run with a depth has fresh sessions, so it sees what the caller has committed.
   const depth = saved.request.depth ?? (value.caller === undefined ? undefined : 0);
@@ -519,19 +575,20 @@ function resume(
 
 function wake(run: Run, now: Circumstances): Step {
   const { saved } = run;
-  return isWaitingRun(saved) && now.hasRoom(lineOfRun(run)) ? goOn(run, saved, now) : { run };
+  const mayGoOn = now.hasRoom(lineOfRun(run)) && !now.isOnHold(run);
+  return isWaitingRun(saved) && mayGoOn ? goOn(run, saved, now) : { run };
 }
 
-/** Queues the next segment if a wait has ended and its line has room, and otherwise suspends the run. */
+/** Queues the next segment if a wait has ended and nothing keeps it back, and otherwise suspends the run. */
 function goOn(
   run: Run,
   saved: WaitingRun,
-  { nowMs, hasRoom }: Circumstances,
+  { nowMs, hasRoom, isOnHold }: Circumstances,
 ): Step & { readonly write: Extract<Write, { type: 'record' }> } {
   const progress = progressOf(saved);
   const next = nextSegment(progress, nowMs);
   const isReady = next !== undefined || (saved.waiting.startAtMs ?? Infinity) <= nowMs;
-  if (!isReady || !hasRoom(lineOfRun({ ...run, saved })))
+  if (!isReady || isOnHold(run) || !hasRoom(lineOfRun({ ...run, saved })))
     return { run: suspended(run, saved, nowMs), write: { type: 'record' } };
   const resumed = next?.resumed ?? new Map<string, Resume>();
   const times = { segmentAtMs: Math.floor(nowMs), dueMs: undefined };
@@ -549,11 +606,17 @@ function goOn(
   };
 }
 
-/** A run that has a value for an open wait is due at once. */
-function suspended(run: Run, saved: WaitingRun, nowMs: number): Run {
+function hasValue(saved: WaitingRun): boolean {
   const { given, kept } = progressOf(saved);
-  const hasValue = kept.keys().some((node) => given.get(node)?.status === 'waiting');
-  const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(given));
-  const dueMs = Math.ceil(hasValue ? Math.min(firstMs, nowMs) : firstMs);
+  return kept.keys().some((node) => given.get(node)?.status === 'waiting');
+}
+
+/** A run that has a value for an open wait is due at once, and keeps its place among those that are. */
+function suspended(run: Run, saved: WaitingRun, nowMs: number): Run {
+  const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(progressOf(saved).given));
+  const wasDue = run.state.status === 'suspended' && isWaitingRun(run.saved) && hasValue(run.saved);
+  const dueMs = Math.ceil(
+    hasValue(saved) ? ((wasDue ? saved.waiting.dueMs : undefined) ?? nowMs) : firstMs,
+  );
   return { ...run, saved: withState(saved, { dueMs }), state: { status: 'suspended' } };
 }

@@ -114,8 +114,10 @@ export class SuspendedStore {
     const onEnded = this.index.follow(keysOf(before), keysOf(after));
     return (isSaved) => {
       onEnded(isSaved);
-      const run = after ?? before;
-      if (run !== undefined) this.asking.onWritten(parseProgram(run.program).id, run.ordinal);
+      const { ordinal = 0 } = after ?? before ?? {};
+      // A run of a deleted DAG may have moved to the one that has its name.
+      const dags = [before, after].flatMap((run) => (run ? parseProgram(run.program).id : []));
+      for (const dag of new Set(dags)) this.asking.onWritten(dag, ordinal);
     };
   }
 

@@ -13,6 +13,7 @@ import {
 } from '../protocol/accepted-records.ts';
 import { base64UrlOf, sha256Of } from '../service/digests.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import { allPathsOf } from './former-paths.ts';
 
 const PREFIX = RECORDS.waitEnds.prefix;
 const DAY_MS = 24 * 3_600_000;
@@ -37,18 +38,20 @@ export class WaitEnds {
     this.#codec = cluster.ports.codecOf((value) => waitEnd.parse(value));
   }
 
-  /** A retry may open a wait again, but only in a later segment. */
-  entriesOf({ id, waiting }: AcceptedInvocation, ends: readonly WaitEnd[]): readonly StoreEntry[] {
+  /** A retry may open a wait again, but only in a later segment. An end is filed under each path of its wait. */
+  entriesOf({ id, request, waiting }: AcceptedInvocation, ends: readonly WaitEnd[]): readonly StoreEntry[] {
     if (ends.length === 0) return [];
     const day = this.#today();
     if (day !== this.#sweptDay) {
       this.#sweptDay = day;
       this.#sweep(day).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
     }
-    return ends.map((end) => ({
-      key: `${prefixOfDay(day)}${nameOf(id, end.node)}${waiting?.segment}`,
-      bytes: this.#codec.encode(end),
-    }));
+    return ends.flatMap((end) =>
+      allPathsOf(request?.family, end.node).map((path) => ({
+        key: `${prefixOfDay(day)}${nameOf(id, path)}${waiting?.segment}`,
+        bytes: this.#codec.encode(end),
+      })),
+    );
   }
 
   /** The ends of this wait that were saved in the last `days` or later, oldest first. */

@@ -28,7 +28,9 @@ import type { RunRecord } from '../protocol/run-record.ts';
 import { isoTimeOf } from '../service/calendar.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
 import { suspendedRecordOf } from './bound-request.ts';
+import { currentPathOf } from './former-paths.ts';
 import { type Run, segmentOf } from './run.ts';
+import { timeOfWaits } from './step.ts';
 import { KEPT_DAYS } from './wait-ends.ts';
 import { openWaitsOf, progressOf, sealedValue } from './waiting-record.ts';
 
@@ -59,6 +61,9 @@ function endedFailure(node: string, { by, atMs }: Pick<WaitEnd, 'by' | 'atMs'>):
   const endedAt = isoTimeOf(atMs);
   return { ...alreadyResumed(node, `${ENDED_BY[by]} at ${endedAt}`), endedBy: by, endedAt };
 }
+
+const pathIn = ({ saved }: Run, definitions: BroughtDefinitions | undefined, path: string): string =>
+  currentPathOf(saved.request?.family, path, (one) => !!definitions && hasWaitAt(definitions, one));
 
 export class Waits {
   readonly #deps: AcceptedRunsDependencies;
@@ -98,7 +103,7 @@ export class Waits {
 
   #resume(
     id: InvocationId,
-    node: string,
+    named: string,
     { value, ...source }: Resume,
     identity: RequestIdentity | undefined,
   ): Promise<Result<'resumed' | 'replayed'> | undefined> {
@@ -107,7 +112,7 @@ export class Waits {
     return table.withRun(id, async (run, take) => {
       // Asked first, because a retry may have opened the same wait again.
       const days = source.caller === undefined ? 1 : KEPT_DAYS;
-      const ends = identity && (await store.ends.find(id, node, days));
+      const ends = identity && (await store.ends.find(id, named, days));
       const first = ends?.find(({ request }) => request?.key === identity?.key)?.request;
       if (first !== undefined && identity !== undefined) {
         const differs = differingParts(first, identity);
@@ -115,17 +120,18 @@ export class Waits {
       }
       if (run === undefined || !isWaitingRun(run.saved)) return undefined;
       const definitions = await this.#definitionsOf(run);
+      const node = pathIn(run, definitions, named);
       if (definitions === undefined || !hasWaitAt(definitions, node))
         return fail(unknownWait(node));
       const misfit = refusalOfAnswer(waitAnswersOf(definitions.dags, node).wait?.answer, value);
       // An answer that is too late is refused as that, whatever it says.
-      if (misfit !== undefined && this.#isOpen(run.saved, node))
+      if (misfit !== undefined && this.#isOpen(run, run.saved, node))
         return fail({ ...misfit, node, detail: `${misfit.detail} The wait is still open.` });
       const resume = { value: sealedValue(value, masking), ...source };
       const { refusal } = await take({ type: 'resumed', node, resume, request: identity });
       if (refusal === undefined) return succeed('resumed');
       const wait = progressOf(run.saved).given.get(node);
-      const isOverdue = wait?.status === 'waiting' && wait.untilMs <= this.#deps.nowMs();
+      const isOverdue = wait?.status === 'waiting' && wait.untilMs <= this.#timeOf(run);
       return fail(isOverdue ? endedFailure(node, { by: 'timeout', atMs: wait.untilMs }) : refusal);
     });
   }
@@ -140,6 +146,16 @@ export class Waits {
     return end === undefined ? otherwise : endedFailure(node, end);
   }
 
+  /** The path that a wait has now in the run or its retry, which may have renamed it. */
+  async pathOf(id: InvocationId, named: string): Promise<string> {
+    const path = await this.#inFamily(id, (one) =>
+      this.#runs.table.withRun(one, async (run) =>
+        run && isWaitingRun(run.saved) ? pathIn(run, await this.#definitionsOf(run), named) : undefined,
+      ),
+    );
+    return path ?? named;
+  }
+
   /** The wait as a link shows it: `undefined` if it has ended, and without `until` if it has not begun. */
   findWait(id: InvocationId, node: string): Promise<Partial<OpenWait> | undefined> {
     return this.#inFamily(id, (one) => this.#findWait(one, node));
@@ -149,15 +165,19 @@ export class Waits {
     const { masking } = this.#deps;
     return this.#runs.table.withRun(id, async (run) => {
       const saved = segmentOf(run)?.isCancelled === true ? undefined : run?.saved;
-      if (saved === undefined || !isWaitingRun(saved)) return undefined;
-      if (!this.#isOpen(saved, node)) return undefined;
+      if (run === undefined || saved === undefined || !isWaitingRun(saved)) return undefined;
+      if (!this.#isOpen(run, saved, node)) return undefined;
       return openWaitsOf(saved, masking, false).find((wait) => wait.node === node) ?? { node };
     });
   }
 
   /** Whether the wait takes a value now, which it also does before it has begun. */
-  #isOpen(run: WaitingRun, node: string): boolean {
-    return withResume(progressOf(run), node, { value: '', by: 'link' }, this.#deps.nowMs()).ok;
+  #isOpen(run: Run, saved: WaitingRun, node: string): boolean {
+    return withResume(progressOf(saved), node, { value: '', by: 'link' }, this.#timeOf(run)).ok;
+  }
+
+  #timeOf(run: Run): number {
+    return timeOfWaits(run, { nowMs: this.#deps.nowMs(), isOnHold: this.#runs.isOnHold });
   }
 
   /** The DAG and sub-DAGs of the run or its retry, while that can be suspended and has not ended. */

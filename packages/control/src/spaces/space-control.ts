@@ -4,7 +4,7 @@
  * controller.
  */
 import { failureOfRefusal, ignoreRefusal } from '@stormglass/runtime';
-import type { LogEntry, Readings } from '@stormglass/contract';
+import type { HoldDetail, LogEntry, Readings } from '@stormglass/contract';
 import { fail, type InvocationId, MAIN_SPACE, succeed } from '@stormglass/core';
 import { BatchWriter } from '../batches/batch-writer.ts';
 import { Catalog } from '../catalog/catalog.ts';
@@ -16,20 +16,24 @@ import type { HistoryPort } from '../ports/run-history.ts';
 import { FIND_PAST_RUN, START_HANDLER } from '../protocol/run-topics.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { QueueBudgets } from '../runs/dispatch.ts';
+import { Holds } from '../runs/holds.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import { InvocationService, type OnRefused, type RefusalOf } from '../runs/invocation-service.ts';
 import { KeptResponses } from '../responses/kept-responses.ts';
+import { Moves } from '../directory/moves.ts';
 import { Retries } from '../directory/retries.ts';
 import { RunDirectory, type RunDirectoryDependencies } from '../directory/run-directory.ts';
 import type { Scope } from '../service/repeat.ts';
 import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
+import type { Hold } from '../tables/records.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
 import type { LoopSettings } from '../triggers/lineages.ts';
 import { NoteRuns } from '../triggers/note-runs.ts';
 import { bindPorts } from '../triggers/open-ports.ts';
 import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
+import { detailsOfHolds } from './hold-details.ts';
 import { onAnyMachine, onController } from './run-placement.ts';
 import { readingsOfSpace } from './space-readings.ts';
 
@@ -75,6 +79,9 @@ export interface SpaceControl {
   readonly invocations: InvocationService;
   readonly runs: RunDirectory;
   readonly retries: Retries;
+  readonly moves: Moves;
+  readonly holds: Holds;
+  readonly detailsOfHolds: (holds: readonly Hold[]) => Promise<HoldDetail[]>;
   readonly triggers: Triggers;
   readonly noteRuns: NoteRuns;
   readonly apiKeys: ApiKeys;
@@ -109,7 +116,12 @@ const abortedWithList = (controller: AbortController): Service => ({
   start: (signal) => signal.addEventListener('abort', () => controller.abort()),
 });
 
-function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signal: AbortSignal) {
+function makeRunServices(
+  deps: SpaceControlDependencies,
+  catalog: Catalog,
+  holds: Holds,
+  signal: AbortSignal,
+) {
   const { cluster, history, masking, settings } = deps;
   const { ports, ownStore: store } = cluster;
   const { nowMs, onBug } = ports;
@@ -128,7 +140,7 @@ function makeRunServices(deps: SpaceControlDependencies, catalog: Catalog, signa
     isReady: () => settings.every(({ isCurrent }) => isCurrent),
   });
   const invocations: InvocationService = new InvocationService({
-    ...{ cluster, schedulers, machine, catalog, history, masking, nowMs, onBug },
+    ...{ cluster, schedulers, machine, catalog, holds, history, masking, nowMs, onBug },
     scope: { timers: deps.timers ?? ports.timers, signal },
     endpoints: deps.endpoints,
     ...{ budgets: deps.budgets, capacity: deps.capacity },
@@ -166,17 +178,28 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const { cluster, endpoints, cipher, settings, timers } = deps;
   const [queueing, scheduling] = [new AbortController(), new AbortController()];
   const catalog = new Catalog(cluster);
-  const { responses, invocations, runs, placed } = makeRunServices(deps, catalog, queueing.signal);
+  const holds = new Holds(cluster, catalog);
+  const { responses, invocations, runs, placed } = makeRunServices(
+    deps,
+    catalog,
+    holds,
+    queueing.signal,
+  );
   const retries = new Retries({ cluster, invocations, runs, history: deps.history });
+  const moves = new Moves({
+    ...{ catalog, accepted: invocations.accepted, turns: cluster.ports.turns },
+    statusOf: async (id) => (await runs.find(id))?.status,
+  });
   const triggers = new Triggers({ cluster, catalog, endpoints });
   const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
   const batches = new BatchWriter({ cluster, catalog, triggers });
-  const schedules = new Schedules({ cluster, catalog, triggers, invocations, timers });
+  const schedules = new Schedules({ cluster, catalog, triggers, holds, invocations, timers });
   const noteRuns = new NoteRuns({
     cluster,
     catalog,
     triggers,
     invocations,
+    holds,
     runs,
     loops: deps.loops,
   });
@@ -192,12 +215,12 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   ];
   const ofMachine = new ServiceList([
     placed.onMachine,
-    following(cluster, [triggers, apiKeys, ...settings]),
+    following(cluster, [triggers, apiKeys, holds, ...settings]),
   ]);
   const ofController = new ServiceList([
     abortedWithList(queueing),
     abortedWithList(scheduling),
-    leading(settings),
+    leading([holds, ...settings]),
     // A machine that has just become the controller is still loading the registry.
     { start: () => placed.remote && cluster.client.whenRegistryIsCurrent() },
     { start: () => Promise.all([deps.whenAble(), catalog.load()]) },
@@ -227,7 +250,8 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { stop: () => queueing.abort() },
   ]);
   return {
-    ...{ catalog, invocations, runs, retries, triggers, noteRuns, apiKeys, batches },
+    ...{ catalog, invocations, runs, retries, triggers, noteRuns, apiKeys, batches, holds, moves },
+    detailsOfHolds: (all) => detailsOfHolds({ ...read, holds }, all),
     ...{ ofMachine, ofController, stopSchedules, readings },
     onEvent: (entry) => placed.remote?.onEvent(entry),
   };

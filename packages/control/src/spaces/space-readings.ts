@@ -41,7 +41,9 @@ export async function readingsOfSpace(parts: ReadParts): Promise<Readings> {
   const nowMs = parts.nowMs();
   const { load, budgets } = accepted.dispatch;
   const [queued, held]: [number[], number[]] = [[], []];
-  for (const { state, saved } of accepted.table.all()) {
+  for (const { state, saved } of accepted.table
+    .all()
+    .filter((run) => !accepted.isWaitingOnHold(run))) {
     const sinceMs = saved.waiting?.segmentAtMs ?? saved.startedAtMs;
     if (state.status === 'held') held.push(sinceMs);
     else if (state.status === 'queued' || state.status === 'paused') queued.push(sinceMs);

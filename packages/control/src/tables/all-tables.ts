@@ -24,6 +24,7 @@ import {
 import {
   apiKeyRecord,
   eraRecord,
+  holdRecord,
   markSchema,
   missesRecord,
   secretRecord,
@@ -59,6 +60,7 @@ export const TABLES = {
   apiKeys: copied('api-keys', 'API keys', apiKeyRecord),
   secrets: copied('secrets', 'Secrets', secretRecord),
   secretsKey: copied('secrets-key', 'Secrets and API keys', z.string()),
+  holds: copied('holds', 'Holds', holdRecord),
   outboundHosts: copied('outbound-hosts', 'Outbound hosts', z.array(z.string())),
 
   scheduleMarks: plain('schedule/', 'Schedules', markSchema),

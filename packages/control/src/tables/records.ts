@@ -1,5 +1,5 @@
 /**
- * The stored records of API keys, secrets, schedules, scaling, spaces and eras.
+ * The stored records of API keys, secrets, holds, schedules, scaling, spaces and eras.
  */
 import { shownObjective } from '@stormglass/contract';
 import * as z from 'zod';
@@ -27,6 +27,16 @@ export const secretRecord = z.object({
   readable: z.boolean().optional(),
 });
 export type SecretRecord = z.infer<typeof secretRecord>;
+
+export const holdRecord = z.object({
+  /** Absent for the whole space. The id finds the function or DAG after a rename. */
+  target: z
+    .object({ kind: z.enum(['dag', 'function']), id: z.string(), name: z.string() })
+    .optional(),
+  /** Milliseconds since 1970. */
+  sinceMs: z.number(),
+});
+export type Hold = z.infer<typeof holdRecord>;
 
 /** How far a schedule has come. Stored under its trigger's id. */
 export const markSchema = z.object({

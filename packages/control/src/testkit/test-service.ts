@@ -11,6 +11,7 @@ import { startMemoryCluster } from '../memory/memory-server.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { localSchedulers } from '../runs/assigner.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
+import { Holds } from '../runs/holds.ts';
 import { InvocationService } from '../runs/invocation-service.ts';
 import { bindPorts } from '../triggers/open-ports.ts';
 import { ManualClock } from './manual-clock.ts';
@@ -35,12 +36,15 @@ export async function makeTestService(
 ) {
   const catalog = new Catalog(cluster);
   await putFunction(catalog, 'one');
+  const holds = new Holds(cluster, catalog);
+  await holds.lead(new AbortController().signal);
   const service = new InvocationService({
     masking: NO_SECRETS,
     cluster,
     scope: { timers: cluster.ports.timers, signal: new AbortController().signal },
     schedulers: localSchedulers(cluster, () => false, capacity),
     capacity,
+    holds,
     catalog,
     bindHandler: (target) => bindPorts(catalog, target, () => undefined),
     // It is never opened, and so records nothing.

@@ -25,6 +25,7 @@ import {
 import type { Catalog } from '../catalog/catalog.ts';
 import { type InvocationTarget, makeProgram } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
+import type { Holds } from '../runs/holds.ts';
 import { repeat, type Scope, sleep } from '../service/repeat.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
 import { bindValues } from './open-ports.ts';
@@ -35,6 +36,7 @@ import type { Triggers } from './triggers.ts';
 interface NoteRunsDependencies extends SignalsDependencies {
   readonly catalog: Catalog;
   readonly triggers: Triggers;
+  readonly holds: Holds;
   readonly loops?: LoopSettings | undefined;
 }
 
@@ -120,7 +122,12 @@ export class NoteRuns {
 
   /** For each note that has been taken and has not done its work yet, when that was. */
   undeliveredSince(): readonly number[] {
-    return [...this.#delivering.values(), ...this.#next.values().map(({ sinceMs }) => sinceMs)];
+    const isLate = ({ note }: Change): boolean => {
+      const trigger = this.#byId.get(note.trigger);
+      return trigger === undefined || !this.#deps.holds.isOn(trigger.target);
+    };
+    const changes = this.#next.values().filter(isLate);
+    return [...this.#delivering.values(), ...changes.map(({ sinceMs }) => sinceMs)];
   }
 
   /** Resolves when no further run can start. Call after the signal has ended. */

@@ -8,6 +8,7 @@ import type { ScheduleTrigger } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import { makeProgram } from '../protocol/program.ts';
+import type { Holds } from '../runs/holds.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { isoTimeOf } from '../service/calendar.ts';
 import type { Scope } from '../service/repeat.ts';
@@ -42,6 +43,7 @@ interface SchedulesDependencies {
   readonly cluster: ControlCluster;
   readonly catalog: Catalog;
   readonly triggers: Triggers;
+  readonly holds: Holds;
   readonly invocations: InvocationService;
   /** Wake the schedules; by default those of the ports. */
   readonly timers?: Scope['timers'] | undefined;
@@ -97,6 +99,7 @@ export class Schedules implements ScheduleHooks {
     await this.#marks.lead(signal);
     for (const { schedule } of triggers.all()) if (schedule) await prepareDueTimes(schedule);
     triggers.onChange(() => this.#onChange());
+    this.#deps.holds.onChange(() => this.#lookSoon());
     this.#onChange();
   }
 
@@ -129,11 +132,19 @@ export class Schedules implements ScheduleHooks {
     const { triggers, invocations } = this.#deps;
     return triggers.all().flatMap((trigger) => {
       const { nextMs = Infinity } = this.#plans.get(trigger) ?? {};
-      if (nextMs > byMs) return [];
+      if (nextMs > byMs || this.#deps.holds.isOn(trigger.target)) return [];
       const last = this.#marks.get(trigger.id)?.invocation;
       const isAtWork = last !== undefined && invocations.whenSettled(last) !== undefined;
       return isAtWork && !invocations.isHeldUp(last) ? [] : nextMs;
     });
+  }
+
+  /** The schedules that a hold has kept from a due time. */
+  missedOnHold(): readonly Trigger[] {
+    const { triggers, holds } = this.#deps;
+    const isDue = (one: Trigger): boolean =>
+      (this.#planOf(one)?.nextMs ?? Infinity) <= this.#ports.nowMs();
+    return triggers.all().filter((one) => one.schedule && holds.isOn(one.target) && isDue(one));
   }
 
   /** `undefined` unless the trigger is an enabled schedule. */
@@ -237,6 +248,7 @@ export class Schedules implements ScheduleHooks {
       if (invocations.isHeldUp(last)) this.#heldUp.add(settled);
       return undefined;
     }
+    if (this.#deps.holds.isOn(trigger.target)) return undefined;
     const skipsUntilMs = this.#slowRuns.get(trigger.id)?.skipsUntilMs ?? -Infinity;
     if (isRepeating && skipsUntilMs >= plan.nextMs)
       return this.#pass(plan, times.upTo(Math.min(skipsUntilMs, nowMs)) ?? plan.nextMs);

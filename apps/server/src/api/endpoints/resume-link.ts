@@ -131,7 +131,7 @@ export async function answerResumeLink(
   address: Address,
   response: ServerResponse,
 ): Promise<void> {
-  const { cluster, runs } = address.services;
+  const { cluster, runs, invocations } = address.services;
   const link = waitOfLink(cluster.signer, cluster.space, address.parts);
   response.setHeader('cache-control', 'no-store').setHeader('vary', 'Accept');
   if (link === undefined) {
@@ -141,13 +141,15 @@ export async function answerResumeLink(
   }
   try {
     const dags = await address.use(() => runs.dagsOf(link.invocation));
+    const node = await address.use(() => invocations.waits.pathOf(link.invocation, link.node));
     await answerVisit({
       codec,
       nowMs,
       address,
       response,
       ...link,
-      ...waitAnswersOf(dags ?? [], link.node),
+      node,
+      ...waitAnswersOf(dags ?? [], node),
     });
   } catch (error) {
     if (!wantsPage(response)) throw error;

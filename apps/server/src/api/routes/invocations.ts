@@ -39,6 +39,7 @@ import { runWithContact } from '../../spaces/contact.ts';
 import { CANCEL_WAIT_MS_MAX, cancelRunsRoute } from './cancel-runs.ts';
 import { invocationListRoute } from './invocation-list.ts';
 import { latestInvocationsRoute } from './latest-invocations.ts';
+import { moveRunsRoute } from './move-runs.ts';
 import { resumeRoute } from './resume.ts';
 import { runGroupRoutes } from './run-groups.ts';
 import { familyOf } from './run-family.ts';
@@ -196,6 +197,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     latestInvocationsRoute(context),
     ...runGroupRoutes(context),
     cancelRunsRoute(context),
+    moveRunsRoute(context),
     queryEndpoint({
       method: 'GET',
       path,

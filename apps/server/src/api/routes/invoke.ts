@@ -330,6 +330,7 @@ const problems: readonly ProblemType[] = [
   'cancelled',
   'overloaded',
   'too-many-runs',
+  'on-hold',
   'no-placement',
   'not-serializable',
   'index-not-found',

@@ -14,6 +14,7 @@ import {
   hasRunEnded,
   hasRunFailed,
   type Catalog,
+  parseProgram,
   type Program,
   resultsBeside,
   type RunRecord,
@@ -28,6 +29,12 @@ export const targetField = (
 ): { readonly dag?: string; readonly function?: string } => ({
   [program.kind]: (catalog.of(program.kind).newest(program) ?? program).name,
 });
+
+function shownMove({ atMs, segment, from, actor }: NonNullable<RunRecord['moves']>[number]): object {
+  const { version: dagVersion, functions } = parseProgram(from);
+  const at = new Date(atMs).toISOString();
+  return { at, segment, dagVersion, functionVersions: versionsOf(functions), actor };
+}
 
 /** The fields that status and trace begin with. */
 export function headOf(catalog: Catalog, run: RunRecord): object {
@@ -46,6 +53,8 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
     status,
     waits: run.waits,
     heldBy: run.heldBy,
+    onHold: run.isOnHold,
+    moves: run.moves?.map(shownMove),
     retry: retry && { at: new Date(retry.atMs).toISOString(), error: problemOf(retry.failure) },
     consistency,
     dagVersion: program.kind === 'dag' ? program.version : undefined,

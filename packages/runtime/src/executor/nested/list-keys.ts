@@ -34,10 +34,10 @@ const changedText = (path: string, changed: readonly number[]): string =>
 
 const outline = z.object({ eachKey: z.string().optional(), digests: z.string() });
 
-/** Only a retry can give a list other items than its checkpoint has seen. */
+/** Only a retry or a move can give a list other items than its checkpoint has seen. */
 const keptOutlineOf = ({ id, frame }: ListCall['step']) => ({
   text: textOf(frame.given?.get(id.path + STATE.outline)),
-  mayDiffer: frame.local.start.firstRun !== undefined,
+  mayDiffer: (frame.local.start.firstRun ?? frame.local.start.family) !== undefined,
 });
 
 /** The list's outline for its next checkpoint, as JSON text. */

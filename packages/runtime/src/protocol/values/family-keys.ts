@@ -44,6 +44,8 @@ const familyKeys = sentKeys.extend({
   acted: z.array(z.tuple([z.string(), actedNode])),
   /** From each renamed node to the path that its keys are made from. */
   keyNames: z.array(z.tuple([z.string(), z.string()])),
+  /** The `renamed` of each retry and move, oldest first. A wait also answers to its former paths. */
+  renames: z.array(z.array(z.tuple([z.string(), z.string()]))).optional(),
 });
 export type FamilyKeys = z.infer<typeof familyKeys>;
 

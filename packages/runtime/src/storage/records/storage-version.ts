@@ -77,6 +77,7 @@
  *    The server's own store has an index of the suspended runs by cohort, and a mark once that has them all.
  *    A dry run's request may have a `hold`. A family has a record of the dry runs that use its keys.
  *    The history keeps the `digest` of an unsafe request with its response.
+ *    A space has a table of its holds. A run may have `moves` and `unsaved`, and its family `renames`.
  *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
  *    The request of an accepted run may have a `requestLog`.
  *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.

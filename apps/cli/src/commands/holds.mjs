@@ -1,0 +1,69 @@
+// `stormglass hold`, `unhold` and `holds`: keeping runs from beginning.
+import { wrongUsage } from '../base/command-failure.mjs';
+import { print, printRows, remark } from '../base/output.mjs';
+import { counted } from './send-bundle.mjs';
+import { withTarget } from './target.mjs';
+
+/**
+ * @typedef {import('./command-call.mjs').CommandCall} CommandCall
+ * @typedef {object} Hold
+ * @property {string} [dag]
+ * @property {string} [function]
+ * @property {string} since
+ * @property {{ runs: number, waits: number, schedules: number }} due
+ * @property {string} [warning]
+ */
+
+/** @param {Hold} one */
+function nameOf(one) {
+  if (one.dag !== undefined) return `dags/${one.dag}`;
+  return one.function === undefined ? 'everything' : `functions/${one.function}`;
+}
+
+/** @param {Hold} one */
+const dueOf = ({ due }) =>
+  `due: ${counted(due.runs, 'run')}, ${counted(due.waits, 'wait')}, ${counted(due.schedules, 'schedule')}`;
+
+/**
+ * @param {CommandCall} call
+ * @param {'PUT' | 'DELETE'} method
+ */
+function send({ server, operands: [name], options }, method) {
+  if (name === undefined && !options.all)
+    throw wrongUsage('NAME is missing. --all takes everything.');
+  if (name !== undefined && options.all) throw wrongUsage("'--all' takes no NAME.");
+  return name === undefined
+    ? server.send(method, '/holds/all')
+    : withTarget(name, ({ path }) => server.send(method, `/holds${path}`));
+}
+
+/** @param {CommandCall} call */
+export async function hold(call) {
+  const text = await send(call, 'PUT');
+  if (call.options.json) return print(text);
+  /** @type {Hold} */
+  const made = JSON.parse(text);
+  await remark(`On hold: ${nameOf(made)}. Segments that are under way finish.`);
+  return made.warning === undefined ? undefined : remark(made.warning);
+}
+
+/** @param {CommandCall} call */
+export async function unhold(call) {
+  await send(call, 'DELETE');
+  const text = await call.server.send('GET', '/holds');
+  if (call.options.json) return print(text);
+  const left = JSON.parse(text).holds.map(nameOf).join(', ');
+  return remark(left === '' ? 'Nothing is on hold.' : `Still on hold: ${left}.`);
+}
+
+/** @param {CommandCall} call */
+export async function holds({ server, options }) {
+  const text = await server.send('GET', '/holds');
+  if (options.json) return print(text);
+  /** @type {Hold[]} */
+  const all = JSON.parse(text).holds;
+  return printRows(
+    all.map((one) => [nameOf(one), `since ${one.since}`, dueOf(one)]),
+    'Nothing is on hold.',
+  );
+}

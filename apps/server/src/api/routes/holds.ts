@@ -1,0 +1,68 @@
+/**
+ * `/api/v1/holds`: keeps a function, a DAG or a whole space from beginning runs.
+ */
+import { holdDetail, holdList } from '@stormglass/contract';
+import type { HoldScope } from '@stormglass/control';
+import { answerResult, json, NO_CONTENT, refuseFailure } from '../../http/answer.ts';
+import { endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Invocations';
+const path = '/api/v1/holds';
+
+const SCOPES = [
+  { at: 'all', what: 'every function and DAG', kind: undefined },
+  { at: 'dags/{name}', what: 'a DAG', kind: 'dag' },
+  { at: 'functions/{name}', what: 'a function', kind: 'function' },
+] as const;
+
+function routesOfScope(
+  { holds, detailsOfHolds }: ServerContext,
+  { at, what, kind }: (typeof SCOPES)[number],
+): readonly Endpoint[] {
+  const scopeOf = ({ param }: EndpointInput): HoldScope =>
+    kind === undefined ? 'all' : { kind, name: param('name') };
+  const problems = kind === undefined ? [] : [`${kind}-not-found` as const];
+  return [
+    endpoint({
+      method: 'PUT',
+      path: `${path}/${at}`,
+      tag,
+      summary: `Put ${what} on hold`,
+      description:
+        'No run or segment begins, and a synchronous call gets `on-hold`. Accepted runs and resumes are ' +
+        'kept, and no wait times out. Segments that are under way finish.',
+      answers: { 200: { description: 'Every machine has the hold.', schema: holdDetail } },
+      problems,
+      handle: async (input) => {
+        const hold = await holds.put(scopeOf(input));
+        if (!hold.ok) return refuseFailure(hold.failure);
+        const [detail = {}] = await detailsOfHolds([hold.value]);
+        return json(200, detail);
+      },
+    }),
+    endpoint({
+      method: 'DELETE',
+      path: `${path}/${at}`,
+      tag,
+      summary: `End the hold on ${what}`,
+      description: 'Other holds stay.',
+      answers: { 204: { description: 'There is no such hold any more.' } },
+      problems,
+      handle: async (input) => answerResult(await holds.remove(scopeOf(input)), () => NO_CONTENT),
+    }),
+  ];
+}
+
+export const holdRoutes = (context: ServerContext): readonly Endpoint[] => [
+  endpoint({
+    method: 'GET',
+    path,
+    tag,
+    summary: 'List the holds, with the work that is due',
+    answers: { 200: { description: 'That of the whole space comes first.', schema: holdList } },
+    problems: [],
+    handle: async () => json(200, { holds: await context.detailsOfHolds(context.holds.all()) }),
+  }),
+  ...SCOPES.flatMap((scope) => routesOfScope(context, scope)),
+];

@@ -1,0 +1,36 @@
+/**
+ * `POST /api/v1/invocations/move`: moves waiting runs to the newest versions.
+ */
+import { moveBody, movedInvocations } from '@stormglass/contract';
+import { notFound, refusalDuringUpgrade } from '@stormglass/control';
+import { json, refuseFailure } from '../../http/answer.ts';
+import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
+import { targetFilters } from './invocation-list.ts';
+import type { ServerContext } from './server-context.ts';
+
+export const moveRunsRoute = (context: ServerContext): Endpoint =>
+  bodyEndpoint({
+    method: 'POST',
+    path: '/api/v1/invocations/move',
+    tag: 'Invocations',
+    summary: 'Move waiting invocations to the newest versions',
+    description:
+      'A moved run keeps its id, its keys, its links and its deadlines, and no handler starts. ' +
+      'Each run is moved by itself, so the request can be repeated.',
+    body: moveBody,
+    answers: {
+      200: { description: 'The runs that fit, and why the others do not.', schema: movedInvocations },
+    },
+    problems: ['dag-not-found'],
+    handle: async (_input, { ids, dag = '', renamed, dryRun: isDryRun }) => {
+      const { cluster, runs, moves } = context;
+      const tooEarly = refusalDuringUpgrade(cluster, 'A move');
+      if (tooEarly !== undefined) return refuseFailure(tooEarly);
+      const targets = ids === undefined ? await targetFilters(context, { dag }) : [];
+      // An empty answer must not hide a mistyped name.
+      if (ids === undefined && (targets[0]?.ids.length ?? 0) === 0)
+        return refuseFailure(notFound('dag', dag));
+      const chosen = ids ?? (await runs.underWay(targets)).map(({ id }) => id);
+      return json(200, await moves.move(chosen, { renamed, isDryRun }));
+    },
+  });

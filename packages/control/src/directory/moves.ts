@@ -1,0 +1,129 @@
+/**
+ * Moves waiting runs to the newest versions (docs/protocol.md#moves). Each run is judged and moved in one turn
+ * of its own, so a resume comes wholly before that or after it.
+ */
+import type { MovedInvocations } from '@stormglass/contract';
+import { type Dag, handlerNodeOf, type InvocationId, signaturesOf } from '@stormglass/core';
+import type { BroughtDefinitions } from '@stormglass/runtime';
+import type { Catalog } from '../catalog/catalog.ts';
+import { reachOf } from '../catalog/invoked-names.ts';
+import type { ControlPorts } from '../ports/ports.ts';
+import { isWaitingRun } from '../protocol/accepted-records.ts';
+import { isTrial } from '../protocol/run-record.ts';
+import type { AcceptedRuns } from '../runs/accepted-runs.ts';
+import { follow } from '../runs/follow-target.ts';
+import { isAtRest, type Run } from '../runs/run.ts';
+import type { Take } from '../runs/run-table.ts';
+import { fitMove, type MoveTarget, type Renamed } from './fit-move.ts';
+
+export interface MoveOptions {
+  readonly renamed?: Renamed | undefined;
+  readonly isDryRun?: boolean | undefined;
+  /** The name of the token that has asked for it. */
+  readonly actor?: string | undefined;
+}
+
+interface MovesDependencies {
+  readonly catalog: Catalog;
+  readonly accepted: AcceptedRuns;
+  readonly turns: ControlPorts['turns'];
+  /** The status of any run; `undefined` if it is unknown. */
+  readonly statusOf: (id: InvocationId) => Promise<string | undefined>;
+}
+
+const MOVED_AT_ONCE_MAX = 50;
+const RUNNING = 'It is running. Move it when it is suspended.';
+const DELETED = 'Its function or DAG has been deleted.';
+
+/** A kept function has another number, but the nonce of its save. `undefined` for data that has none. */
+function savesOf({ dags, functions }: BroughtDefinitions): string | undefined {
+  const all = [...dags, ...functions];
+  if (all.some(({ nonce }) => nonce === undefined)) return undefined;
+  return all.map(({ id, name, nonce }) => `${id} ${name} ${nonce}`).join(' ');
+}
+
+export class Moves {
+  readonly #deps: MovesDependencies;
+
+  constructor(deps: MovesDependencies) {
+    this.#deps = deps;
+  }
+
+  /** On the controller. Resolves when the moves are durable. A run that has the newest versions counts as moved. */
+  async move(ids: readonly InvocationId[], options: MoveOptions = {}): Promise<MovedInvocations> {
+    const { turns } = this.#deps;
+    const answer: MovedInvocations = { moved: [], unfit: [] };
+    for (const left = [...new Set(ids)]; left.length > 0; ) {
+      if (turns.isSliceOver()) await turns.nextTurn();
+      const moves = left
+        .splice(0, MOVED_AT_ONCE_MAX)
+        .map(async (id) => ({ id, detail: await this.#moveOne(id, options) }));
+      await Promise.allSettled(moves);
+      for (const { id, detail } of await Promise.all(moves))
+        if (detail === undefined) answer.moved.push(id);
+        else answer.unfit.push({ id, detail });
+    }
+    return answer;
+  }
+
+  /** Resolves with the reason if the run does not fit. */
+  async #moveOne(id: InvocationId, options: MoveOptions): Promise<string | undefined> {
+    const { accepted, statusOf } = this.#deps;
+    const found = await accepted.table.withRun(id, async (run, take) =>
+      run === undefined || run.state.status === 'ended' ? undefined : { misfit: await this.#inTurn(run, take, options) },
+    );
+    if (found !== undefined) return found.misfit;
+    const status = await statusOf(id);
+    if (status === undefined) return 'No such run is known here.';
+    return status === 'running' ? RUNNING : 'It has ended.';
+  }
+
+  async #inTurn(run: Run, take: Take, { renamed = {}, isDryRun, actor }: MoveOptions) {
+    const { catalog, accepted } = this.#deps;
+    const { saved } = run;
+    if (isTrial(saved) || saved.request?.only !== undefined)
+      return 'It runs a draft or a part of a DAG, which has no newer version.';
+    const pinned = await accepted.programs.definitionsOf(run);
+    if (pinned === undefined || !isWaitingRun(saved))
+      return isAtRest(run) ? this.#misfitOfUnpinned(run) : RUNNING;
+    // Nothing is awaited from here on, so the run gets the very versions that it was fitted to.
+    const target = catalog.targetOf(run.program);
+    if (target === undefined) return DELETED;
+    if (target.kind === 'function') return 'Its arguments do not fit the newest version.';
+    const newest = this.#newestOf(target.dag);
+    const saves = savesOf(pinned);
+    if (saves !== undefined && saves === savesOf(newest.definitions)) return undefined;
+    if (!isAtRest(run) || accepted.hasSent(run)) return RUNNING;
+    const fitted = fitMove(saved, pinned, newest, renamed);
+    if (typeof fitted === 'string') return fitted;
+    if (isDryRun === true) return undefined;
+    const pin = accepted.programs.pinOfVersions(newest.definitions);
+    await take({ type: 'moved', target, program: catalog.programOf(target), pin, fitted, actor });
+    return undefined;
+  }
+
+  /** A run that has fixed no versions yet takes the newest by itself, if its arguments fit them. */
+  async #misfitOfUnpinned(run: Run): Promise<string | undefined> {
+    const { catalog } = this.#deps;
+    if (catalog.targetOf(run.program) === undefined) return DELETED;
+    const followed = await follow(catalog, run);
+    return followed?.ok === true && followed.value.earlier === undefined
+      ? undefined
+      : 'Its arguments do not fit the newest version.';
+  }
+
+  #newestOf(dag: Dag): MoveTarget {
+    const { catalog } = this.#deps;
+    const find = catalog.lookup();
+    const signatureOf = signaturesOf(
+      (name) => catalog.functions.find(name),
+      (name) => catalog.dags.find(name),
+    );
+    return {
+      ...{ dag, find, definitions: reachOf(dag, find) },
+      nameOf: (kind, name) => catalog.of(kind).find(name)?.name ?? name,
+      handlerPortsOf: ({ onFailure }) =>
+        (onFailure && signatureOf(handlerNodeOf(onFailure)))?.parameters.map(({ name }) => name) ?? [],
+    };
+  }
+}
