@@ -266,7 +266,11 @@ async function deployOnce(call, reader, told) {
     throw new CommandFailure(exitCode, bundle.locate(problem));
   });
   // The DAGs that have not changed count too, so that a repeated command moves what the first has left.
-  const paths = [answer.updated, answer.unchanged, (answer.waitingRuns ?? []).map(({ name }) => name)];
+  const paths = [
+    answer.updated,
+    answer.unchanged,
+    (answer.waitingRuns ?? []).map(({ name }) => name),
+  ];
   const { remarks: ofMoves = [], ...moves } =
     options.move && !options['dry-run'] ? await moveAfterDeploy(call, paths.flat()) : {};
   const { passedOver, unverified } = bundle;
@@ -281,7 +285,9 @@ async function deployOnce(call, reader, told) {
   const remarks = [
     ...remarksOnFolder(bundle),
     ...unverified.map(remarkOnUnverified),
-    ...remarksOn(call, options.move ? withoutSuspended(answer) : answer, (one) => bundle.pathOf(one.function, one.file)),
+    ...remarksOn(call, options.move ? withoutSuspended(answer) : answer, (one) =>
+      bundle.pathOf(one.function, one.file),
+    ),
     ...ofMoves,
   ];
   await remarkNew(remarks);

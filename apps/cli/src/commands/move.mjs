@@ -52,9 +52,17 @@ export async function move(call) {
   const { operands, options } = call;
   const [name] = operands;
   if (name === undefined)
-    throw wrongUsage(options.all ? "'--all' needs the NAME of a DAG." : 'ID is missing. --all NAME takes all runs of a DAG.');
-  if (options.all && operands.length > 1) throw wrongUsage("'--all' takes one NAME of a DAG, and no ids.");
-  const answer = await send(call, options.all ? { dag: name.replace(/^dags\//u, '') } : { ids: operands });
+    throw wrongUsage(
+      options.all
+        ? "'--all' needs the NAME of a DAG."
+        : 'ID is missing. --all NAME takes all runs of a DAG.',
+    );
+  if (options.all && operands.length > 1)
+    throw wrongUsage("'--all' takes one NAME of a DAG, and no ids.");
+  const answer = await send(
+    call,
+    options.all ? { dag: name.replace(/^dags\//u, '') } : { ids: operands },
+  );
   const isDryRun = options['dry-run'];
   if (options.json) await print(JSON.stringify(answer));
   else {

@@ -317,7 +317,11 @@ export const moveInvocations = (
   body: MoveBody,
   options?: RequestOptions,
 ): Promise<ApiResult<MovedInvocations>> =>
-  client.request('POST', '/api/v1/invocations/move', { ...options, schema: movedInvocations, body });
+  client.request('POST', '/api/v1/invocations/move', {
+    ...options,
+    schema: movedInvocations,
+    body,
+  });
 
 /** The history keeps pinned invocations when it makes room. */
 export const pinInvocation = (

@@ -36,7 +36,13 @@ import { refit } from '../runs/refit.ts';
 import type { FittedRun } from '../runs/step.ts';
 import { progressOf } from '../runs/waiting-record.ts';
 import { fitRetry, nodeAt, type NodeTree, type RetryTarget } from './renamed-nodes.ts';
-import { dagAround, type DagChange, earlierPathOf, type Passage, passageThrough } from './skipped-steps.ts';
+import {
+  dagAround,
+  type DagChange,
+  earlierPathOf,
+  type Passage,
+  passageThrough,
+} from './skipped-steps.ts';
 
 export type Renamed = Readonly<Record<string, string | null>>;
 
@@ -79,10 +85,17 @@ function misfitOfGone({ run, now, renamed, pathOf }: Move): string | undefined {
   return undefined;
 }
 
-const answerOf = (node: ReturnType<typeof nodeAt>): string => canonicalJson(node?.wait?.answer ?? null);
+const answerOf = (node: ReturnType<typeof nodeAt>): string =>
+  canonicalJson(node?.wait?.answer ?? null);
 
 /** The values that have come before their waits' segment, under the new paths. */
-function keptAfter({ run, now, target, renamed, pathOf }: Move): FittedRun['waiting']['kept'] | string {
+function keptAfter({
+  run,
+  now,
+  target,
+  renamed,
+  pathOf,
+}: Move): FittedRun['waiting']['kept'] | string {
   const kept = new Map<string, Resume>();
   for (const [earlier, resume] of run.waiting.kept) {
     const path = pathOf(earlier);
@@ -100,7 +113,8 @@ function keptAfter({ run, now, target, renamed, pathOf }: Move): FittedRun['wait
 function unsavedIn({ run, before }: Move): readonly string[] {
   const { given } = progressOf(run);
   const hasEnded = (one: Given | undefined): boolean =>
-    one?.status === 'skipped' || (one !== undefined && one.status !== 'waiting' && one.isNew !== true);
+    one?.status === 'skipped' ||
+    (one !== undefined && one.status !== 'waiting' && one.isNew !== true);
   const dropped = [...given].flatMap(([call, one]) => {
     if (one.status !== 'returned' || one.value !== undefined || isState(call)) return [];
     const path = nodePathOf(call);
@@ -117,7 +131,8 @@ function unsavedIn({ run, before }: Move): readonly string[] {
 }
 
 const readsResult = (edge: DagEdge): boolean =>
-  !isErrorEdge(edge) && (edge.parameter !== undefined || (edge.when !== undefined && !isTimeoutEdge(edge)));
+  !isErrorEdge(edge) &&
+  (edge.parameter !== undefined || (edge.when !== undefined && !isTimeoutEdge(edge)));
 
 /** The sentence for an outcome that the rest of the run could not use as the new DAG wants to. */
 function misfitOfOutcomes(move: Move, { outcomes, calls }: Passage, unsaved: ReadonlySet<string>) {
@@ -134,15 +149,19 @@ function misfitOfOutcomes(move: Move, { outcomes, calls }: Passage, unsaved: Rea
       const reader = edges.find((edge) => readsResult(edge) && !outcomes.has(prefix + edge.to));
       if (node.wait !== undefined && reader !== undefined) {
         const earlier = nodeAt(before, earlierPathOf(move, nodePathOf(call)) ?? '');
-        if (answerOf(earlier) !== answerOf(node)) return `The "answer" of its wait "${call}" has changed.`;
+        if (answerOf(earlier) !== answerOf(node))
+          return `The "answer" of its wait "${call}" has changed.`;
       }
       if (outcome.status === 'failed') {
         const taken = takenEdges(edges, outcome);
-        if (!taken.ok || taken.value.size === 0) return `${call} has failed, and no edge catches that any more.`;
+        if (!taken.ok || taken.value.size === 0)
+          return `${call} has failed, and no edge catches that any more.`;
       }
       if (!unsaved.has(call)) continue;
-      if (reader !== undefined) return `${prefix}${reader.to} needs the result of ${call}, which was not saved.`;
-      if (sinks.includes(node.id)) return `The result of ${call} is now one of its DAG, and was not saved.`;
+      if (reader !== undefined)
+        return `${prefix}${reader.to} needs the result of ${call}, which was not saved.`;
+      if (sinks.includes(node.id))
+        return `The result of ${call} is now one of its DAG, and was not saved.`;
       if (isHandled && (prefix === '' || node.shield === true))
         return `The handler of "onFailure" needs the result of ${call}, which was not saved.`;
     }
@@ -165,7 +184,8 @@ function misfitOfAnswers({ now }: Move, outcomes: GivenOutcomes): string | undef
 function misfitOfSettings({ run, before, now, target }: Move): string | undefined {
   const { consistency: level, request } = run;
   const [was, is] = [before, now].map(({ dag }) => invocationLevel(undefined, dag));
-  if (was !== is && is !== level) return `The level has changed to ${is}, and the run is at ${level}.`;
+  if (was !== is && is !== level)
+    return `The level has changed to ${is}, and the run is at ${level}.`;
   const isValidating = (dag: Dag | undefined): boolean =>
     dag?.consistency !== undefined && levelTraits[dag.consistency].validatesAll;
   const stricter = target.definitions.dags
@@ -175,9 +195,12 @@ function misfitOfSettings({ run, before, now, target }: Move): string | undefine
     return `The level of ${stricter.name} has changed to ${stricter.consistency}, and the run is at ${level}.`;
   if (request.store !== undefined && sinksOf(now.dag).length > 1)
     return 'The run has "store", which needs one sink.';
-  const [took, takes] = [before, now].map(({ dag }) => target.handlerPortsOf(dag).includes('requests'));
+  const [took, takes] = [before, now].map(({ dag }) =>
+    target.handlerPortsOf(dag).includes('requests'),
+  );
   const hasRun = [...progressOf(run).given].some(
-    ([path, { status }]) => status !== 'skipped' && nodeAt(before, nodePathOf(path))?.function !== undefined,
+    ([path, { status }]) =>
+      status !== 'skipped' && nodeAt(before, nodePathOf(path))?.function !== undefined,
   );
   return takes === true && took !== true && hasRun && request.requestLog === undefined
     ? 'The handler of "onFailure" needs the requests of the earlier segments, which were not saved.'
@@ -206,7 +229,8 @@ function argumentsAfter(move: Move, outcomes: GivenOutcomes): ArgumentMap | stri
   const fitted = refit(args, now.dag, target.find, { isByPort: false, given: outcomes });
   if (fitted.ok) return args;
   const { type, node, parameter, detail } = fitted.failure;
-  if (type === 'missing-argument') return `${node} needs a value for ${parameter}, which the run does not have.`;
+  if (type === 'missing-argument')
+    return `${node} needs a value for ${parameter}, which the run does not have.`;
   return type === 'unknown-parameter' && args.has(node ?? '')
     ? `The run has a value for ${parameter} of ${node}, which the DAG no longer takes.`
     : detail;
@@ -231,7 +255,13 @@ export function fitMove(
   );
   const { request } = run;
   const fit = (given: GivenOutcomes, family?: string) =>
-    fitRetry({ renamed }, { dags: [...pinned.dags], family }, given, { ...now, nameOf: target.nameOf }, 'the request');
+    fitRetry(
+      { renamed },
+      { dags: [...pinned.dags], family },
+      given,
+      { ...now, nameOf: target.nameOf },
+      'the request',
+    );
   // Without outcomes only the names are judged, so that a node that is gone is told of as that.
   const named = fit(new Map());
   if (!named.ok) return named.failure.detail;
@@ -245,7 +275,9 @@ export function fitMove(
   if (!fitted.ok) return fitted.failure.detail;
   // Its executors know by the family that a list may have got other items.
   const { given, family = JSON.stringify(parseFamilyKeys(undefined)) } = fitted.value;
-  const remaining = new Map([...given].filter(([path]) => nodeAt(now, nodePathOf(path)) !== undefined));
+  const remaining = new Map(
+    [...given].filter(([path]) => nodeAt(now, nodePathOf(path)) !== undefined),
+  );
   const passage = passageThrough(move, remaining);
   const { outcomes } = passage;
   const unsaved = unsavedIn(move).flatMap((path) => move.pathOf(path) ?? []);
@@ -260,5 +292,8 @@ export function fitMove(
   if (typeof args === 'string') return args;
   // A time-out that the caller has chosen stays.
   const timeoutMs = request.timeoutMs === dag.timeoutMs ? target.dag.timeoutMs : request.timeoutMs;
-  return { request: { arguments: args, given: outcomes, family, timeoutMs }, waiting: { kept, unsaved } };
+  return {
+    request: { arguments: args, given: outcomes, family, timeoutMs },
+    waiting: { kept, unsaved },
+  };
 }

@@ -53,7 +53,7 @@ export class Moves {
   async move(ids: readonly InvocationId[], options: MoveOptions = {}): Promise<MovedInvocations> {
     const { turns } = this.#deps;
     const answer: MovedInvocations = { moved: [], unfit: [] };
-    for (const left = [...new Set(ids)]; left.length > 0; ) {
+    for (const left = [...new Set(ids)]; left.length > 0;) {
       if (turns.isSliceOver()) await turns.nextTurn();
       const moves = left
         .splice(0, MOVED_AT_ONCE_MAX)
@@ -70,7 +70,9 @@ export class Moves {
   async #moveOne(id: InvocationId, options: MoveOptions): Promise<string | undefined> {
     const { accepted, statusOf } = this.#deps;
     const found = await accepted.table.withRun(id, async (run, take) =>
-      run === undefined || run.state.status === 'ended' ? undefined : { misfit: await this.#inTurn(run, take, options) },
+      run === undefined || run.state.status === 'ended'
+        ? undefined
+        : { misfit: await this.#inTurn(run, take, options) },
     );
     if (found !== undefined) return found.misfit;
     const status = await statusOf(id);
@@ -123,7 +125,8 @@ export class Moves {
       ...{ dag, find, definitions: reachOf(dag, find) },
       nameOf: (kind, name) => catalog.of(kind).find(name)?.name ?? name,
       handlerPortsOf: ({ onFailure }) =>
-        (onFailure && signatureOf(handlerNodeOf(onFailure)))?.parameters.map(({ name }) => name) ?? [],
+        (onFailure && signatureOf(handlerNodeOf(onFailure)))?.parameters.map(({ name }) => name) ??
+        [],
     };
   }
 }

@@ -42,7 +42,10 @@ export function dagAround(tree: NodeTree<Dag>, path: string): Dag | undefined {
 }
 
 /** The path that a node of the new DAG had before; `undefined` for a new node. */
-export function earlierPathOf({ before, moves, pathOf }: DagChange, path: string): string | undefined {
+export function earlierPathOf(
+  { before, moves, pathOf }: DagChange,
+  path: string,
+): string | undefined {
   const earlier = movedPath(path, new Map(Array.from(moves, ([from, to]) => [to, from])));
   return pathOf(earlier) === path && nodeAt(before, earlier) !== undefined ? earlier : undefined;
 }
@@ -52,7 +55,9 @@ type Stage = 'skipped' | 'ended' | 'waiting' | 'open';
 
 /** Whether the earlier DAG had this edge, or a way in its place through nodes that are gone. */
 function hasHadEdge(change: DagChange, path: string, edge: DagEdge, stage: Stage): boolean {
-  const [from, to] = [pathIn(parentOf(path), edge.from), path].map((one) => earlierPathOf(change, one));
+  const [from, to] = [pathIn(parentOf(path), edge.from), path].map((one) =>
+    earlierPathOf(change, one),
+  );
   if (from === undefined || to === undefined || parentOf(from) !== parentOf(to)) return false;
   const { edges = [] } = dagAround(change.before, to) ?? {};
   const isGone = (id: string): boolean =>
@@ -60,7 +65,9 @@ function hasHadEdge(change: DagChange, path: string, edge: DagEdge, stage: Stage
   const leadsThere = (id: string, seen: Set<string>): boolean =>
     !seen.has(id) &&
     isGone(id) &&
-    edges.some((one) => one.from === id && (one.to === idIn(to) || leadsThere(one.to, seen.add(id))));
+    edges.some(
+      (one) => one.from === id && (one.to === idIn(to) || leadsThere(one.to, seen.add(id))),
+    );
   const mayBypass = stage !== 'skipped' && (stage !== 'open' || edge.parameter === undefined);
   return edges.some((old) => {
     // A node that has run would also have run without the condition.
@@ -92,7 +99,8 @@ const kindOf = ({ wait, dag, each, repeat }: DagNode): string =>
 /** Why the run cannot count this node, which it has begun or ended, as passed. */
 function misfitOfPassed(change: DagChange, dag: Dag, node: DagNode, path: string, stage: Stage) {
   const earlier = nodeAt(change.before, earlierPathOf(change, path) ?? '');
-  if (earlier === undefined) return `The run has passed the place of the new node ${path}, and would skip it.`;
+  if (earlier === undefined)
+    return `The run has passed the place of the new node ${path}, and would skip it.`;
   if (kindOf(earlier) !== kindOf(node))
     return `${path} has become another kind of node, and the run has already reached it.`;
   const edge = newEdgeInto(change, dag, path, stage);
@@ -104,11 +112,17 @@ function misfitOfPassed(change: DagChange, dag: Dag, node: DagNode, path: string
 }
 
 /** The like for all nodes of a sub-DAG of which a call has ended. */
-function misfitOfEndedCall(change: DagChange, { dag: name }: DagNode, path: string): string | undefined {
+function misfitOfEndedCall(
+  change: DagChange,
+  { dag: name }: DagNode,
+  path: string,
+): string | undefined {
   const dag = name === undefined ? undefined : change.now.dagOf(name);
   for (const node of dag?.nodes ?? []) {
     const inner = pathIn(path, node.id);
-    const misfit = dag && (misfitOfPassed(change, dag, node, inner, 'ended') ?? misfitOfEndedCall(change, node, inner));
+    const misfit =
+      dag &&
+      (misfitOfPassed(change, dag, node, inner, 'ended') ?? misfitOfEndedCall(change, node, inner));
     if (misfit !== undefined) return misfit;
   }
   return undefined;
@@ -121,9 +135,11 @@ function misfitOfUnfinished(earlier: DagNode, node: DagNode, path: string, begun
   );
   const listOf = ({ each = '', arguments: args = {} }: DagNode): string =>
     canonicalJson([each, Object.hasOwn(args, each) ? args[each] : null]);
-  if (earlier.eachKey !== node.eachKey) return `The "eachKey" of the unfinished list ${path} has changed.`;
+  if (earlier.eachKey !== node.eachKey)
+    return `The "eachKey" of the unfinished list ${path} has changed.`;
   if (listOf(earlier) !== listOf(node)) return `The unfinished list ${path} would get other items.`;
-  if (earlier.repeat?.into !== node.repeat?.into) return `The "into" of the unfinished loop ${path} has changed.`;
+  if (earlier.repeat?.into !== node.repeat?.into)
+    return `The "into" of the unfinished loop ${path} has changed.`;
   // A segment would end before it has met the later items, and forget what they have done.
   if (node.each !== undefined && places !== placesBefore && begun > (places ?? 0))
     return `${begun} items of ${path} have begun, which is more than its new "concurrency".`;
@@ -146,7 +162,8 @@ export function passageThrough(change: DagChange, given: GivenOutcomes): Passage
   );
   const begun = new Set(reached.flatMap((path) => [path, ...outerPathsOf(path)]));
   const itemsOf = Map.groupBy(begun, (path) => ITEM.exec(path)?.groups?.['node']);
-  const hasEnded = (call: string): boolean => (outcomes.get(call)?.status ?? 'waiting') !== 'waiting';
+  const hasEnded = (call: string): boolean =>
+    (outcomes.get(call)?.status ?? 'waiting') !== 'waiting';
   const calls: DagCall[] = [{ dag: change.now.dag, prefix: '' }];
 
   const misfitAt = ({ dag, prefix }: DagCall, node: DagNode): string | undefined => {
@@ -170,9 +187,12 @@ export function passageThrough(change: DagChange, given: GivenOutcomes): Passage
       misfitOfPassed(change, dag, node, path, stage) ??
       (undecided &&
         `${undecided.from} has not run, and now lies before ${path}, which the run has reached.`) ??
-      (stage === 'open' && earlier ? misfitOfUnfinished(earlier, node, path, open.length) : undefined) ??
+      (stage === 'open' && earlier
+        ? misfitOfUnfinished(earlier, node, path, open.length)
+        : undefined) ??
       (hasEndedCall ? misfitOfEndedCall(change, node, path) : undefined);
-    const inner = stage === 'open' && node.dag !== undefined ? change.now.dagOf(node.dag) : undefined;
+    const inner =
+      stage === 'open' && node.dag !== undefined ? change.now.dagOf(node.dag) : undefined;
     if (inner !== undefined)
       for (const one of (node.each ?? node.repeat) === undefined ? [call] : open)
         calls.push({ dag: inner, prefix: `${one}/` });

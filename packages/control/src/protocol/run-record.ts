@@ -87,7 +87,14 @@ const QUEUED_WORD = FIRST_RELATION_WORD + RELATIONS.length;
 const MOVES_WORD = QUEUED_WORD + 2;
 
 /** The words that most runs do without. */
-function optionalText({ trigger, startedBy, related, queuedMs, waitedMs, moves }: RunRecord): string {
+function optionalText({
+  trigger,
+  startedBy,
+  related,
+  queuedMs,
+  waitedMs,
+  moves,
+}: RunRecord): string {
   const last = moves === undefined ? [] : [encodeURIComponent(JSON.stringify(moves))];
   const times = (queuedMs ?? waitedMs ?? moves) === undefined ? [] : [queuedMs, waitedMs, ...last];
   if (related !== undefined || times.length > 0)

@@ -39,7 +39,10 @@ export class WaitEnds {
   }
 
   /** A retry may open a wait again, but only in a later segment. An end is filed under each path of its wait. */
-  entriesOf({ id, request, waiting }: AcceptedInvocation, ends: readonly WaitEnd[]): readonly StoreEntry[] {
+  entriesOf(
+    { id, request, waiting }: AcceptedInvocation,
+    ends: readonly WaitEnd[],
+  ): readonly StoreEntry[] {
     if (ends.length === 0) return [];
     const day = this.#today();
     if (day !== this.#sweptDay) {

@@ -62,7 +62,11 @@ function endedFailure(node: string, { by, atMs }: Pick<WaitEnd, 'by' | 'atMs'>):
   return { ...alreadyResumed(node, `${ENDED_BY[by]} at ${endedAt}`), endedBy: by, endedAt };
 }
 
-const pathIn = ({ saved }: Run, definitions: BroughtDefinitions | undefined, path: string): string =>
+const pathIn = (
+  { saved }: Run,
+  definitions: BroughtDefinitions | undefined,
+  path: string,
+): string =>
   currentPathOf(saved.request?.family, path, (one) => !!definitions && hasWaitAt(definitions, one));
 
 export class Waits {
@@ -150,7 +154,9 @@ export class Waits {
   async pathOf(id: InvocationId, named: string): Promise<string> {
     const path = await this.#inFamily(id, (one) =>
       this.#runs.table.withRun(one, async (run) =>
-        run && isWaitingRun(run.saved) ? pathIn(run, await this.#definitionsOf(run), named) : undefined,
+        run && isWaitingRun(run.saved)
+          ? pathIn(run, await this.#definitionsOf(run), named)
+          : undefined,
       ),
     );
     return path ?? named;

@@ -19,7 +19,10 @@ export const moveRunsRoute = (context: ServerContext): Endpoint =>
       'Each run is moved by itself, so the request can be repeated.',
     body: moveBody,
     answers: {
-      200: { description: 'The runs that fit, and why the others do not.', schema: movedInvocations },
+      200: {
+        description: 'The runs that fit, and why the others do not.',
+        schema: movedInvocations,
+      },
     },
     problems: ['dag-not-found'],
     handle: async (_input, { ids, dag = '', renamed, dryRun: isDryRun }) => {

@@ -30,7 +30,12 @@ export const targetField = (
   [program.kind]: (catalog.of(program.kind).newest(program) ?? program).name,
 });
 
-function shownMove({ atMs, segment, from, actor }: NonNullable<RunRecord['moves']>[number]): object {
+function shownMove({
+  atMs,
+  segment,
+  from,
+  actor,
+}: NonNullable<RunRecord['moves']>[number]): object {
   const { version: dagVersion, functions } = parseProgram(from);
   const at = new Date(atMs).toISOString();
   return { at, segment, dagVersion, functionVersions: versionsOf(functions), actor };

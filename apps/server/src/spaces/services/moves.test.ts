@@ -14,12 +14,18 @@ const [TO_PAY, TO_REVIEW, ORDER_TO_SHIP, TO_SHIP] = [
   { from: 'pay', to: 'ship', parameter: 'x' },
   { from: 'review', to: 'ship', when: 'result.ok' },
 ];
-const ORDER = { nodes: [TAKE, PAY, REVIEW, SHIP], edges: [TO_PAY, TO_REVIEW, ORDER_TO_SHIP, TO_SHIP] };
+const ORDER = {
+  nodes: [TAKE, PAY, REVIEW, SHIP],
+  edges: [TO_PAY, TO_REVIEW, ORDER_TO_SHIP, TO_SHIP],
+};
 
 /** The DAG with other ids for its nodes. */
 const withIds = (ids: Record<string, string>, dag: object = ORDER) =>
   JSON.parse(
-    JSON.stringify(dag).replaceAll(/"(id|from|to)":"(\w+)"/gu, (_all, field, id) => `"${field}":"${ids[id] ?? id}"`),
+    JSON.stringify(dag).replaceAll(
+      /"(id|from|to)":"(\w+)"/gu,
+      (_all, field, id) => `"${field}":"${ids[id] ?? id}"`,
+    ),
   );
 
 async function start(dag: object = ORDER) {
@@ -38,7 +44,10 @@ async function start(dag: object = ORDER) {
 }
 
 test('a moved run goes on with the newest code, also after a restart, and starts no handler', async () => {
-  const { order, mend, move, resume, find, sent, restart } = await start({ ...ORDER, onFailure: { function: 'undo' } });
+  const { order, mend, move, resume, find, sent, restart } = await start({
+    ...ORDER,
+    onFailure: { function: 'undo' },
+  });
   const [first, second] = [await order('a'), await order('b')];
   const { waits } = await find(second);
   await mend();
@@ -62,26 +71,45 @@ test('a moved run goes on with the newest code, also after a restart, and starts
 
 test('a renamed node keeps its keys and arguments, and a renamed wait answers to its old paths', async () => {
   const { define, order, put, move, send, sent, find } = await start();
-  await define('ship', "async (x, cloud) => { await post(cloud.invocation.key); throw new Error('down') }");
+  await define(
+    'ship',
+    "async (x, cloud) => { await post(cloud.invocation.key); throw new Error('down') }",
+  );
   const id = await order();
   await put('dags/order', withIds({ review: 'approve', take: 'begin' }));
   expect((await move()).unfit).toEqual([{ id, detail: expect.stringContaining('"take" has run') }]);
-  expect(await move({ renamed: { take: 'begin', review: 'approve' } })).toMatchObject({ moved: [id] });
+  expect(await move({ renamed: { take: 'begin', review: 'approve' } })).toMatchObject({
+    moved: [id],
+  });
   await put('dags/order', withIds({ review: 'sign', take: 'begin', ship: 'send' }));
   expect(await move({ renamed: { approve: 'sign', ship: 'send' } })).toMatchObject({ moved: [id] });
-  expect(await find(id)).toMatchObject({ waits: [{ node: 'sign' }], arguments: { begin: { x: 'a' } } });
+  expect(await find(id)).toMatchObject({
+    waits: [{ node: 'sign' }],
+    arguments: { begin: { x: 'a' } },
+  });
   const answer = () =>
-    send('POST', `invocations/${id}/resume`, { node: 'review', value: { ok: true } }, { 'idempotency-key': 'k' });
+    send(
+      'POST',
+      `invocations/${id}/resume`,
+      { node: 'review', value: { ok: true } },
+      { 'idempotency-key': 'k' },
+    );
   expect([await answer(), await answer()]).toMatchObject([{ code: 202 }, { code: 202 }]);
   // The retry's DAG has the first ids again, and its own keys for the new node `ship`.
   await put('dags/order', ORDER);
-  await send('POST', 'dags/order/invocations', { rerun: { invocation: id, renamed: { begin: 'take', sign: 'review' } } });
+  await send('POST', 'dags/order/invocations', {
+    rerun: { invocation: id, renamed: { begin: 'take', sign: 'review' } },
+  });
   const key = sent()[2];
   expect(sent()).toEqual(['take/a', 'step/a', key, key]);
 });
 
 const NEW = { id: 'check', function: 'step' };
-const changed = (nodes: object[], edges: object[] = ORDER.edges, more = {}) => ({ nodes, edges, ...more });
+const changed = (nodes: object[], edges: object[] = ORDER.edges, more = {}) => ({
+  nodes,
+  edges,
+  ...more,
+});
 const added = (node: object | undefined, ...edges: object[]) =>
   changed([...ORDER.nodes, ...(node ? [node] : [])], [...ORDER.edges, ...edges]);
 
@@ -90,9 +118,15 @@ test.each([
   ['The new node check lies before review', added(NEW, { from: 'check', to: 'review' })],
   ['The new node check lies before take', added(NEW, { from: 'check', to: 'take' })],
   ['The edge from take to review is new', added(undefined, { from: 'take', to: 'review' })],
-  ['The edge from pay to review is new', changed(ORDER.nodes, ORDER.edges.with(1, { ...TO_REVIEW, when: 'result' }))],
+  [
+    'The edge from pay to review is new',
+    changed(ORDER.nodes, ORDER.edges.with(1, { ...TO_REVIEW, when: 'result' })),
+  ],
   ['check needs the result of take', added(NEW, { from: 'take', to: 'check', parameter: 'x' })],
-  ['The handler of "onFailure" needs the result of take', { ...ORDER, onFailure: { function: 'undo' } }],
+  [
+    'The handler of "onFailure" needs the result of take',
+    { ...ORDER, onFailure: { function: 'undo' } },
+  ],
   ['The level has changed', { ...ORDER, consistency: 'causal' }],
   ['The "answer" of its wait', changed(ORDER.nodes.with(2, { id: 'review', wait: {} }))],
   ['pay has become another kind', changed(ORDER.nodes.with(1, { ...PAY, each: 'x' }))],
@@ -102,7 +136,10 @@ test.each([
   const id = await order();
   await put('dags/order', dag);
   await mend();
-  expect(await move()).toMatchObject({ moved: [], unfit: [{ id, detail: expect.stringContaining(reason) }] });
+  expect(await move()).toMatchObject({
+    moved: [],
+    unfit: [{ id, detail: expect.stringContaining(reason) }],
+  });
   await resume(id, 'review');
   expect(sent()).toEqual(['take/a', 'step/a', 'old/a']);
 });
@@ -112,7 +149,10 @@ test('a new node behind the wait runs, and a node that has committed may go', as
   const id = await order();
   await put(
     'dags/order',
-    changed([{ ...PAY, arguments: { x: 'b' } }, REVIEW, NEW, SHIP], [TO_REVIEW, ORDER_TO_SHIP, { from: 'review', to: 'check' }, { from: 'check', to: 'ship' }]),
+    changed(
+      [{ ...PAY, arguments: { x: 'b' } }, REVIEW, NEW, SHIP],
+      [TO_REVIEW, ORDER_TO_SHIP, { from: 'review', to: 'check' }, { from: 'check', to: 'ship' }],
+    ),
   );
   expect(await move({ renamed: { take: null } })).toMatchObject({ moved: [id] });
   await resume(id, 'review');
@@ -124,7 +164,10 @@ test('a result that one move has done without is still missed by the next', asyn
   const id = await order();
   await put('dags/order', added(undefined, { from: 'take', to: 'ship' }));
   expect(await move()).toMatchObject({ moved: [id] });
-  await put('dags/order', changed(ORDER.nodes, ORDER.edges.with(2, { ...ORDER_TO_SHIP, from: 'take' })));
+  await put(
+    'dags/order',
+    changed(ORDER.nodes, ORDER.edges.with(2, { ...ORDER_TO_SHIP, from: 'take' })),
+  );
   expect((await move()).unfit).toEqual([{ id, detail: expect.stringContaining('not saved') }]);
 });
 
@@ -138,7 +181,9 @@ test('an early resume follows its wait, and no other wait may take the old path'
   await put('dags/order', renamed);
   expect((await move()).unfit[0].detail).toContain('It has a value for the wait "later"');
   await put('dags/order', { ...renamed, nodes: [...renamed.nodes, LATER] });
-  expect((await move({ renamed: { later: 'last' } })).unfit[0].detail).toContain('The links to "later"');
+  expect((await move({ renamed: { later: 'last' } })).unfit[0].detail).toContain(
+    'The links to "later"',
+  );
   await put('dags/order', renamed);
   expect(await move({ renamed: { later: 'last' } })).toMatchObject({ moved: [id] });
   await resume(id, 'review');
@@ -154,7 +199,10 @@ test('the items of an unfinished list go on in their sub-DAG', async () => {
   const id = await accept('dags/batch', { all: { x: ['a', 'b', 'c'] } });
   await resume(id, 'all[0]/review');
   await mend();
-  for (const [more, reason] of [[{ eachKey: undefined }, 'eachKey'], [{ concurrency: 1 }, 'concurrency']] as const) {
+  for (const [more, reason] of [
+    [{ eachKey: undefined }, 'eachKey'],
+    [{ concurrency: 1 }, 'concurrency'],
+  ] as const) {
     await putBatch(more);
     expect((await move()).unfit[0].detail).toContain(reason);
   }
@@ -170,7 +218,10 @@ test('the items of an unfinished list go on in their sub-DAG', async () => {
 
 test('runs on hold are moved before their first segment and after a resume, and keep their slots', async () => {
   const limits = [{ key: 'take.x', concurrent: 1, whileSuspended: true }];
-  const { order, put, send, mend, move, resume, find, sent, advance } = await start({ ...ORDER, limits });
+  const { order, put, send, mend, move, resume, find, sent, advance } = await start({
+    ...ORDER,
+    limits,
+  });
   const first = await order();
   await put('holds/dags/order');
   const second = await order();
