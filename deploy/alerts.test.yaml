@@ -190,3 +190,15 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 24m
         exp_samples: [{ labels: '{alertname="StormglassAbsent"}', value: 1 }]
+
+  # One run fails, and needs a person.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x40' }
+      - series: 'stormglass_invocations_unhandled_total{job="stormglass", instance="a"}'
+        values: '0x20 1x20'
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS[20m])', eval_time: 19m, exp_samples: [] }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 22m
+        exp_samples: [{ labels: '{alertname="StormglassRunsFailed"}', value: 1 }]

@@ -230,3 +230,4 @@ export { groupIdOf, membersOf } from './protocol/run-groups.ts';
 export { isUpgrading, refusalDuringUpgrade } from './service/upgrade.ts';
 export type { HoldScope } from './runs/holds.ts';
 export { holdAllSpaces } from './spaces/hold-all-spaces.ts';
+export { needsPerson } from './runs/failure-notices.ts';

@@ -307,6 +307,7 @@ export {
   lengthOfGiven,
   parseKeptGiven,
   STATE,
+  textOf,
 } from './protocol/values/given.ts';
 export {
   begunIn,

@@ -64,6 +64,15 @@ const hostName = z
     (text) => isIP(text) !== 0 || /^[\w.-]+$/u.test(text),
     'expected an address or a name, without scheme and port',
   );
+const publicUrl = z
+  .string()
+  .refine(
+    (text) => /^https?:\/\/[^\s?#@]+$/iu.test(text) && URL.canParse(text),
+    'expected an address such as https://hooks.example',
+  )
+  .transform((text) => new URL(text).href.replace(/\/+$/u, ''))
+  .optional();
+
 const portNumber = z.coerce.number().int().min(0).max(65_535);
 
 const environment = z.object({
@@ -74,14 +83,9 @@ const environment = z.object({
   /** The port of HTTP endpoints, opened with the first of them. Default `PORT` + 1; 0 with `PORT=0`. */
   ENDPOINTS_PORT: portNumber.optional(),
   /** The address at which callers have that port behind a proxy, such as `https://hooks.example`. */
-  ENDPOINTS_URL: z
-    .string()
-    .refine(
-      (text) => /^https?:\/\/[^\s?#@]+$/iu.test(text) && URL.canParse(text),
-      'expected an address such as https://hooks.example',
-    )
-    .transform((text) => new URL(text).href.replace(/\/+$/u, ''))
-    .optional(),
+  ENDPOINTS_URL: publicUrl,
+  /** The address at which people have the studio, for the links of failure triggers. Default `http://localhost:PORT`. */
+  STUDIO_URL: publicUrl,
   /** The proxies before that port whose `X-Forwarded-For` is believed, such as `10.0.0.0/8,127.0.0.1`. */
   TRUSTED_PROXIES: listOf(networkOf, 'addresses or networks such as 10.0.0.0/8'),
   /** Where everything durable lives. Default `.data` in the project folder. */
@@ -260,6 +264,7 @@ export interface Config {
   readonly queueMs: number;
   readonly repeatsMax: number;
   readonly startsOnHold: boolean;
+  readonly studioUrl: string;
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
@@ -400,6 +405,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
     queueMs: values.QUEUE_MS,
     repeatsMax: values.REPEATS_MAX,
+    studioUrl: values.STUDIO_URL ?? `http://localhost:${values.PORT}`,
     startsOnHold: values.HOLD === 'yes',
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',

@@ -71,6 +71,8 @@ export interface ServicesDependencies {
   readonly history: HistorySettings | undefined;
   readonly mirrorsHistory: boolean;
   readonly historyThread?: HistoryThread;
+  /** The address of the space's studio. */
+  readonly studioUrl?: (() => string) | undefined;
   /** `REPEATS_MAX`. */
   readonly repeatsMax?: number | undefined;
   readonly cipher: Cipher;
@@ -172,7 +174,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       const calls = callsNameOf(idOf(dag), draft && draftIdOf(draft));
       cluster.refusedRequests.add(cluster.space, calls, { type, status }, nowMs());
     },
-    onSettled: (record) => metrics.countInvocation(record, isMain),
+    onSettled: (record, isAccepted) => metrics.countInvocation(record, isMain, isAccepted),
   });
   // Without a history, traces come from the log. Other machines do not know this one's credentials.
   const needsEvents = ({ batches }: ClosedGroup): boolean =>

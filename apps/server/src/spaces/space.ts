@@ -94,6 +94,7 @@ export class Space extends SpaceLife<SpaceServices> {
       cluster: this.cluster,
       analyzeFunction: limitedAnalyzer(deps.analyzeFunction),
       history: this.#historySettings(),
+      studioUrl: () => `${deps.studioUrl?.() ?? ''}/s/${this.record.name}`,
       endpoints: {
         open: deps.endpoints.open,
         reopen: deps.endpoints.reopen,

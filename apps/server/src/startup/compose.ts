@@ -147,6 +147,8 @@ export interface AppDependencies {
   readonly workers?: number | undefined;
   /** `QUEUE_MS`. */
   readonly queueMs?: number | undefined;
+  /** `STUDIO_URL`. */
+  readonly studioUrl?: string | undefined;
   /** `HOLD`. */
   readonly startsOnHold?: boolean | undefined;
   /** `REPEATS_MAX`. */
@@ -215,6 +217,7 @@ function makeContext(
       history,
       mirrorsHistory: dependencies.mirrorsHistory === true,
       repeatsMax: dependencies.repeatsMax,
+      studioUrl: () => dependencies.studioUrl ?? '',
       ...(dependencies.historyThread && { historyThread: dependencies.historyThread }),
       endpoints,
       cipher,

@@ -206,6 +206,7 @@ export function appSettingsOf(
     workers: config.workers,
     queueMs: config.queueMs,
     repeatsMax: config.repeatsMax,
+    studioUrl: config.studioUrl,
     startsOnHold: config.startsOnHold,
     secretsKey: config.secretsKey,
     proxies: config.proxies,

@@ -214,9 +214,9 @@ async function writeKey({ cluster: { gateway } }: MemoryServer, key: string, giv
   else if (write) accepted(await gateway.write({ key, value: 'null', operand: write.operand }));
 }
 
-/** The time of the next wait, schedule, expiry or turn under a rate. */
+/** The time of the next wait, schedule, expiry, alert or turn under a rate. */
 async function nextDueMs(
-  { invocations, triggers }: MemoryServer,
+  { invocations, triggers, failureTriggers }: MemoryServer,
   expiries: Set<number>,
   nowMs: number,
 ) {
@@ -227,7 +227,7 @@ async function nextDueMs(
     .flatMap((one) => triggers.detailOf(one, () => '').nextRunAt ?? []);
   return [...expiries, ...scheduled.map((time) => Date.parse(time))].reduce(
     (first, atMs) => Math.min(first, atMs),
-    Math.min(waitMs, invocations.accepted.limits.nextDueMs()),
+    Math.min(waitMs, failureTriggers.nextDueMs(), invocations.accepted.limits.nextDueMs()),
   );
 }
 

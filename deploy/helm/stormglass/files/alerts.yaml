@@ -151,3 +151,10 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'One save in a hundred takes PostgreSQL over 250 ms, and writes wait for it.'
+
+      # One failure is enough. A failure trigger can tell which run it is.
+      - alert: StormglassRunsFailed
+        expr: sum without (instance, pod) (increase(stormglass_invocations_unhandled_total[15m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'Runs have failed, and no handler has taken them on. The page Runs has them under To do.'

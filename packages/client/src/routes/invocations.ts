@@ -311,6 +311,9 @@ export const cancelInvocations = (
     body,
   });
 
+/** `needsPerson` leaves out the runs that a handler has taken on, and the calls that the platform has refused. */
+type GroupChoice = { readonly needsPerson?: boolean | undefined };
+
 /** Moves waiting runs to the newest versions. With `dryRun` it only tells which of them fit. */
 export const moveInvocations = (
   client: Client,
@@ -344,7 +347,7 @@ export const dismissInvocation = (
 /** The runs that wait with a prompt, or have failed and are neither retried nor dismissed, by cause. */
 export const listRunGroups = (
   client: Client,
-  query: Pick<InvocationQuery, 'dag' | 'function' | 'limit'> = {},
+  query: Pick<InvocationQuery, 'dag' | 'function' | 'limit'> & GroupChoice = {},
   options?: RequestOptions,
 ): Promise<ApiResult<RunGroupList>> =>
   client.request('GET', `/api/v1/invocations/groups${queryText(query)}`, {
@@ -356,7 +359,7 @@ export const listRunGroups = (
 export const listRunsOfGroup = (
   client: Client,
   group: string,
-  query: PageQuery = {},
+  query: PageQuery & GroupChoice = {},
   options?: RequestOptions,
 ): Promise<ApiResult<InvocationPage>> =>
   client.request('GET', `/api/v1/invocations/groups/${segmentOf(group)}${queryText(query)}`, {

@@ -23,6 +23,7 @@ const newerFields: readonly NewerField[] = [
   { path: ['http', 'stream'], since: 20 },
   { path: ['http', 'rollbackOn4xx'], since: 21 },
   { path: ['http', 'async'], since: 21 },
+  { path: ['failure'], since: 21 },
   { path: ['nodes', 'wait', 'answer'], since: 21 },
   { path: ['nodes', 'eachKey'], since: 21, qualifies: 'each' },
   { path: ['nodes', 'shield'], since: 21 },

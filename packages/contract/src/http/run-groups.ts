@@ -32,6 +32,8 @@ export const runGroupList = z.object({
   /** The kept failed runs that have left their groups. */
   retried: z.number(),
   dismissed: z.number(),
+  /** With `needsPerson`: the failed runs that were left out, because they need nobody. */
+  hidden: z.number().optional(),
   /** False if the history has more than 500,000 failed runs. Only the newest are counted then. */
   exact: z.boolean(),
 });

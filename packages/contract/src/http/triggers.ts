@@ -55,13 +55,22 @@ export type ScheduleTrigger = z.output<typeof scheduleTrigger>;
 /** The empty prefix watches every key. */
 const keyTrigger = z.strictObject({ prefix: z.string().max(KEY_LENGTH_MAX) });
 
-/** Has one of `function` and `dag`, and one of `http`, `schedule` and `key`. */
+/** Takes the runs of one function or DAG, and of its handlers. Without either it takes all. */
+const failureTrigger = z
+  .strictObject({ dag: z.string().optional(), function: z.string().optional() })
+  .refine(
+    (one) => one.dag === undefined || one.function === undefined,
+    'expected "dag" or "function", or neither for all runs',
+  );
+
+/** Has one of `function` and `dag`, and one of `http`, `schedule`, `key` and `failure`. */
 export const triggerBody = z.strictObject({
   function: z.string().optional(),
   dag: z.string().optional(),
   http: httpTrigger.optional(),
   schedule: scheduleTrigger.optional(),
   key: keyTrigger.optional(),
+  failure: failureTrigger.optional(),
   /** As in an invocation: parameter → value for a function, node → parameter → value for a DAG. */
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(allLevels).optional(),
@@ -103,6 +112,7 @@ export const triggerDetail = z.object({
     ])
     .optional(),
   key: z.object({ prefix: z.string() }).optional(),
+  failure: z.object({ dag: z.string().optional(), function: z.string().optional() }).optional(),
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(allLevels).optional(),
   enabled: z.boolean(),

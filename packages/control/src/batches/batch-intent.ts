@@ -53,11 +53,14 @@ export const digestOfTrigger = (body: Omit<NamedBody, 'name'>): string => {
     http,
     schedule,
     key,
+    failure,
     arguments: args = {},
     consistency,
     enabled,
   } = body;
-  return digestOf(canonicalJson({ name, dag, http, schedule, key, args, consistency, enabled }));
+  return digestOf(
+    canonicalJson({ name, dag, http, schedule, key, failure, args, consistency, enabled }),
+  );
 };
 
 const isUnchanged = (made: MadeChange, etag: string, content: string): boolean =>

@@ -228,6 +228,12 @@ export class ImportPlan {
       ...bundled,
       function: bundled.function && this.#functionName(bundled.function),
       dag: bundled.dag && this.#dagName(bundled.dag),
+      ...(bundled.failure && {
+        failure: {
+          function: bundled.failure.function && this.#functionName(bundled.failure.function),
+          dag: bundled.failure.dag && this.#dagName(bundled.failure.dag),
+        },
+      }),
       enabled: state ?? present?.enabled,
     };
     const isNew = present === undefined || onConflict === 'copy';
@@ -263,7 +269,7 @@ export class ImportPlan {
       ...catalog.dags.all().map((one) => [one.name, one] as const),
       ...this.#dags.drafts(),
     ]);
-    const bodies = new Map<string, Pick<NamedBody, 'function' | 'dag'>>([
+    const bodies = new Map<string, Pick<NamedBody, 'function' | 'dag' | 'failure'>>([
       ...triggers.all().map((one) => [one.name, triggers.bodyOf(one)] as const),
       ...this.#triggers.drafts(),
     ]);
@@ -271,7 +277,9 @@ export class ImportPlan {
       ...[...dags].flatMap(([name, { nodes }]) =>
         nodes.map((callee) => ({ user: 'dag' as const, name, callee })),
       ),
-      ...Array.from(bodies, ([name, callee]) => ({ user: 'trigger' as const, name, callee })),
+      ...[...bodies].flatMap(([name, body]) =>
+        [body, body.failure ?? {}].map((callee) => ({ user: 'trigger' as const, name, callee })),
+      ),
     ];
     for (const { user, name, callee } of uses) {
       const kind = callee.dag === undefined ? 'function' : 'dag';

@@ -18,6 +18,7 @@ interface RetriesDependencies {
   readonly invocations: InvocationService;
   readonly runs: RunDirectory;
   readonly history: HistoryPort;
+  readonly isFailureTrigger: (name: string) => boolean;
 }
 
 const DAY_MS = 24 * 3_600_000;
@@ -66,8 +67,22 @@ export class Retries {
   async #decide({ newest, bound, identity, isAsync }: RetryRequest): Promise<Result<RetryAnswer>> {
     if (bound === undefined) return this.#answerOf(newest, identity, isAsync);
     this.#sweepDaily();
-    const started = await this.#start(newest, bound, identity, isAsync);
+    const started = await this.#start(newest, await this.#withOrigin(bound), identity, isAsync);
     return started?.submitted ?? this.#answerOf(retryIdOf(newest), identity, isAsync);
+  }
+
+  /** The failure triggers take a retry as they take the first run of its family. */
+  async #withOrigin(bound: BoundRequest): Promise<BoundRequest> {
+    const { runs, invocations, isFailureTrigger } = this.#deps;
+    const { firstRun, handles } = bound.related ?? {};
+    const [first, failed] = await Promise.all(
+      [firstRun, handles].map(async (id) => (id === undefined ? undefined : runs.find(id))),
+    );
+    const isOfAlert =
+      invocations.accepted.notices.isOfAlert(firstRun) ||
+      [first, failed].some((run) => run?.trigger !== undefined && isFailureTrigger(run.trigger));
+    if (!isOfAlert && failed === undefined) return bound;
+    return { ...bound, note: { handled: failed?.program.id, isOfAlert } };
   }
 
   /**

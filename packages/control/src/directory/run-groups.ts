@@ -20,6 +20,12 @@ export interface CountedGroup extends Group {
 
 type Totals = Omit<RunGroupList, 'groups' | 'omitted'>;
 
+interface Choice {
+  readonly targets: readonly TargetFilter[];
+  readonly isWanted: (group: Group) => boolean;
+  readonly needsPerson: boolean;
+}
+
 interface RunGroupsDependencies {
   readonly history: HistoryPort;
   readonly store: Pick<RunStore, 'retries' | 'suspended'>;
@@ -47,30 +53,41 @@ export class RunGroups {
     this.failed = new FailedRuns(deps.history);
   }
 
-  async count(targets: readonly TargetFilter[]): Promise<Totals & { groups: CountedGroup[] }> {
+  /** @param needsPerson leaves out the failed runs that need nobody */
+  async count(
+    targets: readonly TargetFilter[],
+    needsPerson = false,
+  ): Promise<Totals & { groups: CountedGroup[] }> {
     const groups = new Map<string, CountedGroup>();
     const isWanted = ({ target }: Group): boolean => isOfTargets(target, targets);
-    const totals = await this.#visit(targets, isWanted, ({ group, text, startedAtMs }) => {
-      let counted = groups.get(group.id);
-      if (counted === undefined) {
-        counted = { ...group, cause: text, runs: 0, fromMs: startedAtMs, toMs: startedAtMs };
-        groups.set(group.id, counted);
-      }
-      if (counted.cause !== text) counted.cause = group.cause;
-      counted.runs += 1;
-      counted.fromMs = Math.min(counted.fromMs, startedAtMs);
-      counted.toMs = Math.max(counted.toMs, startedAtMs);
-    });
+    const totals = await this.#visit(
+      { targets, isWanted, needsPerson },
+      ({ group, text, startedAtMs }) => {
+        let counted = groups.get(group.id);
+        if (counted === undefined) {
+          counted = { ...group, cause: text, runs: 0, fromMs: startedAtMs, toMs: startedAtMs };
+          groups.set(group.id, counted);
+        }
+        if (counted.cause !== text) counted.cause = group.cause;
+        counted.runs += 1;
+        counted.fromMs = Math.min(counted.fromMs, startedAtMs);
+        counted.toMs = Math.max(counted.toMs, startedAtMs);
+      },
+    );
     return { ...totals, groups: [...groups.values()].toSorted(mostUrgentFirst) };
   }
 
   /** The group's runs with an ordinal above `after`, oldest first. `reached` is 0 on the last page. */
-  async list(group: string, after: number, limit: number): Promise<RunPage & { total: number }> {
+  async list(
+    group: string,
+    after: number,
+    limit: number,
+    needsPerson = false,
+  ): Promise<RunPage & { total: number }> {
     const { store, find } = this.#deps;
     const members: Member[] = [];
     await this.#visit(
-      [],
-      ({ id }) => id === group,
+      { targets: [], isWanted: ({ id }) => id === group, needsPerson },
       (member) => {
         if (member.ordinal > after) members.push(member);
       },
@@ -90,8 +107,7 @@ export class RunGroups {
 
   /** Calls back with each unsettled run of the wanted groups, which are all of these targets. */
   async #visit(
-    targets: readonly TargetFilter[],
-    isWanted: (group: Group) => boolean,
+    { targets, isWanted, needsPerson }: Choice,
     visit: (run: Member) => void,
   ): Promise<Totals> {
     const { store, dismissals, turns, recentFailures } = this.#deps;
@@ -104,7 +120,7 @@ export class RunGroups {
       store.retries.cancelled.all(),
       dismissals.ids.all(),
     ]);
-    const totals = { suspended: 0, failed: 0, retried: 0, dismissed: 0, exact };
+    const totals = { suspended: 0, failed: 0, retried: 0, dismissed: 0, hidden: 0, exact };
     let seen = 0;
     const isSliceOver = (): boolean => (seen += 1) % RUNS_PER_LOOK === 0 && turns.isSliceOver();
     for (const members of asking) {
@@ -120,10 +136,12 @@ export class RunGroups {
         ? 'retried'
         : dismissed.has(run.id)
           ? 'dismissed'
-          : 'failed';
+          : needsPerson && run.needsNobody
+            ? 'hidden'
+            : 'failed';
       totals[state] += 1;
       if (state === 'failed') visit(run);
     }
-    return totals;
+    return { ...totals, hidden: needsPerson ? totals.hidden : undefined };
   }
 }

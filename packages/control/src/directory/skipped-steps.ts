@@ -1,6 +1,6 @@
 /**
  * Finds the steps of a changed DAG that a run would skip, because it has already passed their place
- * (docs/waits.md#moving-runs-to-new-code). A segment makes no call whose outcome is given, whatever lies before it.
+ * (docs/changing-a-service.md). A segment makes no call whose outcome is given, whatever lies before it.
  */
 import {
   canonicalJson,

@@ -148,6 +148,10 @@ export const acceptedInvocation = z.object({
       by: z.string().optional(),
       change: z.string().optional(),
       lineage: lineage.optional(),
+      /** For a handler and its retries: the id of the failed run's function or DAG. */
+      handled: z.string().optional(),
+      /** The run is that of a failure trigger, or follows from one. */
+      isOfAlert: z.boolean().optional(),
     })
     .optional(),
   /** These three outlast `request`, for the history. */
@@ -209,6 +213,18 @@ export const waitEnd = z.object({
   kept: keptValues.optional(),
 });
 export type WaitEnd = z.infer<typeof waitEnd>;
+
+/** Failures of one group that need a person, on their way to the failure triggers with these ids. */
+export const failureNotice = z.object({
+  triggers: z.array(z.string()).readonly(),
+  group: z.string(),
+  count: z.number(),
+  /** These three are of the newest. `error` is JSON text. */
+  invocation: z.string(),
+  target: z.object({ kind: z.enum(['dag', 'function']), name: z.string() }),
+  error: z.string(),
+});
+export type FailureNotice = z.infer<typeof failureNotice>;
 
 /** A suspended run as a list shows it: the stored form of its record, and its waits as JSON text. */
 export const listedRun = z.object({ run: z.string(), waits: z.string() });

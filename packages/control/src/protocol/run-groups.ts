@@ -3,7 +3,7 @@
  */
 import { groupNodeOf } from '@stormglass/contract';
 import { copyOfText, type Failure, type InvocationId } from '@stormglass/core';
-import { noteIdOf } from '@stormglass/runtime';
+import { isPlatformFault, noteIdOf } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Program } from './program.ts';
 import { isTrial, type RunRecord } from './run-record.ts';
@@ -24,6 +24,8 @@ export interface Member {
   readonly group: Group;
   /** The cause with its numbers and ids. */
   readonly text: string;
+  /** A handler has taken the failure on, or the platform has refused a call, which its caller can repeat. */
+  readonly needsNobody?: true;
 }
 
 const CAUSE_LENGTH_MAX = 300;
@@ -57,12 +59,19 @@ function memberOf(run: RunRecord, path: string | undefined, text: string, cause:
   };
 }
 
+/** Whether nobody has to look at a run that has ended with this failure. If its handler fails, that run does. */
+export const needsNobody = (
+  { related, isAccepted }: Pick<RunRecord, 'related' | 'isAccepted'>,
+  failure: Pick<Failure, 'type' | 'limit'>,
+): boolean => related?.handledBy !== undefined || (!isAccepted && isPlatformFault(failure));
+
 function failedMemberOf(run: RunRecord): Member {
   const {
-    type,
+    type = 'internal',
     detail = '',
     node,
     error,
+    limit,
   }: Partial<Failure> = JSON.parse(run.output.join('') || '{}');
   const thrown = type === 'function-failed' && error?.message ? error : undefined;
   const name = thrown?.name === undefined || thrown.name === 'Error' ? '' : `${thrown.name}: `;
@@ -71,7 +80,8 @@ function failedMemberOf(run: RunRecord): Member {
   const cause = withoutIds(whole.slice(0, 2 * CAUSE_LENGTH_MAX));
   const cut = (text: string): string =>
     text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX).toWellFormed()}…` : text;
-  return memberOf(run, node, cut(whole), cut(cause));
+  const member = memberOf(run, node, cut(whole), cut(cause));
+  return needsNobody(run, { type, limit }) ? { ...member, needsNobody: true } : member;
 }
 
 /** The run in each of its groups, whether or not it has been retried or dismissed. */

@@ -24,6 +24,7 @@ import {
 import * as z from 'zod';
 import {
   acceptedInvocation,
+  failureNotice,
   relatedRuns,
   storedArguments,
   storedResponse,
@@ -229,8 +230,18 @@ const handling = z.object({
   sessionToken: z.string().optional(),
   traceparent: z.string().optional(),
   unrecorded: waiting.unwrap().shape.unrecorded,
+  /** The id of the failed run's function or DAG. */
+  handled: z.string().optional(),
+  isOfAlert: z.boolean().optional(),
 });
 export type Handling = z.infer<typeof handling>;
+
+/** To the controller: failures of synchronous runs. A batch that comes twice counts once. */
+export const REPORT_FAILURES = topic({
+  name: 'runs.failures',
+  request: z.object({ batch: z.string(), notices: z.array(failureNotice).readonly() }),
+  answer: z.literal(true),
+});
 
 /** To the controller: the handler of a synchronous run. Answered when it is durable, also if repeated. */
 export const START_HANDLER = topic({

@@ -39,6 +39,7 @@ import {
 import { Dispatch, type QueueBudgets } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
 import { type BindHandler, FailureHandlers } from './failure-handlers.ts';
+import { FailureNotices } from './failure-notices.ts';
 import {
   BUG,
   failedAnswer,
@@ -105,6 +106,7 @@ export class AcceptedRuns {
   readonly limits: RunLimits;
   readonly programs: KeptPrograms;
   readonly handlers: FailureHandlers;
+  readonly notices: FailureNotices;
   readonly timer: DueTimer;
   readonly answers: OwnAnswers;
   readonly #deps: AcceptedRunsDependencies;
@@ -129,8 +131,23 @@ export class AcceptedRuns {
       const log = this.handlers.requestLogAfter(run, answer);
       return log && masking.seal(log);
     };
+    this.notices = new FailureNotices(cluster);
+    const noticeOf: Circumstances['noticeOf'] = (run, last) =>
+      this.notices.ofAccepted(run, () => ({
+        ...recordOf(masking, run),
+        answer: masking.inAnswer(last),
+      }));
     const { isOnHold } = this;
-    const asked = { random, hasRoom, isOnHold, isHeld, isShielded, handlerOf, requestLogOf };
+    const asked = {
+      random,
+      hasRoom,
+      isOnHold,
+      isHeld,
+      isShielded,
+      handlerOf,
+      requestLogOf,
+      noticeOf,
+    };
     this.table = new RunTable({
       ...{ store: this.store, scope, onBug },
       circumstances: () => ({ nowMs: nowMs(), ...asked }),
@@ -392,6 +409,7 @@ export class AcceptedRuns {
       if (effect.type === 'handle') this.limits.followSlot(effect.handler);
     this.limits.follow(before, after);
     const run = must(before ?? after, 'a step has a run');
+    this.notices.follow(run);
     for (const effect of effects) this.#act(effect, run, after ?? run);
     if (after?.state.status === 'queued') this.dispatch.startQueued();
   }
@@ -409,6 +427,8 @@ export class AcceptedRuns {
         return void this.#recall(after).catch(this.#deps.onBug);
       case 'handle':
         return void this.handlers.enter(effect.handler, true).catch(this.#deps.onBug);
+      case 'tell':
+        return this.notices.onSaved(effect.told);
       case 'checkpoint': {
         const waits = openWaitsOf(withState(effect.after, { kept: new Map() }), masking, true);
         emit({ kind: 'invocation.suspended', space, invocation: segment, waits });

@@ -141,6 +141,7 @@ export class FailureHandlers {
       ...request,
       target,
       consistency,
+      note,
       related,
       ...valuesOf(masking, run),
       ...checkpoint,
@@ -275,18 +276,26 @@ export class FailureHandlers {
       values && {
         ...{ failed: invocation, onFailure, values, consistency },
         ...{ depth: depth + 1, sessionToken, traceparent, unrecorded },
+        handled: this.#deps.catalog.programOf(request.target, request.definitions).id,
+        isOfAlert: request.note?.isOfAlert,
       }
     );
   }
 
   /** A handler that cannot start leaves a failed run, so that the failure's `handledBy` tells why. */
-  #runOf({ failed, onFailure, values, unrecorded, ...inherited }: Handling, kept?: Slot): Run {
+  #runOf(handling: Handling, kept?: Slot): Run {
+    const { failed, onFailure, values, unrecorded, handled, isOfAlert, ...inherited } = handling;
     const { catalog, masking, bindHandler } = this.#deps;
     const id = handlerIdOf(failed);
     const target = catalog.handlerOf(onFailure);
     const own = target.kind === 'dag' ? target.dag.consistency : undefined;
     const consistency = own ?? inherited.consistency;
-    const origin = { target, consistency, note: { by: failed }, related: { handles: failed } };
+    const origin = {
+      target,
+      consistency,
+      note: { by: failed, handled, isOfAlert },
+      related: { handles: failed },
+    };
     const arrival = this.#records.arrive(id, origin);
     const { program, firstBlock, startedAtMs, ordinal } = arrival;
     const bound = bindHandler(target, values);

@@ -120,7 +120,10 @@ export class RunStore {
       const { arguments: args } = recordOf(this.#masking, before);
       const handler = write.handler === undefined ? [] : [this.#entryOf(write.handler.saved)];
       const save = (record: AcceptedInvocation): Promise<void> =>
-        this.#cluster.ownStore.save([this.#entryOf(record), ...ends, ...handler], outdated);
+        this.#cluster.ownStore.save(
+          [this.#entryOf(record), ...ends, ...handler, ...(write.entries ?? [])],
+          outdated,
+        );
       // Without the arguments the record fits into the reserve of a full disk.
       return save({ ...ended, arguments: args }).catch(
         (error: unknown) => ignoreRefusal(error) ?? save(ended),

@@ -6,7 +6,7 @@ import { step } from './step.ts';
 const NOW = 1_000_000;
 const now = {
   ...{ nowMs: NOW, random: () => 1, handlerOf: () => undefined },
-  ...{ isShielded: () => false, requestLogOf: () => undefined },
+  ...{ isShielded: () => false, requestLogOf: () => undefined, noticeOf: () => undefined },
   ...{ hasRoom: () => true, isHeld: () => false, isOnHold: () => false },
 };
 const machine = { id: 'm2', incarnation: 1, address: '' };

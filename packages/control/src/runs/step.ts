@@ -35,6 +35,7 @@ import {
   type WaitingRun,
 } from '../protocol/accepted-records.ts';
 import type { InvocationTarget, Program } from '../protocol/program.ts';
+import type { SavedNotice } from './failure-notices.ts';
 import { failedAnswer } from './invocation-record.ts';
 import { hasLostTooOften, isGivenUp, givenUp, withFault } from './pauses.ts';
 import { isAtRest, lineOfRun, NEW_SEGMENT, type Run, type Segment, segmentOf } from './run.ts';
@@ -130,6 +131,8 @@ export type Write =
       readonly ends?: readonly WaitEnd[];
       /** The run of `onFailure`, which becomes durable with the answer. */
       readonly handler?: Run | undefined;
+      /** So does the notice for the failure triggers. */
+      readonly entries?: readonly StoreEntry[];
     }
   | { readonly type: 'removal' };
 
@@ -137,6 +140,8 @@ export type Effect =
   | { readonly type: 'cancel'; readonly machine: MachinePeer }
   | { readonly type: 'recall' }
   | { readonly type: 'handle'; readonly handler: Run }
+  /** The notice of a failure that needs a person is durable. */
+  | { readonly type: 'tell'; readonly told: SavedNotice }
   /** Asks for the event `due`. */
   | { readonly type: 'wake'; readonly inMs: number }
   /** The segment is over. `after` has the waits that its checkpoint has left open. */
@@ -181,6 +186,8 @@ export interface Circumstances {
   readonly isShielded: (run: Run) => boolean;
   /** The sealed log of the run's requests after this checkpoint, if its handler takes them. */
   readonly requestLogOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
+  /** The notice for the failure triggers, if one of them takes this end of the run. */
+  readonly noticeOf: (run: Run, last: InvocationAnswer) => SavedNotice | undefined;
   /**
    * The run of `onFailure` that this failure starts, if any.
    * @param committed the segment's own answer, if it has committed a checkpoint
@@ -293,26 +300,45 @@ function pinned(run: Run, pin: Pin, nowMs: number): Step & { readonly run: Run }
   };
 }
 
+/** The write and the effect that tell of a failure. With a handler, only the handler's own failure counts. */
+function telling(
+  run: Run,
+  last: InvocationAnswer | undefined,
+  handler: Run | undefined,
+  now: Circumstances,
+) {
+  const [failed, answer] = handler === undefined ? [run, last] : [handler, handler.saved.answer];
+  const told = answer?.failure && now.noticeOf(failed, answer);
+  return told && { entries: [told.entry], effects: [{ type: 'tell', told } as const] };
+}
+
 function accept(
   run: Run,
   { entries, pin, isSaved = false, handler }: Extract<RunEvent, { type: 'accepted' }>,
-  { nowMs }: Circumstances,
+  now: Circumstances,
 ): Step {
   const { saved, state } = run;
+  const { nowMs } = now;
   if (state.status === 'suspended' && isWaitingRun(saved))
     return { run: suspended(run, saved, nowMs), write: { type: 'record', entries } };
   const own = pin !== undefined && 'entries' in pin ? pin.entries : [];
   const { answer } = saved;
-  const effects = answer && [{ type: 'end', answer, first: undefined, isUntold: false } as const];
+  const told = isSaved ? undefined : telling(run, answer, handler, now);
+  const effects = answer && [
+    ...(told?.effects ?? []),
+    { type: 'end', answer, first: undefined, isUntold: false } as const,
+  ];
   if (answer !== undefined && handler !== undefined)
     return {
       run: { ...run, saved: { ...saved, related: { handledBy: handler.saved.id } } },
-      write: { type: 'answer', answer, handler },
+      write: { type: 'answer', answer, handler, ...(told && { entries: told.entries }) },
       effects: [{ type: 'handle', handler }, ...(effects ?? [])],
     };
   return {
     run: pin === undefined ? run : pinned(run, pin, nowMs).run,
-    write: isSaved ? undefined : { type: 'record', entries: [...entries, ...own] },
+    write: isSaved
+      ? undefined
+      : { type: 'record', entries: [...entries, ...own, ...(told?.entries ?? [])] },
     effects,
   };
 }
@@ -470,6 +496,7 @@ function conclude(
     : undefined;
   const related = handler ? { ...saved.related, handledBy: handler.saved.id } : saved.related;
   const times = timesAfter(saved, segment, now.nowMs, isLater);
+  const told = isOwn ? telling(run, last, handler, now) : undefined;
   const ended: Step = {
     run: {
       ...run,
@@ -478,15 +505,22 @@ function conclude(
     },
     effects: [
       ...(handler ? [{ type: 'handle', handler } as const] : []),
+      ...(told?.effects ?? []),
       { type: 'end', answer: last, first, isUntold, checkpoint: isOwn ? checkpoint : undefined },
     ],
   };
   const ends = last.failure && !handler ? unusedValuesOf(run, now) : undefined;
   // A full disk must not change the result. A failure waits for the store only if something could be lost.
-  const ifRefused = (handler ?? ends) ? saveLater : ended;
+  const ifRefused = (handler ?? ends ?? told) ? saveLater : ended;
   return {
     ...ended,
-    write: { type: 'answer', answer: last, handler, ...(ends && { ends }) },
+    write: {
+      type: 'answer',
+      answer: last,
+      handler,
+      ...(ends && { ends }),
+      ...(told && { entries: told.entries }),
+    },
     ifRefused,
   };
 }

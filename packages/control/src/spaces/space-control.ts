@@ -28,6 +28,7 @@ import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Hold } from '../tables/records.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
+import { FailureTriggers } from '../triggers/failure-triggers.ts';
 import type { LoopSettings } from '../triggers/lineages.ts';
 import { NoteRuns } from '../triggers/note-runs.ts';
 import { bindPorts } from '../triggers/open-ports.ts';
@@ -69,9 +70,11 @@ export interface SpaceControlDependencies extends Pick<
   readonly refusalByLag?: RefusalOf | undefined;
   /** By default, runs that multiply are not slowed. */
   readonly loops?: LoopSettings;
+  /** The address of the space's studio, for the links that failure triggers get. */
+  readonly studioUrl?: (() => string) | undefined;
   readonly onRefused?: OnRefused | undefined;
   /** An invocation of this machine's service has ended. */
-  readonly onSettled?: (record: InvocationRecord) => void;
+  readonly onSettled?: (record: InvocationRecord, isAccepted: boolean) => void;
 }
 
 export interface SpaceControl {
@@ -84,6 +87,7 @@ export interface SpaceControl {
   readonly detailsOfHolds: (holds: readonly Hold[]) => Promise<HoldDetail[]>;
   readonly triggers: Triggers;
   readonly noteRuns: NoteRuns;
+  readonly failureTriggers: FailureTriggers;
   readonly apiKeys: ApiKeys;
   readonly batches: BatchWriter;
   /** The budgets and the promised work. */
@@ -152,7 +156,8 @@ function makeRunServices(
     refusalByLag: deps.refusalByLag,
     onRefused: deps.onRefused,
     onSettled: (record, isAccepted) => {
-      deps.onSettled?.(record);
+      deps.onSettled?.(record, isAccepted);
+      if (!isAccepted) invocations.accepted.notices.onEnded(record);
       const { report } = placed;
       if (report && !isAccepted && machineOfInvocation(record.id) !== undefined) report(record);
       else runs.onSettled(record, isAccepted);
@@ -185,7 +190,13 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     holds,
     queueing.signal,
   );
-  const retries = new Retries({ cluster, invocations, runs, history: deps.history });
+  const retries = new Retries({
+    cluster,
+    invocations,
+    runs,
+    history: deps.history,
+    isFailureTrigger: (name): boolean => triggers.get(name)?.failure !== undefined,
+  });
   const moves = new Moves({
     ...{ catalog, accepted: invocations.accepted, turns: cluster.ports.turns },
     statusOf: async (id) => (await runs.find(id))?.status,
@@ -203,9 +214,10 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     runs,
     loops: deps.loops,
   });
+  const failureTriggers = new FailureTriggers({ ...deps, catalog, triggers, holds, invocations });
   const stopSchedules = async (): Promise<void> => {
     scheduling.abort();
-    await Promise.all([schedules.whenStopped(), noteRuns.whenStopped()]);
+    await Promise.all([schedules, noteRuns, failureTriggers].map((one) => one.whenStopped()));
   };
   const { accepted } = invocations;
   const read = { accepted, catalog, runs, schedules, noteRuns, nowMs: () => cluster.ports.nowMs() };
@@ -245,6 +257,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { start: () => responses.forgetEnded(), stop: deps.whenLogged },
     { start: () => runs.resumePins() },
     { start: () => noteRuns.start(scheduling.signal) },
+    { start: () => failureTriggers.start(scheduling.signal) },
     { start: () => schedules.start(scheduling.signal), stop: stopSchedules },
     // The next controller finds the waiting invocations in the store.
     { stop: () => queueing.abort() },
@@ -252,7 +265,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   return {
     ...{ catalog, invocations, runs, retries, triggers, noteRuns, apiKeys, batches, holds, moves },
     detailsOfHolds: (all) => detailsOfHolds({ ...read, holds }, all),
-    ...{ ofMachine, ofController, stopSchedules, readings },
+    ...{ failureTriggers, ofMachine, ofController, stopSchedules, readings },
     onEvent: (entry) => placed.remote?.onEvent(entry),
   };
 }

@@ -5,6 +5,7 @@ import { storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import {
   acceptedInvocation,
+  failureNotice,
   listedRun,
   sendingDryRuns,
   storedDefinitions,
@@ -30,6 +31,7 @@ import {
   secretRecord,
   settingsRecord,
   spaceRecord,
+  toldGroup,
   wantedRecord,
 } from './records.ts';
 import type { TableDefinition } from './table.ts';
@@ -64,6 +66,7 @@ export const TABLES = {
   outboundHosts: copied('outbound-hosts', 'Outbound hosts', z.array(z.string())),
 
   scheduleMarks: plain('schedule/', 'Schedules', markSchema),
+  toldGroups: plain('told-group/', 'Failure triggers', toldGroup),
   scalingSettings: plain('table/scaling-settings/', SCALING, settingsRecord),
   scalingWanted: plain('table/scaling-wanted/', SCALING, wantedRecord),
   scalingMisses: plain('table/scaling-misses/', SCALING, missesRecord),
@@ -90,6 +93,7 @@ export const RECORDS = {
   suspendedList: { prefix: 'suspended-list/', schema: listedRun },
   programs: { prefix: 'program/', schema: storedDefinitions },
   waitEnds: { prefix: 'wait-end/', schema: waitEnd },
+  failureNotices: { prefix: 'failure-notice/', schema: failureNotice },
   itemResults: { prefix: 'item-results/', schema: z.string() },
   responses: { prefix: 'responses/', schema: storedResponse },
   dagVersions: { prefix: 'version/dag/', schema: storedDag },

@@ -1,8 +1,10 @@
 /**
- * The stored records of API keys, secrets, holds, schedules, scaling, spaces and eras.
+ * The stored records of API keys, secrets, holds, schedules, failures, scaling, spaces and eras.
  */
 import { shownObjective } from '@stormglass/contract';
 import * as z from 'zod';
+import { failureNotice } from '../protocol/accepted-records.ts';
+import { targetReference } from './trigger-record.ts';
 
 /** The name is the one at the key's creation. */
 const references = z.array(z.object({ id: z.string(), name: z.string() }));
@@ -29,10 +31,8 @@ export const secretRecord = z.object({
 export type SecretRecord = z.infer<typeof secretRecord>;
 
 export const holdRecord = z.object({
-  /** Absent for the whole space. The id finds the function or DAG after a rename. */
-  target: z
-    .object({ kind: z.enum(['dag', 'function']), id: z.string(), name: z.string() })
-    .optional(),
+  /** Absent for the whole space. */
+  target: targetReference.optional(),
   /** Milliseconds since 1970. */
   sinceMs: z.number(),
 });
@@ -48,6 +48,17 @@ export const markSchema = z.object({
   invocation: z.string().optional(),
 });
 export type Mark = z.infer<typeof markSchema>;
+
+/** How far a failure trigger has told of one group. Stored under the trigger's id and the group's. */
+export const toldGroup = z.object({
+  /** The newest failure that no run has told of. Its `count` is that of all those. */
+  untold: failureNotice.omit({ triggers: true }).optional(),
+  /** When the first of them was taken, in milliseconds since 1970. */
+  sinceMs: z.number(),
+  /** The trigger's last run for the group, and when that was accepted. */
+  last: z.object({ invocation: z.string(), atMs: z.number() }).optional(),
+});
+export type ToldGroup = z.infer<typeof toldGroup>;
 
 export const settingsRecord = z.object({
   objective: shownObjective.optional(),

@@ -5,6 +5,14 @@ import { triggerDetail } from '@stormglass/contract';
 import { allLevels } from '@stormglass/core';
 import * as z from 'zod';
 
+/** The id finds the function or DAG after a rename. The name is the one that it had at the save. */
+export const targetReference = z.object({
+  kind: z.enum(['dag', 'function']),
+  id: z.string(),
+  name: z.string(),
+});
+export type TargetReference = z.infer<typeof targetReference>;
+
 export const triggerRecord = z.object({
   name: z.string(),
   /** Stays when the trigger is replaced, and is new after a delete. */
@@ -15,11 +23,12 @@ export const triggerRecord = z.object({
   savedAtMs: z.number(),
   /** When the schedule was last set or enabled. Earlier due times of a repeating one do not count. */
   dueAfterMs: z.number().optional(),
-  /** The id finds the function or DAG after a rename. The name is the one that it had at the save. */
-  target: z.object({ kind: z.enum(['dag', 'function']), id: z.string(), name: z.string() }),
+  target: targetReference,
   http: triggerDetail.shape.http,
   schedule: triggerDetail.shape.schedule,
   key: triggerDetail.shape.key,
+  /** Without `of`, the failures of all runs. */
+  failure: z.object({ of: targetReference.optional() }).optional(),
   /** JSON text. */
   arguments: z.string().optional(),
   consistency: z.enum(allLevels).optional(),

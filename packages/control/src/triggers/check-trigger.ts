@@ -123,10 +123,16 @@ export function checkTrigger(
   const name = dag ?? body.function;
   if (name === undefined || (dag !== undefined && body.function !== undefined))
     return fail(invalid('A trigger has either "function" or "dag"'));
-  if ([http, schedule, key].filter((kind) => kind !== undefined).length !== 1)
-    return fail(invalid('A trigger has either "http" or "schedule" or "key"'));
+  if ([http, schedule, key, body.failure].filter((kind) => kind !== undefined).length !== 1)
+    return fail(invalid('A trigger has either "http" or "schedule" or "key" or "failure"'));
   if (key?.prefix.isWellFormed() === false)
     return fail(unexpected('key/prefix', 'text without a lone surrogate', key.prefix));
+  const { dag: watchedDag, function: watched } = body.failure ?? {};
+  const known =
+    watchedDag === undefined
+      ? watched !== undefined && checkFunction(watched, {}, targets)
+      : checkDag(watchedDag, {}, targets);
+  if (known !== false && !known.ok) return known;
   const isStreamedDag = http?.stream === true && dag !== undefined;
   const failure =
     (http && httpFailure(http)) ??

@@ -283,7 +283,11 @@ export class NoteRuns {
       triggers.watches.trim(scope.signal);
       return true;
     }
-    const origin = { ...plan.origin, note: { ...plan.origin.note, lineage: link.lineage } };
+    const isOfAlert = invocations.accepted.notices.isOfAlert(note.by) || undefined;
+    const origin = {
+      ...plan.origin,
+      note: { ...plan.origin.note, lineage: link.lineage, isOfAlert },
+    };
     const bound = link.failure === undefined ? plan.bound : fail(link.failure);
     // A request with `savedWith` has no caller, so no SLA refuses it.
     const submit = async (more?: Pick<BoundRequest, 'startAtMs'>) =>

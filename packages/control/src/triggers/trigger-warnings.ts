@@ -48,8 +48,15 @@ function patternWarningOf(prefix: string): string | undefined {
 
 const MEMBERS_OF_CHANGE: ReadonlySet<string> = new Set(['key', 'value', 'by']);
 
+/** By the port that a kind of trigger fills: what starts its runs, and what the port gets. */
+const FILLED = {
+  change: ['change', '{key, value, by}'],
+  scheduledAt: ['due time', 'the due time'],
+  failure: ['failure', '{invocation, error, group, count, url}'],
+} as const;
+
 /** @param filled the only port that the trigger has a value for, beside a handler's event */
-function portWarningOf({ ports }: OpenPorts, filled: 'change' | 'scheduledAt'): string | undefined {
+function portWarningOf({ ports }: OpenPorts, filled: keyof typeof FILLED): string | undefined {
   const isChange = filled === 'change';
   const isFilled = ({ name, eventOf }: OpenPorts['ports'][number]): boolean =>
     name === filled || eventOf !== undefined;
@@ -62,9 +69,9 @@ function portWarningOf({ ports }: OpenPorts, filled: 'change' | 'scheduledAt'): 
   );
   if (empty.length === 0) return undefined;
   const names = empty.slice(0, 5).map(({ node, name }) => `${name} of ${node}`);
-  const gets = isChange ? '{key, value, by}' : 'the due time';
+  const [cause, gets] = FILLED[filled];
   return (
-    `No ${isChange ? 'change' : 'due time'} fills the ${empty.length > 1 ? 'ports' : 'port'} ${names.join(', ')}` +
+    `No ${cause} fills the ${empty.length > 1 ? 'ports' : 'port'} ${names.join(', ')}` +
     `${empty.some(({ required }) => required) ? ', so each run fails' : ''}. ` +
     `A port called ${filled} gets ${gets}; others need a default, or the trigger's "arguments".`
   );
@@ -75,13 +82,14 @@ function portWarningOf({ ports }: OpenPorts, filled: 'change' | 'scheduledAt'): 
  * @param open `undefined` if the target no longer fits its functions
  */
 export function warningOf(
-  { http, key, schedule }: Trigger,
+  { http, key, schedule, failure }: Trigger,
   open: OpenPorts | undefined,
 ): string | undefined {
   const lines = [
     key && patternWarningOf(key.prefix),
     open && formWarningOf(open),
     open && (key ?? schedule) && portWarningOf(open, key ? 'change' : 'scheduledAt'),
+    open && failure && portWarningOf(open, 'failure'),
     open && http?.auth === 'none' ? authLevelWarningOf(open) : undefined,
   ].filter((line) => line !== undefined);
   return lines.length > 0 ? lines.join('\n') : undefined;

@@ -12,7 +12,7 @@ import { isRecord, isReference } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import { Table } from '../tables/table.ts';
-import type { Trigger } from '../tables/trigger-record.ts';
+import type { TargetReference, Trigger } from '../tables/trigger-record.ts';
 import {
   canonicalJson,
   fail,
@@ -159,7 +159,13 @@ export class Triggers {
   /** The trigger with the name that its target has now. */
   withTargetName(trigger: Trigger): Trigger {
     const { name } = this.#targetOf(trigger) ?? trigger.target;
-    return { ...trigger, target: { ...trigger.target, name } };
+    const of = trigger.failure?.of;
+    const watched = of && { ...of, name: (this.#deps.catalog.of(of.kind).newest(of) ?? of).name };
+    return {
+      ...trigger,
+      target: { ...trigger.target, name },
+      ...(watched && { failure: { of: watched } }),
+    };
   }
 
   bodyOf(trigger: Trigger): SavedBody {
@@ -168,12 +174,13 @@ export class Triggers {
 
   /** The body with the target's name in the record. */
   savedBodyOf(trigger: Trigger): SavedBody {
-    const { target, http, schedule, key, consistency, enabled } = trigger;
+    const { target, http, schedule, key, failure, consistency, enabled } = trigger;
     return {
       [target.kind]: target.name,
       http,
       schedule,
       key,
+      failure: failure && { ...(failure.of && { [failure.of.kind]: failure.of.name }) },
       arguments: argumentsOf(trigger),
       consistency,
       enabled,
@@ -297,12 +304,19 @@ export class Triggers {
     return failure === undefined ? succeed(changes) : fail(failure);
   }
 
-  #recordOf(body: NamedBody, formerId?: string): Trigger {
-    const { catalog, cluster } = this.#deps;
-    const { nowMs, random } = cluster.ports;
-    const { name, dag, http, schedule, key, consistency, enabled = true } = body;
+  /** `undefined` if the fields name nothing that exists. */
+  #referenceTo({
+    dag,
+    function: name,
+  }: Pick<NamedBody, 'dag' | 'function'>): TargetReference | undefined {
     const kind = dag === undefined ? 'function' : 'dag';
-    const target = must(catalog.of(kind).find(dag ?? body.function ?? ''), 'it was checked');
+    const found = this.#deps.catalog.of(kind).find(dag ?? name ?? '');
+    return found && { kind, id: idOf(found), name: found.name };
+  }
+
+  #recordOf(body: NamedBody, formerId?: string): Trigger {
+    const { nowMs, random } = this.#deps.cluster.ports;
+    const { name, http, schedule, key, failure, consistency, enabled = true } = body;
     const before = this.get(name);
     const goesOn =
       before?.enabled === true &&
@@ -313,10 +327,11 @@ export class Triggers {
       nonce: newNonce(random),
       savedAtMs: nowMs(),
       dueAfterMs: schedule && (goesOn ? before.dueAfterMs : nowMs()),
-      target: { kind, id: idOf(target), name: target.name },
+      target: must(this.#referenceTo(body), 'it was checked'),
       http,
       schedule,
       key,
+      ...(failure && { failure: { of: this.#referenceTo(failure) } }),
       arguments: body.arguments && JSON.stringify(body.arguments),
       consistency,
       enabled,
@@ -385,16 +400,18 @@ export class Triggers {
   }
 
   #useOf(kind: DefinitionKind, definition: Definition): Failure | undefined {
-    const names = this.#all
-      .filter(({ target }) => target.kind === kind && target.id === idOf(definition))
-      .map(({ name }) => name);
+    const isIt = (one: TargetReference | undefined): boolean =>
+      one?.kind === kind && one.id === idOf(definition);
+    const running = this.#all.filter(({ target }) => isIt(target));
+    const watching = this.#all.filter(({ failure }) => isIt(failure?.of));
+    const names = (running.length > 0 ? running : watching).map(({ name }) => name);
     if (names.length === 0) return undefined;
     const listed = names.slice(0, USERS_NAMED_MAX).join(', ');
     const users =
       names.length === 1
         ? `the trigger ${listed}. Delete that`
         : `the triggers ${listed}${names.length > USERS_NAMED_MAX ? ' and more' : ''}. Delete those`;
-    const detail = `The ${NOUNS[kind]} ${definition.name} is run by ${users} first.`;
+    const detail = `The ${NOUNS[kind]} ${definition.name} is ${running.length > 0 ? 'run' : 'watched'} by ${users} first.`;
     return { type: `${kind}-in-use`, detail, [kind]: definition.name, trigger: names[0] };
   }
 }

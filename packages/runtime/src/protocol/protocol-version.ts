@@ -23,6 +23,7 @@
  *     A function may have `streamFetch`, and its requests then say `streamsAnyType`.
  *     A request may say `isVerbatim`.
  *     The machines have copies of the table `holds`. A call may fail with `on-hold`.
+ *     `runs.failures` reports failed calls, and the request for a handler names what it has `handled`.
  *     A scan of names may say `omitsEpochs`.
  *     A dry run may have a `hold`, its start says `holds`, and a response `notSent` and `sendAs`.
  *     An invocation may name the runs that it is `startedWith`.

@@ -10,6 +10,7 @@ import {
   type InvocationService,
   isTrial,
   type MachineScaling,
+  needsPerson,
   statusOf,
 } from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -58,6 +59,7 @@ export class Metrics {
   ]);
   readonly #reads = new Counts('outcome', ['hit', 'miss', 'upstream']);
   #attempts = 0;
+  #unhandled = 0;
   #crashes = 0;
   #forwarded = 0;
   #watches = { size: 0 };
@@ -68,7 +70,7 @@ export class Metrics {
   }
 
   /** Only `main` has metrics by name: in other spaces the same name means something else. */
-  countInvocation(record: InvocationRecord, isInMain: boolean): void {
+  countInvocation(record: InvocationRecord, isInMain: boolean, isAccepted = false): void {
     const { answer, program } = record;
     if (answer === undefined) return;
     const status = statusOf(record);
@@ -77,6 +79,7 @@ export class Metrics {
     this.#attempts += answer.attempts;
     if (answer.failure !== undefined) this.#failures.add(answer.failure.type);
     if (!isInMain || isTrial(record)) return;
+    if (needsPerson(record, isAccepted)) this.#unhandled += 1;
     if (program.kind === 'dag') this.#of.dag.memo(program.name).add(status, seconds);
     const failedFunction = answer.failure?.function;
     for (const { name } of program.functions) {
@@ -135,6 +138,11 @@ export class Metrics {
         this.#attempts,
       ),
       counter('stormglass_invocation_failures_total', 'By problem type.', this.#failures.samples()),
+      counter(
+        'stormglass_invocations_unhandled_total',
+        'Failed runs of main that need a person: no handler has started, and the platform has not refused them.',
+        this.#unhandled,
+      ),
       counter(
         'stormglass_invocations_refused_total',
         'Calls answered with overloaded or too-many-runs, by what had no room for them.',

@@ -14,9 +14,14 @@ import type { ServerContext } from './server-context.ts';
 const tag = 'Invocations';
 const path = '/api/v1/invocations/groups';
 
+const choice = {
+  /** Leaves out the runs that a handler has taken on, and the calls that the platform has refused. */
+  needsPerson: z.stringbool({ truthy: ['true'], falsy: ['false'] }).optional(),
+};
+
 const groupsQuery = pageQuery
   .pick({ limit: true })
-  .extend({ dag: z.string().optional(), function: z.string().optional() });
+  .extend({ dag: z.string().optional(), function: z.string().optional(), ...choice });
 
 function shownGroup(catalog: Catalog, group: CountedGroup): RunGroup {
   const { id, status, target, node, cause, runs, fromMs, toMs } = group;
@@ -44,8 +49,11 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
       isCompressed: true,
       answers: { 200: { description: 'The groups, and their totals.', schema: runGroupList } },
       problems: [],
-      handle: async (_input, { limit, ...names }) => {
-        const { groups, ...totals } = await runs.groups.count(await targetFilters(context, names));
+      handle: async (_input, { limit, needsPerson, ...names }) => {
+        const { groups, ...totals } = await runs.groups.count(
+          await targetFilters(context, names),
+          needsPerson,
+        );
         const shown = groups.slice(0, limit).map((group) => shownGroup(catalog, group));
         return json(200, { groups: shown, omitted: groups.length - shown.length, ...totals });
       },
@@ -56,12 +64,12 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
       tag,
       summary: 'The invocations of a group, oldest first',
       description: 'A group whose invocations are all settled is empty, like an unknown one.',
-      query: pageQuery,
+      query: pageQuery.extend(choice),
       isCompressed: true,
       answers: { 200: { description: 'One page.', schema: invocationList } },
       problems: [],
-      handle: async ({ param }, { cursor = 0, limit }) => {
-        const page = await runs.groups.list(param('group'), cursor, limit);
+      handle: async ({ param }, { cursor = 0, limit, needsPerson }) => {
+        const page = await runs.groups.list(param('group'), cursor, limit, needsPerson);
         const texts = await Promise.all(
           page.runs.map(async (run) =>
             (await statusText(catalog, run, LISTED_LENGTH_MAX)).join(''),

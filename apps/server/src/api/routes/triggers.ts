@@ -65,8 +65,9 @@ const putTrigger = (context: ServerContext): Endpoint =>
     tag,
     summary: 'Create or replace a trigger',
     description:
-      'It runs a `function` or a `dag`, when a request reaches its `http` endpoint, on a `schedule`, or ' +
-      'when a `key` with its prefix changes. The first endpoint opens `ENDPOINTS_PORT`.',
+      'It runs a `function` or a `dag`, when a request reaches its `http` endpoint, on a `schedule`, ' +
+      'when a `key` with its prefix changes, or after a `failure` that needs a person. ' +
+      'The first endpoint opens `ENDPOINTS_PORT`.',
     headers: preconditionHeaders,
     body: triggerBody,
     valuePath: ['arguments', '*'],

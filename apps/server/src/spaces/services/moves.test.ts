@@ -69,12 +69,8 @@ test('a moved run goes on with the newest code, also after a restart, and starts
   });
 });
 
-test('a renamed node keeps its keys and arguments, and a renamed wait answers to its old paths', async () => {
-  const { define, order, put, move, send, sent, find } = await start();
-  await define(
-    'ship',
-    "async (x, cloud) => { await post(cloud.invocation.key); throw new Error('down') }",
-  );
+test('a renamed node keeps its arguments, and a renamed wait answers to its old paths', async () => {
+  const { order, put, move, send, sent, find } = await start();
   const id = await order();
   await put('dags/order', withIds({ review: 'approve', take: 'begin' }));
   expect((await move()).unfit).toEqual([{ id, detail: expect.stringContaining('"take" has run') }]);
@@ -95,11 +91,22 @@ test('a renamed node keeps its keys and arguments, and a renamed wait answers to
       { 'idempotency-key': 'k' },
     );
   expect([await answer(), await answer()]).toMatchObject([{ code: 202 }, { code: 202 }]);
-  // The retry's DAG has the first ids again, and its own keys for the new node `ship`.
-  await put('dags/order', ORDER);
-  await send('POST', 'dags/order/invocations', {
-    rerun: { invocation: id, renamed: { begin: 'take', sign: 'review' } },
-  });
+  expect(sent()).toEqual(['take/a', 'step/a', 'old/a']);
+});
+
+test('a renamed node keeps its keys', async () => {
+  const { define, order, put, move, resume, send, sent } = await start();
+  await define(
+    'ship',
+    "async (x, cloud) => { await post(cloud.invocation.key); throw new Error('down') }",
+  );
+  const id = await order();
+  await resume(id, 'review');
+  await put('holds/all');
+  const retry = await send('POST', 'dags/order/invocations', { rerun: { invocation: id } });
+  await put('dags/order', withIds({ ship: 'send' }));
+  expect(await move({ renamed: { ship: 'send' } })).toMatchObject({ moved: [retry.invocation] });
+  await send('DELETE', 'holds/all');
   const key = sent()[2];
   expect(sent()).toEqual(['take/a', 'step/a', key, key]);
 });

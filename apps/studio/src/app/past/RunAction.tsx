@@ -16,11 +16,13 @@ import {
   whyAddress,
 } from '../../base/address/addresses.ts';
 import { useBackend } from '../../base/backend/backend.ts';
+import { versionsBehind } from '../../base/backend/past-run.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { codeWords } from '../../base/run/again/start-rerun.ts';
 import { useRetry } from '../../base/run/again/use-retry.tsx';
 import { HeldRun } from '../../base/run/again/HeldRun.tsx';
+import { MoveDialog } from '../../base/run/again/MoveDialog.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { WaitAnswers } from '../../base/run/waits/WaitAnswers.tsx';
@@ -201,6 +203,22 @@ function WhileWaiting({ page: { record, effects } }: { readonly page: RunPage })
   );
 }
 
+/** For a waiting run whose DAG or functions have changed since it began. */
+function MoveLink({ page }: { readonly page: RunPage }) {
+  const [isOpen, setOpen] = useState(false);
+  const { invocation, waits = [], isDraft, onHold } = page.record;
+  const isMovable = (waits.length > 0 || onHold === true) && isDraft !== true;
+  if (!useMayChange() || !isMovable || versionsBehind(page) === 0) return null;
+  return (
+    <div className={styles['links']}>
+      <Button variant="link" onPress={() => setOpen(true)}>
+        Move to the newest code…
+      </Button>
+      {isOpen && <MoveDialog runs={{ ids: [invocation] }} onClose={() => setOpen(false)} />}
+    </div>
+  );
+}
+
 export function RunAction({ page }: { readonly page: RunPage }) {
   const { status, invocation } = page.record;
   const isMarked = anomaliesOf({ marks: page.marks }).length > 0;
@@ -213,6 +231,7 @@ export function RunAction({ page }: { readonly page: RunPage }) {
         </div>
       )}
       {status === 'suspended' && <WhileWaiting page={page} />}
+      <MoveLink page={page} />
       {(status === 'failed' || status === 'cancelled') && <AfterFailure page={page} />}
       {status === 'succeeded' && (
         <div className={styles['main']}>

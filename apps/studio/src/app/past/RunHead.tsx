@@ -41,6 +41,7 @@ import {
   fieldsOf,
   heldSentence,
   timeoutSentence,
+  versionLines,
   writesSentence,
 } from './run-story.ts';
 import { RunChanges } from './RunChanges.tsx';
@@ -132,6 +133,15 @@ function Facts({ page }: Props) {
         </p>
       )}
       <RelatedRuns run={record} />
+      {record.moves && (
+        <p data-testid="run-versions">
+          {versionLines(record, nowOf(backend)).map((line) => (
+            <span key={line} className={styles['line']}>
+              {line}
+            </span>
+          ))}
+        </p>
+      )}
 
       {question !== undefined && (
         <details className={styles['whole']}>
@@ -233,6 +243,7 @@ function Headline({ page, time }: TimedProps) {
     return (only && !second && promptOf(only)) || `The run ${waitingText(waits)}`;
   }
   if (status !== 'running') return 'The run was cancelled';
+  if (record.onHold === true) return 'The run is on hold';
   if (record.heldBy !== undefined) return 'The run waits for its turn';
   const running = [...nodes.values()].flatMap((one) => (one.status === 'running' ? one.node : []));
   if (running.length === 0) return 'The run is under way';
@@ -284,6 +295,7 @@ function Summary({ page }: Props) {
       {ended.map((one) => `${endedWaitText(one, now)}. `)}
       {handled !== undefined && `${handled}. `}
       {idle.length > 0 && `${nodesText(idle)} did not run. `}
+      {record.onHold === true && 'It goes on only when the hold has ended. '}
       {record.heldBy && `${heldSentence(record, record.heldBy, program)} `}
       {retry && `${retry.error.detail} The run goes on at ${timeText(retry.at, now)}. `}
       {culprit !== undefined && mayChange && record.deleted !== true && (

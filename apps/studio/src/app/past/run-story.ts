@@ -89,3 +89,21 @@ export function endedWaitText(
     answer ?? (result === undefined ? 'an answer' : valueWithin(result, FIELD_LENGTH_MAX));
   return `${node} got ${value}${way}${when}`;
 }
+
+/** For a run that was moved: its segments with their versions. Each line names the functions that differ. */
+export function versionLines(run: InvocationStatus, now: Date): readonly string[] {
+  const { moves = [] } = run;
+  const stages = [...moves, run];
+  return stages.flatMap(({ dagVersion, functionVersions = {} }, at) => {
+    const move = moves[at - 1];
+    const [first, last] = [move?.segment ?? 1, (moves[at]?.segment ?? Infinity) - 1];
+    if (last < first) return [];
+    const differing = Object.entries(functionVersions).flatMap(([name, version]) =>
+      stages.every((one) => one.functionVersions?.[name] === version) ? [] : `${name} v${version}`,
+    );
+    const range = last === first ? `Segment ${first}` : `Segments ${first} to ${last}`;
+    const moved = move && `moved ${timeText(move.at, now)}${move.actor ? ` by ${move.actor}` : ''}`;
+    const facts = [`version ${dagVersion}`, ...differing, moved ?? []].flat();
+    return `${last === Infinity ? `From segment ${first}` : range}: ${facts.join(', ')}`;
+  });
+}

@@ -25,8 +25,14 @@ export interface RunPage extends PastRun {
 /** No event of a run tells that somebody has retried or dismissed it, or answered an untraced wait. */
 const QUIET_POLL_MS = 5_000;
 
-const stageOf = ({ status, waits = [], retriedBy, handledBy }: InvocationStatus): string =>
-  JSON.stringify([status, waits.map(({ node, until }) => node + until), retriedBy, handledBy]);
+const stageOf = ({ status, waits = [], retriedBy, handledBy, moves }: InvocationStatus): string =>
+  JSON.stringify([
+    status,
+    waits.map(({ node, until }) => node + until),
+    retriedBy,
+    handledBy,
+    moves,
+  ]);
 
 /** The stream and the polled record each reload the other when they are ahead. */
 function useInStep(invocation: InvocationId, record: InvocationStatus | undefined): void {

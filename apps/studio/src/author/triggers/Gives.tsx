@@ -16,6 +16,7 @@ const SOURCE_WORDS: Readonly<Record<Exclude<PortSource, 'none'>, (name: string) 
   caller: (name) => `${name} in the body or query`,
   time: () => 'the due time',
   change: () => 'the key and its value',
+  failure: () => 'the run, its error, a count and a link',
 };
 
 interface GivesProps {

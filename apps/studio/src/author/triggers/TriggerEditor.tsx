@@ -17,6 +17,7 @@ import { bodyOf, errorsOf, formOf, type TriggerForm } from './trigger-form.ts';
 import {
   AddressFields,
   CallerFields,
+  FailureFields,
   KeyFields,
   RunFields,
   ScheduleFields,
@@ -177,6 +178,7 @@ export function TriggerEditor(props: TriggerEditorProps) {
         {form.kind === 'http' && <AddressFields {...fields} />}
         {form.kind === 'schedule' && <ScheduleFields {...fields} />}
         {form.kind === 'key' && <KeyFields {...fields} />}
+        {form.kind === 'failure' && <FailureFields {...fields} />}
         {ports && form.target && (
           <Gives form={form} ports={ports} warning={draft ? undefined : saved?.warning} />
         )}

@@ -59,7 +59,7 @@ const TextRow = (props: TextProps) => (
 
 const NO_TARGET = '-';
 
-export function TargetField({ form, errors, change }: FieldsProps) {
+function useTargets() {
   const backend = useBackend();
   const dags = useRequest(['dags'], () => listDags(backend)).value ?? [];
   const functions = useRequest(['functions'], () => listFunctions(backend)).value ?? [];
@@ -68,6 +68,11 @@ export function TargetField({ form, errors, change }: FieldsProps) {
     ...functions.map(({ name }) => ({ kind: 'function', name }) as const),
   ];
   const choices = targets.map((target) => ({ id: targetText(target), label: targetText(target) }));
+  return { choices, find: (id: string) => targets.find((one) => targetText(one) === id) };
+}
+
+export function TargetField({ form, errors, change }: FieldsProps) {
+  const { choices, find } = useTargets();
   return (
     <Row title="Runs">
       <Select
@@ -78,7 +83,7 @@ export function TargetField({ form, errors, change }: FieldsProps) {
           form.target ? choices : [{ id: NO_TARGET, label: 'Choose a DAG or function' }, ...choices]
         }
         value={form.target ? targetText(form.target) : NO_TARGET}
-        onChange={(id) => change({ target: targets.find((one) => targetText(one) === id) })}
+        onChange={(id) => change({ target: find(id) })}
       />
       {errors.target !== undefined && (
         <p role="alert" data-tone="danger">
@@ -277,6 +282,26 @@ export const KeyFields = (props: FieldsProps) => (
     }
   />
 );
+
+export function FailureFields({ form, change }: FieldsProps) {
+  const { choices, find } = useTargets();
+  return (
+    <Row title="Failures of">
+      <Select
+        label="Failures of"
+        isLabelHidden
+        isDisabled={!useMayChange()}
+        choices={[{ id: NO_TARGET, label: 'All DAGs and functions' }, ...choices]}
+        value={form.watched ? targetText(form.watched) : NO_TARGET}
+        onChange={(id) => change({ watched: find(id) })}
+      />
+      <p>
+        A failure that no handler takes on starts a run, at most one a minute for each cause. The
+        failed run can still be retried.
+      </p>
+    </Row>
+  );
+}
 
 const levelChoices = [
   { id: 'default', label: 'Default level' } as const,

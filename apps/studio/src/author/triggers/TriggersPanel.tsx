@@ -20,6 +20,7 @@ const kinds = [
   { id: 'http', title: 'HTTP endpoint', icon: <TriggerIcon kind="http" /> },
   { id: 'schedule', title: 'Schedule', icon: <TriggerIcon kind="schedule" /> },
   { id: 'key', title: 'Key trigger', icon: <TriggerIcon kind="key" /> },
+  { id: 'failure', title: 'Failure trigger', icon: <TriggerIcon kind="failure" /> },
 ] as const;
 
 /** The key of a new trigger's draft. No trigger has this name. */

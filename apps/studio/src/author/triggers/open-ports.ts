@@ -17,7 +17,7 @@ export interface OpenPort {
   readonly isEvent: boolean;
 }
 
-/** `none`: a schedule or a key trigger has no value for the port. */
+/** `none`: a trigger without a caller has no value for the port. */
 export type PortSource =
   | 'fixed'
   | 'event'
@@ -26,6 +26,7 @@ export type PortSource =
   | 'caller'
   | 'time'
   | 'change'
+  | 'failure'
   | 'none';
 
 type Signature = Pick<FunctionSummary, 'parameters' | 'optional'> &
@@ -57,7 +58,7 @@ export function openPortsOf(
   });
 }
 
-type Sourced = Pick<TriggerDetail, 'dag' | 'arguments' | 'key'> & {
+type Sourced = Pick<TriggerDetail, 'dag' | 'arguments' | 'key' | 'failure'> & {
   readonly http?: { readonly path: string } | undefined;
 };
 
@@ -68,6 +69,7 @@ export function sourceOf({ node, name, isEvent }: OpenPort, trigger: Sourced): P
   const { dag, http, arguments: fixed } = trigger;
   if (hasMember(dag === undefined ? fixed : fixed?.[node], name)) return 'fixed';
   if (trigger.key !== undefined) return isEvent || name === 'change' ? 'change' : 'none';
+  if (trigger.failure !== undefined) return isEvent || name === 'failure' ? 'failure' : 'none';
   if (http === undefined) return isEvent || name === 'scheduledAt' ? 'time' : 'none';
   if (isEvent) return 'event';
   if (name === 'request') return 'request';

@@ -7,7 +7,7 @@ import type {
 } from '@stormglass/contract';
 import { type ConsistencyLevel, NAME_PATTERN, parseJsonText } from '@stormglass/core';
 import type { Subject } from '../../base/address/addresses.ts';
-import { kindOf, targetOf, type TriggerKind } from './trigger-texts.ts';
+import { kindOf, targetOf, type TriggerKind, watchedOf } from './trigger-texts.ts';
 
 export interface TriggerForm {
   readonly name: string;
@@ -30,6 +30,8 @@ export interface TriggerForm {
   readonly everySeconds: string;
   readonly at: string;
   readonly prefix: string;
+  /** Absent for the failures of all runs. */
+  readonly watched?: Subject | undefined;
   /** JSON text. */
   readonly arguments: string;
   readonly consistency: ConsistencyLevel | 'default';
@@ -38,7 +40,12 @@ export interface TriggerForm {
 export type FormErrors = Partial<Record<keyof TriggerForm, string>>;
 
 const HOUR_MS = 3_600_000;
-const DEFAULT_NAMES = { http: 'endpoint', schedule: 'schedule', key: 'changes' };
+const DEFAULT_NAMES = {
+  http: 'endpoint',
+  schedule: 'schedule',
+  key: 'changes',
+  failure: 'failures',
+};
 
 function unusedName(base: string, taken: readonly string[]): string {
   const stem = base.slice(0, 60);
@@ -94,6 +101,7 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
     }),
     ...(schedule && scheduleFields(schedule)),
     ...key,
+    ...(trigger.failure && { watched: watchedOf(trigger) }),
     name,
     arguments: trigger.arguments === undefined ? '' : JSON.stringify(trigger.arguments),
     consistency,
@@ -163,6 +171,9 @@ export const bodyOf = (form: TriggerForm, enabled: boolean): TriggerBody => ({
   ...(form.kind === 'schedule' && { schedule: scheduleOf(form) }),
   // Not trimmed, since a key may have spaces.
   ...(form.kind === 'key' && { key: { prefix: form.prefix } }),
+  ...(form.kind === 'failure' && {
+    failure: { ...(form.watched && { [form.watched.kind]: form.watched.name }) },
+  }),
   arguments: unlessBlank(form.arguments) === undefined ? undefined : fixedArgumentsOf(form),
   consistency: form.consistency === 'default' ? undefined : form.consistency,
   enabled,

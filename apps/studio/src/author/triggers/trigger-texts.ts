@@ -4,9 +4,10 @@ import type { Subject } from '../../base/address/addresses.ts';
 import { ageText } from '../../base/text/format-amount.ts';
 import { scheduleText } from '../../base/text/schedule-text.ts';
 
-export type TriggerKind = 'http' | 'schedule' | 'key';
+export type TriggerKind = 'http' | 'schedule' | 'key' | 'failure';
 
-export function kindOf({ http, key }: TriggerDetail): TriggerKind {
+export function kindOf({ http, key, failure }: TriggerDetail): TriggerKind {
+  if (failure !== undefined) return 'failure';
   if (key !== undefined) return 'key';
   return http === undefined ? 'schedule' : 'http';
 }
@@ -19,8 +20,15 @@ export const targetOf = (trigger: Pick<TriggerDetail, 'dag' | 'function'>): Subj
 export const targetText = ({ kind, name }: Subject): string =>
   kind === 'dag' ? name : `${name}()`;
 
-/** `POST /orders`, `weekdays 07:00`, `keys order:…` */
-export function triggerText({ http, schedule, key }: TriggerDetail, now: Date): string {
+/** The function or DAG whose failures a trigger takes; `undefined` if it takes all. */
+export const watchedOf = ({ failure = {} }: TriggerDetail): Subject | undefined =>
+  (failure.dag ?? failure.function) === undefined ? undefined : targetOf(failure);
+
+/** `POST /orders`, `weekdays 07:00`, `keys order:…`, `failures of order` */
+export function triggerText(trigger: TriggerDetail, now: Date): string {
+  const { http, schedule, key, failure } = trigger;
+  const watched = watchedOf(trigger);
+  if (failure !== undefined) return watched ? `failures of ${targetText(watched)}` : 'all failures';
   if (key !== undefined) return key.prefix === '' ? 'all keys' : `keys ${key.prefix}…`;
   return schedule === undefined ? `${http?.method} ${http?.path}` : scheduleText(schedule, now);
 }

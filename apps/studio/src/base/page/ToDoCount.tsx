@@ -8,7 +8,11 @@ const INTERVAL_MS = 15_000;
 
 export function ToDoCount() {
   const backend = useBackend();
-  const { value } = useRequest(['to do'], () => listRunGroups(backend, { limit: 1 }), INTERVAL_MS);
+  const { value } = useRequest(
+    ['to do'],
+    () => listRunGroups(backend, { limit: 1, needsPerson: true }),
+    INTERVAL_MS,
+  );
   const count = value === undefined ? 0 : value.suspended + value.failed;
   // Drawn by the style sheet, so that the link keeps its name.
   return (

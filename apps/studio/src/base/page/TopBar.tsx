@@ -22,6 +22,7 @@ import styles from './TopBar.module.css';
 
 /** It brings the library for queries, which the editor's first picture does without. */
 const ToDoCount = lazyComponent(async () => (await import('./ToDoCount.tsx')).ToDoCount);
+const HoldsBadge = lazyComponent(async () => (await import('./HoldsBadge.tsx')).HoldsBadge);
 const TrafficStatus = lazyComponent(
   async () => (await import('../traffic/TrafficStatus.tsx')).TrafficStatus,
 );
@@ -81,6 +82,7 @@ interface TopBarProps {
 export function TopBar({ section, title, tabs, entries, badge, children }: TopBarProps) {
   const hasServer = use(BackendContext) !== undefined;
   const isSignedOut = useAuth(({ status }) => status === 'signed-out');
+  const isSignedIn = useAuth(({ status }) => status === 'signed-in');
   const kind = useRoute(OF_SUBJECT)[1]?.['kind'];
   const hasMenu = title !== undefined;
   const Title = kind === 'd' ? DagHeading : Heading;
@@ -94,6 +96,7 @@ export function TopBar({ section, title, tabs, entries, badge, children }: TopBa
       tools={
         <>
           {hasServer && <TrafficIfSent />}
+          <Suspense>{isSignedIn && <HoldsBadge />}</Suspense>
           <span className={styles['badge']}>{badge ?? <ConnectionBadge />}</span>
           <Tools entries={entries} hasMenu={hasMenu} />
         </>

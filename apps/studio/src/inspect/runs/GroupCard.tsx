@@ -87,13 +87,15 @@ interface GroupCardProps {
   readonly startsExpanded: boolean;
   /** A small group near the top has its buttons before it is expanded. */
   readonly isNearTop: boolean;
+  /** Leaves out the runs that need nobody. */
+  readonly needsPerson: boolean;
 }
 
-export function GroupCard({ group, startsExpanded, isNearTop }: GroupCardProps) {
+export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: GroupCardProps) {
   const backend = useBackend();
   const mayChange = useMayChange();
   const heading = useId();
-  const [list] = useState(() => new Worklist(backend, group));
+  const [list] = useState(() => new Worklist(backend, group, needsPerson));
   const { rows, unloaded, isLoaded, problem } = useStore(list.state);
   const [isExpanded, setExpanded] = useState(startsExpanded);
   const [shown, setShown] = useState(FIRST_ROWS);

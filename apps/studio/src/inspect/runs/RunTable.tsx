@@ -25,7 +25,8 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
   const name = run.dag ?? `${run.function}()`;
   const version =
     run.dag === undefined ? Object.values(run.functionVersions ?? {})[0] : run.dagVersion;
-  const waiting = run.heldBy ? 'waits for a limit' : run.waits && waitingText(run.waits);
+  const kept = run.onHold === true ? 'on hold' : run.heldBy && 'waits for a limit';
+  const waiting = kept ?? (run.waits && waitingText(run.waits));
   const [input, output, level] = [
     inputText(run),
     waiting ?? outputText(run),

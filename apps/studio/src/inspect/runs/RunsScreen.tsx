@@ -1,5 +1,5 @@
 /** *Runs*: the list to work off, and the search of all runs. */
-import { listDags, listRunGroups } from '@stormglass/client';
+import { listDags, listInvocations, listRunGroups } from '@stormglass/client';
 import type { RunGroupList } from '@stormglass/contract';
 import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
@@ -12,7 +12,11 @@ import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectTabs } from '../../base/page/SubjectTabs.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { Select } from '../../base/ui/Select.tsx';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { MoveDialog } from '../../base/run/again/MoveDialog.tsx';
+import { Button } from '../../base/ui/Button.tsx';
 import { AllRuns } from './AllRuns.tsx';
+import { HoldButton, Holds } from './Holds.tsx';
 import { filterNames } from './RunFilters.tsx';
 import { ToDo } from './ToDo.tsx';
 import page from '../../base/page/Page.module.css';
@@ -23,7 +27,9 @@ const VIEWS = { 'to-do': 'To do', all: 'All runs' };
 
 /** Counting costs the server more as the runs grow: 100,000 of them add five seconds. */
 const intervalOf = (list: RunGroupList | undefined): number =>
-  POLL_INTERVAL_MS + (list ? list.suspended + list.failed + list.retried + list.dismissed : 0) / 20;
+  POLL_INTERVAL_MS +
+  (list ? list.suspended + list.failed + list.retried + list.dismissed + (list.hidden ?? 0) : 0) /
+    20;
 
 function Headline({ list: { suspended, failed } }: { readonly list: RunGroupList }) {
   if (suspended + failed === 0) return 'Nothing is left to do.';
@@ -66,15 +72,32 @@ function DagChoice() {
   );
 }
 
+function MoveButton({ dag }: { readonly dag: string }) {
+  const backend = useBackend();
+  const [isOpen, setOpen] = useState(false);
+  const { value } = useRequest(['waiting runs', dag], () =>
+    listInvocations(backend, { dag, status: 'suspended', limit: 1 }),
+  );
+  if (!useMayChange() || (value?.invocations.length ?? 0) === 0) return null;
+  return (
+    <>
+      <Button onPress={() => setOpen(true)}>Move to new code…</Button>
+      {isOpen && <MoveDialog runs={{ dag }} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
 /** With a `subject` it is that DAG's or function's tab *Runs*. */
 export function RunsScreen({ subject }: { readonly subject?: Subject }) {
   const backend = useBackend();
   const [path] = useLocation();
   const query = useAddressQuery();
   const scope = subject && { [subject.kind]: subject.name };
+  // A link to a group may be that of a run which needs nobody.
+  const needsPerson = !('group' in query) && query['hidden'] === undefined;
   const { value: list, problem } = useRequest(
-    ['run groups', scope],
-    () => listRunGroups(backend, { ...scope, limit: GROUPS_MAX }),
+    ['run groups', scope, needsPerson],
+    () => listRunGroups(backend, { ...scope, needsPerson, limit: GROUPS_MAX }),
     intervalOf,
   );
   // The view stays when its last filter is cleared, or its last run is settled.
@@ -102,6 +125,8 @@ export function RunsScreen({ subject }: { readonly subject?: Subject }) {
             Follow the newest run
           </Link>
         )}
+        {subject?.kind === 'dag' && <MoveButton dag={subject.name} />}
+        <HoldButton subject={subject} />
         <nav aria-label="Lists of runs" className={styles['views']}>
           {Object.entries(VIEWS).map(([id, title]) => (
             <Link
@@ -115,13 +140,16 @@ export function RunsScreen({ subject }: { readonly subject?: Subject }) {
         </nav>
         {subject === undefined && view === 'to-do' && <DagChoice />}
       </div>
+      <Holds subject={subject} />
       {view === 'all' ? <AllRuns scope={scope} /> : <RetryNotice problem={problem} />}
       {view !== 'all' && (list ?? problem) === undefined && (
         <p role="status" className={page['empty']}>
           Counting the runs…
         </p>
       )}
-      {view === 'to-do' && list !== undefined && <ToDo list={list} subject={subject} />}
+      {view === 'to-do' && list !== undefined && (
+        <ToDo key={String(needsPerson)} list={list} subject={subject} />
+      )}
     </Page>
   );
 }

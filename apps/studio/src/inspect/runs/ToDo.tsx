@@ -2,7 +2,7 @@
 import type { RunGroupList } from '@stormglass/contract';
 import { Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { Link } from 'wouter';
+import { Link, useLocation } from 'wouter';
 import { runsAddress, type Subject } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { countText } from '../../base/text/format-amount.ts';
@@ -23,6 +23,7 @@ export function ToDo({
   readonly subject?: Subject | undefined;
 }) {
   const { group: linked } = useAddressQuery();
+  const [path] = useLocation();
   const [shown, setShown] = useState({ list, groups: withGroups([], list) });
   if (shown.list !== list) setShown({ list, groups: withGroups(shown.groups, list) });
   useEffect(() => {
@@ -39,6 +40,7 @@ export function ToDo({
           key={group.id}
           group={group}
           startsExpanded={linked === undefined ? at < EXPANDED_GROUPS : group.id === linked}
+          needsPerson={list.hidden !== undefined}
           isNearTop={at < GROUPS_NEAR_TOP}
         />
       ))}
@@ -54,6 +56,13 @@ export function ToDo({
       )}
       {!list.exact && (
         <Notice tone="warning">Only the newest 500,000 failed runs are counted.</Notice>
+      )}
+      {(list.hidden ?? 0) > 0 && (
+        <p className={styles['settled']}>
+          {countText(list.hidden ?? 0, 'failed run needs', 'failed runs need')} nobody: a handler
+          has cleaned up, or the platform has refused the call.
+          <Link href={`${path}?view=to-do&hidden=1`}>Show them too</Link>
+        </p>
       )}
       {settled.length > 0 && (
         <p className={styles['settled']}>

@@ -80,9 +80,11 @@ export class Worklist {
   readonly #group: RunGroup;
   readonly #loadInTurn = oneAtATime();
   readonly #inspectInTurn = oneAtATime();
+  readonly #needsPerson: boolean | undefined;
   #limit = FIRST_RUNS;
 
-  constructor(client: Client, group: RunGroup) {
+  constructor(client: Client, group: RunGroup, needsPerson?: boolean) {
+    this.#needsPerson = needsPerson;
     this.#client = client;
     this.#group = group;
   }
@@ -96,7 +98,11 @@ export class Worklist {
       let unloaded = 0;
       do {
         const limit = Math.min(PAGE_MAX, this.#limit - invocations.length);
-        const page = await listRunsOfGroup(this.#client, this.#group.id, { limit, cursor });
+        const page = await listRunsOfGroup(this.#client, this.#group.id, {
+          limit,
+          cursor,
+          needsPerson: this.#needsPerson,
+        });
         if (!page.ok) return this.state.setState({ problem: page.problem });
         invocations.push(...page.value.invocations);
         ({ cursor } = page.value);

@@ -78,6 +78,7 @@
  *    A dry run's request may have a `hold`. A family has a record of the dry runs that use its keys.
  *    The history keeps the `digest` of an unsafe request with its response.
  *    A space has a table of its holds. A run may have `moves` and `unsaved`, and its family `renames`.
+ *    A trigger may be for a `failure`. Untold failures have records, and a run's note may say `isOfAlert`.
  *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
  *    The request of an accepted run may have a `requestLog`.
  *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.
