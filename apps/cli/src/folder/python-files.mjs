@@ -4,7 +4,7 @@ import { unreadable } from '../base/command-failure.mjs';
 import { isPythonTest, isScript, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';
 import { gitIgnoresIn } from './git-ignores.mjs';
 import { matcherOf } from './path-patterns.mjs';
-import { nearestRequirements, Requirements } from './requirements.mjs';
+import { nearestRequirements, remarksOnHiddenProject, Requirements } from './requirements.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
@@ -141,6 +141,7 @@ export class PythonFiles {
     );
     return [
       ...this.requirements.remarks,
+      ...remarksOnHiddenProject(this.#reader, this.#entry),
       ...leftOut.map(([path, why]) => `${path} is not deployed: ${why}.`),
       ...Array.from(new Set(withheld), ({ path, why }) =>
         hasSent(path)

@@ -78,6 +78,29 @@ test('a pyproject.toml gives the packages, unless a requirements.txt beside it n
   ).toBeUndefined();
 });
 
+test('a nearer pyproject.toml takes no packages from a function, unless it is chosen', () => {
+  const files = {
+    'functions/a.py': PY,
+    'functions/pyproject.toml': PROJECT,
+    'requirements.txt': 'six',
+  };
+  expect(sentWith(files).packages).toEqual({ six: '*' });
+  expect(bundleIn(folderWith(files)).remarks).toEqual([
+    expect.stringMatching(/^functions\/pyproject\.toml is not read, since requirements\.txt/u),
+  ]);
+  const chosen = { ...files, 'functions/requirements.txt': '' };
+  expect(Object.keys(sentWith(chosen).packages)).toEqual(['numpy', 'requests[socks]']);
+  expect(bundleIn(folderWith(chosen)).remarks).toEqual([]);
+});
+
+test("a project's package from a URL or a path stops no deploy", () => {
+  const files = { 'functions/a.py': PY, 'pyproject.toml': `${PROJECT}numpy = { git = "x" }` };
+  expect(sentWith(files).packages).toEqual({ 'requests[socks]': '*' });
+  expect(bundleIn(folderWith(files)).remarks).toEqual([
+    expect.stringMatching(/^pyproject\.toml:4: numpy is left out\. .*no URL/u),
+  ]);
+});
+
 test("uv's lock gives the versions and hashes of all that the server needs", () => {
   const { packages, hashes } = sentWith({
     'functions/pyproject.toml': PROJECT,
@@ -127,10 +150,6 @@ sha256 = "${sha(1).slice(7)}"
 
 test.each<[Files, object]>([
   [{ 'pyproject.toml': '[project]\ndependencies = ["a" "b"]' }, { line: 2, column: 21 }],
-  [
-    { 'pyproject.toml': `${PROJECT}numpy = { git = "x" }` },
-    { line: 4, detail: expect.stringContaining('no URL') },
-  ],
   [
     { 'pyproject.toml': PROJECT.replace('1.26', '2.4'), 'uv.lock': UV_LOCK },
     { file: 'uv.lock', detail: expect.stringContaining('lacks numpy>=2.4, so it is out of date') },

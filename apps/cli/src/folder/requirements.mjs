@@ -1,6 +1,6 @@
 // Reads a requirements.txt, or a pyproject.toml and its lock file, as the `packages` of a function.
 import { posix } from 'node:path';
-import { unreadable } from '../base/command-failure.mjs';
+import { CommandFailure, unreadable } from '../base/command-failure.mjs';
 import { textsAt } from '../base/toml.mjs';
 import { placeAt } from '../base/user-text.mjs';
 import { normalName, PROJECT_FILE, REQUIREMENTS_FILE } from './folder-layout.mjs';
@@ -18,6 +18,8 @@ const NAME = /^([a-z\d](?:[\w.-]*[a-z\d])?)\s*(?:\[([\w\s,.-]*)\])?\s*(.*)$/iu;
 const CLAUSE = /^(?:===?|[<>]=?|[!~]=)v?\d[\w.*+!-]*$/u;
 const INCLUDE = /^(-r|-c|--requirement|--constraint)[\s=]*(["']?)(.+)\2$/u;
 const LOCATED = /^(?:-e|--editable|[./~\\]|[a-z]:\\)|:\/\/|@|\.(?:whl|zip|tar\.gz)$/iu;
+const NO_LOCATION =
+  'The server installs no URL and no path. Name a package, or put the code into lib/.';
 /** These choose an index or a kind of file, which is up to the server's pip. */
 const OPTION_OF_PIP = new RegExp(
   '^(?:-[if]|--(?:(?:extra-)?index-url|no-index|find-links|trusted-host|pre|' +
@@ -70,25 +72,53 @@ function namesPackages(reader, file) {
 }
 
 /**
- * The nearest file that names packages. An empty requirements.txt counts if the pyproject.toml beside it
- * names none, since it keeps those of the folders above from a function.
+ * The nearest pyproject.toml or pylock.toml that names packages.
+ *
+ * @param {FolderReader} reader
+ * @param {string} entry
+ * @param {string} [top] the last folder to look in
+ */
+function nearestProject(reader, entry, top = '.') {
+  for (const file of filesFrom(reader, posix.dirname(entry), [PROJECT_FILE, STANDARD_LOCK])) {
+    if (posix.relative(top, file).startsWith('../')) break;
+    if (namesPackages(reader, file)) return file;
+  }
+  return undefined;
+}
+
+/**
+ * The file that names a function's packages. The nearest requirements.txt goes first, since version 1.0.0
+ * read no other. An empty one keeps the files of the folders above from a function.
  *
  * @param {FolderReader} reader
  * @param {string} entry the path of a function's source
  */
 export function nearestRequirements(reader, entry) {
-  /** @type {string | undefined} */
-  let empty;
-  for (const file of filesFrom(reader, posix.dirname(entry), [
-    REQUIREMENTS_FILE,
-    PROJECT_FILE,
-    STANDARD_LOCK,
-  ])) {
-    if (empty !== undefined && posix.dirname(empty) !== posix.dirname(file)) break;
-    if (namesPackages(reader, file)) return file;
-    if (file.endsWith(REQUIREMENTS_FILE)) empty = file;
+  const [list] = filesFrom(reader, posix.dirname(entry), [REQUIREMENTS_FILE]);
+  if (list !== undefined && namesPackages(reader, list)) return list;
+  return nearestProject(reader, entry, list && posix.dirname(list)) ?? list;
+}
+
+/**
+ * A sentence if a requirements.txt hides a nearer file, which its author may expect to count.
+ *
+ * @param {FolderReader} reader
+ * @param {string} entry
+ * @returns {string[]}
+ */
+export function remarksOnHiddenProject(reader, entry) {
+  const [list] = filesFrom(reader, posix.dirname(entry), [REQUIREMENTS_FILE]);
+  if (list === undefined || !namesPackages(reader, list)) return [];
+  try {
+    const nearer = nearestProject(reader, entry, posix.dirname(list));
+    if (nearer === undefined || posix.dirname(nearer) === posix.dirname(list)) return [];
+    const advice = `To choose it, put an empty ${REQUIREMENTS_FILE} beside it.`;
+    return [`${nearer} is not read, since ${list} names the packages. ${advice}`];
+  } catch (error) {
+    // A mistake in a file that does not count stops no deploy.
+    if (error instanceof CommandFailure) return [];
+    throw error;
   }
-  return empty;
 }
 
 export class Requirements {
@@ -173,7 +203,10 @@ export class Requirements {
     const [project, listAt] = [reader.toml(file), text.search(/dependencies/u)];
     for (const { name, line } of dependenciesOf(project)) {
       const place = { file, ...placeAt(text, Math.max(0, text.indexOf(name, listAt))) };
-      this.#add(line, place, this.#wanted);
+      // The project may have it for other code than its functions.
+      if (LOCATED.test(line.replace(/;.*/u, '').trim()))
+        this.remarks.add(`${file}:${place.line}: ${name} is left out. ${NO_LOCATION}`);
+      else this.#add(line, place, this.#wanted);
     }
     if (/^\s*\[\[tool\.(?:uv\.index|poetry\.source)\]\]/mu.test(text))
       this.remarks.add(
@@ -250,11 +283,7 @@ export class Requirements {
     const hashes = Array.from(text.matchAll(HASH), ([, hash = '']) => hash.toLowerCase());
     const [, written = '', marker] = /^([^;]*?)\s*(?:;(.*))?$/u.exec(plain.trim()) ?? [];
     if (marker !== undefined && !this.#applies(marker, place)) return;
-    if (LOCATED.test(written))
-      throw unreadable(
-        'The server installs no URL and no path. Name a package, or put the code into lib/.',
-        place,
-      );
+    if (LOCATED.test(written)) throw unreadable(NO_LOCATION, place);
     const [, name, extras = '', range = ''] = NAME.exec(written) ?? [];
     const clauses = range.replaceAll(/^\(|\)$|\s/gu, '').match(/[^,]+/gu) ?? [];
     if (name === undefined || !clauses.every((clause) => CLAUSE.test(clause)))
