@@ -34,8 +34,13 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
   const lost = new Set(scenario.machines === undefined ? [] : lostAttemptsIn(history));
   for (const entry of history)
     if (entry.kind === 'commit-refused') lost.add(`${entry.invocation}.${entry.attempt}`);
+  // A try that gets the fact of an earlier one has no answer of its own either.
   const excused = new Set(
-    history.filter((entry) => entry.kind === 'unanswered').map(({ invocation }) => invocation),
+    history.flatMap((entry) =>
+      entry.kind === 'unanswered' || (entry.kind === 'waited' && !entry.isAnswered)
+        ? [entry.invocation]
+        : [],
+    ),
   );
   const invocations = new Map<InvocationId, Invocation>();
   for (const steps of scenario.clients) {
