@@ -54,6 +54,10 @@ async function drawJar(studio: StudioDriver, onPicture: OnPicture): Promise<void
   await expect(page).toHaveURL(/[?&]key=jar/u);
   await expect(page.getByTestId('step-code')).toHaveCount(2);
   await onPicture('why');
+  await press('Repair it');
+  await studio.expectNote(/now Serializable/u);
+  await studio.fromRunMenu(label('Run two at once'));
+  await studio.expectNote(new RegExp(nextBlock(), 'u'));
 }
 
 async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promise<void> {

@@ -5,10 +5,11 @@ import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';
 import { Link, Redirect, useLocation } from 'wouter';
+import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
 import { useBackend } from '../base/backend/backend.ts';
 import { Button } from '../base/ui/Button.tsx';
 import { loadDialogWindow } from '../base/ui/Dialog.tsx';
-import { type DocumentPhase, useOpenDocument } from '../base/document/document-store.ts';
+import { type DocumentPhase, setLevel, useOpenDocument } from '../base/document/document-store.ts';
 import { createDocument, openDocument } from '../base/document/open-document.ts';
 import { placeNodes } from '../author/canvas/layout/tidy.ts';
 import { loadCodeEditor } from '../author/editor/load-code-editor.ts';
@@ -45,6 +46,19 @@ function useReloadedFunctions(): void {
     document.addEventListener('visibilitychange', onVisible);
     return () => document.removeEventListener('visibilitychange', onVisible);
   }, [backend]);
+}
+
+/** Raises the draft's level for *Repair it*, which asks by `?repair=level`. */
+function useLevelRepair(isOpen: boolean): void {
+  const isAsked = useAddressQuery()['repair'] === 'level';
+  useEffect(() => {
+    if (!isAsked || !isOpen) return;
+    setLevel('serializable');
+    changeQuery({ repair: undefined });
+    showNote(
+      'The draft is now Serializable: of two such runs, one starts again. Try Run two at once.',
+    );
+  }, [isAsked, isOpen]);
 }
 
 const Saving = lazy(async () => {
@@ -141,6 +155,7 @@ function Editor({ name }: { readonly name: string }) {
   const isOpen = phase.status === 'open';
   const [, navigate] = useLocation();
   useExampleArguments(name);
+  useLevelRepair(isOpen && openName === name);
   usePrefetchedEditor();
   useEffect(() => {
     // After a rename the address changes, but the document is already open.

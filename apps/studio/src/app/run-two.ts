@@ -6,7 +6,7 @@ import type { Backend } from '../base/backend/backend.ts';
 import { findMarkedRun } from '../base/backend/search-runs.ts';
 
 export interface TwoRuns {
-  /** The run to show: the one that has lost an update or failed, or else the later one. */
+  /** The run to show: the one that has lost an update, failed or started again, or else the later one. */
   readonly invocation: InvocationId;
   /** Set if an update of this key was lost, or the two have write skew on it. */
   readonly key?: Key;
@@ -24,6 +24,8 @@ async function markedRun(
   return (marked.ok && marked.value) || undefined;
 }
 
+const hasRestarted = (run: InvocationStatus | undefined): boolean => (run?.attempts ?? 1) > 1;
+
 function noteOf(runs: readonly (InvocationStatus | undefined)[]): string {
   if (runs.some((run) => run?.status === 'suspended')) return 'Two runs have started, and wait.';
   if (runs.some((run) => run?.status === 'failed'))
@@ -32,7 +34,7 @@ function noteOf(runs: readonly (InvocationStatus | undefined)[]): string {
     runs.some((run) => run?.marks?.['lost-update'] === undefined || run.marks.incomplete === true)
   )
     return 'Both runs are done. The history cannot tell whether they lost an update.';
-  return runs.some((run) => (run?.attempts ?? 1) > 1)
+  return runs.some(hasRestarted)
     ? 'No update was lost: one of the two runs started again.'
     : 'Both runs are done, and no update was lost this time.';
 }
@@ -56,6 +58,7 @@ export async function runTwo(
     const [mark] = [...(run?.marks?.['lost-update'] ?? []), ...(run?.marks?.['write-skew'] ?? [])];
     return run && mark ? { invocation: run.invocation, key: mark.key } : [];
   });
-  const invocation = runs.find((run) => run?.status === 'failed')?.invocation ?? last;
+  const shown = runs.find((run) => run?.status === 'failed') ?? runs.find(hasRestarted);
+  const invocation = shown?.invocation ?? last;
   return { ok: true, value: anomaly ?? { invocation, note: noteOf(runs) } };
 }

@@ -33,7 +33,7 @@ test('a draft runs in place of the published code, for its request alone', async
   expect(invocations[0]).not.toHaveProperty('draft');
 });
 
-test('concurrent invocations are real runs that overlap, so they can lose an update', async () => {
+test('[SCHED41] concurrent invocations are real runs that overlap, so they can lose an update', async () => {
   await using server = await makeTestApp();
   const source =
     "export default async (cloud) => cloud.put('n', ((await cloud.get('n')) ?? 0) + 1)";

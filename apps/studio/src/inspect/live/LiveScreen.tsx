@@ -6,13 +6,14 @@ import { Link, Redirect } from 'wouter';
 import { useStore } from 'zustand';
 import { draftForRun } from '../../author/saving/editor-draft.ts';
 import { Questions } from '../../author/saving/Questions.tsx';
-import { liveAddress, runsAddress } from '../../base/address/addresses.ts';
+import { editAddress, liveAddress, runsAddress } from '../../base/address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { useDocument, useOpenDocument } from '../../base/document/document-store.ts';
 import { levelOf } from '../../base/document/document.ts';
+import { hasDraft } from '../../base/document/open-document.ts';
 import { useHasPython } from '../../base/document/use-has-python.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
@@ -179,6 +180,10 @@ export function LiveScreen({ name }: { readonly name: string }) {
   }, [sentAtMs]);
   useCommandKeys({ leave: () => changeQuery({ present: undefined }) });
   usePageTitle(`Traffic of ${name}`);
+  if (problem?.status === 404 && dag === undefined && hasDraft(name))
+    return (
+      <Redirect replace to={editAddress(name)} state="Live needs a published DAG. Press Publish…" />
+    );
   if (problem !== undefined && (dag === undefined || problem.status === 404)) {
     return (
       <Page title={`Traffic of ${name}`} section="DAGs">
