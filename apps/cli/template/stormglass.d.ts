@@ -56,17 +56,23 @@ interface Cloud {
   put(key: string, value: Cloud.Value, options?: { ttlMs?: number }): Promise<void>;
   /**
    * Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the
-   * commit, the run starts again.
+   * commit, the run starts again. With keepTtl the new value expires when the old one would have.
    * @example await cloud.update('visits', (count = 0) => count + 1)
    */
   update<T = Cloud.Value>(
-    key: string, change: (value: T | undefined) => T | Promise<T>, options?: { ttlMs?: number },
+    key: string, change: (value: T | undefined) => T | Promise<T>, options?: { ttlMs?: number, keepTtl?: boolean },
   ): Promise<T>;
   /**
    * Puts the value unless the key has one. Of all callers exactly one gets true, at any level.
    * @example await cloud.putIfAbsent('name:ann', { id: 7 })
    */
   putIfAbsent(key: string, value: Cloud.Value, options?: { ttlMs?: number }): Promise<boolean>;
+  /**
+   * When the value that get returns expires, in ISO 8601; undefined if it does not, or is absent. It
+   * is a read of the key.
+   * @example await cloud.expiresAt('session:ann')
+   */
+  expiresAt(key: string): Promise<string | undefined>;
   /**
    * Joins a lattice value into a key without reading it first. Make one with cloud.lattice.
    * @example await cloud.merge('following:ann', cloud.lattice.set(['ben']))

@@ -343,3 +343,4 @@ export type { SentChunk } from './protocol/values/outbound.ts';
 export { NOT_THE_SINK } from './executor/cloud/call-commits.ts';
 export { isWithin, type KeyBounds, keysWithin, leastKeyOf, orderOf } from './ports/store.ts';
 export { replyOfQuery, replyOfQueryFailure } from './executor/cloud/call-queries.ts';
+export { droppedExpiryWarning, expiryText } from './executor/cloud/kept-expiry.ts';

@@ -2,7 +2,7 @@
  * Bodies of `/api/v1/triggers` (docs/triggers.md).
  */
 import * as z from 'zod';
-import { allLevels, KEY_LENGTH_MAX } from '@stormglass/core';
+import { allLevels, changeCauses, KEY_LENGTH_MAX } from '@stormglass/core';
 
 export const triggerMethods = [
   'GET',
@@ -52,8 +52,12 @@ const scheduleTrigger = z.union(
 );
 export type ScheduleTrigger = z.output<typeof scheduleTrigger>;
 
-/** The empty prefix watches every key. */
-const keyTrigger = z.strictObject({ prefix: z.string().max(KEY_LENGTH_MAX) });
+const keyTrigger = z.strictObject({
+  /** The empty prefix watches every key. */
+  prefix: z.string().max(KEY_LENGTH_MAX),
+  /** With it, the trigger runs once for each change that has one of these causes. */
+  on: z.array(z.enum(changeCauses)).min(1).max(changeCauses.length).optional(),
+});
 
 /** Takes the runs of one function or DAG, and of its handlers. Without either it takes all. */
 const failureTrigger = z
@@ -111,7 +115,7 @@ export const triggerDetail = z.object({
       z.object({ at: z.string() }),
     ])
     .optional(),
-  key: z.object({ prefix: z.string() }).optional(),
+  key: z.object({ prefix: z.string(), on: z.array(z.enum(changeCauses)).optional() }).optional(),
   failure: z.object({ dag: z.string().optional(), function: z.string().optional() }).optional(),
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(allLevels).optional(),

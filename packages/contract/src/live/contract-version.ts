@@ -65,6 +65,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A DAG's warning may have `plain` and `isOfEdges`, and its layout the marks that are intended.
  *     A function may have `hashes`, `blobs` and `keepWarm`.
  *     Indexes; `keys.queried`; `commit.refused` may say `isPhantom`.
+ *     A key trigger may have `on`.
  */
 export const CONTRACT_VERSION = 21;
 

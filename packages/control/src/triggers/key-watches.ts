@@ -2,7 +2,7 @@
  * Tells the storage nodes which prefixes a space's key triggers watch. A watch is set before its trigger is
  * saved, and ends after it, so a trigger that exists misses no change, whenever the controller dies.
  */
-import type { Failure } from '@stormglass/core';
+import { canonicalJson, type Failure } from '@stormglass/core';
 import type { Watch } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
@@ -15,9 +15,7 @@ interface KeyWatchesDependencies {
 }
 
 const watchesOf = (triggers: readonly Trigger[]): Watch[] =>
-  triggers.flatMap(({ id, key, enabled }) =>
-    key && enabled ? { trigger: id, prefix: key.prefix } : [],
-  );
+  triggers.flatMap(({ id, key, enabled }) => (key && enabled ? { trigger: id, ...key } : []));
 
 export class KeyWatches {
   readonly #deps: KeyWatchesDependencies;
@@ -31,8 +29,8 @@ export class KeyWatches {
   async add(triggers: readonly Trigger[]): Promise<Failure | undefined> {
     const added = watchesOf(triggers);
     if (added.length === 0) return undefined;
-    const isAdded = (one: Watch): boolean =>
-      added.some(({ trigger, prefix }) => trigger === one.trigger && prefix === one.prefix);
+    const texts = new Set(added.map((one) => canonicalJson(one)));
+    const isAdded = (one: Watch): boolean => texts.has(canonicalJson(one));
     return this.#set([...watchesOf(this.#deps.saved()).filter((one) => !isAdded(one)), ...added]);
   }
 

@@ -4,6 +4,7 @@
  */
 import {
   backOffMs,
+  canonicalJson,
   fail,
   invocationLevel,
   Limiter,
@@ -69,6 +70,24 @@ const pauseMsAfter = (failures: number): number => backOffMs(failures, 10, 1_000
 
 const turnNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`;
 
+/** A change with a cause is a run of its own, like a start. The others take turns by key. */
+const takesTurns = (note: StartNote | ChangeNote): boolean =>
+  note.kind === 'change' && note.cause === undefined;
+
+/** The bytes of memory for changes with a cause that wait for room in a space other than `main`. */
+const HELD_BYTES_MAX = 16 * 1024 * 1024;
+
+const heldBytesOf = ({ key, before = '', value = '' }: ChangeNote): number =>
+  1_024 + key.length + before.length + value.length;
+
+/** The argument of a trigger with `on`. The values go in as the text that was stored. */
+function changeText(key: string, { cause, before, value, by }: ChangeNote): string {
+  const members = Object.entries({ before, value, by: by && JSON.stringify(by) })
+    .filter(([, text]) => text !== undefined)
+    .map(([name, text]) => `,"${name}":${text}`);
+  return `${JSON.stringify({ key, cause }).slice(0, -1)}${members.join('')}}`;
+}
+
 export class NoteRuns {
   readonly #deps: NoteRunsDependencies;
   readonly #lineages: Lineages;
@@ -82,6 +101,9 @@ export class NoteRuns {
   readonly #submitting = new Set<Promise<unknown>>();
   /** By id, when each note was taken that is being delivered. */
   readonly #delivering = new Map<string, number>();
+  /** The ids of the changes with a cause that wait for room in this space, and their bytes. */
+  readonly #held = new Set<string>();
+  #heldBytes = 0;
   readonly #started = Promise.withResolvers<Scope>();
   #byId: ReadonlyMap<string, Trigger> = new Map();
 
@@ -102,7 +124,7 @@ export class NoteRuns {
         triggers.all().flatMap((one) => (one.key && one.enabled ? [[one.id, one]] : [])),
       );
       const hasEnded = ({ id, key }: Trigger): boolean =>
-        this.#byId.get(id)?.key?.prefix !== key?.prefix;
+        canonicalJson(this.#byId.get(id)?.key ?? null) !== canonicalJson(key ?? null);
       if (before.values().some(hasEnded)) triggers.watches.trim(signal);
     };
     signal.addEventListener('abort', triggers.onChange(index));
@@ -166,9 +188,10 @@ export class NoteRuns {
           return;
         }
         const isKnown = known.has(note.id);
-        if (note.kind === 'start') {
+        if (note.kind === 'start' || note.cause !== undefined) {
           if (isKnown) onDone(note);
-          else await this.#takeStart(scope, note, onDone);
+          else if (note.kind === 'start' || !this.#hold(scope, note, onDone))
+            await this.#takeStart(scope, note, onDone);
           return;
         }
         const submitted = this.#takeChange(scope, { note, isKnown, onDone, sinceMs });
@@ -178,8 +201,34 @@ export class NoteRuns {
     );
   }
 
+  /**
+   * Lets a change wait for room in a small space, without holding back the other spaces' notes. Returns false
+   * in `main`, and if too much waits: the change is then taken like a start, which a full space fails.
+   */
+  #hold(scope: Scope, note: ChangeNote, onDone: OnDone): boolean {
+    const { cluster } = this.#deps;
+    if (this.#held.has(note.id)) return true;
+    const bytes = heldBytesOf(note);
+    if (cluster.space === MAIN_SPACE || this.#heldBytes + bytes > HELD_BYTES_MAX) return false;
+    this.#held.add(note.id);
+    this.#heldBytes += bytes;
+    this.#submit(scope, note, () => undefined)
+      .then((isDone) => isDone && onDone(note))
+      .catch(cluster.ports.onBug)
+      .finally(() => {
+        this.#held.delete(note.id);
+        this.#heldBytes -= bytes;
+      });
+    return true;
+  }
+
+  /** Whether the note asks again while there is no room for its run. */
+  #waitsForRoom(note: StartNote | ChangeNote): boolean {
+    return takesTurns(note) || this.#held.has(note.id);
+  }
+
   /** Resolves when the start has its run, or is slowed: it must not hold back the notes behind it. */
-  #takeStart(scope: Scope, note: StartNote, onDone: OnDone): Promise<void> {
+  #takeStart(scope: Scope, note: StartNote | ChangeNote, onDone: OnDone): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#submit(scope, note, resolve)
       .then((isDone) => isDone && onDone(note))
@@ -268,7 +317,7 @@ export class NoteRuns {
         this.#submitting.delete(tried);
       }
     };
-    const line = note.kind === 'change' ? note.trigger : '';
+    const line = note.kind === 'change' && this.#waitsForRoom(note) ? note.trigger : '';
     if (!this.#lines.isBusy(line) && (await attempt()) === true) return true;
     return (await this.#lines.run(() => repeat(scope, attempt, pauseMsAfter), line)) === true;
   }
@@ -301,11 +350,11 @@ export class NoteRuns {
         : bound;
     let submitted = await submit();
     // A start that finds its line full waits among the suspended runs, and not before the others' notes.
-    if (note.kind === 'start' && !submitted.ok && submitted.failure.type === 'overloaded')
+    if (!this.#waitsForRoom(note) && !submitted.ok && submitted.failure.type === 'overloaded')
       submitted = await submit({ startAtMs: Math.floor(this.#deps.cluster.ports.nowMs()) });
     if (submitted.ok) return true;
     const { type, limit } = submitted.failure;
-    const isForGood = type === 'space-full' && (note.kind === 'start' || limit !== 'runs');
+    const isForGood = type === 'space-full' && (!this.#waitsForRoom(note) || limit !== 'runs');
     if (bound.ok && !isForGood) return undefined;
     // Without a history, an earlier delivery may have left a run that only storage still knows.
     const earlier = await this.#deps.cluster.gateway.recall(acceptedIdentity(id).key, id);
@@ -342,13 +391,15 @@ export class NoteRuns {
     return { origin, bound: { ...bound, value: { ...bound.value, startAtMs: atMs } } };
   }
 
-  /** `undefined` if no trigger watches the key any more. */
+  /** `undefined` if no trigger watches the key for this change any more. */
   #planOfChange(note: ChangeNote): Plan | undefined {
     const { catalog, triggers } = this.#deps;
-    const { by } = note;
+    const { by, cause } = note;
     const key = localName(note.key);
     const trigger = this.#byId.get(note.trigger);
     if (trigger?.key === undefined || !key.startsWith(trigger.key.prefix)) return undefined;
+    const { on } = trigger.key;
+    if (cause === undefined ? on !== undefined : on?.includes(cause) !== true) return undefined;
     const { kind, ...named } = trigger.target;
     const found = catalog.targetOf(makeProgram(kind, { ...named, version: 0 }, []));
     const target = found ?? { kind: 'function', name: named.name };
@@ -360,9 +411,15 @@ export class NoteRuns {
       target,
       consistency,
       trigger: trigger.name,
-      note: { by, change: turnNameOf(note) },
+      note: { by, ...(takesTurns(note) && { change: turnNameOf(note) }) },
     };
-    const change = { ref: key, change: JSON.stringify({ key, by }) };
+    if (note.isTooLarge === true) {
+      const detail = `The values of ${key} before and after its change have more than 16 MB together. Split the value, or use a trigger without "on".`;
+      return { origin, bound: fail({ type: 'value-too-large', detail }) };
+    }
+    const change = takesTurns(note)
+      ? { ref: key, change: JSON.stringify({ key, by }) }
+      : changeText(key, note);
     const bound = triggers.bind(trigger, ({ name, eventOf }) =>
       name === 'change' || eventOf !== undefined ? change : undefined,
     );

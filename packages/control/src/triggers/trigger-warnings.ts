@@ -46,7 +46,7 @@ function patternWarningOf(prefix: string): string | undefined {
   );
 }
 
-const MEMBERS_OF_CHANGE: ReadonlySet<string> = new Set(['key', 'value', 'by']);
+const MEMBERS_OF_CHANGE: ReadonlySet<string> = new Set(['key', 'value', 'by', 'cause', 'before']);
 
 /** By the port that a kind of trigger fills: what starts its runs, and what the port gets. */
 const FILLED = {

@@ -69,9 +69,9 @@ export const cloudMembers = {
     request: { hasEffect: false, isMail: false, step: 'put', verb: 'writes' },
   },
   update: {
-    type: '(key: string, change: (value: Value | undefined) => Value, options?: { ttlMs?: number }): Promise<Value>',
+    type: '(key: string, change: (value: Value | undefined) => Value, options?: { ttlMs?: number, keepTtl?: boolean }): Promise<Value>',
     description:
-      'Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again.',
+      'Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again. With keepTtl the new value expires when the old one would have.',
     example: "await cloud.update('visits', (count = 0) => count + 1)",
   },
   putIfAbsent: {
@@ -79,6 +79,12 @@ export const cloudMembers = {
     description:
       'Puts the value unless the key has one. Of all callers exactly one gets true, at any level.',
     example: "await cloud.putIfAbsent('name:ann', { id: 7 })",
+  },
+  expiresAt: {
+    type: '(key: string): Promise<string | undefined>',
+    description:
+      'When the value that get returns expires, in ISO 8601; undefined if it does not, or is absent. It is a read of the key.',
+    example: "await cloud.expiresAt('session:ann')",
   },
   merge: {
     type: '(key: string, lattice: Lattice): Promise<void>',

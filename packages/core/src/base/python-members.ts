@@ -52,13 +52,22 @@ export const pythonCloudMembers = {
   },
   update: {
     name: 'update',
-    type: '(key: str, change: Callable[[Any], Any], default: Any = None, *, ttl_ms: float | None = None) -> Any',
+    type: '(key: str, change: Callable[[Any], Any], default: Any = None, *, ttl_ms: float | None = None, keep_ttl: bool | None = None) -> Any',
+    description:
+      'Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again. With keep_ttl the new value expires when the old one would have.',
     example: 'cloud.update("visits", lambda count: count + 1, 0)',
   },
   putIfAbsent: {
     name: 'put_if_absent',
     type: '(key: str, value: Any, *, ttl_ms: float | None = None) -> bool',
     example: 'cloud.put_if_absent("name:ann", {"id": 7})',
+  },
+  expiresAt: {
+    name: 'expires_at',
+    type: '(key: str) -> str | None',
+    description:
+      'When the value that get returns expires, in ISO 8601; None if it does not, or is absent. It is a read of the key.',
+    example: 'cloud.expires_at("session:ann")',
   },
   merge: {
     name: 'merge',

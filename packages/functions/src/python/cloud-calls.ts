@@ -3,7 +3,7 @@
  * languages have the same checks, limits and JSON text.
  */
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
-import { makeCloud } from '../javascript/bridge/cloud.ts';
+import { keepTtlOf, makeCloud } from '../javascript/bridge/cloud.ts';
 import { decode } from '../javascript/bridge/decode.ts';
 import { connectHost, type HostCalls, type Operation } from '../javascript/bridge/host.ts';
 import { parseRequest } from '../javascript/calls/cloud-codec.ts';
@@ -78,7 +78,10 @@ export function requestOf(
     if (whole !== undefined && Array.isArray(given[0])) applied(cloud, 'delete', [given[0]]);
     const value = applied(cloud, method, argumentsOf(cloud, method, given));
     if (value instanceof Promise) value.catch(() => undefined);
-    return made[0] ?? { type: 'known', value };
+    const [request] = made;
+    const keepTtl = whole === 'update' ? keepTtlOf(given[2]) : undefined;
+    if (request?.type === 'put' && keepTtl !== undefined) return { ...request, keepTtl };
+    return request ?? { type: 'known', value };
   } catch (error) {
     if (whole !== undefined && error instanceof Error)
       error.message = error.message.replace(/^cloud\.\w+/u, () => `cloud.${whole.slice(0, 50)}`);

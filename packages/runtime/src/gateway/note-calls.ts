@@ -26,7 +26,13 @@ export interface NotePage {
 const nameOf = (note: NoteName): NoteName =>
   note.kind !== 'change'
     ? { kind: note.kind, id: note.id, space: note.space }
-    : { kind: note.kind, id: note.id, trigger: note.trigger, key: note.key };
+    : {
+        kind: note.kind,
+        id: note.id,
+        trigger: note.trigger,
+        key: note.key,
+        ...(note.cause && { cause: note.cause }),
+      };
 
 export class NoteCalls {
   readonly #ring: Ownership;

@@ -70,6 +70,8 @@ type MethodRequest = RequestsWith<{
     readonly keys: readonly Key[];
     readonly isWithPrevious?: true;
     readonly isValidated?: true;
+    /** It is `cloud.expiresAt`, and is answered with the time in place of the value. */
+    readonly isOfExpiry?: true;
   };
   siblings: { readonly key: Key; readonly isWithPrevious?: true };
   /** Answered as `values`: the JSON text of each key. */
@@ -81,6 +83,8 @@ type MethodRequest = RequestsWith<{
     readonly key: Key;
     readonly value: EncodedValue;
     readonly ttlMs?: number;
+    /** Only in an update. With `true`, the expiry of the value that it has read goes before `ttlMs`. */
+    readonly keepTtl?: boolean;
     readonly isValidated?: true;
   };
   delete: { readonly key: Key };

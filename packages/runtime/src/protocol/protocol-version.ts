@@ -36,6 +36,7 @@
  *     A function may have `hashes`, `blobs` and `keepWarm`. The messages and the topic of warming.
  *     `storage.indexes`; a scan may ask for `positions`, and a get be `isOfQuery`.
  *     A session may have `ranges`, which are validated and locked by names like keys.
+ *     A watch may have `on`, and its notes a `cause` with the values. A put may keep an `expiresAtMs`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -22,6 +22,8 @@ export const writeOperation = z.discriminatedUnion('type', [
     type: z.literal('put'),
     value: z.string(),
     ttlMs: z.number().optional(),
+    /** The expiry that an update keeps, in milliseconds since 1970. Never beside `ttlMs`. */
+    expiresAtMs: z.number().optional(),
     isValidated,
   }),
   z.object({ type: z.literal('delete') }),

@@ -244,7 +244,7 @@ export function buildNodeParts(
     reserve: (bytes) => admission.reserve(bytes),
     values: ownedValuesOf(values, admission, (capsule) => stability.pruned(capsule)),
     hotKeyWrites: options.hotKeyWrites ?? 0,
-    isWatched: (key) => outbox.watches.triggersOf(key).length > 0,
+    isWatched: (key) => outbox.watches.of(key).length > 0,
     isIndexed: (key) => indexes.covers(key),
     gossipMs: options.gossipMs,
     holderOf: options.holderOf ?? (() => undefined),

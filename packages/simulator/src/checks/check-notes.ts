@@ -8,6 +8,7 @@ import type { SimHistory } from '../history/history.ts';
 import {
   partsOfTouch,
   type RunSpan,
+  type SeenChange,
   startKeysOf,
   type StartStep,
   type TouchStep,
@@ -16,6 +17,7 @@ import {
 } from '../schedule/note-steps.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { queueKeyOf } from './check-accepted.ts';
+import { wrongChanges } from './check-each-change.ts';
 import { wrongSignal } from './check-signals.ts';
 import { type Meet, type PromiseName, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
@@ -76,12 +78,23 @@ function changesOf({ by, how }: TouchStep): number {
 const changesMaxOf = ({ touches }: Watched): number =>
   touches.reduce((sum, touch) => sum + changesOf(touch), 0);
 
+const seenBy = ({ name }: Watched, values: Values): readonly SeenChange[] =>
+  JSON.parse(values.get(watchKeysOf(name)[3]) ?? '[]');
+
 function* wrongRuns(watched: Watched, values: Values): Iterable<string> {
   const { name, key, trigger } = watched;
   const value = values.get(key) ?? 'null';
   const [, runs = '0', copy = 'null'] = watchKeysOf(name).map((one) => values.get(one));
   if (trigger.manner === 'off') {
     if (runs !== '0') yield `${name} has had ${runs} runs, although its trigger is off`;
+  } else if (trigger.manner === 'each') {
+    const now = value === 'null' ? null : Number(value);
+    yield* wrongChanges({
+      ...watched,
+      value: now,
+      runs: Number(runs),
+      seen: seenBy(watched, values),
+    });
   } else if (trigger.manner === 'echoes') {
     const wanted = value === 'null' ? 0 : START_LIMITS.depthMax;
     if (Number(runs) !== wanted) yield `${name} has had a chain of ${runs} runs`;
@@ -158,6 +171,17 @@ function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
   }
   meet('a trigger that is off does not run', isAnswered && trigger.manner === 'off');
   meet('a chain of changes ends after 16 runs', isAnswered && trigger.manner === 'echoes');
+  if (trigger.manner === 'each') {
+    const seen = seenBy(watched, values);
+    if (isAnswered && touches.some(({ version }) => version !== null) && seen.length === 0)
+      yield `${name} was changed, and has had no run`;
+    meet('each change has one run', seen.length > 2);
+    meet(
+      'an expiry is told with the value before',
+      seen.some(([cause]) => cause === 'expiry'),
+    );
+    return;
+  }
   if (trigger.manner === 'off' || trigger.manner === 'echoes') return;
   const calls = history.filter((entry) => entry.kind === 'service-call');
   const own = calls.filter((call) => call.changed === key && call.name === trigger.name);

@@ -99,6 +99,8 @@ export const PROMISES = {
   "a trigger sees a function's delete": 'SVC7',
   'a trigger sees a merge': 'SVC7',
   'a trigger sees an expiry': 'SVC7',
+  'each change has one run': 'SVC7',
+  'an expiry is told with the value before': 'SVC7',
   'a trigger sees a flush': 'SVC7',
   'a trigger sees an import': 'SVC7',
   'a trigger sees a validated commit': 'SVC7',

@@ -3,6 +3,7 @@
  */
 import { keyValueOf, type Submission } from '@stormglass/control';
 import {
+  changeCauses,
   type ConsistencyLevel,
   type InvocationId,
   must,
@@ -68,7 +69,10 @@ function watch({ triggers }: Services, step: WatchStep): Promise<Result<unknown>
     ...(manner === 'suspends'
       ? { dag: copyThenWait.name, arguments: { copy: values } }
       : { function: copier.name, arguments: values }),
-    key: { prefix: `${watchKeysOf(beside)[0]}/` },
+    key: {
+      prefix: `${watchKeysOf(beside)[0]}/`,
+      ...(manner === 'each' && { on: [...changeCauses] }),
+    },
     consistency: step.level,
     enabled: manner !== 'off',
   });

@@ -33,8 +33,9 @@ export interface WatchStep {
    * - `off`: the trigger is not enabled.
    * - `suspends`: each run waits for a year when it has done its work.
    * - `echoes`: each run changes its key again.
+   * - `each`: it has `on` with all causes, and each run adds its {@link SeenChange}.
    */
-  readonly manner?: 'off' | 'suspends' | 'echoes' | undefined;
+  readonly manner?: 'off' | 'suspends' | 'echoes' | 'each' | undefined;
 }
 
 /** Changes a key that the trigger of this name watches, if the client's `watch` was answered. */
@@ -111,6 +112,14 @@ export const watchKeysOf = (
 ];
 
 export type RunSpan = readonly [beganUs: number, endedUs: number, by: string | null];
+
+/** What a run of a trigger with `on` was told. It stands where the others have their {@link RunSpan}. */
+export type SeenChange = readonly [
+  cause: string,
+  before: number | null,
+  value: number | null,
+  atUs: number,
+];
 
 /** The trigger and the key in the name of a touch. */
 export function partsOfTouch(name: string): readonly [trigger: string, key: string] {

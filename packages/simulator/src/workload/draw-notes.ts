@@ -3,7 +3,7 @@
  */
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import type { TouchStep, WatchStep } from '../schedule/note-steps.ts';
+import { TOUCH_TTL_MS, type TouchStep, type WatchStep } from '../schedule/note-steps.ts';
 import type { ClientStep } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 
@@ -162,4 +162,32 @@ export function drawWatches(
     ...(drawChance(random, 0.25) ? [brief] : []),
     ...(drawChance(random, 0.18) ? [echo] : []),
   ];
+}
+
+/** A trigger with `on`. A key is often written again about when its value expires. */
+export function drawEachChange(
+  random: Random,
+  level: ConsistencyLevel,
+  bursts: Client,
+): readonly Client[] {
+  const workMs = drawOne(random, [1, 20, 300, 6_000]);
+  const touches = bursts.flatMap((wait, burst): Client => [
+    wait,
+    ...[1, 2, 3].flatMap((index): Client => {
+      const name = `each/${drawOne(random, ['cart', 'cart', `once${burst}-${index}`])}`;
+      const isDelete = name === 'each/cart' && drawChance(random, 0.25);
+      const way = drawWay(
+        random,
+        level,
+        isDelete ? [undefined] : [undefined, 'expiry', 'expiry', 'update'],
+      );
+      const nearExpiry = { min: TOUCH_TTL_MS - 30, max: TOUCH_TTL_MS + 60 };
+      const durationMs = way.how === 'expiry' ? drawInteger(random, nearExpiry) : 0;
+      return [
+        { do: 'touch', name, version: isDelete ? null : 10 * burst + index, ...way },
+        { do: 'wait', durationMs },
+      ];
+    }),
+  ]);
+  return [[{ do: 'watch', name: 'each', level, workMs, manner: 'each' }, ...touches]];
 }

@@ -54,9 +54,16 @@ export const copier: ScenarioFunction = {
   isOfServices: true,
   parameters: ['name', 'workMs', 'change', 'echoes'],
   *script(name, workMs, given, echoes) {
-    const { key, value = null, by } = isRecord(given) ? given : {};
+    const { key, value = null, by, cause, before = null } = isRecord(given) ? given : {};
     const [, rest] = partsOfTouch(String(key).slice(watchKeysOf('')[0].length));
     const [, runs, copy, spans] = watchKeysOf(String(name) + rest);
+    if (cause !== undefined) {
+      yield* work(Number(workMs));
+      const seen = JSON.stringify([cause, before, value, yield* nowUs()]);
+      yield* merge(spans, { kind: 'set', elements: [seen] });
+      yield* merge(runs, ONE);
+      return;
+    }
     if (Number(value) < 0) throw new Error('Planned.');
     const beganUs = yield* nowUs();
     yield* work(

@@ -14,7 +14,7 @@ import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawBudgets } from './draw-budgets.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
-import { drawSignals, drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
+import { drawEachChange, drawSignals, drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
 import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { drawExits, exitFunctions } from './exit-runs.ts';
@@ -95,6 +95,7 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
           waitUntil(atMs + 1_000),
         ]),
     ),
+    ...part('each change', 0.25, (own) => drawEachChange(own, level, burstsAtMs.map(waitUntil))),
   ];
   const budgets = drawBudgets(random.fork('budgets'));
   const isCrowded = budgets?.queue !== undefined;

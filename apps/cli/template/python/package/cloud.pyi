@@ -99,10 +99,11 @@ class Cloud:
         """
     def update(
         self, key: str, change: Callable[[Any], Any], default: Any = None, *,
-        ttl_ms: float | None = None
+        ttl_ms: float | None = None, keep_ttl: bool | None = None
     ) -> Any:
         """Puts change(value) and returns it. No update is lost, at any level: if the key has changed by
-        the commit, the run starts again.
+        the commit, the run starts again. With keep_ttl the new value expires when the old one would
+        have.
 
         >>> cloud.update("visits", lambda count: count + 1, 0)
         """
@@ -110,6 +111,12 @@ class Cloud:
         """Puts the value unless the key has one. Of all callers exactly one gets true, at any level.
 
         >>> cloud.put_if_absent("name:ann", {"id": 7})
+        """
+    def expires_at(self, key: str) -> str | None:
+        """When the value that get returns expires, in ISO 8601; None if it does not, or is absent. It
+        is a read of the key.
+
+        >>> cloud.expires_at("session:ann")
         """
     def merge(self, key: str, lattice: Lattice) -> None:
         """Joins a lattice value into a key without reading it first. Make one with cloud.lattice.

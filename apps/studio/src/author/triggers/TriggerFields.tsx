@@ -1,6 +1,7 @@
 /** The fields of a trigger's form, by kind. */
 import { listDags, listFunctions } from '@stormglass/client';
 import { type TriggerDetail, triggerMethods } from '@stormglass/contract';
+import { type ChangeCause, changeCauses } from '@stormglass/core';
 import { useId } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
@@ -9,6 +10,7 @@ import { levels } from '../../base/text/levels.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Field } from '../../base/ui/Field.tsx';
+import { Notice } from '../../base/ui/Notice.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { KeyChips } from './KeyChips.tsx';
 import { Row } from './Row.tsx';
@@ -269,19 +271,69 @@ export function ScheduleFields(props: FieldsProps) {
   );
 }
 
-export const KeyFields = (props: FieldsProps) => (
-  <TextRow
-    {...props}
-    name="prefix"
-    label="Key prefix"
-    placeholder="order:"
-    hint={
-      props.form.prefix === ''
-        ? 'Without a prefix, a change of any key starts a run.'
-        : 'Each put, merge, delete or expiry of such a key starts a run. Changes during that run become one more.'
-    }
-  />
-);
+const changeChoices = [
+  {
+    id: 'newest',
+    label: 'The newest state',
+    description: 'One run at a time for each key. Changes during a run become one more.',
+  },
+  {
+    id: 'each',
+    label: 'Each change',
+    description: 'One run for each, in no order, with its cause and the value before.',
+  },
+] as const;
+
+const CAUSE_LABELS = { write: 'Put or merge', delete: 'Delete', expiry: 'Expiry' };
+
+export function KeyFields(props: FieldsProps) {
+  const { form, errors, change } = props;
+  const { on } = form;
+  const mayChange = useMayChange();
+  const toggle = (cause: ChangeCause, isOn: boolean) =>
+    change({ on: changeCauses.filter((one) => (one === cause ? isOn : on?.includes(one))) });
+  return (
+    <>
+      <TextRow
+        {...props}
+        name="prefix"
+        label="Key prefix"
+        placeholder="order:"
+        hint={
+          form.prefix === ''
+            ? 'Without a prefix, a change of any key starts a run.'
+            : 'A change of a key that begins with it starts a run.'
+        }
+      />
+      <Row title="Runs for">
+        <Select
+          label="Runs for"
+          isLabelHidden
+          isDisabled={!mayChange}
+          choices={changeChoices}
+          value={on === undefined ? 'newest' : 'each'}
+          onChange={(id) => change({ on: id === 'each' ? (on ?? [...changeCauses]) : undefined })}
+        />
+        {on !== undefined && (
+          <div className={styles['wrapping']} role="group" aria-label="Causes">
+            {changeCauses.map((cause) => (
+              <label key={cause} className={styles['option']}>
+                <input
+                  type="checkbox"
+                  checked={on.includes(cause)}
+                  disabled={!mayChange}
+                  onChange={({ target }) => toggle(cause, target.checked)}
+                />
+                {CAUSE_LABELS[cause]}
+              </label>
+            ))}
+          </div>
+        )}
+        {errors.on !== undefined && <Notice tone="danger">{errors.on}</Notice>}
+      </Row>
+    </>
+  );
+}
 
 export function FailureFields({ form, change }: FieldsProps) {
   const { choices, find } = useTargets();

@@ -26,6 +26,7 @@ test.each<Omit<TriggerDetail, keyof typeof saved>>([
   { dag: 'd', schedule: { everyMs: 1_001 } },
   { function: 'f', key: { prefix: 'my order: ' } },
   { function: 'f', key: { prefix: '' } },
+  { function: 'f', key: { prefix: 'cart:', on: ['delete', 'expiry'] } },
   { dag: 'd', schedule: { at: '2027-01-04T12:00:00+02:00' } },
 ])('the form saves %j as it was', (body) => {
   const form = formOf({ ...saved, ...body }, now);

@@ -5,7 +5,12 @@ import type {
   TriggerBody,
   TriggerDetail,
 } from '@stormglass/contract';
-import { type ConsistencyLevel, NAME_PATTERN, parseJsonText } from '@stormglass/core';
+import {
+  type ChangeCause,
+  type ConsistencyLevel,
+  NAME_PATTERN,
+  parseJsonText,
+} from '@stormglass/core';
 import type { Subject } from '../../base/address/addresses.ts';
 import { kindOf, targetOf, type TriggerKind, watchedOf } from './trigger-texts.ts';
 
@@ -30,6 +35,8 @@ export interface TriggerForm {
   readonly everySeconds: string;
   readonly at: string;
   readonly prefix: string;
+  /** Absent for a trigger that sees only a key's newest state. */
+  readonly on?: ChangeCause[] | undefined;
   /** Absent for the failures of all runs. */
   readonly watched?: Subject | undefined;
   /** JSON text. */
@@ -159,6 +166,7 @@ export const errorsOf = (form: TriggerForm): FormErrors => ({
     name: 'Begin with a letter, and use at most 64 letters, digits, _ and -.',
   }),
   ...(form.target === undefined && { target: 'Choose what the trigger runs.' }),
+  ...(form.kind === 'key' && form.on?.length === 0 && { on: 'Choose at least one cause.' }),
   ...(fixedArgumentsOf(form) === undefined && { arguments: 'Type a JSON object, or nothing.' }),
   ...(form.kind === 'schedule' &&
     form.timing === 'every' &&
@@ -170,7 +178,7 @@ export const bodyOf = (form: TriggerForm, enabled: boolean): TriggerBody => ({
   ...(form.kind === 'http' && { http: httpOf(form) }),
   ...(form.kind === 'schedule' && { schedule: scheduleOf(form) }),
   // Not trimmed, since a key may have spaces.
-  ...(form.kind === 'key' && { key: { prefix: form.prefix } }),
+  ...(form.kind === 'key' && { key: { prefix: form.prefix, on: form.on } }),
   ...(form.kind === 'failure' && {
     failure: { ...(form.watched && { [form.watched.kind]: form.watched.name }) },
   }),

@@ -29,7 +29,10 @@ export function triggerText(trigger: TriggerDetail, now: Date): string {
   const { http, schedule, key, failure } = trigger;
   const watched = watchedOf(trigger);
   if (failure !== undefined) return watched ? `failures of ${targetText(watched)}` : 'all failures';
-  if (key !== undefined) return key.prefix === '' ? 'all keys' : `keys ${key.prefix}…`;
+  if (key !== undefined) {
+    const keys = key.prefix === '' ? 'all keys' : `keys ${key.prefix}…`;
+    return key.on === undefined ? keys : `${keys} on ${key.on.join(', ')}`;
+  }
   return schedule === undefined ? `${http?.method} ${http?.path}` : scheduleText(schedule, now);
 }
 

@@ -213,7 +213,7 @@ const isOptions = (value: unknown): value is object =>
 /**
  * Logs each option that a method does not have, once for a call. Throwing would break functions that
  * have always passed one.
- * @param known the method's only option, if it has one
+ * @param known the method's option, if it has one. `cloud.update` also has `keepTtl`
  */
 function warnOfOptions(slot: number, call: string, options: unknown, known?: string): void {
   if (!isOptions(options)) {
@@ -223,11 +223,14 @@ function warnOfOptions(slot: number, call: string, options: unknown, known?: str
   }
   const names = keysOf(options);
   for (let index = 0; index < names.length; index += 1) {
-    if (names[index] === known) continue;
+    const isUpdate = call === 'cloud.update';
+    if (names[index] === known || (isUpdate && names[index] === 'keepTtl')) continue;
     const remedy =
       known === undefined
         ? 'It has no options.'
-        : `Its only option is ${known}${known === 'at' || known === 'failed' ? '' : ', in milliseconds'}.`;
+        : isUpdate
+          ? 'Its options are keepTtl and ttlMs, in milliseconds.'
+          : `Its only option is ${known}${known === 'at' || known === 'failed' ? '' : ', in milliseconds'}.`;
     warnOnce(slot, `${call} ignores the option ${toText(names[index])}. ${remedy}`);
   }
 }
@@ -261,6 +264,12 @@ function put(
   );
 }
 
+/** The option `keepTtl` of an update; `undefined` if it is not given. */
+export function keepTtlOf(options: unknown): boolean | undefined {
+  const given = isOptions(options) && 'keepTtl' in options ? options.keepTtl : undefined;
+  return given === undefined ? undefined : !!given;
+}
+
 type Change = Parameters<typeof callChange>[1];
 
 function update(
@@ -277,12 +286,14 @@ function update(
     );
   }
   const ttlMs = ttlOf(slot, 'cloud.update', options);
+  const keepTtl = keepTtlOf(options);
+  const keeps = keepTtl === undefined ? undefined : toText(keepTtl);
   const bound = inAsyncContext(change as Change);
   return inTurn(slot, key, async () => {
     const before = await sendRequest(slot, 'get-validated', texts(key), readOne, line);
     const after = await callChange(key, bound, before);
     const text = encodeDefined('cloud.update', 'the new value', after);
-    await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing, line);
+    await sendRequest(slot, 'put-validated', [key, text, ttlMs, keeps], readNothing, line);
     return after;
   });
 }
@@ -595,6 +606,12 @@ export function makeCloud(
       update(slot, takeLine(ownUpdate), key, change, options),
     putIfAbsent: (key: unknown, value: unknown, options?: unknown) =>
       putIfAbsent(slot, takeLine(ownPutIfAbsent), key, value, options),
+    expiresAt: (key: unknown, options?: unknown) => {
+      const line = takeLine(ownExpiresAt);
+      checkKey('cloud.expiresAt', key);
+      warnOfOptions(slot, 'cloud.expiresAt', options);
+      return sendRequest(slot, 'get-expiry', texts(key), readOne, line);
+    },
     delete: (key: unknown, options?: unknown) => {
       const line = takeLine(ownDelete);
       checkKey('cloud.delete', key);
@@ -651,6 +668,7 @@ export function makeCloud(
   // User code may replace the members, so each method knows itself by these.
   const { get: ownGet, siblings: ownSiblings, list: ownList, put: ownPut, send: ownSend } = cloud;
   const { update: ownUpdate, putIfAbsent: ownPutIfAbsent, merge: ownMerge } = cloud;
+  const { expiresAt: ownExpiresAt } = cloud;
   const { delete: ownDelete, commit: ownCommit, query: ownQuery, count: ownCount } = cloud;
   noteCloud(cloud);
   return cloud;

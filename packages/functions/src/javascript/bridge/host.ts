@@ -23,8 +23,9 @@ export type DirectReply =
 
 /**
  * A method of `cloud`, as the bridge names it to the host. `-too` marks a read that belongs to the one
- * before it, `-many` an operand that crosses as one JSON array, and `-validated` a half of an update. `abort`
- * gives up a `fetch`, and `read` takes its streamed body. `chunk` is a step of the call's own response.
+ * before it, `-many` an operand that crosses as one JSON array, and `-validated` a half of an update.
+ * `get-expiry` is `cloud.expiresAt`. `abort` gives up a `fetch`, and `read` takes its streamed body.
+ * `chunk` is a step of the call's own response.
  */
 export type Operation =
   | CloudRequestType
@@ -32,6 +33,7 @@ export type Operation =
   | 'siblings-too'
   | 'merge-many'
   | 'get-validated'
+  | 'get-expiry'
   | 'put-validated'
   | 'abort'
   | 'read'

@@ -90,6 +90,8 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       return { type: 'get', keys: values.map(asText), isWithPrevious: true };
     case 'get-validated':
       return { type: 'get', keys: [asText(values[0])], isValidated: true };
+    case 'get-expiry':
+      return { type: 'get', keys: [asText(values[0])], isOfExpiry: true };
     case 'siblings-too':
       return { type: 'siblings', key: asText(values[0]), isWithPrevious: true };
     case 'siblings':
@@ -108,7 +110,11 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
     case 'put':
       return parsePut(values);
     case 'put-validated':
-      return { ...parsePut(values), isValidated: true };
+      return {
+        ...parsePut(values),
+        isValidated: true,
+        ...(values[3] !== undefined && { keepTtl: values[3] === 'true' }),
+      };
     case 'merge':
       return {
         type,

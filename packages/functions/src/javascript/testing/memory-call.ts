@@ -8,7 +8,13 @@ import {
   hmacSettings,
   type KeyIndex,
 } from '@stormglass/core';
-import { type CloudReply, type CloudRequest, NOT_THE_SINK } from '@stormglass/runtime';
+import {
+  type CloudReply,
+  type CloudRequest,
+  droppedExpiryWarning,
+  expiryText,
+  NOT_THE_SINK,
+} from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
 import { encode } from '../bridge/encode.ts';
 import { type GivenSecrets, secretsOf } from './given.ts';
@@ -73,6 +79,7 @@ export class MemoryCall {
   readonly #counts = new Map<string, number>();
   readonly #mail: EncodedValue[] = [];
   readonly #receivers = new Set<(message: EncodedValue) => void>();
+  #hasDroppedExpiry = false;
 
   constructor(options: MemoryCallOptions) {
     this.#options = options;
@@ -93,6 +100,11 @@ export class MemoryCall {
     if (refusal !== undefined) return doneOr(refusal);
     switch (request.type) {
       case 'get': {
+        if (request.isOfExpiry === true)
+          return {
+            status: 'values',
+            values: request.keys.map((key) => expiryText(keys.expiryOf(key))),
+          };
         const read = (key: string) => (isUpdate ? keys.getForUpdate(key) : keys.get(key));
         return { status: 'values', values: request.keys.map(read) };
       }
@@ -106,6 +118,8 @@ export class MemoryCall {
       case 'count':
         return answerQuery(keys, this.#options.given.indexes, request);
       case 'put':
+        if (isUpdate) this.#warnOfDroppedExpiry(request);
+        return doneOr(keys.write(request));
       case 'merge':
       case 'delete':
         return doneOr(keys.write(request));
@@ -149,6 +163,12 @@ export class MemoryCall {
       default:
         return request satisfies never;
     }
+  }
+
+  #warnOfDroppedExpiry({ key, ttlMs, keepTtl }: RequestOf<'put'>): void {
+    if ((keepTtl ?? ttlMs) !== undefined || this.#hasDroppedExpiry) return;
+    this.#hasDroppedExpiry = this.#options.keys.expiryOf(key) !== undefined;
+    if (this.#hasDroppedExpiry) this.log('warn', droppedExpiryWarning(key));
   }
 
   async #invoke({ name, values }: RequestOf<'invoke'>): Promise<CloudReply> {

@@ -41,6 +41,8 @@ export class MemoryKeys {
   #journal: Write[] | undefined;
   /** By key, the entry that the last update has read. */
   readonly #readForUpdate = new Map<Key, Entry | undefined>();
+  /** By key, the expiry that the last update has read. A fork shares it, for the writes that it brings back. */
+  #expiriesRead = new Map<Key, number | undefined>();
 
   get(key: Key): EncodedValue | undefined {
     const capsule = this.#held(key);
@@ -49,7 +51,13 @@ export class MemoryKeys {
 
   getForUpdate(key: Key): EncodedValue | undefined {
     this.#readForUpdate.set(key, this.#entries.get(key));
+    this.#expiriesRead.set(key, this.expiryOf(key));
     return this.get(key);
+  }
+
+  /** When the key's value expires, in milliseconds since 1970. */
+  expiryOf(key: Key): number | undefined {
+    return this.#held(key) && this.#entries.get(key)?.expiresAtMs;
   }
 
   /** The failure of an update's put, if the key was written during its `change`. */
@@ -73,18 +81,19 @@ export class MemoryKeys {
 
   write(write: Write): Failure | undefined {
     let failure: Failure | undefined;
-    if (write.type === 'put') failure = this.#put(write.key, write.value, write.ttlMs);
+    if (write.type === 'put') failure = this.#put(write);
     else if (write.type === 'merge') failure = this.#merge(write.key, write.operand);
     else this.#entries.delete(write.key);
     if (failure === undefined) this.#journal?.push(write);
     return failure;
   }
 
-  #put(key: Key, value: EncodedValue, ttlMs?: number): Failure | undefined {
+  #put({ key, value, ttlMs, keepTtl }: Extract<Write, { type: 'put' }>): Failure | undefined {
     const kind = this.#held(key)?.kind ?? 'register';
     if (kind !== 'register') return mismatchFailure(key, { held: kind, offered: 'register' });
     const capsule = registerOf({ ...this.#stamp(), context: EMPTY_CLOCK, value });
-    this.#entries.set(key, { capsule, expiresAtMs: ttlMs && Date.now() + ttlMs });
+    const keptMs = keepTtl === true ? this.#expiriesRead.get(key) : undefined;
+    this.#entries.set(key, { capsule, expiresAtMs: keptMs ?? (ttlMs && Date.now() + ttlMs) });
     return undefined;
   }
 
@@ -103,6 +112,7 @@ export class MemoryKeys {
     const writes: Write[] = [];
     keys.#entries = new Map(this.#entries);
     keys.#count = this.#count;
+    keys.#expiriesRead = this.#expiriesRead;
     keys.#journal = writes;
     const keep = () => writes.map((write) => this.write(write)).find((failure) => failure);
     const isStale = () =>

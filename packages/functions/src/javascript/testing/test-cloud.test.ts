@@ -113,6 +113,28 @@ test('secrets are those that the test gives', async () => {
   await expect(cloud.hmac('PAY', 'a')).rejects.toThrow(/secrets: \{ PAY \}/u);
 });
 
+test('[NOTE8] an update keeps an expiry if told so, and warns once if it drops one unasked', async () => {
+  vi.useFakeTimers({ now: 0 });
+  const lines: string[] = [];
+  const cloud = testCloud({ log: (_level, text) => lines.push(text) });
+  for (const key of ['kept', 'meant', 'a', 'b']) await cloud.put(key, 1, { ttlMs: 1_000 });
+  await vi.advanceTimersByTimeAsync(400);
+  for (const key of ['kept', 'new'])
+    await cloud.update(key, () => 2, { keepTtl: true, ttlMs: 5_000 });
+  await cloud.update('meant', () => 2, { keepTtl: false });
+  for (const key of ['a', 'b']) await cloud.update(key, () => 2);
+  expect(
+    await Promise.all(['kept', 'new', 'meant', 'a', 'none'].map((key) => cloud.expiresAt(key))),
+  ).toEqual([
+    '1970-01-01T00:00:01.000Z',
+    '1970-01-01T00:00:05.400Z',
+    undefined,
+    undefined,
+    undefined,
+  ]);
+  expect(lines).toEqual([expect.stringContaining('dropped the expiry of a,')]);
+});
+
 test('an option that a method lacks is logged once, and the call goes on', async () => {
   const lines: string[] = [];
   const cloud = testCloud({ log: (level, text) => lines.push(`${level} ${text}`) });

@@ -138,7 +138,13 @@ class Cloud:
         self._ask("put", key, value, _given(ttlMs=ttl_ms))
 
     def update(
-        self, key: str, change: Callable[[Any], Any], default: Any = None, *, ttl_ms: float | None = None
+        self,
+        key: str,
+        change: Callable[[Any], Any],
+        default: Any = None,
+        *,
+        ttl_ms: float | None = None,
+        keep_ttl: bool | None = None,
     ) -> Any:
         if not callable(change):
             raise TypeError(
@@ -147,7 +153,7 @@ class Cloud:
 
         def update() -> Any:
             value = change(self._one("get for update", key, default=default))
-            self._ask("put for update", key, value, _given(ttlMs=ttl_ms))
+            self._ask("put for update", key, value, _given(ttlMs=ttl_ms, keepTtl=keep_ttl))
             return value
 
         return self._in_turn(key, update)
@@ -160,6 +166,9 @@ class Cloud:
             return True
 
         return self._in_turn(key, put)
+
+    def expires_at(self, key: str) -> str | None:
+        return self._one("expiresAt", key)
 
     def merge(self, key: str, lattice: Lattice) -> None:
         self._ask("merge", key, [lattice.kind, lattice.content] if type(lattice) is Lattice else None)

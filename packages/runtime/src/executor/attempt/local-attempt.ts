@@ -150,6 +150,10 @@ export interface Call extends CallId {
   lists?: StepQueue;
   /** Made at the first update. By key, the version of the session's own write when the update read it. */
   updates?: Map<Key, VectorClock>;
+  /** By key, when the value that its last update has read expires, in milliseconds since 1970. */
+  expiries?: Map<Key, number>;
+  /** Its log has the warning that an update has dropped an expiry. */
+  hasDroppedExpiry?: true;
   /** Made at the first chunk. */
   stream?: Streaming;
   /** It has made an unsafe request. */

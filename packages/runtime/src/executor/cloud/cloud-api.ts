@@ -51,6 +51,7 @@ import { duringUpgrade } from './during-upgrade.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
 import { mustTakeTurn, takeTurn } from './in-turn.ts';
+import { expiryText, keptExpiryMs, onReadForUpdate } from './kept-expiry.ts';
 import { type KeyLister, LISTED_KEYS_TRACED_MAX } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
 import { awaited, type Call, type Callings, type LocalAttempt } from '../attempt/local-attempt.ts';
@@ -73,7 +74,7 @@ type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
 type Asked = Pick<
   MessageOf<'cache.get'>,
   'together' | 'allSiblings' | 'isValidated' | 'isOfQuery' | 'line'
->;
+> & { readonly isOfExpiry?: true | undefined };
 /** The line of a request in the function's source, for its events. */
 type Line = number | undefined;
 type Get = Extract<CloudRequest, { type: 'get' }>;
@@ -146,7 +147,7 @@ export class CloudApi {
     // The last release would misread a run line that has this field.
     const line = askedAt > 0 && this.#options.ports.isUpgrading?.() !== true ? askedAt : undefined;
     const { space, writeBudget } = call.local;
-    const refused = writeBudget?.take(request);
+    const refused = this.#refusalDuringUpgrade(request) ?? writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
       this.#accept(
@@ -157,6 +158,14 @@ export class CloudApi {
         line,
       );
     }
+  }
+
+  /** A retry of the run on a machine of the last release would drop the expiry, or lack the method. */
+  #refusalDuringUpgrade(request: CloudRequest): Failure | undefined {
+    const isNew =
+      request.type === 'put' ? request.keepTtl : request.type === 'get' && request.isOfExpiry;
+    if (isNew !== true || this.#options.ports.isUpgrading?.() !== true) return undefined;
+    return duringUpgrade(request.type === 'put' ? 'update with "keepTtl"' : 'expiresAt');
   }
 
   #accept(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
@@ -371,7 +380,7 @@ export class CloudApi {
     line: Line,
   ): void {
     const { key } = request;
-    const write = operationOf(request);
+    const write = operationOf(call, request);
     const { ports, address } = this.#options;
     ports.transport.send(this.#cache, { type: 'cache.prefetch', from: address, key });
     // A refusal that can be foreseen goes to the put itself, where the function can catch it.
@@ -389,7 +398,7 @@ export class CloudApi {
 
   #replace(call: Call, request: Replacement, reply: Reply, line: Line): void {
     const isAlone = call.writesWaiting === 0;
-    this.#write(call, request.key, operationOf(request), line, reply);
+    this.#write(call, request.key, operationOf(call, request), line, reply);
     // Puts that the function does not await one by one overlap anyway.
     if (!isAlone || call.writesWaiting === 0) return;
     call.waitedPuts += 1;
@@ -423,9 +432,7 @@ export class CloudApi {
     }
     switch (request.type) {
       case 'get':
-        this.#read(call, request, line, reply, (found) =>
-          this.#valuesFor(call.session, request.keys, found),
-        );
+        this.#read(call, request, line, reply, (found) => this.#answerOfGet(call, request, found));
         break;
       case 'siblings':
         this.#read(
@@ -540,6 +547,17 @@ export class CloudApi {
     }
   }
 
+  #answerOfGet(call: Call, request: Get, found: readonly CapsuleOrAbsent[]): Values {
+    const { keys, isValidated, isOfExpiry } = request;
+    if (isValidated === true || isOfExpiry === true) {
+      const key = keys[0] ?? '';
+      const expiresAtMs = expiryFor(call.session, key, found[0] ?? 'absent');
+      if (isOfExpiry === true) return [expiryText(expiresAtMs)];
+      onReadForUpdate(call, key, expiresAtMs);
+    }
+    return this.#valuesFor(call.session, keys, found);
+  }
+
   #valuesFor(session: Session, keys: readonly Key[], found: readonly CapsuleOrAbsent[]): Values {
     const { valueFor } = this.#options.strategies;
     return found.map((one, index) => valueFor(session, keys[index] ?? '', one));
@@ -648,13 +666,14 @@ export class CloudApi {
       isWithPrevious,
       allSiblings,
       isValidated,
+      isOfExpiry,
     }: Omit<Get, 'type'> & Pick<Asked, 'allSiblings'>,
     line: Line,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
     if (isWithPrevious !== true) call.readGroup += 1;
-    const asked = { together: call.readGroup, allSiblings, isValidated, line };
+    const asked = { together: call.readGroup, allSiblings, isValidated, isOfExpiry, line };
     if (call.keyOrder === undefined) this.#sendRead(call, keys, asked, reply, valuesOf);
     else call.keyOrder.read(keys, () => this.#sendRead(call, keys, asked, reply, valuesOf));
   }
@@ -662,7 +681,7 @@ export class CloudApi {
   #sendRead(
     call: Call,
     keys: readonly Key[],
-    { together, allSiblings, isValidated, isOfQuery, line }: Asked,
+    { together, allSiblings, isValidated, isOfQuery, isOfExpiry, line }: Asked,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
@@ -695,6 +714,8 @@ export class CloudApi {
           (call.updates ??= new Map()).set(key, versionOf(base.writes.get(key)));
       if (result.restart !== undefined) this.#options.restart(call, result.restart);
       else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
+      // A large set would be answered with its text.
+      else if (isOfExpiry === true) reply({ status: 'values', values: valuesOf(result.found) });
       else {
         this.#withValues(result.found, valuesOf, {
           local: call.local,
@@ -831,10 +852,18 @@ function isOvertaken({ updates, session }: Call, key: Key, write: WriteOperation
   return read !== undefined && !clocksEqual(read, versionOf(session.writes.get(key)));
 }
 
-function operationOf(request: Replacement): WriteOperation {
+function operationOf(call: Call, request: Replacement): WriteOperation {
   if (request.type === 'delete') return { type: 'delete' };
   const { type, value, ttlMs, isValidated } = request;
-  if (isValidated === true) return { type, value, ttlMs, isValidated };
+  if (isValidated === true) {
+    const expiresAtMs = keptExpiryMs(call, request);
+    return {
+      type,
+      value,
+      isValidated,
+      ...(expiresAtMs === undefined ? { ttlMs } : { expiresAtMs }),
+    };
+  }
   return ttlMs === undefined ? { type, value } : { type, value, ttlMs };
 }
 

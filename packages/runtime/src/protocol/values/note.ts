@@ -3,7 +3,7 @@
  * changes leave one.
  */
 import * as z from 'zod';
-import { allLevels } from '@stormglass/core';
+import { allLevels, changeCauses } from '@stormglass/core';
 
 const ofRun = {
   /** The id of the run that the note asks for. */
@@ -50,7 +50,7 @@ export type SignalNote = z.infer<typeof signalNote>;
 export const commitNote = z.discriminatedUnion('kind', [startNote, signalNote]);
 export type CommitNote = z.infer<typeof commitNote>;
 
-/** The latest change of a watched key, for one trigger. */
+/** A change of a watched key, for one trigger. Without a `cause` it stands for all changes so far. */
 const changeNote = z.object({
   kind: z.literal('change'),
   ...ofRun,
@@ -60,6 +60,12 @@ const changeNote = z.object({
   key: z.string(),
   /** Absent after an expiry, or a write through the API. */
   by: z.string().optional(),
+  /** These three are for a trigger with `on`. The values are JSON text, and absent where the key has none. */
+  cause: z.enum(changeCauses).optional(),
+  before: z.string().optional(),
+  value: z.string().optional(),
+  /** The values are left out, and the run fails. */
+  isTooLarge: z.boolean().optional(),
 });
 export type ChangeNote = z.infer<typeof changeNote>;
 
@@ -70,7 +76,7 @@ export type Note = z.infer<typeof note>;
 export const noteName = z.discriminatedUnion('kind', [
   startNote.pick({ kind: true, id: true, space: true }),
   signalNote.pick({ kind: true, id: true, space: true }),
-  changeNote.pick({ kind: true, id: true, trigger: true, key: true }),
+  changeNote.pick({ kind: true, id: true, trigger: true, key: true, cause: true }),
 ]);
 export type NoteName = z.infer<typeof noteName>;
 
@@ -85,5 +91,9 @@ export const noteCursor = z.object({
 export type NoteCursor = z.infer<typeof noteCursor>;
 
 /** A key trigger as storage knows it. The prefix is local to its space. */
-export const watch = z.object({ trigger: z.string(), prefix: z.string() });
+export const watch = z.object({
+  trigger: z.string(),
+  prefix: z.string(),
+  on: z.array(z.enum(changeCauses)).optional(),
+});
 export type Watch = z.infer<typeof watch>;

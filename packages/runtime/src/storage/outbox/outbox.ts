@@ -12,16 +12,18 @@ import {
   segmentOfId,
   siblingsOf,
   type SpaceId,
+  valueChangesOf,
   valueOf,
   versionOf,
 } from '@stormglass/core';
 import { noteIdOf } from '../../messaging/note-id.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { failureOfRefusal, ignoreRefusal } from '../../ports/store.ts';
-import type { Note, NoteName } from '../../protocol/values/note.ts';
+import type { ChangeNote, Note, NoteName } from '../../protocol/values/note.ts';
 import type { MergeRequest } from '../admission/storage-requests.ts';
 import {
   changeNoteKeyOf,
+  eachChangeNoteKeyOf,
   notePrefixOf,
   signalNoteKeyOf,
   startNoteKeyOf,
@@ -29,6 +31,9 @@ import {
 import type { GroupCommit, Saved } from '../values/group-commit.ts';
 import { type EncodedNote, NOTE_PAGE, NoteFeed, type NoteFeedOptions } from './note-feed.ts';
 import { Watches } from './watches.ts';
+
+/** The characters of both values of a change, so that its note fits into a frame between machines. */
+const CHANGE_LENGTH_MAX = 16 * 1024 * 1024;
 
 interface OutboxOptions extends NoteFeedOptions {
   readonly ports: Pick<Ports, 'clock'>;
@@ -47,10 +52,16 @@ interface Check {
   isReplaced: boolean;
 }
 
-const storeKeyOfNote = (name: NoteName): string =>
-  name.kind === 'change'
+function storeKeyOfNote(name: NoteName): string {
+  if (name.kind !== 'change')
+    return (name.kind === 'start' ? startNoteKeyOf : signalNoteKeyOf)(name.space, name.id);
+  return name.cause === undefined
     ? changeNoteKeyOf(name.trigger, name.key)
-    : (name.kind === 'start' ? startNoteKeyOf : signalNoteKeyOf)(name.space, name.id);
+    : eachChangeNoteKeyOf(name.trigger, name.id, name.key);
+}
+
+const isReplaceable = (name: NoteName): boolean =>
+  name.kind === 'change' && name.cause === undefined;
 
 /** A commit that repeats a flushed write adds only dependencies, and a delete may find nothing to delete. */
 const isChange = ({ before, after }: Change): boolean =>
@@ -84,25 +95,44 @@ export class Outbox {
   }
 
   /** The notes that a write leaves; `undefined` if it leaves none. */
-  notesOf(
-    change: Change,
-    { invocation, depth = 0, watch }: MergeRequest,
-  ): EncodedNote[] | undefined {
-    const { key } = change;
-    // A trigger that puts back what it has tidied must come to an end. Other triggers see every put.
-    const triggers = this.watches
-      .triggersOf(key)
-      .filter((trigger) => trigger !== watch || !keepsValue(change));
-    if (triggers.length === 0 || !isChange(change)) return undefined;
+  notesOf(change: Change, request: MergeRequest): EncodedNote[] | undefined {
+    const { key, before, after } = change;
+    const watches = this.watches.of(key);
+    if (watches.length === 0 || !isChange(change)) return undefined;
     const { address, term, ports } = this.#options;
+    const { invocation, depth = 0, watch, isExpiry = false } = request;
     const by =
       invocation === undefined || isWriteId(invocation) ? undefined : segmentOfId(invocation).run;
-    return triggers.map((trigger) => {
+    const nowMs = ports.clock.wallMs();
+    const changes = watches.some(({ on }) => on !== undefined)
+      ? valueChangesOf(before, after, { isExpiry, nowMs })
+      : [];
+    const noteOf = (trigger: string, more: Partial<ChangeNote>): EncodedNote => {
       this.#changes += 1;
       // Terms begin anew after an import, while the idempotency records of earlier notes stay.
-      const id = noteIdOf(`${address} ${term} ${this.#changes} ${ports.clock.wallMs()} ${trigger}`);
-      return this.encode({ kind: 'change', id, depth: depth + 1, trigger, key, by });
-    });
+      const id = noteIdOf(`${address} ${term} ${this.#changes} ${nowMs} ${trigger}`);
+      const note = { kind: 'change', id, depth: depth + 1, trigger, key, by, ...more } as const;
+      const length = (more.before?.length ?? 0) + (more.value?.length ?? 0);
+      return this.encode(
+        length > CHANGE_LENGTH_MAX
+          ? { ...note, before: undefined, value: undefined, isTooLarge: true }
+          : note,
+      );
+    };
+    const notes: EncodedNote[] = [];
+    for (const [trigger, own] of Map.groupBy(watches, (one) => one.trigger)) {
+      // A trigger that puts back what it has tidied must come to an end. Other triggers see every put.
+      const isEcho = trigger === watch && keepsValue(change);
+      if (!isEcho && own.some(({ on }) => on === undefined)) notes.push(noteOf(trigger, {}));
+      for (const one of changes) {
+        if (!own.some(({ on }) => on?.includes(one.cause) === true)) continue;
+        // The writer that has found a value due is not the cause of its expiry.
+        if (one.cause === 'expiry')
+          notes.push(noteOf(trigger, { ...one, by: undefined, depth: 1 }));
+        else if (!isEcho || one.before !== one.value) notes.push(noteOf(trigger, one));
+      }
+    }
+    return notes.length === 0 ? undefined : notes;
   }
 
   /** Call as notes of changes join a batch. Returns the function to call when that has ended. */
@@ -123,8 +153,8 @@ export class Outbox {
 
   /** Removes the notes, except those of changes that a newer note has replaced. */
   remove(names: readonly NoteName[], done: Saved): void {
-    const changes = names.filter(({ kind }) => kind === 'change');
-    const others = names.filter(({ kind }) => kind !== 'change').map(storeKeyOfNote);
+    const changes = names.filter(isReplaceable);
+    const others = names.filter((name) => !isReplaceable(name)).map(storeKeyOfNote);
     const removeWith = (keys: readonly string[]): void => {
       for (const name of names) this.feed.onRemoved(storeKeyOfNote(name), name.id);
       this.#options.groupCommit.remove([...others, ...keys], done);

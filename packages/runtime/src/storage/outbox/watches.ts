@@ -20,7 +20,7 @@ interface WatchesOptions {
 type Request = Pick<MessageOf<'storage.watch'>, 'space' | 'watches' | 'revision'>;
 type Outcome = Pick<MessageOf<'storage.watch-result'>, 'revision' | 'isSet' | 'failure'>;
 
-const NO_TRIGGERS: readonly string[] = [];
+const NO_WATCHES: readonly Watch[] = [];
 
 /** A key is looked up once for each length that a prefix has, however many watches there are. */
 class PrefixIndex {
@@ -32,13 +32,13 @@ class PrefixIndex {
     this.#lengths = [...new Set(watches.map(({ prefix }) => prefix.length))];
   }
 
-  triggersOf(name: string): readonly string[] {
-    let triggers = NO_TRIGGERS;
+  of(name: string): readonly Watch[] {
+    let watches = NO_WATCHES;
     for (const length of this.#lengths) {
       const found = length > name.length ? undefined : this.#byPrefix.get(name.slice(0, length));
-      if (found !== undefined) triggers = [...triggers, ...found.map(({ trigger }) => trigger)];
+      if (found !== undefined) watches = [...watches, ...found];
     }
-    return triggers;
+    return watches;
   }
 }
 
@@ -65,11 +65,11 @@ export class Watches {
     }
   }
 
-  /** The ids of the triggers that watch a qualified key. */
-  triggersOf(key: Key): readonly string[] {
-    if (this.#indexes.size === 0) return NO_TRIGGERS;
+  /** The watches of a qualified key. A trigger that is being changed may have two. */
+  of(key: Key): readonly Watch[] {
+    if (this.#indexes.size === 0) return NO_WATCHES;
     const { space, name } = unqualify(key);
-    return this.#indexes.get(space)?.triggersOf(name) ?? NO_TRIGGERS;
+    return this.#indexes.get(space)?.of(name) ?? NO_WATCHES;
   }
 
   set(request: Request, then: (outcome: Outcome) => void): void {

@@ -4,6 +4,8 @@
 import * as z from 'zod';
 import { storedLevel } from './fields.ts';
 
+const storedCause = z.enum(['write', 'delete', 'expiry']);
+
 export const outboxRecord = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('start'),
@@ -34,11 +36,17 @@ export const outboxRecord = z.discriminatedUnion('kind', [
     trigger: z.string(),
     key: z.string(),
     by: z.string().optional(),
+    cause: storedCause.optional(),
+    before: z.string().optional(),
+    value: z.string().optional(),
+    isTooLarge: z.boolean().optional(),
   }),
   z.object({
     kind: z.literal('watches'),
     revision: z.number(),
-    watches: z.array(z.object({ trigger: z.string(), prefix: z.string() })),
+    watches: z.array(
+      z.object({ trigger: z.string(), prefix: z.string(), on: z.array(storedCause).optional() }),
+    ),
   }),
 ]);
 export type OutboxRecord = z.infer<typeof outboxRecord>;

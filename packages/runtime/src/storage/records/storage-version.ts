@@ -85,6 +85,7 @@
  *    A function may have `hashes`, `blobs` and `keepWarm`.
  *    A folder has `blobs/`, and an engine their records.
  *    A storage node's store may have indexes: a record for each space, and an entry for each index and key.
+ *    A key trigger and its watch may have `on`. Each of its notes has a `cause`, and a store key of its own.
  */
 export const STORAGE_VERSION = 16;
 

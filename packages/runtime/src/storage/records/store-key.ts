@@ -73,6 +73,10 @@ export const signalNoteKeyOf = (space: SpaceId, id: string): string =>
 export const changeNoteKeyOf = (trigger: string, key: Key): string =>
   `${notePrefixOf(spaceOf(key))}change/${trigger}/${localName(key)}`;
 
+/** For a trigger with `on`: one for each change, so that none is replaced. */
+export const eachChangeNoteKeyOf = (trigger: string, id: string, key: Key): string =>
+  changeNoteKeyOf(`${trigger}.${id}`, key);
+
 /** The qualified name whose owner keeps the note: the changed key, or else the note's id. */
 export function subjectOfNoteKey(storeKey: string): Key {
   const [, space, kind, ...rest] = storeKey.split('/');

@@ -1,0 +1,33 @@
+/**
+ * Carries a value's expiry from the read of an update to its put (docs/cloud.md#values-that-expire).
+ */
+import { type EncodedValue, isoTimeOfMs, type Key, localName } from '@stormglass/core';
+import type { CloudRequest } from '../../ports/function-host.ts';
+import type { Call } from '../attempt/local-attempt.ts';
+
+/** The answer of `cloud.expiresAt`. */
+export const expiryText = (expiresAtMs: number | undefined): EncodedValue | undefined =>
+  expiresAtMs === undefined ? undefined : JSON.stringify(isoTimeOfMs(expiresAtMs));
+
+export const droppedExpiryWarning = (key: Key): string =>
+  `cloud.update has dropped the expiry of ${key}, so the new value stays for ever. ` +
+  'Pass keepTtl: true to keep the expiry, or keepTtl: false if you mean to drop it.';
+
+export function onReadForUpdate(call: Call, key: Key, expiresAtMs: number | undefined): void {
+  if (expiresAtMs === undefined) call.expiries?.delete(key);
+  else (call.expiries ??= new Map()).set(key, expiresAtMs);
+}
+
+/** The expiry that an update's put keeps. Warns, once for a call, if the put drops one unasked. */
+export function keptExpiryMs(
+  call: Call,
+  { key, ttlMs, keepTtl }: Extract<CloudRequest, { type: 'put' }>,
+): number | undefined {
+  const expiresAtMs = call.expiries?.get(key);
+  if (expiresAtMs === undefined || keepTtl === true) return expiresAtMs;
+  if ((keepTtl ?? ttlMs ?? call.hasDroppedExpiry) === undefined) {
+    call.hasDroppedExpiry = true;
+    call.traceBudget?.log('warn', droppedExpiryWarning(localName(key)));
+  }
+  return undefined;
+}

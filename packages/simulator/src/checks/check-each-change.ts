@@ -1,0 +1,46 @@
+/**
+ * The promise of a key trigger with `on`: each change has exactly one run, which is told its cause and both
+ * values (docs/triggers.md#each-change). Every touch writes a value of its own, so the changes of a key must
+ * form one chain from its absence to its present value.
+ */
+import type { SeenChange, TouchStep } from '../schedule/note-steps.ts';
+
+interface Outcome {
+  readonly name: string;
+  readonly touches: readonly TouchStep[];
+  /** The key's value now. */
+  readonly value: number | null;
+  readonly runs: number;
+  readonly seen: readonly SeenChange[];
+}
+
+export function* wrongChanges({ name, touches, value, runs, seen }: Outcome): Iterable<string> {
+  if (runs !== seen.length) yield `${name} has had ${runs} runs for ${seen.length} changes`;
+  // How often each value was reached, less how often it was left.
+  const balance = new Map<number | null, number>([[null, 1]]);
+  const add = (one: number | null, amount: number) =>
+    balance.set(one, (balance.get(one) ?? 0) + amount);
+  add(value, -1);
+  for (const [cause, before, after] of seen) {
+    add(before, -1);
+    add(after, 1);
+    const expires = touches.some(({ version, how }) => version === before && how === 'expiry');
+    const isDeleted = touches.some(({ version }) => version === null);
+    const fits =
+      cause === 'expiry'
+        ? expires
+        : cause === 'delete'
+          ? isDeleted && after === null
+          : after !== null;
+    if (!fits) yield `${name} has not gone from ${before} to ${after} by a ${cause}`;
+  }
+  for (const [one, amount] of balance)
+    if (amount !== 0)
+      yield `${name} is ${value}, but its runs were told of ${Math.abs(amount)} ${amount > 0 ? 'more changes to' : 'more changes from'} ${one} than fit`;
+  // A whole round, told twice or never, would leave the balance as it is.
+  const made = seen.filter(
+    ([cause, before, after]) => cause === 'write' && before === null && after !== null,
+  );
+  if (new Set(made.map(([, , after]) => after)).size < made.length)
+    yield `${name} has had two runs for one write`;
+}
