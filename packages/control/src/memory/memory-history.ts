@@ -37,7 +37,7 @@ export class MemoryHistory implements HistoryPort {
   lastOrdinal = 0;
   /** The records that were added one by one. */
   runsHandled = 0;
-  /** Of the saved runs it shows only the last so many, as a full history does. */
+  /** The most saved runs that it shows. It forgets the oldest, as a full history does. */
   runsMax = Infinity;
   readonly #options: MemoryHistoryOptions;
   readonly #runs = new Map<InvocationId, RunRecord>();

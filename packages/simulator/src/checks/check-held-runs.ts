@@ -15,7 +15,7 @@ const looksOf = ({ looks, liftedUs }: Turns) =>
 
 /** Whether the other run may take up a part of the limit at the look. */
 function mayCount({ history }: Turns, look: HeldRunsEntry, limit: RunLimit, other: Turn): boolean {
-  const [{ sinceUs = Infinity } = {}] = other.requests;
+  const sinceUs = other.requests[0]?.sinceUs ?? Infinity;
   if (other.isRefused || sinceUs > look.atUs) return false;
   const shown = shownOf(look, other);
   const isKnown = other.isAccepted || other.status !== undefined;

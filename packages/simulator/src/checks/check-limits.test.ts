@@ -68,7 +68,7 @@ test('[SVC22] the runs of a key take turns, and only a segment that was lost may
   expect(judged(kept, [at(0), at(150)], [], marks)).toEqual(both);
 });
 
-test('[TURN1] a value is counted by its text or its name', () => {
+test('[CAP1] a value is counted by its text or its name', () => {
   const overlap = (one, other) =>
     judged(SLOT, [
       { ...at(0), key: one },
@@ -80,7 +80,7 @@ test('[TURN1] a value is counted by its text or its name', () => {
   expect([overlap(7, 8), overlap(null, 'null')]).toEqual([0, 0]);
 });
 
-test('[TURN2] only a change of controller excuses a stale read', () => {
+test('[CAP2] only a change of controller excuses a stale read', () => {
   const readOf = (saw, more?) =>
     judged(SLOT, [at(0), at(60)], more, {
       '0/first': { atUs: 0, saw: [] },
@@ -90,7 +90,7 @@ test('[TURN2] only a change of controller excuses a stale read', () => {
   expect([readOf(['x/0/first']), readOf([], NEW_TERM)]).toEqual([[], []]);
 });
 
-test('[TURN3] only a new controller begins a rate anew', () => {
+test('[CAP3] only a new controller begins a rate anew', () => {
   expect(judged(RATE, [at(0), at(60)])).toEqual([
     'has begun 2 runs in 60 ms, from x/0 on',
     'has begun 2 runs in 60 ms, from x/1 on',
@@ -101,7 +101,7 @@ test('[TURN3] only a new controller begins a rate anew', () => {
   ]);
 });
 
-test('[TURN4] a run is held only for runs of its own value that have a place', () => {
+test('[CAP4] a run is held only for runs of its own value that have a place', () => {
   const needless = ['has held x/1, although the limit 0 had a place'];
   expect(judged(SLOT, [{}, {}], [look([busy(0), held(1)])])).toEqual([]);
   expect(judged(SLOT, [{ key: 'bob' }, {}], [look([busy(0), held(1)])])).toEqual(needless);
@@ -111,13 +111,13 @@ test('[TURN4] a run is held only for runs of its own value that have a place', (
   ]);
 });
 
-test('[TURN5] a resumed run goes first', () => {
+test('[CAP5] a resumed run goes first', () => {
   const both = [look([held(0, { isResumed: true }), held(1)])];
   expect(judged(SLOT, [at(0, 20), at(40)], both)).toEqual([]);
   expect(judged(SLOT, [at(0, 60), at(40)], both)).toEqual(['has begun x/1 before the resumed x/0']);
 });
 
-test('[TURN6] a full line takes no run', () => {
+test('[CAP6] a full line takes no run', () => {
   const full = [look([busy(0), held(1)], 'x/2')];
   expect(judged(SLOT, [{}, {}, {}], full)).toEqual([
     'has taken x/2, although 1 runs waited before it',
@@ -125,7 +125,7 @@ test('[TURN6] a full line takes no run', () => {
   expect(judged(SLOT, [{}, {}, { outcomes: ['too-many-runs'] }], full)).toEqual([]);
 });
 
-test('[SVC22] [TURN7] [SIM25] only a limit that an earlier run may have reached refuses a caller', () => {
+test('[SVC22] [CAP7] [SIM25] only a limit that an earlier run may have reached refuses a caller', () => {
   const refused = { manner: 'synchronous', outcomes: ['too-many-runs'] };
   const isNeedless = (limit, ...runs) => judged(limit, runs).length > 0;
   expect(isNeedless(SLOT, {}, refused)).toBe(false);
@@ -146,13 +146,13 @@ test('[SVC22] [TURN7] [SIM25] only a limit that an earlier run may have reached 
   expect(checkLiveness([waited], CALM_SCENARIO)).toMatchObject([{ kind: 'needless-failure' }]);
 });
 
-test('[TURN8] no run begins that is cancelled with others', () => {
+test('[CAP8] no run begins that is cancelled with others', () => {
   const more = [look([busy(0), held(1)], 'x'), CANCELLED];
   expect(judged(SLOT, [{}, {}], more)).toEqual([]);
   expect(judged(SLOT, [{}, at(20)], more)).toEqual(['has begun x/1 while all were cancelled']);
 });
 
-test('[TURN9] no run is held by limits that are gone', () => {
+test('[CAP9] no run is held by limits that are gone', () => {
   const lifted = { ...CANCELLED, what: 'lift limits', sinceUs: 0 };
   expect(judged(SLOT, [at(0), at(1)], [lifted, look([busy(0), busy(1)])])).toEqual([]);
   expect(judged(SLOT, [{}, {}], [lifted, look([busy(0), held(1)])])).toEqual([

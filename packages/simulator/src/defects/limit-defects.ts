@@ -79,11 +79,11 @@ const defect = (name: string, source: string, what: string, services: Change): D
 export const limitDefects: readonly Defect[] = [
   defect(
     'stale-turn',
-    'TURN2',
+    'CAP2',
     'a run that has had to take turns gets no fresh session',
     withoutFreshSessions,
   ),
-  defect('uncounted-start', 'TURN3', 'a rate remembers no start', forgetsStarts),
+  defect('uncounted-start', 'CAP3', 'a rate remembers no start', forgetsStarts),
   defect(
     'slot-without-handler',
     'SVC22',
@@ -92,7 +92,7 @@ export const limitDefects: readonly Defect[] = [
   ),
   defect(
     'cancelled-in-turn',
-    'TURN8',
+    'CAP8',
     'many runs are cancelled one after another',
     cancelsOneByOne,
   ),
