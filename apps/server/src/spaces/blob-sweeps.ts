@@ -23,13 +23,12 @@ const repeating = ({ cluster: { ports } }: SpaceServices, sweep: () => Promise<v
 });
 
 export function storeSweepOf(main: SpaceServices): Service {
-  const { cluster, catalog, invocations } = main;
+  const { cluster, catalog } = main;
   const { blobs, disk } = cluster;
   if (blobs === undefined) return {};
-  const holders = { cluster, catalog, suspended: invocations.accepted.store.suspended };
   // A damaged record may be that of a function, which a restore brings back.
   const usedAmong = async (all: ReadonlySet<string>) =>
-    disk.damaged().length > 0 ? all : neededBlobs(holders, all);
+    disk.damaged().length > 0 ? all : neededBlobs({ cluster, catalog }, all);
   return repeating(main, () => blobs.sweep(usedAmong));
 }
 

@@ -5,14 +5,14 @@ import type { FunctionDefinition } from '@stormglass/core';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { acceptedInvocation, storedDefinitions } from '../protocol/accepted-records.ts';
-import type { SuspendedStore } from '../runs/suspended-store.ts';
+import { parseProgram, type Program } from '../protocol/program.ts';
+import { versionsOf } from '../runs/kept-programs.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { deploysIn } from './deploy-history.ts';
 
 interface Holders {
   readonly cluster: ControlCluster;
   readonly catalog: Catalog;
-  readonly suspended: Pick<SuspendedStore, 'newestOfEach'>;
 }
 
 const PAGE = { limit: 500, bytesMax: 4 * 1024 * 1024 };
@@ -23,44 +23,74 @@ const blobsOf = (definition: FunctionDefinition | undefined): readonly string[] 
 export const blobsOfNewest = ({ functions }: Catalog): ReadonlySet<string> =>
   new Set(functions.all().flatMap(blobsOf));
 
-/** Those of the archived versions that a rollback restores, or that a delayed start falls back on. */
-async function* blobsInArchive({ cluster, catalog, suspended }: Holders): AsyncGenerator<string> {
-  const ofRollbacks = (await deploysIn(cluster)).flatMap(({ deploy }) =>
-    deploy.functions.flatMap(({ before }) => before ?? []),
-  );
-  const ofRuns = (await suspended.newestOfEach(() => true)).flatMap(
-    ({ program }) => program.functions,
-  );
-  for (const reference of [...ofRollbacks, ...ofRuns])
-    yield* blobsOf(await catalog.functions.version(reference));
+/** Those of the archived versions that a rollback restores. */
+async function* blobsOfRollbacks({ cluster, catalog }: Holders): AsyncGenerator<string> {
+  for (const { deploy } of await deploysIn(cluster))
+    for (const { before } of deploy.functions)
+      if (before !== undefined) yield* blobsOf(await catalog.functions.version(before));
 }
 
-const copiesIn = (stored: unknown): readonly FunctionDefinition[] => {
-  const { request } = acceptedInvocation.parse(stored);
-  return [request?.definitions, request?.program].flatMap((copy) => copy?.functions ?? []);
-};
-
-/** A run's record moves between two lists, so the shorter one is read again after the longer. */
-const WITH_COPIES = [
-  [RECORDS.programs.prefix, (stored: unknown) => storedDefinitions.parse(stored).functions],
-  [RECORDS.accepted.prefix, copiesIn],
-  [RECORDS.suspended.prefix, copiesIn],
-  [RECORDS.accepted.prefix, copiesIn],
-] as const;
-
-/** Those in the copies of definitions that runs keep. */
-async function* blobsInRuns({ ownStore, ports }: ControlCluster): AsyncGenerator<string> {
-  const decoder = new TextDecoder();
-  for (const [prefix, functionsIn] of WITH_COPIES) {
-    const codec = ports.codecOf<readonly FunctionDefinition[]>(functionsIn);
-    for (let page = await ownStore.scan({ prefix, ...PAGE }); page.length > 0;) {
-      for (const { bytes } of page) {
-        if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
-        // A record has the names of its fields, and few have this one.
-        if (decoder.decode(bytes).includes('sha256')) yield* codec.decode(bytes).flatMap(blobsOf);
-      }
-      page = await ownStore.scan({ prefix, after: page.at(-1)?.key, ...PAGE });
+async function* recordsIn<T>(
+  { ownStore, ports }: ControlCluster,
+  prefix: string,
+  parse: (stored: unknown) => T,
+): AsyncGenerator<T> {
+  const codec = ports.codecOf(parse);
+  for (let page = await ownStore.scan({ prefix, ...PAGE }); page.length > 0;) {
+    for (const { bytes } of page) {
+      if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+      yield codec.decode(bytes);
     }
+    page = await ownStore.scan({ prefix, after: page.at(-1)?.key, ...PAGE });
+  }
+}
+
+/**
+ * The versions that a program reached at each of these times, its callees' too. Versions only rise, so
+ * equal ones at both ends hold for all times between.
+ * @param times ascending
+ */
+async function* reachedAt(
+  catalog: Catalog,
+  program: Program,
+  times: readonly number[],
+): AsyncGenerator<FunctionDefinition> {
+  const [first, last] = await Promise.all(
+    [times[0], times.at(-1)].map((atMs = 0) => catalog.earlierDefinitionsOf(program, atMs)),
+  );
+  if (times.length <= 2 || (first && versionsOf(first)) === (last && versionsOf(last)))
+    yield* [first, last].flatMap((one) => one?.functions ?? []);
+  else {
+    const half = Math.floor(times.length / 2);
+    yield* reachedAt(catalog, program, times.slice(0, half));
+    yield* reachedAt(catalog, program, times.slice(half));
+  }
+}
+
+/** Those in the copies of definitions that runs keep, and in the versions that the others fall back on. */
+async function* blobsOfRuns({ cluster, catalog }: Holders): AsyncGenerator<string> {
+  const { accepted, suspended, programs } = RECORDS;
+  /** By program, when its runs that have fixed no versions were accepted. */
+  const unpinned = new Map<string, Set<number>>();
+  // A run's record moves between two lists, so the shorter one is read again after the longer.
+  for (const { prefix } of [accepted, suspended, accepted]) {
+    for await (const run of recordsIn(cluster, prefix, (one) => acceptedInvocation.parse(one))) {
+      const { request, waiting, program, startedAtMs } = run;
+      for (const copy of [request?.definitions, request?.program])
+        yield* copy?.functions.flatMap(blobsOf) ?? [];
+      if (
+        request &&
+        program !== undefined &&
+        (waiting?.programKey ?? request.program) === undefined
+      )
+        unpinned.set(program, (unpinned.get(program) ?? new Set<number>()).add(startedAtMs));
+    }
+  }
+  const copies = recordsIn(cluster, programs.prefix, (one) => storedDefinitions.parse(one));
+  for await (const { functions } of copies) yield* functions.flatMap(blobsOf);
+  for (const [text, times] of unpinned) {
+    const ascending = [...times].toSorted((a, b) => a - b);
+    for await (const one of reachedAt(catalog, parseProgram(text), ascending)) yield* blobsOf(one);
   }
 }
 
@@ -70,7 +100,7 @@ export async function neededBlobs(
   stored: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {
   const others = new Set(stored.difference(blobsOfNewest(holders.catalog)));
-  for (const source of [() => blobsInArchive(holders), () => blobsInRuns(holders.cluster)])
-    if (others.size > 0) for await (const sha256 of source()) others.delete(sha256);
+  for (const source of [blobsOfRollbacks, blobsOfRuns])
+    if (others.size > 0) for await (const sha256 of source(holders)) others.delete(sha256);
   return stored.difference(others);
 }

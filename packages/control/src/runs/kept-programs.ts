@@ -62,7 +62,7 @@ interface KeptProgramsDependencies {
 /** Its `entries` are empty once it is saved. Until then each new run saves them. */
 type Copy = Extract<Pin, { programKey: string }>;
 
-const versionsOf = ({ dags, functions }: BroughtDefinitions): string =>
+export const versionsOf = ({ dags, functions }: BroughtDefinitions): string =>
   [...dags, ...functions]
     .map(({ id, name, version, nonce }) => `${id} ${name} ${version} ${nonce}`)
     .join(' ');

@@ -2,16 +2,20 @@
  * The blobs that a sweep must leave. The catalog takes blobs in any language, so no Python is needed.
  */
 import { Catalog, changeAdding, neededBlobs, referenceTo } from '@stormglass/control';
+import { ManualClock } from '@stormglass/control/testkit';
 import { must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 
-test('a blob is needed by the newest version, a rollback, a waiting run and a delayed start', async () => {
-  await using app = await makeTestApp();
+test('a blob is needed by the newest version, a rollback, and each run that waits', async () => {
+  const clock = new ManualClock(Date.now());
+  await using app = await makeTestApp({ clock });
   const { cluster, send } = app;
   const catalog = new Catalog(cluster);
   const source = 'export default () => 1';
   const save = async (digit: string) => {
+    await app.settled();
+    await app.advance(1_000);
     await catalog.putFunction({
       ...{ name: 'f', source, language: 'javascript', javascript: source, parameters: [] },
       ...{
@@ -34,13 +38,27 @@ test('a blob is needed by the newest version, a rollback, a waiting run and a de
   await send('PUT', '/api/v1/dags/order', { nodes, edges: [{ from: 'ok', to: 'f' }] });
   await send('POST', '/api/v1/dags/order/invocations', {});
   await app.settled();
-  const ofStart = await save('3');
-  await save('4');
-  await save('5');
-  const suspended = {
-    newestOfEach: () => Promise.resolve([{ program: { functions: [ofStart] } }]),
-  };
-  const stored = new Set(['1', '2', '3', '4', '5', '6'].map((digit) => digit.repeat(64)));
-  const needed = await neededBlobs({ cluster, catalog, suspended }, stored);
-  expect(Array.from(needed, ([digit]) => digit)).toEqual(['1', '2', '3', '5']);
+  const put = (name: string, text: string, limits?: object[]) =>
+    send('PUT', `/api/v1/functions/${name}`, { source: `export default ${text}`, limits });
+  await put('caller', "(cloud) => cloud.invoke('f')", [{ runs: 1, perMs: 3_600_000 }]);
+  await put('start', '(cloud, name, at) => cloud.start(name, {}, { at })');
+  const at = new Date(clock.nowMs() + 3_600_000).toISOString();
+  const startLater = (name: string) =>
+    send('POST', '/api/v1/functions/start/invocations', { arguments: { name, at } });
+  await save('3');
+  await startLater('f');
+  // The version of a callee is that of the time at which the run was accepted.
+  for (const digit of ['4', '5', '6', '7']) {
+    await save(digit);
+    if (digit !== '6') await startLater('caller');
+  }
+  await save('8');
+  // The limit holds the second of these.
+  for (let count = 0; count < 2; count += 1)
+    await send('POST', '/api/v1/functions/caller/invocations', {}, { prefer: 'respond-async' });
+  await save('9');
+  await save('a');
+  const stored = new Set(Array.from('123456789ab', (digit) => digit.repeat(64)));
+  const needed = await neededBlobs({ cluster, catalog }, stored);
+  expect(Array.from(needed, ([digit]) => digit).join('')).toBe('1234578a');
 });
