@@ -10,6 +10,7 @@ import { compareCompositions } from './evaluations/composition-table.ts';
 import { measureDeploys } from './measurements/deploys.ts';
 import { measureGrowth } from './measurements/growth.ts';
 import { measureMerges } from './measurements/merges.ts';
+import { measureQueries } from './measurements/queries.ts';
 import { measureSizes } from './measurements/sizes.ts';
 import { measureSpaces } from './measurements/spaces.ts';
 import { measureNeighbours } from './measurements/neighbours.ts';
@@ -44,6 +45,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['cluster', { does: 'one and three machines on PostgreSQL, and a kill', run: measureCluster }],
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
   ['sizes', { does: 'start, join, backup and restore with many keys', run: measureSizes }],
+  ['queries', { does: 'a page among many keys, and a put with indexes', run: measureQueries }],
   ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
   ['relay', { does: "a model's tokens through a function", run: measureRelay }],
   ['python', { does: 'cold start, warm call and a get, beside JavaScript', run: measurePython }],

@@ -40,7 +40,7 @@ export {
   type SegmentRequests,
   withSegmentRequests,
 } from './protocol/values/request-log.ts';
-export { indexesToAdd } from './gateway/space-indexes.ts';
+export { indexesToAdd, type IndexState } from './gateway/space-indexes.ts';
 export type { SpaceGateway } from './gateway/space-gateway.ts';
 export type { KeyWrite } from './gateway/key-writer.ts';
 export {

@@ -113,6 +113,30 @@ export function describeStoreContract(
       expect(textOf(first?.bytes)).toBe('p/');
     });
 
+    test('a scan of keys keeps to its bounds, in both directions', async () => {
+      const store = await openStore();
+      const inside = ['p/', 'p/a', 'p/a\0', 'p/a\0b', 'p/b', 'p/\u{1F300}', 'p/\uFFEE'];
+      await store.save([...inside, 'o', 'p0'].map((key) => ({ key, bytes: bytesOf('') })));
+      const bounds = [undefined, 'a', 'p/', 'p/a\0', 'p/aa', 'p/\uFFEE', 'z'];
+      for (const [from, before] of bounds.flatMap((one) => bounds.map((other) => [one, other])))
+        for (const isDescending of [false, true]) {
+          const all = inside.filter((key) => key >= (from ?? '') && key < (before ?? 'q'));
+          const found = await store.scan({
+            prefix: 'p/',
+            from,
+            before,
+            isDescending,
+            limit: 3,
+            isKeysOnly: true,
+          });
+          expect([from, before, found.map(({ key }) => key)]).toEqual([
+            from,
+            before,
+            (isDescending ? all.toReversed() : all).slice(0, 3),
+          ]);
+        }
+    });
+
     test('any string is a key: __proto__, zero characters, lone surrogates', async () => {
       const store = await openStore();
       const keys = ['__proto__', 'constructor', 'a\0b', '\0', 'x\uD800', 'x\uDC00', 'x\uFFFD', ' '];

@@ -20,6 +20,7 @@ import { checkPayments } from './check-payments.ts';
 import { checkBudgets } from './check-budgets.ts';
 import { checkLimits } from './check-limits.ts';
 import { checkOrders } from './check-orders.ts';
+import { checkQueries } from './check-queries.ts';
 import { checkRepeats } from './check-repeats.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { checkSpace } from './check-space.ts';
@@ -59,6 +60,7 @@ const violationsOfKept = (
   ...checkExpiries(history, scenario),
   ...checkLiveness(history, scenario),
   ...checkLists(history),
+  ...checkQueries(history, scenario, meet),
   ...checkRepeats(history, scenario, meet),
   ...checkSpace(history, scenario),
   ...checkAccepted(history, meet),

@@ -5,6 +5,8 @@
  */
 export const PROMISES = {
   'a repeat whose answer has gone does not run': 'STO50',
+  'a query has every commit that was answered before it': 'IDX1',
+  'at rest an index has the entries of its keys': 'IDX3',
   'a 202 takes effect once': 'SVC1',
   'a 202 outlives its controller': 'SVC1',
   'a 202 outlasts a standstill beyond its time-out': 'SVC1',

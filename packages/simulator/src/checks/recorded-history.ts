@@ -142,6 +142,9 @@ function recordStart(
       case 'called':
         returned.onCalled(entry);
         break;
+      case 'queried':
+        returned.onQueried(entry);
+        break;
       case 'seen':
         for (const [place, read] of returned.onSeen(entry)) {
           sessionAt(sessions, place).operations.push(read);

@@ -12,6 +12,7 @@ import {
   type RegisterWrite,
 } from '@stormglass/core';
 import type { CallSite, CalledEntry, SeenEntry } from '../history/history.ts';
+import type { QueriedEntry } from '../history/service-entries.ts';
 import type { InvokeStep, Scenario } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 
@@ -68,6 +69,16 @@ export class ReturnedValues {
       const read = this.#readOf(atUs, key, values[index]);
       return [at, { ...read, isTogether: index > 0 }];
     });
+  }
+
+  /** A query reads in several batches, and some keys that it has read do not become rows. */
+  onQueried({ call = '', rows }: QueriedEntry): void {
+    const place = parseCallAddress(call);
+    if (place === undefined) return;
+    const values = new Map(rows);
+    for (const read of this.#answered.get(sessionName(place)) ?? [])
+      read.given = values.get(read.key);
+    this.#answered.delete(sessionName(place));
   }
 
   /** Arguments that refer to keys were read before the call, in the order of the parameters. */

@@ -10,6 +10,7 @@ import { machineDefects } from './machine-defects.ts';
 import { oneBatchDefects } from './one-batch-defects.ts';
 import { paymentDefects } from './payment-defects.ts';
 import { putDefects } from './put-defects.ts';
+import { queryDefects } from './query-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { replicaDefects } from './replica-defects.ts';
 import { requestDefects } from './request-defects.ts';
@@ -40,6 +41,7 @@ export const allDefects: readonly Defect[] = [
   ...watchDefects,
   ...flowDefects,
   ...validationDefects,
+  ...queryDefects,
   ...oneBatchDefects,
   ...paymentDefects,
   ...exitDefects,

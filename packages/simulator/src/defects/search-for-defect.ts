@@ -10,6 +10,7 @@ import { drawSweptScenario, serverSeedAt } from '../workload/swept-scenario.ts';
 import { withFlows } from '../workload/with-flows.ts';
 import { withJournalFaults } from '../workload/with-journal-faults.ts';
 import { withOrders } from '../workload/with-orders.ts';
+import { withQueries } from '../workload/with-queries.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
 import { withRequests } from '../workload/with-requests.ts';
 import { withServices } from '../workload/with-services.ts';
@@ -46,6 +47,8 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
       ? withJournalFaults(seededRandom(`${seed}/journal`), level, { ...world, sharesMachine: true })
       : world;
   if (defect.hasServices === true) return withServices(seed, level, { ...plain, clients: [] });
+  if (defect.hasQueries === true)
+    return withQueries(seededRandom(`${seed}/queries`), level, { ...plain, clients: [] });
   const flowing = defect.hasFlows === true ? withFlows(seed, level, plain) : plain;
   const drawn =
     defect.hasTransactions === true

@@ -28,6 +28,7 @@ import {
 import { WATCHED_PREFIX } from './controller-entries.ts';
 import { expiryIn } from './expiry-in.ts';
 import type { HistoryEntry } from './history.ts';
+import type { QueriedEntry } from './service-entries.ts';
 
 type CacheRequest = MessageOf<'cache.get'> | MessageOf<'cache.write'>;
 
@@ -36,6 +37,8 @@ export class MessageRecorder {
   readonly #nowUs: () => number;
   /** Unanswered requests, by sender and request number. */
   readonly #pending = new Map<Address, Map<number, CacheRequest>>();
+  /** The flushes with which queries wait for early reads. They commit nothing. */
+  readonly #waits = new Set<string>();
 
   constructor(record: (entry: HistoryEntry) => void, nowUs: () => number) {
     this.#record = record;
@@ -82,6 +85,9 @@ export class MessageRecorder {
       case 'scheduler.flush':
       case 'executor.flushed': {
         const { invocation, attempt, node } = message;
+        const id = `${invocation} ${attempt} ${node} ${message.flush}`;
+        if (message.type === 'scheduler.flush' && isOfNothing(message.session)) this.#waits.add(id);
+        if (this.#waits.has(id)) break;
         const isDone = message.type === 'executor.flushed' && message.failure === undefined;
         const atUs = this.#nowUs();
         this.#record({ kind: 'flush', atUs, invocation, attempt, node, isDone });
@@ -187,6 +193,9 @@ export class MessageRecorder {
   }
 }
 
+const isOfNothing = ({ reads, writes, commitsAfter }: Session): boolean =>
+  commitsAfter !== undefined && reads.size + writes.size === 0;
+
 function newlyRead(before: Session, after: Session, key: Key): VectorClock | undefined {
   const [earlier, read] = [before.reads.get(key), after.reads.get(key)];
   if (read === undefined || read.isAhead === true) return undefined;
@@ -208,6 +217,18 @@ export const observerOf = (record: (entry: HistoryEntry) => void, nowUs: () => n
     }
     if (reply.status !== 'values') return;
     const { values } = reply;
+    if (request.type === 'query' || request.type === 'count') {
+      const { type: method, options } = request;
+      record({
+        kind: 'queried',
+        atUs: nowUs(),
+        call,
+        method,
+        options,
+        ...pageIn(values[0] ?? '0'),
+      });
+      return;
+    }
     if (request.type === 'list') {
       const { prefix, after, limit } = request;
       const keys = values.map((text) => String(JSON.parse(text ?? 'null')));
@@ -218,6 +239,13 @@ export const observerOf = (record: (entry: HistoryEntry) => void, nowUs: () => n
     record({ kind: 'seen', atUs: nowUs(), call, operation: request.type, keys, values });
   },
 });
+
+function pageIn(text: string): Pick<QueriedEntry, 'rows' | 'count' | 'hasMore'> {
+  const page: number | { rows: { key: Key; value: unknown }[]; cursor?: string } = JSON.parse(text);
+  if (typeof page === 'number') return { rows: [], count: page, hasMore: false };
+  const rows = page.rows.map(({ key, value }) => [key, JSON.stringify(value)] as const);
+  return { rows, count: rows.length, hasMore: page.cursor !== undefined };
+}
 
 /** Which keys a function asks for. */
 function keysOf(request: CloudRequest): readonly Key[] {

@@ -52,6 +52,24 @@ export interface ProbeEntry {
   readonly problem?: string | undefined;
 }
 
+/** A query or a count has been answered. */
+export interface QueriedEntry {
+  readonly kind: 'queried';
+  readonly atUs: number;
+  /** `cloud.id` of the call; absent for a client. */
+  readonly call?: string | undefined;
+  /** When a client has sent it. */
+  readonly sinceUs?: number | undefined;
+  readonly isAtRest?: boolean | undefined;
+  readonly method: 'query' | 'count';
+  /** JSON text. */
+  readonly options: string;
+  /** Each key with the JSON text of its value. */
+  readonly rows: readonly (readonly [Key, string])[];
+  readonly count: number;
+  readonly hasMore: boolean;
+}
+
 /** `cloud.list` has returned. */
 export interface ListedEntry {
   readonly kind: 'listed';
@@ -185,6 +203,7 @@ export type ServiceEntry =
   | WaitedEntry
   | ProbeEntry
   | ListedEntry
+  | QueriedEntry
   | SentEntry
   | ChunkEntry
   | BilledEntry

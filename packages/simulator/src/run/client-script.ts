@@ -46,11 +46,13 @@ import type {
 } from '../schedule/scenario.ts';
 import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
+import type { QueryStep } from '../schedule/query-steps.ts';
 import { isServiceKey, type ServiceStep } from '../schedule/service-steps.ts';
 import { isFlowRun, tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
 import { OpenSteps } from './open-steps.ts';
+import { type QueryAccess, sendQueryStep } from './query-client.ts';
 import { invokeInSpace, readSpace, registerSpace, type SpaceAccess } from './space-client.ts';
 
 /** Who asks, and for what. */
@@ -74,6 +76,7 @@ export type ClientGateway = Pick<
   | 'invokeOnce'
   | 'ownerOf'
 > &
+  QueryAccess &
   SpaceAccess;
 
 /** The part of a cluster that clients need, with or without machines. */
@@ -184,6 +187,7 @@ export class ClientScripts {
     for (const leftover of leftovers) record({ kind: 'leftover', atUs: queue.nowUs, ...leftover });
     await this.#recordReplicas(keys);
     await this.#recordSpace();
+    await this.#recordIndexes();
     const inEngine = cluster.inEngine && (await cluster.inEngine());
     for (const key of keys) {
       const stored = await this.#get('final', 0, key);
@@ -223,6 +227,39 @@ export class ClientScripts {
     const { client } = await this.#options.cluster.connect();
     const found = await queue.settleDuring(readSpace(client));
     record({ kind: 'space', atUs: queue.nowUs, ...found });
+  }
+
+  async #recordIndexes(): Promise<void> {
+    const { scenario, queue } = this.#options;
+    if (scenario.clients.flat().every((step) => step.do !== 'put-index')) return;
+    const listed = await queue.settleDuring(
+      this.#request({ client: 0 }, (role) => role.indexes.list()),
+    );
+    for (const { name: index, status } of isUnanswered(listed) ? [] : listed) {
+      assert(status === 'ready', `At rest the index ${index} is ready`);
+      const options = JSON.stringify({ index, limit: 100 });
+      for (const query of ['query', 'count'] as const)
+        await this.#query(0, { do: 'query', query, options }, true);
+    }
+  }
+
+  async #query(client: number, step: QueryStep, isAtRest = false): Promise<void> {
+    const { queue, record } = this.#options;
+    const sinceUs = queue.nowUs;
+    const answer = await queue.settleDuring(
+      this.#request({ client }, (role) => sendQueryStep(role, step)),
+    );
+    if (step.do !== 'query' || isUnanswered(answer) || answer.page === undefined) return;
+    const { query: method, options } = step;
+    record({
+      kind: 'queried',
+      atUs: queue.nowUs,
+      sinceUs,
+      isAtRest,
+      method,
+      options,
+      ...answer.page,
+    });
   }
 
   #playedMs(): number {
@@ -346,6 +383,11 @@ export class ClientScripts {
         break;
       case 'scan':
         await this.#scan(client, step.limit);
+        break;
+      case 'put-index':
+      case 'delete-index':
+      case 'query':
+        await this.#query(client, step);
         break;
       case 'watch-key':
         await this.#watch(client, step.key, step.durationMs);

@@ -114,6 +114,12 @@ export class MachineClients implements ClientCluster {
       register: (change) => ask((gateway) => gateway.register(change)),
       get: (key) => ask((gateway) => gateway.get(key)),
       scan: (range) => ask((gateway) => gateway.scan(range)),
+      query: (method, query) => ask((gateway) => gateway.query(method, query)),
+      indexes: {
+        create: (wanted) => ask((gateway) => gateway.indexes.create(wanted)),
+        delete: (name) => ask((gateway) => gateway.indexes.delete(name)),
+        list: () => ask((gateway) => gateway.indexes.list()),
+      },
       watchKeys: (keys, listener) =>
         must(machine.serving, 'The machine serves').client.watchKeys(keys, listener),
       put: (key, value) => ask((gateway) => gateway.put(key, value)),

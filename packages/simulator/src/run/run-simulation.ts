@@ -30,12 +30,14 @@ import {
 } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
 import {
+  type ClientStep,
   CONTROL_MACHINE,
   isSingleServer,
   type Scenario,
   type SeededSchedule,
 } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
+import { plansOf, queriesIn } from '../workload/drawn-plan.ts';
 import { drive } from '../world/drive.ts';
 import { EventQueue } from '../world/event-queue.ts';
 import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
@@ -133,6 +135,11 @@ export interface PlayedCluster {
   readonly mayLose: boolean;
 }
 
+/** Storage answers a query with promises, which it also settles in timers. */
+const hasQueries = (step: ClientStep): boolean =>
+  step.do === 'put-index' ||
+  (step.do === 'invoke' && plansOf(step).some((plan) => queriesIn(plan, step.level)));
+
 /** For a scenario without machines and services. */
 export const runSimulation = (
   seed: string,
@@ -142,7 +149,9 @@ export const runSimulation = (
   simulate(
     scenario,
     options,
-    isSingleServer(scenario) ? new ServerQueue() : new EventQueue(),
+    isSingleServer(scenario) || scenario.clients.flat().some(hasQueries)
+      ? new ServerQueue()
+      : new EventQueue(),
     (recording) => playedCluster({ seed, scenario }, recording, options),
   );
 

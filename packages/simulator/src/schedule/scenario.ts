@@ -25,6 +25,7 @@ import { EXACT_CLOCK, type ClockError } from '../world/sim-clock.ts';
 import type { NetworkOptions } from '../world/sim-network.ts';
 import type { MachineFault, MachinesPlan } from './machines-plan.ts';
 import type { PlannedFault } from './planned-fault.ts';
+import type { QueryStep } from './query-steps.ts';
 import type { ServiceStep } from './service-steps.ts';
 
 export interface ScenarioWorker {
@@ -98,6 +99,7 @@ export type ClientStep =
   | InvokeStep
   | SpaceStep
   | ServiceStep
+  | QueryStep
   | ({ readonly do: 'put'; readonly value: unknown } & WriteStep)
   | ({ readonly do: 'delete' } & WriteStep)
   /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */

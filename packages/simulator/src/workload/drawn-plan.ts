@@ -1,7 +1,12 @@
 /**
  * Plans: what one function of a drawn DAG does, as plain data, and the function that does it.
  */
-import { type Key, type MergeOperand, parseCallAddress } from '@stormglass/core';
+import {
+  type ConsistencyLevel,
+  type Key,
+  type MergeOperand,
+  parseCallAddress,
+} from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import { type ClientStep, LABEL, type ScenarioFunction } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
@@ -16,6 +21,7 @@ import {
   merge,
   put,
   putIfAbsent,
+  query,
   RefusedRequest,
   remove,
   siblings,
@@ -41,6 +47,8 @@ type Action =
       readonly member?: Member;
     }
   | { readonly list: string; readonly limit: number; readonly after?: Key }
+  /** `options` is JSON text. */
+  | { readonly query: 'query' | 'count'; readonly options: string }
   | { readonly fetch: string; readonly method: string }
   /**
    * The first `calls` retries or rounds throw an error of this name here, or time out before. With `at`, only
@@ -89,6 +97,12 @@ export const plansOf = (step: ClientStep): readonly unknown[] =>
     return plan !== undefined && 'value' in plan ? [plan.value] : [];
   });
 
+/** At `serializable`, a list is a query. */
+export const queriesIn = (plan: unknown, level: ConsistencyLevel): boolean =>
+  actionsIn(plan).some(
+    (action) => 'query' in action || ('list' in action && level === 'serializable'),
+  );
+
 export const keysWrittenBy = (plan: unknown): readonly Key[] =>
   actionsIn(plan).flatMap((action) => {
     if ('invoke' in action) return keysWrittenBy(action.plan);
@@ -122,6 +136,7 @@ export const perform: ScenarioFunction = {
       else if ('add' in action) yield* merge(action.add, { kind: 'counter', add: 1 });
       else if ('merge' in action) yield* merge(action.merge, operandOf(action.member, again));
       else if ('list' in action) yield* list(action.list, action.limit, action.after);
+      else if ('query' in action) yield* query(action.query, action.options);
       else if ('fetch' in action) yield* fetchUrl(performed, action.method, action.fetch);
       else if ('fail' in action) yield* failEarlyCalls(action, call);
       else if ('invoke' in action) invoked = yield* invokeAndCatch(action, call);

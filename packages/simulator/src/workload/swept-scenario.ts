@@ -19,6 +19,7 @@ import {
 import { withFlows } from './with-flows.ts';
 import { withJournalFaults } from './with-journal-faults.ts';
 import { withOrders } from './with-orders.ts';
+import { withQueries } from './with-queries.ts';
 import { withReplicas } from './with-replicas.ts';
 import { withRequests } from './with-requests.ts';
 import { withServices } from './with-services.ts';
@@ -56,6 +57,7 @@ const SHARES = {
   space: [0.1, 0.15],
   fetch: [0.15, 0.15],
   lists: [0.1, 0.15],
+  queries: [0.12, 0.2],
   /** In place of the other clients. */
   orders: [0.06, 0.06],
 } as const;
@@ -119,6 +121,7 @@ function drawWithFeatures(
     add('journal faults', withJournalFaults);
   }
   add('lists', withLists);
+  if (scenario.upgradeEndsAtMs === undefined) add('queries', withQueries);
   add('space', withSpace);
   add('lent workers', withLentWorkers);
   if (hasReplicas !== false) add('hot keys', withHotKeys);

@@ -2,7 +2,7 @@
  * Gives a drawn scenario the features that only some programs use: hot keys, lent workers, a limited space,
  * `fetch` and `cloud.list`. Each draws from a stream of its own.
  */
-import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
+import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import { hostsOf } from '../schedule/machines-plan.ts';
 import type { ClientStep, InvokeStep, Scenario, ScenarioArgument } from '../schedule/scenario.ts';
@@ -21,7 +21,7 @@ const pauseIn = (random: Random, { machines }: Scenario): ClientStep => ({
   durationMs: drawInteger(random, { min: 1, max: machines === undefined ? 120 : 2_500 }),
 });
 
-const invoke = (
+export const invokeStep = (
   level: ConsistencyLevel,
   invocation: string,
   plan: readonly unknown[],
@@ -34,7 +34,7 @@ const invoke = (
   idempotencyKey: invocation,
 });
 
-const times = <Item>(length: number, make: (index: number) => Item): Item[] =>
+export const times = <Item>(length: number, make: (index: number) => Item): Item[] =>
   Array.from({ length }, (_, index) => make(index));
 
 /**
@@ -48,7 +48,7 @@ export const withHotKeys: Feature = (random, level, scenario) => {
       const [add, put] = [{ add: COUNTER }, { put: 'a', value: name }];
       const plan = drawOne(random, [[add], [add], [add, put], [{ get: 'a' }, put]]);
       const durationMs = drawInteger(random, { min: 50, max: isSingle || round < 4 ? 350 : 1_500 });
-      return [invoke(level, name, plan), { do: 'wait', durationMs }];
+      return [invokeStep(level, name, plan), { do: 'wait', durationMs }];
     }).flat(),
   );
   const crashes = times(isSingle ? drawInteger(random, { min: 0, max: 2 }) : 0, (index) => ({
@@ -133,9 +133,7 @@ export const withFetches: Feature = (random, _level, scenario) => {
  * Each of three clients puts a key of its own and may delete it, and lists the keys of all between these
  * steps.
  */
-export const withLists: Feature = (random, asked, scenario) => {
-  // Nothing validates a range, so a serializable run may not list.
-  const level = levelTraits[asked].validatesAll ? 'causal-cut' : asked;
+export const withLists: Feature = (random, level, scenario) => {
   const list = (): unknown => ({
     list: LISTED,
     limit: drawOne(random, [1, 2, 100, 100]),
@@ -146,15 +144,15 @@ export const withLists: Feature = (random, asked, scenario) => {
     const deletion = drawOne<readonly ClientStep[]>(random, [
       [],
       [{ do: 'delete', key }],
-      [invoke(level, `${name}-delete`, [{ remove: key }, list()])],
+      [invokeStep(level, `${name}-delete`, [{ remove: key }, list()])],
     ]);
     return [
       pauseIn(random, scenario),
-      invoke(level, `${name}-put`, [{ put: key, value: name }, list()]),
-      invoke(level, `${name}-first`, [list()]),
+      invokeStep(level, `${name}-put`, [{ put: key, value: name }, list()]),
+      invokeStep(level, `${name}-first`, [list()]),
       pauseIn(random, scenario),
       ...deletion,
-      invoke(level, `${name}-second`, [list()]),
+      invokeStep(level, `${name}-second`, [list()]),
     ];
   });
   return { ...scenario, clients: [...scenario.clients, ...clients] };

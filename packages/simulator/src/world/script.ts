@@ -90,6 +90,15 @@ export function* list(prefix: string, limit: number, after?: Key): ScriptRun<rea
   return yield* valuesOf({ type: 'list', prefix, after, limit });
 }
 
+/** The function ignores the answer, which the history records, and goes on if the index is not ready. */
+export function* query(type: 'query' | 'count', options: string): ScriptRun<void> {
+  try {
+    yield { type, options };
+  } catch (error) {
+    if (!(error instanceof RefusedRequest) || !error.code.startsWith('index-')) throw error;
+  }
+}
+
 export function* put(key: Key, value: unknown, ttlMs?: number): ScriptRun<void> {
   yield { type: 'put', key, value: JSON.stringify(value), ...(ttlMs !== undefined && { ttlMs }) };
 }

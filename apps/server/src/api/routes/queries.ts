@@ -21,6 +21,7 @@ import {
   type QueryMethod,
   type Result,
 } from '@stormglass/core';
+import type { IndexState } from '@stormglass/runtime';
 import {
   answerResult,
   type HttpAnswer,
@@ -38,7 +39,9 @@ const path = '/api/v1/indexes/{name}';
 const QUERY_PROBLEMS = ['index-not-found', 'index-building', 'unavailable'] as const;
 
 /** A machine of the last release would not answer, and no index can exist beside one. */
-export const indexesOf = async ({ cluster }: Pick<ServerContext, 'cluster'>) =>
+export const indexesOf = async ({
+  cluster,
+}: Pick<ServerContext, 'cluster'>): Promise<readonly IndexState[]> =>
   isUpgrading(cluster) ? [] : cluster.gateway.indexes.list();
 
 async function describe(context: ServerContext, name: string, status = 200): Promise<HttpAnswer> {

@@ -72,6 +72,9 @@ function countHistory(tally: Tally, history: SimHistory): void {
       case 'listed':
         add(tally.features, 'lists', 1);
         break;
+      case 'queried':
+        add(tally.features, 'queries', 1);
+        break;
       case 'fetched':
         add(tally.features, 'fetches', 1);
         break;
