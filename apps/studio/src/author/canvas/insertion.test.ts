@@ -127,12 +127,11 @@ test('For each sets the port and its edge at once, and an edge keeps its conditi
   expect(listed(undefined).edges).toEqual([]);
 });
 
-test('each is offered for a list, by the last result or else by its name', () => {
+test('each is offered for a list, by the last result and never by a name', () => {
   const offers = (parameter: string, value: string, result?: object) =>
     bringsList(documentWith(), { from: 'a', to: 'b', parameter, value }, result && { result });
-  expect(offers('seat', 'result.seats')).toBe(true);
+  expect(offers('seat', 'result.seats')).toBe(false);
   expect(offers('seat', 'result.row', { row: [1] })).toBe(true);
   expect(offers('seat', 'result.seats', { seats: 3 })).toBe(false);
-  expect(offers('seats', 'result.seats', { seats: [1] })).toBe(false);
-  expect(offers('place', 'result.address')).toBe(false);
+  expect(offers('seats', 'result.seats', { seats: [1] })).toBe(true);
 });

@@ -6,11 +6,9 @@ import { drawCommands, isDashed, linesOf } from '../../base/document/lines.ts';
 import { firstOutputOf } from '../../base/document/outputs.ts';
 import { listsIn } from '../fields/fields.ts';
 
-const isPlural = (name: string): boolean => /(?:[^su]s|list)$/iu.test(name);
-
 /**
- * Whether the edge brings a list to a port that is not named like one.
- * @param known its source's last result. Without it the name of the part decides.
+ * Whether the edge is known to bring a list to a node that could run for each item.
+ * @param known its source's last result. Without it only the result of a node with `each` is a list.
  */
 export function bringsList(
   { nodes }: DagDocument,
@@ -19,10 +17,10 @@ export function bringsList(
 ): boolean {
   const { from, to, parameter, value = 'result' } = edge;
   const [source, target] = [from, to].map((id) => nodes.find((node) => node.id === id));
-  if (parameter === undefined || isPlural(parameter) || target === undefined) return false;
+  if (parameter === undefined || target === undefined) return false;
   if ((target.each ?? target.repeat ?? target.wait) !== undefined) return false;
   if (known !== undefined) return listsIn(known.result).includes(value);
-  return value === 'result' ? source?.each !== undefined : isPlural(value);
+  return value === 'result' && source?.each !== undefined;
 }
 
 export interface ListChoice {

@@ -27,8 +27,8 @@ export function ListOffer() {
   return (
     <div className={`nodrag nopan ${styles['offer'] ?? ''}`} role="status" data-testid="list-offer">
       <span>
-        {value === undefined ? `The result of ${from}` : shortExpression(value)} looks like a list.
-        Run {node.id} once per item?
+        {value === undefined ? `The result of ${from}` : shortExpression(value)} is a list. Run{' '}
+        {node.id} once per item?
       </span>
       <Button
         size="small"
