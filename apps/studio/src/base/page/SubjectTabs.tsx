@@ -1,4 +1,5 @@
 /** The tabs of a DAG or a function in the top bar, and the way to the Lab. */
+import { getDag } from '@stormglass/client';
 import { FlaskConical } from 'lucide-react';
 import { Link } from 'wouter';
 import {
@@ -12,6 +13,8 @@ import {
   triggersAddress,
   versionsAddress,
 } from '../address/addresses.ts';
+import { useBackend } from '../backend/backend.ts';
+import { useRequest } from '../backend/queries.ts';
 import { useMayChange } from '../backend/use-rights.ts';
 import { barTabs } from '../bar/Bar.tsx';
 import { BarLink, LongLabel } from './TopBar.tsx';
@@ -50,6 +53,19 @@ function tabsOf(props: SubjectTabsProps, mayChange: boolean) {
 }
 
 export function SubjectTabs(props: SubjectTabsProps) {
+  const isOfRuns = props.current === 'Runs' && props.subject.kind === 'dag';
+  return isOfRuns && props.absence === undefined ? <TabsOfRuns {...props} /> : <Tabs {...props} />;
+}
+
+/** The tabs beside a DAG's runs. A draft has runs too, so these do not tell that the DAG is published. */
+function TabsOfRuns(props: SubjectTabsProps) {
+  const backend = useBackend();
+  const { name } = props.subject;
+  const { problem } = useRequest(['dag', name], () => getDag(backend, name));
+  return <Tabs {...props} absence={problem?.status === 404 ? 'unsaved' : undefined} />;
+}
+
+function Tabs(props: SubjectTabsProps) {
   const { subject, current, invocation, absence } = props;
   const hint =
     absence === 'deleted'
