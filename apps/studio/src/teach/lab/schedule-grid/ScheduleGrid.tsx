@@ -16,7 +16,7 @@ interface ScheduleGridProps {
   readonly onMove?: (from: number, to: number) => void;
   /** The step whose column is tinted, through `header` too. */
   readonly decided?: number | undefined;
-  /** Stands above the numbers and scrolls with them. Its first `--lane-name-width` lie before step 1. */
+  /** Stands above the numbers and scrolls with them. It has the grid's columns, of which step 1 is the second. */
   readonly header?: ReactNode;
 }
 
@@ -85,7 +85,7 @@ export function ScheduleGrid({
     onSelect(selected + by);
   };
   const rows = `${header === undefined ? 0 : 'auto'} 34px repeat(${lanes.length || 1}, minmax(56px, 60px))`;
-  const tracks = columnWidthsOf(cells, header !== undefined).map(
+  const tracks = columnWidthsOf(cells).map(
     (width) => `minmax(max(var(--column-width), ${width}px), 1fr)`,
   );
   const columns = `var(--lane-name-width) ${tracks.join(' ') || '1fr'}`;

@@ -10,8 +10,7 @@ const cell = (key: string, text: string) => ({
 test('a long key widens its own column until it is whole, and a long value only a little', () => {
   const key = 'order:held:samovar:large';
   const cells = [cell(key, '12'), cell('k', 'x'.repeat(200)), cell('k', '1')];
-  const [ofKey = 0, ...others] = columnWidthsOf(cells, false);
+  const [ofKey = 0, ...others] = columnWidthsOf(cells);
   expect(ofKey).toBeGreaterThan(7.2 * (key.length + 2));
   expect(others).toEqual([170, 48]);
-  expect(columnWidthsOf(cells, true)).toEqual([170, 170, 170]);
 });

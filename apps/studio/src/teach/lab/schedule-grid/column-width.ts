@@ -21,9 +21,4 @@ function widthOf({ name, detail, values = [{ key: detail, text: '' }] }: Shown):
   return Math.ceil(Math.max(Math.min(WIDTH_MAX.text, 40 + 8 * name.length), ...widths));
 }
 
-/** @param areEqual a drawing above the columns needs them equally wide, so one long key must not widen all */
-export function columnWidthsOf(cells: readonly Shown[], areEqual: boolean): readonly number[] {
-  const widths = cells.map(widthOf);
-  const common = Math.min(WIDTH_MAX.text, Math.max(0, ...widths));
-  return areEqual ? widths.map(() => common) : widths;
-}
+export const columnWidthsOf = (cells: readonly Shown[]): readonly number[] => cells.map(widthOf);
