@@ -86,6 +86,11 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.getTraffic(client);
   const apiKey = await sdk.unwrap(sdk.createApiKey(client, { triggers: ['t'], functions: ['f'] }));
   await sdk.listApiKeys(client);
+  await sdk.createToken(client, { name: 'ci', role: 'deploy' });
+  await sdk.listTokens(client);
+  await sdk.forget(client, { keys: ['nobody'] });
+  await sdk.getUsage(client, { prefix: 'a' });
+  await sdk.deleteToken(client, 'ci');
   await sdk.deleteApiKey(client, apiKey.id);
   await sdk.putOutboundHosts(client, ['api.pay.example']);
   await sdk.putSecret(client, 'PAY', {

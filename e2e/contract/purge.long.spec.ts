@@ -2,29 +2,15 @@
  * The data of a removed person, a deleted space or a closed class is in no file after a stop, and in no
  * later backup.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { gunzipSync, zstdDecompressSync } from 'node:zlib';
+import { gunzipSync } from 'node:zlib';
 import * as sdk from '@stormglass/client';
 import { expect, test } from '../fixtures/contract-fixture.ts';
+import { filesIn, readableIn } from '../fixtures/data-files.ts';
 import { RawHttp } from '../drivers/raw-http.ts';
 import { ServerProcess } from '../drivers/server-process.ts';
 
 const token = 'a-token-of-sixteen-characters';
-const ZSTD_MAGIC = Buffer.from('28b52ffd', 'hex');
 const WORDS = /(?:follower|student|team|owner)_[a-z]+/gu;
-
-/** The bytes, and every zstd frame in them: the history compresses its runs. */
-function* readableIn(bytes: Buffer): Generator<Buffer> {
-  yield bytes;
-  for (let at = bytes.indexOf(ZSTD_MAGIC); at >= 0; at = bytes.indexOf(ZSTD_MAGIC, at + 1)) {
-    try {
-      yield zstdDecompressSync(bytes.subarray(at));
-    } catch {
-      // A frame that continues on another page.
-    }
-  }
-}
 
 const wordsIn = (contents: readonly Buffer[]): string[] => [
   ...new Set(
@@ -35,12 +21,7 @@ const wordsIn = (contents: readonly Buffer[]): string[] => [
   ),
 ];
 
-const whoseIn = ({ dataDir }: ServerProcess): string[] =>
-  wordsIn(
-    readdirSync(dataDir, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map(({ parentPath, name }) => readFileSync(join(parentPath, name))),
-  ).toSorted();
+const whoseIn = ({ dataDir }: ServerProcess): string[] => wordsIn(filesIn(dataDir)).toSorted();
 
 /** Leaves words that begin with `who` wherever a space keeps something. */
 async function work(client: sdk.Client, who: string): Promise<void> {

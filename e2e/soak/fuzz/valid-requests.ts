@@ -181,6 +181,8 @@ export class ValidRequests {
       'PUT /outbound-hosts': { hosts: SECRET.hosts },
       'PUT /secrets/{name}': SECRET,
       'PUT /triggers/{name}': triggerAt('/changed/{x}'),
+      'POST /forget': { keys: ['nobody'], prefixes: ['nobody:'], dryRun: true },
+      'POST /tokens': { name: `token${this.#count}`, role: 'read' },
       'POST /api-keys': { name: 'Shop', triggers: [], functions: ['used'] },
       'PATCH /functions/{name}': { name: `renamed${this.#count}` },
       'PATCH /dags/{name}': { name: `renamed${this.#count}` },
@@ -278,6 +280,9 @@ export class ValidRequests {
         );
         return { id: made.body.id ?? 'none' };
       }
+      case 'tokens':
+        await api.http.send('POST', '/api/v1/tokens', { name: 'changed', role: 'read' });
+        return { name: 'changed' };
       case 'triggers':
         await api.http.send('PUT', '/api/v1/triggers/changed', triggerAt('/changed/{x}'));
         return { name: 'changed' };

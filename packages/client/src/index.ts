@@ -27,6 +27,9 @@ export { type RetryOptions, withRetries } from './http/retries.ts';
 export { type Connection, type ConnectionStatus, isCurrent } from './live/connection.ts';
 export { type ConnectionStore, LiveStream, type LiveStreamOptions } from './live/live-stream.ts';
 export { createApiKey, deleteApiKey, listApiKeys } from './routes/api-keys.ts';
+export { createToken, deleteToken, listTokens } from './routes/tokens.ts';
+export { getUsage } from './routes/usage.ts';
+export { forget } from './routes/forget.ts';
 export {
   deleteSecret,
   getOutboundHosts,
@@ -181,6 +184,12 @@ export type {
   ApiKeyBody,
   ApiKeyCreated,
   ApiKeyDetail,
+  ForgetBody,
+  Forgotten,
+  KeyUsage,
+  TokenBody,
+  TokenCreated,
+  TokenDetail,
   SecretBody,
   SecretDetail,
   ClassDetail,

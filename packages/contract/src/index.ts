@@ -71,7 +71,14 @@ export {
   questionDetail,
   type QuestionDetail,
 } from './class/questions.ts';
-export { accessRoles, type AccessRole, hasRole } from './class/roles.ts';
+export {
+  type AccessRole,
+  accessRoles,
+  hasRole,
+  hasTokenRole,
+  type TokenRole,
+  tokenRoles,
+} from './class/roles.ts';
 export { type RoundState, roundState, type RoundsState, type Tap } from './class/round-state.ts';
 export {
   type RoundBody,
@@ -216,6 +223,16 @@ export {
   type ApiKeyDetail,
   apiKeyList,
 } from './http/api-keys.ts';
+export {
+  tokenBody,
+  type TokenBody,
+  tokenCreated,
+  type TokenCreated,
+  type TokenDetail,
+  tokenList,
+} from './http/tokens.ts';
+export { keyUsage, type KeyUsage } from './http/usage.ts';
+export { forgetBody, type ForgetBody, forgotten, type Forgotten } from './http/forget.ts';
 export {
   outboundHostList,
   outboundHostsBody,

@@ -97,6 +97,7 @@ export {
   OPEN_ENDPOINTS,
   type OwnStatus,
   PREPARE_WAIT_MS,
+  TOKEN_USED,
   WARM_FUNCTIONS,
 } from './protocol/machine-topics.ts';
 export {
@@ -231,3 +232,6 @@ export { isUpgrading, refusalDuringUpgrade } from './service/upgrade.ts';
 export type { HoldScope } from './runs/holds.ts';
 export { holdAllSpaces } from './spaces/hold-all-spaces.ts';
 export { needsPerson } from './runs/failure-notices.ts';
+export type { NamedToken } from './tables/records.ts';
+export type { ForgetIntent } from './tables/change-records.ts';
+export { retryIdOf } from './runs/retry-links.ts';

@@ -1,6 +1,7 @@
 /**
  * Past runs in SQLite, and the traffic that is counted from them.
  */
+export { linksOf, type RunLinks, Touches } from './forgetting/key-choice.ts';
 export { keyStateText } from './keys/key-state-text.ts';
 export type { KeyVersions } from './keys/key-versions.ts';
 export { TrafficFeed } from './live/traffic-feed.ts';
@@ -10,5 +11,6 @@ export type { HistorySettings } from './service/history-service.ts';
 export { HistoryThread } from './service/history-thread.ts';
 export { RunHistory } from './service/history.ts';
 export { eventPacker } from './store/closed-parts.ts';
+export { purgeHistoryFile } from './store/database.ts';
 export { historyEntriesOf, HistoryFileMaker, spaceOfHistoryKey } from './store/history-transfer.ts';
 export type { TracedKeys } from './traces/read-trace.ts';

@@ -104,6 +104,11 @@ export class Server {
     this.isLocal = placeOf(this.#url).startsWith('localhost:');
   }
 
+  /** For what belongs to the server, whichever space is chosen. */
+  withoutSpace() {
+    return new Server({ url: this.#url.href }, { STORMGLASS_TOKEN: this.#token });
+  }
+
   /** @param {string} address as people write it; a text that is no address means no server */
   isAt(address) {
     const whole = withScheme(address.trim());

@@ -13,6 +13,11 @@ const OPTIONS = /** @type {const} */ ({
   'dry-run': { type: 'boolean' },
   python: { type: 'boolean' },
   prune: { type: 'boolean' },
+  'take-over': { type: 'boolean' },
+  role: { type: 'string' },
+  key: { type: 'string', multiple: true },
+  run: { type: 'string', multiple: true },
+  'expires-at': { type: 'string' },
   watch: { type: 'boolean', short: 'w' },
   consistency: { type: 'string' },
   async: { type: 'boolean' },
@@ -21,7 +26,7 @@ const OPTIONS = /** @type {const} */ ({
   all: { type: 'boolean' },
   follow: { type: 'boolean', short: 'f' },
   'ttl-ms': { type: 'string' },
-  prefix: { type: 'string' },
+  prefix: { type: 'string', multiple: true },
   desc: { type: 'boolean' },
   count: { type: 'boolean' },
   data: { type: 'boolean' },
@@ -89,11 +94,13 @@ FOLDER is the current one by default:
                        {"timeoutMs", "memoryMb", "objective", "onFailure", "limits",
                         "env", "needs", "export", "form"}}}
 
-The project is "project" of stormglass.json, else "name" of package.json.`,
+The project is "project" of stormglass.json, else "name" of package.json. With "exclusive": true
+there, it replaces nothing of another project, and no other replaces anything of it.`,
     options: {
       '--dry-run': 'check and tell, but change nothing',
       '--prune': "delete what the folder lacks, unless it is another project's",
       '--move': 'then move the waiting runs that fit to the new code',
+      '--take-over': "replace another project's definitions, although one of the two is exclusive",
       '-w, --watch': 'deploy again at each save, until Ctrl-C',
     },
   },
@@ -243,6 +250,20 @@ from standard input. A terminal gets the first 50 rows, and a pipe or a file all
     summary: 'delete an index',
     details: 'Its keys stay. Queries of it fail from now on.',
   },
+  forget: {
+    operands: '[KEY…]',
+    summary: 'delete keys with their past, and the ended runs that touched them',
+    details: `Only the owner may, and it cannot be undone. A run goes with its retries, its handler and the
+runs that it has started. The files are purged when the server next stops.
+
+  stormglass forget user:ann --prefix cart:ann: --dry-run`,
+    options: {
+      '--key KEY': 'the same as KEY; may be repeated',
+      '--prefix PREFIX': 'all keys that begin with it; may be repeated',
+      '--run ID': 'a run; may be repeated',
+      '--dry-run': 'count them, but change nothing',
+    },
+  },
   'secret set': {
     operands: 'NAME',
     summary: 'store or replace a secret, with the value from standard input',
@@ -293,6 +314,27 @@ A replaced secret keeps what no option changes.
     operands: 'ID',
     summary: 'revoke an API key',
     details: 'ID may also be its name, if no other API key has that.',
+  },
+  'token create': {
+    operands: 'NAME',
+    summary: 'make a named token with a role, and print its secret',
+    details: `Only the owner may. The secret is never shown again.
+
+  stormglass token create support --role read`,
+    options: {
+      '--role ROLE': 'read; operate, which also runs, resumes and cancels; or deploy',
+      '--expires-at TIME': 'such as 2030-01-31; by default never',
+    },
+  },
+  'token list': {
+    operands: '',
+    summary: 'list the named tokens, with their last use',
+    details: 'No secret is shown.',
+  },
+  'token delete': {
+    operands: 'NAME',
+    summary: 'end a named token',
+    details: 'Its cookies and its open connections end with it.',
   },
   export: {
     operands: 'PATH',

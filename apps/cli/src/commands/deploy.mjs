@@ -22,7 +22,7 @@ import { endOnSignal, print, remark, report } from '../base/output.mjs';
 import { FolderBundle } from '../folder/read-folder.mjs';
 import { uploadBlobs } from './blobs.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
-import { projectOf, readSettings } from '../folder/settings.mjs';
+import { isExclusive, projectOf, readSettings } from '../folder/settings.mjs';
 import { withFields } from '../base/user-text.mjs';
 
 const POLL_MS = 100;
@@ -39,10 +39,11 @@ const NO_PROJECTS = 'This server is of an earlier release and knows no projects'
  * Whether the refusal is that of an earlier release, which is then asked as it always was.
  *
  * @param {unknown} error
+ * @param {string} name a field of the request
  */
-function knowsNoProjects(error) {
+function knowsNo(error, name) {
   const { errors = [] } = failureOf(error).problem;
-  return errors.some(({ field, message }) => field === '/project' && message.includes('no such'));
+  return errors.some(({ field, message }) => field === `/${name}` && message.includes('no such'));
 }
 
 /**
@@ -87,17 +88,31 @@ function checkEnvironment({ server, options }, reader) {
 /**
  * @param {CommandCall} call
  * @param {string} bundle JSON text
- * @param {string | undefined} project
+ * @param {FolderReader} reader
  * @param {boolean} [isTrial] a dry run that the user has not asked for
  */
-async function postDeploy(call, bundle, project, isTrial = false) {
+async function postDeploy(call, bundle, reader, isTrial = false) {
   const query = isTrial ? { dryRun: 'true' } : {};
   const { prune } = call.options;
   const choices = { onConflict: 'replace', enableTriggers: true, deploy: true, prune };
+  const project = projectOf(reader);
+  const rules = {
+    exclusive: isExclusive(reader) || undefined,
+    takeOver: call.options['take-over'],
+  };
   try {
-    return await post(call, '/bundles', withFields(bundle, { ...choices, project }), query);
+    return await post(
+      call,
+      '/bundles',
+      withFields(bundle, { ...choices, project, ...rules }),
+      query,
+    );
   } catch (error) {
-    if (!knowsNoProjects(error)) throw error;
+    if (!['project', ...Object.keys(rules)].some((name) => knowsNo(error, name))) throw error;
+    if (rules.exclusive && !isTrial)
+      await remark('This server is of an earlier release, where no project is exclusive.');
+    if (!knowsNo(error, 'project'))
+      return post(call, '/bundles', withFields(bundle, { ...choices, project }), query);
     if (prune && !isTrial)
       await remark(
         `${NO_PROJECTS}, so --prune also deletes what other projects have deployed. \`stormglass rollback\` takes a deploy back.`,
@@ -115,7 +130,7 @@ async function postDeploy(call, bundle, project, isTrial = false) {
  */
 async function checkPrune(call, reader, { missedDefinitions, text }) {
   if (missedDefinitions.length === 0) return;
-  const { deleted = [] } = await postDeploy(call, text, projectOf(reader), true);
+  const { deleted = [] } = await postDeploy(call, text, reader, true);
   const [first, ...more] = missedDefinitions
     .map((one) => ({ ...one, names: namesMeantBy(reader, one.file, deleted) }))
     .filter(({ names }) => names.length > 0);
@@ -191,7 +206,7 @@ async function tellOfNewData(call, { unnamedData }) {
 async function send(call, reader, bundle) {
   try {
     if (call.options.prune) await checkPrune(call, reader, bundle);
-    return await postDeploy(call, bundle.text, projectOf(reader));
+    return await postDeploy(call, bundle.text, reader);
   } catch (error) {
     const { exitCode, problem } = failureOf(error);
     if (knowsNoBlobs(problem) && bundle.leaveOutBlobsAndHashes()) return send(call, reader, bundle);
@@ -369,7 +384,7 @@ export async function rollback(call) {
   const path = '/bundles/rollback';
   const answer = await post(call, path, '{}', project === undefined ? {} : { project }).catch(
     async (/** @type {unknown} */ error) => {
-      if (!knowsNoProjects(error)) throw error;
+      if (!knowsNo(error, 'project')) throw error;
       await remark(`${NO_PROJECTS}, so the last deploy of any project is taken back.`);
       return post(call, path, '{}');
     },

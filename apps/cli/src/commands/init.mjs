@@ -1,4 +1,5 @@
 // `stormglass init`: the first files of a folder.
+import { randomBytes } from 'node:crypto';
 import {
   cpSync,
   existsSync,
@@ -10,7 +11,7 @@ import {
 } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
-import { entryPathsOf, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
+import { entryPathsOf, LISTS, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
 import { remark } from '../base/output.mjs';
 
 const IGNORED = 'node_modules\nstormglass-data\n.env\n';
@@ -159,7 +160,8 @@ async function initPython(folder) {
   const advice = '# The packages of the Python functions, one a line, such as numpy>=2\n';
   await writeIfMissing(folder, REQUIREMENTS_FILE, advice);
   const settings = jsonFile({ project: projectNameOf(folder) });
-  await writeIfMissing(folder, SETTINGS_FILE, settings, [SETTINGS_FILE, 'package.json']);
+  if (!existsSync(join(folder, SETTINGS_FILE)))
+    await writeIfMissing(folder, SETTINGS_FILE, settings, ['package.json']);
   // A file of its own would hide the settings in pyproject.toml.
   const paths = jsonFile({ extraPaths: [PYTHON_KIT] });
   await writeIfMissing(folder, 'pyrightconfig.json', paths, [
@@ -183,6 +185,11 @@ async function initJavaScript(folder) {
 
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function init({ operands: [folder = '.'], options: { python = false } }) {
+  // A folder that may have been deployed keeps its project.
+  if (![SETTINGS_FILE, ...LISTS].some((path) => existsSync(join(folder, path)))) {
+    const project = `${projectNameOf(folder)}-${randomBytes(3).toString('hex')}`;
+    await writeIfMissing(folder, SETTINGS_FILE, jsonFile({ project, exclusive: true }));
+  }
   await (python ? initPython(folder) : initJavaScript(folder));
   if (python || existsSync(join(folder, PYTHON_KIT))) await providePythonKit(folder);
   const operand = folder === '.' ? '' : ` ${/^[\w./-]+$/u.test(folder) ? folder : `"${folder}"`}`;

@@ -13,7 +13,8 @@ const PAGE_SIZE = 1_000;
  *
  * @param {CommandCall} call
  */
-async function subjectOf({ operands, options: { prefix } }) {
+async function subjectOf({ operands, options }) {
+  const prefix = options.prefix?.at(-1);
   const [index, where, extra] = prefix === undefined ? operands : [undefined, ...operands];
   if (extra !== undefined || (prefix !== undefined && /^[^{-]/u.test(where?.trim() ?? '')))
     throw wrongUsage("INDEX and '--prefix' exclude each other.");

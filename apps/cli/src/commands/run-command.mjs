@@ -7,6 +7,7 @@ import { EXIT_CODES, failureOf } from '../base/command-failure.mjs';
 import { deploy, rollback } from './deploy.mjs';
 import { hold, holds, unhold } from './holds.mjs';
 import { addHosts, listHosts, removeHosts } from './hosts.mjs';
+import { forget } from './forget.mjs';
 import { init } from './init.mjs';
 import { invoke } from './invoke.mjs';
 import { get, put } from './keys.mjs';
@@ -17,6 +18,7 @@ import { deleteIndex, listIndexes, query } from './queries.mjs';
 import { resume } from './resume.mjs';
 import { runs } from './runs.mjs';
 import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
+import { createToken, deleteToken, listTokens } from './tokens.mjs';
 
 const RUNNERS = {
   init,
@@ -37,6 +39,7 @@ const RUNNERS = {
   query,
   'index list': listIndexes,
   'index delete': deleteIndex,
+  forget,
   export: exportSpace,
   import: importBundle,
   'secret set': setSecret,
@@ -45,6 +48,9 @@ const RUNNERS = {
   'host add': addHosts,
   'host list': listHosts,
   'host remove': removeHosts,
+  'token create': createToken,
+  'token list': listTokens,
+  'token delete': deleteToken,
   'api-key create': createApiKey,
   'api-key list': listApiKeys,
   'api-key delete': deleteApiKey,

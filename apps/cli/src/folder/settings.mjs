@@ -12,7 +12,7 @@ import { FolderReader } from './folder-reader.mjs';
  * @property {Record<string, unknown>} env
  */
 
-const FIELDS = ['project', 'functions', 'env', 'environments', '$schema'];
+const FIELDS = ['project', 'exclusive', 'functions', 'env', 'environments', '$schema'];
 /** The settings that pass between this file and the server as they are. A test holds them to core. */
 export const SETTING_NAMES = [
   'objective',
@@ -80,6 +80,22 @@ export function projectOf(reader) {
   if (project === undefined) return undefined;
   const detail = '"project" must be a name, such as "shop".';
   throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['project']));
+}
+
+/**
+ * Whether the folder's project neither takes nor gives definitions.
+ *
+ * @param {FolderReader} reader
+ */
+export function isExclusive(reader) {
+  const { exclusive = false } = reader.object(SETTINGS_FILE);
+  if (exclusive === false || (exclusive === true && projectOf(reader) !== undefined))
+    return exclusive;
+  const detail =
+    exclusive === true
+      ? '"exclusive" needs a "project", such as "shop".'
+      : '"exclusive" must be true or false.';
+  throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['exclusive']));
 }
 
 /**

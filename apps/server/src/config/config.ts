@@ -109,6 +109,8 @@ const environment = z.object({
   EXECUTORS: z.coerce.number().int().min(1).max(EXECUTORS_MAX).default(2),
   /** Megabytes of disk for past runs; the oldest are forgotten. 0 records none. Default 1,024. */
   HISTORY_MB: z.coerce.number().int().min(0).max(HISTORY_MB_MAX).default(1_024),
+  /** Days after which an ended run is forgotten, unless it is pinned or in To do. Default: never. */
+  HISTORY_DAYS: z.coerce.number().positive().max(36_500).optional(),
   /** Storage nodes. Default 2; with an engine, as many as the cluster has, or 32 in a new one. */
   STORAGE_NODES: z.coerce.number().int().min(1).max(STORAGE_NODES_MAX).optional(),
   /**
@@ -257,6 +259,7 @@ export interface Config {
   readonly labels: Labels;
   readonly executors: number;
   readonly historyMb: number;
+  readonly historyDays: number | undefined;
   readonly storageNodes: number;
   readonly storageMemoryMb: number;
   readonly hotKeyWrites: number;
@@ -399,6 +402,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     labels: [...new Set(values.LABELS)],
     executors: values.EXECUTORS,
     historyMb: values.HISTORY_MB,
+    historyDays: values.HISTORY_DAYS,
     storageNodes: values.STORAGE_NODES ?? STORAGE_NODES_DEFAULT,
     storageMemoryMb: values.STORAGE_MEMORY_MB,
     hotKeyWrites: values.HOT_KEY_WRITES ?? (engine === undefined ? 0 : HOT_KEY_WRITES_DEFAULT),

@@ -65,7 +65,7 @@ async function openPurged(settings: FolderSettings, logger: Logger): Promise<rea
   const purge = await Purge.load(ownStoreOf(opened));
   if (!purge.isRequested) return opened;
   await closeAll(opened);
-  await purge.run(opened, logger);
+  await purge.run(settings.dataDir, opened, logger);
   return openStores(settings, logger);
 }
 
@@ -180,6 +180,11 @@ export class DataFolder {
     writeAddress(this.path, { url, instance: this.instance });
   }
 
+  /** Resolves when no store has a record that the journal has replaced, as far as the disk has room. */
+  async catchUp(): Promise<void> {
+    await this.#journal?.catchUp();
+  }
+
   /** All stores as they are now. It has to be released. */
   snapshot(): Snapshot {
     return new Snapshot(this.path, this.#opened, this.#purge.leftovers());
@@ -258,7 +263,7 @@ export class DataFolder {
     // Files that were removed or replaced meanwhile are not this server's.
     if (this.#purge.isRequested && this.#findMissing() === undefined) {
       removeBackupCopies(this.path);
-      await this.#purge.run(this.#opened, this.#logger);
+      await this.#purge.run(this.path, this.#opened, this.#logger);
     }
     this.#lock.release();
   }

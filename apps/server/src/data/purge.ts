@@ -5,21 +5,28 @@
  * A request for a purge is a record in the server's own store. That store is copied last and without the
  * requests, so a purge that was interrupted is repeated.
  */
-import { renameSync, rmSync, statfsSync } from 'node:fs';
+import { existsSync, renameSync, rmSync, statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { orUndefined, type SpaceId } from '@stormglass/core';
+import { purgeHistoryFile } from '@stormglass/history';
 import { dataFileOf, type LmdbStore, openLmdbStore } from '@stormglass/node';
-import { flushToDisk } from '@stormglass/node/files';
+import { flushToDisk, sizeOf } from '@stormglass/node/files';
 import { isLeftOver, type Store } from '@stormglass/runtime';
 import type { Logger } from 'pino';
+import { historyFileIn } from './folder-layout.ts';
 import { markFileSize, OWN_STORE, type OpenStore } from './store-marks.ts';
 
-/** The id of a deleted space follows, or nothing. */
+/** The id of a deleted space follows, or a request for a history, or nothing. */
 const REQUEST_PREFIX = '!purge/';
+/** No space's id has a blank. */
+const OF_HISTORY = 'history of ';
 /** Inside the store's folder, which may be on a disk of its own. */
 const COPY_FOLDER = 'purging';
 /** A new file has a reserve beyond its records. */
 const SPARE_BYTES = 1024 * 1024;
+
+/** The request for a purge that also takes the file of this space's history. */
+export const historyRequestOf = (space: SpaceId): string => OF_HISTORY + space;
 
 export type KeyTest = (key: string) => boolean;
 
@@ -109,16 +116,22 @@ export class Purge {
    * Never rejects: after a failure every store has all its live records, and the next purge tries again.
    * @param closed the stores of the folder, the server's own first
    */
-  async run(closed: readonly OpenStore[], logger: Logger): Promise<void> {
+  async run(dataDir: string, closed: readonly OpenStore[], logger: Logger): Promise<void> {
     logger.info('purging deleted data from the files');
     try {
+      for (const request of [...this.#requests].filter((one) => one.startsWith(OF_HISTORY))) {
+        const file = historyFileIn(dataDir, request.slice(OF_HISTORY.length));
+        if (!existsSync(file)) continue;
+        checkRoom(dirname(file), sizeOf(file) + SPARE_BYTES);
+        purgeHistoryFile(file);
+      }
       for (const { name, file } of closed.toReversed())
         await rewrite(file, name === OWN_STORE ? isRequest : this.leftovers());
     } catch (error) {
       logger.warn(
         { err: error },
         'Deleted data is still in the files of DATA_DIR. Purging it needs room for a copy of the ' +
-          'largest store, and is tried again at the next stop or start.',
+          'largest store or history, and is tried again at the next stop or start.',
       );
     }
   }

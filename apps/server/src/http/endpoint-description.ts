@@ -2,7 +2,7 @@
  * The declaration of an API operation, without its handler: what it takes, who may call it, and its answers.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import type { AccessRole } from '@stormglass/contract';
+import type { AccessRole, TokenRole } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import type * as z from 'zod';
 import type { QuerySchema } from './parse-query.ts';
@@ -16,7 +16,7 @@ export interface EndpointDescription {
   readonly path: string;
   /** False where another endpoint's route takes its requests and passes them on. */
   readonly isRouted?: boolean | undefined;
-  /** The machine that answers; by default the controller. `any` holds for the owner's requests to `main`. */
+  /** The machine that answers; by default the controller. `any` holds for the requests to `main` that have no cookie. */
   readonly on?: 'any' | 'controller' | undefined;
   /** Picks the requests that go to the controller despite `on: 'any'`. `name` is the path's parameter. */
   readonly needsController?:
@@ -31,6 +31,8 @@ export interface EndpointDescription {
   readonly needsLease?: boolean | undefined;
   /** The lowest role that may call it; by default `owner`. With `nothing` the caller is not identified. */
   readonly needs?: AccessRole | 'nothing' | undefined;
+  /** The lowest role of a named token that may call it. By default none may. */
+  readonly tokenNeeds?: TokenRole | undefined;
   /** For the OpenAPI document, where every space refuses `needs`: the lowest role that one admits. */
   readonly spacesNeed?: AccessRole | undefined;
   /** True for an operation that changes nothing although its method is not GET. */

@@ -152,6 +152,7 @@ export function addEndpoint(app: FastifyInstance, operation: Endpoint, codec: Bo
     url: routerPath(path),
     config: {
       needs,
+      tokenNeeds: operation.tokenNeeds,
       action,
       refusalOf,
       valuePath,

@@ -143,6 +143,7 @@ function operationOf(endpoint: EndpointDescription): JsonObject {
     tags: [tag],
     summary,
     'x-needs': needs,
+    'x-token-needs': needs === 'nothing' ? needs : (endpoint.tokenNeeds ?? 'owner'),
     'x-unknown-parameters': refusesUnknownParameters(endpoint) ? 'refused' : 'ignored',
     ...(description === undefined ? {} : { description }),
     ...(parameters.length === 0 ? {} : { parameters }),
@@ -195,7 +196,7 @@ export function openApiDocument(
         'Functions, DAGs of functions, invocations, keys, and the cluster they run on. ' +
         'Bodies are JSON or MessagePack; in JSON a binary value is `{"$bytes": base64}`. ' +
         `Any request may also be answered with ${EVERYWHERE}. ` +
-        '`x-needs` is the lowest role that may call an operation. ' +
+        '`x-needs` is the lowest role that may call an operation, and `x-token-needs` that of a named token. ' +
         '`x-unknown-parameters` says what becomes of a query parameter that it does not list: writes, and ' +
         'lists with filters, refuse it with 400, unless its name begins with `_`. A write also refuses ' +
         '`If-Match` and `If-None-Match` unless it lists them; every `GET` evaluates them. ' +

@@ -119,6 +119,8 @@ export async function takeLiveBackup(
   };
   try {
     await copier.prepare(spaces.all());
+    // Otherwise a store could still have a value that was forgotten a moment ago.
+    await folder.catchUp();
     snapshot = folder.snapshot();
     const [history] = await Promise.all([
       copier.finish(spaces.all()),

@@ -7,11 +7,13 @@ import type { SpaceGateway } from '@stormglass/runtime';
 
 const PAGE_SIZE = 50;
 
+/** @param from the key after which to begin */
 export async function* scanKeys(
   gateway: SpaceGateway,
   prefix: string,
+  from?: Key,
 ): AsyncGenerator<readonly [Key, Capsule]> {
-  let after: Key | undefined;
+  let after = from;
   do {
     await turns.nextTurn();
     const { entries, complete } = await gateway.scan({ prefix, after, limit: PAGE_SIZE });

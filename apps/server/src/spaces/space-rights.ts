@@ -3,10 +3,13 @@
  */
 import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
 import type { SpaceRecord } from '@stormglass/control';
-import { roleNeeded } from '../class/access/role-needed.ts';
+import { refusalOfToken, roleNeeded } from '../class/access/role-needed.ts';
 
 /** `change` includes running. `manage` sets the title and the people, or deletes the space. */
 export type SpaceAction = 'read' | 'change' | 'manage';
+
+/** The least that a named token needs in `main`. A route may need more. */
+const TOKEN_NEEDS = { read: 'read', change: 'operate', manage: 'owner' } as const;
 
 export function refusalOf(
   caller: PersonDetail,
@@ -14,6 +17,10 @@ export function refusalOf(
   action: SpaceAction,
 ): Problem | undefined {
   if (caller.role === 'owner') return undefined;
+  if (caller.tokenRole !== undefined)
+    return kind === 'main'
+      ? refusalOfToken(caller, TOKEN_NEEDS[action], 'This request')
+      : refusalOfToken(caller, 'owner', `Opening the space ${name}`);
   if (kind === 'class') {
     return action === 'read' || hasRole(caller, 'present')
       ? undefined

@@ -38,6 +38,8 @@ import { callsNameOf } from '../adapters/cluster/refused-requests.ts';
 import { trafficSourcesOf } from '../adapters/cluster/traffic-sources.ts';
 import { warmerOf } from '../adapters/functions/function-warmer.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
+import { Forgetter } from './forgetting/forgetter.ts';
+import { forgettingUpkeep } from './forgetting/upkeep.ts';
 import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
 
 type ControlServices = Omit<
@@ -52,6 +54,7 @@ export interface SpaceServices extends ControlServices {
   readonly draftFunction: FunctionDrafter;
   readonly history: RunHistory;
   readonly traffic: TrafficReader;
+  readonly forgetter: Forgetter;
   readonly examples: ExampleCatalog;
   readonly copies: Copies;
   readonly bundles: BundleImporter;
@@ -88,7 +91,8 @@ export interface ServicesDependencies {
 /** Adds the services that only the HTTP API uses. */
 function withApiServices(
   deps: ServicesDependencies,
-  parts: ControlServices & Pick<SpaceServices, 'history' | 'outboundHosts' | 'secrets' | 'masking'>,
+  parts: ControlServices &
+    Pick<SpaceServices, 'history' | 'forgetter' | 'outboundHosts' | 'secrets' | 'masking'>,
 ): SpaceServices {
   const { cluster, analyzeFunction, endpoints, cipher } = deps;
   const { catalog, triggers, batches, runs, history, secrets, masking } = parts;
@@ -197,8 +201,21 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       valueChanges?.off(`replaced in ${space}`, history.addReplaced);
     };
   };
+  const forgetter = new Forgetter({
+    ...control,
+    cluster,
+    history,
+    hasHistory: deps.history !== undefined,
+  });
   return {
-    services: withApiServices(deps, { ...control, history, outboundHosts, secrets, masking }),
+    services: withApiServices(deps, {
+      ...control,
+      history,
+      forgetter,
+      outboundHosts,
+      secrets,
+      masking,
+    }),
     stopSchedules,
     ofMachine: new ServiceList([
       listening(() => cluster.ownEvents.router.maskWith(space, masking)),
@@ -213,6 +230,13 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       listening(() => cluster.router.watch(needsEvents)),
       listening(record),
       ofController,
+      forgettingUpkeep({
+        ...{ forgetter, history },
+        ageMsMax: deps.history?.ageMsMax,
+        isMirrored: deps.mirrorsHistory,
+        timers: deps.timers ?? cluster.ports.timers,
+        onBug: deps.onBug,
+      }),
     ]),
   };
 }

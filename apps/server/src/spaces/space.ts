@@ -106,10 +106,11 @@ export class Space extends SpaceLife<SpaceServices> {
 
   #historySettings(): HistorySettings | undefined {
     if (this.#deps.history === undefined) return undefined;
-    const { path, bytesMax } = this.#deps.history;
+    const { path, bytesMax, ageMsMax } = this.#deps.history;
     return {
       path: historyFileOfSpace(path, this.record.id),
       bytesMax: Math.min(bytesMax, SPACE_BOUNDS.historyBytes),
+      ageMsMax,
       cachedLengthMax: SPACE_BOUNDS.historyCachedLength,
     };
   }

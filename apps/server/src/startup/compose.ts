@@ -32,7 +32,7 @@ import { Compactions } from '../adapters/cluster/compactions.ts';
 import { Gauges } from '../adapters/cluster/gauges.ts';
 import { systemScalingClock } from '../adapters/cluster/node-ports.ts';
 import type { TelemetrySettings } from '../config/telemetry-settings.ts';
-import { resumeUrlsOf } from '../api/endpoints/link-address.ts';
+import { linkMaskOf, resumeUrlsOf } from '../api/endpoints/link-address.ts';
 import { addEndpointsApp, ownEndpointsPort } from '../api/endpoints/add-endpoints.ts';
 import { type DestinationOf, destinationsOf } from '../api/forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
@@ -46,6 +46,7 @@ import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
 import { Metrics } from '../adapters/metrics/metrics.ts';
 import { MachineHistory } from '../api/outages/machine-history.ts';
 import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
+import { withMaskedLinks } from '../api/plugins/masked-links.ts';
 import { addSecurity, type SecurityConfig } from '../api/plugins/security.ts';
 import { apiKeyRoutes } from '../api/routes/api-keys.ts';
 import { backupRoute } from '../api/routes/backups.ts';
@@ -63,6 +64,7 @@ import { copyRoute } from '../api/routes/copies.ts';
 import { dagRoutes } from '../api/routes/dags.ts';
 import { eventRoutes } from '../api/routes/events.ts';
 import { exampleRoutes } from '../api/routes/examples.ts';
+import { forgetRoute } from '../api/routes/forget.ts';
 import { functionRoutes } from '../api/routes/functions.ts';
 import { healthRoutes } from '../api/routes/health.ts';
 import { holdRoutes } from '../api/routes/holds.ts';
@@ -87,8 +89,10 @@ import type { ServerContext } from '../api/routes/server-context.ts';
 import { signInRoutes } from '../api/routes/sign-in.ts';
 import { exportSpaces } from '../api/routes/spaces-export.ts';
 import { spaceRoutes } from '../api/routes/spaces.ts';
+import { tokenRoutes } from '../api/routes/tokens.ts';
 import { trafficOverviewRoute, trafficRoute } from '../api/routes/traffic.ts';
 import { triggerRoutes } from '../api/routes/triggers.ts';
+import { usageRoute } from '../api/routes/usage.ts';
 import { deletedRoute } from '../api/routes/versions.ts';
 import { cacheTrimOf, storeSweepOf } from '../spaces/blob-sweeps.ts';
 import { classShop } from '../spaces/class-shop.ts';
@@ -274,6 +278,7 @@ function liveDependenciesOf(
       };
     },
     classStream: stream,
+    maskLinks: linkMaskOf(cluster.signer),
     readClock: () => ({ nowMs: nowMs(), at: Math.round((performance.now() - startMs) * 1_000) }),
   };
 }
@@ -293,6 +298,8 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...holdRoutes(context),
   ...keyRoutes(context),
   keyLookupRoute(context),
+  usageRoute(context),
+  forgetRoute(context),
   ...queryRoutes(context),
   ...keyReplicaRoutes(context),
   ...exampleRoutes(context),
@@ -387,6 +394,7 @@ function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
     ...scalingRoutes(parts.autoscaler),
     compactionRoute(parts.compactions),
     backupRoute(context),
+    ...tokenRoutes(context),
     ...spaceRoutes(context),
     ...lessonRoutes(context),
     ...eventRoutes(),
@@ -396,7 +404,7 @@ function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
     ...healthRoutes(context),
     ...inSpaces(context, (inSpace) => [copyRoute(inSpace)]).prefixed,
     ...prefixed,
-  ];
+  ].map((route) => withMaskedLinks(route, linkMaskOf(context.cluster.signer)));
 }
 
 function* addEndpoints(
@@ -411,7 +419,7 @@ function* addEndpoints(
 }
 
 const servicesOfMachine = (
-  { cluster, cipher, spaces, endpoints }: ServerContext,
+  { cluster, cipher, signIns, spaces, endpoints }: ServerContext,
   { outbound, telemetry, machineHistory, stopCounting }: Parts,
 ): readonly Service[] => [
   { stop: () => stopCounting?.() },
@@ -429,7 +437,7 @@ const servicesOfMachine = (
       return outbound.close();
     },
   },
-  following(cluster, [cipher]),
+  following(cluster, [cipher, signIns.tokens]),
   spaces.main.ofMachine,
   cacheTrimOf(spaces.main.services),
   warmingOf(spaces.main.services),

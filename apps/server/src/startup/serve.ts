@@ -194,6 +194,7 @@ export function appSettingsOf(
   const history = {
     path: historyFileOf(folder),
     bytesMax: config.historyMb * 1024 * 1024,
+    ageMsMax: config.historyDays && config.historyDays * 24 * 3_600_000,
   };
   return {
     analyzeFunction,

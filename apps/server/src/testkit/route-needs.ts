@@ -4,12 +4,13 @@
 import type { AccessRole } from '@stormglass/contract';
 
 const IN_SPACE =
-  '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|holds|deleted|invocations|keys?|key-lookups|key-replicas|indexes|examples|outbound-hosts|secrets|copies|bundles?|cluster$|cluster/workers/x/cache)';
+  '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|holds|deleted|invocations|keys?|key-lookups|key-replicas|usage|indexes|examples|outbound-hosts|secrets|copies|bundles?|cluster$|cluster/workers/x/cache)';
 
 /** The first match counts. A route that matches nothing is the owner's. */
 const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   ['GET /(healthz|readyz)$', 'nothing'],
   ['PUT (/spaces/[^/]+)?/outbound-hosts$', 'owner'],
+  ['POST (/spaces/[^/]+)?/forget$', 'owner'],
   ['\\w+ /sign-in', 'nothing'],
   ['\\w+ /me(/link)?$', 'follow'],
   [

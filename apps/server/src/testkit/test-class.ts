@@ -21,7 +21,7 @@ export const OWNER_SECRET = 'link-of-the-owner';
 async function openStream(
   url: string,
   headers: Record<string, string>,
-  { autoPong = true, rounds = false },
+  { autoPong = true, rounds = false, followsClass = true },
 ) {
   const socket = new WebSocket(`${url}/api/v1/events`, { headers, autoPong });
   const frames: Down[] = [];
@@ -48,7 +48,7 @@ async function openStream(
       await once(socket, 'message');
     }
   };
-  await send({ type: 'follow', ...(rounds && { rounds }) });
+  await (followsClass ? send({ type: 'follow', ...(rounds && { rounds }) }) : send());
   return { socket, closed, send, all, last, until };
 }
 

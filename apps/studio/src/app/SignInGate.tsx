@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { useBackend } from '../base/backend/backend.ts';
 import { Region } from '../base/ui/Region.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.ts';
+import { TokenRoleContext } from '../base/ui/token-role.ts';
 
 const SignInScreen = lazyComponent(async () => (await import('./SignInScreen.tsx')).SignInScreen);
 const NoSpace = lazyComponent(async () => (await import('../base/spaces/NoSpace.tsx')).NoSpace);
@@ -33,6 +34,7 @@ export function SignInGate({ isOpen, children }: SignInGateProps) {
     backend.connection,
     ({ failures, latencyMs }) => latencyMs === undefined && failures >= STREAM_FAILURES_MIN,
   );
+  const tokenRole = useStore(backend.auth, (state) => state.person?.tokenRole);
   const [wasSignedIn, setWasSignedIn] = useState(false);
   if (status === 'signed-in' && !wasSignedIn) setWasSignedIn(true);
   if (status === 'signed-in' && problem !== undefined)
@@ -45,7 +47,9 @@ export function SignInGate({ isOpen, children }: SignInGateProps) {
     <>
       {/* Hidden rather than unmounted, so that typed text survives an expired cookie. */}
       {wasSignedIn && (
-        <Activity mode={status === 'signed-in' ? 'visible' : 'hidden'}>{children}</Activity>
+        <Activity mode={status === 'signed-in' ? 'visible' : 'hidden'}>
+          <TokenRoleContext value={tokenRole}>{children}</TokenRoleContext>
+        </Activity>
       )}
       {status === 'signed-in' && hasNoStream && (
         <Region>

@@ -18,8 +18,8 @@ export function SignInScreen() {
     window.addEventListener('focus', onFocus);
     return () => window.removeEventListener('focus', onFocus);
   }, [backend]);
-  const enter = ({ role }: PersonDetail) =>
-    role !== 'owner' && location.pathname === withBase('/')
+  const enter = ({ space }: PersonDetail) =>
+    space !== 'main' && location.pathname === withBase('/')
       ? goToPresenter()
       : refreshAuth(backend);
   if (!isOver) return <ComeIn onSignedIn={enter} />;

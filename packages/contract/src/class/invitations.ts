@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import { invitedRole } from './people.ts';
-import { accessRoles } from './roles.ts';
+import { accessRoles, tokenRoles } from './roles.ts';
 import { signInBody } from './sign-in.ts';
 
 /** The most invited people on one server. */
@@ -57,6 +57,8 @@ export const signInPreview = z.object({
   /** A bird's name that nobody in the class has. Absent for the owner's secrets. */
   name: z.string().optional(),
   /** True if the cookie belongs to somebody in the class: `name` is then that person's. */
+  /** For a named token, whose name is `name`. */
+  tokenRole: z.enum(tokenRoles).optional(),
   isOwnName: z.boolean().optional(),
   /** True if the secret gives the cookie's holder neither a higher role nor more time. */
   isSignedIn: z.boolean().optional(),

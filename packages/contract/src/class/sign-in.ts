@@ -2,10 +2,10 @@
  * Bodies of `/api/v1/sign-in` and `/api/v1/me`.
  */
 import * as z from 'zod';
-import { accessRoles } from './roles.ts';
+import { accessRoles, tokenRoles } from './roles.ts';
 
 export const signInBody = z.strictObject({
-  /** A code, the part of an invitation's or a personal link behind `#`, or the token of the server. */
+  /** A code, the part of an invitation's or a personal link behind `#`, or a token. */
   secret: z.string(),
   name: z.string().max(100).optional(),
   /** Together with an invitation: signs in as the person of this link, also after their `until`. */
@@ -26,5 +26,7 @@ export const personDetail = z.object({
   space: z.string(),
   /** When the sign-in expires (ISO 8601); null if the request had no cookie. */
   until: z.string().nullable(),
+  /** For a named token, whose name is `name`. `role` is then `follow` for `read`, and otherwise `edit`. */
+  tokenRole: z.enum(tokenRoles).optional(),
 });
 export type PersonDetail = z.infer<typeof personDetail>;

@@ -72,6 +72,8 @@ export const invocationResumed = z.object({
   by: z.enum(['request', 'link', 'timeout']),
   /** The run that has called `cloud.resume`. `by` is then `request`. */
   caller: z.string().optional(),
+  /** The named token that has sent the request. */
+  actor: z.string().optional(),
 });
 
 export const invocationFinished = z.object({

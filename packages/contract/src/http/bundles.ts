@@ -59,6 +59,10 @@ export const bundleBody = bundle.extend({
   deploy: z.boolean().optional(),
   /** Names the service, so that others can share its space. Needs `deploy`. */
   project: z.string().min(1).max(214).optional(),
+  /** The project replaces no other's definitions, and no other replaces its own. Needs `project`. */
+  exclusive: z.boolean().optional(),
+  /** Replaces them all the same. */
+  takeOver: z.boolean().optional(),
   /** Deletes the definitions that the bundle lacks, but no other project's. Needs `deploy`. */
   prune: z.boolean().optional(),
   /** A name such as `functions/charge` → the `etag` that it must still have, or `null` if it must be free. */

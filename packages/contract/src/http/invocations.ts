@@ -169,6 +169,10 @@ export const invocationStatus = z.object({
   handledBy: z.string().optional(),
   /** For a run of `onFailure`: the run that has failed. */
   handles: z.string().optional(),
+  /** The named token that has cancelled the run, or else has begun it as a retry. Not in lists. */
+  actor: z.string().optional(),
+  /** The `retry` and the `cancel` by a named token, with its time in ISO 8601. Not in lists. */
+  actions: z.array(z.object({ action: z.string(), actor: z.string(), at: z.string() })).optional(),
   /** The request brought a draft. Its DAG and functions have the version 0. */
   isDraft: z.boolean().optional(),
   /** That draft as it was sent. Not in lists. */

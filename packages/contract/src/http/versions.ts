@@ -14,6 +14,8 @@ export const versionList = z.object({
       firstVersion: z.number().optional(),
       /** ISO 8601; absent if saved by a release without version history. */
       savedAt: z.string().optional(),
+      /** The named token that has saved it. */
+      actor: z.string().optional(),
       /** The number of runs of these versions in the history. */
       runs: z.number(),
     }),

@@ -39,6 +39,8 @@ const endedWait = z.object({
   /** The run of the family in which it has ended. */
   invocation: z.string(),
   by: z.enum(['request', 'link', 'timeout', 'cancellation']),
+  /** The named token that has resumed the wait, or cancelled the run. */
+  actor: z.string().optional(),
   /** The run that has called `cloud.resume`. */
   caller: z.string().optional(),
   /** ISO 8601. */

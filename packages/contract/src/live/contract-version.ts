@@ -66,6 +66,8 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A function may have `hashes`, `blobs` and `keepWarm`.
  *     Indexes; `keys.queried`; `commit.refused` may say `isPhantom`.
  *     A key trigger may have `on`.
+ *     Named tokens: `tokenRole` of a person, and `actor` of a version, a resume and a run.
+ *     Exclusive projects, the usage of a prefix, and forgetting.
  */
 export const CONTRACT_VERSION = 21;
 

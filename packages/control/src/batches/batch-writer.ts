@@ -61,6 +61,12 @@ export interface Batch {
   readonly history?: HistoryChange | undefined;
 }
 
+export interface WriteOptions {
+  readonly isDryRun?: boolean;
+  /** The named token that makes the change. */
+  readonly actor?: string | undefined;
+}
+
 /** A record's size on disk beyond its content. */
 const RECORD_BYTES = 256;
 /** The intent is one record, and has all that the batch replaces. */
@@ -125,7 +131,7 @@ export class BatchWriter {
    */
   write<Answer>(
     plan: () => Promise<Result<Batch & { readonly answer: Answer }>>,
-    { isDryRun = false } = {},
+    { isDryRun = false, actor }: WriteOptions = {},
   ): Promise<Result<Answer>> {
     return this.#inTurn(async () => {
       const notUndone = await this.#intent.retryUndo();
@@ -145,7 +151,7 @@ export class BatchWriter {
       const needed = bytes.written + 2 * bytes.replaced + count * RECORD_BYTES;
       const failure =
         (await this.#checkLimits(batch, bytes)) ??
-        (isDryRun ? undefined : (disk.reserve(needed) ?? (await this.#save(batch))));
+        (isDryRun ? undefined : (disk.reserve(needed) ?? (await this.#save(batch, actor))));
       this.#keepUndoing();
       return failure === undefined ? succeed(batch.answer) : fail(failure);
     });
@@ -214,7 +220,7 @@ export class BatchWriter {
     };
   }
 
-  async #save(batch: Batch): Promise<Failure | undefined> {
+  async #save(batch: Batch, actor: string | undefined): Promise<Failure | undefined> {
     const { functions, dags, keys } = batch;
     const { random, turns } = this.#deps.cluster.ports;
     const intent = {
@@ -234,7 +240,7 @@ export class BatchWriter {
     } satisfies Intent;
     await this.#intent.save(intent);
     const tried: KeyChange[] = [];
-    const failure = await this.#steps(batch, intent, tried).catch(failureOfRefusal);
+    const failure = await this.#steps(batch, { ...intent, actor }, tried).catch(failureOfRefusal);
     if (failure !== undefined) await this.#intent.undo({ ...intent, keys: tried });
     else if (batch.history === undefined) await this.#intent.remove();
     return failure;
@@ -243,7 +249,7 @@ export class BatchWriter {
   /** Notes each key in `tried` that it may have changed. */
   async #steps(
     batch: Batch,
-    { nonce, deleted }: Intent & { readonly nonce: string },
+    { nonce, deleted, actor }: Intent & Pick<WriteOptions, 'actor'> & { readonly nonce: string },
     tried: KeyChange[],
   ): Promise<Failure | undefined> {
     const { cluster, catalog, triggers } = this.#deps;
@@ -264,6 +270,7 @@ export class BatchWriter {
     const saved = await catalog.putTogether({
       functions,
       dags: batch.dags.map(conditional),
+      actor,
       nonce,
     });
     const options = { removed: batch.removed?.triggers, ids: batch.triggerIds };

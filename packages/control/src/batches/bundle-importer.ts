@@ -6,6 +6,7 @@ import type { Endpoints } from '../ports/endpoints.ts';
 import { parseTime } from '../service/calendar.ts';
 import { shown } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
+import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import {
   fail,
   fewAtATime,
@@ -31,15 +32,16 @@ import type {
 } from '../catalog/function-ports.ts';
 import type { SuspendedStore } from '../runs/suspended-store.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
-import type { Batch, BatchWriter, Change } from './batch-writer.ts';
+import type { Batch, BatchWriter, Change, WriteOptions } from './batch-writer.ts';
 import { buildIndexes, planIndexes, withIndexes } from './bundled-indexes.ts';
 import { formNotesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
-import { projectsIn } from './deploy-history.ts';
+import { exclusiveIn, projectsIn } from './deploy-history.ts';
 import {
   type Deployer,
   historyOfDeploy,
   namesBeyond,
   planRollback,
+  refusalOfTakeOver,
   sparedBy,
   takenOverBy,
 } from './deploys.ts';
@@ -61,7 +63,7 @@ interface ImporterDependencies extends BatchDependencies {
   readonly hasSecret: (name: string) => boolean;
 }
 
-interface ImportOptions extends DraftOptions {
+interface ImportOptions extends DraftOptions, WriteOptions {
   readonly isDryRun: boolean;
   /** The sender's lists and exports leave Python functions out, so its `prune` must not delete them. */
   readonly keepsPython?: boolean | undefined;
@@ -135,7 +137,7 @@ export class BundleImporter {
 
   /** Takes back the last deploy: of the project, or for an empty one the last that named none. */
   async rollBack(
-    options: Pick<ImportOptions, 'isDryRun'>,
+    options: Pick<ImportOptions, 'isDryRun' | 'actor'>,
     project?: string,
   ): Promise<Result<BundleImported>> {
     const undone = await this.#deps.batches.write(async () => {
@@ -204,6 +206,10 @@ export class BundleImporter {
     if (body.prune === true && body.deploy !== true) return invalid('`prune` needs `deploy`', {});
     if (body.project !== undefined && body.deploy !== true)
       return invalid('`project` needs `deploy`', {});
+    if (body.exclusive === true && body.project === undefined)
+      return invalid('`exclusive` needs `project`', {});
+    const tooEarly = body.exclusive === true && refusalDuringUpgrade(cluster, '"exclusive"');
+    if (tooEarly) return tooEarly;
     if (body.deploy === true && body.onConflict !== 'replace')
       return invalid('`deploy` needs `"onConflict": "replace"`', {});
     const dags = dagsOf(body);
@@ -250,7 +256,13 @@ export class BundleImporter {
       withinLimits(this.#deps.cluster.space, draftOf(dag.name, dag)),
     );
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
-    const deployer = { project: body.project, projects: await projectsIn(this.#deps) };
+    const deployer = {
+      project: body.project,
+      projects: await projectsIn(this.#deps),
+      exclusive: await exclusiveIn(this.#deps),
+      isExclusive: body.exclusive,
+      takesOver: body.takeOver,
+    };
     const beyond = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : undefined;
     const mayGo = (name: string): boolean =>
       options.keepsPython !== true ||
@@ -261,6 +273,8 @@ export class BundleImporter {
     const conflict = this.#conflictOf(body);
     if (conflict !== undefined) return fail(conflict);
     if (!planned.ok) return planned;
+    const taken = body.deploy === true && refusalOfTakeOver(planned.value.answer, deployer);
+    if (taken) return fail(taken);
     const { changes, kept } = await this.#compareKeys(entries.value, onConflict === 'replace');
     if (!options.isDryRun && planned.value.triggers.some(({ http }) => http !== undefined)) {
       const opened = await this.#deps.endpoints.open();

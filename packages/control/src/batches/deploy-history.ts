@@ -11,6 +11,7 @@ import type { BatchDependencies, HistoryChange } from './batch-intent.ts';
 
 const { prefix: PREFIX, schema: deployRecord } = RECORDS.deploys;
 const { prefix: PROJECTS_KEY, schema: projectsRecord } = RECORDS.projects;
+const { prefix: EXCLUSIVE_KEY, schema: exclusiveRecord } = RECORDS.exclusiveProjects;
 /** For each project, so that one which is deployed at each save leaves the others their way back. */
 const DEPLOYS_KEPT = 20;
 const DEPLOYS_KEPT_IN_ALL = 200;
@@ -20,6 +21,9 @@ const LISTS = ['functions', 'dags', 'triggers'] as const;
 
 /** A name such as `functions/charge` → the project that has deployed it last. */
 export type Projects = ReadonlyMap<string, string>;
+
+/** Each exclusive project → the names of its last deploy. */
+export type Exclusive = ReadonlyMap<string, string[]>;
 
 interface Remembered {
   readonly key: string;
@@ -78,6 +82,30 @@ export function entriesOfProjects(
   }
   return [{ key: PROJECTS_KEY, bytes: projectsCodecIn(deps).encode(after) }];
 }
+
+const exclusiveCodecIn = ({ cluster }: BatchDependencies) =>
+  cluster.ports.codecOf((stored) => exclusiveRecord.parse(stored));
+
+/** With the names that exist now. */
+export async function exclusiveIn(deps: BatchDependencies): Promise<Exclusive> {
+  const bytes = await deps.cluster.ownStore.load(EXCLUSIVE_KEY);
+  const stored = bytes === undefined ? [] : [...exclusiveCodecIn(deps).decode(bytes)];
+  return new Map(
+    stored.map(([project, paths]) => [
+      project,
+      paths.flatMap((path) => currentPathOf(deps, path) ?? []),
+    ]),
+  );
+}
+
+export const entriesOfExclusive = (
+  deps: BatchDependencies,
+  before: Exclusive,
+  after: Exclusive,
+): readonly StoreEntry[] =>
+  JSON.stringify([...before]) === JSON.stringify([...after])
+    ? []
+    : [{ key: EXCLUSIVE_KEY, bytes: exclusiveCodecIn(deps).encode(new Map(after)) }];
 
 export async function changeAdding(
   cluster: ControlCluster,

@@ -11,7 +11,10 @@ import type { BatchDependencies, HistoryChange } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
 import {
   changeAdding,
+  entriesOfExclusive,
   entriesOfProjects,
+  type Exclusive,
+  exclusiveIn,
   lastDeployIn,
   type Projects,
   projectsIn,
@@ -26,16 +29,94 @@ const namesOf = (list: Named): string[] => list.map(({ name }) => name);
 export interface Deployer {
   readonly project: string | undefined;
   readonly projects: Projects;
+  readonly exclusive: Exclusive;
+  readonly isExclusive?: boolean | undefined;
+  readonly takesOver?: boolean | undefined;
 }
 
-const isOfAnother = ({ project, projects }: Deployer, path: string): boolean =>
-  (projects.get(path) ?? project) !== project;
+const NO_PROJECTS = { projects: new Map(), exclusive: new Map() };
+const NAMES_TOLD_MAX = 10;
+
+/** The other project that has the name. An exclusive one also has those that it shares with their owner. */
+function otherProjectOf(
+  { project, projects, exclusive }: Deployer,
+  path: string,
+): string | undefined {
+  const others = [...exclusive].filter(([name]) => name !== project);
+  const [sharer] = others.find(([, paths]) => paths.includes(path)) ?? [];
+  return sharer ?? (projects.get(path) === project ? undefined : projects.get(path));
+}
+
+const isOfAnother = (deployer: Deployer, path: string): boolean =>
+  otherProjectOf(deployer, path) !== undefined;
+
+/** Whether the name is another project's, and only `takeOver` would take it. */
+function isWithheld(deployer: Deployer, path: string): boolean {
+  const other = deployer.takesOver === true ? undefined : otherProjectOf(deployer, path);
+  return other !== undefined && (deployer.isExclusive === true || deployer.exclusive.has(other));
+}
 
 /** A folder without a project, such as an export, takes no project's name that it leaves as it is. */
 const pathsTakenBy = (
   { created, updated, unchanged }: BundleImported,
-  { project }: Deployer,
-): string[] => [...created, ...updated, ...(project === undefined ? [] : unchanged)];
+  deployer: Deployer,
+): string[] => [
+  ...created,
+  ...updated,
+  ...(deployer.project === undefined
+    ? []
+    : unchanged.filter((path) => !isWithheld(deployer, path))),
+];
+
+const withProjects = (deployer: Deployer, names: readonly string[]) =>
+  names.flatMap((name) => {
+    const project = otherProjectOf(deployer, name);
+    return project === undefined ? [] : { name, project };
+  });
+
+/** The reason to stop a deploy that would replace what an exclusive project neither takes nor gives. */
+export function refusalOfTakeOver(
+  { updated }: BundleImported,
+  deployer: Deployer,
+): Failure | undefined {
+  const taken = withProjects(
+    deployer,
+    updated.filter((path) => isWithheld(deployer, path)),
+  );
+  if (taken.length === 0) return undefined;
+  const told = taken
+    .slice(0, NAMES_TOLD_MAX)
+    .map(({ name, project }) => `${name} of the project ${project}`);
+  const more = taken.length > told.length ? ` and ${taken.length - told.length} more` : '';
+  const which = deployer.isExclusive === true ? 'This' : 'That';
+  return {
+    type: 'names-taken',
+    names: taken.map(({ name }) => name),
+    detail:
+      `The deploy would replace ${told.join(', ')}${more} with other content. ${which} project is exclusive, so ` +
+      'nothing has changed. Rename yours, or deploy with --take-over ("takeOver" in a bundle).',
+  };
+}
+
+/** The exclusive projects after a deploy. The others lose the names that it takes. */
+function exclusiveAfter(
+  { project, exclusive, isExclusive, takesOver }: Deployer,
+  answer: BundleImported,
+): Exclusive {
+  const replaced = new Set([
+    ...answer.created,
+    ...answer.updated,
+    ...(takesOver === true ? answer.unchanged : []),
+  ]);
+  const after = new Map(
+    Array.from(exclusive, ([name, paths]) => [name, paths.filter((path) => !replaced.has(path))]),
+  );
+  if (project === undefined) return after;
+  if (isExclusive === true)
+    after.set(project, [...answer.created, ...answer.updated, ...answer.unchanged].toSorted());
+  else after.delete(project);
+  return after;
+}
 
 /** The names that the space has and the drafts lack, but for those of other projects. */
 export function namesBeyond(
@@ -61,9 +142,7 @@ export const sparedBy = (
   deployer: Deployer,
 ): BundleImported['spared'] =>
   unlessEmpty(
-    pathsOf(namesBeyond(deps, drafts, { ...deployer, projects: new Map() }))
-      .filter((name) => isOfAnother(deployer, name))
-      .map((name) => ({ name, project: deployer.projects.get(name) ?? '' })),
+    withProjects(deployer, pathsOf(namesBeyond(deps, drafts, { ...deployer, ...NO_PROJECTS }))),
   );
 
 /** The names of a deploy that another project has deployed last. */
@@ -71,11 +150,7 @@ export const takenOverBy = (
   answer: BundleImported,
   deployer: Deployer,
 ): BundleImported['takenOver'] =>
-  unlessEmpty(
-    pathsTakenBy(answer, deployer)
-      .filter((name) => isOfAnother(deployer, name))
-      .map((name) => ({ name, project: deployer.projects.get(name) ?? '' })),
-  );
+  unlessEmpty(withProjects(deployer, pathsTakenBy(answer, deployer)));
 
 /**
  * Notes what the names of a deploy mean now, and gives them to its project. A deploy that changes nothing
@@ -94,7 +169,10 @@ export async function historyOfDeploy(
     ...pathsTakenBy(batch.answer, deployer).map((path) => [path, project] as const),
     ...pathsOf(removed).map((path) => [path, undefined] as const),
   ];
-  const ofProjects = entriesOfProjects(deps, projects, next);
+  const ofProjects = [
+    ...entriesOfProjects(deps, projects, next),
+    ...entriesOfExclusive(deps, deployer.exclusive, exclusiveAfter(deployer, batch.answer)),
+  ];
   const changes = [batch.functions, batch.dags, batch.triggers, ...Object.values(removed ?? {})];
   if (changes.flat().length === 0)
     return ofProjects.length === 0 ? undefined : { saved: ofProjects, removed: [] };
@@ -186,13 +264,14 @@ export async function planRollback(
 ): Promise<Result<Batch & { readonly answer: BundleImported }>> {
   const { catalog, triggers } = deps;
   const projects = await projectsIn(deps);
+  const exclusive = await exclusiveIn(deps);
   const last = await lastDeployIn(deps, projects, asked);
   if (last === undefined) return fail(nothingBefore(asked));
   const project = last.deploy.project ?? asked;
   // Without any project on either side, nothing tells whose deploy this was.
   const { deploy, kept } = ownPartOf(last.deploy, {
     project,
-    projects: project === undefined ? new Map() : projects,
+    ...(project === undefined ? NO_PROJECTS : { projects, exclusive }),
   });
   const returned = [...(last.deploy.projectsBefore ?? [])].filter(([path]) => !kept.includes(path));
   const functions = await versionsOf(catalog.functions, deploy.functions);
@@ -221,6 +300,13 @@ export async function planRollback(
   if (!planned.ok) return planned;
   const { answer } = planned.value;
   const gone = (answer.deleted ?? []).map((path) => [path, undefined] as const);
+  const givenBack = new Set(returned.flatMap(([path, before]) => (before === project ? [] : path)));
+  const exclusiveLeft = new Map(
+    Array.from(exclusive, ([name, paths]) => [
+      name,
+      name === project ? paths.filter((path) => !givenBack.has(path)) : paths,
+    ]),
+  );
   return succeed({
     ...planned.value,
     answer: {
@@ -236,7 +322,10 @@ export async function planRollback(
     ),
     keys: [],
     history: {
-      saved: entriesOfProjects(deps, projects, [...returned, ...gone]),
+      saved: [
+        ...entriesOfProjects(deps, projects, [...returned, ...gone]),
+        ...entriesOfExclusive(deps, exclusive, exclusiveLeft),
+      ],
       removed: [last.key],
     },
   });

@@ -25,7 +25,7 @@ import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../
 import { handlerInUse, kindOf, refusalOfOnFailure } from '../catalog/handlers.ts';
 import { refusalOfLimits } from '../catalog/limit-paths.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
-import { invokes } from '../catalog/invoked-names.ts';
+import { invokes, starts } from '../catalog/invoked-names.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import { routeOf } from '../triggers/triggers.ts';
 import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
@@ -290,8 +290,8 @@ export class ImportPlan {
     return undefined;
   }
 
-  /** The functions that stay, and invoke a name that then leads to nothing. */
-  #lostCalls(): { caller: string; kind: 'function' | 'dag'; name: string }[] {
+  /** The functions that stay, and invoke or start a name that then leads to nothing. */
+  #lostCalls(): { caller: string; kind: 'function' | 'dag'; name: string; call: string }[] {
     const { removed } = this.#drafts;
     if (removed === undefined) return [];
     const { functions, dags } = removed;
@@ -303,8 +303,12 @@ export class ImportPlan {
     return [...functions, ...dags].flatMap((name) => {
       if (staying.has(name) || (this.#dagAfter(name) && !dags.includes(name))) return [];
       const kind = functions.includes(name) ? 'function' : 'dag';
-      const callers = [...staying.values()].filter((one) => invokes(one, name));
-      return callers.map((one) => ({ caller: one.name, kind, name }) as const);
+      const callers = [...staying.values()].filter(
+        (one) => invokes(one, name) || starts(one, name),
+      );
+      const callOf = (one: FunctionDraft): string =>
+        `cloud.${invokes(one, name) ? 'invoke' : 'start'}`;
+      return callers.map((one) => ({ caller: one.name, kind, name, call: callOf(one) }) as const);
     });
   }
 
@@ -312,8 +316,8 @@ export class ImportPlan {
   #checkInvoked(): Failure | undefined {
     const [lost] = this.#lostCalls();
     if (lost === undefined) return undefined;
-    const { caller, kind, name } = lost;
-    const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller} calls it with cloud.invoke. Nothing has changed.`;
+    const { caller, kind, name, call } = lost;
+    const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller} calls it with ${call}. Nothing has changed.`;
     return { type: `${kind}-in-use`, detail, [kind]: name };
   }
 
@@ -451,9 +455,9 @@ export class ImportPlan {
       deleted: unlessEmpty(pathsOf(removed)),
       breaks: unlessEmpty(broken),
       warnings: unlessEmpty([
-        ...this.#lostCalls().map(({ caller, kind, name }) => ({
+        ...this.#lostCalls().map(({ caller, kind, name, call }) => ({
           function: caller,
-          detail: `It calls the ${NOUNS[kind]} ${name} with cloud.invoke, and that is deleted.`,
+          detail: `It calls the ${NOUNS[kind]} ${name} with ${call}, and that is deleted.`,
         })),
         ...this.#functionWarnings(),
       ]),

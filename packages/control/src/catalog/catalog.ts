@@ -114,6 +114,8 @@ export interface Saved<T> extends Registration {
 interface SaveOptions {
   /** The tag of the version that is sent back. If that is of a deleted definition, this one continues it. */
   readonly restores?: string | undefined;
+  /** The named token that saves. */
+  readonly actor?: string | undefined;
 }
 
 /** The reason why a definition may not be deleted. */
@@ -135,6 +137,7 @@ export interface DefinitionBatch {
   readonly nonce: string;
   /** The drafts are former versions, which come back even if they do not fit each other. */
   readonly isUndo?: boolean;
+  readonly actor?: string | undefined;
 }
 
 interface Changes {
@@ -195,7 +198,7 @@ export class Catalog {
   readonly putDag = (
     draft: DagDraft,
     precondition?: Precondition,
-    { restores }: SaveOptions = {},
+    { restores, actor }: SaveOptions = {},
   ): Promise<Result<Saved<Dag>>> =>
     this.#change(async () => {
       const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
@@ -205,27 +208,33 @@ export class Catalog {
       if (problem !== undefined) return fail({ ...problem, detail: describeDagProblem(problem) });
       const refusal = this.refusalOfSettings(draft) ?? this.#dagGuard?.(draft);
       if (refusal !== undefined) return fail(refusal);
-      return this.#put(this.dags, { ...draft, functionIds, ...stamp }, precondition);
+      return this.#put(this.dags, { ...draft, functionIds, ...stamp, actor }, precondition);
     });
 
   readonly putFunction = (
     draft: FunctionDraft,
     precondition?: Precondition,
-    { restores, keepsLimits = false }: SaveOptions & { readonly keepsLimits?: boolean } = {},
+    { restores, actor, keepsLimits = false }: SaveOptions & { readonly keepsLimits?: boolean } = {},
   ): Promise<Result<Saved<FunctionDefinition>>> =>
     this.#change(async () => {
       const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
       const refusal = this.refusalOfSettings(draft) ?? (await this.refusalOfArtifacts([draft]));
       if (refusal !== undefined) return fail(refusal);
       const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
-      return this.#put(this.functions, { ...next, ...stamp }, precondition);
+      return this.#put(this.functions, { ...next, ...stamp, actor }, precondition);
     });
 
   /**
    * Saves functions and DAGs so that a run sees all of them or none. After a crash, or a refusal by storage,
    * some may be saved: `BatchWriter` undoes those.
    */
-  putTogether({ functions, dags, nonce, isUndo }: DefinitionBatch): Promise<Result<undefined>> {
+  putTogether({
+    functions,
+    dags,
+    nonce,
+    isUndo,
+    actor,
+  }: DefinitionBatch): Promise<Result<undefined>> {
     return this.#change(async () => {
       const all = [
         ...functions.map((one) => ({ ...one, definitions: this.functions })),
@@ -238,7 +247,7 @@ export class Catalog {
       const saved = new Map(
         functions.map(({ draft, continues }) => {
           const stamp = this.#stampAfter(this.functions.named(draft.name), continues);
-          return [draft.name, { ...draft, ...stamp, nonce }];
+          return [draft.name, { ...draft, ...stamp, nonce, actor }];
         }),
       );
       const savedDags = new Map<string, Dag>();
@@ -254,7 +263,7 @@ export class Catalog {
           const version =
             isUndo === true && before !== undefined ? before.version + 1 : stamp.version;
           const functionIds = draft.nodes.map(idOfCallee);
-          const dag = { ...draft, ...stamp, version, nonce, functionIds };
+          const dag = { ...draft, ...stamp, version, nonce, functionIds, actor };
           savedDags.set(dag.name, dag);
           return { type: 'put-dag', dag } as const;
         }),
@@ -533,6 +542,7 @@ export class Catalog {
     name: string,
     to: string,
     precondition?: Precondition,
+    actor?: string,
   ): Promise<Result<undefined>> {
     return this.#change(async () => {
       const from = this.of(kind).find(name)?.name;
@@ -552,7 +562,7 @@ export class Catalog {
       await this.#cluster.ownStore.save([
         { key: RENAME_KEY, bytes: this.#renameCodec.encode(intent) },
       ]);
-      await this.#finish(intent);
+      await this.#finish(intent, actor);
       return succeed(undefined);
     });
   }
@@ -696,7 +706,7 @@ export class Catalog {
   }
 
   /** Runs the steps of a rename, skipping those that were done before a crash. */
-  async #finish({ kind, from, to }: Rename): Promise<void> {
+  async #finish({ kind, from, to }: Rename, actor?: string): Promise<void> {
     this.#unfinished = { kind, from, to };
     const definitions = this.of(kind);
     await definitions.beginRename(from, to);
@@ -706,6 +716,7 @@ export class Catalog {
         ...(onFailure?.[kind] === from && { onFailure: { ...onFailure, [kind]: to } }),
         ...this.#stampAfter(user),
         version: user.version + 1,
+        actor,
       };
       if ('nodes' in user) {
         const nodes = user.nodes.map((node) => (node[kind] === from ? withCallee(node, to) : node));

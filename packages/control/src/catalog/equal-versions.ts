@@ -107,11 +107,12 @@ const digestOf = (definition: Definition): string =>
 /** Consecutive versions with the same content. */
 export interface EqualVersions {
   readonly savedAtMs: number | undefined;
+  readonly actor: string | undefined;
   /** Newest first. */
   readonly versions: [number, ...number[]];
 }
 
-/** @param versions newest first; `savedAtMs` of a group is that of its newest */
+/** @param versions newest first; `savedAtMs` and `actor` of a group are those of its newest */
 export async function* foldEqual(
   turns: ControlPorts['turns'],
   versions: AsyncIterable<Definition>,
@@ -123,7 +124,8 @@ export async function* foldEqual(
     if (group?.digest === digest) group.versions.push(definition.version);
     else {
       if (group !== undefined) yield group;
-      group = { digest, savedAtMs: definition.savedAtMs, versions: [definition.version] };
+      const { savedAtMs, actor, version } = definition;
+      group = { digest, savedAtMs, actor, versions: [version] };
     }
   }
   if (group !== undefined) yield group;

@@ -1,6 +1,6 @@
 /**
- * The names that sources write out in `cloud.invoke`, and all that a function or DAG comes to run. The names
- * are read from the text, so the functions that earlier releases have saved have them too.
+ * The names that sources write out in `cloud.invoke` and `cloud.start`, and all that a function or DAG comes
+ * to run. The names are read from the text, so the functions of earlier releases have them too.
  */
 import {
   codeTextsOf,
@@ -20,15 +20,24 @@ export interface Lookup {
 }
 
 /** Shared code may have `cloud` under any name. */
-const CALL = /\binvoke\s*(?:<[^()]{1,200}>)?\(\s*['"`](?<name>[\w-]{1,64})['"`](?!\s*\+)/gu;
-const COMMENT_OR_TEXT = /\/\/.*|\/\*[^]*?(?:\*\/|$)|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u;
-const CALL_IN_CODE = new RegExp(`${COMMENT_OR_TEXT.source}|${CALL.source}`, 'gu');
-const PYTHON_NO_CODE = /#.*|'''[^]*?'''|"""[^]*?"""|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u;
-const CALL_IN_PYTHON = new RegExp(`${PYTHON_NO_CODE.source}|${CALL.source}`, 'gu');
+const ARGUMENT = /\s*(?:<[^()]{1,200}>)?\(\s*['"`](?<name>[\w-]{1,64})['"`](?!\s*\+)/u;
+const NO_CODE = {
+  javascript: /\/\/.*|\/\*[^]*?(?:\*\/|$)|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u,
+  python: /#.*|'''[^]*?'''|"""[^]*?"""|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u,
+};
 
-function namesIn(draft: FunctionDraft, pattern: RegExp): readonly string[] {
+/** @param isInCode leaves out comments and texts */
+function namesIn(
+  draft: FunctionDraft,
+  method: 'invoke' | 'start',
+  isInCode: boolean,
+): readonly string[] {
+  const skipped = isInCode
+    ? `${NO_CODE[draft.language === 'python' ? 'python' : 'javascript'].source}|`
+    : '';
+  const pattern = new RegExp(`${skipped}\\b${method}${ARGUMENT.source}`, 'gu');
   const calls = codeTextsOf(draft).flatMap((text) =>
-    text.includes('invoke') ? [...text.matchAll(pattern)] : [],
+    text.includes(method) ? [...text.matchAll(pattern)] : [],
   );
   return [...new Set(calls.flatMap(({ groups }) => groups?.['name'] ?? []))];
 }
@@ -37,19 +46,25 @@ const mentioned = new WeakMap<FunctionDraft, readonly string[]>();
 
 /** Also from comments and texts: a name too many costs only a copy, and one too few breaks a run. */
 function namesMentionedBy(definition: FunctionDraft): readonly string[] {
-  const names = mentioned.get(definition) ?? namesIn(definition, CALL);
+  const names = mentioned.get(definition) ?? namesIn(definition, 'invoke', false);
   mentioned.set(definition, names);
   return names;
 }
 
 /** The names that the function's code invokes. A comment must not keep anybody from deleting. */
 export const namesInvokedBy = (caller: FunctionDraft): readonly string[] =>
-  namesMentionedBy(caller).length === 0
-    ? []
-    : namesIn(caller, caller.language === 'python' ? CALL_IN_PYTHON : CALL_IN_CODE);
+  namesMentionedBy(caller).length === 0 ? [] : namesIn(caller, 'invoke', true);
 
 export const invokes = (caller: FunctionDraft, name: string): boolean =>
   namesMentionedBy(caller).includes(name) && namesInvokedBy(caller).includes(name);
+
+const started = new WeakMap<FunctionDraft, readonly string[]>();
+
+export function starts(caller: FunctionDraft, name: string): boolean {
+  const names = started.get(caller) ?? namesIn(caller, 'start', true);
+  started.set(caller, names);
+  return names.includes(name);
+}
 
 /** The definition, and all that it runs by its nodes or by `cloud.invoke`. It is the first of its list. */
 export function reachOf(root: Definition, find: Lookup): BroughtDefinitions {

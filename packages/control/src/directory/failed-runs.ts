@@ -40,6 +40,13 @@ export class FailedRuns {
     });
   }
 
+  /** Call when the history has erased these runs. */
+  remove(ids: readonly InvocationId[]): Promise<void> {
+    return this.#inTurn(async () => {
+      for (const id of ids) this.#runs.delete(id);
+    });
+  }
+
   /** @returns the failed runs that only a pin keeps */
   async #catchUp(): Promise<readonly Member[]> {
     // Each page brings copies of its groups.

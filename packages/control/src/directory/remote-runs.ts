@@ -91,6 +91,15 @@ export class RemoteRuns {
     return settled;
   }
 
+  /** Drops the records that are kept in place of a history. */
+  forget(ids: readonly InvocationId[]): void {
+    for (const id of ids) {
+      const run = this.#retained.get(id);
+      if (run !== undefined) this.#retainedLength -= runText(run).length;
+      this.#retained.delete(id);
+    }
+  }
+
   cancel(id: InvocationId): void {
     const machine = this.#machineOf(id);
     if (machine !== undefined) this.#deps.machines.calls.notify(machine, CANCEL_RUN, id);

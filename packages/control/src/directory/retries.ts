@@ -64,10 +64,20 @@ export class Retries {
     return answer ?? fail(NO_CONTROLLER);
   }
 
-  async #decide({ newest, bound, identity, isAsync }: RetryRequest): Promise<Result<RetryAnswer>> {
+  async #decide({
+    newest,
+    bound,
+    identity,
+    isAsync,
+    actor,
+  }: RetryRequest): Promise<Result<RetryAnswer>> {
     if (bound === undefined) return this.#answerOf(newest, identity, isAsync);
     this.#sweepDaily();
-    const started = await this.#start(newest, await this.#withOrigin(bound), identity, isAsync);
+    const started = await this.#start(newest, await this.#withOrigin(bound), {
+      identity,
+      isAsync,
+      actor,
+    });
     return started?.submitted ?? this.#answerOf(retryIdOf(newest), identity, isAsync);
   }
 
@@ -91,10 +101,9 @@ export class Retries {
   #start(
     failed: InvocationId,
     bound: BoundRequest,
-    identity: RequestIdentity | undefined,
-    isAsync: boolean,
+    { identity, isAsync, actor }: Pick<RetryRequest, 'identity' | 'isAsync' | 'actor'>,
   ) {
-    const { invocations } = this.#deps;
+    const { invocations, runs } = this.#deps;
     const { table, store } = invocations.accepted;
     return table.withRun(failed, async () => {
       const sequel = await store.retries.sequelOf(failed);
@@ -105,13 +114,16 @@ export class Retries {
       const hasCaller = kept?.values().some(({ caller }) => caller !== undefined) === true;
       const request = hasCaller ? withFreshSession(bound) : bound;
       const { promise: durable, resolve } = Promise.withResolvers<unknown>();
+      const id = retryIdOf(failed);
+      const ofActor = actor === undefined ? [] : [runs.actors.entryOfRetry(id, actor)];
       const submitted = invocations.submit(succeed(request), identity, isAsync, {
         kept,
-        id: retryIdOf(failed),
-        savedWith: [store.retries.entryOf(failed)],
+        id,
+        savedWith: [store.retries.entryOf(failed), ...ofActor],
         onRun: resolve,
       });
       await Promise.race([durable, submitted]);
+      if (actor !== undefined) runs.actors.onWritten(id);
       return { submitted };
     });
   }

@@ -37,6 +37,7 @@ import { asCancelled, cancelFailed } from './cancel-failed.ts';
 import { Dismissals } from './dismissals.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf, withCommittedBefore, withSentBy } from './rerun.ts';
+import { RunActors } from './run-actors.ts';
 import { RunGroups } from './run-groups.ts';
 import { candidatesAmong, newestOfEachProgram, SuspendedSearch } from './unfinished-runs.ts';
 import { SendingDryRuns } from './sending-dry-runs.ts';
@@ -69,6 +70,7 @@ export interface RunDirectoryDependencies {
 export class RunDirectory {
   readonly groups: RunGroups;
   readonly dismissals: Dismissals;
+  readonly actors: RunActors;
   readonly sendingDryRuns: SendingDryRuns;
   readonly #inTurn = oneAtATime();
   readonly #deps: RunDirectoryDependencies;
@@ -83,6 +85,7 @@ export class RunDirectory {
     this.#suspended = new SuspendedSearch({ ...deps, pinned: this.#pinnedEarly });
     const known = { history, isKnown: async (id: InvocationId) => (await find(id)) !== undefined };
     this.dismissals = new Dismissals(cluster, known);
+    this.actors = new RunActors(cluster, known);
     this.sendingDryRuns = new SendingDryRuns(cluster, known);
     this.groups = new RunGroups({
       ...{ history, turns, find },
@@ -178,6 +181,22 @@ export class RunDirectory {
     pages.push(await running());
     const byId = new Map(pages.flat().map((run) => [run.id, run]));
     return [...byId.values()].toSorted(newestFirst).toReversed();
+  }
+
+  /** All runs that the history may lack: those that have not ended, and the ended ones in memory. */
+  async unrecorded(): Promise<readonly RunRecord[]> {
+    return [...(await this.underWay([])), ...(await this.#inMemory({ targets: [] }, Infinity))];
+  }
+
+  /** Removes what the controller has of these ended runs beside the history. Their links have only ids. */
+  async forget(ids: readonly InvocationId[], failed: readonly InvocationId[]): Promise<void> {
+    const { invocations, remote } = this.#deps;
+    const { table, store } = invocations.accepted;
+    invocations.release(ids);
+    remote?.forget(ids);
+    // The removal of an accepted run's record takes the run's turn.
+    for (const id of ids) if (table.isBusy(id)) await table.withRun(id, async () => undefined);
+    for (const id of failed) await store.ends.forgetValuesOf(id);
   }
 
   /** Resolves when the history has been given the record of every run answered so far, on any machine. */

@@ -77,6 +77,15 @@ export class RunGroups {
     return { ...totals, groups: [...groups.values()].toSorted(mostUrgentFirst) };
   }
 
+  /** The ids of the runs in all groups. */
+  async ids(): Promise<readonly string[]> {
+    const ids: string[] = [];
+    await this.#visit({ targets: [], isWanted: () => true, needsPerson: true }, ({ id }) =>
+      ids.push(id),
+    );
+    return ids;
+  }
+
   /** The group's runs with an ordinal above `after`, oldest first. `reached` is 0 on the last page. */
   async list(
     group: string,

@@ -181,6 +181,12 @@ export class EventLog {
     for (const group of backlog.groups) for (const entry of group.open()) this.#push(entry);
   }
 
+  /** Drops all events. A reader that is behind gets a gap. */
+  clear(): void {
+    this.open();
+    this.#skipTo(this.#newest);
+  }
+
   /** Empties the ring, and goes on after `seq`. */
   #skipTo(seq: number): void {
     while (this.#size > 0) this.#dropOldest();

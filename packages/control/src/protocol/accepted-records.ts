@@ -55,6 +55,7 @@ const keptValues = z
       value: z.string(),
       by: z.enum(['request', 'link', 'timeout']),
       caller: z.string().optional(),
+      actor: z.string().optional(),
     }),
   )
   .readonly();

@@ -129,3 +129,6 @@ export const ENDPOINT_ANSWERED = topic({
   request: answered,
   answer: z.null(),
 });
+
+/** To the controller: this machine has accepted the named token with this key. */
+export const TOKEN_USED = topic({ name: 'tokens.used', request: z.string(), answer: z.null() });

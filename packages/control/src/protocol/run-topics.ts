@@ -173,6 +173,8 @@ const retryRequest = z.object({
     .optional(),
   identity: storedIdentity.optional(),
   isAsync: z.boolean(),
+  /** The named token that asks. */
+  actor: z.string().optional(),
 });
 export type RetryRequest = z.infer<typeof retryRequest>;
 

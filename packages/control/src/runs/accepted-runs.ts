@@ -437,7 +437,7 @@ export class AcceptedRuns {
       }
       case 'begin':
         if (waiting?.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
-        for (const [node, { by, caller }] of effect.resumed)
+        for (const [node, { by, caller, actor }] of effect.resumed)
           emit({
             kind: 'invocation.resumed',
             space,
@@ -445,6 +445,7 @@ export class AcceptedRuns {
             node,
             by,
             caller,
+            actor,
           });
         return undefined;
       case 'end': {

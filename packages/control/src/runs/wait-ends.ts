@@ -59,18 +59,31 @@ export class WaitEnds {
 
   /** The ends of this wait that were saved in the last `days` or later, oldest first. */
   async find(run: InvocationId, node: string, days: number): Promise<readonly WaitEnd[]> {
-    const [name, first] = [nameOf(run, node), this.#today() - days];
-    // Tomorrow's are those of a controller whose clock was ahead.
-    const pages = Array.from({ length: days + 2 }, (_, day) =>
-      this.#cluster.ownStore.scan({ prefix: prefixOfDay(first + day) + name, limit: 1_000 }),
+    const ends = (await this.#entriesAt(run, node, days)).map(({ bytes }) =>
+      this.#codec.decode(bytes),
     );
-    const ends = (await Promise.all(pages)).flat().map(({ bytes }) => this.#codec.decode(bytes));
     return ends.toSorted((a, b) => a.atMs - b.atMs);
   }
 
   /** The values that came before their waits, and that the run had not used when it failed. */
   async unusedValuesOf(run: InvocationId): Promise<WaitEnd['kept']> {
     return (await this.find(run, UNUSED_VALUES, KEPT_DAYS)).at(-1)?.kept;
+  }
+
+  /** Removes those values, the only ones that an end of a wait has. Earlier days go as a whole. */
+  async forgetValuesOf(run: InvocationId): Promise<void> {
+    await this.#sweep(this.#today());
+    const keys = (await this.#entriesAt(run, UNUSED_VALUES, KEPT_DAYS)).map(({ key }) => key);
+    if (keys.length > 0) await this.#cluster.ownStore.remove(keys);
+  }
+
+  async #entriesAt(run: InvocationId, node: string, days: number): Promise<readonly StoreEntry[]> {
+    const [name, first] = [nameOf(run, node), this.#today() - days];
+    // Tomorrow's are those of a controller whose clock was ahead.
+    const pages = Array.from({ length: days + 2 }, (_, day) =>
+      this.#cluster.ownStore.scan({ prefix: prefixOfDay(first + day) + name, limit: 1_000 }),
+    );
+    return (await Promise.all(pages)).flat();
   }
 
   #today(): number {

@@ -12,7 +12,14 @@ import {
   storedResponse,
   waitEnd,
 } from '../protocol/accepted-records.ts';
-import { batchIntent, deployRecord, projectsRecord, renameIntent } from './change-records.ts';
+import {
+  batchIntent,
+  deployRecord,
+  exclusiveRecord,
+  forgetIntent,
+  projectsRecord,
+  renameIntent,
+} from './change-records.ts';
 import {
   invitationRecord,
   leadRecord,
@@ -28,10 +35,12 @@ import {
   holdRecord,
   markSchema,
   missesRecord,
+  runActions,
   secretRecord,
   settingsRecord,
   spaceRecord,
   toldGroup,
+  tokenRecord,
   wantedRecord,
 } from './records.ts';
 import type { TableDefinition } from './table.ts';
@@ -60,6 +69,7 @@ const SCALING = 'The settings of scaling';
 export const TABLES = {
   triggers: copied('triggers', 'Triggers', triggerRecord),
   apiKeys: copied('api-keys', 'API keys', apiKeyRecord),
+  tokens: copied('tokens', 'Tokens', tokenRecord),
   secrets: copied('secrets', 'Secrets', secretRecord),
   secretsKey: copied('secrets-key', 'Secrets and API keys', z.string()),
   holds: copied('holds', 'Holds', holdRecord),
@@ -99,12 +109,15 @@ export const RECORDS = {
   dagVersions: { prefix: 'version/dag/', schema: storedDag },
   functionVersions: { prefix: 'version/function/', schema: storedFunction },
   sendingDryRuns: { prefix: 'sending-dry-runs/', schema: sendingDryRuns },
+  runActions: { prefix: 'run-actions/', schema: runActions },
   deploys: { prefix: 'deploy/', schema: deployRecord },
   spaces: { prefix: 'space/', schema: spaceRecord },
   eras: { prefix: 'era/', schema: eraRecord },
-  // Each of these three is one record, whose key is the prefix.
+  // Each of these five is one record, whose key is the prefix.
   rename: { prefix: 'rename', schema: renameIntent },
   projects: { prefix: 'deployed-by', schema: projectsRecord },
+  exclusiveProjects: { prefix: 'exclusive-projects', schema: exclusiveRecord },
+  forgetIntent: { prefix: 'forgetting', schema: forgetIntent },
   batchIntent: { prefix: 'copy', schema: batchIntent },
   // These have no codec. A former name and a retried run have an id as text, a due time its run's line, and
   // the others one byte.

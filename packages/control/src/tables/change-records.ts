@@ -1,10 +1,20 @@
 /**
- * The stored records of changes that take several writes: renames, batches and deploys.
+ * The stored records of changes that take several writes: renames, batches, deploys and forgetting.
  */
 import { capsuleKinds } from '@stormglass/core';
 import { storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import { triggerRecord } from './trigger-record.ts';
+
+/** A forgetting whose keys are deleted, and whose runs are being erased. */
+export const forgetIntent = z.object({
+  keys: z.array(z.string()).readonly(),
+  prefixes: z.array(z.string()).readonly(),
+  runs: z.array(z.string()).readonly(),
+  /** Those of `runs` that have failed or were cancelled. */
+  failed: z.array(z.string()).readonly(),
+});
+export type ForgetIntent = z.infer<typeof forgetIntent>;
 
 export const renameIntent = z.object({
   kind: z.enum(['dag', 'function']),
@@ -52,6 +62,9 @@ export type Intent = z.infer<typeof batchIntent>;
 
 /** A name such as `functions/charge` → the project that has deployed it last. */
 export const projectsRecord = z.map(z.string(), z.string());
+
+/** Each exclusive project → the names of its last deploy. Another project may have deployed one first. */
+export const exclusiveRecord = z.map(z.string(), z.array(z.string()));
 
 /** Without `before` the name was free. The archive has the version. */
 const definitions = z.array(

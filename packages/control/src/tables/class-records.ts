@@ -19,6 +19,9 @@ export const signInRecord = z.object({
   tokenTag: z.string().optional(),
   /** Present while the person has a personal link, which is derived from this and the token. */
   linkSeed: z.string().optional(),
+  /** The key of the named token with which the cookie was got. The sign-in ends with that token. */
+  token: z.string().optional(),
+  tokenRole: z.enum(['read', 'operate', 'deploy']).optional(),
 });
 export type SignIn = z.infer<typeof signInRecord>;
 

@@ -1,5 +1,5 @@
 /**
- * The stored records of API keys, secrets, holds, schedules, failures, scaling, spaces and eras.
+ * The stored records of tokens, API keys, secrets, holds, schedules, failures, scaling, spaces and eras.
  */
 import { shownObjective } from '@stormglass/contract';
 import * as z from 'zod';
@@ -22,6 +22,22 @@ export const apiKeyRecord = z.object({
   encrypted: z.instanceof(Uint8Array),
 });
 export type ApiKey = z.infer<typeof apiKeyRecord>;
+
+/** Stored under the SHA-256 of its secret. Times are milliseconds since 1970. */
+export const tokenRecord = z.object({
+  name: z.string(),
+  role: z.enum(['read', 'operate', 'deploy']),
+  createdAtMs: z.number(),
+  expiresAtMs: z.number().optional(),
+  usedAtMs: z.number().optional(),
+});
+export type NamedToken = z.infer<typeof tokenRecord>;
+
+/** What named tokens have done to one run, oldest first. */
+export const runActions = z.array(
+  z.object({ action: z.enum(['retry', 'cancel']), actor: z.string(), atMs: z.number() }),
+);
+export type RunAction = z.infer<typeof runActions>[number];
 
 export const secretRecord = z.object({
   hosts: z.array(z.string()),

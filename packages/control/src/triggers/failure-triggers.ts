@@ -5,7 +5,7 @@
  * One write turns saved notices into counts, and one turns a count into a run. So after a crash no failure of an
  * accepted run is left out, or counted twice.
  */
-import { type InvocationId, invocationLevel, MAIN_SPACE } from '@stormglass/core';
+import { errorOfFailure, type InvocationId, invocationLevel, MAIN_SPACE } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Catalog } from '../catalog/catalog.ts';
@@ -115,6 +115,25 @@ export class FailureTriggers {
   /** Once the signal has aborted, resolves when no further run can start. */
   async whenStopped(): Promise<void> {
     if (this.#scope !== undefined) await this.#working;
+  }
+
+  /** Takes the errors of these runs out of what is still to be told. Their failures still count. */
+  async forgetErrors(runs: ReadonlySet<InvocationId>): Promise<void> {
+    while (this.#working !== undefined) await this.#working;
+    const error = JSON.stringify(
+      errorOfFailure({ type: 'forgotten', detail: 'The run was forgotten.' }),
+    );
+    const saved = this.#groups.entries().map(async ([key, { untold, ...group }]) => {
+      if (untold !== undefined && runs.has(untold.invocation))
+        await this.#groups.set(key, { ...group, untold: { ...untold, error } });
+    });
+    // No count may change meanwhile.
+    const saving = Promise.all(saved);
+    this.#working = Promise.allSettled([saving]).then(() => {
+      this.#working = undefined;
+      if (this.#isWanted) this.#workSoon();
+    });
+    await saving;
   }
 
   /** When a group may next get its run; `Infinity` if none waits for a time. */

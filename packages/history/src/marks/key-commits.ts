@@ -46,7 +46,7 @@ interface BlockIndex {
 const COMMITS_REMEMBERED_MAX = 150_000;
 const INDEXED_BLOCKS_MAX = 64;
 
-const rememberedByStore = new WeakMap<BlockStore, LRUCache<string, BlockCommits>>();
+const rememberedByStore = new WeakMap<object, LRUCache<string, BlockCommits>>();
 
 const eventsOfKinds = (store: BlockStore, block: number, kinds: readonly StoredEvent['kind'][]) =>
   kinds.flatMap((kind) => eventsWith(store, block, ` ${kind} `).filter((one) => one.kind === kind));
@@ -64,12 +64,12 @@ export class CommitReader {
   constructor(store: BlockStore) {
     this.store = store;
     this.#remembered =
-      rememberedByStore.get(store) ??
+      rememberedByStore.get(store.edition) ??
       new LRUCache({
         maxSize: COMMITS_REMEMBERED_MAX,
         sizeCalculation: ({ commits }) => commits.length + 1,
       });
-    rememberedByStore.set(store, this.#remembered);
+    rememberedByStore.set(store.edition, this.#remembered);
   }
 
   /** The keys, as JSON text, that were merged in the block, by these runs or by any. */

@@ -12,13 +12,13 @@ export const REPEATED_FIELD = '"repeatedRequest":{';
 /** The time for reading blocks that no earlier count has read. A later count goes on from there. */
 const COUNTING_MS = 100;
 
-const rememberedByStore = new WeakMap<BlockStore, LRUCache<number, readonly InvocationId[]>>();
+const rememberedByStore = new WeakMap<object, LRUCache<number, readonly InvocationId[]>>();
 
 function rememberedOf(store: BlockStore): LRUCache<number, readonly InvocationId[]> {
   const remembered =
-    rememberedByStore.get(store) ??
+    rememberedByStore.get(store.edition) ??
     new LRUCache({ maxSize: 100_000, sizeCalculation: ({ length }) => length + 1 });
-  rememberedByStore.set(store, remembered);
+  rememberedByStore.set(store.edition, remembered);
   return remembered;
 }
 

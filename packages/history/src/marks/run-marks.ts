@@ -40,14 +40,14 @@ interface Remembered {
   readonly marks: LRUCache<InvocationId, RunMarks>;
   readonly staleRuns: LRUCache<number, readonly InvocationId[]>;
 }
-const rememberedByStore = new WeakMap<BlockStore, Remembered>();
+const rememberedByStore = new WeakMap<object, Remembered>();
 
 function rememberedOf(store: BlockStore): Remembered {
-  const remembered = rememberedByStore.get(store) ?? {
+  const remembered = rememberedByStore.get(store.edition) ?? {
     marks: new LRUCache({ maxSize: 1_000, sizeCalculation: () => 1 }),
     staleRuns: new LRUCache({ maxSize: 50_000, sizeCalculation: ({ length }) => length + 1 }),
   };
-  rememberedByStore.set(store, remembered);
+  rememberedByStore.set(store.edition, remembered);
   return remembered;
 }
 

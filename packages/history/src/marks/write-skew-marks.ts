@@ -148,7 +148,7 @@ interface Remembered {
   readonly footprints: LRUCache<number, Footprints>;
   readonly marks: LRUCache<number, readonly MarkedForSkew[]>;
 }
-const rememberedByStore = new WeakMap<BlockStore, Remembered>();
+const rememberedByStore = new WeakMap<object, Remembered>();
 
 /** Finds write skew for one search. */
 export class SkewFinder {
@@ -159,7 +159,7 @@ export class SkewFinder {
 
   constructor(store: BlockStore) {
     this.#store = store;
-    this.#remembered = rememberedByStore.get(store) ?? {
+    this.#remembered = rememberedByStore.get(store.edition) ?? {
       footprints: new LRUCache({
         maxSize: 100_000,
         sizeCalculation: ({ runs }) =>
@@ -167,7 +167,7 @@ export class SkewFinder {
       }),
       marks: new LRUCache({ maxSize: 100_000, sizeCalculation: ({ length }) => length + 1 }),
     };
-    rememberedByStore.set(store, this.#remembered);
+    rememberedByStore.set(store.edition, this.#remembered);
   }
 
   /** Whether {@link endingIn} costs nothing. */

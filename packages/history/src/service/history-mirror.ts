@@ -36,6 +36,8 @@ const UNGATED: ReadonlySet<string> = new Set<Method>([
 const CHANGING: ReadonlySet<string> = new Set<Method>([
   'addPastValues',
   'append',
+  'erase',
+  'expire',
   'pin',
   'prepare',
 ]);

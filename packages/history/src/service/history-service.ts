@@ -10,6 +10,8 @@ import type { CachedStatesQuery } from '../keys/cached-states.ts';
 import { Database } from '../store/database.ts';
 import { FileRecords } from '../store/file-records.ts';
 import type { HistoryRecord, RecordName } from '../store/history-records.ts';
+import type { Erasure } from '../forgetting/erase.ts';
+import type { SurveyQuery } from '../forgetting/survey.ts';
 import type { KeyVersionsQuery } from '../keys/key-versions.ts';
 import {
   addPastValues,
@@ -28,6 +30,8 @@ import type { TrafficQuery } from '../traffic/traffic-window.ts';
 export interface HistorySettings {
   readonly path: string;
   readonly bytesMax: number;
+  /** Runs are forgotten when they have ended so long ago. By default their age does not matter. */
+  readonly ageMsMax?: number | undefined;
   /** Characters of decompressed blocks kept in memory. */
   readonly cachedLengthMax?: number;
   /** The file is new, and is made from a store's records (`history-mirror.ts`). */
@@ -141,6 +145,10 @@ export function makeHistoryService(settings: HistorySettings) {
       search(({ findCachedStates }) => findCachedStates(store, query, nowMs)),
     newestWrites: (keys: readonly KeyPlaces[]) =>
       search(({ newestWritesOf }) => newestWritesOf(store, keys)),
+    survey: async (query: SurveyQuery) => searchInSteps((await readers()).survey(store, query)),
+    erase: async (erasure: Erasure) => searchInSteps((await readers()).erase(store, erasure)),
+    expire: async (beforeMs: number, spared: readonly InvocationId[]) =>
+      searchInSteps((await readers()).expire(store, beforeMs, spared)),
     close: () => search(() => database.close()),
   };
 }

@@ -19,6 +19,7 @@ import { createBirpc, type BirpcReturn } from 'birpc';
 import { BlockSender } from './block-sender.ts';
 import { type Block, OpenBlock } from '../store/block.ts';
 import { closeRuns } from '../store/closed-parts.ts';
+import { NO_KEY } from '../store/past-values.ts';
 import { HistoryHealth } from './history-health.ts';
 import { HistoryMirror } from './history-mirror.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
@@ -54,9 +55,6 @@ export interface HistoryDependencies {
 
 /** Smaller drift is jitter between the wall clock and the monotonic clock, and must not reorder events. */
 const DRIFT_MS_MIN = 250;
-
-/** Responses are past values of the empty name, which no key has and no route of keys can ask for. */
-const NO_KEY = '';
 
 const REOPEN_MS = 5_000;
 const REOPEN_AFTER_CRASH_MS = 1_000;
@@ -318,6 +316,13 @@ export class RunHistory implements HistoryPort {
         | 'trafficOverview'
       >
     | undefined {
+    this.#write();
+    return this.#file?.service;
+  }
+
+  /** Like {@link reader}, for forgetting. The thread also has all replaced values and responses then. */
+  eraser(): Pick<BirpcReturn<HistoryService>, 'erase' | 'expire' | 'survey'> | undefined {
+    this.#pastValues.flush();
     this.#write();
     return this.#file?.service;
   }

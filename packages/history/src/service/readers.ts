@@ -12,3 +12,5 @@ export { findCachedStates } from '../keys/cached-states.ts';
 export { newestWritesOf } from '../keys/newest-writes.ts';
 export { trafficFigures } from '../traffic/traffic-figures.ts';
 export { overviewFigures } from '../traffic/traffic-overview.ts';
+export { erase, expire } from '../forgetting/erase.ts';
+export { survey } from '../forgetting/survey.ts';

@@ -10,7 +10,9 @@ import {
   parseRuns,
   periodOfInvocation,
   type Program,
+  RECORD_SEPARATOR,
   type RunRecord,
+  runText as textOfRun,
 } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import { isNoteId } from '@stormglass/runtime';
@@ -71,6 +73,8 @@ export class BlockStore {
   readonly database: Database;
   /** Older blocks are still being inserted, so none may be dropped yet. */
   isRebuilding = false;
+  /** Keys what readers remember of the blocks. It is replaced whenever a block is rewritten. */
+  edition: object = {};
   readonly #runs: LRUCache<number, readonly RunRecord[]>;
   readonly #events: LRUCache<number, string>;
 
@@ -191,6 +195,59 @@ export class BlockStore {
       .run(dropped, closedMs, id);
     database.statement('DELETE FROM terms WHERE segment < ?').run(segmentOf(id));
     return true;
+  }
+
+  /**
+   * Call inside a transaction. Takes runs out of a block, and replaces its events. The terms of a block that
+   * has something left stay, which costs a search one block too many.
+   * @param events the new lines; `undefined` to keep them
+   */
+  rewrite(block: number, isErased: (run: RunRecord) => boolean, events: string | undefined): void {
+    const { database } = this;
+    const all = this.allRunsOf(block);
+    const kept = all.filter((run) => !isErased(run));
+    if (kept.length === all.length && events === undefined) return;
+    const count = database.statement(
+      'UPDATE programs SET runs = runs + ? WHERE text = ? RETURNING id',
+    );
+    const counts = [...Map.groupBy(all, ({ program }) => program.text)].flatMap(([text, runs]) => {
+      const left = runs.filter((run) => !isErased(run)).length;
+      const id = Number(count.get(left - runs.length, text)?.['id']);
+      return left === 0 ? [] : [[id, left]];
+    });
+    const runs = compress(kept.map(textOfRun).join(RECORD_SEPARATOR));
+    database
+      .statement('UPDATE contents SET programs = ?, runs = ? WHERE id = ?')
+      .run(JSON.stringify(counts), runs, block);
+    if (events !== undefined)
+      database
+        .statement('UPDATE contents SET events = ? WHERE id = ?')
+        .run(compress(events), block);
+    if (runs === null && events === '')
+      database
+        .statement('DELETE FROM terms WHERE segment = ? AND block = ?')
+        .run(segmentOf(block), block);
+    // A mirror watches this table.
+    database.statement('UPDATE blocks SET closed_ms = closed_ms WHERE id = ?').run(block);
+    database.statement('DELETE FROM programs WHERE runs = 0').run();
+    this.#runs.delete(block);
+    this.#events.delete(block);
+    this.edition = {};
+  }
+
+  /** Unlike {@link runsOf}, with those whose first block is dropped. They are not cached. */
+  allRunsOf(block: number): readonly RunRecord[] {
+    return this.#withFirstBlocks(block, parseRuns(this.runTextOf(block)));
+  }
+
+  /** The blocks up to `last` that have runs or events, oldest first. Blocks may come and go between two. */
+  *filled(last = this.newest): Generator<number> {
+    const next = (after: number): number =>
+      this.database.number(
+        'SELECT id FROM contents WHERE id > ? AND (length(runs) > 0 OR length(events) > 0) ORDER BY id LIMIT 1',
+        after,
+      );
+    for (let id = next(0); id !== 0 && id <= last; id = next(id)) yield id;
   }
 
   /** The blocks that have the term, newest first. Terms are hashed, so false positives are possible. */

@@ -1,6 +1,8 @@
 /**
  * The history's SQLite file: its tables, and statements that are prepared once.
  */
+import { renameSync, rmSync } from 'node:fs';
+import { dirname } from 'node:path';
 import {
   DatabaseSync,
   type SQLInputValue,
@@ -8,7 +10,7 @@ import {
   type StatementSync,
 } from 'node:sqlite';
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
-import { sizeOf } from '@stormglass/node/files';
+import { flushToDisk, sizeOf } from '@stormglass/node/files';
 import { claimWal, releaseWal, removeForeignWal } from './wal-owner.ts';
 
 const FORMAT = 1;
@@ -116,6 +118,21 @@ export class Database {
     }
   }
 
+  /** Like {@link transaction}, and overwrites what the work deletes. Call {@link emptyLog} after the last. */
+  erasing(work: () => void): void {
+    this.#sqlite.exec('PRAGMA secure_delete = ON');
+    try {
+      this.transaction(false, work);
+    } finally {
+      this.#sqlite.exec('PRAGMA secure_delete = OFF');
+    }
+  }
+
+  /** Makes all transactions durable, and drops the earlier forms of pages that the write-ahead log has. */
+  emptyLog(): void {
+    this.#sqlite.exec('PRAGMA wal_checkpoint(TRUNCATE)');
+  }
+
   /** Calls back with these columns of each row that a statement changes, until the database closes. */
   onRow(
     table: string,
@@ -156,5 +173,24 @@ export class Database {
   close(): void {
     this.#sqlite.close();
     releaseWal(this.#path);
+  }
+}
+
+/** Copies the rows of a closed history into a new file, so that no free page keeps what was deleted. */
+export function purgeHistoryFile(path: string): void {
+  const copy = `${path}-purging`;
+  rmSync(copy, { force: true });
+  try {
+    const database = new Database(path, Infinity);
+    try {
+      database.copyTo(copy);
+    } finally {
+      database.close();
+    }
+    flushToDisk(copy);
+    renameSync(copy, path);
+    flushToDisk(dirname(path));
+  } finally {
+    rmSync(copy, { force: true });
   }
 }

@@ -63,3 +63,30 @@ export function findPastValue(database: Database, key: Key, etag: string): strin
   );
   return state === undefined ? undefined : decompress(state);
 }
+
+/** Responses are past values of the empty name, which no key has and no route of keys can ask for. */
+export const NO_KEY = '';
+
+/** The names of all values, in steps that cost little. */
+export function* pastValueNames(database: Database): Generator<readonly Omit<PastValue, 'text'>[]> {
+  if (!hasTable(database)) return;
+  const select = database.statement(
+    'SELECT position, key, etag FROM past_values WHERE position > ? ORDER BY position LIMIT 2000',
+  );
+  for (
+    let rows = select.all(-1);
+    rows.length > 0;
+    rows = select.all(rows.at(-1)?.['position'] ?? null)
+  )
+    yield rows.map(({ key, etag }) => ({ key: String(key), etag: String(etag) }));
+}
+
+/** Call inside a transaction. */
+export function removePastValues(
+  database: Database,
+  names: readonly Omit<PastValue, 'text'>[],
+): void {
+  if (names.length === 0 || !hasTable(database)) return;
+  const remove = database.statement('DELETE FROM past_values WHERE key = ? AND etag = ?');
+  for (const { key, etag } of names) remove.run(key, etag);
+}

@@ -43,7 +43,7 @@ export interface StoredEvent {
 const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
 
 /** The events of a line that contain `part`. That is all of them, unless it has several. */
-function parseLine(
+export function parseLine(
   line: string,
   block: number,
   clocks: Pick<Block, 'epochMs' | 'driftMs'>,

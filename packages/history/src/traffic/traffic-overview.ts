@@ -38,13 +38,13 @@ export interface OverviewQuery {
   readonly triggers: readonly string[];
 }
 
-const rememberedByStore = new WeakMap<BlockStore, LRUCache<string, TrafficInterval>>();
+const rememberedByStore = new WeakMap<object, LRUCache<string, TrafficInterval>>();
 
 function intervalOf(store: BlockStore, first: number, seconds: number): TrafficInterval {
   const remembered =
-    rememberedByStore.get(store) ??
+    rememberedByStore.get(store.edition) ??
     new LRUCache({ max: INTERVALS_REMEMBERED_MAX, ttl: REMEMBERED_MS, ttlAutopurge: true });
-  rememberedByStore.set(store, remembered);
+  rememberedByStore.set(store.edition, remembered);
   const name = `${first} ${seconds}`;
   const interval = remembered.get(name) ?? new TrafficInterval(first, seconds);
   remembered.set(name, interval);

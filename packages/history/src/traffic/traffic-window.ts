@@ -41,13 +41,13 @@ interface Remembered {
   /** By the key's JSON text. */
   readonly updates: LRUCache<string, UpdateCounts>;
 }
-const rememberedByStore = new WeakMap<BlockStore, LRUCache<string, Remembered>>();
+const rememberedByStore = new WeakMap<object, LRUCache<string, Remembered>>();
 
 function rememberedOf(store: BlockStore, name: string): Remembered {
   const all =
-    rememberedByStore.get(store) ??
+    rememberedByStore.get(store.edition) ??
     new LRUCache({ max: SELECTIONS_REMEMBERED_MAX, ttl: REMEMBERED_MS, ttlAutopurge: true });
-  rememberedByStore.set(store, all);
+  rememberedByStore.set(store.edition, all);
   const remembered = all.get(name) ?? {
     seconds: new Map(),
     updates: new LRUCache({ max: KEYS_REMEMBERED_MAX }),

@@ -4,6 +4,7 @@
 import {
   artifactBytesOf,
   type Capsule,
+  type Failure,
   InFlightMap,
   type InvocationId,
   isDeleted,
@@ -73,6 +74,7 @@ type GatewayReply = MessageOf<
   | 'storage.write-result'
   | 'storage.scan-result'
   | 'storage.indexes-result'
+  | 'storage.answers-forgotten'
   | 'storage.recall-result'
   | 'storage.usage-result'
   | 'registered'
@@ -162,6 +164,7 @@ export class ClusterCalls {
       case 'storage.write-result':
       case 'storage.scan-result':
       case 'storage.indexes-result':
+      case 'storage.answers-forgotten':
       case 'storage.recall-result':
       case 'storage.usage-result':
       case 'registered':
@@ -350,6 +353,28 @@ export class ClusterCalls {
   ): Promise<MessageOf<'storage.indexes-result'>> {
     const message = { type: 'storage.indexes', ...this.envelope(), space, list } as const;
     return this.#requestWithRetry('storage.indexes-result', storageAddress(node), message);
+  }
+
+  /** Resolves when no storage node has a value of these runs in an answer, or with the reason why not. */
+  async forgetAnswers(runs: readonly InvocationId[]): Promise<Failure | undefined> {
+    const forgetAt = async (node: StorageId): Promise<Failure | undefined> => {
+      for (let after: string | undefined; ;) {
+        const message = {
+          type: 'storage.forget-answers',
+          ...this.envelope(),
+          runs,
+          after,
+        } as const;
+        const reply = await this.#requestWithRetry(
+          'storage.answers-forgotten',
+          storageAddress(node),
+          message,
+        );
+        if (reply.after === undefined) return reply.failure;
+        after = reply.after;
+      }
+    };
+    return (await Promise.all(this.ring.nodes.map(forgetAt))).find(Boolean);
   }
 
   clearAnswers(space: SpaceId): Promise<MessageOf<'storage.write-result'>> {

@@ -6,6 +6,7 @@ import {
   type Capsule,
   type EncodedValue,
   fail,
+  type Failure,
   type InvocationId,
   type Key,
   localFailure,
@@ -159,6 +160,11 @@ export class SpaceGateway {
   /** Lets storage drop the answer of an accepted run for lack of room. The run's outcome must be saved. */
   releaseAnswer(key: string, invocation: InvocationId): void {
     this.#calls.releaseAnswer(this.#qualify(key), invocation);
+  }
+
+  /** See {@link ClusterCalls.forgetAnswers}. */
+  forgetAnswers(runs: readonly InvocationId[]): Promise<Failure | undefined> {
+    return this.#calls.forgetAnswers(runs);
   }
 
   /** See {@link ClusterCalls.replicas}. */

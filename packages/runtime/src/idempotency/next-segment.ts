@@ -31,6 +31,8 @@ export interface Resume {
   readonly by: 'request' | 'link' | 'timeout';
   /** The run that has called `cloud.resume`. That counts as a request. */
   readonly caller?: string | undefined;
+  /** The named token that has sent the request. */
+  readonly actor?: string | undefined;
 }
 
 export interface Progress {

@@ -3,10 +3,13 @@
  * retry from a different request that reuses the key.
  */
 import {
+  type EncodedValue,
   fail,
   type Failure,
+  headOfResponse,
   type InvocationId,
   localName,
+  mayDescribeResponse,
   type Result,
   succeed,
 } from '@stormglass/core';
@@ -129,5 +132,37 @@ export function factOf(answer: InvocationAnswer): InvocationAnswer {
   };
 }
 
+/** The result that an endpoint answers with the status of these results, and with nothing else. */
+function statusOnlyOf(results: readonly (EncodedValue | undefined)[]): EncodedValue | undefined {
+  const [only] = results;
+  if (results.length <= 1 && only === undefined) return undefined;
+  const value: Record<string, unknown> =
+    results.length === 1 && only !== undefined && mayDescribeResponse(only) ? JSON.parse(only) : {};
+  const head = Object.hasOwn(value, 'statusCode') ? headOfResponse(value) : { status: 200 };
+  const status = 'status' in head ? head.status : 500;
+  // A redirect would lack its `Location`.
+  return `{"statusCode":${status >= 300 && status < 400 ? 204 : status}}`;
+}
+
+/**
+ * What stays of the answer of a run that is forgotten. A sender of webhooks repeats a request until it gets a
+ * success, so an endpoint keeps the status. Any other request gets a fact.
+ */
+export function forgottenAnswerOf(answer: InvocationAnswer, key: string): InvocationAnswer {
+  const { invocation, consistency, attempts, durationUs, workers, commit, failure } = answer;
+  const fact = { invocation, consistency, attempts, durationUs, workers, commit, sessionToken: '' };
+  const detail =
+    'A request with this idempotency key has already run, and did not run again. Its run was forgotten.';
+  const committed = failure?.hasCommitted === true && { hasCommitted: true };
+  if (!isKeyOfEndpoint(localName(key)))
+    return { ...fact, results: new Map(), failure: { type: 'forgotten', detail, ...committed } };
+  return {
+    ...fact,
+    results: new Map([['status', statusOnlyOf([...answer.results.values()])]]),
+    ...(answer.checkpoint && { checkpoint: new Map() }),
+    ...(failure && { failure: { type: failure.type, detail, ...committed } }),
+  };
+}
+
 export const isFact = ({ failure }: Pick<InvocationAnswer, 'failure'>): boolean =>
-  failure?.type === 'answer-not-kept';
+  failure?.type === 'answer-not-kept' || failure?.type === 'forgotten';

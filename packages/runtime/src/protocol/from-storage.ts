@@ -95,6 +95,15 @@ const indexesResult = z.object({
   failure: failure.optional(),
 });
 
+const answersForgotten = z.object({
+  type: z.literal('storage.answers-forgotten'),
+  request: z.number(),
+  from: z.string(),
+  /** For the request of the next page; absent after the last. */
+  after: z.string().optional(),
+  failure: failure.optional(),
+});
+
 const usageResult = z.object({
   type: z.literal('storage.usage-result'),
   request: z.number(),
@@ -123,6 +132,7 @@ export const fromStorage = [
   recallResult,
   scanResult,
   indexesResult,
+  answersForgotten,
   usageResult,
 ] as const;
 

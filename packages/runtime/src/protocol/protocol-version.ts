@@ -37,6 +37,8 @@
  *     `storage.indexes`; a scan may ask for `positions`, and a get be `isOfQuery`.
  *     A session may have `ranges`, which are validated and locked by names like keys.
  *     A watch may have `on`, and its notes a `cause` with the values. A put may keep an `expiresAtMs`.
+ *     The table of tokens, and `tokens.used`. A definition and a retry may have an `actor`.
+ *     `storage.forget-answers` and its result.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -342,6 +342,15 @@ const storageIndexes = z.object({
   list: indexList.optional(),
 });
 
+/** Takes the values out of a page of the answers of these runs. Answered with `storage.answers-forgotten`. */
+const storageForgetAnswers = z.object({
+  type: z.literal('storage.forget-answers'),
+  request: z.number(),
+  from: z.string(),
+  runs: z.array(z.string()).readonly(),
+  after: z.string().optional(),
+});
+
 /** Removes the answers, notes, watches and indexes of a space. Answered with `storage.write-result`. */
 const storageClearAnswers = z.object({
   type: z.literal('storage.clear-answers'),
@@ -421,6 +430,7 @@ export const toStorage = [
   storageRecall,
   storageScan,
   storageIndexes,
+  storageForgetAnswers,
   storageClearAnswers,
   storageDiscardAnswer,
   storageReleaseAnswer,

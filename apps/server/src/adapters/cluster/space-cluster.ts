@@ -18,7 +18,11 @@ export function clusterOfSpace(main: Cluster, space: SpaceId, logger: Logger): C
     // The data folder reports on the records of all spaces, so only `main` has it.
     folder: undefined,
     blobs: undefined,
-    disk: { ...WITHOUT_FOLDER, reserve: (bytes) => main.disk.reserve(bytes) },
+    disk: {
+      ...WITHOUT_FOLDER,
+      reserve: (bytes) => main.disk.reserve(bytes),
+      requestPurge: main.disk.requestPurge,
+    },
     gateway: main.client.in(space),
     ownStore: storeOfSpace(main, space),
     conditions: new Conditions(logger),

@@ -20,6 +20,7 @@ import type { WebSocket } from 'ws';
 import type { ClassConnection, ClassStream } from '../../class/classroom/class-stream.ts';
 import type { ImageSource } from '../../adapters/cluster/cluster-image.ts';
 import { problemFor, schemaProblem } from '../../http/problem-document.ts';
+import { refusalOfToken } from '../../class/access/role-needed.ts';
 import { Subscription } from './subscription.ts';
 import { TrafficWatches } from './traffic-watches.ts';
 
@@ -68,6 +69,8 @@ export interface LiveDependencies {
     space: string | undefined,
   ) => LiveSource | { readonly problem: Problem };
   readonly classStream: ClassStream;
+  /** Returns a frame's text without the signatures of resume links. */
+  readonly maskLinks: (text: string) => string;
   readonly readClock: () => Omit<Extract<Down, { type: 'pong' }>, 'type'>;
 }
 
@@ -233,6 +236,11 @@ class LiveConnection {
       case 'follow':
       case 'lead':
       case 'here': {
+        const refusal = refusalOfToken(this.#caller, 'owner', 'Taking part in the class');
+        if (refusal !== undefined) {
+          this.#refuse(refusal);
+          break;
+        }
         this.#class ??= this.#deps.classStream.connect(this.#socket, this.#caller);
         const problem = this.#class.receive(message);
         if (problem !== undefined) this.#refuse(problem);
@@ -280,7 +288,8 @@ class LiveConnection {
     this.#planTurn();
   };
 
-  #send(text: string): void {
+  #send(whole: string): void {
+    const text = this.#caller.tokenRole === 'read' ? this.#deps.maskLinks(whole) : whole;
     // Only images are compressed: they are large and rare, while events would cost CPU for every viewer.
     this.#socket.send(text, { compress: isImageFrame(text) }, (error) => {
       // The frame has left the buffer, so there may be room for more.

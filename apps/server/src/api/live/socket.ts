@@ -7,7 +7,7 @@ import type { PersonDetail, Problem } from '@stormglass/contract';
 import { type EventLog, type EventRouter, listening, type Service } from '@stormglass/control';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
-import type { SignIns } from '../../class/access/sign-ins.ts';
+import { isInvited, type SignIns } from '../../class/access/sign-ins.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import type { Guard } from '../plugins/security.ts';
 import { type LiveDependencies, Viewers } from './live-connection.ts';
@@ -45,7 +45,9 @@ const isEventsPath = (url: string | undefined): boolean => url?.split('?')[0] ==
  */
 function wantsImages(query: URLSearchParams, caller: PersonDetail | undefined): boolean {
   const asked = query.get('images');
-  return asked === null ? caller?.role !== 'follow' : asked === 'true';
+  return asked === null
+    ? caller?.role !== 'follow' || caller.tokenRole !== undefined
+    : asked === 'true';
 }
 
 /** Handles the upgrade requests of `app`'s server while it runs. They bypass the router and its hooks. */
@@ -80,7 +82,7 @@ export function liveStream(
       const space = query.get('space') ?? undefined;
       const identify = signIns.track(request.headers);
       const caller = identify();
-      if (caller !== undefined && caller.role !== 'owner') limits.add(caller.person, webSocket);
+      if (caller !== undefined && isInvited(caller)) limits.add(caller.person, webSocket);
       viewers.add(webSocket, { ...deps, space }, identify);
     });
   };

@@ -3,10 +3,12 @@
  * (DNS rebinding), `Origin` against an allow-list (cross-site requests), the token or cookie if a token
  * is set, and the caller's role.
  */
-import { type AccessRole, hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
+import { type AccessRole, hasRole, type Problem } from '@stormglass/contract';
+import type { SignIn } from '@stormglass/control';
 import type { IncomingHttpHeaders } from 'node:http';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { roleNeeded } from '../../class/access/role-needed.ts';
+import { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
+import { isTokenSecret } from '../../class/access/named-tokens.ts';
+import { refusalOfToken, roleNeeded } from '../../class/access/role-needed.ts';
 import { readCookie } from '../../class/access/sign-in-cookie.ts';
 import { bearerOf, type SignIns } from '../../class/access/sign-ins.ts';
 import { sendProblem } from '../../http/answer.ts';
@@ -19,12 +21,13 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** The lowest role that may use the route; by default `owner`. */
     needs?: AccessRole | 'nothing' | undefined;
+    tokenNeeds?: Endpoint['tokenNeeds'];
     refusalOf?: Endpoint['refusalOf'];
     action?: string | undefined;
   }
   interface FastifyRequest {
     /** Absent on routes that need nothing. */
-    caller: PersonDetail | undefined;
+    caller: SignIn | undefined;
   }
 }
 
@@ -127,7 +130,19 @@ function siteProblem(
   return problemFor('forbidden-origin', detail);
 }
 
-function unauthorizedProblem(headers: IncomingHttpHeaders): Problem {
+const TOKEN_ENDED = problemFor(
+  'unauthorized',
+  'This token is unknown here, was deleted, or has expired.',
+);
+
+function unauthorizedProblem(headers: IncomingHttpHeaders, { tokens }: SignIns): Problem {
+  if (isTokenSecret(bearerOf(headers)))
+    return tokens.isCurrent
+      ? TOKEN_ENDED
+      : problemFor(
+          'unavailable',
+          'The tokens have not reached this machine yet. Try again in a moment.',
+        );
   const what =
     bearerOf(headers) === undefined ? 'has none' : 'has another, perhaps that of a proxy';
   const detail =
@@ -158,7 +173,7 @@ function makeGuards(
   const full: Guard = (request) =>
     open(request) ??
     (signIns.personOf(request.headers) === undefined
-      ? unauthorizedProblem(request.headers)
+      ? unauthorizedProblem(request.headers, signIns)
       : undefined);
   return { named, open, full, site: (request) => siteProblem(request, origins) };
 }
@@ -166,9 +181,33 @@ function makeGuards(
 /** Sets the request's caller, and checks the role before the body is read. */
 function admit(request: FastifyRequest, needs: AccessRole, signIns: SignIns): Problem | undefined {
   request.caller = signIns.personOf(request.headers);
-  if (request.caller === undefined) return unauthorizedProblem(request.headers);
-  const { action = 'This request' } = request.routeOptions.config;
+  if (request.caller === undefined) return unauthorizedProblem(request.headers, signIns);
+  const { action = 'This request', tokenNeeds = 'owner' } = request.routeOptions.config;
+  if (request.caller.tokenRole !== undefined)
+    return refusalOfToken(request.caller, tokenNeeds, action);
   return hasRole(request.caller, needs) ? undefined : roleNeeded(needs, action);
+}
+
+/**
+ * Returns a function that ties an answer to its caller's named token. A long poll, a download or a call that
+ * is under way must not outlast the token.
+ */
+function answersOfTokens({ tokens }: SignIns): (token: string, reply: FastifyReply) => void {
+  const open = new Map<FastifyReply, string>();
+  tokens.onChange(() => {
+    for (const [reply, token] of open) {
+      if (tokens.get(token) !== undefined) continue;
+      open.delete(reply);
+      // A refusal would say that a change has not been made.
+      if (reply.request.method === 'GET' && !reply.raw.headersSent) sendProblem(reply, TOKEN_ENDED);
+      else reply.raw.destroy();
+    }
+  });
+  return (token, reply) => {
+    open.set(reply, token);
+    const forget = (): void => void open.delete(reply);
+    reply.raw.once('finish', forget).once('close', forget);
+  };
 }
 
 /** A body can take long to arrive, and its sender may have lost role or sign-in meanwhile. */
@@ -187,6 +226,7 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
   const origins = new Set(config.allowedOrigins);
   addCors(app, origins);
   const { named, open, full, site } = makeGuards(config, origins, signIns);
+  const tieToToken = answersOfTokens(signIns);
   app.decorateRequest('caller');
   app.addHook('onRequest', (request, reply, done) => {
     // The route, not the address as it was spelled: `/%61pi` is `/api` to the router.
@@ -199,6 +239,7 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
       (isData(url) ? site(request) : undefined) ??
       route.refusalOf?.(request);
     if (problem === undefined) {
+      if (request.caller?.token !== undefined) tieToToken(request.caller.token, reply);
       done();
       return;
     }

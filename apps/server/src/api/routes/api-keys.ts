@@ -14,6 +14,7 @@ const path = '/api/v1/api-keys';
 export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly Endpoint[] => [
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'deploy',
     path,
     tag,
     summary: 'Create an API key',
@@ -30,6 +31,7 @@ export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly En
   }),
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path,
     tag,
     summary: 'List the API keys',
@@ -44,6 +46,7 @@ export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly En
   }),
   endpoint({
     method: 'DELETE',
+    tokenNeeds: 'deploy',
     path: `${path}/{id}`,
     tag,
     summary: 'Revoke an API key',

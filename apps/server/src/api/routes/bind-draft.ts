@@ -31,6 +31,7 @@ import type { EndpointInput } from '../../http/endpoint.ts';
 import { dagDetailOf, refuseDag } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import type { ServerContext } from './server-context.ts';
+import { mayInstallPackages } from '../../class/access/role-needed.ts';
 
 export type SentDraft = NonNullable<z.output<typeof dagInvocationBody>['draft']>;
 
@@ -48,7 +49,14 @@ const withDraft = z.object({ draft: z.unknown() });
 function broughtFunction({ functions }: Catalog, draft: FunctionDraft): FunctionDefinition {
   const published = functions.named(draft.name);
   // A draft's calls count towards no objective.
-  const { id: _id, nonce: _nonce, savedAtMs: _savedAtMs, objective: _objective, ...code } = draft;
+  const {
+    id: _id,
+    nonce: _nonce,
+    savedAtMs: _savedAtMs,
+    actor: _actor,
+    objective: _objective,
+    ...code
+  } = draft;
   const digest = createHash('sha256').update(JSON.stringify(code)).digest();
   return { ...code, id: published && idOf(published), version: -1 - digest.readUIntBE(0, 6) };
 }
@@ -88,7 +96,7 @@ export async function bindDraft(
   const name = param('name');
   if (sent.dag !== undefined && !NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
   if (sent.dag?.nodes.length === 0) return refuseFailure(emptyDag);
-  const mayInstall = caller.role === 'owner';
+  const mayInstall = mayInstallPackages(caller);
   const built = await bundles.draftFunctions(sent.functions ?? [], { mayInstall });
   if (!built.ok) return refuseFailure(built.failure);
   const noRoom = await catalog.refusalOfArtifacts(built.value);

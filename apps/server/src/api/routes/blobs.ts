@@ -86,6 +86,7 @@ async function receive(blobs: Blobs, part: BlobPart, body: Readable): Promise<Re
 const putBlob = (context: ServerContext): Endpoint =>
   queryEndpoint({
     method: 'PUT',
+    tokenNeeds: 'deploy',
     path,
     tag,
     summary: 'Store a file of up to 1 GB under its SHA-256',
@@ -128,6 +129,7 @@ async function fetched(blobs: Blobs, name: string): Promise<Result<number>> {
 const getBlob = (context: ServerContext): Endpoint =>
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path,
     tag,
     summary: 'The bytes of a stored file',
@@ -148,6 +150,7 @@ const getBlob = (context: ServerContext): Endpoint =>
 const lookUpBlobs = (context: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'deploy',
     path: '/api/v1/blob-lookups',
     tag,
     summary: 'Find out which files have to be sent',

@@ -42,6 +42,8 @@ import {
 } from '../../http/released-clients.ts';
 import { indexesOf } from './queries.ts';
 import type { ServerContext } from './server-context.ts';
+import { mayInstallPackages } from '../../class/access/role-needed.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 const tag = 'Bundles';
 const flag = z.enum(['true', 'false']).optional();
@@ -66,6 +68,7 @@ async function whole(fields: object): Promise<HttpAnswer> {
 const spaceBundleRoute = (context: ServerContext): Endpoint =>
   queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/bundle',
     tag,
     summary: 'The functions, DAGs, triggers and indexes of the space, and the names of its secrets',
@@ -101,6 +104,7 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
 const dagBundleRoute = (context: ServerContext): Endpoint =>
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/dags/{name}/bundle',
     tag,
     summary: 'One DAG with all that it runs, and the arguments of its newest run',
@@ -137,6 +141,7 @@ function withOwner(problem: Problem, body: unknown): Problem {
 function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
   const route = bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'deploy',
     path: '/api/v1/bundles',
     tag,
     summary: 'Bring in a bundle, all or nothing',
@@ -195,8 +200,13 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
       };
       const keepsPython =
         !readsPython(headers) && functions?.some(({ language }) => language === 'python') !== true;
-      const mayInstall = caller.role === 'owner';
-      const taken = await bundles.take(body, { isDryRun, mayInstall, keepsPython });
+      const mayInstall = mayInstallPackages(caller);
+      const taken = await bundles.take(body, {
+        isDryRun,
+        mayInstall,
+        keepsPython,
+        actor: actorOf(caller),
+      });
       return answerResult(taken, (answer) => json(200, readableDeploy(headers, answer)));
     },
   });
@@ -212,6 +222,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
 const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
   queryEndpoint({
     method: 'POST',
+    tokenNeeds: 'deploy',
     path: '/api/v1/bundles/rollback',
     tag,
     summary: 'Take back the last deploy, all or nothing',
@@ -237,9 +248,10 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
       'version-conflict',
       'unavailable',
     ],
-    handle: async (_input, { dryRun, project }) =>
-      answerResult(await bundles.rollBack({ isDryRun: dryRun === 'true' }, project), (answer) =>
-        json(200, answer),
+    handle: async ({ caller }, { dryRun, project }) =>
+      answerResult(
+        await bundles.rollBack({ isDryRun: dryRun === 'true', actor: actorOf(caller) }, project),
+        (answer) => json(200, answer),
       ),
   });
 

@@ -16,6 +16,7 @@ import { json, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { targetFilters } from './invocation-list.ts';
 import type { ServerContext } from './server-context.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 /** How long a cancellation waits for the invocation to end, so that the answer shows it ended. */
 export const CANCEL_WAIT_MS_MAX = 2_000;
@@ -92,6 +93,7 @@ async function cancelAll(
 export const cancelRunsRoute = (context: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'operate',
     path: '/api/v1/invocations/cancel',
     tag: 'Invocations',
     summary: 'Cancel many invocations in one step',
@@ -102,7 +104,7 @@ export const cancelRunsRoute = (context: ServerContext): Endpoint =>
     body: cancellationBody,
     answers: { 200: { description: 'The runs that it has taken.', schema: cancelledInvocations } },
     problems: ['dag-not-found', 'function-not-found'],
-    handle: async (_input, body) => {
+    handle: async ({ caller }, body) => {
       const statuses = new Set(body.status.split(',').map((one) => one.trim()));
       const withFailed = statuses.has('failed');
       const tooEarly = withFailed && refusalDuringUpgrade(context.cluster, '"failed"');
@@ -111,9 +113,11 @@ export const cancelRunsRoute = (context: ServerContext): Endpoint =>
       if (!found.ok) return refuseFailure(found.failure);
       const taken = found.value.filter(({ status }) => statuses.has(status));
       const underWay = taken.flatMap((run) => (hasRunEnded(run) ? [] : run.id));
+      await context.runs.actors.addCancel(underWay, actorOf(caller));
       const cancelled = [...(await cancelAll(context, underWay))];
       for (const { id } of taken.filter(isUnsettled))
         if ((await context.runs.cancelFailed(id)) === undefined) cancelled.push(id);
+      await context.runs.actors.addCancel(cancelled, actorOf(caller));
       return json(200, { cancelled });
     },
   });

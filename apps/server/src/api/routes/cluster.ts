@@ -152,6 +152,7 @@ export const compactionRoute = (compactions: Compactions): Endpoint =>
 export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoint =>
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/cluster',
     on: 'any',
     needsLease: false,
@@ -166,6 +167,7 @@ export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoi
 export const clusterHistoryRoute = (history: MachineHistory): Endpoint =>
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/cluster/history',
     on: 'any',
     needsLease: false,
@@ -181,6 +183,7 @@ export const clusterHistoryRoute = (history: MachineHistory): Endpoint =>
 export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
   queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: `${workerPath}/cache`,
     tag,
     summary: 'The keys that the cache of a worker holds, in order, in pages',

@@ -11,12 +11,14 @@ import { parseQuery } from '../../http/parse-query.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import { originalOfDag, originalOfLesson } from '../../spaces/originals.ts';
 import type { ServerContext } from './server-context.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 const copyQuery = z.object({ dryRun: z.enum(['true', 'false']).optional() });
 
 export const copyRoute = ({ spaces, lessons, copies, analyzeFunction }: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'deploy',
     path: '/api/v1/copies',
     tag: 'Spaces',
     summary: 'Take a copy of a DAG or of a lesson',
@@ -45,7 +47,9 @@ export const copyRoute = ({ spaces, lessons, copies, analyzeFunction }: ServerCo
         const { dag } = found.value;
         const original = { ...found.value, dag: { ...dag, name: name ?? dag.name } };
         if (parsed.query.dryRun === 'true') return json(200, await copies.preview(original));
-        return answerResult(await copies.take(original), (made) => json(201, made));
+        return answerResult(await copies.take(original, actorOf(caller)), (made) =>
+          json(201, made),
+        );
       };
       if ('lesson' in from) {
         const lesson = lessons.get(from.lesson)?.lesson;

@@ -28,6 +28,7 @@ import { contractHeader, readableRows, withStoredFields } from '../../http/relea
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 const tag = 'DAGs';
 const path = '/api/v1/dags/{name}';
@@ -38,6 +39,7 @@ export function dagDetailOf(dag: Dag): DagDetail {
     id: _id,
     functionIds: _functionIds,
     savedAtMs: _savedAtMs,
+    actor: _actor,
     nonce: _nonce,
     ...rest
   } = dag;
@@ -70,6 +72,7 @@ export function refuseDag(problems: readonly DagProblem[]) {
 function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
+    tokenNeeds: 'deploy',
     path,
     tag,
     summary: 'Register or replace a DAG',
@@ -114,7 +117,10 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(catalog.problemsOf(draft));
       if (refused !== undefined) return refused;
-      const saved = await catalog.putDag(draft, precondition, { restores: body.etag });
+      const saved = await catalog.putDag(draft, precondition, {
+        restores: body.etag,
+        actor: actorOf(input.caller),
+      });
       if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
       const { created, definition } = saved.value;
       const warnings = await dagWarningsOf(turns, {
@@ -146,6 +152,7 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
     putDag(context, resource),
     endpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: '/api/v1/dags',
       tag,
       summary: 'List the DAGs',

@@ -16,6 +16,7 @@ import {
   revalidationHeader,
 } from '../../http/preconditions.ts';
 import type { ServerContext } from './server-context.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 export interface Resource<T extends Definition> {
   readonly definitions: Definitions<T>;
@@ -76,6 +77,7 @@ export function definitionRoutes<T extends Definition>(
   return [
     endpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path,
       tag,
       summary: `One ${NOUNS[kind]}`,
@@ -89,6 +91,7 @@ export function definitionRoutes<T extends Definition>(
     }),
     endpoint({
       method: 'DELETE',
+      tokenNeeds: 'deploy',
       path,
       tag,
       summary:
@@ -107,6 +110,7 @@ export function definitionRoutes<T extends Definition>(
     }),
     bodyEndpoint({
       method: 'PATCH',
+      tokenNeeds: 'deploy',
       path,
       tag,
       summary: `Rename a ${NOUNS[kind]}`,
@@ -118,7 +122,13 @@ export function definitionRoutes<T extends Definition>(
       problems: [`${kind}-not-found`, 'invalid-name', 'name-taken', 'version-conflict'],
       handle: async (input, { name }) => {
         const from = input.param('name');
-        const renamed = await catalog.rename(kind, from, name, preconditionOf(input));
+        const renamed = await catalog.rename(
+          kind,
+          from,
+          name,
+          preconditionOf(input),
+          actorOf(input.caller),
+        );
         return renamed.ok
           ? read(resource, name)
           : refuseWrite(resource, input, from, renamed.failure);

@@ -12,6 +12,7 @@ export function eventRoutes(): readonly Endpoint[] {
   return [
     endpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: EVENTS_PATH,
       needs: 'follow',
       tag: 'Live stream',

@@ -7,6 +7,7 @@ import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import { contractHeader, hasReadableShapes, readableRows } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 const tag = 'Examples';
 
@@ -14,6 +15,7 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
   return [
     endpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: '/api/v1/examples',
       tag,
       summary: 'The examples that come with the server',
@@ -31,6 +33,7 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
     }),
     bodyEndpoint({
       method: 'POST',
+      tokenNeeds: 'deploy',
       path: '/api/v1/examples/{id}/install',
       tag,
       summary: 'Install an example',
@@ -42,9 +45,9 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       body: exampleInstallBody,
       answers: { 200: { description: 'Installed.', schema: exampleInstalled } },
       problems: ['not-found', 'unavailable'],
-      handle: async ({ param }, { restoreKeys = false }) => {
+      handle: async ({ caller, param }, { restoreKeys = false }) => {
         const id = param('id');
-        const installed = await examples.install(id, restoreKeys);
+        const installed = await examples.install(id, restoreKeys, actorOf(caller));
         if (installed !== undefined) return answerResult(installed, (value) => json(200, value));
         const known = examples.list.map((example) => example.id).join(', ');
         return refuse(problemFor('not-found', `No example is called ${id}; there are ${known}.`));

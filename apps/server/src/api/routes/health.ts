@@ -16,6 +16,7 @@ import { problemFor } from '../../http/problem-document.ts';
 import { contractHeader, withReadableConditions } from '../../http/released-clients.ts';
 import { METRICS_TYPE } from '../../adapters/metrics/metrics.ts';
 import type { ServerContext } from './server-context.ts';
+import { MAIN_SPACE } from '@stormglass/core';
 
 const tag = 'Health';
 const OWN_REPORT = { on: 'any', needsLease: false } as const;
@@ -58,8 +59,8 @@ export function healthRoutes({
         await gaugesOf(cluster)?.read(true);
         const { workers, conditions: found, damagedRecords } = await healthOfCluster(cluster);
         // This route needs no token.
-        const isOwner = signIns.personOf(headers)?.role === 'owner';
-        const conditions = isOwner ? found : found && withoutDetails(found);
+        const isInMain = signIns.personOf(headers)?.space === MAIN_SPACE;
+        const conditions = isInMain ? found : found && withoutDetails(found);
         const degradation =
           conditions && withReadableConditions(headers, { conditions, damagedRecords });
         const absence = whyAbsent(cluster.machines);
@@ -81,6 +82,7 @@ export function healthRoutes({
     endpoint({
       method: 'GET',
       path: '/metrics',
+      tokenNeeds: 'read',
       ...OWN_REPORT,
       tag,
       summary: 'Metrics for Prometheus',

@@ -26,6 +26,7 @@ function routesOfScope(
   return [
     endpoint({
       method: 'PUT',
+      tokenNeeds: 'operate',
       path: `${path}/${at}`,
       tag,
       summary: `Put ${what} on hold`,
@@ -43,6 +44,7 @@ function routesOfScope(
     }),
     endpoint({
       method: 'DELETE',
+      tokenNeeds: 'operate',
       path: `${path}/${at}`,
       tag,
       summary: `End the hold on ${what}`,
@@ -57,6 +59,7 @@ function routesOfScope(
 export const holdRoutes = (context: ServerContext): readonly Endpoint[] => [
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path,
     tag,
     summary: 'List the holds, with the work that is due',

@@ -144,6 +144,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
   const { catalog, history, runs } = context;
   return queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/invocations',
     tag: 'Invocations',
     summary: 'Find invocations, newest first',
@@ -178,7 +179,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       const marks = extras.includes('marks') ? await runs.marksOf(page.runs) : undefined;
       const texts = await Promise.all(
         page.runs.map(async (run, at) =>
-          (await statusText(catalog, run, LISTED_LENGTH_MAX, marks?.[at])).join(''),
+          (await statusText(catalog, run, LISTED_LENGTH_MAX, { marks: marks?.[at] })).join(''),
         ),
       );
       const next = page.reached === 0 ? undefined : String(page.reached);

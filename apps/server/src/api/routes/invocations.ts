@@ -14,6 +14,7 @@ import {
   boundReached,
   boundsOf,
   effectsOf,
+  hasRunEnded,
   parseArchived,
   type RunRecord,
 } from '@stormglass/control';
@@ -46,6 +47,7 @@ import { familyOf } from './run-family.ts';
 import { graphOf, sourcesOf } from './run-program.ts';
 import { waitsOf } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/{id}';
@@ -69,7 +71,7 @@ async function whyUnknown({ history, cluster }: ServerContext): Promise<string> 
   const limit = bounds === undefined ? `HISTORY_MB=${megabytes}` : `the ${megabytes} MB of a space`;
   return (
     `The history has forgotten the runs until ${forgottenUntil} ` +
-    `to stay within ${limit}. Pinned runs go last.`
+    `to stay within ${limit}, or HISTORY_DAYS if that is set. Pinned runs go last.`
   );
 }
 
@@ -101,7 +103,10 @@ async function statusAfter(
     for (const cancel of cancels) cancel();
   }
   return withRun(context, input, async (run) =>
-    jsonText(200, await statusText(context.catalog, run)),
+    jsonText(
+      200,
+      await statusText(context.catalog, run, Infinity, await context.runs.actors.of(run)),
+    ),
   );
 }
 
@@ -109,6 +114,7 @@ function traceRoute(context: ServerContext): Endpoint {
   const { catalog, cluster, runs } = context;
   return queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: `${path}/trace`,
     tag,
     summary: 'Every event of an invocation, in causal order',
@@ -148,6 +154,7 @@ const NO_RESPONSE =
 function responseRoute(context: ServerContext): Endpoint {
   return queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'operate',
     path: `${path}/responses/{request}`,
     tag,
     summary: 'What a `fetch` of an invocation got',
@@ -187,7 +194,7 @@ async function changeRun(
   if (dismissed !== undefined) await runs.dismissals.set(run.id, dismissed);
   const isDismissed = (dismissed ?? run.isDismissed) === true || undefined;
   const changed = { ...run, isPinned: pinned ?? run.isPinned, isDismissed };
-  return jsonText(200, await statusText(catalog, changed));
+  return jsonText(200, await statusText(catalog, changed, Infinity, await runs.actors.of(run)));
 }
 
 export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
@@ -200,6 +207,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     moveRunsRoute(context),
     queryEndpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path,
       tag,
       summary: 'One invocation; `wait` is a long poll for its end',
@@ -213,6 +221,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     resumeRoute(context, (input, then) => withRun(context, input, then)),
     endpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: `${path}/effects`,
       tag,
       summary:
@@ -230,6 +239,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     endpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: `${path}/waits`,
       tag,
       summary: 'The open waits of an invocation with their answers, and how the others have ended',
@@ -242,6 +252,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     endpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: `${path}/program`,
       tag,
       summary: 'The graph and the sources that an invocation ran',
@@ -256,6 +267,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     bodyEndpoint({
       method: 'PATCH',
+      tokenNeeds: 'operate',
       path,
       tag,
       summary: 'Pin an invocation, so that the history forgets it last, or dismiss a failed one',
@@ -266,6 +278,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     endpoint({
       method: 'DELETE',
+      tokenNeeds: 'operate',
       path,
       tag,
       summary: 'Cancel an invocation',
@@ -274,6 +287,9 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       problems: ['invocation-not-found'],
       handle: async (input) => {
         await runs.whenDelivered(input.param('id'));
+        const actor = actorOf(input.caller);
+        const run = actor === undefined ? undefined : await runs.find(input.param('id'));
+        if (run !== undefined && !hasRunEnded(run)) await runs.actors.addCancel([run.id], actor);
         await runs.cancel(input.param('id'));
         return statusAfter(context, input, CANCEL_WAIT_MS_MAX);
       },

@@ -57,6 +57,8 @@ import {
 } from './bind-given.ts';
 import { bindHold } from './bind-hold.ts';
 import type { ServerContext } from './server-context.ts';
+import { refusalOfToken } from '../../class/access/role-needed.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 interface Options {
   readonly consistency?: ConsistencyLevel | undefined;
@@ -176,6 +178,7 @@ async function retry(
     bound: traced?.ok ? traced.value : undefined,
     identity: identity.value,
     isAsync,
+    actor: actorOf(input.caller),
   };
   return httpAnswerOf(await retries.retry(request), isAsync);
 }
@@ -271,9 +274,21 @@ async function invokeTrial(
     : retry(context, input, path, { newest, bound: request });
 }
 
+/** With these fields a caller runs its own code, writes a key of its choice, or makes results up. */
+function refusalOfFields({ caller }: EndpointInput, options: Options): HttpAnswer | undefined {
+  if (caller.tokenRole === undefined) return undefined;
+  const field = (['draft', 'store', 'mockResults', 'hold'] as const).find(
+    (one) => options[one] !== undefined,
+  );
+  const refusal = field && refusalOfToken(caller, 'deploy', `A call with "${field}"`);
+  return refusal && refuse(refusal);
+}
+
 const handlerOf =
   (context: ServerContext, collection: Collection, bind: Bind) =>
   (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
+    const refusal = refusalOfFields(input, options);
+    if (refusal !== undefined) return refusal;
     const { rawQuery, rawBody } = input;
     const name = input.param('name');
     const path = `/api/v1/${collection}/${name}`;
@@ -319,6 +334,7 @@ const problems: readonly ProblemType[] = [
   'invalid-idempotency-key',
   'idempotency-key-reused',
   'answer-not-kept',
+  'forgotten',
   'function-failed',
   'request-held',
   'receiver-gone',
@@ -497,6 +513,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
   return [
     bodyEndpoint({
       method: 'POST',
+      tokenNeeds: 'operate',
       path: '/api/v1/dags/{name}/invocations',
       ...placeOf(context, 'dag'),
       tag: 'Invocations',
@@ -519,6 +536,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     bodyEndpoint({
       method: 'POST',
+      tokenNeeds: 'operate',
       path: '/api/v1/dags/{name}/concurrent-invocations',
       tag: 'Invocations',
       summary: 'Start several runs of a DAG at the same moment',
@@ -531,10 +549,11 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         200: { description: 'The runs that have started.', schema: concurrentInvocations },
       },
       problems: dagProblems,
-      handle: (input, body) => invokeTogether(context, input, body),
+      handle: (input, body) => refusalOfFields(input, body) ?? invokeTogether(context, input, body),
     }),
     bodyEndpoint({
       method: 'POST',
+      tokenNeeds: 'operate',
       path: '/api/v1/functions/{name}/invocations',
       ...placeOf(context, 'function'),
       tag: 'Invocations',

@@ -58,6 +58,7 @@ async function lookUp(
 export const keyLookupRoute = (context: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'read',
     path: '/api/v1/key-lookups',
     isReadOnly: true,
     tag: 'Keys',

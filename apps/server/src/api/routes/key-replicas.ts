@@ -65,12 +65,14 @@ export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[
     endpoint({
       ...common,
       method: 'GET',
+      tokenNeeds: 'read',
       summary: 'The replicas of a key, with the version that each has',
       handle: ({ param }) => checkKey(param('key')) ?? answerReplicas(cluster, param('key')),
     }),
     bodyEndpoint({
       ...common,
       method: 'PUT',
+      tokenNeeds: 'deploy',
       summary: 'Fix the number of the replicas of a key',
       description:
         'The number includes the owner, and holds until the key is deleted. When it answers, the replicas ' +
@@ -84,6 +86,7 @@ export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[
     endpoint({
       ...common,
       method: 'DELETE',
+      tokenNeeds: 'deploy',
       summary: 'Leave the number of the replicas of a key to the policy',
       handle: ({ param }) => checkKey(param('key')) ?? answerReplicas(cluster, param('key'), null),
     }),

@@ -217,6 +217,7 @@ async function summariesOf({ gateway }: Cluster, keys: readonly Key[]): Promise<
 function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
   return queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/keys',
     on: 'any',
     tag,
@@ -257,6 +258,7 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
   const { cluster } = context;
   const value = queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path,
     on: 'any',
     needsController: (request) => request.path.endsWith(HISTORY_SUFFIX),
@@ -271,6 +273,7 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
   });
   const versions = queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: `${path}${HISTORY_SUFFIX}`,
     isRouted: false,
     tag,
@@ -310,6 +313,7 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
 function putRoute(context: ServerContext): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
+    tokenNeeds: 'deploy',
     path,
     on: 'any',
     tag,
@@ -350,6 +354,7 @@ export function keyRoutes(context: ServerContext): readonly Endpoint[] {
     putRoute(context),
     endpoint({
       method: 'DELETE',
+      tokenNeeds: 'deploy',
       path,
       on: 'any',
       tag,

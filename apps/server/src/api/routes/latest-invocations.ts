@@ -20,6 +20,7 @@ const latestQuery = z.object({
 export function latestInvocationsRoute({ catalog, history, runs }: ServerContext): Endpoint {
   return queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/invocations/latest',
     tag: 'Invocations',
     summary: 'The newest invocation of each DAG',

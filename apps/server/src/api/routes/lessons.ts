@@ -134,6 +134,7 @@ const uploading = {
 export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly Endpoint[] => [
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/lessons',
     needs: 'follow',
     tag,
@@ -152,6 +153,7 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
   }),
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path,
     needs: 'follow',
     tag,

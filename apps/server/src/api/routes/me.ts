@@ -63,6 +63,7 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
     endpoint({
       ...common,
       method: 'GET',
+      tokenNeeds: 'read',
       summary: 'Who is asking',
       description: "Renews an invited person's cookie, whose `until` or role may have changed.",
       answers,
@@ -93,6 +94,7 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
     endpoint({
       ...common,
       method: 'DELETE',
+      tokenNeeds: 'read',
       summary: 'Sign out',
       description: 'Revokes the cookie and closes the live streams that were opened with it.',
       answers: { 204: { description: 'Signed out.' } },

@@ -3,6 +3,7 @@
  */
 import { moveBody, movedInvocations } from '@stormglass/contract';
 import { notFound, refusalDuringUpgrade } from '@stormglass/control';
+import { actorOf } from '../../class/access/sign-ins.ts';
 import { json, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { targetFilters } from './invocation-list.ts';
@@ -11,6 +12,7 @@ import type { ServerContext } from './server-context.ts';
 export const moveRunsRoute = (context: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'operate',
     path: '/api/v1/invocations/move',
     tag: 'Invocations',
     summary: 'Move waiting invocations to the newest versions',
@@ -25,7 +27,7 @@ export const moveRunsRoute = (context: ServerContext): Endpoint =>
       },
     },
     problems: ['dag-not-found'],
-    handle: async (_input, { ids, dag = '', renamed, dryRun: isDryRun }) => {
+    handle: async ({ caller }, { ids, dag = '', renamed, dryRun: isDryRun }) => {
       const { cluster, runs, moves } = context;
       const tooEarly = refusalDuringUpgrade(cluster, 'A move');
       if (tooEarly !== undefined) return refuseFailure(tooEarly);
@@ -34,6 +36,6 @@ export const moveRunsRoute = (context: ServerContext): Endpoint =>
       if (ids === undefined && (targets[0]?.ids.length ?? 0) === 0)
         return refuseFailure(notFound('dag', dag));
       const chosen = ids ?? (await runs.underWay(targets)).map(({ id }) => id);
-      return json(200, await moves.move(chosen, { renamed, isDryRun }));
+      return json(200, await moves.move(chosen, { renamed, isDryRun, actor: actorOf(caller) }));
     },
   });

@@ -13,7 +13,7 @@ import { prefixOf, rootOf } from '../../http/public-address.ts';
 import { addressProblem } from '../plugins/problems.ts';
 import { PAGE_HEADERS } from '../plugins/security.ts';
 
-const FOR_EVERY_ROLE = { config: { needs: 'follow' } } as const;
+const FOR_EVERY_ROLE = { config: { needs: 'follow', tokenNeeds: 'read' } } as const;
 const ERRORS_MANUAL = new URL('../../../../../docs/errors.md', import.meta.url);
 
 export function addOpenApi(app: FastifyInstance, endpoints: readonly EndpointDescription[]): void {

@@ -25,7 +25,8 @@ function withPerson(
   { param, caller }: EndpointInput,
   then: (found: SignIn) => Promise<HttpAnswer>,
 ) {
-  const person = signIns.find(param('id'));
+  const found = signIns.find(param('id'));
+  const person = found?.token === undefined ? found : undefined;
   if (person !== undefined && mayManage(caller, person.role)) return then(person);
   if (person !== undefined && caller.role !== 'owner') return OWNER_NEEDED;
   const detail = `No invited person has the id ${shown(param('id'))}. GET ${path} lists them.`;

@@ -62,6 +62,7 @@ async function ask(
 const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/indexes',
     on: 'any',
     tag,
@@ -72,6 +73,7 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
   }),
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path,
     on: 'any',
     tag,
@@ -82,6 +84,7 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
   }),
   bodyEndpoint({
     method: 'PUT',
+    tokenNeeds: 'deploy',
     path,
     on: 'any',
     tag,
@@ -107,6 +110,7 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
   }),
   endpoint({
     method: 'DELETE',
+    tokenNeeds: 'deploy',
     path,
     on: 'any',
     tag,
@@ -125,6 +129,7 @@ export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
   ...indexRoutes(context),
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'read',
     path: '/api/v1/query',
     on: 'any',
     isReadOnly: true,
@@ -139,6 +144,7 @@ export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
   }),
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'read',
     path: '/api/v1/count',
     on: 'any',
     isReadOnly: true,

@@ -13,6 +13,7 @@ import {
   requestIdentityOf,
 } from '../../http/idempotency-key.ts';
 import type { ServerContext } from './server-context.ts';
+import { actorOf } from '../../class/access/sign-ins.ts';
 
 type WithRun = (
   input: EndpointInput,
@@ -33,6 +34,7 @@ async function refusalOf(
 export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint =>
   bodyEndpoint({
     method: 'POST',
+    tokenNeeds: 'operate',
     path: '/api/v1/invocations/{id}/resume',
     tag: 'Invocations',
     summary: 'End a wait of a run with a value',
@@ -54,7 +56,11 @@ export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint 
     ],
     handle: async (input, { node, value }) => {
       const invocation = input.param('id');
-      const resume = { value: typeof value === 'string' ? value : 'null', by: 'request' } as const;
+      const resume = {
+        value: typeof value === 'string' ? value : 'null',
+        by: 'request',
+        actor: actorOf(input.caller),
+      } as const;
       const identity = requestIdentityOf(input, 'resume');
       if (!identity.ok) return refuseFailure(identity.failure);
       await context.runs.whenDelivered(invocation);

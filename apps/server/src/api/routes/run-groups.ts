@@ -40,6 +40,7 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
   return [
     queryEndpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path,
       tag,
       summary: 'Count the invocations that wait with a prompt or have failed, by cause',
@@ -60,6 +61,7 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     queryEndpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: `${path}/{group}`,
       tag,
       summary: 'The invocations of a group, oldest first',

@@ -5,7 +5,7 @@ import {
   draftIdOf,
   type EventKind,
   missingEvents,
-  type RunMarks,
+  type InvocationStatus,
   VALUE_PREVIEW_LENGTH_MAX,
 } from '@stormglass/contract';
 import {
@@ -89,7 +89,7 @@ export async function statusText(
   catalog: Catalog,
   run: RunRecord,
   lengthMax = Infinity,
-  marks?: RunMarks,
+  more?: Pick<InvocationStatus, 'marks' | 'actor' | 'actions'>,
 ): Promise<readonly string[]> {
   const hasEnded = hasRunEnded(run);
   const head = JSON.stringify({
@@ -106,7 +106,7 @@ export async function statusText(
     pinned: run.isPinned === true,
     dismissed: run.isDismissed,
     group: groupIdOf(run),
-    marks,
+    ...more,
     session: run.session === '' ? undefined : run.session,
   });
   const field = (name: string, previewName: string, pieces: readonly string[]): string[] => {

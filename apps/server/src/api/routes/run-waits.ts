@@ -51,7 +51,11 @@ async function openWaitsOf(
   return open;
 }
 
-function endedWaitsOf({ run, program, events, timeOf }: TracedRun): EndedWait[] {
+/** @param canceller the named token that has cancelled the run */
+function endedWaitsOf(
+  { run, program, events, timeOf }: TracedRun,
+  canceller: string | undefined,
+): EndedWait[] {
   const dags = program.dag === undefined ? [] : [program.dag, ...(program.subDags ?? [])];
   const results = new Map<string | undefined, string | undefined>();
   const open = new Set<string>();
@@ -65,16 +69,17 @@ function endedWaitsOf({ run, program, events, timeOf }: TracedRun): EndedWait[] 
     .filter((event) => event.kind === 'invocation.resumed')
     .slice(-WAITS_MAX)
     .map((event): EndedWait => {
-      const { node, by, caller } = event;
+      const { node, by, caller, actor } = event;
       const result = results.get(node);
       const answer = waitChoicesOf(dags, node, () => undefined).labelOf(jsonOrNothing(result));
-      return { node, invocation: run.id, by, caller, at: timeOf(event), result, answer };
+      return { node, invocation: run.id, by, actor, caller, at: timeOf(event), result, answer };
     });
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const cancelled = [...(run.status === 'cancelled' ? open : [])].map((node): EndedWait => ({
     node,
     invocation: run.id,
     by: 'cancellation',
+    actor: canceller,
     at: end && timeOf(end),
   }));
   return [...resumed, ...cancelled];
@@ -86,8 +91,11 @@ export async function waitsOf(
   caller: PersonDetail,
 ): Promise<InvocationWaits> {
   const { runs } = await familyOf(context, { ...run, retriedBy: undefined }, false);
+  const ended: EndedWait[] = [];
+  for (const one of runs)
+    ended.push(...endedWaitsOf(one, (await context.runs.actors.of(one.run)).actor));
   return {
     open: await openWaitsOf(context, run, caller),
-    ended: runs.flatMap(endedWaitsOf).slice(-WAITS_MAX),
+    ended: ended.slice(-WAITS_MAX),
   };
 }

@@ -12,6 +12,7 @@ const path = '/api/v1/cluster/scaling';
 export const scalingRoutes = (autoscaler: Autoscaler): readonly Endpoint[] => [
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path,
     tag,
     summary: 'How many machines the cluster wants and why, and whether its objectives are met',
@@ -36,6 +37,7 @@ export const scalingRoutes = (autoscaler: Autoscaler): readonly Endpoint[] => [
   }),
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: `${path}/history`,
     tag,
     summary: 'Load, latency and decisions over the last hours',

@@ -51,6 +51,7 @@ function withHosts(
 export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly Endpoint[] => [
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: HOSTS_PATH,
     tag,
     summary: 'List the hosts that functions may call',
@@ -82,6 +83,7 @@ export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly E
 const putSecret = ({ secrets }: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'PUT',
+    tokenNeeds: 'deploy',
     path: SECRET_PATH,
     tag,
     summary: 'Store or replace a secret',
@@ -112,6 +114,7 @@ export const secretRoutes = (context: ServerContext): readonly Endpoint[] => [
   putSecret(context),
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/secrets',
     tag,
     summary: 'List the secrets',
@@ -121,6 +124,7 @@ export const secretRoutes = (context: ServerContext): readonly Endpoint[] => [
   }),
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: SECRET_PATH,
     tag,
     summary: "Get a secret's hosts",
@@ -133,6 +137,7 @@ export const secretRoutes = (context: ServerContext): readonly Endpoint[] => [
   }),
   endpoint({
     method: 'DELETE',
+    tokenNeeds: 'deploy',
     path: SECRET_PATH,
     tag,
     summary: 'Delete a secret',

@@ -158,6 +158,7 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
     endpoint({
       ...common,
       method: 'GET',
+      tokenNeeds: 'read',
       path: '/api/v1/spaces',
       summary: 'The spaces that the caller may read',
       answers: { 200: { description: 'All of them.', schema: spaceList } },
@@ -178,6 +179,7 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
     endpoint({
       ...common,
       method: 'GET',
+      tokenNeeds: 'read',
       summary: 'One space, and how much it holds',
       answers: { 200: { description: 'The space.', schema: spaceDetail } },
       problems: ['role-needed', 'space-not-found'],

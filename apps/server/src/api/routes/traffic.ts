@@ -34,6 +34,7 @@ const dagTrafficQuery = trafficQuery.extend({
 export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>
   queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/dags/{name}/traffic',
     tag: 'DAGs',
     summary: 'Count the recent runs of a DAG, by second, node, edge and key',
@@ -53,6 +54,7 @@ export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>
 export const trafficOverviewRoute = ({ traffic, triggers }: ServerContext): Endpoint =>
   queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/traffic',
     tag: 'Invocations',
     summary: 'Count the recent runs of every DAG, function and trigger',

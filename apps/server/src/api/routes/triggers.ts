@@ -61,6 +61,7 @@ function argumentsIn(rawBody: unknown): Record<string, unknown> | undefined {
 const putTrigger = (context: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'PUT',
+    tokenNeeds: 'deploy',
     path,
     tag,
     summary: 'Create or replace a trigger',
@@ -101,6 +102,7 @@ export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
   putTrigger(context),
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/triggers',
     tag,
     summary: 'List the triggers',
@@ -117,6 +119,7 @@ export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
   }),
   endpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path,
     tag,
     summary: 'One trigger',
@@ -127,6 +130,7 @@ export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
   }),
   endpoint({
     method: 'DELETE',
+    tokenNeeds: 'deploy',
     path,
     tag,
     summary: 'Delete a trigger',

@@ -66,6 +66,7 @@ function noSuchVersion(
 export const artifactRoute = ({ definitions, path, tag }: Resource<FunctionDefinition>): Endpoint =>
   queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: `${path}/artifact`,
     tag,
     summary: 'The code that runs for a function with imports',
@@ -102,6 +103,7 @@ export function versionRoutes<T extends Definition>(
   return [
     queryEndpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: `${path}/versions`,
       tag,
       summary: `The versions of a ${NOUNS[kind]}, newest first`,
@@ -123,6 +125,7 @@ export function versionRoutes<T extends Definition>(
               version,
               firstVersion: earlier.at(-1),
               savedAt: isoTime(equal.savedAtMs),
+              actor: equal.actor,
               runs: equal.versions.reduce((sum, one) => sum + (counts?.get(one) ?? 0), 0),
             });
           }
@@ -131,6 +134,7 @@ export function versionRoutes<T extends Definition>(
     }),
     queryEndpoint({
       method: 'GET',
+      tokenNeeds: 'read',
       path: `${path}/versions/{version}`,
       tag,
       summary: `A ${NOUNS[kind]} as it was; PUT it to restore it`,
@@ -157,6 +161,7 @@ export function versionRoutes<T extends Definition>(
 export const deletedRoute = ({ catalog }: ServerContext): Endpoint =>
   queryEndpoint({
     method: 'GET',
+    tokenNeeds: 'read',
     path: '/api/v1/deleted',
     tag: 'DAGs',
     summary: 'The deleted DAGs and functions that can be restored, by name',

@@ -1,5 +1,5 @@
 /**
- * Decides what a secret admits to: the token, the owner's one-time link, an invitation, or a personal link.
+ * Decides what a secret admits to: a token, the owner's one-time link, an invitation, or a personal link.
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
@@ -8,6 +8,7 @@ import type { Invitation, SignIn } from '@stormglass/control';
 import { TOKEN_LENGTH_MIN } from '../../config/setting-texts.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import { type Invitations, untilOf } from './invitations.ts';
+import { isTokenSecret } from './named-tokens.ts';
 import { BirdNames, cleanName } from './person-names.ts';
 import type { PersonalLinks } from './personal-links.ts';
 import { isCode, isLinkSecret, isSameSecret, newId, readSecret } from './secrets.ts';
@@ -19,6 +20,7 @@ const OWNER_LINK_LIFETIME_MS = 10 * 60 * 1_000;
 
 type Grant =
   | { readonly kind: 'token' | 'owner-link' }
+  | { readonly kind: 'named-token'; readonly holder: SignIn }
   /** The cookie of the request already allows what the invitation offers. */
   | {
       readonly kind: 'signed-in';
@@ -74,6 +76,8 @@ export class Admission {
     const retryAfterSeconds = this.#wrongTries.waitSeconds(performance.now());
     if (!signIns.hasToken || (retryAfterSeconds === 0 && signIns.isToken(typed.trim())))
       return { kind: 'token' };
+    const holder = signIns.holderOfToken(signIns.tokens.keyOf(typed.trim()) ?? '');
+    if (holder !== undefined) return { kind: 'named-token', holder };
     const secret = readSecret(typed);
     if (ownerSecret !== undefined && isSameSecret(secret, ownerSecret))
       return this.#decideOwnerLink();
@@ -100,6 +104,10 @@ export class Admission {
       const { role, name } = grant.person;
       return { ...ofClass, role, by: signIns.ownerName(), name, isOwnName: true, isPersonal: true };
     }
+    if (grant.kind === 'named-token') {
+      const { role, name, tokenRole } = grant.holder;
+      return { ...ofClass, role, name, tokenRole };
+    }
     if (!('invitation' in grant)) return { ...ofClass, role: 'owner' };
     const { role, title = ofClass.title, by } = grant.invitation;
     const known = grant.kind === 'invited' ? grant.known : grant.person;
@@ -122,6 +130,7 @@ export class Admission {
     const { signIns, nowMs } = this.#deps;
     const name = cleanName(typedName);
     if (!signIns.hasToken) return { person: signIns.find(OWNER.person) ?? OWNER };
+    if (grant.kind === 'named-token') return signIns.signInWithToken(grant.holder);
     if (grant.kind === 'signed-in') {
       const person = { ...grant.person, name: name ?? grant.person.name };
       if (person.name !== grant.person.name) await signIns.update([person]);
@@ -174,9 +183,13 @@ export class Admission {
         role: invitation.role,
       });
     }
+    const ofCookie = signIns.cookieHolder(headers);
+    // A named token gives no place in the class, so its holder joins like anybody else.
     const holder =
       personalLink === undefined
-        ? signIns.cookieHolder(headers)
+        ? ofCookie?.token === undefined
+          ? ofCookie
+          : undefined
         : personalLinks.holderOf(readSecret(personalLink));
     if (personalLink !== undefined && holder === undefined) {
       const detail = 'Nobody here knows this personal link. Paste all of it, or join without it.';
@@ -213,6 +226,7 @@ export class Admission {
   }
 
   #wrongSecretDetail(secret: string): string {
+    if (isTokenSecret(secret)) return 'This token is unknown here, was deleted, or has expired.';
     if (isLinkSecret(secret)) return 'Nobody here knows this link. Ask for a new one.';
     const isMeantAsCode =
       isCode(secret) ||

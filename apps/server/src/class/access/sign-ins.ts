@@ -2,15 +2,23 @@
  * The people who are signed in, and who sends a request. Cookies are stored as hashes keyed with the token,
  * so the records contain no credentials, and a new token signs everybody out.
  */
-import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import { createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import type { AccessRole, PersonDetail } from '@stormglass/contract';
-import { type SignIn, Table, type TableCluster, TABLES } from '@stormglass/control';
+import type { PersonDetail } from '@stormglass/contract';
+import {
+  type NamedToken,
+  type SignIn,
+  Table,
+  type TableCluster,
+  TABLES,
+} from '@stormglass/control';
+import { NamedTokens } from './named-tokens.ts';
 import { digestOf } from './secrets.ts';
 import { readCookie } from './sign-in-cookie.ts';
 
 export const SIGN_IN_LIFETIME_MS = 30 * 24 * 60 * 60 * 1_000;
 const OWNER_SIGN_INS_MAX = 10_000;
+const SIGN_INS_PER_TOKEN_MAX = 100;
 const COOKIE_BYTES = 32;
 const TOKEN_TAG_BYTES = 4;
 /** Timers stand still while a laptop sleeps, so the wall clock is read at least this often. */
@@ -26,22 +34,48 @@ export const OWNER: PersonDetail = {
 };
 
 /** The public fields of a sign-in. */
-export const detailOf = ({ person, name, role, space, until }: SignIn): PersonDetail => ({
+export const detailOf = ({
   person,
   name,
   role,
   space,
   until,
+  tokenRole,
+}: SignIn): PersonDetail => ({
+  person,
+  name,
+  role,
+  space,
+  until,
+  ...(tokenRole !== undefined && { tokenRole }),
 });
+
+/** Whoever sends a named token. Clients that know only the roles of a class see the nearest of those. */
+const holderOf = (key: string, { name, role }: NamedToken): SignIn => ({
+  person: `token-${name}`,
+  name,
+  role: role === 'read' ? 'follow' : 'edit',
+  space: OWNER.space,
+  until: null,
+  token: key,
+  tokenRole: role,
+});
+
+export const isInvited = ({ role, tokenRole }: Pick<PersonDetail, 'role' | 'tokenRole'>): boolean =>
+  role !== 'owner' && tokenRole === undefined;
+
+/** The name that a change records: that of the caller's named token. */
+export const actorOf = ({ name, tokenRole }: PersonDetail): string | undefined =>
+  tokenRole === undefined ? undefined : name;
 
 export const expiryMs = ({ until }: PersonDetail): number =>
   until === null ? Infinity : Date.parse(until);
 
 export const PERSONAL_SPACE_PREFIX = 'p-';
 
-function spaceOf(person: string, role: AccessRole): string {
-  if (role === 'owner') return OWNER.space;
-  return role === 'follow' ? 'class' : PERSONAL_SPACE_PREFIX + person;
+function spaceOf(signIn: Omit<SignIn, 'space'>): string {
+  if (!isInvited(signIn)) return OWNER.space;
+  return signIn.role === 'follow' ? 'class' : PERSONAL_SPACE_PREFIX + signIn.person;
 }
 
 export const bearerOf = ({ authorization = '' }: IncomingHttpHeaders): string | undefined =>
@@ -63,6 +97,7 @@ interface SignInDependencies {
 
 export class SignIns {
   readonly hasToken: boolean;
+  readonly tokens: NamedTokens;
   readonly #nowMs: () => number;
   readonly #requestPurge: SignInDependencies['requestPurge'];
   readonly #tokenDigest: Buffer;
@@ -83,11 +118,18 @@ export class SignIns {
     this.#tokenDigest = digestOf(deps.token ?? '');
     this.#tokenTag = this.keyedHash('token tag').toString('hex', 0, TOKEN_TAG_BYTES);
     this.#records = new Table(deps.cluster, TABLES.signIns);
+    this.tokens = new NamedTokens(deps.cluster, deps.nowMs);
   }
 
   async load(term: AbortSignal): Promise<void> {
-    await this.#records.lead(term);
+    await Promise.all([this.#records.lead(term), this.tokens.lead(term)]);
     for (const [key, { person }] of this.#records.entries()) this.#keysByPerson.set(person, key);
+    const stop = this.tokens.onChange(() => {
+      for (const one of this.#records.values())
+        if (one.token !== undefined && !this.isValid(one)) this.#forget(one);
+      this.#notify();
+    });
+    term.addEventListener('abort', stop);
     this.#watchExpiry();
   }
 
@@ -112,14 +154,27 @@ export class SignIns {
     const tokens = [bearerOf(headers), offeredTokenOf(headers)];
     if (tokens.some((token) => token !== undefined && this.isToken(token)))
       return this.find(OWNER.person);
+    const key = this.tokens.keyOf(tokens[0]) ?? this.tokens.keyOf(tokens[1]);
     // Another token does not void the cookie: a single-sign-on proxy adds its own to every request.
-    const person = this.cookieHolder(headers);
-    return person !== undefined && this.isValid(person) ? person : undefined;
+    const person = key === undefined ? this.cookieHolder(headers) : this.holderOfToken(key);
+    if (person === undefined || !this.isValid(person)) return undefined;
+    if (person.token !== undefined) this.tokens.noteUse(person.token);
+    return person;
+  }
+
+  /** `undefined` once the named token with this key has ended. */
+  holderOfToken(key: string): SignIn | undefined {
+    const token = this.tokens.get(key);
+    return token && holderOf(key, token);
   }
 
   /** Returns a cheap way to repeat {@link personOf}, for a stream that outlasts its request. */
   track(headers: IncomingHttpHeaders): () => SignIn | undefined {
-    const id = this.personOf(headers)?.person ?? '';
+    const first = this.personOf(headers);
+    // Only a cookie has an `until`, and a record.
+    if (first?.token !== undefined && first.until === null)
+      return () => (this.isValid(first) ? first : undefined);
+    const id = first?.person ?? '';
     const key = this.#keysByPerson.get(id);
     return () => {
       const person = this.#keysByPerson.get(id) === key ? this.find(id) : undefined;
@@ -137,7 +192,9 @@ export class SignIns {
     !this.hasToken || tokenTag === undefined || tokenTag === this.#tokenTag;
 
   readonly isValid = (person: SignIn): boolean =>
-    expiryMs(person) > this.#nowMs() && this.matchesToken(person);
+    expiryMs(person) > this.#nowMs() &&
+    this.matchesToken(person) &&
+    (person.token === undefined || this.tokens.get(person.token) !== undefined);
 
   /**
    * How long the browser keeps the cookie. Beyond `until` a cookie opens nothing, but together with a new
@@ -156,7 +213,7 @@ export class SignIns {
 
   /** Includes expired sign-ins: their answers and spaces are kept until the class is closed. */
   invited(): readonly SignIn[] {
-    return this.#records.values().filter(({ role }) => role !== 'owner');
+    return this.#records.values().filter(isInvited);
   }
 
   ownerName(): string {
@@ -171,7 +228,7 @@ export class SignIns {
     const cookie = randomBytes(COOKIE_BYTES).toString('base64url');
     const person = {
       ...fields,
-      space: spaceOf(fields.person, fields.role),
+      space: spaceOf(fields),
       joinedAtMs: this.#nowMs(),
       ...(fields.role !== 'owner' && { tokenTag: this.#tokenTag }),
     };
@@ -182,25 +239,35 @@ export class SignIns {
       oldKey === undefined
         ? this.#records.set(key, person)
         : this.#records.move(oldKey, key, person);
-    if (person.role === 'owner') this.#forgetOldOwners();
+    if (!isInvited(person)) this.#forgetOld(person.token);
     this.#notify();
     await written;
     return { person, cookie };
+  }
+
+  /** Issues a further cookie to the holder of a named token. */
+  signInWithToken(holder: SignIn): Promise<{ person: SignIn; cookie: string }> {
+    const { token = '' } = holder;
+    const { expiresAtMs = Infinity } = this.tokens.get(token) ?? {};
+    const until = new Date(
+      Math.min(expiresAtMs, this.#nowMs() + SIGN_IN_LIFETIME_MS),
+    ).toISOString();
+    this.tokens.noteUse(token);
+    return this.signIn({ ...holder, person: randomUUID(), until });
   }
 
   /** Replaces the records of these people, except those who have been signed out meanwhile. */
   update(people: readonly SignIn[]): Promise<void> {
     for (const record of people) {
       const key = this.#keysByPerson.get(record.person);
-      if (key !== undefined)
-        void this.#records.set(key, { ...record, space: spaceOf(record.person, record.role) });
+      if (key !== undefined) void this.#records.set(key, { ...record, space: spaceOf(record) });
     }
     this.#notify();
     return this.#records.whenWritten();
   }
 
   signOut(people: readonly SignIn[]): Promise<void> {
-    if (people.some(({ role }) => role !== 'owner')) void this.#requestPurge?.();
+    if (people.some(isInvited)) void this.#requestPurge?.();
     for (const person of people) this.#forget(person);
     this.#notify();
     return this.#records.whenWritten();
@@ -222,10 +289,12 @@ export class SignIns {
     void this.#records.delete(key);
   }
 
-  #forgetOldOwners(): void {
-    const owners = this.#records.values().filter(({ role }) => role === 'owner');
-    for (const [index, owner] of owners.entries()) {
-      if (index < owners.length - OWNER_SIGN_INS_MAX || !this.isValid(owner)) this.#forget(owner);
+  /** @param token the key of a named token; without one, the owner's sign-ins are meant */
+  #forgetOld(token: string | undefined): void {
+    const all = this.#records.values().filter((one) => !isInvited(one) && one.token === token);
+    const max = token === undefined ? OWNER_SIGN_INS_MAX : SIGN_INS_PER_TOKEN_MAX;
+    for (const [index, one] of all.entries()) {
+      if (index < all.length - max || !this.isValid(one)) this.#forget(one);
     }
   }
 
@@ -238,10 +307,9 @@ export class SignIns {
   #watchExpiry(): void {
     clearTimeout(this.#expiryTimer);
     const nextMs = Math.min(
-      ...this.#records
-        .values()
-        .map(expiryMs)
-        .filter((ms) => ms > this.#notifiedAtMs),
+      ...[...this.#records.values().map(expiryMs), ...this.tokens.expiriesMs()].filter(
+        (ms) => ms > this.#notifiedAtMs,
+      ),
     );
     if (nextMs === Infinity) return;
     const delayMs = Math.max(0, Math.min(nextMs - this.#nowMs(), EXPIRY_CHECK_MS_MAX));

@@ -8,7 +8,7 @@ import { Admission } from '../access/admission.ts';
 import { Invitations } from '../access/invitations.ts';
 import { PersonalLinks } from '../access/personal-links.ts';
 import { Reachability } from '../access/reachability.ts';
-import type { SignIns } from '../access/sign-ins.ts';
+import { isInvited, type SignIns } from '../access/sign-ins.ts';
 import { exportRound } from '../rounds/round.ts';
 import { Rounds } from '../rounds/rounds.ts';
 import type { Shop } from '../rounds/shop.ts';
@@ -103,7 +103,7 @@ export class Classroom {
       ...people.map(({ person }) => this.questions.withdraw(person)),
     ]);
     for (const person of people) {
-      if (person.role !== 'owner') await this.#deps.classHooks.personLeft(person);
+      if (isInvited(person)) await this.#deps.classHooks.personLeft(person);
     }
   }
 

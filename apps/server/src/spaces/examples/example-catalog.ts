@@ -25,6 +25,7 @@ export interface ExampleCatalog {
   readonly install: (
     id: string,
     restoresKeys: boolean,
+    actor?: string,
   ) => Promise<Result<ExampleInstalled> | undefined>;
 }
 
@@ -77,10 +78,12 @@ export function makeExampleCatalog(
   return {
     list,
     offered: async () => ((await runsPython()) ? list : list.filter(({ id }) => !inPython.has(id))),
-    install: (id, restoresKeys) => {
+    install: (id, restoresKeys, actor) => {
       const definition = definitions.find((candidate) => candidate.id === id);
       if (definition === undefined) return Promise.resolve(undefined);
-      return inTurn(() => installExample(destination, drafters, definition, restoresKeys));
+      return inTurn(() =>
+        installExample({ ...destination, actor }, drafters, definition, restoresKeys),
+      );
     },
   };
 }

@@ -28,6 +28,8 @@ export interface Destination {
   readonly gateway: SpaceGateway;
   /** The most replicas that a key can get now, its owner included. */
   readonly replicasMax: number;
+  /** The named token that installs. */
+  readonly actor?: string | undefined;
 }
 
 export interface Drafters {
@@ -42,16 +44,16 @@ interface DraftRegistry<Draft> {
   readonly fingerprint: (draft: Draft) => string;
 }
 
-const functionsIn = ({ catalog }: Destination): DraftRegistry<FunctionDraft> => ({
+const functionsIn = ({ catalog, actor }: Destination): DraftRegistry<FunctionDraft> => ({
   find: catalog.functions.named,
-  put: catalog.putFunction,
+  put: (draft, precondition) => catalog.putFunction(draft, precondition, { actor }),
   fingerprint: ({ source, timeoutMs, memoryMb }) => JSON.stringify([source, timeoutMs, memoryMb]),
 });
 
 /** The fingerprint ignores layout and order. */
-const dagsIn = ({ catalog }: Destination): DraftRegistry<DagDraft> => ({
+const dagsIn = ({ catalog, actor }: Destination): DraftRegistry<DagDraft> => ({
   find: catalog.dags.named,
-  put: catalog.putDag,
+  put: (draft, precondition) => catalog.putDag(draft, precondition, { actor }),
   fingerprint: (dag) => JSON.stringify([graphOf(dag), dag.consistency ?? 'lww', dag.timeoutMs]),
 });
 

@@ -42,6 +42,47 @@ test('a rollback deletes what another function invokes, and warns of it', async 
   });
 });
 
+test('an exclusive project neither takes nor gives', async () => {
+  await using app = await makeTestApp();
+  const { json, deploy, rollBack, state } = apiOf(app);
+  await json('PUT', 'functions/one', { source: 'export default () => 1' });
+  const as = (project: string | undefined, timeoutMs: number, more = {}) =>
+    deploy({ project, dags: [{ ...running('notify', { function: 'one' }), timeoutMs }], ...more });
+  const exclusive = { exclusive: true };
+  const refused = { type: 'names-taken', names: ['dags/notify'] };
+  await as('shop', 1_000, exclusive);
+  const before = await state();
+  for (const project of ['blog', undefined])
+    expect(await as(project, 2_000)).toMatchObject(refused);
+  // Equal content is no way to take the name first, and to change it then.
+  expect(await as('blog', 1_000)).not.toHaveProperty('takenOver');
+  expect(await as('blog', 2_000)).toMatchObject(refused);
+  expect(await state()).toEqual(before);
+  expect(await as('blog', 2_000, { takeOver: true })).toMatchObject({ updated: ['dags/notify'] });
+  expect(await as('shop', 3_000, exclusive)).toMatchObject(refused);
+  // The owner of a name cannot change it under an exclusive project that shares it.
+  await as('shop', 2_000, exclusive);
+  expect(await as('blog', 4_000)).toMatchObject(refused);
+  await as('shop', 5_000, { ...exclusive, takeOver: true });
+  expect(await rollBack('?project=shop')).toMatchObject({ updated: ['dags/notify'] });
+  expect(await as('blog', 4_000)).toMatchObject({ updated: ['dags/notify'] });
+});
+
+test('prune keeps what a function starts', async () => {
+  await using app = await makeTestApp();
+  const { json, deploy } = apiOf(app);
+  const hook = { name: 'hook', source: 'export default (cloud) => cloud.start("worker")' };
+  await deploy({
+    functions: [hook, { name: 'worker', source: 'export default () => 1' }],
+    deploy: false,
+  });
+  expect(await deploy({ functions: [hook], prune: true })).toMatchObject({
+    type: 'function-in-use',
+    detail: expect.stringContaining('cloud.start'),
+  });
+  expect(await json('GET', 'functions/worker')).toMatchObject({ version: 1 });
+});
+
 test(
   'a function that does not load is refused at its place, and nothing is saved',
   { timeout: 180_000 },

@@ -4,7 +4,7 @@
 import { execFile } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -27,6 +27,51 @@ async function deploy(url: string, folder: string): Promise<string> {
   const { stdout } = await promisify(execFile)(process.execPath, args);
   return /http:\/\/[^/]+/u.exec(stdout)![0];
 }
+
+test("the manual's service signs its users in and out, and keeps them apart", async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'end-users-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const page = readFileSync(join(EXAMPLES, '../docs/end-users.md'), 'utf8');
+  for (const [, path = '', text = ''] of page.matchAll(/^```\w+\n\/\/ (\S+)\n([^]*?)^```/gmu)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  await using server = await makeTestApp();
+  const home = await deploy(await server.listen(), folder);
+  const account = async (
+    action: string,
+    email: string,
+    password = 'correct-horse',
+    cookie = '',
+  ) => {
+    const body = new URLSearchParams({ email, password });
+    const { status, headers } = await call(`${home}/account/${action}`, {
+      method: 'POST',
+      body,
+      headers: { cookie },
+    });
+    return { status, cookie: String(headers['set-cookie']).split(';')[0] ?? '' };
+  };
+  const note = (cookie: string, body?: string) =>
+    call(`${home}/note`, { method: body === undefined ? 'GET' : 'PUT', body, headers: { cookie } });
+  const [ann, bob] = [
+    await account('sign-up', 'ann@example.org'),
+    await account('sign-up', 'bob@example.org'),
+  ];
+  await note(ann.cookie, 'Buy tea');
+  expect(await account('sign-up', 'Ann@example.org')).toMatchObject({ status: 409 });
+  expect(await note(bob.cookie)).toMatchObject({ status: 200, text: '' });
+  await account('sign-out', '', '', ann.cookie);
+  for (const cookie of [ann.cookie, '']) expect(await note(cookie)).toMatchObject({ status: 401 });
+  expect(await note((await account('sign-in', 'ann@example.org')).cookie)).toMatchObject({
+    text: 'Buy tea',
+  });
+  const statuses: number[] = [];
+  while (statuses.length < 6)
+    statuses.push((await account('sign-in', 'bob@example.org', 'wrong-horse')).status);
+  expect(statuses).toEqual([401, 401, 401, 401, 401, 429]);
+  expect((await server.send('GET', '/api/v1/invocations')).body).not.toContain('-horse');
+});
 
 test('the URL shortener escapes, counts every click, and forgets an expired link', async () => {
   await using server = await makeTestApp();

@@ -9,7 +9,7 @@ import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { throttle } from '../../base/backend/throttle.ts';
-import { useHasRole } from '../../base/backend/use-rights.ts';
+import { useAuth, useHasRole } from '../../base/backend/use-rights.ts';
 import { useHasPython } from '../../base/document/use-has-python.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
@@ -37,6 +37,7 @@ export function ReadOnlyScreen({ name }: { readonly name: string }) {
   const invocation = useRun((run) => run.invocation);
   const { run: chosen } = useAddressQuery();
   const hasOwnSpace = useHasRole('edit');
+  const tokenRole = useAuth(({ person }) => person?.tokenRole);
   const { value: program, problem } = useRequest(['program', name], () =>
     loadProgram(backend, name),
   );
@@ -68,9 +69,11 @@ export function ReadOnlyScreen({ name }: { readonly name: string }) {
       <main className={styles['viewed']}>
         <p>
           <strong>Read-only.</strong>{' '}
-          {hasOwnSpace
-            ? 'Take a copy to your own space to change and run it.'
-            : 'Open a run, or play it in the Lab.'}{' '}
+          {tokenRole !== undefined
+            ? `Editing needs the role deploy. Your token has the role ${tokenRole}.`
+            : hasOwnSpace
+              ? 'Take a copy to your own space to change and run it.'
+              : 'Open a run, or play it in the Lab.'}{' '}
           {invocation !== undefined && (
             <Link href={runAddress(name, invocation)}>Open the run</Link>
           )}

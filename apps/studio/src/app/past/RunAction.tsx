@@ -18,7 +18,7 @@ import {
 import { useBackend } from '../../base/backend/backend.ts';
 import { versionsBehind } from '../../base/backend/past-run.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { codeWords } from '../../base/run/again/start-rerun.ts';
 import { useRetry } from '../../base/run/again/use-retry.tsx';
 import { HeldRun } from '../../base/run/again/HeldRun.tsx';
@@ -70,7 +70,13 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
   return (
     <>
       <div className={styles['main']}>
-        <Button variant="primary" size="large" isPending={isPending} onPress={() => void press()}>
+        <Button
+          variant="primary"
+          size="large"
+          isPending={isPending}
+          needs="operate"
+          onPress={() => void press()}
+        >
           <RotateCw size={16} aria-hidden /> {record.isDryRun === true ? 'Dry run again' : 'Retry'}
         </Button>
         {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
@@ -110,7 +116,7 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
 /** The way to the failed run's group, and out of it. */
 function GroupLinks({ run }: { readonly run: InvocationStatus }) {
   const backend = useBackend();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const [refusal, setRefusal] = useState<string>();
   const subject = subjectOf(run);
   const isDismissed = run.dismissed === true;
@@ -131,8 +137,8 @@ function GroupLinks({ run }: { readonly run: InvocationStatus }) {
         </Link>
       )}
       {isDismissed && <span role="status">Dismissed: it is not in To do.</span>}
-      {mayChange && (
-        <Button variant="link" onPress={() => void toggle()}>
+      {showsActions && (
+        <Button variant="link" needs="operate" onPress={() => void toggle()}>
           {isDismissed ? 'Undo' : 'Dismiss'}
         </Button>
       )}
@@ -142,7 +148,7 @@ function GroupLinks({ run }: { readonly run: InvocationStatus }) {
 }
 
 function AfterFailure({ page }: { readonly page: RunPage }) {
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const { record, effects } = page;
   const { dag, retriedBy, handledBy, deleted = false } = record;
   if (retriedBy !== undefined) {
@@ -169,7 +175,7 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
   return (
     <>
       {record.isDryRun === true && !obstacle && <HeldRun key={record.invocation} run={record} />}
-      {mayChange && (obstacle ? <p>{obstacle}</p> : <Retry page={page} />)}
+      {showsActions && (obstacle ? <p>{obstacle}</p> : <Retry page={page} />)}
       {(record.group !== undefined || record.dismissed === true) && <GroupLinks run={record} />}
     </>
   );

@@ -49,6 +49,7 @@ import type { RunTime } from './time/run-time.ts';
 import { causeOf, SLOW_US } from './time/time-cause.ts';
 import type { RunPage } from './use-run-page.ts';
 import { ValueText } from '../../base/ui/ValueText.tsx';
+import { ForgetButton } from '../../base/page/Forget.tsx';
 import styles from './Run.module.css';
 
 interface Props {
@@ -80,6 +81,11 @@ function useRefusal({ record, program }: RunPage) {
   const nodes = useRun((run) => run.nodes);
   return record.status === 'succeeded' ? refusalOf(program.dag, nodes) : undefined;
 }
+
+const ACTION_WORDS: Readonly<Record<string, string>> = {
+  retry: 'Retried',
+  cancel: 'Cancelled',
+};
 
 function Facts({ page }: Props) {
   const backend = useBackend();
@@ -132,6 +138,11 @@ function Facts({ page }: Props) {
           Keys that its caller may watch: {watchedText(watched)}
         </p>
       )}
+      {record.actions?.map(({ action, actor, at }) => (
+        <p key={`${action} ${at}`} title={at}>
+          {ACTION_WORDS[action] ?? action} by <strong>{actor}</strong>
+        </p>
+      ))}
       <RelatedRuns run={record} />
       {record.moves && (
         <p data-testid="run-versions">
@@ -156,6 +167,9 @@ function Facts({ page }: Props) {
             <ValueText json={JSON.stringify(record.arguments, undefined, 2) ?? ''} />
           </pre>
         </details>
+      )}
+      {!isOpen(status) && (
+        <ForgetButton variant="link" what="this run" body={{ invocations: [invocation] }} />
       )}
       {behind > 0 && (
         <Button

@@ -78,10 +78,11 @@ export function timeoutSentence({ until, onTimeout }: AnswerableWait, now: Date)
 
 /** `approve got Yes by its link at 16:22` */
 export function endedWaitText(
-  { node, by, caller, at, answer, result }: EndedWait,
+  { node, by, actor, caller, at, answer, result }: EndedWait,
   now: Date,
 ): string {
-  const when = at === undefined ? '' : ` at ${timeText(at, now)}`;
+  const time = at === undefined ? '' : ` at ${timeText(at, now)}`;
+  const when = actor === undefined ? time : ` (${actor})${time}`;
   if (by === 'timeout') return `${node} timed out${when}`;
   if (by === 'cancellation') return `${node} was cancelled${when}`;
   const way = by === 'link' ? ' by its link' : caller === undefined ? '' : ' from another run';

@@ -19,7 +19,7 @@ import {
 } from '../../base/address/addresses.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useAuth, useMayChange } from '../../base/backend/use-rights.ts';
 import { newDag } from '../../base/document/new-dag.ts';
 import { storedNames } from '../../base/document/stored-document.ts';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
@@ -57,6 +57,7 @@ function useHasPassed(delayMs: number): boolean {
 }
 
 function Headline({ health }: { readonly health: Health }) {
+  const tokenRole = useAuth(({ person }) => person?.tokenRole);
   const { subject, text = 'Your work' } = health.overview ? headlineOf(health.overview) : {};
   return (
     <div>
@@ -65,7 +66,10 @@ function Headline({ health }: { readonly health: Health }) {
       </h1>
       {!useMayChange() && (
         <p className={styles['hint']}>
-          This space is read-only. Open a DAG to see its code and its runs.
+          {tokenRole === undefined
+            ? 'This space is read-only.'
+            : `Editing needs the role deploy. Your token has the role ${tokenRole}.`}{' '}
+          Open a DAG to see its code and its runs.
         </p>
       )}
     </div>

@@ -2,7 +2,7 @@
 import type { VersionList } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { changeQuery } from '../../base/address/use-address-query.ts';
 import { countText } from '../../base/text/format-amount.ts';
@@ -26,7 +26,7 @@ const LINKED_VERSIONS_MAX = 500;
 export function VersionTable(props: VersionTableProps) {
   const { versions, compared, isDeleted, runsOf, onRestore } = props;
   const backend = useBackend();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   return (
     <div className={page['card']}>
       <table className={styles['versions']} aria-label="Versions, newest first">
@@ -41,7 +41,7 @@ export function VersionTable(props: VersionTableProps) {
           </tr>
         </thead>
         <tbody>
-          {versions.map(({ version, firstVersion = version, savedAt, runs }, index) => {
+          {versions.map(({ version, firstVersion = version, savedAt, actor, runs }, index) => {
             const length = version - firstVersion + 1;
             const href =
               runs === 0 || length > LINKED_VERSIONS_MAX
@@ -72,6 +72,7 @@ export function VersionTable(props: VersionTableProps) {
                   </p>
                   <p className={page['quiet']}>
                     {savedAt !== undefined && timeText(savedAt, nowOf(backend))}
+                    {actor !== undefined && ` by ${actor}`}
                   </p>
                   {length > 1 && <p className={page['quiet']}>all the same</p>}
                 </td>
@@ -79,11 +80,12 @@ export function VersionTable(props: VersionTableProps) {
                   {index === 0 && !isDeleted ? (
                     <span className={page['badge']}>current</span>
                   ) : (
-                    mayChange && (
+                    showsActions && (
                       <Button
                         size="small"
                         aria-label={`Restore version ${version}`}
                         data-testid={`restore-${version}`}
+                        needs="deploy"
                         onPress={() => onRestore(version)}
                       >
                         Restore

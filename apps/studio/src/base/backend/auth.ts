@@ -10,7 +10,7 @@ const TIMEOUT_MS = 5_000;
 /** While the server is unreachable, the last known rights stay. */
 async function loadSpace(backend: Backend, person: PersonDetail): Promise<Partial<AuthState>> {
   const name = backend.space ?? person.space;
-  if (name === 'main' && person.role === 'owner')
+  if (name === 'main' && person.space === name)
     return { space: undefined, spaceProblem: undefined };
   return import('./space-access.ts').then(
     ({ accessTo }) => accessTo(backend, name, AbortSignal.timeout(TIMEOUT_MS)),

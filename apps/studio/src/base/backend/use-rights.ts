@@ -16,7 +16,17 @@ export function useAuth<T>(select: (state: AuthState) => T): T {
 
 /** Whether the person may change and run things in this page's space. */
 export const useMayChange = (): boolean =>
-  useAuth(({ space, person }) => space?.mayChange ?? person?.role !== 'follow');
+  useAuth(({ space, person }) =>
+    person?.tokenRole === undefined
+      ? (space?.mayChange ?? person?.role !== 'follow')
+      : person.tokenRole === 'deploy',
+  );
+
+/** Whether to show a button that `needs` a role. A named token sees it disabled, and a class not at all. */
+export function useShowsActions(): boolean {
+  const hasToken = useAuth(({ person }) => person?.tokenRole !== undefined);
+  return useMayChange() || hasToken;
+}
 
 export const useHasRole = (role: AccessRole): boolean =>
   useAuth(({ person }) => person === undefined || hasRole(person, role));

@@ -117,7 +117,10 @@ async function findMember(): Promise<PersonDetail | undefined> {
   const response = await getWithRetries<PersonDetail>('/me', noteUnreachable);
   const me = response.ok ? response.value : undefined;
   setState({ me });
-  const hasClass = me !== undefined && (me.until !== null || (await serverHasClass()));
+  const hasClass =
+    me !== undefined &&
+    me.tokenRole === undefined &&
+    (me.until !== null || (await serverHasClass()));
   clearTimeout(timer);
   return hasClass ? me : undefined;
 }

@@ -1,7 +1,7 @@
 /** The button that opens the dialog of Send traffic. Absent for those who may not run anything. */
 import { Activity } from 'lucide-react';
 import { type ComponentProps, type ReactNode, useState } from 'react';
-import { useMayChange } from '../backend/use-rights.ts';
+import { useShowsActions } from '../backend/use-rights.ts';
 import { Button } from '../ui/Button.tsx';
 import { Suspense } from '../ui/Suspense.tsx';
 import type { TrafficTarget } from './TrafficDialog.tsx';
@@ -19,10 +19,15 @@ interface SendTrafficProps extends TrafficTarget {
 
 export function SendTraffic({ variant, children = 'Send traffic', ...props }: SendTrafficProps) {
   const [isOpen, setOpen] = useState(false);
-  if (!useMayChange()) return null;
+  if (!useShowsActions()) return null;
   return (
     <>
-      <Button variant={variant} data-testid="send-traffic" onPress={() => setOpen(true)}>
+      <Button
+        variant={variant}
+        needs="operate"
+        data-testid="send-traffic"
+        onPress={() => setOpen(true)}
+      >
         <Activity size={16} aria-hidden />
         {children}
       </Button>

@@ -1,22 +1,27 @@
 /**
  * Text and icon buttons. A screen has at most one `primary` button.
  */
+import type { TokenRole } from '@stormglass/contract';
 import type { ReactNode } from 'react';
 import { Button as AriaButton, type ButtonProps as AriaButtonProps } from 'react-aria-components';
+import { useRoleProps } from './token-role.ts';
 import { Tooltip } from './Tooltip.tsx';
 import styles from './Button.module.css';
 
 interface ButtonProps extends Omit<AriaButtonProps, 'className' | 'style' | 'children'> {
   readonly variant?: 'primary' | 'outline' | 'plain' | 'danger' | 'link' | undefined;
+  /** The lowest role of a named token that may press it. */
+  readonly needs?: TokenRole | 'owner' | undefined;
   readonly size?: 'small' | 'medium' | 'large' | undefined;
   readonly children: ReactNode;
   readonly 'data-testid'?: string | undefined;
 }
 
-export function Button({ variant = 'outline', size = 'medium', ...rest }: ButtonProps) {
+export function Button({ variant = 'outline', size = 'medium', needs, ...rest }: ButtonProps) {
   return (
     <AriaButton
       {...rest}
+      {...useRoleProps(needs)}
       className={styles['button'] ?? ''}
       data-variant={variant}
       data-size={size}
@@ -27,16 +32,23 @@ export function Button({ variant = 'outline', size = 'medium', ...rest }: Button
 interface IconButtonProps extends Omit<AriaButtonProps, 'className' | 'style' | 'children'> {
   /** The accessible name, also shown on hover and focus. */
   readonly label: string;
+  /** The lowest role of a named token that may press it. */
+  readonly needs?: TokenRole | 'owner' | undefined;
   /** The keyboard shortcut shown in the tooltip, in tinykeys notation. */
   readonly shortcut?: string | undefined;
   readonly children: ReactNode;
   readonly 'data-testid'?: string | undefined;
 }
 
-export function IconButton({ label, shortcut, ...rest }: IconButtonProps) {
+export function IconButton({ label, shortcut, needs, ...rest }: IconButtonProps) {
   return (
     <Tooltip text={label} shortcut={shortcut}>
-      <AriaButton {...rest} aria-label={label} className={styles['icon'] ?? ''} />
+      <AriaButton
+        {...rest}
+        {...useRoleProps(needs)}
+        aria-label={label}
+        className={styles['icon'] ?? ''}
+      />
     </Tooltip>
   );
 }

@@ -6,7 +6,7 @@ import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, reloadQueries, useRequest } from '../../base/backend/queries.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { ANSWER_ICONS } from '../../base/run/waits/answer-icons.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { timeText } from '../../base/text/time-text.ts';
@@ -93,7 +93,7 @@ interface GroupCardProps {
 
 export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: GroupCardProps) {
   const backend = useBackend();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const heading = useId();
   const [list] = useState(() => new Worklist(backend, group, needsPerson));
   const { rows, unloaded, isLoaded, problem } = useStore(list.state);
@@ -144,6 +144,7 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
       <Button
         key={label}
         variant={isPrimary ? 'primary' : 'outline'}
+        needs="operate"
         isDisabled={count === 0 || isChecking}
         onPress={() => void ask(action)}
       >
@@ -195,9 +196,14 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
               Undo {countText(dismissed.length, 'dismissal')}
             </Button>
           )}
-          {mayChange && isFailure && open.length > 0 && many({ type: 'dismiss' }, 'Dismiss', false)}
-          {mayChange && mayRetry && many(RETRY, 'Retry', true, <RotateCw size={15} aria-hidden />)}
-          {mayChange &&
+          {showsActions &&
+            isFailure &&
+            open.length > 0 &&
+            many({ type: 'dismiss' }, 'Dismiss', false)}
+          {showsActions &&
+            mayRetry &&
+            many(RETRY, 'Retry', true, <RotateCw size={15} aria-hidden />)}
+          {showsActions &&
             answersOf(open).map(({ label }) =>
               many(
                 { type: 'answer', label },

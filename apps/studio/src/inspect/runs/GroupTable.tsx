@@ -3,7 +3,7 @@ import type { RunGroup } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { TimeLeft } from '../../base/run/waits/TimeLeft.tsx';
 import { shortId } from '../../base/text/run-texts.ts';
 import { timeText } from '../../base/text/time-text.ts';
@@ -32,9 +32,9 @@ const ANSWER_WORDS = {
 
 function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
   const { run, wait, outcome, answers, effects } = row;
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const button = (label: string, action: Action) => (
-    <Button key={label} size="small" onPress={() => act(action, [row])}>
+    <Button key={label} size="small" needs="operate" onPress={() => act(action, [row])}>
       <span className="ellipsis">{label}</span>
     </Button>
   );
@@ -58,7 +58,7 @@ function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
     );
   }
   if (row.isGone) return 'No longer to do';
-  if (!mayChange) return null;
+  if (!showsActions) return null;
   if (wait !== undefined) {
     return answers?.length === 0 || row.problem !== undefined ? (
       <Link href={listedRunAddress(run)}>Answer on its page</Link>
@@ -94,7 +94,7 @@ interface GroupTableProps {
 
 export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) {
   const now = nowOf(useBackend());
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const isWait = group.status === 'suspended';
   const fields = rows.map(({ run, wait }) => fieldsOf(run, wait));
   const [first, ...names] = [...new Set(fields.flatMap((one) => [...one.keys()]))].slice(
@@ -116,7 +116,7 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
       <thead>
         <tr>
           <td className={styles['choice']}>
-            {mayChange && open.length > 0 && (
+            {showsActions && open.length > 0 && (
               <label>
                 <input
                   type="checkbox"
@@ -146,7 +146,7 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
           return (
             <tr key={row.key} data-testid={`run-${run.invocation}`}>
               <td className={styles['choice']}>
-                {mayChange && isOpen(row) && (
+                {showsActions && isOpen(row) && (
                   <label>
                     <input
                       type="checkbox"

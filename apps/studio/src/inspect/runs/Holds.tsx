@@ -5,7 +5,7 @@ import { useState } from 'react';
 import type { Subject } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, reloadQueries } from '../../base/backend/queries.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { heldText, useHolds } from '../../base/page/use-holds.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { timeText } from '../../base/text/time-text.ts';
@@ -44,10 +44,12 @@ export function HoldButton({ subject }: Props) {
   const target = subject === undefined ? { all: true } : { [subject.kind]: subject.name };
   const perform = useChange(putHold, target);
   const isOnHold = useHolds().some((hold) => isOn(hold, subject));
-  if (!useMayChange() || isOnHold) return null;
+  if (!useShowsActions() || isOnHold) return null;
   return (
     <>
-      <Button onPress={() => setAsking(true)}>Hold…</Button>
+      <Button needs="operate" onPress={() => setAsking(true)}>
+        Hold…
+      </Button>
       {isAsking && (
         <ActionDialog
           title={`Put ${subject === undefined ? 'everything' : heldText(target)} on hold?`}
@@ -67,14 +69,20 @@ export function HoldButton({ subject }: Props) {
 
 function HoldNotice({ hold }: { readonly hold: HoldDetail }) {
   const now = nowOf(useBackend());
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const [isAsking, setAsking] = useState(false);
   const perform = useChange(deleteHold, hold);
   return (
     <Notice
       tone="warning"
       data-testid="hold"
-      actions={mayChange && <Button onPress={() => setAsking(true)}>End the hold…</Button>}
+      actions={
+        showsActions && (
+          <Button needs="operate" onPress={() => setAsking(true)}>
+            End the hold…
+          </Button>
+        )
+      }
     >
       <strong>{heldText(hold)}</strong> is on hold since {timeText(hold.since, now)}.{' '}
       {dueText(hold)} {hold.warning}

@@ -4,13 +4,13 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { Pin } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 
 export function PinButton({ run }: { readonly run: InvocationStatus }) {
   const backend = useBackend();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const [chosen, setChosen] = useState<boolean>();
   const [problem, setProblem] = useState<string>();
   const isPinned = chosen ?? run.pinned === true;
@@ -20,12 +20,13 @@ export function PinButton({ run }: { readonly run: InvocationStatus }) {
     if (response.ok) setChosen(!isPinned);
     else setProblem(response.problem.detail);
   }
-  if (!mayChange) return null;
+  if (!showsActions) return null;
   return (
     // React bubbles the dialog's clicks through the portal to the surrounding linked row.
     <span onClick={(event) => event.stopPropagation()}>
       <IconButton
         label="Pin: forget this run last"
+        needs="operate"
         aria-pressed={isPinned}
         onPress={() => void toggle()}
       >

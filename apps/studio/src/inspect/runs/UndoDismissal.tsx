@@ -4,7 +4,7 @@ import { Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { IconButton } from '../../base/ui/Button.tsx';
 
@@ -16,11 +16,11 @@ export function UndoDismissal({ invocation }: { readonly invocation: string }) {
     if (response.ok) void reloadQueries(backend);
     return response.ok ? undefined : response.problem.detail;
   }
-  if (!useMayChange()) return null;
+  if (!useShowsActions()) return null;
   return (
     // React bubbles the dialog's clicks through the portal to the surrounding linked row.
     <span onClick={(event) => event.stopPropagation()}>
-      <IconButton label="Undo the dismissal" onPress={() => setAsking(true)}>
+      <IconButton label="Undo the dismissal" needs="operate" onPress={() => setAsking(true)}>
         <Undo2 size={14} aria-hidden />
       </IconButton>
       {isAsking && (

@@ -5,7 +5,8 @@ import type { Key } from '@stormglass/core';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
+import { ForgetButton } from '../../base/page/Forget.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { WriteKey } from './WriteKey.tsx';
 import { GuardedDialog } from '../../author/saving/GuardedDialog.tsx';
@@ -19,7 +20,7 @@ export function KeyActions({
   readonly detail: KeyDetail | undefined;
 }) {
   const backend = useBackend();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const [isWriting, setWriting] = useState(false);
   const [deleting, setDeleting] = useState<KeyDetail>();
   async function remove(seen: Seen) {
@@ -27,10 +28,11 @@ export function KeyActions({
     await reloadQueries(backend);
     return response;
   }
-  if (!mayChange) return null;
+  if (!showsActions) return null;
   return (
     <>
       <Button
+        needs="deploy"
         data-testid="edit-key"
         isDisabled={detail !== undefined && detail.kind !== 'register'}
         onPress={() => setWriting(true)}
@@ -38,10 +40,16 @@ export function KeyActions({
         {detail === undefined ? 'Write a value' : 'Edit'}
       </Button>
       {detail !== undefined && (
-        <Button variant="danger" data-testid="delete-key" onPress={() => setDeleting(detail)}>
+        <Button
+          variant="danger"
+          needs="deploy"
+          data-testid="delete-key"
+          onPress={() => setDeleting(detail)}
+        >
           Delete
         </Button>
       )}
+      <ForgetButton what={name} body={{ keys: [name] }} />
       {isWriting && <WriteKey name={name} detail={detail} onClose={() => setWriting(false)} />}
       {deleting !== undefined && (
         <GuardedDialog

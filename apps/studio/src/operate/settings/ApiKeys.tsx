@@ -5,7 +5,7 @@ import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
@@ -37,7 +37,7 @@ function ApiKeyFacts({ apiKey }: { readonly apiKey: ApiKeyDetail }) {
 export function ApiKeys() {
   const backend = useBackend();
   const change = useChange();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const { value: apiKeys, problem } = useRequest(['api-keys'], () => listApiKeys(backend));
   const [isAdding, setAdding] = useState(false);
   const [created, setCreated] = useState<ApiKeyCreated>();
@@ -45,10 +45,11 @@ export function ApiKeys() {
   const rows = apiKeys?.map((apiKey) => (
     <li key={apiKey.id}>
       <ApiKeyFacts apiKey={apiKey} />
-      {mayChange && (
+      {showsActions && (
         <Button
           size="small"
           aria-label={`Delete ${titleOf(apiKey)}`}
+          needs="deploy"
           onPress={() => setDeleting(apiKey)}
         >
           Delete
@@ -65,8 +66,8 @@ export function ApiKeys() {
         rows={rows}
         empty="No API keys yet."
         footer={
-          mayChange && (
-            <Button data-testid="new-api-key" onPress={() => setAdding(true)}>
+          showsActions && (
+            <Button needs="deploy" data-testid="new-api-key" onPress={() => setAdding(true)}>
               <Plus size={16} aria-hidden />
               New API key
             </Button>

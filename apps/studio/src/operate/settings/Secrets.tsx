@@ -5,7 +5,7 @@ import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { unreachableOf } from './hosts.ts';
@@ -43,18 +43,19 @@ function SecretFacts({
 export function Secrets({ outbound }: { readonly outbound: Outbound }) {
   const backend = useBackend();
   const change = useChange();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const { value: secrets, problem } = useRequest(['secrets'], () => listSecrets(backend));
   const [editing, setEditing] = useState<SecretDetail | 'new'>();
   const [deleting, setDeleting] = useState<string>();
   const rows = secrets?.map((secret) => (
     <li key={secret.name}>
       <SecretFacts secret={secret} outbound={outbound} />
-      {mayChange && (
+      {showsActions && (
         <div className={styles['actions']}>
           <Button
             size="small"
             aria-label={`Replace ${secret.name}`}
+            needs="deploy"
             onPress={() => setEditing(secret)}
           >
             Replace
@@ -62,6 +63,7 @@ export function Secrets({ outbound }: { readonly outbound: Outbound }) {
           <Button
             size="small"
             aria-label={`Delete ${secret.name}`}
+            needs="deploy"
             onPress={() => setDeleting(secret.name)}
           >
             Delete
@@ -84,8 +86,8 @@ export function Secrets({ outbound }: { readonly outbound: Outbound }) {
         rows={rows}
         empty="No secrets yet."
         footer={
-          mayChange && (
-            <Button data-testid="new-secret" onPress={() => setEditing('new')}>
+          showsActions && (
+            <Button data-testid="new-secret" needs="deploy" onPress={() => setEditing('new')}>
               <Plus size={16} aria-hidden />
               New secret
             </Button>

@@ -1,17 +1,20 @@
-/** The settings of a space: outbound hosts, secrets and API keys. */
+/** The settings of a space: outbound hosts, secrets and API keys. The owner also has tokens and forgetting. */
 import { getOutboundHosts } from '@stormglass/client';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useAuth } from '../../base/backend/use-rights.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { ApiKeys } from './ApiKeys.tsx';
+import { Forgetting } from './Forgetting.tsx';
 import { OutboundHosts } from './OutboundHosts.tsx';
 import { Secrets } from './Secrets.tsx';
+import { Tokens } from './Tokens.tsx';
 import styles from './Settings.module.css';
 
 export function SettingsScreen() {
   const backend = useBackend();
   const space = useAuth((auth) => auth.space);
+  const isOwner = useAuth(({ person }) => person?.role === 'owner');
   const inherits = space?.kind === 'personal' || space?.kind === 'shared';
   const own = useRequest(['outbound-hosts'], () => getOutboundHosts(backend));
   const ofClass = useRequest(['outbound-hosts', 'class', inherits], () =>
@@ -32,6 +35,8 @@ export function SettingsScreen() {
         />
         <Secrets outbound={own.value && ofClass.value && [...own.value, ...ofClass.value]} />
         <ApiKeys />
+        {isOwner && space === undefined && <Tokens />}
+        {isOwner && <Forgetting />}
       </div>
     </Page>
   );

@@ -42,7 +42,9 @@ export function ComeIn({ link, me: signedIn, onSignedIn }: ComeInProps) {
       setPersonalLink(secret.trim());
       setSecret('');
     }
-    if (!response.ok || response.value.role !== 'owner') return setPreview(response);
+    const isToken =
+      response.ok && (response.value.role === 'owner' || response.value.tokenRole !== undefined);
+    if (!isToken) return setPreview(response);
     const me = await signIn(secret.trim());
     if (me.ok) await onSignedIn(me.value);
     else setPreview(me);

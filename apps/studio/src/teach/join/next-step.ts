@@ -7,7 +7,7 @@ export function nextStep(
   me: PersonDetail,
   preview: ApiResult<SignInPreview> | undefined,
 ): 'go-on' | 'renew' | 'ask' {
-  if (preview === undefined || me.role === 'owner') return 'go-on';
+  if (preview === undefined || me.space === 'main') return 'go-on';
   if (!preview.ok) {
     // An old link from the browser's history has ended, and would have given nothing.
     const offered = accessRoles.find((role) => role === preview.problem['role']);

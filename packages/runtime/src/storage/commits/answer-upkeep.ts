@@ -3,13 +3,19 @@
  * of a full budget into facts, and indexes the records of earlier releases. Saves set it off, so an idle node
  * reads nothing. Each change happens in its key's turn, and rests on what the store has then.
  */
-import { MAIN_SPACE, qualify, type SpaceId } from '@stormglass/core';
+import {
+  type InvocationId,
+  MAIN_SPACE,
+  qualify,
+  segmentOfId,
+  type SpaceId,
+} from '@stormglass/core';
 import type { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
-import { factOf, isKeyOfOwnRecord } from '../../idempotency/request-identity.ts';
+import { factOf, forgottenAnswerOf, isKeyOfOwnRecord } from '../../idempotency/request-identity.ts';
 import { ANSWER_GRACE_MS, ANSWER_LIFE_MS, type AnswerBudgets } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Codec } from '../../ports/codec.ts';
-import { ignoreRefusal, type Store, StoreRefusal } from '../../ports/store.ts';
+import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '../../ports/store.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
 import {
   ageKeyOf,
@@ -60,6 +66,7 @@ interface Revision {
 
 /** The records that are read together. */
 const PAGE = { limit: 200, bytesMax: 4 * 1024 * 1024 };
+const FORGOTTEN_PAGE_LIMIT = 1_000;
 /** The pause between two pages of work that nobody waits for. It leaves the cores to requests. */
 const PAUSE_MS = 40;
 const EXPIRY_STEP_MS = 60_000;
@@ -164,6 +171,29 @@ export class AnswerUpkeep {
       if (names.length === 0) return;
       await Promise.all(names.map(({ name }) => this.#removeOne({ name, entry: undefined })));
     }
+  }
+
+  /**
+   * Takes the values out of the answers of these runs, in one page of records. No index leads from a run to
+   * its record. Resolves with the `after` of the next page, if there is one.
+   */
+  async forget(
+    runs: ReadonlySet<InvocationId>,
+    after: string | undefined,
+  ): Promise<string | undefined> {
+    const { store, codec } = this.#options;
+    const range = { prefix: ANSWER_PREFIX, after, ...PAGE, limit: FORGOTTEN_PAGE_LIMIT };
+    const page = await store.scan({ ...range, onDamaged: () => undefined });
+    const forgetOne = async ({ key: storeKey, bytes }: StoreEntry): Promise<void> => {
+      const { answer, keptAtMs } = codec.decode(bytes);
+      if (!runs.has(segmentOfId(answer.invocation).run)) return;
+      const name = { key: storeKey.slice(ANSWER_PREFIX.length), atMs: Math.floor(keptAtMs) };
+      await this.#dropAnswer({ name, entry: undefined }, (whole) =>
+        forgottenAnswerOf(whole, name.key),
+      );
+    };
+    await Promise.all(page.map(forgetOne));
+    return page.at(-1)?.key;
   }
 
   #start(name: string, pass: () => Promise<void>): void {
@@ -277,12 +307,12 @@ export class AnswerUpkeep {
     });
   }
 
-  #dropAnswer(listed: Listed): Promise<void> {
+  #dropAnswer(listed: Listed, restOf = factOf): Promise<void> {
     return this.#revise(listed, async (before) => {
       const record = await this.#recordOf(listed.name);
       if (record === undefined) return { entry: undefined };
       if (record === 'damaged') return { entry: { bytes: before?.bytes ?? 0, isBudgeted: false } };
-      const fact = this.#options.codec.encode({ ...record, answer: factOf(record.answer) });
+      const fact = this.#options.codec.encode({ ...record, answer: restOf(record.answer) });
       return { entry: { bytes: fact.length, isBudgeted: false }, record: fact };
     });
   }

@@ -160,6 +160,21 @@ export class IdempotencyStore {
     );
   }
 
+  /** See {@link AnswerUpkeep.forget}. */
+  forget(
+    runs: readonly InvocationId[],
+    after: string | undefined,
+    then: (outcome: { readonly after?: string | undefined; readonly failure?: Failure }) => void,
+  ): void {
+    this.upkeep.forget(new Set(runs), after).then(
+      (next) => then({ after: next }),
+      (cause: unknown) =>
+        cause instanceof StoreRefusal
+          ? then({ failure: cause.failure })
+          : this.#options.failed(cause),
+    );
+  }
+
   #noteOwn(key: string): void {
     if ((this.#ownKeys?.add(key).size ?? 0) > REMEMBERED_MAX) this.#ownKeys = undefined;
   }

@@ -110,7 +110,7 @@ export class Journal implements StoreGroup {
       load: (key) => lagging.load(key),
       scan: (range) => lagging.scan(range),
       count: async (prefix) => {
-        const refusal = lagging.hasPrefix(prefix) ? await this.#catchUp() : undefined;
+        const refusal = lagging.hasPrefix(prefix) ? await this.catchUp() : undefined;
         if (refusal !== undefined) throw new StoreRefusal(refusal);
         return base.count(prefix);
       },
@@ -192,7 +192,7 @@ export class Journal implements StoreGroup {
     for (let [next] = this.#queue; next !== undefined; [next] = this.#queue) {
       let begun = this.#begin(next.parts);
       while (begun === undefined) {
-        const refusal = await this.#catchUp();
+        const refusal = await this.catchUp();
         begun = refusal ? Promise.reject(new StoreRefusal(refusal)) : this.#begin(next.parts);
       }
       this.#queue.shift();
@@ -201,7 +201,7 @@ export class Journal implements StoreGroup {
   }
 
   /** Resolves when the stores have all that was saved before the call, or with the reason why not. */
-  async #catchUp(): Promise<Failure | undefined> {
+  async catchUp(): Promise<Failure | undefined> {
     await Promise.all([...this.#recording, this.#checkpoint]);
     return this.#checkpointNow();
   }

@@ -86,6 +86,10 @@
  *    A folder has `blobs/`, and an engine their records.
  *    A storage node's store may have indexes: a record for each space, and an entry for each index and key.
  *    A key trigger and its watch may have `on`. Each of its notes has a `cause`, and a store key of its own.
+ *    Named tokens, whose sign-ins name them. A version and a kept value may have an `actor`, and a run a
+ *    record of what tokens have done to it.
+ *    A space may have a record of its exclusive projects.
+ *    A fact may have the failure `forgotten`. A space may have the record of a forgetting that is under way.
  */
 export const STORAGE_VERSION = 16;
 

@@ -25,6 +25,7 @@ function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean 
     case 'storage.replicas':
     case 'storage.watch':
     case 'storage.indexes':
+    case 'storage.forget-answers':
     case 'storage.notes':
     case 'storage.find-start':
       return true;

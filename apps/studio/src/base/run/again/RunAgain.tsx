@@ -2,7 +2,7 @@
 import type { InvocationStatus } from '@stormglass/contract';
 import { RotateCw } from 'lucide-react';
 import { useState } from 'react';
-import { useMayChange } from '../../backend/use-rights.ts';
+import { useShowsActions } from '../../backend/use-rights.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { lazyComponent } from '../../ui/lazy-component.ts';
@@ -21,16 +21,21 @@ interface RunAgainProps {
 
 export function RunAgain({ run, isCompact = false }: RunAgainProps) {
   const [isAsking, setAsking] = useState(false);
-  if (!useMayChange() || run.deleted === true) return null;
+  if (!useShowsActions() || run.deleted === true) return null;
   const icon = <RotateCw size={14} aria-hidden />;
   return (
     <>
       {isCompact ? (
-        <IconButton label={LABEL} onPress={() => setAsking(true)}>
+        <IconButton needs="operate" label={LABEL} onPress={() => setAsking(true)}>
           {icon}
         </IconButton>
       ) : (
-        <Button size="small" data-testid="run-again" onPress={() => setAsking(true)}>
+        <Button
+          size="small"
+          needs="operate"
+          data-testid="run-again"
+          onPress={() => setAsking(true)}
+        >
           {icon}
           {LABEL}
         </Button>

@@ -5,7 +5,7 @@ import { Square } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../../backend/backend.ts';
 import { runStoreOf } from '../../backend/run-store.ts';
-import { useMayChange } from '../../backend/use-rights.ts';
+import { useShowsActions } from '../../backend/use-rights.ts';
 import { Button } from '../../ui/Button.tsx';
 
 interface CancelButtonProps {
@@ -16,20 +16,21 @@ interface CancelButtonProps {
 
 export function CancelButton({ invocation, look }: CancelButtonProps) {
   const backend = useBackend();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const [refusal, setRefusal] = useState<string | undefined>();
   const cancel = async () => {
     const response = await cancelInvocation(backend, invocation);
     setRefusal(response.ok ? undefined : response.problem.detail);
     await runStoreOf(backend).reload();
   };
-  if (!mayChange) return null;
+  if (!showsActions) return null;
   return (
     <>
       {refusal !== undefined && <span role="alert">{refusal}</span>}
       <Button
         variant={look === 'link' ? look : 'danger'}
         size={look === 'large' ? look : 'small'}
+        needs="operate"
         data-testid="cancel"
         onPress={() => void cancel()}
       >

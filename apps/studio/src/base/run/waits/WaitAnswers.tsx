@@ -6,7 +6,7 @@ import { type MouseEvent, type ReactNode, useId, useRef, useState } from 'react'
 import { useBackend } from '../../backend/backend.ts';
 import { reloadQueries, useRequest } from '../../backend/queries.ts';
 import { runStoreOf } from '../../backend/run-store.ts';
-import { useMayChange } from '../../backend/use-rights.ts';
+import { useShowsActions } from '../../backend/use-rights.ts';
 import { consequenceText, isPause } from '../../text/wait-texts.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
@@ -47,7 +47,7 @@ interface WaitAnswersProps {
 export function WaitAnswers(props: WaitAnswersProps) {
   const { invocation, wait, isCompact = false } = props;
   const backend = useBackend();
-  const mayChange = useMayChange();
+  const showsActions = useShowsActions();
   const id = useId();
   const { wait: loaded, isLoading } = useAnswerableWait(invocation, wait);
   const [extra, setExtra] = useState<'note' | 'json'>();
@@ -60,7 +60,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
   const countClicks = ({ detail }: MouseEvent): void => {
     clicks.current = detail;
   };
-  if (!mayChange || isLoading) return null;
+  if (!showsActions || isLoading) return null;
   const answers = loaded?.answers ?? [];
 
   async function send(value: unknown) {
@@ -94,6 +94,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
       variant={answer.label === 'Yes' ? 'primary' : 'outline'}
       size={isCompact ? 'small' : 'large'}
       {...(!isCompact && { 'aria-describedby': `${id}-${at}` })}
+      needs="operate"
       onPress={() => choose(answer)}
     >
       {ANSWER_ICONS.get(answer.label)}
@@ -117,7 +118,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
   }
   const linkTo = (target: typeof extra, label: string) =>
     extra !== target && (
-      <Button variant="link" onPress={() => setExtra(target)}>
+      <Button variant="link" needs="operate" onPress={() => setExtra(target)}>
         {label}
       </Button>
     );
@@ -142,7 +143,11 @@ export function WaitAnswers(props: WaitAnswersProps) {
           {!isPause(wait) && (
             <Field label="Its result, as JSON" isMono rows={1} value={text} onChange={setText} />
           )}
-          <Button variant={answers.length === 0 ? 'primary' : 'outline'} onPress={sendTyped}>
+          <Button
+            variant={answers.length === 0 ? 'primary' : 'outline'}
+            needs="operate"
+            onPress={sendTyped}
+          >
             Resume
           </Button>
         </div>

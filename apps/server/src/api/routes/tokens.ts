@@ -1,0 +1,49 @@
+/**
+ * `/api/v1/tokens`: named tokens with roles.
+ */
+import { tokenBody, tokenCreated, tokenList } from '@stormglass/contract';
+import { answerResult, NO_CONTENT, privateJson, refuse } from '../../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { problemFor } from '../../http/problem-document.ts';
+import type { ServerContext } from './server-context.ts';
+
+const common = { path: '/api/v1/tokens', tag: 'Signing in', action: 'Managing tokens' } as const;
+
+const NO_OWNER =
+  'This server has no token, so everybody who reaches it is its owner, and a role would protect nothing. ' +
+  'Start it with STORMGLASS_TOKEN first.';
+
+export const tokenRoutes = ({
+  signIns: { hasToken, tokens },
+}: ServerContext): readonly Endpoint[] => [
+  bodyEndpoint({
+    ...common,
+    method: 'POST',
+    summary: 'Create a named token',
+    description: 'It works as a bearer and at sign-in, for the space `main`.',
+    body: tokenBody,
+    answers: { 201: { description: 'No later answer has the `secret`.', schema: tokenCreated } },
+    problems: ['name-taken', 'unavailable'],
+    handle: async (_input, body) =>
+      hasToken
+        ? answerResult(await tokens.create(body), (created) => privateJson(201, created))
+        : refuse(problemFor('invalid-request', NO_OWNER)),
+  }),
+  endpoint({
+    ...common,
+    method: 'GET',
+    summary: 'List the named tokens',
+    answers: { 200: { description: 'By name, without their secrets.', schema: tokenList } },
+    problems: [],
+    handle: () => privateJson(200, { tokens: tokens.list() }),
+  }),
+  endpoint({
+    ...common,
+    method: 'DELETE',
+    path: `${common.path}/{name}`,
+    summary: 'End a named token, with its cookies and its open connections',
+    answers: { 204: { description: 'No machine accepts it any more.' } },
+    problems: ['token-not-found'],
+    handle: async ({ param }) => answerResult(await tokens.remove(param('name')), () => NO_CONTENT),
+  }),
+];

@@ -1,0 +1,170 @@
+/**
+ * Forgetting, with a real history. `e2e/contract/forget.long.spec.ts` looks at backups, files and a cluster.
+ */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { StoreRefusal } from '@stormglass/runtime';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
+
+const ANN = 'ann@example.org';
+
+async function historyOf(ageMsMax?: number) {
+  const folder = await mkdtemp(join(tmpdir(), 'forget-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  return { path: join(folder, 'history', 'runs.db'), bytesMax: 8 * 1024 * 1024, ageMsMax };
+}
+
+async function shopOf(app: TestApp) {
+  const json = async (...[method, path, ...rest]: Parameters<TestApp['send']>) =>
+    (await app.send(method, `/api/v1/${path}`, ...rest)).json();
+  for (const [name, source] of Object.entries({
+    read: 'export default (key, cloud) => cloud.get(key)',
+    mail: 'export default (to) => to',
+    order: `export default async (key, fails, cloud) => {
+      const to = await cloud.get(key);
+      if (fails) throw new Error('No mail for ' + to);
+      await cloud.start('mail', { to });
+    }`,
+  }))
+    await json('PUT', `functions/${name}`, { source });
+  await json('PUT', 'dags/ask', {
+    nodes: [
+      { id: 'read', function: 'read' },
+      { id: 'wait', wait: {} },
+    ],
+    edges: [{ from: 'read', to: 'wait' }],
+  });
+  const run = async (path: string, args: object, more = {}): Promise<string> => {
+    const { invocation } = await json('POST', `${path}/invocations`, { arguments: args, ...more });
+    await app.settled();
+    return invocation;
+  };
+  const listed = async (): Promise<string[]> =>
+    (await json('GET', 'invocations', undefined, { 'stormglass-contract': '21' })).invocations.map(
+      ({ invocation }: { invocation: string }) => invocation,
+    );
+  await json('PUT', 'keys/user:ann', { value: ANN });
+  await json('PUT', 'keys/user:bob', { value: 'bob@example.org' });
+  return { json, run, listed };
+}
+
+test.each([true, false])(
+  'a key goes with its readers and the runs that they started (history: %s)',
+  async (hasHistory) => {
+    await using app = await makeTestApp(hasHistory ? { history: await historyOf() } : {});
+    const { json, run, listed } = await shopOf(app);
+    await run('functions/order', { key: 'user:ann', fails: false });
+    await run('functions/order', { key: 'user:ann', fails: true });
+    const other = await run('functions/read', { key: 'user:bob' });
+    expect(await json('GET', 'invocations/groups')).toMatchObject({
+      failed: hasHistory ? 1 : expect.anything(),
+    });
+    const counts = { keys: 1, invocations: 3, unfinished: [] };
+    expect(await json('POST', 'forget', { keys: ['user:ann'], dryRun: true })).toEqual(counts);
+    expect(await listed()).toHaveLength(4);
+    expect(await json('POST', 'forget', { keys: ['user:ann'] })).toEqual(counts);
+    expect(await listed()).toEqual([other]);
+    expect(await json('GET', 'invocations/groups')).toMatchObject({ failed: 0, groups: [] });
+    expect(await json('GET', 'keys/user:ann/history?limit=5')).toMatchObject({
+      type: 'key-not-found',
+    });
+    expect(await json('POST', 'forget', { prefixes: [''] })).toMatchObject({ status: 400 });
+    expect(await json('POST', 'forget', { keys: ['user:ann'] })).toMatchObject({
+      keys: 0,
+      invocations: 0,
+    });
+    if (!hasHistory) return;
+    expect(await json('GET', `invocations/${other}/trace`)).not.toHaveProperty('missing');
+    expect((await json('GET', 'invocations')).history).toMatchObject({ runs: 1 });
+  },
+);
+
+test('a run that has not ended stays without the past of the key, and goes after its end', async () => {
+  await using app = await makeTestApp({ history: await historyOf() });
+  const { json, run, listed } = await shopOf(app);
+  const waiting = await run('dags/ask', { read: { key: 'user:ann' } });
+  const untraced = await run('functions/read', { key: 'user:ann' }, { trace: 'off' });
+  expect(await json('POST', 'forget', { prefixes: ['user:a'] })).toMatchObject({
+    invocations: 0,
+    unfinished: [waiting],
+    warnings: [expect.stringContaining('untraced')],
+  });
+  const { events } = await json('GET', `invocations/${waiting}/trace?with=keys`);
+  const reads = events.filter(({ kind }: { kind: string }) => kind === 'cache.read');
+  expect(reads).toMatchObject([{ key: 'user:ann' }]);
+  expect(JSON.stringify(reads)).not.toContain(ANN);
+  await json('POST', `invocations/${waiting}/resume`, { node: 'wait' });
+  await app.settled();
+  expect(
+    await json('POST', 'forget', { keys: ['user:ann'], invocations: [untraced] }),
+  ).toMatchObject({ invocations: 2 });
+  expect(await listed()).toEqual([]);
+});
+
+test('a forgetting that was interrupted is finished at the next start', async () => {
+  const history = await historyOf();
+  const first = await makeTestApp({ history });
+  const before = await shopOf(first);
+  await before.run('functions/order', { key: 'user:ann', fails: false });
+  vi.spyOn(first.cluster.gateway, 'forgetAnswers').mockRejectedValueOnce(
+    new StoreRefusal({ type: 'unavailable', detail: 'Gone.' }),
+  );
+  expect(await before.json('POST', 'forget', { keys: ['user:ann'] })).toMatchObject({
+    status: 503,
+  });
+  expect(await before.listed()).toHaveLength(2);
+  await first.app.close();
+  await using second = await makeTestApp({ history, cluster: first.cluster });
+  await expect
+    .poll(async () => (await second.send('GET', '/api/v1/invocations')).json().invocations)
+    .toEqual([]);
+});
+
+test('old runs are forgotten, but for pinned ones, waiting ones and those in To do', async () => {
+  const history = await historyOf();
+  const first = await makeTestApp({ history });
+  const { json, run } = await shopOf(first);
+  const old = await run('functions/read', { key: 'user:ann' });
+  const pinned = await run('functions/read', { key: 'user:bob' });
+  await json('PATCH', `invocations/${pinned}`, { pinned: true });
+  const failed = await run('functions/order', { key: 'user:bob', fails: true });
+  const waiting = await run('dags/ask', { read: { key: 'user:bob' } });
+  await first.app.close();
+  await using second = await makeTestApp({
+    history: { ...history, ageMsMax: 1 },
+    cluster: first.cluster,
+  });
+  const get = async (path: string) => (await second.send('GET', `/api/v1/${path}`)).json();
+  await expect.poll(async () => (await get(`invocations/${old}`)).status).toBe(404);
+  for (const id of [pinned, failed, waiting]) {
+    const trace = await get(`invocations/${id}/trace`);
+    expect(trace).toMatchObject({ invocation: id });
+    expect(trace).not.toHaveProperty('missing');
+  }
+  expect((await get('keys/user:ann/history?limit=5')).versions).toMatchObject([
+    { unrecorded: true },
+  ]);
+});
+
+test('usage sums the keys below a prefix, up to the next separator', async () => {
+  await using app = await makeTestApp();
+  const { json } = await shopOf(app);
+  for (const key of ['user:ann/cart', 'user:ann/chat', 'plain'])
+    await json('PUT', `keys/${key}`, { value: 'x'.repeat(100) });
+  const { keys } = await json('GET', 'keys?prefix=user:');
+  expect(await json('GET', 'usage?prefix=user:')).toMatchObject({
+    keys: 4,
+    bytes: keys.reduce((sum: number, { bytes }: { bytes: number }) => sum + bytes, 0),
+    groups: [
+      { prefix: 'user:ann/', keys: 2 },
+      { prefix: 'user:ann', keys: 1 },
+      { prefix: 'user:bob', keys: 1 },
+    ],
+  });
+  expect((await json('GET', 'usage')).groups).toMatchObject([
+    { prefix: 'user:', keys: 4 },
+    { prefix: 'plain' },
+  ]);
+});

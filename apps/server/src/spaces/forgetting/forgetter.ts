@@ -1,0 +1,225 @@
+/**
+ * Forgets keys and runs in one space (docs/forgetting.md), on the controller.
+ *
+ * The keys go first, so that no run can read them after the search for their readers. The runs that this finds
+ * are saved before any is erased: a repeated search would miss those whose links are gone.
+ */
+import type { ForgetBody, Forgotten } from '@stormglass/contract';
+import {
+  type ForgetIntent,
+  RECORDS,
+  recordOf,
+  refusalDuringUpgrade,
+  type SpaceControl,
+} from '@stormglass/control';
+import {
+  fail,
+  hasValue,
+  type InvocationId,
+  type Key,
+  KEY_PAGE_SIZE_MAX,
+  oneAtATime,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import { linksOf, type RunHistory, Touches } from '@stormglass/history';
+import { turns } from '@stormglass/node';
+import { type Codec, failureOfRefusal, StoreRefusal } from '@stormglass/runtime';
+import type { Cluster } from '../../adapters/cluster/cluster.ts';
+import { closureOf } from './run-closure.ts';
+import { historyRequestOf } from '../../data/purge.ts';
+
+const { prefix: INTENT_KEY, schema } = RECORDS.forgetIntent;
+const KEYS_AT_ONCE = 100;
+/** One message to a storage node names so many runs. */
+const RUNS_AT_ONCE = 20_000;
+
+type Choice = Pick<ForgetIntent, 'keys' | 'prefixes'>;
+
+interface ForgetterDependencies extends Pick<SpaceControl, 'runs' | 'failureTriggers'> {
+  readonly cluster: Cluster;
+  readonly history: RunHistory;
+  /** False with `HISTORY_MB=0`. */
+  readonly hasHistory: boolean;
+}
+
+const NO_HISTORY = new StoreRefusal({
+  type: 'unavailable',
+  detail: 'The history cannot be opened, so its runs cannot be forgotten. The log says why.',
+});
+
+const untracedText = (count: number): string =>
+  `${count.toLocaleString('en')} kept ${count === 1 ? 'run is' : 'runs are'} untraced. If such a run has touched ` +
+  'these keys, it is missing here. Find it by its arguments, and forget it by its id.';
+
+function* inParts<T>(items: readonly T[], size: number): Generator<readonly T[]> {
+  for (let at = 0; at < items.length; at += size) yield items.slice(at, at + size);
+}
+
+export class Forgetter {
+  readonly #deps: ForgetterDependencies;
+  readonly #codec: Codec<ForgetIntent>;
+  readonly #inTurn = oneAtATime();
+
+  constructor(deps: ForgetterDependencies) {
+    this.#deps = deps;
+    this.#codec = deps.cluster.ports.codecOf((stored) => schema.parse(stored));
+  }
+
+  /** After a failure, some may be forgotten. A repeat finishes the work. */
+  async forget(body: ForgetBody): Promise<Result<Forgotten>> {
+    const tooEarly = refusalDuringUpgrade(this.#deps.cluster, 'Forgetting');
+    if (tooEarly !== undefined) return fail(tooEarly);
+    return this.#inTurn(() => this.#forget(body)).then(succeed, (error: unknown) =>
+      fail(failureOfRefusal(error)),
+    );
+  }
+
+  /** Finishes a forgetting that a crash has interrupted. Rejects with a `StoreRefusal`. */
+  finishInterrupted(): Promise<void> {
+    return this.#inTurn(() => this.#finishSaved());
+  }
+
+  /** Forgets the runs that have ended before this time, but for pinned ones and those in *To do*. */
+  expire(beforeMs: number): Promise<void> {
+    const { runs, history } = this.#deps;
+    return this.#inTurn(async () => {
+      const spared = [
+        ...(await runs.unrecorded()).map(({ id }) => id),
+        ...(await runs.groups.ids()),
+      ];
+      await runs.groups.failed.remove((await history.eraser()?.expire(beforeMs, spared)) ?? []);
+    });
+  }
+
+  async #forget({
+    keys = [],
+    prefixes = [],
+    invocations = [],
+    dryRun = false,
+  }: ForgetBody): Promise<Forgotten> {
+    const { cluster, history, hasHistory } = this.#deps;
+    if (hasHistory && !history.isRecording) throw NO_HISTORY;
+    const choice = { keys, prefixes };
+    if (!dryRun) await this.#finishSaved();
+    const deletedAtMs = dryRun ? Infinity : history.nowMs();
+    const stored = await this.#deleteKeys(choice, dryRun);
+    const found = await this.#findRuns(choice, invocations, deletedAtMs);
+    const intent = { ...choice, runs: found.erased, failed: found.failed };
+    if (!dryRun) {
+      await cluster.ownStore.save([{ key: INTENT_KEY, bytes: this.#codec.encode(intent) }]);
+      await this.#erase(intent);
+    }
+    const warnings = [
+      ...(found.untraced > 0 && keys.length + prefixes.length > 0
+        ? [untracedText(found.untraced)]
+        : []),
+      ...(found.unknown.length > 0
+        ? [`No such run is known: ${found.unknown.slice(0, 10).join(', ')}.`]
+        : []),
+    ];
+    return {
+      keys: new Set([...stored, ...found.keys]).size,
+      invocations: found.recorded,
+      unfinished: [...found.unfinished],
+      ...(warnings.length > 0 && { warnings }),
+    };
+  }
+
+  /** Resolves with the keys that had a value. */
+  async #deleteKeys({ keys, prefixes }: Choice, isDryRun: boolean): Promise<readonly Key[]> {
+    const { gateway } = this.#deps.cluster;
+    const names = new Set(keys);
+    for (const prefix of prefixes)
+      for (let after: Key | undefined, isLeft = true; isLeft;) {
+        const page = await gateway.names({ prefix, after, limit: KEY_PAGE_SIZE_MAX });
+        for (const key of page.keys) names.add(key);
+        [after, isLeft] = [page.keys.at(-1), !page.complete];
+      }
+    const deleteOne = async (key: Key): Promise<readonly Key[]> => {
+      // A record that cannot be read is overwritten all the same.
+      const capsule = await gateway.get(key).catch(failureOfRefusal);
+      if (capsule === undefined || (!('detail' in capsule) && !hasValue(capsule))) return [];
+      const deleted = isDryRun ? undefined : await gateway.delete(key);
+      if (deleted?.ok === false) throw new StoreRefusal(deleted.failure);
+      return [key];
+    };
+    const stored: Key[] = [];
+    for (const part of inParts([...names], KEYS_AT_ONCE))
+      stored.push(...(await Promise.all(part.map(deleteOne))).flat());
+    return stored;
+  }
+
+  async #findRuns(choice: Choice, named: readonly InvocationId[], deletedAtMs: number) {
+    const { cluster, history, runs } = this.#deps;
+    await Promise.all([cluster.whenLogged(), runs.whenReported()]);
+    // Taken first, because a run leaves the memory when the history has it.
+    const unrecorded = await runs.unrecorded();
+    const surveyed = await history.eraser()?.survey({ ...choice, runs: named, deletedAtMs });
+    const {
+      touchers,
+      keys,
+      links = [],
+      untraced = 0,
+    } = surveyed ?? (await this.#surveyLog(choice, deletedAtMs));
+    // Runs may have begun or ended during the survey.
+    const byId = new Map(
+      [...[...unrecorded, ...(await runs.unrecorded())].map(linksOf), ...links].map((one) => [
+        one.id,
+        one,
+      ]),
+    );
+    const { erased, unfinished } = closureOf([...touchers, ...named], byId);
+    // The survey has left out the runs that only others name, and a call may run on another machine.
+    const late = await Promise.all(erased.filter((id) => !byId.has(id)).map((id) => runs.find(id)));
+    const more = late.flatMap((run) => (run === undefined ? [] : linksOf(run)));
+    for (const one of more) byId.set(one.id, one);
+    const all =
+      more.length === 0 ? { erased, unfinished } : closureOf([...touchers, ...named], byId);
+    return {
+      ...all,
+      keys,
+      recorded: all.erased.filter((id) => byId.has(id)).length,
+      failed: all.erased.filter((id) => byId.get(id)?.hasFailed === true),
+      unknown: named.filter((id) => !byId.has(id)),
+      untraced: untraced + unrecorded.filter(({ isTraced }) => !isTraced).length,
+    };
+  }
+
+  /** Without a history, only the log has events. */
+  async #surveyLog(choice: Choice, deletedAtMs: number) {
+    const { log, startedAtMs } = this.#deps.cluster;
+    const touches = new Touches(choice);
+    for (let [seq, last] = [log.oldest, log.newest]; seq <= last; seq += 1) {
+      if (turns.isSliceOver()) await turns.nextTurn();
+      const entry = log.entry(seq);
+      if (entry !== undefined)
+        touches.note(recordOf(seq, entry), startedAtMs + entry.at / 1_000 >= deletedAtMs);
+    }
+    return { touchers: [...touches.runs], keys: [...touches.keys], links: [], untraced: 0 };
+  }
+
+  async #finishSaved(): Promise<void> {
+    const bytes = await this.#deps.cluster.ownStore.load(INTENT_KEY);
+    if (bytes !== undefined) await this.#erase(this.#codec.decode(bytes));
+  }
+
+  async #erase({ failed, ...erasure }: ForgetIntent): Promise<void> {
+    const { cluster, history, hasHistory, runs, failureTriggers } = this.#deps;
+    if (hasHistory && !history.isRecording) throw NO_HISTORY;
+    await cluster.disk.requestPurge(historyRequestOf(cluster.space));
+    await failureTriggers.forgetErrors(new Set(failed));
+    for (const part of inParts(erasure.runs, RUNS_AT_ONCE)) {
+      const refusal = await cluster.gateway.forgetAnswers(part);
+      if (refusal !== undefined) throw new StoreRefusal(refusal);
+    }
+    // A run may have ended during the search, and its last events follow its answer.
+    await cluster.whenLogged();
+    await runs.forget(erasure.runs, failed);
+    await history.eraser()?.erase(erasure);
+    await runs.groups.failed.remove(failed);
+    // The log is a ring of texts, from which nothing can be taken alone.
+    cluster.log.clear();
+    await cluster.ownStore.remove([INTENT_KEY]);
+  }
+}

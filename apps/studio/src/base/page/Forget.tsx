@@ -1,0 +1,102 @@
+/** Forgets keys and runs, after a dry run has said how many. */
+import { forget } from '@stormglass/client';
+import type { ForgetBody, Forgotten } from '@stormglass/contract';
+import { useEffect, useState } from 'react';
+import { useBackend } from '../backend/backend.ts';
+import { reloadQueries } from '../backend/queries.ts';
+import { useAuth } from '../backend/use-rights.ts';
+import { countText } from '../text/format-amount.ts';
+import { ActionDialog } from '../ui/ActionDialog.tsx';
+import { Button } from '../ui/Button.tsx';
+import { Notice } from '../ui/Notice.tsx';
+
+const UNFINISHED_NAMED_MAX = 5;
+
+function Counts({
+  counted: { keys, invocations, unfinished, warnings = [] },
+}: {
+  readonly counted: Forgotten;
+}) {
+  return (
+    <>
+      <p role="status">
+        <strong>
+          {countText(keys, 'key')} and {countText(invocations, 'run')}
+        </strong>{' '}
+        leave the store, the history and all later backups. This cannot be undone.
+      </p>
+      {unfinished.length > 0 && (
+        <Notice tone="warning">
+          {countText(unfinished.length, 'run has', 'runs have')} not ended, and will stay:{' '}
+          {unfinished.slice(0, UNFINISHED_NAMED_MAX).join(', ')}
+          {unfinished.length > UNFINISHED_NAMED_MAX && ', …'}. Cancel or finish such runs first.
+        </Notice>
+      )}
+      {warnings.map((warning) => (
+        <Notice key={warning} tone="warning">
+          {warning}
+        </Notice>
+      ))}
+    </>
+  );
+}
+
+interface ForgetDialogProps {
+  /** Completes "Forget …?". */
+  readonly what: string;
+  /** Only its first value counts. */
+  readonly body: ForgetBody;
+  readonly onClose: () => void;
+}
+
+export function ForgetDialog({ what, body: given, onClose }: ForgetDialogProps) {
+  const backend = useBackend();
+  const [body] = useState(given);
+  const [counted, setCounted] = useState<Forgotten | string>();
+  // Not a query, which would be repeated: counting reads the whole history.
+  useEffect(() => {
+    void forget(backend, { ...body, dryRun: true }).then((response) =>
+      setCounted(response.ok ? response.value : response.problem.detail),
+    );
+  }, [backend, body]);
+  async function perform() {
+    if (counted === undefined) return 'Wait until the keys and runs are counted.';
+    const response = await forget(backend, body);
+    await reloadQueries(backend);
+    return response.ok ? undefined : response.problem.detail;
+  }
+  return (
+    <ActionDialog
+      title={`Forget ${what}?`}
+      action="Forget"
+      variant="danger"
+      perform={perform}
+      onClose={onClose}
+    >
+      <p>
+        A key goes with its past and the runs that touched it. A run goes with its retries, its
+        handler and the runs that it has started.
+      </p>
+      {counted === undefined && <p role="status">Counting…</p>}
+      {typeof counted === 'string' && <Notice tone="danger">{counted}</Notice>}
+      {typeof counted === 'object' && <Counts counted={counted} />}
+    </ActionDialog>
+  );
+}
+
+export function ForgetButton({
+  variant,
+  ...props
+}: Omit<ForgetDialogProps, 'onClose'> & { readonly variant?: 'link' }) {
+  const [isOpen, setOpen] = useState(false);
+  // Nobody in a class sees it. A named token sees it disabled.
+  if (!useAuth(({ person }) => person?.space === 'main')) return null;
+  return (
+    <>
+      <Button variant={variant} needs="owner" data-testid="forget" onPress={() => setOpen(true)}>
+        Forget…
+      </Button>
+      {isOpen && <ForgetDialog {...props} onClose={() => setOpen(false)} />}
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+/**
+ * The keys that are to be forgotten, and which events and runs have to do with them.
+ */
+import type { EventRecord } from '@stormglass/contract';
+import { hasRunEnded, hasRunFailed, type RunRecord } from '@stormglass/control';
+import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
+
+export interface KeyChoice {
+  readonly keys: readonly Key[];
+  readonly prefixes: readonly string[];
+}
+
+export function matcherOf({ keys, prefixes }: KeyChoice): (key: Key) => boolean {
+  const named = new Set(keys);
+  return (key) => named.has(key) || prefixes.some((prefix) => key.startsWith(prefix));
+}
+
+/** The key whose value the event may have. */
+export const keyOfEvent = (event: EventRecord): Key | undefined =>
+  /^(?:cache|storage)\./u.test(event.kind) && 'key' in event ? event.key : undefined;
+
+/** What a run's record says of other runs. */
+export interface RunLinks {
+  readonly id: InvocationId;
+  readonly hasEnded: boolean;
+  readonly hasFailed: boolean;
+  /** Its earlier runs, and the run that it handles or that handles it. */
+  readonly family: readonly InvocationId[];
+  /** The run that has started it, or whose failure a trigger has given it. */
+  readonly parent: InvocationId | undefined;
+}
+
+/** The start of the value that a failure trigger gives. */
+const TOLD_FAILURE = /\{"invocation":"(?<id>[\w-]+)"/u;
+
+/** Copies the strings, because a slice would keep its whole block in memory. */
+export function linksOf(run: RunRecord): RunLinks {
+  const { retryOf, firstRun, handles, handledBy } = run.related ?? {};
+  const told =
+    run.trigger === undefined ? undefined : TOLD_FAILURE.exec(run.arguments)?.groups?.['id'];
+  const parent = run.startedBy ?? told;
+  return {
+    id: copyOfText(run.id),
+    hasEnded: hasRunEnded(run),
+    hasFailed: hasRunFailed(run),
+    family: [retryOf, firstRun, handles, handledBy].flatMap((id) =>
+      id === undefined ? [] : copyOfText(id),
+    ),
+    parent: parent && copyOfText(parent),
+  };
+}
+
+/** What the events say of the chosen keys. */
+export class Touches {
+  /** The runs that have read or written one. */
+  readonly runs = new Set<InvocationId>();
+  /** Those of the keys that have a past. */
+  readonly keys = new Set<Key>();
+  readonly #isChosen: (key: Key) => boolean;
+
+  constructor(choice: KeyChoice) {
+    this.#isChosen = matcherOf(choice);
+  }
+
+  /** @param isAfterDelete a run that finds the key empty then, as that of a key trigger does, learns nothing */
+  note(event: EventRecord, isAfterDelete: boolean): void {
+    const key = keyOfEvent(event);
+    if (key === undefined || !this.#isChosen(key)) return;
+    if (event.kind === 'storage.merged') this.keys.add(key);
+    const isAccess =
+      event.kind === 'cache.read'
+        ? !isAfterDelete || event.siblings > 0
+        : event.kind === 'cache.write' || event.kind === 'storage.merged';
+    if (isAccess && 'invocation' in event && event.invocation !== undefined)
+      this.runs.add(event.invocation);
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Reads a history for a forgetting: who has touched the keys, and how runs are linked. Neither a prefix nor a
+ * link has an index, so all blocks are read, in steps.
+ */
+import type { InvocationId, Key } from '@stormglass/core';
+import type { BlockStore } from '../store/block-store.ts';
+import { keyTerm } from '../store/block.ts';
+import { parseLine } from '../store/stored-events.ts';
+import { pinnedIds, pinnedRun, pinnedTrace } from '../traces/pins.ts';
+import { type KeyChoice, linksOf, matcherOf, type RunLinks, Touches } from './key-choice.ts';
+
+export interface SurveyQuery extends KeyChoice {
+  /** Further runs whose links are wanted. */
+  readonly runs: readonly InvocationId[];
+  /** When the keys were deleted, in milliseconds since 1970. */
+  readonly deletedAtMs: number;
+}
+
+export interface Survey {
+  readonly touchers: readonly InvocationId[];
+  readonly keys: readonly Key[];
+  /** Those of the touchers, of the runs asked for, and of every run that has a link or has failed. */
+  readonly links: readonly RunLinks[];
+  readonly untraced: number;
+}
+
+const KEY_FIELD = /"key":("(?:[^"\\]|\\.)*")/gu;
+
+/** Returns a cheap test of whether a text of events may be about one of the keys. */
+export function keyFinderOf(choice: KeyChoice): (text: string) => boolean {
+  const isChosen = matcherOf(choice);
+  const keyIn = (text: string): string =>
+    text.includes('\\') ? String(JSON.parse(text)) : text.slice(1, -1);
+  if (choice.keys.length + choice.prefixes.length === 0) return () => false;
+  return (text) => text.matchAll(KEY_FIELD).some(([, key = '""']) => isChosen(keyIn(key)));
+}
+
+/** The blocks that may have an event about one of the keys. */
+export function blocksWithKeys(
+  store: BlockStore,
+  { keys, prefixes }: KeyChoice,
+): Pick<ReadonlySet<number>, 'has'> {
+  if (prefixes.length > 0) return { has: () => true };
+  const { oldest: first, newest: last } = store;
+  const terms = keys.flatMap((key) =>
+    (['read', 'change'] as const).map((access) => keyTerm(access, JSON.stringify(key))),
+  );
+  return store.withAnyTerm(terms.map((term) => ({ term, first, last })));
+}
+
+export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefined, Survey> {
+  const touches = new Touches(query);
+  const [hasKey, blocks] = [keyFinderOf(query), blocksWithKeys(store, query)];
+  const { newest } = store;
+  const pins = pinnedIds(store, Infinity, Infinity);
+  for (const block of store.filled(newest)) {
+    if (!blocks.has(block)) continue;
+    const clocks = store.clocksOf(block);
+    for (const line of store.eventsOf(block).split('\n').filter(hasKey))
+      for (const { record, timeUs } of parseLine(line, block, clocks))
+        touches.note(record(), timeUs >= query.deletedAtMs * 1_000);
+    yield;
+  }
+  for (const id of pins) {
+    for (const event of pinnedTrace(store, id)?.events ?? []) touches.note(event, false);
+    yield;
+  }
+  const wanted = new Set([...touches.runs, ...query.runs]);
+  const links = new Map<InvocationId, RunLinks>();
+  let untraced = 0;
+  const note = (one: RunLinks): void => {
+    if (wanted.has(one.id) || one.hasFailed || one.family.length > 0 || one.parent !== undefined)
+      links.set(one.id, one);
+  };
+  for (const block of store.filled(newest)) {
+    for (const run of store.allRunsOf(block)) {
+      if (!run.isTraced) untraced += 1;
+      note(linksOf(run));
+    }
+    yield;
+  }
+  for (const run of pins.flatMap((id) => pinnedRun(store, id) ?? [])) note(linksOf(run));
+  return {
+    touchers: [...touches.runs],
+    keys: [...touches.keys],
+    links: [...links.values()],
+    untraced,
+  };
+}
