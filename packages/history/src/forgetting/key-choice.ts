@@ -28,16 +28,23 @@ export interface RunLinks {
   readonly family: readonly InvocationId[];
   /** The run that has started it, or whose failure a trigger has given it. */
   readonly parent: InvocationId | undefined;
+  /** The key whose values a key trigger with `on` has given it, which it need not read. */
+  readonly changedKey: Key | undefined;
 }
 
 /** The start of the value that a failure trigger gives. */
 const TOLD_FAILURE = /\{"invocation":"(?<id>[\w-]+)"/u;
+
+/** The start of the value that a key trigger with `on` gives. */
+const TOLD_CHANGE = /\{"key":(?<key>"(?:[^"\\]|\\.)*"),"cause":/u;
 
 /** Copies the strings, because a slice would keep its whole block in memory. */
 export function linksOf(run: RunRecord): RunLinks {
   const { retryOf, firstRun, handles, handledBy } = run.related ?? {};
   const told =
     run.trigger === undefined ? undefined : TOLD_FAILURE.exec(run.arguments)?.groups?.['id'];
+  const key =
+    run.trigger === undefined ? undefined : TOLD_CHANGE.exec(run.arguments)?.groups?.['key'];
   const parent = run.startedBy ?? told;
   return {
     id: copyOfText(run.id),
@@ -47,6 +54,7 @@ export function linksOf(run: RunRecord): RunLinks {
       id === undefined ? [] : copyOfText(id),
     ),
     parent: parent && copyOfText(parent),
+    changedKey: key && String(JSON.parse(key)),
   };
 }
 

@@ -68,7 +68,9 @@ export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefi
   const wanted = new Set([...touches.runs, ...query.runs]);
   const links = new Map<InvocationId, RunLinks>();
   let untraced = 0;
+  const isChosen = matcherOf(query);
   const note = (one: RunLinks): void => {
+    if (one.changedKey !== undefined && isChosen(one.changedKey)) wanted.add(one.id);
     if (wanted.has(one.id) || one.hasFailed || one.family.length > 0 || one.parent !== undefined)
       links.set(one.id, one);
   };

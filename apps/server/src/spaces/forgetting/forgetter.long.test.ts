@@ -103,6 +103,27 @@ test('a run that has not ended stays without the past of the key, and goes after
   expect(await listed()).toEqual([]);
 });
 
+test('a key trigger gets the last value, and its runs go too', async () => {
+  await using app = await makeTestApp({ history: await historyOf() });
+  const { json, listed } = await shopOf(app);
+  const source =
+    'export default (change, cloud) => cloud.put(change.cause, (change.before ?? "").length)';
+  await json('PUT', 'functions/follow', { source });
+  await json('PUT', 'triggers/follow', {
+    function: 'follow',
+    key: { prefix: 'user:', on: ['write', 'delete'] },
+  });
+  await json('PUT', 'keys/user:ann', { value: ANN });
+  await app.settled();
+  expect(await json('POST', 'forget', { keys: ['user:ann'] })).toEqual({
+    keys: 1,
+    invocations: 2,
+    unfinished: [],
+  });
+  expect(await json('GET', 'keys/delete')).toMatchObject({ value: ANN.length });
+  expect(await listed()).toEqual([]);
+});
+
 test('a forgetting that was interrupted is finished at the next start', async () => {
   const history = await historyOf();
   const first = await makeTestApp({ history });

@@ -4,6 +4,7 @@
  * The keys go first, so that no run can read them after the search for their readers. The runs that this finds
  * are saved before any is erased: a repeated search would miss those whose links are gone.
  */
+import { setTimeout as delay } from 'node:timers/promises';
 import type { ForgetBody, Forgotten } from '@stormglass/contract';
 import {
   type ForgetIntent,
@@ -22,7 +23,7 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
-import { linksOf, type RunHistory, Touches } from '@stormglass/history';
+import { linksOf, matcherOf, type RunHistory, Touches } from '@stormglass/history';
 import { turns } from '@stormglass/node';
 import { type Codec, failureOfRefusal, StoreRefusal } from '@stormglass/runtime';
 import type { Cluster } from '../../adapters/cluster/cluster.ts';
@@ -34,9 +35,15 @@ const KEYS_AT_ONCE = 100;
 /** One message to a storage node names so many runs. */
 const RUNS_AT_ONCE = 20_000;
 
+/** How long the runs of key triggers get to end, and the pause between two looks at them. */
+const TRIGGERED_MS = { max: 10_000, pause: 100 };
+
 type Choice = Pick<ForgetIntent, 'keys' | 'prefixes'>;
 
-interface ForgetterDependencies extends Pick<SpaceControl, 'runs' | 'failureTriggers'> {
+interface ForgetterDependencies extends Pick<
+  SpaceControl,
+  'runs' | 'triggers' | 'failureTriggers'
+> {
   readonly cluster: Cluster;
   readonly history: RunHistory;
   /** False with `HISTORY_MB=0`. */
@@ -47,6 +54,9 @@ const NO_HISTORY = new StoreRefusal({
   type: 'unavailable',
   detail: 'The history cannot be opened, so its runs cannot be forgotten. The log says why.',
 });
+
+const TRIGGERED_LATER =
+  'A key trigger with "on" has yet to run for a deleted key, and gets its last value. Forget again afterwards.';
 
 const untracedText = (count: number): string =>
   `${count.toLocaleString('en')} kept ${count === 1 ? 'run is' : 'runs are'} untraced. If such a run has touched ` +
@@ -103,7 +113,9 @@ export class Forgetter {
     const choice = { keys, prefixes };
     if (!dryRun) await this.#finishSaved();
     const deletedAtMs = dryRun ? Infinity : history.nowMs();
+    const sinceMs = Math.floor(cluster.ports.nowMs());
     const stored = await this.#deleteKeys(choice, dryRun);
+    const areTriggered = dryRun || (await this.#awaitKeyTriggers(stored, sinceMs));
     const found = await this.#findRuns(choice, invocations, deletedAtMs);
     const intent = { ...choice, runs: found.erased, failed: found.failed };
     if (!dryRun) {
@@ -111,6 +123,7 @@ export class Forgetter {
       await this.#erase(intent);
     }
     const warnings = [
+      ...(areTriggered ? [] : [TRIGGERED_LATER]),
       ...(found.untraced > 0 && keys.length + prefixes.length > 0
         ? [untracedText(found.untraced)]
         : []),
@@ -150,6 +163,33 @@ export class Forgetter {
     return stored;
   }
 
+  /**
+   * A key trigger with `on` gets the deleted value, so its runs have to go too. Resolves when they have ended or
+   * wait, or else after a while with whether they all exist.
+   */
+  async #awaitKeyTriggers(deleted: readonly Key[], from: number): Promise<boolean> {
+    const { runs, triggers } = this.#deps;
+    const told = triggers
+      .all()
+      .flatMap(({ name, enabled, key }) =>
+        enabled && key?.on?.includes('delete') === true
+          ? deleted.filter((one) => one.startsWith(key.prefix)).map(() => name)
+          : [],
+      );
+    const [keys, filter] = [new Set(deleted), { targets: [], trigger: [...new Set(told)], from }];
+    for (
+      const untilMs = performance.now() + TRIGGERED_MS.max;
+      told.length > 0;
+      await delay(TRIGGERED_MS.pause)
+    ) {
+      const page = await runs.list(filter, told.length + RUNS_AT_ONCE);
+      const begun = page.runs.filter((run) => keys.has(linksOf(run).changedKey ?? ''));
+      const isOver = begun.filter(({ status }) => status !== 'running').length >= told.length;
+      if (isOver || performance.now() > untilMs) return begun.length >= told.length;
+    }
+    return true;
+  }
+
   async #findRuns(choice: Choice, named: readonly InvocationId[], deletedAtMs: number) {
     const { cluster, history, runs } = this.#deps;
     await Promise.all([cluster.whenLogged(), runs.whenReported()]);
@@ -169,13 +209,15 @@ export class Forgetter {
         one,
       ]),
     );
-    const { erased, unfinished } = closureOf([...touchers, ...named], byId);
+    const isChosen = matcherOf(choice);
+    const told = [...byId.values()].filter(({ changedKey }) => isChosen(changedKey ?? ''));
+    const first = [...touchers, ...named, ...told.map(({ id }) => id)];
+    const { erased, unfinished } = closureOf(first, byId);
     // The survey has left out the runs that only others name, and a call may run on another machine.
     const late = await Promise.all(erased.filter((id) => !byId.has(id)).map((id) => runs.find(id)));
     const more = late.flatMap((run) => (run === undefined ? [] : linksOf(run)));
     for (const one of more) byId.set(one.id, one);
-    const all =
-      more.length === 0 ? { erased, unfinished } : closureOf([...touchers, ...named], byId);
+    const all = more.length === 0 ? { erased, unfinished } : closureOf(first, byId);
     return {
       ...all,
       keys,

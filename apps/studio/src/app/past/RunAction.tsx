@@ -214,10 +214,10 @@ function MoveLink({ page }: { readonly page: RunPage }) {
   const [isOpen, setOpen] = useState(false);
   const { invocation, waits = [], isDraft, onHold } = page.record;
   const isMovable = (waits.length > 0 || onHold === true) && isDraft !== true;
-  if (!useMayChange() || !isMovable || versionsBehind(page) === 0) return null;
+  if (!useShowsActions() || !isMovable || versionsBehind(page) === 0) return null;
   return (
     <div className={styles['links']}>
-      <Button variant="link" onPress={() => setOpen(true)}>
+      <Button variant="link" needs="operate" onPress={() => setOpen(true)}>
         Move to the newest code…
       </Button>
       {isOpen && <MoveDialog runs={{ ids: [invocation] }} onClose={() => setOpen(false)} />}

@@ -12,7 +12,7 @@ import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectTabs } from '../../base/page/SubjectTabs.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { Select } from '../../base/ui/Select.tsx';
-import { useMayChange } from '../../base/backend/use-rights.ts';
+import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { MoveDialog } from '../../base/run/again/MoveDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { AllRuns } from './AllRuns.tsx';
@@ -78,10 +78,12 @@ function MoveButton({ dag }: { readonly dag: string }) {
   const { value } = useRequest(['waiting runs', dag], () =>
     listInvocations(backend, { dag, status: 'suspended', limit: 1 }),
   );
-  if (!useMayChange() || (value?.invocations.length ?? 0) === 0) return null;
+  if (!useShowsActions() || (value?.invocations.length ?? 0) === 0) return null;
   return (
     <>
-      <Button onPress={() => setOpen(true)}>Move to new code…</Button>
+      <Button needs="operate" onPress={() => setOpen(true)}>
+        Move to new code…
+      </Button>
       {isOpen && <MoveDialog runs={{ dag }} onClose={() => setOpen(false)} />}
     </>
   );
