@@ -143,6 +143,8 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const key of ['a', 'a/b']) {
     await sdk.putKey(client, key, 1);
     await sdk.lookUpKeys(client, [{ key }]);
+    await sdk.summarizeKeys(client, [key]);
+    await sdk.listKeyPrefixes(client);
     await sdk.putIndex(client, 'by-value', { prefix: key, fields: ['$value'] });
     await sdk.getIndex(client, 'by-value');
     await sdk.listIndexes(client);

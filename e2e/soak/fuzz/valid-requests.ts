@@ -208,6 +208,7 @@ export class ValidRequests {
       'PUT /indexes/{name}': { prefix: 'kept', fields: ['a.b', '$value'] },
       'POST /query': { prefix: 'k', where: { $key: { gte: 'kept' } }, order: 'desc', limit: 2 },
       'POST /count': { prefix: 'k', where: { $key: { lt: 'l' } }, limit: 2 },
+      'POST /key-summaries': { keys: ['kept', 'absent'] },
       'POST /key-lookups': { keys: [{ key: 'kept' }, { key: 'kept', etag: 'replaced' }] },
       'POST /examples/{id}/install': { restoreKeys: true },
       'POST /sign-in': { secret: 'secret', name: 'Kim' },

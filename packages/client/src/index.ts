@@ -114,8 +114,10 @@ export {
   getKey,
   getKeyHistory,
   type KeyQuery,
+  listKeyPrefixes,
   listKeys,
   putKey,
+  summarizeKeys,
 } from './routes/keys.ts';
 export { listDeleted, type OfDeleted } from './routes/deleted.ts';
 export { deleteKeyReplicas, getKeyReplicas, putKeyReplicas } from './routes/key-replicas.ts';

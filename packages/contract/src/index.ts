@@ -342,6 +342,7 @@ export {
 export { groupNodeOf, type RunGroup, type RunGroupList, runGroupList } from './http/run-groups.ts';
 export { argumentsLine } from './values/arguments-line.ts';
 export {
+  COUNTED_VERSIONS_MAX,
   keyBody,
   keyDetail,
   type KeyDetail,
@@ -349,7 +350,12 @@ export {
   type KeyHistory,
   keyList,
   type KeyPage,
+  keyPrefixes,
+  type KeyPrefixes,
   type KeyRead,
+  keySummaries,
+  keySummariesBody,
+  type KeySummary,
   type KeyVersion,
   type KeyWrite,
   keyWritten,

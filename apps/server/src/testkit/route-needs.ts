@@ -4,7 +4,7 @@
 import type { AccessRole } from '@stormglass/contract';
 
 const IN_SPACE =
-  '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|holds|deleted|invocations|keys?|key-lookups|key-replicas|usage|indexes|examples|outbound-hosts|secrets|copies|bundles?|cluster$|cluster/workers/x/cache)';
+  '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|holds|deleted|invocations|keys?|key-prefixes|key-lookups|key-summaries|key-replicas|usage|indexes|examples|outbound-hosts|secrets|copies|bundles?|cluster$|cluster/workers/x/cache)';
 
 /** The first match counts. A route that matches nothing is the owner's. */
 const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
@@ -24,7 +24,7 @@ const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   ['GET /invocations/x/responses/', 'edit'],
   ['GET /spaces/class/invocations/x/responses/', 'present'],
   [`GET (/spaces/class)?/${IN_SPACE}`, 'follow'],
-  ['POST (/spaces/class)?/(key-lookups|query|count)$', 'follow'],
+  ['POST (/spaces/class)?/(key-lookups|key-summaries|query|count)$', 'follow'],
   [`\\w+ /${IN_SPACE}`, 'edit'],
   ['\\w+ /(spaces/class|invitations|people|lead|questions|lessons)', 'present'],
   ['GET /class$', 'present'],

@@ -7,6 +7,10 @@ import {
   keyHistory,
   keyList,
   type KeyPage,
+  keyPrefixes,
+  type KeyPrefixes,
+  keySummaries,
+  type KeySummary,
   type KeyWritten,
   keyWritten,
 } from '@stormglass/contract';
@@ -52,6 +56,25 @@ export const listKeys = (
   options?: RequestOptions,
 ): Promise<ApiResult<KeyPage>> =>
   client.request('GET', `/api/v1/keys${queryText(query)}`, { ...options, schema: keyList });
+
+/** The beginnings of the keys, up to their first `:` or `/`. */
+export const listKeyPrefixes = (
+  client: Client,
+  options?: RequestOptions,
+): Promise<ApiResult<KeyPrefixes>> =>
+  client.request('GET', '/api/v1/key-prefixes', { ...options, schema: keyPrefixes });
+
+/** Up to 100 keys as `listKeys` has them, with small values and the number of kept versions. */
+export const summarizeKeys = (
+  client: Client,
+  keys: readonly string[],
+  options?: RequestOptions,
+): Promise<ApiResult<{ readonly keys: readonly KeySummary[] }>> =>
+  client.request('POST', '/api/v1/key-summaries', {
+    ...options,
+    schema: keySummaries,
+    body: { keys },
+  });
 
 /** Fails with `key-not-found` if the key is absent. With `replica`, the value may be 100 ms old. */
 export const getKey = (

@@ -1,7 +1,7 @@
 /**
  * Bodies of `/api/v1/keys` (docs/http.md).
  */
-import { TTL_MS_MAX } from '@stormglass/core';
+import { isKey, KEY_LENGTH_MAX, TTL_MS_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import { siblingPreview } from '../events/value-preview.ts';
 import { expiresAt } from '../values/expiry.ts';
@@ -62,6 +62,34 @@ export const keyList = z.object({
   cursor: z.string().optional(),
 });
 export type KeyPage = z.infer<typeof keyList>;
+
+/** A count of versions stops here. */
+export const COUNTED_VERSIONS_MAX = 100;
+
+export const keySummariesBody = z.strictObject({
+  keys: z.array(z.string().max(KEY_LENGTH_MAX).refine(isKey, 'expected a key')).max(100),
+});
+
+const keySummary = keyList.shape.keys.element.extend({
+  /** Absent if the key has more than 16 KB. */
+  value: z.unknown().optional(),
+  /** The versions that the history has, at most 100. Absent if it is off, or had no time to count. */
+  versions: z.number().optional(),
+});
+export type KeySummary = z.infer<typeof keySummary>;
+
+/** In the order of the request, without the keys that are absent. */
+export const keySummaries = z.object({ keys: z.array(keySummary) });
+
+export const keyPrefixes = z.object({
+  /** In order, each up to the first `:` or `/` of its keys. Only a small one has the number of its `keys`. */
+  prefixes: z.array(z.object({ prefix: z.string(), keys: z.number().optional() })),
+  /** The keys that have neither. */
+  others: z.number(),
+  /** The search has ended early, so there may be further prefixes and other keys. */
+  incomplete: z.boolean().optional(),
+});
+export type KeyPrefixes = z.infer<typeof keyPrefixes>;
 
 /** Locates an event in a run. Names are current ones, and absent if the history has dropped the run. */
 const moment = {

@@ -65,7 +65,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A DAG's warning may have `plain` and `isOfEdges`, and its layout the marks that are intended.
  *     A function may have `hashes`, `blobs` and `keepWarm`.
  *     Indexes; `keys.queried`; `commit.refused` may say `isPhantom`.
- *     A key trigger may have `on`.
+ *     A key trigger may have `on`. Summaries and prefixes of keys.
  *     Named tokens: `tokenRole` of a person, and `actor` of a version, a resume and a run.
  *     Exclusive projects, the usage of a prefix, and forgetting.
  */

@@ -66,7 +66,8 @@ export function encodeField(value: unknown): string {
   return `${TAGS.string}${value.slice(0, INDEXED_LENGTH_MAX).replaceAll(ESCAPED, escaped)}\0`;
 }
 
-function fieldOf(value: unknown, field: string): unknown {
+/** The part of a decoded value that a field of an index names; `null` if it is missing. */
+export function fieldOf(value: unknown, field: string): unknown {
   if (field === VALUE_FIELD) return value;
   let found = value;
   for (const name of field.split('.')) {

@@ -130,6 +130,8 @@ export function makeHistoryService(settings: HistorySettings) {
     marks: (runs: readonly MarkedRun[]) => search(({ marksOfRuns }) => marksOfRuns(store, runs)),
     keyVersions: (query: KeyVersionsQuery) =>
       search(({ readKeyVersions }) => readKeyVersions(store, query)),
+    versionCounts: (keys: readonly string[]) =>
+      search(({ countKeyVersions }) => countKeyVersions(store, keys)),
     trace: (run: Pick<RunRecord, 'id' | 'firstBlock'>, withKeys: boolean) =>
       searchTrace(run, withKeys, (trace, { textOfTrace }) => {
         const text = textOfTrace(trace, withKeys);

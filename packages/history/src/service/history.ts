@@ -301,6 +301,7 @@ export class RunHistory implements HistoryPort {
         | 'failures'
         | 'find'
         | 'keyVersions'
+        | 'versionCounts'
         | 'known'
         | 'latest'
         | 'list'

@@ -2,26 +2,21 @@
  * `/api/v1/keys`. A key may contain any characters, slashes included, percent-encoded or not.
  */
 import {
-  expiryFactsOf,
   keyBody,
   keyDetail,
   keyHistory,
   keyList,
+  type KeySummary,
   keyWritten,
-  siblingCountOf,
   toVersionVector,
   toVersionVectors,
-  valuePreviewOf,
 } from '@stormglass/contract';
-import { mapInSlices } from '@stormglass/control';
 import {
   type Capsule,
   containing,
   dependenciesOf,
-  encodedBytes,
   etagOf,
   fail,
-  hasValue,
   isKey,
   type Key,
   KEY_LENGTH_MAX,
@@ -32,8 +27,7 @@ import {
   valueExpiryMs,
   versionOf,
 } from '@stormglass/core';
-import { turns } from '@stormglass/node';
-import { failureOfRefusal, type KeyWrite, skipDamaged } from '@stormglass/runtime';
+import { failureOfRefusal, type KeyWrite } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Cluster } from '../../adapters/cluster/cluster.ts';
 import {
@@ -70,12 +64,13 @@ import { problemFor } from '../../http/problem-document.ts';
 import { valueInSlices } from '../../http/value-in-slices.ts';
 import { historyOfKey } from './key-history.ts';
 import { withKeyInQuery } from './key-in-query.ts';
+import { prefixesRoute } from './key-prefixes.ts';
+import { summariesOf, summariesRoute } from './key-summaries.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Keys';
 const path = '/api/v1/keys/{key...}';
 const SEARCH_MS_MAX = 500;
-const READ_AT_ONCE = { first: 8, max: 128, bytes: 8 * 1024 * 1024 };
 
 const ONCE =
   'With `Idempotency-Key` the same request, sent again within 24 hours, writes once and is answered ' +
@@ -182,36 +177,6 @@ export function checkKey(key: Key): HttpAnswer | undefined {
   const message = `A key has 1 to ${KEY_LENGTH_MAX} well-formed characters, this one has ${key.length}.`;
   const errors = [{ field: '/key', message }];
   return refuse(problemFor('invalid-request', `${message} Use a shorter one.`, { errors }));
-}
-
-const summaryOf = ([key, capsule]: readonly [Key, Capsule]) => ({
-  key,
-  version: toVersionVector(versionOf(capsule)),
-  kind: capsule.kind,
-  etag: etagOf(capsule),
-  bytes: encodedBytes(capsule),
-  siblings: siblingCountOf(capsule),
-  preview: valuePreviewOf(capsule),
-  ...expiryFactsOf(capsule),
-});
-type KeySummary = ReturnType<typeof summaryOf>;
-
-/** Leaves out keys that have gone meanwhile, or are damaged. Few large values are in memory together. */
-async function summariesOf({ gateway }: Cluster, keys: readonly Key[]): Promise<KeySummary[]> {
-  const summaries: KeySummary[] = [];
-  for (let [at, count] = [0, READ_AT_ONCE.first]; at < keys.length;) {
-    const reads = keys.slice(at, at + count).map(async (key) => {
-      const capsule = await gateway.get(key).catch(skipDamaged);
-      return capsule !== undefined && hasValue(capsule) ? [[key, capsule] as const] : [];
-    });
-    const read = await mapInSlices(turns, (await Promise.all(reads)).flat(), summaryOf);
-    summaries.push(...read);
-    at += count;
-    const bytes = read.reduce((sum, one) => sum + one.bytes, 1);
-    const fitting = Math.ceil((count * READ_AT_ONCE.bytes) / bytes);
-    count = Math.min(fitting, 4 * count, READ_AT_ONCE.max);
-  }
-  return summaries;
 }
 
 function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
@@ -369,5 +334,12 @@ export function keyRoutes(context: ServerContext): readonly Endpoint[] {
       },
     }),
   ];
-  return [listRoute(context), ...readRoutes(context), ...writes, ...writes.map(withKeyInQuery)];
+  return [
+    listRoute(context),
+    prefixesRoute(context),
+    summariesRoute(context),
+    ...readRoutes(context),
+    ...writes,
+    ...writes.map(withKeyInQuery),
+  ];
 }

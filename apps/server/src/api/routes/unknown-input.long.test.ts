@@ -5,7 +5,7 @@ import type { OpenApiDocument } from '../../http/openapi-document.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 
 const FILTERED = /^GET .*\/(?:invocations|latest|groups|keys|cache|v1\/bundle|team\/bundle)$/u;
-const READ = /^GET |\/(?:key-lookups|query|count)$/u;
+const READ = /^GET |\/(?:key-lookups|key-summaries|query|count)$/u;
 
 test('writes and lists with filters refuse an unknown parameter, in every space, as OpenAPI says', async () => {
   await using server = await makeTestApp();

@@ -1,8 +1,7 @@
-/** Keys with their values and the origin of their versions, as the store or a cache holds them. */
+/** Keys with their values and the origin of their versions, as a cache holds them. */
 import type { VersionVector } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { clockWords, originText } from '../clock-glyph/clock-entries.ts';
-import { bytesText } from '../text/format-amount.ts';
 import { LinkedRow } from './LinkedRow.tsx';
 import styles from './Page.module.css';
 
@@ -14,18 +13,14 @@ interface KeyRow {
   readonly siblings?: number | undefined;
   /** `undefined` for a key that a cache knows to be absent. */
   readonly version: VersionVector | undefined;
-  readonly kind?: string | undefined;
-  readonly bytes?: number | undefined;
 }
 
 interface KeyTableProps {
   readonly label: string;
   readonly rows: readonly KeyRow[];
-  /** Adds the columns for kind and size, where there is room. */
-  readonly hasDetails?: boolean;
 }
 
-export function KeyTable({ label, rows, hasDetails = false }: KeyTableProps) {
+export function KeyTable({ label, rows }: KeyTableProps) {
   return (
     <div className={styles['card']}>
       <table className={`${styles['table'] ?? ''} ${styles['keys'] ?? ''}`} aria-label={label}>
@@ -34,18 +29,10 @@ export function KeyTable({ label, rows, hasDetails = false }: KeyTableProps) {
             <th style={{ width: '34%' }}>Key</th>
             <th>Value</th>
             <th style={{ width: '26%' }}>Written</th>
-            {hasDetails && (
-              <>
-                <th style={{ width: 84 }}>Kind</th>
-                <th style={{ width: 92 }} data-number>
-                  Size
-                </th>
-              </>
-            )}
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ key, href, preview = '', siblings = 1, version, kind, bytes = 0 }) => (
+          {rows.map(({ key, href, preview = '', siblings = 1, version }) => (
             <LinkedRow key={key} href={href}>
               <td title={key}>
                 <Link href={href}>
@@ -67,12 +54,6 @@ export function KeyTable({ label, rows, hasDetails = false }: KeyTableProps) {
               <td className={styles['quiet']} title={version && clockWords(version)}>
                 {version && originText(version)}
               </td>
-              {hasDetails && (
-                <>
-                  <td className={styles['quiet']}>{kind}</td>
-                  <td data-number>{bytesText(bytes)}</td>
-                </>
-              )}
             </LinkedRow>
           ))}
         </tbody>

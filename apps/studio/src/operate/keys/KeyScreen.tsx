@@ -1,12 +1,12 @@
 /** The page of one key: its value, the table of its versions, the chosen one, and where it is held. */
-import { type ApiResult, getKey, getKeyHistory } from '@stormglass/client';
-import type { KeyDetail, KeyVersion } from '@stormglass/contract';
+import { getKeyHistory } from '@stormglass/client';
+import type { KeyVersion } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { usePathname } from 'wouter/use-browser-location';
-import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { POLL_INTERVAL_MS } from '../../base/backend/queries.ts';
 import { CounterShares } from '../../base/clock-glyph/CounterShares.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
@@ -24,6 +24,7 @@ import { KeyActions } from './KeyActions.tsx';
 import { KeyNow } from './KeyNow.tsx';
 import { KeyHolders, KeyVersions } from './KeyVersions.tsx';
 import { Replicas } from './Replicas.tsx';
+import { useKey } from './use-key.ts';
 import { VersionCard } from './VersionCard.tsx';
 import page from '../../base/page/Page.module.css';
 import styles from './Keys.module.css';
@@ -39,25 +40,11 @@ const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stal
 const identityOf = ({ etag, expired, at }: KeyVersion): string =>
   expired === true ? `${etag} ${at}` : etag;
 
-/** Like `getKey`, but an absent key is a result rather than a problem. */
-async function findKey(
-  backend: Backend,
-  key: Key,
-): Promise<ApiResult<{ readonly detail?: KeyDetail }>> {
-  const response = await getKey(backend, key);
-  if (response.ok) return { ok: true, value: { detail: response.value } };
-  return response.problem.type === 'key-not-found' ? { ok: true, value: {} } : response;
-}
-
 function KeyPage({ name }: { readonly name: Key }) {
   const backend = useBackend();
   const [isUnfolded, setUnfolded] = useState(false);
   const { version, run, stale } = useAddressQuery();
-  const { value: now, problem } = useRequest(
-    ['key', name],
-    () => findKey(backend, name),
-    POLL_INTERVAL_MS,
-  );
+  const { value: now, problem } = useKey(name, POLL_INTERVAL_MS);
   const { rows, newest, newer, paging } = useSteadyList(
     ['key history', name],
     (cursor) => getKeyHistory(backend, name, { cursor }),
