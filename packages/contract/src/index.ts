@@ -546,3 +546,11 @@ export {
   type WaitConsequence,
 } from './http/waits.ts';
 export { missingEvents } from './http/missing-events.ts';
+export {
+  factsOfQueried,
+  isRowOf,
+  isScan,
+  positionsOfRange,
+  prefixOfQueried,
+  type QueryFacts,
+} from './events/query-facts.ts';

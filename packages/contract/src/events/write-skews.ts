@@ -5,13 +5,14 @@
 import { compareTexts } from '@stormglass/core';
 import { coversVersion } from '../values/version-vector.ts';
 import { committedWriteOf, eventsOnPathTo, isRepeatedMerge } from './committed-write.ts';
+import { factsOfQueried, isRowOf, prefixOfQueried } from './query-facts.ts';
 import type { EventRecord } from './runtime-event.ts';
 
 type Of<Kind> = Extract<EventRecord, { kind: Kind }>;
 type Listed = Of<'keys.listed'>;
-type Read = Of<'cache.read'> | Listed;
+type Read = Of<'cache.read'> | Listed | Of<'keys.queried'>;
 
-/** A committed write, with the reads and lists that led to it. */
+/** A committed write, with the reads, lists and queries that led to it. */
 export interface RestingWrite {
   readonly merged: Of<'storage.merged'>;
   readonly reads: readonly Read[];
@@ -25,6 +26,29 @@ function listCovers(
   const isWhole = count === keys.length && count < limit;
   const isOnPage = isWhole || compareTexts(key, keys.at(-1) ?? '') <= 0;
   return key.startsWith(prefix) && compareTexts(key, after) > 0 && isOnPage;
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Whether the trace shows that the write has moved its key into the query's range, or out of it. */
+function changesRows(query: Of<'keys.queried'>, merged: RestingWrite['merged']): boolean {
+  const { key, before, siblings, preview = '' } = merged;
+  const prefix = prefixOfQueried(query);
+  const facts = key.startsWith(prefix) ? factsOfQueried(query) : undefined;
+  if (facts === undefined) return false;
+  // A long value is known only in part.
+  if (siblings !== 0 && facts.fields.length > 0 && !isJson(preview)) return false;
+  const wasRow = query.keys.includes(key);
+  const isKnown = wasRow || before === undefined || query.count === query.keys.length;
+  const isRow = siblings !== 0 && isRowOf(facts, prefix, key, preview);
+  return isKnown && isRow !== wasRow && facts.isCapped !== true;
 }
 
 /** @param events the accesses, triggers, drops and merges of a run that succeeded, in the log's order */
@@ -47,13 +71,14 @@ export function restingWritesOf(events: readonly EventRecord[]): readonly Restin
       );
     // A run may also write first, then list, and fail if it is not alone.
     const lists = events
-      .filter((one) => one.kind === 'keys.listed')
+      .filter((one) => one.kind === 'keys.listed' || one.kind === 'keys.queried')
       .filter(({ attempt, at }) => attempt === write.attempt && at <= merged.at);
     return { merged, reads: [...gets, ...lists].toSorted((a, b) => a.seq - b.seq) };
   });
 }
 
 function misses(read: Read, { key, at, incoming, before = {}, siblings }: RestingWrite['merged']) {
+  if (read.kind === 'keys.queried') return at > read.at;
   if (read.kind === 'keys.listed')
     return at > read.at && read.keys.includes(key) === (siblings === 0);
   if (coversVersion(read.version, incoming)) return false;
@@ -65,9 +90,10 @@ function misses(read: Read, { key, at, incoming, before = {}, siblings }: Restin
 
 /** The last read behind `write` that tells of the other's key, if it missed the other. */
 function missingRead(write: RestingWrite, { merged }: RestingWrite): Read | undefined {
-  const read = write.reads.findLast((one) =>
-    one.kind === 'keys.listed' ? listCovers(one, merged.key) : one.key === merged.key,
-  );
+  const read = write.reads.findLast((one) => {
+    if (one.kind === 'keys.queried') return merged.at > one.at && changesRows(one, merged);
+    return one.kind === 'keys.listed' ? listCovers(one, merged.key) : one.key === merged.key;
+  });
   return read !== undefined && misses(read, merged) ? read : undefined;
 }
 
@@ -85,7 +111,12 @@ export function writeSkewBetween(
       const second = first && missingRead(theirs, own);
       if (first === undefined || second === undefined) return [];
       const keys = [theirs.merged.key, own.merged.key] as const;
-      const areGets = first.kind === 'cache.read' && second.kind === 'cache.read';
+      // A query reads its rows, so two runs that both change one of them have lost an update.
+      const isRead = ({ reads }: RestingWrite, read: Read): boolean =>
+        read.kind === 'keys.queried'
+          ? reads.some((get) => get.kind === 'cache.read' && get.key === keys[0])
+          : read.kind === 'cache.read';
+      const areGets = isRead(own, first) && isRead(theirs, second);
       return { keys, isOfOneKey: areGets && keys[0] === keys[1] };
     }),
   );

@@ -3,6 +3,7 @@
  * Lab all have this shape (docs/lab.md).
  */
 import * as z from 'zod';
+import { indexBody } from '../http/queries.ts';
 import { capsuleKinds, allLevels, isKey } from '@stormglass/core';
 import { dagBody } from '../http/dags.ts';
 import { functionArtifact, functionBody } from '../http/functions.ts';
@@ -113,6 +114,8 @@ export const experiment = z.object({
   level: level.default('causal'),
   /** The contents of storage before the first step. */
   data: z.array(labEntry).default([]),
+  /** The indexes of `cloud.query` and `cloud.count`. They are ready before the first step. */
+  indexes: z.array(indexBody.omit({ status: true }).extend({ name })).optional(),
   /**
    * Worker → the contents of its cache: a key as in `data`, or an older state with its update under way.
    * Naming any worker fixes all caches, so `{"w1": []}` keeps them empty. Otherwise a search varies them.

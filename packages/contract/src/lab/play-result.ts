@@ -3,6 +3,7 @@
  * that runs users' code.
  */
 import * as z from 'zod';
+import { queryFacts } from '../events/query-facts.ts';
 import { capsuleKinds, allLevels } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
 import { openWait } from '../values/open-wait.ts';
@@ -62,12 +63,17 @@ export const labAccess = z.object({
 });
 export type LabAccess = z.infer<typeof labAccess>;
 
-/** A `cloud.list`, as a read whose `key` is the prefix and whose `value` has the names that it found. */
+/**
+ * A `cloud.list`, `query` or `count`, as a read whose `key` is the prefix and whose `value` has the names that it
+ * found. A count has none, and a query's rows are accesses too.
+ */
 const labList = labAccess.extend({
   operation: z.literal('list'),
   value: z.array(z.string()),
   after: z.string().optional(),
   limit: z.number(),
+  /** Absent for a `cloud.list`. With it, `after` and `limit` say nothing of the range. */
+  query: queryFacts.optional(),
   /** The number of accesses that came before it. */
   position: z.number(),
 });

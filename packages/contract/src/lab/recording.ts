@@ -38,6 +38,7 @@ const callKinds = [
   'cache.read',
   'cache.write',
   'keys.listed',
+  'keys.queried',
   'message.sent',
   'message.received',
   'fetch.finished',

@@ -2,6 +2,7 @@
  * The options and the outcome of a search for a way that breaks a rule (docs/lab.md#search).
  */
 import * as z from 'zod';
+import { queryFacts } from '../events/query-facts.ts';
 import { allLevels } from '@stormglass/core';
 import { type Experiment, grain, labSetup } from './experiment.ts';
 import { blindSpot, labAccess, labStep } from './play-result.ts';
@@ -26,7 +27,10 @@ const witness = z.object({
   anomaly: z.string().optional(),
   access: labAccess
     .pick({ run: true, node: true, step: true })
-    .extend({ operation: z.enum([...labAccess.shape.operation.options, 'list']) })
+    .extend({
+      operation: z.enum([...labAccess.shape.operation.options, 'list']),
+      query: queryFacts.optional(),
+    })
     .optional(),
 });
 export type Witness = z.infer<typeof witness>;

@@ -45,6 +45,7 @@ function trackOf({ record }: Moment): string | undefined {
     case 'cache.read':
     case 'cache.write':
     case 'keys.listed':
+    case 'keys.queried':
     case 'message.sent':
     case 'message.received':
     case 'fetch.finished':

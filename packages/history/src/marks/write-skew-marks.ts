@@ -4,6 +4,7 @@
  */
 import {
   type EventKind,
+  prefixOfQueried,
   type RestingWrite,
   restingWritesOf,
   type RunMarks,
@@ -41,6 +42,7 @@ const ACCESSES_MAX = 200;
 const FOOTPRINT_KINDS: ReadonlySet<string> = new Set<EventKind>([
   'cache.read',
   'keys.listed',
+  'keys.queried',
   'storage.merged',
   'invocation.finished',
 ]);
@@ -48,6 +50,7 @@ const ACCESS_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'cache.read',
   'cache.write',
   'keys.listed',
+  'keys.queried',
   'storage.merged',
   'function.triggered',
   'function.finished',
@@ -78,9 +81,12 @@ function footprintOf(run: LocatedRun['run'], events: readonly StoredEvent[]): Fo
   const {
     'cache.read': reads = [],
     'keys.listed': lists = [],
+    'keys.queried': queries = [],
     'storage.merged': merges = [],
   } = Object.groupBy(events, ({ kind }) => kind);
-  const first = events.find(({ kind }) => kind === 'cache.read' || kind === 'keys.listed');
+  const first = events.find(
+    ({ kind }) => kind === 'cache.read' || kind === 'keys.listed' || kind === 'keys.queried',
+  );
   const last = merges.at(-1);
   if (first === undefined || last === undefined || events.length > ACCESSES_MAX) return [];
   const keysOf = (some: readonly StoredEvent[]) => some.map(keyTextOf).map(copyOfText);
@@ -88,8 +94,9 @@ function footprintOf(run: LocatedRun['run'], events: readonly StoredEvent[]): Fo
     {
       run: { id: copyOfText(run.id), firstBlock: run.firstBlock, startedAtMs: run.startedAtMs },
       reads: new Set(keysOf(reads)),
-      prefixes: lists.flatMap(({ record }) => {
+      prefixes: [...lists, ...queries].flatMap(({ record }) => {
         const list = record();
+        if (list.kind === 'keys.queried') return JSON.stringify(prefixOfQueried(list)).slice(0, -1);
         return list.kind === 'keys.listed' ? JSON.stringify(list.prefix).slice(0, -1) : [];
       }),
       writes: keysOf(merges),

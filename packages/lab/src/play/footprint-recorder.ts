@@ -10,6 +10,7 @@ import {
   versionOf,
   hasSeen,
   isCausal,
+  isRangeName,
   type Key,
   levelTraits,
   ordersAcrossKeys,
@@ -19,7 +20,7 @@ import {
 import { keysOfGet, type MessageOf } from '@stormglass/runtime';
 import { type Envelope, updatesIn } from '@stormglass/simulator';
 import { Footprint } from './footprint.ts';
-import { type GatedCall, isMail, isRead } from './gated-call.ts';
+import { type GatedCall, isMail, isRead, isScan } from './gated-call.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
 
@@ -116,8 +117,10 @@ export class FootprintRecorder {
       if (isRead(next.operation)) this.#used.push([worker, key, run]);
     }
     // The attempt's first access takes a snapshot of the cut.
-    const takesSnapshot = levelTraits[run.plan.level].readsFormCut && next.keys.length > 0;
-    if (takesSnapshot && !this.#followsUse(call, worker))
+    const readsKeys = next.keys.length > 0 || isScan(next.operation);
+    const takesSnapshot = levelTraits[run.plan.level].readsFormCut && readsKeys;
+    // A scan may read no row, so it does not count as a use that later ones follow.
+    if (takesSnapshot && (isScan(next.operation) || !this.#followsUse(call, worker)))
       this.#footprint.add(`cut ${worker}`, 'read');
   }
 
@@ -152,7 +155,8 @@ export class FootprintRecorder {
         this.#footprint.add('store', 'read');
         break;
       case 'storage.validate':
-        for (const key of message.reads.keys()) this.#footprint.add(`stored ${key}`, 'read');
+        for (const name of message.reads.keys())
+          this.#footprint.add(isRangeName(name) ? 'store' : `stored ${name}`, 'read');
         break;
       case 'storage.lock':
       case 'storage.unlock':

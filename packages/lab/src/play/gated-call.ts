@@ -27,6 +27,9 @@ type Operation = NodeMove['operation'];
 
 export const isRead = (operation: Operation): boolean =>
   operation === 'get' || operation === 'all' || operation === 'argument';
+/** Whether the step reads a range of keys, which any commit may change. */
+export const isScan = (operation: Operation): boolean =>
+  operation === 'list' || operation === 'query' || operation === 'count';
 export const isMail = (operation: Operation): boolean =>
   cloudRequests.some((one) => one.isMail && one.step === operation);
 export const isEnd = (operation: Operation): boolean =>
@@ -180,6 +183,7 @@ export class GatedCall {
     const keys = 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
     const action = (): void => {
       if (operation === 'get' || operation === 'all') this.reading = operation;
+      else if (isScan(operation)) this.reading = 'get';
       this.unanswered.add(request);
       send();
     };

@@ -38,6 +38,7 @@ export class OutsideClient {
   /** Fills storage and caches. Returns the updates that are under way to caches with an older state. */
   async load(): Promise<Envelope[]> {
     const { stored, cached } = this.#program.data;
+    await this.#createIndexes();
     const failure = await this.#join([...stored], false);
     if (failure !== undefined) throw new Error(`The data cannot be stored: ${failure.detail}`);
     const updates: Envelope[] = [];
@@ -94,6 +95,17 @@ export class OutsideClient {
   isCached(worker: WorkerId, key: Key, capsule: Capsule): boolean {
     const held = this.#cluster.cached(worker, key) ?? 'absent';
     return held !== 'absent' && covers(versionOf(held), versionOf(capsule));
+  }
+
+  /** Call while storage is empty, so that there is nothing to build. */
+  async #createIndexes(): Promise<void> {
+    const { indexes } = this.#program;
+    if (indexes.length === 0) return;
+    const creating = this.#cluster.client.indexes.create(indexes);
+    this.#time.turns.notePromise();
+    await this.#time.settle();
+    const created = await creating;
+    if (!created.ok) throw new Error(`The indexes cannot be made: ${created.failure.detail}`);
   }
 
   async #join(all: readonly [Key, Capsule][], trace: boolean): Promise<Failure | undefined> {

@@ -71,6 +71,7 @@ export interface Program extends Definitions {
   readonly replicas: ReadonlyMap<Key, number>;
   readonly runs: readonly RunPlan[];
   readonly data: InitialData;
+  readonly indexes: NonNullable<Experiment['indexes']>;
   readonly stamps: Experiment['stamps'];
   /** Whether a call may be skipped, retried or nested. */
   readonly hasFlows: boolean;
@@ -160,6 +161,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     splitsUpdates: experiment.setup?.splitsUpdates ?? false,
     ...storageOf(experiment),
     runs: runs.map((run, index) => planRun(run, index, experiment, { functions, dags }, handlers)),
+    indexes: experiment.indexes ?? [],
     data: initialDataOf({ ...experiment, caches: cachesOf(experiment) }),
   };
 }

@@ -17,6 +17,7 @@ import {
   type EncodedValue,
   isDeleted,
   type Key,
+  type NamedIndex,
   segmentOfId,
   siblingsOf,
   valueFor,
@@ -34,6 +35,7 @@ import type {
 import type { Envelope } from '@stormglass/simulator';
 import type { Calls } from './ancestors.ts';
 import { type GatedCall, isRead } from './gated-call.ts';
+import { listOfQuery } from './query-list.ts';
 import type { Run } from './run.ts';
 
 interface OpenRequest {
@@ -92,6 +94,7 @@ export class Recorder {
   isTraced = false;
   /** The number of the step under way. */
   step = 0;
+  readonly #indexes: readonly NamedIndex[];
   readonly #requests = new Map<string, OpenRequest>();
   /** The newest record of each node's reads and writes of each key. */
   readonly #seqs = new Map<string, number>();
@@ -99,7 +102,12 @@ export class Recorder {
   readonly #keys = new WeakMap<ReadonlyMap<Key, Capsule>, LabKey[]>();
 
   /** @param onFlowEvent gets the events that steer a flow, whether they are recorded or not */
-  constructor(clock: Clock, onFlowEvent: ((event: RuntimeEvent) => void) | undefined) {
+  constructor(
+    clock: Clock,
+    indexes: readonly NamedIndex[],
+    onFlowEvent: ((event: RuntimeEvent) => void) | undefined,
+  ) {
+    this.#indexes = indexes;
     const isFollowed = (kind: EventKind): boolean =>
       onFlowEvent !== undefined && FLOW_KINDS.has(kind);
     this.sink = {
@@ -142,7 +150,8 @@ export class Recorder {
     if (spot !== undefined) this.addBlindSpot(spot);
     if (request.type === 'commit' && reply.status === 'done') this.#onCommit(call.run);
     if (request.type === 'flush') this.onCommitted(call.run, call.run.nodeAndAncestors(call.node));
-    if (request.type !== 'list' || reply.status !== 'values') return;
+    const found = reply.status === 'values' ? this.#listOf(request, reply.values) : undefined;
+    if (found === undefined) return;
     const { run, attempt, node, worker } = call;
     const list: LabList = {
       step: this.step,
@@ -152,12 +161,9 @@ export class Recorder {
       node,
       worker,
       operation: 'list',
-      key: request.prefix,
-      value: reply.values.map((name) => String(this.#decode(name))),
+      ...found,
       siblings: [],
       version: {},
-      after: request.after,
-      limit: request.limit,
       position: this.accesses.length,
     };
     this.besidesAccesses = { ...this.besidesAccesses, lists: [...lists, list] };
@@ -187,6 +193,14 @@ export class Recorder {
       if (isOwn && !isRead(access.operation) && access.isDropped !== true)
         this.accesses[index] = { flushedStep: this.step, ...access };
     }
+  }
+
+  #listOf(request: CloudRequest, values: readonly (EncodedValue | undefined)[]) {
+    if (request.type === 'query' || request.type === 'count')
+      return listOfQuery(request, values[0] ?? '', this.#indexes);
+    if (request.type !== 'list') return undefined;
+    const { prefix: key, after, limit } = request;
+    return { key, value: values.map((name) => String(this.#decode(name))), after, limit };
   }
 
   #onCommit(run: Run): void {

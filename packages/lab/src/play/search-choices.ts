@@ -13,7 +13,7 @@ import {
   waitChoices,
   writeChoices,
 } from './choices.ts';
-import type { GatedCall } from './gated-call.ts';
+import { type GatedCall, isScan } from './gated-call.ts';
 import type { Stage } from './stage.ts';
 
 /** A call that has slept this often is taken to poll, and wakes only when nothing else can happen. */
@@ -131,8 +131,8 @@ function forcedInLastRun(
   if (!isLast || run.upstreamOf(node).length < 2) return undefined;
   // Its callees run beside it.
   if (stage.calls().length > 1) return undefined;
-  // Any key may change what a list finds.
-  if (next.operation === 'list') return undefined;
+  // Any key may change what a list or a query finds.
+  if (isScan(next.operation)) return undefined;
   const contested = new Set(
     outside.flatMap(({ move }) => ('keys' in move ? move.keys : 'key' in move ? [move.key] : [])),
   );

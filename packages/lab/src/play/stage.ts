@@ -58,6 +58,7 @@ export class Stage {
     this.time = new LabTime(program.data.startMs, () => this.#functions.untilQuiet());
     this.recorder = new Recorder(
       this.time.clock,
+      program.indexes,
       program.hasFlows
         ? (event) =>
             this.run('invocation' in event ? event.invocation : undefined)?.noteEvent(event)

@@ -27,12 +27,24 @@ interface Anomaly {
 export const nodeLabel = (run: string, node: string): string =>
   run === MAIN_RUN || run === node ? node : run === OUTSIDE ? run : `${run}.${node}`;
 
+const answerIn = ({ value, query }: Operation): unknown =>
+  query?.isCount === true ? query.count : value;
+
 function witnessOf(one: Operation): Witness {
-  const { run, node, step, operation, key, siblings, value } = one;
-  const verb = operation === 'list' ? 'listed' : reads(one) ? 'read' : 'wrote';
+  const { run, node, step, operation, key, siblings, query } = one;
+  const verb =
+    operation === 'list'
+      ? query === undefined
+        ? 'listed'
+        : query.isCount === true
+          ? 'counted'
+          : 'queried'
+      : reads(one)
+        ? 'read'
+        : 'wrote';
   const label = `${nodeLabel(run, node)} ${verb}`;
-  const access = { run, node, step, operation };
-  return { label, key, value: siblings.length > 1 ? siblings : value, access };
+  const access = { run, node, step, operation, ...(query && { query }) };
+  return { label, key, value: siblings.length > 1 ? siblings : answerIn(one), access };
 }
 
 /** @param contradicted returns the earlier operations that a read contradicts, if there are any */
@@ -108,11 +120,13 @@ const missedCause = (way: PlayedWay) =>
 const followsOwnWrite = (read: Operation): boolean =>
   read.past.values().some((one) => one.run === read.run && covers(read, one.key) && !reads(one));
 
-const questionOf = ({ operation, key, after, limit }: Operation) =>
-  operation === 'list' ? [key, after ?? '', limit] : key;
+const questionOf = ({ operation, key, after, limit, query }: Operation) => {
+  if (query === undefined) return operation === 'list' ? [key, after ?? '', limit] : key;
+  const { index = '', where, order = 'asc', cursor = '', isCount = false } = query;
+  return [key, index, where, order, cursor, isCount, limit];
+};
 
-const answerOf = ({ operation, value, siblings }: Operation) =>
-  operation === 'list' ? value : siblings;
+const answerOf = (read: Operation) => (read.operation === 'list' ? answerIn(read) : read.siblings);
 
 const unequalReads = (way: PlayedWay, nodes: 'one' | 'two') =>
   firstRead(way, (read, earlier) => [

@@ -2,11 +2,12 @@
  * The reads and writes of a way, each with those that it could know of. The order comes from the DAGs and
  * from the values read, so it is the same at levels that track no causes.
  */
-import { coversVersion, type VersionVectors } from '@stormglass/contract';
+import { coversVersion, isRowOf, type VersionVectors } from '@stormglass/contract';
 import {
   type Experiment,
   handlerRunsOf,
   type LabAccess,
+  type LabKey,
   type LabList,
   type LabRun,
   MAIN_RUN,
@@ -20,12 +21,12 @@ import { same } from './same.ts';
 export interface Operation
   extends
     Omit<LabAccess, 'attempt' | 'worker' | 'operation'>,
-    Partial<Pick<LabList, 'after' | 'limit'>> {
+    Partial<Pick<LabList, 'after' | 'limit' | 'query'>> {
   readonly operation: (LabAccess | LabList)['operation'];
   /** The step at which it was flushed, or else at which its run succeeded; `Infinity` if neither came. */
   readonly committedStep: number;
-  /** For a write: whether its commit added the key to the store or removed it, which a list can tell. */
-  readonly changesNames?: boolean | undefined;
+  /** For a write: the key in the store before its commit and after it, where the way has a list or a query. */
+  readonly stored?: readonly (LabKey | undefined)[] | undefined;
   /** The earlier operations of its node, upstream nodes, earlier segments and the runs that it continues. */
   readonly session: Set<Operation>;
   /** The session, the writes that were read, and in turn their past. */
@@ -50,6 +51,7 @@ export const hasListed = (list: Operation, key: string): boolean =>
 /** Whether the read tells anything of the key. A list tells of its prefix, as far as its page goes. */
 export function covers(read: Operation, key: string): boolean {
   if (read.operation !== 'list') return read.key === key;
+  if (read.query !== undefined) return key.startsWith(read.key);
   const names = namesOf(read);
   const isBeyond = names.length === read.limit && compareTexts(key, String(names.at(-1))) > 0;
   return key.startsWith(read.key) && compareTexts(key, read.after ?? '') > 0 && !isBeyond;
@@ -58,6 +60,28 @@ export function covers(read: Operation, key: string): boolean {
 /** Whether the list has the key of a put or merge, or lacks that of a delete. */
 export const agreesWith = (list: Operation, write: Operation): boolean =>
   hasListed(list, write.key) !== (write.operation === 'delete');
+
+/** Whether the write's commit has added its key to the store or removed it, which a list can tell. */
+const changesNames = ({ stored: [before, after] = [] }: Operation): boolean =>
+  (before === undefined) !== (after === undefined);
+
+/**
+ * Whether the write's commit has moved its key into the range of a query, or out of it. Any other change of a
+ * row is one of the key that the query has read.
+ */
+export function changesRows(read: Operation, { key, stored = [] }: Operation): boolean {
+  const { query } = read;
+  if (query === undefined || !covers(read, key)) return false;
+  // A recording lacks the values from before its runs.
+  const [wasRow, isRow] = stored.map((state) => {
+    if (state === undefined) return false;
+    if (state.value !== undefined || query.fields.length === 0)
+      return isRowOf(query, read.key, key, JSON.stringify(state.value ?? null));
+    return query.count === namesOf(read).length ? hasListed(read, key) : undefined;
+  });
+  if (wasRow === undefined || isRow === undefined) return false;
+  return wasRow !== isRow && !(isRow && query.isCapped === true);
+}
 
 /** For each step that writes from outside, the value that it added to the store. */
 function outsideWrites({ moves, states }: PlayedWay) {
@@ -104,10 +128,9 @@ function sessionTest(
 
 export function readsFrom(read: Operation, write: Operation): boolean {
   if (!reads(read) || reads(write) || !covers(read, write.key)) return false;
+  if (read.query !== undefined) return write.committedStep <= read.step && changesRows(read, write);
   if (read.operation === 'list')
-    return (
-      write.changesNames === true && write.committedStep <= read.step && agreesWith(read, write)
-    );
+    return changesNames(write) && write.committedStep <= read.step && agreesWith(read, write);
   if (!coversVersion(read.version, write.version)) return false;
   if (write.operation === 'merge') return write.committedStep <= read.step;
   if (write.operation === 'delete')
@@ -129,11 +152,15 @@ export function causalHistory(way: PlayedWay): Operation[] {
   )) {
     const flushedStep = 'flushedStep' in access ? access.flushedStep : undefined;
     const committedStep = flushedStep ?? commits.get(access.run) ?? access.step;
-    const isStored = (step: number) => way.states[step]?.keys.some(({ key }) => key === access.key);
+    const stored =
+      way.end.lists &&
+      [committedStep - 1, committedStep].map((step) =>
+        way.states[step]?.keys.find(({ key }) => key === access.key),
+      );
     const operation: Operation = {
       ...access,
       committedStep,
-      changesNames: way.end.lists && isStored(committedStep - 1) !== isStored(committedStep),
+      stored,
       session: new Set(),
       past: new Set(),
     };

@@ -5,8 +5,10 @@
 import {
   droppedWritesOf,
   type EventRecord,
+  factsOfQueried,
   type InvocationTrace,
   isRepeatedMerge,
+  prefixOfQueried,
 } from '@stormglass/contract';
 import {
   type Experiment,
@@ -55,7 +57,10 @@ function stepsOf({ events }: InvocationTrace): EventRecord[][] {
       else steps.push([event]);
     }
     const isAccess =
-      event.kind === 'cache.read' || event.kind === 'cache.write' || event.kind === 'keys.listed';
+      event.kind === 'cache.read' ||
+      event.kind === 'cache.write' ||
+      event.kind === 'keys.listed' ||
+      event.kind === 'keys.queried';
     if (isAccess && event.attempt === attempt) steps.push([event]);
   }
   return steps;
@@ -121,6 +126,11 @@ function accessesOf(steps: readonly EventRecord[][], records: readonly EventReco
       const known = count === value.length ? limit : undefined;
       const page = { after, limit: known ?? Math.max(1, value.length), position: accesses.length };
       lists.push({ ...head, ...page, operation: 'list', key, value, siblings: [], version: {} });
+    } else if (event.kind === 'keys.queried') {
+      const query = factsOfQueried(event);
+      const page = { query, limit: event.limit ?? 0, position: accesses.length };
+      const found = { key: prefixOfQueried(event), value: event.keys, siblings: [], version: {} };
+      if (query !== undefined) lists.push({ ...head, ...page, ...found, operation: 'list' });
     }
   }
   return { accesses, lists };

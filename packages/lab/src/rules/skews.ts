@@ -5,6 +5,7 @@
 import { coversVersion } from '@stormglass/contract';
 import {
   agreesWith,
+  changesRows,
   covers,
   type Operation,
   OUTSIDE,
@@ -42,10 +43,11 @@ function finalWrites(history: readonly Operation[]): Operation[] {
 function misses(read: Operation, write: Operation): boolean {
   if (!covers(read, write.key) || readsFrom(read, write)) return false;
   // A list asks the store, so it misses only later commits, and of those only inserts and deletes.
+  // A query also misses a key that moves into its range, or out of it.
   if (read.operation === 'list')
     return (
       write.committedStep > read.step &&
-      !agreesWith(read, write) &&
+      (read.query === undefined ? !agreesWith(read, write) : changesRows(read, write)) &&
       !hasWritten(read.session, { ...read, key: write.key })
     );
   if (write.committedStep > read.step) return true;
@@ -69,6 +71,8 @@ export function writeSkewOf(history: readonly Operation[]): Operation[] | undefi
     candidates.findLast(
       (read) =>
         covers(read, other.key) &&
+        // A query must not hide the read of a row whose value it has missed.
+        (read.query === undefined || changesRows(read, other)) &&
         restsOn(write, read, other) &&
         !other.session.has(read) &&
         // A function that asks for all siblings of the key it writes is built for concurrent writes.

@@ -17,6 +17,7 @@ import { bytesText, countText, durationText, ttlText } from './format-amount.ts'
 import { levelWords } from './levels.ts';
 import { mergeText } from './merge-text.ts';
 import { capital, namesText, skipReason } from './phrases.ts';
+import { whereText } from './query-text.ts';
 
 /** Keys are separate parts, so that they can be rendered as code. */
 export type Sentence = readonly (string | { readonly key: string })[];
@@ -68,6 +69,12 @@ const refusals = {
   locked: ' is locked by another run',
 } as const;
 
+const rangeRefusals = {
+  changed: ' has changed a range that was queried',
+  prepared: ' is being written into a range that was queried',
+  locked: ' is in a range that another run has locked',
+} as const;
+
 const nodeAt = (address: string): string => parseCallAddress(address)?.node ?? address;
 
 const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
@@ -100,7 +107,11 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
     group: 'run',
     noun: 'refusal',
     state: () => 'failed',
-    sentence: ({ key, because }) => ['The commit is refused: ', { key }, refusals[because]],
+    sentence: ({ key, because, isPhantom }) => [
+      'The commit is refused: ',
+      { key },
+      (isPhantom === true ? rangeRefusals : refusals)[because],
+    ],
   },
   'invocation.committed': {
     group: 'run',
@@ -312,10 +323,34 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
     group: 'reads',
     noun: 'query',
     detail: ({ durationUs }) => durationText(durationUs),
-    sentence: ({ node, index, prefix = '', count, isCount }) => [
+    sentence: ({ node, index, prefix = '', where, count, isCount }) => [
       `${node} ${isCount === true ? 'counts' : 'finds'} ${countText(count, 'key')}`,
       ...(index === undefined ? [] : [` in the index ${index}`]),
       ...(prefix === '' ? [] : [' with the prefix ', { key: prefix }]),
+      ...(Object.keys(where).length === 0 ? [] : [` where ${whereText(where)}`]),
+    ],
+    facts: ({ index, indexed, where, order, limit, cursor, hasMore, isCount }) => [
+      {
+        title: isCount === true ? 'The count' : 'The query',
+        texts: [
+          ['Index', indexed && `${index}: ${indexed.fields.join(', ')} under ${indexed.prefix}`],
+          ['Where', whereText(where) || undefined],
+          ['Order', order === 'desc' ? 'descending' : undefined],
+          ['Limit', limit?.toString()],
+          [
+            'Page',
+            cursor === undefined && hasMore !== true
+              ? undefined
+              : `${cursor === undefined ? 'the first' : 'a later one'}, and ${hasMore === true ? 'more follow' : 'the last'}`,
+          ],
+          [
+            'Rows',
+            isCount === true
+              ? undefined
+              : 'Each is a read at the run’s level, in the steps before this one.',
+          ],
+        ],
+      },
     ],
   },
   log: {

@@ -1,7 +1,7 @@
 /**
  * The frame of Step, the screen that replays a run, with its loading and empty states.
  */
-import { timelineOf } from '@stormglass/contract';
+import { isScan, timelineOf } from '@stormglass/contract';
 import { type ComponentType, memo, useMemo } from 'react';
 import { Link, Redirect } from 'wouter';
 import {
@@ -55,7 +55,7 @@ function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
   const labHref = run === undefined ? ofDag : ofRun;
   const mayRace =
     run?.trace.status === 'succeeded' &&
-    run.trace.events.some((one) => one.kind === 'cache.read' || one.kind === 'keys.listed');
+    run.trace.events.some((one) => one.kind === 'cache.read' || isScan(one));
   const findings = useMemo(
     () => mayRace && invocation !== undefined && <Findings {...{ invocation, isPlayable }} />,
     [mayRace, invocation, isPlayable, Findings],

@@ -1,7 +1,7 @@
 /**
  * The navigation actions of Step, shared by keys, buttons and the pointer. Pure.
  */
-import type { Moment, Timeline } from '@stormglass/contract';
+import { isScan, type Moment, type Timeline } from '@stormglass/contract';
 import { isConflict, isCrash, leadOf, type Scene, stationsOf } from './scene.ts';
 import type { Position } from './use-position.ts';
 
@@ -12,7 +12,7 @@ export type Landmarks = Readonly<Record<JumpKind, readonly Moment[]>>;
 export function landmarksOf(timeline: Timeline): Landmarks {
   const moments = timeline.steps.flat();
   return {
-    read: moments.filter(({ record }) => record.kind === 'cache.read'),
+    read: moments.filter(({ record }) => record.kind === 'cache.read' || isScan(record)),
     write: moments.filter(({ record }) => record.kind === 'cache.write'),
     conflict: moments.filter((moment) => isConflict(timeline, moment)),
     crash: moments.filter(isCrash),

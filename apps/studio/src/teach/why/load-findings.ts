@@ -8,7 +8,12 @@ import {
   ProblemError,
   unwrap,
 } from '@stormglass/client';
-import type { InvocationStatus, InvocationTrace, RunMarks } from '@stormglass/contract';
+import {
+  type InvocationStatus,
+  type InvocationTrace,
+  isScan,
+  type RunMarks,
+} from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { listNewestRuns } from '../../base/backend/last-run.ts';
 import { findMarkedRun } from '../../base/backend/search-runs.ts';
@@ -48,7 +53,7 @@ async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<T
     .slice(0, SEARCHED_KEYS_MAX)
     .map((wrote) => ({ wrote }));
   // No filter finds the writers of a prefix.
-  if (trace.events.some(({ kind }) => kind === 'keys.listed')) filters.push({});
+  if (trace.events.some(isScan)) filters.push({});
   const to = new Date(endOf(status) + 1).toISOString();
   const pages = await Promise.all(
     filters.map((filter) =>

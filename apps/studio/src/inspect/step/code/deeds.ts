@@ -38,6 +38,7 @@ const DEEDS = new Set([
   'cache.read',
   'cache.write',
   'keys.listed',
+  'keys.queried',
   'message.sent',
   'fetch.finished',
   'invocation.committed',
@@ -60,6 +61,10 @@ export function deedOf({ record }: Moment, isPast = false): string | undefined {
       );
     case 'keys.listed':
       return say(['lists', 'listed'], countText(record.count, 'key'));
+    case 'keys.queried':
+      return record.isCount === true
+        ? say(['counts', 'counted'], countText(record.count, 'key'))
+        : say(['finds', 'found'], countText(record.count, 'row'));
     case 'message.sent':
       return say(['sends', 'sent'], 'a message');
     case 'fetch.finished':

@@ -15,6 +15,7 @@ import { laneLayoutOf } from './lane-layout.ts';
 import { type Drawing, MarkAt, Marks, Threads } from './Marks.tsx';
 import type { OpenEnd } from './open-end.ts';
 import { RequestMark, Requests } from './Requests.tsx';
+import { Scans } from './Scans.tsx';
 import { Ruler, RULER_HEIGHT } from './Ruler.tsx';
 import { firstAround, GUTTER, viewportOf } from './viewport.ts';
 import styles from './Lanes.module.css';
@@ -124,6 +125,7 @@ export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children
             {pair !== undefined && <Shades {...drawing} pair={pair} />}
             <Threads {...drawing} />
             <Requests {...drawing} />
+            <Scans {...drawing} />
             <CallBars {...drawing} />
             <Marks {...drawing} />
             <g className={styles['gliding']} style={{ translate: `${view.xOf(head.step)}px` }}>

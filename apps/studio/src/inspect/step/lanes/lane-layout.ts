@@ -1,5 +1,5 @@
 /** The vertical layout of a run's swimlanes and call bars. Pure. */
-import { type Call, type Moment, placeOf, type Timeline } from '@stormglass/contract';
+import { type Call, isScan, type Moment, placeOf, type Timeline } from '@stormglass/contract';
 
 export interface Lane {
   readonly kind: 'outside' | 'calls' | 'cache' | 'storage';
@@ -132,7 +132,9 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
   const isShared = rest.length > (isLow ? 1 : STORAGE_LANES_MAX);
   for (const storage of storages)
     if (!isShared || replicas.has(storage)) add('storage', storage, heights.storage, [storage]);
-  if (isShared) add('storage', 'store', heights.storage, rest);
+  // A query that has found nothing names no storage node.
+  const lacksStore = storages.length === 0 && timeline.moments.some(({ record }) => isScan(record));
+  if (isShared || lacksStore) add('storage', 'store', heights.storage, rest);
 
   const outside = others ?? client;
   const laneAt = (place: string): Lane =>

@@ -3,12 +3,13 @@
  * each place holds.
  */
 import {
+  describeCandidates,
   explainRead,
   explainSiblings,
+  isScan,
   type Moment,
   type ReadRecord,
   stalenessOf,
-  describeCandidates,
 } from '@stormglass/contract';
 import { LWW_WRITER } from '@stormglass/core';
 import { use } from 'react';
@@ -70,7 +71,7 @@ export function Why({ scene, moves }: WhyProps) {
       {record.kind === 'cache.read' && (
         <Reason scene={scene} moves={moves} read={record} values={values} />
       )}
-      {record.kind === 'keys.listed' && record.count > 0 && (
+      {isScan(record) && record.keys.length > 0 && (
         <Section title="The keys that it found">
           {record.keys.map((found) => (
             <p key={found}>
@@ -81,7 +82,7 @@ export function Why({ scene, moves }: WhyProps) {
         </Section>
       )}
       {key === undefined ? (
-        record.kind !== 'keys.listed' && (
+        !isScan(record) && (
           <section>
             <p className={styles['why']}>This run touched no key.</p>
           </section>
@@ -264,7 +265,17 @@ function Lost({ scene: { timeline, head }, moves }: WhyProps) {
 function Facts({ head: { record, causes } }: { readonly head: Moment }) {
   switch (record.kind) {
     case 'commit.refused': {
-      const { key, read, found } = record;
+      const { key, read, found, isPhantom } = record;
+      if (isPhantom === true)
+        return (
+          <Section title="Why the commit is refused">
+            <p className={styles['why']}>
+              The run has queried or listed a range, or written into one, and another run has come
+              between at <code>{key}</code>. That would be a phantom. Nothing of this attempt is
+              committed.
+            </p>
+          </Section>
+        );
       return (
         <Section title="Why the commit is refused">
           <p className={styles['why']}>

@@ -96,6 +96,10 @@ function differenceOf(then: EventRecord, now: EventRecord, unknown: Unknown): st
     return then.count === now.count && then.keys.every((key, at) => key === now.keys[at])
       ? undefined
       : `${now.node} listed other keys. The history does not keep all keys of that time.`;
+  if (then.kind === 'keys.queried' && now.kind === then.kind)
+    return then.count === now.count && then.keys.every((key, at) => key === now.keys[at])
+      ? undefined
+      : `${now.node} ${now.isCount === true ? 'counted' : 'found'} other keys. The history does not keep all keys of that time.`;
   if (then.kind === 'fetch.finished' && now.kind === then.kind && then.status !== now.status)
     return `the server no longer has the response that ${now.node} got to ${then.method} ${then.url}.`;
   if (then.kind === 'invocation.finished' && now.kind === then.kind && then.status !== now.status)

@@ -4,7 +4,7 @@
  * end, and the first goes on.
  */
 import { getInvocation, getTrace } from '@stormglass/client';
-import { coversVersion, type InvocationTrace, timelineOf } from '@stormglass/contract';
+import { coversVersion, type InvocationTrace, isScan, timelineOf } from '@stormglass/contract';
 import {
   accessesAndLists,
   type Experiment,
@@ -194,11 +194,12 @@ export async function replayPair(
     startMs: undefined,
   });
   const listed = [first, second].flatMap(({ trace }) =>
-    trace.events.flatMap((one) => (one.kind === 'keys.listed' ? one.keys : [])),
+    trace.events.flatMap((one) => (isScan(one) ? one.keys : [])),
   );
   const settled = [...first.states.keys(), ...second.states.keys()];
+  // A count names no keys, so today's stand in for those that it met.
   const hasLists = [first, second].some(({ trace }) =>
-    trace.events.some(({ kind }) => kind === 'keys.listed'),
+    trace.events.some((one) => isScan(one) && (one.count === 0 || one.keys.length > 0)),
   );
   const accepts = (state: { readonly key: Key }) => !hasLists || listed.includes(state.key);
   const start = await withServerData(sources, setup, { settled, accepts }).catch(() => setup);

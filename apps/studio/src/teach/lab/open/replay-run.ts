@@ -25,7 +25,7 @@ import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sour
 import { loadWholeValues } from './whole-values.ts';
 import { withArtifact } from './with-artifact.ts';
 import { withReplicas } from './with-replicas.ts';
-import { withServerData } from './with-server-data.ts';
+import { withServerData, withServerIndexes } from './with-server-data.ts';
 import { writeStampsOf } from './write-stamps.ts';
 
 export interface Replay {
@@ -58,13 +58,14 @@ export async function loadProgram(
     dag: async (wanted: string) =>
       subDags.find((one) => one.name === wanted) ?? answerOf(getDag(client, wanted)),
   };
-  return checkedExperiment({
+  const program = checkedExperiment({
     ...programOf(name, graph, await loadCallees(loaders, graph, invoked)),
     arguments: inputsOfRun({ ...status, function: name }),
     level: status.consistency,
     storages: storage.map(({ id }) => id),
     startMs: Date.parse(status.startedAt),
   });
+  return withServerIndexes(client, program);
 }
 
 function whyIncomplete({ missing, events }: InvocationTrace): string | undefined {

@@ -2,15 +2,16 @@
  * Finds the keys that a program touches by playing it, fetches them, and repeats until no new key turns up.
  * The program chooses the keys, so this must never be called with code from a link or a file.
  */
-import { getKeyReplicas, listKeys } from '@stormglass/client';
+import { type Client, getKeyReplicas, listIndexes, listKeys, queryKeys } from '@stormglass/client';
 import type { KeyState } from '@stormglass/contract';
-import type { Experiment, LabEntry } from '@stormglass/contract/lab';
+import type { Experiment, LabEntry, LabList } from '@stormglass/contract/lab';
+import { parseQuery } from '@stormglass/core';
 import { answerOf, checkKeyCount, entryOfState, fetchStates, type Sources } from './sources.ts';
 import { withReplicas } from './with-replicas.ts';
 
 const ROUNDS_MAX = 64;
 const DATA_MB_MAX = 8;
-/** The keys that are fetched of each prefix that a function lists. */
+/** The keys that are fetched of each prefix that a function lists, and of each range that it queries. */
 const LISTED_KEYS_MAX = 200;
 /** Each key costs a request. */
 const ASKED_REPLICAS_MAX = 16;
@@ -28,18 +29,57 @@ interface DataOptions {
   readonly accepts?: (state: KeyState) => boolean;
 }
 
+/** Adds the server's indexes. Which of them a function queries may depend on the way. */
+export async function withServerIndexes(
+  client: Client,
+  experiment: Experiment,
+): Promise<Experiment> {
+  const own = experiment.indexes ?? [];
+  const added = (await answerOf(listIndexes(client)))
+    .filter(({ name }) => own.every((one) => one.name !== name))
+    .map(({ name, prefix, fields }) => ({ name, prefix, fields }));
+  return added.length === 0 ? experiment : { ...experiment, indexes: [...own, ...added] };
+}
+
+/** The keys that a list or a query would meet on the server. A query's page has one more, to tell if it is the last. */
+async function keysOfList(
+  client: Client,
+  { key: prefix, query, limit }: LabList,
+): Promise<string[]> {
+  if (query === undefined)
+    return (await answerOf(listKeys(client, { prefix, limit: LISTED_KEYS_MAX }))).keys.map(
+      ({ key }) => key,
+    );
+  const { index, where, order, cursor } = query;
+  const asked = parseQuery('query', {
+    ...(index === undefined ? { prefix } : { index }),
+    where,
+    order,
+    cursor,
+    limit: Math.min(limit + 1, LISTED_KEYS_MAX),
+  });
+  return asked.ok
+    ? (await answerOf(queryKeys(client, asked.value))).rows.map(({ key }) => key)
+    : [];
+}
+
 export async function withServerData(
   { client, play }: Sources,
-  start: Experiment,
+  given: Experiment,
   { settled = [], accepts = () => true }: DataOptions = {},
 ): Promise<Experiment> {
   const known = new Set(settled);
-  const prefixes = new Set<string>();
-  const keysWith = async (prefix: string): Promise<string[]> => {
-    if (prefixes.has(prefix)) return [];
-    prefixes.add(prefix);
-    const page = await answerOf(listKeys(client, { prefix, limit: LISTED_KEYS_MAX }));
-    return page.keys.map(({ key }) => key);
+  const start = await withServerIndexes(client, given);
+  const asked = new Set<string>();
+  const keysWith = async (list: LabList): Promise<string[]> => {
+    const { key, query, limit } = list;
+    const name = JSON.stringify([
+      key,
+      query && [query.index, query.where, query.order, query.cursor, limit],
+    ]);
+    if (asked.has(name)) return [];
+    asked.add(name);
+    return keysOfList(client, list);
   };
   const fetchFor = async (
     variant: number,
@@ -51,7 +91,7 @@ export async function withServerData(
       { ...start, ...VARIANTS[variant], data },
       { furtherSteps: STEPS_PER_ROUND },
     );
-    const listed = await Promise.all(lists.map(({ key: prefix }) => keysWith(prefix)));
+    const listed = await Promise.all(lists.map(keysWith));
     const touched = [...accesses.map(({ key }) => key), ...listed.flat()];
     const keys = [...new Set(touched)].filter((key) => !known.has(key));
     for (const key of keys) known.add(key);

@@ -1,5 +1,5 @@
 /** Find races, from a real server's DAGs and history to the sentences of each card. */
-import { deleteKey, unwrap } from '@stormglass/client';
+import { deleteKey, putIndex, unwrap } from '@stormglass/client';
 import { blindSpotsText } from '@stormglass/contract/lab';
 import { expect, test } from 'vitest';
 import { simulateInProcess } from '../../../base/backend/simulator/testkit/simulate-in-process.ts';
@@ -174,8 +174,26 @@ test('a room that a list finds empty is booked twice, whether or not it is taken
     );
     expect(textOf(card)).toContain('Two runs of room both list no key under booking:a:.');
     expect(textOf(card)).toContain('booking:a:ben = true');
-    expect(card?.prevention).toBe('No level prevents it. At Serializable, its runs fail.');
+    expect(card?.prevention).toBe('Serializable prevents it.');
   }
+});
+
+test('a count over an index of the server admits one booking too many, except at serializable', async () => {
+  await unwrap(putIndex(api.client, 'slots', { prefix: 'slot:', fields: ['day'] }));
+  for (const day of ['mon', 'tue']) await api.putKey(`slot:${day}`, { day });
+  await api.putFunction(
+    'bookSlot',
+    `export default async (who, cloud) => {
+      const taken = await cloud.count({ index: 'slots', where: { day: 'mon' } });
+      if (taken < 2) await cloud.put('slot:' + who, { day: 'mon' });
+    }`,
+  );
+  await api.putDag('slots', { nodes: [{ id: 'book', function: 'bookSlot' }], edges: [] });
+  for (const who of ['ann', 'ben']) await api.invokeDag('slots', { book: { who } });
+  await unwrap(deleteKey(api.client, 'slot:ann'));
+  const card = await cardOf('slots', (one) => one.name.startsWith('Write skew'));
+  expect(card?.title).toContain('both count 1 key under slot: where day = "mon"');
+  expect(card?.prevention).toBe('Serializable prevents it.');
 });
 
 test('what the rules cannot see is named beside the verdict', async () => {

@@ -12,6 +12,8 @@ import {
   verbOf,
 } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
+import { countText } from '../../../base/text/format-amount.ts';
+import { whereText } from '../../../base/text/query-text.ts';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
 import { valueText } from '../schedule-grid/cells.ts';
 import { dagOfRun, playedRuns, targetName } from '../run-dag.ts';
@@ -49,7 +51,8 @@ export interface RaceStory {
 }
 
 /** A read or write, by a node or by a client. */
-type Deed = Pick<LabAccess | LabList, 'step' | 'run' | 'node' | 'operation' | 'key' | 'value'>;
+type Deed = Pick<LabAccess | LabList, 'step' | 'run' | 'node' | 'operation' | 'key' | 'value'> &
+  Pick<LabList, 'query'>;
 
 /** Fills a sentence, so that its text reads in one piece. */
 const say = (texts: TemplateStringsArray, ...parts: readonly (string | Sentence)[]): Sentence =>
@@ -64,18 +67,24 @@ const listedNames = ({ value }: Deed): string[] => (Array.isArray(value) ? value
 
 /** The prefix is left out of the names, because a sentence has room for few characters. */
 function foundOf(list: Deed): Sentence {
+  const { isCount = false, count = 0 } = list.query ?? {};
+  if (isCount && count > 0) return [countText(count, 'key')];
   const names = listedNames(list).map((name) => name.slice(list.key.length));
   return names.length === 0 ? ['no key'] : code(valueText(names));
 }
 
 /** The outcome of a read: `k = 1`, or `no key under seat:`. */
-const seenOf = (read: Deed): Sentence =>
-  read.operation === 'list' ? say`${foundOf(read)} under ${code(read.key || '""')}` : stateOf(read);
+function seenOf(read: Deed): Sentence {
+  if (read.operation !== 'list') return stateOf(read);
+  const where = whereText(read.query?.where ?? {});
+  return say`${foundOf(read)} under ${code(read.key || '""')}${where && say` where ${code(where)}`}`;
+}
 
 /** `reads k = 1`, or for two subjects `read k = 1`. */
 function deedOf(deed: Deed, isPlural = false): Sentence {
   const { operation, key, value } = deed;
-  if (operation === 'list') return say`${isPlural ? 'list' : 'lists'} ${seenOf(deed)}`;
+  const scan = deed.query === undefined ? 'list' : deed.query.isCount === true ? 'count' : 'find';
+  if (operation === 'list') return say`${scan}${isPlural ? '' : 's'} ${seenOf(deed)}`;
   const verb = verbOf(operation).replace(/s\b/u, isPlural ? '' : 's');
   if (operation === 'merge')
     return say`${verb.replace(' into', '')} ${code(valueText(value))} into ${code(key)}`;

@@ -44,9 +44,9 @@ const remedies: Readonly<Record<AnomalyName, string>> = {
   readSkew: 'Values that must be seen together can also share one key.',
 };
 
-/** Nothing validates the keys that a list has not found. */
+/** Only `serializable` validates the keys that a list or a query has not found. */
 const LIST_REMEDY =
-  'No level locks a prefix between a list and a write, and Serializable refuses cloud.list. Keep the names in a set or a map, and read that at Serializable. Or claim one key with cloud.putIfAbsent.';
+  'The missed key is a phantom. Run both at Serializable, which also checks the ranges of lists and queries. At any level you can claim one key with cloud.putIfAbsent.';
 
 export function remedyText({ anomaly, witnesses }: Find): string {
   if (anomaly !== 'writeSkew') return remedies[anomaly];
@@ -60,7 +60,7 @@ export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: bo
     allLevels.filter((level) => levels[level] && conclusionOf(levels[level]) === wanted);
   const [holding, sampled, broken] = [at('holds'), at('not-found'), at('broken')];
   if (broken.length === allLevels.length) return 'No level prevents it.';
-  // A run that lists or flushes fails at `serializable`, in every way.
+  // A run that flushes fails at `serializable`, in every way.
   const { serializable } = levels;
   const isRefused = serializable !== undefined && serializable.unfinished >= serializable.tried;
   if (isRefused && broken.length === allLevels.length - 1)
