@@ -6,6 +6,10 @@ export interface Item {
 export interface Order {
   /** The id of the order's run. */
   id: string;
+  /** `null` for a guest. */
+  customer: string | null;
+  /** ISO 8601, which sorts as text. */
+  placedAt: string;
   card: string;
   items: Item[];
   /** In cents. */

@@ -45,6 +45,23 @@ test('an order is shipped when its payment is reported, and a second report chan
   assert.deepEqual([ledger.payments.map(({ amount }) => amount), ledger.refunds], [[800], []]);
 });
 
+test('orders are listed by customer and by status, newest first, and without their cards', async () => {
+  const { shop, report } = await openShop();
+  const ids = [];
+  for (const customer of ['ann', 'ben', 'ann']) {
+    ids.push((await shop.run('order', { ...SMALL, customer })).id);
+    await shop.advance(1_000);
+  }
+  await report();
+  const list = async (values) => (await shop.run('list-orders', values)).result;
+  const idsOf = async (values) => (await list(values)).orders.map(({ id }) => id);
+  assert.deepEqual(await idsOf({ customer: 'ann' }), [ids[2], ids[0]]);
+  assert.deepEqual(await idsOf({ status: 'open' }), [ids[2], ids[1]]);
+  assert.deepEqual(await idsOf({ status: 'shipped' }), [ids[0]]);
+  assert.equal('card' in (await list({ customer: 'ben' })).orders[0], false);
+  assert.equal((await list({})).statusCode, 400);
+});
+
 test('a report may come before the answer to the charge', async () => {
   const { shop, report } = await openShop(async (request, answer) => {
     const response = await answer(request);
