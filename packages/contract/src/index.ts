@@ -551,6 +551,6 @@ export {
   isRowOf,
   isScan,
   positionsOfRange,
-  prefixOfQueried,
+  prefixOfScan,
   type QueryFacts,
 } from './events/query-facts.ts';

@@ -49,13 +49,15 @@ export const isRowOf = (
 
 type Queried = Extract<EventRecord, { kind: 'keys.queried' }>;
 
-export const prefixOfQueried = ({ indexed, prefix = '' }: Queried): string =>
-  indexed?.prefix ?? prefix;
+type Scan = Queried | Extract<EventRecord, { kind: 'keys.listed' }>;
+
+export const prefixOfScan = (scan: Scan): string =>
+  ('indexed' in scan ? scan.indexed?.prefix : undefined) ?? scan.prefix ?? '';
 
 /** `undefined` if more rows follow the page, since the event does not say where that ends. */
 export function factsOfQueried(event: Queried): QueryFacts | undefined {
   const { index, prefix, where, order, cursor, isCount, count, limit, hasMore } = event;
-  const keyIndex: KeyIndex = event.indexed ?? { prefix: prefixOfQueried(event), fields: [] };
+  const keyIndex: KeyIndex = event.indexed ?? { prefix: prefixOfScan(event), fields: [] };
   const query = parseQuery('query', { index, prefix, where, order, cursor });
   const range = query.ok ? rangeOfQuery(keyIndex, query.value) : query;
   if (!range.ok || hasMore === true) return undefined;
@@ -74,7 +76,5 @@ export function factsOfQueried(event: Queried): QueryFacts | undefined {
 }
 
 /** Whether the event is a list, a query or a count, which ask all storage nodes. */
-export const isScan = (
-  record: EventRecord,
-): record is Extract<EventRecord, { kind: 'keys.listed' | 'keys.queried' }> =>
+export const isScan = (record: EventRecord): record is Scan =>
   record.kind === 'keys.listed' || record.kind === 'keys.queried';

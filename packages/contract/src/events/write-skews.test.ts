@@ -74,3 +74,35 @@ test.each([
     isSkew ? ['room:ben', 'room:ann'] : undefined,
   );
 });
+
+const count = (at: number, more = {}): Step => {
+  const index = { index: 'days', indexed: { prefix: 'room:', fields: ['day'] } };
+  return [
+    at,
+    {
+      kind: 'keys.queried',
+      ...index,
+      where: { day: 'mon' },
+      isCount: true,
+      count: 2,
+      keys: [],
+      ...more,
+    },
+  ];
+};
+
+test.each([
+  ['has missed a new key in its range', count(2), true],
+  ['is of another range', count(2, { where: { day: 'tue' } }), false],
+  ['has stopped at its limit', count(2, { limit: 2 }), false],
+  ['came after the commit', count(11), false],
+])('a count that %s', (_, second, isSkew) => {
+  const booking = (worker: string, step: Step, at: number) =>
+    run(worker, [step], [`room:${worker}`], at).map(({ merged, reads }) => ({
+      reads,
+      merged: { ...merged, before: undefined, preview: '{"day":"mon"}' },
+    }));
+  expect(writeSkewBetween(booking('w1', count(1), 10), booking('w2', second, 20))).toEqual(
+    isSkew ? ['room:w2', 'room:w1'] : undefined,
+  );
+});

@@ -5,7 +5,7 @@
 import { compareTexts } from '@stormglass/core';
 import { coversVersion } from '../values/version-vector.ts';
 import { committedWriteOf, eventsOnPathTo, isRepeatedMerge } from './committed-write.ts';
-import { factsOfQueried, isRowOf, prefixOfQueried } from './query-facts.ts';
+import { factsOfQueried, isRowOf, prefixOfScan } from './query-facts.ts';
 import type { EventRecord } from './runtime-event.ts';
 
 type Of<Kind> = Extract<EventRecord, { kind: Kind }>;
@@ -40,7 +40,7 @@ function isJson(text: string): boolean {
 /** Whether the trace shows that the write has moved its key into the query's range, or out of it. */
 function changesRows(query: Of<'keys.queried'>, merged: RestingWrite['merged']): boolean {
   const { key, before, siblings, preview = '' } = merged;
-  const prefix = prefixOfQueried(query);
+  const prefix = prefixOfScan(query);
   const facts = key.startsWith(prefix) ? factsOfQueried(query) : undefined;
   if (facts === undefined) return false;
   // A long value is known only in part.

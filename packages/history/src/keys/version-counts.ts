@@ -16,13 +16,17 @@ export function countKeyVersions(
   const counts = new Map<Key, number>();
   for (const key of keys) {
     let count = 0;
+    // A version whose own write is gone is known from the run that has read and replaced it.
+    let hasEarlier = false;
     for (const event of eventsOfKey(store, 'change', key, { last })) {
       if (isLate()) return counts;
       const record = event.kind === 'storage.merged' ? event.record() : undefined;
-      if (record?.kind === 'storage.merged' && record.etag !== record.replaces) count += 1;
+      if (record?.kind !== 'storage.merged' || record.etag === record.replaces) continue;
+      count += 1;
+      hasEarlier = record.replaces !== undefined && record.invocation !== undefined;
       if (count === COUNTED_VERSIONS_MAX) break;
     }
-    counts.set(key, count);
+    counts.set(key, Math.min(count + Number(hasEarlier), COUNTED_VERSIONS_MAX));
   }
   return counts;
 }

@@ -4,7 +4,8 @@
  */
 import {
   type EventKind,
-  prefixOfQueried,
+  isScan,
+  prefixOfScan,
   type RestingWrite,
   restingWritesOf,
   type RunMarks,
@@ -96,8 +97,7 @@ function footprintOf(run: LocatedRun['run'], events: readonly StoredEvent[]): Fo
       reads: new Set(keysOf(reads)),
       prefixes: [...lists, ...queries].flatMap(({ record }) => {
         const list = record();
-        if (list.kind === 'keys.queried') return JSON.stringify(prefixOfQueried(list)).slice(0, -1);
-        return list.kind === 'keys.listed' ? JSON.stringify(list.prefix).slice(0, -1) : [];
+        return isScan(list) ? JSON.stringify(prefixOfScan(list)).slice(0, -1) : [];
       }),
       writes: keysOf(merges),
       firstReadMs: first.timeUs / 1_000,

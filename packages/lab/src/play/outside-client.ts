@@ -3,6 +3,7 @@
  */
 import {
   applyMerge,
+  assert,
   type Capsule,
   covers,
   type Failure,
@@ -21,6 +22,8 @@ import type { OutsideWrite } from './initial-data.ts';
 import { LAB_ADDRESS, type LabCluster } from './lab-cluster.ts';
 import type { LabTime } from './lab-time.ts';
 import type { Program } from './program.ts';
+
+const GATEWAY_ROUNDS_MAX = 20;
 
 export class OutsideClient {
   readonly #cluster: LabCluster;
@@ -97,15 +100,32 @@ export class OutsideClient {
     return held !== 'absent' && covers(versionOf(held), versionOf(capsule));
   }
 
-  /** Call while storage is empty, so that there is nothing to build. */
+  /** Call while storage is empty, so that each index is built in one step. */
   async #createIndexes(): Promise<void> {
     const { indexes } = this.#program;
     if (indexes.length === 0) return;
-    const creating = this.#cluster.client.indexes.create(indexes);
-    this.#time.turns.notePromise();
-    await this.#time.settle();
-    const created = await creating;
+    const gateway = this.#cluster.client.indexes;
+    const created = await this.#answerOf(gateway.create(indexes));
     if (!created.ok) throw new Error(`The indexes cannot be made: ${created.failure.detail}`);
+    for (let round = 0; ; round += 1) {
+      assert(round < indexes.length + GATEWAY_ROUNDS_MAX, 'an empty store builds its indexes');
+      // Storage pauses for a millisecond before each step.
+      await this.#time.pass(1);
+      const states = await this.#answerOf(gateway.list());
+      if (states.every(({ status }) => status === 'ready')) return;
+    }
+  }
+
+  /** The gateway may ask storage several times, each time from a promise. */
+  async #answerOf<T>(asking: Promise<T>): Promise<T> {
+    const answers: T[] = [];
+    void asking.then((answer) => answers.push(answer));
+    for (let round = 0; answers.length === 0; round += 1) {
+      assert(round < GATEWAY_ROUNDS_MAX, 'storage answers the gateway');
+      this.#time.turns.notePromise();
+      await this.#time.settle();
+    }
+    return asking;
   }
 
   async #join(all: readonly [Key, Capsule][], trace: boolean): Promise<Failure | undefined> {

@@ -8,7 +8,7 @@ import {
   factsOfQueried,
   type InvocationTrace,
   isRepeatedMerge,
-  prefixOfQueried,
+  prefixOfScan,
 } from '@stormglass/contract';
 import {
   type Experiment,
@@ -129,7 +129,7 @@ function accessesOf(steps: readonly EventRecord[][], records: readonly EventReco
     } else if (event.kind === 'keys.queried') {
       const query = factsOfQueried(event);
       const page = { query, limit: event.limit ?? 0, position: accesses.length };
-      const found = { key: prefixOfQueried(event), value: event.keys, siblings: [], version: {} };
+      const found = { key: prefixOfScan(event), value: event.keys, siblings: [], version: {} };
       if (query !== undefined) lists.push({ ...head, ...page, ...found, operation: 'list' });
     }
   }

@@ -17,6 +17,7 @@ export const prefixesRoute = ({ cluster }: ServerContext): Endpoint =>
     method: 'GET',
     path: '/api/v1/key-prefixes',
     on: 'any',
+    tokenNeeds: 'read',
     tag: 'Keys',
     summary: 'The beginnings of the keys, up to their first `:` or `/`',
     answers: { 200: { description: `The first ${PREFIXES_MAX}.`, schema: keyPrefixes } },

@@ -74,6 +74,7 @@ export const summariesRoute = ({ cluster, history }: ServerContext): Endpoint =>
     method: 'POST',
     path: '/api/v1/key-summaries',
     isReadOnly: true,
+    tokenNeeds: 'read',
     tag: 'Keys',
     summary:
       'Chosen keys as the list of keys has them, with small values and the number of kept versions',

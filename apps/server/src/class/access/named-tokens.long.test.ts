@@ -23,7 +23,7 @@ const NEEDS: readonly (readonly [string, TokenRole | 'owner'])[] = [
   ['(GET|DELETE) /me$', 'read'],
   ['GET /invocations/x/responses', 'operate'],
   [`GET /(${IN_MAIN}|metrics|events|cluster|scaling|lessons(/x)?$|spaces(/main)?$)`, 'read'],
-  ['POST /(key-lookups|query|count)$', 'read'],
+  ['POST /(key-lookups|key-summaries|query|count)$', 'read'],
   ['\\w+ /(invocations|holds|(dags|functions)/x/(concurrent-)?invocations)', 'operate'],
   [`\\w+ /${IN_MAIN}`, 'deploy'],
 ];

@@ -17,6 +17,7 @@ import { Row } from './Row.tsx';
 import type { FormErrors, TriggerForm } from './trigger-form.ts';
 import { targetText } from './trigger-texts.ts';
 import { useNow } from './use-triggers.ts';
+import page from '../../base/page/Page.module.css';
 import styles from './Triggers.module.css';
 
 export interface FieldsProps {
@@ -274,7 +275,7 @@ export function ScheduleFields(props: FieldsProps) {
 const changeChoices = [
   {
     id: 'newest',
-    label: 'The newest state',
+    label: 'Only the newest state',
     description: 'One run at a time for each key. Changes during a run become one more.',
   },
   {
@@ -305,9 +306,9 @@ export function KeyFields(props: FieldsProps) {
             : 'A change of a key that begins with it starts a run.'
         }
       />
-      <Row title="Runs for">
+      <Row title="Changes">
         <Select
-          label="Runs for"
+          label="Changes"
           isLabelHidden
           isDisabled={!mayChange}
           choices={changeChoices}
@@ -315,7 +316,7 @@ export function KeyFields(props: FieldsProps) {
           onChange={(id) => change({ on: id === 'each' ? (on ?? [...changeCauses]) : undefined })}
         />
         {on !== undefined && (
-          <div className={styles['wrapping']} role="group" aria-label="Causes">
+          <div className={page['line']} role="group" aria-label="Causes">
             {changeCauses.map((cause) => (
               <label key={cause} className={styles['option']}>
                 <input

@@ -2,9 +2,12 @@
 import {
   coversVersion,
   type InvocationTrace,
+  isScan,
   type Moment,
+  prefixOfScan,
   type Timeline,
 } from '@stormglass/contract';
+import { whereText } from '../../base/text/query-text.ts';
 import { deedOf } from './code/deeds.ts';
 
 export type Letter = 'A' | 'B';
@@ -27,17 +30,22 @@ export const timeOf = ({ trace }: Side, { record, movedUs }: Moment): number =>
 const isOf = (kind: Moment['record']['kind']) => (moment: Moment) =>
   moment.isOwn && moment.record.kind === kind;
 
-/** The followed key. Unless both runs write it, also the keys that one reads and the other writes. */
+/** Whether the moment is the run's own list, query or count under a prefix that has the key. */
+const scansFor = ({ isOwn, record }: Moment, key: string | undefined): boolean =>
+  isOwn && isScan(record) && key?.startsWith(prefixOfScan(record)) === true;
+
+/** The followed key. Unless both runs write it, also the keys that one reads or scans for, and the other writes. */
 function keysOf([a, b]: readonly [Side, Side], followed: string): ReadonlySet<string | undefined> {
   const keysIn = ({ timeline }: Side, kind: Moment['record']['kind']) =>
     new Set(timeline.moments.filter(isOf(kind)).map(({ key }) => key));
   const [ofA, ofB] = [keysIn(a, 'cache.write'), keysIn(b, 'cache.write')];
   if (ofA.has(followed) && ofB.has(followed)) return new Set([followed]);
-  const crossed = [
-    keysIn(a, 'cache.read').intersection(ofB),
-    keysIn(b, 'cache.read').intersection(ofA),
-  ];
-  return new Set([followed, ...crossed.flatMap((keys) => [...keys])]);
+  const crossed = (reader: Side, written: ReadonlySet<string | undefined>) => {
+    const read = keysIn(reader, 'cache.read');
+    const scans = reader.timeline.moments.filter(({ record }) => isScan(record));
+    return [...written].filter((key) => read.has(key) || scans.some((scan) => scansFor(scan, key)));
+  };
+  return new Set([followed, ...crossed(a, ofB), ...crossed(b, ofA)]);
 }
 
 export function stopsOf(sides: readonly [Side, Side], followed: string): readonly Stop[] {
@@ -45,8 +53,10 @@ export function stopsOf(sides: readonly [Side, Side], followed: string): readonl
   return sides
     .flatMap((side) =>
       side.timeline.steps.flatMap((step) => {
-        const own = step.filter(
-          ({ isOwn, record }) => isOwn && 'key' in record && keys.has(record.key),
+        const own = step.filter((moment) =>
+          'key' in moment.record
+            ? moment.isOwn && keys.has(moment.record.key)
+            : keys.values().some((key) => scansFor(moment, key)),
         );
         // One commit of several keys is one stop.
         const moments = own.some(isOf('storage.merged')) ? own.slice(0, 1) : own;
@@ -99,6 +109,16 @@ export function stopSentence(past: readonly Stop[], other: Side, isLost: boolean
   const { record, key } = moment;
   const [who, whom] = [{ letter: side.letter }, { letter: other.letter }];
   if (record.kind === 'commit.refused') return ['The store refuses the commit of ', who, '.'];
+  if (isScan(record)) {
+    const where = record.kind === 'keys.queried' ? whereText(record.where) : '';
+    return [
+      who,
+      ` ${deedOf(moment)} under `,
+      { key: prefixOfScan(record) || '""' },
+      where && ` where ${where}`,
+      '.',
+    ];
+  }
   if (record.kind !== 'cache.read' && record.kind !== 'cache.write')
     return isLost ? [who, ' commits. One of the two updates is lost.'] : [who, ' commits.'];
   const deed = deedOf(moment);

@@ -1,5 +1,5 @@
 /** The two forms of Step: one run with its DAG beside its code, and two runs side by side. */
-import type { Moment, NodeRun } from '@stormglass/contract';
+import { isScan, type Moment, type NodeRun } from '@stormglass/contract';
 import { must, topNodeOf } from '@stormglass/core';
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -69,7 +69,7 @@ export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }
     const node = isOwn && 'node' in record ? topNodeOf(record.node ?? '') : '';
     const isCommit = record.kind === 'storage.merged';
     const isBad = isConflict(timeline, moment);
-    const isNamed = isOwn && (key === followed || isBad);
+    const isNamed = isOwn && (key === followed || isBad || isScan(record));
     return {
       track: branches.trackOf.get(node) ?? 0,
       text: isNamed ? (isCommit ? 'commits' : deedOf(moment)) : undefined,

@@ -145,7 +145,12 @@ export function KeysScreen() {
   return (
     <Page title="Keys" section="Keys" hasOwnHeading>
       <div className={styles['screen']} data-has-panel={chosen !== undefined}>
-        <Sidebar view={view} indexes={indexes} onNewIndex={onNewIndex && (() => onNewIndex())} />
+        <Sidebar
+          view={view}
+          indexes={indexes}
+          total={total}
+          onNewIndex={onNewIndex && (() => onNewIndex())}
+        />
         <div className={styles['head']}>
           <Headline view={view} count={count} total={total} />
           {newKey}

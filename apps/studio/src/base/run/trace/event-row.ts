@@ -87,6 +87,8 @@ const marks: Partial<Record<EventKind, MarkKind>> = {
   'cache.pinned': 'pinned',
   'cache.released': 'left',
   'storage.gossip': 'update',
+  'keys.listed': 'miss',
+  'keys.queried': 'miss',
 };
 
 export function markOfEvent(record: EventRecord, isUncommitted = false): MarkKind | undefined {

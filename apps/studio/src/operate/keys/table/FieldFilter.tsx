@@ -109,7 +109,7 @@ function ConditionForm({
       </div>
       {samples.some(isTime) && (
         <p className={page['quiet']}>
-          Times compare as text, such as <code>{samples.find(isTime)?.slice(0, 10)}</code>.
+          Times compare as text: <code>{samples.find(isTime)?.slice(0, 10)}</code>
         </p>
       )}
       {mistake !== undefined && <Notice tone="danger">{mistake}</Notice>}

@@ -13,6 +13,7 @@ import { originText } from '../../../base/clock-glyph/clock-entries.ts';
 import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
 import { RetryNotice } from '../../../base/page/RetryNotice.tsx';
 import { bytesText, countText } from '../../../base/text/format-amount.ts';
+import { namesText } from '../../../base/text/phrases.ts';
 import { shortValue, valueWithin } from '../../../base/text/short-value.ts';
 import { timeText } from '../../../base/text/time-text.ts';
 import { IconButton } from '../../../base/ui/Button.tsx';
@@ -109,7 +110,9 @@ function PastVersions({
       />
       {newest.length > 0 && (
         <p className={page['quiet']}>
-          The newest is in: {newest.map(({ name }) => name).join(', ')}.
+          The newest is in{' '}
+          {namesText(newest.map(({ name }) => name.replace(/^./u, (first) => first.toLowerCase())))}
+          .
         </p>
       )}
     </>

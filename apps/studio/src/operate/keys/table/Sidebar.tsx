@@ -5,16 +5,19 @@ import { SEARCHING } from '../../../base/address/addresses.ts';
 import { changeQuery } from '../../../base/address/use-address-query.ts';
 import { FilterField } from '../../../base/page/FilterField.tsx';
 import { Prefixes } from './Prefixes.tsx';
+import { Size } from './Size.tsx';
 import { showIndex, showPrefix, type TableView } from './table-view.ts';
 import styles from './Table.module.css';
 
 interface SidebarProps {
   readonly view: TableView;
   readonly indexes: readonly IndexDetail[];
+  /** The number of keys under the prefix. */
+  readonly total: number | undefined;
   readonly onNewIndex: (() => void) | undefined;
 }
 
-export function Sidebar({ view, indexes, onNewIndex }: SidebarProps) {
+export function Sidebar({ view, indexes, total, onNewIndex }: SidebarProps) {
   const { prefix, contains } = view;
   const near = indexes.filter(
     (one) => one.prefix.startsWith(prefix) || prefix.startsWith(one.prefix),
@@ -39,6 +42,7 @@ export function Sidebar({ view, indexes, onNewIndex }: SidebarProps) {
         />
       </div>
       <Prefixes prefix={prefix} />
+      {total !== undefined && <Size key={prefix} prefix={prefix} keys={total} />}
       {(near.length > 0 || onNewIndex !== undefined) && (
         <section aria-label="Indexes">
           <h2>
