@@ -55,8 +55,7 @@ export async function restore(
   console.log(`${dataDir} now has the data of ${takenAt}.`);
   if (replaced !== undefined)
     console.log(`What it had before is in ${replaced}. Delete that when you no longer need it.`);
-  if (startsOnHold) console.log(ON_HOLD);
-  else console.error(NOT_ON_HOLD);
+  console.log(startsOnHold ? ON_HOLD : NOT_ON_HOLD);
   const nodes = stores.length - 1;
   if (nodes !== storageNodes) console.log(`Start the server with STORAGE_NODES=${nodes}.`);
 }

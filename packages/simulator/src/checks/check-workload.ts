@@ -31,6 +31,7 @@ import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
 import { checkBills } from './check-bills.ts';
+import { checkDeploys } from './check-deploys.ts';
 import { checkShipments } from './check-shipments.ts';
 
 export function violationsIn(
@@ -71,6 +72,7 @@ const violationsOfKept = (
   ...checkExits(history, scenario, meet),
   ...checkBills(history, scenario, meet),
   ...checkShipments(history, scenario, meet),
+  ...checkDeploys(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),
   ...checkNotes(history, scenario, meet),
   ...checkJointLog(history, meet),

@@ -2,6 +2,7 @@
  * Every defect that the simulation has to find.
  */
 import type { Defect } from './defect.ts';
+import { deployDefects } from './deploy-defects.ts';
 import { exitDefects } from './exit-defects.ts';
 import { flowDefects } from './flow-defects.ts';
 import { limitDefects } from './limit-defects.ts';
@@ -46,4 +47,5 @@ export const allDefects: readonly Defect[] = [
   ...paymentDefects,
   ...exitDefects,
   ...limitDefects,
+  ...deployDefects,
 ];

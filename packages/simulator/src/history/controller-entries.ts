@@ -22,6 +22,14 @@ export interface RequestedEntry {
     | 'exits'
     | 'bill'
     | 'ship'
+    | 'deployed run'
+    | 'deployed retry'
+    | 'deploy'
+    | 'move'
+    | 'link'
+    | 'hold'
+    | 'unhold'
+    | 'alert'
     | 'retry'
     | 'resume'
     | 'cancel'
@@ -51,7 +59,7 @@ export interface RequestedEntry {
   readonly holders?: number | undefined;
   /** The invocation that the answer names. */
   readonly run?: InvocationId | undefined;
-  /** The answer was a 202, and no result. */
+  /** The answer was a 202, and no result. For a move: the run has fitted. */
   readonly isAccepted?: boolean | undefined;
 }
 

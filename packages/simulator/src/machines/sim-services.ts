@@ -72,7 +72,7 @@ export interface Services extends SpaceControl {
 /** The runs that wait in the queue, counted anew. */
 export const waitingIn = ({ invocations }: Services): number =>
   [...invocations.accepted.table.all()].filter(({ state }) =>
-    ['held', 'queued', 'paused'].includes(state.status),
+    ['on-hold', 'held', 'queued', 'paused'].includes(state.status),
   ).length;
 
 const nothing = (): undefined => undefined;

@@ -31,6 +31,7 @@ import {
 import { change, copyOf, planBatch, scheduleOf, submit } from './service-requests.ts';
 import { resumeLongWaits, runWithWaits } from './waiting-client.ts';
 import { sendBills } from './bill-client.ts';
+import { DeployClient } from './deploy-client.ts';
 import { sendShipments } from './ship-client.ts';
 
 const KEYS_MAX = 2_000;
@@ -73,6 +74,7 @@ export class ServiceClients {
   readonly #line: ServiceLine;
   readonly #notes: NoteClients;
   readonly #orders: OrderClients;
+  readonly #deploys: DeployClient[] = [];
   #twins = 0;
 
   constructor(options: ServiceLineOptions) {
@@ -90,6 +92,11 @@ export class ServiceClients {
       return new LimitedClient(this.#line, this.#options, client, step).play();
     if (step.do === 'bill') return sendBills(this.#line, this.#options, client, step);
     if (step.do === 'ship') return sendShipments(this.#line, client, step);
+    if (step.do === 'deploy') {
+      const own = new DeployClient(this.#line, client, step);
+      this.#deploys.push(own);
+      return own.play();
+    }
     if (step.do === 'exits') return sendExits(this.#line, this.#options, client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
     if (step.do === 'start' || step.do === 'signal' || step.do === 'watch' || step.do === 'touch')
@@ -111,6 +118,7 @@ export class ServiceClients {
     const untilEnded = () =>
       line.untilRuns((runs) => resumeLong(runs).then(() => runs.every(isDone)));
     await untilEnded();
+    for (const one of this.#deploys) await one.untilTold();
     // The clocks of workers are a little off.
     if (all.some((step) => step.do === 'touch' && step.how === 'expiry'))
       await queue.wait(2 * TOUCH_TTL_MS);

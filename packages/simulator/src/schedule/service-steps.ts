@@ -10,6 +10,7 @@ import type { LimitedStep } from './limited-step.ts';
 import type { OrderStep } from './order-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
 import type { BillStep } from './bill-step.ts';
+import type { DeployStep } from './deploy-step.ts';
 import type { ShipStep } from './ship-step.ts';
 
 /** Asks for a 202, and looks the invocation up. */
@@ -68,6 +69,7 @@ export type ServiceStep =
   | ExitStep
   | BillStep
   | ShipStep
+  | DeployStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

@@ -26,6 +26,8 @@ import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
 import { billFunctions, drawBills } from './changing-lists.ts';
 import { billDagOf } from '../schedule/bill-step.ts';
+import { deployedDagOf } from '../schedule/deploy-step.ts';
+import { deployFunctions, drawDeploy } from './deploys.ts';
 import { shipDagOf } from '../schedule/ship-step.ts';
 import { drawShipments, shipFunctions } from './shipments.ts';
 
@@ -96,6 +98,11 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
         ]),
     ),
     ...part('each change', 0.25, (own) => drawEachChange(own, level, burstsAtMs.map(waitUntil))),
+    ...part('deploys', 0.2, (own) => {
+      const atMs = drawOne(own, burstsAtMs);
+      const before = waitUntil(Math.max(0, atMs - drawOne(own, [100, 300, 900])));
+      return [[before, drawDeploy(own, 'deployed', level), waitUntil(atMs + 1_000)]];
+    }),
   ];
   const budgets = drawBudgets(random.fork('budgets'));
   const isCrowded = budgets?.queue !== undefined;
@@ -143,6 +150,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const bills = steps.filter((step) => step.do === 'bill');
   const exits = steps.filter((step) => step.do === 'exits');
   const shipments = steps.filter((step) => step.do === 'ship');
+  const deploys = steps.filter((step) => step.do === 'deploy');
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
   const hasSignals = steps.some((step) => step.do === 'signal');
   const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
@@ -159,6 +167,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(bills.length > 0 ? billFunctions : []),
       ...(exits.length > 0 ? exitFunctions : []),
       ...(shipments.length > 0 ? shipFunctions : []),
+      ...(deploys.length > 0 ? deployFunctions : []),
     ],
     dags: [
       ...scenario.dags,
@@ -168,6 +177,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...limited.map(limitedDagOf),
       ...exits.map(exitDagOf),
       ...shipments.map(shipDagOf),
+      ...deploys.map((step) => deployedDagOf(step, 1)),
       ...bills.flatMap((step) => [billDagOf(step, false), billDagOf(step, true)]),
       ...(suspends ? [copyThenWait] : []),
     ],

@@ -38,6 +38,7 @@ import { stageFunctions } from './stage-functions.ts';
 import { orderFunctions } from './with-orders.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 import { billFunctions } from './changing-lists.ts';
+import { deployFunctions } from './deploys.ts';
 import { shipFunctions } from './shipments.ts';
 
 /** The storage nodes of most drawn scenarios. */
@@ -81,6 +82,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...exitFunctions,
   ...billFunctions,
   ...shipFunctions,
+  ...deployFunctions,
   ...appendingFunctions,
 ];
 
