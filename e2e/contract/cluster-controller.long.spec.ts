@@ -14,6 +14,7 @@ import {
 } from '@stormglass/client';
 import { reportWait, shareCluster } from '../fixtures/cluster-fixture.ts';
 import { DOUBLE_LEASE } from '../cluster/test-cluster.ts';
+import { startCommand, writeFiles } from '../drivers/command-process.ts';
 import { invoke, lambdaClientOf } from '../drivers/lambda-client.ts';
 import { RawHttp } from '../drivers/raw-http.ts';
 
@@ -208,4 +209,53 @@ test('every machine answers Lambda Invoke, and none after the API key is revoked
   await expectAll({ InvocationType: 'Event' }, { StatusCode: 202 });
   await unwrap(deleteApiKey(client, key.id));
   await expectAll({}, { error: '403 UnrecognizedClientException' });
+});
+
+const reviewedOf = (wait: string, mark: string) => ({
+  'functions/pack.js': `export default (answer) => { if (!answer) throw new Error('no'); return '${mark}' }`,
+  'functions/page.js': `export default (failure, cloud) => cloud.put('paged', failure.invocation)`,
+  'triggers/page.json': { function: 'page', failure: { function: 'pack' } },
+  'dags/reviewed.json': {
+    nodes: [
+      { id: wait, wait: {} },
+      { id: 'pack', function: 'pack' },
+    ],
+    edges: [{ from: wait, to: 'pack', parameter: 'answer' }],
+  },
+});
+
+test('a hold and a move outlive the controller, and a failure on any machine is told of', async () => {
+  const { cluster } = shared();
+  const controller = await cluster.controller();
+  const { url } = cluster.machine(cluster.machines.indexOf(controller) + 1);
+  const http = new RawHttp(url);
+  const run = async (...args: string[]) => {
+    const { stdout, stderr } = await startCommand(args, { STORMGLASS_URL: url }).ended;
+    return stdout + stderr;
+  };
+  const folder = test.info().outputPath('reviewed');
+  writeFiles(folder, reviewedOf('review', 'old'));
+  await run('deploy', folder);
+  const { invocation: id } = (await http.invokeDag('reviewed')).body;
+  writeFiles(folder, reviewedOf('review', 'new'));
+  expect(await run('deploy', folder, '--move')).toContain('1 run moved');
+  writeFiles(folder, reviewedOf('approve', 'newest'));
+  await run('deploy', folder);
+  expect(await run('move', id, '--rename', 'review=approve')).toContain('1 run moved');
+
+  await run('hold', '--all');
+  const pack = () => http.invokeFunction('pack', { answer: false });
+  expect(await pack()).toMatchObject({ status: 503, body: { type: 'on-hold' } });
+  await controller.killEverything();
+  await cluster.whenSettled();
+  await http.send('POST', `/api/v1/invocations/${id}/resume`, { node: 'review', value: true });
+  expect(await run('holds')).toMatch(/^everything .* 1 wait/u);
+  expect((await pack()).status).toBe(503);
+  await run('unhold', '--all');
+  expect(await endOf(http, id)).toMatchObject({ status: 'succeeded', result: 'newest' });
+
+  const leader = await cluster.controller();
+  const other = cluster.running.find((each) => each !== leader)?.url ?? '';
+  const failed = await new RawHttp(other).invokeFunction('pack', { answer: false });
+  await expect.poll(() => valueOf(http, 'paged')).toBe(failed.body.invocation);
 });
