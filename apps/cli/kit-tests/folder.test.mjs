@@ -202,3 +202,15 @@ test("a folder's indexes are built over the keys of the test", async () => {
   const { result } = await call(source, { keys: { 'score:a': 10, 'score:b': 9 } }, files);
   assert.deepEqual(result, ['score:b', 'score:a']);
 });
+
+test('a hold refuses calls, and a wait does not time out until it has ended', async () => {
+  const folder = await open(FLOW, { now });
+  const run = await folder.run('flow', { key: 'a' });
+  await folder.hold();
+  await assert.rejects(folder.run('write', { key: 'b' }), { code: 'on-hold' });
+  await folder.advance(31 * DAY);
+  const status = async () => (await folder.runs('flow')).find(({ id }) => id === run.id).status;
+  assert.equal(await status(), 'suspended');
+  await folder.unhold();
+  assert.equal(await status(), 'succeeded');
+});

@@ -84,7 +84,7 @@ const environment = z.object({
   ENDPOINTS_PORT: portNumber.optional(),
   /** The address at which callers have that port behind a proxy, such as `https://hooks.example`. */
   ENDPOINTS_URL: publicUrl,
-  /** The address at which people have the studio, for the links of failure triggers. Default `http://localhost:PORT`. */
+  /** The studio's address in the links of failure triggers. Default `http://localhost:PORT`. */
   STUDIO_URL: publicUrl,
   /** The proxies before that port whose `X-Forwarded-For` is believed, such as `10.0.0.0/8,127.0.0.1`. */
   TRUSTED_PROXIES: listOf(networkOf, 'addresses or networks such as 10.0.0.0/8'),

@@ -311,7 +311,7 @@ export const cancelInvocations = (
     body,
   });
 
-/** `needsPerson` leaves out the runs that a handler has taken on, and the calls that the platform has refused. */
+/** `needsPerson` leaves out the runs that a handler has taken on, and the calls that were refused. */
 type GroupChoice = { readonly needsPerson?: boolean | undefined };
 
 /** Moves waiting runs to the newest versions. With `dryRun` it only tells which of them fit. */

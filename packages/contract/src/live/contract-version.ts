@@ -61,7 +61,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A node may have a `shield`, and the end of a failed run the `requestLog` for its handler.
  *     The failed run of a function may say `isAccepted`.
  *     A run may be `onHold`, and have `moves`.
- *     A trigger may be for a `failure`. The groups of runs take `needsPerson`, and then count the `hidden` ones.
+ *     A trigger may be for a `failure`. Groups of runs take `needsPerson`, and count the `hidden` ones.
  *     A DAG's warning may have `plain` and `isOfEdges`, and its layout the marks that are intended.
  *     A function may have `hashes`, `blobs` and `keepWarm`.
  *     Indexes; `keys.queried`; `commit.refused` may say `isPhantom`.

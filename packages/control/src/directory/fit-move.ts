@@ -109,7 +109,7 @@ function keptAfter({
   return kept;
 }
 
-/** The paths of the results that the checkpoint has dropped. A result may also be absent because it is `undefined`. */
+/** The paths of the results that the checkpoint has dropped. An `undefined` result is absent too. */
 function unsavedIn({ run, before }: Move): readonly string[] {
   const { given } = progressOf(run);
   const hasEnded = (one: Given | undefined): boolean =>

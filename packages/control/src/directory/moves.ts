@@ -1,6 +1,6 @@
 /**
- * Moves waiting runs to the newest versions (docs/protocol.md#moves). Each run is judged and moved in one turn
- * of its own, so a resume comes wholly before that or after it.
+ * Moves waiting runs to the newest versions (docs/protocol.md#moves). Each run is judged and moved in one
+ * turn of its own, so a resume comes wholly before that or after it.
  */
 import type { MovedInvocations } from '@stormglass/contract';
 import { type Dag, handlerNodeOf, type InvocationId, signaturesOf } from '@stormglass/core';
@@ -49,7 +49,7 @@ export class Moves {
     this.#deps = deps;
   }
 
-  /** On the controller. Resolves when the moves are durable. A run that has the newest versions counts as moved. */
+  /** On the controller. Resolves when durable. A run that has the newest versions counts as moved. */
   async move(ids: readonly InvocationId[], options: MoveOptions = {}): Promise<MovedInvocations> {
     const { turns } = this.#deps;
     const answer: MovedInvocations = { moved: [], unfit: [] };

@@ -50,7 +50,7 @@ export function earlierPathOf(
   return pathOf(earlier) === path && nodeAt(before, earlier) !== undefined ? earlier : undefined;
 }
 
-/** How far the run has come at a node: it has its outcome, has its inputs, or takes those again in each segment. */
+/** The run's progress at a node: it has its outcome, has its inputs, or takes those in each segment. */
 type Stage = 'skipped' | 'ended' | 'waiting' | 'open';
 
 /** Whether the earlier DAG had this edge, or a way in its place through nodes that are gone. */

@@ -59,7 +59,7 @@ function memberOf(run: RunRecord, path: string | undefined, text: string, cause:
   };
 }
 
-/** Whether nobody has to look at a run that has ended with this failure. If its handler fails, that run does. */
+/** Whether a run that has ended with this failure needs nobody. A handler that fails needs somebody. */
 export const needsNobody = (
   { related, isAccepted }: Pick<RunRecord, 'related' | 'isAccepted'>,
   failure: Pick<Failure, 'type' | 'limit'>,

@@ -1,5 +1,5 @@
 /**
- * The paths that a wait had before retries and moves renamed its nodes. Links that were sent still name those.
+ * The paths that a wait had before retries and moves renamed its nodes. Links still name those.
  */
 import { movedPath, type NodeMoves } from '@stormglass/core';
 import { parseFamilyKeys } from '@stormglass/runtime';

@@ -69,6 +69,7 @@ const ROWS = [
   [{ type: 'recalled', answer: CHECKPOINT }, { recalling: SUSPENDS }],
   [{ type: 'due' }, { paused: 'queued', saving: SUSPENDS, suspended: 'suspended (record)' }],
   [{ type: 'limited' }, { held: 'queued' }],
+  [{ type: 'released' }, {}],
   [
     resumed(),
     {
@@ -114,6 +115,24 @@ test('each way into the queue leads past the limits', () => {
     ['suspended', resumed(), 'held (record) begin'],
   ])
     expect([name, outline(STATES[name], event, full)]).toEqual([name, expected]);
+});
+
+test('a hold stops each way into the queue, and each time-out', () => {
+  const holding = { ...now, nowMs: NOW + 9, isOnHold: () => true };
+  const onHold = waiting({ status: 'on-hold', segment: SEGMENT });
+  for (const [run, event, expected] of [
+    [STATES.queued, { type: 'accepted', entries: [] }, 'on-hold (record)'],
+    [STATES.queued, { type: 'dispatched', machine }, 'on-hold'],
+    [STATES.recalling, { type: 'recalled', answer: undefined }, 'on-hold'],
+    [STATES.running, answered(RESULT), ENDS],
+    [STATES.suspended, resumed(), 'suspended (record)'],
+    [STATES.suspended, { type: 'due' }, '-'],
+    [onHold, { type: 'released' }, '-'],
+    [onHold, CANCELLED, ENDS],
+  ])
+    expect([event, outline(run, event, holding)]).toEqual([event, expected]);
+  expect(outline(onHold, { type: 'released' })).toBe('queued');
+  expect(outline(onHold, { type: 'released' }, { ...now, isHeld: () => true })).toBe('held');
 });
 
 /** The last step of these events. */

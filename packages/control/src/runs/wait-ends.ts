@@ -38,7 +38,7 @@ export class WaitEnds {
     this.#codec = cluster.ports.codecOf((value) => waitEnd.parse(value));
   }
 
-  /** A retry may open a wait again, but only in a later segment. An end is filed under each path of its wait. */
+  /** A retry may open a wait again, in a later segment. An end is filed under each path of its wait. */
   entriesOf(
     { id, request, waiting }: AcceptedInvocation,
     ends: readonly WaitEnd[],

@@ -2,8 +2,8 @@
  * Starts the runs of a space's failure triggers (docs/protocol.md#failure-triggers). Every machine reports
  * failures, and the controller counts them by trigger and group.
  *
- * One write turns saved notices into counts, and one turns a count into a run. So after a crash no failure of an
- * accepted run is left out, or counted twice.
+ * One write turns saved notices into counts, and one turns a count into a run. So after a crash no failure
+ * of an accepted run is left out, or counted twice.
  */
 import { errorOfFailure, type InvocationId, invocationLevel, MAIN_SPACE } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
@@ -288,7 +288,7 @@ export class FailureTriggers {
     });
   }
 
-  /** Starts the runs that the trigger may have now, oldest failure first. Resolves with when to look again. */
+  /** Starts the runs that the trigger may have now, oldest failure first. Resolves with the next time. */
   async #serve(trigger: Trigger, { signal }: Scope): Promise<number> {
     const { holds, cluster } = this.#deps;
     const own = () => this.#groups.entries().filter(([key]) => triggerIn(key) === trigger.id);

@@ -11,16 +11,9 @@ const withSave = (saveTo: (store: Store) => Store['save']): Planted => ({
 });
 
 const skipsMoves: Planted = {
-  services: ({
-    invocations: {
-      accepted: { store },
-    },
-  }) => {
-    const write = store.write.bind(store);
-    store.write = async (before, after, ...rest) =>
-      after !== undefined && after.saved.moves !== before.saved.moves
-        ? undefined
-        : write(before, after, ...rest);
+  services: ({ moves }) => {
+    const move = moves.move.bind(moves);
+    moves.move = (ids, options) => move(ids, { ...options, isDryRun: true });
   },
 };
 
@@ -29,9 +22,9 @@ const ofSweep = { level: 'lww', hasServices: true } as const;
 export const deployDefects: readonly Defect[] = [
   {
     ...ofSweep,
-    name: 'unsaved-move',
+    name: 'idle-move',
     source: 'MOVE1',
-    what: 'a move is answered, and not saved',
+    what: 'a move is answered, and the run keeps its versions',
     plant: () => skipsMoves,
   },
   {

@@ -42,7 +42,7 @@ async function retry(
   const renamed = isMoved ? { [billNodeOf(failed.run.isRenamed)]: billNodeOf(run.isRenamed) } : {};
   const past = { family, dags: [{ ...before, version: 0 }] };
   const target = { dag: now, dagOf: () => undefined, nameOf: (_: string, name: string) => name };
-  const fitted = fitRetry({ invocation: id, renamed }, past, new Map(), target);
+  const fitted = fitRetry({ renamed }, past, new Map(), target);
   if (!fitted.ok) return fitted;
   const related = { retryOf: id, firstRun };
   const bound = { ...requestOf(own, step, run), firstRun, family: fitted.value.family, related };

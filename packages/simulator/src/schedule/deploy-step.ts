@@ -1,6 +1,6 @@
 /**
- * The step whose DAG is deployed anew while its runs wait. They are moved, resumed, put on hold and retried, and a
- * failure trigger counts their failures.
+ * The step whose DAG is deployed anew while its runs wait. They are moved, resumed, put on hold and retried,
+ * and a failure trigger counts their failures.
  */
 import type { ConsistencyLevel, Dag, Key } from '@stormglass/core';
 

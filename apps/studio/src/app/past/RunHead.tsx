@@ -252,12 +252,12 @@ function Headline({ page, time }: TimedProps) {
       </>
     );
   }
+  if (record.onHold === true && waits.length === 0) return 'The run is on hold';
   if (status === 'suspended') {
     const [only, second] = waits;
     return (only && !second && promptOf(only)) || `The run ${waitingText(waits)}`;
   }
   if (status !== 'running') return 'The run was cancelled';
-  if (record.onHold === true) return 'The run is on hold';
   if (record.heldBy !== undefined) return 'The run waits for its turn';
   const running = [...nodes.values()].flatMap((one) => (one.status === 'running' ? one.node : []));
   if (running.length === 0) return 'The run is under way';

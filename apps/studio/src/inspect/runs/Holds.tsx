@@ -52,7 +52,7 @@ export function HoldButton({ subject }: Props) {
       </Button>
       {isAsking && (
         <ActionDialog
-          title={`Put ${subject === undefined ? 'everything' : heldText(target)} on hold?`}
+          title={`Put ${subject === undefined ? 'everything' : heldText({ [subject.kind]: subject.name })} on hold?`}
           action="Hold"
           perform={perform}
           onClose={() => setAsking(false)}

@@ -61,7 +61,7 @@ export function ToDo({
         <p className={styles['settled']}>
           {countText(list.hidden ?? 0, 'failed run needs', 'failed runs need')} nobody: a handler
           has cleaned up, or the platform has refused the call.
-          <Link href={`${path}?view=to-do&hidden=1`}>Show them too</Link>
+          <Link href={`${path}?view=to-do&hidden=1`}>Show all</Link>
         </p>
       )}
       {settled.length > 0 && (

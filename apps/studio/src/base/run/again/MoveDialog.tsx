@@ -1,4 +1,4 @@
-/** Moves waiting runs to the newest code. A dry run first tells which of them fit, and why the others do not. */
+/** Moves waiting runs to the newest code. A dry run first tells which of them fit. */
 import { moveInvocations } from '@stormglass/client';
 import type { MoveBody } from '@stormglass/contract';
 import { useState } from 'react';
