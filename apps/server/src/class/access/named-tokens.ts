@@ -26,7 +26,7 @@ const keyOfSecret = (secret: string): string => digestOf(secret).toString('base6
 const isoTime = (ms: number | undefined): string | undefined =>
   ms === undefined ? undefined : new Date(ms).toISOString();
 
-export const isTokenSecret = (text: string | undefined): text is string =>
+export const isTokenSecret = (text: string | undefined): boolean =>
   text?.startsWith(SECRET_PREFIX) === true;
 
 export class NamedTokens {
@@ -78,7 +78,7 @@ export class NamedTokens {
 
   /** The key of the valid token that has this secret. */
   keyOf(secret: string | undefined): string | undefined {
-    const key = isTokenSecret(secret) ? keyOfSecret(secret) : undefined;
+    const key = secret !== undefined && isTokenSecret(secret) ? keyOfSecret(secret) : undefined;
     return key !== undefined && this.get(key) !== undefined ? key : undefined;
   }
 
