@@ -295,5 +295,6 @@ export function fitMove(
   return {
     request: { arguments: args, given: outcomes, family, timeoutMs },
     waiting: { kept, unsaved },
+    renamed: moves.size === 0 ? undefined : [...moves],
   };
 }

@@ -35,6 +35,7 @@ import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
 import { asCancelled, cancelFailed } from './cancel-failed.ts';
 import { Dismissals } from './dismissals.ts';
+import { eventsAfterMoves } from './moved-events.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf, withCommittedBefore, withSentBy } from './rerun.ts';
 import { RunActors } from './run-actors.ts';
@@ -432,7 +433,12 @@ export class RunDirectory {
   }
 
   /** The run's trace, with the JSON text of its events in pieces. */
-  async trace(
+  async trace(run: RunRecord, withKeys: boolean): Promise<TraceText<readonly string[]>> {
+    const trace = await this.#recordedTrace(run, withKeys);
+    return { ...trace, events: eventsAfterMoves(trace.events, run.moves) };
+  }
+
+  async #recordedTrace(
     { id, firstBlock }: RunRecord,
     withKeys: boolean,
   ): Promise<TraceText<readonly string[]>> {

@@ -131,6 +131,8 @@ export const runMove = z.object({
   segment: z.number(),
   /** The program before it. */
   from: z.string(),
+  /** The old and the new path of each node that it has renamed. */
+  renamed: z.array(z.tuple([z.string(), z.string()])).optional(),
   actor: z.string().optional(),
 });
 export type RunMove = z.infer<typeof runMove>;

@@ -30,6 +30,7 @@ import {
 } from '@stormglass/runtime';
 import {
   isWaitingRun,
+  type RunMove,
   UNUSED_VALUES,
   type WaitEnd,
   type WaitingRun,
@@ -63,6 +64,7 @@ export interface Binding {
 export interface FittedRun {
   readonly request: Pick<WaitingRun['request'], 'arguments' | 'given' | 'family' | 'timeoutMs'>;
   readonly waiting: Pick<WaitingRun['waiting'], 'kept' | 'unsaved'>;
+  readonly renamed: RunMove['renamed'];
 }
 
 export type RunEvent =
@@ -381,7 +383,8 @@ function move(
   const { saved: before } = run;
   if (!isAtRest(run) || !isWaitingRun(before)) return { run };
   const { segment } = before.waiting;
-  const record = { atMs: Math.floor(nowMs), segment, from: before.program, actor };
+  const { renamed } = fitted;
+  const record = { atMs: Math.floor(nowMs), segment, from: before.program, renamed, actor };
   const saved = {
     ...{ ...before, target, program: program.text },
     request: { ...before.request, ...fitted.request, program: undefined },

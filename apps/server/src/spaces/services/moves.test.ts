@@ -83,6 +83,9 @@ test('a renamed node keeps its arguments, and a renamed wait answers to its old 
     waits: [{ node: 'sign' }],
     arguments: { begin: { x: 'a' } },
   });
+  const { events } = await send('GET', `invocations/${id}/trace`);
+  expect(JSON.stringify(events)).not.toMatch(/"(node|from|to)":"(take|review|approve)"/u);
+  expect(events.at(-1)).toMatchObject({ waits: [{ node: 'sign' }] });
   const answer = () =>
     send(
       'POST',
