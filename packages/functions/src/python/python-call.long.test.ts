@@ -103,6 +103,11 @@ def main(cloud):
         { type: 'get', keys: ['n'], ...validated },
         { type: 'put', key: 'n', value: '5', ...validated },
       ],
+      'cloud.update("m", str, 4, keep_ttl=True), cloud.expires_at("m")': [
+        { type: 'get', keys: ['m'], ...validated },
+        { type: 'put', key: 'm', value: '"4"', keepTtl: true, ...validated },
+        { type: 'get', keys: ['m'], isOfExpiry: true },
+      ],
       'cloud.put_if_absent("n", 1)': [{ type: 'get', keys: ['n'], ...validated }],
       'cloud.merge("s", cloud.lattice.set({b"x"}))': [
         { type: 'merge', key: 's', operand: { kind: 'set', elements: ['{"$bytes":"eA=="}'] } },
