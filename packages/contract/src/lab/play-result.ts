@@ -64,8 +64,8 @@ export const labAccess = z.object({
 export type LabAccess = z.infer<typeof labAccess>;
 
 /**
- * A `cloud.list`, `query` or `count`, as a read whose `key` is the prefix and whose `value` has the names that it
- * found. A count has none, and a query's rows are accesses too.
+ * A `cloud.list`, `query` or `count`, as a read whose `key` is the prefix and whose `value` has the
+ * names that it found. A count has none, and a query's rows are accesses too.
  */
 const labList = labAccess.extend({
   operation: z.literal('list'),

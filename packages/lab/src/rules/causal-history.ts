@@ -25,7 +25,7 @@ export interface Operation
   readonly operation: (LabAccess | LabList)['operation'];
   /** The step at which it was flushed, or else at which its run succeeded; `Infinity` if neither came. */
   readonly committedStep: number;
-  /** For a write: the key in the store before its commit and after it, where the way has a list or a query. */
+  /** For a write: the key in the store before its commit and after it, if the way has a list. */
   readonly stored?: readonly (LabKey | undefined)[] | undefined;
   /** The earlier operations of its node, upstream nodes, earlier segments and the runs that it continues. */
   readonly session: Set<Operation>;

@@ -48,6 +48,16 @@ export function useRequest<T>(
   return { value: data, problem: problemOf(error), isAnswered: isFetched };
 }
 
+/** Like {@link useRequest}, but only {@link reloadQueries} loads it again, and no return to the tab. */
+export function useSnapshot<T>(key: QueryKey, load: () => Promise<ApiResult<T>>) {
+  const { data, error, isFetched } = useQuery(
+    { queryKey: key, queryFn: () => unwrap(load()), staleTime: Infinity },
+    queryClientOf(useBackend()),
+  );
+  useBusy(!isFetched);
+  return { value: data, problem: problemOf(error) };
+}
+
 export interface Paged {
   readonly cursor?: string | undefined;
 }

@@ -34,7 +34,7 @@ const isOf = (kind: Moment['record']['kind']) => (moment: Moment) =>
 const scansFor = ({ isOwn, record }: Moment, key: string | undefined): boolean =>
   isOwn && isScan(record) && key?.startsWith(prefixOfScan(record)) === true;
 
-/** The followed key. Unless both runs write it, also the keys that one reads or scans for, and the other writes. */
+/** The followed key. Unless both runs write it, also those that one reads or scans and the other writes. */
 function keysOf([a, b]: readonly [Side, Side], followed: string): ReadonlySet<string | undefined> {
   const keysIn = ({ timeline }: Side, kind: Moment['record']['kind']) =>
     new Set(timeline.moments.filter(isOf(kind)).map(({ key }) => key));

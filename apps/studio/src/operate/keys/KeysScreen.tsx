@@ -193,8 +193,8 @@ export function KeysScreen() {
           {view.mistake !== undefined && (
             <Notice tone="warning">The address’s filter is left out: {view.mistake}</Notice>
           )}
-          {loaded.problem?.type !== 'index-building' && <RetryNotice problem={loaded.problem} />}
-          <div className={styles['scroller']}>
+          {!isBuilding(index) && <RetryNotice problem={loaded.problem} />}
+          <div key={loaded.rowsBefore} className={styles['scroller']}>
             {rows.length > 0 ? (
               <Rows {...{ view, indexes, columns, rows, chosen, onNewIndex }} />
             ) : (

@@ -41,7 +41,7 @@ export class MemoryKeys {
   #journal: Write[] | undefined;
   /** By key, the entry that the last update has read. */
   readonly #readForUpdate = new Map<Key, Entry | undefined>();
-  /** By key, the expiry that the last update has read. A fork shares it, for the writes that it brings back. */
+  /** By key, the expiry that the last update has read. A fork shares it, since its writes come back. */
   #expiriesRead = new Map<Key, number | undefined>();
 
   get(key: Key): EncodedValue | undefined {

@@ -3,7 +3,7 @@ import { listKeyPrefixes } from '@stormglass/client';
 import type { KeyPrefixes } from '@stormglass/contract';
 import { changeQuery } from '../../../base/address/use-address-query.ts';
 import { useBackend } from '../../../base/backend/backend.ts';
-import { useRequest } from '../../../base/backend/queries.ts';
+import { useSnapshot } from '../../../base/backend/queries.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { amountText } from './Headline.tsx';
 import { showPrefix } from './table-view.ts';
@@ -24,7 +24,7 @@ function Prefix({
 
 export function Prefixes({ prefix: chosen }: { readonly prefix: string }) {
   const backend = useBackend();
-  const { value } = useRequest(['key prefixes'], () => listKeyPrefixes(backend));
+  const { value } = useSnapshot(['key prefixes'], () => listKeyPrefixes(backend));
   if (value === undefined || value.prefixes.length === 0) return null;
   const { prefixes, others, incomplete = false } = value;
   return (

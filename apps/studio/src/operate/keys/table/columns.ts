@@ -28,8 +28,8 @@ export function cellOf({ value }: KeyRow, field: string): unknown {
 }
 
 /**
- * The indexed fields, and then the page's commonest top-level fields. Unless most values are objects, the whole
- * value has a column.
+ * The indexed fields, and then the page's commonest top-level fields. Unless most values are objects,
+ * the whole value has a column.
  */
 export function columnsOf(rows: readonly KeyRow[], indexed: readonly string[]): readonly Column[] {
   const records = rows.map(({ value }) => value).filter(isRecord);

@@ -58,7 +58,7 @@ export const queryOf = (view: TableView): QueryBody => ({
 export const conditionOf = ({ where }: TableView, field: string): Condition | undefined =>
   Object.hasOwn(where, field) ? where[field] : undefined;
 
-/** The field that orders the rows: the index's first that need not equal a value. Without one, the key does. */
+/** The field that orders the rows: the first that need not equal a value. Without one, the key does. */
 export const sortedFieldOf = (view: TableView): string | undefined =>
   view.index?.fields.find((field) => {
     const condition = conditionOf(view, field);
@@ -136,7 +136,7 @@ function scalarIn(text: string): { readonly value: FieldValue } | undefined {
   return isScalar ? { value } : undefined;
 }
 
-/** The value that a typed text means: JSON if it is that, else the text. Among texts, digits are a text too. */
+/** The value of a typed text: JSON if it is that, else the text. Among texts, digits are a text too. */
 export function valueOfTyped(text: string, samples: readonly unknown[]): FieldValue {
   const { value } = scalarIn(text) ?? { value: text };
   const known = samples.filter((one) => one !== null);
@@ -169,5 +169,10 @@ export const conditionText = (condition: Condition): string =>
       }).join(' ')
     : typedText(condition);
 
-export const codeOf = (view: TableView): string =>
-  `const { rows, cursor } = await cloud.query(${JSON.stringify(queryOf(view), undefined, 2).replaceAll(/^( +)"([$a-z_][$\w]*)":/gimu, (whole, indent: string, name: string) => (name === '__proto__' ? whole : `${indent}${name}:`))});`;
+/** A name at the start of a line of indented JSON that needs no quotes in JavaScript. */
+const PLAIN_NAME = /^( +)"([$a-z][$\w]*)":/gimu;
+
+export function codeOf(view: TableView): string {
+  const options = JSON.stringify(queryOf(view), undefined, 2).replaceAll(PLAIN_NAME, '$1$2:');
+  return `const { rows, cursor } = await cloud.query(${options});`;
+}

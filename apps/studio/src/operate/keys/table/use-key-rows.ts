@@ -3,7 +3,7 @@ import { type ApiResult, countKeys, listKeys, queryKeys, summarizeKeys } from '@
 import type { CountBody } from '@stormglass/contract';
 import { useEffect, useRef, useState } from 'react';
 import { type Backend, nowOf, useBackend } from '../../../base/backend/backend.ts';
-import { useRequest } from '../../../base/backend/queries.ts';
+import { useSnapshot } from '../../../base/backend/queries.ts';
 import type { KeyRow } from './columns.ts';
 import { queryOf, type TableView } from './table-view.ts';
 
@@ -17,11 +17,13 @@ interface RowPage {
   readonly cursor?: string | undefined;
 }
 
+type LoadedPage = RowPage & { readonly at: Date };
+
 interface Search {
   isOver: boolean;
 }
 
-/** The list of keys needs no index, and sends no large value. A search may give empty pages before a match. */
+/** The list of keys sends no large value. A search may give empty pages before a match. */
 async function findRows(
   backend: Backend,
   view: TableView,
@@ -46,7 +48,7 @@ async function loadPage(
   view: TableView,
   cursor: string | undefined,
   search: Search,
-): Promise<ApiResult<RowPage & { readonly at: Date }>> {
+): Promise<ApiResult<LoadedPage>> {
   const at = nowOf(backend);
   const page = await findRows(backend, view, cursor, search);
   if (!page.ok) return page;
@@ -69,10 +71,18 @@ interface Start {
   readonly rowsBefore: number;
 }
 
+/** The pages that the reader has turned in one view. */
+interface Way {
+  readonly asked: string;
+  readonly starts: readonly Start[];
+  /** The page that stays until the next has come, so that its buttons keep the focus. */
+  readonly left: { readonly page: LoadedPage; readonly rowsBefore: number };
+}
+
 export function useKeyRows(view: TableView) {
   const backend = useBackend();
   const asked = JSON.stringify([queryOf(view), view.contains]);
-  const [way, setWay] = useState<{ asked: string; starts: readonly Start[] }>();
+  const [way, setWay] = useState<Way>();
   const search = useRef<Search>({ isOver: false });
   useEffect(
     () => () => {
@@ -82,30 +92,37 @@ export function useKeyRows(view: TableView) {
   );
   const starts = way?.asked === asked ? way.starts : [];
   const { cursor, rowsBefore = 0 } = starts.at(-1) ?? {};
-  const { value: page, problem } = useRequest(['keys', asked, cursor, view.index?.status], () => {
-    // A search for an earlier text must not go on through the whole store.
-    search.current.isOver = true;
-    search.current = { isOver: false };
-    return loadPage(backend, view, cursor, search.current);
-  });
-  const next =
-    page?.cursor === undefined
-      ? undefined
-      : { cursor: page.cursor, rowsBefore: rowsBefore + page.rows.length };
+  const { value: loaded, problem } = useSnapshot(
+    ['keys', asked, cursor, view.index?.status === 'building'],
+    () => {
+      // A search for an earlier text must not go on through the whole store.
+      search.current.isOver = true;
+      search.current = { isOver: false };
+      return loadPage(backend, view, cursor, search.current);
+    },
+  );
+  const left = way?.asked === asked && problem === undefined ? way.left : undefined;
+  const shown = loaded === undefined ? left : { page: loaded, rowsBefore };
+  const turnTo = (to: readonly Start[]) => () => {
+    if (loaded !== undefined) setWay({ asked, starts: to, left: { page: loaded, rowsBefore } });
+  };
+  const { cursor: next, rows = [] } = shown?.page ?? {};
   return {
-    page,
+    page: shown?.page,
+    rowsBefore: shown?.rowsBefore ?? 0,
     problem,
-    rowsBefore,
-    onNext: next && (() => setWay({ asked, starts: [...starts, next] })),
-    onPrevious:
-      starts.length === 0 ? undefined : () => setWay({ asked, starts: starts.slice(0, -1) }),
+    onNext:
+      next === undefined
+        ? undefined
+        : turnTo([...starts, { cursor: next, rowsBefore: rowsBefore + rows.length }]),
+    onPrevious: starts.length === 0 ? undefined : turnTo(starts.slice(0, -1)),
   };
 }
 
 /** `undefined` while it loads, if it has failed, and without a selection. */
 export function useCount(selection: CountBody | undefined): number | undefined {
   const backend = useBackend();
-  const { value } = useRequest<number | null>(['count', selection], async () =>
+  const { value } = useSnapshot<number | null>(['count', selection], async () =>
     selection === undefined
       ? { ok: true, value: null }
       : countKeys(backend, { ...selection, limit: COUNT_MAX }),

@@ -41,7 +41,7 @@ export async function withServerIndexes(
   return added.length === 0 ? experiment : { ...experiment, indexes: [...own, ...added] };
 }
 
-/** The keys that a list or a query would meet on the server. A query's page has one more, to tell if it is the last. */
+/** The keys that a list or a query would meet on the server, with the row behind a page. */
 async function keysOfList(
   client: Client,
   { key: prefix, query, limit }: LabList,
