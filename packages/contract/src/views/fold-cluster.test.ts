@@ -198,6 +198,15 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     keys: fc.array(name),
     durationUs: fc.nat(),
   }),
+  'keys.queried': fc.record({
+    kind: fc.constant('keys.queried'),
+    ...ofNode,
+    index: name,
+    where: fc.record({ customer: name }, { noNullPrototype: true }),
+    count: fc.nat(),
+    keys: fc.array(name),
+    durationUs: fc.nat(),
+  }),
   log: fc.record({ kind: fc.constant('log'), ...ofNode, level: fc.constant('info'), text: name }),
   'events.omitted': fc.record({
     kind: fc.constant('events.omitted'),
@@ -265,6 +274,7 @@ test('[VW2] a record that changes nothing returns the same view, and nothing is 
     'commit.refused',
     'invocation.committed',
     'keys.listed',
+    'keys.queried',
     'log',
     'events.omitted',
     'plan.made',

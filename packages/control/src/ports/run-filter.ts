@@ -104,7 +104,7 @@ export const marksOf = (filter: RunFilter): readonly FilterMark[] =>
 /** Whether a run with this status can match: it has no worker, duration, result or retry yet. */
 export const findsUnfinished = (filter: RunFilter, status: 'running' | 'suspended'): boolean =>
   isOneOf<string>(status, filter.status) &&
-  (filter.worker ?? filter.minMs ?? filter.maxMs) === undefined &&
+  (filter.worker ?? filter.minMs ?? filter.maxMs ?? filter.minWorkMs) === undefined &&
   (filter.result ?? '') === '' &&
   filter.retried !== true &&
   filter.dismissed !== true &&

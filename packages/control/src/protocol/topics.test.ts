@@ -58,15 +58,17 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'catalog: former-names',
     'controller: closing',
     'endpoints: needed open',
+    'functions: warm',
     'log: closed flush offer open',
     'machine-changes: all put',
     'machine: add-worker end end-worker longest-attempt prepare-compaction refused status workers',
     'outage-reports: all put',
     'responses: archive load save save-intent',
     'results: load',
-    'runs: cancel closed ended handle past retry running settled',
+    'runs: cancel closed ended failures handle past retry running settled',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',
     'table: NAME.change NAME.fetch',
     'telemetry: answered',
+    'tokens: used',
   ]);
 });

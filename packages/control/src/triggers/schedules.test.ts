@@ -125,7 +125,8 @@ test('an `at` runs once: a past one now, a far one then, and neither again witho
   const { nodeStore } = server.cluster;
   const stored = await nodeStore.scan({ prefix: '', limit: 1_000 });
   const records = stored.map(({ key }) => key).filter((key) => key.includes('schedule\n'));
-  expect(records).toHaveLength(2);
+  // Each record has an entry in the index of ages.
+  expect(records).toHaveLength(4);
   await nodeStore.remove(records);
   const again = await startAt(990 * DAY, { restarts: server });
   await again.put(far, { enabled: false });

@@ -32,10 +32,15 @@ export const hasRecordCondition = (filter: RunFilter): boolean =>
     ] as const
   ).some((name) => filter[name] !== undefined);
 
-function isOfDuration(run: RunRecord, { minMs, maxMs }: RunFilter): boolean {
-  if ((minMs ?? maxMs) === undefined) return true;
+function isOfDuration(run: RunRecord, { minMs, maxMs, minWorkMs }: RunFilter): boolean {
+  if ((minMs ?? maxMs ?? minWorkMs) === undefined) return true;
   const durationMs = run.durationUs / 1_000;
-  return hasRunEnded(run) && durationMs >= (minMs ?? 0) && durationMs <= (maxMs ?? Infinity);
+  return (
+    hasRunEnded(run) &&
+    durationMs >= (minMs ?? 0) &&
+    durationMs <= (maxMs ?? Infinity) &&
+    durationMs - (run.waitedMs ?? 0) >= (minWorkMs ?? -Infinity)
+  );
 }
 
 export const textSearchesOf = ({ argument, result, wholeName, wholeNumber }: RunFilter) => ({

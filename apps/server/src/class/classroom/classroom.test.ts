@@ -110,9 +110,10 @@ test('counts are hidden while open, for Present once closed, and for all once sh
   ]) {
     expect((await room.owner.json('PATCH', path, { status }))['counts']).toEqual(forEva);
     expect((await tern.json('GET', path))['counts']).toEqual(forTern);
-    const shown = [wall, phone].map((one) =>
-      one.until('question', (frame) => frame.status === status),
-    );
+    const shown = [
+      wall.until('question', (frame) => frame.status === status),
+      phone.until('question', (frame) => frame.status === status && frame.mine === 1),
+    ];
     expect(await Promise.all(shown)).toMatchObject([{ status }, { status, answered: 1, mine: 1 }]);
     expect([wall.last('question')?.counts, phone.last('question')?.counts]).toEqual([
       forEva,

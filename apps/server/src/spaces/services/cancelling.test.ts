@@ -289,7 +289,7 @@ test('saving a limit warns of the nodes and callers that are there already, and 
   await put('dags/d', { nodes: [{ id: 'text', function: 'sms' }], edges: [] });
   expect(detailsOf(await caller())).toEqual([]);
   const ofCall = expect.stringContaining('do not apply when caller calls it');
-  const both = [expect.stringMatching(/^In the DAG d: The "limits"/u), ofCall];
+  const both = [expect.stringMatching(/^In the DAG d: The limits of the function sms/u), ofCall];
   expect(detailsOf(await define('sms', '() => 1', { limits }))).toEqual(both);
   expect(detailsOf(await caller())).toEqual([ofCall]);
   const functions = [{ name: 'sms', source: 'export default () => 2', limits }];

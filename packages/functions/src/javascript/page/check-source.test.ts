@@ -35,7 +35,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
     ['cloud.gett(left)', 'gett', 'cloud has no gett. Did you mean get?'],
     ['cloud?.pt(left)', 'pt', expect.stringContaining('cloud has no pt.')],
     ['cloud["gett"](left)', '"gett"', 'cloud has no gett. Did you mean get?'],
-    ['cloud.remove(left)', 'remove', expect.stringContaining('It has get, siblings, list, put')],
+    ['cloud.remove(left)', 'remove', expect.stringContaining('It has get, siblings, list, query')],
     ['cloud.lattice.sett([])', 'sett', 'cloud.lattice has no sett. Did you mean set?'],
     ['const { gett } = cloud', 'gett', 'cloud has no gett. Did you mean get?'],
     ['const { lattice: l } = cloud; l.mx(1)', 'mx', expect.stringContaining('has no mx')],
