@@ -13,6 +13,7 @@ import {
 import type { Log } from '../log.ts';
 import { decodeKey, encodeKey, endOfBounds } from './lmdb-record.ts';
 import { DEADLINE_MS } from './postgres-connection.ts';
+import { keyScansOn } from './postgres-key-scans.ts';
 import { PostgresPool } from './postgres-pool.ts';
 import { findPrimary, NoPrimary, type PostgresStatus, type Primary } from './postgres-primary.ts';
 import {
@@ -24,7 +25,6 @@ import {
   LOAD,
   SAVE,
   SCAN,
-  SCAN_KEYS,
   VIEW,
 } from './postgres-sql.ts';
 import { parsePostgresUrl, type PostgresTarget } from './postgres-url.ts';
@@ -115,7 +115,10 @@ const membershipOn = (pool: PostgresPool): Pick<Engine, 'view' | 'beat' | 'chang
   },
 });
 
-const readsOn = (pool: PostgresPool): Pick<Engine, 'load' | 'scan' | 'count'> => ({
+const readsOn = (
+  pool: PostgresPool,
+  scanKeys = keyScansOn(pool),
+): Pick<Engine, 'load' | 'scan' | 'count'> => ({
   async load(keys) {
     const rows = await pool.run<StorePosition & { n: number; value: Buffer | null }>('read', LOAD, [
       keys.map(({ store }) => store),
@@ -126,12 +129,13 @@ const readsOn = (pool: PostgresPool): Pick<Engine, 'load' | 'scan' | 'count'> =>
       .map(({ term, batch, value }) => ({ term, batch, bytes: value ? plain(value) : undefined }));
   },
   async scan(store, range) {
-    const { limit, bytesMax, isKeysOnly = false, isDescending = false } = range;
+    if (range.isKeysOnly === true) return scanKeys(store, range);
+    const { limit, bytesMax } = range;
     const [from, end] = [encodeKey(leastKeyOf(range)), endOfBounds(range)];
     const rows = await pool.run<StorePosition & { key: Buffer | null; value: Buffer }>(
       'read',
-      isKeysOnly ? SCAN_KEYS[isDescending ? 'down' : 'up'] : SCAN,
-      [store, from, end, bounded(limit), ...(isKeysOnly ? [] : [bounded(bytesMax)])],
+      SCAN,
+      [store, from, end, bounded(limit), bounded(bytesMax)],
     );
     const { term, batch } = first(rows);
     const compare = orderOf(range);

@@ -169,10 +169,11 @@ export const LOAD: Statement = {
     LEFT JOIN sg_stores s USING (store)`,
 };
 
-/** The records of store $1 from key $2 up to, but without, key $3. */
-const IN_RANGE = `
-  FROM sg_records WHERE store = $1 AND head BETWEEN ${headOf('$2::bytea')} AND ${headOf('$3::bytea')}
+/** The records of a store from key $2 up to, but without, key $3. */
+const inRangeOf = (store: string): string => `
+  FROM sg_records WHERE store = ${store} AND head BETWEEN ${headOf('$2::bytea')} AND ${headOf('$3::bytea')}
     AND head || tail >= $2 AND head || tail < $3`;
+const IN_RANGE = inRangeOf('$1');
 const OF_STORE = 'FROM (SELECT $1::text AS store) named LEFT JOIN sg_stores s USING (store)';
 
 export const SCAN: Statement = {
@@ -188,8 +189,10 @@ export const SCAN: Statement = {
 const scanKeys = (direction: 'ASC' | 'DESC'): Statement => ({
   name: `scan-keys-${direction}`,
   text: `
-    SELECT ${POSITION}, r.key, ''::bytea AS value ${OF_STORE} LEFT JOIN (
-      SELECT head || tail AS key ${IN_RANGE} ORDER BY head ${direction}, tail ${direction} LIMIT $4
+    SELECT n::int, ${POSITION}, r.key FROM unnest($1::text[]) WITH ORDINALITY e (store, n)
+    LEFT JOIN sg_stores s USING (store) LEFT JOIN LATERAL (
+      SELECT head || tail AS key ${inRangeOf('e.store')}
+      ORDER BY head ${direction}, tail ${direction} LIMIT $4
     ) r ON true`,
 });
 

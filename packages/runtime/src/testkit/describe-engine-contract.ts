@@ -106,6 +106,26 @@ export function describeEngineContract(name: string, open: OpenEngine): void {
       expect(await keysOf(2, 'p/c')).toEqual([1]);
     });
 
+    test('equal scans of several stores at once each get their own keys and term', async () => {
+      const engine = await openEngine();
+      await move(engine, 1, 's1');
+      await move(engine, 2, 's2');
+      await engine.save([
+        batchOf(['s1', 1, 1], { a: '', b: '', c: '' }),
+        batchOf(['s2', 2, 1], { d: '' }),
+      ]);
+      const range = { prefix: '', limit: 2, isKeysOnly: true, isDescending: true };
+      const found = await Promise.all(
+        ['s2', 's3', 's1', 's2'].map((store) => engine.scan(store, range)),
+      );
+      expect(found.map(({ term, entries }) => [term, ...entries.map(({ key }) => key)])).toEqual([
+        [2, 'd'],
+        [0],
+        [1, 'c', 'b'],
+        [2, 'd'],
+      ]);
+    });
+
     test('of changes from one epoch exactly one takes effect, and whole', async () => {
       const engine = await openEngine();
       const rivals = ['m1', 'm2', 'm3'];
