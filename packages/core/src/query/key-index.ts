@@ -19,7 +19,7 @@ export const VALUE_FIELD = '$value';
 /** The only field of a range of keys. */
 export const KEY_FIELD = '$key';
 
-export const INDEX_FIELDS_MAX = 4;
+const INDEX_FIELDS_MAX = 4;
 const FIELD_LENGTH_MAX = 200;
 
 export const indexesMaxOf = (space: SpaceId): number => (space === MAIN_SPACE ? 32 : 4);

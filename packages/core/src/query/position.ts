@@ -1,6 +1,6 @@
 /**
- * A key's *position* in an index: a well-formed text that sorts as the index does. It is the encoded fields, a
- * colon and the key. Positions are stored, so this encoding never changes.
+ * A key's *position* in an index: a well-formed text that sorts as the index does. It is the encoded fields,
+ * a colon and the key. Positions are stored, so this encoding never changes.
  */
 import type { EncodedValue, Key } from '../base/ids.ts';
 import { hasValue, valueOf } from '../lattice/capsule-view.ts';
@@ -48,13 +48,13 @@ function encodeNumber(number: number): string {
   return number < 0 ? hex(~high >>> 0, 8) + hex(~low >>> 0, 8) : hex(high + SIGN, 8) + hex(low, 8);
 }
 
-/** Code units that would be taken for the end of the string, or could leave half of a surrogate pair. */
-// oxlint-disable-next-line no-control-regex -- a user's string may have these two
-const ESCAPED = /[\0\u0001\uD7FF-\uFFFF]/g;
+/** The units that may be taken for the end of the string, or could leave half of a surrogate pair. */
+const ESCAPED = /[^ -\uD7FE]/g;
 
 function escaped(unit: string): string {
   const code = unit.charCodeAt(0);
-  return code <= 1 ? `\u0001${code}` : `\uD7FF${hex(code, 4)}`;
+  if (code <= 1) return `\u0001${code}`;
+  return unit < ' ' ? unit : `\uD7FF${hex(code, 4)}`;
 }
 
 /** No result is the beginning of another. */
@@ -85,7 +85,9 @@ function positionOfDecoded({ fields }: KeyIndex, key: Key, value: unknown): Posi
   return `${encoded}:${key}`;
 }
 
-/** `undefined` for a key that has no value, or is not under the index's prefix. Keys have local names here. */
+/**
+ * `undefined` for a key that has no value, or is not under the index's prefix. Keys have local names here.
+ */
 export function positionOfValue(
   index: KeyIndex,
   key: Key,
@@ -128,7 +130,6 @@ export const positionOf = (
 ): Position | undefined =>
   key.startsWith(index.prefix) ? positionsOf([index], key, found)[0] : undefined;
 
-// oxlint-disable-next-line no-control-regex -- this character ends an encoded string
 const FIELDS = /^(?:[1236]|4[\da-f]{16}|5[^\0]*\0)*:/u;
 
 /** The key of a position in an index that has fields. */

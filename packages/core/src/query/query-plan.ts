@@ -1,6 +1,6 @@
 /**
- * Answers a query from scans of positions and reads of keys, which its driver carries out: an index finds keys,
- * and the reader's own reads decide (docs/protocol.md#queries). Keys have local names here.
+ * Answers a query from scans of positions and reads of keys, which its driver carries out: an index finds
+ * keys, and the reader's own reads decide (docs/protocol.md#queries). Keys have local names here.
  */
 import { must } from '../base/assert.ts';
 import type { Failure } from '../base/failure.ts';
@@ -19,7 +19,7 @@ const PAGE_LENGTH_MAX = 8 * 1024 * 1024;
 /** The sizes of values are unknown until some are read, and a page must not load far more than it returns. */
 const READ_AT_ONCE = { first: 64, max: 256 };
 
-/** What storage has found. */
+/** The positions that storage has found. */
 export interface Scanned {
   /** Absent if there is no such index. */
   readonly index?: KeyIndex | undefined;
@@ -143,7 +143,9 @@ export class QueryPlan {
     }
   }
 
-  /** A further scan begins at the page's start again, or a key that has moved there meanwhile would be missed. */
+  /**
+   * A further scan begins at the page's start again, or a key that has moved there meanwhile would be missed.
+   */
   #scan(): QueryStep {
     const { prefix = '' } = this.query;
     const own = [...this.#own.keys()].filter((key) => key.startsWith(prefix));

@@ -1,8 +1,8 @@
 /**
  * The ranges that a serializable run has queried, counted or listed (docs/protocol.md#phantoms).
  *
- * A range has a version like a key: for each storage node and term, the number of the node's last change. Each
- * node's part of a range also has a name like a key. So it is validated and locked wherever keys are.
+ * A range has a version like a key: for each storage node and term, the number of the node's last change.
+ * Each node's part of a range also has a name like a key. So it is validated and locked wherever keys are.
  */
 import type { Key, StorageId } from '../base/ids.ts';
 import { localName, qualify, type SpaceId, spaceOf } from '../base/space.ts';
@@ -75,7 +75,7 @@ export function shownKeyOf(name: Key): Key {
 /** The entry of a node's term in the version of a range. */
 export const rangeWriterOf = (node: StorageId, term: number): string => `${node} ${term}`;
 
-/** Of two reads of a range, both must still hold. So the earlier number counts, and so do two terms of a node. */
+/** The version of two reads of a range: the earlier numbers, and both terms of a node that has had two. */
 function earlier(a: VectorClock, b: VectorClock): VectorClock {
   const both = new Map(a);
   for (const [writer, count] of b) both.set(writer, Math.min(count, a.get(writer) ?? count));
@@ -106,7 +106,9 @@ export function* rangeVersionsOf({ ranges }: Session): Generator<readonly [Key, 
       yield [nameOf(node, text), new Map(entries)];
 }
 
-/** Whether a write of the key can change the range. In an index, that holds for every key under its prefix. */
+/**
+ * Whether a write of the key can change the range. In an index, that holds for every key under its prefix.
+ */
 export const mayChangeRange = (range: ReadRange, key: Key): boolean =>
   spaceOf(key) === range.space &&
   (range.index.fields.length === 0

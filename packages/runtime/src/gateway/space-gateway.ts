@@ -286,8 +286,8 @@ export class SpaceGateway {
   }
 
   /**
-   * Deletes the space's DAGs, functions, keys, indexes, answers and notes, and cancels its invocations. The caller
-   * must send nothing more to the space. After a failure or a crash, a second call finishes the work.
+   * Deletes the space's DAGs, functions, keys, indexes, answers and notes, and cancels its invocations. The
+   * caller must send nothing more to the space. After a failure or a crash, a second call finishes the work.
    */
   async clear(): Promise<Result<void>> {
     const space = this.#space;

@@ -1,6 +1,6 @@
 /**
- * Declares, lists and deletes the indexes of one space. The space's first storage node takes a change, so of two
- * changes to one list only one counts, and the other is made again.
+ * Declares, lists and deletes the indexes of one space. The space's first storage node takes a change, so of
+ * two changes to one list only one counts, and the other is made again.
  */
 import {
   compareTexts,

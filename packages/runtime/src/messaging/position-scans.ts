@@ -25,7 +25,10 @@ export function nodesOfSpace(ring: Ownership, space: SpaceId = MAIN_SPACE): read
   return space === MAIN_SPACE ? [first, ...ring.nodes.filter((node) => node !== first)] : [first];
 }
 
-/** Keys are spread by their hash, so a node seldom has more of a page than this. If it has, the plan asks again. */
+/**
+ * Keys are spread by their hash, so a node seldom has more of a page than this. If it has, the plan asks
+ * again.
+ */
 const shareOf = (limit: number, nodes: number): number =>
   Math.min(limit, 2 * Math.ceil(limit / nodes) + 4);
 

@@ -37,6 +37,26 @@ async function makeShop() {
 }
 
 describe('indexes', () => {
+  it('[QRY1] belong to their space, which may have four, and go with it', async () => {
+    await using shop = await makeShop();
+    const { send } = shop;
+    const inTeam = (method: Parameters<typeof send>[0], path: string, body?: unknown) =>
+      send(method, `/spaces/team${path}`, body);
+    await inTeam('PUT', '', {});
+    await inTeam('PUT', '/keys/order:9', { value: { customer: 'ann', at: 9 } });
+    const indexes = ['orders', 'b', 'c', 'd'].map((name) => ({ name, ...ORDERS }));
+    await inTeam('POST', '/bundles', { stormglass: 1, indexes });
+    expect((await inTeam('POST', '/count', ANN)).json()).toEqual({ count: 1 });
+    expect((await inTeam('PUT', '/indexes/e', ORDERS)).json().limit).toBe('indexes');
+    expect((await send('POST', '/count', ANN)).json().type).toBe('index-not-found');
+
+    await inTeam('DELETE', '');
+    await inTeam('PUT', '', {});
+    expect((await inTeam('GET', '/indexes')).json()).toEqual({ indexes: [] });
+    await inTeam('POST', '/bundles', { stormglass: 1, indexes });
+    expect((await inTeam('POST', '/count', ANN)).json()).toEqual({ count: 0 });
+  });
+
   it('[QRY5] of a bundle are ready when it is answered, and a refused bundle leaves none', async () => {
     await using shop = await makeShop();
     const { send, keysOf } = shop;
@@ -163,7 +183,8 @@ describe('a function', () => {
       const second = await cloud.query({ ...ann, limit: 2, cursor: first.cursor });
       const top = await cloud.query({ index: 'top', order: 'desc' });
       const above = await cloud.count({ index: 'top', where: { $value: { gt: 6 } } });
-      return [first.rows.map((row) => row.key), second, await cloud.count(ann), top.rows, above, await cloud.list('order:', { limit: 4 })];`);
+      return [first.rows.map((row) => row.key), second, await cloud.count(ann), top.rows,
+        above, await cloud.list('order:', { limit: 4 })];`);
       expect((await run(level)).result).toEqual([
         ['order:4', 'order:5'],
         { rows: [{ key: 'order:0', value: { customer: 'ann', at: 8 } }] },
@@ -196,7 +217,11 @@ describe('a function', () => {
       await cloud.put('booking:' + Math.random(), { day: 'mon' });
       return 'booked';`);
       const answers = await Promise.all(Array.from({ length: 30 }, () => book('serializable')));
-      expect(answers.map(({ result, type }) => result ?? type).toSorted()).toEqual([
+      expect(
+        answers
+          .map(({ result, type }) => result ?? type)
+          .toSorted((a, b) => String(a).localeCompare(String(b))),
+      ).toEqual([
         ...Array.from({ length: 3 }, () => 'booked'),
         ...Array.from({ length: 27 }, () => 'full'),
       ]);

@@ -34,6 +34,10 @@ function signatureOf(type: string): string {
     .replaceAll(/\b(?=(?:Value|Lattice)\b)/gu, 'Cloud.');
 }
 
+/** Breaks a line of parameters after the last comma that fits. */
+const fitted = (line: string): string[] =>
+  line.length <= 104 ? [line] : line.replace(/^( *)(.{1,96},) /u, '$1$2\n$1').split('\n');
+
 /** A long signature has its parameters on a line of their own, and long options on another. */
 const linesOf = (signature: string): string[] =>
   signature.length <= 100
@@ -41,7 +45,8 @@ const linesOf = (signature: string): string[] =>
     : signature
         .replace(/\((.*)\): /u, '(\n  $1,\n): ')
         .replace(/(?<=.{50},) (?=options\?: \{.{50})/u, '\n  ')
-        .split('\n');
+        .split('\n')
+        .flatMap(fitted);
 
 function declarationsOf(rows: Readonly<Record<string, CloudMember>>, indent: string): string {
   return Object.entries(rows)
@@ -90,7 +95,7 @@ function stubsOf(
           .replace(', *, ', ', *,\n    ');
         return [
           ...(overloads.length > 1 ? ['@overload'] : []),
-          ...(signature.length > 100 ? broken : signature).split('\n'),
+          ...(signature.length > 100 ? broken : signature).split('\n').flatMap(fitted),
           ...doc.map((line) => line && `    ${line}`),
         ];
       });

@@ -1,6 +1,6 @@
 /**
- * Gives the keys that were there before an index their entries, and removes those of a deleted index. Both go on
- * beside the writes, page by page, and each page saves how far the work has come.
+ * Gives the keys that were there before an index their entries, and removes those of a deleted index. Both go
+ * on beside the writes, page by page, and each page saves how far the work has come.
  */
 import {
   type Capsule,

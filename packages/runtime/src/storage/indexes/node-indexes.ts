@@ -1,6 +1,6 @@
 /**
- * The indexes of a storage node's keys (docs/protocol.md#indexes). Their definitions are in the node's own store,
- * so they hold from the first write of a term, and a key's entries change in the batch of its value.
+ * The indexes of a storage node's keys (docs/protocol.md#indexes). Their definitions are in the node's own
+ * store, so they hold from the first write of a term, and a key's entries change in the batch of its value.
  */
 import {
   type Capsule,
@@ -61,7 +61,9 @@ export class NodeIndexes {
     return [...this.#records.keys()];
   }
 
-  /** Call when the tally is loaded. A damaged record counts as absent, until another node's list replaces it. */
+  /**
+   * Call when the tally is loaded. A damaged record counts as absent, until another node's list replaces it.
+   */
   async load(): Promise<void> {
     const { store, tally } = this.#options;
     if (tally.marks.hasIndexes !== true && !tally.isDamaged) return;

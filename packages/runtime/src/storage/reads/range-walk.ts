@@ -1,6 +1,7 @@
 /**
- * Reads the positions of one range from the store, page by page. Each page is as of one durable state, although
- * the store may show more or less: the moves that this node has made meanwhile replace what it shows.
+ * Reads the positions of one range from the store, page by page. Each page is as of one durable state,
+ * although the store may show more or less: the moves that this node has made meanwhile replace what it
+ * shows.
  */
 import {
   compareTexts,
@@ -46,9 +47,9 @@ export async function expireDue(
   storeKeys: readonly string[],
   onLoaded?: (storeKey: string) => void,
 ): Promise<void> {
-  const expire = (storeKey: string): Promise<unknown> | undefined => {
+  const expire = (storeKey: string): Promise<unknown> => {
     onLoaded?.(storeKey);
-    if (!expiries.isDue(values.durable.get(storeKey))) return undefined;
+    if (!expiries.isDue(values.durable.get(storeKey))) return Promise.resolve();
     return new Promise((resolve) => expiries.expire(storeKey, resolve));
   };
   for (const some of chunksOf(storeKeys, KEYS_LOADED_TOGETHER))

@@ -108,7 +108,9 @@ export function parseExpiryKey(key: string): { readonly dueMs: number; readonly 
 /** Prefix of the record of a space's indexes. The space follows. */
 export const INDEXES_PREFIX = '!indexes/';
 
-/** Prefix of the entries of indexes: empty records, whose keys have the space, the index's id and a position. */
+/**
+ * Prefix of the entries of indexes: empty records, whose keys have the space, the index's id and a position.
+ */
 export const ENTRY_PREFIX = '!index/';
 
 export const entryPrefixOf = (space: SpaceId, id: string): string =>
