@@ -36,7 +36,8 @@ interface Cloud {
    * @example await cloud.query({ prefix: 'log:', where: { $key: { gt: 'log:2026' } }, order: 'desc' })
    */
   query<T = Cloud.Value>(
-    query: { index?: string, prefix?: string, where?: Record<string, Cloud.Value>, order?: 'asc' | 'desc', limit?: number, cursor?: string },
+    query: { index?: string, prefix?: string, where?: Record<string, Cloud.Value>,
+    order?: 'asc' | 'desc', limit?: number, cursor?: string },
   ): Promise<{ rows: { key: string, value: T, expiresAt?: string }[], cursor?: string }>;
   /**
    * The number of rows that a query would have, with this session’s own writes. It walks what it
@@ -60,7 +61,8 @@ interface Cloud {
    * @example await cloud.update('visits', (count = 0) => count + 1)
    */
   update<T = Cloud.Value>(
-    key: string, change: (value: T | undefined) => T | Promise<T>, options?: { ttlMs?: number, keepTtl?: boolean },
+    key: string, change: (value: T | undefined) => T | Promise<T>, options?: { ttlMs?: number,
+    keepTtl?: boolean },
   ): Promise<T>;
   /**
    * Puts the value unless the key has one. Of all callers exactly one gets true, at any level.

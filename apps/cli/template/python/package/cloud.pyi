@@ -74,7 +74,8 @@ class Cloud:
         """
     def query(
         self, *,
-        index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None, order: str | None = None, limit: int | None = None, cursor: str | None = None
+        index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None,
+        order: str | None = None, limit: int | None = None, cursor: str | None = None
     ) -> dict[str, Any]:
         """Keys and their values in the order of an index, or of their names under a prefix. where has
         values for the leading fields, and gt, gte, lt or lte for the next. Each row is a read. A
@@ -84,7 +85,8 @@ class Cloud:
         """
     def count(
         self, *,
-        index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None, limit: int | None = None
+        index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None,
+        limit: int | None = None
     ) -> int:
         """The number of rows that a query would have, with this session’s own writes. It walks what it
         counts, and stops at limit.
