@@ -383,3 +383,23 @@ test('a suspended run has its waits, and is followed to its end also without eve
     expect(shownStatus(run.state.getState())).toBe(status);
   }
 });
+
+test('a moved run is drawn from its trace, which has the new paths of its nodes', async () => {
+  const { run, traces, changes, receiveEvents, pass, settle } = start();
+  const suspendedAt = (node: string) =>
+    record(2, {
+      kind: 'invocation.suspended',
+      invocation: 'i1',
+      waits: [{ node, until: '2030-01-01T00:00:00Z' }],
+    });
+  Object.assign(changes, { status: 'suspended' });
+  run.show('d', 'i1');
+  receiveEvents(started(1, 'i1'), suspendedAt('review'));
+  pass(VIEW_INTERVAL_MS);
+  await settle();
+  traces.set('i1', trace('i1', started(1, 'i1'), suspendedAt('approve')));
+  changes.moves = [{ at: '2029-01-01T00:00:00Z', segment: 2, dagVersion: 1, functionVersions: {} }];
+  await run.reload();
+  await settle();
+  expect(run.state.getState().summary?.waitsAt).toEqual(['approve']);
+});

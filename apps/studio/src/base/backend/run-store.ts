@@ -218,13 +218,16 @@ export class RunStore {
     if (invocation === undefined) return;
     const streamed = this.#live.getState().invocations.get(invocation);
     const state = this.state.getState();
-    const isStreamUsed =
-      streamed !== undefined && (streamed.isComplete || !hasCheckpoint(state.trace));
+    // Only the trace of a moved run names its nodes as the newer DAG does.
+    const isMoved = state.outcome?.moves !== undefined;
+    const isStreamed = streamed?.isComplete === true && !isMoved;
+    const isStreamUsed = streamed !== undefined && (isStreamed || !hasCheckpoint(state.trace));
     const known = mergeRecords(state.trace?.events ?? [], isStreamUsed ? streamed.records : []);
     const records = known.length === 0 ? this.#recordsBeforeRestart : known;
     const isRestarted = known.length > 0 && this.#recordsBeforeRestart.length > 0;
     if (isRestarted) this.#recordsBeforeRestart = [];
-    const hasChanged = isRestarted || records.length !== state.records.length;
+    const isReplaced = isMoved && records[0] !== state.records[0];
+    const hasChanged = isRestarted || isReplaced || records.length !== state.records.length;
     const { summary, nodes } = this.#cursor.seek(records);
     const status = shownStatus({ ...state, summary });
     if (hasChanged || status !== this.#drawnStatus) {
@@ -232,7 +235,7 @@ export class RunStore {
       const drawn = state.outcome?.isDryRun === true ? withoutCommit(nodes) : nodes;
       this.state.setState({ records, summary, nodes: nodesAfter(status, drawn) });
     }
-    this.#loadMissing(invocation, streamed?.isComplete === true);
+    this.#loadMissing(invocation, isStreamed);
   }
 
   #chooseInvocation(mayDwell: boolean): InvocationId | undefined {
@@ -337,7 +340,9 @@ export class RunStore {
       // The stream may have missed the segments in between.
       if (isOpen(before?.status) && before?.status !== response.value.status)
         this.#requested = { ...this.#requested, trace: false };
-      const { isDraft, isDryRun } = response.value;
+      const { isDraft, isDryRun, moves } = response.value;
+      if (before !== undefined && before.moves?.at(-1)?.at !== moves?.at(-1)?.at)
+        this.#requested = { ...this.#requested, trace: false };
       if (isDraft === true && !this.#isForeign.has(invocation))
         this.#isForeign.set(invocation, true);
       if (isDryRun === true) this.#drawnStatus = undefined;
