@@ -44,7 +44,7 @@ test('a trigger has ten runs a minute, and leaves no group out', async () => {
   await advance(60_000);
   expect(
     told()
-      .map(({ error }) => error.message)
+      .map(({ error }) => String(error.message))
       .toSorted()
       .join(''),
   ).toBe('abcdefghijkl');
