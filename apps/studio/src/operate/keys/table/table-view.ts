@@ -106,7 +106,7 @@ export function withCondition(
 }
 
 /**
- * What a press on a column's heading does; `undefined` if no index sorts by it.
+ * The change of the address for a press on a column's heading; `undefined` if no index sorts by it.
  * @param field `undefined` for the key
  */
 export function sortBy(
