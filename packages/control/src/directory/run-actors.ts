@@ -40,7 +40,7 @@ export class RunActors {
     this.#sweep();
   }
 
-  /** Does nothing without an actor. A full disk must not keep anybody from cancelling, so it never rejects. */
+  /** Does nothing without an actor. A full disk must not hinder a cancellation, so it never rejects. */
   async addCancel(ids: readonly InvocationId[], actor: string | undefined): Promise<void> {
     if (actor === undefined) return;
     const { ownStore, ports } = this.#cluster;

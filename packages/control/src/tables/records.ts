@@ -33,7 +33,7 @@ export const tokenRecord = z.object({
 });
 export type NamedToken = z.infer<typeof tokenRecord>;
 
-/** What named tokens have done to one run, oldest first. */
+/** The actions of named tokens on one run, oldest first. */
 export const runActions = z.array(
   z.object({ action: z.enum(['retry', 'cancel']), actor: z.string(), atMs: z.number() }),
 );

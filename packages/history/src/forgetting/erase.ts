@@ -144,7 +144,7 @@ const replacedIn = (store: BlockStore, block: number): Omit<PastValue, 'text'>[]
   });
 
 /**
- * Erases what has ended before a time, in milliseconds since 1970. The trace of a run that stays is left whole.
+ * Erases what has ended before a time, in milliseconds since 1970. A run that stays keeps its whole trace.
  * @param spared the runs that stay beside the pinned ones, each with the earlier runs of its family
  * @returns the failed runs among the erased ones
  */

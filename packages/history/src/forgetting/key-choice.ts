@@ -19,7 +19,7 @@ export function matcherOf({ keys, prefixes }: KeyChoice): (key: Key) => boolean 
 export const keyOfEvent = (event: EventRecord): Key | undefined =>
   /^(?:cache|storage)\./u.test(event.kind) && 'key' in event ? event.key : undefined;
 
-/** What a run's record says of other runs. */
+/** The other runs that a run's record names. */
 export interface RunLinks {
   readonly id: InvocationId;
   readonly hasEnded: boolean;
@@ -58,7 +58,7 @@ export function linksOf(run: RunRecord): RunLinks {
   };
 }
 
-/** What the events say of the chosen keys. */
+/** The uses of the chosen keys, as the events tell them. */
 export class Touches {
   /** The runs that have read or written one. */
   readonly runs = new Set<InvocationId>();
@@ -70,7 +70,7 @@ export class Touches {
     this.#isChosen = matcherOf(choice);
   }
 
-  /** @param isAfterDelete a run that finds the key empty then, as that of a key trigger does, learns nothing */
+  /** @param isAfterDelete a run that finds the key empty then, as a key trigger's does, learns nothing */
   note(event: EventRecord, isAfterDelete: boolean): void {
     const key = keyOfEvent(event);
     if (key === undefined || !this.#isChosen(key)) return;

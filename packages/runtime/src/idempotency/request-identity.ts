@@ -145,7 +145,7 @@ function statusOnlyOf(results: readonly (EncodedValue | undefined)[]): EncodedVa
 }
 
 /**
- * What stays of the answer of a run that is forgotten. A sender of webhooks repeats a request until it gets a
+ * The remainder of a forgotten run's answer. A sender of webhooks repeats a request until it gets a
  * success, so an endpoint keeps the status. Any other request gets a fact.
  */
 export function forgottenAnswerOf(answer: InvocationAnswer, key: string): InvocationAnswer {

@@ -1,7 +1,7 @@
 /**
  * Forgets keys and runs in one space (docs/forgetting.md), on the controller.
  *
- * The keys go first, so that no run can read them after the search for their readers. The runs that this finds
+ * The keys go first, so that no run can read them after the search for their readers. The runs that it finds
  * are saved before any is erased: a repeated search would miss those whose links are gone.
  */
 import { setTimeout as delay } from 'node:timers/promises';

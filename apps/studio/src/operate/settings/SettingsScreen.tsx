@@ -1,4 +1,4 @@
-/** The settings of a space: outbound hosts, secrets and API keys. The owner also has tokens and forgetting. */
+/** The settings of a space: outbound hosts, secrets, API keys, and for the owner tokens and forgetting. */
 import { getOutboundHosts } from '@stormglass/client';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
