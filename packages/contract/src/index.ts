@@ -552,5 +552,4 @@ export {
   isScan,
   positionsOfRange,
   prefixOfScan,
-  type QueryFacts,
 } from './events/query-facts.ts';

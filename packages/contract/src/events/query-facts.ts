@@ -31,7 +31,7 @@ export const queryFacts = z.object({
   /** The count has stopped at its limit, so a further key would not have changed it. */
   isCapped: z.boolean().optional(),
 });
-export type QueryFacts = z.infer<typeof queryFacts>;
+type QueryFacts = z.infer<typeof queryFacts>;
 
 export const positionsOfRange = ({ prefix, from, before }: QueryRange): QueryFacts['range'] => ({
   prefix,
