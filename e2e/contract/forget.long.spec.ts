@@ -166,7 +166,10 @@ async function openShop(urlOf: () => string) {
   /** The requests whose answers have the address. */
   const showing = async (who: Who): Promise<string[]> => {
     const answers = new Map([['stream', await replayed()]]);
-    for (const path of paths) answers.set(path, await (await send('GET', path)).text());
+    // Together, since the server waits 2 s for an unknown run that another may have started.
+    await Promise.all(
+      paths.map(async (path) => answers.set(path, await (await send('GET', path)).text())),
+    );
     answers.set('lookup', await (await send('POST', '/key-lookups', lookup)).text());
     answers.set('repeat', await (await load(who)).text());
     return [...answers].flatMap(([path, text]) => (text.includes(ADDRESSES[who]) ? path : []));

@@ -123,7 +123,7 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
       : [`That was a deploy of the project ${answer.project}.`]),
     ...(answer.takenOver ?? []).map(
       ({ name, project }) =>
-        `${name} was of the project ${project}, and this deploy takes it over. With "exclusive": true in stormglass.json, that needs --take-over.`,
+        `${name} was of the project ${project}, and this deploy takes it over. A project with "exclusive": true allows that only with --take-over.`,
     ),
     ...remarksOnSpared(answer.spared ?? []),
     ...(answer.waitingRuns ?? []).flatMap(remarksOnWaiting),
