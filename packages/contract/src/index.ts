@@ -230,7 +230,7 @@ export {
   type TokenCreated,
   type TokenDetail,
   tokenList,
-} from './http/tokens.ts';
+} from './class/tokens.ts';
 export { keyUsage, type KeyUsage } from './http/usage.ts';
 export { forgetBody, type ForgetBody, forgotten, type Forgotten } from './http/forget.ts';
 export {

@@ -150,7 +150,16 @@ function statusOnlyOf(results: readonly (EncodedValue | undefined)[]): EncodedVa
  */
 export function forgottenAnswerOf(answer: InvocationAnswer, key: string): InvocationAnswer {
   const { invocation, consistency, attempts, durationUs, workers, commit, failure } = answer;
-  const fact = { invocation, consistency, attempts, durationUs, workers, commit, sessionToken: '' };
+  const fact = {
+    invocation,
+    consistency,
+    attempts,
+    durationUs,
+    workers,
+    commit,
+    sessionToken: '',
+    ...(answer.isVoid === true && { isVoid: true }),
+  };
   const detail =
     'A request with this idempotency key has already run, and did not run again. Its run was forgotten.';
   const committed = failure?.hasCommitted === true && { hasCommitted: true };

@@ -196,12 +196,8 @@ export class Forgetter {
     // Taken first, because a run leaves the memory when the history has it.
     const unrecorded = await runs.unrecorded();
     const surveyed = await history.eraser()?.survey({ ...choice, runs: named, deletedAtMs });
-    const {
-      touchers,
-      keys,
-      links = [],
-      untraced = 0,
-    } = surveyed ?? (await this.#surveyLog(choice, deletedAtMs));
+    const { touchers, keys, links, untraced } =
+      surveyed ?? (await this.#surveyLog(choice, deletedAtMs));
     // Runs may have begun or ended during the survey.
     const byId = new Map(
       [...[...unrecorded, ...(await runs.unrecorded())].map(linksOf), ...links].map((one) => [
@@ -232,7 +228,8 @@ export class Forgetter {
   async #surveyLog(choice: Choice, deletedAtMs: number) {
     const { log, startedAtMs } = this.#deps.cluster;
     const touches = new Touches(choice);
-    for (let [seq, last] = [log.oldest, log.newest]; seq <= last; seq += 1) {
+    const last = log.newest;
+    for (let seq = log.oldest; seq <= last; seq += 1) {
       if (turns.isSliceOver()) await turns.nextTurn();
       const entry = log.entry(seq);
       if (entry !== undefined)

@@ -2,7 +2,7 @@
  * Named tokens: credentials for the space `main`, each with a role (docs/access.md#named-tokens).
  */
 import * as z from 'zod';
-import { tokenRoles } from '../class/roles.ts';
+import { tokenRoles } from './roles.ts';
 
 export const tokenBody = z.strictObject({
   name: z
