@@ -8,11 +8,17 @@ test('a heading makes an index, which filters and sorts the table', async ({ api
   for (const [at, status] of ['open', 'paid', 'open'].entries())
     await api.putKey(`order:${at}`, { status, total: 300 - 100 * at });
   await api.putKey('order:2', { status: 'open', total: 150 });
-  await api.putKey('user:ann', 'Ann');
+  await Promise.all(Array.from({ length: 52 }, (_, at) => api.putKey(`user:${100 + at}`, at)));
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const names = page.getByRole('table', { name: 'Keys' }).getByRole('link');
   const headline = page.getByRole('heading', { level: 1 });
   await page.goto('keys');
+  await button('user: 52').click();
+  await expect(names.first()).toHaveText('user:100');
+  await button('Next').click();
+  await expect(names).toHaveText(['user:150', 'user:151']);
+  await button('Previous').click();
+  await expect(names).toHaveCount(50);
   await button('order: 3').click();
   await expect(headline).toHaveText('3 keys under order:');
 
