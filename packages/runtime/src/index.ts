@@ -138,6 +138,7 @@ export {
   CONTROLLER,
   type Engine,
   EngineFailure,
+  type EngineRange,
   type EngineView,
   type StoreName,
   type StorePosition,

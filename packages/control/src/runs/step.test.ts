@@ -124,6 +124,18 @@ test('a hold stops each way into the queue, and each time-out', () => {
     [STATES.queued, { type: 'accepted', entries: [] }, 'on-hold (record)'],
     [STATES.queued, { type: 'dispatched', machine }, 'on-hold'],
     [STATES.recalling, { type: 'recalled', answer: undefined }, 'on-hold'],
+    [STATES.paused, { type: 'due' }, 'recalling recall'],
+    [
+      waiting({ ...QUEUED, segment: { ...SEGMENT, isRepeated: true } }),
+      { type: 'dispatched', machine },
+      'recalling recall',
+    ],
+    [
+      waiting({ status: 'recalling', segment: { ...SEGMENT, retry } }),
+      { type: 'recalled', answer: undefined },
+      'on-hold',
+    ],
+    [STATES.recalling, { type: 'recalled', answer: RESULT }, ENDS],
     [STATES.running, answered(RESULT), ENDS],
     [STATES.suspended, resumed(), 'suspended (record)'],
     [STATES.suspended, { type: 'due' }, '-'],

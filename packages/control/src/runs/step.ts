@@ -215,9 +215,23 @@ export function step(run: Run, event: RunEvent, now: Circumstances): Step {
   const isNew = run.state.status !== 'queued' || event.type === 'accepted';
   // Every way into the queue leads past the holds and the limits. A segment that a machine has may finish.
   if (isNew && state.segment.machine === undefined && now.isOnHold(next.run))
-    return { ...next, run: { ...next.run, state: { ...state, status: 'on-hold' } } };
+    return putOnHold({ ...next, run: next.run }, state.segment, event.type === 'recalled');
   if (!now.isHeld(next.run)) return next;
   return { ...next, run: { ...next.run, state: { ...state, status: 'held' } } };
+}
+
+/**
+ * A segment that may have committed is recalled first: a hold can outlast the record by which storage would
+ * know its next try for a repeat.
+ */
+function putOnHold(next: Step & { readonly run: Run }, segment: Segment, isRecalled = false): Step {
+  if (isRecalled || (segment.retry === undefined && !segment.isRepeated))
+    return { ...next, run: { ...next.run, state: { status: 'on-hold', segment } } };
+  return {
+    ...next,
+    run: { ...next.run, state: { status: 'recalling', segment } },
+    effects: [...(next.effects ?? []), { type: 'recall' }],
+  };
 }
 
 function decide(run: Run, event: RunEvent, now: Circumstances): Step {
@@ -354,9 +368,7 @@ function dispatch(
   // The run may have followed its name to another definition, whose limits it has not passed.
   const toSend = { ...run, ...(binding && { program: binding.program }) };
   if (machine !== segment.machine && isOnHold(toSend))
-    return {
-      run: { ...run, state: { status: 'on-hold', segment: { ...segment, machine: undefined } } },
-    };
+    return putOnHold({ run }, { ...segment, machine: undefined });
   const isStopped = run.state.status === 'queued' && isHeld(toSend);
   const state: Run['state'] = isStopped
     ? { status: 'held', segment }

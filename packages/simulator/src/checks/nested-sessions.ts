@@ -101,7 +101,10 @@ export function withNestedSessions(
   const renamed = history.flatMap((entry): readonly HistoryEntry[] => {
     const sequential = entry.kind === 'sequence' && attemptOf(entry);
     if (sequential) sequential.isSequential = true;
-    const site = 'call' in entry ? parseCallAddress(entry.call) : 'node' in entry && entry;
+    const site =
+      'call' in entry && entry.call !== undefined
+        ? parseCallAddress(entry.call)
+        : 'node' in entry && entry;
     const sessions = site && 'attempt' in site ? attemptOf(site) : undefined;
     if (!site || sessions === undefined) return [entry];
     if (entry.kind === 'called')

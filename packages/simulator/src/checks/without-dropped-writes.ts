@@ -20,7 +20,10 @@ export function withoutDroppedWrites(history: SimHistory): SimHistory {
   const latest = new Map<string, OpenCall>();
   const calls: OpenCall[] = [];
   for (const entry of history) {
-    const site = 'call' in entry ? parseCallAddress(entry.call) : 'node' in entry && entry;
+    const site =
+      'call' in entry && entry.call !== undefined
+        ? parseCallAddress(entry.call)
+        : 'node' in entry && entry;
     if (!site || !('attempt' in site) || !isFlowRun(site.invocation)) continue;
     if (entry.kind === 'called') {
       const begun: OpenCall = { written: new Set(), entries: [], hasFailed: false };

@@ -17,7 +17,8 @@ export function entryBesideServices(entry: HistoryEntry): HistoryEntry | undefin
       : entry;
   if ('key' in entry && isServiceKey(entry.key)) return undefined;
   if ('invocation' in entry) return isServiceRun(entry.invocation ?? '') ? undefined : entry;
-  const place = 'call' in entry ? parseCallAddress(entry.call) : undefined;
+  const place =
+    'call' in entry && entry.call !== undefined ? parseCallAddress(entry.call) : undefined;
   if (place === undefined || !isServiceRun(place.invocation)) return entry;
   if (entry.kind !== 'called') return undefined;
   const [name, , third] = entry.values.map((text): unknown => text && JSON.parse(text));

@@ -9,7 +9,8 @@ import { isSpaceRun } from '../schedule/tries.ts';
 export function entryBesideSpace(entry: HistoryEntry): HistoryEntry | undefined {
   if (entry.kind === 'waited') return entry;
   if ('invocation' in entry) return isSpaceRun(entry.invocation) ? undefined : entry;
-  const place = 'call' in entry ? parseCallAddress(entry.call) : undefined;
+  const place =
+    'call' in entry && entry.call !== undefined ? parseCallAddress(entry.call) : undefined;
   if (place === undefined || !isSpaceRun(place.invocation)) return entry;
   if (entry.kind === 'ended') return undefined;
   const { invocation, attempt } = place;

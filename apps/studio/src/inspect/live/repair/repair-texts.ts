@@ -19,7 +19,7 @@ export function repairText(
   place: UpdatePlace | undefined,
 ): string {
   const opens = `Opens ${place?.putLine === undefined ? 'the code' : `line ${place.putLine}`}, with an example.`;
-  const failing = warnings.find(({ uses }) => uses === 'list' || uses === 'flush');
+  const failing = warnings.find(({ uses }) => uses === 'flush');
   if (kind === 'merge') return 'By hand, and with a new key';
   if (failing !== undefined)
     return `${warningText(failing)}${draft === undefined ? ` ${opens}` : ''}`;
