@@ -174,6 +174,7 @@ export function buildNodeParts(
     isNeeded: (key) => stability.hasDependencies(key) || replication.owned.has(key),
     onLoaded: (key, capsule) => stability.onDurable(key, capsule),
     placeEntries: (storeKey, before, after, batch) => indexes.place(storeKey, before, after, batch),
+    findOutdated: (capsules) => indexes.findOutdated(capsules),
     onDurable: (change) => {
       const { key, before, after } = change;
       changes.onDurable(change);
@@ -198,7 +199,12 @@ export function buildNodeParts(
     damageOf: (key) => durable.damageOf(storeKeyOf('user', key)),
     keyBytesMax: options.keyBytesMax,
   });
-  const indexes: NodeIndexes = new NodeIndexes({ store, tally: values.tally, groupCommit });
+  const indexes: NodeIndexes = new NodeIndexes({
+    store,
+    tally: values.tally,
+    groupCommit,
+    durable,
+  });
   const changes: RangeChanges = new RangeChanges({
     id,
     term: incarnation,

@@ -7,7 +7,10 @@ import {
   type CapsuleOrAbsent,
   type Failure,
   type Key,
+  keyOfPosition,
   oneAtATime,
+  type Position,
+  positionOf,
   positionsOf,
   type SpaceId,
   unqualify,
@@ -20,7 +23,13 @@ import {
   type StoredIndex,
 } from '../records/index-record.ts';
 import { parseJsonRecord } from '../records/json-record.ts';
-import { entryPrefixOf, INDEXES_PREFIX, parseStoreKey } from '../records/store-key.ts';
+import {
+  entryPrefixOf,
+  INDEXES_PREFIX,
+  isUserStoreKey,
+  parseStoreKey,
+} from '../records/store-key.ts';
+import type { DurableValues } from '../values/durable-values.ts';
 import type { GroupCommit, StoreChanges } from '../values/group-commit.ts';
 import type { Tally } from '../values/tally.ts';
 
@@ -28,6 +37,7 @@ interface NodeIndexesOptions {
   readonly store: Store;
   readonly tally: Tally;
   readonly groupCommit: GroupCommit;
+  readonly durable: Pick<DurableValues, 'damageOf'>;
 }
 
 /** A space's next record, and the entries that change with it. */
@@ -41,6 +51,7 @@ export interface IndexChange {
 
 const NO_RECORD: IndexRecord = { revision: 0, indexes: [], swept: [] };
 const NO_BYTES = new Uint8Array();
+const ENTRIES_PER_PAGE = 2_000;
 
 export const entryOf = (space: SpaceId, { id }: StoredIndex, position: string): StoreEntry => ({
   key: entryPrefixOf(space, id) + position,
@@ -106,6 +117,27 @@ export class NodeIndexes {
   }
 
   /**
+   * Finds the old entries of the damaged values that a batch replaces. Such a value cannot tell its
+   * positions, so the indexes are searched. `undefined` if the batch replaces none.
+   */
+  findOutdated(capsules: ReadonlyMap<string, Capsule>): Promise<readonly string[]> | undefined {
+    if (this.#records.size === 0) return undefined;
+    const searches: Promise<string[]>[] = [];
+    for (const [storeKey, after] of capsules) {
+      if (this.#options.durable.damageOf(storeKey) === undefined || !isUserStoreKey(storeKey))
+        continue;
+      const { space, name } = unqualify(parseStoreKey(storeKey).key);
+      for (const index of this.of(space).indexes.filter(({ prefix }) => name.startsWith(prefix))) {
+        const kept = positionOf(index, name, after);
+        const isOutdated = (position: Position): boolean =>
+          position !== kept && keyOfPosition(index, position) === name;
+        searches.push(this.#search(entryPrefixOf(space, index.id), isOutdated));
+      }
+    }
+    return searches.length === 0 ? undefined : Promise.all(searches).then((all) => all.flat());
+  }
+
+  /**
    * Saves a change, which holds for all later batches. Resolves with its refusal, if any.
    * @param decide runs when the earlier changes have ended; with `undefined` nothing changes
    */
@@ -119,6 +151,22 @@ export class NodeIndexes {
         change && new Promise<Failure | undefined>((resolve) => this.#save(space, change, resolve))
       );
     });
+  }
+
+  /** The store keys of an index's entries at the wanted positions. */
+  async #search(prefix: string, isWanted: (position: Position) => boolean): Promise<string[]> {
+    const found = new Set<string>();
+    const meet = (key: string): void => {
+      if (isWanted(key.slice(prefix.length))) found.add(key);
+    };
+    const range = { prefix, limit: ENTRIES_PER_PAGE, isKeysOnly: true, onDamaged: meet };
+    let after: string | undefined;
+    do {
+      const page = await this.#options.store.scan({ ...range, after });
+      for (const { key } of page) meet(key);
+      after = page.at(-1)?.key;
+    } while (after !== undefined);
+    return [...found];
   }
 
   #save(space: SpaceId, change: IndexChange, done: (failure?: Failure) => void): void {

@@ -67,6 +67,14 @@ export type Place = (
   changes: StoreChanges,
 ) => void;
 
+/**
+ * Finds the records that these new values outdate, and that only the store can name. `undefined` if there are
+ * none to look for.
+ */
+export type FindOutdated = (
+  capsules: ReadonlyMap<string, Capsule>,
+) => Promise<readonly string[]> | undefined;
+
 type Derive = (capsules: ReadonlyMap<string, Capsule>, changes: StoreChanges) => void;
 
 /** Runs a step synchronously or in a separate turn. */
@@ -96,6 +104,7 @@ export class GroupCommit {
   readonly #layeredSaveOf: (storeKey: string, capsule: Capsule) => LayeredSave | undefined;
   readonly #tallyOf: TallyOf;
   readonly #placeEntries: Place;
+  readonly #findOutdated: FindOutdated;
   readonly #promote: Promote;
   readonly #failed: (cause: unknown) => void;
   #waiting = emptyBatch();
@@ -112,6 +121,7 @@ export class GroupCommit {
     readonly layeredSaveOf: (storeKey: string, capsule: Capsule) => LayeredSave | undefined;
     readonly tallyOf: TallyOf;
     readonly placeEntries: Place;
+    readonly findOutdated: FindOutdated;
     /** Runs when a batch is durable, before the callbacks of its saves. */
     readonly promote: Promote;
     /** The store may have lost bytes: nothing of the batch may be acknowledged. */
@@ -124,6 +134,7 @@ export class GroupCommit {
     this.#layeredSaveOf = options.layeredSaveOf;
     this.#tallyOf = options.tallyOf;
     this.#placeEntries = options.placeEntries;
+    this.#findOutdated = options.findOutdated;
     this.#promote = options.promote;
     this.#failed = options.failed;
   }
@@ -239,7 +250,16 @@ export class GroupCommit {
     const encoded = this.#records.entriesOf(written);
     // Only one batch is saved at a time, so it is safe to yield between steps.
     const inTurn: InTurn = isLarge(written) ? this.#timers.inLaterTurn : (step) => step();
-    inTurn(() => this.#encode(batch, encoded, changes, inTurn));
+    const encode = (): void => inTurn(() => this.#encode(batch, encoded, changes, inTurn));
+    const outdated = this.#findOutdated(batch.capsules);
+    if (outdated === undefined) {
+      encode();
+      return;
+    }
+    outdated.then((storeKeys) => {
+      changes.removed.push(...storeKeys);
+      encode();
+    }, this.#failed);
   }
 
   /** The capsules of the batch, with heads and layers in place of large ones. */

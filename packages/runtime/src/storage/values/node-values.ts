@@ -19,7 +19,7 @@ import { type StoredCapsule, storedCapsuleOf } from '../records/stored-capsule.t
 import { DeletedKeys } from './deleted-keys.ts';
 import { DependencyRecords } from './dependency-records.ts';
 import { DurableValues } from './durable-values.ts';
-import { GroupCommit, type Place } from './group-commit.ts';
+import { type FindOutdated, GroupCommit, type Place } from './group-commit.ts';
 import { KeyCounts } from './key-counts.ts';
 import { Tally } from './tally.ts';
 import { type LayeredSave, layeredSaveOf } from './value-layers.ts';
@@ -43,6 +43,7 @@ interface NodeValuesOptions {
   /** Whether another part of the node needs the user key's value in memory. */
   readonly isNeeded: (key: Key) => boolean;
   readonly placeEntries: Place;
+  readonly findOutdated: FindOutdated;
   readonly onLoaded: (key: Key, capsule: CapsuleOrAbsent) => void;
   readonly onDurable: (change: ValueChange) => void;
   /** Follows the last {@link onDurable} of a batch. */
@@ -115,6 +116,7 @@ export class NodeValues {
       layeredSaveOf: (storeKey, capsule) =>
         layeredSaveOf(storeKey, this.durable.savedOf(storeKey), capsule, options.deltaSizes),
       placeEntries: options.placeEntries,
+      findOutdated: options.findOutdated,
       promote: (capsules, layered) => this.#promote(capsules, layered),
       failed,
     });
