@@ -182,7 +182,7 @@ export const clusterStatus = z.object({
   damagedRecords: z.number().optional(),
   /** Those of each machine. In another space than `main`, only its quotas. */
   budgets: z.array(budgetStatus).optional(),
-  /** What has been promised and is not done yet, in all spaces. Absent while no controller answers. */
+  /** The work that is promised and not done yet, in all spaces. Absent while no controller answers. */
   work: z.array(workStatus).optional(),
   /** ISO 8601. When the last backup of a single server was complete; absent if there was none. */
   lastBackupAt: z.string().optional(),

@@ -30,7 +30,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   18: '7cac0277',
   19: '7be8f2bd',
   20: '19d27894',
-  21: '4c8cd08d',
+  21: '10439fdc',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -113,7 +113,7 @@ export const watchKeysOf = (
 
 export type RunSpan = readonly [beganUs: number, endedUs: number, by: string | null];
 
-/** What a run of a trigger with `on` was told. It stands where the others have their {@link RunSpan}. */
+/** The change that a run of a trigger with `on` got. It stands where the others have their {@link RunSpan}. */
 export type SeenChange = readonly [
   cause: string,
   before: number | null,

@@ -25,6 +25,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   13: '44eb627e',
   14: '44eb627e',
   15: 'acea45fb',
+  16: '588a19ca',
 };
 
 test('the record schemas are those of this storage version', () => {

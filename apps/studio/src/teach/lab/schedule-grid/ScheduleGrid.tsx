@@ -16,7 +16,7 @@ interface ScheduleGridProps {
   readonly onMove?: (from: number, to: number) => void;
   /** The step whose column is tinted, through `header` too. */
   readonly decided?: number | undefined;
-  /** Stands above the numbers and scrolls with them. It has the grid's columns, of which step 1 is the second. */
+  /** A row above the numbers, which scrolls with them. Step 1 is the second of its columns. */
   readonly header?: ReactNode;
 }
 
