@@ -19,6 +19,7 @@ import {
   testRecordedFolder,
   withFolder,
 } from './recorded-folders.ts';
+import { SHOP_SETTINGS, shopGoesOn } from './recorded-shop.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
 
@@ -553,3 +554,6 @@ testRecorded(
   isAllOfFormat15,
 );
 testRecordedEngine('format 15: the same in an engine', 15, isAllOfFormat15);
+
+testRecorded('format 16: a shop with work under way goes on', 16, shopGoesOn, SHOP_SETTINGS);
+testRecordedEngine('format 16: the same in an engine', 16, shopGoesOn, SHOP_SETTINGS);

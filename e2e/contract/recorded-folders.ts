@@ -15,6 +15,8 @@ import { ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 
 type Format = number | `${number}-${string}`;
 type Use = (api: ApiDriver, server: ServerProcess) => Promise<void>;
+/** Further environment variables of the servers. */
+type Env = Readonly<Record<string, string>>;
 
 /** The files that a recording has beside the server's data. */
 const NOTES = ['session-token.txt', 'issued.json'];
@@ -38,8 +40,8 @@ function shiftOf(format: Format): number {
   return Number.parseInt(seconds, 8) * 1_000 + AGE_MS - Date.now();
 }
 
-export async function withFolder(format: Format, use: Use): Promise<void> {
-  const env = { ...SETTINGS, ...clockMovedBy(shiftOf(format)) };
+export async function withFolder(format: Format, use: Use, more?: Env): Promise<void> {
+  const env = { ...SETTINGS, ...more, ...clockMovedBy(shiftOf(format)) };
   const server = await ServerProcess.start({ dataArchive: archiveOf(format), env });
   try {
     await use(new ApiDriver(server.url), server);
@@ -50,7 +52,7 @@ export async function withFolder(format: Format, use: Use): Promise<void> {
 
 let engine: TestEngine | undefined;
 
-async function withCluster(format: Format, use: Use): Promise<void> {
+async function withCluster(format: Format, use: Use, more?: Env): Promise<void> {
   engine ??= await TestEngine.start();
   const served = await engine.newDatabase();
   const shiftMs = shiftOf(format);
@@ -68,7 +70,7 @@ async function withCluster(format: Format, use: Use): Promise<void> {
     for (const server of [machine, single]) {
       for (const name of NOTES.filter((one) => existsSync(join(source.dataDir, one))))
         copyFileSync(join(source.dataDir, name), join(server.dataDir, name));
-      await server.start({ env: { ...SETTINGS, ...clock } });
+      await server.start({ env: { ...SETTINGS, ...more, ...clock } });
       await test.step(server === machine ? 'imported' : 'exported', () =>
         use(new ApiDriver(server.url), server),
       );
@@ -80,21 +82,21 @@ async function withCluster(format: Format, use: Use): Promise<void> {
 }
 
 /** For a recording that has no record of its own kind for an import or an export to convert. */
-export function testRecordedFolder(title: string, format: Format, use: Use): void {
-  test(title, () => withFolder(format, use));
+export function testRecordedFolder(title: string, format: Format, use: Use, more?: Env): void {
+  test(title, () => withFolder(format, use, more));
 }
 
 /** Call {@link stopEngine} after all tests of the file. */
-export function testRecorded(title: string, format: Format, use: Use): void {
-  testRecordedFolder(title, format, use);
+export function testRecorded(title: string, format: Format, use: Use, more?: Env): void {
+  testRecordedFolder(title, format, use, more);
   test(`C13: ${title}, imported and exported`, () => {
     test.skip(...withoutPostgres);
-    return withCluster(format, use);
+    return withCluster(format, use, more);
   });
 }
 
 /** Serves the `pg_dump` of a cluster that was killed. Call {@link stopEngine} after all tests of the file. */
-export function testRecordedEngine(title: string, format: Format, use: Use): void {
+export function testRecordedEngine(title: string, format: Format, use: Use, more?: Env): void {
   test(title, async () => {
     test.skip(...withoutPostgres);
     engine ??= await TestEngine.start();
@@ -104,7 +106,7 @@ export function testRecordedEngine(title: string, format: Format, use: Use): voi
     const shiftMs = shiftOf(format);
     await moveEngineClock(engine, served, shiftMs);
     await using machine = await ServerProcess.start({
-      env: { ...SETTINGS, ...clockMovedBy(shiftMs), ENGINE: served, CLUSTER_PORT: '0' },
+      env: { ...SETTINGS, ...more, ...clockMovedBy(shiftMs), ENGINE: served, CLUSTER_PORT: '0' },
     });
     await use(new ApiDriver(machine.url), machine);
   });

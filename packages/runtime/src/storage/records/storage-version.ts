@@ -79,6 +79,8 @@
  *    The history keeps the `digest` of an unsafe request with its response.
  *    A space has a table of its holds. A run may have `moves` and `unsaved`, and its family `renames`.
  *    A trigger may be for a `failure`. Untold failures have records, and a run's note may say `isOfAlert`.
+ *    The note of a handler's run names the function or DAG that it has `handled`.
+ *    A layout may have an entry for each mark that is intended.
  *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
  *    The request of an accepted run may have a `requestLog`.
  *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.
@@ -86,6 +88,7 @@
  *    A folder has `blobs/`, and an engine their records.
  *    A storage node's store may have indexes: a record for each space, and an entry for each index and key.
  *    A key trigger and its watch may have `on`. Each of its notes has a `cause`, and a store key of its own.
+ *    Such a note has the key's `value` and the one `before`, or says `isTooLarge`.
  *    Named tokens, whose sign-ins name them. A version and a kept value may have an `actor`, and a run a
  *    record of what tokens have done to it.
  *    A space may have a record of its exclusive projects.
