@@ -2,6 +2,7 @@
  * The promises of retries (docs/waits.md#retrying-a-run) and of `onFailure` (docs/flows.md#cleaning-up).
  */
 import { hasRunFailed } from '@stormglass/control';
+import type { InvocationId } from '@stormglass/core';
 import type { OrderEntry, RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import {
@@ -17,6 +18,8 @@ import type { Violation } from './violation.ts';
 interface Order extends OrderEntry {
   readonly step: OrderStep;
   readonly requests: readonly RequestedEntry[];
+  /** The runs whose link has gone after the history had forgotten them and their retries. */
+  readonly unlinked: ReadonlySet<InvocationId>;
   /** The JSON text in one of its keys at rest. */
   readonly valueOf: (part: string) => string | undefined;
   readonly meet: Meet;
@@ -33,7 +36,9 @@ function* family(order: Order): Iterable<string> {
     yield `has shipped ${shipped} times in ${succeeded} runs`;
   for (const run of runs) {
     const retries = runs.filter(({ retryOf }) => retryOf === run.id).map(({ id }) => id);
-    if (retries.join() !== (run.retriedBy ?? ''))
+    const isUnlinked =
+      retries.length === 1 && run.retriedBy === undefined && order.unlinked.has(run.id);
+    if (retries.join() !== (run.retriedBy ?? '') && !isUnlinked)
       yield `names ${run.retriedBy} as the retry of ${run.id}, which has [${retries.join()}]`;
     if (retries.length > 0 && !hasRunFailed(run))
       yield `has retried ${run.id}, which is ${run.status}`;
@@ -89,6 +94,9 @@ export function checkOrders(
   const effects = history.find((entry) => entry.kind === 'effects');
   const entries = history.filter((entry) => entry.kind === 'order');
   const steps = clients.flat().filter((step) => step.do === 'order');
+  const unlinked = new Set(
+    history.flatMap((one) => (one.kind === 'link-removed' && one.areRunsForgotten ? one.run : [])),
+  );
   return steps.flatMap((step) => {
     const { name } = step;
     const entry = entries.find((one) => one.name === name);
@@ -97,7 +105,7 @@ export function checkOrders(
       .filter((one) => one.kind === 'requested')
       .filter((one) => one.name === name);
     const valueOf = (part: string) => effects.values.get(orderKeyOf(name, part));
-    const order = { ...entry, step, requests, valueOf, meet };
+    const order = { ...entry, step, requests, unlinked, valueOf, meet };
     return [
       ...Array.from(family(order), (wrong) => ({
         kind: 'run-family',

@@ -301,11 +301,13 @@ const orderWith = (
   runs: object[],
   counts: Record<string, number>,
   isHostLost = false,
+  before: object[] = [],
 ) => {
   const values = new Map(
     Object.entries(counts).map(([part, count]) => [`~/order/x/${part}`, `${count}`]),
   );
   const history = [
+    ...before,
     { kind: 'order', name: 'x', first: 'a', isHostLost, runs },
     { kind: 'effects', values },
   ];
@@ -321,6 +323,19 @@ test('[SVC20] a family ships once, and a failed run names its retry', () => {
     'x has shipped 2 times in 2 runs',
     'x names b as the retry of a, which has [b,c]',
   ]);
+});
+
+test('[SVC20] a link may go only once the history has forgotten both of its runs', () => {
+  const runs = [
+    { id: 'a', status: 'failed' },
+    { id: 'b', status: 'succeeded', retryOf: 'a' },
+  ];
+  const judged = (areRunsForgotten: boolean) =>
+    orderWith('retried', runs, { ship: 1 }, false, [
+      { kind: 'link-removed', run: 'a', areRunsForgotten },
+    ]);
+  expect(judged(true)).toEqual([]);
+  expect(judged(false)).toEqual(['x names undefined as the retry of a, which has [b]']);
 });
 
 test('[SVC21] a cancelled run is handled once', () => {

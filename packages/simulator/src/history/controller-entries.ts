@@ -200,6 +200,15 @@ interface NoteRemovedEntry {
   readonly run: InvocationId;
 }
 
+/** The controller begins to remove the link from this run to its retry. */
+interface LinkRemovedEntry {
+  readonly kind: 'link-removed';
+  readonly atUs: number;
+  readonly run: InvocationId;
+  /** The history has forgotten both runs. At rest it shows them again. */
+  readonly areRunsForgotten: boolean;
+}
+
 /** The runs of an order at rest. */
 export interface OrderEntry {
   readonly kind: 'order';
@@ -224,6 +233,7 @@ export type ControllerEntry =
   | HeldRunsEntry
   | HistoryFullEntry
   | NoteRemovedEntry
+  | LinkRemovedEntry
   | OutdatedRecordsEntry
   | JointLogEntry
   | RequestedEntry

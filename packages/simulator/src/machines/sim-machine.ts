@@ -189,6 +189,8 @@ export class SimMachine {
       ...{ ports, machines, jointLogLinks, planted },
       client: ready.client,
       budgets: this.#world.scenario.budgets,
+      onLinkRemoved: (run, areRunsForgotten) =>
+        this.#world.record({ kind: 'link-removed', atUs: queue.nowUs, run, areRunsForgotten }),
     });
     await services.all.ofMachine.start();
     this.services = services;

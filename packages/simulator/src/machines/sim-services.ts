@@ -10,6 +10,8 @@ import {
   type InSpace,
   makeSpaceControl,
   NO_DISK,
+  RECORDS,
+  retryIdOf,
   ServiceList,
   type SpaceControl,
   termStore,
@@ -21,7 +23,7 @@ import {
   NO_SECRETS,
   NO_SIGNATURES,
 } from '@stormglass/control/memory';
-import { MAIN_SPACE } from '@stormglass/core';
+import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
 import {
   CONTROLLER,
   type Gateway,
@@ -43,6 +45,7 @@ export interface SimServicesOptions {
   readonly jointLogLinks?: SimLinksPort | undefined;
   readonly budgets: SmallBudgets | undefined;
   readonly planted: Planted | undefined;
+  readonly onLinkRemoved: (run: InvocationId, areRunsForgotten: boolean) => void;
 }
 
 interface MemberOptions {
@@ -110,7 +113,17 @@ export class SimServices {
 
   constructor(options: SimServicesOptions) {
     const { ports, client, machines, jointLogLinks, budgets = {}, planted } = options;
-    const ownStore = termStore(() => this.#store);
+    const store = termStore(() => this.#store);
+    const remove: Store['remove'] = (keys) => {
+      const { prefix } = RECORDS.retried;
+      for (const key of keys.filter((one) => one.startsWith(prefix))) {
+        const run = key.slice(prefix.length);
+        const areForgotten = [run, retryIdOf(run)].every((id) => this.history.hasForgotten(id));
+        options.onLinkRemoved(run, areForgotten);
+      }
+      return store.remove(keys);
+    };
+    const ownStore = { ...store, remove };
     const cluster: ControlCluster = {
       ...{ ports, client, ownStore, machines },
       space: MAIN_SPACE,

@@ -68,6 +68,13 @@ class SoleHost implements ServiceHosts {
       machines,
       budgets: this.budgets,
       planted: deps.planted,
+      onLinkRemoved: (run, areRunsForgotten) =>
+        this.#recording.record({
+          kind: 'link-removed',
+          atUs: deps.queue.nowUs,
+          run,
+          areRunsForgotten,
+        }),
     });
     const store = this.#recorded(server);
     await services.all.ofMachine.start();
