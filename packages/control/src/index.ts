@@ -223,6 +223,7 @@ export {
   SPACES_SEGMENT,
   splitPath,
 } from './triggers/path-pattern.ts';
+export { maskLinks } from './triggers/link-text.ts';
 export { parseRequestPath } from './triggers/request-path.ts';
 export { triggerNotFound } from './triggers/triggers.ts';
 export type { CountedGroup } from './directory/run-groups.ts';

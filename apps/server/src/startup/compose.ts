@@ -32,7 +32,7 @@ import { Compactions } from '../adapters/cluster/compactions.ts';
 import { Gauges } from '../adapters/cluster/gauges.ts';
 import { systemScalingClock } from '../adapters/cluster/node-ports.ts';
 import type { TelemetrySettings } from '../config/telemetry-settings.ts';
-import { linkMaskOf, resumeUrlsOf } from '../api/endpoints/link-address.ts';
+import { resumeUrlsOf } from '../api/endpoints/link-address.ts';
 import { addEndpointsApp, ownEndpointsPort } from '../api/endpoints/add-endpoints.ts';
 import { type DestinationOf, destinationsOf } from '../api/forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
@@ -278,7 +278,6 @@ function liveDependenciesOf(
       };
     },
     classStream: stream,
-    maskLinks: linkMaskOf(cluster.signer),
     readClock: () => ({ nowMs: nowMs(), at: Math.round((performance.now() - startMs) * 1_000) }),
   };
 }
@@ -404,7 +403,7 @@ function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
     ...healthRoutes(context),
     ...inSpaces(context, (inSpace) => [copyRoute(inSpace)]).prefixed,
     ...prefixed,
-  ].map((route) => withMaskedLinks(route, linkMaskOf(context.cluster.signer)));
+  ].map((route) => withMaskedLinks(route));
 }
 
 function* addEndpoints(

@@ -42,6 +42,8 @@ export interface RunFilter extends Boundaries {
   /** Text to look for, as it was typed. */
   readonly argument?: string | undefined;
   readonly result?: string | undefined;
+  /** These two do not look at the signatures of resume links, which the asker must not learn. */
+  readonly masksLinks?: boolean | undefined;
   /** `key` or `key@etag`. */
   readonly read?: string | undefined;
   readonly wrote?: string | undefined;

@@ -43,9 +43,15 @@ function isOfDuration(run: RunRecord, { minMs, maxMs, minWorkMs }: RunFilter): b
   );
 }
 
-export const textSearchesOf = ({ argument, result, wholeName, wholeNumber }: RunFilter) => ({
-  argument: argument ? new TextSearch(argument, { wholeName, wholeNumber }) : undefined,
-  result: result ? new TextSearch(result) : undefined,
+export const textSearchesOf = ({
+  argument,
+  result,
+  wholeName,
+  wholeNumber,
+  masksLinks,
+}: RunFilter) => ({
+  argument: argument ? new TextSearch(argument, { wholeName, wholeNumber, masksLinks }) : undefined,
+  result: result ? new TextSearch(result, { masksLinks }) : undefined,
 });
 
 /** The test of every condition except keys, marks and pins, which are not part of the record. */

@@ -5,7 +5,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { argumentsLine } from '@stormglass/contract';
 import { foldText } from '@stormglass/core';
-import type { Boundaries, RunRecord } from '@stormglass/control';
+import { type Boundaries, maskLinks, type RunFilter, type RunRecord } from '@stormglass/control';
 
 /** Pages show any white space as one blank, and JSON means the same with blanks around its punctuation. */
 const comparable = (text: string): string =>
@@ -32,7 +32,7 @@ function* spellingsOf(json: string): Generator<string> {
   yield json.replaceAll(ESCAPE_OR_QUOTE, (found) => (found === '"' ? '' : characterOf(found)));
 }
 
-function* spellingsOfArguments({ arguments: json, program }: RunRecord): Generator<string> {
+function* spellingsOfArguments(json: string, { program }: RunRecord): Generator<string> {
   if (json === '') return;
   yield* spellingsOf(json);
   yield* spellingsOf(argumentsLine(JSON.parse(json), program.kind));
@@ -57,13 +57,15 @@ function sentencesOfProblem(json: string): readonly string[] {
 const NAME_END = /[\p{L}\p{N}_$]$/u;
 const MORE_OF_NUMBER = /^(?:\.?\d|e[+-])/u;
 
+type SearchOptions = Boundaries & Pick<RunFilter, 'masksLinks'>;
+
 export class TextSearch {
   readonly #parts: readonly string[];
   /** The words of each part. They are the same in every spelling. */
   readonly #words: readonly (readonly string[])[];
-  readonly #boundaries: Boundaries;
+  readonly #options: SearchOptions;
 
-  constructor(typed: string, boundaries: Boundaries = {}) {
+  constructor(typed: string, options: SearchOptions = {}) {
     // A list ends a shortened value with an ellipsis.
     const text = typed.trim().replace(/(?<=.)…$/su, '') || typed;
     // Some JSON writers escape slashes and all that is not ASCII. The stored text does not.
@@ -72,27 +74,32 @@ export class TextSearch {
     );
     this.#parts = [...new Set([text, decoded].map(comparable))];
     this.#words = this.#parts.map((part) => [...new Set(part.match(/[\p{L}\p{N}]+/gu))]);
-    this.#boundaries = boundaries;
+    this.#options = options;
   }
 
   /** A quick test of stored text, such as a whole block. False means that no run in it matches. */
   mayBeIn(stored: string): boolean {
     // The escape sequence of a colour can stand inside a word.
     if (stored.includes(String.raw`\u001b`)) return true;
-    const folded = foldText(stored);
+    const folded = foldText(this.#visible(stored));
     return this.#words.some((words) => words.every((word) => folded.includes(word)));
   }
 
   isInArguments(run: RunRecord): boolean {
-    return this.mayBeIn(run.arguments) && spellingsOfArguments(run).some(this.#isIn);
+    if (!this.mayBeIn(run.arguments)) return false;
+    return spellingsOfArguments(this.#visible(run.arguments), run).some(this.#isIn);
   }
 
   isInOutput({ output, outputField }: RunRecord): boolean {
-    const json = output.join('');
+    const json = this.#visible(output.join(''));
     if (!this.mayBeIn(json)) return false;
     return outputField === 'error'
       ? sentencesOfProblem(json).some(this.#isIn)
       : spellingsOf(json).some(this.#isIn);
+  }
+
+  #visible(stored: string): string {
+    return this.#options.masksLinks === true ? maskLinks(stored) : stored;
   }
 
   readonly #isIn = (spelling: string): boolean => {
@@ -101,8 +108,8 @@ export class TextSearch {
   };
 
   #hasPart(text: string, part: string): boolean {
-    const checksStart = this.#boundaries.wholeName === true && NAME_END.test(part.charAt(0));
-    const checksEnd = this.#boundaries.wholeNumber === true && /\d$/u.test(part);
+    const checksStart = this.#options.wholeName === true && NAME_END.test(part.charAt(0));
+    const checksEnd = this.#options.wholeNumber === true && /\d$/u.test(part);
     for (let at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) {
       const end = at + part.length;
       if (checksStart && NAME_END.test(text.slice(Math.max(0, at - 2), at))) continue;

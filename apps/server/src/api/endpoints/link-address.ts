@@ -42,26 +42,3 @@ export function waitOfLink(signer: Signer, space: SpaceId, parts: readonly strin
     ? { invocation, node: Buffer.from(wait, 'base64url').toString() }
     : undefined;
 }
-
-/** A slash as a path has it, escaped in JSON text, or percent-encoded in another address. */
-const SLASH = String.raw`(?:\\*/|%(?:25)*2[Ff])`;
-const LINK = new RegExp(
-  String.raw`${RESUME_SEGMENT}${SLASH}([\w-]{1,100})${SLASH}([\w-]{1,2000})${SLASH}([\w-]+)`,
-  'gu',
-);
-
-/**
- * Returns a function that takes the signatures out of the links of `main` in a text. Only what this server has
- * signed is changed, also if a preview has cut it short.
- */
-export const linkMaskOf =
-  (signer: Signer) =>
-  (text: string): string =>
-    text.includes(RESUME_SEGMENT)
-      ? text.replaceAll(LINK, (link, run: string, wait: string, rest: string) => {
-          const signature = signedParts(signer, MAIN_SPACE, run, wait).at(-1) ?? '';
-          return signature.startsWith(rest.slice(0, signature.length))
-            ? `${link.slice(0, -rest.length)}[masked]${rest.slice(signature.length)}`
-            : link;
-        })
-      : text;

@@ -11,7 +11,7 @@ import {
   up,
   type Up,
 } from '@stormglass/contract';
-import type { EventLog } from '@stormglass/control';
+import { type EventLog, maskLinks } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import type { TrafficFeed } from '@stormglass/history';
 import { turns } from '@stormglass/node';
@@ -69,8 +69,6 @@ export interface LiveDependencies {
     space: string | undefined,
   ) => LiveSource | { readonly problem: Problem };
   readonly classStream: ClassStream;
-  /** Returns a frame's text without the signatures of resume links. */
-  readonly maskLinks: (text: string) => string;
   readonly readClock: () => Omit<Extract<Down, { type: 'pong' }>, 'type'>;
 }
 
@@ -289,7 +287,7 @@ class LiveConnection {
   };
 
   #send(whole: string): void {
-    const text = this.#caller.tokenRole === 'read' ? this.#deps.maskLinks(whole) : whole;
+    const text = this.#caller.tokenRole === 'read' ? maskLinks(whole) : whole;
     // Only images are compressed: they are large and rare, while events would cost CPU for every viewer.
     this.#socket.send(text, { compress: isImageFrame(text) }, (error) => {
       // The frame has left the buffer, so there may be room for more.

@@ -160,7 +160,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
     answers: { 200: { description: 'One page.', schema: invocationList } },
     problems: [],
     handle: async (
-      { headers },
+      { headers, caller },
       { cursor, limit, dag, function: name, with: extras = [], ...rest },
     ) => {
       const targets = await targetFilters(context, { dag, function: name });
@@ -170,6 +170,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
         consistency: rest.consistency ?? readableValues(headers, 'consistency', allLevels),
         targets,
         before: cursor,
+        masksLinks: caller.tokenRole === 'read',
       };
       const [page, status, total] = await Promise.all([
         runs.list(filter, limit),

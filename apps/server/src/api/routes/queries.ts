@@ -6,11 +6,12 @@ import {
   indexBody,
   indexDetail,
   indexList,
+  type PersonDetail,
   queryBody,
   queryCount,
   queryPage,
 } from '@stormglass/contract';
-import { invalidName, isUpgrading, refusalDuringUpgrade } from '@stormglass/control';
+import { invalidName, isUpgrading, maskLinks, refusalDuringUpgrade } from '@stormglass/control';
 import {
   fail,
   indexNotFound,
@@ -22,12 +23,14 @@ import {
   type Result,
 } from '@stormglass/core';
 import type { IndexState } from '@stormglass/runtime';
+import { refusalOfToken } from '../../class/access/role-needed.ts';
 import {
   answerResult,
   type HttpAnswer,
   json,
   jsonText,
   NO_CONTENT,
+  refuse,
   refuseFailure,
 } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
@@ -57,6 +60,27 @@ async function ask(
   const refusal = refusalDuringUpgrade(cluster, 'Queries');
   const query = refusal === undefined ? parseQuery(method, body) : fail(refusal);
   return query.ok ? cluster.gateway.query(method, query.value, valueInSlices) : query;
+}
+
+/**
+ * The refusal of `read`, if a query or its answer has a resume link where no mask helps. A bound or a cursor
+ * could be compared with the stored link until it is guessed, and a cursor holds its row's fields.
+ */
+function refusalOfLink(
+  caller: PersonDetail,
+  cursor: unknown,
+  where?: unknown,
+): HttpAnswer | undefined {
+  if (caller.tokenRole !== 'read') return undefined;
+  const position = typeof cursor === 'string' ? Buffer.from(cursor, 'base64url').toString() : '';
+  const text = JSON.stringify([position, where]);
+  if (maskLinks(text) === text) return undefined;
+  const refusal = refusalOfToken(
+    caller,
+    'operate',
+    'A query that compares or pages by resume links',
+  );
+  return refusal && refuse(refusal);
 }
 
 const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
@@ -139,8 +163,12 @@ export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
     body: queryBody,
     answers: { 200: { description: 'One page.', schema: queryPage } },
     problems: QUERY_PROBLEMS,
-    handle: async (_input, body) =>
-      answerResult(await ask(context, 'query', body), (page) => jsonText(200, pageTexts(page))),
+    handle: async ({ caller }, body) =>
+      refusalOfLink(caller, body.cursor, body.where) ??
+      answerResult(
+        await ask(context, 'query', body),
+        (page) => refusalOfLink(caller, page.cursor) ?? jsonText(200, pageTexts(page)),
+      ),
   }),
   bodyEndpoint({
     method: 'POST',
@@ -154,7 +182,8 @@ export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
     body: countBody,
     answers: { 200: { description: 'The count.', schema: queryCount } },
     problems: QUERY_PROBLEMS,
-    handle: async (_input, body) =>
+    handle: async ({ caller }, body) =>
+      refusalOfLink(caller, undefined, body.where) ??
       answerResult(await ask(context, 'count', body), ({ count }) => json(200, { count })),
   }),
 ];

@@ -202,6 +202,47 @@ test('read gets no resume link, wherever a function has put it', async () => {
   expect(await showing(await room.token('read'))).not.toContain(true);
 });
 
+test('read cannot test a guess at a resume link, or find one in a cursor', async () => {
+  await using room = await makeServer();
+  await room.startWaiting();
+  const link = String((await room.owner.json('GET', '/keys/link'))['value']);
+  const [start, signature] = [link.slice(0, -22), link.slice(-22)];
+  await room.owner.send('PUT', '/keys/link2', { value: link });
+  await room.owner.send('PUT', '/functions/echo', { source: 'export default (text) => text' });
+  await room.owner.send('POST', '/functions/echo/invocations', { arguments: { text: link } });
+  const indexes = [{ name: 'links', prefix: 'link', fields: ['$value'] }];
+  await room.owner.send('POST', '/bundles', { stormglass: 1, indexes });
+  const [read, operate] = [await room.token('read'), await room.token('operate')];
+
+  const echoOf = async (guess: string) =>
+    (await read.send('GET', `/key?name=${encodeURIComponent(start + guess)}`)).body;
+  expect(await echoOf(signature.charAt(0))).toContain('[masked]');
+  expect(await echoOf(signature.startsWith('a') ? 'b' : 'a')).toBe(
+    await echoOf(signature.charAt(0)),
+  );
+
+  for (const field of ['argument', 'result']) {
+    const found = async (who: typeof room.owner, text: string) =>
+      (await who.json('GET', `/invocations?function=echo&${field}=${text}`))['invocations'];
+    expect(await found(operate, signature)).toHaveLength(1);
+    expect(await found(read, signature)).toEqual([]);
+    expect(await found(read, 'resume')).toHaveLength(1);
+  }
+
+  const { cursor } = await operate.json('POST', '/query', { index: 'links', limit: 1 });
+  const where = { $value: { gt: `${start}M` } };
+  for (const [path, body] of [
+    ['/query', { limit: 1 }],
+    ['/query', { cursor }],
+    ['/query', { where }],
+    ['/count', { where }],
+  ] as const) {
+    expect((await operate.send('POST', path, { index: 'links', ...body })).statusCode).toBe(200);
+    expect((await read.send('POST', path, { index: 'links', ...body })).statusCode).toBe(403);
+  }
+  expect((await read.json('POST', '/query', { index: 'links' }))['rows']).toHaveLength(2);
+});
+
 test("a version, a resume, a cancellation and a retry record the token's name", async () => {
   await using room = await makeServer();
   const [operate, deploy] = [await room.token('operate'), await room.token('deploy')];
