@@ -40,6 +40,7 @@ export const trialFields = {
   depth: z.number().optional(),
   on5xx: z.enum(['roll-back', 'warn']).optional(),
   on4xx: z.enum(['roll-back', 'warn']).optional(),
+  isOfEndpoint: z.boolean().optional(),
   watch: z.string().optional(),
 };
 

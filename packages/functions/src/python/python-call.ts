@@ -98,7 +98,7 @@ export class PythonCall {
     const { handler } = formSettingsOf(call.definition);
     const head = ['"call"', json(call.id), json(this.#cloud.invocation), leftMs];
     const values = options.loadsOnly === true ? 'null' : argumentsText(call, frame);
-    frame.send(socket, ...head, values, ...(handler ? [json(handler)] : []));
+    frame.send(socket, ...head, values, json(handler ?? null), json(call.isOfEndpoint === true));
   }
 
   /** Takes each frame of the instance after its `ready`, as `readFrames` gives it. */

@@ -120,11 +120,31 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
       ['order', { more: 1 }, "{'more': 1}"],
     ] as const;
     for (const [of, value, text] of given)
-      expect(await f.result({ of, [of]: value }), of).toBe(text);
+      expect(await f.result({ of, [of]: value }, { isOfEndpoint: true }), of).toBe(text);
     expect(f.lines).toEqual([
       expect.stringMatching(/^warn .*at has got str in place of datetime.*@stormglass.typed/u),
       expect.stringMatching(/^warn .*order has got dict in place of Order/u),
     ]);
+  });
+
+  test('[PY1] without `typed` a text is converted only in the run of an endpoint', async () => {
+    using f = start(source('', ''));
+    const given = [
+      ['qty', 3, '3', 0],
+      ['ids', [3], '[3]', 0],
+      ['qty', '007', "'007'", 1],
+      ['qty', 'abc', "'abc'", 1],
+      ['qty', '', "''", 1],
+      ['ids', '3', "'3'", 1],
+      ['ids', ['3', 4], "['3', 4]", 1],
+    ] as const;
+    for (const [of, value, text, warnings] of given) {
+      expect(await f.result({ of, [of]: value }), text).toBe(text);
+      expect(f.lines.splice(0), text).toHaveLength(warnings);
+    }
+    expect(await f.failure({ of: 'qty', qty: 'abc' }, { isOfEndpoint: true })).toMatchObject({
+      parameter: 'qty',
+    });
   });
 });
 

@@ -378,6 +378,7 @@ export class CallRunner {
       {
         id: call.id,
         firstRun: local.start.firstRun,
+        isOfEndpoint: local.start.isOfEndpoint,
         keyPath: otherKeyPathOf(local.start, spec.id),
         definition: call.definition,
         arguments: values,

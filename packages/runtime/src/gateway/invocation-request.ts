@@ -40,6 +40,7 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     depth: request.depth,
     on5xx: request.on5xx,
     on4xx: request.on4xx,
+    isOfEndpoint: request.isOfEndpoint,
     stream: request.stream,
     watch: request.watch,
     given: request.given,

@@ -173,6 +173,8 @@ export interface FunctionCall {
   /** In the order of `definition.parameters`; `undefined` leaves a default to the function. */
   readonly arguments: readonly (EncodedValue | undefined)[];
   readonly decodedArguments?: DecodedValues | undefined;
+  /** An HTTP endpoint has started the run, so a text may stand for a number or a truth value. */
+  readonly isOfEndpoint?: boolean | undefined;
   /** The function gets these in place of their placeholders. */
   readonly secrets?: ReadableSecrets | undefined;
   /** Time until the invocation's deadline; caps the function's own time-out. */

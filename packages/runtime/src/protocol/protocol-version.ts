@@ -39,6 +39,7 @@
  *     A watch may have `on`, and its notes a `cause` with the values. A put may keep an `expiresAtMs`.
  *     The table of tokens, and `tokens.used`. A definition and a retry may have an `actor`.
  *     `storage.forget-answers` and its result.
+ *     An invocation and its start may say `isOfEndpoint`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -103,6 +103,8 @@ const executorStart = z.object({
   stream: streamMode.optional(),
   /** Only beside `stream`: a response of 400 to 499 is rolled back, so it must not leave before the end. */
   rollsBack4xx: z.literal(true).optional(),
+  /** As in `scheduler.invoke`. */
+  isOfEndpoint: z.literal(true).optional(),
   only: z.array(z.string()).readonly().optional(),
   /** Present, if only as an empty map, whenever the nodes have to report their `outcomes`. */
   given: givenOutcomes.optional(),

@@ -444,6 +444,8 @@ const schedulerInvoke = z.object({
   on5xx: z.enum(['roll-back', 'warn']).optional(),
   /** Likewise for a status of 400 to 499, after which the run succeeds either way. */
   on4xx: z.enum(['roll-back', 'warn']).optional(),
+  /** An HTTP endpoint has started the run, so a text among its values may be from a query or a form. */
+  isOfEndpoint: z.boolean().optional(),
   stream: streamMode.optional(),
   /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
   depth: z.number().optional(),

@@ -3,8 +3,8 @@
 A query has only text, and JSON has no dates and no classes. Only loaded modules can have a type that an
 annotation names, so none is imported here.
 
-A released function may parse a date itself, or index what it annotates as a dataclass. So only numbers and
-truth values are converted unless the function is `typed`.
+A released function may parse a date itself, or index what it annotates as a dataclass. So unless the
+function is `typed`, only numbers and truth values are converted, and only in the run of an endpoint.
 """
 
 from __future__ import annotations
@@ -342,6 +342,24 @@ def _with_warning(name: str, annotation: Any, scope: dict[str, Any]) -> Convert:
     return convert
 
 
+def _as_sent(name: str, convert: Convert) -> Convert:
+    """Passes every value on. If `convert` would change or refuse it, the log says so."""
+
+    def check(value: Any, remarks: list[str]) -> Any:
+        try:
+            converted = convert(value, remarks)
+            # `==` of an array is no truth value, and a list compares its members by identity first.
+            if converted is value or (value.__class__ is list and converted == value):
+                return value
+        except _UnfitError:
+            pass
+        got = "a text in place of its type"
+        write_line("warn", f"The parameter {name} has got {got}. With @stormglass.typed it is converted.")
+        return value
+
+    return check
+
+
 def _annotations_of(function: Any) -> dict[str, Any]:
     try:
         return getattr(function, "__annotations__", {})
@@ -351,25 +369,29 @@ def _annotations_of(function: Any) -> dict[str, Any]:
         return annotationlib.get_annotations(function, format=annotationlib.Format.STRING)
 
 
-def converter_for(function: Any, defaults: dict[str, Any]) -> Callable[[dict[str, Any]], dict[str, Any]]:
+def converter_for(
+    function: Any, defaults: dict[str, Any]
+) -> Callable[[dict[str, Any], bool], dict[str, Any]]:
     """Returns what converts a call's arguments by name. That raises `ArgumentError`."""
     scope: dict[str, Any] = getattr(function, "__globals__", {})
     annotations = _annotations_of(function)
-    converters: dict[str, Convert] = {}
 
-    def convert(values: dict[str, Any]) -> dict[str, Any]:
+    @functools.cache
+    def converter_of(name: str, is_of_endpoint: bool) -> Convert:
+        annotation = annotations[name]
+        if is_typed(function):
+            return _converter_of(annotation, scope)
+        if not _is_plain(annotation, scope):
+            return _with_warning(name, annotation, scope)
+        converter = _converter_of(annotation, scope)
+        return converter if is_of_endpoint else _as_sent(name, converter)
+
+    def convert(values: dict[str, Any], is_of_endpoint: bool) -> dict[str, Any]:
         converted = dict(values)
         for name in [name for name in values if name in annotations]:
             remarks: list[str] = []
-            if name not in converters:
-                annotation = annotations[name]
-                converters[name] = (
-                    _converter_of(annotation, scope)
-                    if is_typed(function) or _is_plain(annotation, scope)
-                    else _with_warning(name, annotation, scope)
-                )
             try:
-                converted[name] = converters[name](values[name], remarks)
+                converted[name] = converter_of(name, is_of_endpoint)(values[name], remarks)
             except _UnfitError as error:
                 if values[name].__class__ is not str or values[name] or name not in defaults:
                     raise ArgumentError(f"The parameter {name}{error.path} {error}.", name) from None

@@ -142,6 +142,7 @@ export class Dispatcher {
             stream: request.stream,
             ...(request.on4xx === 'roll-back' && { rollsBack4xx: true }),
           }),
+        ...(request.isOfEndpoint === true && { isOfEndpoint: true }),
         only: request.only,
         given: request.given,
         ...(plan.dag.onFailure && { keepsOutcomes: true }),

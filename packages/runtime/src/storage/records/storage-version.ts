@@ -82,7 +82,7 @@
  *    The note of a handler's run names the function or DAG that it has `handled`.
  *    A layout may have an entry for each mark that is intended.
  *    A node may have a `shield`. A saved response may name that, or have what a call has `returned`.
- *    The request of an accepted run may have a `requestLog`.
+ *    The request of an accepted run may have a `requestLog`, and say `isOfEndpoint`.
  *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.
  *    A function may have `hashes`, `blobs` and `keepWarm`.
  *    A folder has `blobs/`, and an engine their records.
