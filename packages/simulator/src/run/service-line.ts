@@ -2,7 +2,14 @@
  * How clients reach the controller's services. Each request goes to the controller, as if forwarded.
  */
 import { parseTime, type RunRecord, type Submission } from '@stormglass/control';
-import { fail, type InvocationId, must, type Result, succeed } from '@stormglass/core';
+import {
+  canonicalJson,
+  fail,
+  type InvocationId,
+  must,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { HistoryEntry } from '../history/history.ts';
@@ -53,6 +60,12 @@ export const runOf = (submission: Submission): Pick<RequestedEntry, 'run' | 'isA
     ? { run: submission.invocation, isAccepted: true }
     : { run: submission.answer.invocation };
 
+/** A problem's JSON with `type` first and the rest sorted, because a codec may reorder fields. */
+function inOneOrder(text: string): string {
+  const problem: { readonly type?: string } = JSON.parse(canonicalJson(JSON.parse(text)));
+  return JSON.stringify({ type: problem.type, ...problem });
+}
+
 export class ServiceLine {
   /** The invocations that were answered with 202 → the names of their steps. */
   readonly accepted = new Map<InvocationId, string>();
@@ -88,7 +101,8 @@ export class ServiceLine {
       const open = waits?.map(
         ({ node, question, until }) => [node, question, parseTime(until)] as const,
       );
-      return { status, output: output?.join(''), waits: open };
+      const text = output?.join('');
+      return { status, output: status === 'failed' && text ? inOneOrder(text) : text, waits: open };
     });
     const isForgotten = this.#options.hosts.controller?.services?.history.hasForgotten(run);
     if (found?.status === undefined && isForgotten === true) return;

@@ -19,7 +19,9 @@ export function simFetchService(
 ): FetchService {
   let count = 0;
   return {
-    digest: (request) => JSON.stringify(request),
+    // A codec may change the order of a request's fields.
+    digest: ({ method, url, headers, redirect, isBase64Encoded, body = '' }) =>
+      JSON.stringify([method, url, headers, redirect, isBase64Encoded, body]),
     hmac: async () => ({ type: 'error', code: 'fetch-failed', message: 'There are no secrets.' }),
     send: ({ invocation: run, node: path }, request) => {
       const { method, url, headers, body: paid = '' } = request;
