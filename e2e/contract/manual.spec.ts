@@ -56,7 +56,9 @@ test('the examples of cloud return what the page shows', async ({ api, unique })
   await unwrap(putSecret(api.client, 'HOOK', { value: 'key', hosts: [] }));
 
   const examples = sectionsOf('cloud').flatMap(({ heading, blocks }) =>
-    blocks.map(({ code }) => ({ heading, code, name: unique('example') })),
+    blocks
+      .filter(({ language }) => language !== 'json')
+      .map(({ code }) => ({ heading, code, name: unique('example') })),
   );
   expect(examples.length).toBeGreaterThan(0);
   for (const { name, code } of examples) await api.putFunction(name, code);

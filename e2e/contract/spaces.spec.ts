@@ -60,6 +60,7 @@ for (const home of ['main', 'ann']) {
     using stream = await RawStream.open(url);
     stream.subscribe({ space: other, since: 0, protocol: CONTRACT_VERSION });
     const { invocation } = await fill(owner, name, 'classified', ASKING_SWAP);
+    await sdk.unwrap(sdk.putIndex(owner.client, name, { prefix: name, fields: ['$value'] }));
 
     const foreign = await walk(url, other, name, invocation, /GET|POST|PATCH|DELETE/u);
     expect(foreign.length).toBeGreaterThan(25);
@@ -71,7 +72,8 @@ for (const home of ['main', 'ann']) {
       else expect(text, route).not.toMatch(leak);
     }
     for (const { route, status, text } of await walk(url, home, name, invocation, /GET/u)) {
-      expect(status, route).toBe(200);
+      // A blob belongs to a Python function, and these spaces have none.
+      if (!route.includes('{sha256}')) expect(status, route).toBe(200);
       expect(text, route).not.toContain(QUALIFIER);
     }
     expect((await owner.key(name)).value).toBe('classified');

@@ -57,9 +57,13 @@ export async function drawTickets(
   await studio.expectLinks(5);
   await fit();
   await link('basket-total > 500', 'node-approve', 7);
-  await expect(page.getByTestId('marks')).toContainText('pay and mail do not run when total ≤ 500.');
+  await expect(page.getByTestId('marks')).toContainText(
+    'pay and mail do not run when total ≤ 500.',
+  );
   await onPicture('marked');
   await page.getByRole('button', { name: 'Run it then too' }).click();
-  await expect(page.getByTestId('when-pay')).toHaveText('Runs when approve says Yes, or total ≤ 500');
+  await expect(page.getByTestId('when-pay')).toHaveText(
+    'Runs when approve says Yes, or total ≤ 500',
+  );
   await onPicture('drawn');
 }

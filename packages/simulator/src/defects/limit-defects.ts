@@ -90,12 +90,7 @@ export const limitDefects: readonly Defect[] = [
     'a failed run frees its slot before its handler has run',
     freesSlotOfHandler,
   ),
-  defect(
-    'cancelled-in-turn',
-    'CAP8',
-    'many runs are cancelled one after another',
-    cancelsOneByOne,
-  ),
+  defect('cancelled-in-turn', 'CAP8', 'many runs are cancelled one after another', cancelsOneByOne),
   defect(
     'kept-room',
     'FULL1',
