@@ -16,7 +16,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   22: '4a8bdf40',
   23: '505e3c36',
   24: '17f2fd34',
-  26: 'faf09a4d',
+  26: 'c3fb0533',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

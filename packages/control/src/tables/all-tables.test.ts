@@ -12,7 +12,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   13: '7e2e3f01',
   14: '7e2e3f01',
   15: '68eaed17',
-  16: '1bb64144',
+  16: 'bccd839f',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];
