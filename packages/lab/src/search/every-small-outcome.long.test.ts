@@ -19,7 +19,8 @@ test('an exhaustive search has every outcome that occurs on the unsteered cluste
 test('the unsteered cluster meets the stale cache that the search warms', async () => {
   const program = parseProgram(['get x > get x', 'put x 1']);
   const occurred = new Set();
-  for (let seed = 0; seed < 100; seed += 1)
+  // One seed in about 75 meets it, and any new draw in the code shifts them.
+  for (let seed = 0; seed < 100 || (occurred.size < 4 && seed < 2_000); seed += 1)
     occurred.add(await simulatedOutcome(program, 'lww', seed));
   expect(occurred.size).toBe(4);
   expect((await searchedOutcomes(program, 'lww', 500)).exhaustive).toEqual(occurred);
