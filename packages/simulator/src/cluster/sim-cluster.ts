@@ -249,7 +249,9 @@ export class SimCluster {
 
   #beforeDelivery(to: string, lifetime: SimLifetime, message: RoleMessage): void {
     this.#watch(to, lifetime.machine);
-    if (to === CLIENT) this.#options.queue.notePromise();
+    // A node begins to answer a query with promises, before it asks its store.
+    const isQuery = message.type === 'storage.scan' && message.positions !== undefined;
+    if (to === CLIENT || isQuery) this.#options.queue.notePromise();
     if (!lifetime.isAlive) return;
     this.#options.onDelivery?.(to, message);
     if (message.type === 'invoked') this.#options.onAnswer?.(message);

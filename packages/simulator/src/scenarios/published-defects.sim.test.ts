@@ -2,12 +2,15 @@
 import { type ConsistencyLevel, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
+import { deployDefects } from '../defects/deploy-defects.ts';
 import { exitDefects } from '../defects/exit-defects.ts';
 import { flowDefects } from '../defects/flow-defects.ts';
+import { limitDefects } from '../defects/limit-defects.ts';
 import { livenessDefects } from '../defects/liveness-defects.ts';
 import { machineDefects } from '../defects/machine-defects.ts';
 import { oneBatchDefects } from '../defects/one-batch-defects.ts';
 import { paymentDefects } from '../defects/payment-defects.ts';
+import { queryDefects } from '../defects/query-defects.ts';
 import { requestDefects } from '../defects/request-defects.ts';
 import { runDefects } from '../defects/run-defects.ts';
 import { serviceDefects } from '../defects/service-defects.ts';
@@ -442,8 +445,8 @@ test('every defect has a schedule, or a reason', () => {
   // Schedules cannot express these defects. A repeated trigger needs a network fault (X4). A commit's
   // writes depend on themselves, which masks closure-without-itself. Schedules have no cluster restart
   // (early-start, forgotten-start), no slow disk (forgotten-commit-dependency), no sets, compaction,
-  // replicas, take-over, machines, outages, flows, validated commits, payments, streams or clients' requests
-  // for keys. Each of their storage nodes is a machine of its own.
+  // replicas, take-over, machines, outages, flows, validated commits, payments, streams, limits, deploys,
+  // queries or clients' requests for keys. Each of their storage nodes is a machine of its own.
   const elsewhere = [
     'repeated-triggers',
     'closure-without-itself',
@@ -467,6 +470,9 @@ test('every defect has a schedule, or a reason', () => {
       ...runDefects,
       ...paymentDefects,
       ...exitDefects,
+      ...limitDefects,
+      ...deployDefects,
+      ...queryDefects,
     ].map(({ name }) => name),
   ];
   const played = rows.map(({ defect }) => defect);

@@ -1,7 +1,6 @@
 import { type EventRecord, type InvocationTrace, timelineOf } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { callViewOf } from './code/call-view.ts';
-import { highlight } from './code/highlight.ts';
 import { floorsOfTwo } from './floors.ts';
 import { type Letter, type Side, stopSentence, stopsOf } from './two-runs.ts';
 
@@ -110,13 +109,4 @@ test('a call stands on the line of its last deed, and on none in an old trace', 
     'committed -',
   ]);
   expect(linesOf(false).slice(2, 4)).toEqual(['running - old', 'returned - old']);
-});
-
-test('only a function that is written as the default export has a known end', () => {
-  const entryOf = (source: string) => highlight(source, 'typescript').entry;
-  expect(entryOf('// a\nexport default async (a: 1) => {\n  a;\n};\nconst b = () => {\n}')).toEqual(
-    [2, 4],
-  );
-  expect(entryOf('export default function f() {\n}')).toEqual([1, 2]);
-  expect(entryOf('const f = () => {\n};\nexport default f;')).toBeUndefined();
 });

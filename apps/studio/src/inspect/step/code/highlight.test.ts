@@ -11,6 +11,11 @@ test.each([
   expect(highlight(source, { language: 'javascript', export: name }).entry).toEqual(entry);
 });
 
+test('the lines of a function in TypeScript', () => {
+  const source = '// a\nexport default async (a: 1) => {\n  a;\n};\nconst b = () => {\n}';
+  expect(highlight(source, { language: 'typescript' }).entry).toEqual([2, 4]);
+});
+
 test.each([
   ['def help():\n    return 1\n\ndef main(x):\n    y = x\n    return y\n\nz = 1', [4, 6]],
   [
