@@ -345,8 +345,9 @@ function listKeys(
 function checkDefined(place: string, value: unknown, depth: number): void {
   if (value === undefined)
     throw new TypeErrorConstructor(`${place} is undefined; leave it out, or use null.`);
-  const names = depth > 0 && isOptions(value) ? keysOf(value) : undefined;
-  for (let index = 0; names !== undefined && index < names.length; index += 1) {
+  if (depth <= 0 || !isOptions(value)) return;
+  const names = keysOf(value);
+  for (let index = 0; index < names.length; index += 1) {
     const name = names[index] ?? '';
     checkDefined(`${place}.${name}`, (value as Readonly<Record<string, unknown>>)[name], depth - 1);
   }

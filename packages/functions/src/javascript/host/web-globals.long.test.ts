@@ -358,7 +358,7 @@ test.each([
   ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],
   [
     '((cloud) => cloud.set())({})',
-    'cloud.set is not a function. cloud has get, siblings, list, put',
+    'cloud.set is not a function. cloud has get, siblings, list, query',
   ],
   ['crypto.createHash("sha256")', "import crypto from 'node:crypto'"],
   ['new globalThis.XMLHttpRequest()', 'Use fetch'],
