@@ -4,7 +4,8 @@ import type { Method } from '../../http/endpoint-description.ts';
 import type { OpenApiDocument } from '../../http/openapi-document.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 
-const FILTERED = /^GET .*\/(?:invocations|latest|groups|keys|cache|v1\/bundle|team\/bundle)$/u;
+const FILTERED =
+  /^GET .*\/(?:invocations|latest|groups|keys|usage|cache|v1\/bundle|team\/bundle)$/u;
 const READ = /^GET |\/(?:key-lookups|key-summaries|query|count)$/u;
 
 test('writes and lists with filters refuse an unknown parameter, in every space, as OpenAPI says', async () => {
