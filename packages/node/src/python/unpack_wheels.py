@@ -17,6 +17,7 @@ import sys
 import warnings
 import zipfile
 from importlib import metadata
+from typing import Any, cast
 
 PREFIX = ".prefix"
 # The folders of a wheel's `NAME.data`.
@@ -80,7 +81,9 @@ def unpack(path: str) -> dict[str, str]:
     with open(os.path.join(folder, ".sha256"), "w") as file:
         file.write(sha256)
     os.remove(path)
-    return {"name": package.metadata["Name"], "version": package.version, "sha256": sha256, "folder": folder}
+    # Python 3.9 has no `name`, and no type for `metadata`.
+    name: str = cast(Any, package).metadata["Name"]
+    return {"name": name, "version": package.version, "sha256": sha256, "folder": folder}
 
 
 def main() -> dict[str, object]:
