@@ -78,12 +78,12 @@ async function hasTokensAndProject({ url, http, send, ask, runs, token, cookie }
 
 // `score` is not called, so the test needs no Python.
 async function hasDefinitions({ url, api, ask, bank }: Shop) {
-  const { blobs, keepWarm } = await ask('GET', 'functions/score');
-  const blob = await fetch(`${url}/api/v1/blobs/${blobs['model.bin'].sha256}`, {
+  const { blobs, keepWarm } = await sdk.unwrap(sdk.getFunction(api.client, 'score'));
+  const blob = await fetch(`${url}/api/v1/blobs/${blobs?.['model.bin']?.sha256}`, {
     headers: bearer(OWNER),
   });
   expect([keepWarm, ...(await blob.bytes())]).toEqual([1, 0, 255, 1, 254, 2, 253]);
-  expect((await ask('GET', 'dags/order')).layout).toHaveProperty('!no-line charge reserve');
+  expect((await ask('GET', 'dags/order'))['layout']).toHaveProperty('!no-line charge reserve');
   // Without its `streamFetch`, the function would wait for the end of the body.
   expect((await api.invokeFunction('statement')).result).toBe(`${bank.ledger.length} entries\n`);
 }
@@ -97,7 +97,7 @@ async function knowsRepeatedRequests({ api, send, ask, runs }: Shop) {
   expect(await signUp('zoe')).toMatchObject({ status: 410, body: { type: 'forgotten' } });
   expect(await api.findKey('user:zoe')).toBeUndefined();
   const ann = await signUp('ann');
-  expect([ann.body.result, ann.headers.get('idempotent-replayed')]).toEqual([
+  expect([ann.body['result'], ann.headers.get('idempotent-replayed')]).toEqual([
     'Welcome, ann.',
     'true',
   ]);
@@ -107,7 +107,11 @@ async function knowsRepeatedRequests({ api, send, ask, runs }: Shop) {
   const { url } = await ask('GET', 'triggers/paid');
   const deliver = async (signature: string): Promise<string> => {
     const headers = { 'content-type': 'application/json', 'x-signature': signature };
-    const answer = await fetch(url, { method: 'POST', headers, body: '{"id":"delivery-1"}' });
+    const answer = await fetch(String(url), {
+      method: 'POST',
+      headers,
+      body: '{"id":"delivery-1"}',
+    });
     return (await answer.json()).invocation;
   };
   const delivery = await deliver('true');
@@ -193,7 +197,7 @@ async function finishesOrders({ api, ask, approve, handlerOf, settled, bank, run
   expect(await api.awaitInvocation(runs.moved)).toMatchObject({ result: 'by parcel' });
   expect(await api.awaitInvocation(runs.resumed)).toMatchObject({ result: 'by letter' });
   await settled(runs.resumed, runs.shielded);
-  expect((await ask('GET', `invocations/${runs.resumed}/waits`)).ended).toContainEqual(
+  expect((await ask('GET', `invocations/${runs.resumed}/waits`))['ended']).toContainEqual(
     expect.objectContaining({ node: 'review', actor: 'support' }),
   );
   await ask('DELETE', `invocations/${runs.waiting}`);

@@ -19,6 +19,8 @@ import { type FrontAnswer, frontRequest } from '../../startup/open-front.ts';
 const REPLACE_AFTER_MS = 6_000;
 const REPLACE_AFTER_MS_MAX = 30_000;
 const CHECK_EVERY_MS = 250;
+/** A machine that is not ready by then counts as started, and its own `/readyz` says why. */
+const TAKE_OVER_MS_MAX = 30_000;
 const CHECK_MS_MAX = 2_000;
 const EXIT_CANNOT_START = 1;
 
@@ -108,7 +110,7 @@ export class LocalMachine {
     });
     const hasStarted = await Promise.race([ready.promise, this.#ended]);
     if (hasStarted !== true) return false;
-    await this.#check(child);
+    await this.#untilReady(child);
     void this.#watch(child);
     return true;
   }
@@ -173,6 +175,20 @@ export class LocalMachine {
     if (code === null) return `was killed by ${this.#child?.signalCode}`;
     if (code === EXIT_CANNOT_START) return 'could not start';
     return code === 0 ? 'has stopped' : `has ended with exit code ${code}`;
+  }
+
+  /** A machine that has started may still be taking over its storage nodes, and gets no request until then. */
+  async #untilReady(child: ChildProcess): Promise<void> {
+    const untilMs = performance.now() + TAKE_OVER_MS_MAX;
+    await this.#check(child);
+    while (
+      this.state === 'unready' &&
+      !this.#options.stopping.aborted &&
+      performance.now() < untilMs
+    ) {
+      await delay(CHECK_EVERY_MS);
+      await this.#check(child);
+    }
   }
 
   async #watch(child: ChildProcess): Promise<void> {
