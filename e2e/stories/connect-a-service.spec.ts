@@ -54,5 +54,7 @@ test('hosts, secrets and API keys are added and removed', async ({ api, page, st
   await studio.answer('Delete API key');
   await page.getByRole('button', { name: 'Delete HOOK' }).click();
   await studio.answer('Delete secret');
-  await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(1);
+  await expect(rowsOf('Secrets')).toHaveCount(0);
+  await expect(rowsOf('API keys')).toHaveCount(0);
+  await expect(rowsOf('Outbound hosts')).toHaveText(['api.pay.example']);
 });
