@@ -177,7 +177,7 @@ export class LocalMachine {
     return code === 0 ? 'has stopped' : `has ended with exit code ${code}`;
   }
 
-  /** A machine that has started may still be taking over its storage nodes, and gets no request until then. */
+  /** A machine that has started gets no request while it is taking over its storage nodes. */
   async #untilReady(child: ChildProcess): Promise<void> {
     const untilMs = performance.now() + TAKE_OVER_MS_MAX;
     await this.#check(child);
