@@ -1,4 +1,4 @@
-# One image for a single server and for the machines of a cluster (docs/containers.md).
+# One image for a single server and for the machines of a cluster (docs/operating/containers.md).
 # The server runs on this base's Node, and functions on its Debian's Python, here 3.13.
 # Name a digest to build the same image again.
 ARG BASE=node:24-trixie-slim

@@ -1,4 +1,4 @@
-# Three machines on one PostgreSQL, behind a proxy (docs/containers.md).
+# Three machines on one PostgreSQL, behind a proxy (docs/operating/containers.md).
 #
 #   printf 'STORMGLASS_TOKEN=%s\nPOSTGRES_PASSWORD=%s\n' $(openssl rand -hex 24) $(openssl rand -hex 24) > .env
 #   docker compose up --build

@@ -1,4 +1,7 @@
-/** The commands of docs/cli.md against a real server. Rules for folders are tested beside their code. */
+/**
+ * The commands of docs/reference/cli.md against a real server. Rules for folders are tested beside their
+ * code.
+ */
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';

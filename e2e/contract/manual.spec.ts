@@ -1,5 +1,5 @@
 /**
- * The functions of docs/cloud.md are complete, and return what the page shows.
+ * The functions of docs/reference/cloud.md are complete, and return what the page shows.
  */
 import { putSecret, unwrap } from '@stormglass/client';
 import { cloudMembers, latticeMembers } from '@stormglass/core';
@@ -30,12 +30,14 @@ test('every member of cloud has a row in the table, and a section with the rowâ€
   ]);
   expect(new Set(rows.keys())).toEqual(new Set(members));
   const documented = new Map(
-    sectionsOf('cloud').flatMap(({ heading, blocks }) => {
+    sectionsOf('reference/cloud').flatMap(({ heading, blocks }) => {
       const member = /^`(?<member>cloud\.[\w.]+)`$/u.exec(heading)?.groups?.['member'];
       return member === undefined ? [] : [[member, blocks[0]?.code] as const];
     }),
   );
-  expect(new Set(documented.keys()), 'the sections of docs/cloud.md').toEqual(new Set(members));
+  expect(new Set(documented.keys()), 'the sections of docs/reference/cloud.md').toEqual(
+    new Set(members),
+  );
   for (const [member, example] of rows) {
     expect(example).toContain(member);
     expect(documented.get(member), `the example of ${member}`).toContain(example);
@@ -55,7 +57,7 @@ test('the examples of cloud return what the page shows', async ({ api, unique })
 
   await unwrap(putSecret(api.client, 'HOOK', { value: 'key', hosts: [] }));
 
-  const examples = sectionsOf('cloud').flatMap(({ heading, blocks }) =>
+  const examples = sectionsOf('reference/cloud').flatMap(({ heading, blocks }) =>
     blocks
       .filter(({ language }) => language !== 'json')
       .map(({ code }) => ({ heading, code, name: unique('example') })),

@@ -1,6 +1,6 @@
 /**
- * Deploys a function of each form, calls it in every way, and fills the table of docs/other-platforms.md.
- * With `--update-snapshots` it rewrites that table.
+ * Deploys a function of each form, calls it in every way, and fills the table of
+ * docs/guides/other-platforms.md. With `--update-snapshots` it rewrites that table.
  */
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { ApiDriver } from '../drivers/api-driver.ts';
 import { startCommand, writeFiles } from '../drivers/command-process.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 
-const PAGE = new URL('../../docs/other-platforms.md', import.meta.url);
+const PAGE = new URL('../../docs/guides/other-platforms.md', import.meta.url);
 const HEAD = '| Platform | `form` | A function that returns what it is sent |';
 
 const SAMPLES: readonly (readonly [platform: string, source: string])[] = [

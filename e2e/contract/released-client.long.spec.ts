@@ -85,7 +85,7 @@ function mayHaveNewerValues({ paths }: Document, answer: string): boolean {
 
 /**
  * Contract 16 promised these to everybody, so a client of 11 refuses a status that has one
- * (docs/events.md#versions).
+ * (docs/reference/events.md#versions).
  */
 const ENGINE_CONDITIONS = ['engine-unreachable', 'engine-not-replicated', 'machine-unreachable'];
 

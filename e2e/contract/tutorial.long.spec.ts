@@ -1,5 +1,5 @@
 /**
- * The shell commands of docs/tutorial.md.
+ * The shell commands of docs/start/tutorial.md.
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -17,7 +17,7 @@ const SHORTENER = new URL('../../examples/url-shortener/', import.meta.url);
 // The first read must miss, and the page's names must be free, so the server is a new one.
 test('the commands of the tutorial print what the page shows', async ({ ownServer }) => {
   test.skip(spawnSync('curl', ['--version']).status !== 0, 'curl is not installed');
-  const { blocks } = sectionOf('tutorial', 'curl');
+  const { blocks } = sectionOf('start/tutorial', 'curl');
   expect(blocks.length).toBeGreaterThan(0);
   const definitions: string[] = [];
   let invocation = '';
@@ -48,7 +48,7 @@ test('the tutorial’s service answers as the page shows', async ({ server, api,
   const { url: endpoints } = await unwrap(
     createApiKey(new ApiDriver(server.url, space).client, {}),
   );
-  const { blocks } = sectionOf('tutorial', 'Deploy a service');
+  const { blocks } = sectionOf('start/tutorial', 'Deploy a service');
   const textOf = (language: string, separator: string): string =>
     blocks
       .flatMap((block) => (block.language === language ? block.code : []))

@@ -1,6 +1,6 @@
 /**
- * Follows the studio's part of docs/tutorial.md on an empty server. Code and expected outputs come from the
- * page, and a label that is pressed must be one that the page names.
+ * Follows the studio's part of docs/start/tutorial.md on an empty server. Code and expected outputs come from
+ * the page, and a label that is pressed must be one that the page names.
  */
 import { must } from '@stormglass/core';
 import { idle } from './idle.ts';
@@ -17,7 +17,7 @@ const KEY = 'visits:home';
 
 /** A section as a reader goes through it. */
 function read(words: string) {
-  const { heading, text, blocks } = sectionOf('tutorial', words);
+  const { heading, text, blocks } = sectionOf('start/tutorial', words);
   const unread = [...blocks];
   const named = (name: string, mark: string): string => {
     expect(text, `the section "${heading}"`).toContain(`${mark}${name}${mark}`);

@@ -1,5 +1,5 @@
 /**
- * Story: a newcomer follows docs/tutorial.md, from an empty server to a repaired lost update.
+ * Story: a newcomer follows docs/start/tutorial.md, from an empty server to a repaired lost update.
  */
 import { sectionsOf } from '../drivers/manual-page.ts';
 import { playTutorial } from '../drivers/play-tutorial.ts';
@@ -8,6 +8,8 @@ import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 test('the tutorial goes as its page says', async ({ studio }) => {
   const renewable: string[] = [];
   await playTutorial(studio, async (name) => void renewable.push(`tutorial-${name}.png`));
-  const shown = sectionsOf('tutorial').flatMap(({ text }) => text.match(/[\w-]+\.png/gu) ?? []);
+  const shown = sectionsOf('start/tutorial').flatMap(
+    ({ text }) => text.match(/[\w-]+\.png/gu) ?? [],
+  );
   expect(shown).toEqual(renewable);
 });

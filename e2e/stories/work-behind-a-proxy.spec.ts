@@ -18,7 +18,7 @@ test.skip(nginx === undefined, 'nginx is not installed.');
 
 /** The manual's server block, with both of its locations. */
 function configOfManual(port: number): string {
-  const [atRoot, belowPath] = sectionOf('access', 'nginx').blocks.map(({ code }) => code);
+  const [atRoot, belowPath] = sectionOf('operating/access', 'nginx').blocks.map(({ code }) => code);
   return atRoot!
     .replace('listen 443', `listen 127.0.0.1:${port}`)
     .replaceAll('/etc/ssl/stormglass/', '')

@@ -64,7 +64,7 @@ async function bench([name = 'waiting', ...args]: readonly string[]): Promise<vo
   console.log('npm run bench -- BENCH [its options, which stand at the top of its file]');
   for (const [known, { does }] of benches) console.log(`  ${known.padEnd(12)} ${does}`);
   console.log(
-    `  ${'all'.padEnd(12)} those that docs/performance.md quotes; --docs writes that page`,
+    `  ${'all'.padEnd(12)} those that docs/results/performance.md quotes; --docs writes that page`,
   );
   console.log(`  ${''.padEnd(12)} --evaluate adds the evaluations to the same run`);
   if (name !== 'help' && name !== '--help') process.exitCode = 2;

@@ -1,4 +1,4 @@
-// `npm run cluster -- local|import|export` (docs/cluster.md).
+// `npm run cluster -- local|import|export` (docs/operating/cluster.md).
 import { readInCheckout } from './checkout-command.mjs';
 import { endTogether } from './child-process.mjs';
 import { runClusterCommand } from './cluster-command.mjs';

@@ -1,4 +1,4 @@
-// `npm run lesson`: checks, grades and packs lessons (docs/lessons.md).
+// `npm run lesson`: checks, grades and packs lessons (docs/teaching/lessons.md).
 import { endTogether } from './child-process.mjs';
 import { runLessonCommand } from './lesson-command.mjs';
 import { ensureToolchain, projectRoot } from './toolchain.mjs';

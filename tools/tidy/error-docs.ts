@@ -1,4 +1,5 @@
-// docs/errors.md has one heading for each problem slug, with its status and cause, and then what to do.
+// docs/reference/errors.md has one heading for each problem slug, with its status and cause, and then what to
+// do.
 
 const STATUS = /^\s*\*\*\d{3}\*\* \S/u;
 const REMEDY = '**What to do**';
@@ -19,15 +20,19 @@ export function errorDocProblems(page: string, slugs: readonly string[]): string
   const problems: string[] = [];
   for (const slug of known) {
     const body = documented.get(slug);
-    if (body === undefined) problems.push(`docs/errors.md has no heading for ${slug}`);
+    if (body === undefined) problems.push(`docs/reference/errors.md has no heading for ${slug}`);
     else {
       if (!STATUS.test(body))
-        problems.push(`docs/errors.md: ${slug} does not begin with its status, such as **404**`);
-      if (!body.includes(REMEDY)) problems.push(`docs/errors.md: ${slug} lacks ${REMEDY}`);
+        problems.push(
+          `docs/reference/errors.md: ${slug} does not begin with its status, such as **404**`,
+        );
+      if (!body.includes(REMEDY))
+        problems.push(`docs/reference/errors.md: ${slug} lacks ${REMEDY}`);
     }
   }
   for (const slug of documented.keys()) {
-    if (!known.has(slug)) problems.push(`docs/errors.md explains ${slug}, which no code uses`);
+    if (!known.has(slug))
+      problems.push(`docs/reference/errors.md explains ${slug}, which no code uses`);
   }
   return problems;
 }

@@ -1,5 +1,5 @@
-// docs/glossary.md against the code: an identifier in the glossary exists, and a term that is only reserved
-// moves up as soon as the code uses it.
+// docs/reference/glossary.md against the code: an identifier in the glossary exists, and a term that is only
+// reserved moves up as soon as the code uses it.
 import { parseSync, Visitor } from 'oxc-parser';
 
 export interface GlossaryTerm {

@@ -24,13 +24,13 @@ test('the README links to the contents, and they link to every page under docs',
 });
 
 test.each([
-  ['docs/http.md', '[x](errors.md)', 'errors'],
-  ['docs/http.md', '[x](errors.md#timeout)', 'timeout'],
-  ['docs/http.md', '[x](#bodies)', 'bodies'],
+  ['docs/reference/http.md', '[x](errors.md)', 'errors'],
+  ['docs/reference/http.md', '[x](errors.md#timeout)', 'timeout'],
+  ['docs/reference/http.md', '[x](#bodies)', 'bodies'],
   ['README.md', '<img src="docs/images/run-light.png">', 'light'],
   ['README.md', 'See `tools/tidy`.', 'tidy'],
-  ['apps/server/src/main.ts', '// As in (docs/protocol.md).', 'protocol'],
-  ['apps/server/src/main.ts', '// docs/protocol.md#read-rules', 'rules'],
+  ['apps/server/src/main.ts', '// As in (docs/internals/protocol.md).', 'protocol'],
+  ['apps/server/src/main.ts', '// docs/internals/protocol.md#read-rules', 'rules'],
   ['apps/server/src/main.ts', '// ADR 7', '7'],
 ])('in %s, %s is accepted until its target is misspelt', (path, text, word) => {
   expect(problemsOf(path, text)).toEqual([]);

@@ -46,7 +46,7 @@ export function referenceProblems(
   const isPage = (mention: string): boolean =>
     mention === 'SPEC.md' || ['.', folder, packageFolder].some((base) => resolves(mention, base));
   const isAdr = (number: string): boolean =>
-    pages.keys().some((page) => page.startsWith(`docs/adr/${number.padStart(4, '0')}-`));
+    pages.keys().some((page) => page.startsWith(`docs/internals/adr/${number.padStart(4, '0')}-`));
 
   return text.split('\n').flatMap((line, index) => {
     if (!pages.has(path) && !mayRefer.test(line)) return [];

@@ -30,9 +30,9 @@ test('a number without a test and a test in another file are found', () => {
   ]);
 });
 
-test('docs/scenarios.md describes every number and links its test file', () => {
+test('docs/internals/scenarios.md describes every number and links its test file', () => {
   // The page's last section has its rows in the matrix.
-  const page = fileText('docs/scenarios.md') + fileText('docs/anomaly-matrix.md');
+  const page = fileText('docs/internals/scenarios.md') + fileText('docs/reference/levels.md');
   expect(scenarioPageProblems(page, scenarioHomes)).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 // The acceptance scenarios T1 to T25 and X1 to X7 and the anomaly schedules S1 to S17: each number has
-// a row in docs/scenarios.md and one test file, whose titles begin with the number.
+// a row in docs/internals/scenarios.md and one test file, whose titles begin with the number.
 import type { RepositoryFile } from './repository.ts';
 
 const scenarios = 'packages/simulator/src/scenarios';

@@ -48,12 +48,12 @@ test('exports are named, and zod is imported as a namespace', () => {
 
 test('decision records are numbered without a hole and have the four parts', () => {
   const records = repositoryFiles().filter(
-    ({ path }) => path.startsWith('docs/adr/') && path !== 'docs/adr/README.md',
+    ({ path }) => path.startsWith('docs/internals/adr/') && path !== 'docs/internals/adr/README.md',
   );
   expect(records.length).toBeGreaterThan(0);
   expect(adrProblems(records)).toEqual([]);
-  const index = fileText('docs/adr/README.md');
-  const names = records.map(({ path }) => path.slice('docs/adr/'.length));
+  const index = fileText('docs/internals/adr/README.md');
+  const names = records.map(({ path }) => path.slice('docs/internals/adr/'.length));
   expect(names.filter((name) => !index.includes(`(${name})`))).toEqual([]);
 });
 
@@ -91,12 +91,16 @@ test('a hole in the numbers, a wrong title and a missing part are found', () => 
   const body = ['Context', 'Decision', 'Consequences', 'What would change our mind']
     .map((heading) => `\n## ${heading}\n`)
     .join('');
-  expect(adrProblems([{ path: 'docs/adr/0001-a.md', text: `# 1. A\n${body}` }])).toEqual([]);
-  const records = [{ path: 'docs/adr/0002-b.md', text: '# 2. B\n\n## Context\n\n## Decision\n' }];
+  expect(adrProblems([{ path: 'docs/internals/adr/0001-a.md', text: `# 1. A\n${body}` }])).toEqual(
+    [],
+  );
+  const records = [
+    { path: 'docs/internals/adr/0002-b.md', text: '# 2. B\n\n## Context\n\n## Decision\n' },
+  ];
   expect(adrProblems(records)).toEqual([
-    'docs/adr/0002-b.md: the next number is 0001',
-    "docs/adr/0002-b.md: the title is '# 1. …'",
-    "docs/adr/0002-b.md: no heading 'Consequences'",
-    "docs/adr/0002-b.md: no heading 'What would change our mind'",
+    'docs/internals/adr/0002-b.md: the next number is 0001',
+    "docs/internals/adr/0002-b.md: the title is '# 1. …'",
+    "docs/internals/adr/0002-b.md: no heading 'Consequences'",
+    "docs/internals/adr/0002-b.md: no heading 'What would change our mind'",
   ]);
 });

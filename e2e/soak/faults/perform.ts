@@ -34,9 +34,9 @@ export interface Performed {
 }
 
 /**
- * At `serializable`, a repeated attempt may run its calls one after another (docs/protocol.md#validation).
- * Its answer does not say so, and a kill may take its trace. So each call of a repeated attempt puts a key
- * of its own, and looks for that of the node before it.
+ * At `serializable`, a repeated attempt may run its calls one after another
+ * (docs/internals/protocol.md#validation). Its answer does not say so, and a kill may take its trace. So each
+ * call of a repeated attempt puts a key of its own, and looks for that of the node before it.
  */
 export interface Marks {
   readonly own: string;

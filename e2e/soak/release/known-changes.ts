@@ -1,6 +1,7 @@
 /**
  * The tests of the last release that this one fails on purpose. Each quotes the words with which
- * docs/upgrading.md tells users of the change. Empty the list when `last-release.ts` names a newer release.
+ * docs/operating/upgrading.md tells users of the change. Empty the list when `last-release.ts` names a newer
+ * release.
  */
 export interface KnownChange {
   /** The spec's name, without its folder. */

@@ -69,8 +69,11 @@ async function expectNoBreak(release: string, files: readonly string[]): Promise
   expect(unneeded, 'Remove these from known-changes.ts').toEqual([]);
 }
 
-test('docs/upgrading.md names each known change', () => {
-  const page = readFileSync(new URL('../../../docs/upgrading.md', import.meta.url), 'utf8');
+test('docs/operating/upgrading.md names each known change', () => {
+  const page = readFileSync(
+    new URL('../../../docs/operating/upgrading.md', import.meta.url),
+    'utf8',
+  );
   const text = page.replaceAll(/\s+/gu, ' ');
   expect(KNOWN_CHANGES.filter(({ documented }) => !text.includes(documented))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
  * A writer that has read a version must stamp above it, whatever its wall clock says (S11 in
- * docs/scenarios.md).
+ * docs/internals/scenarios.md).
  */
 import { isBefore, type IndexedAttempt, type IndexedHistory, type Op } from './indexed-history.ts';
 import { isLaterStamp } from './replacement.ts';

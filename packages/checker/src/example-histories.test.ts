@@ -1,4 +1,5 @@
-// Small example histories with known verdicts. Their numbers are local, not those of docs/scenarios.md.
+// Small example histories with known verdicts. Their numbers are local, not those of
+// docs/internals/scenarios.md.
 import { describe, expect, test } from 'vitest';
 import { checkCausal } from './check-causal.ts';
 import { checkCausalMemory } from './check-causal-memory.ts';

@@ -1,6 +1,6 @@
 /**
  * A recorded history: the requests of clients and functions, their results, and the state at rest. This
- * is all that a checker knows. docs/checkers.md describes the JSON form.
+ * is all that a checker knows. docs/internals/checkers.md describes the JSON form.
  */
 
 export const levels = [

@@ -1,5 +1,5 @@
 /**
- * Strict parser for the JSON form of a recorded history (docs/checkers.md).
+ * Strict parser for the JSON form of a recorded history (docs/internals/checkers.md).
  */
 import {
   levels,

@@ -24,7 +24,10 @@ test('says what was promised and broken, which models fit, and which anomalies t
 });
 
 test('the example record in the manual is valid and has no violation', () => {
-  const page = readFileSync(new URL('../../../docs/checkers.md', import.meta.url), 'utf8');
+  const page = readFileSync(
+    new URL('../../../docs/internals/checkers.md', import.meta.url),
+    'utf8',
+  );
   const json = /```json\n(?<json>.*?)```/su.exec(page)?.groups?.['json'] ?? '';
   expect(reportHistory(parseHistory(json)).isBroken).toBe(false);
 });

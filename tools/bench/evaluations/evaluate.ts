@@ -55,7 +55,7 @@ export async function evaluate(args: readonly string[], signal: AbortSignal): Pr
   }
   console.log(`Page:    ${out}.html\nFigures: ${chosen.length === 0 ? from : `${out}.json`}`);
   if (!docs) return;
-  const manual = join(import.meta.dirname, '../../../docs/evaluation.md');
+  const manual = join(import.meta.dirname, '../../../docs/results/evaluation.md');
   // A failed evaluation keeps its older section, so that the others' results are not lost.
   const isPart =
     report.sections.filter(({ status }) => status === 'measured').length < evaluations.length;

@@ -55,7 +55,7 @@ interface Caller {
 
 interface Load {
   readonly name: string;
-  /** Whether docs/performance.md has its figures. */
+  /** Whether docs/results/performance.md has its figures. */
   readonly isQuoted?: boolean;
   /** Runs before the measurement starts. */
   readonly prepare?: (caller: Caller) => Promise<unknown>;

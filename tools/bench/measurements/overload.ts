@@ -39,7 +39,7 @@ interface Load {
   /** The closed-loop callers that reach the peak. */
   readonly callers: number;
   readonly consistency?: string;
-  /** Its name in docs/performance.md. Calls that only compute are in the evaluation of overload. */
+  /** Its name in docs/results/performance.md. Calls that only compute are in the evaluation of overload. */
   readonly quotedAs?: string;
 }
 

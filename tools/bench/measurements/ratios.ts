@@ -55,7 +55,7 @@ interface Comparison {
   readonly result?: number;
   /** The minimum number of measured calls, for costs that may grow with use. */
   readonly callsMin?: number;
-  /** Whether docs/performance.md does without it. */
+  /** Whether docs/results/performance.md does without it. */
   readonly isExtra?: boolean;
 }
 
@@ -413,7 +413,7 @@ async function compareAll(
   return { ratios, leftOut: [...leftOut] };
 }
 
-/** The comparisons of docs/performance.md, each for the same short time. */
+/** The comparisons of docs/results/performance.md, each for the same short time. */
 export const measureQuotedRatios = (): Promise<Ratios> =>
   compareAll(
     comparisons.filter(({ isExtra }) => !isExtra).map((one) => ({ ...one, callsMin: 0 })),

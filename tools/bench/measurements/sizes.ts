@@ -3,7 +3,7 @@
  * imported its data. With several sizes it also says how a join grows from the first to the last.
  *
  *     npm run bench -- sizes --keys 1000,100000
- *     npm run bench -- sizes --keys 1000000 --docs    puts its columns into docs/capacity.md
+ *     npm run bench -- sizes --keys 1000000 --docs    puts its columns into docs/operating/capacity.md
  *
  * It needs about 2 GB in TMPDIR for each million keys.
  */
@@ -26,7 +26,7 @@ import { figure } from '../report/wording.ts';
 import { fillFolder, keyAt, MODEL, VALUE_LENGTH } from './sizes-fill.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const PAGE = join(ROOT, 'docs/capacity.md');
+const PAGE = join(ROOT, 'docs/operating/capacity.md');
 const DATABASE = 'sizes';
 const READS = 500;
 const PUT_EVERY_MS = 100;

@@ -1,4 +1,4 @@
-/** The part of `npm run metadata` that docs/performance.md quotes. */
+/** The part of `npm run metadata` that docs/results/performance.md quotes. */
 import { REGISTRATION_PACE } from '@stormglass/runtime';
 import { PUBLISHED_WORKLOAD } from '../evaluations/simulated/anomalies/published-workload.ts';
 import { measureMetadata } from '../evaluations/simulated/metadata/measure-metadata.ts';

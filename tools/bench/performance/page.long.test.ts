@@ -67,7 +67,10 @@ test('only a bench that repeated refused calls says so', () => {
 });
 
 test("the manual's page has a place for every bench of the whole run", async () => {
-  const manual = await readFile(new URL('../../../docs/performance.md', import.meta.url), 'utf8');
+  const manual = await readFile(
+    new URL('../../../docs/results/performance.md', import.meta.url),
+    'utf8',
+  );
   const failed = pageParts.map(({ name }): BenchSection => ({
     name,
     seconds: 0,

@@ -1,4 +1,4 @@
-/** Puts a run's figures into docs/performance.md. */
+/** Puts a run's figures into docs/results/performance.md. */
 import { circumstancesList, withBlock } from '../report/markdown.ts';
 import type { Outcome, Part, Report } from '../report/report.ts';
 import { refusalsText } from '../report/wording.ts';

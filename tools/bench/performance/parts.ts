@@ -1,4 +1,4 @@
-/** The benches whose figures docs/performance.md quotes, in the order of the page. */
+/** The benches whose figures docs/results/performance.md quotes, in the order of the page. */
 import { measureClass } from '../measurements/class.ts';
 import { measureCluster } from '../measurements/cluster.ts';
 import { measureQuotedNeighbours } from '../measurements/neighbours.ts';

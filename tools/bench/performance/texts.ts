@@ -1,6 +1,6 @@
 /**
- * The sentences and tables of docs/performance.md, from the figures of each bench. Each text begins with
- * their meaning for a user.
+ * The sentences and tables of docs/results/performance.md, from the figures of each bench. Each text begins
+ * with their meaning for a user.
  */
 import { contestants } from '../harness/servers.ts';
 import type { ClassFigures } from '../measurements/class.ts';

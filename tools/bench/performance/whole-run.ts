@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- all`: one run of the benches that docs/performance.md quotes. It saves their figures in
- * `performance.json`, or in the file of `--out`.
+ * `npm run bench -- all`: one run of the benches that docs/results/performance.md quotes. It saves their
+ * figures in `performance.json`, or in the file of `--out`.
  *
  *     npm run bench -- all --docs                                 also writes the page
  *     npm run bench -- all --docs --evaluate                      also runs and writes the evaluations
@@ -20,7 +20,7 @@ import { type BenchSection, performancePage } from './page.ts';
 import type { PartMessage } from './part-main.ts';
 import { pageParts } from './parts.ts';
 
-const PAGE = join(import.meta.dirname, '../../../docs/performance.md');
+const PAGE = join(import.meta.dirname, '../../../docs/results/performance.md');
 /** Over twice what the longest part takes on two quiet cores. */
 const PART_MINUTES_MAX = 10;
 

@@ -1,4 +1,4 @@
-/** Puts the figures of one size into docs/capacity.md, as a column beside those of other runs. */
+/** Puts the figures of one size into docs/operating/capacity.md, as a column beside those of other runs. */
 import { availableParallelism, totalmem } from 'node:os';
 import { table, withBlock } from './markdown.ts';
 import { ABSENT, figure } from './wording.ts';

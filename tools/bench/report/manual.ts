@@ -1,4 +1,4 @@
-/** Puts a run's results into docs/evaluation.md, and its headlines into the README. */
+/** Puts a run's results into docs/results/evaluation.md, and its headlines into the README. */
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { drawPlot } from './draw-plot.ts';

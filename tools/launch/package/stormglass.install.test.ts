@@ -103,7 +103,7 @@ test("npm 12 runs the package from a git URL with the manual's command", async (
     await run('git', ['-C', repository, ...args]);
   const tools = join(home, 'npm-12');
   await run('npm', ['install', '--prefix', tools, '--no-audit', 'npm@12']);
-  const manual = readFileSync(new URL('../../../docs/install.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../docs/start/install.md', import.meta.url), 'utf8');
   const flags = /^npx (.*)PACKAGE/mu.exec(manual)![1]!.split(' ').filter(Boolean);
   const npx = join(tools, 'node_modules/npm/bin/npx-cli.js');
   const args = [npx, '--yes', '--prefix', tools, ...flags, `git+file://${repository}`, '--version'];

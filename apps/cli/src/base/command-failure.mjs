@@ -1,4 +1,4 @@
-// The ways in which a command ends without success, each with its exit code (docs/cli.md).
+// The ways in which a command ends without success, each with its exit code (docs/reference/cli.md).
 
 /**
  * A problem document of the server, or one of the command's own, which has no `status`.

@@ -1,4 +1,4 @@
-// Runs one of the commands of docs/cli.md. They only speak HTTP, and need nothing installed.
+// Runs one of the commands of docs/reference/cli.md. They only speak HTTP, and need nothing installed.
 import { createApiKey, deleteApiKey, listApiKeys } from './api-keys.mjs';
 import { exportSpace, importBundle } from './bundles.mjs';
 import { cancel, retry } from './change-runs.mjs';

@@ -1,5 +1,5 @@
-// What the paths in a folder of functions mean (docs/cli.md). They have forward slashes, and begin at the
-// folder.
+// What the paths in a folder of functions mean (docs/reference/cli.md). They have forward slashes, and begin
+// at the folder.
 import { posix } from 'node:path';
 
 export const SETTINGS_FILE = 'stormglass.json';

@@ -131,7 +131,10 @@ export function docsPage(document: OpenApiDocument, root: string): string {
   );
 }
 
-/** Renders one problem type from `manual`, the text of docs/errors.md; `undefined` for an unknown type. */
+/**
+ * Renders one problem type from `manual`, the text of docs/reference/errors.md; `undefined` for an unknown
+ * type.
+ */
 export function helpPage(manual: string, type: string, root: string): string | undefined {
   const sections = manual.split(/^## /mu).map((section) => section.trim().split(/(?:\r?\n){2}/u));
   const paragraphs = sections

@@ -1,5 +1,6 @@
 /**
- * The rows of a list or a status for a request that names no contract version (docs/events.md#versions).
+ * The rows of a list or a status for a request that names no contract version
+ * (docs/reference/events.md#versions).
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import {

@@ -1,5 +1,5 @@
 /**
- * Decides who may do what in a space (docs/spaces.md).
+ * Decides who may do what in a space (docs/operating/spaces.md).
  */
 import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
 import type { SpaceRecord } from '@stormglass/control';

@@ -1,5 +1,5 @@
 /**
- * The HTTP API (docs/http.md) as a client sees it: functions, DAGs, invocations, keys, cluster.
+ * The HTTP API (docs/reference/http.md) as a client sees it: functions, DAGs, invocations, keys, cluster.
  */
 import { expect, test, vi } from 'vitest';
 import { makeTestApp } from '../testkit/test-app.ts';

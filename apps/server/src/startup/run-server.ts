@@ -219,7 +219,7 @@ async function requireJail(): Promise<void> {
   await openJail({ codePaths: [], isRequired: true, log: SILENT_LOG }).catch((error: unknown) => {
     throw new CannotStart(
       `JAIL=required, but ${error instanceof Error ? error.message : String(error)}. ` +
-        'The remedies are in docs/access.md, under "Without a jail".',
+        'The remedies are in docs/operating/access.md, under "Without a jail".',
     );
   });
 }

@@ -1,7 +1,7 @@
 /**
- * A running time (docs/protocol.md#standstills) that does not depend on the machine's speed. In a test
- * cluster the functions share their thread with the server and its clients, whose work would use up their
- * time limits.
+ * A running time (docs/internals/protocol.md#standstills) that does not depend on the machine's speed. In a
+ * test cluster the functions share their thread with the server and its clients, whose work would use up
+ * their time limits.
  */
 import { onTestFinished } from 'vitest';
 

@@ -1,5 +1,5 @@
 /**
- * `npm run check-history -- FILE [--as LEVEL]`: judges a recorded history (docs/checkers.md). Exit
+ * `npm run check-history -- FILE [--as LEVEL]`: judges a recorded history (docs/internals/checkers.md). Exit
  * code 1 when a promise was broken, 2 when the file is no record.
  */
 import { readFileSync } from 'node:fs';
@@ -25,7 +25,7 @@ function report(path: string): number {
     const decoded = decodeJsonFile(readFileSync(resolve(from, path)), TextDecoder);
     if (!decoded.ok) {
       process.stderr.write(
-        `${path} ${decoded.reason}\nSee docs/checkers.md: a record is one JSON document.\n`,
+        `${path} ${decoded.reason}\nSee docs/internals/checkers.md: a record is one JSON document.\n`,
       );
       return 2;
     }

@@ -1,5 +1,5 @@
 /**
- * Named tokens: credentials for the space `main`, each with a role (docs/access.md#named-tokens).
+ * Named tokens: credentials for the space `main`, each with a role (docs/operating/access.md#named-tokens).
  */
 import * as z from 'zod';
 import { tokenRoles } from './roles.ts';

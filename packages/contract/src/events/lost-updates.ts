@@ -1,7 +1,7 @@
 /**
- * The one definition of a lost update between runs (docs/history.md#lost-updates). An update is a put that
- * follows its run's read of the key. It is marked if it replaces or stands beside a write which that read
- * did not cover, and it is lost if the key's value does not descend from it.
+ * The one definition of a lost update between runs (docs/studio/history.md#lost-updates). An update is a put
+ * that follows its run's read of the key. It is marked if it replaces or stands beside a write which that
+ * read did not cover, and it is lost if the key's value does not descend from it.
  */
 import { EXPIRY_WRITER, LWW_WRITER } from '@stormglass/core';
 import { coversVersion, joinVersions, type VersionVector } from '../values/version-vector.ts';

@@ -1,6 +1,6 @@
 /**
- * Write skew between two recorded runs (docs/history.md#write-skew): each committed a write after a read that
- * missed the other's write.
+ * Write skew between two recorded runs (docs/studio/history.md#write-skew): each committed a write after a
+ * read that missed the other's write.
  */
 import { compareTexts } from '@stormglass/core';
 import { coversVersion } from '../values/version-vector.ts';

@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/api-keys` (docs/triggers.md).
+ * Bodies of `/api/v1/api-keys` (docs/guides/triggers.md).
  */
 import * as z from 'zod';
 

@@ -1,6 +1,7 @@
 /**
- * The budgets that can refuse or forget, and the kinds of promised work (docs/operations.md#budgets). Their
- * gauges, their conditions and the studio's tables all follow from these rows.
+ * The budgets that can refuse or forget, and the kinds of promised work
+ * (docs/operating/operations.md#budgets). Their gauges, their conditions and the studio's tables all follow
+ * from these rows.
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * Bundles: functions, DAGs, triggers, indexes and keys as one JSON document (docs/cli.md#bundles).
+ * Bundles: functions, DAGs, triggers, indexes and keys as one JSON document (docs/reference/cli.md#bundles).
  */
 import * as z from 'zod';
 import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';

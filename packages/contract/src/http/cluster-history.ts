@@ -1,5 +1,5 @@
 /**
- * The body of `/api/v1/cluster/history` (docs/cluster.md). Times are ISO 8601.
+ * The body of `/api/v1/cluster/history` (docs/operating/cluster.md). Times are ISO 8601.
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * The body of `/api/v1/cluster` (docs/http.md).
+ * The body of `/api/v1/cluster` (docs/reference/http.md).
  */
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';

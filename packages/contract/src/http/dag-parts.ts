@@ -1,5 +1,6 @@
 /**
- * The nodes and edges of a DAG (docs/flows.md): one strict schema of each for requests, and one for answers.
+ * The nodes and edges of a DAG (docs/guides/flows.md): one strict schema of each for requests, and one for
+ * answers.
  */
 import * as z from 'zod';
 import {

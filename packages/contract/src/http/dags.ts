@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/dags` (docs/http.md).
+ * Bodies of `/api/v1/dags` (docs/reference/http.md).
  */
 import * as z from 'zod';
 import { allLevels, type DagNode, isNoteName, NOTE_LENGTH_MAX, NOTES_MAX } from '@stormglass/core';
@@ -55,7 +55,7 @@ export type DagDetail = z.infer<typeof dagDetail>;
 
 /** The answer to a PUT. */
 export const savedDag = dagDetail.extend({
-  /** A line for each place where the DAG may not do what was drawn (docs/flows.md#warnings). */
+  /** A line for each place where the DAG may not do what was drawn (docs/guides/flows.md#warnings). */
   warning: z.string().optional(),
 });
 export type SavedDag = z.infer<typeof savedDag>;

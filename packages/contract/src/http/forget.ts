@@ -1,5 +1,5 @@
 /**
- * Forgetting keys with their past, and runs (docs/forgetting.md).
+ * Forgetting keys with their past, and runs (docs/operating/forgetting.md).
  */
 import * as z from 'zod';
 import { isKey, KEY_LENGTH_MAX } from '@stormglass/core';

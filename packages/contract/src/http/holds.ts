@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/holds` (docs/holds.md).
+ * Bodies of `/api/v1/holds` (docs/operating/holds.md).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * Bodies of invocations and their traces (docs/http.md).
+ * Bodies of invocations and their traces (docs/reference/http.md).
  */
 import * as z from 'zod';
 import { allLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';

@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/key-lookups` (docs/history.md).
+ * Bodies of `/api/v1/key-lookups` (docs/studio/history.md).
  */
 import * as z from 'zod';
 import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';

@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/key-replicas` (docs/replicas.md).
+ * Bodies of `/api/v1/key-replicas` (docs/operating/replicas.md).
  */
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';

@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/keys` (docs/http.md).
+ * Bodies of `/api/v1/keys` (docs/reference/http.md).
  */
 import { isKey, KEY_LENGTH_MAX, TTL_MS_MAX } from '@stormglass/core';
 import * as z from 'zod';

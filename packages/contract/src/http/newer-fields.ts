@@ -1,6 +1,6 @@
 /**
  * The fields of functions, DAGs and triggers that older clients and older machines do not know
- * (docs/events.md#versions).
+ * (docs/reference/events.md#versions).
  */
 import { isTimeoutEdge, settingNames, settingTable } from '@stormglass/core';
 

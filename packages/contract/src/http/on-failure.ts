@@ -1,5 +1,5 @@
 /**
- * The field `onFailure` of functions and DAGs (docs/flows.md#cleaning-up).
+ * The field `onFailure` of functions and DAGs (docs/guides/flows.md#cleaning-up).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,6 @@
 /**
- * A function's `project`: how the folder that it comes from resolves its imports (docs/packages.md#projects).
+ * A function's `project`: how the folder that it comes from resolves its imports
+ * (docs/guides/packages.md#projects).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * Indexes, and the bodies and answers of `POST /query` and `POST /count` (docs/http.md#queries).
+ * Indexes, and the bodies and answers of `POST /query` and `POST /count` (docs/reference/http.md#queries).
  */
 import * as z from 'zod';
 import { isPrefix, KEY_LENGTH_MAX, KEY_PAGE_SIZE_MAX, mistakeOfFields } from '@stormglass/core';

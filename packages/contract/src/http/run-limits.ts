@@ -1,5 +1,5 @@
 /**
- * The field `limits` of functions and DAGs (docs/limits.md).
+ * The field `limits` of functions and DAGs (docs/guides/run-limits.md).
  */
 import * as z from 'zod';
 

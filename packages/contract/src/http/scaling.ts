@@ -1,5 +1,5 @@
 /**
- * Objectives, and the bodies of `/api/v1/cluster/scaling` (docs/scaling.md).
+ * Objectives, and the bodies of `/api/v1/cluster/scaling` (docs/operating/scaling.md).
  */
 import * as z from 'zod';
 import { MACHINES_MAX } from '@stormglass/core';

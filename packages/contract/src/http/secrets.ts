@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/outbound-hosts` and `/api/v1/secrets` (docs/fetch.md).
+ * Bodies of `/api/v1/outbound-hosts` and `/api/v1/secrets` (docs/guides/fetch.md).
  */
 import * as z from 'zod';
 

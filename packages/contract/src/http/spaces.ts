@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/spaces` (docs/spaces.md).
+ * Bodies of `/api/v1/spaces` (docs/operating/spaces.md).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,6 @@
 /**
- * The answer of `GET /api/v1/traffic` (docs/history.md). Its figures follow the rules of a DAG's traffic.
+ * The answer of `GET /api/v1/traffic` (docs/studio/history.md). Its figures follow the rules of a DAG's
+ * traffic.
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/triggers` (docs/triggers.md).
+ * Bodies of `/api/v1/triggers` (docs/guides/triggers.md).
  */
 import * as z from 'zod';
 import { allLevels, changeCauses, KEY_LENGTH_MAX } from '@stormglass/core';
@@ -35,7 +35,9 @@ const httpTrigger = z.strictObject({
   rollbackOn4xx: z.boolean().optional(),
   /** With true, the response is 202 as soon as the run is accepted. Never beside `stream`. */
   async: z.boolean().optional(),
-  /** With true, a generator's values and a `Response`'s stream are sent as they come (docs/streams.md). */
+  /**
+   * With true, a generator's values and a `Response`'s stream are sent as they come (docs/guides/streams.md).
+   */
   stream: z.boolean().optional(),
 });
 export type HttpTrigger = z.output<typeof httpTrigger>;

@@ -1,5 +1,5 @@
 /**
- * The keys and bytes below a prefix (docs/http.md#usage).
+ * The keys and bytes below a prefix (docs/reference/http.md#usage).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * The waits of a run, with their answers (docs/waits.md#answers).
+ * The waits of a run, with their answers (docs/guides/waits.md#answers).
  */
 import * as z from 'zod';
 import { openWait } from '../values/open-wait.ts';

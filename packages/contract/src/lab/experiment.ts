@@ -1,6 +1,6 @@
 /**
  * An experiment: a program, its data and a schedule, as plain JSON. Links, files and saved tests of the
- * Lab all have this shape (docs/lab.md).
+ * Lab all have this shape (docs/studio/lab.md).
  */
 import * as z from 'zod';
 import { indexBody } from '../http/queries.ts';

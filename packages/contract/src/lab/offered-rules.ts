@@ -1,5 +1,5 @@
 /**
- * The rules that fit every experiment. Each asks for one of the anomalies in docs/lab.md#rules.
+ * The rules that fit every experiment. Each asks for one of the anomalies in docs/studio/lab.md#rules.
  */
 const titles = {
   lostWrite: 'No write is lost',

@@ -1,5 +1,5 @@
 /**
- * The options and the outcome of a search for a way that breaks a rule (docs/lab.md#search).
+ * The options and the outcome of a search for a way that breaks a rule (docs/studio/lab.md#search).
  */
 import * as z from 'zod';
 import { queryFacts } from '../events/query-facts.ts';

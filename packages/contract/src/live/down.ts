@@ -1,5 +1,5 @@
 /**
- * The frames that the server sends on the live stream (docs/http.md).
+ * The frames that the server sends on the live stream (docs/reference/http.md).
  */
 import * as z from 'zod';
 import { classDownFrames } from '../class/class-frames.ts';

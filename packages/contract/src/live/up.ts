@@ -1,5 +1,5 @@
 /**
- * The frames that a viewer sends on the live stream (docs/http.md). An unknown entry in `kinds` is
+ * The frames that a viewer sends on the live stream (docs/reference/http.md). An unknown entry in `kinds` is
  * refused, not ignored.
  */
 import * as z from 'zod';

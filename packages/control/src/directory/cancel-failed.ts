@@ -1,6 +1,6 @@
 /**
- * Cancels a run that has failed (docs/protocol.md#families-and-handlers). The history keeps its record, so
- * its handler gets what a retry would begin with.
+ * Cancels a run that has failed (docs/internals/protocol.md#families-and-handlers). The history keeps its
+ * record, so its handler gets what a retry would begin with.
  */
 import { problemOf } from '@stormglass/contract';
 import {

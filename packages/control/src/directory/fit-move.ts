@@ -1,5 +1,5 @@
 /**
- * Fits a waiting run to the newest versions, or says why it does not fit (docs/changing-a-service.md).
+ * Fits a waiting run to the newest versions, or says why it does not fit (docs/guides/changing-a-service.md).
  * It is pure. Outcomes and keys follow renamed nodes by the rule of a retry.
  */
 import {

@@ -1,6 +1,6 @@
 /**
- * Moves waiting runs to the newest versions (docs/protocol.md#moves). Each run is judged and moved in one
- * turn of its own, so a resume comes wholly before that or after it.
+ * Moves waiting runs to the newest versions (docs/internals/protocol.md#moves). Each run is judged and moved
+ * in one turn of its own, so a resume comes wholly before that or after it.
  */
 import type { MovedInvocations } from '@stormglass/contract';
 import { type Dag, handlerNodeOf, type InvocationId, signaturesOf } from '@stormglass/core';

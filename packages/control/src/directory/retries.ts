@@ -1,6 +1,6 @@
 /**
- * Retries the newest run of a family (docs/protocol.md#families-and-handlers). Any machine binds the
- * request, and the controller decides whether it starts a run.
+ * Retries the newest run of a family (docs/internals/protocol.md#families-and-handlers). Any machine binds
+ * the request, and the controller decides whether it starts a run.
  */
 import { fail, type Failure, type InvocationId, type Result, succeed } from '@stormglass/core';
 import { failureOfRefusal, ignoreRefusal, type RequestIdentity } from '@stormglass/runtime';

@@ -1,6 +1,7 @@
 /**
  * Finds the steps of a changed DAG that a run would skip, because it has already passed their place
- * (docs/changing-a-service.md). A segment makes no call whose outcome is given, whatever lies before it.
+ * (docs/guides/changing-a-service.md). A segment makes no call whose outcome is given, whatever lies before
+ * it.
  */
 import {
   canonicalJson,

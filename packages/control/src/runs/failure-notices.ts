@@ -1,6 +1,7 @@
 /**
- * Decides whether the end of a run is one for the failure triggers (docs/protocol.md#failure-triggers). The
- * notice of an accepted run is saved in one write with its failure.
+ * Decides whether the end of a run is one for the failure triggers
+ * (docs/internals/protocol.md#failure-triggers). The notice of an accepted run is saved in one write with its
+ * failure.
  */
 import { errorOfFailure, type InvocationId, segmentOfId } from '@stormglass/core';
 import type { Codec, StoreEntry } from '@stormglass/runtime';

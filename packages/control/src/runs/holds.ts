@@ -1,6 +1,6 @@
 /**
- * The functions and DAGs of a space that are on hold (docs/protocol.md#holds). On a machine of a cluster
- * this is a copy, by which the machine refuses synchronous calls.
+ * The functions and DAGs of a space that are on hold (docs/internals/protocol.md#holds). On a machine of a
+ * cluster this is a copy, by which the machine refuses synchronous calls.
  */
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';

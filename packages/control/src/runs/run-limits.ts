@@ -1,6 +1,7 @@
 /**
- * The `limits` of a space's functions and DAGs, in the controller's memory (docs/protocol.md#run-limits).
- * The counts follow the table of runs, as the queue does, so they can be made anew from it at any time.
+ * The `limits` of a space's functions and DAGs, in the controller's memory
+ * (docs/internals/protocol.md#run-limits). The counts follow the table of runs, as the queue does, so they
+ * can be made anew from it at any time.
  */
 import type { HeldBy } from '@stormglass/contract';
 import { canonicalJson, describeLimit, type Failure, type InvocationId } from '@stormglass/core';

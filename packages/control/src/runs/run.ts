@@ -1,6 +1,6 @@
 /**
- * The one record of an accepted run, and the states of its life (docs/protocol.md#accepted-runs). A run
- * without a wait is a run of one segment.
+ * The one record of an accepted run, and the states of its life (docs/internals/protocol.md#accepted-runs). A
+ * run without a wait is a run of one segment.
  */
 import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
 import type { InvocationAnswer, InvocationRequest, MachinePeer } from '@stormglass/runtime';

@@ -1,5 +1,6 @@
 /**
- * Requests about the waits of runs (docs/protocol.md#waits): resuming one, and looking at the open ones.
+ * Requests about the waits of runs (docs/internals/protocol.md#waits): resuming one, and looking at the open
+ * ones.
  */
 import type { OpenWait } from '@stormglass/contract';
 import {

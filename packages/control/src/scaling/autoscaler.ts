@@ -1,6 +1,6 @@
 /**
  * The controller's part in scaling: it gathers what the machines measure, judges the objectives, and asks
- * the policy once a period how many machines are wanted (docs/scaling.md).
+ * the policy once a period how many machines are wanted (docs/operating/scaling.md).
  */
 import {
   logEntry,

@@ -1,6 +1,6 @@
 /**
- * Turns the notes of one space into accepted invocations (docs/protocol.md#notes). A run has its note's id,
- * and so does its idempotency key, so a note that comes twice runs once.
+ * Turns the notes of one space into accepted invocations (docs/internals/protocol.md#notes). A run has its
+ * note's id, and so does its idempotency key, so a note that comes twice runs once.
  */
 import {
   backOffMs,

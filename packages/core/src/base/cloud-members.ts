@@ -1,14 +1,14 @@
 /**
  * The members of `cloud`, the API of functions, with one row for each. The bridge, the executor, the Lab
- * and the editor derive their names and types from the rows, and a test holds docs/cloud.md to them.
- * CONTRIBUTING.md has the recipe for a new method.
+ * and the editor derive their names and types from the rows, and a test holds docs/reference/cloud.md to
+ * them. CONTRIBUTING.md has the recipe for a new method.
  */
 
 export interface CloudMember {
   /** As TypeScript prints it after the name: a method's overloads, one a line, or `: ` and a type. */
   readonly type: string;
   readonly description: string;
-  /** Code from the member's example in docs/cloud.md, which a test runs. */
+  /** Code from the member's example in docs/reference/cloud.md, which a test runs. */
   readonly example: string;
   /** Absent if the member needs no answer from the executor. */
   readonly request?: RequestTraits;

@@ -1,6 +1,6 @@
 /**
- * The consistency levels and the one table of their traits (docs/protocol.md#levels). Code asks for a
- * trait and never compares level names. The levels are not totally ordered by strength.
+ * The consistency levels and the one table of their traits (docs/internals/protocol.md#levels). Code asks for
+ * a trait and never compares level names. The levels are not totally ordered by strength.
  */
 
 /** The levels at which storage never refuses a commit for what its run has read. */

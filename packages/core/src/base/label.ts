@@ -1,5 +1,5 @@
 /**
- * Labels: names for what a machine has, and for what a function needs (docs/cluster.md#labels).
+ * Labels: names for what a machine has, and for what a function needs (docs/operating/cluster.md#labels).
  */
 export type Labels = readonly string[];
 

@@ -1,6 +1,7 @@
 /**
  * Spaces and qualified names. Between the gateway and the function, a key carries its space in its name, so
- * caches, sessions and commits keep spaces apart without knowing them (docs/adr/0020-spaces-in-names.md).
+ * caches, sessions and commits keep spaces apart without knowing them
+ * (docs/internals/adr/0020-spaces-in-names.md).
  */
 import type { Failure } from './failure.ts';
 import { KEY_LENGTH_MAX } from './ids.ts';

@@ -1,6 +1,6 @@
 /**
- * Hybrid logical clock (docs/protocol.md#versions): the wall time, or one tick more than the largest
- * timestamp seen if that is later. A writer that has read a version therefore always writes a larger
+ * Hybrid logical clock (docs/internals/protocol.md#versions): the wall time, or one tick more than the
+ * largest timestamp seen if that is later. A writer that has read a version therefore always writes a larger
  * timestamp, however wrong its wall clock is.
  */
 import { assert } from '../base/assert.ts';

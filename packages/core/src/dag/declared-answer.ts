@@ -1,6 +1,6 @@
 /**
- * The `answer` that a wait declares (docs/waits.md#answers): the values that resume it, the result that they
- * give, and the conditions that can be asked of that result.
+ * The `answer` that a wait declares (docs/guides/waits.md#answers): the values that resume it, the result
+ * that they give, and the conditions that can be asked of that result.
  */
 import type { Failure } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';

@@ -1,6 +1,6 @@
 /**
- * The rules of `onFailure` (docs/flows.md#cleaning-up): what may be saved, whether a run's end starts the
- * handler, and the values that the handler gets.
+ * The rules of `onFailure` (docs/guides/flows.md#cleaning-up): what may be saved, whether a run's end starts
+ * the handler, and the values that the handler gets.
  */
 import type { Failure } from '../base/failure.ts';
 import type { EncodedValue, InvocationId } from '../base/ids.ts';

@@ -1,5 +1,5 @@
 /**
- * The refusals and warnings of saving for the conditions behind a wait (docs/waits.md#answers).
+ * The refusals and warnings of saving for the conditions behind a wait (docs/guides/waits.md#answers).
  */
 import { isTimeoutEdge, parseCondition } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';

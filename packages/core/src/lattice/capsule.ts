@@ -1,6 +1,7 @@
 /**
- * The capsule: the lattice that a key holds, with the metadata that orders it (docs/protocol.md#versions).
- * Immutable plain data. A key keeps the kind of its first write until it is deleted.
+ * The capsule: the lattice that a key holds, with the metadata that orders it
+ * (docs/internals/protocol.md#versions). Immutable plain data. A key keeps the kind of its first write until
+ * it is deleted.
  */
 import type { EncodedValue, WriterId } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';

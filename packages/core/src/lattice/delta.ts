@@ -1,7 +1,7 @@
 /**
- * Deltas: capsules that leave out what their receiver has already (docs/protocol.md#deltas). A delta contains
- * the merges that its clock counts beyond its `base`. Deltas join with each other and with whole values, and
- * a join is whole once nothing is missing in it.
+ * Deltas: capsules that leave out what their receiver has already (docs/internals/protocol.md#deltas). A
+ * delta contains the merges that its clock counts beyond its `base`. Deltas join with each other and with
+ * whole values, and a join is whole once nothing is missing in it.
  */
 import { countOf, EMPTY_CLOCK, type VectorClock } from '../clock/vector-clock.ts';
 import { entriesBeyond } from '../collections/layered-map.ts';

@@ -1,6 +1,6 @@
 /**
  * Writes that expire, and the tombstone with which the key's owner replaces them
- * (docs/protocol.md#expiry).
+ * (docs/internals/protocol.md#expiry).
  */
 import { joinAllDependencies } from '../clock/dependencies.ts';
 import { nextTimestamp } from '../clock/hybrid-clock.ts';

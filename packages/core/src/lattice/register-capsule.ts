@@ -1,6 +1,6 @@
 /**
- * The register: an antichain of dotted writes (docs/protocol.md#versions). The published form, one clock
- * over a set of payloads, is not associative and loses or revives writes (T3, `not-lattices.test.ts`).
+ * The register: an antichain of dotted writes (docs/internals/protocol.md#versions). The published form, one
+ * clock over a set of payloads, is not associative and loses or revives writes (T3, `not-lattices.test.ts`).
  *
  * The order is transitive, and so the join is a lattice, as long as every writer publishes each write
  * joined with its earlier writes to that key [CR4].

@@ -1,6 +1,6 @@
 /**
  * Turns one join at a key's owner into the changes that a key trigger with `on` is told of
- * (docs/triggers.md#each-change).
+ * (docs/guides/triggers.md#each-change).
  */
 import type { EncodedValue } from '../base/ids.ts';
 import { siblingsOf, valueOf } from './capsule-view.ts';

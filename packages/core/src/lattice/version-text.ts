@@ -1,5 +1,5 @@
 /**
- * The one notation in which people read a version (docs/events.md#how-a-version-is-written):
+ * The one notation in which people read a version (docs/reference/events.md#how-a-version-is-written):
  * `{w1: 4, w2: 1}` for a vector, and `@w1·4` or `@k3f9x` for the name of one write.
  *
  * Braces hold the whole vector, and an entry reads the same wherever it stands. So any two vectors can be

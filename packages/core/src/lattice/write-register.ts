@@ -1,5 +1,5 @@
 /**
- * `cloud.put`: the register write that each level makes of a value (docs/protocol.md#writes).
+ * `cloud.put`: the register write that each level makes of a value (docs/internals/protocol.md#writes).
  */
 import { type ConsistencyLevel, isCausal, ordersAcrossKeys } from '../base/consistency-level.ts';
 import type { EncodedValue, Key, WriterId } from '../base/ids.ts';

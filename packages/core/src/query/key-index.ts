@@ -1,5 +1,5 @@
 /**
- * The definition of an index (docs/cloud.md#indexes), and its limits.
+ * The definition of an index (docs/reference/cloud.md#indexes), and its limits.
  */
 import { KEY_LENGTH_MAX } from '../base/ids.ts';
 import { MAIN_SPACE, type SpaceId } from '../base/space.ts';

@@ -1,6 +1,6 @@
 /**
  * Answers a query from scans of positions and reads of keys, which its driver carries out: an index finds
- * keys, and the reader's own reads decide (docs/protocol.md#queries). Keys have local names here.
+ * keys, and the reader's own reads decide (docs/internals/protocol.md#queries). Keys have local names here.
  */
 import { must } from '../base/assert.ts';
 import type { Failure } from '../base/failure.ts';

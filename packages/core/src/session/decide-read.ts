@@ -1,5 +1,5 @@
 /**
- * The definition of every read (docs/protocol.md#read-rules). The decision is pure data: a cache
+ * The definition of every read (docs/internals/protocol.md#read-rules). The decision is pure data: a cache
  * carries it out and calls again with the result of each fetch, until it is `serve` or `restart`.
  */
 import { type ConsistencyLevel, ordersAcrossKeys } from '../base/consistency-level.ts';

@@ -1,7 +1,7 @@
 /**
- * Takes the writes of failed calls out of a session (docs/protocol.md#flows). The causal context cannot tell
- * afterwards which of its dots were read and which were written, and a dependency on a dropped dot would make
- * readers wait for ever. So a session that may lose writes notes beside it what has to stay.
+ * Takes the writes of failed calls out of a session (docs/internals/protocol.md#flows). The causal context
+ * cannot tell afterwards which of its dots were read and which were written, and a dependency on a dropped
+ * dot would make readers wait for ever. So a session that may lose writes notes beside it what has to stay.
  */
 import { joinDependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { joinLasting, joinWrites } from './merge-sessions.ts';

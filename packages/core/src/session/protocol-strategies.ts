@@ -1,7 +1,7 @@
 /**
  * Every decision of the consistency protocols as a replaceable pure function. Roles take their decisions
  * from here, so the simulator can plant a published defect by replacing one function. Defect numbers refer
- * to docs/protocol.md#published-defects.
+ * to docs/internals/protocol.md#published-defects.
  */
 import {
   attemptIdOf,

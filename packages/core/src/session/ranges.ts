@@ -1,5 +1,5 @@
 /**
- * The ranges that a serializable run has queried, counted or listed (docs/protocol.md#phantoms).
+ * The ranges that a serializable run has queried, counted or listed (docs/internals/protocol.md#phantoms).
  *
  * A range has a version like a key: for each storage node and term, the number of the node's last change.
  * Each node's part of a range also has a name like a key. So it is validated and locked wherever keys are.

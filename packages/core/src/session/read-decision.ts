@@ -1,5 +1,5 @@
 /**
- * The input and output of `decideRead`, and the names of its rules (docs/protocol.md#read-rules).
+ * The input and output of `decideRead`, and the names of its rules (docs/internals/protocol.md#read-rules).
  */
 import type { CacheId, Key } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';

@@ -1,6 +1,6 @@
 /**
  * The session: the reads and writes of one attempt of one invocation, carried on every trigger
- * (docs/protocol.md#sessions).
+ * (docs/internals/protocol.md#sessions).
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { AttemptId, CacheId, EncodedValue, InvocationId, Key, NodeId } from '../base/ids.ts';

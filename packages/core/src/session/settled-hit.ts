@@ -1,6 +1,7 @@
 /**
  * Settled hits: the reads whose decision is the same for every session, so that a cache can prepare it once
- * for each version (docs/protocol.md#read-rules). `decideRead` and `recordRead` remain their definition.
+ * for each version (docs/internals/protocol.md#read-rules). `decideRead` and `recordRead` remain their
+ * definition.
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { CacheId, Key } from '../base/ids.ts';

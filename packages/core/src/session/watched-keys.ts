@@ -1,5 +1,5 @@
 /**
- * The keys that a run has passed to `cloud.watch` (docs/protocol.md#watches).
+ * The keys that a run has passed to `cloud.watch` (docs/internals/protocol.md#watches).
  */
 import type { Failure } from '../base/failure.ts';
 import type { Key } from '../base/ids.ts';

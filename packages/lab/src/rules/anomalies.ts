@@ -1,5 +1,5 @@
 /**
- * Finds the first occurrence of each anomaly that the offered rules forbid (docs/lab.md#rules).
+ * Finds the first occurrence of each anomaly that the offered rules forbid (docs/studio/lab.md#rules).
  */
 import { compareVersions, coversVersion, type VersionVector } from '@stormglass/contract';
 import { MAIN_RUN, type Witness } from '@stormglass/contract/lab';

@@ -1,5 +1,5 @@
 /**
- * Judges one whole way by a user's rule (docs/lab.md#rules).
+ * Judges one whole way by a user's rule (docs/studio/lab.md#rules).
  */
 import type { Experiment, Verdict } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';

@@ -1,6 +1,6 @@
 /**
- * The setups that a search tries (docs/lab.md#what-a-search-varies). Keys may be computed, and may be read
- * only in some ways, so what matters is learnt from the ways tried so far.
+ * The setups that a search tries (docs/studio/lab.md#what-a-search-varies). Keys may be computed, and may be
+ * read only in some ways, so what matters is learnt from the ways tried so far.
  */
 import { type Experiment, type LabSetup, MAIN_RUN } from '@stormglass/contract/lab';
 import { compareTexts, type Key, must, topNodeOf, type WorkerId } from '@stormglass/core';

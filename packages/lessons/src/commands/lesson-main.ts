@@ -1,5 +1,5 @@
 /**
- * `npm run lesson` and `stormglass lesson` (docs/lessons.md).
+ * `npm run lesson` and `stormglass lesson` (docs/teaching/lessons.md).
  */
 import { parseArgs } from 'node:util';
 import { checkCommand } from './check-command.ts';

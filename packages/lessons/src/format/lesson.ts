@@ -1,5 +1,5 @@
 /**
- * A parsed lesson file (docs/lessons.md). All of it is plain data, so it can be sent to a worker.
+ * A parsed lesson file (docs/teaching/lessons.md). All of it is plain data, so it can be sent to a worker.
  * Every `lineNumber` counts the lines of the file from 1.
  */
 import type { ConsistencyLevel } from '@stormglass/core';

@@ -1,5 +1,6 @@
 /**
- * Parses a lesson file (docs/lessons.md). Whether its statements are true is decided by `checkLesson`.
+ * Parses a lesson file (docs/teaching/lessons.md). Whether its statements are true is decided by
+ * `checkLesson`.
  */
 import type { Lesson, LessonProblem, Prose } from '../format/lesson.ts';
 import { blocksOf, outlineOf, type Section } from './outline.ts';

@@ -1,6 +1,6 @@
 /**
- * The files of functions, each stored once by its hash (docs/adr/0044-blobs.md). A single server has them in
- * its folder. A cluster has them in its engine, and each machine's folder is a cache.
+ * The files of functions, each stored once by its hash (docs/internals/adr/0044-blobs.md). A single server
+ * has them in its folder. A cluster has them in its engine, and each machine's folder is a cache.
  */
 import { type BlobTable, fail, fewAtATime, Limiter, type Result, succeed } from '@stormglass/core';
 import type { Store, Timers } from '@stormglass/runtime';

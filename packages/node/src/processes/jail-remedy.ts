@@ -10,7 +10,7 @@ type ReadSetting = (path: string) => string | undefined;
 const readSetting: ReadSetting = (path) =>
   existsSync(path) ? orUndefined(() => readFileSync(path, 'utf8').trim()) : undefined;
 
-const OPTIONS = 'See "The jail" in docs/containers.md.';
+const OPTIONS = 'See "The jail" in docs/operating/containers.md.';
 
 /** The first that holds is the cause. */
 const CAUSES: readonly (readonly [path: string, holds: RegExp, sentences: string])[] = [
@@ -32,7 +32,7 @@ const CAUSES: readonly (readonly [path: string, holds: RegExp, sentences: string
   [
     '/proc/sys/kernel/apparmor_restrict_unprivileged_userns',
     /^1$/u,
-    'AppArmor restricts user namespaces, as on Ubuntu 24.04. See "Without a jail" in docs/access.md.',
+    'AppArmor restricts user namespaces, as on Ubuntu 24.04. See "Without a jail" in docs/operating/access.md.',
   ],
   [
     '/proc/self/status',
@@ -44,4 +44,4 @@ const CAUSES: readonly (readonly [path: string, holds: RegExp, sentences: string
 /** One or two sentences, for a bubblewrap that is installed and fails. */
 export const whyBubblewrapFails = (read = readSetting): string =>
   CAUSES.find(([path, holds]) => holds.test(read(path) ?? ''))?.[2] ??
-  'It needs user namespaces, which this system forbids. See "Without a jail" in docs/access.md.';
+  'It needs user namespaces, which this system forbids. See "Without a jail" in docs/operating/access.md.';

@@ -1,6 +1,6 @@
 /**
- * Lends processes to other machines, as their workers (docs/protocol.md#lent-workers). It passes frames
- * between a process and its tunnel, and ends each when the other ends.
+ * Lends processes to other machines, as their workers (docs/internals/protocol.md#lent-workers). It passes
+ * frames between a process and its tunnel, and ends each when the other ends.
  */
 import type { Duplex } from 'node:stream';
 import type { MachineId } from '@stormglass/core';

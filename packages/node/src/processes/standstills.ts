@@ -1,6 +1,6 @@
 /**
- * Measures the standstills of the server's process (docs/protocol.md#standstills). A blocked main thread
- * counts too, since no function runs on it.
+ * Measures the standstills of the server's process (docs/internals/protocol.md#standstills). A blocked main
+ * thread counts too, since no function runs on it.
  */
 import { runningTimers, standstillMeter, type Timers } from '@stormglass/runtime';
 import { monotonicNs, nodeTimers, systemClock } from '../system-ports.ts';

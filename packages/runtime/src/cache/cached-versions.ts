@@ -1,6 +1,6 @@
 /**
  * The cached keys, in least-recently-used order. Each has its `latest` known version and the version in the
- * `causalCut`, which lags while dependencies are fetched (docs/protocol.md#caches).
+ * `causalCut`, which lags while dependencies are fetched (docs/internals/protocol.md#caches).
  */
 import {
   type CapsuleOrAbsent,

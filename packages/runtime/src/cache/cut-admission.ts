@@ -1,6 +1,6 @@
 /**
- * Admission to the causal cut (docs/protocol.md#caches). A version enters once no key in the cut is older
- * than the version requires. Dependencies that must advance for that enter in the same step, so cycles
+ * Admission to the causal cut (docs/internals/protocol.md#caches). A version enters once no key in the cut is
+ * older than the version requires. Dependencies that must advance for that enter in the same step, so cycles
  * resolve.
  */
 import {

@@ -1,6 +1,6 @@
 /**
  * The stable clock of each key, as storage reports it: a version that every readable copy covers. A
- * dependency on a stable version can be dropped (docs/protocol.md#caches). Stability is permanent.
+ * dependency on a stable version can be dropped (docs/internals/protocol.md#caches). Stability is permanent.
  */
 import {
   clocksEqual,

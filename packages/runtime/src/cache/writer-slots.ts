@@ -2,8 +2,8 @@
  * Chooses the writer id of each dotted write. A key's clock has an entry for every id that ever wrote it,
  * so a write takes the first id that it safely can, and an uncontended key needs only one.
  *
- * A clock entry implies all earlier writes of that writer to the key (docs/protocol.md#writes). So two
- * concurrent uncommitted writes of one key never share an id.
+ * A clock entry implies all earlier writes of that writer to the key (docs/internals/protocol.md#writes). So
+ * two concurrent uncommitted writes of one key never share an id.
  */
 import {
   type Capsule,

@@ -1,7 +1,7 @@
 /**
  * The gateway's writes that storage has not answered yet. A lost write may be retried after a later one,
- * but a writer's dot must never be visible without its earlier dots (docs/protocol.md#versions). So each
- * write is sent joined with the unanswered writes of its key.
+ * but a writer's dot must never be visible without its earlier dots (docs/internals/protocol.md#versions). So
+ * each write is sent joined with the unanswered writes of its key.
  */
 import { type Capsule, joinCopies, type Key } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';

@@ -1,7 +1,7 @@
 /**
- * Follows keys for the watches of this machine (docs/protocol.md#watches). Storage only says that a key has
- * changed. The key is then read from its owner, one read at a time, so the states come in order without any
- * comparison of versions. No value is kept.
+ * Follows keys for the watches of this machine (docs/internals/protocol.md#watches). Storage only says that a
+ * key has changed. The key is then read from its owner, one read at a time, so the states come in order
+ * without any comparison of versions. No value is kept.
  */
 import {
   type Capsule,

@@ -1,6 +1,7 @@
 /**
- * The steps of a compaction in the cluster's state (docs/protocol.md#compaction). Every member takes the next
- * one when the reports allow it, so the compaction does not depend on the machine that began it.
+ * The steps of a compaction in the cluster's state (docs/internals/protocol.md#compaction). Every member
+ * takes the next one when the reports allow it, so the compaction does not depend on the machine that began
+ * it.
  */
 import { COMPACTION_WAIT_MS_MAX } from '../limits.ts';
 import {

@@ -1,6 +1,7 @@
 /**
  * How many machines a cluster wants, and why. It knows no clock and starts nothing: whatever has to be
- * remembered is in the snapshot, and Kubernetes or `cluster local` follows the result (docs/scaling.md).
+ * remembered is in the snapshot, and Kubernetes or `cluster local` follows the result
+ * (docs/operating/scaling.md).
  */
 
 /** The time between two plans. */

@@ -38,7 +38,7 @@ export type CloudRequest =
   /** Answered as `values` with `true` or `false`. The next chunk waits for the reply. */
   | { readonly type: 'chunk'; readonly chunk: Chunk };
 
-/** A step of a streamed response (docs/streams.md). */
+/** A step of a streamed response (docs/guides/streams.md). */
 export type Chunk =
   /**
    * Comes first. `response` is `{statusCode, headers}`, and absent for a generator. After `false` the call

@@ -1,6 +1,6 @@
 /**
- * Messages about the replicas of a key (docs/protocol.md#replicas). A `tenure` names one promotion of the key,
- * so that a late message of an earlier one changes nothing.
+ * Messages about the replicas of a key (docs/internals/protocol.md#replicas). A `tenure` names one promotion
+ * of the key, so that a late message of an earlier one changes nothing.
  */
 import * as z from 'zod';
 import { capsule, capsuleOrAbsent } from './values/capsule.ts';

@@ -226,8 +226,8 @@ const storageRelease = z.object({
 });
 
 /**
- * The sender has begun a term (docs/protocol.md#take-over). Answered with `storage.reopened` once the sender
- * has again made the promises that the recipient's commits count on.
+ * The sender has begun a term (docs/internals/protocol.md#take-over). Answered with `storage.reopened` once
+ * the sender has again made the promises that the recipient's commits count on.
  */
 const storageReopen = z.object({
   type: z.literal('storage.reopen'),
@@ -270,8 +270,9 @@ const storageRecall = z.object({
 });
 
 /**
- * Commits an invocation's writes atomically, whichever nodes own the keys (docs/protocol.md#commits).
- * Answered with `storage.write-result`. Idempotent by (invocation, attempt, ordinal).
+ * Commits an invocation's writes atomically, whichever nodes own the keys
+ * (docs/internals/protocol.md#commits). Answered with `storage.write-result`. Idempotent by (invocation,
+ * attempt, ordinal).
  *
  * `idempotentResult` becomes durable with the writes. If its key already has a record, nothing is written
  * and the reply has the earlier answer.

@@ -1,6 +1,6 @@
 /**
- * Running time is a process's time without its standstills (docs/protocol.md#standstills). The time-outs and
- * timers of functions use it. Leases must not, since other processes go on meanwhile.
+ * Running time is a process's time without its standstills (docs/internals/protocol.md#standstills). The
+ * time-outs and timers of functions use it. Leases must not, since other processes go on meanwhile.
  */
 import { STANDSTILL_MS_MIN } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';

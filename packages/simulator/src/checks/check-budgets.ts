@@ -1,5 +1,6 @@
 /**
- * The rules of a full queue (docs/operations.md#budgets). All others hold meanwhile, as with a full history.
+ * The rules of a full queue (docs/operating/operations.md#budgets). All others hold meanwhile, as with a full
+ * history.
  */
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';

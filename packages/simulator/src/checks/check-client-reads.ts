@@ -1,6 +1,6 @@
 /**
  * Checks that a client's get or scan includes all that was answered before it began: commits, flushes, puts,
- * deletes and other reads, through whichever machine (docs/protocol.md#requests-for-keys).
+ * deletes and other reads, through whichever machine (docs/internals/protocol.md#requests-for-keys).
  */
 import {
   type Capsule,

@@ -1,6 +1,7 @@
 /**
  * Judges moves, holds and failure triggers by what the runs of a deployed DAG have called and committed
- * (docs/protocol.md#moves, docs/protocol.md#holds, docs/protocol.md#failure-triggers).
+ * (docs/internals/protocol.md#moves, docs/internals/protocol.md#holds,
+ * docs/internals/protocol.md#failure-triggers).
  */
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';

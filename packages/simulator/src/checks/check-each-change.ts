@@ -1,7 +1,7 @@
 /**
  * The promise of a key trigger with `on`: each change has exactly one run, which is told its cause and both
- * values (docs/triggers.md#each-change). Every touch writes a value of its own, so the changes of a key must
- * form one chain from its absence to its present value.
+ * values (docs/guides/triggers.md#each-change). Every touch writes a value of its own, so the changes of a
+ * key must form one chain from its absence to its present value.
  */
 import type { SeenChange, TouchStep } from '../schedule/note-steps.ts';
 

@@ -1,7 +1,7 @@
 /**
  * A run sends each of its requests once for each retry, and every attempt gets those responses in turn
- * (docs/protocol.md#requests-of-functions). A drawn call requests no URL twice, and none of another node.
- * Payments have rules of their own.
+ * (docs/internals/protocol.md#requests-of-functions). A drawn call requests no URL twice, and none of another
+ * node. Payments have rules of their own.
  */
 import { parseCallAddress } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';

@@ -1,6 +1,6 @@
 /**
- * The promises of run limits (docs/limits.md). A run certainly has its place from the first call of its
- * function until that call's work is done, so only those times are compared.
+ * The promises of run limits (docs/guides/run-limits.md). A run certainly has its place from the first call
+ * of its function until that call's work is done, so only those times are compared.
  */
 import type { RunLimit } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';

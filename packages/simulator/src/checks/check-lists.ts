@@ -1,7 +1,7 @@
 /**
  * `cloud.list` finds each key that was committed before, with the call's own writes laid over the result
- * (docs/protocol.md#lists). One invocation puts each listed key, and then a client or a function may delete
- * it.
+ * (docs/internals/protocol.md#lists). One invocation puts each listed key, and then a client or a function
+ * may delete it.
  */
 import { compareTexts, type Key, parseCallAddress } from '@stormglass/core';
 import type { SimHistory, WriteResultEntry } from '../history/history.ts';

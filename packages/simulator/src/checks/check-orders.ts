@@ -1,5 +1,6 @@
 /**
- * The promises of retries (docs/waits.md#retrying-a-run) and of `onFailure` (docs/flows.md#cleaning-up).
+ * The promises of retries (docs/guides/waits.md#retrying-a-run) and of `onFailure`
+ * (docs/guides/flows.md#cleaning-up).
  */
 import { hasRunFailed } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';

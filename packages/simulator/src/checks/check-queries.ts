@@ -1,5 +1,5 @@
 /**
- * Judges what queries leave out and what they count (docs/protocol.md#queries). The checkers judge
+ * Judges what queries leave out and what they count (docs/internals/protocol.md#queries). The checkers judge
  * their rows as reads.
  */
 import type { Key } from '@stormglass/core';

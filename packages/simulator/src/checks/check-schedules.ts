@@ -1,6 +1,6 @@
 /**
  * The promises of a schedule: each due time runs once, and the schedule goes on after every fault
- * (docs/triggers.md#schedules).
+ * (docs/guides/triggers.md#schedules).
  */
 import { isoTimeOf, parseTime } from '@stormglass/control';
 import { HISTORY_PREFIX } from '@stormglass/control/memory';

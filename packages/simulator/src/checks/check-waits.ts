@@ -1,5 +1,5 @@
 /**
- * The promises of runs with waits (docs/waits.md), judged by the marks that their stages have left.
+ * The promises of runs with waits (docs/guides/waits.md), judged by the marks that their stages have left.
  */
 import type { EffectsEntry, LookedUpEntry, RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';

@@ -1,7 +1,7 @@
 /**
- * The meaning of conditions, joins, error edges, retries and nested calls (docs/protocol.md#flows), written
- * without the product's code. It is given the outcomes that calls had, and says which calls must have been
- * made.
+ * The meaning of conditions, joins, error edges, retries and nested calls (docs/internals/protocol.md#flows),
+ * written without the product's code. It is given the outcomes that calls had, and says which calls must have
+ * been made.
  */
 import { type DagEdge, type DagNode, must, type NodeId } from '@stormglass/core';
 import type { ScenarioDag } from '../schedule/scenario.ts';

@@ -1,6 +1,6 @@
 /**
  * The writes of a key that a session has made, also where branches have joined
- * (docs/protocol.md#sessions).
+ * (docs/internals/protocol.md#sessions).
  */
 import {
   type Capsule,

@@ -1,7 +1,7 @@
 /**
- * The promises of docs/waits.md, docs/triggers.md, docs/limits.md and `cloud.start`, each with its rule in
- * SPEC.md. A schedule *meets* a promise if that rule had a case to judge. A rule that never has one cannot
- * find anything.
+ * The promises of docs/guides/waits.md, docs/guides/triggers.md, docs/guides/run-limits.md and `cloud.start`,
+ * each with its rule in SPEC.md. A schedule *meets* a promise if that rule had a case to judge. A rule that
+ * never has one cannot find anything.
  */
 export const PROMISES = {
   'a repeat whose answer has gone does not run': 'STO50',

@@ -1,14 +1,14 @@
 /**
  * `npm run matrix`: plays the anomaly schedules at every level, writes the results to
- * docs/anomaly-matrix.md, and prints the table.
+ * docs/reference/levels.md, and prints the table.
  */
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { anomalyMatrix } from '../scenarios/anomaly-matrix.ts';
 
-const page = fileURLToPath(new URL('../../../../docs/anomaly-matrix.md', import.meta.url));
+const page = fileURLToPath(new URL('../../../../docs/reference/levels.md', import.meta.url));
 
 const text = await anomalyMatrix();
 writeFileSync(page, text);
 const table = text.split('\n').filter((line) => line.startsWith('|'));
-process.stdout.write(`${table.join('\n')}\n\nWritten to docs/anomaly-matrix.md\n`);
+process.stdout.write(`${table.join('\n')}\n\nWritten to docs/reference/levels.md\n`);

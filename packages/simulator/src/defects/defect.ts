@@ -1,6 +1,6 @@
 /**
  * A defect that the simulation must find once it is planted. Most come from the published protocols or
- * their code (docs/protocol.md#published-defects).
+ * their code (docs/internals/protocol.md#published-defects).
  */
 import {
   type ConsistencyLevel,

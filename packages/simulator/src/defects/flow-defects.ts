@@ -1,5 +1,5 @@
 /**
- * Defects in the dropping of a failed call's writes (docs/protocol.md#flows).
+ * Defects in the dropping of a failed call's writes (docs/internals/protocol.md#flows).
  */
 import {
   attemptIdOf,

@@ -1,5 +1,5 @@
 /**
- * Defects of indexes and of the validation of ranges (docs/protocol.md#queries).
+ * Defects of indexes and of the validation of ranges (docs/internals/protocol.md#queries).
  */
 import { clocksEqual, isRangeName, type VectorClock } from '@stormglass/core';
 import type { MessageOf, Ports, RoleMessage, Store, StoreEntry } from '@stormglass/runtime';

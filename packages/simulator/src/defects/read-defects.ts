@@ -1,5 +1,5 @@
 /**
- * Defects in which version a read returns. Rows are those of docs/protocol.md#published-defects.
+ * Defects in which version a read returns. Rows are those of docs/internals/protocol.md#published-defects.
  */
 import {
   covers,

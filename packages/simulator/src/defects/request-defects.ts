@@ -1,5 +1,6 @@
 /**
- * Defects in how storage answers a client's gets, scans and puts (docs/protocol.md#requests-for-keys).
+ * Defects in how storage answers a client's gets, scans and puts
+ * (docs/internals/protocol.md#requests-for-keys).
  */
 import { CLIENT, type MessageOf, parseAddress, type RoleMessage } from '@stormglass/runtime';
 import type { Interceptor, Plant } from '../cluster/planted.ts';

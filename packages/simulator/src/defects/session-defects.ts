@@ -1,6 +1,6 @@
 /**
  * Defects in what a session records and passes on. Rows are those of
- * docs/protocol.md#published-defects.
+ * docs/internals/protocol.md#published-defects.
  */
 import {
   addDependency,

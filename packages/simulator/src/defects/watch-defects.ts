@@ -1,5 +1,5 @@
 /**
- * Defects in how storage serves the watches of keys (docs/protocol.md#watches).
+ * Defects in how storage serves the watches of keys (docs/internals/protocol.md#watches).
  */
 import type { CapsuleOrAbsent, Key } from '@stormglass/core';
 import type { Interceptor, Plant } from '../cluster/planted.ts';

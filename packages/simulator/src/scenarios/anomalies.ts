@@ -1,5 +1,5 @@
 /**
- * The anomaly schedules S1 to S17 (docs/anomaly-matrix.md). Each verdict is derived from the outcome alone,
+ * The anomaly schedules S1 to S17 (docs/reference/levels.md). Each verdict is derived from the outcome alone,
  * without knowing what a level promises.
  */
 import { keptBoth, lastSeen, ofRun, saw, type Anomaly, unlessRestarted } from './anomaly.ts';

@@ -8,7 +8,7 @@ import type { Verdict } from './anomaly.ts';
 import { anomalyMatrix, differences, playAnomaly } from './anomaly-matrix.ts';
 import { playSchedule } from './play-schedule.ts';
 
-const page = fileURLToPath(new URL('../../../../docs/anomaly-matrix.md', import.meta.url));
+const page = fileURLToPath(new URL('../../../../docs/reference/levels.md', import.meta.url));
 
 const everywhere = (verdict: Verdict): readonly Verdict[] => allLevels.map(() => verdict);
 

@@ -1,5 +1,5 @@
 /**
- * Builds docs/anomaly-matrix.md by playing every anomaly schedule at every level.
+ * Builds docs/reference/levels.md by playing every anomaly schedule at every level.
  */
 import { assert, allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { anomalies } from './anomalies.ts';

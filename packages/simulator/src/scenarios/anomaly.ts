@@ -15,7 +15,7 @@ export type Verdict = 'x' | 'ok' | 'both kept' | 'UNAV' | 'ok (restart)';
 export type ModelVerdict = Verdict | 'none';
 
 export interface Anomaly {
-  /** The number in docs/anomaly-matrix.md, such as `S4b`. */
+  /** The number in docs/reference/levels.md, such as `S4b`. */
   readonly number: string;
   readonly name: string;
   /**

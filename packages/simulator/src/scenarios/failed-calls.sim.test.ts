@@ -1,4 +1,5 @@
-// The cases of docs/protocol.md#flows that the drawn flows lack: flushes, late answers, long back-offs.
+// The cases of docs/internals/protocol.md#flows that the drawn flows lack: flushes, late answers, long
+// back-offs.
 import { droppedWritesOf } from '@stormglass/contract';
 import {
   type ConsistencyLevel,

@@ -18,7 +18,7 @@ const decidingAt = (level: ConsistencyLevel): ProtocolStrategies => ({
   decideRead: (input) => decideRead({ ...input, session: { ...input.session, level } }),
 });
 
-/** Conflicting branches are joined (row 11 of docs/protocol.md#published-defects). */
+/** Conflicting branches are joined (row 11 of docs/internals/protocol.md#published-defects). */
 const withoutConflicts: ProtocolStrategies = {
   ...correctedProtocol,
   mergeSessions: (sessions) => ({

@@ -28,7 +28,7 @@ function* request(id: number, method: string, reference: string): ScriptRun<numb
   throw new Error(`The carrier has not answered the ${method}.`);
 }
 
-/** Asks first, as docs/effects.md advises. */
+/** Asks first, as docs/guides/effects.md advises. */
 export function* bookUnlessBooked(reference: string): ScriptRun<void> {
   if ((yield* request(0, 'GET', reference)) === 0) yield* request(1, 'POST', reference);
 }

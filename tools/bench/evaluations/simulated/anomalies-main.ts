@@ -1,7 +1,7 @@
 /**
  * `npm run anomalies`: runs a workload modelled on Cloudburst's under `lww` and counts the
  * executions that each stronger level would have forbidden, then runs it under each level and
- * counts again (docs/anomalies.md).
+ * counts again (docs/results/anomalies.md).
  */
 import { parseArgs } from 'node:util';
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';

@@ -1,6 +1,7 @@
 /**
  * `npm run simulate:traffic -- --machines N`: prints the messages and the engine's statements per call in clusters
- * of several sizes (docs/simulator.md#traffic). With `--controller` it prints what the controller handles.
+ * of several sizes (docs/internals/simulator.md#traffic). With `--controller` it prints what the controller
+ * handles.
  */
 import { parseArgs } from 'node:util';
 import { MACHINES_MAX } from '@stormglass/core';

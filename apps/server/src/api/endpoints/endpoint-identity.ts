@@ -1,8 +1,8 @@
 /**
- * The idempotency key of a request to an HTTP endpoint (docs/triggers.md#idempotent-webhooks). A key belongs
- * to one caller, one method and one path, because a replay skips the function's own checks. An API key names
- * the caller. Without one the credentials do, unless the trigger says where the key is: then it names a
- * delivery, whose sender may renew its credentials, and they only decide who sees the response.
+ * The idempotency key of a request to an HTTP endpoint (docs/guides/triggers.md#idempotent-webhooks). A key
+ * belongs to one caller, one method and one path, because a replay skips the function's own checks. An API
+ * key names the caller. Without one the credentials do, unless the trigger says where the key is: then it
+ * names a delivery, whose sender may renew its credentials, and they only decide who sees the response.
  */
 import { createHash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';

@@ -1,5 +1,5 @@
 /**
- * Reads the body of a `POST` to a wait's link as the value that its sender has meant (docs/waits.md).
+ * Reads the body of a `POST` to a wait's link as the value that its sender has meant (docs/guides/waits.md).
  * A wait takes one value only, so a body whose meaning is in doubt is refused.
  */
 import { isRecord } from '@stormglass/control';

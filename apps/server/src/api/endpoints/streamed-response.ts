@@ -1,6 +1,6 @@
 /**
- * Sends a run's response while the run goes on (docs/streams.md). The response is complete only if the run's
- * writes are durable.
+ * Sends a run's response while the run goes on (docs/guides/streams.md). The response is complete only if the
+ * run's writes are durable.
  */
 import type { ServerResponse } from 'node:http';
 import type { Failure, InvocationId } from '@stormglass/core';

@@ -117,7 +117,10 @@ test.each([
 });
 
 test('the manual has each budget and each kind of work', () => {
-  const page = readFileSync(new URL('../../../../../docs/operations.md', import.meta.url), 'utf8');
+  const page = readFileSync(
+    new URL('../../../../../docs/operating/operations.md', import.meta.url),
+    'utf8',
+  );
   const names = Object.keys({ ...BUDGETS, ...WORK });
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /**
- * `/api/v1/key-replicas`: the storage nodes that take the writes of a key (docs/replicas.md).
+ * `/api/v1/key-replicas`: the storage nodes that take the writes of a key (docs/operating/replicas.md).
  */
 import {
   type KeyReplicas,

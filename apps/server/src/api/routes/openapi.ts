@@ -14,7 +14,7 @@ import { addressProblem } from '../plugins/problems.ts';
 import { PAGE_HEADERS } from '../plugins/security.ts';
 
 const FOR_EVERY_ROLE = { config: { needs: 'follow', tokenNeeds: 'read' } } as const;
-const ERRORS_MANUAL = new URL('../../../../../docs/errors.md', import.meta.url);
+const ERRORS_MANUAL = new URL('../../../../../docs/reference/errors.md', import.meta.url);
 
 export function addOpenApi(app: FastifyInstance, endpoints: readonly EndpointDescription[]): void {
   let made: OpenApiDocument | undefined;

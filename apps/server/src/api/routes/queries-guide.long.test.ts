@@ -1,9 +1,12 @@
-// The files of docs/queries.md are deployed, and its commands give what the page shows.
+// The files of docs/guides/queries.md are deployed, and its commands give what the page shows.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 
-const GUIDE = readFileSync(new URL('../../../../../docs/queries.md', import.meta.url), 'utf8');
+const GUIDE = readFileSync(
+  new URL('../../../../../docs/guides/queries.md', import.meta.url),
+  'utf8',
+);
 const FILE = /^`(\w+)\/([\w-]+)\.\w+`:\n\n```\w+\n(.*?)\n```$/gmsu;
 const COMMAND =
   /^npx stormglass (invoke|get|query) (\S+)(?: '(.*)')?(?: --count)?(?: +# → (.*))?$/gmu;

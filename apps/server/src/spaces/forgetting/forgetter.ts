@@ -1,5 +1,5 @@
 /**
- * Forgets keys and runs in one space (docs/forgetting.md), on the controller.
+ * Forgets keys and runs in one space (docs/operating/forgetting.md), on the controller.
  *
  * The keys go first, so that no run can read them after the search for their readers. The runs that it finds
  * are saved before any is erased: a repeated search would miss those whose links are gone.

@@ -31,7 +31,7 @@ async function deploy(url: string, folder: string): Promise<string> {
 test("the manual's service signs its users in and out, and keeps them apart", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'end-users-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const page = readFileSync(join(EXAMPLES, '..', 'docs/end-users.md'), 'utf8');
+  const page = readFileSync(join(EXAMPLES, '..', 'docs/guides/end-users.md'), 'utf8');
   for (const [, path = '', text = ''] of page.matchAll(/^```\w+\n\/\/ (\S+)\n([^]*?)^```/gmu)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);

@@ -197,7 +197,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
           {isLoaded && mayChange && (
             <div className={styles['head']}>
               <p className={styles['ways']}>
-                <Link href={manualAddress('tutorial')}>Follow the tutorial</Link>
+                <Link href={manualAddress('start/tutorial')}>Follow the tutorial</Link>
                 <Link href={DELETED_ADDRESS}>Restore a deleted DAG or function</Link>
               </p>
               {shop !== undefined && actions}

@@ -1,6 +1,6 @@
 /**
  * The versions of one key on one screen, as vectors of at most five columns and small numbers
- * (docs/events.md#how-a-version-is-written). Any two of them compare as their raw vectors do. Pure.
+ * (docs/reference/events.md#how-a-version-is-written). Any two of them compare as their raw vectors do. Pure.
  */
 import type { VersionVector } from '@stormglass/contract';
 import {

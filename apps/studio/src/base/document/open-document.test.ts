@@ -17,7 +17,7 @@ import { renameDocument } from './rename-document.ts';
 import { compareWithServer } from './save-document.ts';
 import { memoryStorage } from '../storage/testkit/memory-storage.ts';
 
-/** A fake of the server's DAG routes (docs/http.md). */
+/** A fake of the server's DAG routes (docs/reference/http.md). */
 function dagServer() {
   const dags = new Map<string, DagDetail>();
   let isUp = true;

@@ -137,7 +137,7 @@ function failuresHeadline(traffic: Counted): Headline {
   };
 }
 
-const REFUSALS_ADDRESS = `${manualAddress('errors')}#overloaded`;
+const REFUSALS_ADDRESS = `${manualAddress('reference/errors')}#overloaded`;
 
 function refusalsHeadline({ runs }: Counted, refused: number): Headline {
   return {

@@ -3,11 +3,11 @@ import { ManualSearch } from './manual-search.ts';
 import { fileOfPage } from './parse-page.ts';
 import { renderPage } from './render-page.ts';
 
-const CLOUD = '/docs/cloud.md';
+const CLOUD = '/docs/reference/cloud.md';
 
 const render = (text: string) =>
-  renderPage('docs/adr/README.md', text, {
-    hasPage: (file) => ['docs/cloud.md', 'docs/adr/README.md'].includes(file),
+  renderPage('docs/internals/adr/README.md', text, {
+    hasPage: (file) => ['docs/reference/cloud.md', 'docs/internals/adr/README.md'].includes(file),
     pictureUrl: (file) => (file === 'docs/images/a.png' ? '/assets/a-1.png' : undefined),
     hrefOf: (page) => `/s/team/manual/${page}`,
   });

@@ -21,7 +21,9 @@ const PROMISING: ReadonlySet<string> = new Set([
   ),
 ]);
 
-/** These take effect even if nobody waits for them (docs/cloud.md#accesses-that-are-not-awaited). */
+/**
+ * These take effect even if nobody waits for them (docs/reference/cloud.md#accesses-that-are-not-awaited).
+ */
 const MAY_FLOAT: ReadonlySet<string> = new Set([
   'put',
   'merge',

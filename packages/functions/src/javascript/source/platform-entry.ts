@@ -1,6 +1,7 @@
 /**
  * Finds a source's function among all forms, also those of other platforms, which run behind an adapter
- * (docs/other-platforms.md). Only a server can build one, so a page that runs functions does without this.
+ * (docs/guides/other-platforms.md). Only a server can build one, so a page that runs functions does without
+ * this.
  */
 import { type AdaptedForm, isAdapted, type Result, succeed } from '@stormglass/core';
 import {

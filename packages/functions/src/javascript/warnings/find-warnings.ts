@@ -1,6 +1,7 @@
 /**
- * Finds what a function uses and Stormglass lacks, without running it (docs/other-platforms.md#warnings).
- * The function is saved all the same: the place may never be reached, and earlier releases took such sources.
+ * Finds what a function uses and Stormglass lacks, without running it
+ * (docs/guides/other-platforms.md#warnings). The function is saved all the same: the place may never be
+ * reached, and earlier releases took such sources.
  */
 import type { FunctionWarning } from '@stormglass/core';
 import type { Analysis } from '../source/analyze-source.ts';

@@ -1,4 +1,4 @@
-"""Cloudburst's client, for Stormglass (docs/cloudburst.md)."""
+"""Cloudburst's client, for Stormglass (docs/guides/cloudburst.md)."""
 
 import os
 import pkgutil

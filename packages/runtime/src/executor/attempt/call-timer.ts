@@ -1,5 +1,6 @@
 /**
- * Splits the time of one call into computing and the kinds of waiting, for objectives (docs/scaling.md).
+ * Splits the time of one call into computing and the kinds of waiting, for objectives
+ * (docs/operating/scaling.md).
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import { WAIT_STALL_MS } from '../../limits.ts';

@@ -1,7 +1,7 @@
 /**
- * Holds a time-out back until the scheduler has confirmed it (docs/protocol.md#standstills). Only the
- * scheduler knows whether the server has stood still, and a retry or an error edge must not catch a time-out
- * that is the platform's.
+ * Holds a time-out back until the scheduler has confirmed it (docs/internals/protocol.md#standstills). Only
+ * the scheduler knows whether the server has stood still, and a retry or an error edge must not catch a
+ * time-out that is the platform's.
  */
 import type { NodeId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';

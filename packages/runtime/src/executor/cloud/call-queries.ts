@@ -1,6 +1,6 @@
 /**
  * Serves `cloud.query` and `cloud.count`, and `cloud.list` at `serializable`: storage finds the keys, and the
- * call reads them at its level (docs/protocol.md#queries).
+ * call reads them at its level (docs/internals/protocol.md#queries).
  */
 import {
   type Capsule,

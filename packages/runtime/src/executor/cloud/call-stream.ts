@@ -1,5 +1,5 @@
 /**
- * The response that one call streams to the caller of an HTTP endpoint (docs/streams.md).
+ * The response that one call streams to the caller of an HTTP endpoint (docs/guides/streams.md).
  */
 import {
   type EncodedValue,

@@ -1,5 +1,6 @@
 /**
- * Carries a value's expiry from the read of an update to its put (docs/cloud.md#values-that-expire).
+ * Carries a value's expiry from the read of an update to its put
+ * (docs/reference/cloud.md#values-that-expire).
  */
 import { type EncodedValue, isoTimeOfMs, type Key, localName } from '@stormglass/core';
 import type { CloudRequest } from '../../ports/function-host.ts';

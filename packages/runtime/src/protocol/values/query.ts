@@ -1,5 +1,6 @@
 /**
- * Message schemas of indexes, and of the scans of positions that queries make (docs/protocol.md#queries).
+ * Message schemas of indexes, and of the scans of positions that queries make
+ * (docs/internals/protocol.md#queries).
  */
 import * as z from 'zod';
 import { vectorClock } from './capsule.ts';

@@ -68,7 +68,7 @@ export class Dispatcher {
 
   /**
    * After a conflict, pins one version of each conflicting key on one cache. All sources of the attempt
-   * start with the resulting session (docs/protocol.md#sessions).
+   * start with the resulting session (docs/internals/protocol.md#sessions).
    */
   pin(invocation: Invocation, { schedule }: Placement): void {
     const [worker] = workersOf(schedule);

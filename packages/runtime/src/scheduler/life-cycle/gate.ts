@@ -1,7 +1,7 @@
 /**
  * The one way out of a run for what cannot be taken back: an unsafe request, a chunk, an early response and
- * `cloud.commit()` (docs/protocol.md#what-leaves-a-run). It also takes the run's other requests to the
- * gateway, and tells that of the run's end.
+ * `cloud.commit()` (docs/internals/protocol.md#what-leaves-a-run). It also takes the run's other requests to
+ * the gateway, and tells that of the run's end.
  */
 import {
   type Dependencies,

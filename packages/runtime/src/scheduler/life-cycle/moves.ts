@@ -1,6 +1,6 @@
 /**
  * Decides when an attempt is moved, which restarts it without counting against the limit of attempts
- * (docs/adr/0022-one-isolation-policy.md). An attempt moves if
+ * (docs/internals/adr/0022-one-isolation-policy.md). An attempt moves if
  *
  * - it has exceeded its time slice, or its function has just done so in another attempt;
  * - it is about to have an effect, and a cut-off could still end it;

@@ -1,5 +1,6 @@
 /**
- * Decides where an attempt runs, by one policy for all spaces (docs/adr/0022-one-isolation-policy.md):
+ * Decides where an attempt runs, by one policy for all spaces
+ * (docs/internals/adr/0022-one-isolation-policy.md):
  *
  * - An attempt shares workers, and its functions get a time slice.
  * - One that was cut off, or whose function is known to compute for long, gets workers of its own. It waits

@@ -1,6 +1,6 @@
 /**
- * The record of a run's time slices and moves (docs/adr/0022-one-isolation-policy.md). Each function returns
- * the same record if nothing changes, so a short run allocates none.
+ * The record of a run's time slices and moves (docs/internals/adr/0022-one-isolation-policy.md). Each
+ * function returns the same record if nothing changes, so a short run allocates none.
  */
 import { ATTEMPTS_MAX, CONFLICTS_MAX } from '../../limits.ts';
 

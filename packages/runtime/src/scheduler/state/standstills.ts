@@ -1,6 +1,6 @@
 /**
  * The standstills during one attempt, from its placement on. They put its deadline off
- * (docs/protocol.md#standstills).
+ * (docs/internals/protocol.md#standstills).
  */
 import type { Ports } from '../../ports/ports.ts';
 

@@ -1,7 +1,7 @@
 /**
  * The work that a worker has been sent and has not begun. Like a link's send window it bounds what may be on
  * its way, so that calls wait in the scheduler, which can reorder or refuse them
- * (docs/adr/0030-one-run-queue.md).
+ * (docs/internals/adr/0030-one-run-queue.md).
  */
 import { WINDOW_MS } from '../../limits.ts';
 import type { Attempt } from '../state/attempt.ts';

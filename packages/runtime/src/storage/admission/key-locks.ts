@@ -1,6 +1,6 @@
 /**
- * The queues of runs that have lost a validation, or send a request (docs/protocol.md#validation). No
- * commit's safety rests on a lock, so they live in memory and lapse unless they are renewed.
+ * The queues of runs that have lost a validation, or send a request (docs/internals/protocol.md#validation).
+ * No commit's safety rests on a lock, so they live in memory and lapse unless they are renewed.
  *
  * A request enters the queues of all its keys at once and holds when it is first in each. Runs ask the nodes
  * in one order, so no two wait for each other. The tries of one request share a place, since only one of them

@@ -1,6 +1,6 @@
 /**
  * Tracks which caches hold each key of this storage node, so that changes can be pushed, and the oldest
- * version each cache may serve, so that dependencies can be dropped (docs/protocol.md#caches).
+ * version each cache may serve, so that dependencies can be dropped (docs/internals/protocol.md#caches).
  *
  * A registration is a lease. A cache that fails to renew stops serving this node's keys at the causal
  * levels before the lease expires here. The minimum over registered caches thus includes every serving

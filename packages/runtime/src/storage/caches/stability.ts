@@ -1,8 +1,8 @@
 /**
- * Garbage collection of dependencies (docs/protocol.md#caches; X1 in docs/scenarios.md). A version is
- * stable once its owner and every cache that holds the key cover it. This class reports the stable versions
- * of this node's keys, and drops dependencies on stable versions from this node's values, in the
- * background.
+ * Garbage collection of dependencies (docs/internals/protocol.md#caches; X1 in docs/internals/scenarios.md).
+ * A version is stable once its owner and every cache that holds the key cover it. This class reports the
+ * stable versions of this node's keys, and drops dependencies on stable versions from this node's values, in
+ * the background.
  */
 import {
   type Capsule,

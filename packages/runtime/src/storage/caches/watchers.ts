@@ -1,6 +1,7 @@
 /**
- * Tells gateways that keys which they have read for a watch have changed (docs/protocol.md#watches). A read
- * asks for one notice. Unlike a cache, a gateway serves no run, so stability and the roll call ignore it.
+ * Tells gateways that keys which they have read for a watch have changed
+ * (docs/internals/protocol.md#watches). A read asks for one notice. Unlike a cache, a gateway serves no run,
+ * so stability and the roll call ignore it.
  */
 import { copyOfText, type Key } from '@stormglass/core';
 import { WATCH_LEASE_MS } from '../../limits.ts';

@@ -1,7 +1,7 @@
 /**
- * Commits an invocation's writes atomically (docs/protocol.md#commits): prepare at every owner, save a
- * commit record, merge at every owner, reply. After a crash the merges are repeated from the record, which
- * is safe because joins are idempotent.
+ * Commits an invocation's writes atomically (docs/internals/protocol.md#commits): prepare at every owner,
+ * save a commit record, merge at every owner, reply. After a crash the merges are repeated from the record,
+ * which is safe because joins are idempotent.
  *
  * If this node or its machine has every key, one atomic batch replaces prepare and record. An idempotency
  * record and the notes of starts become durable in the batch that decides the commit. A large commit always

@@ -1,6 +1,7 @@
 /**
- * The indexes of a storage node's keys (docs/protocol.md#indexes). Their definitions are in the node's own
- * store, so they hold from the first write of a term, and a key's entries change in the batch of its value.
+ * The indexes of a storage node's keys (docs/internals/protocol.md#indexes). Their definitions are in the
+ * node's own store, so they hold from the first write of a term, and a key's entries change in the batch of
+ * its value.
  */
 import {
   type Capsule,

@@ -1,6 +1,7 @@
 /**
  * Knows which writes touch a range of positions: the durable ones since a numbered change, and those that are
- * pending or prepared (docs/protocol.md#phantoms). It keeps nothing for an index that nobody validates.
+ * pending or prepared (docs/internals/protocol.md#phantoms). It keeps nothing for an index that nobody
+ * validates.
  */
 import {
   type Capsule,

@@ -1,6 +1,7 @@
 /**
- * The notes of a storage node (docs/protocol.md#notes). A note asks for one run, or signals one. It is saved
- * in the batch of the commit or change that it tells of, and stays until the controller has it removed.
+ * The notes of a storage node (docs/internals/protocol.md#notes). A note asks for one run, or signals one. It
+ * is saved in the batch of the commit or change that it tells of, and stays until the controller has it
+ * removed.
  */
 import {
   type Capsule,

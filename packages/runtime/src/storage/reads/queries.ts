@@ -1,6 +1,6 @@
 /**
- * Answers a scan of positions for this node's keys (docs/protocol.md#queries): after the writes under way
- * that touch the range, and from one durable state.
+ * Answers a scan of positions for this node's keys (docs/internals/protocol.md#queries): after the writes
+ * under way that touch the range, and from one durable state.
  */
 import {
   type Key,

@@ -1,6 +1,7 @@
 /**
- * The replicas that this node holds of other nodes' keys (docs/protocol.md#replicas). A replica takes a write
- * without asking anybody. What it cannot take, it answers with `ELSEWHERE`, and the commit goes to the owner.
+ * The replicas that this node holds of other nodes' keys (docs/internals/protocol.md#replicas). A replica
+ * takes a write without asking anybody. What it cannot take, it answers with `ELSEWHERE`, and the commit goes
+ * to the owner.
  */
 import {
   type Capsule,

@@ -1,6 +1,6 @@
 /**
- * The replicas of this node's own keys (docs/protocol.md#replicas): requests for them, the policy, and the
- * reads and writes that have to wait for them. Keys without replicas are not known here.
+ * The replicas of this node's own keys (docs/internals/protocol.md#replicas): requests for them, the policy,
+ * and the reads and writes that have to wait for them. Keys without replicas are not known here.
  */
 import {
   type Capsule,

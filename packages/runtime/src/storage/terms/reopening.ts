@@ -1,8 +1,8 @@
 /**
- * Keeps promises true when one storage node restarts while the others go on (docs/protocol.md#take-over).
- * Promises live in memory, so a node that begins a term tells every other node which of its commits are
- * recorded. The other drops the rest of its promises to that node, ignores that node's earlier terms, repeats
- * the prepares that those terms had granted, and then answers.
+ * Keeps promises true when one storage node restarts while the others go on
+ * (docs/internals/protocol.md#take-over). Promises live in memory, so a node that begins a term tells every
+ * other node which of its commits are recorded. The other drops the rest of its promises to that node,
+ * ignores that node's earlier terms, repeats the prepares that those terms had granted, and then answers.
  */
 import { InFlightMap, type StorageId } from '@stormglass/core';
 import { REOPEN_RETRY_MS } from '../../limits.ts';

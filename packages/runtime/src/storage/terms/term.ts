@@ -78,8 +78,8 @@ export class Term {
 
   /**
    * In place of {@link recover} and {@link startAnew}, while other nodes and the caches go on
-   * (docs/protocol.md#take-over). Resolves when the node takes every message, for which all other nodes must
-   * have answered. Never settles if the node is closed first.
+   * (docs/internals/protocol.md#take-over). Resolves when the node takes every message, for which all other
+   * nodes must have answered. Never settles if the node is closed first.
    */
   async takeOver(): Promise<void> {
     await this.#load();

@@ -1,6 +1,6 @@
 /**
- * Deletes this node's writes when they expire (docs/protocol.md#expiry). The index of expiring keys is in
- * the store, so the node keeps only the next due time in memory, and one timer.
+ * Deletes this node's writes when they expire (docs/internals/protocol.md#expiry). The index of expiring keys
+ * is in the store, so the node keeps only the next due time in memory, and one timer.
  */
 import {
   type Capsule,

@@ -1,8 +1,8 @@
 /**
  * How a large set or map lies in the store, so that a merge saves little more than what it adds
- * (docs/adr/0025-deltas.md). The key's own record is a *head*: all metadata, and the newest members. The
- * others are in up to {@link LAYERS_MAX} *layers*, the oldest first, each several times larger than the next.
- * A full head moves into a new layer, together with the layers that are not much larger.
+ * (docs/internals/adr/0025-deltas.md). The key's own record is a *head*: all metadata, and the newest
+ * members. The others are in up to {@link LAYERS_MAX} *layers*, the oldest first, each several times larger
+ * than the next. A full head moves into a new layer, together with the layers that are not much larger.
  */
 import {
   type Capsule,

@@ -1,6 +1,6 @@
 /**
- * The storage nodes of one machine, as one participant of a commit (docs/protocol.md#commits). Each checks
- * its share in the same turn, as for a commit of its own, and one atomic save has the batches of all.
+ * The storage nodes of one machine, as one participant of a commit (docs/internals/protocol.md#commits). Each
+ * checks its share in the same turn, as for a commit of its own, and one atomic save has the batches of all.
  */
 import { type Failure, type Key, type StorageId } from '@stormglass/core';
 import type { Store, StoreGroup } from '../../ports/store.ts';

@@ -1,6 +1,6 @@
 /**
  * Validates this node's part of the ranges that a commit has read, and keeps validated writers out of the
- * ranges that other runs have locked (docs/protocol.md#phantoms).
+ * ranges that other runs have locked (docs/internals/protocol.md#phantoms).
  */
 import {
   type Capsule,

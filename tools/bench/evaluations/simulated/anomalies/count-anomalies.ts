@@ -1,6 +1,6 @@
 /**
  * Counts offline the executions of a recorded run that each level would have forbidden
- * (docs/anomalies.md). It uses only versions and happened-before.
+ * (docs/results/anomalies.md). It uses only versions and happened-before.
  */
 import { type InvocationId, type Key, must } from '@stormglass/core';
 import { nodeAndAncestors } from '@stormglass/simulator';

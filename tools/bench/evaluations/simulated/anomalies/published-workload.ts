@@ -38,7 +38,10 @@ export interface WorkloadOptions {
   readonly refreshMs: number;
 }
 
-/** The default parameters (docs/anomalies.md#workload). {@link publishedWorkload} adds our service times. */
+/**
+ * The default parameters (docs/results/anomalies.md#workload). {@link publishedWorkload} adds our service
+ * times.
+ */
 export const PUBLISHED_WORKLOAD: WorkloadOptions = {
   seed: '1',
   executions: 4_000,

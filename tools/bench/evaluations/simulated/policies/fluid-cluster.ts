@@ -1,6 +1,6 @@
 /**
  * A cluster as a fluid model: it has rates and queues, and no single calls. So ninety minutes of 32 machines
- * take a moment. Its costs are assumptions, which all policies share (docs/evaluation.md).
+ * take a moment. Its costs are assumptions, which all policies share (docs/results/evaluation.md).
  */
 import { MACHINES_MAX } from '@stormglass/core';
 import { WRITE_COST_MS } from '@stormglass/runtime';

@@ -1,5 +1,5 @@
 /**
- * A counter on three replicas, which take writes without asking each other (docs/replicas.md).
+ * A counter on three replicas, which take writes without asking each other (docs/operating/replicas.md).
  */
 import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
 

@@ -23,7 +23,7 @@ export function NoJail({ reason }: { readonly reason: NonNullable<ClassDetail['n
       {reason === 'missing' ? (
         <>
           install <code>bubblewrap</code> and restart. Ubuntu 24.04 also needs an AppArmor profile:
-          see <code>docs/access.md</code>.
+          see <code>docs/operating/access.md</code>.
         </>
       ) : (
         'run Stormglass on Linux with bubblewrap, for example in a virtual machine.'
