@@ -35,7 +35,7 @@ export interface Performed {
 
 /**
  * At `serializable`, a repeated attempt may run its calls one after another
- * (docs/internals/protocol.md#validation). Its answer does not say so, and a kill may take its trace. So each
+ * (docs/internals/commits.md#validation). Its answer does not say so, and a kill may take its trace. So each
  * call of a repeated attempt puts a key of its own, and looks for that of the node before it.
  */
 export interface Marks {

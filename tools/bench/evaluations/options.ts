@@ -26,7 +26,8 @@ ${evaluations.map(({ name, title }) => `  ${name.padEnd(13)} ${title}`).join('\n
   --quick       takes fewer measurements
   --out FILE    writes the page there, and the JSON beside it
   --from FILE   draws the JSON of an earlier run, and measures only the named evaluations again
-  --docs        also puts the results into docs/results/evaluation.md and the README; with names, only theirs`;
+  --docs        also puts the results into docs/results/evaluation.md and the README;
+                with names, only theirs`;
 
 function parse(args: readonly string[]) {
   try {

@@ -15,7 +15,7 @@ export const optionLines = (dataDir, workers = '2') => `\
   -v, --version
   -h, --help
 
-An option overrides the environment variable beside it; docs/start/install.md lists more.`;
+An option overrides the environment variable beside it; docs/reference/settings.md lists more.`;
 
 export const USAGE = `Usage: stormglass [class] [options]
        stormglass init|deploy|invoke|resume|logs|get|put|query|export|import …

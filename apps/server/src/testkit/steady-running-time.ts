@@ -1,5 +1,5 @@
 /**
- * A running time (docs/internals/protocol.md#standstills) that does not depend on the machine's speed. In a
+ * A running time (docs/internals/scheduling.md#standstills) that does not depend on the machine's speed. In a
  * test cluster the functions share their thread with the server and its clients, whose work would use up
  * their time limits.
  */

@@ -1,5 +1,5 @@
 /**
- * The runs that somebody has to settle, grouped by cause (docs/studio/history.md#to-do).
+ * The runs that somebody has to settle, grouped by cause (docs/studio/debugging.md#to-do).
  */
 import * as z from 'zod';
 

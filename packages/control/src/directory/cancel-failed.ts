@@ -1,5 +1,5 @@
 /**
- * Cancels a run that has failed (docs/internals/protocol.md#families-and-handlers). The history keeps its
+ * Cancels a run that has failed (docs/internals/runs.md#families-and-handlers). The history keeps its
  * record, so its handler gets what a retry would begin with.
  */
 import { problemOf } from '@stormglass/contract';

@@ -1,5 +1,5 @@
 /**
- * Moves waiting runs to the newest versions (docs/internals/protocol.md#moves). Each run is judged and moved
+ * Moves waiting runs to the newest versions (docs/internals/runs.md#moves). Each run is judged and moved
  * in one turn of its own, so a resume comes wholly before that or after it.
  */
 import type { MovedInvocations } from '@stormglass/contract';

@@ -1,5 +1,5 @@
 /**
- * Retries the newest run of a family (docs/internals/protocol.md#families-and-handlers). Any machine binds
+ * Retries the newest run of a family (docs/internals/runs.md#families-and-handlers). Any machine binds
  * the request, and the controller decides whether it starts a run.
  */
 import { fail, type Failure, type InvocationId, type Result, succeed } from '@stormglass/core';

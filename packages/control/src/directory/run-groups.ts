@@ -1,5 +1,5 @@
 /**
- * Counts and lists the runs that somebody has to settle (docs/studio/history.md#to-do).
+ * Counts and lists the runs that somebody has to settle (docs/studio/debugging.md#to-do).
  */
 import type { RunGroupList } from '@stormglass/contract';
 import type { ControlPorts } from '../ports/ports.ts';

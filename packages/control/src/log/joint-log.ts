@@ -1,6 +1,6 @@
 /**
  * One machine's part in the joint log: it feeds its events to the controller, and merges all feeds while it
- * is the controller itself (docs/internals/protocol.md#the-joint-log).
+ * is the controller itself (docs/internals/machines.md#the-joint-log).
  */
 import type { LogEntry } from '@stormglass/contract';
 import type { Calls } from '../ports/calls.ts';

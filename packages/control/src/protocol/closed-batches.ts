@@ -1,6 +1,6 @@
 /**
  * The closed forms of a machine's events and run records: compressed text, with all that the controller needs
- * to order, index and store it unread (docs/internals/protocol.md#the-joint-log).
+ * to order, index and store it unread (docs/internals/machines.md#the-joint-log).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * The calls that bring each machine's events into the joint log (docs/internals/protocol.md#the-joint-log).
+ * The calls that bring each machine's events into the joint log (docs/internals/machines.md#the-joint-log).
  */
 import { logBatch, logSummary, type ReplacedValue } from '@stormglass/runtime';
 import * as z from 'zod';

@@ -1,5 +1,5 @@
 /**
- * The calls about invocations between controller and machines (docs/internals/protocol.md#the-controller).
+ * The calls about invocations between controller and machines (docs/internals/machines.md#the-controller).
  */
 import {
   type Failure,

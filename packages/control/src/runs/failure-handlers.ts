@@ -1,5 +1,5 @@
 /**
- * Makes the run of an `onFailure` (docs/internals/protocol.md#families-and-handlers). That of an accepted run
+ * Makes the run of an `onFailure` (docs/internals/runs.md#families-and-handlers). That of an accepted run
  * is saved in one write with the failure. That of a synchronous call is sent to the controller until it has
  * it.
  */

@@ -1,6 +1,6 @@
 /**
  * Decides whether the end of a run is one for the failure triggers
- * (docs/internals/protocol.md#failure-triggers). The notice of an accepted run is saved in one write with its
+ * (docs/internals/runs.md#failure-triggers). The notice of an accepted run is saved in one write with its
  * failure.
  */
 import { errorOfFailure, type InvocationId, segmentOfId } from '@stormglass/core';

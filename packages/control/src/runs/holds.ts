@@ -1,5 +1,5 @@
 /**
- * The functions and DAGs of a space that are on hold (docs/internals/protocol.md#holds). On a machine of a
+ * The functions and DAGs of a space that are on hold (docs/internals/runs.md#holds). On a machine of a
  * cluster this is a copy, by which the machine refuses synchronous calls.
  */
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';

@@ -1,6 +1,6 @@
 /**
  * The counts of one list of limits, and the lines of those who wait for them
- * (docs/internals/protocol.md#run-limits).
+ * (docs/internals/runs.md#run-limits).
  *
  * A claim waits in the line of each of its keys. Only when it is the first in all of those, and they have
  * room, does it join the line for the limits without a key. So it keeps its order, and holds up no other key.

@@ -1,6 +1,6 @@
 /**
  * The `limits` of a space's functions and DAGs, in the controller's memory
- * (docs/internals/protocol.md#run-limits). The counts follow the table of runs, as the queue does, so they
+ * (docs/internals/runs.md#run-limits). The counts follow the table of runs, as the queue does, so they
  * can be made anew from it at any time.
  */
 import type { HeldBy } from '@stormglass/contract';

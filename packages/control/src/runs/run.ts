@@ -1,5 +1,5 @@
 /**
- * The one record of an accepted run, and the states of its life (docs/internals/protocol.md#accepted-runs). A
+ * The one record of an accepted run, and the states of its life (docs/internals/runs.md#accepted-runs). A
  * run without a wait is a run of one segment.
  */
 import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';

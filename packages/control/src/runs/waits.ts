@@ -1,5 +1,5 @@
 /**
- * Requests about the waits of runs (docs/internals/protocol.md#waits): resuming one, and looking at the open
+ * Requests about the waits of runs (docs/internals/runs.md#waits): resuming one, and looking at the open
  * ones.
  */
 import type { OpenWait } from '@stormglass/contract';

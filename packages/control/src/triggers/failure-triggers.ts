@@ -1,5 +1,5 @@
 /**
- * Starts the runs of a space's failure triggers (docs/internals/protocol.md#failure-triggers). Every machine
+ * Starts the runs of a space's failure triggers (docs/internals/runs.md#failure-triggers). Every machine
  * reports failures, and the controller counts them by trigger and group.
  *
  * One write turns saved notices into counts, and one turns a count into a run. So after a crash no failure

@@ -1,5 +1,5 @@
 /**
- * Turns the notes of one space into accepted invocations (docs/internals/protocol.md#notes). A run has its
+ * Turns the notes of one space into accepted invocations (docs/internals/commits.md#notes). A run has its
  * note's id, and so does its idempotency key, so a note that comes twice runs once.
  */
 import {

@@ -1,6 +1,6 @@
 /**
  * Carries out the committed `cloud.resume` and `cloud.cancel` of one space
- * (docs/internals/protocol.md#notes). A note goes only when its effect is durable, or its sender's log has
+ * (docs/internals/commits.md#notes). A note goes only when its effect is durable, or its sender's log has
  * the warning that it has none.
  */
 import { backOffMs, type InvocationId, segmentOfId } from '@stormglass/core';

@@ -1,5 +1,5 @@
 /**
- * The consistency levels and the one table of their traits (docs/internals/protocol.md#levels). Code asks for
+ * The consistency levels and the one table of their traits (docs/reference/levels.md). Code asks for
  * a trait and never compares level names. The levels are not totally ordered by strength.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Decides whether a node runs, once every edge into it is decided (docs/internals/protocol.md#flows).
+ * Decides whether a node runs, once every edge into it is decided (docs/internals/runs.md#flows).
  */
 import type { EncodedValue, NodeId } from '../base/ids.ts';
 import type { DagEdge } from './dag.ts';

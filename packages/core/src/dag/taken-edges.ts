@@ -1,5 +1,5 @@
 /**
- * Decides which edges a node's outcome takes, and what travels along them (docs/internals/protocol.md#flows).
+ * Decides which edges a node's outcome takes, and what travels along them (docs/internals/runs.md#flows).
  */
 import { type Failure, type Result, succeed } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';

@@ -1,5 +1,5 @@
 /**
- * Takes the writes of failed calls out of a session (docs/internals/protocol.md#flows). The causal context
+ * Takes the writes of failed calls out of a session (docs/internals/runs.md#flows). The causal context
  * cannot tell afterwards which of its dots were read and which were written, and a dependency on a dropped
  * dot would make readers wait for ever. So a session that may lose writes notes beside it what has to stay.
  */

@@ -1,5 +1,5 @@
 /**
- * The starts and signals in a session, and their limits (docs/internals/protocol.md#notes).
+ * The starts and signals in a session, and their limits (docs/internals/commits.md#notes).
  */
 import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
 import type { InvocationId } from '../base/ids.ts';

@@ -1,5 +1,5 @@
 /**
- * The part of a session that storage validates at the commit (docs/internals/protocol.md#validation).
+ * The part of a session that storage validates at the commit (docs/internals/commits.md#validation).
  */
 import { levelTraits } from '../base/consistency-level.ts';
 import type { Key } from '../base/ids.ts';

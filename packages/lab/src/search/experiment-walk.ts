@@ -69,7 +69,7 @@ export class ExperimentWalk implements Walk<WayOutcome> {
   readonly #rule: ReturnType<typeof ruleOf>;
   readonly #isPruned: boolean;
 
-  /** @param isPruned leaves out the orders that docs/studio/lab.md#ways lists */
+  /** @param isPruned leaves out the orders that docs/reference/lab-files.md#ways lists */
   static async open(experiment: GrainedExperiment, code: RuleCode, isPruned: boolean) {
     const rule = ruleOf(experiment, code);
     const director = await openDirector(experiment, code, false);

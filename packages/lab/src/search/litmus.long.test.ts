@@ -11,7 +11,7 @@ const UNVALIDATED = consistencyLevels;
 const PER_KEY = ['lww', 'repeatable-read', 'single-key-causal'];
 
 /**
- * The levels follow from the promises in docs/internals/protocol.md#levels; S1 to S14 are rows of
+ * The levels follow from the promises in docs/reference/levels.md; S1 to S14 are rows of
  * docs/reference/levels.md. `a` and `b` list what each run read. Every key starts at 0.
  */
 const tests = [

@@ -32,7 +32,8 @@ const CAUSES: readonly (readonly [path: string, holds: RegExp, sentences: string
   [
     '/proc/sys/kernel/apparmor_restrict_unprivileged_userns',
     /^1$/u,
-    'AppArmor restricts user namespaces, as on Ubuntu 24.04. See "Without a jail" in docs/operating/access.md.',
+    'AppArmor restricts user namespaces, as on Ubuntu 24.04. ' +
+      'See "Without a jail" in docs/operating/access.md.',
   ],
   [
     '/proc/self/status',

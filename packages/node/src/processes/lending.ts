@@ -1,5 +1,5 @@
 /**
- * Lends processes to other machines, as their workers (docs/internals/protocol.md#lent-workers). It passes
+ * Lends processes to other machines, as their workers (docs/internals/scheduling.md#lent-workers). It passes
  * frames between a process and its tunnel, and ends each when the other ends.
  */
 import type { Duplex } from 'node:stream';

@@ -1,5 +1,5 @@
 /**
- * Measures the standstills of the server's process (docs/internals/protocol.md#standstills). A blocked main
+ * Measures the standstills of the server's process (docs/internals/scheduling.md#standstills). A blocked main
  * thread counts too, since no function runs on it.
  */
 import { runningTimers, standstillMeter, type Timers } from '@stormglass/runtime';

@@ -1,5 +1,5 @@
 /**
- * The barrier of a cluster start, without a restart (docs/internals/protocol.md#compaction): the pause of one
+ * The barrier of a cluster start, without a restart (docs/internals/machines.md#compaction): the pause of one
  * server's calls, and the whole compaction of a single server.
  */
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';

@@ -1,6 +1,6 @@
 /**
  * The life of one machine of a cluster: it joins, serves while it has a lease, and leaves or is ended
- * (docs/internals/protocol.md#machines).
+ * (docs/internals/machines.md#machines).
  */
 import { type InvocationId, must } from '@stormglass/core';
 import { SHARE_WAIT_MS_MAX } from '../limits.ts';

@@ -1,7 +1,7 @@
 /**
  * The unsafe requests that a run has sent, and the safe ones that have led up to each. If a fault leaves an
  * unsafe request without an outcome, the responses to those safe ones may no longer be true
- * (docs/internals/protocol.md#what-leaves-a-run).
+ * (docs/internals/runs.md#what-leaves-a-run).
  */
 import { outerPathsOf, topNodeOf } from '@stormglass/core';
 import type { Intent } from '../ports/fetch-service.ts';

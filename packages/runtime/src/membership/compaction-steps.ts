@@ -1,5 +1,5 @@
 /**
- * The steps of a compaction in the cluster's state (docs/internals/protocol.md#compaction). Every member
+ * The steps of a compaction in the cluster's state (docs/internals/machines.md#compaction). Every member
  * takes the next one when the reports allow it, so the compaction does not depend on the machine that began
  * it.
  */

@@ -1,6 +1,6 @@
 /**
  * The membership role: one machine's beats, and the changes that it makes to the cluster's state
- * (docs/internals/protocol.md#machines). It has one statement under way at a time, so it sees the states in
+ * (docs/internals/machines.md#machines). It has one statement under way at a time, so it sees the states in
  * order.
  */
 import { type MachineId, must, type StorageId } from '@stormglass/core';

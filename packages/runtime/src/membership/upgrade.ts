@@ -1,5 +1,5 @@
 /**
- * When a cluster begins to speak this release's protocol (docs/internals/protocol.md#upgrades).
+ * When a cluster begins to speak this release's protocol (docs/internals/machines.md#upgrades).
  */
 import { UPGRADE_DELAY_MS } from '../limits.ts';
 import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';

@@ -226,7 +226,7 @@ const storageRelease = z.object({
 });
 
 /**
- * The sender has begun a term (docs/internals/protocol.md#take-over). Answered with `storage.reopened` once
+ * The sender has begun a term (docs/internals/machines.md#take-over). Answered with `storage.reopened` once
  * the sender has again made the promises that the recipient's commits count on.
  */
 const storageReopen = z.object({
@@ -271,7 +271,7 @@ const storageRecall = z.object({
 
 /**
  * Commits an invocation's writes atomically, whichever nodes own the keys
- * (docs/internals/protocol.md#commits). Answered with `storage.write-result`. Idempotent by (invocation,
+ * (docs/internals/commits.md#commits). Answered with `storage.write-result`. Idempotent by (invocation,
  * attempt, ordinal).
  *
  * `idempotentResult` becomes durable with the writes. If its key already has a record, nothing is written

@@ -1,5 +1,5 @@
 /**
- * Messages between a gateway and the outbox of a storage node (docs/internals/protocol.md#notes).
+ * Messages between a gateway and the outbox of a storage node (docs/internals/commits.md#notes).
  */
 import * as z from 'zod';
 import { failure } from './values/failure.ts';

@@ -1,5 +1,5 @@
 /**
- * Running time is a process's time without its standstills (docs/internals/protocol.md#standstills). The
+ * Running time is a process's time without its standstills (docs/internals/scheduling.md#standstills). The
  * time-outs and timers of functions use it. Leases must not, since other processes go on meanwhile.
  */
 import { STANDSTILL_MS_MIN } from '../limits.ts';

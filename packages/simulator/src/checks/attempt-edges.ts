@@ -1,6 +1,6 @@
 /**
  * The edges along which an attempt passes its session on: those of its DAG, and the hidden ones if its calls
- * run one after another (docs/internals/protocol.md#validation).
+ * run one after another (docs/internals/commits.md#validation).
  */
 import type { DagEdge } from '@stormglass/core';
 import type { CallSite, SimHistory } from '../history/history.ts';

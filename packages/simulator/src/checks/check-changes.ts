@@ -1,6 +1,6 @@
 /**
  * The promises of changes: an answered change is on every serving machine, and a batch is whole or undone
- * (docs/internals/protocol.md#the-controller).
+ * (docs/internals/machines.md#the-controller).
  */
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';

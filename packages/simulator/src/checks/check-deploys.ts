@@ -1,7 +1,7 @@
 /**
  * Judges moves, holds and failure triggers by what the runs of a deployed DAG have called and committed
- * (docs/internals/protocol.md#moves, docs/internals/protocol.md#holds,
- * docs/internals/protocol.md#failure-triggers).
+ * (docs/internals/runs.md#moves, docs/internals/runs.md#holds,
+ * docs/internals/runs.md#failure-triggers).
  */
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';

@@ -1,6 +1,6 @@
 /**
  * Compares what has left the runs of an `exits` step with what they have committed
- * (docs/internals/protocol.md#what-leaves-a-run).
+ * (docs/internals/runs.md#what-leaves-a-run).
  */
 import type { EffectsEntry, RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';

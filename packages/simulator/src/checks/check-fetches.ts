@@ -1,6 +1,6 @@
 /**
  * A run sends each of its requests once for each retry, and every attempt gets those responses in turn
- * (docs/internals/protocol.md#requests-of-functions). A drawn call requests no URL twice, and none of another
+ * (docs/internals/runs.md#requests-of-functions). A drawn call requests no URL twice, and none of another
  * node. Payments have rules of their own.
  */
 import { parseCallAddress } from '@stormglass/core';

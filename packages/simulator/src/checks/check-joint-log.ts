@@ -1,6 +1,6 @@
 /**
  * The promise of the joint log: the controller has each event of a live machine once
- * (docs/internals/protocol.md#the-joint-log).
+ * (docs/internals/machines.md#the-joint-log).
  */
 import type { SimHistory } from '../history/history.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';

@@ -1,6 +1,6 @@
 /**
  * Liveness: only a fault may hold a request up or make it fail, and only until the cluster has had the time
- * to recover (docs/internals/protocol.md#progress).
+ * to recover (docs/internals/scheduling.md#progress).
  */
 import { type ProblemType, SPACE_LIMITS } from '@stormglass/core';
 import { ATTEMPTS_MAX, LOST_VALIDATIONS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';

@@ -1,6 +1,6 @@
 /**
  * The promises of notes: a start runs once if and only if its starter commits, and a key trigger reads the
- * last change of each key, in no more runs than there were changes (docs/internals/protocol.md#notes).
+ * last change of each key, in no more runs than there were changes (docs/internals/commits.md#notes).
  */
 import { type Key, START_LIMITS } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';

@@ -1,6 +1,6 @@
 /**
  * Compares what the service that counts has got with the runs' marks
- * (docs/internals/protocol.md#requests-of-functions).
+ * (docs/internals/runs.md#requests-of-functions).
  */
 import { type Key, segmentOfId } from '@stormglass/core';
 import { LOCK_EXTENSION_MS } from '@stormglass/runtime';

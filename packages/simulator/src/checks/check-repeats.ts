@@ -1,6 +1,6 @@
 /**
  * The promise of an idempotency key behind a full budget of answers: a repeat never runs, and gets the first
- * answer or is told that this has gone (docs/internals/protocol.md#idempotency-records).
+ * answer or is told that this has gone (docs/internals/commits.md#idempotency-records).
  */
 import type { SimHistory } from '../history/history.ts';
 import type { RepeatEntry } from '../history/service-entries.ts';

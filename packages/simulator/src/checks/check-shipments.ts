@@ -1,6 +1,6 @@
 /**
  * Compares what the carrier has booked with what a run's handler was told
- * (docs/internals/protocol.md#families-and-handlers).
+ * (docs/internals/runs.md#families-and-handlers).
  */
 import type { SimHistory } from '../history/history.ts';
 import { exitNameOf } from '../schedule/exit-step.ts';

@@ -1,6 +1,6 @@
 /**
  * The promise of `cloud.resume` and `cloud.cancel`: each takes effect once if and only if its sender commits
- * (docs/internals/protocol.md#notes).
+ * (docs/internals/commits.md#notes).
  */
 import type { Key } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';

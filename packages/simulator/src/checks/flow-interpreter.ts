@@ -1,5 +1,5 @@
 /**
- * The meaning of conditions, joins, error edges, retries and nested calls (docs/internals/protocol.md#flows),
+ * The meaning of conditions, joins, error edges, retries and nested calls (docs/internals/runs.md#flows),
  * written without the product's code. It is given the outcomes that calls had, and says which calls must have
  * been made.
  */

@@ -18,7 +18,7 @@ const UNRECORDED: ReadonlySet<string> = new Set<ProblemType>([
 
 /**
  * A step is absent if its outcome is unknown: no try was answered, or in a cluster an unanswered try may have
- * taken effect after a later one was refused (docs/internals/protocol.md#the-controller, "Once").
+ * taken effect after a later one was refused (docs/internals/machines.md#the-controller, "Once").
  */
 export function outcomesOf(
   history: SimHistory,

@@ -1,5 +1,5 @@
 /**
- * One defect in each rule of the gate (docs/internals/protocol.md#what-leaves-a-run).
+ * One defect in each rule of the gate (docs/internals/runs.md#what-leaves-a-run).
  */
 import { type RoleMessage, Scheduler } from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';

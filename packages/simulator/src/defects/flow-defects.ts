@@ -1,5 +1,5 @@
 /**
- * Defects in the dropping of a failed call's writes (docs/internals/protocol.md#flows).
+ * Defects in the dropping of a failed call's writes (docs/internals/runs.md#flows).
  */
 import {
   attemptIdOf,

@@ -1,6 +1,6 @@
 /**
  * One defect in each of the four layers that let a request go out once
- * (docs/internals/protocol.md#requests-of-functions).
+ * (docs/internals/runs.md#requests-of-functions).
  */
 import type { CallListener, FunctionCall, Ports } from '@stormglass/runtime';
 import type { Plant } from '../cluster/planted.ts';

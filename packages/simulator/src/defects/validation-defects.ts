@@ -1,5 +1,5 @@
 /**
- * Defects of the validated commit, one for each of its rules (docs/internals/protocol.md#validation).
+ * Defects of the validated commit, one for each of its rules (docs/internals/commits.md#validation).
  */
 import { clocksEqual, type Dependencies } from '@stormglass/core';
 import { type MessageOf, parseAddress, type Ports, type RoleMessage } from '@stormglass/runtime';

@@ -79,7 +79,8 @@ describe('anomalies', () => {
     expect(numbers).toEqual(anomalies.map(({ number }) => number));
   });
 
-  test('the page is what playing the schedules gives: otherwise `npm run matrix`', async () => {
-    expect(readFileSync(page, 'utf8')).toBe(await anomalyMatrix());
+  test('the page ends with what playing the schedules gives: otherwise `npm run matrix`', async () => {
+    const section = await anomalyMatrix();
+    expect(readFileSync(page, 'utf8').slice(-section.length)).toBe(section);
   });
 });

@@ -66,12 +66,12 @@ export async function anomalyMatrix(): Promise<string> {
 const sayDifference = (row: AnomalyRow): string =>
   `- **${row.anomaly.number}** (in the model, ${differences(row).join(', ')}). ${row.anomaly.differs ?? ''}`;
 
-const HEAD = `# Which anomaly occurs at which level
+const HEAD = `## Which anomaly occurs at which level
 
 Use this table to choose a consistency level: find the anomaly that your application cannot accept,
 and take a level whose column prevents it. f and g are consecutive functions of one run.
 
-\`npm run matrix\` writes this page, by playing the schedules of
+\`npm run matrix\` writes this section, by playing the schedules of
 \`packages/simulator/src/scenarios/anomalies.ts\` on the simulated cluster at every level.
 
 **x**: the anomaly occurs. **ok**: it does not. **ok (restart)**: it does not, because the DAG was run
@@ -84,7 +84,7 @@ serializable prevent the fractured read. To try all orders of your own DAG, use 
 `;
 
 const BETWEEN = `
-## Where Stormglass differs from a model of Cloudburst
+### Where Stormglass differs from a model of Cloudburst
 
 The verdicts in brackets come from this project's own model of Cloudburst's protocols, for four of the
 levels. They are in no paper, and were not measured on Cloudburst. \`npm run matrix\` does not

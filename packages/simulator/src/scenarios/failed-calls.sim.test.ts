@@ -1,4 +1,4 @@
-// The cases of docs/internals/protocol.md#flows that the drawn flows lack: flushes, late answers, long
+// The cases of docs/internals/runs.md#flows that the drawn flows lack: flushes, late answers, long
 // back-offs.
 import { droppedWritesOf } from '@stormglass/contract';
 import {

@@ -1,4 +1,4 @@
-// Processes stand still for longer than a run may take (docs/internals/protocol.md#standstills).
+// Processes stand still for longer than a run may take (docs/internals/scheduling.md#standstills).
 import { type DagNode, valueOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';

@@ -458,7 +458,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.replicas',
 ]);
 
-/** Sent once, since a worker's link loses nothing (docs/internals/protocol.md#requests-of-functions). */
+/** Sent once, since a worker's link loses nothing (docs/internals/runs.md#requests-of-functions). */
 const neverLost: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.outbound',
   'executor.fetched',

@@ -1,6 +1,6 @@
 /**
  * When the cluster is compacted: on request, and by itself once tombstones outnumber the live keys. It runs
- * on the controller; the compaction itself is the runtime's (docs/internals/protocol.md#compaction).
+ * on the controller; the compaction itself is the runtime's (docs/internals/machines.md#compaction).
  */
 import type { Compaction } from '@stormglass/contract';
 import { repeat, sleep } from '@stormglass/control';

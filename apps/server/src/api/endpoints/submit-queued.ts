@@ -1,5 +1,5 @@
 /**
- * Submits the run of an endpoint with `async` (docs/guides/triggers.md#queueing-requests). Its function can
+ * Submits the run of an endpoint with `async` (docs/guides/endpoints.md#queueing-requests). Its function can
  * refuse a forged request only after the 202, so that request must not keep the idempotency key from the true
  * one.
  */

@@ -26,6 +26,7 @@ export const wslAdvice = (network = wslNetwork()): readonly string[] =>
   network === 'nat'
     ? [
         'This is WSL 2 behind NAT, so no other machine reaches these addresses. In Windows, set',
-        'networkingMode=mirrored in .wslconfig and open the port in the firewall: see docs/teaching/class.md.',
+        'networkingMode=mirrored in .wslconfig and open the port in the firewall: ' +
+          'see docs/teaching/class.md.',
       ]
     : [];

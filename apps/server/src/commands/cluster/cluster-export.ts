@@ -71,7 +71,7 @@ function refuseUsedFolder(dataDir: string): void {
 const running = (which: string): CommandFailed =>
   new CommandFailed(
     `The cluster is running: ${which}. Stop all its machines first. To save a cluster that runs, back ` +
-      'up PostgreSQL (docs/operating/operations.md).',
+      'up PostgreSQL (docs/operating/backups.md).',
   );
 
 /** A machine that was killed stays a member, so each member has its lease in which to show life. */

@@ -1,5 +1,5 @@
 /**
- * Descriptions of the consistency levels, which are not totally ordered (docs/internals/protocol.md#levels).
+ * Descriptions of the consistency levels, which are not totally ordered (docs/reference/levels.md).
  */
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 

@@ -1,6 +1,6 @@
 /**
  * The part of a session that the scheduler settles before an unsafe request or a chunk leaves
- * (docs/internals/protocol.md#what-leaves-a-run).
+ * (docs/internals/runs.md#what-leaves-a-run).
  */
 import {
   type Key,

@@ -1,5 +1,5 @@
 /**
- * Holds a time-out back until the scheduler has confirmed it (docs/internals/protocol.md#standstills). Only
+ * Holds a time-out back until the scheduler has confirmed it (docs/internals/scheduling.md#standstills). Only
  * the scheduler knows whether the server has stood still, and a retry or an error edge must not catch a
  * time-out that is the platform's.
  */

@@ -1,6 +1,6 @@
 /**
  * The memory of a run and its retries, by which no key goes to another item or node
- * (docs/internals/protocol.md#the-keys-of-a-family). It passes from a failed run to its retry as JSON text.
+ * (docs/internals/runs.md#the-keys-of-a-family). It passes from a failed run to its retry as JSON text.
  */
 import { joinSentLists, type SentList } from '@stormglass/core';
 import * as z from 'zod';

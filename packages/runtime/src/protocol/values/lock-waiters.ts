@@ -1,5 +1,5 @@
 /**
- * A path of runs of which each waits for a lock of the next (docs/internals/protocol.md#what-leaves-a-run).
+ * A path of runs of which each waits for a lock of the next (docs/internals/runs.md#what-leaves-a-run).
  */
 import * as z from 'zod';
 

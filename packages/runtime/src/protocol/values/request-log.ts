@@ -1,6 +1,6 @@
 /**
  * The unsafe requests of a run and of those that it retries, for the port `requests` of its handler
- * (docs/internals/protocol.md#families-and-handlers). The log passes from segment to segment as JSON text.
+ * (docs/internals/runs.md#families-and-handlers). The log passes from segment to segment as JSON text.
  */
 import type { RequestEffect } from '@stormglass/contract';
 import {

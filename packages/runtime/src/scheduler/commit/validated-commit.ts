@@ -1,5 +1,5 @@
 /**
- * The fields that make a commit a validated one (docs/internals/protocol.md#validation).
+ * The fields that make a commit a validated one (docs/internals/commits.md#validation).
  */
 import {
   commitIdOf,

@@ -1,7 +1,7 @@
 /**
  * Decides whether an attempt survives the loss of a worker: its nodes there must have finished and their
  * results arrived. Versions pinned there are gone, which only matters to a read that needs one
- * (docs/internals/protocol.md#failures).
+ * (docs/internals/scheduling.md#failures).
  */
 import {
   type ConsistencyLevel,

@@ -1,6 +1,6 @@
 /**
  * Holds back what is about to leave an attempt until the run has locked and validated what that rests on
- * (docs/internals/protocol.md#what-leaves-a-run). While the run can restart, no call waits in a lock's queue,
+ * (docs/internals/runs.md#what-leaves-a-run). While the run can restart, no call waits in a lock's queue,
  * since it would keep its instance from the holder: the attempt ends instead. A run that cannot restart
  * waits.
  */

@@ -1,6 +1,6 @@
 /**
  * The one way out of a run for what cannot be taken back: an unsafe request, a chunk, an early response and
- * `cloud.commit()` (docs/internals/protocol.md#what-leaves-a-run). It also takes the run's other requests to
+ * `cloud.commit()` (docs/internals/runs.md#what-leaves-a-run). It also takes the run's other requests to
  * the gateway, and tells that of the run's end.
  */
 import {

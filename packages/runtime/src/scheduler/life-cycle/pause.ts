@@ -1,5 +1,5 @@
 /**
- * The scheduler's part of a compaction (docs/internals/protocol.md#compaction): it holds new runs, interrupts
+ * The scheduler's part of a compaction (docs/internals/machines.md#compaction): it holds new runs, interrupts
  * the attempts that take too long, and tells when nothing of its own can reach storage any more.
  */
 import { COMPACTION_GRACE_MS } from '../../limits.ts';

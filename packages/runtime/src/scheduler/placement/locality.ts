@@ -47,7 +47,7 @@ const BUSY_LOAD = 4;
 const WARM_STEP = 32;
 
 /**
- * Returns `undefined` if no executor is available (docs/internals/protocol.md#scheduling).
+ * Returns `undefined` if no executor is available (docs/internals/scheduling.md#scheduling).
  *
  * Executors are ranked by: preferred worker; not busy; most argument keys cached; memory ({@link WARM_STEP});
  * lowest load; known

@@ -1,7 +1,7 @@
 /**
  * Knows on which workers a version of a Python function is warm. Starting one may take seconds, and a worker
  * can run any number of its calls at once. So a call goes to a warm worker, and the cold one that the policy
- * has chosen loads the function meanwhile (docs/internals/protocol.md#scheduling).
+ * has chosen loads the function meanwhile (docs/internals/scheduling.md#scheduling).
  */
 import {
   type DagNode,

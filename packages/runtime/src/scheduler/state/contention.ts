@@ -1,6 +1,6 @@
 /**
  * The validations that a run has lost, against other runs or among its own calls
- * (docs/internals/protocol.md#validation).
+ * (docs/internals/commits.md#validation).
  */
 import { type Key, lockOf, shownKeyOf } from '@stormglass/core';
 

@@ -1,6 +1,6 @@
 /**
  * The record of what has left a run and cannot be taken back, and what follows from that
- * (docs/internals/protocol.md#what-leaves-a-run).
+ * (docs/internals/runs.md#what-leaves-a-run).
  */
 import type { Failure } from '@stormglass/core';
 import { isPlatformFault } from '../../protocol/values/failure.ts';

@@ -1,6 +1,6 @@
 /**
  * The standstills during one attempt, from its placement on. They put its deadline off
- * (docs/internals/protocol.md#standstills).
+ * (docs/internals/scheduling.md#standstills).
  */
 import type { Ports } from '../../ports/ports.ts';
 

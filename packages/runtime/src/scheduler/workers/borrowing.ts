@@ -1,6 +1,6 @@
 /**
  * Borrows workers from the machines that have the labels which this one lacks, and gives them back
- * (docs/internals/protocol.md#lent-workers).
+ * (docs/internals/scheduling.md#lent-workers).
  */
 import { hasAllLabels, type Labels, type MachineId, type WorkerId } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';

@@ -1,5 +1,5 @@
 /**
- * The queues of runs that have lost a validation, or send a request (docs/internals/protocol.md#validation).
+ * The queues of runs that have lost a validation, or send a request (docs/internals/commits.md#validation).
  * No commit's safety rests on a lock, so they live in memory and lapse unless they are renewed.
  *
  * A request enters the queues of all its keys at once and holds when it is first in each. Runs ask the nodes

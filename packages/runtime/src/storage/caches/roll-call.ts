@@ -1,6 +1,6 @@
 /**
  * Finds the caches that hold keys under leases of a node's earlier terms
- * (docs/internals/protocol.md#take-over). Each scheduler lists its caches, and each cache registers its keys
+ * (docs/internals/machines.md#take-over). Each scheduler lists its caches, and each cache registers its keys
  * again and says when it has. Until all have, the node reports nothing as stable.
  */
 import { ROLL_CALL_RETRY_MS } from '../../limits.ts';

@@ -1,5 +1,5 @@
 /**
- * Commits an invocation's writes atomically (docs/internals/protocol.md#commits): prepare at every owner,
+ * Commits an invocation's writes atomically (docs/internals/commits.md#commits): prepare at every owner,
  * save a commit record, merge at every owner, reply. After a crash the merges are repeated from the record,
  * which is safe because joins are idempotent.
  *

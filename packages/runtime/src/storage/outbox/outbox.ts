@@ -1,5 +1,5 @@
 /**
- * The notes of a storage node (docs/internals/protocol.md#notes). A note asks for one run, or signals one. It
+ * The notes of a storage node (docs/internals/commits.md#notes). A note asks for one run, or signals one. It
  * is saved in the batch of the commit or change that it tells of, and stays until the controller has it
  * removed.
  */

@@ -1,6 +1,6 @@
 /**
  * Keeps promises true when one storage node restarts while the others go on
- * (docs/internals/protocol.md#take-over). Promises live in memory, so a node that begins a term tells every
+ * (docs/internals/machines.md#take-over). Promises live in memory, so a node that begins a term tells every
  * other node which of its commits are recorded. The other drops the rest of its promises to that node,
  * ignores that node's earlier terms, repeats the prepares that those terms had granted, and then answers.
  */

@@ -78,7 +78,7 @@ export class Term {
 
   /**
    * In place of {@link recover} and {@link startAnew}, while other nodes and the caches go on
-   * (docs/internals/protocol.md#take-over). Resolves when the node takes every message, for which all other
+   * (docs/internals/machines.md#take-over). Resolves when the node takes every message, for which all other
    * nodes must have answered. Never settles if the node is closed first.
    */
   async takeOver(): Promise<void> {

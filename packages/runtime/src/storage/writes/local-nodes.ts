@@ -1,5 +1,5 @@
 /**
- * The storage nodes of one machine, as one participant of a commit (docs/internals/protocol.md#commits). Each
+ * The storage nodes of one machine, as one participant of a commit (docs/internals/commits.md#commits). Each
  * checks its share in the same turn, as for a commit of its own, and one atomic save has the batches of all.
  */
 import { type Failure, type Key, type StorageId } from '@stormglass/core';

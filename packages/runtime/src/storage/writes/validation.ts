@@ -1,6 +1,6 @@
 /**
  * A key's owner compares the versions that a validated commit has seen with its own
- * (docs/internals/protocol.md#validation). The first round is a part of a prepare or of a one-turn commit.
+ * (docs/internals/commits.md#validation). The first round is a part of a prepare or of a one-turn commit.
  */
 import {
   type Capsule,
