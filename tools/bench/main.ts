@@ -4,6 +4,7 @@
  */
 import { abandonable, runAndExit } from './harness/runner.ts';
 import { refusalsSoFar } from './harness/until-taken.ts';
+import { measureChats } from './measurements/chats.ts';
 import { measureClass } from './measurements/class.ts';
 import { measureCluster } from './measurements/cluster.ts';
 import { compareCompositions } from './evaluations/composition-table.ts';
@@ -48,6 +49,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['queries', { does: 'a page among many keys, and a put with indexes', run: measureQueries }],
   ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
   ['relay', { does: "a model's tokens through a function", run: measureRelay }],
+  ['chats', { does: '30 chats at once through openai and ai, beside Node', run: measureChats }],
   ['python', { does: 'cold start, warm call and a get, beside JavaScript', run: measurePython }],
   ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],

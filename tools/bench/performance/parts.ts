@@ -1,4 +1,5 @@
 /** The benches whose figures docs/results/performance.md quotes, in the order of the page. */
+import { measureChats } from '../measurements/chats.ts';
 import { measureClass } from '../measurements/class.ts';
 import { measureCluster } from '../measurements/cluster.ts';
 import { measureQuotedNeighbours } from '../measurements/neighbours.ts';
@@ -10,6 +11,7 @@ import { measureQuotedSpaces } from '../measurements/spaces.ts';
 import { measureWatches } from '../measurements/watches.ts';
 import { measureQuotedMetadata } from './metadata.ts';
 import {
+  chatsText,
   classText,
   clusterText,
   metadataText,
@@ -52,6 +54,7 @@ export const pageParts: readonly PagePart[] = [
   part('spaces', measureQuotedSpaces, spacesText),
   part('python', measurePython, pythonText),
   part('relay', measureRelay, relayText),
+  part('chats', measureChats, chatsText),
   part('watches', measureWatches, watchesText),
   part('class', () => measureClass(['--minutes', '30']), classText),
 ];

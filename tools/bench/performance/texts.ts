@@ -3,6 +3,7 @@
  * with their meaning for a user.
  */
 import { contestants } from '../harness/servers.ts';
+import type { ChatsFigures } from '../measurements/chats.ts';
 import type { ClassFigures } from '../measurements/class.ts';
 import type { ClusterFigures } from '../measurements/cluster.ts';
 import type { NeighbourWaits } from '../measurements/neighbours.ts';
@@ -217,6 +218,32 @@ export const relayText = ({ straight, relayed }: RelayFigures): string[] => [
     `where it takes ${figure(straight.median)} ms straight from the model. ` +
     `The 95th percentiles are ${figure(relayed.p95)} and ${figure(straight.p95)} ms.`,
 ];
+
+export function chatsText({ chats, tokens, tokenMs, warmUp, ways }: ChatsFigures): string[] {
+  const costs = ways.map(({ own, node }) => own.warm.cpuMs / node.warm.cpuMs);
+  const bursts = [
+    ['first', 'the first'],
+    ['warm', `after ${warmUp} others`],
+  ] as const;
+  return [
+    `On a warm server, ${chats} chats at once take ${ratio(Math.min(...costs), 1)} to ${ratio(Math.max(...costs), 1)} times the CPU ` +
+      `that the same code takes in one Node process. The model sends each chat ${tokens} tokens in ${whole(tokens * tokenMs)} ms.`,
+    table(
+      ['Through', 'Burst', 'CPU ms', 'in Node', 'Ratio', 'All answered in ms', 'in Node'],
+      ways.flatMap(({ way, own, node }) =>
+        bursts.map(([burst, name]) => [
+          way === 'plain' ? '`fetch` alone' : `\`${way}\``,
+          name,
+          whole(own[burst].cpuMs),
+          whole(node[burst].cpuMs),
+          ratio(own[burst].cpuMs, node[burst].cpuMs),
+          whole(own[burst].ms),
+          whole(node[burst].ms),
+        ]),
+      ),
+    ),
+  ];
+}
 
 export const watchesText = ({ open, without, idle, change }: WatchesFigures): string[] => [
   `With ${whole(open)} watches open, a put reaches all ${whole(change.watches)} that follow its key in a median of ` +
