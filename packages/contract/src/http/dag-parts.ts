@@ -13,6 +13,9 @@ import {
   ORIGIN_PATTERN,
 } from '@stormglass/core';
 
+const DAG_NODES_MAX = 2_000;
+const DAG_EDGES_MAX = 10_000;
+
 const declaredAnswer = z.union([z.literal('yes-no'), z.array(z.string())]);
 
 const nodeOptions = {
@@ -209,5 +212,5 @@ const dagNodeBody = z
   );
 
 // The pipes give the lists their exact types. A pipe straight into a union would forgive unknown fields.
-export const dagNodesBody = z.array(dagNodeBody).max(2_000).pipe(z.array(dagNode));
-export const dagEdgesBody = z.array(dagEdgeBody).max(10_000).pipe(z.array(dagEdge));
+export const dagNodesBody = z.array(dagNodeBody).max(DAG_NODES_MAX).pipe(z.array(dagNode));
+export const dagEdgesBody = z.array(dagEdgeBody).max(DAG_EDGES_MAX).pipe(z.array(dagEdge));

@@ -13,6 +13,9 @@ import { problem } from './problem.ts';
 import { mockResponse } from './recorded-response.ts';
 import { heldBy } from './run-limits.ts';
 
+const CONCURRENT_RUNS_MAX = 8;
+const MOCK_RESPONSES_MAX = 200;
+
 /** Repeats the length limits of `isKey`, because the published schema cannot show a refinement. */
 const keyText = z.string().min(1).max(KEY_LENGTH_MAX).refine(isKey, 'expected well-formed text');
 
@@ -60,7 +63,7 @@ const hold = z.strictObject({
   invocation: z.string().optional(),
   /** For a function, or a DAG of one node: the node of that run whose place it takes. */
   node: z.string().max(1_000).optional(),
-  mockResponses: z.array(mockResponse.strict()).max(200).optional(),
+  mockResponses: z.array(mockResponse.strict()).max(MOCK_RESPONSES_MAX).optional(),
   /** The one request that is sent: its event's `sendAs`, or `next:PATH` for that call's first held one. */
   send: z.string().max(2_000).optional(),
 });
@@ -82,7 +85,7 @@ export type DagInvocationBody = Omit<z.input<typeof dagInvocationBody>, 'draft'>
 
 export const concurrentInvocationsBody = dagInvocationBody
   .omit({ rerun: true, hold: true })
-  .extend({ count: z.number().int().min(2).max(8).default(2) });
+  .extend({ count: z.number().int().min(2).max(CONCURRENT_RUNS_MAX).default(2) });
 export type ConcurrentInvocationsBody = Omit<DagInvocationBody, 'rerun' | 'hold'> & {
   count?: number | undefined;
 };

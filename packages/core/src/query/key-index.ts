@@ -21,8 +21,11 @@ export const KEY_FIELD = '$key';
 
 const INDEX_FIELDS_MAX = 4;
 const FIELD_LENGTH_MAX = 200;
+const MAIN_INDEXES_MAX = 32;
+const SPACE_INDEXES_MAX = 4;
 
-export const indexesMaxOf = (space: SpaceId): number => (space === MAIN_SPACE ? 32 : 4);
+export const indexesMaxOf = (space: SpaceId): number =>
+  space === MAIN_SPACE ? MAIN_INDEXES_MAX : SPACE_INDEXES_MAX;
 
 export const isSameIndex = (a: KeyIndex, b: KeyIndex): boolean =>
   a.prefix === b.prefix && JSON.stringify(a.fields) === JSON.stringify(b.fields);

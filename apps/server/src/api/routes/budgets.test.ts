@@ -117,10 +117,9 @@ test.each([
 });
 
 test('the manual has each budget and each kind of work', () => {
-  const page = readFileSync(
-    new URL('../../../../../docs/operating/operations.md', import.meta.url),
-    'utf8',
-  );
+  const page = ['reference/all-limits', 'operating/operations']
+    .map((name) => readFileSync(new URL(`../../../../../docs/${name}.md`, import.meta.url), 'utf8'))
+    .join('');
   const names = Object.keys({ ...BUDGETS, ...WORK });
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
