@@ -35,14 +35,16 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   }
   await test.step('the manual follows its links, and has its pictures', async () => {
     await link(page, 'Manual').click();
-    await page
-      .getByRole('article')
-      .getByRole('link', { name: 'Limits', exact: true })
-      .first()
-      .click();
-    await expect(page).toHaveURL('/manual/functions#limits');
-    await expect(page.getByRole('heading', { name: 'Limits', exact: true })).toBeInViewport();
-    await link(page, 'Tutorial').click();
+    await page.getByRole('article').getByRole('link', { name: 'Named tokens' }).first().click();
+    await expect(page).toHaveURL('/manual/operating/access#named-tokens');
+    await expect(page.getByRole('heading', { name: 'Named tokens' })).toBeInViewport();
+    // An address from before the folders, whose section has left its page.
+    await page.goto('/manual/protocol#validation');
+    await expect(page).toHaveURL('/manual/internals/commits#validation');
+    await expect(page.getByRole('heading', { name: 'Validation' })).toBeInViewport();
+    const contents = page.getByRole('navigation', { name: 'Manual' });
+    await contents.getByText('Start', { exact: true }).click();
+    await contents.getByRole('link', { name: 'Tutorial' }).click();
     await expect(page.getByRole('article').getByRole('img').first()).toHaveJSProperty(
       'naturalWidth',
       1280,
@@ -60,7 +62,7 @@ test('every page has the same sections and theme switch', async ({ page }) => {
     await field.press('ArrowDown');
     await expect(best).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL('/manual/errors#malformed-msgpack');
+    await expect(page).toHaveURL('/manual/reference/errors#malformed-msgpack');
     const heading = page.getByRole('heading', { name: 'malformed-msgpack' });
     await expect(heading).toBeFocused();
     await expect(heading).toBeInViewport();

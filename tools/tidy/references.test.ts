@@ -18,7 +18,9 @@ test('every reference has a target', () => {
 
 test('the README links to the contents, and they link to every page under docs', () => {
   expect(fileText('README.md')).toContain('(docs/README.md)');
-  const manual = [...pages.keys()].flatMap((path) => /(?<=^docs\/)[^/]+$/u.exec(path) ?? []);
+  const manual = [...pages.keys()].flatMap(
+    (path) => /(?<=^docs\/)(?:[^/]+\/)?[^/]+$/u.exec(path) ?? [],
+  );
   const unlisted = manual.filter((name) => !fileText('docs/README.md').includes(`(${name})`));
   expect(unlisted).toEqual(['README.md']);
 });

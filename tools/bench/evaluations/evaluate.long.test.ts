@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -109,7 +109,8 @@ test('the page draws each kind of plot, names what failed or is missing, and loa
 test("the manual takes a whole run's results in place of the old ones, and refuses a part", async () => {
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-manual-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const file = join(folder, 'page');
+  const file = join(folder, 'results/page');
+  await mkdir(join(folder, 'results'));
   await writeFile(file, 'Before\n<!-- results -->\nOutdated\n<!-- end of results -->\nAfter');
   const report = await reportOf([bad, good]);
   await expect(updateManual(file, report, [bad, good])).rejects.toThrow('no result for bad');
@@ -126,7 +127,8 @@ test("the manual takes a whole run's results in place of the old ones, and refus
 test('a part of a run replaces only its sections, plots and headlines', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-manual-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const [file, readme] = [join(folder, 'page'), join(folder, 'readme')];
+  const [file, readme] = [join(folder, 'results/page'), join(folder, 'readme')];
+  await mkdir(join(folder, 'results'));
   await writeFile(file, '<!-- results -->\n<!-- end of results -->\n\n## Method');
   await writeFile(readme, '<!-- figures -->\n<!-- end of figures -->');
   const saying = (name: string, text: string, plots: number) =>

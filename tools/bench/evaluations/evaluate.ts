@@ -60,6 +60,6 @@ export async function evaluate(args: readonly string[], signal: AbortSignal): Pr
   const isPart =
     report.sections.filter(({ status }) => status === 'measured').length < evaluations.length;
   await (isPart ? updateSections(manual, report) : updateManual(manual, report, evaluations));
-  await updateReadme(join(manual, '../../README.md'), report);
+  await updateReadme(join(import.meta.dirname, '../../../README.md'), report);
   console.log(`Manual:  ${manual}`);
 }

@@ -7,7 +7,8 @@ import { bullets, circumstancesList, table, withBlock } from './markdown.ts';
 import { circumstancesOf, type Report, type Section } from './report.ts';
 import { listOf, refusalsText } from './wording.ts';
 
-const IMAGES = 'images/evaluation';
+/** The folder of the plots, from the page's own. */
+const IMAGES = '../images/evaluation';
 
 type Measured = Extract<Section, { status: 'measured' }>;
 type Named = readonly Pick<Evaluation, 'name'>[];

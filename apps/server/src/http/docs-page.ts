@@ -1,6 +1,7 @@
 /**
  * The OpenAPI document and the problem types as static pages: no script, nothing from elsewhere.
  */
+import { posix } from 'node:path';
 import { escapeHtml } from './escape-html.ts';
 import type { OpenApiDocument } from './openapi-document.ts';
 
@@ -131,6 +132,8 @@ export function docsPage(document: OpenApiDocument, root: string): string {
   );
 }
 
+const ERRORS_PAGE = 'docs/reference/errors.md';
+
 /**
  * Renders one problem type from `manual`, the text of docs/reference/errors.md; `undefined` for an unknown
  * type.
@@ -147,7 +150,8 @@ export function helpPage(manual: string, type: string, root: string): string | u
       /^\*\*(?<label>[^*]+)\*\*(?<text>.*)/su.exec(paragraph)?.groups ?? {};
     const plain = text.replaceAll(
       /\[(?<words>[^\]]+)\]\((?<file>[^)#]*)[^)]*\)/gu,
-      '$<words> in docs/$<file>',
+      (_link, words: string, file: string) =>
+        `${words} in ${file === '' ? ERRORS_PAGE : posix.join(posix.dirname(ERRORS_PAGE), file)}`,
     );
     return `${label === undefined ? '' : `<h2>${prose(label)}</h2>`}<p>${prose(plain)}</p>`;
   });

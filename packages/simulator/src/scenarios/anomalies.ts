@@ -116,8 +116,7 @@ export const anomalies: readonly Anomaly[] = [
     number: 'S6b',
     name: 'The same, with the writes swapped',
     modelled: ['x', 'x', 'x', 'x'],
-    differs:
-      'All writes of an invocation depend on each other, so a causal cut has both or neither.',
+    differs: 'All writes of a run depend on each other, so a causal cut has both or neither.',
     schedule: `
       init x=0
       init y=0
@@ -155,7 +154,7 @@ export const anomalies: readonly Anomaly[] = [
     name: 'g misses f’s write on another executor',
     modelled: ['x', 'ok', 'ok', 'ok'],
     differs:
-      'What an invocation has written travels with its triggers at every level, so LWW reads its own write too.',
+      'What a run has written travels with its triggers at every level, so LWW reads its own write too.',
     schedule: `
       init x=1
       warm B:x
@@ -311,7 +310,7 @@ export const anomalies: readonly Anomaly[] = [
     name: 'A retried increment counts twice',
     modelled: ['x', 'x', 'x', 'x'],
     differs:
-      'An invocation commits once, after its last function, and only one of its attempts does. In the model functions write as they go.',
+      'A run commits once, after its last function, and only one of its attempts does. In the model functions write as they go.',
     schedule: `
       init n=0
       lose A>B

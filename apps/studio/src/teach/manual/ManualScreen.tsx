@@ -1,14 +1,14 @@
 /** A page of the manual. It comes with the studio, so it needs no internet. */
 import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
-import { Link } from 'wouter';
+import { Link, Redirect } from 'wouter';
 import { navigate, useLocationProperty } from 'wouter/use-browser-location';
 import { manualAddress } from '../../base/address/addresses.ts';
-import { withBase } from '../../base/address/base-path.ts';
 import { inThisSpace } from '../../base/address/space-address.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { ALL_PAGES, AllPages } from './AllPages.tsx';
-import { pageTexts, pictureUrls, release } from './manual-files.ts';
+import { Contents } from './Contents.tsx';
+import { movedAddresses, pageTexts, pictureUrls } from './manual-files.ts';
 import { fileOfPage } from './parse-page.ts';
 import { type ManualFiles, type RenderedPage, renderPage } from './render-page.ts';
 import { Search } from './Search.tsx';
@@ -19,16 +19,6 @@ const files: ManualFiles = {
   hasPage: (file) => pageTexts.has(file),
   pictureUrl: (file) => pictureUrls.get(file),
   hrefOf: (page) => inThisSpace(manualAddress(page)),
-};
-
-const GUIDES = {
-  README: 'Find your task',
-  [ALL_PAGES]: 'All pages',
-  tutorial: 'Tutorial',
-  concepts: 'Concepts',
-  cloud: 'The cloud object',
-  errors: 'Errors',
-  glossary: 'Glossary',
 };
 
 function renderedOf(page: string): RenderedPage | undefined {
@@ -80,35 +70,23 @@ function NoPage() {
   );
 }
 
-export function ManualScreen({ page }: { readonly page: string }) {
+function ManualPage({ page }: { readonly page: string }) {
   const text = useMemo(() => renderedOf(page), [page]);
   const isSearching = (useAddressQuery()['q'] ?? '').trim() !== '';
-  const sections = isSearching ? [] : (text?.sections ?? []);
   const isList = page === ALL_PAGES;
   return (
     <Page title={text?.title ?? (isList ? 'All pages' : 'Manual')} section="Manual" hasOwnHeading>
       <div className={styles['manual']}>
         <Search>{text ? <Text text={text} /> : isList ? <AllPages /> : <NoPage />}</Search>
-        <nav aria-label="Manual" className={styles['contents']}>
-          <p className={frame['quiet']}>Stormglass {release}</p>
-          {Object.entries(GUIDES).map(([guide, title]) => (
-            <Link
-              key={guide}
-              href={manualAddress(guide)}
-              aria-current={guide === page && !isSearching ? 'page' : undefined}
-            >
-              {title}
-            </Link>
-          ))}
-          <a href={withBase('/docs')}>Routes of the API</a>
-          {sections.length > 0 && <strong>On this page</strong>}
-          {sections.map(({ id, title }) => (
-            <Link key={id} href={`${manualAddress(page)}#${id}`}>
-              {title}
-            </Link>
-          ))}
-        </nav>
+        <Contents shown={isSearching ? undefined : page} sections={text?.sections ?? []} />
       </div>
     </Page>
   );
+}
+
+export function ManualScreen({ page }: { readonly page: string }) {
+  const hash = useLocationProperty(() => location.hash);
+  const moved = movedAddresses.find({ page, hash });
+  if (moved === undefined) return <ManualPage page={page} />;
+  return <Redirect to={manualAddress(moved.page) + location.search + moved.hash} replace />;
 }

@@ -1,4 +1,6 @@
 /** The manual's pages and pictures by their paths in the repository, and the release that they describe. */
+import { foldersOf } from './folders.ts';
+import { MovedAddresses } from './moved-addresses.ts';
 
 const byPath = <T>(found: Record<string, T>): ReadonlyMap<string, T> =>
   new Map(Object.entries(found).map(([path, value]) => [path.replace(/^(?:\.\.\/)+/u, ''), value]));
@@ -14,6 +16,18 @@ export const pageTexts = byPath(
     { query: '?raw', import: 'default', eager: true },
   ),
 );
+
+export const folders = foldersOf(pageTexts);
+
+const [movedTable = ''] = Object.values(
+  import.meta.glob<string>('../../../../../docs/moved.txt', {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  }),
+);
+
+export const movedAddresses = new MovedAddresses(movedTable);
 
 export const pictureUrls = byPath(
   import.meta.glob<string>('../../../../../docs/images/**/*.{png,svg}', {

@@ -14,10 +14,11 @@ const render = (text: string) =>
 
 test('links lead to pages and headings of the manual, and source files are only named', () => {
   const { html } = render(
-    `[a](${CLOUD}#get) [b](#why) [c](../../x.ts) [d](https://example.org) ![e](../images/a.png) <b>`,
+    `[a](${CLOUD}#get) [b](#why) [c](../../../x.ts) [d](https://example.org) ![e](../../images/a.png) <b>`,
   );
   expect(html).toBe(
-    '<p><a href="/s/team/manual/cloud#get">a</a> <a href="/s/team/manual/adr/README#why">b</a> ' +
+    '<p><a href="/s/team/manual/reference/cloud#get">a</a> ' +
+      '<a href="/s/team/manual/internals/adr/README#why">b</a> ' +
       '<span title="x.ts in the repository">c</span> <a href="https://example.org">d</a> ' +
       '<img src="/assets/a-1.png" alt="e"> &lt;b&gt;</p>\n',
   );
@@ -32,7 +33,7 @@ test('headings get the anchors that the pages link to', () => {
 
 describe('the search', () => {
   const pages = {
-    README: `# Tasks\n\n| I want to | Read |\n|---|---|\n| keep staging apart | [Ships](/${fileOfPage('ships')}#harbours) |`,
+    README: `# Manual\n## Tasks\n\n| I want to | Read |\n|---|---|\n| keep staging apart | [Ships](/${fileOfPage('ships')}#harbours) |`,
     ships: `# Ships
 Ships put cargo under a cloud. Many runs are too slow. Their data is in a dir.
 ## Harbours
@@ -53,8 +54,8 @@ It writes a key. Beyond a limit it throws \`too-many-runs\`.
 \`\`\`sh
 # no heading
 \`\`\``,
-    errors: '# Errors\n## too-many-runs\nWait.',
-    'adr/0001-keys': '# 1. Keys\n## Mail\nWhy.',
+    'reference/errors': '# Errors\n## too-many-runs\nWait.',
+    'internals/adr/0001-keys': '# 1. Keys\n## Mail\nWhy.',
   };
   const manual = new ManualSearch(
     new Map(Object.entries(pages).map(([page, text]) => [fileOfPage(page), text])),
@@ -64,8 +65,8 @@ It writes a key. Beyond a limit it throws \`too-many-runs\`.
   test.each([
     ['a name', 'cloud.put', 'names#cloudput'],
     ['a name as it is called', 'cloud.put(key)', 'names#cloudput'],
-    ['a heading before a mention', 'too-many-runs', 'errors#too-many-runs'],
-    ['a name in words', 'too many runs', 'errors#too-many-runs'],
+    ['a heading before a mention', 'too-many-runs', 'reference/errors#too-many-runs'],
+    ['a name in words', 'too many runs', 'reference/errors#too-many-runs'],
     ['a setting', 'DATA_DIR', 'names#settings'],
     ['a setting as a flag', '--data-dir', 'names#settings'],
     ['a question', 'How do I roll back?', 'ships#deploys'],

@@ -22,7 +22,7 @@ const WEAKEST = 0.2;
 const WORDS_MAX = 24;
 const BOOST = { heading: 2, tasks: 2, names: 0.7, pageTitle: 0.7, text: 1 };
 /** Pages on errors and on the inner workings. Those that say how to do something come first. */
-const SECOND_CHOICE = /^(?:errors|adr\/.*|protocol|simulator|checkers|scenarios|studio)$/u;
+const SECOND_CHOICE = /^(?:reference\/errors$|internals\/)/u;
 const SECOND_CHOICE_BOOST = 0.7;
 /** The higher this is, the more a term in a heading or a task counts than a passing mention. */
 const SATURATION = 4;
@@ -60,7 +60,7 @@ function tasksOf(contents: readonly Section[]): ReadonlyMap<string, readonly str
   const tasks = new Map<string, string[]>();
   const rows = contents.flatMap(({ passages }) => passages).filter(({ kind }) => kind === 'row');
   for (const { text, links } of rows)
-    for (const address of links) tasks.set(address, [...(tasks.get(address) ?? []), text]);
+    for (const { address } of links) tasks.set(address, [...(tasks.get(address) ?? []), text]);
   return tasks;
 }
 
@@ -84,7 +84,7 @@ export class ManualSearch {
   /** @param pages their Markdown, by file */
   constructor(pages: ReadonlyMap<string, string>) {
     const all = [...pages].flatMap(([file, text]) => sectionsOf(file, text));
-    this.#tasks = tasksOf(all.filter(({ page }) => page === CONTENTS_PAGE));
+    this.#tasks = tasksOf(all.filter(({ page }) => page === CONTENTS_PAGE).slice(1));
     this.#sections = all.filter(({ page }) => page !== CONTENTS_PAGE);
     const counts = new Map<string, number>();
     this.#index = new MiniSearch<Entry>({

@@ -10,14 +10,15 @@ const OUTSIDE = new Map([
   ['security', 'SECURITY.md'],
 ]);
 
-/** @param page as in the address, such as `adr/README` */
+/** @param page as in the address, such as `guides/flows` */
 export const fileOfPage = (page: string): string => OUTSIDE.get(page) ?? `docs/${page}.md`;
 
 export const pageOfFile = (file: string): string =>
   [...OUTSIDE.keys()].find((page) => OUTSIDE.get(page) === file) ??
   file.slice('docs/'.length, -'.md'.length);
 
-export const isDecision = (page: string): boolean => /^adr\/\d/u.test(page);
+/** The first part of a page's name, such as `guides`. */
+export const folderOf = (page: string): string => page.split('/')[0] ?? '';
 
 /** HTML in a page stays text. */
 export const markdown = new MarkdownIt({ html: false });
@@ -26,7 +27,7 @@ export const parsePage = (text: string): Token[] =>
   markdown.parse(text.replaceAll(/^<!--.*?-->$/gmsu, ''), {});
 
 /** The words of a heading, a paragraph or a cell, without marks and pictures. */
-export const plainText = (inline: Token | undefined): string =>
+export const plainText = (inline: Pick<Token, 'children'> | undefined): string =>
   (inline?.children ?? [])
     .map(({ type, content }) => (type.endsWith('break') ? ' ' : type === 'image' ? '' : content))
     .join('');

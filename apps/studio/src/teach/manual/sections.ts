@@ -2,19 +2,26 @@
 import type { Token } from 'markdown-it';
 import { anchorOf, pageOfFile, parsePage, plainText, targetOf } from './parse-page.ts';
 
+interface Link {
+  /** The section that it leads to. */
+  readonly address: string;
+  readonly text: string;
+}
+
 /** A paragraph, a list's item, a table's row or a listing. */
 export interface Passage {
   readonly kind: 'prose' | 'row' | 'code';
   readonly text: string;
+  /** The text of each cell of a row. */
+  readonly cells: readonly string[];
   /** The code in a row's first cell: the setting, field or command that the row defines. */
   readonly names: readonly string[];
-  /** The addresses of the sections that it links to. */
-  readonly links: readonly string[];
+  readonly links: readonly Link[];
 }
 
 /** The text from one heading to the next. */
 export interface Section {
-  /** The page and the heading's anchor, such as `cli#deploys`. A page's first section has no anchor. */
+  /** The page and the heading's anchor, such as `guides/flows#limits`. A first section has no anchor. */
   readonly address: string;
   readonly page: string;
   readonly pageTitle: string;
@@ -22,16 +29,24 @@ export interface Section {
   readonly passages: Passage[];
 }
 
+function linksOf(tokens: readonly Token[], file: string): Link[] {
+  return tokens.flatMap((token, at) => {
+    const target = token.type === 'link_open' ? targetOf(token, file) : undefined;
+    if (target === undefined) return [];
+    const end = tokens.findIndex(({ type }, index) => index > at && type === 'link_close');
+    const text = plainText({ children: tokens.slice(at, end) });
+    return { address: pageOfFile(target.file) + target.hash, text };
+  });
+}
+
 function passageOf(kind: Passage['kind'], cells: readonly Token[], file: string): Passage {
-  const targets = cells.flatMap(({ children }) =>
-    (children ?? []).flatMap((child) => targetOf(child, file) ?? []),
-  );
   const defined = kind === 'row' ? (cells[0]?.children ?? []) : [];
   return {
     kind,
     text: cells.map(plainText).filter(Boolean).join(' · '),
     names: defined.filter(({ type }) => type === 'code_inline').map(({ content }) => content),
-    links: targets.map((target) => pageOfFile(target.file) + target.hash),
+    cells: cells.map(plainText),
+    links: cells.flatMap(({ children }) => linksOf(children ?? [], file)),
   };
 }
 
@@ -55,7 +70,7 @@ export function sectionsOf(file: string, text: string): Section[] {
       cells = [];
     } else if (token.type === 'fence') {
       const code = token.content.replaceAll(/\s+/gu, ' ').trim();
-      passages?.push({ kind: 'code', text: code, names: [], links: [] });
+      passages?.push({ kind: 'code', text: code, cells: [], names: [], links: [] });
     }
   }
   return sections;

@@ -1,0 +1,48 @@
+/** Sorts the manual's pages into its folders, in the order of the table that the contents begin with. Pure. */
+import {
+  CONTENTS_PAGE,
+  fileOfPage,
+  folderOf,
+  pageOfFile,
+  parsePage,
+  plainText,
+} from './parse-page.ts';
+import { sectionsOf } from './sections.ts';
+
+export interface ListedPage {
+  readonly page: string;
+  readonly title: string;
+}
+
+export interface Folder {
+  /** As in an address, such as `guides`. */
+  readonly name: string;
+  readonly title: string;
+  /** The sentence that says whom the folder is for. */
+  readonly reader: string;
+  readonly pages: readonly ListedPage[];
+}
+
+/** The pages whose names match, by their first headings. */
+export const pagesMatching = (texts: ReadonlyMap<string, string>, pattern: RegExp): ListedPage[] =>
+  [...texts]
+    .filter(([file]) => pattern.test(pageOfFile(file)))
+    .map(([file, text]) => ({
+      page: pageOfFile(file),
+      title: plainText(parsePage(/^# .*/mu.exec(text)?.[0] ?? file)[1]),
+    }));
+
+/** A page that the table does not name yet is the last of its folder. */
+export function foldersOf(texts: ReadonlyMap<string, string>): Folder[] {
+  const file = fileOfPage(CONTENTS_PAGE);
+  const [head] = sectionsOf(file, texts.get(file) ?? '');
+  const rows = (head?.passages ?? []).filter(({ kind }) => kind === 'row');
+  return rows.map(({ cells: [title = '', reader = ''], links }) => {
+    const name = folderOf(links[0]?.address ?? '');
+    const listed = links.map(({ address, text }) => ({ page: address, title: text }));
+    const others = pagesMatching(texts, new RegExp(`^${name}/[^/]+$`, 'u')).filter(
+      (other) => !listed.some(({ page }) => page === other.page),
+    );
+    return { name, title, reader, pages: [...listed, ...others] };
+  });
+}
