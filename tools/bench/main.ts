@@ -69,6 +69,9 @@ async function bench([name = 'waiting', ...args]: readonly string[]): Promise<vo
     `  ${'all'.padEnd(12)} those that docs/results/performance.md quotes; --docs writes that page`,
   );
   console.log(`  ${''.padEnd(12)} --evaluate adds the evaluations to the same run`);
+  console.log(
+    `  ${''.padEnd(12)} --resume measures only what the last run lacks; --quick measures less`,
+  );
   if (name !== 'help' && name !== '--help') process.exitCode = 2;
 }
 

@@ -9,7 +9,7 @@ import { pipeline, Transform } from 'node:stream';
 import { parentPort, workerData } from 'node:worker_threads';
 import { freePort } from '../../../packages/node/src/free-port.ts';
 
-if (parentPort === null) throw new Error('redis-arrays.ts starts this as a thread.');
+if (parentPort === null) throw new Error('redis-relay.ts starts this as a thread.');
 const { path, delayMs }: { readonly path: string; readonly delayMs: number } = workerData;
 
 const neverNotified = new Int32Array(new SharedArrayBuffer(4));

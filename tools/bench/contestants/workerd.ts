@@ -2,13 +2,14 @@
  * The fair peer: `workerd`, the runtime of Cloudflare, which isolates functions too.
  *
  * - Each function of f(g(x)) is a Worker of its own, which the route calls by RPC.
- * - The ten keys are in the storage of one Durable Object.
+ * - The ten keys, and the links that name each other, are in the storage of one Durable Object.
  * - For the two puts, each function is a Durable Object, and writes its result to the row of the given key
  *   in its SQLite. With an object for each key, no two calls would share a sync.
  */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { followLinks } from './functions/stateful.ts';
 import { supervise } from './supervise.ts';
 
 const workerOf = (expression: string): string => `
@@ -53,6 +54,8 @@ export class Square extends Step {
   }
 }
 
+${String(followLinks)}
+
 export class Keys extends DurableObject {
   store(key, value) {
     this.ctx.storage.kv.put(key, value);
@@ -60,13 +63,17 @@ export class Keys extends DurableObject {
   readTen(keys) {
     return keys.filter((key) => this.ctx.storage.kv.get(key) !== undefined).length;
   }
+  followLinks(first, reads) {
+    return followLinks(first, reads, this.ctx.storage.kv);
+  }
 }
 
 const objectOf = (namespace) => namespace.get(namespace.idFromName('only'));
 
-async function invoke(name, { increment, square, keys }, env) {
+async function invoke(name, { increment, square, keys, first, reads }, env) {
   if (name === 'composition') return env.squareWorker.run(await env.incrementWorker.run(increment.x));
   if (name === 'readTen') return objectOf(env.keys).readTen(keys);
+  if (name === 'followLinks') return objectOf(env.keys).followLinks(first, reads);
   if (name !== 'kept-composition') throw new Error('There is no route for ' + name);
   const next = await objectOf(env.increment).run(increment.x, increment.key);
   return objectOf(env.square).run(next, square.key);

@@ -7,7 +7,7 @@ import type { Evaluation, Result } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable, type Entry } from '../report/comparison.ts';
-import { figure, whereas } from '../report/wording.ts';
+import { figure, REDIS_CAVEAT, REDIS_LACKS, whereas } from '../report/wording.ts';
 import { exampleSource } from '../contestants/functions/examples.ts';
 import { gather } from '../contestants/functions/stateful.ts';
 import type { Contestant } from '../harness/measure.ts';
@@ -20,6 +20,8 @@ const REDIS = 'Fastify with Redis (fsync)';
 const TOLERANCE = 0.05;
 const SEEDS = 8;
 const ROUNDS_MAX = 40;
+/** Each is ten calls of functions, and up to a hundred messages. */
+const WARM_UP_RUNS = 100;
 
 const members = Array.from({ length: 10 }, (_, n) => ({ id: `member${n}`, value: 10 * (n + 1) }));
 const MEAN = members.reduce((sum, { value }) => sum + value, 0) / members.length;
@@ -95,7 +97,9 @@ function conclusionOf(bars: readonly Bar[]): Pick<Result, 'finding' | 'tables'> 
   });
   const [pushSum, keys] = [entryOf(GOSSIP), entryOf(KEYS)];
   const redis = [entryOf(REDIS)].filter(({ value }) => !Number.isNaN(value));
-  const overRedis = redis.map(({ value }) => `gathering over Redis takes ${figure(value)} ms`);
+  const overRedis = redis.map(
+    ({ value }) => `gathering over Redis, with ${REDIS_LACKS}, takes ${figure(value)} ms`,
+  );
   const cases = [
     { ...pushSum, beside: [keys] },
     { ...keys, beside: redis },
@@ -118,17 +122,17 @@ async function run(context: Context): Promise<Result> {
       nodes: members.map(({ id }) => ({ id, function: name })),
     });
   const redis = await context.contestant(REDIS, 'redis-functions');
-  context.progress('Push-sum and gathering take turns');
   const plans = await findPlans(api);
+  const contestants = [
+    ...gossiping(api, plans),
+    gathering(KEYS, api),
+    ...(redis ? [gathering(REDIS, context.clientOf(redis))] : []),
+  ];
+  await context.warmUp(contestants, { of: 'runs', calls: WARM_UP_RUNS, clients: 1 });
+  context.progress('Push-sum and gathering take turns');
   const bars = await context.latencies(
-    [
-      ...gossiping(api, plans),
-      gathering(KEYS, api),
-      ...(redis ? [gathering(REDIS, context.clientOf(redis))] : []),
-    ],
-    context.quick
-      ? { rounds: 3, turnMs: 500, warmUpMs: 1_000 }
-      : { rounds: 6, turnMs: 1_000, warmUpMs: 2_500 },
+    contestants,
+    context.quick ? { rounds: 2, turnMs: 500 } : { rounds: 4, turnMs: 1_000 },
   );
   const rounds = plans.map((plan) => plan.rounds);
   return {
@@ -138,6 +142,7 @@ async function run(context: Context): Promise<Result> {
       `${Math.min(...rounds)} to ${Math.max(...rounds)} rounds with ${SEEDS} seeds. To gather, each writes ` +
       'its value, and polls for the others every millisecond. One client.',
     ...conclusionOf(bars),
+    caveat: REDIS_CAVEAT,
     plots: [{ kind: 'bars', title: 'Until all ten know the mean', unit: 'ms', bars }],
     differences: [
       'Gathering is exact. Push-sum is approximate, and is told beforehand how many rounds its seed needs.',

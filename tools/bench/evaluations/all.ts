@@ -6,12 +6,14 @@ import { elasticity } from './elasticity.ts';
 import { locality } from './locality.ts';
 import { overload } from './overload.ts';
 import { prediction } from './prediction.ts';
+import { dependentReads } from './reads.ts';
 import { retwis } from './retwis.ts';
 import { throughput } from './throughput.ts';
 import { workflows } from './workflows.ts';
 
-/** The papers' evaluations in their order, and then our own. */
+/** What a cache beside the code gains, then the papers' evaluations in their order, and then the rest of ours. */
 export const evaluations: readonly Evaluation[] = [
+  dependentReads,
   composition,
   locality,
   aggregation,

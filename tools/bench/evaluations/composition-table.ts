@@ -9,11 +9,16 @@ import { Context } from '../harness/context.ts';
 import type { BarsPlot } from '../harness/plot.ts';
 import { measureCompositions } from './composition.ts';
 import { reportLatency } from '../harness/one-client.ts';
+import { table } from '../report/markdown.ts';
+import { firstCallsTables } from '../report/warm-ups.ts';
 
 async function measure(): Promise<BarsPlot> {
   const context = new Context(false, console.log);
   try {
-    return await measureCompositions(context);
+    const plot = await measureCompositions(context);
+    for (const { head, rows } of firstCallsTables(context.warmUps))
+      console.log(`${table(head, rows)}\n`);
+    return plot;
   } finally {
     await context.end();
   }

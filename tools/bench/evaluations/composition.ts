@@ -1,12 +1,12 @@
 /** Function composition: how long one client waits for square(increment(x)). */
-import { Client } from 'undici';
+import { Pool } from 'undici';
 import type { BenchRequest } from '../harness/closed-loop.ts';
 import type { Context } from '../harness/context.ts';
 import type { Evaluation, Table } from '../harness/evaluation.ts';
 import { isStormglass, type Bar, type BarsPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable } from '../report/comparison.ts';
-import { figure, whereas } from '../report/wording.ts';
+import { figure, REDIS_CAVEAT, verdictOf, whereas } from '../report/wording.ts';
 import type { Contestant } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
 import { freePort } from '../../../packages/node/src/free-port.ts';
@@ -17,6 +17,7 @@ import {
   requests,
   STORED_KEYS,
 } from '../harness/workloads.ts';
+import { WARM_UP_CALLS } from '../harness/warm-up.ts';
 
 const IN_MEMORY = 'Nothing synced to disk';
 const ON_DISK = 'Results on disk before the answer';
@@ -26,11 +27,15 @@ const OWN_DURABLE = 'Stormglass, two puts';
 const BARE = 'Fastify alone';
 const WORKERD = 'workerd';
 const OBJECTS = 'Durable Objects';
+const DASK = 'Dask';
+
+/** The warm-up of the two in Python, which compiles nothing while it runs. */
+const PYTHON_CALLS = 200;
 
 export async function measureCompositions(context: Context): Promise<BarsPlot> {
   const entrants: (Contestant & { readonly group: string })[] = [];
   const enter = (group: string, name: string, url: string, request: BenchRequest): void => {
-    const client = new Client(url);
+    const client = new Pool(url);
     context.defer(() => client.destroy());
     entrants.push({ group, ...checkedPost(client, { name, request }) });
   };
@@ -53,12 +58,12 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
     addPythonComposition(context.clientOf(own)),
   );
   await start(IN_MEMORY, BARE, 'bare');
-  enter(IN_MEMORY, 'Stormglass, one function', url, requests.square());
   enter(IN_MEMORY, OWN, url, requests.composition());
+  enter(IN_MEMORY, 'Stormglass, one function', url, requests.square());
   if (inPython) enter(IN_MEMORY, OWN_PYTHON, url, inPython);
   await start(IN_MEMORY, WORKERD, 'workerd');
   await start(IN_MEMORY, 'Fastify with Redis', 'redis', stored, { REDIS_FSYNC: 'false' });
-  await start(IN_MEMORY, 'Dask', 'dask');
+  await start(IN_MEMORY, DASK, 'dask');
   enter(ON_DISK, OWN_DURABLE, url, stored);
   await start(ON_DISK, 'Fastify with Redis (fsync)', 'redis', stored);
   await start(ON_DISK, OBJECTS, 'workerd', stored);
@@ -71,12 +76,20 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
     });
   }
 
+  const isPython = ({ name }: Contestant): boolean => name === OWN_PYTHON || name === DASK;
+  const small = entrants.filter((one) => one.group === IN_MEMORY && !isPython(one));
+  const durable = entrants.filter(({ group }) => group === ON_DISK);
+  await context.warmUp(small, { of: 'calls in memory', calls: WARM_UP_CALLS.small, clients: 1 });
+  await context.warmUp(durable, { of: 'durable calls', calls: WARM_UP_CALLS.heavy, clients: 1 });
+  await context.warmUp(entrants.filter(isPython), {
+    of: 'calls in Python',
+    calls: PYTHON_CALLS,
+    clients: 1,
+  });
   context.progress(`Timing ${entrants.length} contestants in turns`);
   const bars = await context.latencies(
     entrants,
-    context.quick
-      ? { rounds: 2, turnMs: 400, warmUpMs: 1_000 }
-      : { rounds: 4, turnMs: 800, warmUpMs: 4_000 },
+    context.quick ? { rounds: 2, turnMs: 300 } : { rounds: 4, turnMs: 500 },
   );
   return {
     kind: 'bars',
@@ -90,21 +103,40 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
   };
 }
 
-export function compositionFinding(bars: readonly Bar[]): string {
-  const medianOf = (name: string): number | undefined =>
-    bars.find((bar) => bar.name === name)?.median;
-  const takes = (name: string, verb: string, ...rivals: readonly string[]): string => {
-    const own = medianOf(name);
-    if (own === undefined) throw new Error(`${name} was not measured`);
-    const others = rivals.flatMap((rival) => {
-      const ms = medianOf(rival);
-      return ms === undefined ? [] : [`${rival} ${verb} ${figure(ms)} ms`];
-    });
-    return `${figure(own)} ms${whereas(others)}`;
+const medianOf = (bars: readonly Bar[], name: string): number | undefined =>
+  bars.find((bar) => bar.name === name)?.median;
+
+/** "1 ms, where workerd takes 0.5 ms" */
+function takes(
+  bars: readonly Bar[],
+  name: string,
+  verb: string,
+  ...rivals: readonly string[]
+): string {
+  const own = medianOf(bars, name);
+  if (own === undefined) throw new Error(`${name} was not measured`);
+  const others = rivals.flatMap((rival) => {
+    const ms = medianOf(bars, rival);
+    return ms === undefined ? [] : [`${rival} ${verb} ${figure(ms)} ms`];
+  });
+  return `${figure(own)} ms${whereas(others)}`;
+}
+
+export const compositionFinding = (bars: readonly Bar[]): string =>
+  `A call of two chained functions takes ${takes(bars, OWN, 'takes', WORKERD, BARE)}. ` +
+  `With both results on disk it takes ${takes(bars, OWN_DURABLE, 'take', OBJECTS)}.`;
+
+/** Opens with a verdict only if both cases have the same one beside their peers. */
+export function compositionHeadline(bars: readonly Bar[]): string {
+  const verdictBeside = (name: string, peer: string): string | undefined => {
+    const [own, other] = [medianOf(bars, name), medianOf(bars, peer)];
+    return own === undefined || other === undefined ? undefined : verdictOf(own, other);
   };
+  const verdict = verdictBeside(OWN, WORKERD);
+  const isShared = verdict !== undefined && verdict === verdictBeside(OWN_DURABLE, OBJECTS);
   return (
-    `A call of two chained functions takes ${takes(OWN, 'takes', WORKERD, BARE)}. ` +
-    `With both results on disk it takes ${takes(OWN_DURABLE, 'take', OBJECTS)}.`
+    `${isShared ? `Small calls are ${verdict}: two` : 'Two'} chained functions take ${takes(bars, OWN, 'takes', WORKERD, BARE)}, ` +
+    `and with two durable puts ${takes(bars, OWN_DURABLE, 'take', OBJECTS)}.`
   );
 }
 
@@ -117,7 +149,7 @@ export function compositionTable(bars: readonly Bar[]): Table {
       value: own.median,
       beside: bars
         .filter(({ name, group }) => group === own.group && !isStormglass(name))
-        .filter(({ name }) => own.name !== OWN_PYTHON || name === 'Dask')
+        .filter(({ name }) => own.name !== OWN_PYTHON || name === DASK)
         .toSorted((a, b) => a.median - b.median)
         .map(({ name, median }) => ({ name, value: median })),
     }));
@@ -146,15 +178,15 @@ export const composition: Evaluation = {
   },
   run: async (context) => {
     const plot = await measureCompositions(context);
-    const finding = compositionFinding(plot.bars);
     return {
       workload: 'One client calls square(increment(x)) over HTTP, and waits for each answer.',
-      finding,
-      headline: finding,
+      finding: compositionFinding(plot.bars),
+      headline: compositionHeadline(plot.bars),
       tables: [compositionTable(plot.bars)],
+      caveat: REDIS_CAVEAT,
       plots: [plot],
       differences: [
-        `Stormglass runs each function in an isolate of a worker process, and traces every call. Its two puts are one commit, at keys drawn at random from ${figure(STORED_KEYS)}.`,
+        `Stormglass runs each function in an isolate of a worker process, and traces every call. Its two puts are one commit, at keys drawn at random from ${figure(STORED_KEYS)}. Its cases share one server, so only the first meets a new one.`,
         "Cloudburst's functions are Python. Stormglass runs each Python function in a process and a jail of its own. Its other rows are JavaScript.",
         'Fastify runs both functions inside its route, without isolation. With Redis it stores both results at such keys, in one MSET, also without fsync, where Stormglass stores nothing.',
         'workerd isolates too: each function is a Worker of its own, which the route calls by RPC. It has one process, and traces nothing.',

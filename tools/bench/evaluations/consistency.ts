@@ -1,7 +1,7 @@
 /**
  * Each level's latency on a real server, and its anomalies, under the workload of `npm run anomalies`.
  */
-import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { type ConsistencyLevel, consistencyLevels, must } from '@stormglass/core';
 import { evaluateLevel } from './simulated/anomalies/evaluate-level.ts';
 import {
   type PlannedExecution,
@@ -12,11 +12,14 @@ import type { ApiClient } from '../harness/api-client.ts';
 import { barOf, type Context } from '../harness/context.ts';
 import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
+import { FIRST_CALLS } from '../harness/warm-up.ts';
 import { sources } from './sources.ts';
 import { figure, ratio } from '../report/wording.ts';
 
 /** The executions of one level in one turn. */
 const TURN = 200;
+/** For each level. All levels warm up the same server, and an execution has several calls. */
+const WARM_UP_RUNS = FIRST_CALLS;
 
 /** Passes on all values read so far, so that the answer shows each read. */
 const STEP = `async (first = null, second = null, key = null, value = null, cloud) => {
@@ -44,14 +47,15 @@ class LevelClients {
     const queue = executions.values();
     const durations: number[] = [];
     const client = async (): Promise<void> => {
-      for (const execution of queue) durations.push(await this.#execute(execution));
+      for (const execution of queue) durations.push(await this.execute(execution));
     };
     await Promise.all(Array.from({ length: PUBLISHED_WORKLOAD.clients }, client));
     if (this.#valuesRead === 0) throw new Error('No read has seen a write.');
     return durations;
   }
 
-  async #execute({ dag, references, writes, value }: PlannedExecution): Promise<number> {
+  /** Returns the execution's duration in ms. */
+  async execute({ dag, references, writes, value }: PlannedExecution): Promise<number> {
     const consistency = this.#level;
     const args = [...references].map(([node, keys]) => {
       const reads = [...keys].map(
@@ -89,25 +93,26 @@ class LevelClients {
 }
 
 async function measureLatencies(context: Context, measured: number): Promise<Bar[]> {
-  const warmUp = measured / 2;
   const { scenario, executions } = publishedWorkload(
-    { ...PUBLISHED_WORKLOAD, executions: measured + warmUp },
+    { ...PUBLISHED_WORKLOAD, executions: measured + WARM_UP_RUNS },
     'lww',
   );
   const api = context.clientOf(await context.stormglass());
   await api.register({ step: STEP });
   for (const { name, nodes, edges } of scenario.dags)
     await api.putDag(name, { nodes: [...nodes], edges: [...edges] });
+  const levels = consistencyLevels.map((level) => new LevelClients(level, api));
+  await context.warmUp(
+    levels.map((clients) => {
+      const unmeasured = executions.slice(measured);
+      const call = () => clients.execute(must(unmeasured.shift(), 'a planned execution'));
+      return { name: clients.name, call };
+    }),
+    { of: 'runs', calls: WARM_UP_RUNS, clients: PUBLISHED_WORKLOAD.clients },
+  );
   context.progress(`The levels take turns, ${figure(measured)} runs each`);
-  const turns = await context.inTurns(
-    consistencyLevels.map((level) => new LevelClients(level, api)),
-    measured / TURN,
-    (clients, round) =>
-      clients.run(
-        round === 0
-          ? executions.slice(measured)
-          : executions.slice((round - 1) * TURN, round * TURN),
-      ),
+  const turns = await context.inTurns(levels, measured / TURN, (clients, round) =>
+    clients.run(executions.slice((round - 1) * TURN, round * TURN)),
   );
   await context.end();
   return [...turns].map(([{ name }, durations]) => barOf(name, durations.flat()));
@@ -132,7 +137,7 @@ const tableOf = (bars: readonly Bar[]): Table => ({
 
 async function run(context: Context): Promise<Result> {
   const { keys, zipf, dags, clients, workers, refreshMs } = PUBLISHED_WORKLOAD;
-  const [timed, executions] = context.quick ? [800, 800] : [2_000, PUBLISHED_WORKLOAD.executions];
+  const [timed, executions] = context.quick ? [400, 800] : [1_400, PUBLISHED_WORKLOAD.executions];
   const bars = await measureLatencies(context, timed);
   context.progress('Counting the anomalies of lww in the simulator');
   const simulated = await evaluateLevel({ ...PUBLISHED_WORKLOAD, executions }, 'lww');
@@ -159,7 +164,7 @@ async function run(context: Context): Promise<Result> {
       },
     ],
     differences: [
-      'All levels run the same requests on one server, each on keys of its own, which are absent at first. Every write is synced to disk, and every run is traced.',
+      'All levels run the same requests on one server, each on keys of its own, which are absent at first. So only the first level meets a new server. Every write is synced to disk, and every run is traced.',
       "A version that a cache lacks is on the same computer here, and across a network in Cloudburst's cluster. That flatters the stronger levels.",
       `The anomalies are the strict counts of npm run anomalies: ${workers} simulated workers, whose caches get updates every ${refreshMs} ms. A real server pushes them at once.`,
     ],

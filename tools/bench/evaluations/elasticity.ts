@@ -104,7 +104,7 @@ function plotsOf({ capacity, seconds }: LoadStep): LinesPlot[] {
 async function measureMachines(context: Context): Promise<Result> {
   const times = context.quick
     ? { beforeSeconds: 5, busySeconds: 50, afterSeconds: 0 }
-    : { beforeSeconds: 10, busySeconds: 70, afterSeconds: 15 };
+    : { beforeSeconds: 5, busySeconds: 55, afterSeconds: 5 };
   const cluster = await startLocalCluster(MACHINES_MAX, { WORKERS: '1', WORKERS_MAX: '1' });
   context.defer(() => cluster.dispose());
   context.progress(`The capacity of one machine, then twice that load for ${times.busySeconds} s`);

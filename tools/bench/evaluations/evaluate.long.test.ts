@@ -8,8 +8,9 @@ import { afterRefusal } from '../harness/until-taken.ts';
 import { updateManual, updateReadme, updateSections } from '../report/manual.ts';
 import { parseOptions } from './options.ts';
 import { pageOf } from '../report/page.ts';
-import type { Report } from '../report/report.ts';
-import { runEvaluations } from './run-evaluations.ts';
+import { missingIn, newReport, readReport, type Report } from '../report/report.ts';
+import { runParts } from '../report/run-parts.ts';
+import { runEvaluation } from './run-evaluation.ts';
 
 const result: Result = {
   workload: 'A workload.',
@@ -45,6 +46,7 @@ const evaluationOf = (name: string, run: Evaluation['run']): Evaluation => ({
 const good = evaluationOf('good', async (context) => {
   await context.attempt('Dask', () => Promise.reject(new Error('no Python')));
   await afterRefusal(0);
+  await context.warmUp([{ name: 'warmed', call: async () => 0 }], { calls: 40_000, clients: 1 });
   return result;
 });
 const bad = evaluationOf('bad', async (context) => {
@@ -52,17 +54,14 @@ const bad = evaluationOf('bad', async (context) => {
   return result;
 });
 
-async function reportOf(
-  evaluations: readonly Evaluation[],
-  { signal } = new AbortController(),
-): Promise<Report> {
-  const reports = await Array.fromAsync(
-    runEvaluations(evaluations, { quick: true, load: 0, signal, print: () => undefined }),
-  );
-  return JSON.parse(JSON.stringify(reports.at(-1)));
+async function reportOf(evaluations: readonly Evaluation[]): Promise<Report> {
+  const how = { quick: true, signal: new AbortController().signal, print: () => undefined };
+  const sections = [];
+  for (const evaluation of evaluations) sections.push(await runEvaluation(evaluation, how));
+  return JSON.parse(JSON.stringify({ ...newReport(true, 0), sections }));
 }
 
-test('contestants alternate, the warm-up is dropped, and one that fails loses all its turns', async () => {
+test('contestants alternate, and one that fails loses all its turns', async () => {
   const context = new Context(true, () => undefined);
   const order: string[] = [];
   const turns = await context.inTurns(
@@ -74,12 +73,12 @@ test('contestants alternate, the warm-up is dropped, and one that fails loses al
       return round;
     },
   );
-  expect(order.join('')).toBe('abababa');
+  expect(order.join('')).toBe('ababa');
   expect([...turns]).toEqual([[{ name: 'a' }, [1, 2, 3]]]);
   expect(context.leftOut).toEqual([{ name: 'b', reason: 'wrong answer' }]);
 });
 
-test('an interruption cleans up in reverse, and keeps the finished evaluations', async () => {
+test('an interruption cleans up in reverse', async () => {
   const interruption = new AbortController();
   const ended: string[] = [];
   const endless = evaluationOf('endless', (context) => {
@@ -89,9 +88,29 @@ test('an interruption cleans up in reverse, and keeps the finished evaluations',
     interruption.abort();
     return Promise.withResolvers<Result>().promise;
   });
-  const { sections } = await reportOf([good, endless, bad], interruption);
-  expect(sections.map(({ name }) => name)).toEqual(['good']);
+  const how = { quick: true, signal: interruption.signal, print: () => undefined };
+  expect(await runEvaluation(endless, how)).toBeUndefined();
   expect(ended).toEqual(['client', 'server']);
+});
+
+test('a run goes on after a part that crashes, has the others on disk, and lacks only that one', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'stormglass-run-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const [main, file] = [join(folder, 'main.mjs'), join(folder, 'run.json')];
+  await writeFile(
+    main,
+    `const [name] = process.argv.slice(2);
+    if (name === 'b') process.exit(3);
+    process.send({ section: { name, status: 'measured' }, versions: {} }, () => process.exit());`,
+  );
+  const names = ['a', 'b', 'c'];
+  await runParts(
+    { main, file, names, chosen: names, earlier: undefined, quick: false, sectionOf: (one) => one },
+    new AbortController().signal,
+  );
+  const saved = await readReport(file);
+  expect(saved.sections[1]).toMatchObject({ name: 'b', reason: 'It ended with exit code 3.' });
+  expect(missingIn(saved, [...names, 'd'])).toEqual(['b', 'd']);
 });
 
 test('the page draws each kind of plot, names what failed or is missing, and loads nothing', async () => {
@@ -120,6 +139,7 @@ test("the manual takes a whole run's results in place of the old ones, and refus
     /^Before.*A quick run.*It costs \$& more.*good-3\.svg.*Dask is left out.*After$/su,
   );
   expect(page).toMatch(/## good\n\n\*\*Result\.\*\* It costs.*\| 0\.31 \|.*one refusal with 503/su);
+  expect(page).toMatch(/The first 1,000 calls \| Mean ms.*\| warmed \|.*take turns: 2,000 calls/su);
   expect(page).not.toContain('Outdated');
   expect(await readdir(join(folder, 'images/evaluation'))).toHaveLength(3);
 });
@@ -136,23 +156,29 @@ test('a part of a run replaces only its sections, plots and headlines', async ()
       ...result,
       finding: text,
       headline: text,
+      isInReadme: name === 'b',
       plots: result.plots.slice(0, plots),
     }));
-  const all = [saying('a', 'Old a', 2), saying('b', 'Old b', 0), saying('c', 'Old c', 0)];
+  const all = [saying('a', 'Old a', 2), saying('b', 'Old b', 1), saying('c', 'Old c', 0)];
   const whole = await reportOf(all);
   await updateManual(file, whole, all);
   await updateReadme(readme, whole);
 
-  const part = await reportOf([saying('a', 'New $& a', 0), bad, saying('c', 'New c', 0)]);
+  const part = await reportOf([
+    saying('a', 'New $& a', 0),
+    bad,
+    saying('c', 'New c', 0),
+    saying('d', 'New d', 0),
+  ]);
   await updateSections(file, part);
   await updateReadme(readme, part);
   const page = await readFile(file, 'utf8');
   expect(page.match(/^## \w+|(?:Old|New).*|Measured again|end of results/gmu)?.join()).toBe(
-    '## a,New $& a,Measured again,## b,Old b,## c,New c,Measured again,end of results,## Method',
+    '## a,New $& a,Measured again,## b,Old b,## c,New c,Measured again,## d,New d,Measured again,end of results,## Method',
   );
-  expect(await readdir(join(folder, 'images/evaluation'))).toEqual([]);
+  expect(await readdir(join(folder, 'images/evaluation'))).toEqual(['b-1.svg']);
   expect(await readFile(readme, 'utf8')).toMatch(
-    /- \*\*a\.\*\* New \$& a .*\n- \*\*b\.\*\* Old b .*\n- \*\*c\.\*\* New c /u,
+    /- New \$& a .*\n- Old b .*\n- New c .*\n- New d .*\n\n<img src="docs\/images\/evaluation\/b-1\.svg"/u,
   );
 });
 
@@ -166,6 +192,7 @@ test('the command line is read as people type it', () => {
     out: '/here/evaluation',
   });
   expect(optionsOf('Bad, --out a.html')).toMatchObject({ chosen: [bad], out: '/here/a' });
+  expect(optionsOf('--resume')).toMatchObject({ chosen: [good, bad], resume: true });
   expect(optionsOf('--from /runs/a.json').out).toBe('/runs/a');
   expect(optionsOf('all', { npm_config_quick: 'true' }).quick).toBe(true);
   expect(() => optionsOf('god')).toThrow('no evaluation "god"');

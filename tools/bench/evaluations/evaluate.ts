@@ -1,30 +1,45 @@
 /** `npm run evaluate`: runs the evaluations, and writes their page and their JSON. */
+import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { must } from '@stormglass/core';
 import { evaluations } from './all.ts';
 import { reasonOf } from '../harness/context.ts';
-import { busyCores } from '../harness/process-usage.ts';
 import { updateManual, updateReadme, updateSections } from '../report/manual.ts';
 import { parseOptions, usageOf, type Options } from './options.ts';
 import { pageOf } from '../report/page.ts';
-import { amend, readReport, saveReport, type Report } from '../report/report.ts';
-import { runEvaluations } from './run-evaluations.ts';
+import { missingIn, readReport, type Report, type Section } from '../report/report.ts';
+import { runParts } from '../report/run-parts.ts';
 
 /** Saves the JSON after each evaluation. Returns `undefined` if none was finished. */
 async function measure(
-  { chosen, quick, out, from }: Options,
+  { chosen, quick, out, from, resume }: Options,
   signal: AbortSignal,
 ): Promise<Report | undefined> {
-  const earlier = from === undefined ? undefined : await readReport(from);
-  const names = evaluations.map(({ name }) => name);
-  const load = chosen.length === 0 ? 0 : await busyCores();
-  const how = { quick: earlier?.quick ?? quick, load, signal, print: console.log };
-  let last = earlier;
-  for await (const report of runEvaluations(chosen, how)) {
-    last = amend(earlier, report, names);
-    await saveReport(`${out}.json`, last);
-  }
-  return last;
+  const file = `${out}.json`;
+  const earlierFile = from ?? (resume && existsSync(file) ? file : undefined);
+  const earlier = earlierFile === undefined ? undefined : await readReport(earlierFile);
+  return runParts<Section>(
+    {
+      main: join(import.meta.dirname, 'evaluation-main.ts'),
+      names: evaluations.map(({ name }) => name),
+      chosen: missingIn(
+        resume ? earlier : undefined,
+        chosen.map(({ name }) => name),
+      ),
+      earlier,
+      quick: earlier?.quick ?? quick,
+      file,
+      sectionOf: (failure) => {
+        const { title } = must(
+          evaluations.find(({ name }) => name === failure.name),
+          'its evaluation',
+        );
+        return { ...failure, title, leftOut: [] };
+      },
+    },
+    signal,
+  );
 }
 
 function optionsOrExit(args: readonly string[]): Options {

@@ -7,22 +7,33 @@ import { barOf, type Context } from '../harness/context.ts';
 import type { Evaluation, Table } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import { ABSENT, figure, listOf, ratio, verdictOf } from '../report/wording.ts';
+import {
+  ABSENT,
+  figure,
+  listOf,
+  ratio,
+  REDIS_CAVEAT,
+  REDIS_LACKS,
+  verdictOf,
+} from '../report/wording.ts';
 import { timeBatch } from '../harness/measure.ts';
 import { readMetric } from '../harness/metrics.ts';
 import { environmentFor } from '../harness/programs.ts';
+import { WARM_UP_CALLS } from '../harness/warm-up.ts';
+import {
+  DELAYED_REDIS,
+  delayText,
+  LOCAL_REDIS,
+  NETWORK_DELAY_MS,
+  startDelayedRedis,
+} from './delayed-redis.ts';
 import { sumArrays } from '../contestants/functions/sum-arrays.ts';
 
 const ARRAYS = 10;
 const HOT = 'Stormglass, hot';
 const HOT_PYTHON = 'Stormglass, hot, Python';
 const COLD = 'Stormglass, cold';
-const REDIS = 'Fastify with Redis';
-const REMOTE = 'Fastify with a delayed Redis';
 const HELD = 'Fastify, arrays in its own memory';
-
-/** Added to each round trip to the delayed Redis. It stands for a network within one data centre. */
-const NETWORK_DELAY_MS = 0.5;
 
 const LIMITS = { memoryMb: 512, timeoutMs: 60_000 };
 const SUM_IN_PYTHON = `import numpy
@@ -32,10 +43,10 @@ def main(keys, cloud):
 
 /** `coldCalls` is per turn. The first size has the long warm-up that V8 needs to optimise the servers. */
 const sizes = [
-  { label: '80 KB', bytes: 80e3, coldCalls: 40, turnMs: 700, warmUpMs: 4_000 },
-  { label: '800 KB', bytes: 800e3, coldCalls: 25, turnMs: 700, warmUpMs: 700 },
-  { label: '8 MB', bytes: 8e6, coldCalls: 5, turnMs: 1_000, warmUpMs: 1_000 },
-  { label: '80 MB', bytes: 80e6, coldCalls: 1, turnMs: 1_500, warmUpMs: 1_500 },
+  { label: '80 KB', bytes: 80e3, warmUpCalls: WARM_UP_CALLS.heavy, coldCalls: 40, turnMs: 500 },
+  { label: '800 KB', bytes: 800e3, warmUpCalls: 100, coldCalls: 20, turnMs: 500 },
+  { label: '8 MB', bytes: 8e6, warmUpCalls: 10, coldCalls: 4, turnMs: 600 },
+  { label: '80 MB', bytes: 80e6, warmUpCalls: 2, coldCalls: 1, turnMs: 800 },
 ];
 
 interface Input {
@@ -79,26 +90,12 @@ async function timeCold(api: ApiClient, bytes: number, calls: number): Promise<n
 }
 
 async function startRival(context: Context): Promise<{ api: ApiClient; redis: Redis } | undefined> {
-  const server = await context.contestant(REDIS, 'redis-arrays', {
-    REDIS_FSYNC: 'false',
-    NETWORK_DELAY_MS: String(NETWORK_DELAY_MS),
-  });
+  const server = await startDelayedRedis(context, 'redis-arrays');
   if (server === undefined) return undefined;
   const api = context.clientOf(server);
   const redis = new Redis({ path: `${server.dataDir}/redis.sock`, retryStrategy: null });
   context.defer(() => redis.disconnect());
   return { api, redis };
-}
-
-/** The stated delay beside the measured one, which includes the relay's own work. */
-async function delayText(rival: ApiClient): Promise<string> {
-  const pingMs = async (isRemote: boolean): Promise<string> =>
-    figure(Number((await rival.invokeFunction('roundTrip', { isRemote })).result));
-  return (
-    `The delayed Redis is the same one behind a relay on loopback, which holds each request for ${NETWORK_DELAY_MS} ms, as a network might. ` +
-    `A PING took a median of ${await pingMs(true)} ms through the relay, and ${await pingMs(false)} ms without it. ` +
-    'The relay also copies every reply on the same cores, so large arrays lose more than that delay.'
-  );
 }
 
 const msOf = (bars: readonly Bar[], name: string, size: string | undefined): number =>
@@ -121,13 +118,21 @@ export function localityFinding(bars: readonly Bar[]): string {
     return clauses.length === 0 ? [] : [`${opening} ${clauses.join(', ')}.`];
   };
   const subject = 'a function that finds its data in the cache is';
-  const besideLocal = compare(`Beside reading from a local Redis, ${subject}`, HOT, REDIS);
+  const besideLocal = compare(
+    `Beside reading from a local Redis, with ${REDIS_LACKS}, ${subject}`,
+    HOT,
+    LOCAL_REDIS,
+  );
   if (besideLocal.length === 0)
     return compare(`Beside reading from storage, ${subject}`, HOT, COLD).join(' ');
   return [
     ...besideLocal,
-    ...compare(`Beside a Redis with ${NETWORK_DELAY_MS} ms of added delay, it is`, HOT, REMOTE),
-    ...compare('With a cold cache and beside the local Redis, it is', COLD, REDIS),
+    ...compare(
+      `Beside a Redis with ${NETWORK_DELAY_MS} ms of added delay, it is`,
+      HOT,
+      DELAYED_REDIS,
+    ),
+    ...compare('With a cold cache and beside the local Redis, it is', COLD, LOCAL_REDIS),
   ].join(' ');
 }
 
@@ -144,10 +149,10 @@ export function localityTables(bars: readonly Bar[]): Table[] {
     }),
   );
   const pairs = [
-    ['Hot ÷ local Redis', HOT, REDIS],
-    ['Hot ÷ delayed Redis', HOT, REMOTE],
-    ['Cold ÷ local Redis', COLD, REDIS],
-    ['Cold ÷ delayed Redis', COLD, REMOTE],
+    ['Hot ÷ local Redis', HOT, LOCAL_REDIS],
+    ['Hot ÷ delayed Redis', HOT, DELAYED_REDIS],
+    ['Cold ÷ local Redis', COLD, LOCAL_REDIS],
+    ['Cold ÷ delayed Redis', COLD, DELAYED_REDIS],
     ['Hot, Python ÷ JavaScript', HOT_PYTHON, HOT],
   ] as const;
   const ratios = pairs.map(([label, name, rival]) =>
@@ -183,47 +188,49 @@ export const locality: Evaluation = {
 
     const bars: Bar[] = [];
     let coldReads = 0;
-    for (const { label, bytes, coldCalls, turnMs, warmUpMs } of sizes) {
+    for (const { label, bytes, warmUpCalls, coldCalls, turnMs } of sizes) {
       context.progress(`Summing ${label}`);
       const input = newInput(bytes);
       await store(own, input);
-      await context.attempt(REDIS, async () => rival?.redis.mset(new Map(input.arrays)));
-      const hot = (name: string, api: ApiClient, route: string) => ({
-        name,
-        turn: async (round: number) => {
-          const call = (): Promise<void> => callSum(api, route, input);
+      await context.attempt(LOCAL_REDIS, async () => rival?.redis.mset(new Map(input.arrays)));
+      const hot = (name: string, api: ApiClient, route: string) => {
+        const call = (): Promise<void> => callSum(api, route, input);
+        const turn = async (): Promise<number[]> => {
           // However long a call takes, the first one of a turn is not measured.
           await call();
-          return timeBatch({ name, call }, share * (round === 0 ? warmUpMs : turnMs));
-        },
-      });
-      const cold = (round: number): Promise<number[]> => {
-        // The smaller sizes have warmed this path up for the largest, whose writes take seconds.
-        const calls =
-          round === 0 ? Math.floor((share * coldCalls) / 2) : Math.ceil(share * coldCalls);
+          return timeBatch({ name, call }, share * turnMs);
+        };
+        return { name, call, turn };
+      };
+      const cold = (): Promise<number[]> => {
+        const calls = Math.ceil(share * coldCalls);
         coldReads += calls * ARRAYS;
         return timeCold(own, bytes, calls);
       };
-      // The cold turn leaves work behind, so it comes before Stormglass's other turn, not a rival's.
-      const contestants = [
-        { name: COLD, turn: cold },
+      const hotOnes = [
         hot(HOT, own, 'sum'),
         ...(inPython ? [hot(HOT_PYTHON, own, 'sumInPython')] : []),
         ...(rival
           ? [
-              hot(REDIS, rival.api, 'sum'),
-              hot(REMOTE, rival.api, 'sumRemote'),
+              hot(LOCAL_REDIS, rival.api, 'sum'),
+              hot(DELAYED_REDIS, rival.api, 'sumRemote'),
               hot(HELD, rival.api, 'sumHeld'),
             ]
           : []),
       ];
-      const turns = await context.inTurns(contestants, rounds, ({ turn }, round) => turn(round));
+      await context.warmUp(hotOnes, {
+        of: `hot calls of ${label}`,
+        calls: warmUpCalls,
+        clients: 1,
+      });
+      // The cold turn leaves work behind, so it comes before Stormglass's other turn, not a rival's.
+      const contestants = [{ name: COLD, turn: cold }, ...hotOnes];
+      const turns = await context.inTurns(contestants, rounds, ({ turn }) => turn());
       for (const [{ name }, taken] of turns)
         bars.push({ ...barOf(name, taken.flat()), group: label });
     }
 
-    const delay = rival && (await context.attempt(REMOTE, () => delayText(rival.api)));
-    const finding = localityFinding(bars);
+    const delay = rival && (await context.attempt(DELAYED_REDIS, () => delayText(rival.api)));
     const reads = async (outcome: string): Promise<string> =>
       figure(await readMetric(server.url, `stormglass_cache_reads_total{outcome="${outcome}"}`));
     return {
@@ -231,15 +238,19 @@ export const locality: Evaluation = {
         'One client calls a function that adds every byte of ten random arrays; the sizes are their totals. ' +
         'Hot calls read the same keys again. Each cold call reads new keys, which were just written to storage and are in no cache. ' +
         `The run made ${figure(coldReads)} cold reads; the caches counted ${await reads('miss')} misses and ${await reads('hit')} hits.`,
-      finding,
-      headline: finding,
+      finding: localityFinding(bars),
       tables: localityTables(bars),
+      caveat: REDIS_CAVEAT,
       plots: [{ kind: 'bars', title: 'Sum of ten arrays, one client', unit: 'ms', bars }],
       differences: [
         'All but the Python row run the same summing code. Stormglass runs it in an isolate and traces every call; Fastify runs it inside its route.',
         "The Python function sums with numpy. It runs in a jail beside the worker, so each call copies the arrays from the worker's cache over a socket.",
         'Fastify fetches the arrays from Redis for every call, in one MGET. The local Redis is behind a Unix socket.',
-        ...(delay === undefined ? [] : [delay]),
+        ...(delay === undefined
+          ? []
+          : [
+              `${delay} The relay also copies every reply on the same cores, so large arrays lose more than that delay.`,
+            ]),
         'Fastify with the arrays in its own memory is the lower bound: HTTP and the sum alone.',
       ],
     };

@@ -11,13 +11,15 @@ export interface Options {
   /** The path of the page and the JSON, without an extension. */
   readonly out: string;
   readonly from: string | undefined;
+  /** Whether to measure only those of `chosen` for which the earlier run has no result. */
+  readonly resume: boolean;
   readonly docs: boolean;
 }
 
 export const usageOf = (evaluations: readonly Evaluation[]): string => `\
-npm run evaluate -- [NAME …] [--quick] [--out FILE] [--from FILE] [--docs]
+npm run evaluate -- [NAME …] [--quick] [--out FILE] [--from FILE] [--resume] [--docs]
 
-Runs the evaluations of Cloudburst and Anna, and two of our own, beside other systems, and writes
+Runs the evaluations of Cloudburst and Anna, and three of our own, beside other systems, and writes
 evaluation.html and evaluation.json. Missing contestants are installed into .cache/contestants.
 Without a name, all run:
 
@@ -26,6 +28,7 @@ ${evaluations.map(({ name, title }) => `  ${name.padEnd(13)} ${title}`).join('\n
   --quick       takes fewer measurements
   --out FILE    writes the page there, and the JSON beside it
   --from FILE   draws the JSON of an earlier run, and measures only the named evaluations again
+  --resume      keeps the results of the last run, and measures only those that failed or are missing
   --docs        also puts the results into docs/results/evaluation.md and the README;
                 with names, only theirs`;
 
@@ -37,6 +40,7 @@ function parse(args: readonly string[]) {
       options: {
         help: { type: 'boolean', short: 'h', default: false },
         quick: { type: 'boolean', default: false },
+        resume: { type: 'boolean', default: false },
         docs: { type: 'boolean', default: false },
         out: { type: 'string' },
         from: { type: 'string' },
@@ -66,10 +70,11 @@ export function parseOptions(
   return {
     help: values.help || words.includes('help'),
     chosen: evaluations.filter(({ name }) =>
-      isAll ? values.from === undefined : words.includes(name),
+      isAll ? values.from === undefined || values.resume : words.includes(name),
     ),
     // Without the `--` before it, npm takes the flag and passes it on as a variable.
     quick: values.quick || env['npm_config_quick'] === 'true',
+    resume: values.resume,
     docs: values.docs,
     out: typed(out.replace(/\.(?:html|json)$/u, '')),
     from: values.from === undefined ? undefined : typed(values.from),

@@ -14,6 +14,7 @@ import {
   type Send,
 } from '../harness/open-loop.ts';
 import type { Axis, LinesPlot } from '../harness/plot.ts';
+import { callBatch } from '../harness/warm-up.ts';
 import { ABSENT, figure, percent } from '../report/wording.ts';
 
 const OWN = 'Stormglass';
@@ -28,6 +29,8 @@ const IN_TIME_MS = 2_000;
 /** Only the end of a step counts, when the queues have had time to fill. */
 const JUDGED_MS = 2_500;
 const DRAIN_MS_MAX = 60_000;
+/** Each keeps a worker busy for tens of milliseconds, in one loop. */
+const WARM_UP_CALLS = 40;
 
 /** An overload settles within 4.5 s: Stormglass has run its first calls, and unbounded queues are late. */
 const plans = {
@@ -41,7 +44,6 @@ const plans = {
   whole: {
     peakSeconds: 2,
     loads: [
-      { times: 0.5, seconds: 3 },
       { times: 0.9, seconds: 3 },
       { times: 2, seconds: 7 },
       { times: 4, seconds: 7 },
@@ -203,6 +205,13 @@ async function run(context: Context): Promise<Result> {
 
   const own = await stormglass(OWN);
   const patient = await stormglass(PATIENT, { QUEUE_MS: '60000' });
+  const warmUp = (servers: readonly Server[]): Promise<unknown> =>
+    context.inTurns(servers, 1, (server) =>
+      connected(server, (send) =>
+        callBatch({ calls: WARM_UP_CALLS, clients: 4 * WORKERS }, () => send()),
+      ),
+    );
+  await warmUp([own]);
   context.progress('Measuring the capacity');
   const peaks = await context.inTurns([own], 3, (server) => peak(server, peakSeconds / 2));
   const capacity = Math.max(...(peaks.get(own) ?? []));
@@ -212,7 +221,7 @@ async function run(context: Context): Promise<Result> {
     ...(await fastify(BOUNDED, { QUEUE_LENGTH: String(queueLength) })),
     ...(await fastify(UNBOUNDED)),
   ];
-  await context.inTurns(others, 0, (server) => peak(server, peakSeconds / 2));
+  await warmUp(others);
 
   const isIn = ({ name }: { readonly name: string }): boolean => !context.isLeftOut(name);
   const taken: Step[] = [];
@@ -228,7 +237,7 @@ async function run(context: Context): Promise<Result> {
   const steps = taken.filter(isIn);
   return {
     workload:
-      `Calls of a function that computes for about ${Math.round((WORKERS * 1_000) / capacity)} ms arrive at a fixed rate, whatever the answers do. Each server has ${WORKERS} workers. ` +
+      `Calls of a function that computes for about ${Math.round((WORKERS * 1_000) / capacity)} ms arrive at a fixed rate, whatever the answers do. Each server has ${WORKERS} workers, and a warm-up of ${WARM_UP_CALLS} calls. ` +
       `Goodput counts the answers that take at most ${IN_TIME_MS / 1_000} s. Each load begins with empty queues, and its last ${JUDGED_MS / 1_000} s are measured.`,
     ...overloadConclusion(steps, capacity),
     plots: [

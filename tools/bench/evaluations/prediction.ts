@@ -12,6 +12,8 @@ import { figure, whereas } from '../report/wording.ts';
 import type { Contestant } from '../harness/measure.ts';
 import { ONE_PROCESS, openRealModel, openSyntheticModel } from './prediction-models.ts';
 
+const WARM_UP_PREDICTIONS = 12;
+
 function conclusionOf([own, ...alone]: readonly Bar[]): Pick<Result, 'finding' | 'tables'> {
   const ms = Number(own?.median);
   const beside = alone.map(({ name, median }) => ({ name, value: median }));
@@ -37,14 +39,16 @@ async function run(context: Context): Promise<Result> {
     };
     return { name, call };
   };
+  const contestants = [
+    predicting('Stormglass', own),
+    ...(alone ? [predicting(ONE_PROCESS, context.clientOf(alone))] : []),
+  ];
+  await context.warmUp(contestants, { of: 'predictions', calls: WARM_UP_PREDICTIONS, clients: 1 });
   context.progress('The DAG and one process take turns');
-  const bars = await context.latencies(
-    [
-      predicting('Stormglass', own),
-      ...(alone ? [predicting(ONE_PROCESS, context.clientOf(alone))] : []),
-    ],
-    { rounds: context.quick ? 5 : 12, turnMs: 600, warmUpMs: 3_000 },
-  );
+  const bars = await context.latencies(contestants, {
+    rounds: context.quick ? 5 : 10,
+    turnMs: 600,
+  });
   return {
     workload,
     ...conclusionOf(bars),

@@ -3,9 +3,17 @@
  */
 import { barOf, type Context } from '../harness/context.ts';
 import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
+import { WARM_UP_CALLS } from '../harness/warm-up.ts';
 import { sources } from './sources.ts';
 import { comparisonTable, type Entry } from '../report/comparison.ts';
-import { figure, listOf, whereas } from '../report/wording.ts';
+import {
+  figure,
+  listOf,
+  REDIS_CAVEAT,
+  REDIS_LACKS,
+  verdictOf,
+  whereas,
+} from '../report/wording.ts';
 import { emptyQuarter, Network, type Quarter } from '../measurements/retwis.ts';
 
 const REDIS = 'Fastify with Redis (fsync)';
@@ -42,13 +50,23 @@ async function startNetworks(context: Context): Promise<Entrant[]> {
   return [...entrants, { name: REDIS, network }];
 }
 
-function headlineOf([lww, causal, redis]: readonly Figures[]): string {
+/** "serves 500 requests a second with …, where Fastify with Redis serves 1,600" */
+function servesText([lww, causal, redis]: readonly Figures[]): string {
   if (lww === undefined || causal === undefined) throw new Error('A level was not measured');
-  const beside = redis ? [`Fastify with Redis serves ${figure(rateOf(redis))}`] : [];
+  const beside = redis
+    ? [`Fastify with Redis (${REDIS_LACKS}) serves ${figure(rateOf(redis))}`]
+    : [];
   return (
-    `A small Twitter clone serves ${figure(rateOf(lww))} requests a second with last-writer-wins and ` +
-    `${figure(rateOf(causal))} with causal consistency${whereas(beside)}.`
+    `serves ${figure(rateOf(lww))} requests a second with last-writer-wins and ` +
+    `${figure(rateOf(causal))} with causal consistency${whereas(beside)}`
   );
+}
+
+function headlineOf(all: readonly Figures[]): string {
+  const [lww, , redis] = all;
+  const opening =
+    lww && redis ? `Under load it is ${verdictOf(rateOf(redis), rateOf(lww))}: a` : 'A';
+  return `${opening} small Twitter clone ${servesText(all)}.`;
 }
 
 function findingOf(all: readonly Figures[]): string {
@@ -62,7 +80,7 @@ function findingOf(all: readonly Figures[]): string {
           ),
         );
   return (
-    `${headlineOf(all)} ${counted('stale')} lacked the newest acknowledged tweet. ` +
+    `A small Twitter clone ${servesText(all)}. ${counted('stale')} lacked the newest acknowledged tweet. ` +
     `${counted('fractured')} found a tweet's id before the tweet. ` +
     `${counted('repliesAlone')} had a reply whose original could not be read. ` +
     'After the load, every acknowledged tweet was read back from the store.'
@@ -81,22 +99,23 @@ function tableOf(all: readonly Figures[]): Table {
 }
 
 async function run(context: Context): Promise<Result> {
-  const [rounds, warmUpSeconds] = context.quick ? [3, 2] : [8, 6];
-  const turns = await context.inTurns(
-    await startNetworks(context),
-    rounds,
-    async ({ name, network }, round) => {
-      if (round > 0) return network.run(1);
-      context.progress(`Filling and warming up ${name}`);
-      await network.fill();
-      await network.run(warmUpSeconds);
-      network.quarters.push(emptyQuarter());
-      return undefined;
-    },
+  const { users, clients, postShare } = workloadOf(context);
+  const entrants = await startNetworks(context);
+  context.progress('Writing the first tweets');
+  await context.inTurns(entrants, 1, ({ network }) => network.fill());
+  await context.warmUp(
+    entrants.map(({ name, network }) => ({
+      name,
+      call: (client) => network.requestUncounted(client),
+    })),
+    { of: 'requests', calls: WARM_UP_CALLS.small, clients },
+  );
+  for (const { network } of entrants) network.quarters.push(emptyQuarter());
+  const turns = await context.inTurns(entrants, context.quick ? 2 : 6, ({ network }) =>
+    network.run(1),
   );
   for (const { network } of turns.keys()) await network.readBack();
   const all = [...turns.keys()].map(({ name, network }) => ({ name, ...network.quarter }));
-  const { users, clients, postShare } = workloadOf(context);
   return {
     workload:
       `The functions of the studio's example Retwis. ${figure(users)} users follow 50 others each (zipf 1.5). Of the ` +
@@ -105,6 +124,7 @@ async function run(context: Context): Promise<Result> {
     finding: findingOf(all),
     headline: headlineOf(all),
     tables: [tableOf(all)],
+    caveat: REDIS_CAVEAT,
     plots: [
       {
         kind: 'counts',
@@ -123,6 +143,7 @@ async function run(context: Context): Promise<Result> {
       "Both run the same functions behind HTTP, and sync a tweet's two writes to disk together before they answer. Redis gets one command for each read of many keys, over a Unix socket.",
       'Redis always returns the newest value. Stormglass reads from caches, which may lag; half of its users continue their sessions.',
       'Stormglass runs each call in an isolate, and traces every read.',
+      'Before the first requests, each user has posted five tweets.',
     ],
   };
 }

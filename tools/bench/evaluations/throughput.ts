@@ -2,8 +2,17 @@
 import type { Evaluation, Table } from '../harness/evaluation.ts';
 import type { LinesPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import { compareRates, figure, listOf, ratio, whereas } from '../report/wording.ts';
+import {
+  compareRates,
+  figure,
+  listOf,
+  ratio,
+  REDIS_CAVEAT,
+  REDIS_LACKS,
+  whereas,
+} from '../report/wording.ts';
 import { callsPerSecond, quantile } from '../harness/measure.ts';
+import { shortened, WARM_UP_CALLS } from '../harness/warm-up.ts';
 import { Zipf } from '../harness/zipf.ts';
 import { CheckedStore, keyOf } from './checked-store.ts';
 import {
@@ -22,9 +31,12 @@ const REPLICATED = 'Stormglass with replicas';
 const ROUTES = 'Fastify with Redis (fsync)';
 const VOLATILE = { redis: 'Redis (in memory)', memcached: 'memcached' };
 
+/** The warm-up puts and gets each key once. */
+const KEYS = WARM_UP_CALLS.small / 2;
+
 const plans = {
-  quick: { keys: 1_000, skews: [0.5, 2, 4], rounds: 1, turnMs: 300, warmUpMs: 150 },
-  whole: { keys: 10_000, skews: [0.5, 1, 2, 4], rounds: 3, turnMs: 400, warmUpMs: 200 },
+  quick: { skews: [0.5, 2, 4], rounds: 1, turnMs: 300 },
+  whole: { skews: [0.5, 1, 2, 4], rounds: 3, turnMs: 300 },
 };
 
 type Lines = LinesPlot['lines'];
@@ -68,7 +80,10 @@ export function throughputFinding(puts: Lines, gets: Lines): string {
   const replicated = compareRates(rateAt(puts, REPLICATED, highest), rateAt(puts, OWN, highest));
   const rates = (name: string): string =>
     `${rangeOf(puts, name)} durable puts or ${rangeOf(gets, name)} gets`;
-  const beside = pointsOf(puts, ROUTES).length > 0 ? [`${ROUTES} takes ${rates(ROUTES)}`] : [];
+  const beside =
+    pointsOf(puts, ROUTES).length > 0
+      ? [`${ROUTES}, with ${REDIS_LACKS}, takes ${rates(ROUTES)}`]
+      : [];
   return (
     `As a key-value store, one server takes ${rates(OWN)} a second, depending on the skew${whereas(beside)}. ` +
     `At the highest skew, puts with replicas are ${replicated} without.`
@@ -91,7 +106,8 @@ export const throughput: Evaluation = {
     source: sources.anna,
   },
   run: async (context) => {
-    const { keys, skews, rounds, turnMs, warmUpMs } = context.quick ? plans.quick : plans.whole;
+    const { skews, rounds, turnMs } = context.quick ? plans.quick : plans.whole;
+    const keys = shortened(KEYS, context.quick);
     const replicated = await openStormglass(context, REPLICATED);
     const opened = [
       await openStormglass(context, OWN),
@@ -104,17 +120,16 @@ export const throughput: Evaluation = {
     ].flatMap((store) => (store ? [new CheckedStore(store)] : []));
     const remaining = (): CheckedStore[] => opened.filter(({ name }) => !context.isLeftOut(name));
 
-    context.progress(`Writing and reading ${figure(keys)} keys`);
-    await context.inTurns(opened, 0, async (store) => {
-      for (const operation of ['put', 'get'] as const) {
-        await callsPerSecond(
-          CLIENTS,
-          (calls) => calls < keys,
-          (rank) => store[operation](rank),
-        );
-      }
-      await store.checkWrites();
-    });
+    for (const operation of ['put', 'get'] as const) {
+      await context.warmUp(
+        opened.map((store) => {
+          let rank = -1;
+          return { name: store.name, call: () => store[operation]((rank += 1)) };
+        }),
+        { of: `${operation}s`, calls: KEYS, clients: CLIENTS },
+      );
+    }
+    await context.inTurns(opened, 1, (store) => store.checkWrites());
     for (let rank = 0; rank < HOT_KEYS; rank += 1) await replicated.replicate(keyOf(rank));
     const preloaded = await replicated.writesOf('owner');
 
@@ -124,10 +139,10 @@ export const throughput: Evaluation = {
       const zipf = new Zipf({ ranks: keys, exponent: skew });
       const draw = (): number => zipf.draw({ next: Math.random });
       for (const operation of ['put', 'get'] as const) {
-        const turns = await context.inTurns(remaining(), rounds, async (store, round) => {
+        const turns = await context.inTurns(remaining(), rounds, async (store) => {
           const rate = await callsPerSecond(
             CLIENTS,
-            (_, elapsedMs) => elapsedMs < (round === 0 ? warmUpMs : turnMs),
+            (_, elapsedMs) => elapsedMs < turnMs,
             () => store[operation](draw()),
           );
           await store.checkWrites();
@@ -155,6 +170,7 @@ export const throughput: Evaluation = {
       workload: `${CLIENTS} clients put or get one of ${figure(keys)} keys at a time. At Zipf 4, the hottest key gets 92 % of the requests. Every value read is checked, and after each turn of puts a sample of the keys is read back.`,
       finding: throughputFinding(puts, gets),
       tables: [throughputTable('Durable puts', puts), throughputTable('Gets', gets)],
+      caveat: REDIS_CAVEAT,
       plots: [plotOf('Durable puts', puts), plotOf('Gets', gets)],
       differences: [
         'Each put or get of Stormglass is an HTTP request that runs a function, untraced and at lww, so a get may come from a cache that lags. Fastify with Redis takes the same requests, without isolation, and is the closest comparison. The others are stores alone.',

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { compositionFinding, compositionTable } from './composition.ts';
+import { compositionFinding, compositionHeadline, compositionTable } from './composition.ts';
 import { elasticityFinding } from './elasticity.ts';
 import { localityFinding, localityTables } from './locality.ts';
 import { judge, overloadConclusion } from './overload.ts';
+import { crossingOf, readsFinding, readsHeadline } from './reads.ts';
 import { throughputFinding, throughputTable } from './throughput.ts';
 import { checkReceipt, workflowsFinding, workflowsTables } from './workflows.ts';
 
@@ -40,6 +41,51 @@ test('composition names its losses, and compares only those of the same durabili
   ]);
 });
 
+test("the README's sentence on small calls has a verdict only if both cases share it", () => {
+  const headlineWith = (objectsMs: number) =>
+    compositionHeadline(
+      barsOf('', {
+        Stormglass: 1,
+        workerd: 0.5,
+        'Stormglass, two puts': 2,
+        'Durable Objects': objectsMs,
+      }),
+    );
+  expect(headlineWith(1)).toMatch(/^Small calls are slower: two chained functions take 1 ms/u);
+  expect(headlineWith(3)).toMatch(
+    /^Two chained.*workerd takes 0\.5 ms.*Durable Objects take 3 ms\.$/u,
+  );
+});
+
+const curvesOf = (times: Record<string, number[]>) =>
+  Object.entries(times).map(([name, ms]) => ({
+    name,
+    points: [1, 10, 100].map((x, at) => ({ x, y: ms[at] })),
+  }));
+
+test.each([
+  ['between two measured numbers', [0.5, 2.5, 20], 6],
+  ['at the first read', [2, 3, 4], 1],
+  ['after the last loss, whatever came before', [2, 1, 4], 56],
+  ['nowhere, if the most reads lose', [2, 3, 1], undefined],
+])('the curves of dependent reads cross %s', (_, rival, crossing) => {
+  expect(crossingOf(curvesOf({ Stormglass: [1, 2, 3], rival }), 'rival')).toBe(crossing);
+});
+
+test('dependent reads name their losses, and claim no lead that was not measured', () => {
+  const own = { Stormglass: [1, 2, 3], 'Durable Objects': [0.5, 0.6, 1] };
+  const winning = curvesOf({ ...own, 'Fastify with Redis': [0.5, 2.5, 20] });
+  expect(readsHeadline(winning)).toBe(
+    'When each read needs the one before, Stormglass is faster than Fastify with a local Redis (no isolation, trace or network) ' +
+      'from about 6 reads on: 100 such reads take 3 ms, where that takes 20 ms and Durable Objects take 1 ms.',
+  );
+  expect(readsFinding(winning)).toMatch(/Beside Durable Objects, Stormglass has no lead/u);
+  expect(readsHeadline(curvesOf({ ...own, 'Fastify with Redis': [0.1, 1, 2] }))).toMatch(
+    /^When each read needs the one before, 100 such reads take 3 ms, where Fastify.* takes 2 ms/u,
+  );
+  expect(readsHeadline(curvesOf(own))).not.toMatch(/Redis|faster/u);
+});
+
 test('locality compares with both Redises, and without them hot with cold', () => {
   const own = ['80 KB', '8 MB'].flatMap((size) =>
     barsOf(size, { 'Stormglass, hot': 1, 'Stormglass, cold': 6, 'Stormglass, hot, Python': 3 }),
@@ -50,7 +96,7 @@ test('locality compares with both Redises, and without them hot with cold', () =
     ...barsOf('8 MB', { 'Fastify with Redis': 2, 'Fastify with a delayed Redis': 4 }),
   ];
   expect(localityFinding(all).split(/(?<=\.) /u)).toEqual([
-    'Beside reading from a local Redis, a function that finds its data in the cache is slower at 80 KB, and faster at 8 MB.',
+    'Beside reading from a local Redis, with no isolation, trace or network, a function that finds its data in the cache is slower at 80 KB, and faster at 8 MB.',
     'Beside a Redis with 0.5 ms of added delay, it is about as fast at 80 KB, and faster at 8 MB.',
     'With a cold cache and beside the local Redis, it is slower at every size.',
   ]);
@@ -75,7 +121,7 @@ test('throughput is quoted from its worst skew to its best, beside the closest r
   const gets = linesOf({ Stormglass: [200, 300], [rival]: [40, 100] });
   expect(throughputFinding(puts, gets)).toBe(
     'As a key-value store, one server takes 100 to 200 durable puts or 200 to 300 gets a second, depending on the skew, ' +
-      `where ${rival} takes 400 to 1,600 durable puts or 40 to 100 gets. ` +
+      `where ${rival}, with no isolation, trace or network, takes 400 to 1,600 durable puts or 40 to 100 gets. ` +
       'At the highest skew, puts with replicas are 2 times slower than without.',
   );
   expect(throughputTable('Gets', gets).rows).toEqual([

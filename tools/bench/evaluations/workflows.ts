@@ -32,11 +32,14 @@ const LONG_WAIT_MS = 4_000;
 const CLOCK_SLACK_MS = 10;
 
 /** A turn lasts until its last run ends. After this long, a contestant takes no further turn. */
-const MEASURED_MS_ENOUGH = 8_000;
+const MEASURED_MS_ENOUGH = 5_000;
+
+/** A run has a hundred items, and the slowest contestant of a group ends 20 or 5 a second. */
+const WARM_UP_RUNS = { [AT_WAIT]: 300, [EACH_ITEM]: 30 };
 
 const plans = {
-  quick: { rounds: 1, turnMs: 700, warmUpMs: 500, clients: 16 },
-  whole: { rounds: 3, turnMs: 1_000, warmUpMs: 2_500, clients: 50 },
+  quick: { rounds: 1, turnMs: 700, clients: 16 },
+  whole: { rounds: 3, turnMs: 800, clients: 50 },
 };
 
 /** Throws unless the total is right, and the run has waited. */
@@ -122,7 +125,7 @@ export const workflowsTables = (bars: readonly Bar[], rates: Rates): Table[] => 
 ];
 
 async function run(context: Context): Promise<Result> {
-  const { rounds, turnMs, warmUpMs, clients } = context.quick ? plans.quick : plans.whole;
+  const { rounds, turnMs, clients } = context.quick ? plans.quick : plans.whole;
   const systems = [
     await openStormglass(context, [WAIT_MS, LONG_WAIT_MS]),
     await openRestate(context),
@@ -138,30 +141,37 @@ async function run(context: Context): Promise<Result> {
     );
 
   context.progress('Killing each system during a wait');
-  await context.inTurns(remaining(), 0, runOnce);
+  await context.inTurns(remaining(), 1, runOnce);
   await Promise.all(
     systems
       .filter(isIn)
       .map((system) => context.attempt(system.name, () => checkResumption(system))),
   );
 
-  // The many runs come first, because they warm the servers up far sooner than one client does.
+  for (const [group, calls] of Object.entries(WARM_UP_RUNS)) {
+    await context.warmUp(
+      remaining()
+        .filter((one) => one.group === group)
+        .map((one) => ({ name: one.name, call: () => runOnce(one) })),
+      { of: `runs of "${group}"`, calls, clients },
+    );
+  }
   context.progress(`${clients} runs at once`);
   const measuredMs = new Map<Workflow, number>();
-  const ofMany = await context.inTurns(remaining(), rounds, async (workflow, round) => {
+  const ofMany = await context.inTurns(remaining(), rounds, async (workflow) => {
     const [beforeMs, startMs] = [measuredMs.get(workflow) ?? 0, performance.now()];
     if (beforeMs >= MEASURED_MS_ENOUGH) return [];
     const rate = await callsPerSecond(
       clients,
-      (_, elapsedMs) => elapsedMs < (round === 0 ? warmUpMs : turnMs),
+      (_, elapsedMs) => elapsedMs < turnMs,
       () => runOnce(workflow),
     );
-    if (round > 0) measuredMs.set(workflow, beforeMs + performance.now() - startMs);
+    measuredMs.set(workflow, beforeMs + performance.now() - startMs);
     return [rate];
   });
   context.progress('One run at a time');
-  const ofOne = await context.inTurns(remaining(), rounds, (workflow, round) =>
-    timeBatch({ name: workflow.name, call: () => runOnce(workflow) }, round === 0 ? 0 : turnMs),
+  const ofOne = await context.inTurns(remaining(), rounds, (workflow) =>
+    timeBatch({ name: workflow.name, call: () => runOnce(workflow) }, turnMs),
   );
 
   const bars = remaining().map((workflow) => ({
@@ -192,7 +202,7 @@ async function run(context: Context): Promise<Result> {
       { kind: 'counts', title: `${clients} runs at once`, unit: 'Runs a second', counts },
     ],
     differences: [
-      'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. These calls share entries into the isolate, which those of an async function would not. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
+      'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. The items of such a list share entries into the isolate, which those of an async function would not. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
       'To save each item, Restate has a step for each and BullMQ a child job. Stormglass has no such setting: each item looks its key up, puts its result and flushes, eight at a time.',
       'Restate (one partition) keeps a handler in memory during so short a wait. Redis syncs every write, and ticks 500 times a second, or BullMQ would wake up to 100 ms late.',
       'Temporal is its development server on SQLite, which syncs every commit, with one worker of its TypeScript SDK. That says little about a Temporal cluster on a database server. Its timers are set to fire within 10 ms, and not the default second.',

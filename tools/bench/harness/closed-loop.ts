@@ -72,22 +72,27 @@ export async function put(url: string, request: BenchRequest): Promise<void> {
   await roundTrip(socket, textOf('PUT', request)).finally(() => socket.destroy());
 }
 
-/** Sends the request repeatedly until `seconds` or `calls` is reached. */
+/** Sends the request repeatedly until `seconds` have passed, or it has been sent `calls` times. */
 export async function drive(
   url: string,
   request: BenchRequest,
-  until: { readonly clients: number; readonly seconds: number; readonly calls?: number },
+  until: { readonly clients: number } & (
+    | { readonly seconds: number; readonly calls?: number }
+    | { readonly seconds?: number; readonly calls: number }
+  ),
 ): Promise<LoadResult> {
-  const { clients, seconds, calls = Number.POSITIVE_INFINITY } = until;
+  const { clients, seconds = Infinity, calls = Infinity } = until;
   const varies = typeof request.body === 'function' || request.hasIdempotencyKey;
   const fixed = varies ? undefined : textOf('POST', request);
   const sockets = await Promise.all(Array.from({ length: clients }, () => open(url)));
   const start = performance.now();
   const end = start + seconds * 1_000;
   const durations: number[] = [];
+  let sent = 0;
   await Promise.all(
     sockets.map(async (socket) => {
-      for (let at = performance.now(); at < end && durations.length < calls;) {
+      for (let at = performance.now(); at < end && sent < calls;) {
+        sent += 1;
         await untilTaken(() => roundTrip(socket, fixed ?? textOf('POST', request)));
         const now = performance.now();
         durations.push(now - at);

@@ -7,10 +7,18 @@ import { quantile, timeBatch, type Contestant } from './measure.ts';
 import type { ChildServer } from './child-server.ts';
 import { startContestant, startStormglass, type ContestantName } from './servers.ts';
 import { isStormglass, type Bar } from './plot.ts';
+import { callBatch, type FirstCalls, shortened, warmUp, type WarmUp } from './warm-up.ts';
 
 export interface LeftOut {
   readonly name: string;
   readonly reason: string;
+}
+
+/** A warm-up that has happened, with the first calls of each contestant. */
+export interface WarmedUp extends WarmUp {
+  /** What its calls are, where an evaluation has several warm-ups: "puts". */
+  readonly of?: string;
+  readonly first: readonly (FirstCalls & { readonly name: string })[];
 }
 
 export const reasonOf = (error: unknown): string =>
@@ -44,6 +52,7 @@ export class Context {
   /** Prints a line about what is running now. */
   readonly progress: (text: string) => void;
   readonly leftOut: LeftOut[] = [];
+  readonly warmUps: WarmedUp[] = [];
   readonly #cleanUps: (() => unknown)[] = [];
 
   constructor(quick: boolean, progress: (text: string) => void) {
@@ -111,11 +120,31 @@ export class Context {
   }
 
   /**
-   * Gives each contestant a turn to warm up, then `rounds` turns, A B A B, so that background load
-   * affects all alike. A contestant that fails is left out with all its turns.
+   * Gives each contestant the same calls, a twentieth of them in a quick run. The result's page states them.
+   * A contestant that fails is left out.
+   */
+  async warmUp(
+    contestants: readonly {
+      readonly name: string;
+      readonly call: (client: number) => Promise<unknown>;
+    }[],
+    wanted: Omit<WarmedUp, 'first'>,
+  ): Promise<void> {
+    const plan = { ...wanted, calls: shortened(wanted.calls, this.quick) };
+    this.progress(`Warming up with ${plan.calls} ${plan.of ?? 'calls'} each`);
+    const firstCalls = await warmUp(contestants, plan, async ({ name, call }, batch) => {
+      if (!this.isLeftOut(name)) await this.attempt(name, () => inTime(callBatch(batch, call)));
+    });
+    const first = [...firstCalls].map(([{ name }, figures]) => ({ name, ...figures }));
+    this.warmUps.push({ ...plan, first: first.filter(({ name }) => !this.isLeftOut(name)) });
+  }
+
+  /**
+   * Gives each contestant `rounds` turns, A B A B, so that background load affects all alike. A contestant
+   * that fails is left out with all its turns.
    *
-   * @param turn its `round` is 0 for the warm-up
-   * @returns the results of each contestant's measured turns
+   * @param turn its `round` counts from 1
+   * @returns the results of each contestant's turns
    */
   async inTurns<C extends { readonly name: string }, T>(
     contestants: readonly C[],
@@ -123,26 +152,20 @@ export class Context {
     turn: (contestant: C, round: number) => Promise<T>,
   ): Promise<Map<C, T[]>> {
     const results = new Map(contestants.map((contestant): [C, T[]] => [contestant, []]));
-    for (let round = 0; round <= rounds; round += 1) {
+    for (let round = 1; round <= rounds; round += 1) {
       for (const [contestant, taken] of results) {
-        const outcome = await this.attempt(contestant.name, async () => ({
-          result: await inTime(turn(contestant, round)),
-        }));
-        if (outcome === undefined) results.delete(contestant);
-        else if (round > 0) taken.push(outcome.result);
+        if (this.isLeftOut(contestant.name)) continue;
+        await this.attempt(contestant.name, async () =>
+          taken.push(await inTime(turn(contestant, round))),
+        );
       }
     }
-    return results;
+    return new Map([...results].filter(([{ name }]) => !this.isLeftOut(name)));
   }
 
   /** One client's latencies in ms, in turns of `turnMs`. A call throws if its answer is wrong. */
-  async latencies(
-    contestants: readonly Contestant[],
-    { rounds, turnMs, warmUpMs = turnMs }: Turns,
-  ): Promise<Bar[]> {
-    const turns = await this.inTurns(contestants, rounds, (contestant, round) =>
-      timeBatch(contestant, round === 0 ? warmUpMs : turnMs),
-    );
+  async latencies(contestants: readonly Contestant[], { rounds, turnMs }: Turns): Promise<Bar[]> {
+    const turns = await this.inTurns(contestants, rounds, (one) => timeBatch(one, turnMs));
     return [...turns].map(([{ name }, batches]) => barOf(name, batches.flat()));
   }
 
@@ -167,5 +190,4 @@ export class Context {
 interface Turns {
   readonly rounds: number;
   readonly turnMs: number;
-  readonly warmUpMs?: number;
 }

@@ -22,10 +22,14 @@ export interface Result {
    * what they mean for a user, and must be clear without the workload.
    */
   readonly finding: string;
-  /** The start of the finding, for the README's list. */
+  /** One plain sentence for the README. */
   readonly headline?: string;
+  /** Whether the README shows the first plot. */
+  readonly isInReadme?: boolean;
   /** The ratios, which the finding leaves out. */
   readonly tables?: readonly Table[];
+  /** What a reader of the tables and plots must know. It stands between them. */
+  readonly caveat?: string;
   readonly plots: readonly Plot[];
   /** How the contestants' work or durability differs, one difference each. */
   readonly differences: readonly string[];

@@ -45,12 +45,10 @@ export const measure = async (
   },
 ): Promise<readonly Figures[]> => {
   const durations = new Map(contestants.map(({ name }) => [name, [] as number[]]));
-  // The first round is a warm-up, or the first contestant on a server would pay for V8's compilation.
-  for (let done = -batch; done < calls; done += batch) {
+  for (let done = 0; done < calls; done += batch) {
     for (const { name, call } of contestants) {
       const settled = performance.now() + SETTLE_MS_MAX;
       for (let n = 0; n < settle && performance.now() < settled; n += 1) await call();
-      if (done < 0) continue;
       for (let n = 0; n < batch; n += 1) durations.get(name)?.push(await timeUs(call));
     }
   }

@@ -42,6 +42,8 @@ export interface Axis {
 export interface LinesPlot {
   readonly kind: 'lines';
   readonly title: string;
+  /** A sentence below the title, for a plot that is also shown without its page. */
+  readonly note?: string;
   readonly x: Axis;
   readonly y: Axis;
   readonly lines: readonly {

@@ -4,6 +4,7 @@
  * cores, so the bench shows costs and not scaling.
  *
  *     npm run bench -- cluster --rounds 12 --seconds 1
+ *     npm run bench -- cluster --warm-up-calls 4000         for each machine and each kind of call
  *     npm run bench -- cluster --warm-up 5 --no-snapshot    at most 5 s of warm-up each, and no long snapshot
  */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -19,22 +20,22 @@ import { descendantsOf } from '../harness/process-tree.ts';
 import { cpuNs } from '../harness/process-usage.ts';
 import { type ChildServer, waitUntil } from '../harness/child-server.ts';
 import { startStormglass } from '../harness/servers.ts';
+import { type FirstCalls, WARM_UP_CALLS, warmUp } from '../harness/warm-up.ts';
 import { fillStormglass, requests } from '../harness/workloads.ts';
 import { type ControllerCost, measureControllerCost } from './controller-cost.ts';
 
 /** For each machine: with fewer, it would batch less and cost more a call. */
 const CLIENTS = 32;
-/** For each server. V8 optimises after a number of calls, so three machines need three times as many. */
-const WARM_UP_CALLS = 20_000;
 /** Enough for every storage node to own some. */
 const PROBED_KEYS = 200;
 const KILL_WAIT_MS_MAX = 60_000;
 const SNAPSHOT_SECONDS = 20;
 
-const calls: readonly (readonly [name: string, request: BenchRequest])[] = [
-  ['f(g(x)), traced', requests.composition()],
-  ['one cached read', requests.lookup()],
-  ['two durable puts', requests.storedComposition()],
+/** Each with its share of the warm-up's calls: three machines on two cores take 200 of the puts a second. */
+const calls: readonly (readonly [name: string, request: BenchRequest, warmUpShare: number])[] = [
+  ['f(g(x)), traced', requests.composition(), 1],
+  ['one cached read', requests.lookup(), 1],
+  ['two durable puts', requests.storedComposition(), 1 / 4],
 ];
 
 interface Setup {
@@ -98,13 +99,31 @@ function row(name: string, ...cells: readonly string[]): void {
   console.log(name.padEnd(28) + cells.map((cell) => cell.padStart(16)).join(''));
 }
 
-export type SetupFigures = Round & { readonly call: string; readonly setup: string };
+interface Warmed {
+  readonly call: string;
+  /** For each machine. */
+  readonly warmUpCalls: number;
+}
+
+export type SetupFigures = Round &
+  Warmed & {
+    readonly setup: string;
+    /** As `callUs`, in each machine's first calls of the warm-up. */
+    readonly firstCallUs: number;
+  };
 
 /** Each setup's ratios are to the one before it. */
-function report(call: string, taken: ReadonlyMap<Setup, readonly Round[]>): SetupFigures[] {
+function report(
+  warmed: Warmed,
+  taken: ReadonlyMap<Setup, readonly Round[]>,
+  first: ReadonlyMap<Setup, FirstCalls>,
+): SetupFigures[] {
   const all: SetupFigures[] = [];
-  console.log(call);
-  for (const [{ name }, rounds] of taken) {
+  console.log(warmed.call);
+  for (const [setup, rounds] of taken) {
+    const { name, servers } = setup;
+    const { seconds = Number.NaN, calls: count = 0 } = first.get(setup) ?? {};
+    const firstCallUs = (1e6 * seconds) / count / servers.length;
     // Background load only adds time, so the lower quartile is a better estimate than the mean.
     const figureOf = (field: keyof Round): number =>
       quantile(
@@ -120,8 +139,9 @@ function report(call: string, taken: ReadonlyMap<Setup, readonly Round[]>): Setu
       `${cpuUs.toFixed(0)}${before ? ` (${(cpuUs / before.cpuUs).toFixed(2)})` : ''}`,
       engineCpuUs.toFixed(0),
       (1_000 * engineRequests).toFixed(1),
+      first.has(setup) ? (1e6 / firstCallUs).toFixed(0) : '',
     );
-    all.push({ call, setup: name, callUs, cpuUs, engineCpuUs, engineRequests });
+    all.push({ ...warmed, setup: name, callUs, firstCallUs, cpuUs, engineCpuUs, engineRequests });
   }
   return all;
 }
@@ -234,14 +254,15 @@ export async function measureCluster(args: readonly string[]): Promise<ClusterFi
     options: {
       rounds: { type: 'string', default: '8' },
       seconds: { type: 'string', default: '1' },
-      'warm-up': { type: 'string', default: '30' },
+      'warm-up': { type: 'string', default: 'Infinity' },
+      'warm-up-calls': { type: 'string', default: String(WARM_UP_CALLS.small) },
       'no-snapshot': { type: 'boolean', default: false },
     },
   });
   const [rounds, seconds] = [Number(values.rounds), Number(values.seconds)];
-  const warmUp = { clients: CLIENTS, calls: WARM_UP_CALLS, seconds: Number(values['warm-up']) };
-  if (!(rounds >= 1 && seconds > 0 && warmUp.seconds > 0))
-    throw new Error('--rounds, --seconds and --warm-up take numbers above 0.');
+  const [warmUpSeconds, callsMax] = [Number(values['warm-up']), Number(values['warm-up-calls'])];
+  if (!(rounds >= 1 && seconds > 0 && warmUpSeconds > 0 && callsMax > 0))
+    throw new Error('--rounds, --seconds, --warm-up and --warm-up-calls take numbers above 0.');
   const programs = findPostgres();
   if (programs.length === 0) throw new Error(POSTGRES_ADVICE);
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-bench-'));
@@ -250,19 +271,29 @@ export async function measureCluster(args: readonly string[]): Promise<ClusterFi
   try {
     const [pid] = (await readFile(join(folder, 'data/postmaster.pid'), 'utf8')).split('\n');
     const setups = await startSetups(postgres, started);
-    row('', 'calls/s', 'CPU µs', 'PostgreSQL µs', 'engine/1,000');
+    row('', 'calls/s', 'CPU µs', 'PostgreSQL µs', 'engine/1,000', 'calls/s at first');
     const figures: SetupFigures[] = [];
-    for (const [name, request] of calls) {
+    for (const [call, request, warmUpShare] of calls) {
       const taken = new Map(setups.map((setup): [Setup, Round[]] => [setup, []]));
-      for (const { servers } of setups)
-        await Promise.all(servers.map(({ url }) => drive(url, request, warmUp)));
+      const warmUpCalls = Math.ceil(warmUpShare * callsMax);
+      const first = await warmUp(
+        setups,
+        { calls: warmUpCalls, clients: CLIENTS },
+        ({ servers }, batch) => {
+          const until = { ...batch, seconds: (warmUpSeconds * batch.calls) / warmUpCalls };
+          return Promise.all(servers.map(({ url }) => drive(url, request, until)));
+        },
+      );
       for (let round = 0; round < rounds; round += 1) {
         for (const setup of round % 2 === 0 ? setups : setups.toReversed()) {
           const measured = await measureRound(setup, Number(pid), request, seconds);
           taken.get(setup)?.push(measured);
         }
       }
-      figures.push(...report(name, taken));
+      // A warm-up that the clock may have ended has no known number of first calls.
+      figures.push(
+        ...report({ call, warmUpCalls }, taken, warmUpSeconds === Infinity ? first : new Map()),
+      );
     }
     const controller = await measureController(setups.at(-1)?.servers ?? [], rounds, seconds);
     const [, oneMachine] = setups;

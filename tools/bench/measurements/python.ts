@@ -9,6 +9,8 @@ import { figure } from '../report/wording.ts';
 
 const BYTES = 8e6;
 const COLD_STARTS = 10;
+/** The evaluation of composition has the manual's figure for a warm call. */
+const WARM_UP_CALLS = { warm: 1_000, hot: 30 };
 
 const languages = [
   {
@@ -25,13 +27,14 @@ const languages = [
 
 /** The first call of a function that was just saved. Each has a source of its own. */
 async function timeColdStarts(context: Context, api: ApiClient): Promise<Bar[]> {
-  const turns = await context.inTurns(languages, COLD_STARTS, async ({ name, add }, round) => {
+  const turns = await context.inTurns(languages, 1 + COLD_STARTS, async ({ name, add }, round) => {
     await api.putFunction(`${name}-${round}`, add(round), { language: name });
     const start = performance.now();
     deepStrictEqual((await api.invokeFunction(`${name}-${round}`, { x: 1 })).result, 1 + round);
     return performance.now() - start;
   });
-  return [...turns].map(([{ name }, durations]) => barOf(name, durations));
+  // The first of each language also meets a new server.
+  return [...turns].map(([{ name }, durations]) => barOf(name, durations.slice(1)));
 }
 
 /** Median milliseconds. */
@@ -56,23 +59,23 @@ export async function measurePython(): Promise<PythonFigures> {
     await api.putKey('large', { $bytes: randomBytes(BYTES).toString('base64') });
     for (const { name, length } of languages)
       await api.putFunction(`${name}-length`, length, { language: name });
-    const time = (
+    const time = async (
       suffix: string,
       args: Record<string, number>,
       expected: number,
-      warmUpMs: number,
-    ) =>
-      context.latencies(
-        languages.map(({ name }) => ({
-          name,
-          call: async () =>
-            deepStrictEqual((await api.invokeFunction(`${name}-${suffix}`, args)).result, expected),
-        })),
-        { rounds: 3, turnMs: 400, warmUpMs },
-      );
+      calls: number,
+    ): Promise<Bar[]> => {
+      const contestants = languages.map(({ name }) => ({
+        name,
+        call: async () =>
+          deepStrictEqual((await api.invokeFunction(`${name}-${suffix}`, args)).result, expected),
+      }));
+      await context.warmUp(contestants, { calls, clients: 1 });
+      return context.latencies(contestants, { rounds: 3, turnMs: 400 });
+    };
     const cold = await timeColdStarts(context, api);
-    const warm = await time('1', { x: 1 }, 2, 2_500);
-    const hot = await time('length', {}, BYTES, 500);
+    const warm = await time('1', { x: 1 }, 2, WARM_UP_CALLS.warm);
+    const hot = await time('length', {}, BYTES, WARM_UP_CALLS.hot);
     const rows = Object.entries({
       'cold start': cold,
       'warm call': warm,

@@ -15,6 +15,7 @@ import { drive, jsonOf, type BenchRequest, type LoadResult } from '../harness/cl
 import { descendantsOf } from '../harness/process-tree.ts';
 import { cpuNs } from '../harness/process-usage.ts';
 import { refusalsSoFar } from '../harness/until-taken.ts';
+import { type FirstCalls, shortened, WARM_UP_CALLS, warmUp } from '../harness/warm-up.ts';
 import { fillStormglass, originFor, putTenKeys, requests } from '../harness/workloads.ts';
 import type { ChildServer } from '../harness/child-server.ts';
 import {
@@ -25,10 +26,6 @@ import {
   type ContestantName,
 } from '../harness/servers.ts';
 
-/** One warm-up round. V8 optimises after a number of calls, not after a time. */
-const WARM_UP = { calls: 4_000, seconds: 1 };
-/** Servers that an earlier comparison has warmed up need fewer. */
-const WARM_UP_ROUNDS = { new: 10, used: 3 };
 /**
  * Stormglass closes a block of its history and applies its journal up to 100 ms after an answer. Without this
  * pause, that work would not count as its own, and would slow the next side down.
@@ -53,6 +50,8 @@ interface Comparison {
   readonly beside: readonly Side[];
   /** The result that Stormglass and workerd must give before they are measured. */
   readonly result?: number;
+  /** The calls of each side's warm-up, where they are too heavy for those of small calls. */
+  readonly warmUpCalls?: number;
   /** The minimum number of measured calls, for costs that may grow with use. */
   readonly callsMin?: number;
   /** Whether docs/results/performance.md does without it. */
@@ -140,6 +139,7 @@ const comparisons: readonly Comparison[] = [
     name: 'one key read, one counted',
     clients: 32,
     request: count(),
+    warmUpCalls: WARM_UP_CALLS.heavy,
     beside: [besideContestant('redis', count())],
   },
   {
@@ -154,24 +154,28 @@ const comparisons: readonly Comparison[] = [
     clients: 1,
     request: storedComposition(causal),
     beside: [besideItself('lww', storedComposition(lww))],
+    warmUpCalls: WARM_UP_CALLS.heavy,
     callsMin: 20_000,
   },
   {
     name: '100 counter merges, causal',
     clients: 1,
     request: countMany(causal),
+    warmUpCalls: 200,
     beside: [besideItself('lww', countMany(lww))],
   },
   {
     name: 'all get and put one key, causal',
     clients: 50,
     request: replace(causal),
+    warmUpCalls: WARM_UP_CALLS.heavy,
     beside: [besideItself('lww', replace(lww))],
   },
   {
     name: '8 MB of bytes read',
     clients: 1,
     request: lengthOf('large-bytes'),
+    warmUpCalls: 200,
     beside: [besideItself('8 MB of text', lengthOf('large-text'))],
     isExtra: true,
   },
@@ -180,10 +184,11 @@ const comparisons: readonly Comparison[] = [
     name: 'f(g(x)) with an Idempotency-Key',
     clients: 32,
     request: { ...composition(), hasIdempotencyKey: true },
+    warmUpCalls: WARM_UP_CALLS.heavy,
     beside: [besideItself('no key', composition())],
   },
   withHistory('f(g(x))', composition()),
-  withHistory('ten keys read', readTen()),
+  { ...withHistory('ten keys read', readTen()), isExtra: true },
   { ...withHistory('two puts', storedComposition()), isExtra: true },
 ];
 
@@ -220,6 +225,8 @@ interface RatioFigures {
   readonly cpuUs: number;
   readonly serverUs: number;
   readonly callsPerSecond: number;
+  /** The rate in the first calls of the warm-up. */
+  readonly firstPerSecond: number;
   readonly medianUs: number;
   /** How much longer a call takes in the last quarter of the rounds than in the first. */
   readonly growth: number;
@@ -227,7 +234,7 @@ interface RatioFigures {
   readonly refusals: number;
 }
 
-function figuresOf(rounds: readonly Round[]): RatioFigures {
+function figuresOf(rounds: readonly Round[], first: FirstCalls | undefined): RatioFigures {
   const quarter = Math.ceil(rounds.length / 4);
   const timeOf = (some: readonly Round[]): number =>
     lowerQuartile(some.map((round) => round.seconds / round.calls));
@@ -235,6 +242,7 @@ function figuresOf(rounds: readonly Round[]): RatioFigures {
     cpuUs: lowerQuartile(rounds.map((round) => round.serverUs + round.workersUs)),
     serverUs: lowerQuartile(rounds.map((round) => round.serverUs)),
     callsPerSecond: 1 / timeOf(rounds),
+    firstPerSecond: Number(first?.calls) / Number(first?.seconds),
     medianUs: lowerQuartile(rounds.map((round) => round.medianUs)),
     growth: timeOf(rounds.slice(-quarter)) / timeOf(rounds.slice(0, quarter)),
     refusals: rounds.reduce((sum, round) => sum + round.refusals, 0),
@@ -256,6 +264,7 @@ function report(ratios: readonly Ratio[]): void {
       `${figures.medianUs.toFixed(0)} µs`,
       figures.growth.toFixed(2),
       String(figures.refusals),
+      figures.firstPerSecond.toFixed(0),
     );
   for (const [at, { name, clients, baseline, own, beside }] of ratios.entries()) {
     if (at === 0) absolute(`${name}, ${clients} client${clients === 1 ? '' : 's'}`, own);
@@ -276,10 +285,6 @@ class Servers {
 
   constructor(checkout: string | undefined) {
     this.#checkout = checkout;
-  }
-
-  has(name: ServerName): boolean {
-    return this.#running.has(name);
   }
 
   get(name: ServerName): Promise<ChildServer> {
@@ -310,7 +315,10 @@ class Servers {
 export interface Ratio {
   readonly name: string;
   readonly clients: number;
+  readonly warmUpCalls: number;
   readonly baseline: string;
+  /** The server of the baseline. */
+  readonly server: ServerName;
   readonly isBesideItself: boolean;
   readonly own: RatioFigures;
   readonly beside: RatioFigures;
@@ -336,13 +344,18 @@ async function checkResult({ url }: ChildServer, side: Side, expected: number): 
 
 async function compare(
   servers: Servers,
-  { name, clients, request, server = 'stormglass', beside, result, callsMin = 0 }: Comparison,
-  { rounds, seconds }: Turns,
+  {
+    name,
+    clients,
+    request,
+    server = 'stormglass',
+    beside,
+    result,
+    callsMin = 0,
+    ...rest
+  }: Comparison,
+  { rounds, seconds, quick = false }: Turns,
 ): Promise<Ratio[]> {
-  // Each case of workerd runs other code in it than the one before.
-  const isUsed = (one: ServerName): boolean => servers.has(one) && one !== 'workerd';
-  const areUsed = isUsed(server) && beside.every((side) => isUsed(side.server));
-  const warmUps = WARM_UP_ROUNDS[areUsed ? 'used' : 'new'];
   const enter = async (side: Side) => {
     const running = await servers.get(side.server);
     if (result !== undefined && (side.server === server || side.server === 'workerd'))
@@ -352,14 +365,10 @@ async function compare(
   const own = await enter({ server, label: 'Stormglass', request });
   const sides = [own];
   for (const side of beside) sides.push(await enter(side));
-  // Alternate the sides: a side that idled during the other's warm-up measured a tenth slower.
-  for (let round = 0; round < (callsMin === 0 ? warmUps : 0); round += 1) {
-    for (const side of sides)
-      await drive(await originFor(side.running.url, side.request), side.request, {
-        clients,
-        ...WARM_UP,
-      });
-  }
+  const warmUpCalls = shortened(rest.warmUpCalls ?? WARM_UP_CALLS.small, quick);
+  const first = await warmUp(sides, { calls: warmUpCalls, clients }, async (side, batch) =>
+    drive(await originFor(side.running.url, side.request), side.request, batch),
+  );
   const callsOf = (taken: readonly Round[]): number =>
     taken.reduce((sum, round) => sum + round.calls, 0);
   for (let round = 0; round < rounds || callsOf(own.taken) < callsMin; round += 1) {
@@ -370,16 +379,20 @@ async function compare(
   return sides.slice(1).map((side) => ({
     name,
     clients,
+    warmUpCalls,
     baseline: side.label,
+    server: side.server,
     isBesideItself: !isContestant(side.server),
-    own: figuresOf(own.taken),
-    beside: figuresOf(side.taken),
+    own: figuresOf(own.taken, first.get(own)),
+    beside: figuresOf(side.taken, first.get(side)),
   }));
 }
 
 interface Turns {
   readonly rounds: number;
   readonly seconds: number;
+  /** Whether to shorten the warm-ups. */
+  readonly quick?: boolean;
 }
 
 async function compareAll(
@@ -391,7 +404,7 @@ async function compareAll(
   const ratios: Ratio[] = [];
   const leftOut = new Set<string>();
   try {
-    row('', 'CPU µs', 'of server', 'calls/s', 'median', 'last/first', '503s');
+    row('', 'CPU µs', 'of server', 'calls/s', 'median', 'last/first', '503s', 'first 1,000');
     for (const comparison of chosen) {
       const beside: Side[] = [];
       for (const side of comparison.beside) {
@@ -414,10 +427,10 @@ async function compareAll(
 }
 
 /** The comparisons of docs/results/performance.md, each for the same short time. */
-export const measureQuotedRatios = (): Promise<Ratios> =>
+export const measureQuotedRatios = (quick: boolean): Promise<Ratios> =>
   compareAll(
     comparisons.filter(({ isExtra }) => !isExtra).map((one) => ({ ...one, callsMin: 0 })),
-    { rounds: 8, seconds: 0.5 },
+    { rounds: quick ? 1 : 6, seconds: 0.5, quick },
   );
 
 export async function measureRatios(args: readonly string[]): Promise<void> {

@@ -6,7 +6,8 @@
  *     npm run bench -- retwis --users 200 --seconds 60 --trace off
  *
  * Each level has a server of its own. The levels alternate, so background load affects both alike.
- * `--quarters 1` is for a quick run, `--levels causal` for a profile, `--checkout FOLDER` for another version.
+ * `--quarters 1 --warm-up-calls 1000` is for a quick run, `--levels causal` for a profile,
+ * `--checkout FOLDER` for another version.
  */
 import { parseArgs } from 'node:util';
 import { Client } from 'undici';
@@ -18,6 +19,7 @@ import { Ledger, type Tweet } from './retwis-ledger.ts';
 import type { ChildServer } from '../harness/child-server.ts';
 import { startStormglass } from '../harness/servers.ts';
 import { untilTaken } from '../harness/until-taken.ts';
+import { callBatch, WARM_UP_CALLS, warmUp } from '../harness/warm-up.ts';
 import { Zipf } from '../harness/zipf.ts';
 
 const SKEW = 1.5;
@@ -38,6 +40,7 @@ function readOptions(args: readonly string[]) {
       levels: { type: 'string', default: 'lww,causal' },
       trace: { type: 'string', default: 'full' },
       checkout: { type: 'string' },
+      'warm-up-calls': { type: 'string', default: String(WARM_UP_CALLS.small) },
     },
   });
   const { levels, trace, checkout } = values;
@@ -52,7 +55,18 @@ function readOptions(args: readonly string[]) {
       'Expected --clients and --quarters from 1, --seconds above 0, and --users of twice the clients.',
     );
   }
-  return { users, seconds, clients, quarters, levels: levels.split(','), trace, checkout };
+  const warmUpCalls = Number(values['warm-up-calls']);
+  if (!(warmUpCalls >= 1)) throw new Error('Expected --warm-up-calls from 1.');
+  return {
+    users,
+    seconds,
+    clients,
+    quarters,
+    levels: levels.split(','),
+    trace,
+    checkout,
+    warmUpCalls,
+  };
 }
 
 interface Workload {
@@ -190,6 +204,13 @@ export class Network {
     quarter.cpuNs += cpuOfAll() - cpuBefore;
   }
 
+  /** Makes one checked request that counts in no quarter. No two at once may name the same `client`. */
+  async requestUncounted(client: number): Promise<void> {
+    const connection = this.#connections[client];
+    if (connection === undefined) throw new Error(`There is no client ${client}.`);
+    await this.#requestOf(connection, client, emptyQuarter());
+  }
+
   /** Each client has its own users, so no user has concurrent requests. */
   async #requestOf(client: Client, place: number, quarter: Quarter): Promise<void> {
     const { users, clients } = this.#options;
@@ -270,11 +291,15 @@ export class Network {
         return (await this.#invoke<unknown[]>(client, 'readKeys', { keys })).result;
       // A function could get from its cache what storage has lost.
       const values: unknown[] = [];
-      for (const key of keys) {
-        const { body } = await client.request({ method: 'GET', path: `/api/v1/keys/${key}` });
-        const answer: { value?: unknown } = JSON.parse(await body.text());
-        values.push(answer.value);
-      }
+      const unread = keys.entries();
+      const readInTurn = async (connection: Client): Promise<void> => {
+        for (const [at, key] of unread) {
+          const { body } = await connection.request({ method: 'GET', path: `/api/v1/keys/${key}` });
+          const answer: { value?: unknown } = JSON.parse(await body.text());
+          values[at] = answer.value;
+        }
+      };
+      await Promise.all(this.#connections.map(readInTurn));
       return values;
     });
   }
@@ -355,7 +380,7 @@ export const emptyQuarter = (): Quarter => ({
 
 export async function measureRetwis(args: readonly string[]): Promise<void> {
   const options = { ...readOptions(args), postShare: POST_SHARE };
-  const { levels, quarters, seconds } = options;
+  const { levels, quarters, seconds, clients, warmUpCalls } = options;
   const networks = new Map<string, Network>();
   try {
     for (const level of levels) {
@@ -365,6 +390,14 @@ export async function measureRetwis(args: readonly string[]): Promise<void> {
       await network.fill();
     }
     row('quarter', 'level', 'requests/s', 'CPU µs', 'median ms', 'p99 ms', 'token', 'largest');
+    const first = await warmUp(
+      [...networks],
+      { calls: warmUpCalls, clients },
+      ([, network], batch) =>
+        callBatch({ ...batch, clients }, (client) => network.requestUncounted(client)),
+    );
+    for (const [[level], taken] of first)
+      row(`to ${taken.calls}`, level, (taken.calls / taken.seconds).toFixed(0));
     const secondsOfLevel = seconds / quarters / levels.length;
     const batches = Math.max(1, Math.round(secondsOfLevel / BATCH_SECONDS));
     for (let number = 1; number <= quarters; number += 1) {

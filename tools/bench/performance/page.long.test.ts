@@ -83,6 +83,7 @@ test("the manual's page has a place for every bench of the whole run", async () 
 
 const figuresAt = (callsPerSecond: number): Ratio['own'] => ({
   callsPerSecond,
+  firstPerSecond: callsPerSecond / 4,
   cpuUs: 1e6 / callsPerSecond,
   serverUs: 0,
   medianUs: 1_000,
@@ -92,7 +93,9 @@ const figuresAt = (callsPerSecond: number): Ratio['own'] => ({
 const compositionBeside = (baseline: string, rate: number): Ratio => ({
   name: 'f(g(x)), traced',
   clients: 32,
+  warmUpCalls: 20_000,
   baseline,
+  server: 'bare',
   isBesideItself: false,
   own: figuresAt(4_000),
   beside: figuresAt(rate),
@@ -101,11 +104,14 @@ const compositionBeside = (baseline: string, rate: number): Ratio => ({
 test('a case has one figure beside all its baselines, and only workerd is called so', () => {
   const bare = compositionBeside('bare route', 20_000);
   const ratios = [compositionBeside('workerd', 5_000), bare];
-  const [sentence, table] = ratiosText({ ratios, leftOut: [] });
+  const [sentence, table, ...rest] = ratiosText({ ratios, leftOut: [] });
   expect(sentence).toMatch(/answers 4,000 calls.*where workerd.*answers 5,000\.$/u);
   expect(table?.split('\n').slice(2)).toEqual([
     '| f(g(x)), traced | 32 | 4,000 | 1 | 250 | workerd | 0.80 | 1.25 |',
     '|  |  |  |  |  | bare route | 0.20 | 5.00 |',
   ]);
+  expect(rest.join()).toMatch(
+    /\| 1,000 \| 0\.25 \| workerd \| 1,250 \|.*warmed up with 20,000 calls/su,
+  );
   expect(ratiosText({ ratios: [bare], leftOut: [] })[0]).not.toContain('workerd');
 });

@@ -1,4 +1,5 @@
 /** The benches whose figures docs/results/performance.md quotes, in the order of the page. */
+import { shortened, WARM_UP_CALLS } from '../harness/warm-up.ts';
 import { measureChats } from '../measurements/chats.ts';
 import { measureClass } from '../measurements/class.ts';
 import { measureCluster } from '../measurements/cluster.ts';
@@ -27,14 +28,14 @@ import {
 export interface PagePart {
   /** The word on the command line, and in the marks of the page. */
   readonly name: string;
-  /** Resolves to plain JSON. */
-  readonly measure: () => Promise<unknown>;
+  /** Resolves to plain JSON. A quick run may take shorter warm-ups and fewer measurements. */
+  readonly measure: (quick: boolean) => Promise<unknown>;
   readonly paragraphsOf: (figures: unknown) => readonly string[];
 }
 
 const part = <Figures>(
   name: string,
-  measure: () => Promise<Figures>,
+  measure: (quick: boolean) => Promise<Figures>,
   paragraphsOf: (figures: Figures) => readonly string[],
 ): PagePart => ({
   name,
@@ -43,18 +44,23 @@ const part = <Figures>(
   paragraphsOf: (figures) => paragraphsOf(figures as Figures),
 });
 
-const SHORT_CLUSTER = ['--rounds', '4', '--warm-up', '5', '--no-snapshot'];
+const clusterOptions = (quick: boolean): string[] => [
+  `--rounds=${quick ? 1 : 4}`,
+  '--seconds=0.7',
+  `--warm-up-calls=${shortened(WARM_UP_CALLS.heavy, quick)}`,
+  '--no-snapshot',
+];
 
 export const pageParts: readonly PagePart[] = [
   part('ratios', measureQuotedRatios, ratiosText),
   part('neighbours', measureQuotedNeighbours, neighboursText),
   part('overload', measureQuotedOverload, overloadText),
   part('metadata', measureQuotedMetadata, metadataText),
-  part('cluster', () => measureCluster(SHORT_CLUSTER), clusterText),
+  part('cluster', (quick) => measureCluster(clusterOptions(quick)), clusterText),
   part('spaces', measureQuotedSpaces, spacesText),
   part('python', measurePython, pythonText),
   part('relay', measureRelay, relayText),
-  part('chats', measureChats, chatsText),
+  part('chats', (quick) => measureChats(quick ? ['--warm-up=1', '--bursts=1'] : []), chatsText),
   part('watches', measureWatches, watchesText),
-  part('class', () => measureClass(['--minutes', '30']), classText),
+  part('class', (quick) => measureClass(['--minutes', quick ? '10' : '30']), classText),
 ];

@@ -3,6 +3,7 @@
  * with their meaning for a user.
  */
 import { contestants } from '../harness/servers.ts';
+import { FIRST_CALLS } from '../harness/warm-up.ts';
 import type { ChatsFigures } from '../measurements/chats.ts';
 import type { ClassFigures } from '../measurements/class.ts';
 import type { ClusterFigures } from '../measurements/cluster.ts';
@@ -14,7 +15,7 @@ import type { RelayFigures } from '../measurements/relay.ts';
 import type { SpacesFigures } from '../measurements/spaces.ts';
 import type { WatchesFigures } from '../measurements/watches.ts';
 import { table } from '../report/markdown.ts';
-import { figure, listOf, percent, ratio, whereas } from '../report/wording.ts';
+import { figure, listOf, percent, ratio, REDIS_CAVEAT, whereas } from '../report/wording.ts';
 import type { MetadataFigures } from './metadata.ts';
 
 const whole = (value: number): string => Math.round(value).toLocaleString('en-US');
@@ -27,6 +28,36 @@ const ratioCells = ({ baseline, own, beside }: Ratio): string[] => [
   ratio(own.callsPerSecond, beside.callsPerSecond),
   ratio(own.cpuUs, beside.cpuUs),
 ];
+
+/** The start of each case, beside its speed after the warm-up. */
+function firstCallsText(ratios: readonly Ratio[]): string[] {
+  const cells = ({ firstPerSecond, callsPerSecond }: Ratio['own']): string[] => [
+    whole(firstPerSecond),
+    ratio(firstPerSecond, callsPerSecond),
+  ];
+  return [
+    `These are the rates in the first ${whole(FIRST_CALLS)} calls of each warm-up. The cases share their servers, so only the first case meets a new Stormglass:`,
+    table(
+      ['Case', 'Calls/s at first', '÷ warm', 'Baseline', 'Its calls/s at first', '÷ warm'],
+      ratios.map(({ name, own, baseline, beside }, at) => [
+        ...(ratios[at - 1]?.name === name ? ['', '', ''] : [name, ...cells(own)]),
+        baseline,
+        ...cells(beside),
+      ]),
+    ),
+  ];
+}
+
+/** "Each side is warmed up with 20,000 calls for "a" and "b"; 4,000 calls for "c"." */
+function warmUpText(
+  who: string,
+  cases: readonly (readonly [name: string, calls: number])[],
+): string {
+  const byCalls = [...Map.groupBy(new Map(cases), ([, calls]) => calls)].map(
+    ([calls, some]) => `${whole(calls)} calls for ${listOf(some.map(([name]) => `"${name}"`))}`,
+  );
+  return `${who} is warmed up with ${byCalls.join('; ')}.`;
+}
 
 const peerCalls = [
   [PEER_CASES.composition, 'calls of two chained functions'],
@@ -91,8 +122,14 @@ export function ratiosText({ ratios, leftOut }: Ratios): string[] {
         ...ratioCells(one),
       ]),
     ),
+    ratios.some(({ server }) => server === 'redis') ? REDIS_CAVEAT : '',
     ...leftOut,
     ...featuresText(ratios.filter(({ isBesideItself }) => isBesideItself)),
+    ...firstCallsText(besideOthers),
+    warmUpText(
+      'Each side',
+      ratios.map(({ name, warmUpCalls }) => [name, warmUpCalls]),
+    ),
   ];
 }
 
@@ -160,18 +197,26 @@ export function clusterText(figures: ClusterFigures): string[] {
         'Case',
         'On',
         'Calls/s ÷ single server',
+        'Calls/s at first ÷ warm',
         'CPU ÷ single server',
         "PostgreSQL's µs a call",
         'Its requests in 1,000 calls',
       ],
-      machines.map(({ call, setup, callUs, cpuUs, engineCpuUs, engineRequests, single }) => [
-        call,
-        setup,
-        ratio(single.callUs, callUs),
-        ratio(cpuUs, single.cpuUs),
-        whole(engineCpuUs),
-        whole(1_000 * engineRequests),
-      ]),
+      machines.map(
+        ({ call, setup, callUs, firstCallUs, cpuUs, engineCpuUs, engineRequests, single }) => [
+          call,
+          setup,
+          ratio(single.callUs, callUs),
+          ratio(callUs, firstCallUs),
+          ratio(cpuUs, single.cpuUs),
+          whole(engineCpuUs),
+          whole(1_000 * engineRequests),
+        ],
+      ),
+    ),
+    warmUpText(
+      'Each machine',
+      setups.map(({ call, warmUpCalls }) => [call, warmUpCalls]),
     ),
     `While nobody watches, a call to another machine costs the controller's thread ${controller.threadRatio.toFixed(2)} of what ` +
       `it costs its own server's thread, and the controller's whole process ${controller.processRatio.toFixed(2)}.`,

@@ -5,10 +5,13 @@ import { drawPlot } from './draw-plot.ts';
 import type { Evaluation } from '../harness/evaluation.ts';
 import { bullets, circumstancesList, table, withBlock } from './markdown.ts';
 import { circumstancesOf, type Report, type Section } from './report.ts';
+import { firstCallsTables, warmUpsText } from './warm-ups.ts';
 import { listOf, refusalsText } from './wording.ts';
 
 /** The folder of the plots, from the page's own. */
 const IMAGES = '../images/evaluation';
+/** The same folder, from the README's. */
+const README_IMAGES = 'docs/images/evaluation';
 
 type Measured = Extract<Section, { status: 'measured' }>;
 type Named = readonly Pick<Evaluation, 'name'>[];
@@ -27,16 +30,19 @@ function measuredOf(file: string, report: Report, required: Named): Measured[] {
 const imageOf = (name: string, index: number): string => `${name}-${index + 1}.svg`;
 
 function textOf(section: Measured, note = ''): string {
-  const { name, title, result, published, leftOut, refusals } = section;
+  const { name, title, result, published, leftOut, refusals, warmUps } = section;
   return [
     `## ${title}`,
     `**Result.** ${result.finding}`,
     `\`npm run evaluate -- ${name}\`. ${result.workload}`,
     note,
     ...(result.tables ?? []).map(({ head, rows }) => table(head, rows)),
+    result.caveat ?? '',
     ...result.plots.map((plot, index) => `![${plot.title}](${IMAGES}/${imageOf(name, index)})`),
+    ...firstCallsTables(warmUps).map(({ head, rows }) => table(head, rows)),
     bullets([
       ...result.differences,
+      ...warmUpsText(warmUps),
       ...refusalsText(refusals),
       ...leftOut.map((one) => `${one.name} is left out: ${one.reason}`),
     ]),
@@ -76,25 +82,38 @@ export async function updateSections(file: string, report: Report): Promise<void
   const parts = (await readFile(file, 'utf8')).split(/^(?=## |<!-- end of results)/mu);
   for (const section of measured) {
     const at = parts.findIndex((part) => part.startsWith(`## ${section.title}\n`));
-    if (at === -1) throw new Error(`${file} is unchanged: it has no section "${section.title}".`);
-    parts[at] = `${textOf(section, note)}\n\n`;
+    const end = parts.findIndex((part) => part.startsWith('<!-- end of results'));
+    if (end === -1) throw new Error(`${file} is unchanged: it lacks <!-- end of results -->.`);
+    // A new evaluation has no section yet.
+    parts.splice(at === -1 ? end : at, at === -1 ? 0 : 1, `${textOf(section, note)}\n\n`);
   }
   await save(file, parts.join(''), measured);
 }
 
-/** A headline ends with its evaluation's name, by which a later part of a run finds it. */
-export async function updateReadme(file: string, { machine, sections }: Report): Promise<void> {
+/**
+ * A headline ends with its evaluation's name, by which a later part of a run finds it. A run that has measured
+ * all of the page's also gives them its order.
+ */
+export async function updateReadme(file: string, report: Report): Promise<void> {
   const page = await readFile(file, 'utf8');
-  const headlines = new Map(
-    [...page.matchAll(/^- (.*) <!-- (\w+) -->$/gmu)].map(([, text, name]) => [name, text]),
+  const measured = measuredOf(file, report, []);
+  const older = [...page.matchAll(/^- (.*) <!-- (\w+) -->$/gmu)].map(
+    ([, text, name]) => [name, text] as const,
   );
-  for (const section of sections) {
-    if (section.status === 'measured' && section.result.headline !== undefined)
-      headlines.set(section.name, `**${section.title}.** ${section.result.headline}`);
+  const headlines = new Map(
+    older.every(([name]) => measured.some((one) => one.name === name)) ? [] : older,
+  );
+  let picture = /^<img .*>(?=\s*<!-- end of figures)/mu.exec(page)?.[0] ?? '';
+  for (const { name, result } of measured) {
+    if (result.headline === undefined) headlines.delete(name);
+    else headlines.set(name, result.headline);
+    if (result.isInReadme)
+      picture = `<img src="${README_IMAGES}/${imageOf(name, 0)}" alt="${result.plots[0]?.title}">`;
   }
   const blocks = [
-    `On ${machine.cores} cores, which hold both the clients and the servers:`,
+    `On ${report.machine.cores} cores, which hold both the clients and the servers:`,
     bullets([...headlines].map(([name, text]) => `${text} <!-- ${name} -->`)),
+    picture,
   ];
   await writeFile(file, withBlock(page, 'figures', blocks));
 }

@@ -5,6 +5,7 @@ import type { Plot } from '../harness/plot.ts';
 import { colours } from './palette.ts';
 import { describePlot, type Layout } from './plot-spec.ts';
 import { circumstancesOf, type Report, type Section } from './report.ts';
+import { firstCallsTables, warmUpsText } from './warm-ups.ts';
 import { refusalsText } from './wording.ts';
 
 const variables = (scheme: 'light' | 'dark'): string =>
@@ -67,16 +68,18 @@ async function bodyOf(section: Section): Promise<string> {
     .join('');
   if (section.status === 'failed')
     return problem('This evaluation failed', section.reason) + leftOut;
-  const { workload, finding, tables = [], plots, differences } = section.result;
+  const { workload, finding, tables = [], caveat, plots, differences } = section.result;
   const figures = await Promise.all(plots.map((one) => figureOf(one, ['wide', 'narrow'])));
-  const items = [...differences, ...refusalsText(section.refusals)]
+  const items = [...differences, ...warmUpsText(section.warmUps), ...refusalsText(section.refusals)]
     .map((difference) => `<li>${escaped(difference)}</li>`)
     .join('');
   return `
 <p class="finding">${escaped(finding)}</p>
 <p>${escaped(workload)}</p>${leftOut}${tables.map(tableOf).join('')}
+${caveat === undefined ? '' : `<p class="note">${escaped(caveat)}</p>`}
 <div class="columns">
-<div>${figures.join('')}${items && `<h3>What differs</h3><ul class="note">${items}</ul>`}</div>
+<div>${figures.join('')}${firstCallsTables(section.warmUps).map(tableOf).join('')}
+${items && `<h3>What differs</h3><ul class="note">${items}</ul>`}</div>
 ${await asideOf(section)}
 </div>`;
 }
@@ -102,7 +105,7 @@ export async function pageOf(report: Report): Promise<string> {
 <style>${style}</style>
 <main>
 <h1>Stormglass: evaluation</h1>
-<p>The evaluations of Cloudburst and Anna, and two of our own, run on Stormglass and on other systems by
+<p>The evaluations of Cloudburst and Anna, and three of our own, run on Stormglass and on other systems by
 <code>npm run evaluate</code>. Clients and servers share one machine. Contestants take turns after a warm-up,
 and their answers are checked. The published figures come from far larger machines and clusters, so compare
 only their ratios with these.</p>

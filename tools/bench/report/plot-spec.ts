@@ -202,6 +202,7 @@ function linesSpec(plot: LinesPlot, layout: Layout): TopLevelSpec {
     )
     .filter(({ y }) => !isLog || y > 0);
   const xs = [...new Set(values.map(({ x }) => x))];
+  const measure = plot.y.title + (isLog ? ', logarithmic scale' : '');
   const isSparse = xs.length <= 8;
   const byName = { field: 'name', type: 'nominal', title: null } as const;
   const position = {
@@ -227,7 +228,7 @@ function linesSpec(plot: LinesPlot, layout: Layout): TopLevelSpec {
     encoding: { ...position, fill: { field: 'colour', type: 'nominal', scale: null } },
   };
   return {
-    title: titleOf(plot.title, plot.y.title + (isLog ? ', logarithmic scale' : ''), layout),
+    title: titleOf(plot.title, [measure, ...(plot.note ? [plot.note] : [])].join('. '), layout),
     width: WIDTH[layout] + 20,
     autosize: { type: 'fit-x', contains: 'padding' },
     height: domain.length > 3 ? 230 : 150,

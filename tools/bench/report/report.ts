@@ -1,8 +1,8 @@
 /** A run of evaluations or benches, as its JSON holds it. */
 import { spawnSync } from 'node:child_process';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rename, writeFile } from 'node:fs/promises';
 import { availableParallelism, cpus, machine, totalmem, type } from 'node:os';
-import { reasonOf, type LeftOut } from '../harness/context.ts';
+import { reasonOf, type LeftOut, type WarmedUp } from '../harness/context.ts';
 import type { Published, Result } from '../harness/evaluation.ts';
 import { listOf, percent } from './wording.ts';
 
@@ -22,6 +22,7 @@ export type Section = Outcome &
     readonly title: string;
     readonly published?: Published;
     readonly leftOut: readonly LeftOut[];
+    readonly warmUps?: readonly WarmedUp[];
   };
 
 export interface Report<S extends Part = Section> {
@@ -67,8 +68,20 @@ export function newReport(quick: boolean, load: number): Report<never> {
   };
 }
 
-export const saveReport = (file: string, report: Report<Part>): Promise<void> =>
-  writeFile(file, `${JSON.stringify(report, undefined, 2)}\n`);
+/** Replaces the file in one step, so that a killed run leaves its finished parts readable. */
+export async function saveReport(file: string, report: Report<Part>): Promise<void> {
+  await writeFile(`${file}.partial`, `${JSON.stringify(report, undefined, 2)}\n`);
+  await rename(`${file}.partial`, file);
+}
+
+/** The names for which the report has no result. */
+export const missingIn = (
+  report: Report<Part & Outcome<unknown>> | undefined,
+  names: readonly string[],
+): string[] =>
+  names.filter(
+    (name) => !report?.sections.some((one) => one.name === name && one.status === 'measured'),
+  );
 
 /** Puts the sections of a later run into an earlier one, in the order of `names`. */
 export function amend<S extends Part>(

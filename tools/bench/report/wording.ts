@@ -48,6 +48,11 @@ export const listOf = (items: readonly string[]): string =>
 export const whereas = (clauses: readonly string[]): string =>
   clauses.length === 0 ? '' : `, where ${listOf(clauses)}`;
 
+/** What the peer of every Redis figure does without. */
+export const REDIS_LACKS = 'no isolation, trace or network';
+
+export const REDIS_CAVEAT = `Fastify with Redis has ${REDIS_LACKS}: its code runs inside the route, and its Redis on the same computer.`;
+
 /** A sentence on the 503s that a bench has repeated, or none. */
 export function refusalsText(refusals = 0): string[] {
   if (refusals === 0) return [];

@@ -17,6 +17,17 @@ export async function follow(people: Follows, cloud: Cloud): Promise<void> {
   await Promise.all(people.map(([user, followees]) => cloud.put(`follows:${user}`, followees)));
 }
 
+/** Reads `reads` keys, each of which the one before names. Returns the name in the last. */
+export async function followLinks(
+  first: string,
+  reads: number,
+  cloud: { readonly get: (key: string) => Promise<{ readonly next: string }> },
+): Promise<string> {
+  let key = first;
+  for (let read = 0; read < reads; read += 1) key = (await cloud.get(key)).next;
+  return key;
+}
+
 export interface Share {
   readonly value: number;
   readonly key: string;

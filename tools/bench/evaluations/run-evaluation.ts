@@ -1,0 +1,52 @@
+/** Runs one evaluation, and tells the console about it. */
+import { once } from 'node:events';
+import { Context, reasonOf } from '../harness/context.ts';
+import type { Evaluation } from '../harness/evaluation.ts';
+import { refusalsSoFar } from '../harness/until-taken.ts';
+import { table } from '../report/markdown.ts';
+import type { Outcome, Section } from '../report/report.ts';
+import { firstCallsTables } from '../report/warm-ups.ts';
+import { refusalsText } from '../report/wording.ts';
+
+const SIGN_OF_LIFE_MS = 15_000;
+
+interface How {
+  readonly quick: boolean;
+  readonly signal: AbortSignal;
+  readonly print: (line: string) => void;
+}
+
+/** Once `signal` aborts, it cleans up and resolves to `undefined`. */
+export async function runEvaluation(
+  { run, ...about }: Evaluation,
+  { quick, signal, print }: How,
+): Promise<Section | undefined> {
+  const interrupted = once(signal, 'abort').then(() => undefined);
+  const start = performance.now();
+  const seconds = (): number => Math.round((performance.now() - start) / 1_000);
+  const signOfLife = setInterval(() => progress('still working'), SIGN_OF_LIFE_MS);
+  const progress = (text: string): void => {
+    signOfLife.refresh();
+    if (!signal.aborted) print(`${String(seconds()).padStart(5)} s  ${text}`);
+  };
+  const context = new Context(quick, progress);
+  const refusalsBefore = refusalsSoFar();
+  const running = run(context).then(
+    (result): Outcome => ({ status: 'measured', result }),
+    (error: unknown): Outcome => ({ status: 'failed', reason: reasonOf(error) }),
+  );
+  const outcome = await Promise.race([running, interrupted]);
+  await context.end();
+  clearInterval(signOfLife);
+  if (outcome === undefined) return undefined;
+  const { leftOut, warmUps } = context;
+  if (outcome.status === 'measured') {
+    const { finding, tables = [] } = outcome.result;
+    progress(finding);
+    for (const { head, rows } of [...tables, ...firstCallsTables(warmUps)])
+      print(`\n${table(head, rows)}`);
+  }
+  const refusals = refusalsSoFar() - refusalsBefore;
+  for (const sentence of refusalsText(refusals)) print(sentence);
+  return { ...about, ...outcome, seconds: seconds(), refusals, leftOut, warmUps };
+}
