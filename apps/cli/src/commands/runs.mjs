@@ -70,7 +70,7 @@ async function showRun({ server, options }, run) {
     return print(JSON.stringify({ ...run, family: members }));
   }
   const versions = Object.entries(run.functionVersions ?? {}).map((one) => one.join(' v'));
-  const { heldBy } = run;
+  const { heldBy, retry } = run;
   const output = run.results ?? run.result;
   const fields = [
     ['run', run.invocation],
@@ -90,6 +90,10 @@ async function showRun({ server, options }, run) {
         `limits[${heldBy.limit}]`,
         heldBy.key !== undefined && `for ${JSON.stringify(heldBy.key)}`,
       ],
+    ],
+    [
+      'paused',
+      retry && `until ${retry.at} after ${retry.error.type}: ${oneLine(retry.error.detail)}`,
     ],
     [
       'started',
