@@ -10,6 +10,8 @@ export const pageTexts = byPath(
   import.meta.glob<string>(
     [
       '../../../../../docs/**/*.md',
+      // A signpost for readers of the repository. In the studio, its address leads to the page itself.
+      '!../../../../../docs/upgrading.md',
       '../../../../../packages/client/README.md',
       '../../../../../SECURITY.md',
     ],
