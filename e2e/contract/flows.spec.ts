@@ -2,7 +2,7 @@
  * The DAG of docs/guides/flows.md takes each of its paths on real workers.
  */
 import type { DagBody } from '@stormglass/client';
-import { sectionsOf } from '../drivers/manual-page.ts';
+import { sectionOf } from '../drivers/manual-page.ts';
 import { expect, test } from '../fixtures/shared-server-fixture.ts';
 
 const SOURCES = {
@@ -28,7 +28,7 @@ test('an order is shipped, refused or released, and failed calls leave nothing',
     await api.putFunction(names.get(name)!, `export default ${source}`);
   const [name, shipping, key] = [unique('order'), unique('shipping'), unique('charges')];
   await api.putDag(shipping, { nodes: [{ id: 'label', function: names.get('label')! }] });
-  const shown: DagBody = JSON.parse(sectionsOf('guides/flows')[0]!.blocks[0]!.code);
+  const shown: DagBody = JSON.parse(sectionOf('guides/flows', 'A whole example').blocks[0]!.code);
   const nodes = shown.nodes.map((node) =>
     node.dag === undefined
       ? { ...node, function: names.get(node.function)! }

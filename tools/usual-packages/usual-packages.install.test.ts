@@ -13,7 +13,7 @@ import { startStormglass } from '../bench/harness/servers.ts';
 import { startMockServices } from './mock-services.ts';
 import { environmentFor, SAMPLES } from './samples.ts';
 
-const PAGE = join(import.meta.dirname, '../../docs/guides/other-platforms.md');
+const PAGE = join(import.meta.dirname, '../../docs/reference/other-platforms.md');
 const HEAD = '| Package | Runs |\n|---|---|\n';
 
 const project = mkdtempSync(join(tmpdir(), 'stormglass-packages-'));

@@ -1,4 +1,4 @@
-// Finds the files and the packages that a Python function is sent with (docs/guides/python.md#files).
+// Finds the files and the packages that a Python function is sent with (docs/reference/python.md#files).
 import { posix } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
 import { isPythonTest, isScript, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';

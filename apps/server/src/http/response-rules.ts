@@ -1,6 +1,6 @@
 /**
  * The settings that an endpoint gives its run, such as the effect of the response's status
- * (docs/guides/endpoints.md#a-response-of-500).
+ * (docs/reference/endpoints.md#a-response-of-500).
  */
 import type { HttpTrigger } from '@stormglass/contract';
 import type { BoundRequest } from '@stormglass/control';

@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/blobs` and `/api/v1/blob-lookups` (docs/guides/python.md#files).
+ * Bodies of `/api/v1/blobs` and `/api/v1/blob-lookups` (docs/reference/python.md#files).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * The writes and requests of a run and its retries (docs/guides/effects.md#what-a-run-has-done).
+ * The writes and requests of a run and its retries (docs/reference/effects.md#what-a-run-has-done).
  */
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';

@@ -1,6 +1,6 @@
 /**
- * Fits a retry or a move to a DAG whose nodes have changed (docs/guides/waits.md#a-retry-after-a-change). A
- * node that has committed or sent keeps its outcomes and keys under a new path, and is never called anew by
+ * Fits a retry or a move to a DAG whose nodes have changed (docs/reference/waits.md#a-retry-after-a-change).
+ * A node that has committed or sent keeps its outcomes and keys under a new path, and is never called anew by
  * accident.
  */
 import type { Rerun } from '@stormglass/contract';

@@ -1,6 +1,6 @@
 /**
  * Finds the nodes that can run although an edge into them was refused or has failed, and those whose
- * required edges keep them from ever running (docs/guides/flows.md#warnings).
+ * required edges keep them from ever running (docs/reference/flows.md#warnings).
  */
 import type { NodeId } from '../base/ids.ts';
 import { isErrorEdge } from './condition.ts';

@@ -1,6 +1,6 @@
 /**
  * The names of a list's items, and whether their keys still mean the same items in a new attempt or a retry
- * (docs/guides/effects.md#lists).
+ * (docs/reference/effects.md#lists).
  */
 import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';

@@ -1,6 +1,6 @@
 /**
  * Finds the nodes whose sub-DAG does not do what they suggest: its time-out leaves its waits out, or its
- * result changes its shape from run to run (docs/guides/flows.md#warnings).
+ * result changes its shape from run to run (docs/reference/flows.md#warnings).
  */
 import type { DagName, NodeId } from '../base/ids.ts';
 import { isErrorEdge } from './condition.ts';

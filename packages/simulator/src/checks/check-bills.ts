@@ -1,6 +1,6 @@
 /**
- * The promise of a list's keys (docs/guides/effects.md#lists): within a family, a key goes to one item, and
- * an item has one key.
+ * The promise of a list's keys (docs/reference/effects.md#lists): within a family, a key goes to one item,
+ * and an item has one key.
  */
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';

@@ -1,7 +1,7 @@
 /**
- * The idempotency key of a request to an HTTP endpoint (docs/guides/endpoints.md#idempotent-webhooks). A key
- * belongs to one caller, one method and one path, because a replay skips the function's own checks. An API
- * key names the caller. Without one the credentials do, unless the trigger says where the key is: then it
+ * The idempotency key of a request to an HTTP endpoint (docs/reference/endpoints.md#idempotent-webhooks). A
+ * key belongs to one caller, one method and one path, because a replay skips the function's own checks. An
+ * API key names the caller. Without one the credentials do, unless the trigger says where the key is: then it
  * names a delivery, whose sender may renew its credentials, and they only decide who sees the response.
  */
 import { createHash } from 'node:crypto';

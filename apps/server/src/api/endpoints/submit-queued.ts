@@ -1,7 +1,7 @@
 /**
- * Submits the run of an endpoint with `async` (docs/guides/endpoints.md#queueing-requests). Its function can
- * refuse a forged request only after the 202, so that request must not keep the idempotency key from the true
- * one.
+ * Submits the run of an endpoint with `async` (docs/reference/endpoints.md#queueing-requests). Its function
+ * can refuse a forged request only after the 202, so that request must not keep the idempotency key from the
+ * true one.
  */
 import { type BoundRequest, type InvocationService, within } from '@stormglass/control';
 import { fail, type Failure, type Result } from '@stormglass/core';

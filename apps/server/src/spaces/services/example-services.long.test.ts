@@ -32,7 +32,7 @@ test("the manual's service signs its users in and out, and keeps them apart", as
   const folder = mkdtempSync(join(tmpdir(), 'end-users-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const page = readFileSync(join(EXAMPLES, '..', 'docs/guides/end-users.md'), 'utf8');
-  for (const [, path = '', text = ''] of page.matchAll(/^```\w+\n\/\/ (\S+)\n([^]*?)^```/gmu)) {
+  for (const [, path = '', text = ''] of page.matchAll(/^`(\S+)`:\n\n```\w+\n([^]*?)^```/gmu)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }

@@ -1,6 +1,6 @@
 /**
  * The terms of a dry run that sends an unsafe request only if told to
- * (docs/guides/effects.md#trying-never-acts).
+ * (docs/reference/effects.md#trying-never-acts).
  */
 import * as z from 'zod';
 import { fetchOutcome } from './outbound.ts';

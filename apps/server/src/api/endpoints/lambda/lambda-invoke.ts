@@ -1,6 +1,6 @@
 /**
  * Lambda's operation Invoke, `POST /2015-03-31/functions/{name}/invocations`, as the AWS SDKs call it
- * (docs/guides/endpoints.md#lambda-invoke).
+ * (docs/reference/endpoints.md#lambda-invoke).
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
