@@ -4,7 +4,6 @@
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
-import { stripTypeScriptTypes } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { previewFunction, unwrap } from '@stormglass/client';
@@ -89,11 +88,15 @@ function expectAccepted(program: string, args: readonly string[], code: string):
 
 /** A block that is neither a file nor a command: the server would save a function, and all else has valid syntax. */
 async function checkExcerpt(language: string, code: string, api: ApiDriver): Promise<void> {
-  if (language === 'js' || language === 'ts') {
-    const source = stripTypeScriptTypes(code);
-    if (/^export /mu.test(code)) await unwrap(previewFunction(api.client, 'excerpt', { source }));
-    else expectAccepted(process.execPath, ['--check', '--input-type=module'], source);
-  } else if (language === 'json') expect(() => JSON.parse(code), code).not.toThrow();
+  if (language === 'ts' || (language === 'js' && /^export /mu.test(code))) {
+    const body = {
+      source: code,
+      language: language === 'ts' ? 'typescript' : 'javascript',
+    } as const;
+    await unwrap(previewFunction(api.client, 'excerpt', body));
+  } else if (language === 'js')
+    expectAccepted(process.execPath, ['--check', '--input-type=module'], code);
+  else if (language === 'json') expect(() => JSON.parse(code), code).not.toThrow();
   else if (language === 'sh') expectAccepted('sh', ['-n'], code);
   else if (language === 'python')
     expectAccepted(python, ['-I', '-c', 'import ast, sys; ast.parse(sys.stdin.read())'], code);

@@ -27,6 +27,8 @@ const FILE_NAME = /`(?<path>[\w./-]+\.\w+)`:\s*$/u;
 /** A command goes on in indented lines, and its output in comments. */
 const COMMAND_START = /\n(?=[^\s#])/u;
 const SHOWN = /(?:^| +)# →(?: (?<line>.*))?$/gmu;
+/** The warnings of a deploy about a function or a DAG, and those about a trigger. */
+const WARNING = /: warning: |^triggers\/\S+: /u;
 const ANY = '…';
 
 function commandsOf(code: string): CommandStep[] {
@@ -94,7 +96,7 @@ export function isAsShown(step: CommandStep, { exitCode, stdout, stderr }: Outco
   const shows = (line: string, remark: string): boolean => line !== ANY && fits([line], [remark]);
   const isShown = (remark: string): boolean => shown.some((line) => shows(line, remark));
   if (exitCode !== 0 && !remarks.some(isShown)) return false;
-  if (!remarks.filter((remark) => remark.includes(': warning: ')).every(isShown)) return false;
+  if (!remarks.filter((remark) => WARNING.test(remark)).every(isShown)) return false;
   const results = shown.filter((line) => !remarks.some((remark) => shows(line, remark)));
   return (
     results.length === 0 || fits(results, linesOf(stdout)) || isSameJson(results.join(''), stdout)

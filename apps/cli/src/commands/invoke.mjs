@@ -1,8 +1,10 @@
 // `stormglass invoke`: runs a function or a DAG.
-import { failureOf } from '../base/command-failure.mjs';
+import { failureOf, refused } from '../base/command-failure.mjs';
 import { print, printValue, remark } from '../base/output.mjs';
 import { withTarget } from './target.mjs';
 import { parseJsonObject, readJsonArgument, withFields } from '../base/user-text.mjs';
+
+const BY_NODE = 'A DAG takes its arguments by node: {"NODE": {"PARAMETER": value}}.';
 
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function invoke({ server, operands: [name = '', json = '{}'], options }) {
@@ -14,9 +16,11 @@ export async function invoke({ server, operands: [name = '', json = '{}'], optio
       .send('POST', `${path}/invocations`, body, headers)
       .catch(async (/** @type {unknown} */ error) => {
         // The server checks the body before the name, and a function's arguments do not fit a DAG's body.
-        if (kind === 'dag' && failureOf(error).problem.type === 'invalid-request')
-          await server.get(path);
-        throw error;
+        const { problem } = failureOf(error);
+        if (kind !== 'dag' || problem.type !== 'invalid-request') throw error;
+        await server.get(path);
+        if (!problem.errors?.some(({ field }) => /^\/arguments\/[^/]+$/u.test(field))) throw error;
+        throw refused({ ...problem, detail: `${problem.detail} ${BY_NODE}` });
       }),
   );
   if (options.json) return print(text);
