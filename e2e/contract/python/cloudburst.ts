@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { COMMAND, startCommand, writeFiles } from '../../drivers/command-process.ts';
+import { ServerProcess } from '../../drivers/server-process.ts';
 import { expect, python, test } from './python-fixture.ts';
 
 const BESIDE = `class Money:
@@ -132,21 +133,78 @@ class Cloudburst(unittest.TestCase):
 unittest.main()
 `;
 
+const ROLES = `import unittest
+from concurrent.futures import ThreadPoolExecutor
+from cloudburst.client.client import CloudburstConnection
+from stormglass import CloudError
+from stormglass.client import Client
+
+SECRET = "CLOUDBURST_SIGNING_KEY"
+owner = Client()
+deploy, operate = (
+    owner.request("POST", "tokens", {"name": role, "role": role})["secret"] for role in ("deploy", "operate")
+)
+
+class Roles(unittest.TestCase):
+    def test_only_the_role_deploy_gets_the_key_of_pickles(self):
+        with ThreadPoolExecutor() as first_clients:
+            list(first_clients.map(lambda n: CloudburstConnection(token=deploy).put(f"k{n}", (n,)), range(4)))
+        cloud = CloudburstConnection(token=deploy)
+        self.assertEqual([cloud.get(f"k{n}") for n in range(4)], [(n,) for n in range(4)])
+        echo = cloud.register(lambda _, x: x, "echo")
+        self.assertEqual(echo({1: 2}).get(), {1: 2})
+
+        cloud.register_dag("echo", ["echo"], [])
+        call = CloudburstConnection(token=operate).call_dag
+        self.assertEqual(call("echo", {"echo": [1]}, True), 1)
+        self.assertRaisesRegex(CloudError, "needs the role deploy", call, "echo", {"echo": [{1: 2}]}, True)
+        request = Client(token=operate).request
+        run = request("GET", "invocations?function=read_secret")["invocations"][0]["invocation"]
+        again = {"rerun": {"invocation": run}}
+        self.assertRaises(CloudError, request, "POST", "functions/read_secret/invocations", again)
+        paths = ["bundle?data=true", "events", "invocations", f"invocations/{run}", f"invocations/{run}/trace"]
+        shown = repr([request("GET", path) for path in paths])
+        self.assertIn(f"[secret {SECRET}]", shown)
+        self.assertNotIn(cloud._client.secret(SECRET)[:16], shown)
+
+        owner.request("DELETE", f"secrets/{SECRET}")
+        self.assertRaisesRegex(CloudError, "needs the readable secret", echo({1: 2}).get)
+
+unittest.main()
+`;
+
+/** Resolves with the report of unittest. */
+async function runProgram(program: string, settings: Record<string, string>): Promise<string> {
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'stormglass-cloudburst-'));
+  const { path: folder } = temporary;
+  const env = { PATH: dirname(COMMAND[0]), ...settings };
+  expect(await startCommand(['init', '--python', folder], env).ended).toMatchObject({ code: 0 });
+  writeFiles(folder, { 'program.py': program, 'beside.py': BESIDE });
+  const { stderr } = await promisify(execFile)(python, ['program.py'], {
+    cwd: folder,
+    env: { ...env, PYTHONPATH: join(folder, '.stormglass/python') },
+  });
+  return stderr;
+}
+
 export function cloudburstTests(): void {
+  test('only a token that may deploy gets the key of pickles', async () => {
+    const token = { STORMGLASS_TOKEN: 'the-token-of-the-owner' };
+    await using server = await ServerProcess.start({
+      env: { PYTHON: python, WORKERS: '1', ...token },
+    });
+    expect(await runProgram(ROLES, { STORMGLASS_URL: server.url, ...token })).toMatch(
+      /^Ran 1 test.*\n\nOK$/mu,
+    );
+  });
+
   test("a program for Cloudburst's client runs, and its calls are traced", async ({
     server,
     api,
   }) => {
-    using temporary = mkdtempDisposableSync(join(tmpdir(), 'stormglass-cloudburst-'));
-    const { path: folder } = temporary;
-    const env = { PATH: dirname(COMMAND[0]), STORMGLASS_URL: server.url };
-    expect(await startCommand(['init', '--python', folder], env).ended).toMatchObject({ code: 0 });
-    writeFiles(folder, { 'program.py': PROGRAM, 'beside.py': BESIDE });
-    const { stderr } = await promisify(execFile)(python, ['program.py'], {
-      cwd: folder,
-      env: { ...env, PYTHONPATH: join(folder, '.stormglass/python') },
-    });
-    expect(stderr).toMatch(/^Ran 10 tests.*\n\nOK$/mu);
+    expect(await runProgram(PROGRAM, { STORMGLASS_URL: server.url })).toMatch(
+      /^Ran 10 tests.*\n\nOK$/mu,
+    );
 
     await api.settled();
     const read = async <Body>(path: string) =>
@@ -155,7 +213,6 @@ export function cloudburstTests(): void {
       'invocations?function=cb_listen',
     );
     const events = await api.trace(invocations[0]?.invocation ?? '');
-    expect(JSON.stringify(events)).not.toContain('signing-key');
     const line = Number(events.find(({ kind }) => kind === 'cache.write')?.['line']);
     const { source } = await read<{ source: string }>('functions/cb_listen');
     expect(source.split('\n')[line - 1]).toContain('cloudburst.put("cb/listener"');

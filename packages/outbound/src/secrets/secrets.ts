@@ -112,16 +112,22 @@ export class Secrets {
     return record && detailOf(name, record);
   }
 
-  /** @param hosts normal entries */
+  /**
+   * @param hosts normal entries
+   * @param conflictOf the reason to change nothing, given whether the secret exists when its turn comes
+   */
   async put(
     name: string,
     value: string,
     hosts: readonly string[],
     isReadable = false,
+    conflictOf?: (exists: boolean) => Failure | undefined,
   ): Promise<Result<{ readonly isNew: boolean }>> {
     let isNew = false;
     const changed = await this.#table.change(async () => {
       isNew = this.#table.get(name) === undefined;
+      const conflict = conflictOf?.(!isNew);
+      if (conflict !== undefined) return fail(conflict);
       if (isNew && this.#space !== MAIN_SPACE && this.#table.size >= SPACE_BOUNDS.secrets)
         return fail(boundReached('secrets'));
       const encrypted = await this.#cipher.encrypt(value, this.#contextOf(name));

@@ -20,6 +20,7 @@ import {
   refuseFailure,
 } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
+import { conflictAnswer, existenceConflict, existenceHeaders } from '../../http/preconditions.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -91,22 +92,30 @@ const putSecret = ({ secrets }: ServerContext): Endpoint =>
       'The value is encrypted, and no operation returns it. With `readable`, functions get it.',
     body: secretBody,
     hasSecretBody: true,
+    headers: existenceHeaders,
     answers: {
       201: { description: 'New.', schema: secretDetail },
       200: { description: 'Replaced.', schema: secretDetail },
     },
-    problems: ['invalid-name'],
-    handle: ({ param }, { value, hosts: given, readable = false }) => {
-      const name = param('name');
+    problems: ['invalid-name', 'version-conflict'],
+    handle: (input, { value, hosts: given, readable = false }) => {
+      const name = input.param('name');
       if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
       if (value.trim() === '') return refuseField('value', 'expected more than white space');
       if (!value.isWellFormed()) return refuseField('value', 'has half of a surrogate pair');
       if (!canBeFound(value)) return refuseField('value', 'has too many backslashes in a row');
-      return withHosts(given, { isQuoted: false }, async (hosts) =>
-        answerResult(await secrets.put(name, value, hosts, readable), ({ isNew }) =>
+      return withHosts(given, { isQuoted: false }, async (hosts) => {
+        const saved = await secrets.put(name, value, hosts, readable, (exists) =>
+          existenceConflict(input, exists, `The secret ${name}`),
+        );
+        if (!saved.ok && saved.failure.type === 'version-conflict') {
+          const current = secrets.get(name);
+          return conflictAnswer(input, saved.failure, current && json(200, current));
+        }
+        return answerResult(saved, ({ isNew }) =>
           json(isNew ? 201 : 200, { name, hosts, ...(readable && { readable }) }),
-        ),
-      );
+        );
+      });
     },
   });
 

@@ -1,8 +1,8 @@
 """Cloudburst's values. One that JSON would change is {"$pickle": its repr, "data", "signature"}.
 
 A pickle that is too large for one value has `parts` in place of `data`: the keys that hold its bytes.
-Opening a pickle runs code, and a stranger can send any JSON to an endpoint. So each is signed, with a key
-that only clients and functions can read.
+Opening a pickle runs code, and a stranger can send any JSON to an endpoint. So each is signed. The key is
+a readable secret: no answer and no trace has it, and only code can read it, which takes the role deploy.
 """
 
 from __future__ import annotations
@@ -21,15 +21,14 @@ from _blake2 import blake2b
 from types import CodeType
 from typing import Any, Callable, Protocol
 
-from .cloud import Cloud
 from .errors import CloudError
 
 # Of a value's JSON text. It leaves room for the rest of a request.
 LENGTH_MAX = 15 * 2**20
-SIGNING_KEY = "cloudburst/signing-key"
-# A readable copy for functions. Reads of the key would fill their traces, and show its value there.
 SIGNING_SECRET = "CLOUDBURST_SIGNING_KEY"
 PYTHON = "{}.{}".format(*sys.version_info)
+# A placeholder, which traces show, does not have this form.
+_SIGNING_KEY = re.compile(r"[0-9a-fA-F]{64}")
 _PART_BYTES = 8 * 2**20
 # The parts of an argument, a message or a result between two nodes outlast their run by so much.
 _PASSING_MS = 7 * 24 * 3600 * 1000
@@ -44,8 +43,8 @@ class Keys(Protocol):
 
     def get(self, key: str, /) -> Any: ...
     def put(self, key: str, value: Any, /, *, ttl_ms: float | None = None) -> None: ...
-    def put_if_absent(self, key: str, value: Any, /) -> bool: ...
     def delete(self, key: str, /) -> None: ...
+    def secret(self, name: str, /) -> str: ...
 
 
 def _length_of(value: Any, depth: int = 0) -> float:
@@ -77,19 +76,14 @@ def _length_of(value: Any, depth: int = 0) -> float:
     return length
 
 
-def signing_key(keys: Keys) -> str:
-    """In hexadecimal. The first caller makes it."""
-    if isinstance(keys, Cloud) and not (secret := keys.secret(SIGNING_SECRET)).startswith("secret-"):
-        return secret
-    if (key := keys.get(SIGNING_KEY)) is None:
-        keys.put_if_absent(SIGNING_KEY, os.urandom(32).hex())
-        key = keys.get(SIGNING_KEY)
-    return key
-
-
 def _signature_of(data: bytes, keys: Keys) -> str:
-    """`hashlib` would refuse a value that holds a secret's placeholder."""
-    return blake2b(data, key=bytes.fromhex(signing_key(keys)), digest_size=32).hexdigest()
+    """It is no HMAC, which `cloud.hmac` would compute for any data. `hashlib` would refuse a placeholder."""
+    if not _SIGNING_KEY.fullmatch(key := keys.secret(SIGNING_SECRET)):
+        raise ValueError(
+            f"A pickle needs the readable secret {SIGNING_SECRET}, of 64 hexadecimal digits. "
+            "Cloudburst's client makes it at `register`, if no secret has that name."
+        )
+    return blake2b(data, key=bytes.fromhex(key), digest_size=32).hexdigest()
 
 
 def put_parts(data: bytes, keys: Keys, prefix: str, ttl_ms: float | None = None) -> list[str]:
@@ -167,5 +161,5 @@ def unpack(value: Any, keys: Keys) -> Any:
     data: Any = get_parts(value["parts"], keys) if "parts" in value else value.get("data")
     given = ascii(value["signature"])
     if not isinstance(data, bytes) or not hmac.compare_digest(given, ascii(_signature_of(data, keys))):
-        raise ValueError(f"The pickle is not opened, since it was not signed with the key {SIGNING_KEY}.")
+        raise ValueError(f"The pickle is not opened, since it was not signed with {SIGNING_SECRET}.")
     return load(data, value.get("python"), "The value")

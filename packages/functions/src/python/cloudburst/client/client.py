@@ -27,6 +27,7 @@ _SETTINGS_VARIABLE = "STORMGLASS_FUNCTION_SETTINGS"
 # The ports that this connection remembers may have changed since.
 _OUTDATED = ("unknown-node", "unknown-parameter", "parameter-bound-twice", "missing-argument")
 _ADD_TO_SET = "export default (key, items, cloud) => cloud.merge(key, cloud.lattice.set(items))"
+_READ_SECRET = "export default (name, cloud) => cloud.secret(name)"
 
 
 class CallError(CloudError, RuntimeError):
@@ -34,6 +35,10 @@ class CallError(CloudError, RuntimeError):
 
 
 class _Client(Client):
+    def __init__(self, url: str | None, token: str | None) -> None:
+        super().__init__(url, token)
+        self._secrets: dict[str, str] = {}
+
     def error_of(self, problem: Mapping[str, Any]) -> CloudError:
         error = super().error_of(problem)
         refusal = CallError(*error.args)
@@ -42,8 +47,27 @@ class _Client(Client):
 
     def add_to_set(self, key: str, items: builtins.list[Any]) -> None:
         """No route merges, so a draft does."""
-        draft = {"functions": [{"name": "add_to_set", "source": _ADD_TO_SET}]}
-        self.invoke("add_to_set", {"key": key, "items": items}, draft=draft)
+        self._run_draft("add_to_set", _ADD_TO_SET, {"key": key, "items": items})
+
+    def secret(self, name: str, /) -> str:
+        return self._secrets.get(name) or self.load_secret(name)
+
+    def load_secret(self, name: str) -> str:
+        """Makes a random one if it is absent. No route gives a secret's value, so a draft does."""
+        made: dict[str, Any] = {"value": os.urandom(32).hex(), "hosts": [], "readable": True}
+        try:
+            self.request("PUT", f"secrets/{name}", made, {"if-none-match": "*"})
+        except CloudError as error:
+            if error.code == "role-needed":
+                message = "A value that is not JSON travels as a pickle, which needs the role deploy."
+                raise CallError(message, error.code) from None
+            if error.code != "version-conflict":
+                raise
+        self._secrets[name] = self._run_draft("read_secret", _READ_SECRET, {"name": name})
+        return self._secrets[name]
+
+    def _run_draft(self, name: str, source: str, values: Mapping[str, Any]) -> Any:
+        return self.invoke(name, values, draft={"functions": [{"name": name, "source": source}]})
 
 
 class _Node(NamedTuple):
@@ -131,8 +155,8 @@ class CloudburstConnection:
         """`function` may also be a class with a method `run`, or such a class with its arguments."""
         body = pickling.positional_function(function, self._client)
         self._client.save_pickled(name, body, {**self._settings, **settings})
-        secret: dict[str, Any] = {"value": pickles.signing_key(self._client), "hosts": [], "readable": True}
-        self._client.request("PUT", f"secrets/{pickles.SIGNING_SECRET}", secret)
+        # The function signs its results with it.
+        self._client.load_secret(pickles.SIGNING_SECRET)
         self._nodes.clear()
         return CloudburstFunction(name, self._start_function)
 
