@@ -160,15 +160,23 @@ test('a deleted token ends at once, with its cookies, streams and open requests'
     expect((await one.send('GET', '/keys')).statusCode).toBe(401);
 });
 
-test('a token expires with its cookies, and needs an owner and a name of its own', async () => {
+test('a token expires with its cookies, streams and open requests, and needs an owner and a name of its own', async () => {
   let nowMs = Date.now();
   await using room = await makeServer({ nowMs: () => nowMs });
+  const run = await room.startWaiting();
   const holder = await room.token('deploy', { expiresAt: new Date(nowMs + 1_000).toISOString() });
   const browser = await room.signIn(holder.secret);
   expect(await room.owner.json('POST', '/tokens', { name: 'deploy', role: 'read' })).toMatchObject({
     type: 'name-taken',
   });
+  const poll = holder.send('GET', `${run}?wait=60000`).then(({ statusCode }) => statusCode);
+  const streams = await Promise.all(
+    [holder, browser].map((one) => one.follow({ followsClass: false })),
+  );
   nowMs += 1_000;
+  expect(await Promise.all([poll, ...streams.map(({ closed }) => closed)])).toEqual([
+    401, 1008, 1008,
+  ]);
   for (const one of [holder, browser])
     expect((await one.send('GET', '/keys')).statusCode).toBe(401);
   await using open = await makeTestApp();

@@ -21,6 +21,9 @@ const TOKENS_MAX = 1_000;
 /** A machine tells of a token's use, and the controller saves it, at most this often. */
 const USE_INTERVAL_MS = 60_000;
 
+/** Timers stand still while a laptop sleeps, so the wall clock is read at least this often. */
+export const EXPIRY_CHECK_MS_MAX = 60_000;
+
 const keyOfSecret = (secret: string): string => digestOf(secret).toString('base64url');
 
 const isoTime = (ms: number | undefined): string | undefined =>
@@ -38,12 +41,15 @@ export class NamedTokens {
   readonly #toldAtMs = new Map<string, number>();
   /** On the controller: uses that may not be saved yet. */
   readonly #usedAtMs = new Map<string, number>();
+  readonly #listeners = new Set<() => void>();
   #term: AbortSignal | undefined;
+  #expiryTimer: NodeJS.Timeout | undefined;
 
   constructor(cluster: TableCluster, nowMs: () => number) {
     this.#cluster = cluster;
     this.#nowMs = nowMs;
     this.#table = new Table(cluster, TABLES.tokens);
+    this.#table.onChange(() => this.#notify());
   }
 
   /** False while a machine that has just started waits for its copy. */
@@ -53,6 +59,7 @@ export class NamedTokens {
 
   follow(signal: AbortSignal): void {
     this.#table.follow(signal);
+    signal.addEventListener('abort', () => clearTimeout(this.#expiryTimer));
   }
 
   async lead(term: AbortSignal): Promise<void> {
@@ -65,9 +72,10 @@ export class NamedTokens {
     this.#cluster.machines.calls.serve(TOKEN_USED, onUsed, term);
   }
 
-  /** Calls back after each change, until the returned function is called. An expiry is no change. */
+  /** Calls back after each change and each expiry, until the returned function is called. */
   onChange(listener: () => void): () => void {
-    return this.#table.onChange(listener);
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
   }
 
   /** `undefined` once the token is deleted or has expired. */
@@ -80,11 +88,6 @@ export class NamedTokens {
   keyOf(secret: string | undefined): string | undefined {
     const key = secret !== undefined && isTokenSecret(secret) ? keyOfSecret(secret) : undefined;
     return key !== undefined && this.get(key) !== undefined ? key : undefined;
-  }
-
-  /** Milliseconds since 1970. */
-  expiriesMs(): readonly number[] {
-    return this.#table.values().flatMap(({ expiresAtMs }) => expiresAtMs ?? []);
   }
 
   noteUse(key: string): void {
@@ -135,6 +138,20 @@ export class NamedTokens {
     this.#usedAtMs.delete(key);
     this.#toldAtMs.delete(key);
     return this.#table.change(() => succeed([[key, undefined]]));
+  }
+
+  /** Each machine has its own timer, since each holds open requests. */
+  #notify(): void {
+    clearTimeout(this.#expiryTimer);
+    const nowMs = this.#nowMs();
+    const leftMs = this.#table
+      .values()
+      .flatMap(({ expiresAtMs = 0 }) => (expiresAtMs > nowMs ? expiresAtMs - nowMs : []));
+    if (leftMs.length > 0) {
+      const delayMs = Math.min(...leftMs, EXPIRY_CHECK_MS_MAX);
+      this.#expiryTimer = setTimeout(() => this.#notify(), delayMs).unref();
+    }
+    for (const listener of this.#listeners) listener();
   }
 
   #keyOfName(name: string): string | undefined {

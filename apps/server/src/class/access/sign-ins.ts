@@ -12,7 +12,7 @@ import {
   type TableCluster,
   TABLES,
 } from '@stormglass/control';
-import { NamedTokens } from './named-tokens.ts';
+import { EXPIRY_CHECK_MS_MAX, NamedTokens } from './named-tokens.ts';
 import { digestOf } from './secrets.ts';
 import { readCookie } from './sign-in-cookie.ts';
 
@@ -21,8 +21,6 @@ const OWNER_SIGN_INS_MAX = 10_000;
 const SIGN_INS_PER_TOKEN_MAX = 100;
 const COOKIE_BYTES = 32;
 const TOKEN_TAG_BYTES = 4;
-/** Timers stand still while a laptop sleeps, so the wall clock is read at least this often. */
-const EXPIRY_CHECK_MS_MAX = 60_000;
 
 /** Whoever sends the token. This person has a record, with the id as its key, only after a change of name. */
 export const OWNER: PersonDetail = {
@@ -307,9 +305,10 @@ export class SignIns {
   #watchExpiry(): void {
     clearTimeout(this.#expiryTimer);
     const nextMs = Math.min(
-      ...[...this.#records.values().map(expiryMs), ...this.tokens.expiriesMs()].filter(
-        (ms) => ms > this.#notifiedAtMs,
-      ),
+      ...this.#records
+        .values()
+        .map(expiryMs)
+        .filter((ms) => ms > this.#notifiedAtMs),
     );
     if (nextMs === Infinity) return;
     const delayMs = Math.max(0, Math.min(nextMs - this.#nowMs(), EXPIRY_CHECK_MS_MAX));
