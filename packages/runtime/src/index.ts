@@ -303,6 +303,7 @@ export type {
 export type { ReplicaFor } from './scheduler/commit/replica-routes.ts';
 export type { BroughtDefinitions } from './protocol/values/dag.ts';
 export {
+  endOfWait,
   type Given,
   type GivenOutcomes,
   lengthOfGiven,

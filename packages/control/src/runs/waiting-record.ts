@@ -1,10 +1,11 @@
 /**
  * Converts the stored record of a run that waits: to the step between segments, and to what users see.
  */
-import { type OpenWait, PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import { type EndedWait, type OpenWait, PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import { type Failure, Mask, PLACEHOLDER_TAG_LENGTH } from '@stormglass/core';
 import {
   type ArgumentMap,
+  endOfWait,
   type Given,
   type GivenOutcomes,
   type Progress,
@@ -67,6 +68,20 @@ export function openWaitsOf(run: WaitingRun, masking: RunMasking, isShort: boole
       ? JSON.parse(masking.inJson(run.id, masking.unseal(text)))
       : undefined;
     return { node, prompt, question, until: isoTimeOf(untilMs) };
+  });
+}
+
+/** The waits that have got their value, while the segment that takes it has not begun. */
+export function resumedWaitsOf(run: WaitingRun, masking: RunMasking): EndedWait[] {
+  const { given, kept } = progressOf(run);
+  return waitsIn(given).flatMap(([node, wait]) => {
+    const resume = kept.get(node);
+    if (resume === undefined) return [];
+    const { by, actor, caller, value } = resume;
+    const text = masking.unseal(endOfWait(wait, by === 'timeout' ? undefined : value).value);
+    const isShown = text.length <= PREVIEW_LENGTH_MAX && run.waiting.unrecorded?.bodies !== true;
+    const result = isShown ? masking.inJson(run.id, text) : undefined;
+    return { node, invocation: run.id, by, actor, caller, result };
   });
 }
 

@@ -2,7 +2,7 @@
  * Requests about the waits of runs (docs/internals/runs.md#waits): resuming one, and looking at the open
  * ones.
  */
-import type { OpenWait } from '@stormglass/contract';
+import type { EndedWait, OpenWait } from '@stormglass/contract';
 import {
   type Dag,
   fail,
@@ -33,7 +33,7 @@ import { currentPathOf } from './former-paths.ts';
 import { type Run, segmentOf } from './run.ts';
 import { timeOfWaits } from './step.ts';
 import { KEPT_DAYS } from './wait-ends.ts';
-import { openWaitsOf, progressOf, sealedValue } from './waiting-record.ts';
+import { openWaitsOf, progressOf, resumedWaitsOf, sealedValue } from './waiting-record.ts';
 
 export const unknownWait = (node: string): Failure => ({
   type: 'unknown-node',
@@ -201,6 +201,19 @@ export class Waits {
     return this.#runs.table.withRun(id, async (run) =>
       run && isWaitingRun(run.saved) ? progressOf(run.saved).given : new Map(),
     );
+  }
+
+  /** The waits whose values the run has yet to go on with, as on hold. No trace has their ends so far. */
+  async resumedOf(id: InvocationId): Promise<readonly EndedWait[]> {
+    const { table, store } = this.#runs;
+    const resumed = await table.withRun(id, async (run) =>
+      run && isWaitingRun(run.saved) ? resumedWaitsOf(run.saved, this.#deps.masking) : [],
+    );
+    const withTime = async (wait: EndedWait): Promise<EndedWait> => {
+      const end = (await store.ends.find(id, wait.node, KEPT_DAYS)).at(-1);
+      return { ...wait, at: end && isoTimeOf(end.atMs) };
+    };
+    return Promise.all(resumed.map(withTime));
   }
 
   async #definitionsOf(run: Run): Promise<BroughtDefinitions | undefined> {

@@ -8,7 +8,7 @@ import type {
   PersonDetail,
 } from '@stormglass/contract';
 import { jsonOrNothing, type RunRecord, type TracedRun } from '@stormglass/control';
-import { waitChoicesOf } from '@stormglass/core';
+import { compareTexts, waitChoicesOf } from '@stormglass/core';
 import { refusalOf } from '../../spaces/space-rights.ts';
 import { resumeUrlsOf } from '../endpoints/link-address.ts';
 import { familyOf } from './run-family.ts';
@@ -51,10 +51,14 @@ async function openWaitsOf(
   return open;
 }
 
-/** @param canceller the named token that has cancelled the run */
+/**
+ * @param canceller the named token that has cancelled the run
+ * @param untaken the resumed waits that the run had yet to go on with, before its trace was read
+ */
 function endedWaitsOf(
   { run, program, events, timeOf }: TracedRun,
   canceller: string | undefined,
+  untaken: readonly EndedWait[],
 ): EndedWait[] {
   const dags = program.dag === undefined ? [] : [program.dag, ...(program.subDags ?? [])];
   const results = new Map<string | undefined, string | undefined>();
@@ -65,15 +69,29 @@ function endedWaitsOf(
     else if (event.kind === 'invocation.suspended')
       for (const { node } of event.waits) open.add(node);
   }
-  const resumed = events
+  const traced = events
     .filter((event) => event.kind === 'invocation.resumed')
-    .slice(-WAITS_MAX)
     .map((event): EndedWait => {
       const { node, by, caller, actor } = event;
-      const result = results.get(node);
-      const answer = waitChoicesOf(dags, node, () => undefined).labelOf(jsonOrNothing(result));
-      return { node, invocation: run.id, by, actor, caller, at: timeOf(event), result, answer };
+      return {
+        node,
+        invocation: run.id,
+        by,
+        actor,
+        caller,
+        at: timeOf(event),
+        result: results.get(node),
+      };
     });
+  const known = new Set(traced.map(({ node }) => node));
+  const later = untaken
+    .filter(({ node, invocation }) => invocation === run.id && !known.has(node))
+    .toSorted((a, b) => compareTexts(a.at ?? '', b.at ?? ''));
+  const withAnswer = (wait: EndedWait): EndedWait => ({
+    ...wait,
+    answer: waitChoicesOf(dags, wait.node, () => undefined).labelOf(jsonOrNothing(wait.result)),
+  });
+  const resumed = [...traced, ...later].slice(-WAITS_MAX).map(withAnswer);
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const cancelled = [...(run.status === 'cancelled' ? open : [])].map((node): EndedWait => ({
     node,
@@ -90,10 +108,11 @@ export async function waitsOf(
   run: RunRecord,
   caller: PersonDetail,
 ): Promise<InvocationWaits> {
+  const untaken = await context.invocations.waits.resumedOf(run.id);
   const { runs } = await familyOf(context, { ...run, retriedBy: undefined }, false);
   const ended: EndedWait[] = [];
   for (const one of runs)
-    ended.push(...endedWaitsOf(one, (await context.runs.actors.of(one.run)).actor));
+    ended.push(...endedWaitsOf(one, (await context.runs.actors.of(one.run)).actor, untaken));
   return {
     open: await openWaitsOf(context, run, caller),
     ended: ended.slice(-WAITS_MAX),

@@ -63,6 +63,8 @@ test('no wait times out on hold, so a late resume wins', async () => {
   await advance(20_000);
   expect(await resume(resumed, 'ok')).toMatchObject({ code: 202 });
   expect(await find(resumed)).toMatchObject({ status: 'suspended', onHold: true });
+  const ended = [{ node: 'ok', by: 'request', at: expect.any(String), answer: 'Yes' }];
+  expect(await send('GET', `invocations/${resumed}/waits`)).toMatchObject({ open: [], ended });
   expect(await send('GET', 'holds')).toMatchObject({ holds: [{ due: { runs: 0, waits: 2 } }] });
   await put('holds/all');
   await send('DELETE', 'holds/dags/order');
@@ -71,6 +73,7 @@ test('no wait times out on hold, so a late resume wins', async () => {
   await send('DELETE', 'holds/all');
   await advance(1);
   expect(sent().toSorted()).toEqual(['closed', 'shipped']);
+  expect(await send('GET', `invocations/${resumed}/waits`)).toMatchObject({ open: [], ended });
 });
 
 test('a hold keeps back no other DAG', async () => {
