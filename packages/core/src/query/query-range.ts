@@ -111,6 +111,12 @@ function rangeOfFields(index: KeyIndex, query: Query): Result<PositionRange> {
 
 export const cursorOf = ({ tag }: QueryRange, last: Position): string => toBase64Url(tag + last);
 
+/** The position of the row before the page. `undefined` if the cursor is of another query. */
+export function positionOfCursor({ tag }: QueryRange, cursor: string): Position | undefined {
+  const text = fromBase64Url(cursor) ?? '';
+  return text.startsWith(tag) ? text.slice(tag.length) : undefined;
+}
+
 /** The part of a range that follows a position, in the query's order. */
 export const rangeBehind = (range: QueryRange, position: Position): QueryRange =>
   range.isDescending ? { ...range, before: position } : { ...range, from: justAfter(position) };
@@ -134,9 +140,8 @@ export function rangeOfQuery(index: KeyIndex, query: Query): Result<QueryRange> 
   );
   const range = { ...whole.value, index, isDescending, tag };
   if (query.cursor === undefined) return succeed(range);
-  const text = fromBase64Url(query.cursor) ?? '';
-  const last = text.slice(tag.length);
-  return text.startsWith(tag) && isInRange(range, last)
+  const last = positionOfCursor(range, query.cursor);
+  return last !== undefined && isInRange(range, last)
     ? succeed(rangeBehind(range, last))
     : fail(
         mistake(

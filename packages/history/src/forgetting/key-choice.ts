@@ -4,6 +4,7 @@
 import type { EventRecord } from '@stormglass/contract';
 import { hasRunEnded, hasRunFailed, type RunRecord } from '@stormglass/control';
 import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
+import { type IndexRows, QueryTouches } from './query-touches.ts';
 
 export interface KeyChoice {
   readonly keys: readonly Key[];
@@ -60,14 +61,16 @@ export function linksOf(run: RunRecord): RunLinks {
 
 /** The uses of the chosen keys, as the events tell them. */
 export class Touches {
-  /** The runs that have read or written one. */
+  /** The runs that have read or written one, or asked an index for its values. */
   readonly runs = new Set<InvocationId>();
   /** Those of the keys that have a past. */
   readonly keys = new Set<Key>();
+  readonly queries: QueryTouches;
   readonly #isChosen: (key: Key) => boolean;
 
-  constructor(choice: KeyChoice) {
+  constructor(choice: KeyChoice, rows: readonly IndexRows[]) {
     this.#isChosen = matcherOf(choice);
+    this.queries = new QueryTouches(this.#isChosen, rows);
   }
 
   /** @param isAfterDelete a run that finds the key empty then, as a key trigger's does, learns nothing */
@@ -75,11 +78,18 @@ export class Touches {
     const key = keyOfEvent(event);
     if (key === undefined || !this.#isChosen(key)) return;
     if (event.kind === 'storage.merged') this.keys.add(key);
+    if ('preview' in event) this.queries.noteValue(key, event.preview);
     const isAccess =
       event.kind === 'cache.read'
         ? !isAfterDelete || event.siblings > 0
         : event.kind === 'cache.write' || event.kind === 'storage.merged';
     if (isAccess && 'invocation' in event && event.invocation !== undefined)
+      this.runs.add(event.invocation);
+  }
+
+  /** Call it after {@link note} has had all events, since a key may get a value after a query for it. */
+  noteQuery(event: EventRecord): void {
+    if (event.kind === 'keys.queried' && this.queries.holdsValue(event))
       this.runs.add(event.invocation);
   }
 }

@@ -5,15 +5,18 @@
 import type { InvocationId, Key } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { keyTerm } from '../store/block.ts';
-import { parseLine } from '../store/stored-events.ts';
+import { findPastValue, NO_KEY, pastValueNames } from '../store/past-values.ts';
+import { eventsWith, parseLine } from '../store/stored-events.ts';
 import { pinnedIds, pinnedRun, pinnedTrace } from '../traces/pins.ts';
 import { type KeyChoice, linksOf, matcherOf, type RunLinks, Touches } from './key-choice.ts';
+import type { IndexRows } from './query-touches.ts';
 
 export interface SurveyQuery extends KeyChoice {
   /** Further runs whose links are wanted. */
   readonly runs: readonly InvocationId[];
   /** When the keys were deleted, in milliseconds since 1970. */
   readonly deletedAtMs: number;
+  readonly rows: readonly IndexRows[];
 }
 
 export interface Survey {
@@ -48,8 +51,34 @@ export function blocksWithKeys(
   return store.withAnyTerm(terms.map((term) => ({ term, first, last })));
 }
 
+/** The events have only the start of a long value, so this also reads the keys' past. */
+function* noteQueries(
+  store: BlockStore,
+  choice: KeyChoice,
+  touches: Touches,
+  pins: readonly InvocationId[],
+): Generator<undefined> {
+  const isChosen = matcherOf(choice);
+  for (const names of pastValueNames(store.database)) {
+    for (const { key, etag } of names.filter((one) => one.key !== NO_KEY && isChosen(one.key))) {
+      const state = findPastValue(store.database, key, etag);
+      if (state !== undefined) touches.queries.noteState(JSON.parse(state));
+    }
+    yield;
+  }
+  for (const block of store.filled(store.newest)) {
+    for (const { record } of eventsWith(store, block, ' keys.queried '))
+      touches.noteQuery(record());
+    yield;
+  }
+  for (const id of pins) {
+    for (const event of pinnedTrace(store, id)?.events ?? []) touches.noteQuery(event);
+    yield;
+  }
+}
+
 export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefined, Survey> {
-  const touches = new Touches(query);
+  const touches = new Touches(query, query.rows);
   const [hasKey, blocks] = [keyFinderOf(query), blocksWithKeys(store, query)];
   const { newest } = store;
   const pins = pinnedIds(store, Infinity, Infinity);
@@ -65,6 +94,8 @@ export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefi
     for (const event of pinnedTrace(store, id)?.events ?? []) touches.note(event, false);
     yield;
   }
+  if (query.keys.length + query.prefixes.length > 0)
+    yield* noteQueries(store, query, touches, pins);
   const wanted = new Set([...touches.runs, ...query.runs]);
   const links = new Map<InvocationId, RunLinks>();
   let untraced = 0;

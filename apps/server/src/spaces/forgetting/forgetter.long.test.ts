@@ -81,6 +81,43 @@ test.each([true, false])(
   },
 );
 
+test.each([true, false])(
+  'a run goes if its query or its cursor holds a value of the key (history: %s)',
+  async (hasHistory) => {
+    await using app = await makeTestApp(hasHistory ? { history: await historyOf() } : {});
+    const { json, run, listed } = await shopOf(app);
+    const index = 'by-mail';
+    await json('PUT', `indexes/${index}`, { prefix: 'person:', fields: ['shop', 'mail'] });
+    // No preview of a long value has its fields.
+    const put = (key: string, mail: string, note = 'x'.repeat(300)) =>
+      json('PUT', `keys/person:${key}`, { value: { note, shop: 1, mail } });
+    await put('1', 'ann@old.example', '');
+    await put('1', ANN);
+    await put('2', 'bob@example.org');
+    await put('3', 'cy@example.org');
+    await app.settled();
+    const source = 'export default async (method, query, cloud) => { await cloud[method](query) }';
+    await json('PUT', 'functions/find', { source });
+    const find = (method: string, query: object) =>
+      run('functions/find', { method, query: { index, ...query } });
+    const pageAfter = async (limit: number) =>
+      find('query', { cursor: (await json('POST', 'query', { index, limit })).cursor });
+    for (const mail of [ANN, 'ann@old.example']) await find('count', { where: { shop: 1, mail } });
+    await find('count', { where: { shop: 1, mail: { gt: 'ann@old.example' } } });
+    await pageAfter(1);
+    const others = [
+      await pageAfter(2),
+      await find('count', { where: { shop: 1, mail: 'bob@example.org' } }),
+      await find('count', {}),
+    ];
+    for (const dryRun of [true, false])
+      expect(await json('POST', 'forget', { keys: ['person:1'], dryRun })).toMatchObject({
+        invocations: 4,
+      });
+    expect(await listed()).toEqual(others.toReversed());
+  },
+);
+
 test('a run that has not ended stays without the past of the key, and goes after its end', async () => {
   await using app = await makeTestApp({ history: await historyOf() });
   const { json, run, listed } = await shopOf(app);

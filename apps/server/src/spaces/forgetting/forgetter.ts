@@ -5,7 +5,7 @@
  * are saved before any is erased: a repeated search would miss those whose links are gone.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ForgetBody, Forgotten } from '@stormglass/contract';
+import type { EventRecord, ForgetBody, Forgotten } from '@stormglass/contract';
 import {
   type ForgetIntent,
   RECORDS,
@@ -19,11 +19,14 @@ import {
   type InvocationId,
   type Key,
   KEY_PAGE_SIZE_MAX,
+  type KeyIndex,
   oneAtATime,
+  type Position,
+  positionOf,
   type Result,
   succeed,
 } from '@stormglass/core';
-import { linksOf, matcherOf, type RunHistory, Touches } from '@stormglass/history';
+import { type IndexRows, linksOf, matcherOf, type RunHistory, Touches } from '@stormglass/history';
 import { turns } from '@stormglass/node';
 import { type Codec, failureOfRefusal, StoreRefusal } from '@stormglass/runtime';
 import type { Cluster } from '../../adapters/cluster/cluster.ts';
@@ -39,6 +42,7 @@ const RUNS_AT_ONCE = 20_000;
 const TRIGGERED_MS = { max: 10_000, pause: 100 };
 
 type Choice = Pick<ForgetIntent, 'keys' | 'prefixes'>;
+type ChoiceWithRows = Choice & { readonly rows: readonly IndexRows[] };
 
 interface ForgetterDependencies extends Pick<
   SpaceControl,
@@ -114,9 +118,9 @@ export class Forgetter {
     if (!dryRun) await this.#finishSaved();
     const deletedAtMs = dryRun ? Infinity : history.nowMs();
     const sinceMs = Math.floor(cluster.ports.nowMs());
-    const stored = await this.#deleteKeys(choice, dryRun);
+    const { stored, rows } = await this.#deleteKeys(choice, dryRun);
     const areTriggered = dryRun || (await this.#awaitKeyTriggers(stored, sinceMs));
-    const found = await this.#findRuns(choice, invocations, deletedAtMs);
+    const found = await this.#findRuns({ ...choice, rows }, invocations, deletedAtMs);
     const intent = { ...choice, runs: found.erased, failed: found.failed };
     if (!dryRun) {
       await cluster.ownStore.save([{ key: INTENT_KEY, bytes: this.#codec.encode(intent) }]);
@@ -139,9 +143,14 @@ export class Forgetter {
     };
   }
 
-  /** Resolves with the keys that had a value. */
-  async #deleteKeys({ keys, prefixes }: Choice, isDryRun: boolean): Promise<readonly Key[]> {
+  /** Resolves with the keys that had a value, and their rows in the indexes. */
+  async #deleteKeys({ keys, prefixes }: Choice, isDryRun: boolean) {
     const { gateway } = this.#deps.cluster;
+    const indexes = await gateway.indexes.list();
+    const rows = indexes.map((index): KeyIndex & { positions: Position[] } => ({
+      ...index,
+      positions: [],
+    }));
     const names = new Set(keys);
     for (const prefix of prefixes)
       for (let after: Key | undefined, isLeft = true; isLeft;) {
@@ -153,6 +162,10 @@ export class Forgetter {
       // A record that cannot be read is overwritten all the same.
       const capsule = await gateway.get(key).catch(failureOfRefusal);
       if (capsule === undefined || (!('detail' in capsule) && !hasValue(capsule))) return [];
+      for (const index of rows) {
+        const position = 'detail' in capsule ? undefined : positionOf(index, key, capsule);
+        if (position !== undefined) index.positions.push(position);
+      }
       const deleted = isDryRun ? undefined : await gateway.delete(key);
       if (deleted?.ok === false) throw new StoreRefusal(deleted.failure);
       return [key];
@@ -160,7 +173,7 @@ export class Forgetter {
     const stored: Key[] = [];
     for (const part of inParts([...names], KEYS_AT_ONCE))
       stored.push(...(await Promise.all(part.map(deleteOne))).flat());
-    return stored;
+    return { stored, rows };
   }
 
   /**
@@ -190,7 +203,7 @@ export class Forgetter {
     return true;
   }
 
-  async #findRuns(choice: Choice, named: readonly InvocationId[], deletedAtMs: number) {
+  async #findRuns(choice: ChoiceWithRows, named: readonly InvocationId[], deletedAtMs: number) {
     const { cluster, history, runs } = this.#deps;
     await Promise.all([cluster.whenLogged(), runs.whenReported()]);
     // Taken first, because a run leaves the memory when the history has it.
@@ -225,16 +238,20 @@ export class Forgetter {
   }
 
   /** Without a history, only the log has events. */
-  async #surveyLog(choice: Choice, deletedAtMs: number) {
+  async #surveyLog(choice: ChoiceWithRows, deletedAtMs: number) {
     const { log, startedAtMs } = this.#deps.cluster;
-    const touches = new Touches(choice);
+    const touches = new Touches(choice, choice.rows);
+    const queries: EventRecord[] = [];
     const last = log.newest;
     for (let seq = log.oldest; seq <= last; seq += 1) {
       if (turns.isSliceOver()) await turns.nextTurn();
       const entry = log.entry(seq);
-      if (entry !== undefined)
-        touches.note(recordOf(seq, entry), startedAtMs + entry.at / 1_000 >= deletedAtMs);
+      if (entry === undefined) continue;
+      const event = recordOf(seq, entry);
+      touches.note(event, startedAtMs + entry.at / 1_000 >= deletedAtMs);
+      if (event.kind === 'keys.queried') queries.push(event);
     }
+    for (const event of queries) touches.noteQuery(event);
     return { touchers: [...touches.runs], keys: [...touches.keys], links: [], untraced: 0 };
   }
 
