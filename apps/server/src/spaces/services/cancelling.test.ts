@@ -1,64 +1,16 @@
 // Cancelling and cleaning up, judged by the requests that reach a service.
-import type { ServerResponse } from 'node:http';
-import { startMockService } from '@stormglass/outbound/testkit';
-import { expect, onTestFinished, test } from 'vitest';
-import { makeTestApp } from '../../testkit/test-app.ts';
+import { expect, test } from 'vitest';
+import { startBusyShop } from '../../testkit/test-shop.ts';
 
 const WAITS = { nodes: [{ id: 'ok', wait: {} }], edges: [] };
 
-/** The service answers a path that begins with `/slow` only when the test says so. */
-async function start() {
-  let server = await makeTestApp();
-  const slow = new Map<string, PromiseWithResolvers<ServerResponse>>();
-  const slowAt = (path: string) =>
-    slow.get(path) ?? slow.set(path, Promise.withResolvers()).get(path)!;
-  const service = await startMockService(({ url = '' }, response) => {
-    if (url.startsWith('/slow')) slowAt(url).resolve(response);
-    else response.end('{}');
-  });
-  onTestFinished(() => server.app.close());
-  const send = async (method, path: string, body?: unknown, headers?) => {
-    const answer = await server.send(method, `/api/v1/${path}`, body, headers);
-    return { code: answer.statusCode, ...answer.json() };
-  };
-  const put = async (path: string, body: object) => {
-    const answer = await send('PUT', path, body);
-    expect(answer).not.toHaveProperty('detail');
-    return answer;
-  };
-  await put('outbound-hosts', { hosts: [service.host] });
-  const post = `const post = (path) => fetch('${service.url}/' + path, { method: 'POST' });`;
-  return {
-    ...{ send, put },
-    /** The code may call `post(path)`. */
-    define: (name: string, code: string, settings: object = {}) =>
-      put(`functions/${name}`, { source: `${post}\nexport default ${code}`, ...settings }),
-    accept: async (path: string, body: object = {}): Promise<string> => {
-      const answer = await send('POST', `${path}/invocations`, body, { prefer: 'respond-async' });
-      expect(answer).toMatchObject({ code: 202 });
-      return answer.invocation;
-    },
-    cancel: (body: object) => send('POST', 'invocations/cancel', body),
-    find: (id: string) => send('GET', `invocations/${id}`),
-    ended: (id: string) => send('GET', `invocations/${id}?wait=30000`),
-    arrived: (path: string) => slowAt(path).promise,
-    sent: () => service.received.map(({ url }) => url),
-    settled: () => server.settled(),
-    restart: async () => {
-      await server.app.close();
-      server = await makeTestApp({ cluster: server.cluster });
-    },
-  };
-}
-
 test('cancelling many runs begins none of those that wait for a limit', async () => {
-  const { define, accept, cancel, arrived, sent, settled, find } = await start();
+  const { define, accept, cancel, arrived, sent, settled, find } = await startBusyShop();
   const limits = [{ key: 'user', concurrent: 1 }];
   await define('mail', "async (user, n) => { await post('slow/' + user + n) }", { limits });
   const ids: string[] = [];
   for (const n of [0, 1, 2, 3, 4])
-    for (const user of ['a', 'b'])
-      ids.push(await accept('functions/mail', { arguments: { user, n } }));
+    for (const user of ['a', 'b']) ids.push(await accept('functions/mail', { user, n }));
   await Promise.all([arrived('/slow/a0'), arrived('/slow/b0')]);
   expect(await cancel({ function: 'mail' })).toEqual({ code: 200, cancelled: ids });
   await settled();
@@ -68,7 +20,7 @@ test('cancelling many runs begins none of those that wait for a limit', async ()
 });
 
 test('a cancellation takes the runs of its status, and a handler only by its id', async () => {
-  const { put, accept, cancel, settled, find } = await start();
+  const { put, accept, cancel, settled, find } = await startBusyShop();
   await put('dags/undo', WAITS);
   await put('dags/order', { ...WAITS, onFailure: { dag: 'undo' } });
   await put('dags/other', WAITS);
@@ -91,7 +43,7 @@ test.each([
   [{ all: true, status: 'succeeded' }, 400],
   [{ dag: 'oder' }, 404],
 ])('the cancellation %j is refused', async (body, code) => {
-  const { cancel } = await start();
+  const { cancel } = await startBusyShop();
   expect(await cancel(body)).toMatchObject({ code });
 });
 
@@ -99,7 +51,7 @@ const ONE_SEAT = [{ key: 'book.seat', concurrent: 1, whileSuspended: true }];
 
 /** A booking takes its seat, and then waits. */
 async function startBookings(onFailure: object) {
-  const shop = await start();
+  const shop = await startBusyShop();
   await shop.define('book', "async (seat, user) => { await post('book/' + user) }");
   await shop.define('free', "async (args) => { await post('slow/' + args.book.user) }");
   await shop.put('dags/undo', WAITS);
@@ -108,8 +60,7 @@ async function startBookings(onFailure: object) {
     edges: [{ from: 'book', to: 'ok' }],
     ...{ limits: ONE_SEAT, onFailure },
   });
-  const book = (user: string, seat = 1) =>
-    shop.accept('dags/trip', { arguments: { book: { seat, user } } });
+  const book = (user: string, seat = 1) => shop.accept('dags/trip', { book: { seat, user } });
   const [ann, ben] = [await book('ann'), await book('ben')];
   await book('cy');
   await shop.settled();
@@ -126,10 +77,10 @@ test('a cancelled run keeps its slot until its handler has ended', async () => {
   expect(await find(await book('dee', 2))).not.toHaveProperty('heldBy');
   cleanUp.end();
   await settled();
-  expect(sent().filter((path) => path !== '/book/dee')).toEqual([
-    '/book/ann',
-    '/slow/ann',
-    '/book/ben',
+  expect(sent().filter((path) => path !== 'book/dee')).toEqual([
+    'book/ann',
+    'slow/ann',
+    'book/ben',
   ]);
 });
 
@@ -137,7 +88,7 @@ test('a handler frees the slot when it is suspended, and a held run has none to 
   const { ann, ben, cancel, sent, settled } = await startBookings({ dag: 'undo' });
   await cancel({ ids: [ann, ben] });
   await settled();
-  expect(sent()).toEqual(['/book/ann', '/book/cy']);
+  expect(sent()).toEqual(['book/ann', 'book/cy']);
 });
 
 test('a slot stays with a handler that waits, also over a restart and a change of the limits', async () => {
@@ -157,11 +108,11 @@ test('a slot stays with a handler that waits, also over a restart and a change o
   expect(await find(ben)).toHaveProperty('heldBy');
   await cancel({ ids: [blocker] });
   await settled();
-  expect(sent()).toEqual(['/book/ann', '/book/ben']);
+  expect(sent()).toEqual(['book/ann', 'book/ben']);
 });
 
 test('a synchronous call keeps its slot for its handler, which needs none itself', async () => {
-  const { define, send, arrived, settled } = await start();
+  const { define, send, arrived, settled } = await startBusyShop();
   const code =
     "async (error = null) => { if (error) await post('slow'); else throw new Error('Planned.') }";
   await define('both', code);
@@ -178,7 +129,7 @@ test('a synchronous call keeps its slot for its handler, which needs none itself
 });
 
 test('a triggered run that lacks an argument starts its handler', async () => {
-  const { define, put, sent, settled } = await start();
+  const { define, put, sent, settled } = await startBusyShop();
   const onFailure = { function: 'alert' };
   await define('alert', 'async (error) => { await post(error.type) }');
   await define('watcher', '(change) => 1', { onFailure });
@@ -186,20 +137,20 @@ test('a triggered run that lacks an argument starts its handler', async () => {
   await define('watcher', '(change, more) => 1', { onFailure });
   await put('keys/order', { value: 1 });
   await settled();
-  expect(sent()).toEqual(['/missing-argument']);
+  expect(sent()).toEqual(['missing-argument']);
 });
 
 test('the handler after a loop runs once, and leads to no further run', async () => {
-  const { define, accept, sent, settled } = await start();
+  const { define, accept, sent, settled } = await startBusyShop();
   const again = "await cloud.start('echo', { n: 1 })";
   await define(
     'alert',
     `async (error, args, cloud) => { await post(error.type + args.n); ${again} }`,
   );
   await define('echo', `async (n, cloud) => { ${again} }`, { onFailure: { function: 'alert' } });
-  await accept('functions/echo', { arguments: { n: 0 } });
+  await accept('functions/echo', { n: 0 });
   await settled();
-  expect(sent()).toEqual(['/trigger-loop1']);
+  expect(sent()).toEqual(['trigger-loop1']);
 });
 
 const FAILS_ONCE = `async (cloud, order = 0) => {
@@ -208,9 +159,9 @@ const FAILS_ONCE = `async (cloud, order = 0) => {
 }`;
 
 test('the retry of a function keeps its arguments and its key, also after a rename', async () => {
-  const { define, put, send, accept, ended, find, sent } = await start();
+  const { define, put, send, accept, ended, find, sent } = await startBusyShop();
   await define('charge', FAILS_ONCE);
-  const invocation = await accept('functions/charge', { arguments: { order: 7 } });
+  const invocation = await accept('functions/charge', { order: 7 });
   await ended(invocation);
   const retry = (name: string) =>
     send('POST', `functions/${name}/invocations`, { rerun: { invocation } });
@@ -225,7 +176,7 @@ test('the retry of a function keeps its arguments and its key, also after a rena
 });
 
 test('a handler can be retried, and the run that it handles cannot', async () => {
-  const { define, put, send, accept, ended, find, sent, settled } = await start();
+  const { define, put, send, accept, ended, find, sent, settled } = await startBusyShop();
   await define('refund', FAILS_ONCE);
   await define('order', "() => { throw new Error('Planned.') }", {
     onFailure: { function: 'refund' },
@@ -243,7 +194,7 @@ test('a handler can be retried, and the run that it handles cannot', async () =>
 });
 
 test('neither a synchronous call nor a run that has committed is retried', async () => {
-  const { define, send, accept, ended } = await start();
+  const { define, send, accept, ended } = await startBusyShop();
   await define(
     'late',
     "async (cloud) => { await cloud.put('k', 1); await cloud.commit(); throw new Error('Planned.') }",
@@ -257,7 +208,7 @@ test('neither a synchronous call nor a run that has committed is retried', async
 });
 
 test('saving warns of limits and handlers that a node does not use', async () => {
-  const { define, put } = await start();
+  const { define, put } = await startBusyShop();
   const onFailure = { function: 'alert' };
   await define('alert', '() => 1');
   await define('sms', '(to) => 1', { limits: [{ key: 'to[0]', concurrent: 1 }], onFailure });
@@ -281,7 +232,7 @@ test('saving warns of limits and handlers that a node does not use', async () =>
 });
 
 test('saving a limit warns of the nodes and callers that are there already, and so does a caller', async () => {
-  const { define, put, send } = await start();
+  const { define, put, send } = await startBusyShop();
   const limits = [{ concurrent: 1 }];
   const detailsOf = ({ warnings = [] }) => warnings.map(({ detail }) => detail);
   const caller = () => define('caller', "(cloud) => cloud.invoke('sms', {})");
@@ -302,7 +253,7 @@ test('saving a limit warns of the nodes and callers that are there already, and 
 });
 
 test('a handler whose condition names what no error has is saved with a warning', async () => {
-  const { define, put } = await start();
+  const { define, put } = await startBusyShop();
   await define('alert', '() => 1');
   const onFailure = { function: 'alert', when: "error.status == 503 || error.name == 'Busy'" };
   const detail = expect.stringContaining('No error has `status`');
@@ -311,7 +262,7 @@ test('a handler whose condition names what no error has is saved with a warning'
 });
 
 test('a run without a value at the key of a limit is told so', async () => {
-  const { define, send, accept, settled } = await start();
+  const { define, send, accept, settled } = await startBusyShop();
   await define('ship', '(order) => 1', {
     limits: [{ key: 'order.customer', runs: 2, perMs: 86_400_000 }],
   });
@@ -319,7 +270,7 @@ test('a run without a value at the key of a limit is told so', async () => {
   const call = (body) => send('POST', 'functions/ship/invocations', body);
   const ids = [
     (await call(without)).invocation,
-    await accept('functions/ship', without),
+    await accept('functions/ship', without.arguments),
     (await call(withValue)).invocation,
   ];
   await settled();
@@ -334,7 +285,7 @@ test('a run without a value at the key of a limit is told so', async () => {
 
 /** An order commits its reservation, and then fails. Only a cancellation starts its handler. */
 async function startFailedOrders() {
-  const shop = await start();
+  const shop = await startBusyShop();
   await shop.define('reserve', '(count) => count');
   await shop.define('ship', "() => { throw new Error('Planned.') }");
   await shop.define(
@@ -354,8 +305,7 @@ async function startFailedOrders() {
     onFailure: { function: 'undo', when: "error.type == 'cancelled'" },
   });
   const fail = async (count: number): Promise<string> =>
-    (await shop.ended(await shop.accept('dags/order', { arguments: { reserve: { count } } })))
-      .invocation;
+    (await shop.ended(await shop.accept('dags/order', { reserve: { count } }))).invocation;
   const retry = async (invocation: string) => {
     const answer = await shop.send('POST', 'dags/order/invocations', { rerun: { invocation } });
     await shop.settled();
@@ -375,7 +325,7 @@ test('cancelling a failed run starts its handler once, and ends its family', asy
   await settled();
   expect([sent().length, new Set(sent())]).toEqual([
     2,
-    new Set(['/cancelled/1/1', '/cancelled/2/2']),
+    new Set(['cancelled/1/1', 'cancelled/2/2']),
   ]);
   const shown = await find(first);
   expect(shown).toMatchObject({ status: 'cancelled', error: { type: 'cancelled' } });
@@ -400,12 +350,12 @@ test('cloud.cancel takes a failed run only with "failed"', async () => {
     await settled();
     expect(await find(id)).toMatchObject({ status });
   }
-  expect(sent()).toEqual(['/cancelled/3/3']);
+  expect(sent()).toEqual(['cancelled/3/3']);
 });
 
 /** `ship` books a parcel, and `sent` is a checkpoint. The handler returns what it has got. */
 async function startShipping(ship: object, more: object = {}) {
-  const app = await start();
+  const app = await startBusyShop();
   const { define, put, ended } = app;
   await define('book', "async (to = 'slow') => ({ parcel: await (await post(to)).text() })");
   await define('close', "(fails = false) => { if (fails) throw new Error('Planned.') }");
@@ -452,7 +402,7 @@ test.each([
     expect(results).toEqual({ ship: { parcel: 'p1' } });
     const { requests: traced } = await send('GET', `invocations/${id}/effects`);
     expect(requests).toEqual([{ ...traced[0], node, mayRepeat: false, result: { parcel: 'p1' } }]);
-    expect(sent()).toEqual(['/slow']);
+    expect(sent()).toEqual(['slow']);
   },
 );
 
@@ -480,12 +430,12 @@ test('[SHIELD1] a shield that has not begun holds nothing back', async () => {
   const id = await accept('dags/two');
   await arrived('/slow');
   expect(await send('DELETE', `invocations/${id}`)).toMatchObject({ status: 'cancelled' });
-  expect(sent()).toEqual(['/slow']);
+  expect(sent()).toEqual(['slow']);
 });
 
 test('a handler learns of the request that a cancellation has cut off, also without a trace', async () => {
   const { accept, arrived, cancel, handled } = await startShipping({ function: 'book' });
-  const id = await accept('dags/d', { trace: 'off' });
+  const id = await accept('dags/d', undefined, { trace: 'off' });
   await arrived('/slow');
   await cancel({ ids: [id] });
   const { results, requests, event } = await handled(id);
@@ -527,13 +477,13 @@ test.each([
     { onFailure: first },
   );
   await define('close', "async () => { await post('mail'); throw new Error('Planned.') }");
-  const id = await accept('dags/d', { arguments: { ship: { to: 'parcels' } } });
+  const id = await accept('dags/d', { ship: { to: 'parcels' } });
   expect(await ended(id)).toMatchObject({ status: 'failed' });
   await put('dags/d', {
     ...dag,
     onFailure: { function: 'undo', when: "error.type == 'cancelled'" },
   });
-  const retry = await accept('dags/d', { rerun: { invocation: id } });
+  const retry = await accept('dags/d', undefined, { rerun: { invocation: id } });
   expect(await ended(retry)).toMatchObject({ status: 'failed' });
   expect(await cancel({ ids: [retry], status: 'failed' })).toMatchObject({ cancelled: [retry] });
   expect((await handled(retry)).requests).toMatchObject([
@@ -543,7 +493,7 @@ test.each([
 });
 
 test('a handler and its condition can tell that cloud.commit() has happened', async () => {
-  const { define, accept, ended } = await start();
+  const { define, accept, ended } = await startBusyShop();
   await define('undo', '(error, requests) => ({ error, requests })');
   const code = `async (commits, cloud) => {
     if (commits) await cloud.commit();
@@ -551,8 +501,7 @@ test('a handler and its condition can tell that cloud.commit() has happened', as
     throw new Error('Planned.');
   }`;
   await define('pay', code, { onFailure: { function: 'undo', when: 'error.hasCommitted' } });
-  const run = async (commits: boolean) =>
-    ended(await accept('functions/pay', { arguments: { commits } }));
+  const run = async (commits: boolean) => ended(await accept('functions/pay', { commits }));
   expect(await run(false)).not.toHaveProperty('handledBy');
   expect((await ended((await run(true)).handledBy)).result).toMatchObject({
     error: { message: 'Planned.', hasCommitted: true },
@@ -561,7 +510,7 @@ test('a handler and its condition can tell that cloud.commit() has happened', as
 });
 
 test('a cancellation aborts cloud.signal, and nothing leaves the run after it', async () => {
-  const { define, accept, arrived, cancel, send, sent, settled } = await start();
+  const { define, accept, arrived, cancel, send, sent, settled } = await startBusyShop();
   const code = `async (cloud) => {
     cloud.signal.addEventListener('abort', () => console.log(cloud.signal.reason.message));
     post('slow').catch(() => {});
@@ -576,7 +525,7 @@ test('a cancellation aborts cloud.signal, and nothing leaves the run after it', 
   await settled();
   const { events } = await send('GET', `invocations/${id}/trace`);
   expect(events.flatMap(({ text }) => text ?? [])).toEqual(['The run was cancelled.', 'goes on']);
-  expect([sent(), (await send('GET', 'keys/late')).code]).toEqual([['/slow'], 404]);
+  expect([sent(), (await send('GET', 'keys/late')).code]).toEqual([['slow'], 404]);
   expect(await send('GET', `invocations/${id}`)).toMatchObject({
     status: 'cancelled',
     isAccepted: true,

@@ -6,11 +6,8 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
-import { Button } from '../../base/ui/Button.tsx';
-import { CopyButton } from '../../base/ui/CopyButton.tsx';
-import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
-import { Notice } from '../../base/ui/Notice.tsx';
+import { CreatedSecret } from './CreatedSecret.tsx';
 import { useChange } from './use-change.ts';
 import styles from './Settings.module.css';
 
@@ -56,43 +53,19 @@ export function CreatedApiKey({
   readonly onClose: () => void;
 }) {
   const facts = [
-    { label: 'Secret', text: apiKey.secret },
-    { label: 'URL', text: apiKey.url },
-    { label: 'Id', text: apiKey.id },
+    { label: 'URL', noun: 'URL', text: apiKey.url },
+    { label: 'Id', noun: 'id', text: apiKey.id },
   ];
   return (
-    <Dialog
+    <CreatedSecret
       title="The API key is ready"
-      isOpen
+      secret={apiKey.secret}
+      facts={facts}
       onClose={onClose}
-      actions={
-        <Button variant="primary" onPress={onClose}>
-          Done
-        </Button>
-      }
     >
-      <div className={styles['body']}>
-        <Notice tone="warning">Copy the secret now. It will not be shown again.</Notice>
-        <dl className={styles['created']}>
-          {facts.map(({ label, text }) => (
-            <div key={label}>
-              <dt>{label}</dt>
-              <dd>
-                <code>{text}</code>
-                <CopyButton
-                  text={text}
-                  label={`Copy the ${label === 'URL' ? label : label.toLowerCase()}`}
-                />
-              </dd>
-            </div>
-          ))}
-        </dl>
-        <p>
-          Callers send <code>Authorization: Bearer</code> with the secret. An AWS client takes the
-          URL as its endpoint, and the id and the secret as its access key.
-        </p>
-      </div>
-    </Dialog>
+      Callers send <code>Authorization: Bearer</code> with the secret. An AWS client takes the URL
+      as its endpoint, and the id and the secret as its access key.
+    </CreatedSecret>
   );
 }
 

@@ -14,11 +14,9 @@ import { dateTimeText } from '../../base/text/time-text.ts';
 import { TOKEN_ROLE_TEXTS } from '../../base/text/token-roles.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
-import { CopyButton } from '../../base/ui/CopyButton.tsx';
-import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
-import { Notice } from '../../base/ui/Notice.tsx';
 import { Select } from '../../base/ui/Select.tsx';
+import { CreatedSecret } from './CreatedSecret.tsx';
 import { Section } from './Section.tsx';
 import { useChange } from './use-change.ts';
 import styles from './Settings.module.css';
@@ -93,43 +91,6 @@ function NewToken({ onCreated, onClose }: NewTokenProps) {
   );
 }
 
-function CreatedToken({
-  token,
-  onClose,
-}: {
-  readonly token: TokenCreated;
-  readonly onClose: () => void;
-}) {
-  return (
-    <Dialog
-      title={`The token ${token.name} is ready`}
-      isOpen
-      onClose={onClose}
-      actions={
-        <Button variant="primary" onPress={onClose}>
-          Done
-        </Button>
-      }
-    >
-      <div className={styles['body']}>
-        <Notice tone="warning">Copy the secret now. It will not be shown again.</Notice>
-        <dl className={styles['created']}>
-          <div>
-            <dt>Secret</dt>
-            <dd>
-              <code>{token.secret}</code>
-              <CopyButton text={token.secret} label="Copy the secret" />
-            </dd>
-          </div>
-        </dl>
-        <p>
-          A person signs in with it. A command takes it from <code>STORMGLASS_TOKEN</code>.
-        </p>
-      </div>
-    </Dialog>
-  );
-}
-
 export function Tokens() {
   const backend = useBackend();
   const change = useChange();
@@ -166,7 +127,13 @@ export function Tokens() {
       />
       {isAdding && <NewToken onCreated={setCreated} onClose={() => setAdding(false)} />}
       {!isAdding && created !== undefined && (
-        <CreatedToken token={created} onClose={() => setCreated(undefined)} />
+        <CreatedSecret
+          title={`The token ${created.name} is ready`}
+          secret={created.secret}
+          onClose={() => setCreated(undefined)}
+        >
+          A person signs in with it. A command takes it from <code>STORMGLASS_TOKEN</code>.
+        </CreatedSecret>
       )}
       {deleting !== undefined && (
         <ActionDialog
