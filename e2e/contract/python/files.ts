@@ -94,7 +94,7 @@ export function fileTests(): void {
       write(path, bytes);
 
     expect((await command('deploy', home, '--dry-run')).stderr).toMatch(
-      /now also gets rules\/a\.json, rules\/b\.csv\. .*does not have this file yet/su,
+      /now also gets model\.bin, rules\/a\.json, rules\/b\.csv\. .*does not have this file yet/su,
     );
     using cutting = await limitingProxy(server.url, 'cuts');
     const cut = await commandAt(cutting.url)('deploy', home);

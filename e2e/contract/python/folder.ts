@@ -91,6 +91,38 @@ export function folderTests(): void {
     );
   });
 
+  test('a pyproject.toml that cannot be used stops only a function that needs it', async ({
+    server,
+    api,
+  }) => {
+    using temporary = mkdtempDisposableSync(join(tmpdir(), 'stormglass-python-'));
+    const { path: folder } = temporary;
+    const env = { PATH: dirname(COMMAND[0]), STORMGLASS_URL: server.url };
+    const deploy = async (dependencies: string, source = '') => {
+      writeFiles(folder, {
+        'pyproject.toml': `[project]\ndependencies = [${dependencies}]\n`,
+        'functions/folder_project.py': `${source}\ndef main():\n    return 1\n`,
+      });
+      const { code, stderr } = await startCommand(['deploy', folder], env).ended;
+      const saved = await api.http.send<{ packages?: object }>(
+        'GET',
+        '/api/v1/functions/folder_project',
+      );
+      return [code, stderr, Object.keys(saved.body.packages ?? {})];
+    };
+    const warning = expect.stringMatching(/^pyproject\.toml:2:.* each function keeps those/mu);
+    expect(await deploy('"none-such"')).toEqual([0, warning, []]);
+    const refusal = expect.stringMatching(/^pyproject\.toml:2:.*no wheel of none-such/u);
+    expect(await deploy('"none-such"', 'import none_such')).toEqual([1, refusal, []]);
+    expect(await deploy('"numpy"')).toEqual([
+      0,
+      expect.not.stringContaining('pyproject'),
+      ['numpy'],
+    ]);
+    for (const broken of ['"numpy", "none-such"', '"numpy" "'])
+      expect(await deploy(broken)).toEqual([0, warning, ['numpy']]);
+  });
+
   test('both versions of the example elect one leader, the highest id', async ({ api }) => {
     const example = (await unwrap(listExamples(api.client))).find(({ id }) => id === 'election');
     const { dag } = await api.installExample('election');

@@ -11,7 +11,6 @@ import {
   failureOf,
   isPassing,
   unreadable,
-  wrongUsage,
 } from '../base/command-failure.mjs';
 import { LISTS, SETTINGS_FILE } from '../folder/folder-layout.mjs';
 import { moveAfterDeploy } from './move.mjs';
@@ -22,7 +21,8 @@ import { endOnSignal, print, remark, report } from '../base/output.mjs';
 import { FolderBundle } from '../folder/read-folder.mjs';
 import { uploadBlobs } from './blobs.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
-import { isExclusive, projectOf, readSettings } from '../folder/settings.mjs';
+import { checkEnvironment } from './environments.mjs';
+import { isExclusive, projectOf } from '../folder/settings.mjs';
 import { withFields } from '../base/user-text.mjs';
 
 const POLL_MS = 100;
@@ -33,7 +33,10 @@ const PACKAGES_NAMED_MAX = 3;
 const FILES_NAMED_MAX = 20;
 const NO_PROJECTS = 'This server is of an earlier release and knows no projects';
 
-/** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
+/**
+ * @typedef {import('./command-call.mjs').CommandCall} CommandCall
+ * @typedef {import('../folder/python-files.mjs').SavedPackages} SavedPackages
+ */
 
 /**
  * Whether the refusal is that of an earlier release, which is then asked as it always was.
@@ -67,22 +70,6 @@ async function sendBlobs({ server, options }, { blobs }) {
   await uploadBlobs(server, blobs).catch((/** @type {unknown} */ error) => {
     if (!['not-found', 'unsupported-language'].includes(failureOf(error).problem.type)) throw error;
   });
-}
-
-/**
- * Without `--env`, the server of an environment would get its functions without its variables.
- *
- * @param {CommandCall} call
- * @param {FolderReader} reader
- */
-function checkEnvironment({ server, options }, reader) {
-  if (options.env !== undefined) return;
-  const meant = readSettings(reader).environments.filter(({ url }) => server.isAt(url));
-  if (meant.every(({ env }) => Object.keys(env).length === 0)) return;
-  const choices = meant.map(({ name }) => `--env ${name}`).join(' or ');
-  throw wrongUsage(
-    `${server.address} is the server of an environment with variables of its own, so nothing was deployed. Add ${choices}.`,
-  );
 }
 
 /**
@@ -146,7 +133,8 @@ async function checkPrune(call, reader, { missedDefinitions, text }) {
 /**
  * @param {CommandCall} call
  * @param {string} name
- * @returns {Promise<{ language?: string, files?: object, blobs?: object }>} empty if the server has none
+ * @returns {Promise<SavedPackages & { language?: string, files?: object, blobs?: object }>} empty if the
+ *   server has none
  */
 async function savedFunction({ server }, name) {
   try {
@@ -164,6 +152,19 @@ async function savedFunction({ server }, name) {
  * @param {string} name
  */
 const hasInPython = async (call, name) => (await savedFunction(call, name)).language === 'python';
+
+/**
+ * A project file that cannot be used must not take from a function the packages that it runs with.
+ *
+ * @param {CommandCall} call
+ * @param {FolderBundle} bundle
+ */
+async function keepSavedPackages(call, bundle) {
+  for (const name of bundle.unusedProjects.keys()) {
+    const saved = await savedFunction(call, name);
+    bundle.keepPackages(name, saved.language === 'python' ? saved : {});
+  }
+}
 
 /**
  * @param {readonly string[]} names
@@ -196,7 +197,8 @@ async function tellOfNewData(call, { unnamedData }) {
 }
 
 /**
- * Deploys the bundle, without the Python files that turn out to be helpers.
+ * Deploys the bundle, without the Python files that turn out to be helpers, and without the packages of a
+ * project file that the server cannot install.
  *
  * @param {CommandCall} call
  * @param {FolderReader} reader
@@ -210,6 +212,10 @@ async function send(call, reader, bundle) {
   } catch (error) {
     const { exitCode, problem } = failureOf(error);
     if (knowsNoBlobs(problem) && bundle.leaveOutBlobsAndHashes()) return send(call, reader, bundle);
+    if (exitCode === EXIT_CODES.refused && bundle.setProjectAside(problem)) {
+      await keepSavedPackages(call, bundle);
+      return send(call, reader, bundle);
+    }
     const { function: name = '' } = problem;
     const mayGo = exitCode === EXIT_CODES.refused && bundle.mayBeHelper(name);
     if (!mayGo || (await hasInPython(call, name)) || !bundle.leaveOut(problem)) throw error;
@@ -265,8 +271,9 @@ const withoutSuspended = (answer) => ({
 async function deployOnce(call, reader, told) {
   const { options } = call;
   const bundle = await readBundle(call, reader);
-  checkEnvironment(call, reader);
+  const ofEnvironment = checkEnvironment(call, reader);
   for (const [name, failure] of bundle.unread) if (await hasInPython(call, name)) throw failure;
+  await keepSavedPackages(call, bundle);
   await tellOfNewData(call, bundle);
   await sendBlobs(call, bundle);
   /** @param {readonly string[]} sentences */
@@ -276,6 +283,9 @@ async function deployOnce(call, reader, told) {
   const answer = await send(call, reader, bundle).catch(async (error) => {
     const { exitCode, problem } = failureOf(error);
     if (exitCode !== EXIT_CODES.refused) throw error;
+    const lacksModule = /^(?:ModuleNotFound|Import)Error$/u.test(problem.error?.name ?? '');
+    const cause = lacksModule ? bundle.unusedProjects.get(problem.function ?? '') : undefined;
+    if (cause !== undefined) throw cause;
     // A file that was passed over may be what the refusal misses.
     if (!options.watch) await remarkNew(remarksOnFolder(bundle));
     throw new CommandFailure(exitCode, bundle.locate(problem));
@@ -290,14 +300,17 @@ async function deployOnce(call, reader, told) {
     options.move && !options['dry-run'] ? await moveAfterDeploy(call, paths.flat()) : {};
   const { passedOver, unverified } = bundle;
   if (options.json) {
-    const own = Object.entries({ passedOver, unverified, remarks: bundle.remarks }).filter(
-      ([, list]) => list.length > 0,
-    );
+    const own = Object.entries({
+      passedOver,
+      unverified,
+      remarks: [...ofEnvironment, ...bundle.remarks],
+    }).filter(([, list]) => list.length > 0);
     await print(JSON.stringify({ ...answer, ...Object.fromEntries(own), ...moves }));
     return [];
   }
   await printOutcomes(call, answer, told === undefined);
   const remarks = [
+    ...ofEnvironment,
     ...remarksOnFolder(bundle),
     ...unverified.map(remarkOnUnverified),
     ...remarksOn(call, options.move ? withoutSuspended(answer) : answer, (one) =>

@@ -495,9 +495,10 @@ test('a Python function has its folder, lib, and what it names beside it', () =>
   const bundle = bundleIn(folder);
   expect(bundle.passedOver.map(({ file }) => file)).toEqual(['functions/_unused.py']);
   expect(bundle.missedDefinitions).toEqual([]);
-  expect(Object.keys(a.blobs)).toEqual(['m.onnx']);
+  expect(a).not.toHaveProperty('blobs');
   expect(bundle.remarks.map((sentence) => sentence.split(' ')[0])).toEqual([
     'functions/.env.local',
+    'functions/m.onnx',
     'functions/ocr/env',
     'functions/ocr/test_ocr.py',
   ]);

@@ -8,6 +8,7 @@ import {
   isIgnored,
   isPythonTest,
   languageOf,
+  LISTS,
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
@@ -224,21 +225,26 @@ function patternsFor(reader, definition, entry) {
     patternsOf(reader, definition.name, 'include'),
     patternsOf(reader, definition.name, 'exclude'),
   ];
-  const isIncluded = matcherOf('.', written);
+  const folder = posix.dirname(entry);
+  const isIncluded = matcherOf(folder, written);
   const isIgnoredByGit = gitIgnoresIn(reader);
-  /** @param {string} file */
-  const isWithheld = (file) =>
-    !file.endsWith('.py') &&
+  /** @param {string} path */
+  const isWithheld = (path) =>
+    !path.endsWith('.py') &&
     !isIgnoredByGit(entry, false) &&
-    file
-      .split('/')
-      .some((_step, at, steps) =>
-        isIgnoredByGit(posix.join(entry, '..', ...steps.slice(0, at + 1)), at < steps.length - 1),
-      );
-  const more = filesOf(definition)
-    .map(([file]) => posix.normalize(file))
-    .filter((file) => !file.startsWith('../') && !isIncluded(file))
-    .filter((file) => isPythonTest(file) || file.split('/').some(isIgnored) || isWithheld(file));
+    (isIgnoredByGit(path, false) || foldersOf(path).some((one) => isIgnoredByGit(one, true)));
+  const hasOwnFolder = !['.', ...LISTS].includes(folder);
+  const more = filesOf(definition).flatMap(([given]) => {
+    const file = posix.normalize(given);
+    const isShared = file.startsWith('../');
+    const path = isShared ? file.replace(/^(?:\.\.\/)+/u, '') : posix.join(folder, file);
+    const isLeftOut =
+      isPythonTest(file) ||
+      file.split('/').some(isIgnored) ||
+      (!hasOwnFolder && Object.hasOwn(definition.blobs ?? {}, given));
+    const needsName = isWithheld(path) || (!isShared && isLeftOut);
+    return needsName && !isIncluded(path) ? posix.relative(folder, path) : [];
+  });
   const include = [...written, ...more];
   return {
     include: include.length === 0 ? undefined : include,

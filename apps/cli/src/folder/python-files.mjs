@@ -1,6 +1,6 @@
 // Finds the files and the packages that a Python function is sent with (docs/reference/python.md#files).
 import { posix } from 'node:path';
-import { unreadable } from '../base/command-failure.mjs';
+import { CommandFailure, unreadable } from '../base/command-failure.mjs';
 import { isPythonTest, isScript, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';
 import { gitIgnoresIn } from './git-ignores.mjs';
 import { matcherOf } from './path-patterns.mjs';
@@ -13,6 +13,7 @@ import { nearestRequirements, remarksOnHiddenProject, Requirements } from './req
  * @property {Record<string, unknown>} packages they win over the folder's
  * @property {readonly string[]} include
  * @property {readonly string[]} exclude
+ * @typedef {{ packages?: Record<string, string>, hashes?: Record<string, string[]> }} SavedPackages
  * @typedef {{ path: string, why: string }} Reason why a file, or all data below a folder, is not sent
  */
 
@@ -58,13 +59,14 @@ function exactTextOf(bytes) {
 export class PythonFiles {
   #reader;
   #entry;
+  #packages;
   #isExcluded;
   #isIgnoredByGit;
   /** @type {Map<string, number>} The rank of each file that is sent, by its path in the folder. */
   #ranks = new Map();
   /** @type {Map<string, string>} By path, why a file or a folder may not be sent. */
   #leftOut = new Map();
-  /** @type {Map<string, Reason>} By path, the data that is sent only if the code or `include` names it. */
+  /** @type {Map<string, Reason>} By path, the data that is not sent only because it lies in the folder. */
   #withheld = new Map();
   /** @type {Set<string>} */
   #walked = new Set();
@@ -72,6 +74,8 @@ export class PythonFiles {
   files = new Map();
   /** @type {Map<string, Blob>} The other files, likewise. */
   blobs = new Map();
+  /** @type {SavedPackages} Those that it has on the server, in place of a project file's. */
+  saved = {};
 
   /**
    * @param {FolderReader} reader
@@ -82,6 +86,7 @@ export class PythonFiles {
   constructor(reader, entry, { packages, include, exclude }, target) {
     this.#reader = reader;
     this.#entry = entry;
+    this.#packages = packages;
     this.folder = posix.dirname(entry);
     // Sending all of functions/ would change each function with every other.
     this.hasOwnFolder = !['.', ...LISTS].includes(this.folder);
@@ -90,21 +95,30 @@ export class PythonFiles {
     // The rules of a generated folder ignore its code too, and so say nothing of its data.
     this.#isIgnoredByGit = isIgnoredByGit(entry, false) ? () => false : isIgnoredByGit;
     this.requirements = new Requirements(reader, nearestRequirements(reader, entry), target);
-    const own = new Set(Object.keys(packages).map(normalName));
-    /** @type {Map<string, unknown>} */
-    this.ranges = new Map([
-      ...this.requirements.ranges.filter(([name]) => !own.has(normalName(name))),
-      ...Object.entries(packages),
-    ]);
     this.#follow(entry);
     if (this.hasOwnFolder) this.#addFolder(this.folder);
     // As in Python, a package beside the source hides the shared one.
     const isHidden = reader.kindOf(posix.join(this.folder, 'lib')) === 'folder';
-    if (!isHidden && reader.filesBelow('lib').some((path) => path.endsWith('.py')))
-      this.#addFolder('lib', isScript);
-    if (include.length > 0) this.#addIncluded(this.folder, matcherOf(this.folder, include));
+    const hasLib = !isHidden && reader.filesBelow('lib').some((path) => path.endsWith('.py'));
+    if (hasLib) this.#addFolder('lib', isScript);
+    for (const folder of include.length === 0 ? [] : [this.folder, ...(hasLib ? ['lib'] : [])])
+      this.#addIncluded(folder, matcherOf(this.folder, include));
     if (this.#ranks.size > BLOBS_MAX) this.#withholdUnnamed();
     this.#divide();
+  }
+
+  /** @returns {Map<string, unknown>} by package */
+  get ranges() {
+    const own = new Set(Object.keys(this.#packages).map(normalName));
+    const ofFolder = [...this.requirements.ranges, ...Object.entries(this.saved.packages ?? {})];
+    return new Map([
+      ...ofFolder.filter(([name]) => !own.has(normalName(name))),
+      ...Object.entries(this.#packages),
+    ]);
+  }
+
+  get hashes() {
+    return [...this.requirements.hashes, ...Object.entries(this.saved.hashes ?? {})];
   }
 
   /** The data that is sent only because it lies in the folder, by its path from the source. */
@@ -128,13 +142,22 @@ export class PythonFiles {
     return path === this.#entry || this.#ranks.has(path) || this.#isExcluded(path);
   }
 
+  /**
+   * Whether {@link remarks} says why the file is not sent.
+   *
+   * @param {string} path
+   */
+  tellsOf(path) {
+    return this.#leftOut.has(path);
+  }
+
   /** Sentences about the files that are not sent, and about the parts of the requirements without effect. */
   get remarks() {
     const sent = [...this.#ranks.keys()];
     /** @param {string} folder */
     const hasSent = (folder) => sent.some((one) => one.startsWith(`${folder}/`));
     const leftOut = [...this.#leftOut].filter(
-      ([path]) => !this.accountsFor(path) && !hasSent(path),
+      ([path]) => !this.accountsFor(path) && !hasSent(path) && !this.#withheld.has(path),
     );
     const withheld = [...this.#withheld].flatMap(([file, reason]) =>
       this.accountsFor(file) ? [] : reason,
@@ -145,7 +168,7 @@ export class PythonFiles {
       ...leftOut.map(([path, why]) => `${path} is not deployed: ${why}.`),
       ...Array.from(new Set(withheld), ({ path, why }) =>
         hasSent(path)
-          ? `The data in ${path} that no code names is not deployed: ${why}.`
+          ? `Some data in ${path} is not deployed: ${why}.`
           : `${path} is not deployed: ${why}.`,
       ),
     ];
@@ -256,7 +279,25 @@ export class PythonFiles {
   }
 
   /**
-   * Adds the modules beside the source that a file imports, and the data beside itself that it names.
+   * Whether the file is a text that has room among the texts. Version 1.0.0 sent those that a source names, so
+   * that goes on. For all other data, a name in a source only leads to a remark.
+   *
+   * @param {string} path
+   */
+  #isSmallText(path) {
+    const reader = this.#reader;
+    if (!reader.isReadable(path) || reader.sizeOf(path) > 3 * TEXTS_LENGTH_MAX) return false;
+    try {
+      const text = reader.text(path);
+      return text.length <= TEXTS_LENGTH_MAX && !text.includes('\0');
+    } catch (error) {
+      if (error instanceof CommandFailure) return false;
+      throw error;
+    }
+  }
+
+  /**
+   * Adds the modules beside the source that a file imports, and the small texts beside itself that it names.
    *
    * @param {string} path
    */
@@ -275,7 +316,10 @@ export class PythonFiles {
       if (name.endsWith('.py') || name === REQUIREMENTS_FILE) continue;
       const named = posix.join(path, '..', name);
       const isBeside = !name.split('/').some((part) => /^\.[^/]/u.test(part));
-      if (isBeside) this.#add(named, RANKS.named);
+      if (isBeside && this.#reader.kindOf(named) === 'file') {
+        if (this.#isSmallText(named)) this.#add(named, RANKS.named);
+        else this.#leftOut.set(named, `${path} names it, but it is no small text. ${ADVICE}`);
+      }
       // At home, the code may run in the top folder.
       const other = [named, posix.normalize(name)].find(
         (one) => this.#reader.kindOf(one) === 'file',

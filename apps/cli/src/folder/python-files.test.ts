@@ -122,12 +122,42 @@ test('data that nothing names stays at home if git ignores it, or a link leads o
   expect(remarks.map((sentence) => sentence.replace(/\. Name it in .*/u, ''))).toEqual([
     'functions/f/dump is not deployed: git ignores it',
     'functions/f/key1.pem is not deployed: git ignores it',
-    'The data in functions/f/made that no code names is not deployed: git ignores it',
+    'Some data in functions/f/made is not deployed: git ignores it',
     'functions/f/out is not deployed: it is a link out of the project',
     'functions/f/prod.env is not deployed: git ignores it',
     'functions/f/sub/a.log is not deployed: git ignores it',
     'functions/f/top.txt is not deployed: git ignores it',
   ]);
+});
+
+test('a name in a source sends only a small text, and other data needs a folder or the settings', () => {
+  const source = `open("model.bin"), open("words.txt")\n${PY}`;
+  const files = {
+    ...inOwnFolder({ 'main.py': source, 'model.bin': '\0', 'words.txt': '' }),
+    ...{ 'functions/g.py': source, 'functions/model.bin': '\0', 'functions/words.txt': '' },
+    ...{ 'lib/shared.py': '', 'lib/shared.bin': '\0' },
+    '.gitignore': '*.bin\n*.txt',
+  };
+  const blobsOf = (folder: string) =>
+    Object.values(sentFrom(folder)).map(({ blobs = {} }) => Object.keys(blobs).toSorted());
+  const bare = folderWith(files);
+  expect(blobsOf(bare)).toEqual([[], []]);
+  for (const one of Object.values(sentFrom(bare))) expect(one.files['words.txt']).toBe('');
+  expect(bundleIn(bare).remarks.map((sentence) => sentence.split('. Name it in')[0])).toEqual([
+    'functions/f/model.bin is not deployed: git ignores it',
+    'lib/shared.bin is not deployed: git ignores it',
+    'functions/model.bin is not deployed: functions/g.py names it, but it is no small text',
+  ]);
+  const declared = { f: { include: ['*.bin', '../../lib/*.bin'] }, g: { include: ['model.bin'] } };
+  const home = folderWith({ ...files, 'stormglass.json': JSON.stringify({ functions: declared }) });
+  expect(blobsOf(home)).toEqual([['../../lib/shared.bin', 'model.bin'], ['model.bin']]);
+  const functions = Object.values(sentFrom(home)).map((one) => ({
+    ...one,
+    timeoutMs: 10_000,
+    memoryMb: 256,
+  }));
+  writeFolder(bare, planFolder(new FolderReader(bare), { functions, dags: [], triggers: [] }));
+  expect(blobsOf(bare)).toEqual(blobsOf(home));
 });
 
 test('rules of git that ignore the source say nothing of its data', () => {
@@ -152,12 +182,14 @@ test('of too many files, a function gets those that its code names', () => {
   for (let at = 0; at < 100; at += 1) symlinkSync('images', join(folder, `functions/f/${at}`));
   const { text, remarks } = bundleIn(folder);
   expect(JSON.parse(text).functions[0].files).toEqual({ 'a.txt': '' });
-  expect(remarks).toEqual([expect.stringMatching(/^The data in functions\/f .* 10000 files/u)]);
+  expect(remarks).toEqual([expect.stringMatching(/^Some data in functions\/f .* 10000 files/u)]);
 });
 
-test('a file of more than 1 GB that the code names is refused before it is read', () => {
-  const source = `open("model.bin")\n${PY}`;
-  const folder = folderWith(inOwnFolder({ 'main.py': source, 'model.bin': '' }));
+test('a file of more than 1 GB that the settings name is refused before it is read', () => {
+  const folder = folderWith({
+    ...inOwnFolder({ 'main.py': PY, 'model.bin': '' }),
+    'stormglass.json': '{"functions": {"f": {"include": ["model.bin"]}}}',
+  });
   truncateSync(join(folder, 'functions/f/model.bin'), 2 ** 30 + 1);
   expect(() => bundleIn(folder)).toThrow(
     'functions/f/model.bin: A file may have 1 GB, and this has 1025 MB',

@@ -148,17 +148,24 @@ sha256 = "${sha(1).slice(7)}"
   expect(sentWith({ 'requirements.txt': `Six==1.0 \\\n  --hash=${sha(1)}` })).toMatchObject(locked);
 });
 
-test.each<[Files, object]>([
-  [{ 'pyproject.toml': '[project]\ndependencies = ["a" "b"]' }, { line: 2, column: 21 }],
+test.each<[Files, string]>([
+  [{ 'pyproject.toml': '[project]\ndependencies = ["a" "b"]' }, 'pyproject.toml:2:21: '],
+  [{ 'pyproject.toml': Buffer.from([0xe9, 0x3d]), 'requirements.txt': '' }, 'pyproject.toml'],
+  [{ 'pyproject.toml': '[project]\ndependencies = ["a", "b c"]' }, "'b c' is no requirement"],
+  [{ 'pyproject.toml': PROJECT, 'poetry.lock': '<<<<<<< HEAD' }, 'poetry.lock:1'],
+  [{ 'pylock.toml': '=' }, 'pylock.toml:1'],
   [
     { 'pyproject.toml': PROJECT.replace('1.26', '2.4'), 'uv.lock': UV_LOCK },
-    { file: 'uv.lock', detail: expect.stringContaining('lacks numpy>=2.4, so it is out of date') },
+    'uv.lock: This lacks numpy>=2.4, so it is out of date',
   ],
-])('a project that cannot be deployed is refused at its place: %#', (files, problem) => {
-  expect(() => bundleIn(folderWith({ 'functions/a.py': PY, ...files }))).toThrow(
-    expect.objectContaining({ problem: expect.objectContaining(problem) }),
-  );
-});
+])(
+  'a project that cannot be read stops no deploy, and is named with its place: %#',
+  (files, told) => {
+    const bundle = bundleIn(folderWith({ 'functions/a.py': PY, ...files }));
+    expect(JSON.parse(bundle.text).functions[0]).not.toHaveProperty('packages');
+    expect(bundle.remarks).toEqual([expect.stringContaining(told)]);
+  },
+);
 
 test.each<Files>([{}, { 'requirements.txt': 'six\nidna' }])(
   'an export keeps the hashes, in a folder with %o',

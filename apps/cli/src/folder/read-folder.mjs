@@ -1,6 +1,6 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
 import { join, posix } from 'node:path';
-import { CommandFailure, unreadable } from '../base/command-failure.mjs';
+import { CommandFailure, refused, unreadable } from '../base/command-failure.mjs';
 import { functionAt, isIndexFile, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
@@ -172,6 +172,52 @@ export class FolderBundle {
     return true;
   }
 
+  /** By the name of a Python function, why it does not get the packages of its project file. */
+  get unusedProjects() {
+    return new Map(
+      [...this.#python].flatMap(
+        ([
+          name,
+          {
+            requirements: { failure },
+          },
+        ]) => (failure === undefined ? [] : [/** @type {const} */ ([name, failure])]),
+      ),
+    );
+  }
+
+  /**
+   * Sets a project file aside, if the refusal is about its packages. Returns whether it has. Each of its
+   * functions then needs {@link keepPackages}.
+   *
+   * @param {Problem} problem
+   */
+  setProjectAside(problem) {
+    const { project, failure } = this.#python.get(problem.function ?? '')?.requirements ?? {};
+    const isOfPackages =
+      problem.package !== undefined ||
+      ['package-not-found', 'unavailable'].includes(problem.type) ||
+      ['packages', 'hashes'].includes(wrongFieldOf(problem)[2] ?? '');
+    if (project === undefined || failure !== undefined || !isOfPackages) return false;
+    const cause = refused(this.locate(problem));
+    for (const { requirements } of this.#python.values())
+      if (requirements.project === project) requirements.setAside(cause);
+    return true;
+  }
+
+  /**
+   * Sends a function with the packages that it has on the server.
+   *
+   * @param {string} name
+   * @param {import('./python-files.mjs').SavedPackages} saved
+   */
+  keepPackages(name, saved) {
+    const [python, text] = [this.#python.get(name), this.#functions.get(name)];
+    if (python === undefined || text === undefined) return;
+    python.saved = saved;
+    this.#functions.set(name, JSON.stringify({ ...JSON.parse(text), ...this.#packagesOf(name) }));
+  }
+
   /** The blobs of the Python functions, with their paths. */
   get blobs() {
     return [...this.#python.values()].flatMap((one) =>
@@ -321,14 +367,20 @@ export class FolderBundle {
         ) ?? own['env'],
       export: exported,
       form,
-      packages: tableOf(imports.ranges),
-      hashes: tableOf([
-        ...(this.#python.get(name)?.requirements.hashes ?? []),
-        ...Object.entries(reader.objectAt(SETTINGS_FILE, ['functions', name, 'hashes'])),
-      ]),
+      ...this.#packagesOf(name),
       files: tableOf(imports.files),
       blobs: tableOf(this.#python.get(name)?.blobs ?? []),
       project: this.#imports.get(name)?.project,
+    };
+  }
+
+  /** @param {string} name */
+  #packagesOf(name) {
+    const python = this.#python.get(name);
+    const own = this.#reader.objectAt(SETTINGS_FILE, ['functions', name, 'hashes']);
+    return {
+      packages: tableOf((python ?? this.#imports.get(name))?.ranges ?? []),
+      hashes: tableOf([...(python?.hashes ?? []), ...Object.entries(own)]),
     };
   }
 

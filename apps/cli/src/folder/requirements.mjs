@@ -62,13 +62,23 @@ function* filesFrom(reader, folder, names) {
   if (folder !== posix.dirname(folder)) yield* filesFrom(reader, posix.dirname(folder), names);
 }
 
+/** @param {string} file */
+const isProjectFile = (file) => file.endsWith(PROJECT_FILE) || file.endsWith(STANDARD_LOCK);
+
 /**
+ * True also for a project file that cannot be read, whose mistake is told if it is the nearest.
+ *
  * @param {FolderReader} reader
  * @param {string} file
  */
 function namesPackages(reader, file) {
-  if (file.endsWith(PROJECT_FILE)) return dependenciesOf(reader.toml(file)).length > 0;
-  return logicalLines(reader.text(file)).next().done !== true;
+  try {
+    if (file.endsWith(PROJECT_FILE)) return dependenciesOf(reader.toml(file)).length > 0;
+    return logicalLines(reader.text(file)).next().done !== true;
+  } catch (error) {
+    if (error instanceof CommandFailure && isProjectFile(file)) return true;
+    throw error;
+  }
 }
 
 /**
@@ -109,16 +119,10 @@ export function nearestRequirements(reader, entry) {
 export function remarksOnHiddenProject(reader, entry) {
   const [list] = filesFrom(reader, posix.dirname(entry), [REQUIREMENTS_FILE]);
   if (list === undefined || !namesPackages(reader, list)) return [];
-  try {
-    const nearer = nearestProject(reader, entry, posix.dirname(list));
-    if (nearer === undefined || posix.dirname(nearer) === posix.dirname(list)) return [];
-    const advice = `To choose it, put an empty ${REQUIREMENTS_FILE} beside it.`;
-    return [`${nearer} is not read, since ${list} names the packages. ${advice}`];
-  } catch (error) {
-    // A mistake in a file that does not count stops no deploy.
-    if (error instanceof CommandFailure) return [];
-    throw error;
-  }
+  const nearer = nearestProject(reader, entry, posix.dirname(list));
+  if (nearer === undefined || posix.dirname(nearer) === posix.dirname(list)) return [];
+  const advice = `To choose it, put an empty ${REQUIREMENTS_FILE} beside it.`;
+  return [`${nearer} is not read, since ${list} names the packages. ${advice}`];
 }
 
 export class Requirements {
@@ -135,6 +139,10 @@ export class Requirements {
   hasMarkers = false;
   /** @type {Set<string>} The paths of the files that were read. */
   files = new Set();
+  /** @type {string | undefined} The pyproject.toml or pylock.toml that names the packages. */
+  project;
+  /** @type {CommandFailure | undefined} Why the packages of `project` are not sent. */
+  failure;
 
   /**
    * @param {FolderReader} reader
@@ -144,8 +152,7 @@ export class Requirements {
   constructor(reader, file, target) {
     this.#reader = reader;
     this.#target = target;
-    if (file?.endsWith(PROJECT_FILE) === true) this.#readProject(file);
-    else if (file?.endsWith(STANDARD_LOCK) === true) this.#follow(this.#lockAt(file));
+    if (file !== undefined && isProjectFile(file)) this.#tryProject(file);
     else if (file !== undefined) this.#readFile(file, false);
     const [first, ...others] = [...this.#constraints].filter(([name]) => !this.#wanted.has(name));
     if (first === undefined) return;
@@ -190,6 +197,32 @@ export class Requirements {
     return this.#wanted.get(normalName(name))?.place;
   }
 
+  /**
+   * Goes on without the packages of the project file. Version 1.0.0 read none, so none may stop a deploy.
+   *
+   * @param {CommandFailure} failure
+   */
+  setAside(failure) {
+    this.failure = failure;
+    this.#wanted.clear();
+    this.remarks = new Set([
+      `${failure.message} So the packages of ${this.project} are not deployed, and each function keeps those that it has.`,
+    ]);
+  }
+
+  /** @param {string} file */
+  #tryProject(file) {
+    this.project = file;
+    this.files.add(file);
+    try {
+      if (file.endsWith(PROJECT_FILE)) this.#readProject(file);
+      else this.#follow(this.#lockAt(file));
+    } catch (error) {
+      if (!(error instanceof CommandFailure)) throw error;
+      this.setAside(error);
+    }
+  }
+
   /** @param {string} file */
   #lockAt(file) {
     return new PythonLock(file, this.#reader.toml(file), this.#target);
@@ -198,7 +231,6 @@ export class Requirements {
   /** @param {string} file */
   #readProject(file) {
     const [reader, folder] = [this.#reader, posix.dirname(file)];
-    this.files.add(file);
     const text = reader.text(file);
     const [project, listAt] = [reader.toml(file), text.search(/dependencies/u)];
     for (const { name, line } of dependenciesOf(project)) {

@@ -1,5 +1,5 @@
 // Finds the data beside Python functions that have no folder of their own. Such a function gets only the
-// files that its code names, so one that lists a folder would find it empty.
+// texts that its code names, so one that lists a folder would find it empty.
 import { posix } from 'node:path';
 import { isScript, LISTS } from './folder-layout.mjs';
 
@@ -29,7 +29,7 @@ export function findUnsentData(reader, python, sent, ownFolders) {
       isKnown ||
       NO_DATA.test(path) ||
       isScript(path) ||
-      python.some((one) => one.accountsFor(path))
+      python.some((one) => one.accountsFor(path) || one.tellsOf(path))
     )
       return [];
     if (reader.kindOf(path) !== 'folder') return [path];
