@@ -54,7 +54,9 @@ It writes a key. Beyond a limit it throws \`too-many-runs\`.
 \`\`\`sh
 # no heading
 \`\`\``,
-    'reference/errors': '# Errors\n## too-many-runs\nWait.',
+    'reference/glossary':
+      '# Glossary\n| Term | Meaning |\n|---|---|\n| cargo hold, paint pot | a container |\n## Other words\n| You may say | Here |\n|---|---|\n| email, air post | mail |',
+    'reference/errors': `# Errors\n## too-many-runs\nWait for [a tugboat](/${fileOfPage('ships')}#deploys).`,
     'internals/adr/0001-keys': '# 1. Keys\n## Mail\nWhy.',
   };
   const manual = new ManualSearch(
@@ -73,10 +75,12 @@ It writes a key. Beyond a limit it throws \`too-many-runs\`.
     ['another form of a word', 'deployment', 'ships#deploys'],
     ['a task before a mention', 'staging apart', 'ships#harbours'],
     ['a synonym, and use before design', 'email', 'names#mail'],
+    ['a synonym of two words', 'air post', 'names#mail'],
+    ['a definition', 'what is a cargo hold', 'reference/glossary'],
     ['swapped letters', 'peir', 'ships#harbours'],
     ['a typo in a name', 'cloud.pur', 'names#cloudput'],
     ['a word that is being typed', 'harb', 'ships#harbours'],
-    ['the first section of a page', 'cargo', 'ships'],
+    ['the first section of a page', 'under a cloud', 'ships'],
   ])('finds %s', (_kind, query, best) => {
     expect(addresses(query)[0]).toBe(best);
   });
@@ -87,6 +91,10 @@ It writes a key. Beyond a limit it throws \`too-many-runs\`.
       expect(addresses(query)).toEqual([]);
     },
   );
+
+  test('finds a section by the text of a link to it', () => {
+    expect(addresses('tugboat')).toContain('ships#deploys');
+  });
 
   test('names the words that it has corrected or left out', () => {
     expect(manual.search('kafka laders')).toMatchObject({

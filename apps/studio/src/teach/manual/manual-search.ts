@@ -1,11 +1,12 @@
 /** Finds the sections of the manual that answer a query. Pure. */
 import MiniSearch from 'minisearch';
 import { type Excerpt, excerptOf } from './excerpt.ts';
-import { CONTENTS_PAGE } from './parse-page.ts';
+import { folderOf } from './parse-page.ts';
+import { isSignpost, type ReaderWords, readerWordsOf } from './reader-words.ts';
 import {
   isFiller,
   partsOf,
-  synonymOf,
+  phraseOf,
   termOf,
   termsOf,
   weightOf,
@@ -20,15 +21,24 @@ const HITS_MAX = 20;
 const WEAKEST = 0.2;
 /** Pasted text is cut here, so that a search stays quick. */
 const WORDS_MAX = 24;
-const BOOST = { heading: 2, tasks: 2, names: 0.7, pageTitle: 0.7, text: 1 };
-/** Pages on errors and on the inner workings. Those that say how to do something come first. */
-const SECOND_CHOICE = /^(?:reference\/errors$|internals\/)/u;
-const SECOND_CHOICE_BOOST = 0.7;
+const BOOST = { heading: 2, tasks: 2, linkTexts: 1, names: 0.7, pageTitle: 0.7, text: 1 };
+/** By folder, the worth of its sections. Most readers build a service, and few change Stormglass. */
+const FOLDER_BOOST = new Map([
+  ['guides', 1.1],
+  ['results', 0.8],
+  ['internals', 0.6],
+]);
+/** The share that a section gets of its page's score, since a question may have words of several sections. */
+const PAGE_SHARE = 0.3;
+/** Each further section of one page counts so much less, which leaves room for other pages. */
+const SAME_PAGE = 0.75;
 /** The higher this is, the more a term in a heading or a task counts than a passing mention. */
 const SATURATION = 4;
 /** A word in fewer sections than this counts no more for it: it is often only an example. */
 const RARE_SECTIONS = 8;
 const SYNONYM_BOOST = 0.7;
+/** The numbers of words that a phrase with a synonym may have. */
+const PHRASE_LENGTHS = [1, 2, 3];
 /** A name counts for more than the words that it is made of. */
 const NAME_BOOST = 3;
 /** The gain of a section whose task has the whole query. */
@@ -37,6 +47,8 @@ const TASK_GAIN = 1.2;
 const PASSAGE_GAIN = 0.4;
 /** The gain of a section whose heading is the query. */
 const HEADING_GAIN = 2;
+/** The gain of a section with a row that defines the query. */
+const DEFINITION_GAIN = 1;
 /** Only so many sections are read for those gains. */
 const CANDIDATES = 80;
 
@@ -55,15 +67,6 @@ export interface Found {
   readonly missing: readonly string[];
 }
 
-/** By address, the rows of the contents that link to a section. They have the words that readers ask with. */
-function tasksOf(contents: readonly Section[]): ReadonlyMap<string, readonly string[]> {
-  const tasks = new Map<string, string[]>();
-  const rows = contents.flatMap(({ passages }) => passages).filter(({ kind }) => kind === 'row');
-  for (const { text, links } of rows)
-    for (const { address } of links) tasks.set(address, [...(tasks.get(address) ?? []), text]);
-  return tasks;
-}
-
 /** The same for `too-many-runs` and "what is too many runs". */
 const topicOf = (words: readonly string[]): string =>
   termOf(
@@ -75,17 +78,25 @@ const topicOf = (words: readonly string[]): string =>
 
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((a, b) => a + b, 0);
 
+const add = <Key>(sums: Map<Key, number>, key: Key, amount: number) =>
+  sums.set(key, (sums.get(key) ?? 0) + amount);
+
+type Scored = readonly [section: Section, score: number];
+
+const bestFirst = (scored: readonly Scored[]): Scored[] => scored.toSorted(([, a], [, b]) => b - a);
+
 export class ManualSearch {
   readonly #sections: readonly Section[];
-  readonly #tasks: ReadonlyMap<string, readonly string[]>;
+  readonly #readerWords: ReaderWords;
   readonly #index: MiniSearch<Entry>;
   readonly #spelling: Spelling;
 
   /** @param pages their Markdown, by file */
   constructor(pages: ReadonlyMap<string, string>) {
     const all = [...pages].flatMap(([file, text]) => sectionsOf(file, text));
-    this.#tasks = tasksOf(all.filter(({ page }) => page === CONTENTS_PAGE).slice(1));
-    this.#sections = all.filter(({ page }) => page !== CONTENTS_PAGE);
+    this.#readerWords = readerWordsOf(all);
+    this.#sections = all.filter((section) => !isSignpost(section));
+    const { tasks, linkTexts } = this.#readerWords;
     const counts = new Map<string, number>();
     this.#index = new MiniSearch<Entry>({
       fields: Object.keys(BOOST),
@@ -101,7 +112,8 @@ export class ManualSearch {
         id,
         heading,
         pageTitle,
-        tasks: this.#tasks.get(address)?.join(' ') ?? '',
+        tasks: tasks.get(address)?.join(' ') ?? '',
+        linkTexts: linkTexts.get(address)?.join(' ') ?? '',
         names: passages.flatMap(({ names }) => names).join(' '),
         text: passages.map(({ text }) => text).join(' '),
       })),
@@ -111,36 +123,60 @@ export class ManualSearch {
 
   search(query: string): Found {
     const { words, corrections, missing } = this.#spell(query);
-    const scores = new Map<Section, number>();
-    const weights = new Map<string, number>();
-    // Each term is looked up alone, and counts by its rarity in the whole manual. In one look-up, a
-    // question's common words would favour long sections, and headings that happen to have one.
-    for (const [term, boost] of this.#termsOf(words)) {
-      const results = this.#index.search(term);
-      if (results.length === 0) continue;
-      const rarity = Math.log(1 + this.#sections.length / Math.max(results.length, RARE_SECTIONS));
-      const weight = boost * rarity;
-      weights.set(term, weight);
-      for (const { id, score } of results) {
-        const section = this.#sections[Number(id)];
-        const share = score / (score + SATURATION * rarity);
-        if (section) scores.set(section, (scores.get(section) ?? 0) + weight * share);
-      }
-    }
-    const hits = [...scores]
-      .toSorted(([, a], [, b]) => b - a)
+    const { scores, weights } = this.#match(words);
+    const candidates = bestFirst(scores)
       .slice(0, CANDIDATES)
-      .map(([section, score]) => ({
-        section,
-        score: score * this.#boostOf(section, words, weights),
-      }))
-      .toSorted((a, b) => b.score - a.score)
-      .filter(({ score }, at, [best]) => at < HITS_MAX && score >= WEAKEST * (best?.score ?? 0))
-      .map(({ section: { address, pageTitle, heading, passages } }) => {
+      .map(
+        ([section, score]) => [section, score * this.#boostOf(section, words, weights)] as const,
+      );
+    const ranked = bestFirst(candidates).filter(
+      ([, score], _at, [best]) => score >= WEAKEST * (best?.[1] ?? 0),
+    );
+    const hits = bestFirst(
+      ranked.map(([section, score], at) => {
+        const before = ranked.slice(0, at).filter(([{ page }]) => page === section.page);
+        return [section, score * SAME_PAGE ** before.length] as const;
+      }),
+    )
+      .slice(0, HITS_MAX)
+      .map(([{ address, pageTitle, heading, passages }]) => {
         const excerpt = excerptOf(passages, weights);
         return { address, pageTitle, heading, excerpt };
       });
     return { hits, corrections, missing };
+  }
+
+  /**
+   * Scores the sections that have a term of the query. Each term is looked up alone, and counts by its
+   * rarity in the whole manual. In one look-up, a question's common words would favour long sections, and
+   * headings that happen to have one.
+   */
+  #match(words: readonly string[]) {
+    const ofSections = new Map<Section, number>();
+    const ofPages = new Map<string, number>();
+    const weights = new Map<string, number>();
+    for (const [term, boost] of this.#termsOf(words)) {
+      const results = this.#index.search(term);
+      if (results.length === 0) continue;
+      const rarity = Math.log(1 + this.#sections.length / Math.max(results.length, RARE_SECTIONS));
+      weights.set(term, boost * rarity);
+      const pages = new Set<string>();
+      for (const { id, score } of results) {
+        const section = this.#sections[Number(id)];
+        if (section === undefined) continue;
+        const gain = (boost * rarity * score) / (score + SATURATION * rarity);
+        add(ofSections, section, gain);
+        // The results come best first, and a page counts with its best section.
+        if (!pages.has(section.page)) add(ofPages, section.page, gain);
+        pages.add(section.page);
+      }
+    }
+    const scores = Array.from(
+      ofSections,
+      ([section, score]) =>
+        [section, score + PAGE_SHARE * (ofPages.get(section.page) ?? 0)] as const,
+    );
+    return { scores, weights };
   }
 
   #boostOf(
@@ -150,17 +186,23 @@ export class ManualSearch {
   ): number {
     const coverage = (texts: readonly string[]) =>
       (Math.max(0, ...texts.map((text) => weightOf(text, weights))) / sum(weights.values())) ** 2;
-    return (
-      (SECOND_CHOICE.test(page) ? SECOND_CHOICE_BOOST : 1) +
-      (topicOf(wordsOf(heading)) === topicOf(words) ? HEADING_GAIN : 0) +
-      TASK_GAIN * coverage(this.#tasks.get(address) ?? []) +
-      PASSAGE_GAIN * coverage(passages.map(({ text }) => text))
-    );
+    const topic = topicOf(words);
+    const isTopic = (text: string) => topicOf(wordsOf(text)) === topic;
+    const gains =
+      (isTopic(heading) ? HEADING_GAIN : 0) +
+      (passages.some(({ names }) => names.some(isTopic)) ? DEFINITION_GAIN : 0) +
+      TASK_GAIN * coverage(this.#readerWords.tasks.get(address) ?? []) +
+      PASSAGE_GAIN * coverage(passages.map(({ text }) => text));
+    return (FOLDER_BOOST.get(folderOf(page)) ?? 1) * (1 + gains);
   }
 
   #has(word: string): boolean {
     const term = termOf(word);
-    return this.#index.search(`${term} ${synonymOf(term) ?? ''}`).length > 0;
+    const phrases = [...this.#readerWords.synonyms.keys()];
+    return (
+      phrases.some((phrase) => phrase.split(' ').includes(term)) ||
+      this.#index.search(term).length > 0
+    );
   }
 
   /** The words of a query, as the manual spells them. */
@@ -194,12 +236,14 @@ export class ManualSearch {
     const topics = words.every(isFiller) ? words : words.filter((word) => !isFiller(word));
     const boosts = new Map(topics.flatMap(termsOf).map((term) => [term, 1]));
     for (const [at, word] of words.entries()) {
-      const synonym = synonymOf(termOf(word));
-      if (synonym !== undefined && !boosts.has(synonym)) boosts.set(synonym, SYNONYM_BOOST);
+      const endingHere = (length: number) => words.slice(Math.max(0, at + 1 - length), at + 1);
+      const synonyms = PHRASE_LENGTHS.flatMap(
+        (length) => this.#readerWords.synonyms.get(phraseOf(endingHere(length))) ?? [],
+      );
+      for (const synonym of synonyms) if (!boosts.has(synonym)) boosts.set(synonym, SYNONYM_BOOST);
       if (partsOf(word).length > 1) boosts.set(termOf(word), NAME_BOOST);
       // The manual may write "roll back" as `rollback`, and "too many runs" as `too-many-runs`.
-      if (at > 0 && !isFiller(words[at - 1] ?? ''))
-        boosts.set(termOf(words.slice(at - 1, at + 1).join('')), 1);
+      if (at > 0 && !isFiller(words[at - 1] ?? '')) boosts.set(termOf(endingHere(2).join('')), 1);
     }
     if (words.length > 2) boosts.set(termOf(words.join('')), NAME_BOOST);
     return boosts;

@@ -8,21 +8,28 @@ const BETWEEN_PARTS = /[._-]|(?<=\p{Ll})(?=\p{Lu})/u;
 /** The words that make a question of a topic. */
 const FILLERS = new Set(
   (
-    'a about after am an and any are as at be by can could did do does doesn don each everything exist ' +
-    'for from get gets has have how i if in into is isn it its make many me mean much my need of on or ' +
-    'other our possible s see should so some something t that the their them there these this to use using ' +
-    'want was way we what when where which who why will with would you your'
+    'a about after also am an and any anything anyone are as at be been being best but by can could did ' +
+    'do does doesn don each everything exist for from get gets getting got had happen happens has have here ' +
+    'how i if in into is isn it its just know ll m make many me mean meaning means much my need of on or ' +
+    'other our please possible re really s say says see should so some somebody someone something sure t ' +
+    'than that the their them then there these they thing things this those to us use using ve want was way ' +
+    'we were what when where whether which who why will with would you your'
   ).split(' '),
 );
 
-/** Words that readers bring from elsewhere, each followed by the manual's word. */
-const SYNONYMS =
-  'workflow:dag pipeline:dag job:run execution:run execute:run step:node email:mail remove:delete ' +
-  'erase:delete revert:rollback undo:rollback reset:wipe abort:cancel config:setting ssl:tls tls:https ' +
-  'configuration:setting auth:token authentication:token credential:secret tenant:space k8s:kubernetes ' +
-  'namespace:space exception:error postgres:postgresql js:javascript ts:typescript library:package ' +
-  'dependency:package ram:memory throttle:limit sleep:wait delay:wait sse:stream route:endpoint ' +
-  'slow:latency crdt:lattice kv:key charge:payment';
+/** English verbs whose past a stemmer cannot reduce, each with its forms. */
+const IRREGULAR_VERBS =
+  'begin began begun,break broke broken,build built,catch caught,choose chose chosen,die dies died dying,' +
+  'find found,forget forgot forgotten,go goes went gone,hang hung,hide hid hidden,keep kept,lose lost,' +
+  'overwrite overwrote overwritten,pay paid,run ran,send sent,take took taken,throw threw thrown,' +
+  'undo undid undone,write wrote written';
+
+const infinitives = new Map(
+  IRREGULAR_VERBS.split(',').flatMap((verb) => {
+    const [infinitive = '', ...forms] = verb.split(' ');
+    return forms.map((form) => [form, infinitive] as const);
+  }),
+);
 
 export const isFiller = (word: string): boolean => FILLERS.has(word.toLowerCase());
 
@@ -33,17 +40,13 @@ export const partsOf = (word: string): string[] => word.split(BETWEEN_PARTS);
 /** The term of a whole word. A name has no signs, so `DATA_DIR`, `data-dir` and `dataDir` are one. */
 export const termOf = (word: string): string =>
   // The stemmer makes "deploi" of "deploy", but "deploy" of "deployment".
-  stemmer(word.replaceAll(/[._-]/gu, '')).replace(/y$/u, 'i');
+  stemmer(infinitives.get(word.toLowerCase()) ?? word.replaceAll(/[._-]/gu, '')).replace(
+    /y$/u,
+    'i',
+  );
 
-const synonyms = new Map(
-  SYNONYMS.split(' ').map((pair) => {
-    const [theirs = '', ours] = pair.split(':').map(termOf);
-    return [theirs, ours];
-  }),
-);
-
-/** The manual's term for a term that readers use. */
-export const synonymOf = (term: string): string | undefined => synonyms.get(term);
+/** The same text for all forms of some words, such as "timed out" and "times out". */
+export const phraseOf = (words: readonly string[]): string => words.map(termOf).join(' ');
 
 /** By word. Stemming is slow, and most words recur. */
 const knownTerms = new Map<string, string[]>();

@@ -14,7 +14,7 @@ export interface Passage {
   readonly text: string;
   /** The text of each cell of a row. */
   readonly cells: readonly string[];
-  /** The code in a row's first cell: the setting, field or command that the row defines. */
+  /** The settings, fields, commands or terms that a row defines in its first cell. */
   readonly names: readonly string[];
   readonly links: readonly Link[];
 }
@@ -39,12 +39,19 @@ function linksOf(tokens: readonly Token[], file: string): Link[] {
   });
 }
 
+/** The code in a cell. A cell without code is a list of terms, unless it reads like a sentence. */
+function namesOf(cell: Token | undefined): string[] {
+  const code = (cell?.children ?? []).filter(({ type }) => type === 'code_inline');
+  if (code.length > 0) return code.map(({ content }) => content);
+  const terms = plainText(cell).split(', ');
+  return terms.every((term) => /^\p{Ll}\S*(?: \S+){0,2}$/u.test(term)) ? terms : [];
+}
+
 function passageOf(kind: Passage['kind'], cells: readonly Token[], file: string): Passage {
-  const defined = kind === 'row' ? (cells[0]?.children ?? []) : [];
   return {
     kind,
     text: cells.map(plainText).filter(Boolean).join(' · '),
-    names: defined.filter(({ type }) => type === 'code_inline').map(({ content }) => content),
+    names: kind === 'row' ? namesOf(cells[0]) : [],
     cells: cells.map(plainText),
     links: cells.flatMap(({ children }) => linksOf(children ?? [], file)),
   };
