@@ -1,8 +1,11 @@
 /**
- * Real machines of the last release are replaced one by one, under load and with runs that wait.
+ * Real machines of the last release are replaced one by one, under load, and with runs that wait,
+ * triggers that are due and stored keys.
  */
 import { expect, test } from '@playwright/test';
+import type { InvocationResult, KeyDetail, KeyPage } from '@stormglass/client';
 import type { ApiDriver } from '../drivers/api-driver.ts';
+import { keyPath } from '../drivers/raw-http.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { unpackLastRelease, withoutLastRelease } from '../cluster/last-release.ts';
 import type { RoamingClient } from '../cluster/roaming-client.ts';
@@ -70,6 +73,84 @@ class Orders {
   }
 }
 
+/** Counts its runs under the time or the key that it runs for. */
+const FIRED = `export default (cloud, scheduledAt = '', change = {}) =>
+  cloud.merge('fired:' + (change.key ?? scheduledAt), cloud.lattice.counter(1))`;
+
+/** A schedule that never pauses, and for each machine's replacement a change of a key and a single time. */
+class Triggers {
+  readonly #client: RoamingClient;
+  readonly #due: string[] = [];
+
+  constructor(client: RoamingClient) {
+    this.#client = client;
+  }
+
+  async start(): Promise<void> {
+    expect((await this.#client.putFunction('fired', FIRED)).status).toBeLessThan(300);
+    await this.#put('triggers/tick', { function: 'fired', schedule: { everyMs: 1_000 } });
+    await this.#put('triggers/inbox', { function: 'fired', key: { prefix: 'inbox:' } });
+  }
+
+  /** Makes a run due at once, and one for the time in which the next machine is away. */
+  async arm(): Promise<void> {
+    const key = `inbox:${this.#due.length}`;
+    // Half a second keeps the time apart from the ticks.
+    const at = new Date(Math.ceil(Date.now() / 1_000) * 1_000 + 1_500).toISOString();
+    await this.#put(`triggers/once-${this.#due.length}`, { function: 'fired', schedule: { at } });
+    await this.#put(`keys/${key}`, { value: 1 });
+    this.#due.push(key, at);
+  }
+
+  /** Waits until all that was due has run and the schedule has ticked again. Nothing may have run twice. */
+  async check(): Promise<void> {
+    const counts = (keys: readonly string[]) =>
+      Promise.all(
+        keys.map(async (key) => (await this.#get<KeyDetail>(keyPath(`fired:${key}`))).value),
+      );
+    const fired = async () =>
+      (await this.#get<KeyPage>('/api/v1/keys?prefix=fired:&limit=1000')).keys.map(({ key }) =>
+        key.slice('fired:'.length),
+      );
+    const now = new Date().toISOString();
+    const isNewTick = (time: string): boolean => time.endsWith('.000Z') && time > now;
+    await expect.poll(async () => (await fired()).some(isNewTick)).toBe(true);
+    await expect.poll(fired).toEqual(expect.arrayContaining(this.#due));
+    expect(new Set(await counts(await fired()))).toEqual(new Set([1]));
+  }
+
+  async #get<Body>(path: string): Promise<Body> {
+    return (await this.#client.get<Body>(path)).body;
+  }
+
+  async #put(path: string, body: object): Promise<void> {
+    const answer = await this.#client.send('PUT', `/api/v1/${path}`, body);
+    expect(answer.status, JSON.stringify(answer.body)).toBeLessThan(300);
+  }
+}
+
+const STORE = `export default async (cloud) => {
+  for (let n = 0; n < 40; n += 1) await cloud.put('kept:order-' + n, { n, text: 'ü'.repeat(50 * n) })
+  await cloud.put('kept:expires', 1, { ttlMs: 86_400_000 })
+  await cloud.merge('kept:set', cloud.lattice.set(['a', 'b']))
+  await cloud.merge('kept:map', cloud.lattice.map({ a: 1 }))
+  await cloud.merge('kept:max', cloud.lattice.max(7))
+  await cloud.merge('kept:counter', cloud.lattice.counter(3))
+}`;
+
+/** Writes keys of every kind by an idempotent request, or repeats that, and returns its run and the keys. */
+async function storedKeys(client: RoamingClient) {
+  const path = '/api/v1/functions/store/invocations';
+  const run = await client.send<InvocationResult>('POST', path, {}, { 'idempotency-key': 'store' });
+  expect(run.status, JSON.stringify(run.body)).toBe(200);
+  const { keys } = (await client.get<KeyPage>('/api/v1/keys?prefix=kept:')).body;
+  const details = keys.map(async ({ key }) => {
+    const { value, etag, expiresAt } = (await client.get<KeyDetail>(keyPath(key))).body;
+    return { key, value, etag, expiresAt };
+  });
+  return { invocation: run.body.invocation, keys: await Promise.all(details) };
+}
+
 test('machines of the last release are replaced one by one, and refused once the upgrade has ended', async () => {
   test.skip(...withoutPostgres);
   test.skip(...withoutLastRelease());
@@ -90,16 +171,24 @@ test('machines of the last release are replaced one by one, and refused once the
   const load = await CountingLoad.start(cluster.roaming());
   const orders = new Orders(cluster.roaming());
   await orders.begin();
+  const triggers = new Triggers(cluster.roaming());
+  await triggers.start();
+  await cluster.api().putFunction('store', STORE);
+  const stored = await storedKeys(cluster.roaming());
+  expect(stored.keys).toHaveLength(45);
 
   const replace = async (machine: (typeof cluster.machines)[number], by: { main?: string }) => {
     await orders.begin();
     await orders.begin();
+    await triggers.arm();
     await machine.stop();
     expect(machine.exitCode, machine.output).toBe(0);
     await machine.start(by);
     await cluster.whenSettled();
     await orders.resume();
     await load.progress();
+    await triggers.check();
+    expect(await storedKeys(cluster.roaming())).toEqual(stored);
   };
   const upgrade = async () => (await cluster.status()).upgrade;
   const first = await cluster.controller();
@@ -157,6 +246,8 @@ test('machines of the last release are replaced one by one, and refused once the
     expect(await upgrade()).toBeUndefined();
     expect(await commitAt(first)).not.toHaveProperty('detail');
     await orders.finish(cluster.api(cluster.machines.indexOf(first)));
+    await triggers.check();
+    expect(await storedKeys(cluster.roaming())).toEqual(stored);
     await first.stop();
     await expect(first.start(release)).rejects.toThrow('exit code 1');
     await expect.poll(() => first.output).toContain('A newer release has written');

@@ -150,6 +150,14 @@ test('projects share a space, and runs are listed, retried and cancelled', async
     detail: expect.stringContaining('cleans up'),
   });
   expect(await json('cancel', cleanUp.invocation)).toMatchObject([{ outcome: 'cancelled' }]);
+
+  writeFiles(shop, { 'stormglass.json': { functions: { ship: { needs: ['absent'] } } } });
+  await run('deploy', shop);
+  const paused = (await run('invoke', 'ship', '--async')).stdout.trim();
+  await expect
+    .poll(async () => (await run('runs', paused)).stdout)
+    .toMatch(/^paused +until \S+ after no-placement: .*absent/mu);
+  expect(await json('cancel', paused)).toMatchObject([{ outcome: 'cancelled' }]);
 });
 
 test('helpers do not stop a deploy, and a prune says what it protects and leaves', async ({

@@ -126,7 +126,7 @@ test('an interrupted first start leaves nothing', async () => {
   expect(readdirSync(join(home, 'interrupted/stormglass'))).toEqual([]);
 });
 
-test('two first starts at once serve the studio and run functions, also with a package, from one copy', async () => {
+test('two first starts at once serve the studio and run a DAG, and a function with a package, from one copy', async () => {
   for (const server of [start(), start({ DATA_DIR: 'other data' })]) {
     const url = await server.url();
     const page = await (await fetch(url)).text();
@@ -134,7 +134,13 @@ test('two first starts at once serve the studio and run functions, also with a p
     expect(script.headers.get('content-type')).toContain('javascript');
     await script.arrayBuffer();
     await saveSquare(url);
-    expect(await square(url, 5)).toMatchObject({ result: 25 });
+    const nodes = ['a', 'b'].map((id) => ({ id, function: 'square' }));
+    await call(url, 'PUT', 'dags/twice', {
+      nodes,
+      edges: [{ from: 'a', to: 'b', parameter: 'x' }],
+    });
+    const twice = await call(url, 'POST', 'dags/twice/invocations', { arguments: { a: { x: 5 } } });
+    expect(twice).toMatchObject({ result: 625 });
     const source = 'exports.handler = () => Buffer.from(require("ms")(1000)).toString("hex")';
     await call(url, 'PUT', 'functions/second', { source, packages: { ms: '2.1.3' } });
     expect(await call(url, 'POST', 'functions/second/invocations', {})).toMatchObject({
