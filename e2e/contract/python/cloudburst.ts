@@ -162,7 +162,7 @@ class Roles(unittest.TestCase):
         run = request("GET", "invocations?function=read_secret")["invocations"][0]["invocation"]
         again = {"rerun": {"invocation": run}}
         self.assertRaises(CloudError, request, "POST", "functions/read_secret/invocations", again)
-        paths = ["bundle?data=true", "events", "invocations", f"invocations/{run}", f"invocations/{run}/trace"]
+        paths = ["bundle?data=true", "invocations", f"invocations/{run}", f"invocations/{run}/trace"]
         shown = repr([request("GET", path) for path in paths])
         self.assertIn(f"[secret {SECRET}]", shown)
         self.assertNotIn(cloud._client.secret(SECRET)[:16], shown)

@@ -279,8 +279,8 @@ export class PythonFiles {
   }
 
   /**
-   * Whether the file is a text that has room among the texts. Version 1.0.0 sent those that a source names, so
-   * that goes on. For all other data, a name in a source only leads to a remark.
+   * Whether the file is a text that has room among the texts. Version 1.0.0 sent those that a source names,
+   * so that goes on. For all other data, a name in a source only leads to a remark.
    *
    * @param {string} path
    */

@@ -1,6 +1,6 @@
 /**
- * Finds the queries and counts that hold values of the keys that are to be forgotten. Such a call need not read
- * any of the keys, but its trace has its `where` and its cursor.
+ * Finds the queries and counts that hold values of the keys that are to be forgotten. Such a call need not
+ * read any of the keys, but its trace has its `where` and its cursor.
  */
 import type { EventRecord, KeyState } from '@stormglass/contract';
 import { jsonOrNothing } from '@stormglass/control';

@@ -160,7 +160,7 @@ test('a deleted token ends at once, with its cookies, streams and open requests'
     expect((await one.send('GET', '/keys')).statusCode).toBe(401);
 });
 
-test('a token expires with its cookies, streams and open requests, and needs an owner and a name of its own', async () => {
+test('a token expires with its cookies and open connections, and needs an owner and a free name', async () => {
   let nowMs = Date.now();
   await using room = await makeServer({ nowMs: () => nowMs });
   const run = await room.startWaiting();
