@@ -32,7 +32,7 @@ export function AllPages() {
       {folders.map(({ name, title, reader, pages }) => (
         <section key={name}>
           <h2>{title}</h2>
-          <p>{reader}</p>
+          <p>{reader}:</p>
           <Titles listed={pages} />
         </section>
       ))}

@@ -1,4 +1,4 @@
-/** Sorts the manual's pages into its folders, in the order of the table that the contents begin with. Pure. */
+/** Sorts the manual's pages into its folders, in the order of the list that the contents begin with. Pure. */
 import {
   CONTENTS_PAGE,
   fileOfPage,
@@ -18,10 +18,13 @@ export interface Folder {
   /** As in an address, such as `guides`. */
   readonly name: string;
   readonly title: string;
-  /** The sentence that says whom the folder is for. */
+  /** The words that say whom the folder is for. */
   readonly reader: string;
   readonly pages: readonly ListedPage[];
 }
+
+/** The beginning of a folder's line. The links to its pages follow. */
+const FOLDER_LINE = /^(?<title>\w+)\. (?<reader>[^:]+):/u;
 
 /** The pages whose names match, by their first headings. */
 export const pagesMatching = (texts: ReadonlyMap<string, string>, pattern: RegExp): ListedPage[] =>
@@ -32,12 +35,13 @@ export const pagesMatching = (texts: ReadonlyMap<string, string>, pattern: RegEx
       title: plainText(parsePage(/^# .*/mu.exec(text)?.[0] ?? file)[1]),
     }));
 
-/** A page that the table does not name yet is the last of its folder. */
+/** A page that the list does not name yet is the last of its folder. */
 export function foldersOf(texts: ReadonlyMap<string, string>): Folder[] {
   const file = fileOfPage(CONTENTS_PAGE);
   const [head] = sectionsOf(file, texts.get(file) ?? '');
-  const rows = (head?.passages ?? []).filter(({ kind }) => kind === 'row');
-  return rows.map(({ cells: [title = '', reader = ''], links }) => {
+  return (head?.passages ?? []).flatMap(({ text, links }) => {
+    const { title, reader } = FOLDER_LINE.exec(text)?.groups ?? {};
+    if (title === undefined || reader === undefined) return [];
     const name = folderOf(links[0]?.address ?? '');
     const listed = links.map(({ address, text }) => ({ page: address, title: text }));
     const others = pagesMatching(texts, new RegExp(`^${name}/[^/]+$`, 'u')).filter(

@@ -31,14 +31,14 @@ const FOLDER_BOOST = new Map([
 /** The share that a section gets of its page's score, since a question may have words of several sections. */
 const PAGE_SHARE = 0.3;
 /** Each further section of one page counts so much less, which leaves room for other pages. */
-const SAME_PAGE = 0.75;
+const SAME_PAGE = 0.85;
 /** The higher this is, the more a term in a heading or a task counts than a passing mention. */
 const SATURATION = 4;
 /** A word in fewer sections than this counts no more for it: it is often only an example. */
-const RARE_SECTIONS = 8;
+const RARE_SECTIONS = 16;
 const SYNONYM_BOOST = 0.7;
 /** The numbers of words that a phrase with a synonym may have. */
-const PHRASE_LENGTHS = [1, 2, 3];
+const PHRASE_LENGTHS = [2, 3];
 /** A name counts for more than the words that it is made of. */
 const NAME_BOOST = 3;
 /** The gain of a section whose task has the whole query. */
@@ -53,6 +53,13 @@ const DEFINITION_GAIN = 1;
 const CANDIDATES = 80;
 
 type Entry = Record<keyof typeof BOOST, string> & { readonly id: number };
+
+/** A term of a query. With its synonyms it is as common as all of them together. */
+interface LookUp {
+  readonly term: string;
+  readonly boost: number;
+  readonly synonyms: readonly string[];
+}
 
 interface Hit extends Pick<Section, 'address' | 'pageTitle' | 'heading'> {
   readonly excerpt: Excerpt;
@@ -75,8 +82,6 @@ const topicOf = (words: readonly string[]): string =>
       .filter((word) => !isFiller(word))
       .join(''),
   );
-
-const sum = (numbers: Iterable<number>): number => [...numbers].reduce((a, b) => a + b, 0);
 
 const add = <Key>(sums: Map<Key, number>, key: Key, amount: number) =>
   sums.set(key, (sums.get(key) ?? 0) + amount);
@@ -123,12 +128,10 @@ export class ManualSearch {
 
   search(query: string): Found {
     const { words, corrections, missing } = this.#spell(query);
-    const { scores, weights } = this.#match(words);
+    const { scores, ...terms } = this.#match(words);
     const candidates = bestFirst(scores)
       .slice(0, CANDIDATES)
-      .map(
-        ([section, score]) => [section, score * this.#boostOf(section, words, weights)] as const,
-      );
+      .map(([section, score]) => [section, score * this.#boostOf(section, words, terms)] as const);
     const ranked = bestFirst(candidates).filter(
       ([, score], _at, [best]) => score >= WEAKEST * (best?.[1] ?? 0),
     );
@@ -140,7 +143,7 @@ export class ManualSearch {
     )
       .slice(0, HITS_MAX)
       .map(([{ address, pageTitle, heading, passages }]) => {
-        const excerpt = excerptOf(passages, weights);
+        const excerpt = excerptOf(passages, terms.weights);
         return { address, pageTitle, heading, excerpt };
       });
     return { hits, corrections, missing };
@@ -155,15 +158,15 @@ export class ManualSearch {
     const ofSections = new Map<Section, number>();
     const ofPages = new Map<string, number>();
     const weights = new Map<string, number>();
-    for (const [term, boost] of this.#termsOf(words)) {
-      const results = this.#index.search(term);
+    let totalWeight = 0;
+    for (const { term, boost, synonyms } of this.#lookUpsOf(words)) {
+      const results = this.#sectionsWith(term, synonyms);
       if (results.length === 0) continue;
       const rarity = Math.log(1 + this.#sections.length / Math.max(results.length, RARE_SECTIONS));
-      weights.set(term, boost * rarity);
+      totalWeight += boost * rarity;
+      for (const one of [...synonyms, term]) weights.set(one, boost * rarity);
       const pages = new Set<string>();
-      for (const { id, score } of results) {
-        const section = this.#sections[Number(id)];
-        if (section === undefined) continue;
+      for (const [section, score] of results) {
         const gain = (boost * rarity * score) / (score + SATURATION * rarity);
         add(ofSections, section, gain);
         // The results come best first, and a page counts with its best section.
@@ -171,21 +174,33 @@ export class ManualSearch {
         pages.add(section.page);
       }
     }
-    const scores = Array.from(
-      ofSections,
-      ([section, score]) =>
-        [section, score + PAGE_SHARE * (ofPages.get(section.page) ?? 0)] as const,
-    );
-    return { scores, weights };
+    const scores = Array.from(ofSections, ([section, score]): Scored => [
+      section,
+      score + PAGE_SHARE * (ofPages.get(section.page) ?? 0),
+    ]);
+    return { scores, weights, totalWeight };
+  }
+
+  /** The sections with a term or one of its synonyms, the best first. Each counts with its best one. */
+  #sectionsWith(term: string, synonyms: readonly string[]): Scored[] {
+    const scores = new Map<Section, number>();
+    for (const one of [term, ...synonyms]) {
+      const boost = one === term ? 1 : SYNONYM_BOOST;
+      for (const { id, score } of this.#index.search(one)) {
+        const section = this.#sections[Number(id)];
+        if (section) scores.set(section, Math.max(scores.get(section) ?? 0, boost * score));
+      }
+    }
+    return bestFirst([...scores]);
   }
 
   #boostOf(
     { address, page, heading, passages }: Section,
     words: readonly string[],
-    weights: Weights,
+    { weights, totalWeight }: { readonly weights: Weights; readonly totalWeight: number },
   ): number {
     const coverage = (texts: readonly string[]) =>
-      (Math.max(0, ...texts.map((text) => weightOf(text, weights))) / sum(weights.values())) ** 2;
+      Math.min(1, Math.max(0, ...texts.map((text) => weightOf(text, weights))) / totalWeight) ** 2;
     const topic = topicOf(words);
     const isTopic = (text: string) => topicOf(wordsOf(text)) === topic;
     const gains =
@@ -231,21 +246,23 @@ export class ManualSearch {
     return { words: isTopicMissing ? [] : words, corrections, missing };
   }
 
-  /** The terms to look up, each with its boost. */
-  #termsOf(words: readonly string[]): ReadonlyMap<string, number> {
+  #lookUpsOf(words: readonly string[]): LookUp[] {
     const topics = words.every(isFiller) ? words : words.filter((word) => !isFiller(word));
     const boosts = new Map(topics.flatMap(termsOf).map((term) => [term, 1]));
+    const { synonyms } = this.#readerWords;
     for (const [at, word] of words.entries()) {
       const endingHere = (length: number) => words.slice(Math.max(0, at + 1 - length), at + 1);
-      const synonyms = PHRASE_LENGTHS.flatMap(
-        (length) => this.#readerWords.synonyms.get(phraseOf(endingHere(length))) ?? [],
-      );
-      for (const synonym of synonyms) if (!boosts.has(synonym)) boosts.set(synonym, SYNONYM_BOOST);
+      for (const phrase of PHRASE_LENGTHS.map((length) => phraseOf(endingHere(length))))
+        if (synonyms.has(phrase)) boosts.set(phrase, 1);
       if (partsOf(word).length > 1) boosts.set(termOf(word), NAME_BOOST);
       // The manual may write "roll back" as `rollback`, and "too many runs" as `too-many-runs`.
       if (at > 0 && !isFiller(words[at - 1] ?? '')) boosts.set(termOf(endingHere(2).join('')), 1);
     }
     if (words.length > 2) boosts.set(termOf(words.join('')), NAME_BOOST);
-    return boosts;
+    return Array.from(boosts, ([phrase, boost]) => ({
+      term: phrase.replaceAll(' ', ''),
+      boost,
+      synonyms: synonyms.get(phrase) ?? [],
+    }));
   }
 }

@@ -29,7 +29,7 @@ export function Witnesses({ verdict: { witnesses, missing } }: { readonly verdic
       <div className={styles['row']}>
         <h3>Values in this order</h3>
         {keys.length === 1 && (
-          <small className="ellipsis" title={keys[0]}>
+          <small className={styles['key']}>
             <code>{keys[0]}</code>
           </small>
         )}
@@ -39,11 +39,7 @@ export function Witnesses({ verdict: { witnesses, missing } }: { readonly verdic
           <Fragment key={id}>
             <dt>{label}</dt>
             <dd>
-              {keys.length > 1 && (
-                <small className="ellipsis" title={key}>
-                  {key}
-                </small>
-              )}
+              {keys.length > 1 && <small className={styles['key']}>{key}</small>}
               {[...lines.slice(0, LINES_MAX).entries()].map(([position, line]) => (
                 <code
                   key={position}
