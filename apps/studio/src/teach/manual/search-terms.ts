@@ -8,12 +8,12 @@ const BETWEEN_PARTS = /[._-]|(?<=\p{Ll})(?=\p{Lu})/u;
 /** The words that make a question of a topic. */
 const FILLERS = new Set(
   (
-    'a about after also am an and any anything anyone are as at be been being best but by can could did ' +
+    'a about after also am an and any anything anyone are as at be been being best but by can could did didn ' +
     'do does doesn don each everything exist for from get gets getting got had happen happens has have here ' +
     'how i if in into is isn it its just know ll m make many me mean meaning means much my need of on or ' +
     'other our please possible re really s say says see should so some somebody someone something sure t ' +
     'than that the their them then there these they thing things this those to us use using ve want was way ' +
-    'we were what when where whether which who why will with would you your'
+    'we were what when where whether which who why will with won would you your'
   ).split(' '),
 );
 
