@@ -32,12 +32,13 @@ test('a number without a test and a test in another file are found', () => {
 
 test('docs/internals/scenarios.md describes every number and links its test file', () => {
   // The page's last section has its rows in the matrix.
-  const page = fileText('docs/internals/scenarios.md') + fileText('docs/reference/levels.md');
+  const matrix = fileText('docs/reference/levels.md').replaceAll(/^## /gmu, '');
+  const page = fileText('docs/internals/scenarios.md') + matrix;
   expect(scenarioPageProblems(page, scenarioHomes)).toEqual([]);
 });
 
 test('a missing row and a missing link are found', () => {
-  const page = '## One\n[a](../a.test.ts)\n| T10 | as T1 |\n| S4a | x |\n## Two\n| T2 | x |';
+  const page = '## One\n[a](../../a.test.ts)\n| T10 | as T1 |\n| S4a | x |\n## Two\n| T2 | x |';
   expect(scenarioPageProblems(page, new Map([['a.test.ts', ['T1', 'T2', 'T10', 'S4']]]))).toEqual([
     'T1 has no row',
     'T2 has no link to a.test.ts',

@@ -77,7 +77,7 @@ export function scenarioPageProblems(
       const row = new RegExp(`^\\| ${number}[a-d]?\\b`, 'mu');
       const section = sections.find((text) => row.test(text));
       if (section === undefined) return [`${number} has no row`];
-      return section.includes(`(../${path})`) ? [] : [`${number} has no link to ${path}`];
+      return section.includes(`(../../${path})`) ? [] : [`${number} has no link to ${path}`];
     }),
   );
 }

@@ -1,4 +1,4 @@
-/** Sorts the manual's pages into its folders, in the order of the list that the contents begin with. Pure. */
+/** Sorts the manual's pages into its folders, in the order in which the contents list them. Pure. */
 import {
   CONTENTS_PAGE,
   fileOfPage,
