@@ -70,7 +70,12 @@ const linesOf = (text: string): string[] =>
 /** The pattern of lines that each end in a line break. `…` is any text, and alone any number of lines. */
 function patternOf(shown: readonly string[]): RegExp {
   const lines = shown.map((line) =>
-    line === ANY ? '(?:.*\\n)+' : `${line.split(ANY).map(RegExp.escape).join('.*')}\\n`,
+    line === ANY
+      ? '(?:.*\\n)+'
+      : `${line
+          .split(ANY)
+          .map((part) => RegExp.escape(part))
+          .join('.*')}\\n`,
   );
   return new RegExp(`^${lines.join('')}$`, 'u');
 }
