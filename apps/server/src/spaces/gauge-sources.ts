@@ -55,10 +55,17 @@ async function quotasOfAll(spaces: ServerSpaces): Promise<readonly Readings[]> {
   );
 }
 
-/** The first count of a term reads a key of each run, and later ones nothing. */
-async function suspendedOf({ invocations: { accepted } }: SpaceServices): Promise<Readings> {
-  const count = accepted.isLeading ? await accepted.store.suspended.count(() => true) : undefined;
-  return count === undefined ? {} : { work: { suspended: { count } } };
+/** The first count of a term reads a key of each run, and later ones nothing. The age costs one entry. */
+async function suspendedOf({
+  invocations: { accepted },
+  cluster,
+}: SpaceServices): Promise<Readings> {
+  const { suspended } = accepted.store;
+  const count = accepted.isLeading ? await suspended.count(() => true) : undefined;
+  if (count === undefined) return {};
+  const oldest = count > 0 ? await suspended.oldest() : undefined;
+  const oldestMs = oldest ? Math.max(0, cluster.ports.nowMs() - oldest.startedAtMs) : 0;
+  return { work: { suspended: { count, oldestMs } } };
 }
 
 /** Only the controller asks the storage nodes, wherever they are. */

@@ -171,7 +171,7 @@ export const workStatus = z.object({
   /** A key of `WORK`. Later releases add some. */
   name: z.string(),
   count: z.number(),
-  /** For how long the oldest has waited; absent for suspended runs, which wait on purpose. */
+  /** For how long the oldest has waited. For a suspended run that counts from its start. */
   oldestMs: z.number().optional(),
   isLate: z.literal(true).optional(),
 });

@@ -178,6 +178,13 @@ export class SuspendedStore {
     return bytes && this.#listedOf(bytes);
   }
 
+  /** The run that was accepted first, as a list has it. It costs one entry. */
+  async oldest(): Promise<RunRecord | undefined> {
+    const range = { prefix: LIST_PREFIX, isDescending: true, limit: 1, onDamaged: () => undefined };
+    const [last] = await this.#cluster.ownStore.scan(range);
+    return last && this.#listedOf(last.bytes);
+  }
+
   /** The newest run of each of these cohorts. While the index lacks runs, the newest few of all. */
   async newestOfEach(isOf: Search['isOf']): Promise<readonly RunRecord[]> {
     const cohorts = (await this.index.cohorts())?.filter(isOf);

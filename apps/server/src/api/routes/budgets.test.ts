@@ -63,7 +63,7 @@ test('time-outs, schedules and notes that cannot be queued are counted, and beco
   await api('PUT', 'triggers/every', { function: 'f', schedule: { everyMs: MINUTE_MS } });
   await api('PUT', 'triggers/watch', { function: 'f', key: { prefix: 'k' } });
   for (const _ of [1, 2, 3]) await api('POST', 'dags/d/invocations', {});
-  expect(await workOf('suspended')).toEqual({ name: 'suspended', count: 3 });
+  expect(await workOf('suspended')).toMatchObject({ count: 3 });
   expect(await workOf('overdue')).toMatchObject({ count: 0 });
   const full = new StoreRefusal({ type: 'storage-full', detail: 'Full.' });
   const save = vi.spyOn(cluster.ownStore, 'save').mockRejectedValue(full);
@@ -80,15 +80,27 @@ test('time-outs, schedules and notes that cannot be queued are counted, and beco
   expect(await workOf('suspended')).toMatchObject({ count: 0 });
 });
 
-test('a scrape reads no record', async () => {
-  const { api, cluster, scrape } = await start();
-  await api('PUT', 'dags/d', WAITING);
-  await api('POST', 'dags/d/invocations', {});
+test('the age of the oldest suspended run costs a scrape one entry, and is never late', async () => {
+  const { api, cluster, scrape, advance, workOf } = await start();
+  await api('PUT', 'dags/d', { nodes: [{ id: 'ok', wait: {} }], edges: [] });
+  const ids: string[] = [];
+  for (const _ of [1, 2, 3]) {
+    ids.push((await api('POST', 'dags/d/invocations', {})).invocation);
+    await advance(10 * MINUTE_MS);
+  }
+  const minutesOf = async () => Math.round((await workOf('suspended')).oldestMs / MINUTE_MS);
+  expect(await minutesOf()).toBe(30);
+  await api('POST', `invocations/${ids[0]}/resume`, { node: 'ok', value: 1 });
+  await advance(1_000);
+  expect(await minutesOf()).toBe(20);
+  expect(await api('GET', '/readyz')).toEqual({ status: 'ok' });
   const reads = [cluster.ownStore, cluster.nodeStore].flatMap((store) =>
     ['load', 'scan', 'count'].map((method) => vi.spyOn(store, method)),
   );
-  expect(await scrape()).toContain('stormglass_work_pending{work="suspended"} 1');
-  expect(reads.flatMap(({ mock }) => mock.calls)).toEqual([]);
+  expect(await scrape()).toContain('stormglass_work_pending{work="suspended"} 2');
+  expect(reads.flatMap(({ mock }) => mock.calls)).toEqual([
+    [expect.objectContaining({ limit: 1 })],
+  ]);
 });
 
 test("a space's quota is a condition only in that space", async () => {
