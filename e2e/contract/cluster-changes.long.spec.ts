@@ -56,6 +56,43 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
   );
 });
 
+const UNTIL_TOLD = `export default async (name, cloud) => {
+  await cloud.put('began:' + name, cloud.id)
+  await cloud.flush()
+  return name === 'long' ? (await cloud.recv()).message : name
+}`;
+
+test('a controller that stops hands over while its call runs, and the call keeps its slot', async () => {
+  const { cluster } = shared();
+  const controller = await cluster.controller();
+  const id = await cluster.idOf(controller);
+  const api = cluster.api(cluster.machines.indexOf(controller) + 1);
+  await api.putFunction('turn', UNTIL_TOLD, { timeoutMs: 60_000, limits: [{ concurrent: 1 }] });
+  const call = (name: string, headers = {}) =>
+    api.http.send('POST', '/api/v1/functions/turn/invocations', { arguments: { name } }, headers);
+  const long = call('long');
+  await expect.poll(() => api.findKey('began:long')).toBeDefined();
+  const stopped = controller.stop();
+  const machines = async () => (await api.http.get('/api/v1/cluster')).body.machines;
+  await expect
+    .poll(machines)
+    .toContainEqual(expect.objectContaining({ id, state: 'draining', isController: false }));
+  expect((await call('refused')).status).toBe(429);
+  const run = `/api/v1/invocations/${(await call('held', { prefer: 'respond-async' })).body.invocation}`;
+  expect((await api.http.get(run)).body).toMatchObject({ heldBy: { limit: 0 } });
+  // A change is answered only when the former controller has it too.
+  await api.putFunction('tell', "export default (to, cloud) => cloud.send(to, 'over')");
+  await api.invokeFunction('tell', { to: (await api.key('began:long')).value });
+  expect(await long).toMatchObject({ status: 200, body: { result: 'over' } });
+  expect((await api.http.get(`${run}?wait=60000`)).body).toMatchObject({ result: 'held' });
+  await stopped;
+  expect(controller.exitCode).toBe(0);
+  const kinds = (await api.trace((await long).body.invocation)).map(({ kind }) => kind);
+  expect(kinds).toEqual(
+    expect.arrayContaining(['invocation.started', 'function.finished', 'invocation.finished']),
+  );
+});
+
 test('a machine that is stopped while it starts hands over what it has been given', async () => {
   const { cluster } = shared();
   using stream = await RawStream.open((await cluster.controller()).url);

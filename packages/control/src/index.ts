@@ -86,7 +86,7 @@ export type { ScalingClock } from './ports/scaling-clock.ts';
 export type { QueueBudgets } from './runs/dispatch.ts';
 export { within } from './ports/within.ts';
 export type { ClosedRuns, RunBounds } from './protocol/closed-batches.ts';
-export { periodOfInvocation } from './protocol/invocation-id.ts';
+export { machineOfInvocation, periodOfInvocation } from './protocol/invocation-id.ts';
 export type { LogItem } from './protocol/log-items.ts';
 export {
   type Answered,
@@ -162,6 +162,7 @@ export { hasWaitAt, type LateResume, unknownWait } from './runs/waits.ts';
 export { Autoscaler } from './scaling/autoscaler.ts';
 export { MachineScaling } from './scaling/machine-scaling.ts';
 export { isoTimeOf, parseTime } from './service/calendar.ts';
+export { hasSuccessor } from './service/hand-over.ts';
 export { isRecord, isReference, shown } from './service/json-values.ts';
 export { mapInSlices } from './service/map-in-slices.ts';
 export { originOf } from './service/origin.ts';

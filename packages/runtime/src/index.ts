@@ -97,7 +97,7 @@ export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export type { LinkLimits } from './link/link-limits.ts';
 export { LinkTransport, workerOfAddress } from './link/link-transport.ts';
 export { FrameParts } from './link/session-parts.ts';
-export type { ClusterView, MachineView } from './membership/cluster-view.ts';
+export type { ClusterView, Holder, MachineView } from './membership/cluster-view.ts';
 export {
   type ClusterState,
   memberlessState,

@@ -14,6 +14,7 @@ import {
   type ScalingClock,
   type Service,
   ServiceList,
+  type SpaceControl,
 } from '@stormglass/control';
 import { MAIN_SPACE } from '@stormglass/core';
 import type { HistorySettings, HistoryThread } from '@stormglass/history';
@@ -35,6 +36,7 @@ import type { TelemetrySettings } from '../config/telemetry-settings.ts';
 import { resumeUrlsOf } from '../api/endpoints/link-address.ts';
 import { addEndpointsApp, ownEndpointsPort } from '../api/endpoints/add-endpoints.ts';
 import { type DestinationOf, destinationsOf } from '../api/forwarding/destination.ts';
+import type { Term } from '../api/forwarding/request-router.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { addEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { usageOfBodies } from '../http/receive-request.ts';
@@ -109,6 +111,8 @@ declare module 'fastify' {
     readonly destinationOf: DestinationOf;
     /** Resolves if this machine becomes the controller, when that one's services have started. */
     readonly whenControlling: Promise<void>;
+    /** For a machine that stops, and hands the controller over before its calls have ended. */
+    readonly term: Term & Pick<SpaceControl, 'owesController'>;
     /** Ends the live streams and the polls of a class, which would otherwise end with the app. */
     readonly closeLiveStreams: () => Promise<void>;
   }
@@ -466,8 +470,7 @@ function servicesOfController(
     },
     { start: () => spaces.load(), stop: () => spaces.close() },
     { start: (term) => deliverNotes(cluster, spaces.withNoteRuns, term) },
-    // These end before the spaces, although they have to start before them.
-    { stop: () => cluster.client.outbound.close() },
+    // It ends before the spaces, although it has to start before them.
     { stop: () => stopExport?.() },
     { start: () => classroom.rounds.resume(), stop: () => classroom.shutDown() },
     { start: (term) => autoscaler.start(term) },
@@ -540,7 +543,16 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   ]);
   app.decorate('closeLiveStreams', () => ofViewers.stop());
   app.addHook('preClose', () => ofViewers.stop());
-  app.addHook('onClose', () => ofController.stop().then(ofMachine.stop));
+  app.decorate('term', {
+    neededBy: () => context.invocations.runsThatNeedTerm(),
+    end: ofController.stop,
+    owesController: context.owesController,
+  });
+  app.addHook('onClose', async () => {
+    // The requests of functions end before the spaces that keep their responses.
+    cluster.client.outbound.close();
+    await ofController.stop().then(ofMachine.stop);
+  });
   // Not in Fastify's `onReady` hook, which times out after ten seconds.
   app.decorate(
     'whenControlling',

@@ -4,12 +4,9 @@
  */
 import { flushCompileCache } from 'node:module';
 import type { RequestListener, Server } from 'node:http';
-import { Server as TcpServer } from 'node:net';
-import { setTimeout as delay } from 'node:timers/promises';
 import { HistoryThread } from '@stormglass/history';
 import type { FastifyInstance } from 'fastify';
 import {
-  type EngineCluster,
   type EngineClusterOptions,
   startEngineCluster,
 } from '../adapters/cluster/engine-cluster.ts';
@@ -18,18 +15,13 @@ import type { EndpointsPort } from '../api/endpoints/endpoints-port.ts';
 import { followController, MachinePorts } from '../api/endpoints/machine-ports.ts';
 import { isForEndpoint } from '../api/forwarding/destination.ts';
 import { RequestRouter } from '../api/forwarding/request-router.ts';
-import { FINISH_MS_MAX, until } from '../api/forwarding/unanswered.ts';
 import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
 import { Metrics } from '../adapters/metrics/metrics.ts';
 import { MachineHistory } from '../api/outages/machine-history.ts';
 import { onCutOffCall } from './cut-off-calls.ts';
+import { finishMachine } from './finish-machine.ts';
 import { loadApp, type StartedCluster } from './serve-machine.ts';
 import { type Front, portOf, type ServeOptions } from './serve.ts';
-
-/** A machine that stops takes new connections for at least this long, for its load balancer to notice. */
-const NOTICE_MS = 1_000;
-/** How long open connections may still begin a request after that. */
-const LINGER_MS = 300;
 
 const listenerOf =
   (app: FastifyInstance): RequestListener =>
@@ -37,31 +29,6 @@ const listenerOf =
     if (isForEndpoint(request)) app.endpoints.route(request, response);
     else app.routing(request, response);
   };
-
-async function handOver(
-  { cluster: { client }, drain }: EngineCluster,
-  router: RequestRouter,
-  server: Server,
-  endpoints: EndpointsPort,
-): Promise<void> {
-  const deadlineMs = performance.now() + FINISH_MS_MAX;
-  const timeUp = delay(FINISH_MS_MAX);
-  await Promise.race([Promise.all([drain(), delay(NOTICE_MS)]), timeUp]);
-  // The HTTP server's own `close` would reset connections on which a client is about to send.
-  const unconnected = new Promise(
-    (resolve) => void TcpServer.prototype.close.call(server, resolve),
-  );
-  const endpointsUnconnected = new Promise<void>((resolve) => endpoints.stopListening(resolve));
-  await Promise.race([Promise.all([unconnected, endpointsUnconnected]), delay(LINGER_MS)]);
-  await router.ofClients.whenOver(deadlineMs);
-  // Runs that the controller's requests wait for keep coming until it closes.
-  await until(() => client.unansweredInvocations <= router.atController.changes, deadlineMs);
-  await Promise.race([router.closeController(deadlineMs), timeUp]);
-  await router.ofClients.whenOver(deadlineMs);
-  // A client that kept a connection unused until now would reach an app that is closing.
-  server.closeIdleConnections();
-  endpoints.server.closeIdleConnections();
-}
 
 export async function joinCluster(
   server: Server,
@@ -107,7 +74,7 @@ export async function joinCluster(
         upgrade: router.upgrade,
         finish: () => {
           app.endpoints.watches.stop();
-          return handOver(joined, router, server, endpoints);
+          return finishMachine({ joined, router, term: app.term, server, endpoints });
         },
         close: async () => {
           stopFollowing();

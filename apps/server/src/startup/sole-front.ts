@@ -39,7 +39,7 @@ export const soleFront = ({ machines, client }: Cluster, endpoints: EndpointsPor
         app.endpoints.watches.stop();
         await app.closeLiveStreams();
         // A request that was taken just before may not have begun its run yet.
-        const isDone = (): boolean => client.unansweredInvocations + unanswered.changes === 0;
+        const isDone = (): boolean => client.unansweredInvocations + unanswered.changes.size === 0;
         await until(isDone, deadlineMs);
         await unanswered.whenOver(deadlineMs);
       },

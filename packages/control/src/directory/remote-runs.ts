@@ -11,6 +11,7 @@ import {
   CANCEL_RUN,
   type ClosedRunBatch,
   LIST_RUNNING,
+  LIST_STARTS,
   type RunBatch,
   type RunningQuery,
   RUNS_CLOSED,
@@ -39,15 +40,31 @@ export class RemoteRuns {
   readonly #retained = new Map<InvocationId, RunRecord>();
   #retainedLength = 0;
   readonly #awaited = new Map<InvocationId, Promise<unknown>>();
+  /** The runs that were under way when this machine's term ended, with the first block of each trace. */
+  #starts: [InvocationId, number][] = [];
 
   constructor(deps: RemoteRunsDependencies) {
     this.#deps = deps;
   }
 
+  /** Tells the next controller where the traces of unfinished runs begin, until `signal` aborts. */
+  serveStarts(signal: AbortSignal): void {
+    this.#deps.machines.calls.serve(LIST_STARTS, () => this.#starts, signal);
+  }
+
+  /** Call at the end of the term, while the history is open. */
+  async noteStarts(): Promise<void> {
+    this.#starts = (await this.recent()).map(({ id, firstBlock }) => [id, firstBlock]);
+  }
+
   /** Takes records until `signal` aborts. Call when the history is open: the machines keep them until then. */
-  start(signal: AbortSignal): void {
+  async start(signal: AbortSignal): Promise<void> {
     const take = (batch: RunBatch) => this.#onBatch(batch).then(() => true as const);
-    const { calls } = this.#deps.machines;
+    const { machines, history } = this.#deps;
+    const { calls } = machines;
+    const draining = machines.view().machines.filter(({ state }) => state === 'draining');
+    const starts = await Promise.all(draining.map(({ id }) => calls.call(id, LIST_STARTS, null)));
+    for (const start of starts.flatMap((all) => all ?? [])) history.addEarlierStart(...start);
     calls.serve(RUNS_ENDED, take, signal);
     calls.serve(RUNS_CLOSED, (batch) => this.#onClosed(batch), signal);
   }

@@ -6,6 +6,7 @@ import { fail, type Failure, type InvocationId, type Result, succeed } from '@st
 import { failureOfRefusal, ignoreRefusal, type RequestIdentity } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
+import { unlessAborted } from '../ports/within.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import { RETRY_RUN, type RetryAnswer, type RetryRequest } from '../protocol/run-topics.ts';
 import { type BoundRequest, withFreshSession } from '../runs/bound-request.ts';
@@ -41,9 +42,12 @@ export const forgottenRetry = (id: InvocationId): Failure => ({
 export class Retries {
   readonly #deps: RetriesDependencies;
   #sweptDay = 0;
+  /** Set in a cluster, whose machines outlive their term. */
+  #term: AbortSignal | undefined;
 
   constructor(deps: RetriesDependencies) {
     this.#deps = deps;
+    deps.invocations.accepted.store.retries.onCancelled(() => this.#sweepDaily());
   }
 
   /** Answers the other machines until the term ends. */
@@ -51,11 +55,15 @@ export class Retries {
     const decide = (request: RetryRequest): Promise<Result<RetryAnswer>> =>
       this.#decide(request).catch((error: unknown) => fail(failureOfRefusal(error)));
     this.#deps.cluster.machines.calls.serve(RETRY_RUN, decide, term);
+    this.#term = term;
   }
 
   async retry(request: RetryRequest): Promise<Result<RetryAnswer>> {
     const { cluster, invocations } = this.#deps;
-    if (invocations.accepted.isLeading) return this.#decide(request);
+    if (invocations.accepted.isLeading) {
+      const decided = this.#decide(request);
+      return this.#term ? unlessAborted(this.#term, decided, () => fail(NO_CONTROLLER)) : decided;
+    }
     const controller = cluster.machines.controller();
     const answer =
       controller === undefined

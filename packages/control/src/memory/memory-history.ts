@@ -79,6 +79,8 @@ export class MemoryHistory implements HistoryPort {
     return 1;
   };
 
+  readonly addEarlierStart = (): void => undefined;
+
   readonly addOrdinal = (ordinal: number): void => {
     this.lastOrdinal = Math.max(this.lastOrdinal, ordinal);
   };

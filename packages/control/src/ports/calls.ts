@@ -8,7 +8,7 @@ import type * as z from 'zod';
 import { isEncoded, type Payload, type RecordCodecs, type Topic } from '../protocol/topic.ts';
 import { type Peers, PeerUnreachable } from './peers.ts';
 import type { ControlPorts } from './ports.ts';
-import { within } from './within.ts';
+import { unlessAborted, within } from './within.ts';
 
 type Handler<Request, Answer> = (request: Request, from: MachineId) => Answer | Promise<Answer>;
 
@@ -69,15 +69,24 @@ export class Calls {
     else this.#peers?.notify(machine, topic.name, this.#encode(topic.request, request));
   }
 
-  /** Answers the calls and notices of a topic until `signal` aborts, or the returned function is called. */
+  /**
+   * Answers the calls and notices of a topic until `signal` aborts, or the returned function is called. The
+   * calls that are under way when it aborts end as if the link had broken.
+   */
   serve<Request, Answer>(
     topic: Topic<Request, Answer>,
-    handle: Handler<NoInfer<Request>, NoInfer<Answer>>,
+    handler: Handler<NoInfer<Request>, NoInfer<Answer>>,
     signal?: AbortSignal,
   ): () => void {
     if (signal?.aborted === true) return () => undefined;
     const { name } = topic;
     assert(!this.#handlers.has(name), `Two handlers for ${name}`);
+    const cutOff = () =>
+      Promise.reject(new PeerUnreachable(`Nobody there handles ${name} any more`));
+    const handle: typeof handler = (request, from) => {
+      const answer = handler(request, from);
+      return signal && answer instanceof Promise ? unlessAborted(signal, answer, cutOff) : answer;
+    };
     this.#handlers.set(name, handle);
     const stopForOthers = this.#peers?.serve(name, async (body, from) =>
       this.#encode(topic.answer, await handle(this.#decode(topic.request, body), from)),
@@ -101,7 +110,8 @@ export class Calls {
     try {
       return await handle?.(request, this.#self());
     } catch (error) {
-      this.#ports.warn(error, `the handler of ${name} has failed`);
+      if (!(error instanceof PeerUnreachable))
+        this.#ports.warn(error, `the handler of ${name} has failed`);
       return undefined;
     }
   }

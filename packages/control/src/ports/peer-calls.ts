@@ -78,7 +78,7 @@ export class PeerCalls {
       }
     } catch (cause) {
       reason = `The handler of ${topic} failed: ${cause instanceof Error ? cause.message : String(cause)}`;
-      this.#onFailed(from, reason);
+      if (!(cause instanceof PeerUnreachable)) this.#onFailed(from, reason);
     }
     if (number !== undefined) route.send({ type: 'no-reply', number, reason });
   }

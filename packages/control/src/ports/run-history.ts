@@ -84,6 +84,8 @@ export interface RunRecorder {
   readonly lastOrdinal: number;
   /** @returns the run's first block; for a synchronous run of a cluster, that of its period */
   readonly addStart: (id: InvocationId, ordinal: number) => number;
+  /** Notes what `addStart` has returned on an earlier controller, for a synchronous run of a cluster. */
+  readonly addEarlierStart: (id: InvocationId, firstBlock: number) => void;
   /** Call before a run with this ordinal is added, if its start was noted without one. */
   readonly addOrdinal: (ordinal: number) => void;
   readonly addRun: (run: RunRecord) => void;

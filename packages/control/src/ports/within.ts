@@ -14,3 +14,35 @@ export async function within<T>(
     cancel();
   }
 }
+
+const waits = new WeakMap<AbortSignal, Set<() => void>>();
+
+/** The functions that a signal calls when it aborts. They share a listener, since adding one is linear. */
+export function waitsOf(signal: AbortSignal): Set<() => void> {
+  const known = waits.get(signal);
+  if (known !== undefined) return known;
+  const wakes = new Set<() => void>();
+  waits.set(signal, wakes);
+  signal.addEventListener('abort', () => {
+    for (const wake of wakes) wake();
+  });
+  return wakes;
+}
+
+/**
+ * Settles like `work`, or like `otherwise` once the signal aborts. Work on the store of a term that has ended
+ * never settles, and its machine may live on.
+ */
+export function unlessAborted<T>(
+  signal: AbortSignal,
+  work: Promise<T>,
+  otherwise: () => T | Promise<T>,
+): Promise<T> {
+  const wakes = waitsOf(signal);
+  return new Promise((resolve, reject) => {
+    const wake = (): void => resolve(otherwise());
+    if (signal.aborted) wake();
+    else wakes.add(wake);
+    void work.then(resolve, reject).finally(() => wakes.delete(wake));
+  });
+}

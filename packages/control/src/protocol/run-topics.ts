@@ -92,6 +92,14 @@ export const LIST_RUNNING = topic({
   timeoutMs: QUESTION_TIMEOUT_MS,
 });
 
+/** To a machine that drains. Answered with the calls that have outlasted its term, and their first blocks. */
+export const LIST_STARTS = topic({
+  name: 'runs.starts',
+  request: z.null(),
+  answer: z.array(z.tuple([z.string(), z.number()])),
+  timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
 /** To a machine: an id. Answered when that synchronous invocation has ended. */
 export const AWAIT_RUN = topic({ name: 'runs.settled', request: z.string(), answer: z.void() });
 
@@ -310,6 +318,30 @@ export const LIST_ASSIGNED = topic({
   request: z.null(),
   answer: z.array(z.string()),
   timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
+const placedCall = z.object({
+  id: z.string(),
+  /** The id of its function or DAG. */
+  of: z.string(),
+  /** The path of each limit's key that it has a value at, with that value. */
+  keys: z.array(z.tuple([z.string(), z.string()])),
+});
+export type PlacedCall = z.infer<typeof placedCall>;
+
+/** To a machine that drains. Answered with the calls that have a place under a limit from its own term. */
+export const LIST_PLACED = topic({
+  name: 'limits.placed',
+  request: z.null(),
+  answer: z.array(placedCall),
+  timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
+/** To that machine: the id of such a call. Answered when the call has ended. */
+export const AWAIT_PLACED = topic({
+  name: 'limits.left',
+  request: z.string(),
+  answer: z.literal(true),
 });
 
 /** A notice to a machine: the id of an accepted invocation. */

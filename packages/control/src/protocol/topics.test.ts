@@ -16,7 +16,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   22: '4a8bdf40',
   23: '505e3c36',
   24: '17f2fd34',
-  26: 'c3fb0533',
+  26: 'd3ed85b5',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -59,13 +59,14 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'controller: closing',
     'endpoints: needed open',
     'functions: warm',
+    'limits: left placed',
     'log: closed flush offer open',
     'machine-changes: all put',
     'machine: add-worker end end-worker longest-attempt prepare-compaction refused status workers',
     'outage-reports: all put',
     'responses: archive load save save-intent',
     'results: load',
-    'runs: cancel closed ended failures handle past retry running settled',
+    'runs: cancel closed ended failures handle past retry running settled starts',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',
     'table: NAME.change NAME.fetch',
     'telemetry: answered',

@@ -2,7 +2,7 @@
  * Connects the table of accepted runs with the world: sends its segments to schedulers, carries out the
  * effects of its steps, and fills it after a restart.
  */
-import { type InvocationId, must, segmentOfId, succeed } from '@stormglass/core';
+import { type InvocationId, MAIN_SPACE, must, segmentOfId, succeed } from '@stormglass/core';
 import {
   acceptedIdentity,
   type ArgumentMap,
@@ -36,6 +36,7 @@ import {
   valuesOf,
   withFreshSession,
 } from './bound-request.ts';
+import { carryPlaces } from './carried-places.ts';
 import { Dispatch, type QueueBudgets } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
 import { type BindHandler, FailureHandlers } from './failure-handlers.ts';
@@ -73,6 +74,8 @@ export interface AcceptedRunsDependencies {
   readonly cluster: ControlCluster;
   /** No run starts after it has ended. Its timers end pauses and waits. */
   readonly scope: Scope;
+  /** The life of the machine's synchronous calls, which may outlast its term. */
+  readonly scopeOfCalls: Scope;
   readonly schedulers: Schedulers;
   /** How many invocations a scheduler takes at a time. */
   readonly capacity?: number | undefined;
@@ -176,7 +179,7 @@ export class AcceptedRuns {
 
   /** Whether this machine is the controller, and so has the runs. */
   get isLeading(): boolean {
-    return this.#isLeading;
+    return this.#isLeading && !this.#deps.scope.signal.aborted;
   }
 
   /** The runs that can be suspended and have not ended. It counts earlier starts' only in a limited space. */
@@ -196,7 +199,7 @@ export class AcceptedRuns {
 
   /** Loads the runs of earlier controllers. Resolves when all can be looked up, and overdue waits can end. */
   async start(): Promise<void> {
-    const { cluster, catalog, endpoints, holds } = this.#deps;
+    const { cluster, catalog, endpoints, holds, scope } = this.#deps;
     if (boundsOf(cluster) !== undefined) this.#withWaits += await countSuspended(cluster.ownStore);
     catalog.onChanged(() => {
       this.limits.review();
@@ -205,16 +208,24 @@ export class AcceptedRuns {
     });
     holds.onChange(() => this.#release());
     this.limits.review();
-    await this.#recoverAll();
+    const hasLimits = cluster.space === MAIN_SPACE && catalog.allLimited().length > 0;
+    await Promise.all([this.#recoverAll(), hasLimits && carryPlaces(cluster, this.limits, scope)]);
     this.limits.open();
     this.#isLeading = true;
     const [hasPrograms, hasRuns] = await Promise.all([this.programs.open(), this.timer.start()]);
     await this.store.suspended.index.open(hasRuns, {
-      scope: this.#deps.scope,
+      scope,
       withRun: (id, work) => this.table.withRun(id, work),
       busy: () => [...this.table.all(true).map(({ saved }) => saved.id)],
     });
     if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
+  }
+
+  /** Call when the term has ended. The duplicates that wait for a run here then go on as on any machine. */
+  releaseKeys(): void {
+    for (const { saved } of this.table.all(true))
+      if (saved.request !== undefined)
+        this.#deps.cluster.gateway.idempotency.release(saved.request.identity.key);
   }
 
   /** Resolves when the run is durable, in one write with `entries`. Only then may its 202 be sent. */

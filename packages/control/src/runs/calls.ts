@@ -63,6 +63,10 @@ export class SynchronousCalls {
     return this.#pending.size;
   }
 
+  get ids(): readonly InvocationId[] {
+    return [...this.#pending.keys()];
+  }
+
   /** Resolves when the call has ended; `undefined` if it does not run. */
   whenSettled(id: InvocationId): Promise<InvocationAnswer | undefined> | undefined {
     return this.#pending.get(id);

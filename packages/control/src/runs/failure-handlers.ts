@@ -28,6 +28,7 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import type { SegmentFacts } from '../ports/segment-facts.ts';
+import { unlessAborted } from '../ports/within.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import { type Handling, START_HANDLER } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
@@ -50,6 +51,7 @@ export type BindHandler = (
 interface HandlersDependencies {
   readonly cluster: ControlCluster;
   readonly scope: Scope;
+  readonly scopeOfCalls: Scope;
   readonly catalog: RunCatalog;
   readonly bindHandler: BindHandler;
   readonly history: RunRecorder;
@@ -82,6 +84,7 @@ export class FailureHandlers {
   readonly #records: RunRecords;
   readonly #accepted: Accepted;
   #isStopped = false;
+  #owed = 0;
 
   constructor(deps: HandlersDependencies, records: RunRecords, accepted: Accepted) {
     this.#deps = deps;
@@ -91,6 +94,11 @@ export class FailureHandlers {
 
   get isStopped(): boolean {
     return this.#isStopped;
+  }
+
+  /** The handlers of this machine's calls that no controller has taken yet. */
+  get owed(): number {
+    return this.#owed;
   }
 
   /** The log of requests that a call or a segment begins with; `undefined` unless its handler takes them. */
@@ -173,7 +181,7 @@ export class FailureHandlers {
     answer: InvocationAnswer,
     unrecorded: Unrecorded | undefined,
   ): Promise<InvocationId | undefined> {
-    const { cluster, catalog, masking, scope, onBug } = this.#deps;
+    const { cluster, catalog, masking, scope, scopeOfCalls, onBug } = this.#deps;
     // Such a call may have committed all the same, and its work must then stay.
     if (answer.failure?.type === 'unavailable' || isRefusal(answer)) return undefined;
     const handling = this.#handlingOf(request, answer, unrecorded);
@@ -182,12 +190,24 @@ export class FailureHandlers {
     const slot = this.#slotOf(id, mapArguments(request.arguments, masking.seal), answer);
     const attempt = async (): Promise<true | undefined> => {
       const controller = cluster.machines.controller();
-      if (this.#accepted.isLeading) return this.accept(handling, slot).catch(ignoreRefusal);
+      if (this.#accepted.isLeading) {
+        const accepted = this.accept(handling, slot).catch(ignoreRefusal);
+        return unlessAborted(scope.signal, accepted, () => undefined);
+      }
       return controller === undefined
         ? undefined
         : cluster.machines.calls.call(controller, START_HANDLER, handling);
     };
-    if ((await attempt()) === undefined) repeat(scope, attempt).catch(onBug);
+    const onOver = (): void => void (this.#owed -= 1);
+    this.#owed += 1;
+    const first = attempt();
+    void first
+      .then(
+        (isTaken) => isTaken ?? repeat(scopeOfCalls, attempt).catch(onBug),
+        () => undefined,
+      )
+      .finally(onOver);
+    await first;
     return handlerIdOf(handling.failed);
   }
 

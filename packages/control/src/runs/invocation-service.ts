@@ -117,6 +117,8 @@ export class InvocationService {
   readonly #isLimited: boolean;
   readonly #records: RunRecords;
   readonly #calls: SynchronousCalls;
+  /** The accepted runs whose callers wait for their answer. */
+  readonly #awaited = new Set<InvocationId>();
 
   constructor(deps: ServiceDependencies) {
     this.#deps = deps;
@@ -132,6 +134,22 @@ export class InvocationService {
 
   get scope(): ServiceDependencies['scope'] {
     return this.#deps.scope;
+  }
+
+  get scopeOfCalls(): ServiceDependencies['scope'] {
+    return this.#deps.scopeOfCalls;
+  }
+
+  /** The synchronous calls under way on this machine. */
+  get calls(): readonly InvocationId[] {
+    return this.#calls.ids;
+  }
+
+  /** The runs whose callers need this controller until they are answered. Other calls outlast its term. */
+  runsThatNeedTerm(): readonly InvocationId[] {
+    const { table, limits } = this.accepted;
+    const joined = this.calls.filter((id) => table.isBusy(id));
+    return [...this.#awaited, ...joined, ...limits.callsWithKeptSlots()];
   }
 
   /** The accepted runs that wait for a scheduler or a limit, and the requests that limits have refused. */
@@ -499,9 +517,11 @@ export class InvocationService {
     if (isAsync || this.scope.signal.aborted) return {};
     onRun?.(id);
     if (isKeptBack(this.accepted.table.get(id))) return {};
+    this.#awaited.add(id);
     const answer = new Promise<InvocationAnswer | undefined>((resolve) => {
       const stop = this.accepted.table.watch(id, (news) => {
         stop();
+        this.#awaited.delete(id);
         resolve(news.answer);
       });
     });

@@ -29,6 +29,7 @@ export class RetryLinks {
   readonly ids: StoredIds;
   /** The runs that were cancelled after they had failed. */
   readonly cancelled: StoredIds;
+  #onCancelled: (() => void) | undefined;
 
   constructor(cluster: ControlCluster) {
     this.ids = new StoredIds(cluster, PREFIX);
@@ -69,11 +70,18 @@ export class RetryLinks {
     return family;
   }
 
+  /** Sets the listener that is called after each write of a cancellation. */
+  onCancelled(listener: () => void): void {
+    this.#onCancelled = listener;
+  }
+
   /** Call when a write of these entries has ended. */
   onWritten(entries: readonly StoreEntry[]): void {
     for (const { key } of entries)
       if (key.startsWith(PREFIX)) this.ids.onWritten(key.slice(PREFIX.length));
-      else if (key.startsWith(CANCELLED_PREFIX))
+      else if (key.startsWith(CANCELLED_PREFIX)) {
         this.cancelled.onWritten(key.slice(CANCELLED_PREFIX.length));
+        this.#onCancelled?.();
+      }
   }
 }

@@ -8,6 +8,7 @@ import { canonicalJson, describeLimit, type Failure, type InvocationId } from '@
 import { type ArgumentMap, ignoreRefusal } from '@stormglass/runtime';
 import type { KeptSlot } from '../protocol/accepted-records.ts';
 import type { DefinitionKind, Limited } from '../protocol/program.ts';
+import type { PlacedCall } from '../protocol/run-topics.ts';
 import { repeat } from '../service/repeat.ts';
 import { type Claim, type CountsDependencies, LimitCounts } from './limit-counts.ts';
 import { type LimitKey, limitKeysOf, missingKeyText } from './limit-keys.ts';
@@ -24,10 +25,12 @@ interface LimitsDependencies extends CountsDependencies {
 }
 
 /** A synchronous call. Its arguments are sealed, like those of an accepted run. */
-interface Call {
+interface OwnCall {
   readonly id: InvocationId;
   readonly arguments: ArgumentMap;
 }
+
+type Call = OwnCall | PlacedCall;
 
 interface Target {
   readonly kind: DefinitionKind;
@@ -63,10 +66,24 @@ function keysOf({ kind, counts, keys }: Target, args: ArgumentMap): readonly Lim
   return found;
 }
 
+/** The form of a run's keys that outlasts a change of the limits. */
+function keysByPath(target: Target, args: ArgumentMap): KeptSlot['keys'] {
+  const values = keysOf(target, args);
+  return target.counts.limits.flatMap(({ key }, at): KeptSlot['keys'] => {
+    const value = values[at];
+    return key === undefined || value === undefined ? [] : [[key, value]];
+  });
+}
+
+function keysFromPaths({ limits }: LimitCounts, keys: KeptSlot['keys']): readonly LimitKey[] {
+  const values = new Map(keys);
+  return limits.map(({ key }) => key && values.get(key));
+}
+
 /** A caller comes after all who wait. */
-const claimOfCall = (target: Target, { id, arguments: args }: Call): Claim => ({
-  ...{ id, ordinal: Infinity, isResumed: false },
-  keys: keysOf(target, args),
+const claimOfCall = (target: Target, call: Call): Claim => ({
+  ...{ id: call.id, ordinal: Infinity, isResumed: false },
+  keys: 'keys' in call ? keysFromPaths(target.counts, call.keys) : keysOf(target, call.arguments),
 });
 
 export class RunLimits {
@@ -161,7 +178,8 @@ export class RunLimits {
   takePlace(id: string, call: Call): (hasRun: boolean) => void {
     const first = this.#targets.get(id);
     first?.calls.add(call);
-    first?.counts.start(claimOfCall(first, call));
+    // A call of the last controller has begun already.
+    first?.counts['keys' in call ? 'occupy' : 'start'](claimOfCall(first, call));
     first?.counts.settle();
     return (hasRun) => {
       const target = this.#targets.get(id);
@@ -169,6 +187,23 @@ export class RunLimits {
       target.counts.leave(claimOfCall(target, call), hasRun ? 'ended' : 'refused');
       target.counts.settle();
     };
+  }
+
+  /** The calls on this machine that have a place, as the next controller has to count them. */
+  placedCalls(): PlacedCall[] {
+    return [...this.#targets].flatMap(([of, target]) =>
+      [...target.calls].flatMap((call) =>
+        'keys' in call ? [] : { id: call.id, of, keys: keysByPath(target, call.arguments) },
+      ),
+    );
+  }
+
+  /** The calls on this machine that would leave their slot to a handler, which only this controller can save. */
+  callsWithKeptSlots(): readonly InvocationId[] {
+    return this.placedCalls().flatMap(({ id, of }) => {
+      const target = this.#targets.get(of);
+      return target && keepsSlots(target) ? id : [];
+    });
   }
 
   /**
@@ -228,13 +263,7 @@ export class RunLimits {
   /** The slot that a run of this target with these sealed arguments leaves to its handler, if any. */
   slotOf(id: string, args: ArgumentMap): Omit<KeptSlot, 'goesFirst'> | undefined {
     const target = this.#targets.get(id);
-    if (target === undefined || !keepsSlots(target)) return undefined;
-    const values = keysOf(target, args);
-    const keys = target.counts.limits.flatMap(({ key }, at): KeptSlot['keys'] => {
-      const value = values[at];
-      return key === undefined || value === undefined ? [] : [[key, value]];
-    });
-    return { of: id, keys };
+    return target && keepsSlots(target) ? { of: id, keys: keysByPath(target, args) } : undefined;
   }
 
   /** Counts or frees the slot that this run keeps as a handler. Call it before its failed run leaves. */
@@ -242,8 +271,7 @@ export class RunLimits {
     const { id, ordinal, slot } = run.saved;
     const counts = slot && this.#targets.get(slot.of)?.counts;
     if (slot === undefined || counts === undefined) return;
-    const values = new Map(slot.keys);
-    const keys = counts.limits.map(({ key }) => key && values.get(key));
+    const keys = keysFromPaths(counts, slot.keys);
     const claim = { id: `slot of ${id}`, ordinal, isResumed: true, keys };
     if (slotKeptBy(run) === undefined) counts.leave(claim, 'ended');
     else counts.keep(claim);

@@ -2,6 +2,7 @@
  * The one way in which a service tries again.
  */
 import type { Timers } from '@stormglass/runtime';
+import { waitsOf } from '../ports/within.ts';
 
 /** The pause before a call to another machine is repeated. */
 const RETRY_MS = 100;
@@ -12,24 +13,10 @@ export interface Scope {
   readonly signal: AbortSignal;
 }
 
-/** The waits of each signal. One listener serves them all, since adding one is linear in their number. */
-const sleepers = new WeakMap<AbortSignal, Set<() => void>>();
-
-function sleepersOf(signal: AbortSignal): Set<() => void> {
-  const known = sleepers.get(signal);
-  if (known !== undefined) return known;
-  const wakes = new Set<() => void>();
-  sleepers.set(signal, wakes);
-  signal.addEventListener('abort', () => {
-    for (const wake of wakes) wake();
-  });
-  return wakes;
-}
-
 /** Resolves after `delayMs`, or as soon as the scope ends. */
 export function sleep({ timers, signal }: Scope, delayMs: number): Promise<void> {
   if (signal.aborted) return Promise.resolve();
-  const wakes = sleepersOf(signal);
+  const wakes = waitsOf(signal);
   return new Promise((resolve) => {
     const wake = (): void => {
       cancel();

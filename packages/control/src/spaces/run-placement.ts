@@ -2,12 +2,14 @@
  * Where the runs of a space take place: on any machine, or on the controller's alone.
  */
 import type { Usage } from '@stormglass/contract';
-import type { InvocationId, MachineId } from '@stormglass/core';
+import { type InvocationId, type MachineId, SPACE_LIMITS } from '@stormglass/core';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
+import { within } from '../ports/within.ts';
 import { AssignedRuns } from '../runs/assigned-runs.ts';
 import { Assigner, localSchedulers, type Schedulers } from '../runs/assigner.ts';
+import { servePlaces } from '../runs/carried-places.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import type { KeptResponses } from '../responses/kept-responses.ts';
@@ -15,6 +17,9 @@ import { RemoteResponses, serveResponses } from '../responses/remote-responses.t
 import { RemoteRuns } from '../directory/remote-runs.ts';
 import { RunReporter } from '../directory/run-reporter.ts';
 import { listening, type Service } from '../service/service.ts';
+
+/** A segment in a space with limits may first wait for the run before it. */
+const LAST_SEGMENTS_MS_MAX = 2 * SPACE_LIMITS.timeoutMs;
 
 interface PlacementDependencies {
   readonly cluster: ControlCluster;
@@ -51,17 +56,32 @@ export interface RunPlacement {
 }
 
 /** Nothing has to be assigned, reported or fetched, so a call costs no more than the gateway's work. */
-export const onController = ({ cluster, responses }: PlacementDependencies): RunPlacement => ({
-  schedulers: localSchedulers(cluster, (id) => responses.has(id)),
-  connect: () => ({
-    onMachine: listening(() => cluster.client.outbound.keepWith(cluster.space, responses)),
-    onController: {},
-  }),
-});
+export function onController({ cluster, responses }: PlacementDependencies): RunPlacement {
+  const local = localSchedulers(cluster, (id) => responses.has(id));
+  const sent = new Set<Promise<unknown>>();
+  const send: Schedulers['send'] = (...segment) => {
+    const answer = local.send(...segment);
+    const forget = (): void => void sent.delete(answer);
+    sent.add(answer);
+    answer.then(forget, forget);
+    return answer;
+  };
+  // The next controller cannot find these segments, and would run them again while they still run here.
+  const stop = () => within(cluster.ports.timers, LAST_SEGMENTS_MS_MAX, Promise.allSettled(sent));
+  const { isAlone } = cluster.machines;
+  return {
+    schedulers: isAlone ? local : { ...local, send },
+    connect: () => ({
+      onMachine: listening(() => cluster.client.outbound.keepWith(cluster.space, responses)),
+      onController: isAlone ? {} : { stop },
+    }),
+  };
+}
 
 export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
   const { cluster, history, masking, responses } = deps;
   const { machines, client, ports } = cluster;
+  const schedulers = new Assigner(cluster, (id) => responses.has(id));
   const connect = ({ invocations, ...listener }: PlacedServices): PlacedRuns => {
     const remote = new RemoteRuns({ machines, history, ...listener });
     let reporter: RunReporter | undefined;
@@ -80,18 +100,23 @@ export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
           const assigned = new AssignedRuns(machines, client, signal, deps.isReady);
           const keeper = new RemoteResponses(machines, assigned, masking, scope, ports.onBug);
           client.outbound.keepWith(cluster.space, keeper);
+          servePlaces(machines, invocations.accepted.limits, invocations.whenSettled);
+          remote.serveStarts(signal);
         },
         stop: drain,
       },
       onController: {
         start: (signal) => {
           serveResponses(machines, responses, signal);
-          remote.start(signal);
+          return remote.start(signal);
         },
-        stop: drain,
+        stop: async () => {
+          // Calls keep their order, so each machine then has the segments that the next controller asks for.
+          await Promise.all([drain(), remote.noteStarts(), schedulers.findRunning()]);
+          invocations.accepted.releaseKeys();
+        },
       },
     };
   };
-  const schedulers = new Assigner(cluster, (id) => responses.has(id));
   return { schedulers, machine: machines.self, connect };
 }

@@ -92,6 +92,8 @@ export interface SpaceControl {
   readonly batches: BatchWriter;
   /** The budgets and the promised work. */
   readonly readings: () => Promise<readonly Readings[]>;
+  /** Whether the machine has records, handlers or failures of its calls that no controller has taken yet. */
+  readonly owesController: () => boolean;
   /** Call with each event of the space's log, before the history gets it. */
   readonly onEvent: (entry: LogEntry) => void;
   /** Start it when the machine has joined, and stop it last. */
@@ -102,13 +104,13 @@ export interface SpaceControl {
   readonly stopSchedules: () => Promise<void>;
 }
 
-/** Makes the tables copies of the controller's. A machine that is the controller already will lead them. */
+/** Makes the tables copies of the controller's. A machine that is the controller already leads them first. */
 export const following = (
   { machines }: Pick<ControlCluster, 'machines'>,
   tables: readonly Pick<Copied, 'follow'>[],
 ): Service => ({
   start: (signal) => {
-    if (machines.controller() !== machines.self) for (const table of tables) table.follow(signal);
+    if (!machines.isAlone) for (const table of tables) table.follow(signal);
   },
 });
 
@@ -124,11 +126,12 @@ function makeRunServices(
   deps: SpaceControlDependencies,
   catalog: Catalog,
   holds: Holds,
-  signal: AbortSignal,
+  signals: Readonly<Record<'term' | 'machine', AbortSignal>>,
 ) {
   const { cluster, history, masking, settings } = deps;
   const { ports, ownStore: store } = cluster;
   const { nowMs, onBug } = ports;
+  const { timers = ports.timers } = deps;
   const responses: KeptResponses = new KeptResponses({
     ports,
     store,
@@ -145,7 +148,8 @@ function makeRunServices(
   });
   const invocations: InvocationService = new InvocationService({
     ...{ cluster, schedulers, machine, catalog, holds, history, masking, nowMs, onBug },
-    scope: { timers: deps.timers ?? ports.timers, signal },
+    scope: { timers, signal: signals.term },
+    scopeOfCalls: { timers, signal: isSpread ? signals.machine : signals.term },
     endpoints: deps.endpoints,
     ...{ budgets: deps.budgets, capacity: deps.capacity },
     bindHandler: (target, values) =>
@@ -182,14 +186,13 @@ function makeRunServices(
 export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const { cluster, endpoints, cipher, settings, timers } = deps;
   const [queueing, scheduling] = [new AbortController(), new AbortController()];
+  const living = new AbortController();
   const catalog = new Catalog(cluster);
   const holds = new Holds(cluster, catalog);
-  const { responses, invocations, runs, placed } = makeRunServices(
-    deps,
-    catalog,
-    holds,
-    queueing.signal,
-  );
+  const { responses, invocations, runs, placed } = makeRunServices(deps, catalog, holds, {
+    term: queueing.signal,
+    machine: living.signal,
+  });
   const retries = new Retries({
     cluster,
     invocations,
@@ -223,9 +226,10 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const read = { accepted, catalog, runs, schedules, noteRuns, nowMs: () => cluster.ports.nowMs() };
   const readings: SpaceControl['readings'] = async () => [
     { budgets: { 'history-backlog': placed.unreported?.() } },
-    accepted.isLeading && !queueing.signal.aborted ? await readingsOfSpace(read) : {},
+    accepted.isLeading ? await readingsOfSpace(read) : {},
   ];
   const ofMachine = new ServiceList([
+    abortedWithList(living),
     placed.onMachine,
     following(cluster, [triggers, apiKeys, holds, ...settings]),
   ]);
@@ -266,6 +270,9 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     ...{ catalog, invocations, runs, retries, triggers, noteRuns, apiKeys, batches, holds, moves },
     detailsOfHolds: (all) => detailsOfHolds({ ...read, holds }, all),
     ...{ failureTriggers, ofMachine, ofController, stopSchedules, readings },
+    owesController: () =>
+      (placed.unreported?.()?.used ?? 0) + accepted.handlers.owed > 0 ||
+      failureTriggers.isReporting,
     onEvent: (entry) => placed.remote?.onEvent(entry),
   };
 }

@@ -139,9 +139,10 @@ export abstract class SpaceLife<Services> {
     await ownStore.remove([RECORD_PREFIX + id]);
   }
 
+  /** Stops the services at the end of a term. Those of `main` that need no controller stop with the machine. */
   async close(): Promise<void> {
     await this.#managed?.ofController.stop();
-    await this.#managed?.ofMachine.stop();
+    if (this.#record.kind !== 'main') await this.#managed?.ofMachine.stop();
   }
 
   /** Removes the space's history. Can be repeated. */

@@ -46,6 +46,8 @@ export class Replication {
    */
   async follow(signal: AbortSignal): Promise<void> {
     this.#machines.calls.serve(this.#topics.change, (update, from) => this.#take(update, from));
+    // The controller loads the table itself. It needs the changes only once it has handed over.
+    if (this.#machines.controller() === this.#machines.self) return;
     await repeat({ timers: this.#timers, signal }, async () => {
       const controller = this.#machines.controller();
       if (this.#version.term < 0 && controller !== undefined) await this.#fetch(controller);

@@ -38,10 +38,10 @@ export async function makeTestService(
   await putFunction(catalog, 'one');
   const holds = new Holds(cluster, catalog);
   await holds.lead(new AbortController().signal);
+  const scope = { timers: cluster.ports.timers, signal: new AbortController().signal };
   const service = new InvocationService({
     masking: NO_SECRETS,
-    cluster,
-    scope: { timers: cluster.ports.timers, signal: new AbortController().signal },
+    ...{ cluster, scope, scopeOfCalls: scope },
     schedulers: localSchedulers(cluster, () => false, capacity),
     capacity,
     holds,

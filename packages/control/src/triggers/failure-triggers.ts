@@ -59,9 +59,11 @@ export class FailureTriggers {
   readonly #batches = new LRUCache<string, true>({ max: 1_000 });
   /** The runs whose end a group waits for. */
   readonly #awaited = new Set<InvocationId>();
-  /** Set on the controller. */
+  /** Set on the controller. It stays when the term has ended. */
   #scope: Scope | undefined;
   #working: Promise<void> | undefined;
+  /** The last piece of work that the controller has begun. */
+  #looked: Promise<unknown> | undefined;
   #isWanted = false;
   #dueMs = Infinity;
   #cancelTimer: (() => void) | undefined;
@@ -93,7 +95,10 @@ export class FailureTriggers {
     for (const [key, notice] of saved) if (!this.#loaded.has(key)) this.#take(notice, [key]);
     this.#loaded = new Set(saved.map(([key]) => key));
     this.#scope = { timers: invocations.scope.timers, signal };
-    signal.addEventListener('abort', () => this.#cancelTimer?.());
+    signal.addEventListener('abort', () => {
+      this.#cancelTimer?.();
+      this.#workSoon();
+    });
     for (const table of [triggers, holds]) table.onChange(() => this.#workSoon());
     const takeBatch = ({
       batch,
@@ -114,7 +119,12 @@ export class FailureTriggers {
 
   /** Once the signal has aborted, resolves when no further run can start. */
   async whenStopped(): Promise<void> {
-    if (this.#scope !== undefined) await this.#working;
+    await this.#looked;
+  }
+
+  /** Whether failures of this machine's calls are on their way to the controller. */
+  get isReporting(): boolean {
+    return this.#working !== undefined && this.#scope?.signal.aborted !== false;
   }
 
   /** Takes the errors of these runs out of what is still to be told. Their failures still count. */
@@ -165,9 +175,9 @@ export class FailureTriggers {
     const work = async (): Promise<void> => {
       const scope = this.#scope;
       this.#isWanted = false;
-      await (scope === undefined ? this.#report() : this.#look(scope)).catch(
-        this.#deps.cluster.ports.onBug,
-      );
+      const { onBug } = this.#deps.cluster.ports;
+      if (scope === undefined || scope.signal.aborted) await this.#report().catch(onBug);
+      else await (this.#looked = this.#look(scope).catch(onBug));
     };
     // In a later step, so that it never begins inside a step of the run that has failed.
     this.#working = Promise.resolve()
@@ -178,20 +188,24 @@ export class FailureTriggers {
       });
   }
 
-  /** Sends the failures of this machine's calls to the controller. If that is this machine, they stay. */
+  /** Sends the failures of this machine's calls to the controller. If this one's term begins, they stay. */
   async #report(): Promise<void> {
     const { cluster, invocations } = this.#deps;
     const { machines } = cluster;
-    if (machines.controller() === machines.self || this.#taken.size === 0) return;
+    const isOver = this.#scope !== undefined && !machines.isAlone && cluster.space === MAIN_SPACE;
+    const isOwn = (): boolean => machines.controller() === machines.self && !isOver;
+    if (isOwn() || this.#taken.size === 0) return;
     const taken = [...this.#taken.values()];
     this.#taken.clear();
-    const request = {
-      batch: randomHex(cluster.ports.random, 8),
-      notices: taken.map(({ notice }) => notice),
-    };
-    await repeat(invocations.scope, async () => {
+    // The next controller finds the notices that have a key in the store.
+    const notices = taken
+      .map(({ notice, keys }) => ({ ...notice, count: notice.count - keys.length }))
+      .filter(({ count }) => count > 0);
+    if (notices.length === 0) return;
+    const request = { batch: randomHex(cluster.ports.random, 8), notices };
+    await repeat(invocations.scopeOfCalls, async () => {
       const controller = machines.controller();
-      if (controller !== machines.self)
+      if (!isOwn())
         return controller === undefined
           ? undefined
           : machines.calls.call(controller, REPORT_FAILURES, request);

@@ -214,6 +214,13 @@ export class RunHistory implements HistoryPort {
     return this.#block.id;
   };
 
+  /** Notes the block in which an earlier controller has seen a synchronous run of a cluster begin. */
+  readonly addEarlierStart = (id: InvocationId, firstBlock: number): void => {
+    const period = periodOfInvocation(id);
+    if (period !== undefined)
+      this.#firstBlocks.set(period, Math.min(firstBlock, this.#firstBlockOf(period)));
+  };
+
   /** Call before a run with this ordinal is added, if its start was noted without one. */
   addOrdinal(ordinal: number): void {
     this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);

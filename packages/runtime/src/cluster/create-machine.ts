@@ -119,6 +119,8 @@ class ClusterMachine implements Machine {
     await Promise.race([this.#draining.promise, this.#closed.promise]);
   };
 
+  readonly releaseController = (): void => void this.#roles?.releaseController();
+
   readonly leave = (): Promise<void> => this.#leave(LEFT);
 
   readonly close = (): void => {

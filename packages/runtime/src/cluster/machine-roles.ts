@@ -80,6 +80,7 @@ export class MachineRoles {
   /** Set when this machine has founded its generation. */
   #founding: Founding | undefined;
   #controllerStore: Store | undefined;
+  #isControllerReleased = false;
   #ownStore: Store | undefined;
   #phase: 'starting' | 'ready' | 'controlling' | 'closed' = 'starting';
   #settledEpoch = 0;
@@ -157,8 +158,20 @@ export class MachineRoles {
   }
 
   intent(): Omit<Intent, 'isDraining' | 'isStarting'> {
-    const wantsCompaction = this.#compaction.isWanted;
-    return { founding: this.#founding, released: this.#nodes.released(), wantsCompaction };
+    return {
+      founding: this.#founding,
+      released: this.#nodes.released(),
+      isControllerReleased: this.#isControllerReleased,
+      wantsCompaction: this.#compaction.isWanted,
+    };
+  }
+
+  /** Saves what the controller's store has, and closes it. The next beat then names another holder. */
+  async releaseController(): Promise<void> {
+    await this.#flush([CONTROLLER]);
+    await this.#controllerStore?.close();
+    this.#isControllerReleased = true;
+    this.#options.hurry();
   }
 
   follow(state: ClusterState, before: ClusterState | undefined): void {
@@ -316,7 +329,7 @@ export class MachineRoles {
     return this.#controllerStore;
   }
 
-  /** These stores stay until the machine ends, which the next beat finds out. */
+  /** If such a store is fenced, the machine has been ended, which the next beat finds out. */
   #open(name: StoreName, term: number): Store {
     return this.#stores.open(name, term, { onFenced: this.#options.hurry });
   }

@@ -526,6 +526,18 @@ describe('leaving', () => {
     expect(a.end?.reason).toBe('left');
   });
 
+  test('[MEMBER9] a machine that has released the controller serves on, with the functions of the next', async () => {
+    const { stage, a, c } = await threeMachines();
+    await stage.result(a.machine.drain());
+    a.machine.releaseController();
+    await stage.until(() => c.controllerTerm === 2);
+    const change = { type: 'put-function', definition: { ...FUNCTION, name: 'later' } } as const;
+    expect((await stage.result(c.ready.client.register(change))).failure).toBeUndefined();
+    expect(a.ready.client.registry.function('later')).toBeDefined();
+    expect((await stage.result(a.ready.client.register(change))).failure?.type).toBe('unavailable');
+    expect(await put(stage, a, 'other', '1')).toMatchObject({ ok: true });
+  });
+
   test('[MEMBER9] the last machines keep their nodes, and leave a cluster without members', async () => {
     const { stage, a, b, c } = await threeMachines();
     await stage.result(Promise.all([a, b, c].map(({ machine }) => machine.drain())));

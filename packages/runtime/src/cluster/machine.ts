@@ -128,6 +128,8 @@ export interface Machine {
   readonly isIsolated: () => boolean;
   /** Resolves when this machine's storage nodes have moved to others. The last machine keeps them. */
   readonly drain: () => Promise<void>;
+  /** Passes the controller on to a ready machine. Call while this one drains, when its services have stopped. */
+  readonly releaseController: () => void;
   /** Gives up the membership, and with it the controller, without making the others wait for the lease. */
   readonly leave: () => Promise<void>;
   /** Cancels all timers and closes all roles, and tells nobody. */

@@ -8,6 +8,8 @@ import { type ClusterState, memberIdOf, type Reports } from './cluster-state.ts'
 
 export interface MachineView extends MachinePeer {
   readonly state: 'joining' | 'ready' | 'draining';
+  /** Its host has not built its app yet. */
+  readonly isStarting?: boolean | undefined;
   readonly release: string;
   /** The invocations under way at its scheduler, by its last beat. */
   readonly running: number;
@@ -47,7 +49,7 @@ export interface ClusterView {
 
 export function viewOf(state: ClusterState, reports: Reports): ClusterView {
   const machines = state.members.map((member): MachineView => {
-    const { id, incarnation, address, release, leaseMs } = member;
+    const { id, incarnation, address, release, leaseMs, isStarting } = member;
     const {
       running = 0,
       busy = 0,
@@ -71,6 +73,7 @@ export function viewOf(state: ClusterState, reports: Reports): ClusterView {
       python,
       leaseMs,
       trouble,
+      ...(isStarting && { isStarting }),
       ...(takingOver && { takingOver }),
     };
   });

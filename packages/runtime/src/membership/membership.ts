@@ -36,6 +36,7 @@ import {
   withFounder,
   withFreed,
   withMemberState,
+  withoutController,
   withStarting,
 } from './state-changes.ts';
 import { withUpgrade } from './upgrade.ts';
@@ -50,6 +51,8 @@ export interface Intent {
   readonly wantsCompaction: boolean;
   /** The nodes that it holds and has closed. */
   readonly released: ReadonlySet<StorageId>;
+  /** It has closed the controller's store. */
+  readonly isControllerReleased: boolean;
 }
 
 export interface MembershipOptions extends StalledMembersOptions {
@@ -318,7 +321,8 @@ export class Membership {
 
   #nextState(state: ClusterState, engineMs: number): ClusterState {
     const { id, state: own } = this.#selfIn(state);
-    const { founding, isDraining, isStarting, released, wantsCompaction } = this.#options.intent();
+    const { founding, isDraining, isStarting, released, isControllerReleased, wantsCompaction } =
+      this.#options.intent();
     const silent = this.#others().filter((other) => this.#silence.isSilent(other));
     let next = withEnded(
       withFreed(state, this.#reports),
@@ -335,6 +339,7 @@ export class Membership {
     // The founder has every store anyway.
     const isHeldBack = isStarting && founding === undefined && next.founder !== id;
     next = withStarting(next, id, isHeldBack);
+    if (isControllerReleased) next = withoutController(next, id);
     next = withAssigned(next, released);
     return withCompaction(next, { isWanted: wantsCompaction, reports: this.#reports, engineMs });
   }

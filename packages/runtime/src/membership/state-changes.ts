@@ -118,6 +118,13 @@ export function withStarting(
   return { ...state, members };
 }
 
+/** Leaves the controller without a holder, if this member has it and drains. */
+export function withoutController(state: ClusterState, id: MachineId): ClusterState {
+  const tenure = tenureOf(state, CONTROLLER);
+  if (tenure.machine !== id || memberOf(state, id)?.state !== 'draining') return state;
+  return { ...state, stores: { ...state.stores, [CONTROLLER]: { ...tenure, machine: undefined } } };
+}
+
 /** The founder becomes ready, and others may join its generation. */
 export const withFounded = (
   state: ClusterState,

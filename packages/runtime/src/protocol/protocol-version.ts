@@ -40,6 +40,7 @@
  *     The table of tokens, and `tokens.used`. A definition and a retry may have an `actor`.
  *     `storage.forget-answers` and its result.
  *     An invocation and its start may say `isOfEndpoint`.
+ *     The controller may move from a machine that drains; `limits.placed`, `limits.left` and `runs.starts`.
  */
 export const PROTOCOL_VERSION = 26;
 

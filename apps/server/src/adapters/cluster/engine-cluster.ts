@@ -68,6 +68,8 @@ export interface EngineCluster {
   readonly takeNodes: () => Promise<void>;
   /** Begins to stop in order. Resolves when the storage nodes have moved, and lent workers are back. */
   readonly drain: () => Promise<void>;
+  /** Call after `drain` has begun, when the controller's services have stopped. */
+  readonly releaseController: () => void;
 }
 
 export interface EngineClusterOptions {
@@ -343,6 +345,7 @@ async function startOn(
     cluster,
     scratchFolder: scratch.path,
     takeNodes: machine.takeNodes,
+    releaseController: machine.releaseController,
     drain: async () => {
       isStopping = true;
       await Promise.all([machine.drain(), lending.drain()]);

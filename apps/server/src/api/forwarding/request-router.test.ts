@@ -211,6 +211,33 @@ test('a controller that stops serves on while it has long requests, and then get
   ]);
 });
 
+test('a controller hands over while its calls run, once no other request needs it', async () => {
+  const [m1, m2, m3] = await startCluster();
+  const put = (by, body, headers) => by.ask('/api/v1/dags/d', { method: 'PUT', body, headers });
+  const call = put(m2, 'call', { 'x-hold': 'm1', 'x-run': 'imk3x9a0b2c4de-m1' });
+  const change = put(m2, 'change', { 'x-hold': 'm1', 'x-run': 'change' });
+  const poll = m2.ask('/api/v1/dags', { headers: { 'x-hold': 'm1', 'x-run': 'poll' } });
+  await expect.poll(() => m1.state.held.length).toBe(3);
+  const end = vi.fn(async () => undefined);
+  const handed = m1.router.handOver({ neededBy: () => [], end }, performance.now() + 60_000);
+  expect(await put(m2, 'meanwhile')).toBe('controller of m1: meanwhile');
+  expect(end).not.toHaveBeenCalled();
+  m1.state.answers.get('change')();
+  expect([await change, await handed]).toEqual(['controller of m1: change', true]);
+  const later = [put(m2, 'later'), put(m1, 'own'), m1.ask('/api/v1/keys/k'), poll];
+  m3.control();
+  expect(await Promise.all(later)).toEqual([
+    'controller of m3: later',
+    'controller of m3: own',
+    'app of m3',
+    'controller of m3',
+  ]);
+  const closed = m1.router.closeController(performance.now() + 60_000);
+  m1.state.answers.get('imk3x9a0b2c4de-m1')();
+  expect(await closed.then(() => call)).toBe('controller of m1: call');
+  expect(await put(m2, 'last')).toBe('controller of m3: last');
+});
+
 test('without a lease only files and reports are answered, and the rest waits', async () => {
   const [m1] = await startCluster();
   m1.state.hasLease = false;

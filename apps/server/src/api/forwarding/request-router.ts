@@ -5,9 +5,9 @@
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type MachineId, must } from '@stormglass/core';
-import { CONTROLLER, ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
-import { CONTROLLER_CLOSING, type Machines } from '@stormglass/control';
+import { must } from '@stormglass/core';
+import { CONTROLLER, ENGINE_STORE_TIMEOUT_MS, type Holder } from '@stormglass/runtime';
+import { CONTROLLER_CLOSING, machineOfInvocation, type Machines } from '@stormglass/control';
 import type { Tunnels } from '@stormglass/node';
 import { writeProblem } from '../../http/answer.ts';
 import { runAwaitedBy } from '../../http/awaited-run.ts';
@@ -15,7 +15,7 @@ import { problemFor } from '../../http/problem-document.ts';
 import { type Destination, type DestinationOf, ENDPOINT_HEADER, isRead } from './destination.ts';
 import { Forwarder, MACHINE_HEADER } from './forwarder.ts';
 import { StalledRequests } from './stalled-requests.ts';
-import { LOOK_MS, Unanswered, until } from './unanswered.ts';
+import { LOOK_MS, Unanswered, until, whenPresentOver } from './unanswered.ts';
 
 const CONTROLLER_WAIT_MS = 10_000;
 /** The longest that a controller which stops has requests kept back, well within their wait for the next. */
@@ -43,17 +43,32 @@ interface App {
   readonly destinationOf: DestinationOf;
 }
 
+/** The term of this machine's controller. */
+export interface Term {
+  /** The runs whose callers need this controller until they are answered. */
+  readonly neededBy: () => readonly unknown[];
+  /** Stops the controller's services. */
+  readonly end: () => Promise<void>;
+}
+
+/** Whether the request waits for a synchronous call of `main`, which needs no controller once it has begun. */
+const outlastsTerm = ({ req }: ServerResponse): boolean =>
+  machineOfInvocation(runAwaitedBy(req) ?? '') !== undefined;
+
 export class RequestRouter {
   /** The requests of clients, and those for the controller that this machine has from anywhere. */
   readonly ofClients = new Unanswered();
   readonly atController = new Unanswered();
-  readonly #forwarded = new Unanswered();
+  /** By the term of the controller that has them. */
+  readonly #forwarded = new Map<number, Unanswered>();
   readonly #options: RequestRouterOptions;
   readonly #forwarder: Forwarder;
   readonly #stalled: StalledRequests;
   readonly #tunnels = new WeakSet<Duplex>();
   #app: App | undefined;
-  #isController = false;
+  /** Of this machine's controller. While that is `closed`, its requests wait here. */
+  #phase: 'none' | 'open' | 'closed' | 'ended' = 'none';
+  #ownTerm = 0;
   #closedTerm = 0;
 
   constructor(options: RequestRouterOptions) {
@@ -73,7 +88,7 @@ export class RequestRouter {
     machines.calls.serve(CONTROLLER_CLOSING, async ({ term, waitMs, isCalledOff }) => {
       if (isCalledOff !== true) this.#closedTerm = Math.max(term, this.#closedTerm);
       else if (term === this.#closedTerm) this.#closedTerm -= 1;
-      await this.#forwarded.whenOver(performance.now() + waitMs);
+      await this.#forwarded.get(term)?.whenOver(performance.now() + waitMs);
       return null;
     });
   }
@@ -85,7 +100,12 @@ export class RequestRouter {
 
   /** Call this when the controller's services have started on this machine. */
   beginTerm(): void {
-    this.#isController = true;
+    this.#phase = 'open';
+    this.#ownTerm = this.#options.machines.view().holders.get(CONTROLLER)?.term ?? 0;
+  }
+
+  get isController(): boolean {
+    return this.#phase === 'open';
   }
 
   /** For the API's port, where only another machine can say that a request is for an endpoint. */
@@ -118,25 +138,68 @@ export class RequestRouter {
   };
 
   /**
+   * Ends the term before the machine's own calls have ended, as soon as no request needs it. From then on,
+   * every new request goes to the next controller. Resolves to false if that moment has not come in time.
+   */
+  async handOver(term: Term, deadlineMs: number, closedMsMax = CLOSED_MS_MAX): Promise<boolean> {
+    const { changes, reads } = this.atController;
+    const underWay = () => [
+      ...changes.values().filter((one) => !outlastsTerm(one)),
+      ...term.neededBy(),
+    ];
+    const close = async (untilMs: number): Promise<boolean> => {
+      this.#phase = 'closed';
+      // Not awaited: a request that is on its way here goes on to the next controller.
+      void this.#tellClosing({ waitMs: 0 });
+      await this.atController.whenReadsOver(untilMs);
+      return until(() => underWay().length === 0, untilMs);
+    };
+    if (!(await this.#whenClosed(underWay, close, deadlineMs, closedMsMax))) return false;
+    this.#phase = 'ended';
+    await term.end();
+    // Nothing would answer them any more. A machine that has passed one on asks the next controller.
+    for (const response of reads) if (!response.writableEnded) response.destroy();
+    return true;
+  }
+
+  /** Resolves when the requests that other machines have sent to this one's term are over. Call it last. */
+  async closeController(deadlineMs: number, closedMsMax = CLOSED_MS_MAX): Promise<void> {
+    const close = async (untilMs: number): Promise<boolean> => {
+      await this.#tellClosing({ waitMs: Math.max(0, untilMs - performance.now()) });
+      await this.atController.whenOver(untilMs);
+      return this.atController.changes.size === 0;
+    };
+    if (this.#phase === 'ended') await close(deadlineMs);
+    else if (this.#phase === 'open')
+      await this.#whenClosed(() => this.atController.changes, close, deadlineMs, closedMsMax);
+  }
+
+  /**
    * Makes the other machines keep their requests for the next controller, and finishes those under way. While
    * a long one is under way, the controller serves on: nobody else could meanwhile.
    */
-  async closeController(deadlineMs: number, closedMsMax = CLOSED_MS_MAX): Promise<void> {
-    if (!this.#isController) return;
+  async #whenClosed(
+    underWay: () => Iterable<unknown>,
+    close: (untilMs: number) => Promise<boolean>,
+    deadlineMs: number,
+    closedMsMax: number,
+  ): Promise<boolean> {
     for (;;) {
-      await this.atController.whenPresentOver(deadlineMs);
+      await whenPresentOver(underWay, deadlineMs);
       const untilMs = Math.min(deadlineMs, performance.now() + closedMsMax);
-      await this.#tellClosing({ waitMs: Math.max(0, untilMs - performance.now()) });
-      await this.atController.whenOver(untilMs);
-      if (this.atController.changes === 0 || untilMs === deadlineMs) return;
+      if (await close(untilMs)) return true;
+      if (untilMs === deadlineMs) return false;
+      this.#phase = 'open';
       await this.#tellClosing({ waitMs: 0, isCalledOff: true });
+      // The requests that have waited get their turn, before the next try takes stock.
+      await delay(2 * LOOK_MS);
     }
   }
 
   async #tellClosing(how: { readonly waitMs: number; readonly isCalledOff?: true }): Promise<void> {
     const { machines } = this.#options;
-    const { holders, machines: members } = machines.view();
-    const body = { term: holders.get(CONTROLLER)?.term ?? 0, ...how };
+    const { machines: members } = machines.view();
+    const body = { term: this.#ownTerm, ...how };
     const others = members.filter(({ id, state }) => id !== machines.self && state !== 'joining');
     await Promise.all(others.map(({ id }) => machines.calls.call(id, CONTROLLER_CLOSING, body)));
   }
@@ -151,7 +214,9 @@ export class RequestRouter {
   }
 
   #pass({ by, needsLease }: Destination, request: IncomingMessage, response: ServerResponse): void {
-    const isForwarded = by === 'controller' && !this.#isController;
+    // A machine that has handed over still has that controller's view of names and runs.
+    const isForwarded =
+      by === 'controller' ? !this.isController : needsLease && this.#phase === 'ended';
     if (needsLease) this.#stalled.watch(response, () => this.#waitsElsewhere(request, isForwarded));
     if (isForwarded) {
       void this.#passToController(request, response);
@@ -185,20 +250,22 @@ export class RequestRouter {
     else writeProblem(response, problemFor('unavailable', NO_LEASE));
   }
 
-  /** The other machine that takes requests for the controller. What came through a tunnel goes no further. */
-  #controllerFor({ socket }: IncomingMessage): MachineId | undefined {
+  /**
+   * The other machine that takes requests for the controller. What came through a tunnel goes further only to a
+   * later term, and so never in a circle.
+   */
+  #controllerFor({ socket }: IncomingMessage): Holder | undefined {
     const { machines } = this.#options;
     const holder = machines.view().holders.get(CONTROLLER);
     if (holder === undefined || holder.term <= this.#closedTerm) return undefined;
-    return holder.machine === machines.self || this.#tunnels.has(socket)
-      ? undefined
-      : holder.machine;
+    const mayGoOn = this.#phase === 'ended' || !this.#tunnels.has(socket);
+    return holder.machine !== machines.self && mayGoOn ? holder : undefined;
   }
 
   async #passToController(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const deadlineMs = performance.now() + CONTROLLER_WAIT_MS;
     while (!response.closed) {
-      if (this.#isController) {
+      if (this.isController) {
         this.#pass({ by: 'controller', needsLease: true }, request, response);
         return;
       }
@@ -215,9 +282,11 @@ export class RequestRouter {
     }
   }
 
-  async #forward(to: MachineId, request: IncomingMessage, response: ServerResponse) {
-    const uncount = this.#forwarded.add(request, response);
-    const outcome = await this.#forwarder.forward(to, request, response);
+  async #forward({ machine, term }: Holder, request: IncomingMessage, response: ServerResponse) {
+    const forwarded = this.#forwarded.get(term) ?? new Unanswered();
+    this.#forwarded.set(term, forwarded);
+    const uncount = forwarded.add(request, response);
+    const outcome = await this.#forwarder.forward(machine, request, response);
     if (outcome === 'over') this.#options.onForwarded();
     else uncount();
     return outcome;
@@ -230,7 +299,7 @@ export class RequestRouter {
         this.#options.server.emit('upgrade', request, socket, head);
         return;
       }
-      const to = this.#controllerFor(request);
+      const to = this.#controllerFor(request)?.machine;
       if (to !== undefined && (await this.#forwarder.forwardUpgrade(to, request, socket, head)))
         return;
       await delay(LOOK_MS);

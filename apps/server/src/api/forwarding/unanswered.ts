@@ -21,38 +21,39 @@ export async function until(isTrue: () => boolean, deadlineMs: number): Promise<
   return true;
 }
 
-/** Counts the requests that are not answered yet. */
-export class Unanswered {
-  reads = 0;
-  readonly #changes = new Set<ServerResponse>();
+/** Resolves when those that `underWay` gives now are over. Later ones are not waited for. */
+export async function whenPresentOver(
+  underWay: () => Iterable<unknown>,
+  deadlineMs: number,
+): Promise<void> {
+  const present = new Set(underWay());
+  await until(() => present.isDisjointFrom(new Set(underWay())), deadlineMs);
+}
 
-  get changes(): number {
-    return this.#changes.size;
-  }
+/** The requests that are not answered yet. */
+export class Unanswered {
+  readonly reads = new Set<ServerResponse>();
+  readonly changes = new Set<ServerResponse>();
 
   /** Returns a function that ends the count before the answer does. */
   add(request: IncomingMessage, response: ServerResponse): () => void {
-    const isChange = !isRead(request);
+    const all = isRead(request) ? this.reads : this.changes;
     const remove = (): void => {
       response.off('close', remove);
-      if (isChange) this.#changes.delete(response);
-      else this.reads -= 1;
+      all.delete(response);
     };
-    if (isChange) this.#changes.add(response);
-    else this.reads += 1;
+    all.add(response);
     response.on('close', remove);
     return remove;
   }
 
-  /** Waits only for the changes that are under way now. */
-  async whenPresentOver(deadlineMs: number): Promise<void> {
-    const present = new Set(this.#changes);
-    await until(() => present.isDisjointFrom(this.#changes), deadlineMs);
+  async whenReadsOver(deadlineMs: number): Promise<void> {
+    const untilMs = Math.min(deadlineMs, performance.now() + READS_WAIT_MS);
+    await until(() => this.reads.size === 0, untilMs);
   }
 
   async whenOver(deadlineMs: number): Promise<void> {
-    const readsDeadlineMs = Math.min(deadlineMs, performance.now() + READS_WAIT_MS);
-    await until(() => this.reads === 0, readsDeadlineMs);
-    await until(() => this.changes === 0, deadlineMs);
+    await this.whenReadsOver(deadlineMs);
+    await until(() => this.changes.size === 0, deadlineMs);
   }
 }

@@ -88,6 +88,8 @@ export class Registrar {
   #followers: RegistryFollowers | undefined;
   /** The last message of a controller, and the parts of its copy so far. */
   #followed = { term: 0, request: 0, parts: new Registry() };
+  /** Its term is over. What it still writes names that term, so storage ignores it. */
+  #hasHandedOver = false;
   #isLoaded = false;
   #onLoaded: (() => void) | undefined;
 
@@ -126,7 +128,8 @@ export class Registrar {
 
   onMembers({ controller, machines }: Members): void {
     this.#others = machines.filter(({ id }) => id !== this.#machine);
-    this.#followers?.set(this.#others);
+    this.#hasHandedOver ||= this.#leads && controller?.machine !== this.#machine;
+    this.#followers?.set(this.#hasHandedOver ? [] : this.#others);
     if (controller === undefined || controller.machine !== this.#machine || this.#leads) return;
     this.#storage.controllerTerm = controller.term;
     this.#readStored(() => {
@@ -172,9 +175,9 @@ export class Registrar {
     this.#requests.close();
   }
 
-  /** Whether this machine is the controller of a cluster. It stays so until it ends. */
+  /** Whether this machine is the controller of a cluster. It has at most one term. */
   get #leads(): boolean {
-    return this.#storage.controllerTerm !== undefined;
+    return this.#storage.controllerTerm !== undefined && !this.#hasHandedOver;
   }
 
   #readStored(then: () => void): void {
