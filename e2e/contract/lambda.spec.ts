@@ -1,7 +1,7 @@
 /**
  * Lambda Invoke, called by the AWS SDK as it is.
  */
-import type { LambdaClient } from '@aws-sdk/client-lambda';
+import { InvokeCommand, type LambdaClient } from '@aws-sdk/client-lambda';
 import * as sdk from '@stormglass/client';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/shared-server-fixture.ts';
@@ -199,6 +199,19 @@ test("what cannot be called gets Lambda's error, and runs nothing", async ({ api
   await sdk.unwrap(sdk.deleteApiKey(api.client, key.id));
   expect(await invoke(client, name, valid)).toMatchObject({
     error: '403 UnrecognizedClientException',
+  });
+});
+
+test('a run limit is a throttle that says when to try again', async ({ api, unique }) => {
+  const name = unique('limited');
+  await api.putFunction(name, HANDLER, { limits: [{ runs: 1, perMs: 3_600_000 }] });
+  const client = lambdaClientOf(
+    await sdk.unwrap(sdk.createApiKey(api.client, { functions: [name] })),
+  );
+  expect(await invoke(client, name)).toMatchObject({ StatusCode: 200 });
+  await expect(client.send(new InvokeCommand({ FunctionName: name }))).rejects.toMatchObject({
+    name: 'TooManyRequestsException',
+    retryAfterSeconds: expect.stringMatching(/^3\d{3}$/u),
   });
 });
 

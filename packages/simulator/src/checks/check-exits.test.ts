@@ -47,7 +47,6 @@ test('[EXIT2] only a fault breaks a stream, and an answer is paid for', () => {
 test('[EXIT7] a stream hears that its caller has left, and commits what follows', () => {
   const run = { hangsUpAfterMs: 0 };
   expect(judged(run, answered('ok'), CREDIT, USAGE)).toEqual([]);
-  expect(judged({}, answered('ok'), CREDIT, USAGE)).toEqual(['exit-effect']);
   expect(judged(run, answered('ok'), CREDIT)).toEqual(['exit-effect']);
   expect(judged(run, answered('timeout'))).toEqual(['broken-exit']);
 });
@@ -61,4 +60,17 @@ test('[EXIT3] a run that has committed keeps its credit, is not called again, an
   expect(judged(run, [...failed, at('service-call', 2)], CREDIT, HANDLED)).toEqual([
     'ran-after-commit',
   ]);
+});
+
+test('[SIM30] a stream may succeed without a chunk only if its caller has left before the answer', () => {
+  const after = (hangsUpAfterMs?: number) =>
+    judged({ hangsUpAfterMs }, answered('ok'), CREDIT, USAGE);
+  expect([after(0), after(100), after()]).toEqual([[], ['exit-effect'], ['exit-effect']]);
+});
+
+test('[SIM26] a retry is refused only if the commit of its run has taken effect', () => {
+  const retry = { ...requested, what: 'retry', outcome: 'retry-does-not-fit' };
+  const history = [...accepted('failed', 'function-failed'), retry];
+  expect(judged({ commits: true }, history, CREDIT, HANDLED)).toEqual([]);
+  expect(judged({ commits: true }, history, HANDLED)).toEqual(['refused-retry']);
 });

@@ -81,6 +81,8 @@ function violationsOfStep(
     const calls = history.filter((entry) => entry.kind === 'service-call' && entry.name === name);
     const firstExit = parcels[0] ?? chunks[0];
     const isCalledAfter = firstExit && calls.some(({ atUs }) => atUs > firstExit.atUs);
+    const tookMs = request === undefined ? 0 : (request.atUs - request.sinceUs) / 1_000;
+    const hasLeft = (run.hangsUpAfterMs ?? Infinity) <= tookMs;
     const has = `${credits} credits and ${usage} entries of usage`;
 
     // A machine that is taken for lost may still send the request whose intent it has saved.
@@ -90,7 +92,7 @@ function violationsOfStep(
     if (credits > 1 || usage > 1 || handled > 1)
       broken('exit-effect', `has taken ${has}, and had ${handled} handlers`);
     if (outcome === 'ok') {
-      if (credits + usage !== 2 || handled > 0 || (firstExit ?? run.hangsUpAfterMs) === undefined)
+      if (credits + usage !== 2 || handled > 0 || (firstExit === undefined && !hasLeft))
         broken(
           'exit-effect',
           `has succeeded with ${has}, and sent ${parcels.length + chunks.length}`,
@@ -103,6 +105,8 @@ function violationsOfStep(
     }
     if (run.commits && firstExit !== undefined && credits === 0)
       broken('unpaid-exit', 'has gone on after cloud.commit(), and its credit is not taken');
+    if (retry === 'retry-does-not-fit' && credits === 0)
+      broken('refused-retry', 'was refused its retry, although it has committed nothing');
     if (isCalledAfter === true && run.commits)
       broken('ran-after-commit', 'was called again after cloud.commit()');
     // Only a fault breaks a run that cannot restart, and none ends an accepted run that can.

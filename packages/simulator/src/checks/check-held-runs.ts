@@ -4,7 +4,15 @@
  */
 import type { RunLimit } from '@stormglass/core';
 import type { HeldRunsEntry } from '../history/controller-entries.ts';
-import { isInOneTerm, type Rule, sharesCount, type Turn, type Turns } from './limited-turns.ts';
+import { hasNoCaller, tightened } from '../schedule/limited-step.ts';
+import {
+  isInOneTerm,
+  type Rule,
+  sharesCount,
+  spansOf,
+  type Turn,
+  type Turns,
+} from './limited-turns.ts';
 
 const shownOf = ({ runs }: HeldRunsEntry, { name }: Turn) => runs.find((one) => one.name === name);
 const isHeld = (look: HeldRunsEntry, turn: Turn) => shownOf(look, turn)?.heldBy !== undefined;
@@ -19,7 +27,13 @@ function mayCount({ history }: Turns, look: HeldRunsEntry, limit: RunLimit, othe
   if (other.isRefused || sinceUs > look.atUs) return false;
   const shown = shownOf(look, other);
   const isKnown = other.isAccepted || other.status !== undefined;
-  if (!isKnown || (shown !== undefined && (limit.perMs === undefined || !shown.isResumed)))
+  // Only the client knows of a call that runs beside its next requests.
+  const isBeside = other.manner === 'beside' && (other.requests[0]?.atUs ?? 0) >= look.atUs;
+  if (
+    !isKnown ||
+    isBeside ||
+    (shown !== undefined && (limit.perMs === undefined || !shown.isResumed))
+  )
     return true;
   if (limit.perMs === undefined) return limit.whileSuspended === true && other.isAccepted;
   const beganUs = other.first.at(-1) ?? Infinity;
@@ -49,6 +63,11 @@ function* needlessHolds(all: Turns): Iterable<string> {
       meet('7 and "7" are one value', !!limit.key && typeof turn.key === 'number');
       meet('a $ref is counted by its name', !!limit.key && turn.key instanceof Object);
       meet('a run of cloud.start waits at a limit', turn.manner === 'started');
+      meet('the run of a schedule waits at a limit', turn.manner === 'scheduled');
+      meet(
+        'the run of a key trigger waits at a limit',
+        turn.manner === 'triggered' || turn.manner === 'told',
+      );
       meet('a held run can be cancelled', turn.status === 'cancelled' && turn.first.length === 0);
       const isUnderWay = (one: Turn) => shownOf(look, one) !== undefined && !isHeld(look, one);
       meet(
@@ -83,12 +102,12 @@ function* fullLines(all: Turns): Iterable<string> {
   for (const look of looksOf(all)) {
     const turn = turns.find(({ name }) => name === look.before);
     const [request] = turn?.requests ?? [];
-    if (turn === undefined || turn.manner === 'keyed' || turn.manner === 'started') continue;
+    if (turn === undefined || turn.manner === 'keyed' || hasNoCaller(turn)) continue;
     const waiting = turns.filter((one) => {
       const limit = step.limits[shownOf(look, one)?.heldBy?.limit ?? -1];
       return limit !== undefined && limit === step.limits[0] && sharesCount(limit, one, turn);
     });
-    const isSynchronous = turn.manner === 'synchronous';
+    const isSynchronous = turn.manner === 'synchronous' || turn.manner === 'beside';
     if (waiting.length < (isSynchronous ? 1 : heldMax)) continue;
     if (request?.outcome === 'ok')
       yield `has taken ${turn.name}, although ${waiting.length} runs waited before it`;
@@ -121,10 +140,44 @@ function* lifted({ step, turns, looks, final, meet }: Turns): Iterable<string> {
   }
 }
 
+/** A run that no machine had when the new limits were saved begins only where those have room. */
+function* tooLoose({ step, history, turns, looks, final, meet }: Turns): Iterable<string> {
+  if (final?.what !== 'tighten limits' || final.outcome !== 'ok') return;
+  const look = looks.find(({ atUs, before }) => before === undefined && atUs >= final.atUs);
+  for (const limit of step.limits.map(tightened))
+    for (const turn of turns) {
+      const [beganUs = 0] = turn.first;
+      if (look === undefined || !shownOf(look, turn)?.isUnsent || beganUs <= look.atUs) continue;
+      const isInTheWay = (other: Turn): boolean => {
+        if (limit.perMs === undefined)
+          return spansOf(step, limit, other).some(([from, to]) => from <= beganUs && beganUs < to);
+        const askedUs = other.requests[0]?.sinceUs ?? 0;
+        // The clock of a controller may be fast.
+        const isRecent = beganUs - askedUs < limit.perMs * 990;
+        return (
+          (other.first[0] ?? Infinity) <= beganUs &&
+          isRecent &&
+          isInOneTerm(history, askedUs, beganUs)
+        );
+      };
+      const other = turns.find(
+        (one) => one !== turn && sharesCount(limit, one, turn) && isInTheWay(one),
+      );
+      if (other !== undefined)
+        yield `has begun ${turn.name} beside ${other.name} after its limits were tightened`;
+      meet(
+        limit.perMs
+          ? 'a tightened rate counts earlier starts'
+          : 'tightened slots apply to waiting runs',
+      );
+    }
+}
+
 export const HELD_RULES: readonly Rule[] = [
   needlessHolds,
   resumedFirst,
   fullLines,
   cancelledTogether,
   lifted,
+  tooLoose,
 ];

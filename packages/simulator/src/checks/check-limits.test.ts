@@ -14,7 +14,10 @@ const NEW_TERM = [1, 2].map((term) => ({
 const CANCELLED = { kind: 'requested', name: 'x', what: 'cancel', outcome: 'ok' };
 
 /** The entries of a run. `first` and `last` are the times of its calls, in milliseconds. */
-const entriesOf = ({ outcomes = ['ok'], manner, first = [], last = [] }, index) => {
+const entriesOf = (
+  { outcomes = ['ok'], manner, first = [], last = [], retryAfterSeconds = 1 },
+  index,
+) => {
   const name = `x/${index}`;
   const isAccepted = manner === 'accepted' && outcomes.includes('ok');
   return [
@@ -23,7 +26,7 @@ const entriesOf = ({ outcomes = ['ok'], manner, first = [], last = [] }, index) 
       what: 'limited',
       name,
       outcome,
-      sinceUs: 0,
+      ...{ sinceUs: 0, atUs: 5_000, retryAfterSeconds },
     })),
     ...(isAccepted ? [{ kind: 'looked-up', name, status: 'succeeded', isLast: true }] : []),
     ...Object.entries({ first, last }).flatMap(([node, times]) =>
@@ -158,6 +161,54 @@ test('[CAP9] no run is held by limits that are gone', () => {
   expect(judged(SLOT, [{}, {}], [lifted, look([busy(0), held(1)])])).toEqual([
     'has held x/1 after its limits were lifted',
   ]);
+});
+
+test('[CAP10] tightened limits hold the runs that no machine has had', () => {
+  const saved = { ...CANCELLED, what: 'tighten limits', sinceUs: 0, atUs: 0 };
+  const after = (isUnsent) => [saved, look([busy(0), held(1, { isUnsent })])];
+  const wrong = ['has begun x/1 beside x/0 after its limits were tightened'];
+  const [slots, rate] = [
+    { ...SLOT, concurrent: 2 },
+    { ...RATE, runs: 2 },
+  ];
+  expect(judged(slots, [at(0), at(6, 200)], after(true))).toEqual(wrong);
+  expect(judged(slots, [at(0), at(6, 200)], after(false))).toEqual([]);
+  expect(judged(slots, [at(0), at(20, 200)], after(true))).toEqual([]);
+  expect(judged(rate, [at(0), at(400)], after(true))).toEqual(wrong);
+  expect(judged(rate, [at(0), at(500)], after(true))).toEqual([]);
+});
+
+test.each(['scheduled', 'triggered', 'told'])(
+  '[CAP11] a run that is %s is neither lost nor early',
+  (manner) => {
+    const ended = [{ kind: 'looked-up', name: 'x/1', status: 'succeeded', isLast: true }];
+    expect(judged(SLOT, [at(0), { manner, ...at(20) }], ended)).toEqual([]);
+    expect(judged(SLOT, [at(0), { manner, ...at(5, 200) }], ended)).toEqual([
+      'has run x/0 and x/1 at once',
+    ]);
+    expect(judged(SLOT, [at(0), { manner }])).toEqual(['has never run x/1']);
+  },
+);
+
+test('[CAP12] Retry-After lasts until a rate has room behind the held runs', () => {
+  const fitting = (limit, earlier, more?) =>
+    [0, 1, 2, 3, 4, 5, 6, 7].filter((retryAfterSeconds) => {
+      const refused = { manner: 'synchronous', outcomes: ['too-many-runs'], retryAfterSeconds };
+      return judged(limit, [...earlier, refused], more).length === 0;
+    });
+  const rate = { runs: 1, perMs: 2_000 };
+  const waiting = [look([held(1, { heldBy: { limit: 0 } })], 'x/2')];
+  expect(fitting(SLOT, [at(0)])).toEqual([1]);
+  expect(fitting(rate, [at(0)])).toEqual([2, 3, 4]);
+  expect(fitting(rate, [at(0)], NEW_TERM)).toEqual([1, 2, 3, 4]);
+  expect(fitting(rate, [at(0), {}], waiting)).toEqual([4, 5, 6]);
+});
+
+test('[CAP13] a hand-over excuses no overlap with a call', () => {
+  const handOver = [...NEW_TERM, { kind: 'hand-over', atUs: 2_000 }];
+  const call = { manner: 'beside', ...at(0) };
+  expect(judged(SLOT, [call, at(20)], handOver)).toEqual([]);
+  expect(judged(SLOT, [call, at(5, 200)], handOver)).toEqual(['has run x/0 and x/1 at once']);
 });
 
 test('[FULL1] [SIM28] only a full queue refuses a 202 without a fault', () => {

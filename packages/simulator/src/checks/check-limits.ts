@@ -4,14 +4,16 @@
  */
 import type { RunLimit } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
-import { HANDLER_WORK_MS, LIMITED_NODES, type LimitedStep } from '../schedule/limited-step.ts';
+import { hasNoCaller, isOfTrigger, LIMITED_NODES } from '../schedule/limited-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { HELD_RULES } from './check-held-runs.ts';
+import { retryTimes } from './check-retry-after.ts';
 import {
   isInOneTerm,
   isRefusal,
   type Rule,
   sharesCount,
+  spansOf,
   type Turn,
   type Turns,
   turnsOf,
@@ -19,25 +21,7 @@ import {
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
-/** The stretches in which the run has a place under this limit. */
-function spansOf(
-  step: LimitedStep,
-  limit: RunLimit,
-  { first, last, workMs, status, marks }: Turn,
-): readonly (readonly [number, number])[] {
-  if (first[0] === undefined) return [];
-  if (limit.whileSuspended === true && marks.first !== undefined && marks.handler !== undefined)
-    return [[first[0], marks.handler.atUs + HANDLER_WORK_MS * 1_000]];
-  if (status !== 'succeeded' || last[0] === undefined) return [];
-  if (step.waitMs === undefined || limit.whileSuspended === true)
-    return [[first[0], last[0] + workMs * 1_000]];
-  // A segment that was lost with its controller gets its place anew, after those that were resumed.
-  return [first, last].flatMap(([atUs = 0, again]) =>
-    again === undefined ? [[atUs, atUs + workMs * 1_000] as const] : [],
-  );
-}
-
-function* overlaps({ step, turns, liftedUs, meet }: Turns): Iterable<string> {
+function* overlaps({ step, history, turns, liftedUs, meet }: Turns): Iterable<string> {
   for (const limit of step.limits.filter(({ concurrent }) => concurrent)) {
     const spans = turns.flatMap((turn) =>
       spansOf(step, limit, turn).map((span) => ({ turn, span })),
@@ -47,6 +31,13 @@ function* overlaps({ step, turns, liftedUs, meet }: Turns): Iterable<string> {
       const beside = others.filter(({ span: [from, until] }) => from <= span[0] && span[0] < until);
       if (beside.length >= (limit.concurrent ?? Infinity))
         yield `has run ${beside.map((one) => one.turn.name).join(' and ')} and ${turn.name} at once`;
+      const isDuring = (atUs: number): boolean => span[0] < atUs && atUs < span[1];
+      meet(
+        'a call keeps its place when its controller hands over',
+        !turn.isAccepted &&
+          others.some((one) => one.turn.requests.some(({ atUs }) => isDuring(atUs))) &&
+          history.some(({ kind, atUs }) => kind === 'hand-over' && isDuring(atUs)),
+      );
       for (const { turn: other } of others.filter((one) => one.span[0] < span[0]))
         meetTurns(limit, other, turn, meet);
     }
@@ -144,6 +135,13 @@ function* unfinished({ step, history, all, final, meet }: Turns): Iterable<strin
       status === 'cancelled' && (manner === 'cancelled' || final?.what === 'cancel');
     if (isAccepted && status !== (fails === true ? 'failed' : 'succeeded') && !isCancelled)
       yield `has left ${name} ${status ?? 'unknown'}`;
+    if (
+      isOfTrigger({ manner }) &&
+      requests[0]?.outcome === 'ok' &&
+      !isAccepted &&
+      first.length === 0
+    )
+      yield `has never run ${name}`;
     const takenUs = requests.find((one) => !isRefusal(one))?.sinceUs ?? Infinity;
     if ((first[0] ?? Infinity) < takenUs) yield `has run ${name}, which it refused`;
     const [one, again] = requests;
@@ -167,7 +165,9 @@ function* needlessRefusals({ step, all, heldMax, meet }: Turns): Iterable<string
     const admitted = all.slice(0, index).filter((one) => !one.isRefused && one.manner !== 'dry');
     const mayBeReached = (limit: RunLimit, isAsync: boolean): boolean => {
       const counted = admitted.filter((one) => sharesCount(limit, one, turn));
-      const open = counted.filter((one) => one.isAccepted || one.status === undefined);
+      const open = counted.filter(
+        (one) => one.isAccepted || one.status === undefined || one.manner === 'beside',
+      );
       if (isAsync) return open.length >= heldMax;
       return (
         counted.length >= (limit.runs ?? Infinity) || open.length >= (limit.concurrent ?? Infinity)
@@ -177,7 +177,7 @@ function* needlessRefusals({ step, all, heldMax, meet }: Turns): Iterable<string
       const isRepeat = number > 0 && requests[0]?.outcome === 'ok';
       const isAsync = manner === 'accepted' || manner === 'cancelled' || (number > 0 && !isRepeat);
       const isReached = step.limits.some((limit) => mayBeReached(limit, isAsync));
-      const isFree = isRepeat || manner === 'dry' || manner === 'started';
+      const isFree = isRepeat || manner === 'dry' || hasNoCaller(turn);
       if (outcome === 'too-many-runs' && (isFree || !isReached))
         yield `has refused ${name}, although every limit had a place`;
       meet('a limit refuses a caller', outcome === 'too-many-runs' && !isAsync);
@@ -195,6 +195,7 @@ const RULES: readonly Rule[] = [
   tooOften,
   needlessRefusals,
   unfinished,
+  retryTimes,
   ...HELD_RULES,
 ];
 
@@ -210,12 +211,12 @@ export function checkLimits(
     const own = history.filter((entry) => 'name' in entry && entry.name === step.name);
     const final = own
       .filter((entry) => entry.kind === 'requested')
-      .find(({ what }) => what === 'cancel' || what === 'lift limits');
+      .find(({ what }) => what === 'cancel' || what === 'lift limits' || what === 'tighten limits');
     const turns: Turns = {
       ...{ step, history, all, final, meet },
       turns: all.filter(({ manner }) => manner !== 'dry'),
       looks: own.filter((entry) => entry.kind === 'held-runs'),
-      liftedUs: final?.what === 'lift limits' ? final.sinceUs : Infinity,
+      liftedUs: final === undefined || final.what === 'cancel' ? Infinity : final.sinceUs,
       heldMax: budgets?.queue?.heldMax ?? Infinity,
     };
     const wrong = new Set(RULES.flatMap((rule) => [...rule(turns)]));

@@ -6,6 +6,8 @@ import type { HeldRunsEntry, RequestedEntry } from '../history/controller-entrie
 import type { SimHistory } from '../history/history.ts';
 import {
   countOf,
+  HANDLER_WORK_MS,
+  hasNoCaller,
   type LimitedRun,
   type LimitedStep,
   type TurnMark,
@@ -36,9 +38,9 @@ export interface Turns {
   /** Without dry runs. */
   readonly turns: readonly Turn[];
   readonly looks: readonly HeldRunsEntry[];
-  /** The request that ends the step by cancelling all, or by lifting the limits. */
+  /** The request that ends the step by cancelling all, or by changing the limits. */
   readonly final: RequestedEntry | undefined;
-  /** From then on the limits may be gone. */
+  /** From then on the limits may be gone, or be others. */
   readonly liftedUs: number;
   readonly heldMax: number;
   readonly meet: Meet;
@@ -60,6 +62,24 @@ export function isInOneTerm(history: SimHistory, sinceUs: number, untilUs: numbe
   return before?.term === after?.term;
 }
 
+/** The stretches in which the run has a place under this limit. */
+export function spansOf(
+  step: LimitedStep,
+  limit: RunLimit,
+  { first, last, workMs, status, marks }: Turn,
+): readonly (readonly [number, number])[] {
+  if (first[0] === undefined) return [];
+  if (limit.whileSuspended === true && marks.first !== undefined && marks.handler !== undefined)
+    return [[first[0], marks.handler.atUs + HANDLER_WORK_MS * 1_000]];
+  if (status !== 'succeeded' || last[0] === undefined) return [];
+  if (step.waitMs === undefined || limit.whileSuspended === true)
+    return [[first[0], last[0] + workMs * 1_000]];
+  // A segment that was lost with its controller gets its place anew, after those that were resumed.
+  return [first, last].flatMap(([atUs = 0, again]) =>
+    again === undefined ? [[atUs, atUs + workMs * 1_000] as const] : [],
+  );
+}
+
 export function turnsOf(history: SimHistory, step: LimitedStep): readonly Turn[] {
   const asked = history.filter((one) => one.kind === 'requested');
   const lookUps = history.filter((one) => one.kind === 'looked-up');
@@ -75,7 +95,7 @@ export function turnsOf(history: SimHistory, step: LimitedStep): readonly Turn[]
       const text = values?.get(turnMarkKeyOf(turnNameOf(step.name, index, node)));
       return text === undefined ? undefined : JSON.parse(text);
     };
-    const isAnswered = run.manner !== 'started' && requests[0]?.outcome === 'ok';
+    const isAnswered = !hasNoCaller(run) && requests[0]?.outcome === 'ok';
     return {
       ...{ ...run, name, requests, count: countOf(run) },
       isRefused: requests.every(isRefusal),

@@ -74,6 +74,12 @@ export const PROMISES = {
   'a held run can be cancelled': 'CAP8',
   'no run begins while many are cancelled': 'CAP8',
   'new limits apply to held runs': 'CAP9',
+  'tightened slots apply to waiting runs': 'CAP10',
+  'a tightened rate counts earlier starts': 'CAP10',
+  'the run of a schedule waits at a limit': 'CAP11',
+  'the run of a key trigger waits at a limit': 'CAP11',
+  'Retry-After lasts until a rate has room': 'CAP12',
+  'a call keeps its place when its controller hands over': 'CAP13',
   'only a full queue refuses a 202': 'FULL1',
   'held runs take room in the queue': 'FULL1',
   'a resume that finds its line crowded goes on': 'FULL2',
@@ -142,4 +148,5 @@ export const OF_SINGLE_SERVER: ReadonlySet<string> = new Set<PromiseName>([
 
 export const OF_MACHINES: ReadonlySet<string> = new Set<PromiseName>([
   'the joint log has each event once, also from closed batches',
+  'a call keeps its place when its controller hands over',
 ]);

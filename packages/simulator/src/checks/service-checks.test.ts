@@ -325,7 +325,7 @@ test('[SVC20] a family ships once, and a failed run names its retry', () => {
   ]);
 });
 
-test('[SVC20] a link may go only once the history has forgotten both of its runs', () => {
+test('[SIM29] a link may go only once the history has forgotten both of its runs', () => {
   const runs = [
     { id: 'a', status: 'failed' },
     { id: 'b', status: 'succeeded', retryOf: 'a' },

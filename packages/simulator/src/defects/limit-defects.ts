@@ -70,6 +70,44 @@ const discardsAtOnce: Change = ({ invocations }) => {
   invocations.accepted.answers.onAccepted = () => undefined;
 };
 
+const keepsFirstLimits: Change = ({ catalog }) => {
+  const { allLimited, limitedOf } = catalog;
+  const first = new Map<string, Limited>();
+  const asAtFirst = (now: Limited): Limited => {
+    if (!first.has(now.id)) first.set(now.id, now);
+    return first.get(now.id) ?? now;
+  };
+  Object.assign(catalog, {
+    allLimited: () => allLimited().map(asAtFirst),
+    limitedOf: (target: Parameters<typeof limitedOf>[0]) => {
+      const limited = limitedOf(target);
+      return limited && asAtFirst(limited);
+    },
+  });
+};
+
+const exemptsTriggers: Change = ({ invocations: { accepted } }) => {
+  const { isHeld } = accepted.limits;
+  const unlessOfTrigger: typeof isHeld = (run) => run.saved.trigger === undefined && isHeld(run);
+  Object.assign(accepted.limits, { isHeld: unlessOfTrigger });
+};
+
+const saysOneSecond: Change = ({ invocations: { accepted } }) => {
+  const refusalOf = accepted.limits.refusalOf.bind(accepted.limits);
+  accepted.limits.refusalOf = (...request) => {
+    const refusal = refusalOf(...request);
+    return refusal && { ...refusal, retryAfterSeconds: 1 };
+  };
+};
+
+const forgetsCalls: Change = ({ invocations }) => {
+  invocations.accepted.limits.placedCalls = () => [];
+};
+
+const admitsAll: Change = ({ invocations }) => {
+  invocations.accepted.dispatch.admits = () => true;
+};
+
 const defect = (name: string, source: string, what: string, services: Change): Defect => ({
   ...{ name, source, what },
   ...{ level: 'lww', hasServices: true, isRare: true },
@@ -91,6 +129,19 @@ export const limitDefects: readonly Defect[] = [
     freesSlotOfHandler,
   ),
   defect('cancelled-in-turn', 'CAP8', 'many runs are cancelled one after another', cancelsOneByOne),
+  defect('first-limits', 'CAP10', 'a new version does not tighten the limits', keepsFirstLimits),
+  defect('exempt-trigger', 'CAP11', 'no limit holds the run of a trigger', exemptsTriggers),
+  defect('early-retry', 'CAP12', 'Retry-After is always 1', saysOneSecond),
+  {
+    ...defect(
+      'dropped-place',
+      'CAP13',
+      'the next controller does not count the calls of the last',
+      forgetsCalls,
+    ),
+    hasMachines: true,
+  },
+  defect('boundless-queue', 'FULL1', 'a full queue refuses nothing', admitsAll),
   defect(
     'kept-room',
     'FULL1',

@@ -19,6 +19,7 @@ export interface RequestedEntry {
     | 'order'
     | 'limited'
     | 'lift limits'
+    | 'tighten limits'
     | 'exits'
     | 'bill'
     | 'ship'
@@ -61,6 +62,8 @@ export interface RequestedEntry {
   readonly run?: InvocationId | undefined;
   /** The answer was a 202, and no result. For a move: the run has fitted. */
   readonly isAccepted?: boolean | undefined;
+  /** Of a 429. */
+  readonly retryAfterSeconds?: number | undefined;
 }
 
 /** The controller has answered a question about a run. */
@@ -92,6 +95,8 @@ export interface HeldRunsEntry {
   readonly runs: readonly {
     readonly name: string;
     readonly isResumed: boolean;
+    /** No machine has had its segment. */
+    readonly isUnsent: boolean;
     readonly heldBy: HeldBy | undefined;
   }[];
   /** No run gets a place while the suspended ones are counted. */
@@ -100,6 +105,12 @@ export interface HeldRunsEntry {
   readonly waiting: number;
   /** The same, by the queue's own count. */
   readonly gauge: number;
+}
+
+/** A controller that drains has begun to end its term, before its machine leaves. */
+interface HandOverEntry {
+  readonly kind: 'hand-over';
+  readonly atUs: number;
 }
 
 /** When the clients were done, the history had forgotten runs. */
@@ -232,6 +243,7 @@ export type ControllerEntry =
   | OrderEntry
   | HeldRunsEntry
   | HistoryFullEntry
+  | HandOverEntry
   | NoteRemovedEntry
   | LinkRemovedEntry
   | OutdatedRecordsEntry

@@ -2,6 +2,7 @@
  * A cluster of simulated machines on one engine. Each host has a launcher, which starts a new machine
  * when the last one has ended.
  */
+import { hasSuccessor } from '@stormglass/control';
 import { assert, type Capsule, joinCopies, type Key } from '@stormglass/core';
 import {
   type Address,
@@ -257,7 +258,6 @@ export class SimMachines {
   async #drain(one: SimMachine, restartAfterMs: number): Promise<void> {
     const { queue } = this.#world;
     const { machine, lifetime, serving, services } = one;
-    await machine.drain();
     const deadlineUs = queue.nowUs + DRAIN_MS * 1000;
     const waitWhile = async (isNeeded: () => boolean): Promise<void> => {
       while (isNeeded() && queue.nowUs < deadlineUs) await queue.wait(POLL_MS);
@@ -265,10 +265,24 @@ export class SimMachines {
     };
     const isRunning = (): boolean =>
       services !== undefined && (serving?.client.unansweredInvocations ?? 0) > 0;
-    await waitWhile(
-      () =>
-        one.requests > 0 || isRunning() || this.live.some(({ loans }) => loans.hasWorkerOf(one)),
-    );
+    const isBusy = (): boolean =>
+      one.requests > 0 || isRunning() || this.live.some(({ loans }) => loans.hasWorkerOf(one));
+    await machine.drain();
+    if (services !== undefined) {
+      const { machines } = services.all.cluster;
+      const mayHandOver = (): boolean =>
+        services.isLeading && hasSuccessor(machines) && !services.isTermNeeded;
+      do await waitWhile(() => isBusy() && !mayHandOver());
+      while (isBusy() && !mayHandOver() && queue.nowUs < deadlineUs);
+      if (mayHandOver()) {
+        this.#world.record({ kind: 'hand-over', atUs: queue.nowUs });
+        await services.endTerm();
+        machine.releaseController();
+      }
+    }
+    const isOwing = (): boolean =>
+      services?.all.owesController() === true && machine.view().holders.has(CONTROLLER);
+    await waitWhile(() => isBusy() || isOwing());
     if (services !== undefined) await services.close();
     one.relaunchMs = restartAfterMs;
     await machine.leave();

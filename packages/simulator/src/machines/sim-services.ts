@@ -107,6 +107,8 @@ export class SimServices {
   readonly jointLog: SimJointLog | undefined;
   /** Whether the controller's services take requests. */
   isLeading = false;
+  /** The requests to these services that are under way. */
+  requests = 0;
   readonly #ofController: ServiceList;
   #store: Store | undefined;
   #isClosed = false;
@@ -172,10 +174,20 @@ export class SimServices {
     this.isLeading = !this.#isClosed;
   }
 
-  async close(): Promise<void> {
+  /** Whether a request under way would fail without the controller. Synchronous calls would not. */
+  get isTermNeeded(): boolean {
+    const { invocations } = this.all;
+    return this.requests > invocations.calls.length || invocations.runsThatNeedTerm().length > 0;
+  }
+
+  async endTerm(): Promise<void> {
     this.#isClosed = true;
     this.isLeading = false;
     await this.#ofController.stop();
+  }
+
+  async close(): Promise<void> {
+    await this.endTerm();
     await this.all.ofMachine.stop();
   }
 }

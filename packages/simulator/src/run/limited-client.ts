@@ -2,20 +2,22 @@
  * The client of a DAG with limits. It sends its requests one after another, so their order is known.
  * With each it notes which of its runs the controller holds.
  */
-import type { BoundRequest } from '@stormglass/control';
-import { type InvocationId, must, succeed } from '@stormglass/core';
+import { type BoundRequest, isoTimeOf, type NamedBody } from '@stormglass/control';
+import { changeCauses, type InvocationId, must, succeed } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
 import type { HeldRunsEntry } from '../history/controller-entries.ts';
 import { type Services, waitingIn } from '../machines/sim-services.ts';
 import { dagOf } from '../schedule/definitions.ts';
 import {
   countOf,
+  isOfTrigger,
   LIMITED_NODES,
   LIMITED_STARTER,
   LIMITED_WAIT,
   limitedDagOf,
   type LimitedRun,
   type LimitedStep,
+  tightened,
   turnMarkKeyOf,
   turnNameOf,
 } from '../schedule/limited-step.ts';
@@ -26,6 +28,7 @@ import { resume } from './waiting-client.ts';
 
 /** The pauses between the looks after the last request. */
 const LOOKS_MS = [30, 100, 100, 200, 300, 500];
+const RUNS_MAX = 1_000;
 
 function portsOf(step: LimitedStep, index: number, run: LimitedRun) {
   const { key, workMs, fails = false } = run;
@@ -69,6 +72,20 @@ function requestOf({ catalog }: Services, step: LimitedStep, index: number, run:
   });
 }
 
+function triggerOf(step: LimitedStep, index: number, run: LimitedRun, nowMs: number): NamedBody {
+  const prefix = turnMarkKeyOf(turnNameOf(step.name, index, 'change'));
+  return {
+    name: `${step.name}-${index}`,
+    dag: step.name,
+    ...(run.manner === 'scheduled'
+      ? { schedule: { at: isoTimeOf(nowMs) } }
+      : { key: { prefix, ...(run.manner === 'told' && { on: [...changeCauses] }) } }),
+    arguments: Object.fromEntries(LIMITED_NODES.map((node) => [node, portsOf(step, index, run)])),
+    consistency: step.level,
+    enabled: true,
+  };
+}
+
 export class LimitedClient {
   readonly #line: ServiceLine;
   readonly #options: ServiceLineOptions;
@@ -85,18 +102,51 @@ export class LimitedClient {
   }
 
   async play(): Promise<void> {
+    const answers: Promise<void>[] = [];
     for (const [index, run] of this.#step.runs.entries()) {
       await this.#line.wait(run.afterMs);
-      await this.#send(index, run);
+      const { promise: sent, resolve: onSent } = Promise.withResolvers<void>();
+      const answer = isOfTrigger(run) ? this.#trigger(index, run) : this.#send(index, run, onSent);
+      answers.push(answer);
+      await (run.manner === 'beside' ? Promise.race([sent, answer]) : answer);
     }
     await this.#finish();
     for (const pauseMs of LOOKS_MS) {
       await this.#line.read(async (own) => this.#look(own));
       await this.#line.wait(pauseMs);
     }
+    await Promise.all(answers);
   }
 
-  async #send(index: number, run: LimitedRun): Promise<void> {
+  /** Resolves when the run of a schedule or a key trigger has been accepted. */
+  async #trigger(index: number, run: LimitedRun): Promise<void> {
+    const [line, client] = [this.#line, this.#client];
+    const name = turnNameOf(this.#step.name, index);
+    const body = triggerOf(this.#step, index, run, await line.nowMs());
+    const key = body.key?.prefix;
+    const put: Send<unknown> = ({ triggers }) => triggers.put(body);
+    if (key !== undefined && !(await line.request({ client, what: 'watch', name }, put))?.ok)
+      return;
+    const fire: Send<unknown> =
+      key === undefined ? put : ({ cluster }) => cluster.gateway.write({ key, value: '1' });
+    const answer = await line.request(
+      { client, what: 'limited', name },
+      this.#afterLook(name, fire),
+    );
+    if (answer?.ok !== true) return;
+    await line.until(async ({ runs, cluster }) => {
+      const listed = await runs.list({ targets: [] }, RUNS_MAX);
+      const { id } = listed.runs.find(({ trigger }) => trigger === body.name) ?? {};
+      // A small history may have forgotten it.
+      if (id === undefined)
+        return (await cluster.gateway.get(turnMarkKeyOf(`${name}/first`))) !== undefined;
+      line.accepted.set(id, name);
+      this.#ids.set(name, id);
+      return true;
+    });
+  }
+
+  async #send(index: number, run: LimitedRun, onSent: () => void): Promise<void> {
     const [line, client] = [this.#line, this.#client];
     const { manner } = run;
     const name = turnNameOf(this.#step.name, index);
@@ -104,9 +154,10 @@ export class LimitedClient {
     const submit = (isAsync: boolean) =>
       line.request(
         { client, what: 'limited', name },
-        this.#afterLook(name, (own) =>
-          own.invocations.submit(requestOf(own, this.#step, index, run), identity, isAsync),
-        ),
+        this.#afterLook(name, (own) => {
+          onSent();
+          return own.invocations.submit(requestOf(own, this.#step, index, run), identity, isAsync);
+        }),
         (made) => ({
           ...runOf(made),
           ...('answer' in made && { outcome: made.answer.failure?.type ?? 'ok' }),
@@ -150,6 +201,10 @@ export class LimitedClient {
           catalog.putDag(dagOf({ ...limitedDagOf(step), limits: undefined })),
         ),
       );
+    if (step.finally === 'tightens the limits')
+      await line.request({ client, what: 'tighten limits', name }, ({ catalog }) =>
+        catalog.putDag(dagOf({ ...limitedDagOf(step), limits: step.limits.map(tightened) })),
+      );
     if (step.finally !== 'resumes all') return;
     for (const [turn, run] of this.#ids) {
       await resume(line, { client, name: turn, run, node: LIMITED_WAIT, version: 1 });
@@ -172,7 +227,9 @@ export class LimitedClient {
       const run = table.get(id);
       if (run === undefined || run.state.status === 'ended') return [];
       const isResumed = (run.saved.waiting?.segment ?? 1) > 1;
-      return [{ name, isResumed, heldBy: own.invocations.find(id)?.heldBy }];
+      const { machine, retry } = 'segment' in run.state ? run.state.segment : {};
+      const isUnsent = (machine ?? retry) === undefined;
+      return [{ name, isResumed, isUnsent, heldBy: own.invocations.find(id)?.heldBy }];
     });
     const limited = own.catalog.allLimited().filter(({ kind }) => kind === 'dag');
     const isCounting = limited.some((one) => limits.whenCounted(one) !== undefined);

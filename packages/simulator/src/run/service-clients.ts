@@ -15,6 +15,7 @@ import {
   type ScheduleStep,
   type ServiceStep,
 } from '../schedule/service-steps.ts';
+import { copyThenWait } from '../workload/note-functions.ts';
 import { SIGNALLED_WAIT } from '../workload/signal-functions.ts';
 import { NoteClients } from './note-clients.ts';
 import { sendExits } from './exit-client.ts';
@@ -260,6 +261,8 @@ export class ServiceClients {
 const nameOf = (step: object): unknown => ('name' in step ? step.name : undefined);
 
 /** The runs of a trigger that suspends them stay so, and so do those that wait for a signal. */
-const isDone = ({ status, trigger, waits }: RunRecord): boolean =>
+const isDone = ({ status, trigger, program, waits }: RunRecord): boolean =>
   status !== 'running' &&
-  (status !== 'suspended' || trigger !== undefined || waits?.[0]?.node === SIGNALLED_WAIT);
+  (status !== 'suspended' ||
+    (trigger !== undefined && program.name === copyThenWait.name) ||
+    waits?.[0]?.node === SIGNALLED_WAIT);

@@ -134,6 +134,8 @@ export class ServiceLine {
       sinceUs,
       ...subject,
       outcome,
+      ...(failure &&
+        'retryAfterSeconds' in failure && { retryAfterSeconds: Number(failure.retryAfterSeconds) }),
       ...(answer?.ok && detailsOf(answer.value)),
     });
     if (isAnswered) onAnswer(subject.what);
@@ -157,11 +159,15 @@ export class ServiceLine {
     const { queue } = this.#options;
     const request = new MachineRequest(machine, queue);
     const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
-    const { all } = must(machine.services, 'The machines have services');
+    const services = must(machine.services, 'The machines have services');
+    services.requests += 1;
     const answer = await Promise.race([
-      request.ask(() => send(all).catch((error: unknown) => fail(failureOfRefusal(error)))),
+      request.ask(() =>
+        send(services.all).catch((error: unknown) => fail(failureOfRefusal(error))),
+      ),
       request.lost,
     ]);
+    services.requests -= 1;
     cancel();
     return answer === 'lost' ? undefined : answer;
   }

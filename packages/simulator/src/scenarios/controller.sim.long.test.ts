@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import type { Planted } from '../cluster/planted.ts';
 import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
-import { submit } from '../run/service-requests.ts';
+import { submit, valuesOf } from '../run/service-requests.ts';
 import { definitionOf } from '../schedule/definitions.ts';
 import type { MachineFault } from '../schedule/machines-plan.ts';
 import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
@@ -302,4 +302,38 @@ test('a schedule skips no time because a machine that drains has held up its run
     entry.kind === 'service-call' && entry.scheduledAt ? Date.parse(entry.scheduledAt) : [],
   );
   expect(timesMs).toEqual(timesMs.map((_, at) => timesMs[0]! + at * due.everyMs));
+});
+
+test('a controller that stops hands over at once, and the next has the handler of a call that then fails', async () => {
+  const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+    while (machines.controller === undefined) await queue.wait(10);
+    const old = machines.controller;
+    const { catalog, invocations } = old.services!.all;
+    const handler = stayHome;
+    await catalog.putFunction({
+      ...definitionOf(leaveEffect),
+      onFailure: { function: handler.name },
+    });
+    const request = {
+      target: { kind: 'function', name: leaveEffect.name },
+      arguments: new Map([[leaveEffect.name, valuesOf({ name: 'x', workMs: 3_000, fails: true })]]),
+      ...({ consistency: 'lww', trace: false } as const),
+    } as const;
+    const answer = invocations.submit(succeed(request), undefined, false);
+    machines.drain(old.host, 0);
+    await queue.wait(1_000);
+    const next = machines.controller;
+    expect([next === undefined, next === old, invocations.calls.length]).toEqual([false, false, 1]);
+    expect(await answer).toMatchObject({
+      value: { answer: { failure: { type: 'function-failed' } } },
+    });
+    await old.lost;
+    await queue.wait(1_000);
+    const { runs } = await next!.services!.all.runs.list({ targets: [] }, 10);
+    expect(runs.map(({ program, status }) => [program.name, status])).toEqual([
+      [handler.name, 'succeeded'],
+      [leaveEffect.name, 'failed'],
+    ]);
+  };
+  await play([], [], { steerMachines });
 });

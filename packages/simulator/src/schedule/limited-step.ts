@@ -12,9 +12,21 @@ export interface LimitedRun {
   readonly afterMs: number;
   /**
    * A `keyed` one is synchronous, with an idempotency key. Its request is sent again: as it is after a
-   * result, and as an asynchronous one after a 429. A `started` one comes from `cloud.start`.
+   * result, and as an asynchronous one after a 429. The client sends its next request while a `beside` one
+   * runs, which is synchronous too. A `started` one comes from `cloud.start`, and the last three from a
+   * schedule and from a key trigger without or with `on`.
    */
-  readonly manner: 'accepted' | 'cancelled' | 'synchronous' | 'keyed' | 'started' | 'dry';
+  readonly manner:
+    | 'accepted'
+    | 'cancelled'
+    | 'synchronous'
+    | 'keyed'
+    | 'beside'
+    | 'dry'
+    | 'started'
+    | 'scheduled'
+    | 'triggered'
+    | 'told';
   /** Its last node throws, which starts a handler. */
   readonly fails?: boolean | undefined;
 }
@@ -29,8 +41,23 @@ export interface LimitedStep {
   readonly waitMs?: number | undefined;
   readonly runs: readonly LimitedRun[];
   /** The client's last action. */
-  readonly finally?: 'resumes all' | 'cancels all' | 'lifts the limits' | undefined;
+  readonly finally?:
+    | 'resumes all'
+    | 'cancels all'
+    | 'lifts the limits'
+    | 'tightens the limits'
+    | undefined;
 }
+
+export const isOfTrigger = ({ manner }: Pick<LimitedRun, 'manner'>): boolean =>
+  manner === 'scheduled' || manner === 'triggered' || manner === 'told';
+
+/** Whether the client's request only leads to the run, so that nobody could be refused. */
+export const hasNoCaller = (run: Pick<LimitedRun, 'manner'>): boolean =>
+  run.manner === 'started' || isOfTrigger(run);
+
+export const tightened = (limit: RunLimit): RunLimit =>
+  limit.runs === undefined ? { ...limit, concurrent: 1 } : { ...limit, runs: 1 };
 
 export const LIMITED_FUNCTION = 'takeTurn';
 export const LIMITED_HANDLER = 'endTurn';

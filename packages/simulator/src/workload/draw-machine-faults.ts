@@ -169,6 +169,17 @@ export function drawAimedFaults(random: Random, targets: MachineTargets): readon
   });
 }
 
+/** The controller is stopped in order, at one of the first answers from that time on. */
+export const drawHandOver = (
+  random: Random,
+  targets: MachineTargets,
+  atMs: number,
+): MachineFault => ({
+  ...{ id: 'hand-over', host: 'h1', atMs },
+  aim: { moment: 'answered', count: drawInteger(random, { min: 1, max: 3 }), at: 'controller' },
+  ...drain(random, targets, 'h1'),
+});
+
 /**
  * Two machines lose their link, which holds up the commits of a third. That one dies, and its host comes back
  * just after the others have ended it. Independent draws hardly ever come together like this.

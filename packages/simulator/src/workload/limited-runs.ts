@@ -6,6 +6,7 @@ import { type ConsistencyLevel, must, parseCallAddress, type RunLimit } from '@s
 import type { Random } from '@stormglass/runtime';
 import {
   HANDLER_WORK_MS,
+  hasNoCaller,
   LIMITED_FUNCTION,
   LIMITED_HANDLER,
   LIMITED_KEY,
@@ -66,7 +67,7 @@ export const limitedFunctions = [takeTurn, endTurn, startTurn];
 const MANNERS: readonly LimitedRun['manner'][] = [
   ...Array.from({ length: 7 }, () => 'accepted' as const),
   ...(['cancelled', 'cancelled', 'synchronous', 'synchronous', 'keyed', 'keyed'] as const),
-  ...(['started', 'dry'] as const),
+  ...(['started', 'dry', 'beside', 'scheduled', 'triggered', 'told'] as const),
 ];
 const LONG_WAIT_MS = 6_000;
 
@@ -102,8 +103,8 @@ export function drawLimited(
   const [keys, mayFail] = [drawOne(random, KEYS), whileSuspended && drawChance(random, 0.5)];
   const runs = Array.from({ length: waitMs === LONG_WAIT_MS ? 3 : 6 }, (): LimitedRun => {
     const [key, manner] = [drawOne(random, keys), drawOne(random, MANNERS)];
-    // `cloud.start` has only values.
-    const isFit = manner !== 'started' || !isRecord(key);
+    // `cloud.start` has only values, and so have these triggers.
+    const isFit = !hasNoCaller({ manner }) || !isRecord(key);
     return {
       ...{ key, manner: isFit ? manner : 'accepted' },
       workMs: drawOne(random, [1, 20, 300]),
@@ -127,4 +128,29 @@ export function drawLimited(
     runs,
     finally: isResumed ? 'resumes all' : last,
   };
+}
+
+const runsOf = (random: Random, manners: readonly LimitedRun['manner'][]): readonly LimitedRun[] =>
+  manners.map((manner) => ({
+    key: drawOne(random, ['ann', 'ann', 'ann', 'bob']),
+    workMs: drawOne(random, [100, 300]),
+    ...{ afterMs: 0, manner },
+  }));
+
+/** Limits with room for two, which get room for one while runs wait for them. */
+export function drawTightened(random: Random, name: string, level: ConsistencyLevel): LimitedStep {
+  const limit = drawOne(random, [{ concurrent: 2 }, { concurrent: 2 }, { runs: 2, perMs: 1_000 }]);
+  const limits = [drawChance(random, 0.5) ? { ...limit, key: LIMITED_KEY } : limit];
+  const first = drawOne(random, ['accepted', 'beside'] as const);
+  const runs = runsOf(random, [first, ...Array.from({ length: 5 }, () => 'accepted' as const)]);
+  return { do: 'limited', name, level, limits, runs, finally: 'tightens the limits' };
+}
+
+/** A call that outlasts a change of controller, and runs that want its place before and after that. */
+export function drawLongCall(random: Random, name: string, level: ConsistencyLevel): LimitedStep {
+  const limits = [drawOne(random, [{ concurrent: 1 }, { key: LIMITED_KEY, concurrent: 1 }])];
+  const call = { key: 'ann', workMs: 1_500, afterMs: 0, manner: 'beside' } as const;
+  const others = runsOf(random, ['accepted', 'synchronous', 'accepted', 'synchronous']);
+  const runs = [call, ...others.map((run) => ({ ...run, afterMs: drawOne(random, [0, 400]) }))];
+  return { do: 'limited', name, level, limits, runs };
 }

@@ -13,13 +13,13 @@ import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawBudgets } from './draw-budgets.ts';
-import { drawAimedFaults } from './draw-machine-faults.ts';
+import { drawAimedFaults, drawHandOver } from './draw-machine-faults.ts';
 import { drawEachChange, drawSignals, drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
 import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { drawExits, exitFunctions } from './exit-runs.ts';
 import { leaveEffect } from './leave-effect.ts';
-import { drawLimited, limitedFunctions } from './limited-runs.ts';
+import { drawLimited, drawLongCall, drawTightened, limitedFunctions } from './limited-runs.ts';
 import { copyThenWait, noteFunctions } from './note-functions.ts';
 import { signalDags, signalFunctions } from './signal-functions.ts';
 import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
@@ -98,6 +98,9 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
         ]),
     ),
     ...part('each change', 0.25, (own) => drawEachChange(own, level, burstsAtMs.map(waitUntil))),
+    ...part('tightened limits', 0.1, (own) => [
+      [waitUntil(drawOne(own, burstsAtMs)), drawTightened(own, 'tightened', level)],
+    ]),
     ...part('deploys', 0.2, (own) => {
       const atMs = drawOne(own, burstsAtMs);
       const before = waitUntil(Math.max(0, atMs - drawOne(own, [100, 300, 900])));
@@ -114,6 +117,10 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
       waitUntil(atMs + 1_000),
     ]),
   );
+  const stopsAtMs = drawOne(random.fork('hand-over time'), burstsAtMs);
+  const outlasting = part('hand-over', machines ? 0.2 : 0, (own) => [
+    [waitUntil(stopsAtMs), drawLongCall(own, 'outlasting', level)],
+  ]);
   const clients = [
     ...limited,
     // Limited runs are accepted ones too, and take their time in a sweep.
@@ -124,6 +131,7 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('changes', machines ? 0.5 : 0.15, (own) => drawChanges(own, burstsAtMs)),
     ...part('batches', machines ? 0.4 : 0.2, (own) => drawBatches(own, burstsAtMs)),
     ...(jump ? [[waitUntil(jump.atMs + (jump.byMs < 0 ? 6_500 : 1))]] : timed()),
+    ...outlasting,
   ];
   const served = withNeedsOf({ ...scenario, budgets, clients: [...scenario.clients, ...clients] });
   if (machines === undefined) {
@@ -135,7 +143,11 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     };
   }
   const targets = { ...machines, workers: scenario.workers.length, burstsAtMs };
-  const faults = [...machines.faults, ...drawAimedFaults(random.fork('faults'), targets)];
+  const faults = [
+    ...machines.faults,
+    ...drawAimedFaults(random.fork('faults'), targets),
+    ...outlasting.map(() => drawHandOver(random.fork('stop'), targets, stopsAtMs)),
+  ];
   // Every event then has to be made and packed.
   const hasJointLog = drawChance(random.fork('joint log'), 0.2);
   return { ...served, machines: { ...machines, faults, hasServices: true, hasJointLog } };

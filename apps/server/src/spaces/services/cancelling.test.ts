@@ -207,7 +207,7 @@ test('neither a synchronous call nor a run that has committed is retried', async
   });
 });
 
-test('saving warns of limits and handlers that a node does not use', async () => {
+test('[LIM5] saving warns of limits and handlers that a node does not use', async () => {
   const { define, put } = await startBusyShop();
   const onFailure = { function: 'alert' };
   await define('alert', '() => 1');
@@ -231,7 +231,7 @@ test('saving warns of limits and handlers that a node does not use', async () =>
   ]);
 });
 
-test('saving a limit warns of the nodes and callers that are there already, and so does a caller', async () => {
+test('[LIM5] saving a limit warns of the nodes and callers that are there already, and so does a caller', async () => {
   const { define, put, send } = await startBusyShop();
   const limits = [{ concurrent: 1 }];
   const detailsOf = ({ warnings = [] }) => warnings.map(({ detail }) => detail);
@@ -261,7 +261,7 @@ test('a handler whose condition names what no error has is saved with a warning'
   expect(await put('dags/d', { ...WAITS, onFailure })).toMatchObject({ warning: detail });
 });
 
-test('a run without a value at the key of a limit is told so', async () => {
+test('[LIM4] a run without a value at the key of a limit is told so', async () => {
   const { define, send, accept, settled } = await startBusyShop();
   await define('ship', '(order) => 1', {
     limits: [{ key: 'order.customer', runs: 2, perMs: 86_400_000 }],

@@ -1,0 +1,47 @@
+/**
+ * The rule for the time that a refusal by a limit names (docs/internals/runs.md#run-limits).
+ */
+import type { RunLimit } from '@stormglass/core';
+import type { RequestedEntry } from '../history/controller-entries.ts';
+import { isInOneTerm, sharesCount, type Turn, type Turns } from './limited-turns.ts';
+
+/** The least and the most milliseconds after which a rate has room for the refused caller. */
+function boundsOf(
+  { step, history, turns, looks }: Turns,
+  limit: RunLimit,
+  turn: Turn,
+  { atUs }: RequestedEntry,
+): readonly [number, number] {
+  const { runs = 1, perMs = 0 } = limit;
+  const earlier = turns
+    .slice(0, turns.indexOf(turn))
+    .filter((one) => !one.isRefused && sharesCount(limit, one, turn));
+  const mostMs = perMs * (1 + Math.floor(earlier.length / runs));
+  // A run begins between its request and its first call.
+  const begun = earlier.filter(({ first }) => (first[0] ?? Infinity) < atUs);
+  const askedUs = begun.at(-runs)?.requests[0]?.sinceUs ?? -Infinity;
+  // The clock of a controller may be fast.
+  const leftMs = perMs * 0.99 - (atUs - askedUs) / 1_000;
+  if (leftMs <= 0 || !isInOneTerm(history, askedUs, atUs)) return [0, mostMs];
+  // A request with an idempotency key meets the controller later than its look.
+  const isAsSeen = step.limits.length === 1 && turn.manner !== 'keyed';
+  const look = isAsSeen ? looks.find(({ before }) => before === turn.name) : undefined;
+  const held = earlier.filter(({ name }) => look?.runs.find((one) => one.name === name)?.heldBy);
+  return [leftMs + perMs * Math.floor(held.length / runs), mostMs];
+}
+
+export function* retryTimes(all: Turns): Iterable<string> {
+  const { step, turns, meet } = all;
+  for (const turn of turns)
+    for (const [number, request] of turn.requests.entries()) {
+      if (request.outcome !== 'too-many-runs') continue;
+      const isCaller = number === 0 && turn.manner !== 'accepted' && turn.manner !== 'cancelled';
+      const bounds = isCaller ? step.limits.map((one) => boundsOf(all, one, turn, request)) : [];
+      const secondsAt = (end: 0 | 1): number =>
+        Math.max(1, ...bounds.map((both) => Math.ceil(both[end] / 1_000)));
+      const { retryAfterSeconds: told = 0 } = request;
+      if (told < secondsAt(0) || told > secondsAt(1))
+        yield `has told ${turn.name} to try again in ${told} s, and not in ${secondsAt(0)} to ${secondsAt(1)} s`;
+      meet('Retry-After lasts until a rate has room', secondsAt(0) > 1);
+    }
+}
