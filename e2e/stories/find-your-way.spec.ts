@@ -74,7 +74,7 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.getByRole('button', { name: 'Menu' }).click();
   await expectAccessible(page, 'menu');
-  await link(page, 'Keys').click();
+  await sections(page).filter({ hasText: 'Keys' }).click();
   await expect(page).toHaveURL('/keys');
   await expect(sections(page)).toHaveCount(0);
 });
