@@ -198,7 +198,7 @@ export class RunLimits {
     );
   }
 
-  /** The calls on this machine that would leave their slot to a handler, which only this controller can save. */
+  /** The calls here that may leave their slot to a handler, which only this controller can save. */
   callsWithKeptSlots(): readonly InvocationId[] {
     return this.placedCalls().flatMap(({ id, of }) => {
       const target = this.#targets.get(of);

@@ -139,7 +139,7 @@ export abstract class SpaceLife<Services> {
     await ownStore.remove([RECORD_PREFIX + id]);
   }
 
-  /** Stops the services at the end of a term. Those of `main` that need no controller stop with the machine. */
+  /** Stops the services at the end of a term. The other services of `main` stop with the machine. */
   async close(): Promise<void> {
     await this.#managed?.ofController.stop();
     if (this.#record.kind !== 'main') await this.#managed?.ofMachine.stop();

@@ -128,7 +128,7 @@ export interface Machine {
   readonly isIsolated: () => boolean;
   /** Resolves when this machine's storage nodes have moved to others. The last machine keeps them. */
   readonly drain: () => Promise<void>;
-  /** Passes the controller on to a ready machine. Call while this one drains, when its services have stopped. */
+  /** Passes the controller on. Call while the machine drains, when the controller's services have stopped. */
   readonly releaseController: () => void;
   /** Gives up the membership, and with it the controller, without making the others wait for the lease. */
   readonly leave: () => Promise<void>;

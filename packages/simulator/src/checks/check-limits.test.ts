@@ -10,6 +10,7 @@ const NEW_TERM = [1, 2].map((term) => ({
   kind: 'controller-saved',
   atUs: (term - 1) * 50_000,
   term,
+  keys: [],
 }));
 const CANCELLED = { kind: 'requested', name: 'x', what: 'cancel', outcome: 'ok' };
 
@@ -189,6 +190,22 @@ test.each(['scheduled', 'triggered', 'told'])(
     expect(judged(SLOT, [at(0), { manner }])).toEqual(['has never run x/1']);
   },
 );
+
+test('[SIM31] only a start that has found the queue full may be overtaken', () => {
+  const savedAs = (manner, ...keys) =>
+    judged(
+      SLOT,
+      [{ manner, ...at(200) }, at(0)],
+      [
+        { kind: 'looked-up', name: 'x/0', run: 'i', status: 'succeeded', isLast: true },
+        { kind: 'controller-saved', keys },
+      ],
+    );
+  const wrong = ['has begun x/1 before x/0'];
+  expect(savedAs('started', 'suspended/i', 'accepted/i')).toEqual([]);
+  expect(savedAs('started', 'accepted/i', 'suspended/i')).toEqual(wrong);
+  expect(savedAs('synchronous', 'suspended/i')).toEqual(wrong);
+});
 
 test('[CAP12] Retry-After lasts until a rate has room behind the held runs', () => {
   const fitting = (limit, earlier, more?) =>

@@ -2,6 +2,7 @@
  * The promises of run limits (docs/guides/run-limits.md). A run certainly has its place from the first call
  * of its function until that call's work is done, so only those times are compared.
  */
+import { RECORDS } from '@stormglass/control';
 import type { RunLimit } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import { hasNoCaller, isOfTrigger, LIMITED_NODES } from '../schedule/limited-step.ts';
@@ -63,11 +64,22 @@ function meetTurns({ key, whileSuspended }: RunLimit, before: Turn, turn: Turn, 
   meet('a $ref is counted by its name', kinds.has('object') && kinds.has('string'));
 }
 
+/** Whether the first record of the run was among the suspended ones, as when a note finds the queue full. */
+function beganSuspended(history: SimHistory, name: string): boolean {
+  const { run } =
+    history.filter((one) => one.kind === 'looked-up').find((one) => one.name === name) ?? {};
+  const first = history
+    .flatMap((one) => (one.kind === 'controller-saved' ? one.keys : []))
+    .find((key) => key.endsWith(`/${run}`));
+  return first?.startsWith(RECORDS.suspended.prefix) === true;
+}
+
 /** With room for several, the second may reach its worker first. A start may take long to arrive. */
-function* overtakings({ step, turns, liftedUs, meet }: Turns): Iterable<string> {
+function* overtakings({ step, history, turns, liftedUs, meet }: Turns): Iterable<string> {
   if (step.limits[0]?.concurrent !== 1) return;
-  for (const [index, { name, count, status, first }] of turns.entries()) {
-    if (status !== 'succeeded') continue;
+  for (const [index, { name, count, status, first, manner }] of turns.entries()) {
+    if (status !== 'succeeded' || (hasNoCaller({ manner }) && beganSuspended(history, name)))
+      continue;
     const later = turns.slice(index + 1).filter((one) => one.count === count);
     const passing = later.find(
       (one) => (one.first[0] ?? Infinity) < Math.min(first[0] ?? 0, liftedUs),

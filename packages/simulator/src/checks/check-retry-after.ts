@@ -40,8 +40,9 @@ export function* retryTimes(all: Turns): Iterable<string> {
       const secondsAt = (end: 0 | 1): number =>
         Math.max(1, ...bounds.map((both) => Math.ceil(both[end] / 1_000)));
       const { retryAfterSeconds: told = 0 } = request;
-      if (told < secondsAt(0) || told > secondsAt(1))
-        yield `has told ${turn.name} to try again in ${told} s, and not in ${secondsAt(0)} to ${secondsAt(1)} s`;
-      meet('Retry-After lasts until a rate has room', secondsAt(0) > 1);
+      const [least, most] = [secondsAt(0), secondsAt(1)];
+      if (told < least || told > most)
+        yield `has told ${turn.name} to try again in ${told} s, and not in ${least} to ${most} s`;
+      meet('Retry-After lasts until a rate has room', least > 1);
     }
 }

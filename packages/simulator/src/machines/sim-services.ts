@@ -107,11 +107,11 @@ export class SimServices {
   readonly jointLog: SimJointLog | undefined;
   /** Whether the controller's services take requests. */
   isLeading = false;
-  /** The requests to these services that are under way. */
-  requests = 0;
+  /** Whether its term is over, or will never begin. */
+  isClosed = false;
   readonly #ofController: ServiceList;
   #store: Store | undefined;
-  #isClosed = false;
+  #requests = 0;
 
   constructor(options: SimServicesOptions) {
     const { ports, client, machines, jointLogLinks, budgets = {}, planted } = options;
@@ -171,17 +171,23 @@ export class SimServices {
   async lead(store: Store): Promise<void> {
     this.#store = store;
     await this.#ofController.start();
-    this.isLeading = !this.#isClosed;
+    this.isLeading = !this.isClosed;
+  }
+
+  /** Counts a request to these services, or to another space, until it has its answer. */
+  count<Answer>(answer: Promise<Answer>): Promise<Answer> {
+    this.#requests += 1;
+    return answer.finally(() => (this.#requests -= 1));
   }
 
   /** Whether a request under way would fail without the controller. Synchronous calls would not. */
   get isTermNeeded(): boolean {
     const { invocations } = this.all;
-    return this.requests > invocations.calls.length || invocations.runsThatNeedTerm().length > 0;
+    return this.#requests > invocations.calls.length || invocations.runsThatNeedTerm().length > 0;
   }
 
   async endTerm(): Promise<void> {
-    this.#isClosed = true;
+    this.isClosed = true;
     this.isLeading = false;
     await this.#ofController.stop();
   }

@@ -93,7 +93,9 @@ export class MachineClients implements ClientCluster {
     for (;;) {
       const isForController = subject === undefined || isSpaceRun(subject.invocation);
       const machine = isForController ? machines.holderOf(CONTROLLER) : this.#next(subject);
-      if (machine !== undefined) return this.connectTo(machine, subject?.invocation);
+      // As the router does, a controller that has closed leaves its requests to the next.
+      const isClosed = isForController && machine?.services?.isClosed === true;
+      if (machine !== undefined && !isClosed) return this.connectTo(machine, subject?.invocation);
       await queue.wait(POLL_MS);
     }
   }
@@ -108,8 +110,11 @@ export class MachineClients implements ClientCluster {
       step?.idempotencyKey !== undefined &&
       IMPATIENT_TRIES.some((number) => tryOf(step.invocation, number) === invocation);
     if (isImpatient && patienceMs !== undefined) queue.after(patienceMs * 1000, request.giveUp);
-    const ask = <Answer>(send: (gateway: Gateway) => Promise<Answer>): Promise<Answer> =>
-      request.ask(() => send(must(machine.serving, 'The machine serves').client));
+    const ofTerm = isSpaceRun(invocation) ? machine.services : undefined;
+    const ask = <Answer>(send: (gateway: Gateway) => Promise<Answer>): Promise<Answer> => {
+      const answer = request.ask(() => send(must(machine.serving, 'The machine serves').client));
+      return ofTerm?.count(answer) ?? answer;
+    };
     const client: ClientGateway = {
       register: (change) => ask((gateway) => gateway.register(change)),
       get: (key) => ask((gateway) => gateway.get(key)),

@@ -160,14 +160,13 @@ export class ServiceLine {
     const request = new MachineRequest(machine, queue);
     const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
     const services = must(machine.services, 'The machines have services');
-    services.requests += 1;
-    const answer = await Promise.race([
+    const answered = Promise.race([
       request.ask(() =>
         send(services.all).catch((error: unknown) => fail(failureOfRefusal(error))),
       ),
       request.lost,
     ]);
-    services.requests -= 1;
+    const answer = await services.count(answered);
     cancel();
     return answer === 'lost' ? undefined : answer;
   }

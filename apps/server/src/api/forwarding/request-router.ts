@@ -51,7 +51,7 @@ export interface Term {
   readonly end: () => Promise<void>;
 }
 
-/** Whether the request waits for a synchronous call of `main`, which needs no controller once it has begun. */
+/** Whether the request waits for a synchronous call of `main`, which then needs no controller. */
 const outlastsTerm = ({ req }: ServerResponse): boolean =>
   machineOfInvocation(runAwaitedBy(req) ?? '') !== undefined;
 
@@ -251,8 +251,8 @@ export class RequestRouter {
   }
 
   /**
-   * The other machine that takes requests for the controller. What came through a tunnel goes further only to a
-   * later term, and so never in a circle.
+   * The other machine that takes requests for the controller. What came through a tunnel goes further only
+   * to a later term, and so never in a circle.
    */
   #controllerFor({ socket }: IncomingMessage): Holder | undefined {
     const { machines } = this.#options;
