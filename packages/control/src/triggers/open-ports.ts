@@ -26,6 +26,7 @@ import { type Catalog, notFound } from '../catalog/catalog.ts';
 
 export interface Port {
   readonly node: NodeId;
+  readonly planned: PlannedNode;
   readonly name: string;
   readonly required: boolean;
   /** The function whose event the port is: a Lambda handler, or one behind an adapter. */
@@ -73,6 +74,7 @@ export function openPortsOf(
       if (fromEdges.has(name)) continue;
       ports.push({
         node,
+        planned,
         name,
         required: required && !hasDefault(planned.node, name),
         eventOf: eventFunctionOf(planned, name),

@@ -1,7 +1,7 @@
 /**
  * The reasons why a trigger that is saved may not run as meant.
  */
-import { functionForms } from '@stormglass/core';
+import { functionForms, hasDefault, type PlannedNode } from '@stormglass/core';
 import type { Trigger } from '../tables/trigger-record.ts';
 import type { OpenPorts } from './open-ports.ts';
 
@@ -31,6 +31,46 @@ function authLevelWarningOf({ ports }: OpenPorts): string | undefined {
       return `${node} has the authLevel ${level}, which has no effect here: with "auth": "none" anybody may call it. Set "auth": "api-key".`;
   }
   return undefined;
+}
+
+/**
+ * Whether the DAG itself gives this port its value or its time, also inside a sub-DAG. A default of `null`
+ * only makes a port optional.
+ * @param seen the inner nodes that were asked about this port, since many nodes may run one sub-DAG
+ */
+function isSetByDag(planned: PlannedNode, port: string, seen = new Set<PlannedNode>()): boolean {
+  if (seen.has(planned)) return false;
+  seen.add(planned);
+  const { node, subDag } = planned;
+  if (node.wait !== undefined && port === 'until') return true;
+  if (hasDefault(node, port) && node.arguments?.[port] !== null) return true;
+  return (subDag?.ports ?? []).some((one) => {
+    const inner = one.name === port ? subDag?.plan.get(one.node) : undefined;
+    return inner !== undefined && isSetByDag(inner, port, seen);
+  });
+}
+
+/** For an endpoint that anybody may call: names the values of the DAG that a request can replace. */
+function overrideWarningOf({ ports }: OpenPorts, path: string): string | undefined {
+  const isOfPath = (name: string): boolean =>
+    path.includes(`{${name}}`) || path.includes(`{${name}+}`);
+  const open = ports.filter(
+    ({ planned, name, fixed, eventOf }) =>
+      fixed === undefined &&
+      eventOf === undefined &&
+      name !== 'request' &&
+      !isOfPath(name) &&
+      isSetByDag(planned, name),
+  );
+  const [first] = open;
+  if (first === undefined) return undefined;
+  const names = open.slice(0, 5).map(({ node, name }) => `${name} of ${node}`);
+  const more = open.length > names.length ? ` and ${open.length - names.length} more` : '';
+  const ofUntil = open.some(({ name }) => name === 'until') ? " A wait's until takes null." : '';
+  return (
+    `Any caller can set ${names.join(', ')}${more}, as with ?${first.name}=… in the address. ` +
+    `If the caller must not choose a value, fix it in the trigger's "arguments".${ofUntil}`
+  );
 }
 
 /** A glob, a parameter as in Firestore, a regular expression, or SQL's LIKE. */
@@ -91,6 +131,7 @@ export function warningOf(
     open && (key ?? schedule) && portWarningOf(open, key ? 'change' : 'scheduledAt'),
     open && failure && portWarningOf(open, 'failure'),
     open && http?.auth === 'none' ? authLevelWarningOf(open) : undefined,
+    open && http?.auth === 'none' ? overrideWarningOf(open, http.path) : undefined,
   ].filter((line) => line !== undefined);
   return lines.length > 0 ? lines.join('\n') : undefined;
 }
