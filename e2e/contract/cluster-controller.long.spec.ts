@@ -250,6 +250,8 @@ test('a hold and a move outlive the controller, and a failure on any machine is 
   await cluster.whenSettled();
   await http.send('POST', `/api/v1/invocations/${id}/resume`, { node: 'review', value: true });
   expect(await run('holds')).toMatch(/^everything .* 1 wait/u);
+  expect(await run('runs', 'reviewed')).toContain('dags/reviewed  on hold');
+  expect(await run('runs', id)).toContain('suspended (on hold)');
   expect((await pack()).status).toBe(503);
   await run('unhold', '--all');
   expect(await endOf(http, id)).toMatchObject({ status: 'succeeded', result: 'newest' });

@@ -27,7 +27,9 @@ const targetOf = (run) => (run.dag === undefined ? `functions/${run.function}` :
 const oneLine = (text) => text.replaceAll(/\s+/gu, ' ');
 
 /** @param {Run} run */
-function waitsText({ status, waits = [] }) {
+function waitsText({ status, waits = [], onHold }) {
+  // A run whose wait has ended under a hold has no open wait either.
+  if (onHold === true && waits.length === 0) return 'on hold';
   if (status !== 'suspended') return undefined;
   if (waits.length === 0) return 'waits for its start';
   return `waits at ${waits.map(({ node }) => node).join(', ')}`;
@@ -80,7 +82,7 @@ async function showRun({ server, options }, run) {
       'status',
       [
         run.status,
-        run.waits?.length === 0 && '(waits for its start)',
+        run.waits?.length === 0 && run.onHold !== true && '(waits for its start)',
         run.onHold === true && '(on hold)',
       ],
     ],

@@ -62,7 +62,7 @@ const pathOnServer = ({ function: name, file }) =>
 /** @param {WaitingRuns} count */
 function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
   return [
-    suspended > 0 && `${counted(suspended, 'waiting run')} will go on with the earlier versions`,
+    suspended > 0 && `${counted(suspended, 'waiting run')} will not get this change`,
     starts > 0 && `${counted(starts, 'delayed start')} will run the new version`,
     unfitStarts > 0 &&
       `${counted(unfitStarts, 'delayed start')} will run the earlier version, which the values fit`,
