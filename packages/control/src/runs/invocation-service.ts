@@ -52,7 +52,7 @@ import {
   mapArguments,
 } from './invocation-record.ts';
 import { lineOf, NEW_SEGMENT, type Run, segmentOf } from './run.ts';
-import type { RunLimits } from './run-limits.ts';
+import type { OwnCall } from './run-limits.ts';
 import { RunRecords } from './run-records.ts';
 import { unrecordedToSave } from './waiting-record.ts';
 import { Waits } from './waits.ts';
@@ -414,7 +414,7 @@ export class InvocationService {
   /** The call has its place until it has ended, in whatever way. */
   async #callInPlace(
     { id, limits }: Limited,
-    call: Parameters<RunLimits['takePlace']>[1],
+    call: OwnCall,
     request: BoundRequest,
     run: (request: BoundRequest) => Promise<Result<Submission>>,
   ): Promise<Result<Submission>> {

@@ -25,7 +25,7 @@ interface LimitsDependencies extends CountsDependencies {
 }
 
 /** A synchronous call. Its arguments are sealed, like those of an accepted run. */
-interface OwnCall {
+export interface OwnCall {
   readonly id: InvocationId;
   readonly arguments: ArgumentMap;
 }
