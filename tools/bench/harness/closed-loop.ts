@@ -4,7 +4,8 @@
  */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
+import { connectTo, exchange, requestText } from './raw-http.ts';
 import { untilTaken } from './until-taken.ts';
 
 export interface BenchRequest {
@@ -27,42 +28,18 @@ export const jsonOf = ({ body }: BenchRequest): string =>
   JSON.stringify(typeof body === 'function' ? body() : body);
 
 function textOf(method: 'POST' | 'PUT', request: BenchRequest): string {
-  const text = jsonOf(request);
   const key = request.hasIdempotencyKey ? `idempotency-key: ${randomUUID()}\r\n` : '';
-  return (
-    `${method} ${request.path} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: application/json\r\n` +
-    `${key}content-length: ${Buffer.byteLength(text)}\r\n\r\n${text}`
-  );
+  return requestText(method, request.path, jsonOf(request), key);
 }
 
-/** Sends one request and reads its response. Assumes `content-length`, and no pipelining. */
-const roundTrip = (socket: Socket, text: string): Promise<void> =>
-  new Promise((done, fail) => {
-    let answer = '';
-    const stop = (): void => {
-      socket.off('data', read).off('close', lose);
-    };
-    const read = (chunk: string): void => {
-      answer += chunk;
-      const head = answer.indexOf('\r\n\r\n');
-      if (head < 0) return;
-      const length = /content-length: (?<length>\d+)/iu.exec(answer)?.groups?.['length'];
-      if (answer.length < head + 4 + Number(length ?? 0)) return;
-      stop();
-      if (answer.startsWith('HTTP/1.1 2')) done();
-      else fail(new Error(answer));
-    };
-    const lose = (): void => {
-      stop();
-      fail(new Error('The server closed the connection before it had answered'));
-    };
-    socket.on('data', read).on('close', lose);
-    socket.write(text);
-  });
+/** Rejects with the response unless that is a success. */
+async function roundTrip(socket: Socket, text: string): Promise<void> {
+  const answer = await exchange(socket, text);
+  if (!answer.startsWith('HTTP/1.1 2')) throw new Error(answer);
+}
 
 async function open(url: string): Promise<Socket> {
-  const { hostname, port } = new URL(url);
-  const socket = connect(Number(port), hostname).setEncoding('latin1').setNoDelay(true);
+  const socket = connectTo(url);
   await once(socket, 'connect');
   return socket;
 }

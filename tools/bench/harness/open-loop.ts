@@ -2,9 +2,10 @@
  * Open-loop load: requests leave at a fixed rate, whatever the answers do, as those of independent users
  * would.
  */
+import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Client } from 'undici';
 import { callsPerSecond } from './measure.ts';
+import { connectTo, exchange, requestText } from './raw-http.ts';
 
 export interface Reply {
   /** 0 if no answer came. */
@@ -17,44 +18,45 @@ export interface Reply {
 
 export type Send = (dueMs?: number) => Promise<Reply>;
 
-/**
- * Opens a connection whenever none is idle. undici's `Pool` searches all its connections for each request,
- * which with thousands of them costs more than the server's answer.
- */
+/** Opens a connection whenever none is idle. */
 export class OpenLoopClient {
   readonly #url: string;
-  readonly #all: Client[] = [];
-  readonly #idle: Client[] = [];
+  readonly #all = new Set<Socket>();
+  readonly #idle: Socket[] = [];
 
   constructor(url: string) {
     this.#url = url;
   }
 
-  #connect(): Client {
-    const client = new Client(this.#url, { connectTimeout: 60_000 });
-    this.#all.push(client);
-    return client;
+  #take(): Socket {
+    for (let idle = this.#idle.pop(); idle !== undefined; idle = this.#idle.pop())
+      if (idle.writable) return idle;
+    const socket = connectTo(this.#url);
+    this.#all.add(socket);
+    // A connection that fails closes, and its request then has no status.
+    return socket.on('error', () => undefined).on('close', () => this.#all.delete(socket));
   }
 
   /** Without a body the request is a GET, on a new connection as an orchestrator's probe is. */
   sender(path: string, bodyOf?: () => object): Send {
     return async (sentMs = performance.now()) => {
-      const request = bodyOf && {
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify(bodyOf()),
-      };
-      const client = this.#idle.pop() ?? this.#connect();
-      const { status, text } = await client
-        .request({ path, method: request ? 'POST' : 'GET', reset: !request, ...request })
-        .then(async ({ statusCode, body }) => ({ status: statusCode, text: await body.text() }))
-        .catch(() => ({ status: 0, text: '' }));
-      this.#idle.push(client);
+      const socket = this.#take();
+      const request = requestText(
+        bodyOf ? 'POST' : 'GET',
+        path,
+        bodyOf && JSON.stringify(bodyOf()),
+      );
+      const answer = await exchange(socket, request).catch(() => '');
+      if (bodyOf) this.#idle.push(socket);
+      else socket.destroy();
+      const status = Number(answer.slice('HTTP/1.1 '.length, 'HTTP/1.1 200'.length));
+      const text = answer.slice(answer.indexOf('\r\n\r\n') + 4);
       return { status, sentMs, tookMs: performance.now() - sentMs, text };
     };
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#all.map((client) => client.destroy()));
+    for (const socket of this.#all) socket.destroy();
   }
 }
 
