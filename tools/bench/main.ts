@@ -15,6 +15,7 @@ import { measureQueries } from './measurements/queries.ts';
 import { measureSizes } from './measurements/sizes.ts';
 import { measureSpaces } from './measurements/spaces.ts';
 import { measureNeighbours } from './measurements/neighbours.ts';
+import { measureOrders } from './measurements/orders.ts';
 import { measureOverload } from './measurements/overload.ts';
 import { measurePython } from './measurements/python.ts';
 import { measureRatios } from './measurements/ratios.ts';
@@ -50,6 +51,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
   ['relay', { does: "a model's tokens through a function", run: measureRelay }],
   ['chats', { does: '30 chats at once through openai and ai, beside Node', run: measureChats }],
+  ['orders', { does: '200 orders at once, each paid through stripe', run: measureOrders }],
   ['python', { does: 'cold start, warm call and a get, beside JavaScript', run: measurePython }],
   ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],

@@ -1,5 +1,5 @@
 /** The npm packages of a bench's functions. Stormglass and the contestant get the same installed files. */
-import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { ChildServer } from './child-server.ts';
@@ -34,8 +34,9 @@ export async function startWithPackages(
 export async function importSource<Exported>(source: string): Promise<Exported> {
   const { DATA_DIR: folder = '', NODE_PATH: modules = '' } = process.env;
   // `import` ignores `NODE_PATH`.
-  await symlink(modules, join(folder, 'node_modules'));
-  const file = join(folder, 'function.mjs');
+  const own = await mkdtemp(join(folder, 'function-'));
+  await symlink(modules, join(own, 'node_modules'));
+  const file = join(own, 'function.mjs');
   await writeFile(file, source);
   return (await import(pathToFileURL(file).href)).default;
 }

@@ -136,6 +136,7 @@ export const contestants = {
   'restate-orders': 'Restate',
   'temporal-orders': 'Temporal',
   'thread-pool': 'Fastify + threads',
+  shop: 'one Node process',
 } as const;
 export type ContestantName = keyof typeof contestants;
 
@@ -155,6 +156,7 @@ const programOf: Partial<Record<ContestantName, ProgramName | readonly ProgramNa
   // The later one's PATH holds.
   'temporal-orders': ["Temporal's SDK", 'Temporal'],
   ocr: 'onnxruntime',
+  shop: 'stripe',
 };
 
 async function environmentOf(name: ContestantName): Promise<NodeJS.ProcessEnv> {

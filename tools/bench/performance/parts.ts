@@ -4,6 +4,7 @@ import { measureChats } from '../measurements/chats.ts';
 import { measureClass } from '../measurements/class.ts';
 import { measureCluster } from '../measurements/cluster.ts';
 import { measureQuotedNeighbours } from '../measurements/neighbours.ts';
+import { measureOrders } from '../measurements/orders.ts';
 import { measureQuotedOverload } from '../measurements/overload.ts';
 import { measurePython } from '../measurements/python.ts';
 import { measureQuotedRatios } from '../measurements/ratios.ts';
@@ -17,6 +18,7 @@ import {
   clusterText,
   metadataText,
   neighboursText,
+  ordersText,
   overloadText,
   pythonText,
   ratiosText,
@@ -61,6 +63,7 @@ export const pageParts: readonly PagePart[] = [
   part('python', measurePython, pythonText),
   part('relay', measureRelay, relayText),
   part('chats', (quick) => measureChats(quick ? ['--warm-up=1', '--bursts=1'] : []), chatsText),
+  part('orders', (quick) => measureOrders(quick ? ['--bursts=1'] : []), ordersText),
   part('watches', measureWatches, watchesText),
   part('class', (quick) => measureClass(['--minutes', quick ? '10' : '30']), classText),
 ];

@@ -8,6 +8,7 @@ import type { ChatsFigures } from '../measurements/chats.ts';
 import type { ClassFigures } from '../measurements/class.ts';
 import type { ClusterFigures } from '../measurements/cluster.ts';
 import type { NeighbourWaits } from '../measurements/neighbours.ts';
+import type { OrdersFigures } from '../measurements/orders.ts';
 import type { OverloadFigures } from '../measurements/overload.ts';
 import type { PythonFigures } from '../measurements/python.ts';
 import { PEER_CASES, type Ratio, type Ratios } from '../measurements/ratios.ts';
@@ -286,6 +287,23 @@ export function chatsText({ chats, tokens, tokenMs, warmUp, ways }: ChatsFigures
           whole(node[burst].ms),
         ]),
       ),
+    ),
+  ];
+}
+
+export function ordersText({ orders, paymentMs, own, node }: OrdersFigures): string[] {
+  const rowsOf = (name: string, side: OrdersFigures['own']): string[][] =>
+    (['first', 'warm'] as const).map((burst) => {
+      const { answeredSeconds, paidSeconds, cpuSeconds } = side[burst];
+      const seconds = [answeredSeconds, paidSeconds, cpuSeconds].map((one) => one.toFixed(2));
+      return [name, burst, ...seconds];
+    });
+  return [
+    `A warm server answers ${orders} orders at once in ${own.warm.answeredSeconds.toFixed(1)} s, and has paid them after ${own.warm.paidSeconds.toFixed(1)} s, ` +
+      `where one Node process takes ${node.warm.answeredSeconds.toFixed(1)} and ${node.warm.paidSeconds.toFixed(1)} s. A payment takes ${paymentMs} ms.`,
+    table(
+      ['On', 'Burst', 'All answered in s', 'All paid in s', 'CPU s'],
+      [...rowsOf('Stormglass', own), ...rowsOf(contestants.shop, node)],
     ),
   ];
 }
