@@ -165,7 +165,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
     settings: [outboundHosts, secrets],
     whenAble: () => Promise.all([cluster.whenWorkersJoined(), opened]),
     refusalBySla: isMain ? (target) => deps.scaling.admit(target) : undefined,
-    refusalByLag: isMain ? (target) => deps.scaling.admitUnread(target) : undefined,
+    refusalOfUnread: isMain ? (...call) => deps.scaling.admitUnread(...call) : undefined,
     loops: {
       repeatsMax: deps.repeatsMax ?? START_LIMITS.repeatsMax,
       repeatPauseMs: START_LIMITS.repeatPauseMs,

@@ -1,6 +1,6 @@
 /**
  * One machine's part in scaling: it measures its calls for the controller, and refuses those above its share
- * of the rate of an SLA that is missed, or above what the server's thread can take.
+ * of the rate of an SLA that is missed, or above what the server's thread or a full line can take.
  */
 import type { Objective, ScalingDecision, ScalingSample, WorkerStatus } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -8,6 +8,7 @@ import type { Failure } from '@stormglass/core';
 import { type InvocationRequest, PLAN_PERIOD_MS, QUEUE_MS_DEFAULT } from '@stormglass/runtime';
 import { DECISION_TOPICS, SAMPLE_TOPICS } from '../protocol/shared-log-topics.ts';
 import { SharedLog } from '../log/shared-log.ts';
+import { FullLines } from './full-lines.ts';
 import { LoadMeter } from './load-meter.ts';
 import { LoopGuard } from './loop-guard.ts';
 import { areEqualObjectives } from './objectives.ts';
@@ -45,6 +46,8 @@ interface Dependencies {
   readonly clock: ScalingClock;
 }
 
+const LAGGING = 'These calls come faster than the server can take them. Try again in a moment.';
+
 const nameOf = (target: Target): string =>
   'dag' in target ? `dags/${target.dag}` : `functions/${target.function}`;
 
@@ -63,6 +66,7 @@ export class MachineScaling {
   readonly decisions: SharedLog<ScalingDecision>;
   readonly #deps: Dependencies;
   readonly #loop: LoopGuard;
+  readonly #full = new FullLines();
   readonly #meter = new LoadMeter();
   #limits = new Map<string, Limit>();
   #last: { readonly verdict: Verdict; readonly atMs: number } | undefined;
@@ -81,13 +85,16 @@ export class MachineScaling {
       // A draft's times say nothing about the published code.
       if (definitions !== undefined) return;
       const name = nameOf(target);
-      const cost = this.#meter.arrive(space === undefined ? name : `${space}/${name}`);
+      const inSpace = space === undefined ? name : `${space}/${name}`;
+      const cost = this.#meter.arrive(inSpace);
       void answered.then(
         (answer) => {
           this.#meter.price(cost, answer);
           // An accepted invocation runs again.
           if (answer.refusal !== undefined && isAccepted !== true)
             this.refused[answer.refusal] += 1;
+          if (answer.fullForMs !== undefined && answer.failure !== undefined)
+            this.#full.add(inSpace, answer.failure, this.clock.nowMs(), answer.fullForMs);
           // A run in another space waits for its turn by design, so its latency says nothing.
           if (space === undefined) this.#meter.end(this.#objectiveOf(target) && name, answer);
         },
@@ -101,15 +108,19 @@ export class MachineScaling {
     });
   }
 
-  /** For a call to `main` whose body has not been read. Returns its refusal, if the event loop lags. */
-  admitUnread(target: Target): Failure | undefined {
+  /**
+   * For a call to `main` whose body has not been read. Returns its refusal, if the event loop lags or its
+   * line is full.
+   * @param joinsLine false if it may be accepted, or repeat an earlier request
+   */
+  admitUnread(target: Target, joinsLine: boolean): Failure | undefined {
     const name = nameOf(target);
-    if (this.#loop.admit(name)) return undefined;
+    const ofLine = joinsLine ? this.#full.refusalOf(name, this.clock.nowMs()) : undefined;
+    if (ofLine === undefined && this.#loop.admit(name)) return undefined;
     this.#offer(target);
     this.#meter.arrive(name);
     this.refused.queue += 1;
-    const detail = 'These calls come faster than the server can take them. Try again in a moment.';
-    return { type: 'overloaded', detail, ...target };
+    return ofLine ?? { type: 'overloaded', detail: LAGGING, ...target };
   }
 
   /** Counts a call to `main` that is about to start. Returns its refusal, if an SLA has one. */

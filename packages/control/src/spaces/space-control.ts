@@ -67,7 +67,7 @@ export interface SpaceControlDependencies extends Pick<
   /** How many invocations the queue takes a scheduler to have room for. */
   readonly capacity?: number | undefined;
   readonly refusalBySla?: RefusalOf | undefined;
-  readonly refusalByLag?: RefusalOf | undefined;
+  readonly refusalOfUnread?: InvocationService['refusalOfUnread'] | undefined;
   /** By default, runs that multiply are not slowed. */
   readonly loops?: LoopSettings;
   /** The address of the space's studio, for the links that failure triggers get. */
@@ -157,7 +157,7 @@ function makeRunServices(
     facts: responses,
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
-    refusalByLag: deps.refusalByLag,
+    refusalOfUnread: deps.refusalOfUnread,
     onRefused: deps.onRefused,
     onSettled: (record, isAccepted) => {
       deps.onSettled?.(record, isAccepted);

@@ -41,6 +41,7 @@
  *     `storage.forget-answers` and its result.
  *     An invocation and its start may say `isOfEndpoint`.
  *     The controller may move from a machine that drains; `limits.placed`, `limits.left` and `runs.starts`.
+ *     A refusal may say `fullForMs`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -81,6 +81,8 @@ const invoked = z.object({
    * The place that had no room, if the failure is `overloaded`. With 0 attempts the request became no run.
    */
   refusal: z.enum(['queue', 'limit', 'instances']).optional(),
+  /** For so long, the sender may give further calls of this target the same refusal without asking. */
+  fullForMs: z.number().optional(),
 });
 
 /** Answers `cache.peek`. */

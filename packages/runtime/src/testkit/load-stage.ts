@@ -53,11 +53,11 @@ export class LoadStage {
 
   constructor(
     functions: Readonly<Record<string, Behaviour>>,
-    { workers = 2, workersMax = 3, queueMs = 1_000 } = {},
+    { workers = 2, workersMax = 3, queueMs = 1_000, cores = 2 } = {},
   ) {
     this.#behaviours = new Map(Object.entries(functions));
     this.workers = workers;
-    this.scene = startScheduler(workers, workersMax, { queueMs, labels: [PYTHON_LABEL] });
+    this.scene = startScheduler(workers, workersMax, { queueMs, cores, labels: [PYTHON_LABEL] });
     for (const name of this.#behaviours.keys()) this.deploy(name);
   }
 

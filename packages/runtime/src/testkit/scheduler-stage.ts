@@ -15,6 +15,7 @@ export function startScheduler(
   options?: Pick<SchedulerOptions, 'labels' | 'openBorrowing' | 'queueMs' | 'hadOutageSince'> & {
     /** The executors do not report that they have got to an attempt. */
     readonly isSilent?: boolean;
+    readonly cores?: number;
   },
 ) {
   const stage = new RoleStage();
@@ -30,7 +31,7 @@ export function startScheduler(
     onOvertime: (worker) => ended.push(worker),
     pool: poolBy({
       workersMax,
-      cores: 2,
+      cores: options?.cores ?? 2,
       add: (over) => added.push(over),
       drain: () => {},
       missing: () => 0,

@@ -14,7 +14,13 @@ import { inTraceOf, traceparentOf } from '../../http/traceparent.ts';
 import type { MachineTracing } from '../../adapters/telemetry/machine-tracing.ts';
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
-import { digestOfRequest, identityOf, isInBody, maySeeReplay } from './endpoint-identity.ts';
+import {
+  digestOfRequest,
+  identityOf,
+  isInBody,
+  keyHeaderOf,
+  maySeeReplay,
+} from './endpoint-identity.ts';
 import { answersNull, getsInBase64, refusalOfOlderAction, textTypeOf } from './handler-rules.ts';
 import { receiveBody } from './receive-body.ts';
 import {
@@ -125,8 +131,10 @@ export async function callEndpoint(
   const { headers, httpVersion } = response.req;
   const { triggers, cluster, invocations } = address.services;
   const { kind, name: called } = route.trigger.target;
+  const isAsync = route.http.async === true;
   const refusal = invocations.refusalOfUnread(
     kind === 'dag' ? { dag: called } : { function: called },
+    !isAsync && (route.idempotencyPath ?? keyHeaderOf(response.req)) === undefined,
   );
   if (refusal !== undefined) {
     refuseRequest(response, refusal);
@@ -177,7 +185,6 @@ export async function callEndpoint(
   };
   // A repeated request gets the first response even if it could not run itself.
   const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
-  const isAsync = route.http.async === true;
   // After a failure or a refusal the sender may try again, and a forged request uses up no key.
   const request = bound.ok
     ? succeed({ ...bound.value, usesUpKey: isSuccess, ...responseRulesOf(route.http) })

@@ -305,6 +305,7 @@ const refusalOfUnread =
     const name = paramOf(request, 'name');
     const failure = invocations.refusalOfUnread(
       kind === 'dag' ? { dag: name } : { function: name },
+      request.headers['idempotency-key'] === undefined,
     );
     return failure && problemOf(failure);
   };

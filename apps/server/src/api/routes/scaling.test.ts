@@ -1,5 +1,5 @@
 import type { Objective, ScalingHistory, ScalingStatus } from '@stormglass/contract';
-import { must } from '@stormglass/core';
+import { type Failure, must } from '@stormglass/core';
 import { type MessageOf, PLAN_PERIOD_MS } from '@stormglass/runtime';
 import { expect, test, vi } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
@@ -56,6 +56,15 @@ async function start(restarts?: TestCluster, wallMs = Date.now()) {
         );
       }
     },
+    /** Tells of a call of `f` that its full line has refused. */
+    refuse: (failure: Failure, fullForMs: number): void => {
+      const answer = { attempts: 0, failure, refusal: 'queue', fullForMs };
+      observe(
+        { target: { function: 'f' } } as MessageOf<'scheduler.invoke'>,
+        Promise.resolve(answer as MessageOf<'invoked'>),
+      );
+    },
+    pass: (ms: number): void => void (nowMs += ms),
     endPeriod: async (): Promise<ScalingStatus> => {
       nowMs += PLAN_PERIOD_MS;
       await wake?.();
@@ -278,4 +287,27 @@ test('after a change of machines, waiting for storage is not named as beyond any
   const [judged] = (await send('GET', SCALING)).json<ScalingStatus>().objectives;
   expect(judged?.time?.readingMs).toBeGreaterThan(0);
   expect(judged?.cause).toMatch(/^`f` computes/u);
+});
+
+test('while a line is known to be full, only the calls that would join it are refused unread', async () => {
+  await using server = await start();
+  const { send, invoke, put, refuse, pass } = server;
+  await put();
+  await send('PUT', '/api/v1/functions/other', { source });
+  const failure = { type: 'overloaded', detail: 'The line is full.', function: 'f' } as const;
+  refuse(failure, 50);
+  const path = '/api/v1/functions/f/invocations';
+  const refused = await send('POST', path, { unread: true });
+  expect([refused.statusCode, refused.headers['retry-after']]).toEqual([503, '1']);
+  expect(refused.json()).toMatchObject(failure);
+  const others = [
+    await invoke('other'),
+    await send('POST', path, {}, { 'idempotency-key': 'k' }),
+    await send('POST', path, {}, { prefer: 'respond-async' }),
+  ];
+  expect(others.map(({ statusCode }) => statusCode)).toEqual([200, 200, 202]);
+  const { body: metrics } = await send('GET', '/metrics');
+  expect(metrics).toContain('stormglass_invocations_refused_total{reason="queue"} 2\n');
+  pass(50);
+  expect((await invoke()).statusCode).toBe(200);
 });

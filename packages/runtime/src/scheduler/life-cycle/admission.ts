@@ -67,7 +67,7 @@ export const refuse = (
   request: MessageOf<'scheduler.invoke'>,
   failure: Failure,
   ports: Ports,
-  refusal?: MessageOf<'invoked'>['refusal'],
+  lack?: Pick<MessageOf<'invoked'>, 'refusal' | 'fullForMs'>,
 ): void =>
   ports.transport.send(request.from, {
     type: 'invoked',
@@ -79,5 +79,5 @@ export const refuse = (
     results: new Map(),
     sessionToken: '',
     failure,
-    refusal,
+    ...lack,
   });

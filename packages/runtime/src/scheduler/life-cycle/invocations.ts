@@ -359,7 +359,7 @@ export class Invocations {
     const line = this.queue.lineOf({ plan: terms.plan, request });
     if (!isWithinLimit(this.running, line.underWay)) {
       const cause = `${INVOCATIONS_MAX} invocations are under way.`;
-      refuse(request, overloaded(request, cause), this.#ports, 'limit');
+      refuse(request, overloaded(request, cause), this.#ports, { refusal: 'limit' });
       return;
     }
     this.queue.catchUp();
@@ -369,7 +369,10 @@ export class Invocations {
     const placement = isFull ? this.#place(invocation, line) : undefined;
     if (isFull && placement === undefined) {
       const failure = overloaded(request, causeOfBacklog(line, nowUs));
-      refuse(request, failure, this.#ports, 'queue');
+      // A short call may pass long ones. A DAG with waits has only its dry runs in this line.
+      const isAlike = request.isDryRun !== true && !this.#history.isLong(invocation, true);
+      const fullForMs = isAlike ? line.backlog?.fullForMs(nowUs / 1_000) : undefined;
+      refuse(request, failure, this.#ports, { refusal: 'queue', fullForMs });
       this.#failWaiting(line.backlog?.excess(nowUs / 1_000) ?? [], () => failure);
       return;
     }

@@ -123,6 +123,37 @@ test('[QUEUE1] a large QUEUE_MS refuses nothing, and a deployment does not end t
   expect(load.answers.at(-1)).toMatchObject({ invocation, attempts: 0, refusal: 'queue' });
 });
 
+/** Offers calls as a server does that heeds `fullForMs`. Returns the share that the scheduler has refused. */
+function offerHeeding(load, perSecond) {
+  let [seen, fullUntilMs] = [load.answers.length, 0];
+  for (let ms = 0; ms < LOAD_MS; ms += 2) {
+    load.run(2, load.nowMs < fullUntilMs ? {} : { busy: perSecond });
+    for (const { fullForMs } of load.answers.slice(seen))
+      if (fullForMs !== undefined) fullUntilMs = load.nowMs + fullForMs;
+    seen = load.answers.length;
+  }
+  return failures(load.answers).length / ((perSecond * LOAD_MS) / 1_000);
+}
+
+test.each(loads.filter(({ kind }) => kind === 'short' || kind === 'writing'))(
+  '[QUEUE6] a sender that refuses $kind calls itself while their line stays full loses no goodput',
+  ({ busy }) => {
+    const [heeding, asking] = [new LoadStage({ busy }), new LoadStage({ busy })];
+    expect(offerHeeding(heeding, 1_000)).toBeLessThan(0.35);
+    asking.run(LOAD_MS, { busy: 1_000 });
+    expect(served(heeding.answers).length / served(asking.answers).length).toBeGreaterThan(0.99);
+    expect(heeding.drain()).toBeLessThan(3_000);
+    expect(p95(served(heeding.answers))).toBeLessThanOrEqual(5_000);
+  },
+);
+
+test('[QUEUE6] a line of calls that may be long is never said to stay full', () => {
+  const load = new LoadStage({ busy: { computeMs: 140 } }, { workers: 8, workersMax: 8 });
+  load.run(4_000, { busy: 200 });
+  expect(failures(load.answers)).toContain('overloaded');
+  expect(load.answers.filter(({ fullForMs }) => fullForMs !== undefined)).toEqual([]);
+});
+
 test('[QUEUE1] a function that fills the scheduler leaves room for others', () => {
   const load = new LoadStage({ sleeps: { computeMs: 0.1, sleepMs: 5_000 }, small: SMALL });
   times(INVOCATIONS_MAX + 1, () => load.call('sleeps'));
@@ -136,17 +167,17 @@ test('[QUEUE1] a function that fills the scheduler leaves room for others', () =
   ]);
 });
 
-test('[POOL6] the pool grows to the cores when short calls wait, and not for a moment of waiting or for storage', () => {
-  const workersAfter = (busy, perSecond) => {
-    const load = new LoadStage({ busy }, { workers: 1, workersMax: 8 });
+test('[POOL6] short calls get a worker less than the cores, and none for a moment of waiting or for storage', () => {
+  const workersAfter = (busy, perSecond, cores = 2) => {
+    const load = new LoadStage({ busy }, { workers: 1, workersMax: 8, cores });
     times(20, () => load.call('busy'));
     load.run(1_000, { busy: perSecond });
     return load.workers;
   };
-  expect(workersAfter({ computeMs: 5 }, 1_000)).toBe(2);
+  expect([1, 2, 4].map((cores) => workersAfter({ computeMs: 5 }, 1_000, cores))).toEqual([1, 1, 3]);
   expect(workersAfter({ computeMs: 20 }, 250)).toBe(3);
-  expect(workersAfter({ computeMs: 2 }, 50)).toBe(1);
-  expect(workersAfter({ computeMs: 0.1, commitMs: 10 }, 400)).toBe(1);
+  expect(workersAfter({ computeMs: 2 }, 50, 4)).toBe(1);
+  expect(workersAfter({ computeMs: 0.1, commitMs: 10 }, 400, 4)).toBe(1);
 });
 
 test('[QUEUE3] accepted invocations are never refused, lose no time, and let callers pass', () => {

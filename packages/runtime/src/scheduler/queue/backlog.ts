@@ -11,6 +11,12 @@ const WAITING_MIN = 10;
 const BURST_MIN = 250;
 /** The longest wait, in multiples of `QUEUE_MS`, for the calls that came before an overload was recognised. */
 const FIRST_WAIT_MAX = 4;
+/** A line that stays full needs no new calls for this share of `QUEUE_MS`, if a call leaves it in that time. */
+const FULL_SHARE = 1 / 20;
+
+/** The calls that may go on waiting in an overload. */
+const keptOf = (begun: number): number =>
+  Math.max(WAITING_MIN, Math.ceil((begun * FIRST_WAIT_MAX) / 2));
 
 export class Backlog {
   readonly #queueMs: number;
@@ -70,6 +76,16 @@ export class Backlog {
   }
 
   /**
+   * How long further calls may be refused without being offered, after one was refused. The calls that wait
+   * last twenty times as long. Absent while {@link excess} may need the count of those that are offered.
+   */
+  fullForMs(nowMs: number): number | undefined {
+    const begun = this.#begun.at(nowMs);
+    const isSteady = nowMs - this.sinceMs >= this.#queueMs && this.size <= keptOf(begun);
+    return isSteady && begun * FULL_SHARE >= 1 ? this.#queueMs * FULL_SHARE : undefined;
+  }
+
+  /**
    * The newest calls, which were taken for a burst and would wait too long. There are none unless calls still
    * come much faster than they leave, so a burst stays whole.
    */
@@ -77,7 +93,7 @@ export class Backlog {
     const stood = (nowMs - this.sinceMs) / this.#queueMs;
     if (stood < FIRST_WAIT_MAX / 2) return [];
     const begun = this.#begun.at(nowMs);
-    const kept = Math.max(WAITING_MIN, Math.ceil((begun * FIRST_WAIT_MAX) / 2));
+    const kept = keptOf(begun);
     // The offered calls are counted over half the span, so this is twice the rate.
     const isOverload = this.#offered.at(nowMs) > Math.max(begun, WAITING_MIN / 2);
     return isOverload && this.#arrived.size > kept ? [...this.#arrived].slice(kept) : [];

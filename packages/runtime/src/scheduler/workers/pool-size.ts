@@ -3,7 +3,8 @@
  *
  * A worker's functions share one thread, so each long call needs its own worker, and one more stays free.
  * Calls that wait or have only begun to compute get at most as many workers as there are cores. Short calls
- * run on the free worker too, so it counts for them: a worker beyond the cores would only add a cold cache.
+ * run on the free worker too, and keep the server's own thread busy. So they get one worker less than the
+ * cores: a further one would find no core, and only add a cold process.
  *
  * The policy adds workers at once, removes them slowly, and removes only those that it added.
  */
@@ -63,7 +64,7 @@ const neededFor = ({ workers, missing, waiting, waitingShort, cores }: PoolSnaps
   const long = taken.filter(({ computingMs }) => computingMs >= LONG_MS).length;
   const [short, others] = missing > 0 ? [0, 0] : [waitingShort, waiting - waitingShort];
   const withFreeOne = Math.min(cores, taken.length - long + others) + 1;
-  return long + Math.max(withFreeOne, Math.min(cores, withFreeOne + short));
+  return long + Math.max(withFreeOne, Math.min(cores - 1, withFreeOne + short));
 };
 
 const countText = (count: number, one: string, many: string): string =>
