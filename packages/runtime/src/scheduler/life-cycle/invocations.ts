@@ -370,7 +370,7 @@ export class Invocations {
     if (isFull && placement === undefined) {
       const failure = overloaded(request, causeOfBacklog(line, nowUs));
       // A short call may pass long ones. A DAG with waits has only its dry runs in this line.
-      const isAlike = request.isDryRun !== true && !this.#history.isLong(invocation, true);
+      const isAlike = request.isDryRun !== true && !this.#placer.wantsOwnWorkers(invocation);
       const fullForMs = isAlike ? line.backlog?.fullForMs(nowUs / 1_000) : undefined;
       refuse(request, failure, this.#ports, { refusal: 'queue', fullForMs });
       this.#failWaiting(line.backlog?.excess(nowUs / 1_000) ?? [], () => failure);

@@ -18,7 +18,7 @@ const loads = [
   { kind: 'short', busy: { computeMs: 20 }, capacity: 150 },
   { kind: 'longer', busy: { computeMs: 50 }, capacity: 40 },
   { kind: 'long', busy: { computeMs: 140 }, capacity: 14 },
-  { kind: 'waiting', busy: { computeMs: 20, sleepMs: 500 }, capacity: 150 },
+  { kind: 'waiting', busy: { computeMs: 20, sleepMs: 500 }, capacity: 100 },
   { kind: 'briefly waiting', busy: { computeMs: 45, sleepMs: 10 }, capacity: 44 },
   { kind: 'writing', busy: { computeMs: 0.2, commitMs: 10 }, capacity: 100 },
 ];
@@ -178,6 +178,17 @@ test('[POOL6] short calls get a worker less than the cores, and none for a momen
   expect(workersAfter({ computeMs: 20 }, 250)).toBe(3);
   expect(workersAfter({ computeMs: 2 }, 50, 4)).toBe(1);
   expect(workersAfter({ computeMs: 0.1, commitMs: 10 }, 400, 4)).toBe(1);
+});
+
+test('[POOL6] calls that wait and then compute briefly get no worker beyond the cores', () => {
+  const load = new LoadStage(
+    { busy: { computeMs: 20, sleepMs: 50 } },
+    { workers: 1, workersMax: 8 },
+  );
+  load.call('busy');
+  load.drain();
+  load.run(1_000, { busy: 250 });
+  expect(load.workers).toBe(2);
 });
 
 test('[QUEUE3] accepted invocations are never refused, lose no time, and let callers pass', () => {

@@ -145,7 +145,12 @@ export class Placer {
   mayOvertake(invocation: Invocation, first: Invocation): boolean {
     const { history } = this.#options;
     const isLong = invocation.isolation.wasCutOff || history.wasLong(invocation);
-    return !isLong && (first.isolation.wasCutOff || history.isLong(first, true));
+    return !isLong && this.wantsOwnWorkers(first);
+  }
+
+  /** Whether a waiting invocation leaves the last free worker to others. */
+  wantsOwnWorkers(invocation: Invocation): boolean {
+    return invocation.isolation.wasCutOff || this.#options.history.isLong(invocation, true);
   }
 
   /** The limits that placement follows. Without room for a second worker, there is no pool to ration. */

@@ -2,9 +2,9 @@
  * The pool policy: a pure function from a snapshot to scaling actions with their reasons.
  *
  * A worker's functions share one thread, so each long call needs its own worker, and one more stays free.
- * Calls that wait or have only begun to compute get at most as many workers as there are cores. Short calls
- * run on the free worker too, and keep the server's own thread busy. So they get one worker less than the
- * cores: a further one would find no core, and only add a cold process.
+ * Calls that wait or have only begun to compute get at most as many workers as there are cores. Calls that
+ * block no worker run on the free one too, so it counts for them: a worker without a core would only be a
+ * cold process. Short calls get one less, since they keep the server's own thread busy.
  *
  * The policy adds workers at once, removes them slowly, and removes only those that it added.
  */
@@ -39,6 +39,8 @@ export interface PoolSnapshot {
   readonly waiting: number;
   /** Those of `waiting` that take less than a worker's window, and only wait for others to begin. */
   readonly waitingShort: number;
+  /** Those of `waiting` that take longer but block no worker, and only wait for their pace. */
+  readonly waitingPaced: number;
   /** An invocation of a limited space waits for a worker, and none of the present ones will do. */
   readonly isIdleWanted?: boolean | undefined;
   readonly cores: number;
@@ -59,12 +61,15 @@ export interface PoolPlan {
  * The workers needed now, including the free one. While a worker is missing, waiting invocations add no
  * need, because that worker may be enough for them.
  */
-const neededFor = ({ workers, missing, waiting, waitingShort, cores }: PoolSnapshot): number => {
+const neededFor = (snapshot: PoolSnapshot): number => {
+  const { workers, missing, waiting, waitingShort, waitingPaced, cores } = snapshot;
   const taken = workers.filter(({ computingMs }) => computingMs >= TAKEN_MS);
   const long = taken.filter(({ computingMs }) => computingMs >= LONG_MS).length;
-  const [short, others] = missing > 0 ? [0, 0] : [waitingShort, waiting - waitingShort];
+  const [short, paced, others] =
+    missing > 0 ? [0, 0, 0] : [waitingShort, waitingPaced, waiting - waitingShort - waitingPaced];
   const withFreeOne = Math.min(cores, taken.length - long + others) + 1;
-  return long + Math.max(withFreeOne, Math.min(cores - 1, withFreeOne + short));
+  const forShort = Math.min(cores - 1, withFreeOne + short);
+  return long + Math.max(withFreeOne, forShort, Math.min(cores, withFreeOne + paced));
 };
 
 const countText = (count: number, one: string, many: string): string =>

@@ -25,7 +25,7 @@ class Load {
     this.#pool = new WorkerPool({
       ports: this.stage.ports,
       fleet: this.fleet,
-      waiting: () => ({ waiting: this.#waiting.length, waitingShort: 0 }),
+      waiting: () => ({ waiting: this.#waiting.length, waitingShort: 0, waitingPaced: 0 }),
       control: {
         workersMax,
         cores: 2,

@@ -29,7 +29,7 @@ export interface WorkerPoolOptions {
   readonly fleet: Fleet;
   readonly control: PoolControl;
   /** Invocations that wait for a worker. */
-  readonly waiting: () => Pick<PoolSnapshot, 'waiting' | 'waitingShort'>;
+  readonly waiting: () => Pick<PoolSnapshot, 'waiting' | 'waitingShort' | 'waitingPaced'>;
   /** Whether any invocation waits, also one that does not count in `waiting` yet. */
   readonly hasQueue?: () => boolean;
   /** See {@link PoolSnapshot.isIdleWanted}. */
