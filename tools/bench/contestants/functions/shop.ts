@@ -22,7 +22,7 @@ export const SHOP_MODULES = {
   }`,
   charge: `import Stripe from 'stripe';
     const address = { host: '127.0.0.1', port: process.env.PAYMENTS_PORT, protocol: 'http' };
-    const stripe = new Stripe('sk_test_bench', address);
+    const stripe = new Stripe('sk_test_bench', { ...address, telemetry: false });
     export default async (id) => {
       const payment = { amount: ${ORDER_CENTS}, currency: 'eur', confirm: true, metadata: { order: id } };
       const intent = await stripe.paymentIntents.create(payment, { idempotencyKey: id });
