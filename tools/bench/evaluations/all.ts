@@ -11,7 +11,7 @@ import { retwis } from './retwis.ts';
 import { throughput } from './throughput.ts';
 import { workflows } from './workflows.ts';
 
-/** What a cache beside the code gains, then the papers' evaluations in their order, and then the rest of ours. */
+/** The dependent reads, with which the README begins; the papers' evaluations in their order; our others. */
 export const evaluations: readonly Evaluation[] = [
   dependentReads,
   composition,

@@ -16,7 +16,7 @@ export interface LeftOut {
 
 /** A warm-up that has happened, with the first calls of each contestant. */
 export interface WarmedUp extends WarmUp {
-  /** What its calls are, where an evaluation has several warm-ups: "puts". */
+  /** The word for its calls, where an evaluation has several warm-ups: "puts". */
   readonly of?: string;
   readonly first: readonly (FirstCalls & { readonly name: string })[];
 }

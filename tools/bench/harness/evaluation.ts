@@ -28,7 +28,7 @@ export interface Result {
   readonly isInReadme?: boolean;
   /** The ratios, which the finding leaves out. */
   readonly tables?: readonly Table[];
-  /** What a reader of the tables and plots must know. It stands between them. */
+  /** A warning for the reader of the tables and plots, which stands between them. */
   readonly caveat?: string;
   readonly plots: readonly Plot[];
   /** How the contestants' work or durability differs, one difference each. */

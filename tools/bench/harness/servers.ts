@@ -94,7 +94,9 @@ async function serverArgumentsOf(checkout: string): Promise<string[]> {
 export const startStormglass = async (
   checkout = projectRoot,
   env: NodeJS.ProcessEnv = {},
-): Promise<ChildServer> => start(await serverArgumentsOf(checkout), env);
+): Promise<ChildServer> =>
+  // The server has a compile cache of its own.
+  start(await serverArgumentsOf(checkout), { NODE_COMPILE_CACHE: undefined, ...env });
 
 /** `cluster local --min 1 --max machinesMax`, on a PostgreSQL of its own. */
 export async function startLocalCluster(

@@ -91,8 +91,8 @@ export async function updateSections(file: string, report: Report): Promise<void
 }
 
 /**
- * A headline ends with its evaluation's name, by which a later part of a run finds it. A run that has measured
- * all of the page's also gives them its order.
+ * A headline ends with its evaluation's name, by which a later part of a run finds it. A run that has
+ * measured all of the page's also gives them its order.
  */
 export async function updateReadme(file: string, report: Report): Promise<void> {
   const page = await readFile(file, 'utf8');

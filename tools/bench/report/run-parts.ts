@@ -4,6 +4,7 @@
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import { join } from 'node:path';
 import { busyCores } from '../harness/process-usage.ts';
 import { programVersions } from '../harness/programs.ts';
 import { amend, newReport, type Outcome, type Part, type Report, saveReport } from './report.ts';
@@ -49,6 +50,11 @@ async function measureApart<S extends Ended>(
   const startMs = performance.now();
   const child = fork(main, [name, ...(quick ? ['--quick'] : [])], {
     timeout: PART_MINUTES_MAX * 60_000,
+    // Without it, every part and every contestant would strip the same types for over a second.
+    env: {
+      ...process.env,
+      NODE_COMPILE_CACHE: join(import.meta.dirname, '../../../.cache/compiled'),
+    },
   });
   const stop = (): void => void child.kill();
   signal.addEventListener('abort', stop);

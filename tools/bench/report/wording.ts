@@ -48,7 +48,7 @@ export const listOf = (items: readonly string[]): string =>
 export const whereas = (clauses: readonly string[]): string =>
   clauses.length === 0 ? '' : `, where ${listOf(clauses)}`;
 
-/** What the peer of every Redis figure does without. */
+/** The costs that the peer of every Redis figure is spared. */
 export const REDIS_LACKS = 'no isolation, trace or network';
 
 export const REDIS_CAVEAT = `Fastify with Redis has ${REDIS_LACKS}: its code runs inside the route, and its Redis on the same computer.`;
