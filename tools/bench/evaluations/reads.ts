@@ -131,7 +131,7 @@ export function readsHeadline(lines: Lines): string {
     ]);
   return crossing === undefined
     ? `When each read needs the one before, ${times(peer)}.`
-    : `When each read needs the one before, Stormglass is faster than ${peer} ${fromText(crossing)}: ${times('that')}.`;
+    : `When each read needs the one before, Stormglass is faster than ${peer} ${fromText(crossing)}: ${times('Redis')}.`;
 }
 
 function tableOf(lines: Lines): Table {

@@ -65,7 +65,7 @@ function servesText([lww, causal, redis]: readonly Figures[]): string {
 function headlineOf(all: readonly Figures[]): string {
   const [lww, , redis] = all;
   const opening =
-    lww && redis ? `Under load it is ${verdictOf(rateOf(redis), rateOf(lww))}: a` : 'A';
+    lww && redis ? `Under load Stormglass is ${verdictOf(rateOf(redis), rateOf(lww))}: a` : 'A';
   return `${opening} small Twitter clone ${servesText(all)}.`;
 }
 

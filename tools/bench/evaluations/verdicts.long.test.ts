@@ -77,7 +77,7 @@ test('dependent reads name their losses, and claim no lead that was not measured
   const winning = curvesOf({ ...own, 'Fastify with Redis': [0.5, 2.5, 20] });
   expect(readsHeadline(winning)).toBe(
     'When each read needs the one before, Stormglass is faster than Fastify with a local Redis (no isolation, trace or network) ' +
-      'from about 6 reads on: 100 such reads take 3 ms, where that takes 20 ms and Durable Objects take 1 ms.',
+      'from about 6 reads on: 100 such reads take 3 ms, where Redis takes 20 ms and Durable Objects take 1 ms.',
   );
   expect(readsFinding(winning)).toMatch(/Beside Durable Objects, Stormglass has no lead/u);
   expect(readsHeadline(curvesOf({ ...own, 'Fastify with Redis': [0.1, 1, 2] }))).toMatch(
