@@ -15,9 +15,20 @@ function taskCpuNs(pid: number, task: number | string): number {
   }
 }
 
-/** The CPU time of all threads; 0 without `/proc`. */
-export const cpuNs = (pid: number): number =>
-  namesIn(`/proc/${pid}/task`).reduce((sum, task) => sum + taskCpuNs(pid, task), 0);
+/** Process → thread → its CPU time when it was last read. */
+const lastReadNs = new Map<number, Map<string, number>>();
+
+/**
+ * The CPU time of all threads; 0 without `/proc`. A thread or process that has ended keeps its last reading,
+ * or its whole time would be missing from the difference of two.
+ */
+export function cpuNs(pid: number): number {
+  const threads = lastReadNs.get(pid) ?? new Map<string, number>();
+  lastReadNs.set(pid, threads);
+  for (const task of namesIn(`/proc/${pid}/task`))
+    threads.set(task, Math.max(threads.get(task) ?? 0, taskCpuNs(pid, task)));
+  return threads.values().reduce((sum, ns) => sum + ns, 0);
+}
 
 export const mainThreadCpuNs = (pid: number): number => taskCpuNs(pid, pid);
 

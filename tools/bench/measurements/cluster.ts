@@ -53,13 +53,10 @@ interface Round {
 const sumOf = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0);
 const familyOf = (pid: number): number[] => [pid, ...descendantsOf(pid)];
 
-/**
- * Returns a function that gives the CPU time since this call. A process that ends meanwhile counts as
- * none.
- */
+/** Returns a function that gives the CPU time since this call. */
 function watchCpuUs(pids: readonly number[]): () => number {
   const before = new Map(pids.map((pid) => [pid, cpuNs(pid)]));
-  return () => sumOf([...before].map(([pid, ns]) => Math.max(0, cpuNs(pid) - ns))) / 1_000;
+  return () => sumOf([...before].map(([pid, ns]) => cpuNs(pid) - ns)) / 1_000;
 }
 
 /** The save statements of these machines so far, and the records that they have loaded. */

@@ -23,6 +23,7 @@ import {
   type Send,
 } from '../harness/open-loop.ts';
 import { startStormglass } from '../harness/servers.ts';
+import { callBatch, WARM_UP_CALLS } from '../harness/warm-up.ts';
 
 /** An answer that takes longer is of no use. */
 const IN_TIME_MS = 5_000;
@@ -38,24 +39,27 @@ interface Load {
   readonly code: string;
   /** The closed-loop callers that reach the peak. */
   readonly callers: number;
+  readonly warmUpCalls: number;
   readonly consistency?: string;
   /** Its name in docs/results/performance.md. Calls that only compute are in the evaluation of overload. */
   readonly quotedAs?: string;
 }
 
 const loads: readonly Load[] = [
-  { name: 'short', code: `() => { ${compute(3)} return sum }`, callers: 6 },
-  { name: 'long', code: `() => { ${compute(20)} return sum }`, callers: 4 },
+  { name: 'short', code: `() => { ${compute(3)} return sum }`, callers: 6, warmUpCalls: 150 },
+  { name: 'long', code: `() => { ${compute(20)} return sum }`, callers: 4, warmUpCalls: 30 },
   {
     name: 'waits, then computes',
     code: `async (cloud) => { await cloud.sleep(200); ${compute(2)} return sum }`,
     callers: 48,
+    warmUpCalls: 300,
     quotedAs: 'wait, and then compute',
   },
   {
     name: 'only waits',
     code: 'async (cloud) => { await cloud.sleep(2000) }',
     callers: 1_000,
+    warmUpCalls: 1_000,
   },
   {
     name: 'shared counters',
@@ -64,6 +68,7 @@ const loads: readonly Load[] = [
       for (const name of ['a', 'b', 'c']) await cloud.merge(name, cloud.lattice.counter(1));
     }`,
     callers: 16,
+    warmUpCalls: WARM_UP_CALLS.heavy,
     consistency: 'causal',
     quotedAs: 'write shared counters',
   },
@@ -135,7 +140,7 @@ async function measureStep(
 }
 
 async function measureLoad(
-  { name, code, callers, consistency }: Load,
+  { name, code, callers, warmUpCalls, consistency }: Load,
   { multiples, seconds }: { multiples: readonly number[]; seconds: number },
   checkout?: string,
 ): Promise<OverloadFigures[]> {
@@ -155,8 +160,7 @@ async function measureLoad(
       health: ofHealth.sender('/healthz'),
     };
     await senders.small();
-    // The first round warms the workers up.
-    await peakOf(senders.busy, callers, PEAK_SECONDS);
+    await callBatch({ calls: warmUpCalls, clients: callers }, () => senders.busy());
     const peak = await peakOf(senders.busy, callers, PEAK_SECONDS);
     const steps: OverloadFigures[] = [];
     for (const times of multiples)
