@@ -46,7 +46,6 @@ const plans = {
     loads: [
       { times: 0.9, seconds: 3 },
       { times: 2, seconds: 7 },
-      { times: 4, seconds: 7 },
       { times: 8, seconds: 7 },
     ],
   },

@@ -161,7 +161,7 @@ function plotOf(lines: Lines): LinesPlot {
     y: { title: 'Median in ms', scale: 'log' },
     lines,
     ...(crossing !== undefined && {
-      events: [{ x: crossing, label: `faster than a local Redis ${fromText(crossing)}` }],
+      events: [{ x: crossing, label: `crosses local Redis at ${crossing}` }],
     }),
   };
 }

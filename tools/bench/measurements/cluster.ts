@@ -268,7 +268,7 @@ export async function measureCluster(args: readonly string[]): Promise<ClusterFi
   try {
     const [pid] = (await readFile(join(folder, 'data/postmaster.pid'), 'utf8')).split('\n');
     const setups = await startSetups(postgres, started);
-    row('', 'calls/s', 'CPU µs', 'PostgreSQL µs', 'engine/1,000', 'calls/s at first');
+    row('', 'calls/s', 'CPU µs', 'PostgreSQL µs', 'engine/1,000', 'at first');
     const figures: SetupFigures[] = [];
     for (const [call, request, warmUpShare] of calls) {
       const taken = new Map(setups.map((setup): [Setup, Round[]] => [setup, []]));

@@ -203,6 +203,8 @@ function linesSpec(plot: LinesPlot, layout: Layout): TopLevelSpec {
     .filter(({ y }) => !isLog || y > 0);
   const xs = [...new Set(values.map(({ x }) => x))];
   const measure = plot.y.title + (isLog ? ', logarithmic scale' : '');
+  const [least, most] = [Math.min(...xs), Math.max(...xs)];
+  const middle = plot.x.scale === 'log' ? Math.sqrt(least * most) : most / 2;
   const isSparse = xs.length <= 8;
   const byName = { field: 'name', type: 'nominal', title: null } as const;
   const position = {
@@ -233,7 +235,7 @@ function linesSpec(plot: LinesPlot, layout: Layout): TopLevelSpec {
     autosize: { type: 'fit-x', contains: 'padding' },
     height: domain.length > 3 ? 230 : 150,
     data: { values },
-    layer: [...annotationsOf(plot, Math.max(...xs) / 2), lines, ...(isSparse ? [dots] : [])],
+    layer: [...annotationsOf(plot, middle), lines, ...(isSparse ? [dots] : [])],
   };
 }
 
