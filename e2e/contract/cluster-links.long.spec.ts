@@ -108,7 +108,16 @@ test('a commit whose writes all depend on each other crosses the links', async (
   await cluster.api().putFunction('write', WRITE, { timeoutMs: 60_000 });
   // Enough for a commit in parts. `machine-links.test.ts` proves that the bytes do not grow with its square.
   const large = { prefix: 'large:', count: 300, value: 7 };
-  await cluster.api(1).invokeFunction('write', large, { consistency: 'causal' });
+  // Machines that have just started may need over 15 s on busy cores. A caller who waits then gets 503.
+  const { body } = await cluster
+    .api(1)
+    .http.send<{ invocation: string }>(
+      'POST',
+      '/api/v1/functions/write/invocations',
+      { arguments: large, consistency: 'causal' },
+      { prefer: 'respond-async' },
+    );
+  expect(await cluster.api(1).awaitInvocation(body.invocation)).toMatchObject({ result: 300 });
   expect((await cluster.api(2).key('large:299')).value).toBe(7);
 });
 
