@@ -214,10 +214,14 @@ test('[CAP12] Retry-After lasts until a rate has room behind the held runs', () 
       return judged(limit, [...earlier, refused], more).length === 0;
     });
   const rate = { runs: 1, perMs: 2_000 };
-  const waiting = [look([held(1, { heldBy: { limit: 0 } })], 'x/2')];
-  expect(fitting(SLOT, [at(0)])).toEqual([1]);
-  expect(fitting(rate, [at(0)])).toEqual([2, 3, 4]);
-  expect(fitting(rate, [at(0)], NEW_TERM)).toEqual([1, 2, 3, 4]);
+  const looksWith = (controller, before, runs = []) => [
+    { ...look([], 'x/0'), atUs: 0, controller: 1 },
+    { ...look(runs, before), controller },
+  ];
+  const waiting = looksWith(1, 'x/2', [held(1, { heldBy: { limit: 0 } })]);
+  expect(fitting(SLOT, [at(0)], looksWith(1, 'x/1'))).toEqual([1]);
+  expect(fitting(rate, [at(0)], looksWith(1, 'x/1'))).toEqual([2, 3, 4]);
+  expect(fitting(rate, [at(0)], looksWith(2, 'x/1'))).toEqual([1, 2, 3, 4]);
   expect(fitting(rate, [at(0), {}], waiting)).toEqual([4, 5, 6]);
 });
 

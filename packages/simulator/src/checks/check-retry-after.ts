@@ -3,11 +3,11 @@
  */
 import type { RunLimit } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';
-import { isInOneTerm, sharesCount, type Turn, type Turns } from './limited-turns.ts';
+import { sharesCount, type Turn, type Turns } from './limited-turns.ts';
 
 /** The least and the most milliseconds after which a rate has room for the refused caller. */
 function boundsOf(
-  { step, history, turns, looks }: Turns,
+  { step, turns, looks }: Turns,
   limit: RunLimit,
   turn: Turn,
   { atUs }: RequestedEntry,
@@ -19,14 +19,15 @@ function boundsOf(
   const mostMs = perMs * (1 + Math.floor(earlier.length / runs));
   // A run begins between its request and its first call.
   const begun = earlier.filter(({ first }) => (first[0] ?? Infinity) < atUs);
-  const askedUs = begun.at(-runs)?.requests[0]?.sinceUs ?? -Infinity;
+  const lookOf = (one?: Turn) => one && looks.find(({ before }) => before === one.name);
+  const [asked, look] = [lookOf(begun.at(-runs)), lookOf(turn)];
+  if (asked === undefined || look?.controller !== asked.controller) return [0, mostMs];
   // The clock of a controller may be fast.
-  const leftMs = perMs * 0.99 - (atUs - askedUs) / 1_000;
-  if (leftMs <= 0 || !isInOneTerm(history, askedUs, atUs)) return [0, mostMs];
+  const leftMs = perMs * 0.99 - (atUs - asked.atUs) / 1_000;
+  if (leftMs <= 0) return [0, mostMs];
   // A request with an idempotency key meets the controller later than its look.
-  const isAsSeen = step.limits.length === 1 && turn.manner !== 'keyed';
-  const look = isAsSeen ? looks.find(({ before }) => before === turn.name) : undefined;
-  const held = earlier.filter(({ name }) => look?.runs.find((one) => one.name === name)?.heldBy);
+  const shown = step.limits.length === 1 && turn.manner !== 'keyed' ? look.runs : [];
+  const held = earlier.filter(({ name }) => shown.find((one) => one.name === name)?.heldBy);
   return [leftMs + perMs * Math.floor(held.length / runs), mostMs];
 }
 

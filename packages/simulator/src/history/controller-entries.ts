@@ -99,6 +99,8 @@ export interface HeldRunsEntry {
     readonly isUnsent: boolean;
     readonly heldBy: HeldBy | undefined;
   }[];
+  /** Counts the controllers that this client has met. */
+  readonly controller: number;
   /** No run gets a place while the suspended ones are counted. */
   readonly isCounting: boolean;
   /** How many runs of all steps wait in the queue. */

@@ -93,6 +93,7 @@ export class LimitedClient {
   readonly #step: LimitedStep;
   /** The names of the accepted runs → their ids. */
   readonly #ids = new Map<string, InvocationId>();
+  readonly #controllers: Services[] = [];
 
   constructor(line: ServiceLine, options: ServiceLineOptions, client: number, step: LimitedStep) {
     this.#line = line;
@@ -234,7 +235,9 @@ export class LimitedClient {
     const limited = own.catalog.allLimited().filter(({ kind }) => kind === 'dag');
     const isCounting = limited.some((one) => limits.whenCounted(one) !== undefined);
     const { name } = this.#step;
-    const counts = { waiting: waitingIn(own), gauge: dispatch.load.waiting };
+    if (this.#controllers.at(-1) !== own) this.#controllers.push(own);
+    const controller = this.#controllers.length;
+    const counts = { controller, waiting: waitingIn(own), gauge: dispatch.load.waiting };
     record({ kind: 'held-runs', atUs: queue.nowUs, name, before, runs, isCounting, ...counts });
   }
 }

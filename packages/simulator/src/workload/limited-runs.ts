@@ -146,6 +146,13 @@ export function drawTightened(random: Random, name: string, level: ConsistencyLe
   return { do: 'limited', name, level, limits, runs, finally: 'tightens the limits' };
 }
 
+/** Callers at a rate whose period is longer than the least `Retry-After`. */
+export function drawSlowRate(random: Random, name: string, level: ConsistencyLevel): LimitedStep {
+  const limits = [{ runs: 1, perMs: 2_000, ...(drawChance(random, 0.5) && { key: LIMITED_KEY }) }];
+  const runs = runsOf(random, ['synchronous', 'synchronous', 'accepted', 'synchronous']);
+  return { do: 'limited', name, level, limits, runs };
+}
+
 /** A call that outlasts a change of controller, and runs that want its place before and after that. */
 export function drawLongCall(random: Random, name: string, level: ConsistencyLevel): LimitedStep {
   const limits = [drawOne(random, [{ concurrent: 1 }, { key: LIMITED_KEY, concurrent: 1 }])];

@@ -19,7 +19,13 @@ import { drawClockJump, drawServiceFaults } from './draw-server-faults.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { drawExits, exitFunctions } from './exit-runs.ts';
 import { leaveEffect } from './leave-effect.ts';
-import { drawLimited, drawLongCall, drawTightened, limitedFunctions } from './limited-runs.ts';
+import {
+  drawLimited,
+  drawLongCall,
+  drawSlowRate,
+  drawTightened,
+  limitedFunctions,
+} from './limited-runs.ts';
 import { copyThenWait, noteFunctions } from './note-functions.ts';
 import { signalDags, signalFunctions } from './signal-functions.ts';
 import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
@@ -100,6 +106,9 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('each change', 0.25, (own) => drawEachChange(own, level, burstsAtMs.map(waitUntil))),
     ...part('tightened limits', 0.1, (own) => [
       [waitUntil(drawOne(own, burstsAtMs)), drawTightened(own, 'tightened', level)],
+    ]),
+    ...part('slow rate', 0.1, (own) => [
+      [waitUntil(drawOne(own, burstsAtMs)), drawSlowRate(own, 'slowed', level)],
     ]),
     ...part('deploys', 0.2, (own) => {
       const atMs = drawOne(own, burstsAtMs);
