@@ -69,7 +69,12 @@ test('a controller that stops hands over while its call runs, and the call keeps
   const api = cluster.api(cluster.machines.indexOf(controller) + 1);
   await api.putFunction('turn', UNTIL_TOLD, { timeoutMs: 60_000, limits: [{ concurrent: 1 }] });
   const call = (name: string, headers = {}) =>
-    api.http.send('POST', '/api/v1/functions/turn/invocations', { arguments: { name } }, headers);
+    api.http.send<{ invocation: string }>(
+      'POST',
+      '/api/v1/functions/turn/invocations',
+      { arguments: { name } },
+      headers,
+    );
   const long = call('long');
   await expect.poll(() => api.findKey('began:long')).toBeDefined();
   const stopped = controller.stop();

@@ -62,7 +62,7 @@ export interface RequestedEntry {
   readonly run?: InvocationId | undefined;
   /** The answer was a 202, and no result. For a move: the run has fitted. */
   readonly isAccepted?: boolean | undefined;
-  /** Of a 429. */
+  /** The seconds that a 429 names. */
   readonly retryAfterSeconds?: number | undefined;
 }
 

@@ -329,7 +329,7 @@ test('a controller that stops hands over at once, and the next has the handler o
     });
     await old.lost;
     await queue.wait(1_000);
-    const { runs } = await next!.services!.all.runs.list({ targets: [] }, 10);
+    const { runs } = await next.services!.all.runs.list({ targets: [] }, 10);
     expect(runs.map(({ program, status }) => [program.name, status])).toEqual([
       [handler.name, 'succeeded'],
       [leaveEffect.name, 'failed'],

@@ -66,7 +66,7 @@ export class RequestRouter {
   readonly #stalled: StalledRequests;
   readonly #tunnels = new WeakSet<Duplex>();
   #app: App | undefined;
-  /** Of this machine's controller. While that is `closed`, its requests wait here. */
+  /** The phase of this machine's term. While it is `closed`, the controller's requests wait here. */
   #phase: 'none' | 'open' | 'closed' | 'ended' = 'none';
   #ownTerm = 0;
   #closedTerm = 0;
