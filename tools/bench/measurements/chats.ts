@@ -28,9 +28,9 @@ const AFTER_BURST_MS = 120;
 
 /** One burst, or the medians of several. */
 export interface Burst {
-  /** Of all the side's processes. */
+  /** The CPU time of all the side's processes. */
   readonly cpuMs: number;
-  /** Until the last chat has ended. */
+  /** The time until the last chat has ended. */
   readonly ms: number;
 }
 

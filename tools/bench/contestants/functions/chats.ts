@@ -1,7 +1,8 @@
 /** A chat in three ways. Each yields the tokens of the model at `MODEL_URL`, in Stormglass and in Node. */
 export const chatSources = {
   openai: `import OpenAI from 'openai';
-    const { completions } = new OpenAI({ apiKey: process.env.MODEL_KEY, baseURL: process.env.MODEL_URL }).chat;
+    const { MODEL_KEY: apiKey, MODEL_URL: baseURL } = process.env;
+    const { completions } = new OpenAI({ apiKey, baseURL }).chat;
     export default async function* (question) {
       const messages = [{ role: 'user', content: question }];
       for await (const { choices } of await completions.create({ model: 'small', messages, stream: true }))
