@@ -151,7 +151,9 @@ export function sendRequest<Value>(
 ): Promise<Value> {
   const reply = callHost(slot, operation, line, texts);
   return new PromiseConstructor<Value>((resolve, reject) => {
-    const callSite = typeof reply === 'number' ? new ErrorConstructor() : undefined;
+    // Only the bridge reads a part or sends a chunk, so the stack of those would show nothing.
+    const hasCallSite = typeof reply === 'number' && operation !== 'read' && operation !== 'chunk';
+    const callSite = hasCallSite ? new ErrorConstructor() : undefined;
     const answer = (tag: string, values: Texts): void => {
       if (tag === 'refused') {
         const error = callSite ?? new ErrorConstructor();

@@ -4,13 +4,32 @@
 import { DOMException } from './web-exception.ts';
 import { callService, label, provide } from './web-support.ts';
 
+/** Up to this length, a loop in the isolate is quicker than the way to the host. */
+const SHORT_LENGTH_MAX = 1_024;
+
+/** `undefined` unless the text is short and ASCII. */
+function bytesOfAscii(text: string): Uint8Array | undefined {
+  if (text.length > SHORT_LENGTH_MAX || /[^\0-\x7F]/u.test(text)) return undefined;
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
+  return bytes;
+}
+
+/** `undefined` unless the bytes are few and ASCII. */
+function textOfAscii(bytes: Uint8Array): string | undefined {
+  if (bytes.length > SHORT_LENGTH_MAX) return undefined;
+  const text = Reflect.apply(String.fromCharCode, undefined, bytes) as string;
+  return /[^\0-\x7F]/u.test(text) ? undefined : text;
+}
+
 class TextEncoder {
   get encoding(): string {
     return 'utf-8';
   }
 
-  encode(text: unknown = ''): Uint8Array {
-    return callService('encodeText', String(text)) as Uint8Array;
+  encode(input: unknown = ''): Uint8Array {
+    const text = String(input);
+    return bytesOfAscii(text) ?? (callService('encodeText', text) as Uint8Array);
   }
 
   encodeInto(input: unknown, into: Uint8Array): { read: number; written: number } {
@@ -83,7 +102,7 @@ class TextDecoder {
   #isBegun = false;
 
   constructor(input: unknown = 'utf-8', options?: { fatal?: unknown; ignoreBOM?: unknown }) {
-    const encoding = callService('findEncoding', String(input));
+    const encoding = input === 'utf-8' ? input : callService('findEncoding', String(input));
     if (typeof encoding !== 'string') {
       throw new RangeError(`The "${String(input)}" encoding is not supported`);
     }
@@ -107,6 +126,11 @@ class TextDecoder {
   decode(data?: unknown, options?: { stream?: unknown }): string {
     const isStream = Boolean(options?.stream);
     const bytes = joined(this.#pending, data === undefined ? NO_BYTES : bytesOf(data));
+    const ascii = this.#encoding === 'utf-8' ? textOfAscii(bytes) : undefined;
+    if (ascii !== undefined) {
+      this.#isBegun = isStream && (this.#isBegun || ascii !== '');
+      return ascii;
+    }
     const ignoreBOM = this.#ignoreBOM || this.#isBegun;
     const text =
       bytes.length === 0

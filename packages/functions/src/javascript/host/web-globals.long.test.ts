@@ -58,6 +58,8 @@ describe('[HOST5] the web’s globals do what those of Node do', () => {
     `return [...new TextEncoder().encode('grüße 🌦 \\ud800')]`,
     `const into = new Uint8Array(6); const counts = new TextEncoder().encodeInto('aü🌦b', into); return [counts, [...into]]`,
     `const d = new TextDecoder(); const bytes = new TextEncoder().encode('\\ufeffgrüße 🌦'); let text = ''; for (const byte of bytes) text += d.decode(new Uint8Array([byte]), { stream: true }); return text + d.decode()`,
+    `return ['', '\\0a\\x7f', '\\x80', 'a'.repeat(1024), 'a'.repeat(1025), 'a'.repeat(1023) + 'ü'].map((text) => { const bytes = new TextEncoder().encode(text); return [[...bytes], bytes.buffer.byteLength, new TextDecoder().decode(bytes)] })`,
+    `const d = new TextDecoder(); return [[[97], [], [239, 187, 191]], [[], [239, 187, 191]], [[195], [97], [98]]].map((parts) => [...parts.map((part) => d.decode(new Uint8Array(part), { stream: true })), d.decode()])`,
     `const d = new TextDecoder('shift_jis'); return [d.encoding, d.decode(new Uint8Array([0x82]), { stream: true }) + d.decode(new Uint8Array([0xa0]))]`,
     `return [new TextDecoder('latin1').encoding, new TextDecoder('utf-16le').decode(new Uint16Array([104, 105]))]`,
     `try { new TextDecoder('utf-8', { fatal: true }).decode(new Uint8Array([255])) } catch (e) { return [e.name, e.code] }`,
