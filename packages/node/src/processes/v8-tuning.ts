@@ -5,10 +5,15 @@
 import { setFlagsFromString } from 'node:v8';
 import { KEEP_CODE_FLAG, startIdleCollector } from './idle-collector.ts';
 
+/** V8 optimises after fewer calls than by default, so that a new process soon gets quick. */
+const OPTIMISE_SOON = ['--invocation-count-for-maglev=50', '--invocation-count-for-turbofan=1500'];
+const OPTIMISE_LATE = [
+  '--invocation-count-for-maglev=400',
+  '--invocation-count-for-turbofan=10000',
+];
+
 const V8_TUNING_FLAGS = [
-  // V8 optimises after fewer calls than by default, so that a new process soon gets quick.
-  '--invocation-count-for-maglev=50',
-  '--invocation-count-for-turbofan=1500',
+  ...OPTIMISE_SOON,
   '--minimum-invocations-after-ic-update=50',
   // With more threads for the compilers, or with lower thresholds, requests wait longer for a core.
   '--concurrent-maglev-max-threads=1',
@@ -24,3 +29,8 @@ export function tuneV8(): void {
   for (const flag of V8_TUNING_FLAGS) setFlagsFromString(flag);
   startIdleCollector();
 }
+
+const [SOON, LATE] = [OPTIMISE_SOON.join(' '), OPTIMISE_LATE.join(' ')];
+
+/** Sets how soon V8 optimises the code that runs from now on, in all isolates. */
+export const setOptimisesLate = (isLate: boolean): void => setFlagsFromString(isLate ? LATE : SOON);

@@ -78,6 +78,11 @@ export interface IsolateHostOptions extends PoolOptions {
   readonly watch?: EntryWatch | undefined;
   /** By default placeholders are unsigned, and no server takes them. */
   readonly placeholderOf?: PlaceholderOf | undefined;
+  /**
+   * Called around each entry that resumes a call in an isolate with several realms. V8 optimises each
+   * realm's copy of the code separately, so doing that early costs a burst more than it saves.
+   */
+  readonly setOptimisesLate?: ((isLate: boolean) => void) | undefined;
   /** A call ends when its module has loaded, and the function is never called. */
   readonly loadsOnly?: boolean | undefined;
 }
@@ -185,6 +190,7 @@ class IsolateRunner implements Runner {
   readonly #entryLimit = new EntryLimit();
   readonly #entering = new EnteringValues();
   readonly #watch: EntryWatch | undefined;
+  readonly #setOptimisesLate: IsolateHostOptions['setOptimisesLate'];
   /** The function versions whose calls have left work behind in a shared entry. They share no more. */
   readonly #leavingWork = new Set<string>();
   /** The call whose code runs now. */
@@ -210,6 +216,7 @@ class IsolateRunner implements Runner {
       memoryLimit,
       watch,
       placeholderOf = unsignedPlaceholderOf,
+      setOptimisesLate,
       loadsOnly = false,
     }: IsolateHostOptions,
   ) {
@@ -218,6 +225,7 @@ class IsolateRunner implements Runner {
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
     this.memory = isolateMemory(memoryLimit);
     this.#watch = watch;
+    this.#setOptimisesLate = setOptimisesLate;
     this.#placeholderOf = placeholderOf;
     this.#hostCalls = {
       request: (slot, operation, line, ...values) => {
@@ -334,9 +342,15 @@ class IsolateRunner implements Runner {
     const { instance } = active;
     if (active.isOver || instance === undefined || instance.sandbox.isDisposed) return;
     if (!active.tickets.delete(ticket)) return;
-    this.#enter(active, (timeoutMs) =>
-      instance.deliver(ticket, replyTexts(this.#entering.reply(reply)), timeoutMs),
-    );
+    const setOptimisesLate = instance.sandbox.instances > 1 ? this.#setOptimisesLate : undefined;
+    this.#enter(active, (timeoutMs) => {
+      setOptimisesLate?.(true);
+      try {
+        instance.deliver(ticket, replyTexts(this.#entering.reply(reply)), timeoutMs);
+      } finally {
+        setOptimisesLate?.(false);
+      }
+    });
     this.#endAfterStream(active, instance);
   }
 
