@@ -7,8 +7,6 @@ import { runLimitsOf } from '@stormglass/runtime';
 import { FunctionInstances } from './function-instances.ts';
 import type { MemoryBudget } from './sandbox.ts';
 
-/** A function's additional instances are discarded after one to two such periods without use. */
-const IDLE_MS = 10_000;
 /** The sandboxes' memory is measured at most this often. */
 const MEASURE_INTERVAL_MS = 20;
 /**
@@ -25,7 +23,7 @@ export class InstancePool<Call> {
   #uses = 0;
   /** The largest `memoryMb` for which room was made since the last measurement. */
   readonly #roomMb = new Map<MemoryBudget, number>();
-  #sweep: NodeJS.Timeout | undefined;
+  readonly #sweeps = new Map<MemoryBudget, NodeJS.Timeout>();
   #measuredMs = Number.NEGATIVE_INFINITY;
 
   of(definition: FunctionDefinition, budget: MemoryBudget): FunctionInstances<Call> {
@@ -47,7 +45,7 @@ export class InstancePool<Call> {
   makeRoom(instances: FunctionInstances<Call>): boolean {
     this.#measureIfDue();
     if (instances.isEmpty) return this.evictFor(instances.budget, instances, 0);
-    this.#sweepLater();
+    this.#sweepLater(instances.budget);
     return this.evictFor(instances.budget, instances, BURST_MARGIN_MB);
   }
 
@@ -83,7 +81,7 @@ export class InstancePool<Call> {
 
   close(): void {
     this.onWarmth = undefined;
-    clearTimeout(this.#sweep);
+    for (const sweep of this.#sweeps.values()) clearTimeout(sweep);
     for (const instances of this.#functions.values()) instances.disposeAll();
     this.#functions.clear();
   }
@@ -144,15 +142,18 @@ export class InstancePool<Call> {
     this.forgetEmpty(instances);
   }
 
-  #sweepLater(): void {
-    this.#sweep ??= setTimeout(() => {
-      this.#sweep = undefined;
-      for (const instances of this.#functions.values()) {
-        if (instances.size < 2) continue;
-        instances.discardUnused();
-        instances.measure();
-        this.#sweepLater();
-      }
-    }, IDLE_MS).unref();
+  #sweepLater(budget: MemoryBudget): void {
+    if (!this.#sweeps.has(budget))
+      this.#sweeps.set(budget, setTimeout(() => this.#sweep(budget), budget.idleMs).unref());
+  }
+
+  #sweep(budget: MemoryBudget): void {
+    this.#sweeps.delete(budget);
+    for (const instances of this.#functions.values()) {
+      if (instances.budget !== budget || instances.size < 2) continue;
+      instances.discardUnused();
+      instances.measure();
+      this.#sweepLater(budget);
+    }
   }
 }

@@ -37,6 +37,8 @@ export interface Instance {
 export interface MemoryBudget {
   /** The most instances of one function. */
   readonly instancesMax: number;
+  /** A function's additional instances are discarded after one to two such periods without use. */
+  readonly idleMs: number;
   /** The limit on the sum of `memoryMb` over the function's sandboxes. */
   sandboxesMbMax(definition: FunctionDefinition): number;
   /**

@@ -64,10 +64,14 @@ function processFailure(definition: FunctionDefinition, end: ProcessEnd): Failur
   }[end.cause];
 }
 
+/** Each instance is a process, and the workers of a machine share the memory for them. */
+const IDLE_MS = 10_000;
+
 export class PythonRunner implements Runner {
   readonly loadsSlowly = true;
   readonly memory: MemoryBudget = {
     instancesMax: INSTANCES_MAX,
+    idleMs: IDLE_MS,
     sandboxesMbMax: ({ memoryMb }) => JAILS_MAX * memoryMb,
     excessBytes: (heldBytes, roomMb) => heldBytes + roomMb * MB - this.#allowedBytes,
   };

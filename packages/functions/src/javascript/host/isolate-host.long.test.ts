@@ -255,6 +255,62 @@ describe('instances', () => {
     { memoryMb: 32, timeoutMs: 60_000 },
   );
 
+  /** Makes so many calls wait at once, and lets them end. */
+  async function burstOf(stage: HostStage, definition: FunctionDefinition, calls: number) {
+    const { pending, answer } = new PendingReplies();
+    const results = Array.from({ length: calls }, () => stage.result(definition, { answer }));
+    while (pending.length < calls) await new Promise(setImmediate);
+    for (const reply of pending) reply({ status: 'none' });
+    return Promise.all(results);
+  }
+
+  test('V8 optimises late only while a call resumes beside other instances', async () => {
+    const settings: boolean[] = [];
+    const stage = openStage({ setOptimisesLate: (isLate) => settings.push(isLate) });
+    const definition = defineFunction(
+      'export default async (isBad, cloud) => { await cloud.recv(); if (isBad) Promise.reject(1) }',
+    );
+    await burstOf(stage, definition, 1);
+    expect(settings).toEqual([]);
+    await burstOf(stage, definition, 2);
+    expect(settings.splice(0)).toEqual([true, false, true, false]);
+    const replies = new PendingReplies();
+    const failure = stage.failure(definition, { arguments: ['true'], answer: replies.answer });
+    replies.next({ status: 'none' });
+    await failure;
+    expect(settings).toEqual([true, false]);
+  });
+
+  test('[HOST21] the instances of a burst stay for a minute, and are gone after two', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const stage = openStage();
+    const counts = defineFunction(
+      'let calls = 0; export default async (cloud) => { await cloud.recv(); return ++calls }',
+    );
+    for (const calls of [1, 2, 3]) {
+      expect(await burstOf(stage, counts, 3)).toEqual([calls, calls, calls]);
+      vi.advanceTimersByTime(59_000);
+    }
+    vi.advanceTimersByTime(61_000);
+    expect(await burstOf(stage, counts, 3)).toEqual([4, 1, 1]);
+  });
+
+  test('[HOST4] a call that lacks the memory of a few large, idle instances is retried', async () => {
+    const stage = openStage();
+    const takes = defineFunction(
+      `const table = new Array(2 ** 21).fill(0)
+      export default async (mb = 0, cloud) => {
+        await cloud.recv()
+        return Array.from({ length: mb }, () => new Array(131072).fill(1.5)).length + table[0]
+      }`,
+      { memoryMb: 64, timeoutMs: 60_000 },
+    );
+    await burstOf(stage, takes, 3);
+    const large = { arguments: ['44'] };
+    expect(await stage.failure(takes, large)).toMatchObject({ type: 'unavailable' });
+    expect(await stage.result(takes, large)).toBe(44);
+  });
+
   test('[HOST9] cancelled calls do not lower the limit of instances', async () => {
     const stage = openStage({ memoryLimit: { heapsMbMax: 63 } });
     let survivors: string[] = [];

@@ -86,6 +86,7 @@ export class IsolateSandbox implements Sandbox {
   readonly #options: SandboxOptions;
   readonly #bridge: ivm.Script;
   #instances = 0;
+  #hasLargeRealms = false;
   #script: ivm.Script | undefined;
 
   constructor(options: SandboxOptions) {
@@ -114,7 +115,7 @@ export class IsolateSandbox implements Sandbox {
 
   /** Whether realms may hold a part of the heap that the function's `memoryMb` promises to its call. */
   get isCrowded(): boolean {
-    return this.#instances > RESERVED_INSTANCES;
+    return this.#instances > RESERVED_INSTANCES || this.#hasLargeRealms;
   }
 
   get isDisposed(): boolean {
@@ -147,6 +148,10 @@ export class IsolateSandbox implements Sandbox {
 
   /** Creates a realm with only the bridge, for the call in `slot`. {@link Realm.load} adds the function. */
   open(slot: number): Realm {
+    // A few realms with packages exceed the reserve too.
+    this.#hasLargeRealms ||=
+      this.#instances > 0 &&
+      this.#isolate.getHeapStatisticsSync().used_heap_size > PLATFORM_MB * 2 ** 20;
     this.#instances += 1;
     const { calls } = this.#options;
     return new Realm({
