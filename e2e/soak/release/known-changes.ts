@@ -1,23 +1,51 @@
 /**
- * The tests of the last release that this one fails on purpose. Each quotes the words with which
- * docs/operating/upgrading.md tells users of the change. Empty the list when `last-release.ts` names a newer
- * release.
+ * The lines of the last release's tests that no longer hold, on purpose. Each is replaced before the tests
+ * run, so the rest of its test still runs, and any failure is a break. Empty the list when `last-release.ts`
+ * names a newer release.
  */
-export interface KnownChange {
-  /** The spec's name, without its folder. */
-  readonly file: string;
-  /** The beginning of the test's title. */
-  readonly title: string;
-  /** The message of its failure. Any other failure of that test is a break. */
-  readonly failure: RegExp;
+import type { Replacement } from './released-tests.ts';
+
+interface KnownChange extends Replacement {
+  /** The words with which docs/operating/upgrading.md tells users of the change. */
   readonly documented: string;
 }
 
+const ADDITIONS = '`/openapi.json` has more routes, and `cloud` has more members';
+
 export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
-    file: 'saving.ts',
-    title: 'a function that Python invokes is in use',
-    failure: /received value must be a non-null object/u,
+    file: 'e2e/contract/python/saving.ts',
+    was: "expect((await remove()).body).toMatchObject({ type: 'function-in-use' });",
+    now: `expect((await remove()).status).toBe(204);
+      await api.putFunction(callee, 'export default () => 1');`,
     documented: '`DELETE` and `rollback` delete it',
+  },
+  {
+    file: 'apps/cli/kit-tests/programs.test.mjs',
+    was: "['await cloud.list(k)', fails('not-serializable'), 'serializable']",
+    now: "['return cloud.list(k)', [], 'serializable']",
+    documented: '`cloud.list` at `serializable` | It works',
+  },
+  {
+    // Every member of the release must still be there.
+    file: 'e2e/contract/manual.spec.ts',
+    was: 'const members = (await api.invokeFunction(name)).result as string[];',
+    now: `const members = (await api.invokeFunction(name)).result.filter((member) =>
+      member.split('.').at(-1) in (member.startsWith('cloud.lattice.') ? latticeMembers : cloudMembers));`,
+    documented: ADDITIONS,
+  },
+  {
+    // The test reads through every published route, and has made no blob and no index.
+    file: 'e2e/contract/spaces.spec.ts',
+    was: 'expect(status, route).toBe(200);',
+    now: String.raw`expect(status, route).toBe(/\/(?:blobs|indexes)\/\{/u.test(route) ? 404 : 200);`,
+    documented: ADDITIONS,
+  },
+  {
+    // The line asks that the client has called every published route. The calls themselves are still checked.
+    file: 'e2e/contract/client.long.spec.ts',
+    was: 'expect.soft(called).toContainEqual(expect.stringMatching(pattern));',
+    now: '',
+    documented: ADDITIONS,
   },
 ];

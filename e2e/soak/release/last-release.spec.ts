@@ -6,13 +6,8 @@ import { basename } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { filesOfLastRelease, withoutLastRelease } from '../../cluster/last-release.ts';
 import { ServerProcess } from '../../drivers/server-process.ts';
-import { KNOWN_CHANGES, type KnownChange } from './known-changes.ts';
-import {
-  checkOutWithThisKit,
-  type ReleasedResult,
-  runContractTests,
-  runNodeTests,
-} from './released-tests.ts';
+import { KNOWN_CHANGES } from './known-changes.ts';
+import { checkOutWithThisKit, runContractTests, runNodeTests } from './released-tests.ts';
 
 const HANG_MS = 20 * 60_000;
 
@@ -36,7 +31,7 @@ const test = base.extend<object, { readonly release: string }>({
   release: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
     async ({}, use) => {
-      await using release = await checkOutWithThisKit();
+      await using release = await checkOutWithThisKit(KNOWN_CHANGES);
       await use(release.folder);
     },
     { scope: 'worker', timeout: HANG_MS },
@@ -46,9 +41,6 @@ const test = base.extend<object, { readonly release: string }>({
 // One after another: each starts two workers of its own.
 test.describe.configure({ mode: 'default', timeout: HANG_MS });
 test.skip(...withoutLastRelease());
-
-const explains = (change: KnownChange, { file, title, message }: ReleasedResult): boolean =>
-  change.file === file && title.startsWith(change.title) && change.failure.test(message);
 
 async function expectNoBreak(release: string, files: readonly string[]): Promise<void> {
   const results = await runContractTests(release, files);
@@ -60,13 +52,8 @@ async function expectNoBreak(release: string, files: readonly string[]): Promise
     skipped = [],
   } = Object.groupBy(results, ({ status }) => status);
   console.log(`${passed.length} passed, ${failed.length} failed, ${skipped.length} skipped`);
-  const breaks = failed.filter((one) => !KNOWN_CHANGES.some((change) => explains(change, one)));
-  const report = breaks.map(({ file, title, message }) => `${file}: ${title}\n${message}`);
-  expect(breaks.length, report.join('\n\n')).toBe(0);
-  const unneeded = KNOWN_CHANGES.filter(({ file, title }) =>
-    passed.some((one) => one.file === file && one.title.startsWith(title)),
-  );
-  expect(unneeded, 'Remove these from known-changes.ts').toEqual([]);
+  const report = failed.map(({ file, title, message }) => `${file}: ${title}\n${message}`);
+  expect(failed.length, report.join('\n\n')).toBe(0);
 }
 
 test('docs/operating/upgrading.md names each known change', () => {

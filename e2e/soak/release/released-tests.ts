@@ -3,7 +3,7 @@
  * checkout's server and test kit.
  */
 import { execFile } from 'node:child_process';
-import { copyFile, readFile, rm } from 'node:fs/promises';
+import { copyFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
@@ -11,7 +11,16 @@ import { projectRoot, toolchainEnvironment } from '../../../tools/launch/toolcha
 import { BUILT_KIT, ensureKitBuilt } from '../../../tools/launch/workspace.mjs';
 import { checkOutLastRelease } from '../../cluster/last-release.ts';
 
-export interface ReleasedResult {
+/** A change to a file of the release. */
+export interface Replacement {
+  /** From the release's root. */
+  readonly file: string;
+  /** A text that the file has exactly once. */
+  readonly was: string;
+  readonly now: string;
+}
+
+interface ReleasedResult {
   /** The spec's name, without its folder. */
   readonly file: string;
   readonly title: string;
@@ -37,8 +46,23 @@ const outputOf = (args: readonly string[], cwd: string, more: NodeJS.ProcessEnv)
     execFile(process.execPath, args, options, (_error, stdout, stderr) => resolve(stdout + stderr));
   });
 
-export const checkOutWithThisKit = () =>
+/** `cluster local` is part of the server, so the release's command lines go to this checkout's launcher. */
+const THIS_LAUNCHER: Replacement = {
+  file: 'e2e/cluster/local-command.ts',
+  was: 'cwd: PROJECT, env,',
+  now: `cwd: ${JSON.stringify(projectRoot)},
+    env: { ...env, STORMGLASS_E2E_SERVER: ${JSON.stringify(relative(projectRoot, SERVER))} },`,
+};
+
+async function replaceIn(folder: string, { file, was, now }: Replacement): Promise<void> {
+  const parts = (await readFile(join(folder, file), 'utf8')).split(was);
+  if (parts.length !== 2) throw new Error(`${file} has this ${parts.length - 1} times: ${was}`);
+  await writeFile(join(folder, file), parts.join(now));
+}
+
+export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
+    for (const one of [THIS_LAUNCHER, ...replacements]) await replaceIn(folder, one);
     await ensureKitBuilt();
     await copyFile(join(projectRoot, BUILT_KIT), join(folder, 'apps/cli/template/kit/testing.mjs'));
   });
