@@ -43,8 +43,11 @@ async function handOverController(
   const mayHandOver = (): boolean => router.isController && hasSuccessor(joined.cluster.machines);
   // By then the machines that were stopped together with this one are known to drain.
   await delay(NOTICE_MS);
-  await until(() => mayHandOver() || isFinished(), deadlineMs);
-  if (mayHandOver() && (await router.handOver(term, deadlineMs))) joined.releaseController();
+  while ((await until(() => mayHandOver() || isFinished(), deadlineMs)) && mayHandOver()) {
+    if (!(await router.handOver(term, deadlineMs))) continue;
+    joined.releaseController();
+    return;
+  }
 }
 
 export async function finishMachine(stopping: Stopping): Promise<void> {

@@ -75,7 +75,7 @@ export interface MachineOptions extends Pick<
   readonly found: (controllerStore: Store, generation: number) => Promise<Founding>;
   /** Called for each epoch that the machine sees in its generation, once it has acted on it. */
   readonly onChange: (view: ClusterView, before: ClusterView | undefined) => void;
-  /** This machine has become the controller. It stays so until it ends. */
+  /** This machine has become the controller. It stays so until it ends, or releases the controller. */
   readonly onController: (store: Store, term: number) => void;
   /** Sets a condition, or clears it with `undefined`. */
   readonly onCondition: (

@@ -238,6 +238,20 @@ test('a controller hands over while its calls run, once no other request needs i
   expect(await put(m2, 'last')).toBe('controller of m3: last');
 });
 
+test('a controller keeps its term if the other machines have begun to stop while it waited', async () => {
+  const [m1, m2, m3] = await startCluster();
+  const put = (body, headers) => m2.ask('/api/v1/dags/d', { method: 'PUT', body, headers });
+  const change = put('change', { 'x-hold': 'm1' });
+  await expect.poll(() => m1.state.held.length).toBe(1);
+  const end = vi.fn(async () => undefined);
+  const handed = m1.router.handOver({ neededBy: () => [], end }, performance.now() + 60_000);
+  for (const { peer } of [m2, m3]) peer.state = 'draining';
+  m1.state.held[0]();
+  expect([await change, await handed]).toEqual(['controller of m1: change', false]);
+  expect(end).not.toHaveBeenCalled();
+  expect(await put('later')).toBe('controller of m1: later');
+});
+
 test('without a lease only files and reports are answered, and the rest waits', async () => {
   const [m1] = await startCluster();
   m1.state.hasLease = false;

@@ -7,7 +7,12 @@ import type { Duplex } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { must } from '@stormglass/core';
 import { CONTROLLER, ENGINE_STORE_TIMEOUT_MS, type Holder } from '@stormglass/runtime';
-import { CONTROLLER_CLOSING, machineOfInvocation, type Machines } from '@stormglass/control';
+import {
+  CONTROLLER_CLOSING,
+  hasSuccessor,
+  machineOfInvocation,
+  type Machines,
+} from '@stormglass/control';
 import type { Tunnels } from '@stormglass/node';
 import { writeProblem } from '../../http/answer.ts';
 import { runAwaitedBy } from '../../http/awaited-run.ts';
@@ -139,7 +144,8 @@ export class RequestRouter {
 
   /**
    * Ends the term before the machine's own calls have ended, as soon as no request needs it. From then on,
-   * every new request goes to the next controller. Resolves to false if that moment has not come in time.
+   * every new request goes to the next controller. Resolves to false if that moment has not come in time, or
+   * no machine could then begin a term.
    */
   async handOver(term: Term, deadlineMs: number, closedMsMax = CLOSED_MS_MAX): Promise<boolean> {
     const { changes, reads } = this.atController;
@@ -155,6 +161,11 @@ export class RequestRouter {
       return until(() => underWay().length === 0, untilMs);
     };
     if (!(await this.#whenClosed(underWay, close, deadlineMs, closedMsMax))) return false;
+    // Without any controller, the calls here would lose their records and handlers.
+    if (!hasSuccessor(this.#options.machines)) {
+      await this.#reopen();
+      return false;
+    }
     this.#phase = 'ended';
     await term.end();
     // Nothing would answer them any more. A machine that has passed one on asks the next controller.
@@ -189,11 +200,15 @@ export class RequestRouter {
       const untilMs = Math.min(deadlineMs, performance.now() + closedMsMax);
       if (await close(untilMs)) return true;
       if (untilMs === deadlineMs) return false;
-      this.#phase = 'open';
-      await this.#tellClosing({ waitMs: 0, isCalledOff: true });
-      // The requests that have waited get their turn, before the next try takes stock.
-      await delay(2 * LOOK_MS);
+      await this.#reopen();
     }
+  }
+
+  async #reopen(): Promise<void> {
+    this.#phase = 'open';
+    await this.#tellClosing({ waitMs: 0, isCalledOff: true });
+    // The requests that have waited get their turn, before the next try takes stock.
+    await delay(2 * LOOK_MS);
   }
 
   async #tellClosing(how: { readonly waitMs: number; readonly isCalledOff?: true }): Promise<void> {
