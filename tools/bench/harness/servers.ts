@@ -1,6 +1,7 @@
 /**
  * Servers that a measurement starts for itself, each with a folder of its own, on loopback.
  */
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -8,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
 import { freePort } from '../../../packages/node/src/free-port.ts';
 import { V8_FLAGS_AT_WORK } from '../../../packages/node/src/processes/v8-tuning.ts';
 import { findPostgres } from '../../launch/find-postgres.mjs';
@@ -87,6 +89,11 @@ async function serverArgumentsOf(checkout: string): Promise<string[]> {
   const { ensureServerBuilt } = await launcherModuleOf<{
     ensureServerBuilt: () => Promise<string>;
   }>(checkout, 'workspace.mjs');
+  // A launcher builds in the working directory, and would then take its own old build for the new one.
+  if (ensureServerBuilt !== undefined && checkout !== projectRoot) {
+    const build = "import('./tools/launch/workspace.mjs').then((all) => all.ensureServerBuilt())";
+    await promisify(execFile)(process.execPath, ['--eval', build], { cwd: checkout });
+  }
   return [...flags, join(checkout, (await ensureServerBuilt?.()) ?? 'apps/server/src/main.ts')];
 }
 
