@@ -75,7 +75,7 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
    * controller.
    */
   readonly ownEvents: Pick<Cluster, 'router' | 'whenLogged'>;
-  /** Resolves if this machine becomes the controller, which it stays. `ownStore` works from then on. */
+  /** Resolves if this machine becomes the controller. `ownStore` works from then on, until it hands over. */
   readonly whenController: Promise<unknown>;
   /**
    * The controller starts it once its services listen to the log. The machines keep their events
