@@ -1,6 +1,6 @@
 /**
- * Follows each page of docs/guides as its reader would. All pages share the space `main` of one server, as they do
- * for a reader, and their outside services are programs of the page.
+ * Follows each page of docs/guides as its reader would. All pages share the space `main` of one server,
+ * as they do for a reader, and their outside services are programs of the page.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
@@ -86,7 +86,7 @@ function expectAccepted(program: string, args: readonly string[], code: string):
   expect(status, `${code}\n${stderr}`).toBe(0);
 }
 
-/** A block that is neither a file nor a command: the server would save a function, and all else has valid syntax. */
+/** Checks any other block: the server would save a function, and all else has valid syntax. */
 async function checkExcerpt(language: string, code: string, api: ApiDriver): Promise<void> {
   if (language === 'ts' || (language === 'js' && /^export /mu.test(code))) {
     const body = {

@@ -92,8 +92,8 @@ function isSameJson(a: string, b: string): boolean {
 }
 
 /**
- * Whether a command has done what the page says. A page shows all of standard output or none of it, and any lines of
- * standard error. It must show a warning, and the cause of a failure.
+ * Whether a command has done what the page says. A page shows all of standard output or none of it, and any
+ * lines of standard error. It must show a warning, and the cause of a failure.
  */
 export function isAsShown(step: CommandStep, { exitCode, stdout, stderr }: Outcome): boolean {
   const shown = linesOf(step.shown.join('\n'));

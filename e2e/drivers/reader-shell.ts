@@ -1,6 +1,6 @@
 /**
- * The terminal of somebody who follows a guide: a new folder, the real command `stormglass`, and a shell that keeps
- * its variables and its current folder from one command to the next.
+ * The terminal of somebody who follows a guide: a new folder, the real command `stormglass`, and a shell
+ * that keeps its variables and its current folder from one command to the next.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-// `npm run backup -- FILE` and `npm run restore -- FILE` (docs/operating/operations.md).
+// `npm run backup -- FILE` and `npm run restore -- FILE` (docs/operating/backups.md).
 import { runBackupCommand } from './backup-command.mjs';
 import { readInCheckout } from './checkout-command.mjs';
 import { endTogether } from './child-process.mjs';

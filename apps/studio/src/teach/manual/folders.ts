@@ -43,7 +43,7 @@ export function foldersOf(texts: ReadonlyMap<string, string>): Folder[] {
     const { title, reader } = FOLDER_LINE.exec(text)?.groups ?? {};
     if (title === undefined || reader === undefined) return [];
     const name = folderOf(links[0]?.address ?? '');
-    const listed = links.map(({ address, text }) => ({ page: address, title: text }));
+    const listed = links.map((link) => ({ page: link.address, title: link.text }));
     const others = pagesMatching(texts, new RegExp(`^${name}/[^/]+$`, 'u')).filter(
       (other) => !listed.some(({ page }) => page === other.page),
     );
