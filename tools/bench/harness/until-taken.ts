@@ -19,13 +19,17 @@ export function afterRefusal(pauseMs: number): Promise<void> {
  * computer stalls. The caller times the repetition as waiting.
  *
  * @param call rejects with the server's answer in the error's text
+ * @param isRefusal for a call that may also be repeated after other answers, because it writes nothing
  */
-export async function untilTaken<T>(call: () => Promise<T>): Promise<T> {
+export async function untilTaken<T>(
+  call: () => Promise<T>,
+  isRefusal = (error: unknown): boolean => String(error).includes('"type":"overloaded"'),
+): Promise<T> {
   for (let tries = 1; ; tries += 1) {
     try {
       return await call();
     } catch (error) {
-      if (tries === TRIES_MAX || !String(error).includes('"type":"overloaded"')) throw error;
+      if (tries === TRIES_MAX || !isRefusal(error)) throw error;
       await afterRefusal(tries * PAUSE_MS);
     }
   }

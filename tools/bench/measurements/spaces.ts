@@ -9,6 +9,7 @@ import { ApiClient, hasStatus } from '../harness/api-client.ts';
 import { quantile } from '../harness/measure.ts';
 import { anonymousMb } from '../harness/process-usage.ts';
 import { startStormglass } from '../harness/servers.ts';
+import { untilTaken } from '../harness/until-taken.ts';
 
 const LOOP = 'export default () => { for (;;); }';
 const PAUSE_MS = 20;
@@ -62,7 +63,10 @@ async function fill(api: ApiClient, space: string): Promise<void> {
 /** @returns the milliseconds until the answer, which must have the space's own key and code */
 async function greet(api: ApiClient, space: string): Promise<number> {
   const startMs = performance.now();
-  const { result } = await api.inSpace(space).invokeDag('greet');
+  const { result } = await untilTaken(
+    () => api.inSpace(space).invokeDag('greet'),
+    (error) => hasStatus(error, 503),
+  );
   if (result !== `${space} ${space}`) throw new Error(`${space} got ${JSON.stringify(result)}`);
   return performance.now() - startMs;
 }
