@@ -23,10 +23,10 @@ const WARM_BURSTS = 3;
 const PAID_MS_MAX = 120_000;
 
 interface Burst {
-  /** From the first request until every order has its answer, and until the last payment is made. */
+  /** The times from the first request until the last answer, and until the last payment. */
   readonly answeredSeconds: number;
   readonly paidSeconds: number;
-  /** Of all the server's processes. */
+  /** The CPU time of all the server's processes. */
   readonly cpuSeconds: number;
 }
 
