@@ -67,17 +67,20 @@ export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
     await copyFile(join(projectRoot, BUILT_KIT), join(folder, 'apps/cli/template/kit/testing.mjs'));
   });
 
-const resultsIn = ({ specs, suites = [] }: JSONReportSuite): readonly ReleasedResult[] => [
-  ...specs.flatMap(({ file: path, title, tests }) =>
+/** @param file the spec, which may take its tests from other files */
+const resultsIn = (
+  file: string,
+  { specs, suites = [] }: JSONReportSuite,
+): readonly ReleasedResult[] => [
+  ...specs.flatMap(({ title, tests }) =>
     tests.map(({ status, results }): ReleasedResult => {
-      const file = basename(path);
       const errors = results.flatMap((result) => result.errors.map(({ message }) => message));
       const message = stripVTControlCharacters(errors.join('\n'));
       if (status === 'skipped') return { file, title, status, message };
       return { file, title, status: status === 'expected' ? 'passed' : 'failed', message };
     }),
   ),
-  ...suites.flatMap(resultsIn),
+  ...suites.flatMap((suite) => resultsIn(file, suite)),
 ];
 
 /**
@@ -101,7 +104,7 @@ export async function runContractTests(
   const { suites, errors }: JSONReport = JSON.parse(text);
   if (errors.length > 0)
     throw new Error([...new Set(errors.map(({ message }) => message))].join('\n'));
-  return suites.flatMap(resultsIn);
+  return suites.flatMap((suite) => resultsIn(basename(suite.file), suite));
 }
 
 /** The report, in TAP, of a file for `node --test`. */
