@@ -48,4 +48,18 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     now: '',
     documented: ADDITIONS,
   },
+  {
+    // The test takes from its own contract which values the server withholds from old clients.
+    file: 'e2e/contract/released-client.long.spec.ts',
+    was: '...condition.shape.type.options,',
+    now: "...condition.shape.type.options, 'nearly-full', 'work-late',",
+    documented: 'Newer conditions are in `newerConditions` instead of `conditions`',
+  },
+  {
+    // Likewise which kinds of event. Only `cloud.commit`, `cloud.query` and `cloud.count` cause these.
+    file: 'e2e/contract/released-client.long.spec.ts',
+    was: 'Object.entries(versionOfKind)',
+    now: "Object.entries({ ...versionOfKind, 'invocation.committed': 21, 'keys.queried': 21 })",
+    documented: 'an old client can fail to read it, but only if it uses a newer feature',
+  },
 ];

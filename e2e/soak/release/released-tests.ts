@@ -3,7 +3,7 @@
  * checkout's server and test kit.
  */
 import { execFile } from 'node:child_process';
-import { copyFile, readFile, rm, writeFile } from 'node:fs/promises';
+import { copyFile, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
@@ -54,6 +54,13 @@ const THIS_LAUNCHER: Replacement = {
     env: { ...env, STORMGLASS_E2E_SERVER: ${JSON.stringify(relative(projectRoot, SERVER))} },`,
 };
 
+/** `init` writes the Python package together with the kit that it speaks to, so both stay the release's. */
+const ITS_PYTHON_KIT: Replacement = {
+  file: 'apps/cli/src/commands/init.mjs',
+  was: "template('kit/testing.mjs')",
+  now: "template('kit/released.mjs')",
+};
+
 async function replaceIn(folder: string, { file, was, now }: Replacement): Promise<void> {
   const parts = (await readFile(join(folder, file), 'utf8')).split(was);
   if (parts.length !== 2) throw new Error(`${file} has this ${parts.length - 1} times: ${was}`);
@@ -62,9 +69,12 @@ async function replaceIn(folder: string, { file, was, now }: Replacement): Promi
 
 export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
-    for (const one of [THIS_LAUNCHER, ...replacements]) await replaceIn(folder, one);
+    for (const one of [THIS_LAUNCHER, ITS_PYTHON_KIT, ...replacements])
+      await replaceIn(folder, one);
     await ensureKitBuilt();
-    await copyFile(join(projectRoot, BUILT_KIT), join(folder, 'apps/cli/template/kit/testing.mjs'));
+    const kit = join(folder, 'apps/cli/template/kit');
+    await rename(join(kit, 'testing.mjs'), join(kit, 'released.mjs'));
+    await copyFile(join(projectRoot, BUILT_KIT), join(kit, 'testing.mjs'));
   });
 
 /** @param file the spec, which may take its tests from other files */
