@@ -45,7 +45,7 @@ const plans = {
     peakSeconds: 2,
     loads: [
       { times: 0.9, seconds: 3 },
-      { times: 2, seconds: 7 },
+      { times: 4, seconds: 7 },
       { times: 8, seconds: 7 },
     ],
   },
