@@ -16,10 +16,11 @@ export const chatSources = {
       yield* streamText({ model, prompt: question }).textStream;
     }`,
   plain: `export default async function* (question) {
+      const messages = [{ role: 'user', content: question }];
       const { body } = await fetch(process.env.MODEL_URL + '/chat/completions', {
         method: 'POST',
         headers: { authorization: 'Bearer ' + process.env.MODEL_KEY, 'content-type': 'application/json' },
-        body: JSON.stringify({ model: 'small', messages: [{ role: 'user', content: question }], stream: true }),
+        body: JSON.stringify({ model: 'small', messages, stream: true }),
       });
       const decoder = new TextDecoder();
       let rest = '';
