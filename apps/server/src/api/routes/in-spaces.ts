@@ -62,6 +62,8 @@ function inSpace(
     // The space may have been deleted while the body arrived.
     const admitted = admit(request);
     if (!admitted.ok) return refuse(admitted.problem);
+    // A named token's call runs on any machine, and `use` would start the controller's services there.
+    if (!hasPrefix && admitted.space === spaces.main) return ofMain.run(request);
     const answer = await admitted.space.use((services) => endpointIn(services).run(request));
     if (answer.kind === 'problem' && answer.problem.type === 'space-full')
       return refuse(withContact(answer.problem, signIns.ownerName()));
