@@ -160,7 +160,10 @@ async function joinCluster(engine: Engine) {
 }
 
 /** The machines end with the current test. The first one is the controller. */
-export async function startTestMachines(count: number, { hasHistory = true } = {}) {
+export async function startTestMachines(
+  count: number,
+  { hasHistory = true, token }: { readonly hasHistory?: boolean; readonly token?: string } = {},
+) {
   const engine = memoryEngine({ nowMs: Date.now });
   const folder = mkdtempSync(join(tmpdir(), 'stormglass-machines-'));
   const machines: TestMachine[] = [];
@@ -169,7 +172,14 @@ export async function startTestMachines(count: number, { hasHistory = true } = {
     const cluster = await joinCluster(engine);
     const path = join(folder, cluster.machines.self, 'history.sqlite');
     const history = hasHistory ? { path, bytesMax: 16 * 1024 * 1024 } : undefined;
-    const app = await buildApp({ ...TEST_SETTINGS, history, mirrorsHistory: true, cluster });
+    const security = { ...TEST_SETTINGS.security, token };
+    const app = await buildApp({
+      ...TEST_SETTINGS,
+      security,
+      history,
+      mirrorsHistory: true,
+      cluster,
+    });
     void app.whenControlling.then(() => (controller = app));
     const send: TestApp['send'] = async (method, url, body, headers = {}) => {
       const to =

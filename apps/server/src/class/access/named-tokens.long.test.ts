@@ -12,6 +12,7 @@ import type { Method } from '../../http/endpoint-description.ts';
 import type { OpenApiDocument } from '../../http/openapi-document.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { makeTestClass } from '../../testkit/test-class.ts';
+import { startTestMachines } from '../../testkit/test-machines.ts';
 
 const IN_MAIN =
   '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|deleted|invocations|holds|keys?|key-replicas|usage|indexes|examples|outbound-hosts|secrets|copies|bundles?)\\b';
@@ -133,6 +134,22 @@ test('operate runs what is deployed, and nothing of its own', async () => {
     });
     expect((await deploy.send('POST', path, body)).statusCode).toBe(200);
   }
+});
+
+test("a machine other than the controller runs a named token's call", async () => {
+  const token = 'the-token-of-the-owner';
+  const [, machine] = await startTestMachines(2, { hasHistory: false, token });
+  await machine!.cluster.supervisor.addWorker();
+  const post = async (path: string, body: object, bearer = token, method: Method = 'POST') =>
+    (
+      await machine!.send(method, `/api/v1/${path}`, body, { authorization: `Bearer ${bearer}` })
+    ).json();
+  await post('functions/one', { source: 'export default () => 1' }, token, 'PUT');
+  const { secret } = await post('tokens', { name: 'support', role: 'operate' });
+  expect(await post('functions/one/invocations', {}, secret)).toMatchObject({
+    result: 1,
+    invocation: expect.stringMatching(/m2$/u),
+  });
 });
 
 test('a deleted token ends at once, with its cookies, streams and open requests', async () => {
