@@ -13,8 +13,8 @@ import { EventEmitter } from "node:events";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { channel, tracingChannel } from "node:diagnostics_channel";
 import { AssertionError } from "node:assert";
-import { join, posix, relative, resolve, sep } from "node:path";
-import { readFileSync, readdirSync, realpathSync, statSync } from "node:fs";
+import { dirname, isAbsolute, join, posix, relative, resolve, sep } from "node:path";
+import { accessSync, closeSync, constants, existsSync, lstatSync, openSync, readFileSync, readSync, readdirSync, realpathSync, statSync } from "node:fs";
 var __create$1 = Object.create;
 var __defProp$1 = Object.defineProperty;
 var __getOwnPropDesc$1 = Object.getOwnPropertyDescriptor;
@@ -5269,7 +5269,12 @@ function topNodeOf(path) {
 	const end = path.search(/[/[]/u);
 	return end === -1 ? path : path.slice(0, end);
 }
-var callIdOf, nestedCallId, retriedCallId, pathOfCallName, isNestedPath, outerPathsOf;
+function withoutCallKey(key, firstRun) {
+	const at = key.indexOf(`${firstRun}-`);
+	const rest = at < 0 ? "" : key.slice(at + firstRun.length + 1);
+	return CALL_KEY_END.test(rest) ? key.slice(0, at) + rest.replace(CALL_KEY_END, "") : key;
+}
+var callIdOf, nestedCallId, retriedCallId, pathOfCallName, isNestedPath, outerPathsOf, CALL_KEY_END;
 var init_call_id = __esmMin((() => {
 	callIdOf = (node) => ({
 		node,
@@ -5293,6 +5298,7 @@ var init_call_id = __esmMin((() => {
 	pathOfCallName = (name) => name.replaceAll(/~\d+/gu, "");
 	isNestedPath = (path) => topNodeOf(path) !== path;
 	outerPathsOf = (path) => Array.from(path.matchAll(/[/[]/gu), ({ index }) => path.slice(0, index)).toReversed();
+	CALL_KEY_END = /^[\da-v]{24}/u;
 }));
 var callAddress, PATTERN$1, parseCallAddress;
 var init_call_address = __esmMin((() => {
@@ -5350,6 +5356,28 @@ var init_cloud_members = __esmMin((() => {
 				verb: "lists keys"
 			}
 		},
+		query: {
+			type: "(query: { index?: string, prefix?: string, where?: Record<string, Value>, order?: 'asc' | 'desc', limit?: number, cursor?: string }): Promise<{ rows: { key: string, value: Value, expiresAt?: string }[], cursor?: string }>",
+			description: "Keys and their values in the order of an index, or of their names under a prefix. where has values for the leading fields, and gt, gte, lt or lte for the next. Each row is a read. A page has 100 rows, or limit, at most 1,000, and a cursor if more follow.",
+			example: "await cloud.query({ prefix: 'log:', where: { $key: { gt: 'log:2026' } }, order: 'desc' })",
+			request: {
+				hasEffect: false,
+				isMail: false,
+				step: "query",
+				verb: "queries keys"
+			}
+		},
+		count: {
+			type: "(query: { index?: string, prefix?: string, where?: Record<string, Value>, limit?: number }): Promise<number>",
+			description: "The number of rows that a query would have, with this session’s own writes. It walks what it counts, and stops at limit.",
+			example: "await cloud.count({ prefix: 'seat:' })",
+			request: {
+				hasEffect: false,
+				isMail: false,
+				step: "count",
+				verb: "counts keys"
+			}
+		},
 		put: {
 			type: "(key: string, value: Value, options?: { ttlMs?: number }): Promise<void>",
 			description: "Writes. Visible to this session at once, to others when the invocation commits. At the causal levels it replaces what this session has read of the key, else what its cache holds; what others wrote at the same time is kept beside it. With ttlMs this version is deleted after so many milliseconds.",
@@ -5362,14 +5390,19 @@ var init_cloud_members = __esmMin((() => {
 			}
 		},
 		update: {
-			type: "(key: string, change: (value: Value | undefined) => Value, options?: { ttlMs?: number }): Promise<Value>",
-			description: "Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again.",
+			type: "(key: string, change: (value: Value | undefined) => Value, options?: { ttlMs?: number, keepTtl?: boolean }): Promise<Value>",
+			description: "Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again. With keepTtl the new value expires when the old one would have.",
 			example: "await cloud.update('visits', (count = 0) => count + 1)"
 		},
 		putIfAbsent: {
 			type: "(key: string, value: Value, options?: { ttlMs?: number }): Promise<boolean>",
 			description: "Puts the value unless the key has one. Of all callers exactly one gets true, at any level.",
 			example: "await cloud.putIfAbsent('name:ann', { id: 7 })"
+		},
+		expiresAt: {
+			type: "(key: string): Promise<string | undefined>",
+			description: "When the value that get returns expires, in ISO 8601; undefined if it does not, or is absent. It is a read of the key.",
+			example: "await cloud.expiresAt('session:ann')"
 		},
 		merge: {
 			type: "(key: string, lattice: Lattice): Promise<void>",
@@ -5531,7 +5564,7 @@ var init_cloud_members = __esmMin((() => {
 		},
 		signal: {
 			type: ": AbortSignal",
-			description: "Aborts when the caller of an endpoint with stream hangs up. Pass it to fetch. Uncaught, the abort cancels a run that has sent no chunk; any other run commits.",
+			description: "Aborts when the caller of an endpoint with stream hangs up, or the run is cancelled. Pass it to fetch. Uncaught, the abort cancels a run that has sent no chunk; any other run commits.",
 			example: "cloud.signal.aborted"
 		},
 		secret: {
@@ -5701,6 +5734,7 @@ var init_failure = __esmMin((() => {
 		"invitation-over",
 		"invitation-not-found",
 		"person-not-found",
+		"token-not-found",
 		"question-not-found",
 		"question-closed",
 		"round-closed",
@@ -5738,10 +5772,13 @@ var init_failure = __esmMin((() => {
 		"result-not-kept",
 		"already-handled",
 		"retry-does-not-fit",
+		"request-held",
 		"missing-argument",
 		"invalid-session",
 		"invalid-idempotency-key",
 		"idempotency-key-reused",
+		"answer-not-kept",
+		"forgotten",
 		"invocation-not-found",
 		"function-failed",
 		"rolled-back",
@@ -5753,6 +5790,7 @@ var init_failure = __esmMin((() => {
 		"cancelled",
 		"overloaded",
 		"too-many-runs",
+		"on-hold",
 		"no-placement",
 		"unavailable",
 		"lattice-mismatch",
@@ -5761,6 +5799,8 @@ var init_failure = __esmMin((() => {
 		"serialization-failure",
 		"value-too-large",
 		"key-not-found",
+		"index-not-found",
+		"index-building",
 		"trigger-not-found",
 		"trigger-loop",
 		"route-taken",
@@ -6083,7 +6123,7 @@ function withCallee(node, name) {
 		dag: name
 	};
 }
-var calleeOf, calleeKindOf, hasRequiredEdges, isFlow, FLOW_FIELDS, artifactBytesOf, functionVersionId;
+var calleeOf, calleeKindOf, hasRequiredEdges, isFlow, FLOW_FIELDS, codeTextsOf, artifactBytesOf, functionVersionId;
 var init_dag = __esmMin((() => {
 	init_space();
 	calleeOf = (node) => node.function ?? node.dag ?? "wait";
@@ -6100,8 +6140,10 @@ var init_dag = __esmMin((() => {
 		"eachKey",
 		"concurrency",
 		"continueOnError",
-		"repeat"
+		"repeat",
+		"shield"
 	];
+	codeTextsOf = ({ source, language, files = {} }) => [source, ...Object.entries(files).flatMap(([path, text]) => language !== "python" || path.endsWith(".py") ? text : [])];
 	artifactBytesOf = (functions) => functions.reduce((sum, { artifact }) => sum + (artifact?.code.length ?? 0), 0);
 	functionVersionId = ({ space, name, version }) => qualify(space, `${name}@${version}`);
 })), functionForms, formOf$1, hasOlderAdapter, isAdapted;
@@ -6177,11 +6219,11 @@ function copyOfMap(map) {
 	for (const [key, value] of map) copy.set(key, value);
 	return copy;
 }
-var CHANGES_PER_ENTRY_MAX, DEPTH_MAX$4, GrownMap, writableMap, entriesToJoin;
+var CHANGES_PER_ENTRY_MAX, DEPTH_MAX$3, GrownMap, writableMap, entriesToJoin;
 var init_grown_map = __esmMin((() => {
 	init_assert();
 	CHANGES_PER_ENTRY_MAX = 2;
-	DEPTH_MAX$4 = 4;
+	DEPTH_MAX$3 = 4;
 	GrownMap = class GrownMap extends Map {
 		#store;
 		#number;
@@ -6302,7 +6344,7 @@ var init_grown_map = __esmMin((() => {
 				store.newest += 1;
 				return store;
 			}
-			return store.newest !== this.#number && store.depth < DEPTH_MAX$4 ? storeAbove(this, store.depth + 1) : storeOf(this);
+			return store.newest !== this.#number && store.depth < DEPTH_MAX$3 ? storeAbove(this, store.depth + 1) : storeOf(this);
 		}
 		#seen(newest) {
 			let cell = newest;
@@ -6858,6 +6900,11 @@ var init_flow_limits = __esmMin((() => {
 		checkpointLengthMax: 16777216
 	};
 }));
+function isPortNeeded(node, port, signatureOf) {
+	if (hasDefault(node, port)) return false;
+	const signature = signatureOf(node);
+	return signature && parameterOf(signature, port)?.required === true;
+}
 function openPorts(dag, signatureOf) {
 	const edgesInto = Map.groupBy(dag.edges, (edge) => edge.to);
 	return dag.nodes.flatMap((node) => {
@@ -6887,6 +6934,7 @@ function signaturesOf(functionOf, dagOf = NO_DAGS) {
 var WAIT_SIGNATURE, NO_DAGS, hasDefault, parametersOfPorts, portsNamedBy;
 var init_signature = __esmMin((() => {
 	init_flow_limits();
+	init_parameter_of();
 	WAIT_SIGNATURE = { parameters: [{
 		name: "question",
 		required: false
@@ -7029,11 +7077,11 @@ function parseCondition(text) {
 		reason: `A condition has at most ${lengthMax} characters`,
 		at: lengthMax
 	};
-	const known = parsed$1.get(text);
+	const known = parsed$2.get(text);
 	if (known !== void 0) return known;
-	if (parsed$1.size >= PARSED_MAX) parsed$1.clear();
+	if (parsed$2.size >= PARSED_MAX) parsed$2.clear();
 	const answer = parse$6(text);
-	parsed$1.set(text, answer);
+	parsed$2.set(text, answer);
 	return answer;
 }
 function conditionOf(text) {
@@ -7045,7 +7093,7 @@ function isErrorEdge({ when }) {
 	const answer = when === void 0 ? void 0 : parseCondition(when);
 	return answer?.ok === true && answer.condition.about === "error";
 }
-var SyntaxProblem, TOKEN$3, TOKEN_KINDS, WORDS, ESCAPE, CONTROLS, ERROR_MEMBERS, Parser$1, PARSED_MAX, parsed$1, isTimeoutEdge;
+var SyntaxProblem, TOKEN$3, TOKEN_KINDS, WORDS, ESCAPE$1, CONTROLS, ERROR_TEXTS, Parser$1, PARSED_MAX, parsed$2, isTimeoutEdge;
 var init_condition = __esmMin((() => {
 	init_assert();
 	init_flow_limits();
@@ -7069,7 +7117,7 @@ var init_condition = __esmMin((() => {
 		["null", null],
 		["undefined", void 0]
 	]);
-	ESCAPE = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|u\{0*((?:10|[\da-fA-F])?[\da-fA-F]{1,4})\}|(0)(?!\d)|(.))/gu;
+	ESCAPE$1 = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|u\{0*((?:10|[\da-fA-F])?[\da-fA-F]{1,4})\}|(0)(?!\d)|(.))/gu;
 	CONTROLS = new Map(Object.entries({
 		b: "\b",
 		f: "\f",
@@ -7078,7 +7126,7 @@ var init_condition = __esmMin((() => {
 		t: "	",
 		v: "\v"
 	}));
-	ERROR_MEMBERS = [
+	ERROR_TEXTS = [
 		"name",
 		"message",
 		"code",
@@ -7180,7 +7228,7 @@ var init_condition = __esmMin((() => {
 			const inside = source.slice(1, -1);
 			let text = "";
 			let end = 0;
-			for (const { 0: whole, 1: byte, 2: unit, 3: point, 4: zero, 5: other, index } of inside.matchAll(ESCAPE)) {
+			for (const { 0: whole, 1: byte, 2: unit, 3: point, 4: zero, 5: other, index } of inside.matchAll(ESCAPE$1)) {
 				if (other !== void 0 && /[\dux]/u.test(other)) {
 					const reason = `\`${whole}\` begins no valid escape. Write \`\\\\\` for a backslash`;
 					this.#mistake ??= {
@@ -7207,9 +7255,9 @@ var init_condition = __esmMin((() => {
 			const call = this.#take("sign", "(");
 			if (call !== void 0) this.#refuse("A condition calls nothing. Compute it in the function and return it", call);
 			const [, member = "name", ...below] = path;
-			const isKnown = ERROR_MEMBERS.includes(member) && /^(?:length|\d*)$/u.test(below.join());
+			const isKnown = ERROR_TEXTS.includes(member) ? /^(?:length|\d*)$/u.test(below.join()) : member === "hasCommitted" && below.length === 0;
 			if (root === "error" && !isKnown) {
-				const reason = `No error has \`${path.slice(1).join(".")}\`. It has the texts ${ERROR_MEMBERS.join(", ")}`;
+				const reason = `No error has \`${path.slice(1).join(".")}\`. It has the texts ${ERROR_TEXTS.join(", ")}, and hasCommitted`;
 				this.#mistake ??= {
 					reason,
 					at: first.at
@@ -7229,7 +7277,7 @@ var init_condition = __esmMin((() => {
 		}
 	};
 	PARSED_MAX = 4096;
-	parsed$1 = new Map();
+	parsed$2 = new Map();
 	isTimeoutEdge = ({ when }) => when?.trim() === "timeout";
 })), STEPS_MAX$2, VARIABLES_MAX, ROWS_PER_STEP, pairOf, Formulas;
 var init_formulas = __esmMin((() => {
@@ -7338,7 +7386,7 @@ function spellsNumber(text) {
 }
 function described(value) {
 	if (typeof value !== "string") return `the number ${JSON.stringify(value)}`;
-	return value.length > SHOWN_LENGTH_MAX$1 ? `a text of ${value.length} characters` : `the text ${JSON.stringify(value)}`;
+	return value.length > SHOWN_LENGTH_MAX$2 ? `a text of ${value.length} characters` : `the text ${JSON.stringify(value)}`;
 }
 function evaluate({ expression, source }, subject, isDoubtful = spellsNumber) {
 	const isTextAndNumber = (one, other) => typeof one === "string" && typeof other === "number" && isDoubtful(one);
@@ -7371,7 +7419,7 @@ function evaluate({ expression, source }, subject, isDoubtful = spellsNumber) {
 		detail
 	});
 }
-var COMPARISONS, TYPED_NUMBER, memberOf$4, asNumber$1, SHOWN_LENGTH_MAX$1, isTruthy;
+var COMPARISONS, TYPED_NUMBER, memberOf$4, asNumber$1, SHOWN_LENGTH_MAX$2, isTruthy;
 var init_expression = __esmMin((() => {
 	init_failure();
 	COMPARISONS = new Map([
@@ -7387,7 +7435,7 @@ var init_expression = __esmMin((() => {
 	TYPED_NUMBER = /^[+-]?(?:\d{1,3}(?:[\s,.'_]\d{3})+|\d+)(?:[.,]\d+)?$/u;
 	memberOf$4 = (holder, name) => holder === null || holder === void 0 ? void 0 : Object.getOwnPropertyDescriptor(holder, name)?.value;
 	asNumber$1 = (value) => typeof value === "string" && String(Number(value)) === value ? Number(value) : value;
-	SHOWN_LENGTH_MAX$1 = 200;
+	SHOWN_LENGTH_MAX$2 = 200;
 	isTruthy = Boolean;
 }));
 function testOf(expression) {
@@ -7398,23 +7446,23 @@ function testOf(expression) {
 			holds: isTruthy
 		};
 		return {
-			subject: textOf$4(expression),
+			subject: textOf$5(expression),
 			holds: isTruthy
 		};
 	}
 	const { sign, left, right } = expression;
 	const compare = (a, b) => COMPARISONS.get(sign)?.(a, b) === true;
 	if (right.kind === "constant") return {
-		subject: textOf$4(left),
+		subject: textOf$5(left),
 		constant: right.value,
 		holds: (one) => compare(one, right.value)
 	};
 	if (left.kind === "constant") return {
-		subject: textOf$4(right),
+		subject: textOf$5(right),
 		constant: left.value,
 		holds: (one) => compare(left.value, one)
 	};
-	const sides = [textOf$4(left), textOf$4(right)];
+	const sides = [textOf$5(left), textOf$5(right)];
 	const isSwapped = sides[0] > sides[1];
 	return {
 		subject: sides.toSorted(compareTexts).join(),
@@ -7469,12 +7517,12 @@ function conditionFormulas(formulas, expressions) {
 	};
 	return formulaOf;
 }
-var textOf$4, PAIRS;
+var textOf$5, PAIRS;
 var init_condition_formulas = __esmMin((() => {
 	init_text_order();
 	init_expression();
 	init_formulas();
-	textOf$4 = (expression) => JSON.stringify(expression);
+	textOf$5 = (expression) => JSON.stringify(expression);
 	PAIRS = [
 		[0, 1],
 		[0, 0],
@@ -7581,7 +7629,6 @@ var init_possible_runs = __esmMin((() => {
 	init_dag_shape();
 	init_decide_node();
 	init_formulas();
-	init_parameter_of();
 	init_signature();
 	ROWS_PER_CHARACTER = 4;
 	PossibleRuns = class {
@@ -7621,10 +7668,30 @@ var init_possible_runs = __esmMin((() => {
 		}
 		isNeeded(id, port) {
 			const node = this.#nodes.get(id);
-			if (node === void 0 || hasDefault(node, port)) return false;
-			const signature = this.#signatureOf(node);
-			return signature === void 0 || parameterOf(signature, port)?.required === true;
+			return node !== void 0 && (isPortNeeded(node, port, this.#signatureOf) ?? true);
 		}
+		needsOf(node) {
+			const incoming = this.edgesInto(node);
+			return [
+				...incoming.flatMap((edge) => edge.required === true ? {
+					kind: "required",
+					edges: [edge]
+				} : []),
+				{
+					kind: "after",
+					edges: afterAlternatives(incoming)
+				},
+				...[...Map.groupBy(incoming, ({ parameter }) => parameter)].flatMap(([port, edges]) => port !== void 0 && this.isNeeded(node, port) ? {
+					kind: "port",
+					edges
+				} : []),
+				{
+					kind: "any",
+					edges: incoming
+				}
+			].filter(({ edges }) => edges.length > 0);
+		}
+		takesAny = (edges) => this.formulas.any(edges.map(this.taken));
 		#endOf(node) {
 			while (!this.#ends.has(node) && !this.formulas.isExhausted) {
 				const next = this.#left.pop();
@@ -7634,16 +7701,8 @@ var init_possible_runs = __esmMin((() => {
 			return this.#ends.get(node);
 		}
 		#runsIf(node) {
-			const incoming = this.edgesInto(node);
-			const byPort = Map.groupBy(incoming, ({ parameter }) => parameter);
-			const groups = [
-				...incoming.filter(({ required }) => required === true).map((edge) => [edge]),
-				afterAlternatives(incoming),
-				...[...byPort].flatMap(([port, edges]) => port !== void 0 && this.isNeeded(node, port) ? [edges] : []),
-				incoming
-			];
-			const oneOf = (edges) => edges.length === 0 ? 1 : this.formulas.any(edges.map((edge) => this.#taken.get(edge) ?? 0));
-			return this.formulas.all(groups.map(oneOf));
+			const { formulas } = this;
+			return formulas.all(this.needsOf(node).map(({ edges }) => formulas.any(edges.map((edge) => this.#taken.get(edge) ?? 0))));
 		}
 		#decideEdges(node, runs) {
 			const { formulas } = this;
@@ -7688,8 +7747,8 @@ function edgeText({ from, to, parameter, when }) {
 	return condition === void 0 || condition.length > CONDITION_SHOWN_MAX ? ends : `${ends} (${condition})`;
 }
 function listText$1(names) {
-	const more = names.length - NAMED_MAX$2;
-	const shown = more > 0 ? [...names.slice(0, NAMED_MAX$2), `${more} more`] : names;
+	const more = names.length - NAMED_MAX$3;
+	const shown = more > 0 ? [...names.slice(0, NAMED_MAX$3), `${more} more`] : names;
 	return shown.length === 1 ? shown.join() : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
 }
 function outvotedOf(possible, edge) {
@@ -7698,6 +7757,7 @@ function outvotedOf(possible, edge) {
 	const without = formulas.and(possible.runs(to), formulas.not(taken(edge)));
 	if (edge.required !== void 0 || without === 0) return void 0;
 	formulas.spend(possible.edgesInto(to).length);
+	if (hasTwin(possible, edge)) return void 0;
 	const isOptional = parameter !== void 0 && !possible.isNeeded(to, parameter);
 	const standsIn = (other) => isOptional || other.parameter === parameter && (parameter !== void 0 || other.required !== true);
 	const { alternatives = [], rivals = [] } = Object.groupBy(possible.edgesInto(to).filter((other) => other !== edge && standsIn(other)), (other) => isErrorEdge(edge) && isErrorEdge(other) || possible.areExclusive(edge, other) ? "alternatives" : "rivals");
@@ -7710,7 +7770,7 @@ function outvotedOf(possible, edge) {
 		hasAlternative: alternatives.length > 0
 	};
 }
-function outvotingText(possible, node) {
+function outvotingWarning(possible, node) {
 	const found = [];
 	for (const edge of possible.edgesInto(node)) {
 		const one = possible.formulas.isExhausted ? void 0 : outvotedOf(possible, edge);
@@ -7719,17 +7779,23 @@ function outvotingText(possible, node) {
 	const [first, ...others] = found.toSorted((a, b) => Number(a.hasAlternative) - Number(b.hasAlternative));
 	if (first === void 0) return void 0;
 	const likewise = others.map(({ edge }) => edgeText(edge));
-	return [
-		`${node} can run although the edge ${edgeText(first.edge)} is not taken, since ${edgeText(first.by)} is enough.`,
-		...likewise.length > 0 ? [`It can also run without ${listText$1(likewise)}.`] : [],
-		`Set "required": true on each edge that ${node} always needs, or "required": false if this is meant.`
-	].join(" ");
+	const finding = [`${node} can run although the edge ${edgeText(first.edge)} is not taken, since ${edgeText(first.by)} is enough.`, ...likewise.length > 0 ? [`It can also run without ${listText$1(likewise)}.`] : []].join(" ");
+	return {
+		node,
+		detail: `${finding} Set "required": true on each edge that ${node} always needs, or "required": false if this is meant.`,
+		plain: `${finding} Make each edge required that ${node} always needs.`
+	};
 }
-function neverText(possible, node) {
+function neverWarning(possible, node) {
 	const required = possible.edgesInto(node).filter((edge) => edge.required === true);
 	if (required.length === 0 || possible.runs(node) !== 0) return void 0;
 	if (required.some((edge) => possible.taken(edge) === 0)) return void 0;
-	return `${node} can never run: no run takes ${listText$1(required.map(edgeText))} and all else that it needs. Remove "required" from edges that are alternatives.`;
+	const finding = `${node} can never run: no run takes ${listText$1(required.map(edgeText))} and all else that it needs.`;
+	return {
+		node,
+		detail: `${finding} Remove "required" from edges that are alternatives.`,
+		plain: `${finding} Edges that are alternatives must not be required.`
+	};
 }
 function edgeWarningsOf(dag, signatureOf) {
 	if (dag.edges.every(({ when }) => when === void 0)) return [];
@@ -7739,7 +7805,7 @@ function edgeWarningsOf(dag, signatureOf) {
 		const incoming = possible.edgesInto(node);
 		const isHandler = incoming.every((edge) => edge.required !== true && isErrorEdge(edge));
 		if (incoming.length < 2 || isHandler) continue;
-		const detail = neverText(possible, node) ?? outvotingText(possible, node);
+		const warning = neverWarning(possible, node) ?? outvotingWarning(possible, node);
 		if (possible.formulas.isExhausted) {
 			const unknown = `The DAG has too many branches to check whether ${node} and later nodes can run without an edge that they need. Move a part into a sub-DAG.`;
 			return [...warnings, {
@@ -7747,20 +7813,38 @@ function edgeWarningsOf(dag, signatureOf) {
 				detail: unknown
 			}];
 		}
-		if (detail !== void 0) warnings.push({
-			node,
-			detail
-		});
+		if (warning !== void 0) warnings.push(warning);
 	}
 	return warnings;
 }
-var NAMED_MAX$2, CONDITION_SHOWN_MAX;
+var NAMED_MAX$3, CONDITION_SHOWN_MAX, hasTwin;
 var init_edge_warnings = __esmMin((() => {
 	init_condition();
 	init_formulas();
 	init_possible_runs();
-	NAMED_MAX$2 = 5;
+	NAMED_MAX$3 = 5;
 	CONDITION_SHOWN_MAX = 60;
+	hasTwin = (possible, { from, to, parameter, when }) => parameter !== void 0 && when !== void 0 && possible.edgesInto(to).some((other) => other.parameter === void 0 && other.from === from && other.when === when);
+}));
+var NOTE_LENGTH_MAX, NOTE_NAME, isNoteName;
+var init_notes = __esmMin((() => {
+	NOTE_LENGTH_MAX = 2e3;
+	NOTE_NAME = /^#(0|[1-9]\d{0,8}) (.*)$/su;
+	isNoteName = (name) => NOTE_NAME.test(name);
+}));
+function intentOf(name) {
+	const [, kind = "", node = "", subject] = INTENT_NAME.exec(name) ?? [];
+	return subject === void 0 ? void 0 : {
+		kind,
+		node,
+		subject
+	};
+}
+var INTENT_NAME, belongsToLayout;
+var init_intents = __esmMin((() => {
+	init_notes();
+	INTENT_NAME = /^!([a-z-]{1,20}) (\S{1,200}) (\S{1,200})$/u;
+	belongsToLayout = (name, nodes) => isNoteName(name) || nodes.has(intentOf(name)?.node ?? name);
 }));
 function withSubDags(names, dagOf) {
 	const ordered = new Map();
@@ -7862,9 +7946,13 @@ function subDagWarningsOf({ nodes, edges }, traitsOf) {
 		if (node.dag === void 0) return [];
 		const { id, dag: name, timeoutMs } = node;
 		const { waits = false, varyingSinks: sinks } = traitsOf(name) ?? {};
-		return [waits && timeoutMs !== void 0 && `"timeoutMs" of ${id} does not count the waits in the DAG ${name}, and begins anew after each. To limit a wait, set "timeoutMs" inside its "wait".`, sinks !== void 0 && isResultUsed(node, outgoing.get(id) ?? []) && `The result of ${id} has two shapes. Of the sinks ${listText$1(sinks)} of the DAG ${name}, one gives its own result if it succeeds alone, and several give an object by their names. Lead them into one last node.`].flatMap((detail) => detail === false ? [] : {
+		const ofTimeout = `does not count the waits in the DAG ${name}, and begins anew after each. To limit a wait,`;
+		return [waits && timeoutMs !== void 0 && {
+			detail: `"timeoutMs" of ${id} ${ofTimeout} set "timeoutMs" inside its "wait".`,
+			plain: `The time-out of ${id} ${ofTimeout} give the wait a time-out of its own.`
+		}, sinks !== void 0 && isResultUsed(node, outgoing.get(id) ?? []) && { detail: `The result of ${id} has two shapes. Of the sinks ${listText$1(sinks)} of the DAG ${name}, one gives its own result if it succeeds alone, and several give an object by their names. Lead them into one last node.` }].flatMap((words) => words === false ? [] : {
 			node: id,
-			detail
+			...words
 		});
 	});
 }
@@ -7880,12 +7968,6 @@ var init_sub_dag_warnings = __esmMin((() => {
 		waits: hasWaits(dag, dagOf),
 		varyingSinks: hasTwoShapes(dag, signatureOf) ? sinksOf(dag) : void 0
 	});
-}));
-var NOTE_LENGTH_MAX, NOTE_NAME, isNoteName;
-var init_notes = __esmMin((() => {
-	NOTE_LENGTH_MAX = 2e3;
-	NOTE_NAME = /^#(0|[1-9]\d{0,8}) (.*)$/su;
-	isNoteName = (name) => NOTE_NAME.test(name);
 }));
 function takenEdges(outgoing, outcome) {
 	const taken = new Map();
@@ -7944,12 +8026,13 @@ var init_taken_edges = __esmMin((() => {
 	init_failure();
 	init_condition();
 	init_expression();
-	errorOfFailure = ({ type, detail, node, error }) => ({
+	errorOfFailure = ({ type, detail, node, error, hasCommitted }) => ({
 		name: error?.name ?? type,
 		message: error?.message ?? detail,
 		...error?.code !== void 0 && { code: error.code },
 		type,
-		node
+		node,
+		...hasCommitted === true && { hasCommitted }
 	});
 }));
 function isRetried({ maxRetries, when }, retry, failure) {
@@ -8048,10 +8131,10 @@ var indexes;
 var init_keys_read_after = __esmMin((() => {
 	indexes = new WeakMap();
 }));
-var inOrder, canonicalJson;
+var inOrder$1, canonicalJson;
 var init_canonical_json = __esmMin((() => {
-	inOrder = (_name, value) => typeof value === "object" && value !== null && !Array.isArray(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => a < b ? -1 : 1)) : value;
-	canonicalJson = (value) => JSON.stringify(value, inOrder);
+	inOrder$1 = (_name, value) => typeof value === "object" && value !== null && !Array.isArray(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => a < b ? -1 : 1)) : value;
+	canonicalJson = (value) => JSON.stringify(value, inOrder$1);
 }));
 function settingsOf$2(definition) {
 	const settings = {};
@@ -8091,6 +8174,10 @@ var init_settings$1 = __esmMin((() => {
 		},
 		streamFetch: {
 			label: "stream fetch",
+			since: 21
+		},
+		keepWarm: {
+			label: "keep warm",
 			since: 21
 		}
 	};
@@ -8146,17 +8233,21 @@ function withHandlerName(onFailure, rename) {
 }
 function refusalOfWhen(when) {
 	const parsed = parseCondition(when);
-	const fault = parsed.ok ? parsed.condition.about === "error" ? parsed.condition.mistake : {
+	if (parsed.ok && parsed.condition.about === "error") return void 0;
+	const { reason, at } = parsed.ok ? {
 		reason: "It has to be about `error`",
 		at: 0
 	} : parsed;
-	if (fault === void 0) return void 0;
-	const { reason, at } = fault;
 	return {
 		type: "invalid-condition",
 		detail: `"when" of "onFailure" is invalid at position ${at}. ${reason}.`,
 		at
 	};
+}
+function warningOfWhen({ when = "" } = {}) {
+	const parsed = parseCondition(when);
+	const mistake = parsed.ok && "mistake" in parsed.condition ? parsed.condition.mistake : void 0;
+	return mistake && `The condition of the onFailure handler is doubtful at position ${mistake.at}. ${mistake.reason}.`;
 }
 function refusalOfHandler(onFailure, signatureOf) {
 	if (onFailure === void 0) return void 0;
@@ -8193,9 +8284,9 @@ function handlerValuesOf({ when }, run) {
 		["results", objectText(run.results)],
 		["invocation", JSON.stringify(run.invocation)]
 	]);
-	return values.set("event", objectText(values)).set("args", run.arguments);
+	return values.set("event", objectText(values)).set("args", run.arguments).set("requests", run.requests);
 }
-var PORTS, handlerNodeOf, CANCELLED_BETWEEN_SEGMENTS, withCanceller, wasRefused, objectText;
+var PORTS, handlerNodeOf, requestsPortOf, CANCELLED_BETWEEN_SEGMENTS, cancellationAfter, withCanceller, wasRefused, objectText;
 var init_on_failure$1 = __esmMin((() => {
 	init_condition();
 	init_expression();
@@ -8205,6 +8296,7 @@ var init_on_failure$1 = __esmMin((() => {
 		"arguments",
 		"args",
 		"results",
+		"requests",
 		"invocation"
 	];
 	handlerNodeOf = ({ function: name = "", dag }) => dag === void 0 ? {
@@ -8214,10 +8306,16 @@ var init_on_failure$1 = __esmMin((() => {
 		id: "onFailure",
 		dag
 	};
+	requestsPortOf = (onFailure, signatureOf) => onFailure && signatureOf(handlerNodeOf(onFailure))?.parameters.find(({ name }) => name === "requests");
 	CANCELLED_BETWEEN_SEGMENTS = {
 		type: "cancelled",
 		detail: "It was cancelled between two of its segments."
 	};
+	cancellationAfter = ({ detail, hasCommitted }) => ({
+		type: "cancelled",
+		detail: `It was cancelled after it had failed. ${detail}`,
+		...hasCommitted === true && { hasCommitted }
+	});
 	withCanceller = (failure, caller) => failure.type === "cancelled" && caller !== void 0 ? {
 		...failure,
 		detail: `${failure.detail} The run ${caller} called cloud.cancel.`
@@ -8384,7 +8482,7 @@ var init_plan = __esmMin((() => {
 }));
 function shown$1(value) {
 	const text = JSON.stringify(value) ?? "undefined";
-	return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
+	return text.length > SHOWN_LENGTH_MAX$1 ? `${text.slice(0, SHOWN_LENGTH_MAX$1)}…` : text;
 }
 function misfitOf$1(answer, value) {
 	if (typeof value !== "object" || value === null || Array.isArray(value)) return `It is ${shown$1(value)}`;
@@ -8447,17 +8545,17 @@ function misfitOfCondition(part, subject, isTested) {
 	const isComparison = part.kind === "comparison";
 	return misfitOfCondition(left, subject, isTested || isComparison) ?? misfitOfCondition(right, subject, isTested || isComparison) ?? (isComparison ? comparedMisfit(left, right, subject) ?? comparedMisfit(right, left, subject) : void 0);
 }
-var SHOWN_LENGTH_MAX, answerFieldOf, answerValuesOf, valuesText, unanswered$1;
+var SHOWN_LENGTH_MAX$1, answerFieldOf, answerValuesOf, valuesText, unanswered$1;
 var init_declared_answer = __esmMin((() => {
 	init_edge_warnings();
-	SHOWN_LENGTH_MAX = 40;
+	SHOWN_LENGTH_MAX$1 = 40;
 	answerFieldOf = (answer) => answer === "yes-no" ? "ok" : "choice";
 	answerValuesOf = (answer) => answer === "yes-no" ? [true, false] : answer;
 	valuesText = (answer) => answerValuesOf(answer).map((one) => JSON.stringify(one)).join(" or ");
 	unanswered$1 = (node) => ({
 		type: "timeout",
 		node,
-		detail: `Nobody has answered ${node} in time, and it has no edge with "when": "timeout".`
+		detail: `Nobody has answered ${node} in time, and it has no edge for its timeout.`
 	});
 }));
 function movedPath(path, moves) {
@@ -8722,12 +8820,12 @@ function versionWritten(writes) {
 	const [first] = writes;
 	return first !== void 0 && writes.length === 1 ? clockOfWrite(first) : clockOfWrites(writes);
 }
-function dependenciesOf$1(capsule) {
+function dependenciesOf$2(capsule) {
 	return onlySetOf(capsule) ?? joinAllDependencies(dependencyPlacesOf(capsule));
 }
 function dependencySetsOf(capsule) {
 	const only = onlySetOf(capsule);
-	if (only !== void 0) return only.size === 0 ? NONE$2 : [only];
+	if (only !== void 0) return only.size === 0 ? NONE$3 : [only];
 	return [...new Set(dependencyPlacesOf(capsule).filter(({ size }) => size > 0))];
 }
 function dependencyPlacesOf(capsule) {
@@ -8772,17 +8870,17 @@ function isDeleted(capsule) {
 }
 function newestTimestamp(capsule) {
 	const { tombstones } = capsule;
-	const newest = newestOf$1(capsule);
-	return tombstones === void 0 ? newest : Math.max(newest, ...tombstones.map(newestOf$1));
+	const newest = newestOf$2(capsule);
+	return tombstones === void 0 ? newest : Math.max(newest, ...tombstones.map(newestOf$2));
 }
-function newestOf$1(capsule) {
+function newestOf$2(capsule) {
 	if (capsule.kind === "register") return capsule.writes[0]?.timestamp ?? 0;
 	if (capsule.kind !== "map") return capsule.epoch;
 	return Math.max(capsule.epoch, newestField(capsule.fields));
 }
 function clockBytes(clock) {
 	let bytes = 0;
-	for (const writer of clock.keys()) bytes += writer.length + NUMBER_BYTES;
+	for (const writer of clock.keys()) bytes += writer.length + NUMBER_BYTES$1;
 	return bytes;
 }
 function dependencyBytes(dependencies) {
@@ -8802,19 +8900,19 @@ function stateBytes(capsule) {
 			return bytes;
 		case "set": return elementBytes$1(capsule.elements);
 		case "map": return fieldBytes$1(capsule.fields);
-		case "max": return NUMBER_BYTES;
+		case "max": return NUMBER_BYTES$1;
 	}
 }
 function encodedBytes(capsule) {
 	const { tombstones } = capsule;
-	const bytes = bytesOf$5(capsule);
-	return tombstones === void 0 ? bytes : tombstones.reduce((sum, one) => sum + bytesOf$5(one), bytes);
+	const bytes = bytesOf$6(capsule);
+	return tombstones === void 0 ? bytes : tombstones.reduce((sum, one) => sum + bytesOf$6(one), bytes);
 }
-function bytesOf$5(capsule) {
+function bytesOf$6(capsule) {
 	if (capsule.kind === "register") return capsule.writes.reduce((bytes, write) => bytes + writeBytes(write), 0);
-	return NUMBER_BYTES + clockBytes(capsule.clock) + stateBytes(capsule);
+	return NUMBER_BYTES$1 + clockBytes(capsule.clock) + stateBytes(capsule);
 }
-var memoizedVersions, MANY_WRITERS, NONE$2, isBottom, withoutDuplicates$1, siblingsOf, hasValue, epochOf, newestField, NUMBER_BYTES, knownBytes, writeBytes, elementBytes$1, fieldBytes$1;
+var memoizedVersions, MANY_WRITERS, NONE$3, isBottom, withoutDuplicates$1, siblingsOf, hasValue$1, epochOf, newestField, NUMBER_BYTES$1, knownBytes, writeBytes, elementBytes$1, fieldBytes$1;
 var init_capsule_view = __esmMin((() => {
 	init_dependencies();
 	init_vector_clock();
@@ -8826,18 +8924,18 @@ var init_capsule_view = __esmMin((() => {
 	init_register_capsule();
 	memoizedVersions = new WeakMap();
 	MANY_WRITERS = 8;
-	NONE$2 = [];
+	NONE$3 = [];
 	isBottom = (metadata) => metadata.epoch > 0 || metadata.clock.size === 0;
 	withoutDuplicates$1 = new WeakSet();
 	siblingsOf = (capsule) => capsule.kind === "register" ? capsule.writes.filter((write) => write.value !== null) : [];
-	hasValue = (found) => found !== void 0 && found !== "absent" && !isDeleted(found);
+	hasValue$1 = (found) => found !== void 0 && found !== "absent" && !isDeleted(found);
 	epochOf = (held) => held === void 0 || held.kind === "register" ? 0 : held.epoch;
 	newestField = mapFold((newest, _, { timestamp }) => Math.max(newest, timestamp));
-	NUMBER_BYTES = 8;
+	NUMBER_BYTES$1 = 8;
 	knownBytes = new WeakMap();
-	writeBytes = (write) => write.writer.length + NUMBER_BYTES * (write.counter === void 0 ? 1 : 2) + clockBytes(write.context) + (write.value?.length ?? 0);
+	writeBytes = (write) => write.writer.length + NUMBER_BYTES$1 * (write.counter === void 0 ? 1 : 2) + clockBytes(write.context) + (write.value?.length ?? 0);
 	elementBytes$1 = setSum((element) => element.length);
-	fieldBytes$1 = mapSum((name, { value, writer }) => name.length + value.length + writer.length + NUMBER_BYTES);
+	fieldBytes$1 = mapSum((name, { value, writer }) => name.length + value.length + writer.length + NUMBER_BYTES$1);
 }));
 function hashOf(text) {
 	let [high, low] = [2166136261, text.length];
@@ -8931,7 +9029,7 @@ function changesOfList(path, before, { eachKey, digests }) {
 	});
 	if (eachKey !== before.eachKey) return misfit(`${path} has sent its keys with ${eachKeyText(before.eachKey)}, and now has ${eachKeyText(eachKey)}. Its items would be sent again with other keys. Put that back, and retry.`);
 	if (eachKey !== void 0) return succeed([]);
-	const [old, now] = [listOf$1(before.digests), listOf$1(digests())];
+	const [old, now] = [listOf$2(before.digests), listOf$2(digests())];
 	const [left, taken] = [changedPlacesOf(old, now), changedPlacesOf(now, old)];
 	const changed = before.sent.filter((at) => old[at] !== now[at]).toSorted((a, b) => a - b);
 	for (const at of changed) {
@@ -8941,14 +9039,31 @@ function changesOfList(path, before, { eachKey, digests }) {
 	}
 	return succeed(changed.filter((at) => at < now.length));
 }
-var DIGEST_LENGTH, NAME_LENGTH_MAX$4, digestsOf, listOf$1, memberOf$3, joinSentLists, eachKeyText;
+function refusalOfMoves$1(path, before, begun, items) {
+	const { digests } = outlineOf(items, before.eachKey);
+	if (digests === before.digests) return void 0;
+	const [old, now] = [listOf$2(before.digests), listOf$2(digests)];
+	if (before.eachKey === void 0 ? changesOfList(path, {
+		...before,
+		sent: begun
+	}, {
+		eachKey: void 0,
+		digests: () => digests
+	}).ok : begun.every((at) => at >= now.length || old[at] === now[at])) return void 0;
+	return {
+		type: "retry-does-not-fit",
+		node: path,
+		detail: `Items of ${path} have passed a checkpoint, which knows them by their positions, and the list now has others there. Retry with those items in their former places. New items may follow them.`
+	};
+}
+var DIGEST_LENGTH, NAME_LENGTH_MAX$4, digestsOf, listOf$2, memberOf$3, joinSentLists, eachKeyText, outlineOf;
 var init_list_items = __esmMin((() => {
 	init_failure();
 	init_etag();
 	DIGEST_LENGTH = 10;
 	NAME_LENGTH_MAX$4 = 1e3;
 	digestsOf = (items) => items.map((item) => tagOfText(item)).join("");
-	listOf$1 = (digests) => Array.from({ length: digests.length / DIGEST_LENGTH }, (_, at) => digests.slice(at * DIGEST_LENGTH, (at + 1) * DIGEST_LENGTH));
+	listOf$2 = (digests) => Array.from({ length: digests.length / DIGEST_LENGTH }, (_, at) => digests.slice(at * DIGEST_LENGTH, (at + 1) * DIGEST_LENGTH));
 	memberOf$3 = (holder, name) => typeof holder === "object" && holder !== null && Object.hasOwn(holder, name) ? Reflect.get(holder, name) : void 0;
 	joinSentLists = (earlier, later) => earlier === void 0 ? later : {
 		...later,
@@ -8956,6 +9071,10 @@ var init_list_items = __esmMin((() => {
 		sent: [...new Set([...earlier.sent, ...later.sent])]
 	};
 	eachKeyText = (eachKey) => eachKey === void 0 ? "no \"eachKey\"" : `"eachKey": ${JSON.stringify(eachKey)}`;
+	outlineOf = (items, eachKey) => ({
+		eachKey,
+		digests: digestsOf(eachKey === void 0 ? items : items.map((item) => itemNameOf(item, eachKey) ?? ""))
+	});
 }));
 function useOf(names, kind, choices = []) {
 	const [root, ...path] = names;
@@ -9168,10 +9287,14 @@ function timeoutWarningsOf(dag, dagOf) {
 			value,
 			isTimedOut: true
 		});
-		return (taken.ok ? [...taken.value.keys()] : []).filter(({ when }) => when !== void 0 && namesField(when)).map((edge) => ({
-			node: node.id,
-			detail: `If nobody answers ${node.id}, its result is null, and the edge ${edgeText(edge)} is taken. Declare the wait’s "answer", or give it an edge with "when": "timeout".`
-		}));
+		return (taken.ok ? [...taken.value.keys()] : []).filter(({ when }) => when !== void 0 && namesField(when)).map((edge) => {
+			const finding = `If nobody answers ${node.id}, its result is null, and the edge ${edgeText(edge)} is taken.`;
+			return {
+				node: node.id,
+				detail: `${finding} Declare the wait’s "answer", or give it an edge with "when": "timeout".`,
+				plain: `${finding} Declare the wait’s answer, or give it an edge for its time-out.`
+			};
+		});
 	});
 }
 var init_wait_problems = __esmMin((() => {
@@ -9204,12 +9327,24 @@ function msOfIsoTime(value) {
 	const ms = Number((parts[7] ?? "").padEnd(3, "0").slice(0, 3));
 	return ((days * 24 * 60 + minutes - zoneMinutes) * 60 + at(6)) * 1e3 + ms;
 }
-var DAY, TIME, ZONE, ISO_TIME;
+function isoTimeOfMs(ms) {
+	const days = Math.floor(ms / DAY_MS$5);
+	let [year, month] = [1970 + Math.floor(days / 366), 1];
+	while (daysBefore(year + 1, 1) <= days) year += 1;
+	while (month < 12 && daysBefore(year, month + 1) <= days) month += 1;
+	const two = (number) => String(Math.floor(number)).padStart(2, "0");
+	const seconds = ms % DAY_MS$5 / 1e3;
+	const time = `${two(seconds / 3600)}:${two(seconds / 60 % 60)}:${two(seconds % 60)}`;
+	const fraction = String(Math.floor(ms % 1e3)).padStart(3, "0");
+	return `${year}-${two(month)}-${two(days - daysBefore(year, month) + 1)}T${time}.${fraction}Z`;
+}
+var DAY, TIME, ZONE, ISO_TIME, DAY_MS$5;
 var init_iso_time = __esmMin((() => {
 	DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
 	TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
 	ZONE = String.raw`Z|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?`;
 	ISO_TIME = new RegExp(`^${DAY}(?:${TIME}(?:${ZONE}))?$`, "u");
+	DAY_MS$5 = 864e5;
 }));
 function validateDag(body, functionOf, dagOf = NO_DAGS) {
 	const dags = (name) => name === body.name ? body : dagOf(name);
@@ -9355,6 +9490,11 @@ function describeDagProblem(problem) {
 	const [wrong, remedy] = sentenceParts(problem);
 	return `${wrong}; ${remedy}.`;
 }
+function describeCondition({ edges }, problem) {
+	if (problem.type !== "invalid-condition") return describeDagProblem(problem);
+	const edge = "edge" in problem ? edges[problem.edge] : void 0;
+	return `${"node" in problem ? `The condition for the ${problem.field === "while" ? "rounds" : "tries"} of ${problem.node}` : `The output of ${edge?.from} to ${edge?.to}`} is invalid. ${problem.reason}.`;
+}
 function sentenceParts(problem) {
 	switch (problem.type) {
 		case "dag-cycle": return "node" in problem ? [`Through node ${problem.node} the DAG would contain itself, ${loopText(problem.cycle)}`, "to run it several times, use \"repeat\""] : cycleParts(problem.cycle);
@@ -9417,6 +9557,43 @@ var init_expiry$1 = __esmMin((() => {
 	valueExpiryMs = (capsule) => siblingsOf(capsule)[0]?.expiresAtMs;
 	isDue = ({ expiresAtMs = Infinity }, nowMs) => expiresAtMs <= nowMs;
 	isOverdue = (capsule, nowMs) => nextExpiryMs(capsule) <= nowMs && siblingsOf(capsule).every((write) => isDue(write, nowMs));
+}));
+function valueChangesOf(held, joined, { isExpiry, nowMs }) {
+	const [before, value] = [held && valueOf(held), valueOf(joined)];
+	const dueMs = (held && valueExpiryMs(held)) ?? Infinity;
+	const isReplaced = before !== value || dueMs !== (valueExpiryMs(joined) ?? Infinity);
+	if (isExpiry) return isReplaced ? [{
+		cause: "expiry",
+		before,
+		value
+	}] : [];
+	const cause = value === void 0 ? "delete" : "write";
+	if (held === void 0 || dueMs > nowMs || !isReplaced) return [{
+		cause,
+		before,
+		value
+	}];
+	const left = siblingsOf(held).find(({ expiresAtMs = Infinity }) => expiresAtMs > nowMs)?.value ?? void 0;
+	const expiry = {
+		cause: "expiry",
+		before,
+		value: left
+	};
+	return (left ?? value) === void 0 ? [expiry] : [expiry, {
+		cause,
+		before: left,
+		value
+	}];
+}
+var changeCauses;
+var init_value_changes = __esmMin((() => {
+	init_capsule_view();
+	init_expiry$1();
+	changeCauses = [
+		"write",
+		"delete",
+		"expiry"
+	];
 }));
 function afterRestart(capsule, start) {
 	if (capsule.kind === "register") return {
@@ -9539,7 +9716,7 @@ function ownEntryOf({ version, writer }) {
 function summaryOf$1(entries, among) {
 	const others = among.map(withoutEras);
 	const ahead = entries.filter(({ writer, count }) => others.some((other) => (other[writer] ?? 0) < count));
-	if (ahead.length > 0) return `${entries.length} entries with ${ahead.slice(0, NAMED_MAX$1).map(nameOf$5).join(", ")}`;
+	if (ahead.length > 0) return `${entries.length} entries with ${ahead.slice(0, NAMED_MAX$2).map(nameOf$6).join(", ")}`;
 	const names = [...new Set(entries.map(({ writer }) => processName(writer)))];
 	const whose = names.length > BRACED_MAX ? `${names.length} workers` : names.join(", ");
 	return `${entries.length} entries of ${whose}`;
@@ -9553,7 +9730,7 @@ function versionPartsOf(shown, among = []) {
 	const own = shown.writer === void 0 && all.length > 1 ? void 0 : ownEntryOf(shown);
 	if (all.length > BRACED_MAX || all.length === 1 && own?.writer === "lww") return {
 		entries: [],
-		words: own === void 0 ? summaryOf$1(all, among) : nameOf$5(own)
+		words: own === void 0 ? summaryOf$1(all, among) : nameOf$6(own)
 	};
 	return {
 		entries: all.map((entry) => ({
@@ -9571,7 +9748,7 @@ function withoutEras(version) {
 	const ascending = Object.entries(version).filter(([, count]) => count > 0).toSorted(([, a], [, b]) => a - b);
 	return Object.fromEntries(ascending.map(([writer, count]) => [withoutEra(writer), count]));
 }
-var WRITER_ID, PRIMES, SUPERSCRIPTS, slotMarkOf, TIMESTAMP_MIN, isTimestamp, TAG_DIGITS, TAG_LENGTH, TAG_MODULUS, TAG_FACTOR, timestampTag, sortKeyOf, nameOf$5, BRACED_MAX, NAMED_MAX$1;
+var WRITER_ID, PRIMES, SUPERSCRIPTS, slotMarkOf, TIMESTAMP_MIN, isTimestamp, TAG_DIGITS, TAG_LENGTH, TAG_MODULUS, TAG_FACTOR, timestampTag, sortKeyOf, nameOf$6, BRACED_MAX, NAMED_MAX$2;
 var init_version_text = __esmMin((() => {
 	init_ids();
 	init_machine();
@@ -9595,9 +9772,9 @@ var init_version_text = __esmMin((() => {
 	TAG_FACTOR = 20737779;
 	timestampTag = (timestamp) => `@${tagOf(timestamp)}`;
 	sortKeyOf = (writer) => `${withoutEra(writer).replaceAll(/\d+/gu, (digits) => digits.padStart(20, "0"))} ${writer}`;
-	nameOf$5 = ({ writer, count, name, countText }) => isTimestamp(writer, count) ? countText : `@${name}·${countText}`;
+	nameOf$6 = ({ writer, count, name, countText }) => isTimestamp(writer, count) ? countText : `@${name}·${countText}`;
 	BRACED_MAX = 8;
-	NAMED_MAX$1 = 3;
+	NAMED_MAX$2 = 3;
 }));
 function partsOf$4(capsule) {
 	const { tombstones, ...alone } = capsule;
@@ -9649,7 +9826,7 @@ function mergedInto(held, operand, by) {
 	};
 	switch (operand.kind) {
 		case "counter": {
-			const before = by.total ?? shareOf(held, by.writer);
+			const before = by.total ?? shareOf$1(held, by.writer);
 			const shares = new Map([[by.writer, addToShare(before, operand.add)]]);
 			return {
 				kind: "counter",
@@ -9676,17 +9853,17 @@ function mergedInto(held, operand, by) {
 }
 function shareBefore(writer, own, cached) {
 	const [mine, theirs] = [partOf$1(own, "counter"), partOf$1(cached, "counter")];
-	if (own === void 0) return shareOf(theirs, writer);
-	const share = shareOf(mine, writer);
-	return epochOf(mine) === epochOf(theirs) ? joinShares(share, shareOf(theirs, writer)) : share;
+	if (own === void 0) return shareOf$1(theirs, writer);
+	const share = shareOf$1(mine, writer);
+	return epochOf(mine) === epochOf(theirs) ? joinShares(share, shareOf$1(theirs, writer)) : share;
 }
-var shareOf, fieldsOf;
+var shareOf$1, fieldsOf;
 var init_apply_merge = __esmMin((() => {
 	init_vector_clock();
 	init_capsule_view();
 	init_counter_capsule();
 	init_kinds();
-	shareOf = (held, writer) => (held?.kind === "counter" ? held.shares.get(writer) : void 0) ?? NO_SHARE;
+	shareOf$1 = (held, writer) => (held?.kind === "counter" ? held.shares.get(writer) : void 0) ?? NO_SHARE;
 	fieldsOf = (fields, by) => new Map(fields.map(([name, value]) => [name, {
 		timestamp: by.timestamp,
 		writer: by.writer,
@@ -9703,7 +9880,7 @@ function registerWrite$2(input) {
 }
 function lastingWrite(input) {
 	const { level, value, seen, key, writer, counter, timestamp } = input;
-	const inherited = seen === void 0 ? NO_DEPENDENCIES : dependenciesOf$1(seen);
+	const inherited = seen === void 0 ? NO_DEPENDENCIES : dependenciesOf$2(seen);
 	const { replaced = NO_DEPENDENCIES } = input;
 	const known = joinDependencies(input.causalContext, replaced);
 	const version = versionOf(seen);
@@ -10055,6 +10232,191 @@ var init_without_empty_maps = __esmMin((() => {
 	init_vector_clock();
 	isSpare = (map, common) => map.size === 0 && map !== common;
 }));
+function mistakeOfField(field) {
+	if (field === "$key") return `${KEY_FIELD} is no field: ties go by key anyway`;
+	return typeof field === "string" && field.length <= FIELD_LENGTH_MAX && field.isWellFormed() && !field.startsWith(`\$value.`) && !field.split(".").includes("") ? void 0 : `a field is a dotted path, such as "address.city", or ${VALUE_FIELD}`;
+}
+function mistakeOfFields(fields) {
+	if (!Array.isArray(fields) || fields.length === 0 || fields.length > INDEX_FIELDS_MAX) return `an index has one to ${INDEX_FIELDS_MAX} fields`;
+	if (new Set(fields).size < fields.length) return "a field may come only once";
+	return fields.map(mistakeOfField).find((mistake) => mistake !== void 0);
+}
+var VALUE_FIELD, KEY_FIELD, INDEX_FIELDS_MAX, FIELD_LENGTH_MAX, MAIN_INDEXES_MAX, SPACE_INDEXES_MAX, indexesMaxOf, isSameIndex, isPrefix;
+var init_key_index = __esmMin((() => {
+	init_ids();
+	init_space();
+	VALUE_FIELD = "$value";
+	KEY_FIELD = "$key";
+	INDEX_FIELDS_MAX = 4;
+	FIELD_LENGTH_MAX = 200;
+	MAIN_INDEXES_MAX = 32;
+	SPACE_INDEXES_MAX = 4;
+	indexesMaxOf = (space) => space === "main" ? MAIN_INDEXES_MAX : SPACE_INDEXES_MAX;
+	isSameIndex = (a, b) => a.prefix === b.prefix && JSON.stringify(a.fields) === JSON.stringify(b.fields);
+	isPrefix = (text) => typeof text === "string" && text.length <= 1024 && text.isWellFormed();
+}));
+function encodeNumber(number) {
+	NUMBER_BYTES.setFloat64(0, number === 0 ? 0 : number);
+	const [high, low] = [NUMBER_BYTES.getUint32(0), NUMBER_BYTES.getUint32(4)];
+	return number < 0 ? hex(~high >>> 0, 8) + hex(~low >>> 0, 8) : hex(high + SIGN, 8) + hex(low, 8);
+}
+function escaped$2(unit) {
+	const code = unit.charCodeAt(0);
+	if (code <= 1) return `\u0001${code}`;
+	return unit < " " ? unit : `\uD7FF${hex(code, 4)}`;
+}
+function encodeField(value) {
+	if (value === null || value === void 0) return TAGS.null;
+	if (typeof value === "boolean") return value ? TAGS.true : TAGS.false;
+	if (typeof value === "number") return TAGS.number + encodeNumber(value);
+	if (typeof value !== "string") return TAGS.other;
+	return `${TAGS.string}${value.slice(0, 200).replaceAll(ESCAPED$1, escaped$2)}\0`;
+}
+function fieldOf$2(value, field) {
+	if (field === "$value") return value;
+	let found = value;
+	for (const name of field.split(".")) {
+		if (typeof found !== "object" || found === null || !Object.hasOwn(found, name)) return null;
+		if (name === "length" && Array.isArray(found)) return null;
+		found = Reflect.get(found, name);
+	}
+	return found;
+}
+function positionOfDecoded({ fields }, key, value) {
+	let encoded = "";
+	for (const field of fields) encoded += encodeField(fieldOf$2(value, field));
+	return `${encoded}:${key}`;
+}
+function positionOfValue(index, key, value) {
+	if (value === void 0 || !key.startsWith(index.prefix)) return void 0;
+	return index.fields.length === 0 ? key : positionOfDecoded(index, key, JSON.parse(value));
+}
+function decodedFor(indexes, capsule) {
+	if (capsule.kind !== "set" && capsule.kind !== "map") return JSON.parse(valueOf(capsule) ?? "null");
+	const names = indexes.flatMap(({ fields }) => fields.map((field) => field.split(".")[0] ?? ""));
+	if (capsule.kind === "set") return names.some((name) => /^\d+$/u.test(name)) ? JSON.parse(valueOf(capsule) ?? "[]") : [];
+	return Object.fromEntries(names.map((name) => [name, JSON.parse(capsule.fields.get(name)?.value ?? "null")]));
+}
+function positionsOf(indexes, key, found) {
+	if (found === void 0 || found === "absent" || !hasValue$1(found)) return [];
+	const value = indexes.some(({ fields }) => fields.length > 0) ? decodedFor(indexes, found) : null;
+	return indexes.map((index) => index.fields.length === 0 ? key : positionOfDecoded(index, key, value));
+}
+var isInRange, justAfter, TAGS, NUMBER_BYTES, SIGN, hex, ESCAPED$1, positionOf$1, FIELDS$2, keyOfEntry, keyOfPosition;
+var init_position = __esmMin((() => {
+	init_capsule_view();
+	init_key_index();
+	isInRange = ({ prefix, from = "", before }, position) => position !== void 0 && position.startsWith(prefix) && position >= from && (before === void 0 || position < before);
+	justAfter = (position) => `${position}\0`;
+	TAGS = {
+		null: "1",
+		false: "2",
+		true: "3",
+		number: "4",
+		string: "5",
+		other: "6"
+	};
+	NUMBER_BYTES = new DataView(new ArrayBuffer(8));
+	SIGN = 2147483648;
+	hex = (number, digits) => number.toString(16).padStart(digits, "0");
+	ESCAPED$1 = /[^ -\uD7FE]/g;
+	positionOf$1 = (index, key, found) => key.startsWith(index.prefix) ? positionsOf([index], key, found)[0] : void 0;
+	FIELDS$2 = /^(?:[1236]|4[\da-f]{16}|5[^\0]*\0)*:/u;
+	keyOfEntry = (position) => position.replace(FIELDS$2, "");
+	keyOfPosition = ({ fields }, position) => fields.length === 0 ? position : keyOfEntry(position);
+}));
+function parsed$1(text) {
+	try {
+		return JSON.parse(text);
+	} catch {
+		return;
+	}
+}
+function rangeOfText(text) {
+	const list = parsed$1(text);
+	if (!Array.isArray(list)) return void 0;
+	const [space, id, keys = "", prefix = "", from, before, ...rest] = list.map((one) => typeof one === "string" ? one : void 0);
+	const fields = rest.filter((field) => field !== void 0);
+	return space === void 0 ? void 0 : {
+		space,
+		index: {
+			id,
+			prefix: keys,
+			fields
+		},
+		prefix,
+		from,
+		before
+	};
+}
+function lockOf(name) {
+	const range = rangeOfName(name);
+	return range === void 0 ? name : rangeLockOf(range, nodeOfRange(name) ?? "");
+}
+function shownKeyOf(name) {
+	const range = rangeOfName(name);
+	return range === void 0 ? name : qualify(range.space, range.index.prefix);
+}
+function earlier(a, b) {
+	const both = new Map(a);
+	for (const [writer, count] of b) both.set(writer, Math.min(count, a.get(writer) ?? count));
+	return both.size === a.size && covers(both, a) ? a : both;
+}
+function recordRange(session, range, version) {
+	const { ranges = new Map() } = session;
+	const text = textOf$4(range);
+	const before = ranges.get(text);
+	const kept = before === void 0 ? version : earlier(before, version);
+	return kept === before ? session : {
+		...session,
+		ranges: writableMap(ranges, false).set(text, kept)
+	};
+}
+function rangesOfEither(a, b) {
+	if (b.ranges === void 0) return {};
+	return { ranges: a.ranges ? joinEntries(a.ranges, b.ranges, earlier) : b.ranges };
+}
+function* rangeVersionsOf({ ranges }) {
+	for (const [text, version] of ranges ?? []) for (const [node, entries] of Map.groupBy(version, ([writer]) => writer.split(" ")[0] ?? "")) yield [nameOf$5(node, text), new Map(entries)];
+}
+function phantomOf(reader, writer) {
+	if (reader.ranges === void 0) return void 0;
+	let ranges;
+	for (const [key, written] of entriesToJoin(reader.writes, writer.writes)) {
+		if (covers(versionOf(reader.writes.get(key)), versionOf(written))) continue;
+		ranges ??= [...reader.ranges.keys()].flatMap((text) => rangeOfText(text) ?? []);
+		if (ranges.some((range) => mayChangeRange(range, key))) return key;
+	}
+}
+var NAME_PREFIX, textOf$4, isRangeName, nameOf$5, nodeOfRange, rangeOfName, rangeLockOf, rangeWriterOf, mayChangeRange;
+var init_ranges = __esmMin((() => {
+	init_space();
+	init_vector_clock();
+	init_grown_map();
+	init_capsule_view();
+	init_position();
+	NAME_PREFIX = qualify("?", "");
+	textOf$4 = ({ space, index, prefix, from, before }) => JSON.stringify([
+		space,
+		index.id,
+		index.prefix,
+		prefix,
+		from,
+		before,
+		...index.fields
+	]);
+	isRangeName = (name) => name.startsWith(NAME_PREFIX);
+	nameOf$5 = (node, text) => `${NAME_PREFIX}${node} ${text}`;
+	nodeOfRange = (name) => isRangeName(name) ? name.slice(NAME_PREFIX.length, name.indexOf(" ")) : void 0;
+	rangeOfName = (name) => isRangeName(name) ? rangeOfText(name.slice(name.indexOf(" ") + 1)) : void 0;
+	rangeLockOf = (range, node) => nameOf$5(node, textOf$4({
+		...range,
+		from: void 0,
+		before: void 0
+	}));
+	rangeWriterOf = (node, term) => `${node} ${term}`;
+	mayChangeRange = (range, key) => spaceOf(key) === range.space && (range.index.fields.length === 0 ? isInRange(range, localName(key)) : localName(key).startsWith(range.index.prefix));
+}));
 var EMPTY_MAP, EMPTY_LIST, emptySession, isEmptySession, hasChanges;
 var init_session = __esmMin((() => {
 	init_dependencies();
@@ -10071,7 +10433,7 @@ var init_session = __esmMin((() => {
 		inheritedContext: NO_DEPENDENCIES,
 		participants: EMPTY_LIST
 	});
-	isEmptySession = (session) => session.reads.size === 0 && session.writes.size === 0 && session.causalContext.size === 0 && session.readRequirements.size === 0 && session.inheritedContext.size === 0 && session.participants.length === 0 && session.reportedBy === void 0 && session.validated === void 0 && session.starts === void 0 && session.watched === void 0;
+	isEmptySession = (session) => session.reads.size === 0 && session.writes.size === 0 && session.causalContext.size === 0 && session.readRequirements.size === 0 && session.inheritedContext.size === 0 && session.participants.length === 0 && session.reportedBy === void 0 && session.validated === void 0 && session.ranges === void 0 && session.starts === void 0 && session.watched === void 0;
 	hasChanges = ({ writes, starts }) => writes.size > 0 || (starts?.size ?? 0) > 0;
 }));
 function startSession({ invocation, attempt, level, token, isTokenBinding = false, minimumVersions = NO_DEPENDENCIES }) {
@@ -10279,7 +10641,7 @@ function recordWrite(session, { key, capsule }) {
 	const joined = held === void 0 ? capsule : joinCapsules(held, capsule);
 	assert$1(!isMismatch(joined), `${key} was written as ${held?.kind} and again as ${capsule.kind}`);
 	if (joined === held) return session;
-	const causalContext = ordersAcrossKeys(session.level) ? joinDependencies(session.causalContext, dependenciesOf$1(capsule)) : session.causalContext;
+	const causalContext = ordersAcrossKeys(session.level) ? joinDependencies(session.causalContext, dependenciesOf$2(capsule)) : session.causalContext;
 	const writes = writableMap(session.writes, false).set(key, joined);
 	return {
 		...session,
@@ -10287,7 +10649,7 @@ function recordWrite(session, { key, capsule }) {
 		readRequirements: levelTraits[session.level].bindsLaterReads ? withWriteRequirements({
 			...session,
 			writes
-		}, withoutKey(dependenciesOf$1(capsule), key)) : session.readRequirements,
+		}, withoutKey(dependenciesOf$2(capsule), key)) : session.readRequirements,
 		causalContext: addDependency(causalContext, key, versionOf(joined))
 	};
 }
@@ -10416,10 +10778,12 @@ function versionsToValidate(session) {
 	const versions = new Map(session.validated);
 	if (!levelTraits[session.level].validatesAll) return versions;
 	for (const [key, { version, isAhead }] of session.reads) if (isAhead !== true) versions.set(key, staler(versions.get(key) ?? version, version));
+	for (const [name, version] of rangeVersionsOf(session)) versions.set(name, version);
 	return versions;
 }
 function missedKeyOf(reader, writer) {
 	for (const [key, written] of entriesToJoin(reader.writes, writer.writes)) if ((reader.reads.has(key) || reader.validated?.has(key) === true) && hasSeen(reader, key) && !covers(versionOf(reader.writes.get(key)), versionOf(written))) return key;
+	return phantomOf(reader, writer);
 }
 function crossedKeyOf(a, b) {
 	if (!levelTraits[a.level].validatesAll || missedKeyOf(a, b) === void 0) return void 0;
@@ -10435,6 +10799,7 @@ var init_validation = __esmMin((() => {
 	init_vector_clock();
 	init_grown_map();
 	init_capsule_view();
+	init_ranges();
 	init_session_steps();
 	isValidating = ({ level, validated }) => validated !== void 0 || levelTraits[level].validatesAll;
 	staler = (a, b) => covers(b, a) ? a : b;
@@ -10485,6 +10850,7 @@ function mergeTwo(a, b, conflicts, mismatches) {
 		...commitsAfterBoth(a, b),
 		...b.lasting && { lasting: a.lasting ? joinLasting(a.lasting, b.lasting) : b.lasting },
 		...validatedByEither(a, b),
+		...rangesOfEither(a, b),
 		...b.starts && startsOfEither(a, b),
 		...b.watched && { watched: joinWatched(a.watched, b.watched) },
 		...b.isFresh === true && { isFresh: true }
@@ -10592,6 +10958,7 @@ var init_merge_sessions = __esmMin((() => {
 	init_vector_clock();
 	init_grown_map();
 	init_join_capsules();
+	init_ranges();
 	init_session_steps();
 	init_starts();
 	init_watched_keys();
@@ -10828,7 +11195,7 @@ function laterCutRead(input, { version, holders }, required) {
 function cutConflictsOf({ session, key, isRecorded }, copy) {
 	if (copy === "absent" || isRecorded?.(copy) === true) return NO_DEPENDENCIES;
 	const conflicts = new Map();
-	for (const [other, required] of dependenciesOf$1(copy)) {
+	for (const [other, required] of dependenciesOf$2(copy)) {
 		const read = other === key ? void 0 : session.reads.get(other)?.version;
 		if (read !== void 0 && !covers(read, required)) conflicts.set(other, required);
 	}
@@ -10939,6 +11306,12 @@ function isDeletedBeside(found, own) {
 	const deleted = partOf$1(found, own.kind);
 	if (deleted === void 0 || deleted.kind === "register" || deleted.epoch !== own.epoch) return false;
 	return !found.writes.some(({ counter, timestamp, context }) => counter === void 0 ? timestamp > own.epoch : covers(context, own.clock));
+}
+function expiryFor({ writes }, key, found) {
+	if (found === "absent" || found.kind !== "register") return void 0;
+	const own = writes.get(key);
+	const mine = (own?.kind === "register" ? own.writes : []).filter((one) => found.writes.some((write) => isSame$1(write, one)));
+	return (mine.length > 0 ? mine : found.writes).find(({ value }) => value !== null)?.expiresAtMs;
 }
 var isSame$1;
 var init_value_for = __esmMin((() => {
@@ -11157,12 +11530,12 @@ function* sessionTokenSteps(session, start = 1) {
 	const seen = lastEntries(seenByKey(session), 100);
 	const names = new Set();
 	for (const clocks of [causalContext, seen]) {
-		let left = KEYS_PER_STEP;
+		let left = KEYS_PER_STEP$1;
 		for (const clock of clocks.values()) {
 			for (const writer of clock.keys()) names.add(writer);
 			left -= 1;
 			if (left > 0) continue;
-			left = KEYS_PER_STEP;
+			left = KEYS_PER_STEP$1;
 			yield;
 		}
 	}
@@ -11176,7 +11549,7 @@ function* sessionTokenSteps(session, start = 1) {
 			if (clock.size === 0) {
 				if (includesAbsent) entries.push([key, ABSENT$1]);
 			} else if (knownClock !== void 0 && clocksEqual(clock, knownClock)) entries.push([key]);
-			else entries.push(entryOf$2(key, clock, writers, indexOf));
+			else entries.push(entryOf$3(key, clock, writers, indexOf));
 		}
 		return JSON.stringify(entries).slice(1, -1);
 	};
@@ -11184,8 +11557,8 @@ function* sessionTokenSteps(session, start = 1) {
 	text.add(`[${TOKEN_FORMAT},${start},${JSON.stringify(writers)},[`);
 	const keys = yield* sortedInSteps([...causalContext.keys()]);
 	let before = "";
-	for (let from = 0; from < keys.length; from += KEYS_PER_STEP) {
-		const part = textOf(keys.slice(from, from + KEYS_PER_STEP), causalContext, NO_DEPENDENCIES);
+	for (let from = 0; from < keys.length; from += KEYS_PER_STEP$1) {
+		const part = textOf(keys.slice(from, from + KEYS_PER_STEP$1), causalContext, NO_DEPENDENCIES);
 		if (from > 0) yield;
 		if (part === "") continue;
 		text.add(`${before}${part}`);
@@ -11197,9 +11570,9 @@ function* sessionTokenSteps(session, start = 1) {
 }
 function* sortedInSteps(keys) {
 	let parts = [];
-	for (let from = 0; from < keys.length; from += KEYS_PER_STEP) {
+	for (let from = 0; from < keys.length; from += KEYS_PER_STEP$1) {
 		if (from > 0) yield;
-		parts.push(keys.slice(from, from + KEYS_PER_STEP).toSorted(compareTexts));
+		parts.push(keys.slice(from, from + KEYS_PER_STEP$1).toSorted(compareTexts));
 	}
 	while (parts.length > 1) {
 		const merged = [];
@@ -11217,7 +11590,7 @@ function* mergedInSteps(a, b) {
 		merged.push((isA ? nextA : nextB) ?? "");
 		if (isA) fromA += 1;
 		else fromB += 1;
-		if (merged.length % (4 * KEYS_PER_STEP) === 0) yield;
+		if (merged.length % (4 * KEYS_PER_STEP$1) === 0) yield;
 	}
 	return merged;
 }
@@ -11232,7 +11605,7 @@ function contextForToken(session) {
 		inheritedContext: NO_DEPENDENCIES
 	}));
 }
-function entryOf$2(key, clock, writers, indexOf) {
+function entryOf$3(key, clock, writers, indexOf) {
 	let candidates = clock.keys();
 	if (clock.size > 1) candidates = writers.length <= 8 * clock.size ? writers : [...candidates].toSorted(compareTexts);
 	const entry = [key];
@@ -11287,7 +11660,7 @@ function parseJson$1(text) {
 		return;
 	}
 }
-var TOKEN_LENGTH_MAX, OVERSIZED_TOKEN, LOST_TOKEN, TOKEN_FORMAT, FORMER_FORMAT, KEYS_PER_STEP, ABSENT$1, EMPTY_TOKEN, isNatural, isClockEntry, isClockList, isWriterList, BEGINNINGS, mayBeSessionToken, REFUSALS, unreadableToken, NOTHING_SEEN;
+var TOKEN_LENGTH_MAX, OVERSIZED_TOKEN, LOST_TOKEN, TOKEN_FORMAT, FORMER_FORMAT, KEYS_PER_STEP$1, ABSENT$1, EMPTY_TOKEN, isNatural, isClockEntry, isClockList, isWriterList, BEGINNINGS, mayBeSessionToken, REFUSALS, unreadableToken, NOTHING_SEEN;
 var init_session_token = __esmMin((() => {
 	init_consistency_level();
 	init_ids();
@@ -11303,7 +11676,7 @@ var init_session_token = __esmMin((() => {
 	LOST_TOKEN = "lost";
 	TOKEN_FORMAT = 3;
 	FORMER_FORMAT = 2;
-	KEYS_PER_STEP = 1e3;
+	KEYS_PER_STEP$1 = 1e3;
 	ABSENT$1 = 0;
 	EMPTY_TOKEN = toBase64Url(JSON.stringify([
 		FORMER_FORMAT,
@@ -11494,11 +11867,11 @@ var init_fold_text = __esmMin((() => {
 function spellingsOf(given) {
 	const value = given.trim().toWellFormed();
 	const inUrl = encodeURIComponent(value);
-	const inJson = escaped(value);
+	const inJson = escaped$1(value);
 	return [...new Set([
 		value,
 		inJson,
-		escaped(inJson),
+		escaped$1(inJson),
 		inUrl,
 		inUrl.replaceAll("%20", "+")
 	])];
@@ -11551,7 +11924,7 @@ function maskFailure(failure, hide) {
 		...error && { error: maskError(error, hide) }
 	};
 }
-var DISTINCT_LENGTH_MIN, WORD_OR_NUMBER, HEAD_LENGTH, LONG_RUN, NEEDLES_FOR_PATTERN, isWordOrNumber, isDistinct, isWholeWord, escaped, withinBase64, markOfSecret, needleOf, Mask;
+var DISTINCT_LENGTH_MIN, WORD_OR_NUMBER, HEAD_LENGTH, LONG_RUN, NEEDLES_FOR_PATTERN, isWordOrNumber, isDistinct, isWholeWord, escaped$1, withinBase64, markOfSecret, needleOf, Mask;
 var init_mask = __esmMin((() => {
 	init_base64_url();
 	DISTINCT_LENGTH_MIN = 12;
@@ -11562,7 +11935,7 @@ var init_mask = __esmMin((() => {
 	isWordOrNumber = (value) => WORD_OR_NUMBER.test(value.trim());
 	isDistinct = (value) => value.trim().length >= DISTINCT_LENGTH_MIN && !isWordOrNumber(value);
 	isWholeWord = (text, start, end) => !/[A-Za-z\d]/u.test(text.charAt(end)) && !/[A-Za-z\d]$/u.test(text.slice(Math.max(0, start - 3), start).replace(/\\.$|%..$/u, ""));
-	escaped = (text) => JSON.stringify(text).slice(1, -1);
+	escaped$1 = (text) => JSON.stringify(text).slice(1, -1);
 	withinBase64 = (value) => [
 		0,
 		1,
@@ -11683,6 +12056,387 @@ var init_after_commit = __esmMin((() => {
 	init_session_steps();
 	init_session_token();
 }));
+function shownValue(value) {
+	const text = JSON.stringify(value) ?? "undefined";
+	return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX).toWellFormed()}…` : text;
+}
+function parseBounds(place, given) {
+	const bounds = {};
+	for (const [name, bound] of Object.entries(given)) {
+		if (name !== "gt" && name !== "gte" && name !== "lt" && name !== "lte") return fail$1(mistake(`${place} has ${shownValue(name)}; a range has gt, gte, lt or lte.`));
+		if (!isBound(bound)) return fail$1(mistake(`${place}.${name} is ${shownValue(bound)}; a bound is a number or a string.`));
+		bounds[name] = bound;
+	}
+	const types = new Set(Object.values(bounds).map((bound) => typeof bound));
+	if (types.size === 0) return fail$1(mistake(`${place} is an empty range; give gt, gte, lt or lte.`));
+	if (types.size > 1) return fail$1(mistake(`${place} has a number and a string as bounds, so nothing could match.`));
+	for (const name of ["gt", "lt"]) if (name in bounds && `${name}e` in bounds) return fail$1(mistake(`${place} has both ${name} and ${name}e; give one of them.`));
+	return succeed(bounds);
+}
+function parseWhere(where) {
+	if (!isObject$4(where)) return fail$1(mistake(`where is ${shownValue(where)}; it is an object, with a value or a range for each field.`));
+	const conditions = [];
+	for (const [field, given] of Object.entries(where)) {
+		const place = `where.${field.slice(0, SHOWN_LENGTH_MAX).toWellFormed()}`;
+		if (isObject$4(given)) {
+			const bounds = parseBounds(place, given);
+			if (!bounds.ok) return bounds;
+			conditions.push([field, bounds.value]);
+		} else if (given === null || typeof given === "boolean" || isBound(given)) conditions.push([field, given]);
+		else return fail$1(mistake(`${place} is ${shownValue(given)}; it is a string, a number, true, false, null or a range.`));
+	}
+	return succeed(Object.fromEntries(conditions));
+}
+function parseSource$1(index, prefix) {
+	if (index === void 0 === (prefix === void 0)) return fail$1(mistake(`Name either an index or a prefix${index === void 0 ? "" : ", not both"}.`));
+	if (index === void 0) return isPrefix(prefix) ? succeed({ prefix }) : fail$1(mistake(`prefix is a well-formed string of at most ${KEY_LENGTH_MAX$2} characters.`));
+	return isPrefix(index) && index !== "" ? succeed({ index }) : fail$1(mistake(`index is ${shownValue(index)}; it is the name of an index.`));
+}
+function parseQuery(method, options) {
+	const known = OPTIONS$1[method];
+	if (!isObject$4(options)) return fail$1(mistake(`A ${method} is an object, { ${known.join(", ")} }.`));
+	const unknown = Object.keys(options).find((name) => !known.includes(name));
+	if (unknown !== void 0) return fail$1(mistake(`A ${method} has no option ${shownValue(unknown)}; it takes ${known.join(", ")}.`));
+	const [index, prefix, given = {}, order, limit, cursor] = OPTIONS$1.query.map((name) => options[name] ?? void 0);
+	const source = parseSource$1(index, prefix);
+	if (!source.ok) return source;
+	const where = parseWhere(given);
+	if (!where.ok) return where;
+	if (order !== void 0 && order !== "asc" && order !== "desc") return fail$1(mistake(`order is ${shownValue(order)}; it is "asc" or "desc".`));
+	const limitMax = method === "query" ? KEY_PAGE_SIZE_MAX$1 : Number.MAX_SAFE_INTEGER;
+	if (limit !== void 0 && !(typeof limit === "number" && limit % 1 === 0 && limit >= 1 && limit <= limitMax)) {
+		const range = method === "query" ? `from 1 to ${limitMax}` : "of 1 or more";
+		return fail$1(mistake(`limit is ${shownValue(limit)}; it is a whole number ${range}.`));
+	}
+	if (cursor !== void 0 && typeof cursor !== "string") return fail$1(mistake(`cursor is ${shownValue(cursor)}; it is the string that the last page had.`));
+	return succeed({
+		...source.value,
+		where: where.value,
+		order,
+		limit,
+		cursor
+	});
+}
+function parseQueryText(method, text) {
+	try {
+		return parseQuery(method, JSON.parse(text));
+	} catch {
+		return parseQuery(method, void 0);
+	}
+}
+var isBounds, OPTIONS$1, SHOWN_LENGTH_MAX, mistake, isObject$4, isBound;
+var init_query = __esmMin((() => {
+	init_failure();
+	init_ids();
+	init_key_index();
+	isBounds = (condition) => typeof condition === "object" && condition !== null;
+	OPTIONS$1 = {
+		query: [
+			"index",
+			"prefix",
+			"where",
+			"order",
+			"limit",
+			"cursor"
+		],
+		count: [
+			"index",
+			"prefix",
+			"where",
+			"limit"
+		]
+	};
+	SHOWN_LENGTH_MAX = 60;
+	mistake = (detail) => ({
+		type: "invalid-request",
+		detail
+	});
+	isObject$4 = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+	isBound = (value) => typeof value === "string" || Number.isFinite(value);
+}));
+function rangeOfKeys({ prefix }, where) {
+	const other = Object.keys(where).find((field) => field !== KEY_FIELD);
+	if (other !== void 0) return fail$1(mistake(`where has ${shownValue(other)}, but a prefix has only the field ${KEY_FIELD}. Other fields need an index.`));
+	const condition = where[KEY_FIELD];
+	if (condition === void 0) return succeed({ prefix });
+	if (!valuesOf$1(condition).every(isPrefix)) return fail$1(mistake(`where.${KEY_FIELD} takes well-formed strings that are no longer than a key.`));
+	const only = String(valuesOf$1(condition)[0]);
+	const { gt, gte, lt, lte } = isBounds(condition) ? condition : {
+		gte: only,
+		lte: only
+	};
+	const [from, before] = [gte, lt].map((bound) => bound === void 0 ? bound : String(bound));
+	return succeed({
+		prefix,
+		from: gt === void 0 ? from : justAfter(String(gt)),
+		before: lte === void 0 ? before : justAfter(String(lte))
+	});
+}
+function rangeOfBounds(prefix, { gt, gte, lt, lte }) {
+	const [first, next] = typeof (gt ?? gte ?? lt ?? lte) === "number" ? [TAGS.number, TAGS.string] : [TAGS.string, TAGS.other];
+	const at = (bound, suffix = "") => bound === void 0 ? void 0 : encodeField(bound) + suffix;
+	return {
+		prefix,
+		from: prefix + (at(gte) ?? at(gt, "~") ?? first),
+		before: prefix + (at(lt) ?? at(lte, "~") ?? next)
+	};
+}
+function mistakeOfWhere({ fields }, { index, where }) {
+	const has = (field) => Object.hasOwn(where, field);
+	const named = `the index ${shownValue(index)} has ${fields.join(", ")}`;
+	for (const [field, condition] of Object.entries(where)) {
+		const at = fields.indexOf(field);
+		if (at === -1) return mistake(`where has ${shownValue(field)}, but ${named}.`);
+		for (const earlier of fields.slice(0, at)) {
+			if (!has(earlier)) return mistake(`where has ${field} and skips ${earlier}; ${named}, in this order.`);
+			if (isBounds(where[earlier] ?? null)) return mistake(`where has a range for ${earlier}, so it cannot have ${field}; ${named}, in this order.`);
+		}
+		if (valuesOf$1(condition).some((one) => typeof one === "string" && one.length >= 200)) return mistake(`where.${field} is too long: an index has the first 200 characters of a string, and a query's must be shorter.`);
+	}
+}
+function rangeOfFields(index, query) {
+	const failure = mistakeOfWhere(index, query);
+	if (failure !== void 0) return fail$1(failure);
+	let prefix = "";
+	for (const field of index.fields.slice(0, Object.keys(query.where).length)) {
+		const condition = query.where[field] ?? null;
+		if (isBounds(condition)) return succeed(rangeOfBounds(prefix, condition));
+		prefix += encodeField(condition);
+	}
+	return succeed({ prefix });
+}
+function positionOfCursor({ tag }, cursor) {
+	const text = fromBase64Url(cursor) ?? "";
+	return text.startsWith(tag) ? text.slice(tag.length) : void 0;
+}
+function rangeUpTo(range, position) {
+	if (position === void 0) return range;
+	return range.isDescending ? {
+		...range,
+		from: position
+	} : {
+		...range,
+		before: justAfter(position)
+	};
+}
+function rangeOfQuery(index, query) {
+	const whole = index.fields.length === 0 ? rangeOfKeys(index, query.where) : rangeOfFields(index, query);
+	if (!whole.ok) return whole;
+	const isDescending = query.order === "desc";
+	const tag = tagOfText(JSON.stringify([
+		query.index,
+		index.prefix,
+		index.fields,
+		whole.value,
+		isDescending
+	]));
+	const range = {
+		...whole.value,
+		index,
+		isDescending,
+		tag
+	};
+	if (query.cursor === void 0) return succeed(range);
+	const last = positionOfCursor(range, query.cursor);
+	return last !== void 0 && isInRange(range, last) ? succeed(rangeBehind(range, last)) : fail$1(mistake("cursor is not from a page of this query. Keep index, prefix, where and order as they were."));
+}
+var valuesOf$1, cursorOf, rangeBehind;
+var init_query_range = __esmMin((() => {
+	init_failure();
+	init_etag();
+	init_base64_url();
+	init_key_index();
+	init_position();
+	init_query();
+	valuesOf$1 = (condition) => isBounds(condition) ? Object.values(condition) : [condition];
+	cursorOf = ({ tag }, last) => toBase64Url(tag + last);
+	rangeBehind = (range, position) => range.isDescending ? {
+		...range,
+		before: position
+	} : {
+		...range,
+		from: justAfter(position)
+	};
+}));
+function pageTexts({ rows, cursor }) {
+	return [
+		"{\"rows\":[",
+		...rows.flatMap(({ key, value = "null", expiresAtMs }, at) => [
+			`${at === 0 ? "" : ","}{"key":${JSON.stringify(key)},"value":`,
+			value,
+			expiresAtMs === void 0 ? "}" : `,"expiresAt":"${isoTimeOfMs(expiresAtMs)}"}`
+		]),
+		cursor === void 0 ? "]}" : `],"cursor":"${cursor}"}`
+	];
+}
+var PAGE_LENGTH_MAX, READ_AT_ONCE, indexNotFound, indexBuilding, QueryPlan, inOrder;
+var init_query_plan = __esmMin((() => {
+	init_assert();
+	init_ids();
+	init_capsule_view();
+	init_iso_time();
+	init_text_order();
+	init_position();
+	init_query_range();
+	init_query();
+	PAGE_LENGTH_MAX = 8388608;
+	READ_AT_ONCE = {
+		first: 64,
+		max: 256
+	};
+	indexNotFound = (name) => ({
+		type: "index-not-found",
+		detail: `There is no index ${shownValue(name)}. Declare it in indexes/, or with PUT /indexes/{name}.`
+	});
+	indexBuilding = (name) => ({
+		type: "index-building",
+		detail: `The index ${shownValue(name)} is still being built. Ask again when its status is ready.`
+	});
+	QueryPlan = class {
+		method;
+		query;
+		#own;
+		#limit;
+		#read = new Map();
+		#readLength = 0;
+		#scanLimit = 0;
+		#failure;
+		#range;
+		#scanned;
+		#candidates = [];
+		#merged = [];
+		constructor(method, query, own = new Map()) {
+			this.method = method;
+			this.query = query;
+			this.#own = own;
+			this.#limit = query.limit ?? (method === "count" ? Number.MAX_SAFE_INTEGER : 100);
+		}
+		next() {
+			if (this.#failure !== void 0) return {
+				type: "failed",
+				failure: this.#failure
+			};
+			const [range, scanned] = [this.#range, this.#scanned];
+			if (range === void 0 || scanned === void 0) return this.#scan();
+			const merged = this.#merged.filter((key) => !this.#read.has(key));
+			if (merged.length > 0) return {
+				type: "read",
+				keys: merged.slice(0, READ_AT_ONCE.max)
+			};
+			if (this.method !== "count") return this.#nextOfPage(range, scanned);
+			const own = this.#candidates.length + this.#placed(range).length;
+			return {
+				type: "done",
+				answer: {
+					rows: [],
+					count: Math.min(scanned.count + own, this.#limit),
+					range
+				}
+			};
+		}
+		onScanned(scanned) {
+			const { index, isReady, positions, end } = scanned;
+			const found = index && rangeOfQuery(index, this.query);
+			if (found === void 0) this.#failure = indexNotFound(this.query.index);
+			else if (!found.ok) this.#failure = found.failure;
+			else if (!isReady) this.#failure = indexBuilding(this.query.index);
+			if (found?.ok !== true || !isReady) return;
+			const range = found.value;
+			if (range.tag !== this.#range?.tag) this.#read.clear();
+			[this.#range, this.#scanned] = [range, scanned];
+			const stored = positions.map((position) => ({
+				key: keyOfPosition(range.index, position),
+				position
+			})).filter(({ key }) => !this.#own.has(key));
+			this.#candidates = inOrder(range, [...stored, ...this.#ownIn(rangeUpTo(range, end))]);
+			const isOfKeys = range.index.fields.length === 0;
+			this.#merged = [...this.#own].flatMap(([key, { kind }]) => kind !== "register" && (isOfKeys ? isInRange(range, key) : key.startsWith(range.index.prefix)) ? [key] : []);
+		}
+		onRead(rows) {
+			const range = must(this.#range, "a scan comes before a read");
+			for (const row of rows) {
+				const position = positionOfValue(range.index, row.key, row.value);
+				const isRow = position !== void 0 && isInRange(range, position);
+				this.#read.set(row.key, isRow ? {
+					...row,
+					position
+				} : void 0);
+				this.#readLength += row.value?.length ?? 0;
+			}
+		}
+		#scan() {
+			const { prefix = "" } = this.query;
+			const own = [...this.#own.keys()].filter((key) => key.startsWith(prefix));
+			if (this.method === "count") return {
+				type: "scan",
+				limit: this.#limit,
+				except: own
+			};
+			this.#scanLimit = this.#scanLimit === 0 ? this.#limit + 1 : 4 * this.#scanLimit;
+			return {
+				type: "scan",
+				limit: this.#scanLimit
+			};
+		}
+		#ownIn(range) {
+			return [...this.#own].flatMap(([key, capsule]) => {
+				if (capsule.kind !== "register" || !key.startsWith(range.index.prefix)) return [];
+				const position = positionOfValue(range.index, key, valueOf(capsule));
+				return position !== void 0 && isInRange(range, position) ? [{
+					key,
+					position
+				}] : [];
+			});
+		}
+		#placed(range) {
+			const read = [...this.#read.values()].filter((row) => row !== void 0);
+			const names = this.method === "list" ? [...read, ...this.#candidates] : void 0;
+			return inOrder(range, names?.map((one) => ({
+				...one,
+				value: void 0
+			})) ?? read);
+		}
+		#nextOfPage(range, { end }) {
+			const placed = this.#placed(range);
+			const unread = this.method === "list" ? [] : this.#candidates.filter(({ key }) => !this.#read.has(key));
+			const settled = rangeUpTo(range, unread[0]?.position ?? end);
+			const rows = [];
+			let length = 0;
+			const isFull = () => rows.length === this.#limit || length >= PAGE_LENGTH_MAX;
+			for (const row of placed) {
+				if (isFull() || !isInRange(settled, row.position)) break;
+				rows.push(row);
+				length += row.value?.length ?? 0;
+			}
+			if (!isFull() && unread.length > 0) {
+				const count = Math.min(this.#limit - rows.length, this.#readAtOnce(PAGE_LENGTH_MAX - length));
+				return {
+					type: "read",
+					keys: unread.slice(0, count).map(({ key }) => key)
+				};
+			}
+			const [behind] = inOrder(range, [...placed.slice(rows.length, rows.length + 1), ...unread.slice(0, 1)]);
+			if (end !== void 0 && (!isFull() || behind === void 0)) return this.#scan();
+			const last = rows.at(-1);
+			const cursor = behind && last && cursorOf(range, last.position);
+			return {
+				type: "done",
+				answer: {
+					rows,
+					count: rows.length,
+					cursor,
+					range: rangeUpTo(range, behind?.position)
+				}
+			};
+		}
+		#readAtOnce(lengthLeft) {
+			if (this.#read.size === 0) return READ_AT_ONCE.first;
+			const fitting = Math.ceil(lengthLeft * this.#read.size / (this.#readLength + 1));
+			return Math.min(fitting, READ_AT_ONCE.max);
+		}
+	};
+	inOrder = ({ isDescending }, items) => items.toSorted((a, b) => (isDescending ? -1 : 1) * compareTexts(a.position, b.position));
+}));
 var init_src$1 = __esmMin((() => {
 	init_assert();
 	init_back_off();
@@ -11718,6 +12472,8 @@ var init_src$1 = __esmMin((() => {
 	init_signature();
 	init_condition();
 	init_edge_warnings();
+	init_formulas();
+	init_intents();
 	init_possible_runs();
 	init_sub_dag_warnings();
 	init_expression();
@@ -11745,6 +12501,7 @@ var init_src$1 = __esmMin((() => {
 	init_iso_time();
 	init_validate_dag();
 	init_expiry$1();
+	init_value_changes();
 	init_after_restart();
 	init_version_text();
 	init_apply_merge();
@@ -11785,6 +12542,12 @@ var init_src$1 = __esmMin((() => {
 	init_text_order();
 	init_utf8_bytes();
 	init_after_commit();
+	init_ranges();
+	init_key_index();
+	init_position();
+	init_query();
+	init_query_range();
+	init_query_plan();
 }));
 require_from_async();
 require_iterator();
@@ -11952,7 +12715,7 @@ function refusal$1(type, detail) {
 function refusalType(thrown) {
 	return types$2.get(thrown);
 }
-var DEPTH_MAX$3 = 500;
+var DEPTH_MAX$2 = 500;
 var PATH_LENGTH_MAX$3 = 200;
 var mapPrototype = Map.prototype;
 var setPrototype = Set.prototype;
@@ -11964,10 +12727,10 @@ function problem$1(what, isTooLarge = false) {
 	};
 }
 function tooDeep$1(value) {
-	return problem$1(refersToItself(value, list$1()) ? "refers to itself" : `is nested more than ${toText(DEPTH_MAX$3)} levels deep`);
+	return problem$1(refersToItself(value, list$1()) ? "refers to itself" : `is nested more than ${toText(DEPTH_MAX$2)} levels deep`);
 }
 function refersToItself(value, ancestors) {
-	if (typeof value !== "object" || value === null || ancestors.length > DEPTH_MAX$3) return false;
+	if (typeof value !== "object" || value === null || ancestors.length > DEPTH_MAX$2) return false;
 	for (let index = 0; index < ancestors.length; index += 1) if (ancestors[index] === value) return true;
 	const depth = ancestors.length;
 	ancestors[depth] = value;
@@ -12055,7 +12818,7 @@ function findProblem(value, depth, search, isReplaced = false) {
 	if (typeof value !== "object" || value === null) return problemOfPrimitive(value, search);
 	search.length += 2;
 	if (search.length > 16777216) return problem$1("is larger than 16 MB", true);
-	if (depth > DEPTH_MAX$3) return tooDeep$1(value);
+	if (depth > DEPTH_MAX$2) return tooDeep$1(value);
 	if (isArray$1(value)) return problemOfElements(value, depth + 1, search);
 	const prototype = getPrototypeOf(value);
 	if (prototype === null && operandOf$1(value) !== void 0) return problem$1("is made by cloud.lattice: join it into a key with cloud.merge");
@@ -12114,7 +12877,7 @@ function encode$1(subject, value) {
 	return text;
 }
 var LENGTH_MAX = 5e3;
-var DEPTH_MAX$2 = 20;
+var DEPTH_MAX$1 = 20;
 var PLATFORM_FRAMES = ["stormglass:", "<isolated-vm"];
 function readText(value, property) {
 	try {
@@ -12313,7 +13076,7 @@ function write(output, value) {
 		output.text += "[Circular]";
 		return;
 	}
-	if (ancestors.length >= DEPTH_MAX$2) {
+	if (ancestors.length >= DEPTH_MAX$1) {
 		output.text += "…";
 		return;
 	}
@@ -12584,11 +13347,11 @@ var FILES = "There are no files here. Keep it in a key: cloud.get('template').";
 var insteadOfModule = (specifier) => /^(?:node:)?fs\b/u.test(specifier) ? FILES : `Of Node's modules there are ${NAMES.join(", ")}.`;
 init_src$1();
 var methods = Object.entries(cloudMembers).flatMap(([name, member]) => isMethod(member) ? [name] : []);
-var PAGE$3 = "This runs on a server, where there is no page. Return what the page should show.";
+var PAGE$8 = "This runs on a server, where there is no page. Return what the page should show.";
 var STORAGE$1 = "Use cloud.put and cloud.get: they last, too.";
 var REQUIRE = "Import a package or a file by its written name: import { z } from 'zod'.";
 var EXPORTS$1 = "A source with `export` is an ES module. Use `export` throughout, or not at all.";
-var BYTES = "Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.";
+var BYTES$1 = "Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.";
 var CLOUD$1 = `cloud has ${methods.slice(0, -1).join(", ")} and ${methods.at(-1)}.`;
 var LIMITS = "It is switched off for functions: it would reach past their limits.";
 var CRYPTO = "The global crypto is the web's. For Node's: import crypto from 'node:crypto'.";
@@ -12598,10 +13361,10 @@ var insteadOf = new Map([
 	["fs", FILES],
 	["__dirname", FILES],
 	["__filename", FILES],
-	["window", PAGE$3],
-	["document", PAGE$3],
-	["alert", PAGE$3],
-	["location", PAGE$3],
+	["window", PAGE$8],
+	["document", PAGE$8],
+	["alert", PAGE$8],
+	["location", PAGE$8],
 	["requestAnimationFrame", "Nothing is drawn here. Use setTimeout or cloud.sleep to wait."],
 	["localStorage", STORAGE$1],
 	["sessionStorage", STORAGE$1],
@@ -12610,7 +13373,7 @@ var insteadOf = new Map([
 	["exports", EXPORTS$1],
 	["XMLHttpRequest", "Use fetch."],
 	["WebSocket", "A function answers and ends. The live stream is at /api/v1/events."],
-	["Buffer", `Only a function that is saved on a server has it. ${BYTES}`],
+	["Buffer", `Only a function that is saved on a server has it. ${BYTES$1}`],
 	["global", "Use globalThis."],
 	["WebAssembly", LIMITS],
 	["SharedArrayBuffer", LIMITS],
@@ -12967,7 +13730,7 @@ function one(text) {
 function sendRequest(slot, operation, texts, read, line = 0, isWork = true) {
 	const reply = callHost(slot, operation, line, texts);
 	return new PromiseConstructor((resolve, reject) => {
-		const callSite = typeof reply === "number" ? new ErrorConstructor() : void 0;
+		const callSite = typeof reply === "number" && operation !== "read" && operation !== "chunk" ? new ErrorConstructor() : void 0;
 		const answer = (tag, values) => {
 			if (tag === "refused") {
 				reject(asRefusal(callSite ?? new ErrorConstructor(), values[0] ?? "internal", values[1] ?? ""));
@@ -13033,6 +13796,7 @@ function writeLine(slot, level, values) {
 	writeText(slot, level, format(values));
 }
 var HUNG_UP = "The caller has hung up.";
+var TAKEN_FOR_ABORT = "The hang-up has ended a request, so this error counts as its abort:";
 var CAUSES_MAX = 8;
 var latest;
 var callersOfReasons = privateTable();
@@ -13043,6 +13807,7 @@ function callerOf(slot) {
 		isAsked: false,
 		hasHungUp: false,
 		hasGotChunk: false,
+		hasCutRequest: false,
 		controller: void 0,
 		cancelStream: void 0
 	};
@@ -13080,14 +13845,19 @@ function isAbort(caller, thrown) {
 	let error = thrown;
 	try {
 		for (let depth = 0; depth < CAUSES_MAX; depth += 1) {
-			if (callersOfReasons.get(error) === caller) return true;
-			error = error?.cause;
+			const { name, cause } = error ?? {};
+			if (name === "AbortError" && caller.controller !== void 0 || callersOfReasons.get(error) === caller) return true;
+			error = cause;
 		}
 	} catch {}
 	return false;
 }
 function endOfAbort(slot, thrown) {
-	if (latest?.slot !== slot || !latest.hasHungUp || !isAbort(latest, thrown)) return void 0;
+	if (latest?.slot !== slot || !latest.hasHungUp) return void 0;
+	if (!isAbort(latest, thrown)) {
+		if (!latest.hasCutRequest) return void 0;
+		writeLine(slot, "warn", [TAKEN_FOR_ABORT, thrown]);
+	}
 	return latest.hasGotChunk ? "commits" : refusal$1("cancelled", HUNG_UP);
 }
 function finite(call, value) {
@@ -13136,7 +13906,7 @@ var lattice = freeze({
 	max: freeze((max) => makeOperand("max", finite("cloud.lattice.max", max)))
 });
 var { getOwnPropertyDescriptor } = Object;
-var { toString: sourceOf } = Function.prototype;
+var { toString: sourceOf$1 } = Function.prototype;
 var { toString: headOf$2 } = errorPrototype;
 var callee;
 var calleeLine = 0;
@@ -13166,7 +13936,7 @@ function callChange(key, change, value) {
 		changing = void 0;
 	}
 }
-async function inTurn(slot, key, update) {
+async function inTurn$1(slot, key, update) {
 	if (key === changing) throw new TypeErrorConstructor("cloud.update: a key cannot be updated inside its own change, which would wait for itself. Return the new value instead.");
 	const updates = updatesOf(slot);
 	const before = updates.last[key];
@@ -13298,8 +14068,9 @@ function warnOfOptions(slot, call, options, known) {
 	}
 	const names = keys(options);
 	for (let index = 0; index < names.length; index += 1) {
-		if (names[index] === known) continue;
-		const remedy = known === void 0 ? "It has no options." : `Its only option is ${known}${known === "at" || known === "failed" ? "" : ", in milliseconds"}.`;
+		const isUpdate = call === "cloud.update";
+		if (names[index] === known || isUpdate && names[index] === "keepTtl") continue;
+		const remedy = known === void 0 ? "It has no options." : isUpdate ? "Its options are keepTtl and ttlMs, in milliseconds." : `Its only option is ${known}${known === "at" || known === "failed" ? "" : ", in milliseconds"}.`;
 		warnOnce(slot, `${call} ignores the option ${toText(names[index])}. ${remedy}`);
 	}
 }
@@ -13319,18 +14090,25 @@ function put(slot, line, key, value, options) {
 		ttlMs
 	], readNothing, line);
 }
+function keepTtlOf(options) {
+	const given = isOptions(options) && "keepTtl" in options ? options.keepTtl : void 0;
+	return given === void 0 ? void 0 : !!given;
+}
 function update(slot, line, key, change, options) {
 	checkKey("cloud.update", key);
 	if (typeof change !== "function") throw new TypeErrorConstructor("cloud.update: the second argument is a function from the old value to the new one.");
 	const ttlMs = ttlOf$1(slot, "cloud.update", options);
+	const keepTtl = keepTtlOf(options);
+	const keeps = keepTtl === void 0 ? void 0 : toText(keepTtl);
 	const bound = inAsyncContext(change);
-	return inTurn(slot, key, async () => {
+	return inTurn$1(slot, key, async () => {
 		const before = await sendRequest(slot, "get-validated", texts$3(key), readOne, line);
 		const after = await callChange(key, bound, before);
 		await sendRequest(slot, "put-validated", [
 			key,
 			encodeDefined("cloud.update", "the new value", after),
-			ttlMs
+			ttlMs,
+			keeps
 		], readNothing, line);
 		return after;
 	});
@@ -13339,7 +14117,7 @@ function putIfAbsent(slot, line, key, value, options) {
 	checkKey("cloud.putIfAbsent", key);
 	const ttlMs = ttlOf$1(slot, "cloud.putIfAbsent", options);
 	const text = encodeDefined("cloud.putIfAbsent", "the value", value);
-	return inTurn(slot, key, async () => {
+	return inTurn$1(slot, key, async () => {
 		if (await sendRequest(slot, "get-validated", texts$3(key), readOne, line) !== void 0) return false;
 		await sendRequest(slot, "put-validated", [
 			key,
@@ -13364,6 +14142,25 @@ function listKeys(slot, line, prefix, options) {
 		start,
 		limit
 	], readAll, line);
+}
+function checkDefined(place, value, depth) {
+	if (value === void 0) throw new TypeErrorConstructor(`${place} is undefined; leave it out, or use null.`);
+	if (depth <= 0 || !isOptions(value)) return;
+	const names = keys(value);
+	for (let index = 0; index < names.length; index += 1) {
+		const name = names[index] ?? "";
+		checkDefined(`${place}.${name}`, value[name], depth - 1);
+	}
+}
+function query$1(slot, line, method, options) {
+	const where = isOptions(options) && "where" in options ? options.where : void 0;
+	checkDefined(`cloud.${method}: where`, where ?? null, 2);
+	const text = encode$1(`cloud.${method}: the ${method}`, options) ?? "null";
+	const callSite = new TypeErrorConstructor();
+	return sendRequest(slot, method, texts$3(text), (tag, reply) => {
+		if (tag === "misused") throw asThrown(callSite, "TypeError", reply[0] ?? "");
+		return readOne(tag, reply);
+	}, line);
 }
 function get(slot, line, keys) {
 	if (isArray$1(keys)) return getAll(slot, line, keys);
@@ -13443,13 +14240,13 @@ function watch(slot, given) {
 	}
 	return sendRequest(slot, "watch", watched, readNothing);
 }
-function bytesOf$4(data) {
+function bytesOf$5(data) {
 	if (ArrayBuffer.isView(data)) return new Bytes$1(data.buffer, data.byteOffset, data.byteLength);
 	return data instanceof ArrayBuffer ? new Bytes$1(data) : void 0;
 }
 function hmac(slot, name, data, options) {
 	placeholderOf("cloud.hmac", name);
-	const bytes = typeof data === "string" ? void 0 : bytesOf$4(data);
+	const bytes = typeof data === "string" ? void 0 : bytesOf$5(data);
 	const text = bytes === void 0 ? data : toBase64(bytes);
 	if (typeof text !== "string" || text.length > HMAC_LENGTH_MAX * (bytes ? 4 / 3 : 1)) throw new TypeErrorConstructor("cloud.hmac: the data is a string or bytes, of at most 16 MB.");
 	const values = texts$3(toText(name), text, bytes ? "base64" : "text", stringify(options ?? {}));
@@ -13513,9 +14310,17 @@ function makeCloud(slot, id, keyOrigin) {
 			return sendRequest(slot, isWithPrevious(slot) ? "siblings-too" : "siblings", texts$3(key), readAll, line);
 		},
 		list: (prefix = "", options) => listKeys(slot, takeLine(ownList), prefix, options),
+		query: (options) => query$1(slot, takeLine(ownQuery), "query", options),
+		count: (options) => query$1(slot, takeLine(ownCount), "count", options),
 		put: (key, value, options) => put(slot, takeLine(ownPut), key, value, options),
 		update: (key, change, options) => update(slot, takeLine(ownUpdate), key, change, options),
 		putIfAbsent: (key, value, options) => putIfAbsent(slot, takeLine(ownPutIfAbsent), key, value, options),
+		expiresAt: (key, options) => {
+			const line = takeLine(ownExpiresAt);
+			checkKey("cloud.expiresAt", key);
+			warnOfOptions(slot, "cloud.expiresAt", options);
+			return sendRequest(slot, "get-expiry", texts$3(key), readOne, line);
+		},
 		delete: (key, options) => {
 			const line = takeLine(ownDelete);
 			checkKey("cloud.delete", key);
@@ -13568,7 +14373,8 @@ function makeCloud(slot, id, keyOrigin) {
 	};
 	const { get: ownGet, siblings: ownSiblings, list: ownList, put: ownPut, send: ownSend } = cloud;
 	const { update: ownUpdate, putIfAbsent: ownPutIfAbsent, merge: ownMerge } = cloud;
-	const { delete: ownDelete, commit: ownCommit } = cloud;
+	const { expiresAt: ownExpiresAt } = cloud;
+	const { delete: ownDelete, commit: ownCommit, query: ownQuery, count: ownCount } = cloud;
 	return cloud;
 }
 init_src$1();
@@ -13677,6 +14483,11 @@ function parseRequest(type, values) {
 			keys: [asText(values[0])],
 			isValidated: true
 		};
+		case "get-expiry": return {
+			type: "get",
+			keys: [asText(values[0])],
+			isOfExpiry: true
+		};
 		case "siblings-too": return {
 			type: "siblings",
 			key: asText(values[0]),
@@ -13693,10 +14504,16 @@ function parseRequest(type, values) {
 			after: values[1] === "" ? void 0 : asText(values[1]),
 			limit: asNumber(values[2] ?? 100)
 		};
+		case "query":
+		case "count": return {
+			type,
+			options: asText(values[0])
+		};
 		case "put": return parsePut(values);
 		case "put-validated": return {
 			...parsePut(values),
-			isValidated: true
+			isValidated: true,
+			...values[3] !== void 0 && { keepTtl: values[3] === "true" }
 		};
 		case "merge": return {
 			type,
@@ -13802,6 +14619,7 @@ function replyTexts(reply) {
 			reply.error.message,
 			reply.error.code
 		];
+		case "misused": return ["misused", reply.detail];
 		case "refused": return [
 			"refused",
 			reply.failure.type,
@@ -13856,7 +14674,13 @@ function requestOf$5(cloud, operation, given, placeholder) {
 		if (whole !== void 0 && Array.isArray(given[0])) applied(cloud, "delete", [given[0]]);
 		const value = applied(cloud, method, argumentsOf$2(cloud, method, given));
 		if (value instanceof Promise) value.catch(() => void 0);
-		return made[0] ?? {
+		const [request] = made;
+		const keepTtl = whole === "update" ? keepTtlOf(given[2]) : void 0;
+		if (request?.type === "put" && keepTtl !== void 0) return {
+			...request,
+			keepTtl
+		};
+		return request ?? {
 			type: "known",
 			value
 		};
@@ -13874,6 +14698,7 @@ function replyFields(reply, frame, ticket) {
 		`[${frame.value(reply.message)}]`
 	];
 	if (reply.status === "threw") return texts$2("error", reply.error.message, reply.error.code, reply.error.name);
+	if (reply.status === "misused") return texts$2("misused", reply.detail);
 	if (reply.status === "refused") return texts$2("error", reply.failure.detail, reply.failure.type, null, ticket);
 	if (reply.status !== "signed") return texts$2("values");
 	const { outcome } = reply;
@@ -13944,149 +14769,6 @@ function thrownOf(raw, left = { errors: 20 }) {
 		...errors.length > 0 && { errors }
 	};
 }
-var json$1 = JSON.stringify;
-var TOKEN$2 = /^[\w!#$%&'*+.^`|~-]+$/u;
-var FORBIDDEN_METHOD = /^(?:CONNECT|TRACE|TRACK)$/iu;
-var UNREAD_BYTES_MAX$1 = 256 * 2 ** 20;
-var OPEN_MAX = 1e4;
-var DELAY_MS_MAX = 2 ** 31 - 1;
-var failed$1 = (message) => ({
-	type: "error",
-	code: "fetch-failed",
-	message
-});
-var sizeOf$2 = (outcome) => outcome?.type === "response" ? outcome.body.length : 0;
-function requestOf$4([method, url, sent, body]) {
-	if (typeof method !== "string" || !TOKEN$2.test(method) || FORBIDDEN_METHOD.test(method)) return `${json$1(String(method).slice(0, 50))} is not a method that fetch can send.`;
-	const address = URL.parse(String(url));
-	if (address === null || !/^https?:$/u.test(address.protocol)) return "The URL is invalid.";
-	const headers = (Array.isArray(sent) ? sent : []).map((pair) => [String(pair[0]).toLowerCase(), String(pair[1])]);
-	const invalid = headers.find(([name, value]) => !TOKEN$2.test(name) || /[^\t -~\u0080-\u00FF]/u.test(value));
-	if (invalid !== void 0) return `The header ${json$1(invalid[0].slice(0, 50))} is invalid.`;
-	const base64 = Object(body).$bytes;
-	const bytes = typeof base64 === "string" ? Buffer.from(base64, "base64") : void 0;
-	const isBase64Encoded = bytes !== void 0 && !isUtf8(bytes);
-	return {
-		method: method.toUpperCase(),
-		url: address.href,
-		headers,
-		body: bytes?.toString(isBase64Encoded ? "base64" : "utf8"),
-		isBase64Encoded,
-		redirect: "manual"
-	};
-}
-var PythonFetches = class {
-	#request;
-	#open = new Map();
-	#unreadBytes = 0;
-	constructor(request) {
-		this.#request = request;
-	}
-	send(id, fields, line) {
-		if (this.#open.has(id) || this.#open.size >= OPEN_MAX) return;
-		const fetch = { isInBody: false };
-		this.#open.set(id, fetch);
-		const request = requestOf$4(fields);
-		if (typeof request === "string") this.#arrive(id, fetch, failed$1(request));
-		else this.#ask(id, fetch, {
-			type: "fetch",
-			id,
-			request,
-			streams: true,
-			...fields[4] === true && { hasReadKey: true }
-		}, line);
-	}
-	read(id, timeoutMs, reader) {
-		const fetch = this.#open.get(id);
-		if (fetch === void 0 || fetch.reader !== void 0) {
-			const reason = "The request belongs to an earlier call, or too many are open.";
-			reader(() => [
-				"\"error\"",
-				json$1(reason),
-				"\"fetch-failed\""
-			]);
-			return;
-		}
-		fetch.reader = reader;
-		const { unread } = fetch;
-		if (unread !== void 0) {
-			this.#unreadBytes -= sizeOf$2(unread);
-			fetch.unread = void 0;
-			this.#arrive(id, fetch, unread);
-			return;
-		}
-		const expire = () => {
-			this.#forget(id);
-			this.#request({
-				type: "abort",
-				id
-			}, () => void 0);
-			reader(() => ["\"timeout\""]);
-		};
-		if (typeof timeoutMs === "number") fetch.timer = setTimeout(expire, Math.min(timeoutMs, DELAY_MS_MAX));
-		if (fetch.isInBody) this.#ask(id, fetch, {
-			type: "read",
-			id,
-			what: "part"
-		});
-	}
-	close(id) {
-		const isInBody = this.#open.get(id)?.isInBody === true;
-		this.#forget(id);
-		if (isInBody) this.#request({
-			type: "abort",
-			id
-		}, () => void 0);
-	}
-	end() {
-		for (const id of this.#open.keys()) this.#forget(id);
-	}
-	#ask(id, fetch, request, line) {
-		this.#request(request, (reply) => {
-			if (this.#open.get(id) !== fetch) return;
-			const reason = reply.status === "refused" ? reply.failure.detail : "The request was aborted.";
-			this.#arrive(id, fetch, reply.status === "fetched" ? reply.outcome : failed$1(reason));
-		}, line);
-	}
-	#arrive(id, fetch, outcome) {
-		const { reader, isInBody } = fetch;
-		if (reader === void 0) {
-			fetch.unread = this.#unreadBytes + sizeOf$2(outcome) <= UNREAD_BYTES_MAX$1 ? outcome : failed$1("The call has left 256 MB of responses unread.");
-			this.#unreadBytes += sizeOf$2(fetch.unread);
-			return;
-		}
-		clearTimeout(fetch.timer);
-		fetch.reader = void 0;
-		const goesOn = outcome.type === "response" && outcome.isStreamed === true;
-		if (goesOn) fetch.isInBody = true;
-		else this.#forget(id);
-		reader((frame) => {
-			if (outcome.type === "error") return [
-				"\"error\"",
-				json$1(outcome.message),
-				json$1(outcome.code)
-			];
-			const { status, statusText, headers, body, isBase64Encoded } = outcome;
-			const bytes = frame.bytes(Buffer.from(body, isBase64Encoded ? "base64" : "utf8"));
-			return [
-				"\"response\"",
-				json$1(isInBody ? null : [
-					status,
-					statusText,
-					headers
-				]),
-				bytes,
-				json$1(goesOn)
-			];
-		});
-	}
-	#forget(id) {
-		const fetch = this.#open.get(id);
-		clearTimeout(fetch?.timer);
-		this.#unreadBytes -= sizeOf$2(fetch?.unread);
-		this.#open.delete(id);
-	}
-};
 function getEnumValues(entries) {
 	const numericValues = Object.values(entries).filter((v) => typeof v === "number");
 	return Object.entries(entries).filter(([k, _]) => numericValues.indexOf(+k) === -1).map(([_, v]) => v);
@@ -17234,10 +17916,10 @@ function cloneIssues(issues) {
 }
 function isRecursive(inst, stack, resolve) {
 	const cached = recursive.get(inst);
-	if (cached !== void 0) return cached ? PROVEN : NONE$1;
+	if (cached !== void 0) return cached ? PROVEN : NONE$2;
 	if (stack.has(inst)) return PROVEN;
 	stack.add(inst);
-	let result = NONE$1;
+	let result = NONE$2;
 	const check = (child) => {
 		if (result !== PROVEN && child?._zod) {
 			const answer = isRecursive(child, stack, resolve);
@@ -17245,11 +17927,11 @@ function isRecursive(inst, stack, resolve) {
 		}
 	};
 	const shape = (sh, spread) => {
-		let answer = NONE$1;
+		let answer = NONE$2;
 		for (const key of Reflect.ownKeys(sh)) {
 			const desc = Object.getOwnPropertyDescriptor(sh, key);
 			if (spread && !desc.enumerable) continue;
-			const child = desc.get ? ASSUMED : desc.value?._zod ? isRecursive(desc.value, stack, resolve) : NONE$1;
+			const child = desc.get ? ASSUMED : desc.value?._zod ? isRecursive(desc.value, stack, resolve) : NONE$2;
 			if (child > answer) answer = child;
 		}
 		return answer;
@@ -17362,7 +18044,7 @@ function isBackEdge(ctx, value) {
 	const backEdges = ctx[STATE$1]?.backEdges;
 	return backEdges !== void 0 && isRef(value) && backEdges.has(value);
 }
-var $ZodCyclicError, STATE$1, NO_ISSUES, recursive, NONE$1, ASSUMED, PROVEN, handoff, open, memo;
+var $ZodCyclicError, STATE$1, NO_ISSUES, recursive, NONE$2, ASSUMED, PROVEN, handoff, open, memo;
 var init_memoizer = __esmMin((() => {
 	init_util();
 	$ZodCyclicError = class extends Error {
@@ -17374,7 +18056,7 @@ var init_memoizer = __esmMin((() => {
 	STATE$1 = "~memo";
 	NO_ISSUES = [];
 	recursive = new WeakMap();
-	NONE$1 = 0;
+	NONE$2 = 0;
 	ASSUMED = 1;
 	PROVEN = 2;
 	open = [];
@@ -17416,7 +18098,7 @@ var init_memoizer = __esmMin((() => {
 				const wrapped = (payload, ctx) => {
 					if (isRecursiveInst === void 0) {
 						const walked = isRecursive(inst, new Set(), false);
-						if (walked === NONE$1) {
+						if (walked === NONE$2) {
 							inst._zod.parse = base;
 							if (inst._zod.run === wrapped) inst._zod.run = base;
 							return base(payload, ctx);
@@ -20602,10 +21284,12 @@ function travelsUnchanged(value) {
 	if (typeof value !== "object" || value === null) return true;
 	return Object.entries(value).every(([name, member]) => name !== "__proto__" && name.isWellFormed() && travelsUnchanged(member));
 }
-var declaredAnswer, nodeOptions$1, edgeOptions, dagNode$1, dagEdge$1, dagEdgeBody, wholeNumber, runTimeoutMs, waitMs, defaults, origin$1, choicesMax, choiceLengthMax, isChoice, answerBody, needsEach, dagNodeBody, dagNodesBody, dagEdgesBody;
+var DAG_NODES_MAX, DAG_EDGES_MAX, declaredAnswer, nodeOptions$1, edgeOptions, dagNode$1, dagEdge$1, dagEdgeBody, wholeNumber, runTimeoutMs, waitMs, defaults, origin$1, choicesMax, choiceLengthMax, isChoice, answerBody, needsEach, dagNodeBody, dagNodesBody, dagEdgesBody;
 var init_dag_parts = __esmMin((() => {
 	init_zod();
 	init_src$1();
+	DAG_NODES_MAX = 2e3;
+	DAG_EDGES_MAX = 1e4;
 	declaredAnswer = union([literal$1("yes-no"), array(string())]);
 	nodeOptions$1 = {
 		arguments: record(string(), unknown()).optional(),
@@ -20624,7 +21308,8 @@ var init_dag_parts = __esmMin((() => {
 			max: number().optional(),
 			into: string().optional(),
 			waitMs: number().optional()
-		}).optional()
+		}).optional(),
+		shield: boolean().optional()
 	};
 	edgeOptions = {
 		when: string().optional(),
@@ -20707,7 +21392,8 @@ var init_dag_parts = __esmMin((() => {
 			max: wholeNumber(1, FLOW_LIMITS.roundsMax).optional(),
 			into: string().optional(),
 			waitMs: waitMs.optional()
-		}).optional()
+		}).optional(),
+		shield: boolean().optional()
 	}).refine((node) => [
 		node.function,
 		node.dag,
@@ -20718,12 +21404,15 @@ var init_dag_parts = __esmMin((() => {
 	}).refine((node) => node.wait === void 0 || node.timeoutMs === void 0, {
 		path: ["timeoutMs"],
 		error: "expected inside \"wait\""
+	}).refine((node) => node.wait === void 0 || node.shield !== true, {
+		path: ["shield"],
+		error: "expected on the node that acts, since a cancellation always ends a wait"
 	}).refine((node) => node.each === void 0 || node.repeat === void 0, {
 		path: ["repeat"],
 		error: "expected either \"each\" or \"repeat\" (for both, move one into a sub-DAG)"
 	}).refine((node) => node.each !== void 0 || node.eachKey === void 0, needsEach("eachKey")).refine((node) => node.each !== void 0 || node.concurrency === void 0, needsEach("concurrency")).refine((node) => node.each !== void 0 || node.continueOnError !== true, needsEach("continueOnError"));
-	dagNodesBody = array(dagNodeBody).max(2e3).pipe(array(dagNode$1));
-	dagEdgesBody = array(dagEdgeBody).max(1e4).pipe(array(dagEdge$1));
+	dagNodesBody = array(dagNodeBody).max(DAG_NODES_MAX).pipe(array(dagNode$1));
+	dagEdgesBody = array(dagEdgeBody).max(DAG_EDGES_MAX).pipe(array(dagEdge$1));
 }));
 var shownOnFailure, onFailure$1;
 var init_on_failure = __esmMin((() => {
@@ -20846,7 +21535,7 @@ var init_scaling = __esmMin((() => {
 		decisions: array(scalingDecision)
 	});
 }));
-var NEEDS_MAX, label, dagSettings$1, functionSettings$1, shownDagSettings, shownFunctionSettings;
+var NEEDS_MAX, KEPT_WARM_MAX, label, dagSettings$1, functionSettings$1, shownDagSettings, shownFunctionSettings;
 var init_settings = __esmMin((() => {
 	init_zod();
 	init_src$1();
@@ -20854,6 +21543,7 @@ var init_settings = __esmMin((() => {
 	init_run_limits();
 	init_scaling();
 	NEEDS_MAX = 16;
+	KEPT_WARM_MAX = 32;
 	label = string().regex(LABEL_PATTERN, "expected a label such as gpu, of up to 63 letters, digits and . _ - / : =");
 	dagSettings$1 = {
 		objective: objective.optional(),
@@ -20863,7 +21553,8 @@ var init_settings = __esmMin((() => {
 	functionSettings$1 = {
 		...dagSettings$1,
 		needs: array(label).max(NEEDS_MAX).optional().describe("Labels that a machine must have to run it."),
-		streamFetch: boolean().optional().describe("A fetched body of any type streams.")
+		streamFetch: boolean().optional().describe("A fetched body of any type streams."),
+		keepWarm: number().int().min(1).max(KEPT_WARM_MAX).optional().describe("For Python: each machine keeps so many instances loaded.")
 	};
 	shownDagSettings = {
 		objective: shownObjective.optional(),
@@ -20873,7 +21564,8 @@ var init_settings = __esmMin((() => {
 	shownFunctionSettings = {
 		...shownDagSettings,
 		needs: array(string()).optional(),
-		streamFetch: boolean().optional()
+		streamFetch: boolean().optional(),
+		keepWarm: number().optional()
 	};
 }));
 function hasNotesWithinLimits(layout) {
@@ -20923,9 +21615,32 @@ var init_dags = __esmMin((() => {
 	dagWarning = object({
 		dag: string(),
 		node: string().optional(),
-		detail: string()
+		detail: string(),
+		plain: string().optional(),
+		isOfEdges: boolean().optional()
 	});
 	object({ dags: array(dagDetail) });
+})), BLOB_BYTES_MAX$1, BLOBS_MAX$1, sha256$1, blobBytes, blobTable, shownBlobTable;
+var init_blobs = __esmMin((() => {
+	init_zod();
+	BLOB_BYTES_MAX$1 = 2 ** 30;
+	BLOBS_MAX$1 = 1e4;
+	sha256$1 = string().regex(/^[\da-f]{64}$/u, "expected a SHA-256 of 64 hex digits");
+	blobBytes = number().int().min(0).max(BLOB_BYTES_MAX$1);
+	blobTable = record(string(), strictObject({
+		sha256: sha256$1,
+		bytes: blobBytes
+	}));
+	shownBlobTable = record(string(), object({
+		sha256: string(),
+		bytes: number()
+	}));
+	strictObject({ hashes: array(sha256$1).max(BLOBS_MAX$1) });
+	object({ missing: array(string()) });
+	object({
+		sha256: string(),
+		bytes: number()
+	});
 }));
 var texts$1, project;
 var init_project = __esmMin((() => {
@@ -20941,10 +21656,11 @@ var init_project = __esmMin((() => {
 			dependencies: texts$1.optional()
 		})).optional()
 	});
-})), FUNCTION_TIMEOUT_MS_MAX, FUNCTION_MEMORY_MB_MIN, PYTHON_MEMORY_MB_MAX, SOURCE_LENGTH_MAX, texts, environment, functionWarning, packageBytes, functionBody, functionSummary;
+})), FUNCTION_TIMEOUT_MS_MAX, FUNCTION_MEMORY_MB_MIN, PYTHON_MEMORY_MB_MAX, SOURCE_LENGTH_MAX, texts, environment, functionWarning, hashes, packageBytes, functionBody, functionSummary;
 var init_functions = __esmMin((() => {
 	init_zod();
 	init_src$1();
+	init_blobs();
 	init_project();
 	init_settings();
 	FUNCTION_TIMEOUT_MS_MAX = 3e5;
@@ -20960,6 +21676,7 @@ var init_functions = __esmMin((() => {
 		column: number().optional(),
 		package: string().optional()
 	});
+	hashes = record(string(), array(string().regex(/^sha256:[\da-f]{64}$/u, "expected sha256: and 64 hex digits")).min(1));
 	packageBytes = record(string(), number());
 	functionBody = strictObject({
 		source: string().min(1).max(SOURCE_LENGTH_MAX),
@@ -20972,7 +21689,9 @@ var init_functions = __esmMin((() => {
 		memoryMb: number().int().min(FUNCTION_MEMORY_MB_MIN).max(PYTHON_MEMORY_MB_MAX).optional().describe("At most 512, unless the function is Python."),
 		...functionSettings$1,
 		packages: texts.optional().describe("A version, range or tag for imported packages, such as `{\"zod\": \"^4\"}`."),
+		hashes: hashes.optional().describe("For Python: by `NAME==VERSION`, the hashes that its wheel may have."),
 		files: texts.optional().describe("Modules and JSON for relative imports, by path."),
+		blobs: blobTable.optional().describe("For Python: further files by path, each stored by `PUT /blobs`."),
 		project: project.optional().describe("Aliases and locked versions of the folder. Without it, the saved one stays."),
 		env: environment.optional().describe("Becomes `process.env`; a secret as its placeholder."),
 		export: string().min(1).optional().describe("The function to call, if the source has several."),
@@ -21019,6 +21738,8 @@ var init_functions = __esmMin((() => {
 	functionSummary.extend({ breaks: array(string()).optional() });
 	functionSummary.extend({
 		source: string(),
+		hashes: record(string(), array(string())).optional(),
+		blobs: shownBlobTable.optional(),
 		files: texts.optional(),
 		project: project.optional(),
 		env: environment.optional()
@@ -21029,7 +21750,7 @@ var init_functions = __esmMin((() => {
 		packageBytes
 	});
 	object({ functions: array(functionSummary) });
-})), keyBody, moment, keyRead, keyWrite, keyVersion;
+})), keyBody, keyList, keySummary, moment, keyRead, keyWrite, keyVersion;
 var init_keys = __esmMin((() => {
 	init_src$1();
 	init_zod();
@@ -21078,7 +21799,7 @@ var init_keys = __esmMin((() => {
 		version: versionVector,
 		etag: string().optional()
 	});
-	object({
+	keyList = object({
 		keys: array(object({
 			key: string(),
 			version: versionVector,
@@ -21096,6 +21817,20 @@ var init_keys = __esmMin((() => {
 			expiresAt
 		})),
 		cursor: string().optional()
+	});
+	strictObject({ keys: array(string().max(KEY_LENGTH_MAX$2).refine(isKey, "expected a key")).max(100) });
+	keySummary = keyList.shape.keys.element.extend({
+		value: unknown().optional(),
+		versions: number().optional()
+	});
+	object({ keys: array(keySummary) });
+	object({
+		prefixes: array(object({
+			prefix: string(),
+			keys: number().optional()
+		})),
+		others: number(),
+		incomplete: boolean().optional()
 	});
 	moment = {
 		dag: string().optional(),
@@ -21167,7 +21902,64 @@ var init_keys = __esmMin((() => {
 		silent: array(string()).optional(),
 		cursor: string().optional()
 	});
-})), triggerMethods, auth, origin, httpTrigger, scheduleTrigger, keyTrigger, triggerBody, triggerDetail;
+})), prefix, indexBody, indexDetail, bound, queryWhere, countBody;
+var init_queries = __esmMin((() => {
+	init_zod();
+	init_src$1();
+	prefix = string().max(KEY_LENGTH_MAX$2).refine(isPrefix, "expected well-formed text");
+	indexBody = strictObject({
+		prefix,
+		fields: array(string()).superRefine((fields, context) => {
+			const message = mistakeOfFields(fields);
+			if (message !== void 0) context.addIssue({
+				code: "custom",
+				message
+			});
+		}),
+		name: string().optional(),
+		status: string().optional()
+	});
+	indexDetail = object({
+		name: string(),
+		prefix: string(),
+		fields: array(string()),
+		status: _enum(["building", "ready"])
+	});
+	object({ indexes: array(indexDetail) });
+	bound = union([string(), number()]).optional();
+	queryWhere = record(string(), union([
+		string(),
+		number(),
+		boolean(),
+		_null(),
+		strictObject({
+			gt: bound,
+			gte: bound,
+			lt: bound,
+			lte: bound
+		})
+	]));
+	countBody = strictObject({
+		index: string().nullish(),
+		prefix: prefix.nullish(),
+		where: queryWhere.nullish(),
+		limit: int().min(1).nullish()
+	});
+	countBody.extend({
+		order: _enum(["asc", "desc"]).nullish(),
+		limit: int().min(1).max(KEY_PAGE_SIZE_MAX$1).nullish(),
+		cursor: string().nullish()
+	});
+	object({
+		rows: array(object({
+			key: string(),
+			value: unknown(),
+			expiresAt: string().optional()
+		})),
+		cursor: string().optional()
+	});
+	object({ count: number() });
+})), triggerMethods, auth, origin, httpTrigger, scheduleTrigger, keyTrigger, failureTrigger, triggerBody, triggerDetail;
 var init_triggers = __esmMin((() => {
 	init_zod();
 	init_src$1();
@@ -21203,13 +21995,21 @@ var init_triggers = __esmMin((() => {
 		strictObject({ everyMs: number().int().min(1e3) }),
 		strictObject({ at: string().max(100) })
 	], { error: "expected {\"cron\", \"timezone\"?}, {\"everyMs\"} or {\"at\"}" });
-	keyTrigger = strictObject({ prefix: string().max(KEY_LENGTH_MAX$2) });
+	keyTrigger = strictObject({
+		prefix: string().max(KEY_LENGTH_MAX$2),
+		on: array(_enum(changeCauses)).min(1).max(changeCauses.length).optional()
+	});
+	failureTrigger = strictObject({
+		dag: string().optional(),
+		function: string().optional()
+	}).refine((one) => one.dag === void 0 || one.function === void 0, "expected \"dag\" or \"function\", or neither for all runs");
 	triggerBody = strictObject({
 		function: string().optional(),
 		dag: string().optional(),
 		http: httpTrigger.optional(),
 		schedule: scheduleTrigger.optional(),
 		key: keyTrigger.optional(),
+		failure: failureTrigger.optional(),
 		arguments: record(string(), unknown()).optional(),
 		consistency: _enum(allLevels).optional(),
 		enabled: boolean().optional(),
@@ -21244,7 +22044,14 @@ var init_triggers = __esmMin((() => {
 			object({ everyMs: number() }),
 			object({ at: string() })
 		]).optional(),
-		key: object({ prefix: string() }).optional(),
+		key: object({
+			prefix: string(),
+			on: array(_enum(changeCauses)).optional()
+		}).optional(),
+		failure: object({
+			dag: string().optional(),
+			function: string().optional()
+		}).optional(),
 		arguments: record(string(), unknown()).optional(),
 		consistency: _enum(allLevels).optional(),
 		enabled: boolean(),
@@ -21260,6 +22067,7 @@ var init_bundles = __esmMin((() => {
 	init_dags();
 	init_functions();
 	init_keys();
+	init_queries();
 	init_triggers();
 	DEFINITIONS_MAX = 2e3;
 	KEYS_MAX = 5e4;
@@ -21290,6 +22098,7 @@ var init_bundles = __esmMin((() => {
 		arguments: record(string(), unknown()).optional(),
 		dags: array(bundledDag).max(DEFINITIONS_MAX).optional(),
 		triggers: array(named(triggerBody)).max(DEFINITIONS_MAX).optional(),
+		indexes: array(named(indexBody)).max(DEFINITIONS_MAX).optional(),
 		secrets: array(string().max(200)).max(DEFINITIONS_MAX).optional(),
 		data: array(bundledKey).max(KEYS_MAX).optional()
 	});
@@ -21298,6 +22107,8 @@ var init_bundles = __esmMin((() => {
 		enableTriggers: boolean().optional(),
 		deploy: boolean().optional(),
 		project: string().min(1).max(214).optional(),
+		exclusive: boolean().optional(),
+		takeOver: boolean().optional(),
 		prune: boolean().optional(),
 		ifMatch: record(string(), string().nullable()).optional()
 	});
@@ -21423,6 +22234,10 @@ var init_problem = __esmMin((() => {
 		"invitation-not-found": {
 			status: 404,
 			title: "There is no such invitation"
+		},
+		"token-not-found": {
+			status: 404,
+			title: "There is no such token"
 		},
 		"person-not-found": {
 			status: 404,
@@ -21572,6 +22387,10 @@ var init_problem = __esmMin((() => {
 			status: 409,
 			title: "A retry would repeat what the run has done"
 		},
+		"request-held": {
+			status: 409,
+			title: "A dry run has held an unsafe request"
+		},
 		"result-not-kept": {
 			status: 409,
 			title: "The history lacks a result that the rerun needs"
@@ -21591,6 +22410,14 @@ var init_problem = __esmMin((() => {
 		"idempotency-key-reused": {
 			status: 422,
 			title: "The idempotency key belongs to another request"
+		},
+		forgotten: {
+			status: 410,
+			title: "The request has already run, and was forgotten"
+		},
+		"answer-not-kept": {
+			status: 409,
+			title: "The request has already run, and its answer is gone"
 		},
 		"invocation-not-found": {
 			status: 404,
@@ -21652,6 +22479,14 @@ var init_problem = __esmMin((() => {
 			status: 404,
 			title: "There is no such key"
 		},
+		"index-not-found": {
+			status: 404,
+			title: "There is no such index"
+		},
+		"index-building": {
+			status: 409,
+			title: "The index is not ready yet"
+		},
 		"trigger-not-found": {
 			status: 404,
 			title: "There is no such trigger"
@@ -21712,6 +22547,10 @@ var init_problem = __esmMin((() => {
 			status: 429,
 			title: "A run limit is reached"
 		},
+		"on-hold": {
+			status: 503,
+			title: "The function or DAG is on hold"
+		},
 		"space-full": {
 			status: 429,
 			title: "The space has reached a limit"
@@ -21742,6 +22581,28 @@ var init_problem = __esmMin((() => {
 		hasCommitted: boolean().optional()
 	});
 	HELP_PATH = "/docs/errors";
+})), recordedResponse;
+var init_recorded_response = __esmMin((() => {
+	init_zod();
+	recordedResponse = object({
+		status: number().int().optional(),
+		statusText: string().optional(),
+		redirectedTo: string().optional(),
+		headers: record(string(), union([string(), array(string())])).optional(),
+		body: string().optional(),
+		isBase64Encoded: boolean().optional(),
+		error: object({
+			code: string(),
+			message: string()
+		}).optional()
+	});
+	recordedResponse.extend({
+		url: string(),
+		method: string().optional(),
+		node: string().optional(),
+		status: number().int().min(200).max(999).optional(),
+		body: unknown().optional()
+	});
 }));
 function takenVersionOf({ held, version }) {
 	const taken = held.filter((candidate) => candidate.source !== "own-write" && isTaken$1(candidate));
@@ -22061,6 +22922,157 @@ var init_read_facts = __esmMin((() => {
 	init_read_sentences();
 	CONFLICTS_SHOWN_MAX = 16;
 	isPlainHit = (input, decision) => decision.kind === "serve" && decision.source === "local" && (decision.read ?? input.pinned ?? input.snapshot ?? input.upstream) === void 0;
+})), MINUTE_MS$1, QUEUE, quota, BUDGETS, WORK, fullestOf;
+var init_budgets = __esmMin((() => {
+	init_zod();
+	MINUTE_MS$1 = 6e4;
+	QUEUE = {
+		atLimit: "Asynchronous calls get 503, and schedules and triggers wait.",
+		remedy: "Add workers or machines, raise a run limit, or cancel runs."
+	};
+	quota = (title, unit, remedy) => ({
+		title,
+		unit,
+		remedy,
+		atLimit: "The space refuses more with space-full.",
+		isOfSpace: true
+	});
+	BUDGETS = {
+		disk: {
+			title: "Disk",
+			unit: "bytes",
+			atLimit: "Writes get 507, and runs are not recorded.",
+			remedy: "Free space, or enlarge the disk.",
+			ample: 2 * 1024 ** 3
+		},
+		queue: {
+			title: "Runs in the queue",
+			unit: "count",
+			...QUEUE
+		},
+		"queue-bytes": {
+			title: "Arguments in the queue",
+			unit: "bytes",
+			...QUEUE
+		},
+		held: {
+			title: "Runs that wait at one run limit",
+			unit: "count",
+			atLimit: "Asynchronous calls for that limit get 429.",
+			remedy: "Raise the limit, or cancel runs."
+		},
+		calls: {
+			title: "Calls under way",
+			unit: "count",
+			atLimit: "Further calls get 503.",
+			remedy: "Add machines, or make long calls asynchronous."
+		},
+		bodies: {
+			title: "Large request bodies",
+			unit: "bytes",
+			atLimit: "Further ones wait, and get 503 after two minutes.",
+			remedy: "Add machines, or put large values into keys."
+		},
+		watches: {
+			title: "Connections that watch keys",
+			unit: "count",
+			atLimit: "Further ones get 503.",
+			remedy: "Add machines."
+		},
+		mail: {
+			title: "Messages that one worker has not read",
+			unit: "bytes",
+			atLimit: "A cloud.send to that worker fails after two seconds.",
+			remedy: "Send less, or let the receiver compute in shorter stretches."
+		},
+		responses: {
+			title: "Recorded responses of one run",
+			unit: "bytes",
+			atLimit: "Further responses are not recorded, so a new attempt fails at their unsafe requests.",
+			remedy: "Spread the requests over several runs."
+		},
+		answers: {
+			title: "Large answers kept for idempotency keys",
+			unit: "bytes",
+			atLimit: "A repeat of the oldest requests gets 409 in place of its answer, and does not run.",
+			remedy: "Put large results into keys.",
+			keepsMsMin: 60 * MINUTE_MS$1
+		},
+		history: {
+			title: "History",
+			unit: "bytes",
+			atLimit: "The oldest runs are forgotten.",
+			remedy: "Raise HISTORY_MB, or trace fewer runs.",
+			keepsMsMin: 60 * MINUTE_MS$1
+		},
+		"history-backlog": {
+			title: "Runs on their way to the history",
+			unit: "bytes",
+			atLimit: "Further runs are not recorded.",
+			remedy: "Check the disk and the controller, or trace fewer runs."
+		},
+		"to-do": {
+			title: "Failed runs in To do",
+			unit: "count",
+			atLimit: "To do leaves out the oldest.",
+			remedy: "Mend what fails, or lower HISTORY_MB."
+		},
+		"space-keys": quota("Keys of a space", "count", "Delete keys."),
+		"space-bytes": quota("Data of a space", "bytes", "Delete keys, or functions with packages."),
+		"space-functions": quota("Functions of a space", "count", "Delete functions."),
+		"space-dags": quota("DAGs of a space", "count", "Delete DAGs."),
+		"space-suspended": quota("Suspended runs of a space", "count", "Resume or cancel runs.")
+	};
+	WORK = {
+		queued: {
+			title: "Queued runs",
+			late: {
+				afterMs: 15 * MINUTE_MS$1,
+				remedy: "Add workers or machines. The status of a run names its last fault."
+			}
+		},
+		held: { title: "Runs held by a limit" },
+		suspended: { title: "Suspended runs" },
+		overdue: {
+			title: "Overdue waits and starts",
+			late: {
+				afterMs: MINUTE_MS$1,
+				remedy: "Make room in the queue, or on the disk."
+			}
+		},
+		schedules: {
+			title: "Overdue schedules",
+			late: {
+				afterMs: 4 * MINUTE_MS$1,
+				remedy: "See what holds up their last run, or make room in the queue."
+			}
+		},
+		notes: {
+			title: "Undelivered starts, signals and key changes",
+			late: {
+				afterMs: 15 * MINUTE_MS$1,
+				remedy: "See what holds up the last run of their trigger, or make room in the queue."
+			}
+		}
+	};
+	object({
+		name: string(),
+		machine: string().optional(),
+		used: number(),
+		limit: number(),
+		of: string().optional(),
+		keepsMs: number().optional(),
+		isNearlyFull: literal$1(true).optional()
+	});
+	object({
+		name: string(),
+		count: number(),
+		oldestMs: number().optional(),
+		isLate: literal$1(true).optional()
+	});
+	new Map(Object.entries(BUDGETS));
+	new Map(Object.entries(WORK));
+	fullestOf = (all) => [...all].reduce((most, one) => most && most.used / most.limit >= one.used / one.limit ? most : one, void 0);
 })), runGroup, groupNodeOf;
 var init_run_groups = __esmMin((() => {
 	init_zod();
@@ -22083,6 +23095,7 @@ var init_run_groups = __esmMin((() => {
 		failed: number(),
 		retried: number(),
 		dismissed: number(),
+		hidden: number().optional(),
 		exact: boolean()
 	});
 	groupNodeOf = (path) => path.replaceAll(/\[\d+\]/gu, "");
@@ -22265,6 +23278,16 @@ var init_newer_fields = __esmMin((() => {
 			since: settingTable[name].since
 		})),
 		{
+			path: ["blobs"],
+			since: 21,
+			qualifies: "language"
+		},
+		{
+			path: ["hashes"],
+			since: 21,
+			qualifies: "language"
+		},
+		{
 			path: ["edges", "required"],
 			since: 20
 		},
@@ -22293,6 +23316,10 @@ var init_newer_fields = __esmMin((() => {
 			since: 21
 		},
 		{
+			path: ["failure"],
+			since: 21
+		},
+		{
 			path: [
 				"nodes",
 				"wait",
@@ -22304,6 +23331,14 @@ var init_newer_fields = __esmMin((() => {
 			path: ["nodes", "eachKey"],
 			since: 21,
 			qualifies: "each"
+		},
+		{
+			path: ["nodes", "shield"],
+			since: 21
+		},
+		{
+			path: ["key", "on"],
+			since: 21
 		}
 	];
 	LAST_RELEASE = 20;
@@ -22347,16 +23382,20 @@ var init_src = __esmMin((() => {
 	init_dags();
 	init_functions();
 	init_problem();
+	init_recorded_response();
 	init_run_limits();
 	init_log_entry();
 	init_plain_hits();
 	init_read_facts();
 	init_read_sentences();
+	init_budgets();
 	init_scaling();
 	init_dag_parts();
+	init_blobs();
 	init_run_groups();
 	init_keys();
 	init_traffic();
+	init_queries();
 	init_triggers();
 	init_newer_fields();
 	init_compiled_schema();
@@ -22431,6 +23470,7 @@ var NESTED_CALLS_UNDER_WAY_MAX = 1e4;
 var COMPOSED_LENGTH_MAX = 16777216;
 assert$1(true, "Calls of one function leave room for others");
 var RECORDED_BYTES_MAX = 16777216;
+var LOGGED_RESULTS_LENGTH_MAX = 4194304;
 var RECEIPT_TIMEOUT_MS = 2e3;
 var OUTBOX_LENGTH_MAX = 134217728;
 var MAIL_BACKLOG_BYTES_MAX = 67108864;
@@ -22478,22 +23518,19 @@ var WATCH_PAUSE = {
 	listenersPerMs: 20
 };
 var ANSWER_LIFE_MS = 864e5;
-var ANSWERS_MAX = 1e5;
-var ANSWER_BYTES_MAX = 536870912;
-var SPACE_ANSWERS_MAX = {
-	count: 1e3,
-	bytes: 4194304
+var ANSWER_GRACE_MS = 36e5;
+var ANSWER_BUDGETS = {
+	smallBytes: 1024,
+	mainBytes: 536870912,
+	spaceBytes: 4194304,
+	allSpacesBytes: 268435456
 };
-var ALL_SPACES_ANSWERS_MAX = {
-	count: 1e5,
-	bytes: 268435456
-};
-assert$1(SPACE_ANSWERS_MAX.count < ALL_SPACES_ANSWERS_MAX.count && SPACE_ANSWERS_MAX.bytes < ALL_SPACES_ANSWERS_MAX.bytes, "One space cannot take the records of all");
+assert$1(ANSWER_BUDGETS.spaceBytes < ANSWER_BUDGETS.allSpacesBytes, "One space cannot take the records of all");
 var REPLICATED_BYTES_MAX = 65536;
 var COMPACTION_GRACE_MS = 1e3;
 var COMPACTION_WAIT_MS_MAX = 1e4;
 var CHUNK_BYTES_MAX = 16777216;
-var UNREAD_BYTES_MAX = 67108864;
+var UNREAD_BYTES_MAX$1 = 67108864;
 var SCHEDULER = "scheduler";
 var CLIENT = "client";
 var cacheAddress = (cache) => `cache/${cache}`;
@@ -22843,7 +23880,7 @@ var SpeculativeWrites = class {
 		if (!isCausal(session.level) || session.writes.size !== 1 || isValidating(session)) return false;
 		for (const [key, capsule] of writesToCommit(session)) {
 			if (capsule.kind !== "register") return false;
-			const dependencies = dependenciesOf$1(capsule);
+			const dependencies = dependenciesOf$2(capsule);
 			if (dependencies.size > DEPENDENCIES_MAX) return false;
 			for (const [other, clock] of dependencies) if (other !== key && !isInCut(other, clock)) return false;
 			const author = attemptIdOf(session);
@@ -23214,12 +24251,12 @@ var UnreadKeys = class {
 	}
 };
 init_src$1();
-var ENTRY_BYTES$1 = 750;
+var ENTRY_BYTES$2 = 750;
 var CLOCK_BYTES = 200;
 var NEWEST_SHARE = 1 / 8;
-var OLDEST_COUNT$1 = 256;
-function bytesOf$3(key, capsule) {
-	const bytes = ENTRY_BYTES$1 + key.length;
+var OLDEST_COUNT = 256;
+function bytesOf$4(key, capsule) {
+	const bytes = ENTRY_BYTES$2 + key.length;
 	if (capsule === "absent") return bytes;
 	const clocks = capsule.kind === "register" ? capsule.writes.filter(({ context }) => context.size > 0) : [];
 	return bytes + memoryBytesOf(capsule) + CLOCK_BYTES * clocks.length;
@@ -23276,12 +24313,12 @@ var CachedVersions = class {
 		const { causalCut, cutVersion = EMPTY_CLOCK } = entry ?? {};
 		const version = versionOf(latest);
 		this.decoded.drop(key);
-		if (hasValue(latest)) this.#withoutValue.delete(key);
+		if (hasValue$1(latest)) this.#withoutValue.delete(key);
 		else this.#withoutValue.add(key);
 		this.#set(key, {
 			latest,
 			causalCut,
-			bytes: bytesOf$3(key, latest),
+			bytes: bytesOf$4(key, latest),
 			version,
 			cutVersion
 		});
@@ -23337,7 +24374,7 @@ var CachedVersions = class {
 	leastRecentlyUsed(mayLeave) {
 		const known = this.#oldest.values().find(mayLeave);
 		if (known !== void 0) return known;
-		this.#oldest = new Set(this.#entries.keys().filter(mayLeave).take(OLDEST_COUNT$1));
+		this.#oldest = new Set(this.#entries.keys().filter(mayLeave).take(OLDEST_COUNT));
 		return this.#oldest.values().next().value;
 	}
 	get hasSurplus() {
@@ -23483,9 +24520,12 @@ function needsRefresh(session, key) {
 	if (session.isFresh !== true || session.reads.has(key)) return false;
 	return levelTraits[session.level].recordsReads || !session.readRequirements.has(key);
 }
-function withFreshKeys({ fetches, versions, ports, storeTimeoutMs }, message, then) {
+var needsRefreshAsRow = (session, key) => !(levelTraits[session.level].repeatsReads && session.reads.has(key)) && session.writes.get(key)?.kind !== "register";
+function withFreshKeys(state, message, then) {
+	const { fetches, versions, ports, storeTimeoutMs } = state;
 	let { session } = message;
-	const awaited = new Set(message.keys.filter((key) => needsRefresh(session, key)));
+	const needsFetch = message.type === "cache.get" && message.isOfQuery === true ? needsRefreshAsRow : needsRefresh;
+	const awaited = new Set(message.keys.filter((key) => needsFetch(session, key)));
 	if (awaited.size === 0) {
 		then(message);
 		return;
@@ -23503,8 +24543,10 @@ function withFreshKeys({ fetches, versions, ports, storeTimeoutMs }, message, th
 		});
 	};
 	const cancel = fetches.startTimeout(() => refuse(storageTimeout([...awaited][0] ?? "", storeTimeoutMs)));
-	const onFetched = (key, failure) => {
+	const refreshes = new Map();
+	const onFetched = (key, refresh, failure) => {
 		if (!awaited.delete(key)) return;
+		refreshes.set(key, refresh);
 		if (failure !== void 0 && failure.type !== "damaged-record") {
 			refuse(failure);
 			return;
@@ -23515,9 +24557,17 @@ function withFreshKeys({ fetches, versions, ports, storeTimeoutMs }, message, th
 		then({
 			...message,
 			session
-		});
+		}, refreshes);
 	};
-	for (const key of [...awaited]) fetches.addAnew(key, (_, failure) => onFetched(key, failure), message.trace);
+	const startedUs = ports.clock.nowUs();
+	for (const key of [...awaited]) {
+		const localBefore = state.localOf(key, versions.peek(key), session.level);
+		fetches.addAnew(key, (arrival, failure) => onFetched(key, {
+			startedUs,
+			localBefore,
+			arrival
+		}, failure), message.trace);
+	}
 	fetches.send();
 }
 init_src$1();
@@ -24036,7 +25086,7 @@ var Reader = class {
 		this.#keysPerTurnMax = keysPerTurnMax;
 		this.#state = state;
 	}
-	onGet(message) {
+	onGet(message, refreshes) {
 		const startedUs = this.#state.ports.clock.nowUs();
 		const reads = [];
 		const request = {
@@ -24054,23 +25104,27 @@ var Reader = class {
 			recordedSets: void 0,
 			isAnswered: false
 		};
-		message.keys.forEach((key, index) => reads.push({
-			request,
-			index,
-			key,
-			startedUs,
-			upstream: void 0,
-			upstreamFrom: void 0,
-			older: [],
-			upstreamAnswers: void 0,
-			storeAsked: false,
-			storage: void 0,
-			arrival: void 0,
-			localBefore: void 0,
-			clockBefore: void 0,
-			speculative: void 0,
-			hasFetched: false
-		}));
+		message.keys.forEach((key, index) => {
+			const refresh = refreshes?.get(key);
+			reads.push({
+				request,
+				index,
+				key,
+				startedUs: refresh?.startedUs ?? startedUs,
+				refresh,
+				upstream: void 0,
+				upstreamFrom: void 0,
+				older: [],
+				upstreamAnswers: void 0,
+				storeAsked: false,
+				storage: void 0,
+				arrival: void 0,
+				localBefore: void 0,
+				clockBefore: void 0,
+				speculative: void 0,
+				hasFetched: false
+			});
+		});
 		if (request.waitingFor === 0) this.#reply(request, {});
 		else if (request.isInOrder) this.#fetchMissing(request);
 		else this.#readSideBySide(request, 0);
@@ -24178,7 +25232,7 @@ var Reader = class {
 		let at = first;
 		for (; at < end; at += 1) {
 			const read = reads[at];
-			if (read === void 0 || read.hasFetched) break;
+			if (read === void 0 || read.hasFetched || read.refresh !== void 0) break;
 			const { key } = read;
 			if (!isNewToSession(request.session, key) || pins?.has(key) === true) break;
 			const settled = this.#settled.of(key, isFromCut);
@@ -24267,7 +25321,8 @@ var Reader = class {
 		const decision = this.#decide(read, input);
 		switch (decision.kind) {
 			case "serve":
-				this.#serve(read, input, decision);
+				if (read.refresh === void 0 || read.storeAsked) this.#serve(read, input, decision);
+				else this.#serveRefreshed(read, read.refresh);
 				break;
 			case "fetch-upstream":
 				this.#fetchUpstream(read, decision);
@@ -24285,6 +25340,15 @@ var Reader = class {
 	#queueAgain({ message, isAnswered }, proceed) {
 		if (message.type === "cache.get" && !isAnswered) this.#keyQueues.enter(message, proceed);
 		else proceed();
+	}
+	#serveRefreshed(read, { localBefore, arrival }) {
+		read.hasFetched = true;
+		read.storeAsked = true;
+		read.storage = this.#state.ring.ownerOf("user", read.key);
+		read.arrival = arrival;
+		read.localBefore = localBefore;
+		read.clockBefore = localBefore && versionOf(localBefore);
+		this.#advance(read);
 	}
 	#serve(read, input, decision) {
 		const { request } = read;
@@ -25638,17 +26702,15 @@ var Writer = class {
 		const isValidated = validated !== void 0 || validatesCached(message);
 		const seen = write.type === "delete" || isUnseen || isValidated ? this.#joinedWithCached(own, key) : own ?? this.#withDeletedKinds(this.#seenCapsule(session, key, attempt), key);
 		const seenClock = joinClocks(replacedVersionOf(session, key), validated ?? EMPTY_CLOCK);
-		const needsDot = isValidated && !isCausal(session.level);
-		const ttlMs = ttlOf(message);
 		const input = {
-			level: needsDot ? "single-key-causal" : session.level,
+			level: isValidated && !isCausal(session.level) ? "single-key-causal" : session.level,
 			value: write.type === "put" ? write.value : null,
 			seen,
 			seenClock,
 			causalContext: isCausal(session.level) ? NO_DEPENDENCIES : session.causalContext,
 			key,
 			timestamp,
-			expiresAtMs: ttlMs && expiryAfter(this.#state.ports.clock.wallMs(), ttlMs)
+			expiresAtMs: this.#expiryOf(message)
 		};
 		const { writer } = this.#state.attempts;
 		const { registerWrite } = this.#state.strategies;
@@ -25667,13 +26729,23 @@ var Writer = class {
 			cached: versionOf(local)
 		};
 		const slot = writers.forPut(key, this.#ownerOf(attempt, message.node), view);
-		const replaced = !(levelTraits[session.level].ordersPerKeyOnly && !covers(versionOf(seen), seenClock)) || local === void 0 ? NO_DEPENDENCIES : addDependency(dependenciesOf$1(local), key, versionOf(local));
+		const replaced = !(levelTraits[session.level].ordersPerKeyOnly && !covers(versionOf(seen), seenClock)) || local === void 0 ? NO_DEPENDENCIES : addDependency(dependenciesOf$2(local), key, versionOf(local));
 		return registerOf(registerWrite({
 			replaced,
 			writer: slot.writer,
 			counter: writers.count(slot),
 			...input
 		}));
+	}
+	#expiryOf({ write }) {
+		if (write.type !== "put") return void 0;
+		const { ttlMs, expiresAtMs } = write;
+		return ttlMs === void 0 ? expiresAtMs : expiryAfter(this.#state.ports.clock.wallMs(), ttlMs);
+	}
+	#ttlOf(message) {
+		const keptMs = message.write.type === "put" ? message.write.expiresAtMs : void 0;
+		if (keptMs === void 0) return ttlOf(message);
+		return Math.max(1, Math.ceil(keptMs - this.#state.ports.clock.wallMs()));
 	}
 	#clashWithCached(session, key) {
 		const own = session.writes.get(key);
@@ -25710,7 +26782,8 @@ var Writer = class {
 	#emitWrite(message, made, written) {
 		const { session, key } = message;
 		const before = session.writes.get(key) ?? this.#cached(key);
-		const taken = dependenciesOf$1(made);
+		const taken = dependenciesOf$2(made);
+		const ttlMs = this.#ttlOf(message);
 		const withValues = this.#state.ports.events.omitsPreviews !== true;
 		this.#state.ports.events.emit({
 			kind: "cache.write",
@@ -25724,7 +26797,7 @@ var Writer = class {
 			...listedDependencies(isCausal(session.level) ? joinDependencies(session.causalContext, taken) : taken),
 			before: before === void 0 ? void 0 : toVersionVector(versionOf(before)),
 			operation: message.write.type,
-			...ttlOf(message) !== void 0 && { ttlMs: ttlOf(message) },
+			...ttlMs !== void 0 && { ttlMs },
 			...isUpdate(message) && { validated: true },
 			...message.write.type === "merge" && operandFactsOf(message.write.operand, withValues),
 			preview: withValues ? valuePreviewOf(made) : void 0,
@@ -25735,7 +26808,7 @@ var Writer = class {
 };
 function withEarlierDependencies({ writer }, made, local) {
 	if (local === void 0 || made.kind === "register") return made;
-	const dependencies = dependenciesOf$1(local);
+	const dependencies = dependenciesOf$2(local);
 	return dependencies.size > 0 && versionOf(local).has(writer) ? {
 		...made,
 		dependencies
@@ -25826,7 +26899,7 @@ var Cache = class {
 		switch (message.type) {
 			case "cache.get":
 				registrations.checkLeases(this.#ports.clock.nowUs());
-				if (message.session.isFresh === true) withFreshKeys(this.#state, message, (fresh) => this.#onGet(fresh));
+				if (message.session.isFresh === true || message.isOfQuery === true) withFreshKeys(this.#state, message, (fresh, refreshes) => this.#onGet(fresh, refreshes));
 				else this.#onGet(message);
 				break;
 			case "cache.pin":
@@ -25887,8 +26960,8 @@ var Cache = class {
 			case "cache.finish": this.#onFinish(message);
 		}
 	}
-	#onGet(message) {
-		this.#keyQueues.enter(message, () => this.#reader.onGet(message));
+	#onGet(message, refreshes) {
+		this.#keyQueues.enter(message, () => this.#reader.onGet(message, refreshes));
 	}
 	close() {
 		this.#cancelReport?.();
@@ -26141,7 +27214,7 @@ var Cache = class {
 		if (this.#cancelSurplusSweep !== void 0 || !versions.hasSurplus) return;
 		const surplus = versions.surplusWithoutValue();
 		const evict = (key) => {
-			if (!hasValue(this.peek(key)) && !fetches.isBusy(key)) this.evict(key);
+			if (!hasValue$1(this.peek(key)) && !fetches.isBusy(key)) this.evict(key);
 		};
 		this.#cancelSurplusSweep = this.#ports.timers.after(SURPLUS_SWEEP_MS, () => this.#pieces.each(surplus.values(), 200, evict, () => {
 			this.#cancelSurplusSweep = void 0;
@@ -26323,6 +27396,7 @@ async function compactServer(parts, generation) {
 }
 var CONTROLLER = "controller";
 var admitsLastRelease = (version) => version <= 25;
+init_src$1();
 var StoreRefusal = class extends Error {
 	name = "StoreRefusal";
 	failure;
@@ -26336,6 +27410,13 @@ function failureOfRefusal(error) {
 	throw error;
 }
 var ignoreRefusal = (error) => void failureOfRefusal(error);
+function skipDamaged(error) {
+	if (failureOfRefusal(error).type === "damaged-record") return void 0;
+	throw error;
+}
+var isWithin$1 = ({ prefix, after, from = "", before }, key) => key.startsWith(prefix) && key >= from && (after === void 0 || key > after) && (before === void 0 || key < before);
+var orderOf$1 = ({ isDescending }) => isDescending === true ? (a, b) => compareTexts(b, a) : compareTexts;
+var keysWithin = (bounds, keys) => [...keys].filter((key) => isWithin$1(bounds, key)).toSorted(orderOf$1(bounds));
 var require_murmurhash = __commonJSMin(((exports, module) => {
 	(function() {
 		const _global = this;
@@ -26482,7 +27563,11 @@ var acceptedIdentity = (id) => ({
 	key: `accepted\n${id}`,
 	digests: new Map()
 });
-var differingParts = (a, b) => [...new Set([...a.digests.keys(), ...b.digests.keys()])].filter((part) => part !== "\nreader" && a.digests.get(part) !== b.digests.get(part)).toSorted();
+var OWN_RECORD_PREFIX = "commit\n";
+var isKeyOfOwnRecord = (key) => key.startsWith(OWN_RECORD_PREFIX);
+var ENDPOINT_KEY_PREFIX = "endpoint\n";
+var isKeyOfEndpoint = (key) => key.startsWith(ENDPOINT_KEY_PREFIX);
+var differingParts = (a, b) => [...new Set([...a.digests.keys(), ...b.digests.keys()])].filter((part) => part !== "\nreader" && part !== "\ndelivery").filter((part) => a.digests.get(part) !== b.digests.get(part)).toSorted();
 var isSameRun = (a, b) => a.invocation === b.invocation && a.durationUs === b.durationUs && a.commit?.number === b.commit?.number && a.workers?.join() === b.workers?.join();
 function successionOf({ commit: recorded }, { commit }) {
 	if (recorded?.runsOn === void 0 || commit?.id !== recorded.id) return void 0;
@@ -26493,6 +27578,70 @@ var keyReused = (key, differs) => ({
 	differs,
 	detail: `The key ${JSON.stringify(localName(key))} belongs to a request with other ${differs.join(", ")}. Use a new key for a new request.`
 });
+function factOf(answer) {
+	if (isFact(answer)) return answer;
+	const { invocation, consistency, attempts, durationUs, workers, commit, failure } = answer;
+	const detail = `A request with this idempotency key has already run, and has ${failure === void 0 ? "succeeded" : `failed with ${failure.type}`}. It did not run again. Its answer is no longer kept.`;
+	return {
+		invocation,
+		consistency,
+		attempts,
+		durationUs,
+		workers,
+		commit,
+		...answer.checkpoint && { checkpoint: new Map() },
+		results: new Map(),
+		sessionToken: "",
+		failure: {
+			type: "answer-not-kept",
+			detail,
+			...failure?.hasCommitted && { hasCommitted: true }
+		}
+	};
+}
+function statusOnlyOf(results) {
+	const [only] = results;
+	if (results.length <= 1 && only === void 0) return void 0;
+	const value = results.length === 1 && only !== void 0 && mayDescribeResponse(only) ? JSON.parse(only) : {};
+	const head = Object.hasOwn(value, "statusCode") ? headOfResponse(value) : { status: 200 };
+	const status = "status" in head ? head.status : 500;
+	return `{"statusCode":${status >= 300 && status < 400 ? 204 : status}}`;
+}
+function forgottenAnswerOf(answer, key) {
+	const { invocation, consistency, attempts, durationUs, workers, commit, failure } = answer;
+	const fact = {
+		invocation,
+		consistency,
+		attempts,
+		durationUs,
+		workers,
+		commit,
+		sessionToken: "",
+		...answer.isVoid === true && { isVoid: true }
+	};
+	const detail = "A request with this idempotency key has already run, and did not run again. Its run was forgotten.";
+	const committed = failure?.hasCommitted === true && { hasCommitted: true };
+	if (!isKeyOfEndpoint(localName(key))) return {
+		...fact,
+		results: new Map(),
+		failure: {
+			type: "forgotten",
+			detail,
+			...committed
+		}
+	};
+	return {
+		...fact,
+		results: new Map([["status", statusOnlyOf([...answer.results.values()])]]),
+		...answer.checkpoint && { checkpoint: new Map() },
+		...failure && { failure: {
+			type: failure.type,
+			detail,
+			...committed
+		} }
+	};
+}
+var isFact = ({ failure }) => failure?.type === "answer-not-kept" || failure?.type === "forgotten";
 init_src$1();
 var IdempotencyLocks = class {
 	#lookUp;
@@ -26697,9 +27846,9 @@ var KeyWriter = class {
 				const committed = await this.#makeAndStore(write, (capsule) => this.#commit(identity, invocation, write, capsule));
 				idempotency.release(identity.key, committed.ok ? committed.value : void 0);
 				if (committed.ok) return succeed(writtenOf(committed.value, key, committed.value.invocation !== invocation));
-				return machine !== void 0 && await recall(identity.key) !== void 0 ? this.writeOnce(identity, write) : committed;
+				return machine !== void 0 && await recall(identity.key) !== void 0 ? this.writeOnce(identity, write).then(succeed) : committed;
 			}
-		});
+		}).then((outcome) => outcome.ok ? outcome.value : outcome);
 	}
 	#makeAndStore(write, store) {
 		if (this.#pause !== void 0) return this.#pause.promise.then(() => this.#makeAndStore(write, store));
@@ -26833,15 +27982,16 @@ var unknownOutcome = (key) => ({
 });
 var ETAG_RESULT = "";
 var conditionsOf$1 = ({ key, precondition }) => precondition && { conditions: new Map([[key, precondition]]) };
-function writtenOf({ results }, key, isReplayed) {
+function writtenOf({ results, failure }, key, isReplayed) {
+	if (failure !== void 0) return fail$1(failure);
 	const text = must(results.get(localName(key)), "the answer to a write names its key");
 	const version = JSON.parse(text);
 	assert$1(Object.values(version).every((count) => Number.isFinite(count)), "the answer to a write is a version");
-	return {
+	return succeed({
 		version,
 		etag: results.get(ETAG_RESULT),
 		isReplayed
-	};
+	});
 }
 var RegistryCopy = class {
 	#bySpace = new Map();
@@ -27023,6 +28173,7 @@ var isWatched = ({ current, joining }) => current.size + joining.size > 0;
 init_src$1();
 var PEEK_TIMEOUT_MS = 250;
 var LIST_TIMEOUT_MS = 2e3;
+var WARM_TIMEOUT_MS = 6e4;
 var PROVISIONAL_POLL_MS = 250;
 var SILENT_POLLS_MAX = 16;
 var UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
@@ -27072,12 +28223,15 @@ var ClusterCalls = class {
 			case "storage.get-result":
 			case "storage.write-result":
 			case "storage.scan-result":
+			case "storage.indexes-result":
+			case "storage.answers-forgotten":
 			case "storage.recall-result":
 			case "storage.usage-result":
 			case "registered":
 			case "subscribed":
 			case "scheduler-status":
 			case "run-found":
+			case "warmed":
 			case "family-taken":
 			case "peeked":
 			case "listed":
@@ -27203,9 +28357,8 @@ var ClusterCalls = class {
 			});
 		});
 	}
-	scan(keyspace, range) {
+	scan(keyspace, range, nodes = this.ring.nodes) {
 		const { machine, machineOf } = this.#options;
-		const { nodes } = this.ring;
 		const groups = machineOf === void 0 || keyspace !== "user" ? nodes.map((node) => [node]) : groupsByMachine(nodes, machine, machineOf);
 		return Promise.all(groups.map(([node = "", ...moreNodes]) => this.#requestWithRetry("storage.scan-result", storageAddress(node), {
 			type: "storage.scan",
@@ -27214,6 +28367,31 @@ var ClusterCalls = class {
 			...range,
 			...moreNodes.length > 0 && { moreNodes }
 		})));
+	}
+	indexes(node, space, list) {
+		const message = {
+			type: "storage.indexes",
+			...this.envelope(),
+			space,
+			list
+		};
+		return this.#requestWithRetry("storage.indexes-result", storageAddress(node), message);
+	}
+	async forgetAnswers(runs) {
+		const forgetAt = async (node) => {
+			for (let after;;) {
+				const message = {
+					type: "storage.forget-answers",
+					...this.envelope(),
+					runs,
+					after
+				};
+				const reply = await this.#requestWithRetry("storage.answers-forgotten", storageAddress(node), message);
+				if (reply.after === void 0) return reply.failure;
+				after = reply.after;
+			}
+		};
+		return (await Promise.all(this.ring.nodes.map(forgetAt))).find(Boolean);
 	}
 	clearAnswers(space) {
 		return this.#requestWithRetry("storage.write-result", this.#ownerOf(qualify(space, "")), {
@@ -27240,6 +28418,15 @@ var ClusterCalls = class {
 			type: "storage.discard-answer",
 			key
 		});
+	}
+	releaseAnswer(key, invocation) {
+		if (this.#ports.isUpgrading?.() === true) return;
+		const message = {
+			type: "storage.release-answer",
+			key,
+			invocation
+		};
+		this.#ports.transport.send(this.#ownerOf(key), message);
 	}
 	async usage(spaces) {
 		const replies = await Promise.all(this.ring.nodes.map(async (id) => {
@@ -27311,6 +28498,18 @@ var ClusterCalls = class {
 			}
 			await new Promise((resolve) => void this.#ports.timers.after(PROVISIONAL_POLL_MS, resolve));
 		}
+	}
+	warm(fields) {
+		return new Promise((resolve) => {
+			this.#requests.send(SCHEDULER, {
+				type: "scheduler.warm",
+				...this.envelope(),
+				...fields
+			}, (reply) => resolve(reply.type === "warmed" ? reply : { hasLoaded: false }), {
+				timeoutMs: WARM_TIMEOUT_MS,
+				onTimeout: () => resolve({ hasLoaded: true })
+			});
+		});
 	}
 	#isRunning(invocation, machine) {
 		const { machine: own = machine } = this.#options;
@@ -27386,7 +28585,8 @@ var nameOf$4 = (note) => note.kind !== "change" ? {
 	kind: note.kind,
 	id: note.id,
 	trigger: note.trigger,
-	key: note.key
+	key: note.key,
+	...note.cause && { cause: note.cause }
 };
 var NoteCalls = class {
 	#ring;
@@ -27508,12 +28708,13 @@ var faultsOfThePlatform = new Set([
 	"damaged-record"
 ]);
 var isPlatformFault = (one) => one !== void 0 && (faultsOfThePlatform.has(one.type) || one.type === "space-full" && one.limit === "runs");
+var NO_RECEIPT = "did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.";
 var unansweredMail = (to) => ({
 	type: "unavailable",
-	detail: `The function at ${to} did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.`,
+	detail: `The function at ${to} ${NO_RECEIPT}`,
 	recipient: to
 });
-var isUnansweredMail = ({ type, recipient }) => type === "unavailable" && recipient !== void 0;
+var isUnansweredMail = ({ type, recipient, detail }, isUpgrading = false) => type === "unavailable" && (recipient !== void 0 || isUpgrading && detail.includes(NO_RECEIPT));
 init_src$1();
 init_zod();
 var marks$1 = {
@@ -27525,6 +28726,7 @@ var STATE = {
 	round: ":round",
 	into: ":into",
 	list: ":list",
+	outline: ":outline",
 	done: ":done",
 	results: ":results"
 };
@@ -27566,6 +28768,7 @@ function textOf$1(one) {
 function lengthOfGiven(outcomes) {
 	let length = 0;
 	for (const [path, one] of outcomes) {
+		if (path.endsWith(STATE.outline)) continue;
 		length += path.length + (textOf$1(one)?.length ?? 0);
 		if (one.status === "waiting") length += one.prompt?.length ?? 0;
 		if (one.status === "failed") length += JSON.stringify(one.failure).length;
@@ -27597,6 +28800,11 @@ var PART_LENGTH_MIN = 16384;
 function doneItemsOf(given, list) {
 	const text = textOf$1(given?.get(list + STATE.done));
 	return text === void 0 ? void 0 : doneItems.parse(JSON.parse(text));
+}
+function begunIn(given, list) {
+	const done = (doneItemsOf(given, list)?.ranges ?? []).flatMap(([from, to]) => Array.from({ length: to - from }, (_, at) => from + at));
+	const open = [...given.keys()].flatMap((path) => path.startsWith(`${list}[`) ? Number.parseInt(path.slice(list.length + 1), 10) : []);
+	return [...new Set([...done, ...open])];
 }
 var nextUndone = (done, index) => done?.ranges.find(([from, to]) => from <= index && index < to)?.[1] ?? index;
 function withDoneItems(given, list, results) {
@@ -27693,7 +28901,8 @@ var actedNode = object({
 });
 var familyKeys = sentKeys.extend({
 	acted: array(tuple([string(), actedNode])),
-	keyNames: array(tuple([string(), string()]))
+	keyNames: array(tuple([string(), string()])),
+	renames: array(array(tuple([string(), string()]))).optional()
 });
 var parseFamilyKeys = (text) => text === void 0 ? {
 	lists: [],
@@ -27727,7 +28936,8 @@ var fetchRequest = object({
 		"follow",
 		"manual",
 		"error"
-	])
+	]),
+	isVerbatim: literal$1(true).optional()
 });
 var fetchResponse = object({
 	type: literal$1("response"),
@@ -27746,7 +28956,7 @@ var outboundError = object({
 	code: string(),
 	message: string()
 });
-discriminatedUnion("type", [fetchResponse, outboundError]);
+var fetchOutcome = discriminatedUnion("type", [fetchResponse, outboundError]);
 discriminatedUnion("type", [object({
 	type: literal$1("hmac"),
 	hex: string()
@@ -27765,7 +28975,7 @@ _enum([
 	"committed",
 	"head"
 ]);
-var isLive = (mode) => mode === "live" || mode === "head";
+var isLive$1 = (mode) => mode === "live" || mode === "head";
 var sentChunk = discriminatedUnion("kind", [
 	object({
 		kind: literal$1("event"),
@@ -27811,6 +29021,11 @@ discriminatedUnion("type", [
 		type: literal$1("lock"),
 		key: string()
 	}),
+	object({ type: literal$1("shield") }),
+	object({
+		type: literal$1("returned"),
+		value: string()
+	}),
 	object({ type: literal$1("hang-up") }),
 	object({
 		type: literal$1("abort"),
@@ -27853,6 +29068,44 @@ var fetchFailed = (message) => ({
 	code: "fetch-failed",
 	message
 });
+var fits$1 = (pattern, url) => pattern.endsWith("*") ? url.startsWith(pattern.slice(0, -1)) : url === pattern || url === `${pattern}/`;
+function mocksFor(mocks, { node, method, url }) {
+	const fitting = mocks.filter((one) => fits$1(one.url, url) && (one.method?.toUpperCase() ?? method) === method && (one.node ?? node) === node);
+	const whole = fitting.filter((one) => !one.url.endsWith("*"));
+	return whole.length > 0 ? whole : fitting;
+}
+init_src$1();
+var HELD = {
+	type: "error",
+	code: "request-held",
+	message: "The dry run has not sent this request."
+};
+var inTurn = (all, earlier) => all[earlier] ?? all.at(-1);
+function answerInPlace({ mocks, recorded, send }, { node, request, key, digest, earlier }, hasSent) {
+	if (!hasSent && send === key) return void 0;
+	const { method, url } = request;
+	const mock = inTurn(mocksFor(mocks, {
+		node: nodePathOf(node),
+		method,
+		url
+	}), earlier)?.outcome;
+	const known = mock ?? inTurn(recorded.get(digest) ?? [], earlier);
+	if (known !== void 0) {
+		const outcome = known.type === "response" && !known.isRedirected ? {
+			...known,
+			url
+		} : known;
+		return {
+			notSent: mock === void 0 ? "recorded" : "mocked",
+			outcome
+		};
+	}
+	if (isSafeRequest(request) || !hasSent && send === `next:${node}`) return void 0;
+	return {
+		notSent: "held",
+		outcome: HELD
+	};
+}
 init_src$1();
 function itemOf(path) {
 	const [node = path, below = path] = outerPathsOf(path).toReversed();
@@ -27916,7 +29169,7 @@ var Intents = class {
 		return !this.#sent.values().some((later) => later.ordinal > ordinal && takesPlaceOf(later, one));
 	}
 };
-var DROPPED = fetchFailed(`The run has left more than ${UNREAD_BYTES_MAX / 2 ** 20} MB of responses unread, and this one was dropped.`);
+var DROPPED = fetchFailed(`The run has left more than ${UNREAD_BYTES_MAX$1 / 2 ** 20} MB of responses unread, and this one was dropped.`);
 var TOO_LARGE$3 = fetchFailed("The response is too large to be read whole.");
 var withoutBody = (outcome) => outcome.type === "error" ? outcome : {
 	...outcome,
@@ -27972,7 +29225,7 @@ var StreamedBodies = class {
 	}
 };
 init_src$1();
-var listOf = ({ eachKey, digests, sent }) => ({
+var listOf$1 = ({ eachKey, digests, sent }) => ({
 	eachKey,
 	digests,
 	sent: [...sent]
@@ -28018,19 +29271,47 @@ var SentLists = class {
 	}
 	get(list) {
 		const known = this.#lists.get(list);
-		return known && listOf(known);
+		return known && listOf$1(known);
 	}
 	all() {
 		return {
-			lists: [...this.#lists].map(([id, known]) => [id, listOf(known)]),
+			lists: [...this.#lists].map(([id, known]) => [id, listOf$1(known)]),
 			senders: [...this.#senders]
+		};
+	}
+};
+var SentRequests = class {
+	#byOrdinal = new Map();
+	#results = new Map();
+	note(records) {
+		for (const { ordinal, unsafe, intent, returned } of records) {
+			if (returned !== void 0) this.#results.set(returned.node, returned.value);
+			if (intent === void 0 || unsafe === void 0 || this.#byOrdinal.has(ordinal)) continue;
+			const [{ node, method }, { url, idempotencyKey: key }] = [unsafe, intent];
+			this.#byOrdinal.set(ordinal, {
+				node,
+				method,
+				url,
+				key,
+				outcome: "unanswered"
+			});
+		}
+		for (const { ordinal, intent, outcome } of records) {
+			const sent = intent === void 0 ? this.#byOrdinal.get(ordinal) : void 0;
+			if (sent !== void 0) sent.outcome = outcome.type === "error" ? outcome.code : outcome.status;
+		}
+	}
+	all() {
+		return {
+			requests: [...this.#byOrdinal].toSorted(([a], [b]) => a - b).map(([, one]) => ({ ...one })),
+			results: [...this.#results]
 		};
 	}
 };
 init_src$1();
 var RECORD_OVERHEAD_BYTES = 256;
 var HOST_LENGTH_MAX = 260;
-function sizeOf$1(outcome) {
+function sizeOf$2(outcome) {
 	if (outcome.type === "error") return RECORD_OVERHEAD_BYTES + outcome.message.length;
 	const head = outcome.headers.reduce((sum, [name, value]) => sum + name.length + value.length, 0);
 	return Math.max(outcome.bytes, RECORD_OVERHEAD_BYTES + outcome.url.length + head);
@@ -28041,6 +29322,13 @@ var boundaryOf = ({ headers }) => BOUNDARY.exec(headers.find(([name]) => name.to
 var hostOf = ({ url }) => copyOfText((/^[^/]*\/\/(?:[^/?#]*@)?([^/?#]*)/u.exec(url)?.[1] ?? url).slice(0, HOST_LENGTH_MAX));
 var isRefused = (outcome) => outcome?.type === "error" && outcome.code !== "fetch-failed";
 var isWhole$2 = (outcome) => outcome !== void 0 && (outcome.type === "error" || outcome.isStreamed === void 0);
+function partsOfKey(key) {
+	const [count, , ...digest] = key.split(" ");
+	return {
+		earlier: Number(count) - 1,
+		digest: digest.join(" ")
+	};
+}
 var TOO_LARGE$2 = "its response was too large to record";
 var ABORTED = "aborted it";
 var UNKNOWN = fetchFailed("The outcome of the request is unknown.");
@@ -28055,6 +29343,8 @@ var RunRequests = class {
 	#hasLoaded = false;
 	#intents = new Intents();
 	#sent = new SentLists();
+	#requests = new SentRequests();
+	#savedShield;
 	#toldIn = new Map();
 	#attempt = 0;
 	#lastOrdinal = 0;
@@ -28062,9 +29352,13 @@ var RunRequests = class {
 	#hasEnded = false;
 	#isCutShort = false;
 	#isPaused = false;
+	#hasSent = false;
 	constructor(options) {
 		this.#options = options;
 		this.#loaded = this.#load();
+	}
+	get recordedBytes() {
+		return this.#bytes;
 	}
 	async fetch(asked, fetch) {
 		await this.#loaded;
@@ -28079,7 +29373,15 @@ var RunRequests = class {
 			isReplayed: false
 		};
 		this.#askedIn.set(key, Math.max(asked.attempt, this.#askedIn.get(key) ?? 0));
-		if (!isSafeRequest(fetch.fetch)) this.#sent.note(asked.node, fetch.items);
+		const isUnsafe = !isSafeRequest(fetch.fetch);
+		const named = asked.hold !== void 0 && isUnsafe && { sendAs: key };
+		const inPlace = known === void 0 ? this.#answerInPlace(asked, fetch, key) : void 0;
+		if (inPlace !== void 0) return {
+			...inPlace,
+			...named
+		};
+		this.#hasSent ||= isUnsafe;
+		if (isUnsafe) this.#sent.note(asked.node, fetch.items);
 		const entry = known ?? this.#send(key, asked, fetch);
 		const { ordinal, outcome, opened } = entry;
 		this.#unanswered.set(idOf$2(asked), key);
@@ -28099,8 +29401,31 @@ var RunRequests = class {
 		return {
 			ordinal,
 			outcome: "head" in first ? first.head : first,
+			...named,
 			isReplayed: known !== void 0,
 			...interrupted && { interrupted }
+		};
+	}
+	#answerInPlace({ hold, node }, { fetch }, key) {
+		if (hold === void 0) return void 0;
+		const { keeper, invocation, trace } = this.#options;
+		const answer = answerInPlace(hold, {
+			node,
+			request: fetch,
+			key,
+			...partsOfKey(key)
+		}, this.#hasSent);
+		if (answer === void 0) return void 0;
+		if (answer.notSent === "held") return {
+			...answer,
+			isReplayed: false
+		};
+		this.#lastOrdinal += 1;
+		if (trace) keeper?.archive(invocation, this.#lastOrdinal, answer.outcome);
+		return {
+			...answer,
+			ordinal: this.#lastOrdinal,
+			isReplayed: false
 		};
 	}
 	async read({ from }, { fetch, what }) {
@@ -28116,6 +29441,34 @@ var RunRequests = class {
 	async sent() {
 		await this.#loaded;
 		return this.#sent;
+	}
+	async requests() {
+		await this.#loaded;
+		return this.#requests.all();
+	}
+	shield(path) {
+		const record = {
+			key: "shield",
+			ordinal: 0,
+			outcome: UNKNOWN,
+			shield: path
+		};
+		return this.#savedShield ??= this.#saveFirst(record) ?? Promise.resolve(true);
+	}
+	async noteReturned(node, value) {
+		const { keeper, invocation } = this.#options;
+		const record = {
+			key: `result ${node}`,
+			ordinal: 0,
+			outcome: UNKNOWN,
+			returned: {
+				node,
+				value
+			}
+		};
+		await this.#loaded;
+		this.#requests.note([record]);
+		await keeper?.save(invocation, record);
 	}
 	async abort(asked) {
 		await this.#loaded;
@@ -28193,8 +29546,11 @@ var RunRequests = class {
 		const records = await keeper?.load(invocation) ?? [];
 		const answered = new Set();
 		this.#sent.noteSaved(records);
+		this.#requests.note(records);
 		for (const { key, ordinal, outcome, unsafe, intent } of records) {
+			if (ordinal === 0) continue;
 			this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
+			this.#hasSent ||= unsafe !== void 0;
 			if (intent !== void 0) {
 				if (unsafe !== void 0) this.#intents.noteSent({
 					...intent,
@@ -28210,8 +29566,8 @@ var RunRequests = class {
 				unsafe
 			});
 			this.#hasLoaded = true;
-			this.#bytes += sizeOf$1(outcome);
-			if (trace) keeper?.archive(invocation, ordinal, outcome);
+			this.#bytes += sizeOf$2(outcome);
+			if (trace) keeper?.archive(invocation, ordinal, outcome, unsafe && partsOfKey(key).digest);
 		}
 		for (const { ordinal } of records.filter(({ intent }) => intent !== void 0)) if (answered.has(ordinal)) this.#intents.noteAnswered(ordinal);
 		else this.#forgetBefore(ordinal);
@@ -28258,8 +29614,9 @@ var RunRequests = class {
 		const outcome = Promise.race([aborted.promise, sending]).then(async (received) => {
 			entry.hasOutcome = true;
 			if (!this.#hasEnded && entry.isDropped !== true) {
-				if (trace && isWhole$2(received)) keeper?.archive(invocation, ordinal, received);
 				const hasLeft = sent !== void 0 && !isRefused(received);
+				const digest = hasLeft ? unsafe && partsOfKey(key).digest : void 0;
+				if (trace && isWhole$2(received)) keeper?.archive(invocation, ordinal, received, digest);
 				await this.#record({
 					key,
 					ordinal,
@@ -28286,7 +29643,6 @@ var RunRequests = class {
 		return entry;
 	}
 	#saveIntent({ key, ordinal, unsafe }, { node, before }, request, items) {
-		const { keeper, invocation, isUpgrading, onRefused } = this.#options;
 		if (before === void 0) return void 0;
 		const { url, idempotencyKey } = tracedPartsOf(request);
 		const intent = {
@@ -28300,7 +29656,6 @@ var RunRequests = class {
 			...unsafe,
 			ordinal
 		});
-		if (isUpgrading()) return void 0;
 		const record = {
 			key: `intent ${ordinal}`,
 			ordinal,
@@ -28311,21 +29666,34 @@ var RunRequests = class {
 				...items && { items: this.#sent.toSave(items) }
 			}
 		};
+		this.#requests.note([record]);
+		return this.#saveFirst(record, () => {
+			if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
+		});
+	}
+	#saveFirst(record, forget) {
+		const { keeper, invocation, isUpgrading, onRefused } = this.#options;
+		if (isUpgrading()) return void 0;
 		return keeper?.saveIntent(invocation, record).then((refusal) => {
 			if (refusal === void 0) return true;
-			if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
+			forget?.();
 			if (!this.#hasEnded) onRefused(refusal);
 			return false;
 		});
 	}
 	async #record({ key, ordinal, unsafe }, request, received) {
 		const { keeper, invocation } = this.#options;
-		const bytes = isWhole$2(received) ? sizeOf$1(received) : Infinity;
+		const bytes = isWhole$2(received) ? sizeOf$2(received) : Infinity;
 		const fits = this.#bytes + bytes <= RECORDED_BYTES_MAX;
 		if (fits) this.#bytes += bytes;
 		const missing = inPlaceOfResponse(request, received === void 0 ? ABORTED : TOO_LARGE$2);
 		const kept = fits ? received : missing;
 		const saved = bytes <= 1048576 ? kept : missing;
+		this.#requests.note([{
+			key,
+			ordinal,
+			outcome: received ?? UNKNOWN
+		}]);
 		if (saved !== void 0) await keeper?.save(invocation, {
 			key,
 			ordinal,
@@ -28341,6 +29709,7 @@ var RunRequests = class {
 	}
 };
 var idOf$2 = ({ from, request }) => `${from} ${request}`;
+init_src();
 init_src$1();
 var UNCONNECTED = fetchFailed("Nothing is sent from here.");
 var OutboundRequests = class {
@@ -28352,6 +29721,21 @@ var OutboundRequests = class {
 	#isClosed = false;
 	constructor(ports) {
 		this.#ports = ports;
+	}
+	get recorded() {
+		const limit = RECORDED_BYTES_MAX;
+		const all = this.#runs.entries().map(([of, run]) => ({
+			used: run.recordedBytes,
+			limit,
+			of
+		}));
+		return fullestOf([{
+			used: 0,
+			limit
+		}, ...all]) ?? {
+			used: 0,
+			limit
+		};
 	}
 	connect(service) {
 		this.#service = service;
@@ -28400,7 +29784,14 @@ var OutboundRequests = class {
 			request,
 			list: sent?.get(ask.list)
 		}));
-		else if (service === void 0) {
+		else if (ask.type === "shield" || ask.type === "returned") {
+			const run = service && this.#runOf(asked, service);
+			const saved = ask.type === "shield" ? run?.shield(asked.node) : run?.noteReturned(asked.node, ask.value);
+			Promise.resolve(saved).then((isSaved) => isSaved !== false && answer({
+				type: "executor.noted",
+				request
+			}));
+		} else if (service === void 0) {
 			const refused = {
 				request,
 				outcome: UNCONNECTED
@@ -28437,11 +29828,16 @@ var OutboundRequests = class {
 		run?.end(end);
 		this.#runs.delete(invocation);
 		if (attempt === void 0) return;
-		Promise.all([run?.abandonedBy(attempt) ?? [], run?.sent()]).then(([abandoned, sent]) => this.#ports.transport.send(SCHEDULER, {
+		Promise.all([
+			run?.abandonedBy(attempt) ?? [],
+			run?.sent(),
+			end.wantsRequests ? run?.requests() : void 0
+		]).then(([abandoned, sent, requests]) => this.#ports.transport.send(SCHEDULER, {
 			type: "scheduler.outbound-ended",
 			invocation,
 			abandoned,
-			...end.wantsSent && { sent: sent?.all() }
+			...end.wantsSent && { sent: sent?.all() },
+			...requests && { requests }
 		}));
 	}
 	close() {
@@ -28479,16 +29875,160 @@ var OutboundRequests = class {
 	}
 };
 init_src$1();
+var NO_POSITIONS = {
+	isReady: false,
+	positions: [],
+	count: 0
+};
+function nodesOfSpace(ring, space = MAIN_SPACE) {
+	const first = ring.ownerOf("user", qualify(space, ""));
+	return space === "main" ? [first, ...ring.nodes.filter((node) => node !== first)] : [first];
+}
+var shareOf = (limit, nodes) => Math.min(limit, 2 * Math.ceil(limit / nodes) + 4);
+function scanOfStep({ method, query }, { limit, except }, of) {
+	const isCount = method === "count";
+	return {
+		prefix: qualify(of.space, query.prefix ?? ""),
+		limit,
+		positions: {
+			method: isCount ? "count" : "query",
+			options: JSON.stringify(query),
+			share: isCount ? limit : shareOf(limit, of.nodes),
+			except,
+			isValidated: of.isValidated
+		}
+	};
+}
+function joinPositions(answers, limit, isDescending) {
+	const all = answers.map(({ found = NO_POSITIONS }) => found);
+	const index = all.find((one) => one.index !== void 0)?.index;
+	if (!all.every((one) => one.isReady && one.index?.id === index?.id)) return {
+		...NO_POSITIONS,
+		index
+	};
+	const compare = (a, b) => isDescending ? compareTexts(b, a) : compareTexts(a, b);
+	const [end] = all.flatMap((one) => one.end ?? []).toSorted(compare);
+	const positions = all.flatMap((one) => one.positions).filter((position) => end === void 0 || compare(position, end) <= 0).toSorted(compare);
+	const versions = all.flatMap(({ version }) => version === void 0 ? [] : [version]);
+	return {
+		index,
+		isReady: true,
+		positions: positions.slice(0, limit),
+		end: positions.length > limit ? positions[limit - 1] : end,
+		count: all.reduce((sum, { count }) => sum + count, 0),
+		version: versions.length === 0 ? void 0 : joinAllClocks(versions)
+	};
+}
+init_src$1();
+var newestOf$1 = (answers) => answers.reduce((a, { list }) => list.revision > a.revision ? list : a, {
+	revision: 0,
+	indexes: []
+});
+function indexesToAdd(space, present, wanted) {
+	const added = [];
+	for (const index of wanted) {
+		const other = present.find(({ name }) => name === index.name);
+		if (other === void 0) added.push(index);
+		else if (!isSameIndex(other, index)) {
+			const has = `${other.fields.join(", ")} of the prefix ${JSON.stringify(other.prefix)}`;
+			const detail = `The index ${index.name} has ${has}, and an index never changes. Use another name, or delete it first.`;
+			return fail$1({
+				type: "name-taken",
+				detail
+			});
+		}
+	}
+	const max = indexesMaxOf(space);
+	if (present.length + added.length <= max) return succeed(added);
+	const detail = `The space ${space} may have ${max} indexes. Delete one that is no longer used.`;
+	return fail$1({
+		type: "space-full",
+		limit: "indexes",
+		detail
+	});
+}
+var SpaceIndexes = class {
+	#calls;
+	#space;
+	constructor(calls, space) {
+		this.#calls = calls;
+		this.#space = space;
+	}
+	async list() {
+		const answers = await this.#askAll();
+		const isReady = (id) => answers.every(({ list, building }) => !building.includes(id) && list.indexes.some((one) => one.id === id));
+		return newestOf$1(answers).indexes.map(({ id, name, prefix, fields }) => {
+			return {
+				name,
+				prefix,
+				fields,
+				status: isReady(id) ? "ready" : "building"
+			};
+		}).toSorted((a, b) => compareTexts(a.name, b.name));
+	}
+	async create(wanted) {
+		let created = [];
+		const changed = await this.#change(({ revision, indexes }) => {
+			const added = indexesToAdd(this.#space, indexes, wanted);
+			if (!added.ok) return added;
+			if (added.value.length === 0) return succeed(void 0);
+			created = added.value;
+			const declared = created.map(({ name, prefix, fields }, at) => ({
+				id: `${revision + 1}.${at}`,
+				name,
+				prefix,
+				fields
+			}));
+			return succeed([...indexes, ...declared]);
+		});
+		return changed.ok ? succeed(created) : changed;
+	}
+	delete(name) {
+		let id;
+		return this.#change(({ indexes }) => {
+			id ??= indexes.find((one) => one.name === name)?.id;
+			if (id === void 0) return fail$1(indexNotFound(name));
+			const others = indexes.filter((one) => one.id !== id);
+			return succeed(others.length < indexes.length ? others : void 0);
+		});
+	}
+	async #change(decide) {
+		const [first = ""] = nodesOfSpace(this.#calls.ring, this.#space);
+		for (;;) {
+			const list = newestOf$1(await this.#askAll());
+			const next = decide(list);
+			if (!next.ok) return next;
+			if (next.value === void 0) return succeed(void 0);
+			const { failure } = await this.#ask(first, {
+				revision: list.revision + 1,
+				indexes: next.value
+			});
+			if (failure !== void 0) return fail$1(failure);
+		}
+	}
+	async #askAll() {
+		const nodes = nodesOfSpace(this.#calls.ring, this.#space);
+		const answers = await Promise.all(nodes.map((node) => this.#ask(node)));
+		const newest = newestOf$1(answers);
+		return Promise.all(answers.map(async (answer, at) => answer.list.revision < newest.revision ? this.#ask(nodes[at] ?? "", newest) : answer));
+	}
+	#ask(node, list) {
+		return this.#calls.indexes(node, this.#space, list);
+	}
+};
+init_src$1();
 var CLEARED_AT_ONCE_MAX = 250;
 var SpaceGateway = class {
 	idempotency;
 	registry;
+	indexes;
 	#calls;
 	#space;
 	constructor(calls, space) {
 		this.#calls = calls;
 		this.#space = space === "main" ? void 0 : space;
 		this.registry = calls.registry.viewOf(space);
+		this.indexes = new SpaceIndexes(calls, space);
 		this.idempotency = {
 			runOnce: (identity, invocation, handlers) => calls.idempotency.runOnce(this.#qualifyIdentity(identity), invocation, handlers),
 			release: (key, answer) => calls.idempotency.release(this.#qualify(key), answer)
@@ -28550,6 +30090,12 @@ var SpaceGateway = class {
 	discardAnswer(key) {
 		this.#calls.discardAnswer(this.#qualify(key));
 	}
+	releaseAnswer(key, invocation) {
+		this.#calls.releaseAnswer(this.#qualify(key), invocation);
+	}
+	forgetAnswers(runs) {
+		return this.#calls.forgetAnswers(runs);
+	}
 	replicas(key, count) {
 		return this.#calls.replicas(this.#qualify(key), count);
 	}
@@ -28599,6 +30145,46 @@ var SpaceGateway = class {
 	}
 	async scan(range) {
 		return pageOfAnswers(await this.#calls.scan("user", qualifyRange(this.#space, range)), range.limit);
+	}
+	async names(range) {
+		const query = {
+			...qualifyRange(this.#space, range),
+			isNamesOnly: true,
+			omitsEpochs: true
+		};
+		const { entries, complete } = namesOf$3(await this.#calls.scan("user", query), range.limit);
+		return {
+			keys: entries.map(([key]) => localName(key)),
+			complete
+		};
+	}
+	async query(method, query, textOf = valueOf) {
+		const plan = new QueryPlan(method, query);
+		const nodes = nodesOfSpace(this.#calls.ring, this.#space);
+		const rowOf = async (key) => {
+			const capsule = await this.get(key);
+			return {
+				key,
+				value: capsule && await textOf(capsule),
+				expiresAtMs: capsule && valueExpiryMs(capsule)
+			};
+		};
+		for (let step = plan.next();; step = plan.next()) {
+			if (step.type === "done") return succeed(step.answer);
+			if (step.type === "failed") return fail$1(step.failure);
+			if (step.type === "scan") {
+				const scan = scanOfStep(plan, step, {
+					space: this.#space,
+					nodes: nodes.length
+				});
+				const answers = await this.#calls.scan("user", scan, nodes);
+				plan.onScanned(joinPositions(answers, step.limit, query.order === "desc"));
+				continue;
+			}
+			const rows = await Promise.all(step.keys.map(rowOf)).catch(failureOfRefusal);
+			if (!Array.isArray(rows)) return fail$1(rows);
+			plan.onRead(rows);
+		}
 	}
 	async clear() {
 		const space = this.#space;
@@ -28733,6 +30319,13 @@ var Gateway = class extends SpaceGateway {
 		};
 		return this.#calls.request("scheduler-status", SCHEDULER, message);
 	}
+	warm(name, keeps, secrets) {
+		return this.#calls.warm({
+			name,
+			keeps,
+			secrets
+		});
+	}
 	async takeFamily(worker) {
 		const message = {
 			type: "scheduler.take-family",
@@ -28752,15 +30345,15 @@ var Gateway = class extends SpaceGateway {
 	}
 	async usageOfAll(spaces) {
 		const sharesOf = await this.#calls.usage(spaces);
-		return (space) => {
-			const registry = this.#calls.registry.viewOf(space);
-			const shares = sharesOf(space);
-			return {
-				functions: registry.functions().length,
-				dags: registry.dags().length,
-				keys: shares.reduce((sum, { keys }) => sum + keys, 0),
-				bytes: shares.reduce((sum, { bytes }) => sum + bytes, artifactBytesOf(registry.functions()))
-			};
+		return (space) => this.usageWith(space, sharesOf(space));
+	}
+	usageWith(space, shares) {
+		const registry = this.#calls.registry.viewOf(space);
+		return {
+			functions: registry.functions().length,
+			dags: registry.dags().length,
+			keys: shares.reduce((sum, { keys }) => sum + keys, 0),
+			bytes: shares.reduce((sum, { bytes }) => sum + bytes, artifactBytesOf(registry.functions()))
 		};
 	}
 	receive(message) {
@@ -28843,7 +30436,7 @@ var admit = (request, plan) => {
 		timeoutMs: request.timeoutMs ?? plan.timeoutMs
 	});
 };
-var refuse$2 = (request, failure, ports, refusal) => ports.transport.send(request.from, {
+var refuse$2 = (request, failure, ports, lack) => ports.transport.send(request.from, {
 	type: "invoked",
 	request: request.request,
 	invocation: request.invocation,
@@ -28853,7 +30446,7 @@ var refuse$2 = (request, failure, ports, refusal) => ports.transport.send(reques
 	results: new Map(),
 	sessionToken: "",
 	failure,
-	refusal
+	...lack
 });
 init_zod();
 object({
@@ -28865,7 +30458,8 @@ object({
 		"prepared",
 		"locked"
 	]),
-	found: vectorClock
+	found: vectorClock,
+	rangeLocks: array(string()).optional()
 });
 var isConflict = (failure) => "found" in failure;
 init_src$1();
@@ -29295,12 +30889,12 @@ var resultsTooLarge$1 = (node) => ({
 	node,
 	detail: `With the result of ${node}, the results of all sinks take more than ${RESULTS_LENGTH_MAX / 1024 / 1024} MB as JSON. Return less, or split the DAG.`
 });
-var WAITING = { status: "waiting" };
+var WAITING$1 = { status: "waiting" };
 var NOT_PLACED = new Map();
 var newAttempt = (plan, number, restart, commits) => ({
 	number,
 	restart,
-	state: WAITING,
+	state: WAITING$1,
 	stoppedBy: void 0,
 	hasEffects: false,
 	time: void 0,
@@ -29344,6 +30938,17 @@ function afterExit(before, exit) {
 			...before,
 			hasResponded: true
 		};
+		case "shield": return before.shield ? before : {
+			...before,
+			shield: { path: exit.path }
+		};
+		case "cancellation": return before.shield ? {
+			...before,
+			shield: {
+				...before.shield,
+				isCancelled: true
+			}
+		} : before;
 		case "commit": return {
 			...before,
 			commit: exit.commit
@@ -29374,6 +30979,7 @@ function failureAfter(exits, failure) {
 		type: "unavailable"
 	} : failure;
 }
+init_src$1();
 var UNCONTENDED = {};
 var isSequential = ({ sideBySideKey }) => sideBySideKey !== void 0;
 var afterSideBySide = (before, sideBySideKey) => ({
@@ -29383,11 +30989,7 @@ var afterSideBySide = (before, sideBySideKey) => ({
 var afterCommit$1 = ({ lost: _lost, ...rest }) => rest;
 function afterLoss(before, key, validated, isBeforeRequest = false) {
 	const { lost } = before;
-	const keys = new Set([
-		...lost?.keys ?? [],
-		...validated,
-		key
-	]);
+	const keys = new Set([...lost?.keys ?? [], ...[...validated, key].map(lockOf)]);
 	const isCounted = !isBeforeRequest || keys.size === lost?.keys.size;
 	const count = (lost?.count ?? 0) + Number(isCounted);
 	const hasHeldRequest = isBeforeRequest || lost?.hasHeldRequest === true;
@@ -29396,7 +30998,7 @@ function afterLoss(before, key, validated, isBeforeRequest = false) {
 		lost: {
 			count,
 			hasHeldRequest,
-			key,
+			key: shownKeyOf(key),
 			keys
 		}
 	};
@@ -29453,7 +31055,7 @@ var openInvocation = (request, terms, startedUs) => ({
 	attempt: firstAttempt(terms.plan, request.earlier),
 	isolation: firstIsolation(request.earlier?.attempts),
 	contention: UNCONTENDED,
-	exits: NO_EXITS,
+	exits: request.shield === void 0 ? NO_EXITS : { shield: { path: request.shield } },
 	waitedUs: 0,
 	waitingSinceUs: startedUs,
 	workers: NO_WORKERS$1,
@@ -29574,7 +31176,7 @@ var AttemptGate = class {
 		const keys = all.filter((key) => before === "a request" || this.#writtenKeys.has(key));
 		this.#options.onLost(this.#invocation, {
 			before,
-			keys: (conflict ?? keys[0]) === void 0 ? all : keys,
+			keys: (conflict ?? keys[0]) === void 0 ? all : [...keys, ...conflict?.rangeLocks ?? []],
 			conflict
 		});
 	}
@@ -29680,6 +31282,7 @@ function sequenceWarning(invocation, key) {
 	return lineOf$2(invocation, node?.id ?? "", text);
 }
 var heldLockWarning = (invocation, node, key) => lineOf$2(invocation, node, `This stream has held the lock of ${quoted$1(key)} for over a second, so other updates of that key wait for its end. Call cloud.commit() after the update to free the key.`);
+var shieldWarning = (invocation, node) => lineOf$2(invocation, node, `A cancellation waits, since ${node} has a shield and has begun. It takes effect at the next checkpoint. If the run ends before that, it keeps its outcome.`);
 init_src();
 init_src$1();
 var quoted = (key) => JSON.stringify(localName(key));
@@ -29688,10 +31291,16 @@ var REASONS = {
 	prepared: "was just being written",
 	locked: "was locked by another run"
 };
-var causeOfConflict = ({ key, because }) => `Its commit was refused: ${quoted(key)} ${REASONS[because]}.`;
-var reasonOfHeldExit = (conflict) => conflict === void 0 ? "its keys could not be locked at once" : `${quoted(conflict.key)} ${REASONS[conflict.because]}`;
+var REASONS_OF_RANGE = {
+	changed: "had changed what the run had queried or listed",
+	prepared: "was just being written, and may change what the run had queried or listed",
+	locked: "is in a range that another run had locked"
+};
+var reasonOfConflict = ({ key, because, rangeLocks }) => `${quoted(key)} ${(rangeLocks === void 0 ? REASONS : REASONS_OF_RANGE)[because]}`;
+var causeOfConflict = (conflict) => `Its commit was refused: ${reasonOfConflict(conflict)}.`;
+var reasonOfHeldExit = (conflict) => conflict === void 0 ? "its keys could not be locked at once" : reasonOfConflict(conflict);
 var causeOfDeadlock = (key) => `It waited for the lock of ${quoted(key)}, whose holder waited for one of its own locks. Update keys in the same order, or call cloud.commit() between them.`;
-function refusedEvent({ id, attempt }, { key, found, because }, seen) {
+function refusedEvent({ id, attempt }, { key, found, because, rangeLocks }, seen) {
 	const read = seen.get(key);
 	return {
 		kind: "commit.refused",
@@ -29700,7 +31309,8 @@ function refusedEvent({ id, attempt }, { key, found, because }, seen) {
 		key,
 		read: read && toVersionVector(read),
 		found: toVersionVector(found),
-		because
+		because,
+		...rangeLocks && { isPhantom: true }
 	};
 }
 var gaveUp = (count, key) => ({
@@ -29875,6 +31485,10 @@ var Gate = class {
 			return;
 		}
 		this.#options.onExit(invocation, { kind: "question" });
+		if (ask.type === "shield") this.#options.onExit(invocation, {
+			kind: "shield",
+			path: message.node
+		});
 		const gate = basis !== void 0 && invocation.request.isDryRun !== true ? this.#gateOf(invocation) : this.#gates.get(invocation.id);
 		if (gate !== void 0 && isExit(message)) gate.pass(message, () => this.#send(invocation, message));
 		else if (ask.type !== "abort" || gate?.abort(message) !== true) this.#send(invocation, message);
@@ -29898,6 +31512,14 @@ var Gate = class {
 	defersEnd({ id }, then) {
 		return this.#committing.get(id)?.push(then) !== void 0;
 	}
+	defersCancellation(invocation) {
+		const { ports, onExit } = this.#options;
+		const { exits, request } = invocation;
+		if (exits.shield === void 0) return false;
+		if (request.trace && exits.shield.isCancelled === void 0) ports.events.emit(shieldWarning(invocation, exits.shield.path));
+		onExit(invocation, { kind: "cancellation" });
+		return true;
+	}
 	onStalled(invocation) {
 		if (!keepsLocks(invocation.exits) && this.#gates.get(invocation.id)?.isAsking !== true) this.unlock(invocation);
 	}
@@ -29920,7 +31542,8 @@ var Gate = class {
 		const { failure } = answer;
 		if (contention.sideBySideKey !== void 0 && request.trace) ports.events.emit(sequenceWarning(invocation, contention.sideBySideKey));
 		const wantsSent = mayBeRetried(invocation, failure) && mayHaveSent(invocation);
-		const isAsked = wantsSent || mayHaveAbandoned(invocation, failure, isEarlier);
+		const wantsRequests = needsRequests(invocation, answer) && mayHaveSent(invocation);
+		const isAsked = wantsSent || wantsRequests || mayHaveAbandoned(invocation, failure, isEarlier);
 		if (isAsked) this.#ending.set(id, [invocation, answer]);
 		if (isAsked || exits.usesGateway) ports.transport.send(request.from, {
 			type: "outbound-end",
@@ -29931,17 +31554,21 @@ var Gate = class {
 				attempt: attempt.number,
 				space: request.space
 			},
-			...wantsSent && { wantsSent }
+			...wantsSent && { wantsSent },
+			...wantsRequests && { wantsRequests }
 		});
 		if (!isAsked) answers.send(invocation, answer);
 	}
-	onOutboundEnded({ invocation: id, abandoned, sent }) {
+	onOutboundEnded({ invocation: id, abandoned, sent, requests }) {
 		const { ports, answers } = this.#options;
 		const ending = this.#ending.get(id);
 		if (ending === void 0) return;
 		this.#ending.delete(id);
 		for (const warning of abandonedWarnings(ending[0], abandoned)) ports.events.emit(warning);
-		answers.send(...ending, sent);
+		answers.send(...ending, {
+			sent,
+			requests
+		});
 	}
 	#gateOf(invocation) {
 		const gate = this.#gates.get(invocation.id) ?? new AttemptGate(this.#ofAttemptOptions, invocation);
@@ -29951,7 +31578,7 @@ var Gate = class {
 	#send(invocation, message) {
 		const { ports, commits, onExit } = this.#options;
 		const { request, from, attempt, node, ask } = message;
-		const { from: gateway, space, trace } = invocation.request;
+		const { from: gateway, space, trace, hold } = invocation.request;
 		commits.whenCommitted(invocation, message, () => {
 			const isUnsafe = ask.type === "fetch" && isExit(message);
 			if (isUnsafe) onExit(invocation, {
@@ -29973,7 +31600,8 @@ var Gate = class {
 				node,
 				trace,
 				ask,
-				...isUnsafe && mayRestart(invocation.exits) && { before: nodesBefore(invocation.plan.dag, node) }
+				...hold && { hold },
+				...isUnsafe && needsIntents(invocation) && { before: nodesBefore(invocation.plan.dag, node) }
 			});
 		});
 	}
@@ -30070,6 +31698,8 @@ function mayHaveAbandoned(invocation, failure, isEarlier) {
 	return attempt.number > 1 || request.isAccepted === true;
 }
 var mayBeRetried = (invocation, failure) => failure !== void 0 && invocation.request.trace && "dag" in invocation.request.target && !isSentAgain(invocation, failure);
+var needsIntents = ({ exits, request }) => mayRestart(exits) || request.requestLog !== void 0;
+var needsRequests = (invocation, { failure, checkpoint }) => invocation.request.requestLog !== void 0 && (failure ?? checkpoint) !== void 0 && !isSentAgain(invocation, failure);
 init_zod();
 var us = number();
 tuple([
@@ -30096,6 +31726,8 @@ function joinPaths(a, b) {
 	if (a === void 0 || b === void 0) return a ?? b;
 	return withWork(lengthOf(a) >= lengthOf(b) ? a : b, a[4] + b[4]);
 }
+init_src$1();
+var ownerOfRead = (ring, name) => nodeOfRange(name) ?? ring.ownerOf("user", name);
 function validateReads(reads, { ownerOf, ask }, done) {
 	let left = 1;
 	let first;
@@ -30124,7 +31756,7 @@ function withValidation(commit, { level, writes }, seen, holder) {
 	const conditions = new Map(commit.conditions);
 	const reads = new Map(seen);
 	for (const key of writes.keys()) if (reads.delete(key) || levelTraits[level].validatesAll) conditions.set(key, {
-		validatedBy: holder,
+		...holder,
 		ifVersion: seen.get(key)
 	});
 	return {
@@ -30133,8 +31765,6 @@ function withValidation(commit, { level, writes }, seen, holder) {
 		...reads.size > 0 && { reads }
 	};
 }
-var OWN_RECORD_PREFIX = "commit\n";
-var isKeyOfOwnRecord = (key) => key.startsWith(OWN_RECORD_PREFIX);
 var ownRecordOf = (commit, { level }) => ({
 	identity: {
 		key: `${OWN_RECORD_PREFIX}${commitIdOf(commit)}`,
@@ -30188,7 +31818,7 @@ var Commits = class {
 	validate(seen, then) {
 		const { ring, requests } = this.#options;
 		validateReads(seen, {
-			ownerOf: (key) => ring.ownerOf("user", key),
+			ownerOf: (key) => ownerOfRead(ring, key),
 			ask: (owner, reads, onAnswer) => requests.send(storageAddress(owner), {
 				type: "storage.validate",
 				request: requests.nextNumber(),
@@ -30328,7 +31958,7 @@ var Commits = class {
 	#advance(ready) {
 		for (const one of ready) {
 			if ("run" in one && !this.#options.isAlive(one.attempt)) continue;
-			const missing = dependenciesOf(one).filter((id) => !this.#committed.has(id));
+			const missing = dependenciesOf$1(one).filter((id) => !this.#committed.has(id));
 			const key = onlyKeyOf(one);
 			const awaited = missing.find((id) => key === void 0 || this.#sent.get(id)?.key !== key);
 			if (missing.some((id) => !this.#options.isAlive(id))) this.#options.onLost(one.invocation);
@@ -30412,7 +32042,10 @@ var Commits = class {
 			const commit = withValidation({
 				...plain,
 				conditions
-			}, session, seen, lockHolderOf(invocation));
+			}, session, seen, {
+				validatedBy: lockHolderOf(invocation),
+				...!mayRestart(invocation.exits) && { isFinal: true }
+			});
 			return answer === void 0 && this.#options.hasTakeOvers ? {
 				...commit,
 				idempotentResult: ownRecordOf(commit, session)
@@ -30424,7 +32057,7 @@ var Commits = class {
 		} : this.#withReplicas(plain, writes);
 	}
 	#nextCommit(invocation, writes, answer) {
-		const { identity, trace, depth, watch } = invocation.request;
+		const { identity, trace, depth, watch, isAccepted } = invocation.request;
 		const { artifactBytes } = invocation.plan;
 		return {
 			type: "storage.commit",
@@ -30436,7 +32069,8 @@ var Commits = class {
 			writes: [...writes],
 			idempotentResult: answer && identity && {
 				identity,
-				answer
+				answer,
+				...isAccepted === true && { isAwaited: true }
 			},
 			trace,
 			...depth !== void 0 && { depth },
@@ -30524,7 +32158,7 @@ var attemptOf = ({ id, attempt }) => attemptIdOf({
 });
 var NO_ATTEMPTS = [];
 var NO_WAITERS = [];
-var dependenciesOf = (one) => ("run" in one ? one.commitsAfter : one.session.commitsAfter) ?? NO_ATTEMPTS;
+var dependenciesOf$1 = (one) => ("run" in one ? one.commitsAfter : one.session.commitsAfter) ?? NO_ATTEMPTS;
 var onlyKeyOf = (one) => {
 	if ("run" in one || one.invocation.request.identity !== void 0) return void 0;
 	if (isValidating(one.session)) return void 0;
@@ -30571,6 +32205,8 @@ var RecentCount = class {
 var WAITING_MIN = 10;
 var BURST_MIN = 250;
 var FIRST_WAIT_MAX = 4;
+var FULL_SHARE = 1 / 20;
+var keptOf = (begun) => Math.max(WAITING_MIN, Math.ceil(begun * FIRST_WAIT_MAX / 2));
 var Backlog = class {
 	#queueMs;
 	sinceMs;
@@ -30611,10 +32247,14 @@ var Backlog = class {
 		if (stood >= 1) return this.size < Math.max(WAITING_MIN, begun);
 		return stood < 1 / 2 || this.size < Math.max(BURST_MIN, FIRST_WAIT_MAX * begun / stood);
 	}
+	fullForMs(nowMs) {
+		const begun = this.#begun.at(nowMs);
+		return nowMs - this.sinceMs >= this.#queueMs && this.size <= keptOf(begun) && begun * FULL_SHARE >= 1 ? this.#queueMs * FULL_SHARE : void 0;
+	}
 	excess(nowMs) {
 		if ((nowMs - this.sinceMs) / this.#queueMs < FIRST_WAIT_MAX / 2) return [];
 		const begun = this.#begun.at(nowMs);
-		const kept = Math.max(WAITING_MIN, Math.ceil(begun * FIRST_WAIT_MAX / 2));
+		const kept = keptOf(begun);
 		return this.#offered.at(nowMs) > Math.max(begun, WAITING_MIN / 2) && this.#arrived.size > kept ? [...this.#arrived].slice(kept) : [];
 	}
 };
@@ -30971,6 +32611,84 @@ function failureOfLastAttempt({ attempt, isolation }, cause) {
 	};
 }
 init_src$1();
+init_zod();
+var loggedRequest = object({
+	node: string(),
+	method: string(),
+	url: string(),
+	key: string(),
+	outcome: union([number(), string()])
+});
+var requestLog = object({
+	requests: array(loggedRequest),
+	results: array(tuple([string(), string()]))
+}).extend({ requests: array(loggedRequest.extend({
+	invocation: string(),
+	isCommitted: boolean()
+})) });
+var EMPTY_REQUEST_LOG = JSON.stringify({
+	requests: [],
+	results: []
+});
+var KEPT_LENGTH_MAX$1 = 1048576;
+function withSegmentRequests(log, own, { invocation, isCommitted }) {
+	if (own === void 0 || own.requests.length === 0) return log ?? EMPTY_REQUEST_LOG;
+	const before = requestLog.parse(JSON.parse(log ?? EMPTY_REQUEST_LOG));
+	const origin = {
+		invocation: segmentOfId(invocation).run,
+		isCommitted
+	};
+	let length = 0;
+	const results = [...new Map([...before.results, ...own.results])].filter(([, text]) => {
+		const fits = length + text.length <= LOGGED_RESULTS_LENGTH_MAX;
+		if (fits) length += text.length;
+		return fits;
+	});
+	const requests = [...before.requests, ...own.requests.map((one) => ({
+		...one,
+		...origin
+	}))];
+	return JSON.stringify({
+		requests,
+		results
+	});
+}
+var keptRequestLog = (log) => log === void 0 ? {} : { requestLog: log.length <= KEPT_LENGTH_MAX$1 ? log : "" };
+function keyKindOf(sent, firstRun) {
+	const [key, ...others] = new Set(sent.map((one) => one.key));
+	if (others.length > 0) return "changed";
+	if (!key) return "none";
+	return new Set(sent.map(({ invocation }) => invocation)).size > 1 || withoutCallKey(key, firstRun) === "" ? "constant" : "unproven";
+}
+function listOfRequests(log, firstRun) {
+	const { requests, results } = requestLog.parse(JSON.parse(log));
+	const resultOf = new Map(results);
+	return `[${[...Map.groupBy(requests, ({ node, method, url }) => `${node} ${method} ${url}`).values()].flatMap((sent) => {
+		const last = sent.at(-1);
+		if (last === void 0) return [];
+		const { node, method, url } = last;
+		const effect = {
+			node,
+			method,
+			url,
+			isSafe: false,
+			count: sent.length,
+			outcomes: Array.from(Map.groupBy(sent, ({ outcome }) => outcome), ([outcome, { length: count }]) => typeof outcome === "number" ? {
+				status: outcome,
+				count
+			} : {
+				error: outcome,
+				count
+			}),
+			invocations: [...new Set(sent.map(({ invocation }) => invocation))],
+			idempotencyKey: keyKindOf(sent, firstRun),
+			mayRepeat: !last.isCommitted
+		};
+		const [text, result] = [JSON.stringify(effect), resultOf.get(node)];
+		return result === void 0 ? text : `${text.slice(0, -1)},"result":${result}}`;
+	}).join()}]`;
+}
+init_src$1();
 var Answers$1 = class {
 	#options;
 	constructor(options) {
@@ -30979,7 +32697,7 @@ var Answers$1 = class {
 	ofSuccess(invocation, session, then) {
 		const { pieces } = this.#options;
 		const clusterStart = this.#options.clusterStart();
-		const withToken = (token) => then(this.#answerOf(invocation, token, void 0));
+		const withToken = (token) => then(this.#answerOf(invocation, token, void 0, session));
 		const { token } = invocation.attempt.results;
 		if (token !== void 0) withToken(token);
 		else if (session.causalContext.size + session.readRequirements.size <= 1e3) withToken(encodeSessionToken(session, clusterStart));
@@ -31019,7 +32737,7 @@ var Answers$1 = class {
 			}
 		};
 	}
-	send(invocation, answer, sent) {
+	send(invocation, answer, { sent, requests } = {}) {
 		const { id, request, attempt, startedUs } = invocation;
 		const { ports } = this.#options;
 		const { failure } = answer;
@@ -31029,6 +32747,10 @@ var Answers$1 = class {
 		const durationUs = isRepeatable ? answer.durationUs : elapsedUs;
 		const { time: path, committingUs = nowUs } = attempt;
 		const watched = failure === void 0 && answer.invocation === id ? attempt.watched : void 0;
+		const requestLog = request.requestLog && withSegmentRequests(request.requestLog, requests, {
+			invocation: id,
+			isCommitted: (answer.checkpoint ?? answer.commit) !== void 0
+		});
 		if (request.trace && !isSentAgain(invocation, failure) && answer.checkpoint === void 0) ports.events.emit({
 			kind: "invocation.finished",
 			space: request.space,
@@ -31046,6 +32768,8 @@ var Answers$1 = class {
 				...keptGiven(request.given),
 				...keptFamily(request.family, sent)
 			},
+			...failure === void 0 && request.hold && keptFamily(request.family),
+			...failure && keptRequestLog(requestLog),
 			...watched && { watched: [...watched] },
 			...failure === void 0 && answer.invocation === id && dropsWrites(invocation) && { dropped: true }
 		});
@@ -31060,13 +32784,16 @@ var Answers$1 = class {
 				path
 			},
 			nodeTimes: attempt.nodeTimes,
+			...requestLog !== void 0 && (failure ?? answer.checkpoint) && { requestLog },
 			...watched && { watched },
 			...isUnrecorded(invocation, failure !== void 0) && { isUnrecorded: true },
 			...failure?.type === "overloaded" && { refusal: failure.node === void 0 ? "queue" : "instances" },
 			...this.#options.hasEngine && { isReadOnly: request.identity === void 0 && !attempt.commits.hasCommitted }
 		});
 	}
-	#answerOf({ id, level, attempt, startedUs, workers, request, exits: { commit } }, sessionToken, failure) {
+	#answerOf(invocation, sessionToken, failure, committed) {
+		const { id, level, attempt, startedUs, workers, request } = invocation;
+		const { commit } = invocation.exits;
 		const { only } = request;
 		const checkpoint = failure === void 0 ? attempt.results.checkpoint : void 0;
 		const results = only === void 0 ? attempt.results.values() : attempt.results.valuesOf(only);
@@ -31079,6 +32806,7 @@ var Answers$1 = class {
 			results: checkpoint === void 0 ? withoutSecrets$1(results, request) : new Map(),
 			...hasOtherSinks && { hasOtherSinks: true },
 			...checkpoint && { checkpoint },
+			...checkpoint === void 0 && isVoid(invocation, committed) && { isVoid: true },
 			...commit && { commit: {
 				id: commit.id,
 				number: commit.number + 1
@@ -31089,6 +32817,7 @@ var Answers$1 = class {
 		};
 	}
 };
+var isVoid = (invocation, committed) => invocation.request.isAccepted === true && invocation.request.on5xx !== void 0 && invocation.exits.hasEffects === void 0 && !mayHaveSent(invocation) && (committed === void 0 || !hasChanges(committed));
 function withoutSecrets$1(results, { isAccepted, secrets }) {
 	if (isAccepted !== true || secrets === void 0) return results;
 	const masked = new Map(results);
@@ -31705,15 +33434,18 @@ var Dispatcher = class {
 				secrets: request.secrets,
 				store: request.store,
 				isDryRun: request.isDryRun,
+				...request.hold && { holds: request.hold.send === void 0 ? "all" : "all-but-one" },
 				keepsResults: request.keepsResults,
 				isTokenBinding: request.isTokenBinding,
 				...request.firstRun !== void 0 && { firstRun: request.firstRun },
 				...request.family !== void 0 && { family: request.family },
 				...mayHaveSent(invocation) && { hasSent: true },
+				...request.requestLog !== void 0 && { tellsResults: true },
 				...request.stream && sinksOf(plan.dag).length === 1 && {
 					stream: request.stream,
 					...request.on4xx === "roll-back" && { rollsBack4xx: true }
 				},
+				...request.isOfEndpoint === true && { isOfEndpoint: true },
 				only: request.only,
 				given: request.given,
 				...plan.dag.onFailure && { keepsOutcomes: true },
@@ -31723,11 +33455,12 @@ var Dispatcher = class {
 		});
 		for (const [address, message] of messages) ports.transport.send(address, message);
 	}
-	cancel({ id, attempt }) {
+	cancel({ id, attempt }, isCancelled = false) {
 		for (const executor of executorsOf$1(scheduleOf(attempt))) this.#options.ports.transport.send(executorAddress(executor), {
 			type: "executor.cancel",
 			invocation: id,
-			attempt: attempt.number
+			attempt: attempt.number,
+			...isCancelled && { isCancelled }
 		});
 	}
 	releaseShares(invocation) {
@@ -31875,7 +33608,7 @@ var OwnFaults = class {
 	#isUnexplained(invocation, node, failure) {
 		if (this.#circumstances.hadOutageSince?.(invocation.startedUs) === true) return false;
 		if (failure.type === "overloaded") return !this.#hasNeighbour(invocation, node);
-		return failure.type === "no-placement" || isUnansweredMail(failure);
+		return failure.type === "no-placement" || isUnansweredMail(failure, this.#circumstances.ports.isUpgrading?.());
 	}
 	#hasNeighbour({ id, attempt }, node) {
 		const worker = scheduleOf(attempt).get(node)?.worker;
@@ -31890,10 +33623,10 @@ var OwnFaults = class {
 	}
 };
 init_src$1();
-var NONE = [];
+var NONE$1 = [];
 function broughtBy({ request }) {
 	const { space, definitions, program } = request;
-	if (definitions === void 0 && program === void 0) return NONE;
+	if (definitions === void 0 && program === void 0) return NONE$1;
 	const kept = program?.functions.filter(({ version }) => version < 0) ?? [];
 	return [...definitions?.functions ?? [], ...kept].map((one) => ({
 		...one,
@@ -32036,10 +33769,10 @@ var RunLocks = class {
 		return this.#byRun.has(invocation);
 	}
 	firstHeldBy(invocation) {
-		return this.#byRun.get(invocation)?.held.values().next().value;
+		return this.#byRun.get(invocation)?.held.values().map(shownKeyOf).next().value;
 	}
 	holds(invocation, key) {
-		return this.#byRun.get(invocation)?.held.has(key) === true;
+		return this.#byRun.get(invocation)?.held.has(lockOf(key)) === true;
 	}
 	take(invocation, keys, then) {
 		const locking = this.#lockingOf(invocation);
@@ -32076,7 +33809,7 @@ var RunLocks = class {
 		const locking = this.#lockingOf(invocation);
 		locking.wait = {
 			mayYield: false,
-			onVictim: onDeadlock
+			onVictim: (key) => onDeadlock(shownKeyOf(key))
 		};
 		this.#askInTurn(locking, this.#asksFor(locking, keys, false), new Map(), (versions) => {
 			this.#endWait(locking);
@@ -32152,8 +33885,8 @@ var RunLocks = class {
 	}
 	#asksFor({ invocation, held }, keys, ifFree) {
 		const { ring, requests } = this.#options;
-		const missing = keys.values().filter((key) => !held.has(key));
-		const byOwner = Map.groupBy(missing, (key) => ring.ownerOf("user", key));
+		const missing = new Set(keys.values().map(lockOf)).difference(held);
+		const byOwner = Map.groupBy(missing, (key) => ownerOfRead(ring, key));
 		const sender = {
 			from: SCHEDULER,
 			invocation: lockHolderOf(invocation),
@@ -32259,8 +33992,43 @@ var RunLocks = class {
 		});
 	}
 };
+var WAIT_MS_MAX$1 = 5e3;
+var Rendezvous = class {
+	#timers;
+	#isWorking;
+	#waiting = new Set();
+	constructor(timers, isWorking) {
+		this.#timers = timers;
+		this.#isWorking = isWorking;
+	}
+	arrive(others, commit) {
+		const waiting = {
+			others,
+			commit,
+			cancel: this.#timers.after(WAIT_MS_MAX$1, () => this.#release(waiting))
+		};
+		this.#waiting.add(waiting);
+		this.check();
+	}
+	check() {
+		if (this.#waiting.size === 0) return;
+		for (const one of this.#waiting) if (!one.others.some(this.#isWorking)) this.#release(one);
+	}
+	close() {
+		for (const { cancel } of this.#waiting) cancel();
+	}
+	#release(waiting) {
+		this.#waiting.delete(waiting);
+		waiting.cancel();
+		waiting.commit();
+	}
+};
 init_src$1();
 var ENDED = { status: "ended" };
+var CANCELLED$2 = {
+	type: "cancelled",
+	detail: "The invocation was cancelled."
+};
 var requestIdOf = ({ invocation, isAccepted, earlier }) => isAccepted === true ? `${invocation}#${earlier?.attempts ?? 0}` : invocation;
 var Invocations = class {
 	queue;
@@ -32281,6 +34049,7 @@ var Invocations = class {
 	#registries;
 	#retired;
 	#turns = new SpaceTurns();
+	#rendezvous;
 	#inFlight = new InFlightMap();
 	#ended = new RecentSet(ENDED_ATTEMPTS_MAX);
 	#parked;
@@ -32293,6 +34062,10 @@ var Invocations = class {
 		this.#placer = options.placer;
 		this.#history = options.history;
 		this.#onWaiting = options.onWaiting;
+		this.#rendezvous = new Rendezvous(ports.timers, (id) => {
+			const attempt = this.#inFlight.get(id)?.attempt;
+			return attempt !== void 0 && !isDecided(attempt);
+		});
 		this.#merging = {
 			mergeSessions: options.strategies.mergeSessions,
 			pieces
@@ -32369,6 +34142,7 @@ var Invocations = class {
 		this.queue.close();
 		this.#watch.close();
 		this.gate.close();
+		this.#rendezvous.close();
 		this.locks.close();
 		this.#merging.pieces.close();
 	}
@@ -32415,7 +34189,7 @@ var Invocations = class {
 			request
 		});
 		if (!isWithinLimit(this.running, line.underWay)) {
-			refuse$2(request, overloaded(request, `${INVOCATIONS_MAX} invocations are under way.`), this.#ports, "limit");
+			refuse$2(request, overloaded(request, `${INVOCATIONS_MAX} invocations are under way.`), this.#ports, { refusal: "limit" });
 			return;
 		}
 		this.queue.catchUp();
@@ -32424,7 +34198,11 @@ var Invocations = class {
 		const placement = isFull ? this.#place(invocation, line) : void 0;
 		if (isFull && placement === void 0) {
 			const failure = overloaded(request, causeOfBacklog(line, nowUs));
-			refuse$2(request, failure, this.#ports, "queue");
+			const fullForMs = request.isDryRun !== true && !this.#placer.wantsOwnWorkers(invocation) ? line.backlog?.fullForMs(nowUs / 1e3) : void 0;
+			refuse$2(request, failure, this.#ports, {
+				refusal: "queue",
+				fullForMs
+			});
 			this.#failWaiting(line.backlog?.excess(nowUs / 1e3) ?? [], () => failure);
 			return;
 		}
@@ -32510,7 +34288,7 @@ var Invocations = class {
 	pause() {
 		this.#parked ??= new Map();
 		const invocations = [...this.#inFlight.values()];
-		for (const { attempt } of invocations) if (attempt.state.status === "locking") attempt.state = WAITING;
+		for (const { attempt } of invocations) if (attempt.state.status === "locking") attempt.state = WAITING$1;
 		for (const invocation of invocations) {
 			this.gate.unlock(invocation);
 			if (invocation.attempt.state.status === "waiting") this.#park(invocation, this.#ports.clock.nowUs());
@@ -32659,7 +34437,8 @@ var Invocations = class {
 				attempt.committingUs = this.#ports.clock.nowUs();
 				line.enterStorage(attempt);
 			}
-			if (mayRestart(invocation.exits)) this.#commits.take(invocation, session);
+			if (request.startedWith && mayRestart(invocation.exits) && !this.locks.has(invocation.id)) this.#rendezvous.arrive(request.startedWith, () => this.#commits.take(invocation, session));
+			else if (mayRestart(invocation.exits)) this.#commits.take(invocation, session);
 			else this.gate.lockForCommit(invocation, session, () => this.#commits.take(invocation, session));
 		}
 	}
@@ -32719,7 +34498,8 @@ var Invocations = class {
 	}
 	#onRefused(invocation, conflict, seen) {
 		if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
-		invocation.contention = afterLoss(invocation.contention, conflict.key, seen.keys());
+		const keys = [...seen.keys(), ...conflict.rangeLocks ?? []];
+		invocation.contention = afterLoss(invocation.contention, conflict.key, keys);
 		this.#restartForLocks(invocation, causeOfConflict(conflict), keepsLocks(invocation.exits));
 	}
 	#onLostAtGate(invocation, { before, keys, conflict }) {
@@ -32766,7 +34546,7 @@ var Invocations = class {
 				return;
 			}
 			invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
-			invocation.attempt.state = WAITING;
+			invocation.attempt.state = WAITING$1;
 			invocation.waitingSinceUs = nowUs;
 			this.#begin(invocation);
 		});
@@ -32856,10 +34636,10 @@ var Invocations = class {
 		invocation.waitingSinceUs = this.#ports.clock.nowUs();
 		return true;
 	}
-	#stop(invocation, participants) {
+	#stop(invocation, participants, isCancelled = false) {
 		const { attempt } = invocation;
 		attempt.results.cancelMerge();
-		this.#dispatcher.cancel(invocation);
+		this.#dispatcher.cancel(invocation, isCancelled);
 		const placement = placementUnderWay(attempt);
 		if (placement?.sliceMs !== void 0) this.#fleet.noteSlicedStop(workersOf(placement.schedule), invocation.plan.versionIds);
 		this.#commits.notifyStopped(invocation, cachesOf(scheduleOf(attempt), participants));
@@ -32947,10 +34727,9 @@ var Invocations = class {
 		this.#commits.whenValid(invocation, seen, () => this.#fail(invocation, failure));
 	}
 	cancel(id) {
-		this.end(id, {
-			type: "cancelled",
-			detail: "The invocation was cancelled."
-		});
+		const invocation = this.#inFlight.get(id);
+		if (invocation === void 0 || isDecided(invocation.attempt)) return;
+		if (!this.gate.defersCancellation(invocation)) this.#fail(invocation, CANCELLED$2);
 	}
 	end(id, failure) {
 		const invocation = this.#inFlight.get(id);
@@ -32962,7 +34741,7 @@ var Invocations = class {
 		this.#fail(invocation, overloaded(invocation.request, "Its caller hung up while it waited for a worker."));
 	}
 	cancelSpace(space, then) {
-		for (const { id } of this.#turns.invocationsOf(space).toReversed()) this.cancel(id);
+		for (const { id } of this.#turns.invocationsOf(space).toReversed()) this.end(id, CANCELLED$2);
 		this.#turns.whenEmpty(space, () => {
 			this.#placer.shares.forget(space);
 			this.#registries.dropIfEmpty(space);
@@ -32981,7 +34760,7 @@ var Invocations = class {
 		const excuse = failure.type === "timeout" && platformFailureOf(invocation, this.#circumstances);
 		const cause = failureAfter(invocation.exits, excuse || failure);
 		this.#placer.shares.onOutcome(invocation, cause);
-		this.#stop(invocation, []);
+		this.#stop(invocation, [], cause.type === "cancelled");
 		this.#answerFailure(invocation, cause);
 	}
 	#answerFailure(invocation, failure) {
@@ -33008,6 +34787,7 @@ var Invocations = class {
 		this.#endAttempt(invocation);
 		const next = this.#turns.leave(invocation);
 		this.gate.answer(invocation, answer, isEarlier);
+		this.#rendezvous.check();
 		this.queue.dispatch();
 		for (const one of next) if (one.attempt.state.status === "waiting") this.#begin(one);
 	}
@@ -33125,7 +34905,7 @@ function hasLargeInput({ request }) {
 }
 init_src$1();
 var UNNAMED = "A function";
-var Moves = class {
+var Moves$1 = class {
 	#options;
 	#fleet;
 	#invocations;
@@ -33305,7 +35085,7 @@ var Moves = class {
 		return this.#fleet.workers().some(({ computing }) => computing?.invocation === id && computing.attempt === attempt.number);
 	}
 };
-var isUnsliced = ({ attempt, request }, { sliceMs }) => attempt.hasEffects || isLive(request.stream) && sliceMs === void 0;
+var isUnsliced = ({ attempt, request }, { sliceMs }) => attempt.hasEffects || isLive$1(request.stream) && sliceMs === void 0;
 var isSameSpace = ({ plan }, other) => other !== void 0 && other.plan.space === plan.space;
 init_src$1();
 var nestedWait = (dag) => ({
@@ -33887,9 +35667,10 @@ var isHigher = (a, b) => {
 init_src$1();
 function withShares(schedule, lists, { workersFor, spared, nowUs }) {
 	const places = new Map(schedule);
-	for (const { id, concurrency = FLOW_LIMITS.concurrencyDefault } of lists) {
+	for (const node of lists) {
+		const { id, concurrency = FLOW_LIMITS.concurrencyDefault } = node;
 		const home = must(schedule.get(id), `${id} is placed`).worker;
-		workersFor(id).filter((worker) => worker.id !== home && worker.id !== spared && hasRoom$1(worker)).filter(({ executors }) => !executors.some((executor) => isBusy(executor, nowUs))).flatMap(({ executors }) => executors.toSorted((a, b) => a.load - b.load).slice(0, 1)).toSorted((a, b) => a.load - b.load).slice(0, concurrency - 1).forEach(({ id: executor, worker }, at) => places.set(shareIdOf(id, at + 1), {
+		workersFor(node, home).filter((worker) => worker.id !== home && worker.id !== spared && hasRoom$1(worker)).filter(({ executors }) => !executors.some((executor) => isBusy(executor, nowUs))).flatMap(({ executors }) => executors.toSorted((a, b) => a.load - b.load).slice(0, 1)).toSorted((a, b) => a.load - b.load).slice(0, concurrency - 1).forEach(({ id: executor, worker }, at) => places.set(shareIdOf(id, at + 1), {
 			worker,
 			executor
 		}));
@@ -34005,7 +35786,10 @@ var Placer = class {
 	}
 	mayOvertake(invocation, first) {
 		const { history } = this.#options;
-		return !(invocation.isolation.wasCutOff || history.wasLong(invocation)) && (first.isolation.wasCutOff || history.isLong(first, true));
+		return !(invocation.isolation.wasCutOff || history.wasLong(invocation)) && this.wantsOwnWorkers(first);
+	}
+	wantsOwnWorkers(invocation) {
+		return invocation.isolation.wasCutOff || this.#options.history.isLong(invocation, true);
 	}
 	limitsOf({ limits }) {
 		return this.#options.workersMax > 1 ? limits : MAIN_RUN_LIMITS;
@@ -34047,19 +35831,31 @@ var Placer = class {
 			})
 		}) : this.#onThisMachine(plan, request, needs);
 		if (ofNodes === void 0) return void 0;
-		const schedule = this.#withShares(ofNodes, plan, needs);
+		const warm = plan.python === "none" || needs.isAlone ? void 0 : this.#options.warm;
+		const redirected = warm?.redirect(ofNodes, plan, request.secrets, ({ id }) => this.#workersFor(plan, id));
+		const schedule = this.#withShares(redirected ?? ofNodes, invocation, needs, warm);
 		return {
 			schedule,
 			sliceMs: plan.python === "all" ? void 0 : this.#sliceFor(schedule, needs)
 		};
 	}
-	#withShares(schedule, plan, { isAlone }) {
+	#withShares(schedule, { plan, request }, { isAlone }, warm) {
 		if (plan.lists.length === 0 || plan.limits.isLimited) return schedule;
 		return withShares(schedule, plan.lists, {
-			workersFor: (node) => this.remote.lentWorkersFor(plan, node) ?? this.#fleet.freeWorkers(),
+			workersFor: (node, home) => {
+				const workers = this.#workersFor(plan, node.id);
+				return warm?.sharersOf(workers, {
+					plan,
+					node,
+					home
+				}, request.secrets) ?? workers;
+			},
 			spared: isAlone ? this.#sparedWorker() : void 0,
 			nowUs: this.#options.ports.clock.nowUs()
 		});
+	}
+	#workersFor(plan, node) {
+		return this.remote.lentWorkersFor(plan, node) ?? this.#fleet.freeWorkers();
 	}
 	#onThisMachine(plan, request, needs) {
 		return needs.isAlone ? this.#ownWorkers(plan, request, needs) : this.#sharedWorkers(plan, request, needs);
@@ -34217,6 +36013,9 @@ var RemoteNodes = class {
 		this.#labels = labels;
 		this.#borrowing = borrowing;
 	}
+	runsHere(definition) {
+		return hasAllLabels(this.#labels, neededLabels(definition));
+	}
 	has(plan) {
 		return plan.needs !== void 0 && this.#splitOf(plan).groups.length > 0;
 	}
@@ -34295,6 +36094,100 @@ var RemoteNodes = class {
 		return split;
 	}
 };
+init_src$1();
+var ASK_AGAIN_US = 3e7;
+var pythonOf = (plan, node) => definitionsIn(plan, node).filter(({ language }) => language === "python");
+var WarmWorkers = class {
+	#ports;
+	#fleet;
+	#warmth = new WeakMap();
+	constructor(ports, fleet) {
+		this.#ports = ports;
+		this.#fleet = fleet;
+	}
+	onWarmth({ worker, versionId, isWarm }) {
+		const state = this.#fleet.worker(worker);
+		if (state === void 0) return;
+		const { warm } = this.#warmthOf(state);
+		if (isWarm) warm.add(versionId);
+		else warm.delete(versionId);
+	}
+	onWarm({ request, from, keeps, secrets }, definition) {
+		const lasting = this.#fleet.workers().filter(({ lender, isDraining }) => lender === void 0 && !isDraining).toSorted((a, b) => Number(a.isExtra) - Number(b.isExtra));
+		const executor = (definition && (lasting.find((one) => this.#isWarm(one, [definition])) ?? lasting.find(({ executors, isExtra }) => !isExtra && executors[0]?.warm.has(definition.name)) ?? lasting[0]))?.executors[0];
+		if (definition === void 0 || executor === void 0) {
+			this.#ports.transport.send(from, {
+				type: "warmed",
+				request,
+				hasLoaded: false
+			});
+			return;
+		}
+		this.#fleet.warm(executor, definition.name);
+		const message = {
+			type: "executor.warm",
+			definition,
+			secrets,
+			keeps,
+			asker: {
+				request,
+				from
+			}
+		};
+		this.#ports.transport.send(executorAddress(executor.id), message);
+	}
+	redirect(schedule, plan, secrets, workersFor) {
+		let places = schedule;
+		for (const node of plan.dag.nodes) {
+			const needed = pythonOf(plan, node);
+			const chosen = this.#fleet.worker(schedule.get(node.id)?.worker ?? "");
+			if (chosen === void 0 || this.#isWarm(chosen, needed)) continue;
+			const [executor] = workersFor(node).filter((worker) => hasRoom$1(worker) && this.#isWarm(worker, needed)).flatMap(({ executors }) => executors).toSorted((a, b) => a.load - b.load);
+			if (executor === void 0) continue;
+			this.#ask(chosen, needed, secrets);
+			places = new Map(places).set(node.id, {
+				worker: executor.worker,
+				executor: executor.id
+			});
+		}
+		return places;
+	}
+	sharersOf(workers, { plan, node, home }, secrets) {
+		const [needed, own] = [pythonOf(plan, node), this.#fleet.worker(home)];
+		if (own === void 0 || !this.#isWarm(own, needed)) return workers;
+		const { warm = [], cold = [] } = Object.groupBy(workers, (one) => this.#isWarm(one, needed) ? "warm" : "cold");
+		for (const worker of cold) this.#ask(worker, needed, secrets);
+		return warm;
+	}
+	#ask(worker, needed, secrets) {
+		const { clock, transport } = this.#ports;
+		const { askedUs } = this.#warmthOf(worker);
+		for (const [id, atUs] of askedUs) if (clock.nowUs() - atUs >= ASK_AGAIN_US) askedUs.delete(id);
+		for (const definition of needed) {
+			const id = functionVersionId(definition);
+			if (askedUs.has(id) || this.#isWarm(worker, [definition])) continue;
+			askedUs.set(id, clock.nowUs());
+			const executor = must(worker.executors[0], "a worker has an executor");
+			transport.send(executorAddress(executor.id), {
+				type: "executor.warm",
+				definition,
+				secrets
+			});
+		}
+	}
+	#isWarm(worker, needed) {
+		const warm = this.#warmth.get(worker)?.warm;
+		return needed.every((one) => warm?.has(functionVersionId(one)) === true);
+	}
+	#warmthOf(worker) {
+		const warmth = this.#warmth.get(worker) ?? {
+			warm: new Set(),
+			askedUs: new Map()
+		};
+		this.#warmth.set(worker, warmth);
+		return warmth;
+	}
+};
 init_zod();
 init_src$1();
 var storedClock = custom(isVectorClock, "Expected a clock");
@@ -34305,6 +36198,7 @@ init_src$1();
 var saved = {
 	id: string().optional(),
 	savedAtMs: number().optional(),
+	actor: string().optional(),
 	nonce: string().optional()
 };
 var nodeOptions = {
@@ -34325,7 +36219,8 @@ var nodeOptions = {
 		max: number().optional(),
 		into: string().optional(),
 		waitMs: number().optional()
-	}).optional()
+	}).optional(),
+	shield: boolean().optional()
 };
 var dagNode = union([
 	object({
@@ -34378,7 +36273,8 @@ var dagSettings = {
 var functionSettings = {
 	...dagSettings,
 	needs: array(string()).readonly().optional(),
-	streamFetch: boolean().optional()
+	streamFetch: boolean().optional(),
+	keepWarm: number().optional()
 };
 var storedDag = object({
 	...saved,
@@ -34422,6 +36318,11 @@ var storedFunction = object({
 	}).optional(),
 	files: record(string(), string()).optional(),
 	packages: record(string(), string()).optional(),
+	hashes: record(string(), array(string())).optional(),
+	blobs: record(string(), object({
+		sha256: string(),
+		bytes: number()
+	})).optional(),
 	env: record(string(), union([string(), object({ $secret: string() })])).optional(),
 	artifact: object({
 		code: string(),
@@ -34470,7 +36371,7 @@ var parseStored = (capsule) => {
 		..."layout" in stored && Array.isArray(stored.layout) && { layout: new Map(stored.layout) }
 	};
 };
-var RETRY_MS$2 = 200;
+var RETRY_MS$4 = 200;
 var DEFINITION_BYTES = 500;
 var weightOf$1 = (change) => change.type === "put-function" ? DEFINITION_BYTES + change.definition.source.length + change.definition.javascript.length + (change.definition.artifact?.code.length ?? 0) : DEFINITION_BYTES * (change.type === "put-dag" ? change.dag.nodes.length : 1);
 function copyOf(registry) {
@@ -34547,7 +36448,7 @@ var RegistryFollowers = class {
 			this.#send(follower);
 			this.#wake();
 		}, {
-			retryMs: RETRY_MS$2,
+			retryMs: RETRY_MS$4,
 			isLostSilently: true
 		});
 	}
@@ -34583,6 +36484,7 @@ var Registrar = class {
 		request: 0,
 		parts: new Registry()
 	};
+	#hasHandedOver = false;
 	#isLoaded = false;
 	#onLoaded;
 	constructor(options) {
@@ -34605,7 +36507,8 @@ var Registrar = class {
 	}
 	onMembers({ controller, machines }) {
 		this.#others = machines.filter(({ id }) => id !== this.#machine);
-		this.#followers?.set(this.#others);
+		this.#hasHandedOver ||= this.#leads && controller?.machine !== this.#machine;
+		this.#followers?.set(this.#hasHandedOver ? [] : this.#others);
 		if (controller === void 0 || controller.machine !== this.#machine || this.#leads) return;
 		this.#storage.controllerTerm = controller.term;
 		this.#readStored(() => {
@@ -34649,7 +36552,7 @@ var Registrar = class {
 		this.#requests.close();
 	}
 	get #leads() {
-		return this.#storage.controllerTerm !== void 0;
+		return this.#storage.controllerTerm !== void 0 && !this.#hasHandedOver;
 	}
 	#readStored(then) {
 		this.#isBusy = true;
@@ -35035,12 +36938,22 @@ var RegistryStore = class {
 };
 var LONG_MS = 250;
 var RELEASE_INTERVAL_MS = 1e3;
-var neededFor = ({ workers, missing, waiting, waitingShort, cores }) => {
+var neededFor = (snapshot) => {
+	const { workers, missing, waiting, waitingShort, waitingPaced, cores } = snapshot;
 	const taken = workers.filter(({ computingMs }) => computingMs >= 75);
 	const long = taken.filter(({ computingMs }) => computingMs >= LONG_MS).length;
-	const [short, others] = missing > 0 ? [0, 0] : [waitingShort, waiting - waitingShort];
+	const [short, paced, others] = missing > 0 ? [
+		0,
+		0,
+		0
+	] : [
+		waitingShort,
+		waitingPaced,
+		waiting - waitingShort - waitingPaced
+	];
 	const withFreeOne = Math.min(cores, taken.length - long + others) + 1;
-	return long + Math.max(withFreeOne, Math.min(cores, withFreeOne + short));
+	const forShort = Math.min(cores - 1, withFreeOne + short);
+	return long + Math.max(withFreeOne, forShort, Math.min(cores, withFreeOne + paced));
 };
 var countText = (count, one, many) => `${count} ${count === 1 ? one : many}`;
 var describe = ({ workers, waiting }) => {
@@ -35134,6 +37047,7 @@ var Scheduler = class {
 	#pool;
 	#borrowing;
 	#remote;
+	#warm;
 	#families = new WriterFamilies();
 	#longSteps;
 	#early = [];
@@ -35157,7 +37071,9 @@ var Scheduler = class {
 			wanted
 		});
 		this.#remote = new RemoteNodes(options.labels ?? [], this.#borrowing);
+		this.#warm = new WarmWorkers(ports, fleet);
 		const placer = new Placer({
+			warm: this.#warm,
 			ports,
 			fleet,
 			history,
@@ -35193,7 +37109,7 @@ var Scheduler = class {
 			hasRequests: () => this.#requests.pendingNumbers().length > 0,
 			receive: (message) => this.receive(message)
 		});
-		this.#moves = new Moves({
+		this.#moves = new Moves$1({
 			clock: ports.clock,
 			fleet,
 			placer,
@@ -35306,10 +37222,12 @@ var Scheduler = class {
 			fleet: this.#fleet,
 			waiting: () => {
 				const wanting = here().filter(wantsWorker);
-				const short = this.#fleet.untaken === 0 ? [] : wanting.filter(({ line }) => line.isShort);
+				const sharing = this.#fleet.untaken === 0 ? [] : wanting;
+				const isPaced = ({ line, first }) => line.isPaced && !line.isShort && !placer.wantsOwnWorkers(first);
 				return {
 					waiting: callsIn(wanting),
-					waitingShort: callsIn(short)
+					waitingShort: callsIn(sharing.filter(({ line }) => line.isShort)),
+					waitingPaced: callsIn(sharing.filter(isPaced))
 				};
 			},
 			hasQueue: () => this.#invocations.queue.size > 0,
@@ -35374,6 +37292,15 @@ var Scheduler = class {
 				});
 				break;
 			}
+			case "scheduler.warm": {
+				const definition = this.registry.function(message.name);
+				const runsHere = definition?.language === "python" && this.#remote.runsHere(definition);
+				this.#warm.onWarm(message, runsHere ? definition : void 0);
+				break;
+			}
+			case "scheduler.warmth":
+				this.#warm.onWarmth(message);
+				break;
 			case "scheduler.resolve":
 				this.#nested.onResolve(message);
 				break;
@@ -35516,7 +37443,7 @@ var Scheduler = class {
 		const refusal = admitted.ok ? this.#remote.refusalOf(admitted.value.plan) : admitted.failure;
 		if (refusal !== void 0) refuse$2(request, refusal, this.#ports);
 		else if (admitted.ok) {
-			if (isLive(request.stream)) this.#moves.expectStream({
+			if (isLive$1(request.stream)) this.#moves.expectStream({
 				...admitted.value,
 				request
 			});
@@ -35683,12 +37610,12 @@ var WorkerPool = class {
 };
 init_src$1();
 var MEGABYTE$1 = 1048576;
-var RECORD_BYTES$1 = 200;
+var RECORD_BYTES$2 = 200;
 var PART_BYTES = 16;
 var CHARACTER_BYTES_MAX = 3;
 var MEASURED_BYTES_MIN = 65536;
-var estimatedBytes = (capsule) => RECORD_BYTES$1 + encodedBytes(capsule) + PART_BYTES * partCountOf(capsule);
-var keyBytesOf = (key, capsule) => nextExpiryMs(capsule) === Infinity ? key.length : 2 * key.length + RECORD_BYTES$1;
+var estimatedBytes = (capsule) => RECORD_BYTES$2 + encodedBytes(capsule) + PART_BYTES * partCountOf(capsule);
+var keyBytesOf = (key, capsule) => nextExpiryMs(capsule) === Infinity ? key.length : 2 * key.length + RECORD_BYTES$2;
 var extraBytesOf = (text) => utf8BytesOf(text) - text.length + (text.length < 80 ? 2 : 5);
 var extraBytesOfElements = setSum(extraBytesOf);
 var extraBytesOfFields = mapSum((name, { value, writer }) => extraBytesOf(name) + extraBytesOf(value) + extraBytesOf(writer) + 2);
@@ -35802,6 +37729,9 @@ var WriteAdmission = class {
 			promised: this.promisedOf(key)
 		});
 	}
+	prepared() {
+		return Array.from(this.#byKey.keys(), (key) => [key, must(this.#byKey.get(key), "the key is prepared")]);
+	}
 	promisedOf(key) {
 		return [...this.#byKey.get(key)?.values() ?? []];
 	}
@@ -35867,6 +37797,8 @@ var RECORD_PREFIX = "!commit/";
 var RECORD_PART_PREFIX = "!commit-part/";
 var DEPENDENCIES_PREFIX = "!depends/";
 var ANSWER_PREFIX = "!answer/";
+var ANSWER_AGE_PREFIX = "!answer-age/";
+var ANSWER_BUDGET_PREFIX = "!answer-budget/";
 var REPLICA_PREFIX = "!replica";
 var REPLICA_LIST_PREFIX = `${REPLICA_PREFIX}s/`;
 var replicaListKeyOf = (key) => `${REPLICA_LIST_PREFIX}${key}`;
@@ -35885,6 +37817,7 @@ var notePrefixOf = (space) => `${NOTE_PREFIX}${space}/`;
 var startNoteKeyOf = (space, id) => `${notePrefixOf(space)}start/${id}`;
 var signalNoteKeyOf = (space, id) => `${notePrefixOf(space)}signal/${id}`;
 var changeNoteKeyOf = (trigger, key) => `${notePrefixOf(spaceOf(key))}change/${trigger}/${localName(key)}`;
+var eachChangeNoteKeyOf = (trigger, id, key) => changeNoteKeyOf(`${trigger}.${id}`, key);
 var WATCHES_PREFIX = "!watches/";
 var DELETED_PREFIX = "!deleted/";
 var LAYER_PREFIX = "!layer/";
@@ -35897,6 +37830,9 @@ function parseExpiryKey(key) {
 		storeKey: key.slice(24)
 	};
 }
+var INDEXES_PREFIX = "!indexes/";
+var ENTRY_PREFIX = "!index/";
+var entryPrefixOf = (space, id) => `${ENTRY_PREFIX}${space}/${id}/`;
 var keyspaces = [
 	"user",
 	"functions",
@@ -35913,7 +37849,7 @@ var parseStoreKey = (storeKey) => {
 	const slash = storeKey.indexOf("/");
 	assert$1(slash > 0, `Not a store key: ${storeKey}`);
 	const name = storeKey.slice(slash + 1);
-	if (storeKey.startsWith("user@")) return {
+	if (storeKey.startsWith(SPACES_PREFIX)) return {
 		keyspace: "user",
 		key: qualify(storeKey.slice(5, slash), name)
 	};
@@ -35923,10 +37859,10 @@ var parseStoreKey = (storeKey) => {
 		key: keyspace === "user" ? qualify(MAIN_SPACE, name) : name
 	};
 };
-var isUserStoreKey = (storeKey) => storeKey.startsWith("user/") || storeKey.startsWith("user@");
+var isUserStoreKey = (storeKey) => storeKey.startsWith("user/") || storeKey.startsWith(SPACES_PREFIX);
 var deletedKeyOf = (storeKey) => isUserStoreKey(storeKey) ? `${DELETED_PREFIX}${storeKey}` : void 0;
 var layerKeyOf = (storeKey, layer) => `${LAYER_PREFIX}${layer}/${storeKey}`;
-var withoutLayer = (storeKey) => storeKey.startsWith(LAYER_PREFIX) ? storeKey.slice(storeKey.indexOf("/", 7) + 1) : storeKey;
+var withoutLayer = (storeKey) => storeKey.startsWith("!layer/") ? storeKey.slice(storeKey.indexOf("/", 7) + 1) : storeKey;
 var NOUNS$1 = [
 	[storeKeyOf("functions", ""), "the function"],
 	[storeKeyOf("dags", ""), "the DAG"],
@@ -35935,6 +37871,7 @@ var NOUNS$1 = [
 	[`${REPLICA_PREFIX}/`, "the replica"],
 	[NOTE_PREFIX, "the note"],
 	[WATCHES_PREFIX, "the watched prefixes of the space"],
+	[INDEXES_PREFIX, "the indexes of the space"],
 	[RECORD_PREFIX, "the unfinished commit"],
 	[RECORD_PART_PREFIX, "the unfinished commit"]
 ];
@@ -35990,7 +37927,118 @@ var BatchTie = class BatchTie {
 		for (const begin of this.#members.values()) begin?.();
 	}
 };
+init_src$1();
 var userKeyOf$2 = (key) => storeKeyOf("user", key);
+var withoutRanges = (names) => [...names].filter((name) => !isRangeName(name));
+var Validation = class {
+	#parts;
+	constructor(parts) {
+		this.#parts = parts;
+	}
+	checkWrite(key, condition, write) {
+		if (condition?.validatedBy === void 0) return void 0;
+		const { validatedBy, ifVersion } = condition;
+		const { locks, admission } = this.#parts;
+		if (ifVersion !== void 0) this.#expireIfDue(key);
+		const stale = ifVersion && this.#checkRead(key, ifVersion);
+		if (stale !== void 0) return stale;
+		if (admission.isValidated(key)) return this.#conflict(key, "prepared");
+		if ((locks.holderOf(key) ?? validatedBy) !== validatedBy) return this.#conflict(key, "locked");
+		if (write === void 0 || condition.isFinal === true) return void 0;
+		return this.#conflictOfPhantom(this.#parts.ranges.checkWrite(key, write, validatedBy));
+	}
+	checkReads(reads, commit) {
+		for (const [key, version] of reads ?? []) {
+			const conflict = isRangeName(key) ? this.#conflictOfPhantom(this.#parts.ranges.checkRead(key, version, commit)) : this.#checkRead(key, version);
+			if (conflict !== void 0) return conflict;
+		}
+	}
+	onValidate({ reads, commit }, reply) {
+		this.withCurrent([...reads.keys()], () => reply(this.checkReads(reads, commit)));
+	}
+	onLock({ from, request, invocation, keys: names, ifFree, waiters }, reply) {
+		const { locks, admission, values, ports } = this.#parts;
+		const keys = withoutRanges(names);
+		const answer = () => this.withCurrent(keys, () => reply(void 0, keys.map((key) => [key, this.#durableVersionOf(key)])));
+		const afterSaves = () => {
+			if (keys.some((key) => values.groupCommit.pending(userKeyOf$2(key)) !== void 0)) values.groupCommit.save([], [], answer);
+			else answer();
+		};
+		const onHeld = () => admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
+		const asked = {
+			id: `${from} ${request}`,
+			holder: invocation,
+			keys: names,
+			waiters,
+			onHeld
+		};
+		if (ifFree !== true) {
+			locks.lock(asked);
+			const obstacle = waiters && locks.obstacleOf(asked.id);
+			if (obstacle) ports.transport.send(from, {
+				type: "scheduler.blocked",
+				request,
+				...obstacle
+			});
+			return;
+		}
+		const taken = locks.lockIfFree(asked);
+		if (taken !== void 0) this.withCurrent([taken], () => reply(this.#conflict(shownKeyOf(taken), "locked"), []));
+	}
+	withCurrent(names, then) {
+		const keys = withoutRanges(names);
+		const { replication, values } = this.#parts;
+		const load = () => values.durable.withLoaded(keys.map(userKeyOf$2), () => {
+			for (const key of keys) this.#expireIfDue(key);
+			then();
+		});
+		let left = 1;
+		const onCollected = () => {
+			left -= 1;
+			if (left === 0) load();
+		};
+		for (const key of keys) {
+			if (!replication.owned.has(key)) continue;
+			left += 1;
+			replication.owned.collect(key, onCollected);
+		}
+		onCollected();
+	}
+	#expireIfDue(key) {
+		if (this.#isDue(key)) this.#parts.expiries.expire(userKeyOf$2(key), () => void 0);
+	}
+	#checkRead(key, version) {
+		const { values, admission } = this.#parts;
+		if (!clocksEqual(versionOf(values.heldOf(key)), version)) {
+			const isPending = clocksEqual(this.#durableVersionOf(key), version);
+			return this.#conflict(key, isPending ? "prepared" : "changed");
+		}
+		return admission.promisedOf(key).length > 0 || this.#isDue(key) ? this.#conflict(key, "prepared") : void 0;
+	}
+	#isDue(key) {
+		const dueMs = nextExpiryMs(this.#parts.values.heldOf(key));
+		return dueMs < Infinity && dueMs <= this.#parts.ports.clock.wallMs();
+	}
+	#durableVersionOf(key) {
+		return versionOf(this.#parts.values.durable.get(userKeyOf$2(key)));
+	}
+	#conflictOfPhantom(phantom) {
+		return phantom && {
+			...this.#conflict(phantom.key, phantom.because),
+			...phantom
+		};
+	}
+	#conflict(key, because) {
+		return {
+			type: "serialization-failure",
+			detail: "The commit was refused.",
+			key,
+			because,
+			found: this.#durableVersionOf(key)
+		};
+	}
+};
+var userKeyOf$1 = (key) => storeKeyOf("user", key);
 var LocalNodes = class {
 	#options;
 	#nodes = new Map();
@@ -36058,7 +38106,7 @@ var LocalNodes = class {
 			};
 			shares.push({
 				node,
-				keys,
+				keys: withoutRanges(keys),
 				request: share
 			});
 		}
@@ -36098,7 +38146,7 @@ var LocalNodes = class {
 		});
 	}
 };
-var isLoaded = ({ node, keys }) => keys.every((key) => node.values.durable.get(userKeyOf$2(key)) !== void 0);
+var isLoaded = ({ node, keys }) => keys.every((key) => node.values.durable.get(userKeyOf$1(key)) !== void 0);
 function whenLoaded(shares, then) {
 	let left = shares.length;
 	const onLoaded = () => {
@@ -36107,7 +38155,7 @@ function whenLoaded(shares, then) {
 	};
 	for (const { node, keys, request } of shares) {
 		const { reads } = request;
-		const load = () => node.values.durable.withLoaded(keys.map(userKeyOf$2), onLoaded);
+		const load = () => node.values.durable.withLoaded(keys.map(userKeyOf$1), onLoaded);
 		if (reads === void 0) load();
 		else node.validation.withCurrent([...reads.keys()], load);
 	}
@@ -36193,6 +38241,7 @@ var storedAnswer = object({
 	workers: array(string()).readonly().optional(),
 	checkpoint: storedOutcomes.optional(),
 	lostValidations: number().optional(),
+	isVoid: boolean().optional(),
 	commit: object({
 		id: string(),
 		number: number(),
@@ -36205,6 +38254,11 @@ var idempotencyRecord = object({
 	keptAtMs: number()
 });
 init_zod();
+var storedCause = _enum([
+	"write",
+	"delete",
+	"expiry"
+]);
 var outboxRecord = discriminatedUnion("kind", [
 	object({
 		kind: literal$1("start"),
@@ -36240,14 +38294,19 @@ var outboxRecord = discriminatedUnion("kind", [
 		depth: number(),
 		trigger: string(),
 		key: string(),
-		by: string().optional()
+		by: string().optional(),
+		cause: storedCause.optional(),
+		before: string().optional(),
+		value: string().optional(),
+		isTooLarge: boolean().optional()
 	}),
 	object({
 		kind: literal$1("watches"),
 		revision: number(),
 		watches: array(object({
 			trigger: string(),
-			prefix: string()
+			prefix: string(),
+			on: array(storedCause).optional()
 		}))
 	})
 ]);
@@ -36491,6 +38550,30 @@ var commitRecord = object({
 	growths: deltas.optional()
 });
 commitRecord.pick({ identityKey: true });
+var escaped = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+function jsonEntry(key, value) {
+	const text = JSON.stringify(value).replaceAll(/[^ -~]/gu, (character) => character.split("").map(escaped).join(""));
+	const bytes = new Uint8Array(text.length);
+	for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
+	return {
+		key,
+		bytes
+	};
+}
+var parseJsonRecord = (schema, bytes) => schema.parse(JSON.parse(bytes.reduce((text, byte) => text + String.fromCharCode(byte), "")));
+init_zod();
+var indexRecord = object({
+	revision: number(),
+	indexes: array(object({
+		id: string(),
+		name: string(),
+		prefix: string(),
+		fields: array(string()).readonly(),
+		built: union([literal$1(true), string()])
+	})),
+	swept: array(string())
+});
+var indexRecordEntry = (space, record) => jsonEntry(INDEXES_PREFIX + space, record);
 init_src$1();
 var commitCodecOf = (plain) => ({
 	encode: (record) => plain.encode({
@@ -36820,37 +38903,42 @@ async function readLayers({ store, codec }, storeKey, record) {
 }
 init_src$1();
 var TOMBSTONE_BYTES = 200;
-var STEP$3 = {
+var STEP$2 = {
 	limit: 500,
 	bytesMax: 4194304
 };
 var SpaceQuotas = class {
+	#options;
 	#heldOf;
 	#artifactBytes = new Map();
 	#accounts = new Map();
-	constructor(heldOf) {
-		this.#heldOf = heldOf;
+	#measured = new Set();
+	#measuring = new Map();
+	constructor(options) {
+		this.#options = options;
+		this.#heldOf = options.heldOf;
 	}
-	async load(store, codec, clusterStart) {
+	isMeasured(space) {
+		return space === "main" || this.#measured.has(space);
+	}
+	measure(space, then) {
+		const known = this.#measuring.get(space);
+		const measuring = known ?? {
+			changed: new Map(),
+			waiting: []
+		};
+		measuring.waiting.push(then);
+		this.#measuring.set(space, measuring);
+		if (known === void 0) this.#measure(space, measuring).catch(this.#options.failed);
+	}
+	whenNoneWaits(then) {
+		const [first] = this.#measuring.values();
+		if (first === void 0) then();
+		else first.waiting.push(() => this.whenNoneWaits(then));
+	}
+	forget() {
 		this.#accounts.clear();
-		const heads = [];
-		await visitEntries(store, SPACES_PREFIX, ({ key, bytes }) => {
-			const stored = codec.decode(bytes);
-			if (stored.layerCount === void 0) this.onDurable(parseStoreKey(key).key, stored);
-			else heads.push([key, stored]);
-		});
-		for (const [key, head] of heads) {
-			const read = await readLayers({
-				store,
-				codec
-			}, key, head).catch(ignoreRefusal);
-			if (read !== void 0) this.onDurable(parseStoreKey(key).key, read.stored);
-		}
-		if (clusterStart === void 0) return;
-		await visitEntries(store, DELETED_PREFIX + SPACES_PREFIX, ({ key, bytes }) => {
-			const tombstone = codec.decode(bytes);
-			if (tombstone.start === clusterStart) this.onDurable(parseStoreKey(key.slice(DELETED_PREFIX.length)).key, tombstone);
-		});
+		this.#measured.clear();
 	}
 	usageOf(space) {
 		const account = this.#accounts.get(space);
@@ -36866,7 +38954,7 @@ var SpaceQuotas = class {
 	}
 	reserve(writes) {
 		const space = spaceOfWrites(writes);
-		if (space === "main") return void 0;
+		if (!this.#measured.has(space)) return void 0;
 		const account = this.#accountOf(space);
 		const isNew = ([key]) => !account.durable.has(key) && this.#heldOf(key) === void 0;
 		if (account.deletedBytes >= SPACE_LIMITS.deletedBytes && writes.some(isNew)) return spaceFull("deleted");
@@ -36888,16 +38976,56 @@ var SpaceQuotas = class {
 		if (account.durable.size + account.reserved.size === 0 && account.deletedBytes === 0) this.#accounts.delete(space);
 	}
 	onDurable(key, capsule, before = "absent") {
-		const account = this.#accountOf(spaceOf(key));
+		const space = spaceOf(key);
+		if (!this.#measured.has(space)) {
+			this.#measuring.get(space)?.changed.set(key, capsule);
+			return;
+		}
+		const account = this.#accountOf(space);
 		account.deletedBytes += tombstoneBytesOf(key, capsule) - tombstoneBytesOf(key, before);
-		const size = sizeOf(key, capsule);
+		const size = sizeOf$1(key, capsule);
 		account.durableBytes += size - (account.durable.get(key) ?? 0);
 		if (size === 0) account.durable.delete(key);
 		else account.durable.set(copyOfText(key), size);
 	}
+	async #measure(space, measuring) {
+		const { clusterStart } = this.#options;
+		const start = clusterStart();
+		const found = await this.#read(space, start);
+		if (start !== clusterStart()) {
+			measuring.changed.clear();
+			return this.#measure(space, measuring);
+		}
+		this.#measuring.delete(space);
+		this.#measured.add(space);
+		for (const [key, capsule] of new Map([...found, ...measuring.changed])) this.onDurable(key, capsule);
+		for (const then of measuring.waiting) then();
+	}
+	async #read(space, start) {
+		const { store, codec } = this.#options;
+		const prefix = storeKeyOf("user", qualify(space, ""));
+		const found = new Map();
+		const heads = [];
+		await Promise.all([visitEntries(store, prefix, ({ key, bytes }) => {
+			const stored = codec.decode(bytes);
+			if (stored.layerCount === void 0) found.set(parseStoreKey(key).key, stored);
+			else heads.push([key, stored]);
+		}), visitEntries(store, DELETED_PREFIX + prefix, ({ key, bytes }) => {
+			const tombstone = codec.decode(bytes);
+			if (tombstone.start === start) found.set(parseStoreKey(key.slice(DELETED_PREFIX.length)).key, tombstone);
+		})]);
+		for (const [key, head] of heads) {
+			const read = await readLayers({
+				store,
+				codec
+			}, key, head).catch(ignoreRefusal);
+			if (read !== void 0) found.set(parseStoreKey(key).key, read.stored);
+		}
+		return found;
+	}
 	#sizeAfter({ durable }, key, incoming) {
 		const held = this.#heldOf(key);
-		const size = sizeOf(key, joinCopies(held, incoming));
+		const size = sizeOf$1(key, joinCopies(held, incoming));
 		return held === void 0 && size > 0 ? size + (durable.get(key) ?? 0) : size;
 	}
 	#accountOf(space) {
@@ -36917,7 +39045,7 @@ async function visitEntries(store, prefix, visit) {
 		const found = await store.scan({
 			prefix,
 			after,
-			...STEP$3
+			...STEP$2
 		});
 		for (const entry of found) visit(entry);
 		after = found.at(-1)?.key;
@@ -36940,7 +39068,7 @@ function usageWith({ durable, durableBytes, reserved }, own) {
 }
 var elementBytes = setSum((element) => utf8BytesOf(element) + 1);
 var fieldBytes = mapSum((name, { value }) => utf8BytesOf(JSON.stringify(name)) + utf8BytesOf(value) + 2);
-function sizeOf(key, capsule) {
+function sizeOf$1(key, capsule) {
 	if (isDeleted(capsule)) return 0;
 	const nameBytes = utf8BytesOf(localName(key));
 	if (capsule.kind === "set") return nameBytes + 1 + Math.max(1, elementBytes(capsule.elements));
@@ -37200,7 +39328,7 @@ init_src$1();
 var SETS_PER_ROUND = 1e3;
 var KEYS_PER_ROUND = 4e3;
 var KEYS_PER_QUERY = 500;
-var KEYS_LOADED_TOGETHER$1 = 20;
+var KEYS_LOADED_TOGETHER$2 = 20;
 var LARGE_SET = 64;
 var INTERVALS_MAX = 8;
 var Stability = class {
@@ -37307,7 +39435,7 @@ var Stability = class {
 	onQuery({ keys, request, from }) {
 		const stable = new Map();
 		const addFrom = (first) => {
-			const some = keys.slice(first, first + KEYS_LOADED_TOGETHER$1);
+			const some = keys.slice(first, first + KEYS_LOADED_TOGETHER$2);
 			if (some.length === 0) {
 				this.#options.ports.transport.send(from, {
 					type: "storage.stable",
@@ -37509,25 +39637,6 @@ var Watchers = class {
 			serial,
 			keys
 		});
-	}
-};
-var IdempotencyQueue = class {
-	#queues = new Map();
-	take(key, task) {
-		const queue = this.#queues.get(key);
-		if (queue !== void 0) {
-			queue.push(task);
-			return;
-		}
-		this.#queues.set(key, [task]);
-		task();
-	}
-	leave(key) {
-		const queue = this.#queues.get(key);
-		queue?.shift();
-		const next = queue?.[0];
-		if (next === void 0) this.#queues.delete(key);
-		else next();
 	}
 };
 init_src$1();
@@ -37754,7 +39863,7 @@ var isNote = (record) => record.kind !== "watches";
 var bytesOfNotes = (notes) => totalLength(notes.map(({ bytes }) => bytes));
 init_src$1();
 var COMMITTED_MAX = 1e3;
-var requestOf$3 = ({ id }, from, request) => `${id} ${from} ${request}`;
+var requestOf$4 = ({ id }, from, request) => `${id} ${from} ${request}`;
 var CommitCoordinator = class {
 	#options;
 	#requests;
@@ -37762,11 +39871,12 @@ var CommitCoordinator = class {
 	#refused = new Refusals$1();
 	#committed = new RecentSet(COMMITTED_MAX);
 	#answered = new RecentSet(COMMITTED_MAX);
-	#idempotencyQueue = new IdempotencyQueue();
+	#idempotencyQueue;
 	#isClosed = false;
 	#whenIdle = [];
 	constructor(options) {
 		this.#options = options;
+		this.#idempotencyQueue = options.idempotency.queue;
 		this.#requests = new Requests(options.ports, options.incarnation);
 	}
 	commit(message) {
@@ -37802,7 +39912,7 @@ var CommitCoordinator = class {
 		commit.requesters.set(message.from, message.request);
 		if (known !== void 0) return;
 		const refused = this.#refused.of(commit.id);
-		if (refused !== void 0 || this.#answered.has(requestOf$3(commit, message.from, message.request))) {
+		if (refused !== void 0 || this.#answered.has(requestOf$4(commit, message.from, message.request))) {
 			commit.end();
 			this.#reply(commit, refused);
 			return;
@@ -37890,8 +40000,8 @@ var CommitCoordinator = class {
 	#decide(commit, follows) {
 		const { id, mergeHere, ownerOf, localNodes, idempotency } = this.#options;
 		const { reads, starts } = commit;
-		const encoded = commit.idempotentResult === void 0 ? void 0 : idempotency.entryOf(commit.idempotentResult);
-		const beside = [...encoded === void 0 ? [] : [encoded.entry], ...starts ?? []];
+		const encoded = commit.idempotentResult === void 0 ? void 0 : idempotency.encode(commit.idempotentResult);
+		const beside = [...encoded?.entries ?? [], ...starts ?? []];
 		const noteBytes = starts === void 0 ? 0 : bytesOfNotes(starts);
 		const isSmall = !commit.isLarge && (reads?.size ?? 0) <= 1e3;
 		const isAllHere = isSmall && commit.parts.length <= 1 && commit.parts.every(({ owner }) => owner === id) && reads?.keys().some((key) => ownerOf(key) !== id) !== true;
@@ -37902,7 +40012,7 @@ var CommitCoordinator = class {
 			isVoid,
 			...commit.mergeOf()
 		};
-		const onDurable = () => encoded && idempotency.onDurable(encoded);
+		const onDurable = () => encoded?.onDurable();
 		const done = (failure) => {
 			if (failure === ELSEWHERE$1) {
 				this.#reroute(commit);
@@ -37970,7 +40080,8 @@ var CommitCoordinator = class {
 			ask: (owner, reads, onResult) => this.#send(owner, {
 				type: "storage.validate",
 				...this.#header(),
-				reads
+				reads,
+				commit: commit.id
 			}, onResult)
 		}, (refused) => refused === void 0 ? then() : this.#abort(commit, refused));
 	}
@@ -38130,7 +40241,7 @@ var CommitCoordinator = class {
 		this.#options.onSettled(commit.record.writes);
 		if (failure === void 0) this.#committed.add(commit.id);
 		else this.#refused.note(commit.id, failure);
-		if (failure === void 0 && commit.idempotentResult === void 0) for (const [from, request] of commit.requesters) this.#answered.add(requestOf$3(commit, from, request));
+		if (failure === void 0 && commit.idempotentResult === void 0) for (const [from, request] of commit.requesters) this.#answered.add(requestOf$4(commit, from, request));
 		this.#reply(commit, failure, earlier);
 		const { identityKey } = commit.record;
 		if (identityKey !== void 0) this.#idempotencyQueue.leave(identityKey);
@@ -38242,215 +40353,509 @@ var CommitRecords = class {
 };
 var partKeyOf$1 = (id, index) => `${RECORD_PART_PREFIX}${id}/${index}`;
 var partKeysOf$1 = (id, count) => Array.from({ length: count }, (_, index) => partKeyOf$1(id, index));
-init_src$1();
-var emptyBudget = (max) => ({
-	max,
-	entries: new Map(),
-	bytes: 0,
-	oldest: []
+var IdempotencyQueue = class {
+	#queues = new Map();
+	take(key, task) {
+		const queue = this.#queues.get(key);
+		if (queue !== void 0) {
+			queue.push(task);
+			return;
+		}
+		this.#queues.set(key, [task]);
+		task();
+	}
+	run(key, task) {
+		return new Promise((resolve) => this.take(key, resolve)).then(task).finally(() => this.leave(key));
+	}
+	leave(key) {
+		const queue = this.#queues.get(key);
+		queue?.shift();
+		const next = queue?.[0];
+		if (next === void 0) this.#queues.delete(key);
+		else next();
+	}
+};
+init_zod();
+var TALLY_KEY = "!tally";
+var KEYS = "keys";
+var TOMBSTONES = "tombstones";
+var BYTES = "bytes";
+var progress = union([literal$1(true), string()]).optional();
+var tallyRecord = object({
+	sums: array(tuple([string(), number()])),
+	marks: object({
+		counted: progress,
+		answersIndexed: progress,
+		isInDoubt: boolean().optional(),
+		hasIndexes: boolean().optional(),
+		start: number().optional(),
+		sweptStart: number().optional(),
+		graceSinceMs: number().optional()
+	})
 });
-var OLDEST_COUNT = 256;
-function oldestOf(budget) {
-	const { entries, oldest } = budget;
-	oldest.length = oldest.findLastIndex(([key, entry]) => entries.get(key) === entry) + 1;
-	if (oldest.length === 0) budget.oldest = entries.entries().take(OLDEST_COUNT).toArray().toReversed();
-	return budget.oldest.at(-1);
+function addAmounts(sums, amounts) {
+	for (const [name, change] of amounts) {
+		const sum = (sums.get(name) ?? 0) + change;
+		if (sum === 0) sums.delete(name);
+		else sums.set(name, sum);
+	}
+	return sums;
 }
-var usedShareOf = ({ max, entries, bytes }) => Math.max(entries.size / max.count, bytes / max.bytes);
-var AnswerIndex = class {
-	#main = emptyBudget({
-		count: ANSWERS_MAX,
-		bytes: ANSWER_BYTES_MAX
-	});
-	#allSpaces = emptyBudget(ALL_SPACES_ANSWERS_MAX);
-	#bySpace = new Map();
-	get(key) {
-		return this.#main.entries.get(key) ?? this.#allSpaces.entries.get(key);
-	}
-	keysOf(space) {
-		return [...this.#bySpace.get(space)?.entries.keys() ?? []];
-	}
-	add(key, entry) {
-		this.remove(key);
-		for (const budget of this.#budgetsOf(key)) {
-			budget.entries.set(key, entry);
-			budget.bytes += entry.bytes;
-		}
-	}
-	remove(key) {
-		const entry = this.get(key);
-		if (entry === void 0) return;
-		for (const budget of this.#budgetsOf(key)) {
-			budget.entries.delete(key);
-			budget.bytes -= entry.bytes;
-			if (budget.entries.size === 0) this.#bySpace.delete(spaceOf(key));
-		}
-	}
-	evict(newest, isExpired) {
-		const evicted = [];
-		const evictWhile = (budget, mustGo) => {
-			for (let oldest = oldestOf(budget); oldest !== void 0; oldest = oldestOf(budget)) {
-				const [key, entry] = oldest;
-				if (key === newest || !mustGo(entry)) return;
-				this.remove(key);
-				evicted.push(key);
-			}
-		};
-		const [own] = this.#budgetsOf(newest);
-		evictWhile(own, (entry) => usedShareOf(own) > 1 || isExpired(entry));
-		evictWhile(this.#allSpaces, isExpired);
-		const isOverTotal = () => usedShareOf(this.#allSpaces) > 1;
-		if (!isOverTotal()) return evicted;
-		const largestFirst = [...this.#bySpace.values()].toSorted((a, b) => usedShareOf(b) - usedShareOf(a));
-		for (const budget of largestFirst) evictWhile(budget, isOverTotal);
-		return evicted;
-	}
-	#budgetsOf(key) {
-		const space = spaceOf(key);
-		if (space === "main") return [this.#main];
-		const own = this.#bySpace.get(space) ?? emptyBudget(SPACE_ANSWERS_MAX);
-		this.#bySpace.set(space, own);
-		return [own, this.#allSpaces];
-	}
-};
+var tallyEntry = (sums, marks) => jsonEntry(TALLY_KEY, {
+	sums: [...sums],
+	marks
+});
+init_zod();
 init_src$1();
-var STEP$2 = {
+var answerEntry = object({
+	bytes: number(),
+	isBudgeted: boolean()
+});
+var ENDPOINTS_BUDGET = `${MAIN_SPACE}:endpoints`;
+var BUDGET_SUM = "answers/";
+var budgetOf = (key) => isKeyOfEndpoint(key) ? ENDPOINTS_BUDGET : spaceOf(key);
+var isWorthDropping = (answer, bytes, { smallBytes }) => bytes > smallBytes && !isFact(answer) && answer.commit?.runsOn === void 0;
+var TIME_DIGITS = 15;
+var ENTRY_BYTES$1 = 64;
+var budgetPrefixOf = (budget) => `${ANSWER_BUDGET_PREFIX}${budget}/`;
+var tailOf = ({ key, atMs }) => `${String(atMs).padStart(TIME_DIGITS, "0")}/${key}`;
+var ageKeyOf = (name) => ANSWER_AGE_PREFIX + tailOf(name);
+var budgetKeyOf = (name) => budgetPrefixOf(budgetOf(name.key)) + tailOf(name);
+var nameOfEntry = (prefix, storeKey) => ({
+	atMs: Number(storeKey.slice(prefix.length, prefix.length + TIME_DIGITS)),
+	key: storeKey.slice(prefix.length + TIME_DIGITS + 1)
+});
+var indexEntriesOf = (name, entry) => [jsonEntry(ageKeyOf(name), entry), ...entry.isBudgeted ? [jsonEntry(budgetKeyOf(name), entry)] : []];
+function amountsOfEntry(key, entry, sign = 1) {
+	if (entry === void 0 || isKeyOfOwnRecord(key) && !entry.isBudgeted) return [];
+	const total = [BYTES, sign * (entry.bytes + 2 * key.length + ENTRY_BYTES$1)];
+	return entry.isBudgeted ? [total, [BUDGET_SUM + budgetOf(key), sign * entry.bytes]] : [total];
+}
+init_src$1();
+var PAGE$7 = {
 	limit: 200,
-	bytesMax: 1048576
+	bytesMax: 4194304
 };
-var INDEXED_PER_TURN_MAX = 2e3;
-var PAUSE_MS$2 = 40;
-var isExpired = ({ keptAtMs }, atMs) => atMs - keptAtMs > ANSWER_LIFE_MS;
-var IdempotencyStore = class {
+var FORGOTTEN_PAGE_LIMIT = 1e3;
+var PAUSE_MS$4 = 40;
+var EXPIRY_STEP_MS = 6e4;
+var ROOMY_SHARE = 63 / 64;
+var isOfMain = (budget) => [MAIN_SPACE, ENDPOINTS_BUDGET].includes(budget);
+function firstOf(listed, bytes = Infinity) {
+	let left = Math.min(bytes, PAGE$7.bytesMax);
+	const last = listed.findIndex(({ entry }) => (left -= entry?.bytes ?? 0) <= 0);
+	return last === -1 ? listed : listed.slice(0, last + 1);
+}
+var AnswerUpkeep = class {
 	#options;
-	#index = new AnswerIndex();
-	#savedSinceStart;
-	#afterIndexed = [];
-	#graceSinceMs = -Infinity;
-	#evictAsOfMs = -Infinity;
+	#passes = new Map();
+	#pauses = new Set();
+	#lastPeriodMs = -Infinity;
+	#expireAsOfMs = -Infinity;
+	#droppedAtMs = -Infinity;
 	#isClosed = false;
 	constructor(options) {
 		this.#options = options;
 	}
-	rebuildIndex() {
-		this.#savedSinceStart = new Map();
-		this.#rebuild(this.#savedSinceStart).catch((cause) => {
-			if (!this.#isClosed) this.#options.failed(cause);
-		});
+	get usage() {
+		const { tally, budgets, clock } = this.#options;
+		const sums = [MAIN_SPACE, ENDPOINTS_BUDGET].map((budget) => tally.sumOf(BUDGET_SUM + budget));
+		const keepsMs = Math.min(clock.wallMs() - this.#droppedAtMs, ANSWER_LIFE_MS);
+		return {
+			bytes: Math.max(...sums),
+			bytesMax: budgets.mainBytes,
+			keepsMs
+		};
 	}
 	close() {
 		this.#isClosed = true;
+		for (const cancel of this.#pauses) cancel();
+	}
+	onSaved(keptAtMs, { isBudgeted }) {
+		const { tally } = this.#options;
+		const { graceSinceMs = -Infinity } = tally.marks;
+		if (Math.abs(keptAtMs - graceSinceMs) >= 36e5) {
+			this.#lastPeriodMs = Math.min(graceSinceMs, keptAtMs);
+			tally.mark({ graceSinceMs: keptAtMs });
+		}
+		const sinceMs = Math.max(0, keptAtMs - (tally.marks.graceSinceMs ?? keptAtMs));
+		const asOfMs = this.#lastPeriodMs - ANSWER_GRACE_MS + sinceMs;
+		if (Math.abs(asOfMs - this.#expireAsOfMs) >= EXPIRY_STEP_MS) {
+			this.#expireAsOfMs = asOfMs;
+			this.#start("expiry", () => this.#removeExpired());
+		}
+		if (isBudgeted) this.#makeRoomSoon();
+	}
+	indexEarlier() {
+		const { tally, isUpgrading } = this.#options;
+		if (tally.marks.answersIndexed !== true && !isUpgrading()) this.#start("index", () => this.#indexAll());
+	}
+	index(name, entry) {
+		const { tally } = this.#options;
+		return this.#revise({
+			name,
+			entry: void 0
+		}, async (before) => {
+			if (before !== void 0 && tally.isDamaged) tally.add(amountsOfEntry(name.key, before));
+			return before === void 0 ? { entry } : void 0;
+		});
+	}
+	async addToBudget(name) {
+		await this.#revise({
+			name,
+			entry: void 0
+		}, async (before) => before?.isBudgeted === false ? { entry: {
+			...before,
+			isBudgeted: true
+		} } : void 0);
+		this.#makeRoomSoon();
+	}
+	async remove(key) {
+		const record = await this.#load(key);
+		if (record === void 0) return;
+		const atMs = record === "damaged" ? 0 : Math.floor(record.keptAtMs);
+		await this.#removeOne({
+			name: {
+				key,
+				atMs
+			},
+			entry: void 0
+		});
+	}
+	async removeSpace(space) {
+		const prefix = ANSWER_PREFIX + qualify(space, "");
+		for (;;) {
+			const { names } = await this.#recordsAfter(prefix, void 0);
+			if (names.length === 0) return;
+			await Promise.all(names.map(({ name }) => this.#removeOne({
+				name,
+				entry: void 0
+			})));
+		}
+	}
+	async forget(runs, after) {
+		const { store, codec } = this.#options;
+		const range = {
+			prefix: ANSWER_PREFIX,
+			after,
+			...PAGE$7,
+			limit: FORGOTTEN_PAGE_LIMIT
+		};
+		const page = await store.scan({
+			...range,
+			onDamaged: () => void 0
+		});
+		const forgetOne = async ({ key: storeKey, bytes }) => {
+			const { answer, keptAtMs } = codec.decode(bytes);
+			if (!runs.has(segmentOfId(answer.invocation).run)) return;
+			const name = {
+				key: storeKey.slice(ANSWER_PREFIX.length),
+				atMs: Math.floor(keptAtMs)
+			};
+			await this.#dropAnswer({
+				name,
+				entry: void 0
+			}, (whole) => forgottenAnswerOf(whole, name.key));
+		};
+		await Promise.all(page.map(forgetOne));
+		return page.at(-1)?.key;
+	}
+	#start(name, pass) {
+		const isUnderWay = this.#passes.has(name);
+		this.#passes.set(name, isUnderWay);
+		if (isUnderWay) return;
+		pass().catch(this.#options.failed).finally(() => {
+			const isAskedAgain = this.#passes.get(name) === true;
+			this.#passes.delete(name);
+			if (isAskedAgain && !this.#isClosed) this.#start(name, pass);
+		});
+	}
+	async #removeExpired() {
+		for (;;) {
+			const expired = (await this.#oldestOf(ANSWER_AGE_PREFIX)).filter(({ name }) => this.#expireAsOfMs - name.atMs > ANSWER_LIFE_MS);
+			const page = firstOf(expired);
+			await Promise.all(page.map((one) => this.#removeOne(one)));
+			if (page.length === expired.length && expired.length < PAGE$7.limit) return;
+			await this.#pause();
+		}
+	}
+	#makeRoomSoon() {
+		if (this.#excesses(1).length > 0) this.#start("room", () => this.#makeRoom());
+	}
+	async #makeRoom() {
+		const spent = new Set();
+		const next = () => this.#excesses(1).find(([budget]) => !spent.has(budget));
+		for (let full = next(); full !== void 0 && !this.#isClosed; full = next()) {
+			const [budget] = full;
+			const older = (await this.#oldestOf(budgetPrefixOf(budget))).slice(0, -1);
+			const [, excess] = this.#excesses(ROOMY_SHARE).find(([one]) => one === budget) ?? [];
+			const dropped = excess === void 0 ? [] : firstOf(older, excess);
+			const last = dropped.at(-1);
+			if (last === void 0) spent.add(budget);
+			else if (isOfMain(budget)) this.#droppedAtMs = last.name.atMs;
+			await Promise.all(dropped.map((one) => this.#dropAnswer(one)));
+		}
+	}
+	#excesses(share) {
+		const { mainBytes, spaceBytes, allSpacesBytes } = this.#options.budgets;
+		const sums = this.#options.tally.sumsUnder(BUDGET_SUM);
+		const ofSpaces = sums.filter(([budget]) => !isOfMain(budget));
+		const overTotal = ofSpaces.reduce((all, [, sum]) => all + sum, 0) - share * allSpacesBytes;
+		const overOwn = sums.map(([budget, sum]) => [budget, sum - share * (isOfMain(budget) ? mainBytes : spaceBytes)]);
+		const largestFirst = overTotal > 0 ? ofSpaces.toSorted(([, a], [, b]) => b - a) : [];
+		return [...overOwn.filter(([, excess]) => excess > 0), ...largestFirst.map(([budget]) => [budget, overTotal])];
+	}
+	async #indexAll() {
+		const { tally, store } = this.#options;
+		while (tally.marks.answersIndexed !== true) {
+			const { names, last } = await this.#recordsAfter(ANSWER_PREFIX, tally.marks.answersIndexed);
+			if (names.length > 0 && store.reserve?.(PAGE$7.bytesMax / 8) !== void 0) return;
+			await Promise.all(names.map(({ name, entry }) => this.index(name, entry)));
+			tally.mark({ answersIndexed: last ?? true });
+			if (names.length >= PAGE$7.limit) await this.#pause();
+		}
+		this.#makeRoomSoon();
+	}
+	async #recordsAfter(prefix, after) {
+		const { store, codec, clock, budgets } = this.#options;
+		const names = [];
+		const note = (storeKey, keptAtMs, entry) => {
+			const name = {
+				key: storeKey.slice(ANSWER_PREFIX.length),
+				atMs: Math.floor(keptAtMs)
+			};
+			names.push({
+				name,
+				entry
+			});
+		};
+		const onDamaged = (key) => note(key, clock.wallMs(), {
+			bytes: 0,
+			isBudgeted: false
+		});
+		const page = await store.scan({
+			prefix,
+			after,
+			...PAGE$7,
+			onDamaged
+		});
+		for (const { key, bytes } of page) {
+			const { identity, answer, keptAtMs } = codec.decode(bytes);
+			const isBudgeted = !isKeyOfOwnRecord(identity.key) && isWorthDropping(answer, bytes.length, budgets);
+			note(key, keptAtMs, {
+				bytes: bytes.length,
+				isBudgeted
+			});
+		}
+		return {
+			names,
+			last: page.at(-1)?.key
+		};
+	}
+	async #oldestOf(prefix) {
+		const listed = [];
+		const note = (key, entry) => void listed.push({
+			name: nameOfEntry(prefix, key),
+			entry
+		});
+		const page = await this.#options.store.scan({
+			prefix,
+			limit: PAGE$7.limit,
+			onDamaged: note
+		});
+		for (const { key, bytes } of page) note(key, parseJsonRecord(answerEntry, bytes));
+		return listed.toSorted((a, b) => a.name.atMs - b.name.atMs);
+	}
+	#removeOne(listed) {
+		return this.#revise(listed, async () => {
+			return await this.#recordOf(listed.name) === void 0 ? { entry: void 0 } : {
+				entry: void 0,
+				record: "removed"
+			};
+		});
+	}
+	#dropAnswer(listed, restOf = factOf) {
+		return this.#revise(listed, async (before) => {
+			const record = await this.#recordOf(listed.name);
+			if (record === void 0) return { entry: void 0 };
+			if (record === "damaged") return { entry: {
+				bytes: before?.bytes ?? 0,
+				isBudgeted: false
+			} };
+			const fact = this.#options.codec.encode({
+				...record,
+				answer: restOf(record.answer)
+			});
+			return {
+				entry: {
+					bytes: fact.length,
+					isBudgeted: false
+				},
+				record: fact
+			};
+		});
+	}
+	async #recordOf({ key, atMs }) {
+		const record = await this.#load(key);
+		return typeof record === "object" && Math.floor(record.keptAtMs) !== atMs ? void 0 : record;
+	}
+	#load(key) {
+		const { store, codec } = this.#options;
+		return store.load(ANSWER_PREFIX + key).then((bytes) => bytes && codec.decode(bytes), (cause) => ignoreRefusal(cause) ?? "damaged");
+	}
+	#revise({ name, entry: asListed }, decide) {
+		const { store, queue, groupCommit } = this.#options;
+		const { key } = name;
+		return queue.run(key, async () => {
+			const before = await store.load(ageKeyOf(name)).then((bytes) => bytes && parseJsonRecord(answerEntry, bytes), (cause) => ignoreRefusal(cause) ?? asListed);
+			const revision = await decide(before);
+			if (revision === void 0) return;
+			if (this.#isClosed) await new Promise(() => void 0);
+			const { entry, record } = revision;
+			const entries = entry === void 0 ? [] : indexEntriesOf(name, entry);
+			const removed = entry === void 0 ? [ageKeyOf(name)] : [];
+			if (entry?.isBudgeted !== true) removed.push(budgetKeyOf(name));
+			if (record === "removed") removed.push(ANSWER_PREFIX + key);
+			else if (record !== void 0) entries.push({
+				key: ANSWER_PREFIX + key,
+				bytes: record
+			});
+			const amounts = [...amountsOfEntry(key, before, -1), ...amountsOfEntry(key, entry)];
+			await new Promise((resolve, reject) => groupCommit.change({
+				entries,
+				removed,
+				amounts
+			}, (failure) => failure === void 0 ? resolve() : reject(new StoreRefusal(failure))));
+		});
+	}
+	#pause() {
+		return new Promise((resolve) => {
+			if (this.#isClosed) return;
+			const cancel = this.#options.timers.after(PAUSE_MS$4, () => {
+				this.#pauses.delete(cancel);
+				resolve();
+			});
+			this.#pauses.add(cancel);
+		});
+	}
+};
+var REMEMBERED_MAX$2 = 1e4;
+var IdempotencyStore = class {
+	queue = new IdempotencyQueue();
+	upkeep;
+	#options;
+	#absent = new Set();
+	#awaited = new Map();
+	#ownKeys;
+	constructor(options) {
+		this.#options = options;
+		this.upkeep = new AnswerUpkeep({
+			...options,
+			queue: this.queue
+		});
+	}
+	async load() {
+		const keys = [];
+		const note = (storeKey) => void keys.push(storeKey.slice(ANSWER_PREFIX.length));
+		const range = {
+			prefix: ANSWER_PREFIX + OWN_RECORD_PREFIX,
+			limit: REMEMBERED_MAX$2
+		};
+		for (const { key } of await this.#options.store.scan({
+			...range,
+			onDamaged: note
+		})) note(key);
+		if (keys.length < REMEMBERED_MAX$2) this.#ownKeys = new Set(keys);
+		this.upkeep.indexEarlier();
 	}
 	find(key, asker, then) {
-		const indexed = this.#index.get(key);
-		if (this.#savedSinceStart === void 0 && indexed === void 0) {
+		if (this.#absent.has(key) || isKeyOfOwnRecord(key) && this.#ownKeys?.has(key) === false) {
 			then(void 0);
 			return;
 		}
 		const { store, codec, clock, failed } = this.#options;
-		const counts = (record) => record.answer.invocation === asker || !isExpired(record, clock.wallMs());
-		store.load(`${this.#options.prefix}${key}`).then((bytes) => {
+		const counts = ({ answer, keptAtMs }) => answer.invocation === asker || clock.wallMs() - keptAtMs <= 864e5;
+		store.load(ANSWER_PREFIX + key).then((bytes) => {
 			const record = bytes && codec.decode(bytes);
+			if (this.#absent.size >= REMEMBERED_MAX$2) this.#absent.clear();
+			if (record === void 0) this.#absent.add(key);
 			if (record === void 0 || !counts(record)) then(void 0);
 			else then({
 				identity: record.identity,
 				answer: record.answer
 			});
-		}, (cause) => {
-			if (!(cause instanceof StoreRefusal)) failed(cause);
-			else if (indexed !== void 0 && isExpired(indexed, clock.wallMs())) then(void 0);
-			else then(void 0, cause.failure);
-		});
+		}, (cause) => cause instanceof StoreRefusal ? then(void 0, cause.failure) : failed(cause));
 	}
-	entryOf({ identity, answer }) {
-		const { codec, clock } = this.#options;
+	encode({ identity, answer, isAwaited }) {
+		const { codec, clock, budgets, isUpgrading } = this.#options;
+		const { key } = identity;
 		const keptAtMs = clock.wallMs();
+		const name = {
+			key,
+			atMs: Math.floor(keptAtMs)
+		};
 		const bytes = codec.encode({
 			identity,
 			answer,
 			keptAtMs
 		});
+		const isOwn = isKeyOfOwnRecord(key);
+		const isLarge = !isOwn && isWorthDropping(answer, bytes.length, budgets);
+		const entry = {
+			bytes: bytes.length,
+			isBudgeted: isLarge && isAwaited !== true
+		};
+		const isIndexed = !isUpgrading();
+		const record = {
+			key: ANSWER_PREFIX + key,
+			bytes
+		};
+		this.#absent.delete(key);
 		return {
-			key: identity.key,
-			entry: {
-				key: `${this.#options.prefix}${identity.key}`,
-				bytes
-			},
-			keptAtMs
+			entries: isIndexed ? [{
+				...record,
+				amounts: amountsOfEntry(key, entry)
+			}, ...indexEntriesOf(name, entry)] : [record],
+			onDurable: () => {
+				this.#awaited.delete(key);
+				if (isOwn) this.#noteOwn(key);
+				if (isOwn || isAwaited === true && isIndexed) this.#await({
+					name,
+					invocation: answer.invocation,
+					entry,
+					isLarge
+				});
+				if (isIndexed) this.upkeep.onSaved(keptAtMs, entry);
+				else if (!isUpgrading()) this.upkeep.index(name, entry).catch(this.#options.failed);
+			}
 		};
 	}
-	onDurable({ key, entry, keptAtMs }) {
-		const indexed = {
-			keptAtMs,
-			bytes: entry.bytes.length
-		};
-		if (this.#savedSinceStart !== void 0) {
-			this.#savedSinceStart.set(key, indexed);
-			return;
-		}
-		this.#index.add(key, indexed);
-		if (Math.abs(keptAtMs - this.#graceSinceMs) >= 36e5) {
-			this.#evictAsOfMs = Math.min(this.#graceSinceMs, keptAtMs);
-			this.#graceSinceMs = keptAtMs;
-		}
-		const evicted = this.#index.evict(key, (one) => isExpired(one, this.#evictAsOfMs));
-		if (evicted.length > 0) this.#removeRecords(evicted).catch(this.#options.failed);
+	release(key, invocation) {
+		const awaited = this.#awaited.get(key);
+		if (awaited?.invocation !== invocation) return;
+		this.#awaited.delete(key);
+		if (awaited.isLarge) this.upkeep.addToBudget(awaited.name).catch(this.#options.failed);
 	}
 	discard(key) {
-		if (this.#isClosed || this.#index.get(key) === void 0) return;
-		this.#removeRecords([key]).then(() => this.#index.remove(key), ignoreRefusal).catch(this.#options.failed);
+		const { store, tally, failed } = this.#options;
+		const { name, entry } = this.#awaited.get(key) ?? {};
+		this.#awaited.delete(key);
+		const isTallied = amountsOfEntry(key, entry).some(([sum]) => sum !== "bytes" || tally.hasBytes);
+		(name === void 0 || isTallied ? this.upkeep.remove(key) : this.queue.run(key, () => store.remove([ANSWER_PREFIX + key, ageKeyOf(name)]))).then(() => this.#ownKeys?.delete(key), failed);
 	}
 	clear(space, then) {
-		if (this.#savedSinceStart !== void 0) {
-			this.#afterIndexed.push(() => this.clear(space, then));
-			return;
-		}
-		const keys = this.#index.keysOf(space);
-		this.#removeRecords(keys).then(() => {
-			for (const key of keys) this.#index.remove(key);
-			then();
-		}, (cause) => cause instanceof StoreRefusal ? then(cause.failure) : this.#options.failed(cause));
+		this.upkeep.removeSpace(space).then(() => then(), (cause) => cause instanceof StoreRefusal ? then(cause.failure) : this.#options.failed(cause));
 	}
-	async #rebuild(savedSince) {
-		const oldestFirst = (await this.#scan()).toSorted(([, a], [, b]) => a.keptAtMs - b.keptAtMs);
-		for (const [position, [key, entry]] of oldestFirst.entries()) {
-			this.#index.add(key, entry);
-			if ((position + 1) % INDEXED_PER_TURN_MAX === 0) await this.#pause();
-		}
-		for (const [key, entry] of savedSince) this.#index.add(key, entry);
-		this.#savedSinceStart = void 0;
-		for (const waiting of this.#afterIndexed.splice(0)) waiting();
+	forget(runs, after, then) {
+		this.upkeep.forget(new Set(runs), after).then((next) => then({ after: next }), (cause) => cause instanceof StoreRefusal ? then({ failure: cause.failure }) : this.#options.failed(cause));
 	}
-	async #scan() {
-		const { store, codec, clock, prefix } = this.#options;
-		const found = [];
-		const note = (storeKey, keptAtMs, bytes) => void found.push([storeKey.slice(prefix.length), {
-			keptAtMs,
-			bytes
-		}]);
-		const onDamaged = (key) => note(key, clock.wallMs(), 0);
-		let after;
-		do {
-			const page = await store.scan({
-				prefix,
-				after,
-				...STEP$2,
-				onDamaged
-			});
-			for (const { key, bytes } of page) note(key, codec.decode(bytes).keptAtMs, bytes.length);
-			const pageBytes = totalLength(page.map(({ bytes }) => bytes));
-			if (page.length === STEP$2.limit || pageBytes >= STEP$2.bytesMax) await this.#pause();
-			after = page.at(-1)?.key;
-		} while (after !== void 0 && !this.#isClosed);
-		return found;
+	#noteOwn(key) {
+		if ((this.#ownKeys?.add(key).size ?? 0) > REMEMBERED_MAX$2) this.#ownKeys = void 0;
 	}
-	#pause() {
-		const pauseMs = this.#afterIndexed.length === 0 ? PAUSE_MS$2 : 0;
-		return new Promise((resolve) => this.#options.timers.after(pauseMs, resolve));
-	}
-	#removeRecords(keys) {
-		const { store, prefix } = this.#options;
-		return store.remove(keys.map((key) => prefix + key));
+	#await(awaited) {
+		this.#awaited.set(awaited.name.key, awaited);
+		if (this.#awaited.size <= REMEMBERED_MAX$2) return;
+		for (const key of this.#awaited.keys().take(REMEMBERED_MAX$2 / 2)) this.#awaited.delete(key);
 	}
 };
 var RADIX$1 = 36;
@@ -38463,7 +40868,7 @@ var SEEDS = [
 var noteIdOf = (text) => `s${SEEDS.map((seed) => (import_murmurhash.default.v3(text, seed) % RADIX$1 ** PART_LENGTH).toString(RADIX$1).padStart(PART_LENGTH, "0")).join("")}`;
 var isNoteId = (id) => /^s[\da-z]{18}$/u.test(id);
 init_src$1();
-var NO_TRIGGERS = [];
+var NO_WATCHES = [];
 var PrefixIndex = class {
 	#byPrefix;
 	#lengths;
@@ -38471,13 +40876,13 @@ var PrefixIndex = class {
 		this.#byPrefix = Map.groupBy(watches, ({ prefix }) => prefix);
 		this.#lengths = [...new Set(watches.map(({ prefix }) => prefix.length))];
 	}
-	triggersOf(name) {
-		let triggers = NO_TRIGGERS;
+	of(name) {
+		let watches = NO_WATCHES;
 		for (const length of this.#lengths) {
 			const found = length > name.length ? void 0 : this.#byPrefix.get(name.slice(0, length));
-			if (found !== void 0) triggers = [...triggers, ...found.map(({ trigger }) => trigger)];
+			if (found !== void 0) watches = [...watches, ...found];
 		}
-		return triggers;
+		return watches;
 	}
 };
 var Watches = class {
@@ -38502,10 +40907,10 @@ var Watches = class {
 			if (record.kind === "watches") this.#apply(key.slice(WATCHES_PREFIX.length), record.watches, record.revision);
 		}
 	}
-	triggersOf(key) {
-		if (this.#indexes.size === 0) return NO_TRIGGERS;
+	of(key) {
+		if (this.#indexes.size === 0) return NO_WATCHES;
 		const { space, name } = unqualify(key);
-		return this.#indexes.get(space)?.triggersOf(name) ?? NO_TRIGGERS;
+		return this.#indexes.get(space)?.of(name) ?? NO_WATCHES;
 	}
 	set(request, then) {
 		const { codec, groupCommit } = this.#options;
@@ -38569,8 +40974,13 @@ var Watches = class {
 	}
 };
 init_src$1();
-var storeKeyOfNote = (name) => name.kind === "change" ? changeNoteKeyOf(name.trigger, name.key) : (name.kind === "start" ? startNoteKeyOf : signalNoteKeyOf)(name.space, name.id);
-var isChange = ({ before, after }) => hasValue(before) && hasValue(after) ? !clocksEqual(versionOf(before), versionOf(after)) : hasValue(before) !== hasValue(after);
+var CHANGE_LENGTH_MAX = 16777216;
+function storeKeyOfNote(name) {
+	if (name.kind !== "change") return (name.kind === "start" ? startNoteKeyOf : signalNoteKeyOf)(name.space, name.id);
+	return name.cause === void 0 ? changeNoteKeyOf(name.trigger, name.key) : eachChangeNoteKeyOf(name.trigger, name.id, name.key);
+}
+var isReplaceable = (name) => name.kind === "change" && name.cause === void 0;
+var isChange = ({ before, after }) => hasValue$1(before) && hasValue$1(after) ? !clocksEqual(versionOf(before), versionOf(after)) : hasValue$1(before) !== hasValue$1(after);
 function keepsValue({ before, after }) {
 	if (before === void 0 || valueOf(before) !== valueOf(after)) return false;
 	const known = new Set(siblingsOf(before).map(({ value }) => value));
@@ -38595,24 +41005,52 @@ var Outbox = class {
 			bytes: this.#options.codec.encode(note)
 		};
 	}
-	notesOf(change, { invocation, depth = 0, watch }) {
-		const { key } = change;
-		const triggers = this.watches.triggersOf(key).filter((trigger) => trigger !== watch || !keepsValue(change));
-		if (triggers.length === 0 || !isChange(change)) return void 0;
+	notesOf(change, request) {
+		const { key, before, after } = change;
+		const watches = this.watches.of(key);
+		if (watches.length === 0 || !isChange(change)) return void 0;
 		const { address, term, ports } = this.#options;
+		const { invocation, depth = 0, watch, isExpiry = false } = request;
 		const by = invocation === void 0 || isWriteId(invocation) ? void 0 : segmentOfId(invocation).run;
-		return triggers.map((trigger) => {
+		const nowMs = ports.clock.wallMs();
+		const changes = watches.some(({ on }) => on !== void 0) ? valueChangesOf(before, after, {
+			isExpiry,
+			nowMs
+		}) : [];
+		const noteOf = (trigger, more) => {
 			this.#changes += 1;
-			const id = noteIdOf(`${address} ${term} ${this.#changes} ${ports.clock.wallMs()} ${trigger}`);
-			return this.encode({
+			const note = {
 				kind: "change",
-				id,
+				id: noteIdOf(`${address} ${term} ${this.#changes} ${nowMs} ${trigger}`),
 				depth: depth + 1,
 				trigger,
 				key,
-				by
-			});
-		});
+				by,
+				...more
+			};
+			const length = (more.before?.length ?? 0) + (more.value?.length ?? 0);
+			return this.encode(length > CHANGE_LENGTH_MAX ? {
+				...note,
+				before: void 0,
+				value: void 0,
+				isTooLarge: true
+			} : note);
+		};
+		const notes = [];
+		for (const [trigger, own] of Map.groupBy(watches, (one) => one.trigger)) {
+			const isEcho = trigger === watch && keepsValue(change);
+			if (!isEcho && own.some(({ on }) => on === void 0)) notes.push(noteOf(trigger, {}));
+			for (const one of changes) {
+				if (!own.some(({ on }) => on?.includes(one.cause) === true)) continue;
+				if (one.cause === "expiry") notes.push(noteOf(trigger, {
+					...one,
+					by: void 0,
+					depth: 1
+				}));
+				else if (!isEcho || one.before !== one.value) notes.push(noteOf(trigger, one));
+			}
+		}
+		return notes.length === 0 ? void 0 : notes;
 	}
 	whileSaving(notes) {
 		for (const { key } of notes) {
@@ -38629,8 +41067,8 @@ var Outbox = class {
 		};
 	}
 	remove(names, done) {
-		const changes = names.filter(({ kind }) => kind === "change");
-		const others = names.filter(({ kind }) => kind !== "change").map(storeKeyOfNote);
+		const changes = names.filter(isReplaceable);
+		const others = names.filter((name) => !isReplaceable(name)).map(storeKeyOfNote);
 		const removeWith = (keys) => {
 			for (const name of names) this.feed.onRemoved(storeKeyOfNote(name), name.id);
 			this.#options.groupCommit.remove([...others, ...keys], done);
@@ -38769,6 +41207,10 @@ var STEP$1 = {
 	limit: 100,
 	bytesMax: 1048576
 };
+var STEP_OF_NAMES = {
+	limit: 1e3,
+	isKeysOnly: true
+};
 function withLeaving(found, leaving, { prefix, after = "" }) {
 	if (leaving.length === 0) return found;
 	const last = found.at(-1)?.key;
@@ -38779,53 +41221,80 @@ function withLeaving(found, leaving, { prefix, after = "" }) {
 		bytes: new Uint8Array()
 	}))].toSorted((a, b) => compareTexts(a.key, b.key));
 }
-var scanRange = async (range, { store, nowMs, known, leaving, decode, load }) => {
-	const { keyspace, limit } = range;
-	const prefix = storeKeyOf(keyspace, range.prefix);
-	const entries = [];
-	let bytes = 0;
-	let after = range.after === void 0 ? void 0 : storeKeyOf(keyspace, range.after);
+async function walk(range, { store, known, leaving }, step, { visit, wanted }) {
+	const prefix = storeKeyOf(range.keyspace, range.prefix);
+	let after = range.after === void 0 ? void 0 : storeKeyOf(range.keyspace, range.after);
 	const inMemory = new Map();
 	const isKnown = (storeKey) => {
 		const capsule = known(storeKey);
 		if (capsule !== void 0) inMemory.set(storeKey, capsule);
 		return capsule !== void 0;
 	};
-	for (;;) {
+	do {
 		inMemory.clear();
-		const left = limit + 1 - entries.length;
-		const limitOfStep = Math.min(left, STEP$1.limit);
+		const limit = Math.min(wanted(), step.limit);
 		const found = await store.scan({
 			prefix,
 			after,
-			...STEP$1,
-			limit: limitOfStep,
+			...step,
+			limit,
 			isKnown
 		});
 		for (const entry of withLeaving(found, leaving(), {
 			prefix,
 			after
 		})) {
-			const capsule = inMemory.get(entry.key) ?? known(entry.key) ?? decode(entry) ?? await load(entry.key);
-			if (capsule === "absent" || isDeleted(capsule) || isOverdue(capsule, nowMs)) continue;
-			if (entries.length === limit) return {
-				entries,
-				complete: false
-			};
-			entries.push([parseStoreKey(entry.key).key, capsule]);
-			bytes += memoryBytesOf(capsule);
-			if (bytes >= 8388608) return {
-				entries,
-				complete: false
-			};
+			const loading = visit(entry, inMemory.get(entry.key) ?? known(entry.key));
+			if (loading !== void 0) await loading;
+			if (wanted() === 0) return;
 		}
 		after = found.at(-1)?.key;
-		if (after === void 0) return {
-			entries,
-			complete: true
+	} while (after !== void 0);
+}
+var isLive = (found, nowMs) => found !== "absent" && !isDeleted(found) && !isOverdue(found, nowMs);
+async function scanRange(range, options) {
+	const { nowMs, decode, load } = options;
+	const entries = [];
+	let bytes = 0;
+	const wanted = () => bytes >= 8388608 ? 0 : range.limit + 1 - entries.length;
+	const visit = (entry, known) => {
+		const take = (found) => {
+			if (!isLive(found, nowMs)) return;
+			entries.push([parseStoreKey(entry.key).key, found]);
+			bytes += memoryBytesOf(found);
 		};
-	}
-};
+		const found = known ?? decode(entry);
+		return found === void 0 ? load(entry.key).then(take) : take(found);
+	};
+	await walk(range, options, STEP$1, {
+		visit,
+		wanted
+	});
+	return {
+		entries: entries.slice(0, range.limit),
+		complete: wanted() > 0
+	};
+}
+async function scanNames(range, options, due) {
+	const { nowMs, load } = options;
+	const entries = [];
+	const wanted = () => range.limit + 1 - entries.length;
+	const visit = ({ key }, known) => {
+		const take = (found) => {
+			if (found === void 0 || isLive(found, nowMs)) entries.push([parseStoreKey(key).key, 0]);
+		};
+		return known === void 0 && due.has(key) ? load(key).then(take) : take(known);
+	};
+	await walk(range, options, STEP_OF_NAMES, {
+		visit,
+		wanted
+	});
+	return {
+		entries: entries.slice(0, range.limit),
+		complete: wanted() > 0
+	};
+}
+init_src$1();
 var JointScans = class {
 	scans;
 	#options;
@@ -38835,7 +41304,7 @@ var JointScans = class {
 		this.scans = new ScanRequests(options.ports, options.address, options.incarnation);
 	}
 	onScan(message) {
-		const { from, request, prefix, after, limit, isNamesOnly, moreNodes = [] } = message;
+		const { from, request, prefix, after, limit, isNamesOnly, omitsEpochs, positions, moreNodes = [] } = message;
 		const { id, address, ports, holderOf } = this.#options;
 		const messageId = `${from} ${request}`;
 		if (this.#underWay.has(messageId)) return;
@@ -38846,7 +41315,9 @@ var JointScans = class {
 			prefix,
 			after,
 			limit,
-			isNamesOnly
+			isNamesOnly,
+			omitsEpochs,
+			positions
 		}, (answers) => {
 			this.#underWay.delete(messageId);
 			if (answers === void 0) return;
@@ -38854,11 +41325,20 @@ var JointScans = class {
 				type: "storage.scan-result",
 				request,
 				from: address,
-				...(isNamesOnly === true ? pageOfNames : pageOfValues)(answers, limit)
+				...pageOf(message, answers)
 			});
 		});
 	}
 };
+function pageOf({ limit, isNamesOnly, positions }, answers) {
+	if (positions === void 0) return (isNamesOnly === true ? pageOfNames : pageOfValues)(answers, limit);
+	const query = parseQueryText(positions.method, positions.options);
+	return {
+		entries: [],
+		found: joinPositions(answers, limit, query.ok && query.value.order === "desc"),
+		complete: true
+	};
+}
 function pageOfNames(answers, limit) {
 	const { entries, complete } = namesOf$3(answers, limit);
 	return {
@@ -38885,9 +41365,70 @@ function pageOfValues(answers, limit) {
 	};
 }
 init_src$1();
+var APART_KEY = "!deleted";
+var STEP = {
+	limit: 500,
+	bytesMax: 1048576
+};
+var DeletedKeys = class {
+	#options;
+	#clusterStart;
+	#isClosed = false;
+	constructor(options) {
+		this.#options = options;
+	}
+	close() {
+		this.#isClosed = true;
+	}
+	removeEarlier(clusterStart) {
+		this.#clusterStart = clusterStart;
+		if (this.#options.tally.marks.sweptStart !== clusterStart) this.#removeAll(clusterStart).catch(this.#options.failed);
+	}
+	async #removeAll(clusterStart) {
+		const { store, save, tally } = this.#options;
+		const isOver = () => this.#isClosed || clusterStart !== this.#clusterStart;
+		await this.#removeIn(DELETED_PREFIX);
+		if (isOver()) return;
+		const isApart = await store.load(APART_KEY).catch(ignoreRefusal) !== void 0;
+		if (!isApart) await this.#removeIn(USER_PREFIX$1);
+		if (isOver()) return;
+		tally.mark({ sweptStart: clusterStart });
+		if (!isApart) save({
+			key: APART_KEY,
+			bytes: new Uint8Array()
+		});
+	}
+	async #removeIn(prefix) {
+		const { store, codec, isWritten } = this.#options;
+		const start = this.#clusterStart;
+		let after;
+		while (!this.#isClosed) {
+			const damaged = [];
+			const found = await store.scan({
+				prefix,
+				after,
+				...STEP,
+				onDamaged: (key) => damaged.push(key)
+			});
+			if (start !== this.#clusterStart) return;
+			const last = found.at(-1);
+			const removed = [...found.filter(({ key, bytes }) => {
+				const storeKey = prefix === "!deleted/" ? key.slice(DELETED_PREFIX.length) : key;
+				const stored = codec.decode(bytes);
+				const isTombstone = stored.layerCount === void 0 && isDeleted(stored);
+				return stored.start !== start && isTombstone && !isWritten(storeKey);
+			}).map(({ key }) => key), ...prefix === "!deleted/" ? damaged : []];
+			if (removed.length > 0) await store.remove(removed);
+			if (last === void 0) return;
+			after = last.key;
+		}
+	}
+};
+init_src$1();
 var Scans = class {
 	#parts;
 	#underWay = new Set();
+	#areTombstonesApart = false;
 	constructor(parts) {
 		this.#parts = parts;
 	}
@@ -38895,37 +41436,83 @@ var Scans = class {
 		const messageId = `${message.from} ${message.request}`;
 		if (this.#underWay.has(messageId)) return;
 		this.#underWay.add(messageId);
-		const { owned } = this.#parts.replication;
-		const replicated = message.isNamesOnly === true ? [] : owned.replicatedKeys();
+		const { address: from, ports, failed } = this.#parts;
+		const reply = (page) => {
+			this.#underWay.delete(messageId);
+			const { request } = message;
+			ports.transport.send(message.from, {
+				type: "storage.scan-result",
+				request,
+				from,
+				...page
+			});
+		};
+		this.#pageOf(message).then(reply, (cause) => failed(cause));
+	}
+	durableValues(range) {
+		return scanRange({
+			...range,
+			keyspace: "user"
+		}, {
+			...this.#optionsOf([]),
+			nowMs: -Infinity
+		});
+	}
+	async #pageOf(message) {
+		const { ports, queries } = this.#parts;
+		const { isNamesOnly = false, omitsEpochs = false, positions } = message;
+		if (positions !== void 0) {
+			const dueKeys = () => this.#dueKeys(ports.clock.wallMs());
+			return {
+				entries: [],
+				found: await queries.find(spaceOf(message.prefix), positions, dueKeys),
+				complete: true
+			};
+		}
+		const options = this.#optionsOf(isNamesOnly ? [] : this.#parts.replication.owned.replicatedKeys());
+		const due = isNamesOnly && omitsEpochs ? await this.#dueKeys(options.nowMs) : void 0;
+		if (due !== void 0) {
+			const { entries: names, complete } = await scanNames(message, options, due);
+			return {
+				entries: [],
+				names,
+				complete
+			};
+		}
+		const { entries, complete } = await scanRange(message, options);
+		return isNamesOnly ? {
+			entries: [],
+			names: entries.map(([key, capsule]) => [key, epochOf(capsule)]),
+			complete
+		} : {
+			entries,
+			complete
+		};
+	}
+	async #dueKeys(nowMs) {
+		const { store, expiries } = this.#parts;
+		this.#areTombstonesApart ||= await store.load(APART_KEY).catch(ignoreRefusal) !== void 0;
+		return this.#areTombstonesApart ? expiries.dueAt(nowMs) : void 0;
+	}
+	#optionsOf(replicated) {
+		const { store, ports, values, replication } = this.#parts;
 		const partial = new Map(replicated.map((key) => [storeKeyOf("user", key), key]));
-		scanRange(message, {
-			store: this.#parts.store,
-			nowMs: this.#parts.ports.clock.wallMs(),
-			known: (storeKey) => partial.has(storeKey) ? void 0 : this.#parts.values.durable.get(storeKey),
-			leaving: () => this.#parts.values.groupCommit.leaving(),
+		return {
+			store,
+			nowMs: ports.clock.wallMs(),
+			known: (storeKey) => partial.has(storeKey) ? void 0 : values.durable.get(storeKey),
+			leaving: () => values.groupCommit.leaving(),
 			decode: ({ key, bytes }) => {
 				if (partial.has(key)) return void 0;
-				const stored = this.#parts.values.codec.decode(bytes);
-				return stored.layerCount === void 0 ? this.#parts.values.sinceStart(key, stored) : void 0;
+				const stored = values.codec.decode(bytes);
+				return stored.layerCount === void 0 ? values.sinceStart(key, stored) : void 0;
 			},
 			load: async (storeKey) => {
 				const key = partial.get(storeKey);
-				if (key !== void 0) await new Promise((resolve) => owned.collect(key, resolve));
-				return new Promise((resolve) => this.#parts.values.durable.withLoaded([storeKey], () => resolve(this.#parts.values.durable.get(storeKey) ?? "absent")));
+				if (key !== void 0) await new Promise((resolve) => replication.owned.collect(key, resolve));
+				return new Promise((resolve) => values.durable.withLoaded([storeKey], () => resolve(values.durable.get(storeKey) ?? "absent")));
 			}
-		}).then(({ entries, complete }) => {
-			this.#underWay.delete(messageId);
-			this.#parts.ports.transport.send(message.from, {
-				type: "storage.scan-result",
-				request: message.request,
-				from: this.#parts.address,
-				...message.isNamesOnly === true ? {
-					entries: [],
-					names: entries.map(([key, capsule]) => [key, epochOf(capsule)])
-				} : { entries: [...entries] },
-				complete
-			});
-		}, (cause) => this.#parts.failed(cause));
+		};
 	}
 };
 init_src$1();
@@ -39170,7 +41757,7 @@ var Replica = class {
 	}
 	#dropDependenciesOf(receipted) {
 		if (receipted.kind === "register") return;
-		const atOwner = dependenciesOf$1(receipted);
+		const atOwner = dependenciesOf$2(receipted);
 		if (atOwner.size === 0) return;
 		const without = (value) => withDependencies(value, (all) => withoutStable(all, (key) => atOwner.get(key)));
 		this.newest = without(this.newest);
@@ -39280,7 +41867,7 @@ var HeldReplicas = class {
 		replica.save((failure) => {
 			if (failure !== void 0) return;
 			emitGossip(this.#context, message, after, replica.gossip);
-			if (after.kind !== "register" && dependenciesOf$1(after).size > 0) replica.gossip.tellOwner();
+			if (after.kind !== "register" && dependenciesOf$2(after).size > 0) replica.gossip.tellOwner();
 			this.#context.links.answer(message);
 		});
 	}
@@ -39653,13 +42240,13 @@ var ReplicatedKey = class {
 	#obstacle() {
 		const { values, whyNone } = this.#owner;
 		const value = values.newest(this.key);
-		const ofValue = value && hasValue(value) ? whyOwnerOnly(value) : "It has no value.";
+		const ofValue = value && hasValue$1(value) ? whyOwnerOnly(value) : "It has no value.";
 		return whyNone(this.key) ?? ofValue ?? this.#pause?.why;
 	}
 	#advanceAlone() {
 		const { values, onOrdinary } = this.#owner;
 		const { key } = this;
-		if (this.wanted !== void 0 && !hasValue(values.durable(key))) {
+		if (this.wanted !== void 0 && !hasValue$1(values.durable(key))) {
 			this.wanted = void 0;
 			this.#save(void 0, () => void 0);
 			return;
@@ -39744,6 +42331,7 @@ var ReplicatedKey = class {
 init_src$1();
 var PLANNED_REPLICAS_MAX = 3;
 var WATCHED = "A key that a trigger watches stays with its owner.";
+var INDEXED = "A key that is in an index stays with its owner.";
 var OwnedReplicas = class {
 	schedulers = [SCHEDULER];
 	#context;
@@ -39756,7 +42344,7 @@ var OwnedReplicas = class {
 	#isHeld = false;
 	#tenures = 0;
 	constructor(context, options) {
-		const { values, hotKeyWrites, holderOf, isWatched } = options;
+		const { values, hotKeyWrites, holderOf, isWatched, isIndexed } = options;
 		const { id, term, ports, ring } = context;
 		this.#context = context;
 		this.#values = values;
@@ -39764,7 +42352,10 @@ var OwnedReplicas = class {
 		this.#owner = {
 			context,
 			values,
-			whyNone: (key) => isWatched(key) ? WATCHED : this.#whyNone(),
+			whyNone: (key) => {
+				if (isWatched(key)) return WATCHED;
+				return isIndexed(key) ? INDEXED : this.#whyNone();
+			},
 			candidates: () => nodesForReplicas(id, ring.nodes, holderOf),
 			nextTenure: () => `${term}.${this.#tenures += 1}`,
 			announce: (key, nodes) => {
@@ -39907,7 +42498,7 @@ var OwnedReplicas = class {
 		return this.#isHeld ? "Replicas are recalled for a compaction." : void 0;
 	}
 	#mayReplicate(key) {
-		return spaceOf(key) === "main" && hasValue(this.#values.durable(key));
+		return spaceOf(key) === "main" && hasValue$1(this.#values.durable(key));
 	}
 	#known(key) {
 		const known = this.#keys.get(key) ?? new ReplicatedKey(this.#owner, key, { nodes: [] });
@@ -40336,17 +42927,18 @@ var Term = class {
 	async takeOver() {
 		await this.#load();
 		const others = this.#parts.ring.nodes.filter((id) => id !== this.#parts.id).map(storageAddress);
-		const { promise, resolve, reject } = Promise.withResolvers();
+		const { promise, resolve } = Promise.withResolvers();
 		if (this.#parts.isClosed()) return promise;
-		const measure = () => {
-			this.#parts.quotas.load(this.#parts.store, this.#parts.codec, this.#parts.values.clusterStart).then(() => this.#parts.waiting.enter("open"), reject);
-		};
 		this.startExpiring();
 		this.#parts.waiting.whenOpen(resolve);
-		if (this.#parts.values.clusterStart !== void 0) this.#removeTombstonesBefore(this.#parts.values.clusterStart);
+		if (this.#parts.values.clusterStart !== void 0) this.#parts.values.deletedKeys.removeEarlier(this.#parts.values.clusterStart);
 		this.#parts.reopening.begin(others, () => {
-			this.#parts.work.whenEnded(measure);
-			this.#parts.waiting.enter("measuring");
+			let isFinished = false;
+			this.#parts.work.whenEnded(() => {
+				isFinished = true;
+				this.#parts.waiting.enter("open");
+			});
+			if (!isFinished) this.#parts.waiting.enter("finishing");
 		});
 		if (others.length > 0) this.#parts.waiting.enter("reopening");
 		this.#parts.rollCall.call();
@@ -40368,7 +42960,8 @@ var Term = class {
 		this.#parts.replication.owned.setHeld(false);
 	}
 	whenSettled() {
-		return new Promise((resolve) => this.#parts.waiting.whenOpen(() => this.#parts.work.whenEnded(resolve)));
+		const { waiting, quotas, work } = this.#parts;
+		return new Promise((resolve) => waiting.whenOpen(() => quotas.whenNoneWaits(() => work.whenEnded(resolve))));
 	}
 	async whenIdle() {
 		await this.#parts.replication.owned.whenSteady();
@@ -40379,7 +42972,8 @@ var Term = class {
 		await saveStart(this.#parts.store, clusterStart);
 		this.#parts.index.onAllKnown();
 		this.#parts.values.startAnew(clusterStart);
-		this.#removeTombstonesBefore(clusterStart);
+		this.#parts.quotas.forget();
+		this.#parts.values.deletedKeys.removeEarlier(clusterStart);
 	}
 	async settle() {
 		this.#parts.expiries.pause();
@@ -40398,13 +42992,17 @@ var Term = class {
 		this.#parts.expiries.resume();
 		this.allowReplicas();
 	}
-	measureSpaces() {
-		return this.#parts.quotas.load(this.#parts.store, this.#parts.codec);
+	onUpgraded() {
+		this.#parts.waiting.whenOpen(() => {
+			this.#parts.idempotency.upkeep.indexEarlier();
+			this.#parts.values.groupCommit.save([], [], () => void 0);
+		});
 	}
 	startExpiring() {
 		this.#parts.waiting.whenOpen(() => {
 			this.#parts.expiries.start();
 			this.#parts.replication.owned.start();
+			this.#parts.indexLists.start();
 		});
 	}
 	async #load(allReplicas) {
@@ -40413,12 +43011,16 @@ var Term = class {
 			readStart(this.#parts.store),
 			this.#parts.commitRecords.recover(),
 			allReplicas?.then((all) => withRepairedLists(this.#parts.id, all, this.#parts.ring)) ?? this.#parts.replication.load(),
-			this.#parts.values.countKeys(),
+			this.#parts.values.tally.load(),
 			this.#parts.outbox.watches.load()
 		]);
 		this.#parts.values.clusterStart = clusterStart;
-		this.#parts.idempotency.rebuildIndex();
-		const dependents = await this.#parts.values.records.recover(clusterStart);
+		const [dependents] = await Promise.all([
+			this.#parts.values.records.recover(clusterStart),
+			this.#parts.values.counts.load(),
+			this.#parts.idempotency.load(),
+			this.#parts.indexes.load()
+		]);
 		this.#parts.values.durable.withLoaded(dependents, () => this.#parts.values.records.onRestored());
 		if (replicas.lists.size + replicas.values.length > 0) await this.#parts.replication.restore(replicas);
 		await new Promise((resolve) => this.#parts.coordinator.resume(commits, resolve));
@@ -40432,24 +43034,17 @@ var Term = class {
 			if (this.#parts.values.clusterStart === generation || this.#parts.isClosed()) break;
 			await new Promise((wake) => void this.#parts.ports.timers.after(REQUEST_RETRY_MS, wake));
 		}
-		this.#parts.waiting.enter("measuring");
-		await this.measureSpaces();
 		this.#parts.waiting.enter("open");
-	}
-	#removeTombstonesBefore(clusterStart) {
-		this.#parts.values.deletedKeys.removeEarlier(clusterStart, () => {
-			this.#parts.values.countKeys().catch(this.#parts.failed);
-		});
 	}
 };
 init_src$1();
 var SWEEP_GAP_MS = 100;
-var RETRY_MS$1 = 1e3;
+var RETRY_MS$3 = 1e3;
 var PAGE_SIZE = {
 	first: 16,
 	max: 512
 };
-var KEYS_LOADED_TOGETHER = 16;
+var KEYS_LOADED_TOGETHER$1 = 16;
 var UNSAVED_BYTES_MAX = 8388608;
 var Expiries = class {
 	#options;
@@ -40486,6 +43081,11 @@ var Expiries = class {
 		const dueMs = nextExpiryMs(found);
 		return dueMs < Infinity && this.#status !== "new" && dueMs <= this.#nowMs();
 	}
+	async dueAt(nowMs) {
+		if (this.#status === "waiting" && this.#nextMs > nowMs) return new Set();
+		const due = (await this.#pageOfIndex(void 0, PAGE_SIZE.max)).map(parseExpiryKey).filter(({ dueMs }) => dueMs <= nowMs);
+		return due.length < PAGE_SIZE.max ? new Set(due.map(({ storeKey }) => storeKey)) : void 0;
+	}
 	expire(storeKey, done, isTraced = true) {
 		const { durable, groupCommit, merge } = this.#options;
 		if (this.#held !== void 0) {
@@ -40518,7 +43118,7 @@ var Expiries = class {
 			if (this.#status === "closed") return;
 			this.#status = "waiting";
 			this.#nextMs = Math.min(this.#nextMs, nextMs ?? 0);
-			this.#wait(nextMs === void 0 ? RETRY_MS$1 : SWEEP_GAP_MS);
+			this.#wait(nextMs === void 0 ? RETRY_MS$3 : SWEEP_GAP_MS);
 		}, this.#options.failed);
 	}
 	async #expireDue() {
@@ -40551,12 +43151,12 @@ var Expiries = class {
 		const { durable } = this.#options;
 		const saves = [];
 		let bytes = 0;
-		for (const some of chunksOf(entries, KEYS_LOADED_TOGETHER)) {
+		for (const some of chunksOf(entries, KEYS_LOADED_TOGETHER$1)) {
 			if (this.#status === "closed") return false;
 			const storeKeys = some.map((entry) => parseExpiryKey(entry).storeKey);
 			bytes += await new Promise((resolve) => {
 				durable.withLoaded(storeKeys, () => {
-					resolve(storeKeys.reduce((sum, storeKey) => sum + bytesOf$2(durable.get(storeKey)), 0));
+					resolve(storeKeys.reduce((sum, storeKey) => sum + bytesOf$3(durable.get(storeKey)), 0));
 					saves.push(...some.map((entry) => this.#expireEntry(entry)));
 				});
 			});
@@ -40580,79 +43180,7 @@ var Expiries = class {
 		});
 	}
 };
-var bytesOf$2 = (found) => found === void 0 || found === "absent" ? 0 : memoryBytesOf(found);
-init_src$1();
-var APART_KEY = "!deleted";
-var STEP = {
-	limit: 500,
-	bytesMax: 1048576
-};
-var isTombstoned = (state = "absent") => state !== "absent" && isDeleted(state);
-var DeletedKeys = class {
-	#options;
-	#clusterStart;
-	#count = 0;
-	#countedTo;
-	#isClosed = false;
-	constructor(options) {
-		this.#options = options;
-	}
-	close() {
-		this.#isClosed = true;
-	}
-	get count() {
-		return Math.max(0, this.#count);
-	}
-	onDurable(storeKey, before, after) {
-		const change = Number(isTombstoned(after)) - Number(isTombstoned(before));
-		if (change === 0) return;
-		const countedTo = this.#countedTo;
-		if (countedTo === void 0 || compareTexts("!deleted/" + storeKey, countedTo) <= 0) this.#count += change;
-	}
-	removeEarlier(clusterStart, moved) {
-		this.#clusterStart = clusterStart;
-		this.#count = 0;
-		this.#countedTo = "";
-		this.#removeAll(moved).catch(this.#options.failed);
-	}
-	async #removeAll(moved) {
-		const { store, save } = this.#options;
-		await this.#removeIn(DELETED_PREFIX);
-		if (this.#isClosed || await store.load("!deleted").catch(ignoreRefusal) !== void 0) return;
-		await this.#removeIn(USER_PREFIX$1);
-		if (!this.#isClosed) save({
-			key: APART_KEY,
-			bytes: new Uint8Array()
-		}, moved);
-	}
-	async #removeIn(prefix) {
-		const { store, codec, isWritten } = this.#options;
-		const start = this.#clusterStart;
-		let after;
-		while (!this.#isClosed) {
-			const damaged = [];
-			const found = await store.scan({
-				prefix,
-				after,
-				...STEP,
-				onDamaged: (key) => damaged.push(key)
-			});
-			if (start !== this.#clusterStart) return;
-			const last = found.at(-1);
-			if (prefix === "!deleted/") this.#countedTo = last?.key;
-			const removed = [...found.filter(({ key, bytes }) => {
-				const storeKey = prefix === "!deleted/" ? key.slice(DELETED_PREFIX.length) : key;
-				const stored = codec.decode(bytes);
-				const isTombstone = stored.layerCount === void 0 && isDeleted(stored);
-				if (prefix === "!deleted/" && stored.start === start) this.#count += 1;
-				return stored.start !== start && isTombstone && !isWritten(storeKey);
-			}).map(({ key }) => key), ...prefix === "!deleted/" ? damaged : []];
-			if (removed.length > 0) await store.remove(removed);
-			if (last === void 0) return;
-			after = last.key;
-		}
-	}
-};
+var bytesOf$3 = (found) => found === void 0 || found === "absent" ? 0 : memoryBytesOf(found);
 init_src$1();
 var SUPPLEMENT_MARK = "+";
 var DependencyRecords = class {
@@ -40856,8 +43384,8 @@ var DurableValues = class {
 		const bytes = entryBytesOf(storeKey, value);
 		const entry = this.#entries.get(storeKey);
 		this.#bytes += bytes - (entry?.bytes ?? 0);
-		if (entry !== void 0 && !hasValue(entry.value)) this.#keysWithoutValue -= 1;
-		if (!hasValue(value)) this.#keysWithoutValue += 1;
+		if (entry !== void 0 && !hasValue$1(entry.value)) this.#keysWithoutValue -= 1;
+		if (!hasValue$1(value)) this.#keysWithoutValue += 1;
 		if (entry === void 0) this.#entries.set(storeKey, {
 			value,
 			bytes,
@@ -40904,7 +43432,7 @@ var DurableValues = class {
 		left = SURPLUS_SCAN_MAX;
 		for (; this.#keysWithoutValue > 1e4 && left > 0; left -= 1) {
 			const [storeKey, entry] = this.#advanceHand();
-			if (!hasValue(entry.value) && this.#isEvictable(storeKey)) this.#remove(storeKey, entry);
+			if (!hasValue$1(entry.value) && this.#isEvictable(storeKey)) this.#remove(storeKey, entry);
 		}
 	}
 	#advanceHand() {
@@ -40922,7 +43450,7 @@ var DurableValues = class {
 		return !this.#awaited.has(storeKey) && this.#options.isEvictable(storeKey);
 	}
 	#remove(storeKey, { bytes, value }) {
-		if (!hasValue(value)) this.#keysWithoutValue -= 1;
+		if (!hasValue$1(value)) this.#keysWithoutValue -= 1;
 		this.#entries.delete(storeKey);
 		this.#bytes -= bytes;
 	}
@@ -40987,6 +43515,7 @@ var isLarge = (capsules) => {
 var emptyBatch = () => ({
 	capsules: new Map(),
 	records: [],
+	amounts: [],
 	announcements: [],
 	callbacks: []
 });
@@ -40997,6 +43526,9 @@ var GroupCommit = class {
 	#records;
 	#durable;
 	#layeredSaveOf;
+	#tallyOf;
+	#placeEntries;
+	#findOutdated;
 	#promote;
 	#failed;
 	#waiting = emptyBatch();
@@ -41008,11 +43540,26 @@ var GroupCommit = class {
 		this.#records = options.records;
 		this.#durable = options.durable;
 		this.#layeredSaveOf = options.layeredSaveOf;
+		this.#tallyOf = options.tallyOf;
+		this.#placeEntries = options.placeEntries;
+		this.#findOutdated = options.findOutdated;
 		this.#promote = options.promote;
 		this.#failed = options.failed;
 	}
 	pending(storeKey) {
 		return this.#waiting.capsules.get(storeKey) ?? this.#saving?.capsules.get(storeKey);
+	}
+	unsaved() {
+		return [...this.#saving?.capsules ?? [], ...this.#waiting.capsules];
+	}
+	afterUnsaved(then) {
+		const last = this.#waiting.capsules.size > 0 ? this.#waiting : this.#saving;
+		if (last === void 0) then();
+		else last.callbacks.push(then);
+	}
+	derive(derive, durable, announce) {
+		(this.#waiting.derived ??= []).push(derive);
+		this.save([], [], durable, announce);
 	}
 	leaving() {
 		return [...this.#saving?.capsules ?? []].flatMap(([storeKey, capsule]) => isDeleted(capsule) ? [storeKey] : []);
@@ -41022,17 +43569,30 @@ var GroupCommit = class {
 		for (const [storeKey, capsule] of capsules) this.#waiting.capsules.set(storeKey, capsule);
 		for (const record of records) {
 			this.#waiting.records.push(record);
+			if (record.amounts !== void 0) this.#waiting.amounts.push(record.amounts);
 			this.#waiting.removed?.delete(record.key);
 		}
 		this.#waiting.callbacks.push(durable);
 		if (!this.#isBusy) this.#next();
 	}
+	betweenBatches(step) {
+		(this.#waiting.steps ??= []).push(step);
+		return new Promise((resolve) => this.save([], [], (failure) => resolve(failure === void 0)));
+	}
 	remove(storeKeys, durable) {
+		this.change({
+			entries: [],
+			removed: storeKeys,
+			amounts: []
+		}, durable);
+	}
+	change(changes, durable) {
 		const batch = this.#waiting;
 		const removed = batch.removed ??= new Set();
-		for (const storeKey of storeKeys) removed.add(storeKey);
+		for (const storeKey of changes.removed) removed.add(storeKey);
+		batch.amounts.push(changes.amounts);
 		batch.records = batch.records.filter(({ key }) => !removed.has(key));
-		this.save([], [], durable);
+		this.save([], changes.entries, durable);
 	}
 	#nextAtTurnEnd() {
 		this.#isBusy = true;
@@ -41057,10 +43617,20 @@ var GroupCommit = class {
 			entries: [],
 			removed: [...batch.removed ?? []]
 		};
+		for (const derive of batch.derived ?? []) derive(batch.capsules, changes);
 		const written = this.#recordsOf(batch, changes);
 		const encoded = this.#records.entriesOf(written);
 		const inTurn = isLarge(written) ? this.#timers.inLaterTurn : (step) => step();
-		inTurn(() => this.#encode(batch, encoded, changes, inTurn));
+		const encode = () => inTurn(() => this.#encode(batch, encoded, changes, inTurn));
+		const outdated = this.#findOutdated(batch.capsules);
+		if (outdated === void 0) {
+			encode();
+			return;
+		}
+		outdated.then((storeKeys) => {
+			changes.removed.push(...storeKeys);
+			encode();
+		}, this.#failed);
 	}
 	#recordsOf(batch, { removed }) {
 		for (const [storeKey, capsule] of batch.capsules) {
@@ -41088,16 +43658,20 @@ var GroupCommit = class {
 	}
 	#save(batch, { entries, removed }, inTurn) {
 		const store = this.#store;
+		const tally = this.#tallyOf(batch.capsules, batch.amounts.flat());
 		const all = [...entries, ...batch.records];
+		if (tally.entry !== void 0) all.push(tally.entry);
 		(batch.tie?.save({
 			store,
 			entries: all,
 			removed
 		}) ?? store.save(all, removed)).then(() => {
 			this.#saving = void 0;
+			tally.onDurable();
 			for (const announce of batch.announcements) announce();
 			this.#promote(batch.capsules, batch.layered);
 			this.#records.release();
+			for (const step of batch.steps ?? []) step();
 			inTurn(() => {
 				this.#isBusy = false;
 				for (const durable of batch.callbacks) durable();
@@ -41117,7 +43691,8 @@ var GroupCommit = class {
 		}
 		this.#isBusy = false;
 	}
-	#place(entry, capsules, { entries, removed }) {
+	#place(entry, capsules, changes) {
+		const { entries, removed } = changes;
 		const capsule = capsules.get(entry.key);
 		const deletedKey = deletedKeyOf(entry.key);
 		if (capsule === void 0 || deletedKey === void 0) {
@@ -41125,6 +43700,7 @@ var GroupCommit = class {
 			return;
 		}
 		const before = this.#durable(entry.key);
+		this.#placeEntries(entry.key, before, capsule, changes);
 		const [dueBeforeMs, dueMs] = [nextExpiryMs(before), nextExpiryMs(capsule)];
 		if (dueBeforeMs !== dueMs) {
 			if (dueBeforeMs < Infinity) removed.push(expiryKeyOf(dueBeforeMs, entry.key));
@@ -41146,15 +43722,253 @@ var GroupCommit = class {
 	}
 };
 init_src$1();
+var RANGES = [
+	{
+		prefix: DELETED_PREFIX,
+		end: "!deleted0"
+	},
+	{
+		prefix: LAYER_PREFIX,
+		end: "\""
+	},
+	{
+		prefix: "",
+		end: true
+	}
+];
+var PAGE$6 = {
+	limit: 500,
+	bytesMax: 1048576
+};
+var AT_ONCE = {
+	records: 1e3,
+	bytes: 1048576
+};
+var PAUSE_MS$3 = 200;
+var RETRY_MS$2 = 5e3;
+var RECORD_BYTES$1 = 100;
+function bytesOf$2(capsule) {
+	if (capsule.kind === "register") return capsule.writes.reduce((sum, { value }) => sum + (value?.length ?? 0), RECORD_BYTES$1);
+	if (!(capsule.kind === "set" || capsule.kind === "map")) return RECORD_BYTES$1;
+	return RECORD_BYTES$1 + encodedBytes({
+		...capsule,
+		clock: EMPTY_CLOCK,
+		tombstones: []
+	});
+}
+var recordKeyOf = (storeKey, state) => (isDeleted(state) ? deletedKeyOf(storeKey) : void 0) ?? storeKey;
+function amountsOfRecord(key, bytes, sign = 1) {
+	if (key.startsWith("!deleted/")) return [[TOMBSTONES, sign]];
+	const size = [BYTES, sign * (key.length + bytes)];
+	return key.startsWith("user/") ? [size, [KEYS, sign]] : [size];
+}
+var KeyCounts$1 = class {
+	#options;
+	#changed;
+	#isMixed = false;
+	#cancelPause;
+	#isClosed = false;
+	constructor(options) {
+		this.#options = options;
+	}
+	get keys() {
+		return this.#options.tally.sumOf(KEYS);
+	}
+	get tombstones() {
+		return this.#options.tally.sumOf(TOMBSTONES);
+	}
+	get bytes() {
+		const { store, tally } = this.#options;
+		return store.bytes() ?? tally.sumOf("bytes") + this.tombstones * RECORD_BYTES$1;
+	}
+	close() {
+		this.#isClosed = true;
+		this.#cancelPause?.();
+	}
+	async load() {
+		const { store, tally } = this.#options;
+		this.onStart();
+		if (tally.marks.isInDoubt === true) {
+			for (const name of [
+				KEYS,
+				TOMBSTONES,
+				BYTES
+			]) tally.reset(name);
+			tally.mark({
+				counted: void 0,
+				isInDoubt: void 0
+			});
+		}
+		if (tally.marks.counted === true) return;
+		this.#isMixed = await store.load(APART_KEY).catch(ignoreRefusal) === void 0;
+		if (!tally.hasBytes && !this.#isMixed && tally.marks.counted === void 0) {
+			tally.add([[KEYS, await store.count(USER_PREFIX$1)]]);
+			tally.mark({ counted: true });
+			return;
+		}
+		for (let records = 0, bytes = 0; records < AT_ONCE.records && bytes < AT_ONCE.bytes;) {
+			const page = await this.#nextPage();
+			if (page === void 0) return;
+			this.#count(page, new Map());
+			records += page.entries.length;
+			for (const entry of page.entries) bytes += entry.bytes.length;
+		}
+		this.#goOn(PAUSE_MS$3);
+	}
+	onStart() {
+		const { tally, clusterStart } = this.#options;
+		if (tally.marks.start === clusterStart()) return;
+		tally.reset(TOMBSTONES);
+		tally.mark({ start: clusterStart() });
+	}
+	amountsOf(capsules, durableOf) {
+		const { counted = "" } = this.#options.tally.marks;
+		const isCounted = (key) => counted === true || key <= counted;
+		return [...capsules].flatMap(([storeKey, after]) => [...this.#amountsOfState(storeKey, durableOf(storeKey), isCounted, -1), ...this.#amountsOfState(storeKey, after, isCounted, 1)]);
+	}
+	onDurable(storeKey, after) {
+		this.#changed?.set(storeKey, after);
+	}
+	onDamagedReplaced(storeKey) {
+		const { tally } = this.#options;
+		tally.add(amountsOfRecord(storeKey, RECORD_BYTES$1, -1));
+		tally.mark({ isInDoubt: true });
+	}
+	#amountsOfState(storeKey, state, isCounted, sign) {
+		if (state === void 0 || state === "absent") return [];
+		const key = recordKeyOf(storeKey, state);
+		if (!isCounted(key)) return [];
+		return amountsOfRecord(key, this.#options.tally.hasBytes ? bytesOf$2(state) : 0, sign);
+	}
+	#goOn(delayMs) {
+		const { timers, failed } = this.#options;
+		if (this.#isClosed) return;
+		this.#cancelPause = timers.after(delayMs, () => void this.#countBesideWrites().catch(failed));
+	}
+	async #countBesideWrites() {
+		const { betweenBatches } = this.#options;
+		const changed = new Map();
+		this.#changed = changed;
+		const page = await this.#nextPage();
+		if (this.#isClosed) return;
+		const hasRun = await betweenBatches(() => page && this.#count(page, changed));
+		this.#changed = void 0;
+		if (page !== void 0) this.#goOn(hasRun ? PAUSE_MS$3 : RETRY_MS$2);
+	}
+	async #nextPage() {
+		const { store, tally } = this.#options;
+		const { counted = "" } = tally.marks;
+		if (counted === true) return void 0;
+		const { prefix, end } = RANGES.find((one) => one.end === true || counted < one.end) ?? RANGES[2];
+		const damaged = [];
+		const onDamaged = (key) => void damaged.push(key);
+		const entries = await store.scan({
+			prefix,
+			after: counted,
+			...PAGE$6,
+			onDamaged
+		});
+		return {
+			entries,
+			damaged,
+			end: entries.at(-1)?.key ?? end
+		};
+	}
+	#count({ entries, damaged, end }, changed) {
+		const { tally } = this.#options;
+		const after = String(tally.marks.counted ?? "");
+		const isInPage = (key) => key > after && (end === true || key <= end);
+		const isAsRead = (key) => key.includes("/") && isInPage(key) && !changed.has(key.startsWith("!deleted/") ? key.slice(9) : key);
+		for (const entry of entries) if (isAsRead(entry.key) && !this.#isOver(entry)) tally.add(amountsOfRecord(entry.key, entry.bytes.length));
+		for (const key of damaged.filter(isAsRead)) tally.add(amountsOfRecord(key, RECORD_BYTES$1));
+		for (const [storeKey, state] of changed) tally.add(this.#amountsOfState(storeKey, state, isInPage, 1));
+		tally.mark({ counted: end });
+	}
+	#isOver({ key, bytes }) {
+		const { codec, clusterStart } = this.#options;
+		if (key.startsWith("!deleted/")) return codec.decode(bytes).start !== clusterStart();
+		if (!this.#isMixed || !key.startsWith("user/")) return false;
+		const stored = codec.decode(bytes);
+		return stored.layerCount === void 0 && isDeleted(stored);
+	}
+};
+var Tally = class {
+	hasBytes;
+	#options;
+	#sums = new Map();
+	#marks = { counted: true };
+	#isDamaged = false;
+	#revision = 0;
+	#savedRevision = 0;
+	constructor(options) {
+		this.#options = options;
+		this.hasBytes = options.store.bytes() === void 0;
+	}
+	get marks() {
+		return this.#marks;
+	}
+	get isDamaged() {
+		return this.#isDamaged;
+	}
+	async load() {
+		const bytes = await this.#options.store.load(TALLY_KEY).catch((cause) => {
+			this.#isDamaged = true;
+			return ignoreRefusal(cause);
+		});
+		const { sums = [], marks = {} } = bytes === void 0 ? {} : parseJsonRecord(tallyRecord, bytes);
+		this.#sums = new Map(sums);
+		this.#marks = marks;
+	}
+	sumOf(name) {
+		return Math.max(0, this.#sums.get(name) ?? 0);
+	}
+	sumsUnder(prefix) {
+		return [...this.#sums].flatMap(([name, sum]) => name.startsWith(prefix) ? [[name.slice(prefix.length), sum]] : []);
+	}
+	add(amounts) {
+		addAmounts(this.#sums, this.#kept(amounts));
+		this.#revision += 1;
+	}
+	reset(name) {
+		this.#sums.delete(name);
+		this.#revision += 1;
+	}
+	mark(marks) {
+		this.#marks = {
+			...this.#marks,
+			...marks
+		};
+		this.#revision += 1;
+	}
+	saveWith(amounts) {
+		const net = [...addAmounts(new Map(), this.#kept(amounts))];
+		const revision = this.#revision;
+		const isChanged = net.length > 0 || revision !== this.#savedRevision;
+		const isSaved = isChanged && !this.#options.isUpgrading();
+		return {
+			entry: isSaved ? tallyEntry(addAmounts(new Map(this.#sums), net), this.#marks) : void 0,
+			onDurable: () => {
+				addAmounts(this.#sums, net);
+				if (isSaved) this.#savedRevision = revision;
+				else if (isChanged) this.#revision += 1;
+			}
+		};
+	}
+	#kept(amounts) {
+		return this.hasBytes ? amounts : amounts.filter(([name]) => name !== BYTES);
+	}
+};
+init_src$1();
 var NodeValues = class {
 	codec;
 	records;
 	durable;
 	deletedKeys;
 	groupCommit;
+	tally;
+	counts;
 	clusterStart;
 	#options;
-	#userKeys = 0;
 	constructor(options) {
 		const { store, codec: plain, incarnation, failed } = options;
 		const { encodeInSteps } = plain;
@@ -41181,28 +43995,41 @@ var NodeValues = class {
 			isEvictable: (storeKey) => this.#isEvictable(storeKey),
 			failed
 		});
+		const tally = new Tally({
+			store,
+			isUpgrading: options.isUpgrading
+		});
+		this.tally = tally;
+		this.counts = new KeyCounts$1({
+			store,
+			codec,
+			timers: options.timers,
+			tally,
+			clusterStart: () => this.clusterStart,
+			betweenBatches: (step) => this.groupCommit.betweenBatches(step),
+			failed
+		});
+		const durableOf = (storeKey) => this.durable.get(storeKey);
 		this.deletedKeys = new DeletedKeys({
 			store,
 			codec,
+			tally,
 			isWritten: (storeKey) => this.groupCommit.pending(storeKey) !== void 0,
-			save: (entry, durable) => this.groupCommit.save([], [entry], durable),
+			save: (entry) => this.groupCommit.save([], [entry], () => void 0),
 			failed
 		});
 		this.groupCommit = new GroupCommit({
 			store,
 			timers: options.timers,
 			records: this.records,
-			durable: (storeKey) => this.durable.get(storeKey),
+			durable: durableOf,
+			tallyOf: (capsules, amounts) => tally.saveWith([...amounts, ...this.counts.amountsOf(capsules, durableOf)]),
 			layeredSaveOf: (storeKey, capsule) => layeredSaveOf(storeKey, this.durable.savedOf(storeKey), capsule, options.deltaSizes),
+			placeEntries: options.placeEntries,
+			findOutdated: options.findOutdated,
 			promote: (capsules, layered) => this.#promote(capsules, layered),
 			failed
 		});
-	}
-	get userKeys() {
-		return this.#userKeys;
-	}
-	async countKeys() {
-		this.#userKeys = await this.#options.store.count(USER_PREFIX$1);
 	}
 	heldOf = (key) => this.newest(storeKeyOf("user", key));
 	newest(storeKey) {
@@ -41213,6 +44040,7 @@ var NodeValues = class {
 	}
 	startAnew(clusterStart) {
 		this.clusterStart = clusterStart;
+		this.counts.onStart();
 		this.records.forget();
 		for (const [storeKey, found] of this.durable.all()) {
 			if (found === "absent" || parseStoreKey(storeKey).keyspace !== "user") continue;
@@ -41229,6 +44057,7 @@ var NodeValues = class {
 	close() {
 		this.durable.close();
 		this.deletedKeys.close();
+		this.counts.close();
 	}
 	#restored(storeKey, stored) {
 		const found = this.sinceStart(storeKey, stored);
@@ -41248,13 +44077,12 @@ var NodeValues = class {
 		for (const [storeKey, after] of capsules) {
 			const { keyspace, key } = parseStoreKey(storeKey);
 			const before = this.durable.get(storeKey);
-			const wasCounted = hasValue(before) || this.durable.damageOf(storeKey) !== void 0;
+			if (this.durable.damageOf(storeKey) !== void 0) this.counts.onDamagedReplaced(storeKey);
+			this.counts.onDurable(storeKey, after);
 			this.durable.set(storeKey, after);
 			const save = layered?.get(storeKey);
 			if (save !== void 0) this.durable.setLayers(storeKey, save.layers);
 			if (keyspace !== "user") continue;
-			if (spaceOf(key) === "main") this.#userKeys += Number(hasValue(after)) - Number(wasCounted);
-			this.deletedKeys.onDurable(storeKey, before, after);
 			const change = {
 				key,
 				before,
@@ -41304,7 +44132,7 @@ var Merges = class {
 	}
 	#mergeOwned(request, done) {
 		const storeKeys = request.writes.map(([key]) => storeKeyOf(request.keyspace, key));
-		for (const key of request.reads?.keys() ?? []) storeKeys.push(storeKeyOf("user", key));
+		if (request.reads !== void 0) for (const key of withoutRanges(request.reads.keys())) storeKeys.push(storeKeyOf("user", key));
 		const arrival = this.#parts.nextArrival();
 		this.#parts.values.durable.withLoaded(storeKeys, () => {
 			if (this.#parts.replication.owned.delaysMerge(request, (again) => this.#mergeOwned(again, done))) return;
@@ -41392,10 +44220,10 @@ var Merges = class {
 			bytes
 		}, (failure) => done(failure === void 0 ? versions : [], failure));
 	}
-	#conflictOf({ conditions, reads }) {
+	#conflictOf({ writes, conditions, reads }) {
 		const { validation } = this.#parts;
-		for (const [key, condition] of conditions ?? []) {
-			const conflict = validation.checkWrite(key, condition);
+		for (const [key, write] of conditions === void 0 ? [] : writes) {
+			const conflict = validation.checkWrite(key, conditions?.get(key), write);
 			if (conflict !== void 0) return conflict;
 		}
 		return validation.checkReads(reads);
@@ -41506,8 +44334,8 @@ var Prepares = class {
 	#conflictOf({ commit, offers }) {
 		const { admission, validation } = this.#parts;
 		if (admission.hasPromised(commit)) return void 0;
-		for (const { key, condition } of offers) {
-			const conflict = validation.checkWrite(key, condition);
+		for (const { key, condition, capsule } of offers) {
+			const conflict = validation.checkWrite(key, condition, capsule);
 			if (conflict !== void 0) return conflict;
 		}
 	}
@@ -41520,8 +44348,10 @@ var Prepares = class {
 		return condition !== void 0 || partsOf$4(pending).some(isOfOtherKind);
 	}
 };
+init_src$1();
 var ENDED_MAX = 1e3;
 var KeyLocks = class {
+	ranges = new Set();
 	#timers;
 	#claims = new Map();
 	#places = new Map();
@@ -41590,7 +44420,10 @@ var KeyLocks = class {
 			isHeld: false
 		};
 		this.#places.set(holder, place);
-		for (const key of keys) this.#queues.set(key, (this.#queues.get(key) ?? new Set()).add(place));
+		for (const key of keys) {
+			this.#queues.set(key, (this.#queues.get(key) ?? new Set()).add(place));
+			if (isRangeName(key)) this.ranges.add(key);
+		}
 		return place;
 	}
 	#leave(claim) {
@@ -41604,8 +44437,10 @@ var KeyLocks = class {
 		for (const key of place.keys) {
 			this.#queues.get(key)?.delete(place);
 			const first = this.#firstOf(key);
-			if (first === void 0) this.#queues.delete(key);
-			else next.add(first);
+			if (first === void 0) {
+				this.#queues.delete(key);
+				this.ranges.delete(key);
+			} else next.add(first);
 		}
 		for (const one of next) this.#grant(one);
 	}
@@ -41620,102 +44455,651 @@ var KeyLocks = class {
 	}
 };
 init_src$1();
-var userKeyOf$1 = (key) => storeKeyOf("user", key);
-var Validation = class {
+var NO_RECORD = {
+	revision: 0,
+	indexes: [],
+	swept: []
+};
+var NO_BYTES$1 = new Uint8Array();
+var ENTRIES_PER_PAGE = 2e3;
+var entryOf$2 = (space, { id }, position) => ({
+	key: entryPrefixOf(space, id) + position,
+	bytes: NO_BYTES$1
+});
+var NodeIndexes = class {
+	#options;
+	#records = new Map();
+	#inTurn = oneAtATime();
+	constructor(options) {
+		this.#options = options;
+	}
+	get spaces() {
+		return [...this.#records.keys()];
+	}
+	async load() {
+		const { store, tally } = this.#options;
+		if (tally.marks.hasIndexes !== true && !tally.isDamaged) return;
+		const range = {
+			prefix: INDEXES_PREFIX,
+			limit: Number.MAX_SAFE_INTEGER
+		};
+		for (const { key, bytes } of await store.scan({
+			...range,
+			onDamaged: () => void 0
+		})) this.#records.set(key.slice(INDEXES_PREFIX.length), parseJsonRecord(indexRecord, bytes));
+		if (this.#records.size > 0) this.#mark();
+	}
+	of(space) {
+		return this.#records.get(space) ?? NO_RECORD;
+	}
+	covers(key) {
+		if (this.#records.size === 0) return false;
+		const { space, name } = unqualify(key);
+		return this.of(space).indexes.some(({ prefix }) => name.startsWith(prefix));
+	}
+	place(storeKey, before, after, { entries, removed }) {
+		if (this.#records.size === 0) return;
+		const { space, name } = unqualify(parseStoreKey(storeKey).key);
+		const indexes = this.of(space).indexes.filter(({ prefix }) => name.startsWith(prefix));
+		if (indexes.length === 0) return;
+		const [left, entered] = [positionsOf(indexes, name, before), positionsOf(indexes, name, after)];
+		for (const [at, index] of indexes.entries()) {
+			const [from, to] = [left[at], entered[at]];
+			if (from !== void 0 && from !== to) removed.push(entryOf$2(space, index, from).key);
+			if (to !== void 0 && (from !== to || index.built !== true)) entries.push(entryOf$2(space, index, to));
+		}
+	}
+	findOutdated(capsules) {
+		if (this.#records.size === 0) return void 0;
+		const searches = [];
+		for (const [storeKey, after] of capsules) {
+			if (this.#options.durable.damageOf(storeKey) === void 0 || !isUserStoreKey(storeKey)) continue;
+			const { space, name } = unqualify(parseStoreKey(storeKey).key);
+			for (const index of this.of(space).indexes.filter(({ prefix }) => name.startsWith(prefix))) {
+				const kept = positionOf$1(index, name, after);
+				const isOutdated = (position) => position !== kept && keyOfPosition(index, position) === name;
+				searches.push(this.#search(entryPrefixOf(space, index.id), isOutdated));
+			}
+		}
+		return searches.length === 0 ? void 0 : Promise.all(searches).then((all) => all.flat());
+	}
+	change(space, decide) {
+		return this.#inTurn(() => {
+			const change = decide(this.of(space));
+			return change && new Promise((resolve) => this.#save(space, change, resolve));
+		});
+	}
+	async #search(prefix, isWanted) {
+		const found = new Set();
+		const meet = (key) => {
+			if (isWanted(key.slice(prefix.length))) found.add(key);
+		};
+		const range = {
+			prefix,
+			limit: ENTRIES_PER_PAGE,
+			isKeysOnly: true,
+			onDamaged: meet
+		};
+		let after;
+		do {
+			const page = await this.#options.store.scan({
+				...range,
+				after
+			});
+			for (const { key } of page) meet(key);
+			after = page.at(-1)?.key;
+		} while (after !== void 0);
+		return [...found];
+	}
+	#save(space, change, done) {
+		const { record, entries, removed = [] } = change;
+		this.#mark();
+		this.#options.groupCommit.derive((written, changes) => {
+			changes.removed.push(...removed);
+			changes.entries.push(...entries?.(written) ?? []);
+			if (record === void 0) changes.removed.push(INDEXES_PREFIX + space);
+			else changes.entries.push(indexRecordEntry(space, record));
+		}, done, () => record === void 0 ? this.#records.delete(space) : this.#records.set(space, record));
+	}
+	#mark() {
+		const { tally } = this.#options;
+		if (tally.marks.hasIndexes !== true) tally.mark({ hasIndexes: true });
+	}
+};
+init_src$1();
+var KEYS_PER_STEP = 500;
+var PAUSE_MS$2 = 1;
+var RETRY_MS$1 = 5e3;
+var IndexBuilder = class {
+	#options;
+	#status = "idle";
+	#changed;
+	#cancelPause;
+	constructor(options) {
+		this.#options = options;
+	}
+	wake() {
+		if (this.#status === "idle") this.#goOn(PAUSE_MS$2);
+	}
+	onDurable(key) {
+		this.#changed?.add(key);
+	}
+	close() {
+		this.#status = "closed";
+		this.#cancelPause?.();
+	}
+	clear(space, done) {
+		const { indexes, failed } = this.#options;
+		if (indexes.spaces.includes(space)) this.#clear(space).then(done, failed);
+		else done();
+	}
+	async #clear(space) {
+		const { indexes } = this.#options;
+		let failure = await indexes.change(space, (record) => ({ record: {
+			...record,
+			indexes: [],
+			swept: [...record.swept, ...record.indexes.map(({ id }) => id)]
+		} }));
+		while (failure === void 0) {
+			const [id] = indexes.of(space).swept;
+			if (id === void 0) return indexes.change(space, () => ({ record: void 0 }));
+			failure = await this.#sweep(space, id);
+		}
+		return failure;
+	}
+	#goOn(delayMs) {
+		if (this.#status === "closed") return;
+		const { timers, failed } = this.#options;
+		this.#status = this.#nextStep() === void 0 ? "idle" : "working";
+		if (this.#status === "idle") return;
+		this.#cancelPause = timers.after(delayMs, () => {
+			Promise.resolve(this.#nextStep()?.()).then((failure) => this.#goOn(failure ? RETRY_MS$1 : PAUSE_MS$2), failed);
+		});
+	}
+	#nextStep() {
+		const { indexes } = this.#options;
+		const records = indexes.spaces.map((space) => ({
+			space,
+			...indexes.of(space)
+		}));
+		for (const { space, indexes: all, swept } of records) {
+			const index = all.find(({ built }) => built !== true);
+			if (index === void 0) continue;
+			return () => swept.includes(index.id) ? this.#sweep(space, index.id) : this.#build(space, index);
+		}
+		for (const { space, swept } of records) for (const id of swept) return () => this.#sweep(space, id);
+	}
+	async #sweep(space, id) {
+		const { store, indexes } = this.#options;
+		const removed = [];
+		const onDamaged = (key) => void removed.push(key);
+		const range = {
+			prefix: entryPrefixOf(space, id),
+			limit: KEYS_PER_STEP,
+			isKeysOnly: true
+		};
+		const page = await store.scan({
+			...range,
+			onDamaged
+		});
+		removed.push(...page.map(({ key }) => key));
+		const isLast = page.length < KEYS_PER_STEP;
+		return indexes.change(space, (record) => {
+			if (!record.swept.includes(id)) return void 0;
+			return {
+				record: {
+					...record,
+					swept: record.swept.filter((one) => !isLast || one !== id)
+				},
+				removed
+			};
+		});
+	}
+	async #build(space, index) {
+		const { indexes, readPage } = this.#options;
+		const changed = new Set();
+		this.#changed = changed;
+		const { entries: page, complete } = await readPage({
+			prefix: qualify(space, index.prefix),
+			after: index.built === "" ? void 0 : qualify(space, String(index.built)),
+			limit: KEYS_PER_STEP
+		});
+		const built = complete || localName(page.at(-1)?.[0] ?? "");
+		const entries = (written) => page.flatMap(([key, capsule]) => {
+			if (changed.has(key) || written.has(storeKeyOf("user", key))) return [];
+			const position = positionOf$1(index, localName(key), capsule);
+			return position === void 0 ? [] : [entryOf$2(space, index, position)];
+		});
+		const failure = await indexes.change(space, (record) => {
+			if (!record.indexes.includes(index)) return void 0;
+			const all = record.indexes.map((one) => one === index ? {
+				...index,
+				built
+			} : one);
+			return {
+				record: {
+					...record,
+					indexes: all
+				},
+				entries
+			};
+		});
+		this.#changed = void 0;
+		return failure;
+	}
+};
+var listOf = ({ revision, indexes }) => ({
+	revision,
+	indexes: indexes.map(({ built: _built, ...index }) => index)
+});
+function recordWith(record, { revision, indexes }) {
+	const before = new Map(record.indexes.map((index) => [index.id, index]));
+	const changed = new Set(before.keys()).symmetricDifference(new Set(indexes.map(({ id }) => id)));
+	return {
+		revision,
+		indexes: indexes.map((index) => before.get(index.id) ?? {
+			...index,
+			built: ""
+		}),
+		swept: [...changed.union(new Set(record.swept))]
+	};
+}
+var IndexLists = class {
+	#options;
+	#requests;
+	constructor(options) {
+		this.#options = options;
+		this.#requests = new Requests(options.ports, options.term);
+	}
+	start() {
+		this.#options.builder.wake();
+		this.#passOn(this.#options.indexes.spaces);
+	}
+	onIndexes({ from, request, space, list }) {
+		const { address, ports, indexes, failed } = this.#options;
+		const reply = (failure) => {
+			const record = indexes.of(space);
+			const building = record.indexes.flatMap(({ id, built }) => built === true ? [] : [id]);
+			const answer = {
+				request,
+				from: address,
+				list: listOf(record),
+				building,
+				failure
+			};
+			ports.transport.send(from, {
+				type: "storage.indexes-result",
+				...answer
+			});
+		};
+		if (list === void 0) reply();
+		else this.#take(space, list).then(reply, failed);
+	}
+	onResult({ request, failure }) {
+		if (failure === void 0) this.#requests.onReply(request, void 0);
+	}
+	resend(nodes) {
+		this.#requests.resend(nodes);
+	}
+	close() {
+		this.#requests.close();
+	}
+	async #take(space, list) {
+		const { indexes, builder, settleReplicas } = this.#options;
+		let isNew = false;
+		const failure = await indexes.change(space, (record) => {
+			isNew = list.revision > record.revision;
+			return isNew ? { record: recordWith(record, list) } : void 0;
+		});
+		if (failure !== void 0 || !isNew) return failure;
+		builder.wake();
+		settleReplicas(() => void 0);
+		this.#passOn([space]);
+	}
+	#passOn(spaces) {
+		const { id, address: from, ring, indexes } = this.#options;
+		for (const space of spaces) {
+			const [first, ...others] = nodesOfSpace(ring, space);
+			const list = listOf(indexes.of(space));
+			for (const node of first === id ? others : []) {
+				const message = {
+					type: "storage.indexes",
+					request: this.#requests.nextNumber(),
+					from,
+					space,
+					list
+				};
+				this.#requests.send(storageAddress(node), message, () => void 0, { retryMs: REQUEST_RETRY_MS });
+			}
+		}
+	}
+};
+init_src$1();
+var MOVES_KEPT = 1e4;
+var sourceIdOf = ({ space, index }) => `${space}/${index.id ?? ""}`;
+var touches = (range, { from, to }) => from !== to && (isInRange(range, from) || isInRange(range, to));
+function moveOf({ index }, key, before, after) {
+	const name = localName(key);
+	return {
+		key,
+		from: positionOf$1(index, name, before),
+		to: positionOf$1(index, name, after)
+	};
+}
+function mayTouch(range, key, held, writes) {
+	if (writes.length === 0 || !mayChangeRange(range, key)) return false;
+	if (range.index.fields.length === 0) return !hasValue$1(held) || writes.some(isDeleted);
+	if (held === void 0) return true;
+	const [only] = writes;
+	if (only !== void 0 && writes.length === 1) {
+		const after = held === "absent" ? only : joinCapsules(held, only);
+		return isMismatch(after) || touches(range, moveOf(range, key, held, after));
+	}
+	const from = positionOf$1(range.index, localName(key), held);
+	const mayWin = (value) => touches(range, {
+		key,
+		from,
+		to: positionOfValue(range.index, localName(key), value ?? void 0)
+	});
+	return [...writes, ...held === "absent" ? [] : [held]].some((one) => one.kind !== "register" || one.writes.some(({ value }) => mayWin(value)));
+}
+var isPartOf = (promise, commit) => commit !== void 0 && promise.startsWith(commit) && /^(?:$|[/@])/u.test(promise.slice(commit.length));
+var RangeChanges = class {
+	#options;
+	#followers = new Set();
+	#logged = new Map();
+	#moves = [];
+	#next = 1;
+	constructor(options) {
+		this.#options = options;
+	}
+	onDurable({ key, before, after }) {
+		for (const { source, onMove } of this.#followers) {
+			if (spaceOf(key) !== source.space) continue;
+			const move = moveOf(source, key, before, after);
+			if (move.from !== move.to) onMove(move);
+		}
+	}
+	follow(source, onMove) {
+		const follower = {
+			source,
+			onMove
+		};
+		this.#followers.add(follower);
+		return () => void this.#followers.delete(follower);
+	}
+	versionOf({ space, index }) {
+		const source = {
+			space,
+			index: index.id === void 0 ? {
+				prefix: "",
+				fields: []
+			} : index
+		};
+		const sourceId = sourceIdOf(source);
+		if (!this.#logged.has(sourceId)) {
+			this.#forgetDeleted();
+			const onMove = (move) => {
+				this.#moves[this.#next % MOVES_KEPT] = {
+					...move,
+					sourceId
+				};
+				this.#next += 1;
+			};
+			const follower = {
+				source,
+				onMove
+			};
+			this.#logged.set(sourceId, follower);
+			this.#followers.add(follower);
+		}
+		return new Map([[this.#writer, this.#next]]);
+	}
+	movedSince(range, version) {
+		const since = version.size === 1 ? version.get(this.#writer) : void 0;
+		const sourceId = sourceIdOf(range);
+		const isKept = this.#logged.has(sourceId) && this.#exists(range);
+		if (since === void 0 || since < this.#next - MOVES_KEPT || !isKept) return "unknown";
+		for (let number = since; number < this.#next; number += 1) {
+			const move = this.#moves[number % MOVES_KEPT];
+			if (move?.sourceId === sourceId && touches(range, move)) return move;
+		}
+	}
+	pendingIn(range) {
+		const { groupCommit, durable } = this.#options.values;
+		return groupCommit.unsaved().flatMap(([storeKey, capsule]) => {
+			const key = isUserStoreKey(storeKey) ? parseStoreKey(storeKey).key : void 0;
+			if (key === void 0 || !mayChangeRange(range, key)) return [];
+			const move = moveOf(range, key, durable.get(storeKey), capsule);
+			return touches(range, move) ? [move] : [];
+		});
+	}
+	preparedIn(range, commit) {
+		return this.#options.admission.prepared().flatMap(([key, promises]) => {
+			const writes = [...promises].flatMap(([id, capsule]) => isPartOf(id, commit) ? [] : [capsule]);
+			return mayTouch(range, key, this.heldOf(key), writes) ? [key] : [];
+		});
+	}
+	heldOf(key) {
+		const { groupCommit, durable } = this.#options.values;
+		const storeKey = storeKeyOf("user", key);
+		return groupCommit.pending(storeKey) ?? durable.get(storeKey);
+	}
+	get #writer() {
+		return rangeWriterOf(this.#options.id, this.#options.term);
+	}
+	#exists({ space, index: { id } }) {
+		return id === void 0 || this.#options.indexes.of(space).indexes.some((one) => one.id === id);
+	}
+	#forgetDeleted() {
+		for (const [sourceId, follower] of this.#logged) {
+			if (this.#exists(follower.source)) continue;
+			this.#logged.delete(sourceId);
+			this.#followers.delete(follower);
+		}
+	}
+};
+init_src$1();
+var KEYS_LOADED_TOGETHER = 64;
+async function expireDue({ values, expiries }, storeKeys, onLoaded) {
+	const expire = (storeKey) => {
+		onLoaded?.(storeKey);
+		if (!expiries.isDue(values.durable.get(storeKey))) return Promise.resolve();
+		return new Promise((resolve) => expiries.expire(storeKey, resolve));
+	};
+	for (const some of chunksOf(storeKeys, KEYS_LOADED_TOGETHER)) await new Promise((resolve) => values.durable.withLoaded(some, () => resolve(Promise.all(some.map(expire)))));
+}
+var RangeWalk = class {
+	#parts;
+	#range;
+	#storePrefix;
+	#readsValues;
+	#known = new Map();
+	#end;
+	close;
+	constructor(parts, range, readsValues, onPassed) {
+		const { space, index } = range;
+		this.#parts = parts;
+		this.#range = range;
+		this.#readsValues = readsValues;
+		this.#storePrefix = index.id === void 0 ? this.#storeKeyOf("") : entryPrefixOf(space, index.id);
+		this.close = parts.changes.follow(range, ({ key, from, to }) => {
+			this.#known.set(localName(key), to);
+			const passed = this.#end === void 0 ? void 0 : rangeUpTo(range, this.#end);
+			if (passed) onPassed?.(localName(key), Number(isInRange(passed, to)) - Number(isInRange(passed, from)));
+		});
+	}
+	async next(limit, take) {
+		const { index, isDescending } = this.#range;
+		const rest = this.#end === void 0 ? this.#range : rangeBehind(this.#range, this.#end);
+		const inOrder = (a, b) => isDescending ? compareTexts(b, a) : compareTexts(a, b);
+		this.#known.clear();
+		const { shown, isAll } = await this.#scan(rest, limit);
+		if (this.#readsValues) await this.#readValues(shown.map((position) => keyOfPosition(index, position)));
+		for (const { key, from } of this.#parts.changes.pendingIn(this.#range)) this.#known.set(localName(key), from);
+		this.#end = isAll ? void 0 : shown.at(-1);
+		if (this.#known.size === 0) return take({
+			positions: shown,
+			end: this.#end
+		});
+		const page = rangeUpTo(rest, this.#end);
+		return take({
+			positions: [...shown.filter((position) => !this.#known.has(keyOfPosition(index, position))), ...this.#known.values().filter((position) => isInRange(page, position))].toSorted(inOrder),
+			end: this.#end
+		});
+	}
+	async #scan({ prefix, from, before, isDescending }, limit) {
+		const inStore = (position) => position === void 0 ? void 0 : this.#storePrefix + position;
+		const damaged = [];
+		const range = {
+			prefix: this.#storePrefix + prefix,
+			from: inStore(from),
+			before: inStore(before),
+			isDescending,
+			limit,
+			isKeysOnly: true,
+			onDamaged: (key) => void damaged.push(key)
+		};
+		const keys = (await this.#parts.store.scan(range)).map(({ key }) => key);
+		const all = damaged.length === 0 ? keys : [...keys, ...damaged].toSorted(compareTexts);
+		return {
+			shown: (damaged.length > 0 && isDescending ? all.toReversed() : all).map((key) => key.slice(this.#storePrefix.length)),
+			isAll: keys.length < limit
+		};
+	}
+	#readValues(names) {
+		const { durable } = this.#parts.values;
+		const start = this.#storeKeyOf("").length;
+		return expireDue(this.#parts, names.map((name) => this.#storeKeyOf(name)), (storeKey) => {
+			const name = storeKey.slice(start);
+			if (durable.damageOf(storeKey) === void 0) this.#known.set(name, positionOf$1(this.#range.index, name, durable.get(storeKey)));
+		});
+	}
+	#storeKeyOf(name) {
+		return storeKeyOf("user", qualify(this.#range.space, name));
+	}
+};
+init_src$1();
+var COUNT_STEP = 2e3;
+var Queries = class {
 	#parts;
 	constructor(parts) {
 		this.#parts = parts;
 	}
-	checkWrite(key, condition) {
-		if (condition?.validatedBy === void 0) return void 0;
-		const { validatedBy, ifVersion } = condition;
-		const { locks, admission } = this.#parts;
-		if (ifVersion !== void 0) this.#expireIfDue(key);
-		const stale = ifVersion && this.#checkRead(key, ifVersion);
-		if (stale !== void 0) return stale;
-		if (admission.isValidated(key)) return this.#conflict(key, "prepared");
-		return (locks.holderOf(key) ?? validatedBy) === validatedBy ? void 0 : this.#conflict(key, "locked");
-	}
-	checkReads(reads) {
-		for (const [key, version] of reads ?? []) {
-			const conflict = this.#checkRead(key, version);
-			if (conflict !== void 0) return conflict;
-		}
-	}
-	onValidate({ reads }, reply) {
-		this.withCurrent([...reads.keys()], () => reply(this.checkReads(reads)));
-	}
-	onLock({ from, request, invocation, keys, ifFree, waiters }, reply) {
-		const { locks, admission, values, ports } = this.#parts;
-		const answer = () => this.withCurrent(keys, () => reply(void 0, keys.map((key) => [key, this.#durableVersionOf(key)])));
-		const afterSaves = () => {
-			if (keys.some((key) => values.groupCommit.pending(userKeyOf$1(key)) !== void 0)) values.groupCommit.save([], [], answer);
-			else answer();
+	async find(space, scan, dueKeys) {
+		const query = parseQueryText(scan.method, scan.options);
+		if (!query.ok) return NO_POSITIONS;
+		const { index: name, prefix } = query.value;
+		const stored = () => this.#parts.indexes.of(space).indexes.find((one) => one.name === name);
+		const declared = prefix === void 0 ? stored() : {
+			prefix,
+			fields: [],
+			id: void 0,
+			built: true
 		};
-		const onHeld = () => admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
-		const asked = {
-			id: `${from} ${request}`,
-			holder: invocation,
-			keys,
-			waiters,
-			onHeld
+		if (declared === void 0) return NO_POSITIONS;
+		const index = {
+			id: declared.id,
+			prefix: declared.prefix,
+			fields: declared.fields
 		};
-		if (ifFree !== true) {
-			locks.lock(asked);
-			const obstacle = waiters && locks.obstacleOf(asked.id);
-			if (obstacle) ports.transport.send(from, {
-				type: "scheduler.blocked",
-				request,
-				...obstacle
-			});
-			return;
-		}
-		const taken = locks.lockIfFree(asked);
-		if (taken !== void 0) this.withCurrent([taken], () => reply(this.#conflict(taken, "locked"), []));
+		const asked = rangeOfQuery(index, query.value);
+		if (!asked.ok || declared.built !== true) return {
+			...NO_POSITIONS,
+			index
+		};
+		const range = {
+			...asked.value,
+			space,
+			index
+		};
+		await this.#afterWrites(range);
+		const due = await dueKeys();
+		const isOfRange = (storeKey) => mayChangeRange(range, parseStoreKey(storeKey).key);
+		if (due !== void 0 && due.size > 0) await expireDue(this.#parts, [...due].filter(isOfRange));
+		const found = await (scan.method === "count" ? this.#count(range, scan, due === void 0) : this.#page(range, scan, due === void 0));
+		return prefix === void 0 && stored()?.id !== index.id ? NO_POSITIONS : {
+			...found,
+			index,
+			isReady: true
+		};
 	}
-	withCurrent(keys, then) {
-		const { replication, values } = this.#parts;
-		const load = () => values.durable.withLoaded(keys.map(userKeyOf$1), () => {
-			for (const key of keys) this.#expireIfDue(key);
-			then();
+	async #afterWrites(range) {
+		const { ports, changes, admission, values, replication } = this.#parts;
+		const isReplicated = (key) => mayChangeRange(range, key);
+		if (range.index.id !== void 0 && replication.owned.replicatedKeys().some(isReplicated)) await replication.owned.whenSteady();
+		const prepared = changes.preparedIn(range);
+		if (prepared.length > 0) await new Promise((resolve) => admission.whenReleased(prepared, () => ports.timers.atTurnEnd(resolve)));
+		if (changes.pendingIn(range).length === 0) return;
+		if (await new Promise((resolve) => values.groupCommit.afterUnsaved(resolve)) !== void 0) await this.#afterWrites(range);
+	}
+	#versionOf(range, { isValidated }) {
+		return isValidated === true ? this.#parts.changes.versionOf(range) : void 0;
+	}
+	#page(range, scan, readsValues) {
+		const walk = new RangeWalk(this.#parts, range, readsValues);
+		return walk.next(Math.max(1, scan.share), (page) => ({
+			...page,
+			count: 0,
+			version: this.#versionOf(range, scan)
+		})).finally(walk.close);
+	}
+	async #count(range, scan, readsValues) {
+		const except = new Set(scan.except);
+		let count = 0;
+		const walk = new RangeWalk(this.#parts, range, readsValues, (key, change) => {
+			if (!except.has(key)) count += change;
 		});
-		let left = 1;
-		const onCollected = () => {
-			left -= 1;
-			if (left === 0) load();
+		const isCounted = (position) => !except.has(keyOfPosition(range.index, position));
+		try {
+			for (;;) {
+				const limit = Math.min(COUNT_STEP, Math.max(1, scan.share - count) + except.size);
+				const found = await walk.next(limit, ({ positions, end }) => {
+					count += except.size === 0 ? positions.length : positions.filter(isCounted).length;
+					return end === void 0 || count >= scan.share ? {
+						positions: [],
+						count,
+						version: this.#versionOf(range, scan)
+					} : void 0;
+				});
+				if (found !== void 0) return found;
+				await new Promise((resolve) => this.#parts.ports.timers.inLaterTurn(resolve));
+			}
+		} finally {
+			walk.close();
+		}
+	}
+};
+init_src$1();
+var RangeValidation = class {
+	#parts;
+	constructor(parts) {
+		this.#parts = parts;
+	}
+	checkRead(name, version, commit) {
+		const { changes } = this.#parts;
+		const range = rangeOfName(name);
+		if (range === void 0) return {
+			key: "",
+			because: "changed"
 		};
-		for (const key of keys) {
-			if (!replication.owned.has(key)) continue;
-			left += 1;
-			replication.owned.collect(key, onCollected);
+		const moved = changes.movedSince(range, version);
+		if (moved !== void 0) return this.#phantom(range, moved === "unknown" ? shownKeyOf(name) : moved.key, "changed");
+		const key = changes.pendingIn(range)[0]?.key ?? changes.preparedIn(range, commit)[0];
+		return key === void 0 ? void 0 : this.#phantom(range, key, "prepared");
+	}
+	checkWrite(key, write, holder) {
+		const { locks, changes } = this.#parts;
+		for (const name of locks.ranges) {
+			const range = (locks.holderOf(name) ?? holder) === holder ? void 0 : rangeOfName(name);
+			if (range !== void 0 && mayTouch(range, key, changes.heldOf(key), [write])) return this.#phantom(range, key, "locked");
 		}
-		onCollected();
 	}
-	#expireIfDue(key) {
-		if (this.#isDue(key)) this.#parts.expiries.expire(userKeyOf$1(key), () => void 0);
-	}
-	#checkRead(key, version) {
-		const { values, admission } = this.#parts;
-		if (!clocksEqual(versionOf(values.heldOf(key)), version)) {
-			const isPending = clocksEqual(this.#durableVersionOf(key), version);
-			return this.#conflict(key, isPending ? "prepared" : "changed");
-		}
-		return admission.promisedOf(key).length > 0 || this.#isDue(key) ? this.#conflict(key, "prepared") : void 0;
-	}
-	#isDue(key) {
-		const dueMs = nextExpiryMs(this.#parts.values.heldOf(key));
-		return dueMs < Infinity && dueMs <= this.#parts.ports.clock.wallMs();
-	}
-	#durableVersionOf(key) {
-		return versionOf(this.#parts.values.durable.get(userKeyOf$1(key)));
-	}
-	#conflict(key, because) {
+	#phantom(range, key, because) {
 		return {
-			type: "serialization-failure",
-			detail: "The commit was refused.",
 			key,
 			because,
-			found: this.#durableVersionOf(key)
+			rangeLocks: nodesOfSpace(this.#parts.ring, range.space).map((node) => rangeLockOf(range, node))
 		};
 	}
 };
@@ -41729,9 +45113,10 @@ function buildNodeParts(options, waiting, isClosed) {
 	const failed = (cause) => {
 		if (!isClosed() && !(cause instanceof StoreRefusal)) options.onStoreFailure(cause);
 	};
+	const isUpgrading = () => ports.isUpgrading?.() === true;
 	let arrivals = 0;
 	const nextArrival = () => arrivals += 1;
-	const ownerOf = (key) => ring.ownerOf("user", key);
+	const ownerOf = (key) => ownerOfRead(ring, key);
 	const lifetimeMs = pace.leaseMs + 2 * attemptTimeoutMs;
 	const pieces = new Pieces(timers);
 	const work = new OpenWork();
@@ -41757,27 +45142,60 @@ function buildNodeParts(options, waiting, isClosed) {
 		pieces,
 		bytesMax: options.memoryBytesMax ?? 536870912,
 		deltaSizes,
+		isUpgrading,
 		isNeeded: (key) => stability.hasDependencies(key) || replication.owned.has(key),
 		onLoaded: (key, capsule) => stability.onDurable(key, capsule),
-		onDurable: ({ key, before, after }) => {
+		placeEntries: (storeKey, before, after, batch) => indexes.place(storeKey, before, after, batch),
+		findOutdated: (capsules) => indexes.findOutdated(capsules),
+		onDurable: (change) => {
+			const { key, before, after } = change;
+			changes.onDurable(change);
+			indexBuilder.onDurable(key);
 			if (spaceOf(key) !== "main") quotas.onDurable(key, after, before);
 			stability.onDurable(key, after);
 			expiries.onDurable(after);
 		},
-		onBatch: (changes) => {
-			pushes.send(changes);
-			if (watchers.hasAny) watchers.onChanged(changes);
+		onBatch: (changed) => {
+			pushes.send(changed);
+			if (watchers.hasAny) watchers.onChanged(changed);
 		},
 		failed
 	});
 	const { codec, durable, groupCommit, heldOf } = values;
-	const quotas = new SpaceQuotas(heldOf);
+	const clusterStart = () => values.clusterStart;
+	const quotas = new SpaceQuotas({
+		store,
+		codec,
+		heldOf,
+		clusterStart,
+		failed
+	});
 	const admission = new WriteAdmission({
 		store,
 		codec,
 		heldOf,
 		damageOf: (key) => durable.damageOf(storeKeyOf("user", key)),
 		keyBytesMax: options.keyBytesMax
+	});
+	const indexes = new NodeIndexes({
+		store,
+		tally: values.tally,
+		groupCommit,
+		durable
+	});
+	const changes = new RangeChanges({
+		id,
+		term: incarnation,
+		values,
+		admission,
+		indexes
+	});
+	const indexBuilder = new IndexBuilder({
+		store,
+		timers,
+		indexes,
+		failed,
+		readPage: (range) => scans.durableValues(range)
 	});
 	const expiries = new Expiries({
 		ports,
@@ -41814,16 +45232,20 @@ function buildNodeParts(options, waiting, isClosed) {
 		reserve: (bytes) => admission.reserve(bytes),
 		values: ownedValuesOf(values, admission, (capsule) => stability.pruned(capsule)),
 		hotKeyWrites: options.hotKeyWrites ?? 0,
-		isWatched: (key) => outbox.watches.triggersOf(key).length > 0,
+		isWatched: (key) => outbox.watches.of(key).length > 0,
+		isIndexed: (key) => indexes.covers(key),
 		gossipMs: options.gossipMs,
 		holderOf: options.holderOf ?? (() => void 0)
 	});
 	const idempotency = new IdempotencyStore({
-		prefix: ANSWER_PREFIX,
 		store,
 		codec: options.answerCodec,
 		clock,
 		timers,
+		tally: values.tally,
+		groupCommit,
+		budgets: options.answerBudgets ?? ANSWER_BUDGETS,
+		isUpgrading,
 		failed
 	});
 	const commitRecords = new CommitRecords({
@@ -41865,6 +45287,15 @@ function buildNodeParts(options, waiting, isClosed) {
 		restoreAt: (owner, done) => coordinator.restoreAt(owner, done),
 		release: (commit) => prepares.release(commit)
 	});
+	const indexLists = new IndexLists({
+		...self,
+		id,
+		ring,
+		indexes,
+		builder: indexBuilder,
+		failed,
+		settleReplicas: (then) => replication.owned.settle(then)
+	});
 	const rollCall = new RollCall({
 		...self,
 		index
@@ -41892,7 +45323,12 @@ function buildNodeParts(options, waiting, isClosed) {
 		admission,
 		expiries,
 		replication,
-		locks
+		locks,
+		ranges: new RangeValidation({
+			ring,
+			locks,
+			changes
+		})
 	});
 	const prepares = new Prepares({
 		validation,
@@ -41942,9 +45378,18 @@ function buildNodeParts(options, waiting, isClosed) {
 		pacer,
 		nextArrival
 	});
+	const scans = new Scans({
+		...base,
+		queries: new Queries({
+			...base,
+			indexes,
+			changes
+		})
+	});
 	const term = new Term({
 		...base,
-		codec: options.codec,
+		indexes,
+		indexLists,
 		ring,
 		rollCall,
 		idempotency,
@@ -41974,7 +45419,9 @@ function buildNodeParts(options, waiting, isClosed) {
 		prepares,
 		merges,
 		gets,
-		scans: new Scans(base),
+		scans,
+		indexBuilder,
+		indexLists,
 		jointScans: new JointScans({
 			id,
 			address,
@@ -41994,8 +45441,11 @@ function mustWait(message, stage) {
 		case "storage.collect": return stage === "reopening" && message.isRecall;
 		case "storage.replicas":
 		case "storage.watch":
+		case "storage.indexes":
+		case "storage.forget-answers":
 		case "storage.notes":
 		case "storage.find-start": return true;
+		case "storage.scan": return message.positions !== void 0;
 		case "storage.release": return stage === "reopening";
 		case "storage.validate": return holdsWrite(stage, message.reads.keys().next().value);
 		case "storage.lock": return holdsWrite(stage, message.keys[0]);
@@ -42056,7 +45506,7 @@ var StorageNode = class {
 	term;
 	#incarnation;
 	#ports;
-	#store;
+	#ring;
 	#parts;
 	#waiting = new WaitingMessages((message) => this.receive(message));
 	#registryFence = new RegistryFence();
@@ -42067,7 +45517,7 @@ var StorageNode = class {
 		this.address = storageAddress(options.id);
 		this.#incarnation = options.incarnation;
 		this.#ports = options.ports;
-		this.#store = options.store;
+		this.#ring = options.ring;
 		this.#parts = buildNodeParts(options, this.#waiting, () => this.#closed);
 		this.term = this.#parts.term;
 	}
@@ -42082,8 +45532,10 @@ var StorageNode = class {
 		this.#parts.values.close();
 		this.#parts.expiries.close();
 		this.#parts.outbox.feed.close();
+		this.#parts.indexBuilder.close();
+		this.#parts.indexLists.close();
 		this.#parts.replication.close();
-		this.#parts.idempotency.close();
+		this.#parts.idempotency.upkeep.close();
 		this.#parts.pieces.close();
 		this.#parts.stability.close();
 		this.#parts.coordinator.close();
@@ -42093,10 +45545,10 @@ var StorageNode = class {
 		this.#parts.jointScans.scans.close();
 	}
 	get keys() {
-		return this.#parts.values.userKeys;
+		return this.#parts.values.counts.keys;
 	}
 	receive(message) {
-		if (this.#closed || this.#waiting.hold(message)) return;
+		if (this.#closed || this.#waiting.hold(message) || this.#awaitsSpace(message)) return;
 		if ("term" in message && this.#parts.reopening.isOutdated(message)) return;
 		switch (message.type) {
 			case "storage.get":
@@ -42147,6 +45599,7 @@ var StorageNode = class {
 				this.#parts.reopening.resend(message.nodes);
 				this.#parts.coordinator.resend(message.nodes);
 				this.#parts.jointScans.scans.resend(message.nodes);
+				this.#parts.indexLists.resend(message.nodes);
 				this.#parts.replication.receive(message);
 				break;
 			case "storage.reopened":
@@ -42168,6 +45621,9 @@ var StorageNode = class {
 			case "storage.clear-answers":
 				this.#onClear(message);
 				break;
+			case "storage.forget-answers":
+				this.#onForgetAnswers(message);
+				break;
 			case "storage.notes":
 				this.#parts.outbox.feed.onAsk(message);
 				break;
@@ -42182,6 +45638,9 @@ var StorageNode = class {
 				break;
 			case "storage.discard-answer":
 				this.#parts.idempotency.discard(message.key);
+				break;
+			case "storage.release-answer":
+				this.#parts.idempotency.release(message.key, message.invocation);
 				break;
 			case "storage.usage":
 				this.#onUsage(message);
@@ -42201,6 +45660,12 @@ var StorageNode = class {
 			case "storage.scan-result":
 				this.#parts.jointScans.scans.onScanResult(message);
 				break;
+			case "storage.indexes":
+				this.#parts.indexLists.onIndexes(message);
+				break;
+			case "storage.indexes-result":
+				this.#parts.indexLists.onResult(message);
+				break;
 			case "storage.forget":
 				this.#parts.index.forget(message.cache);
 				break;
@@ -42210,6 +45675,14 @@ var StorageNode = class {
 			default: this.#parts.replication.receive(message);
 		}
 	}
+	#awaitsSpace(message) {
+		const { quotas } = this.#parts;
+		if (!(message.type === "storage.commit" || message.type === "storage.merge" && message.keyspace === "user") && message.type !== "storage.usage") return false;
+		const isOwned = (space) => this.#ring.ownerOf("user", qualify(space, "")) === this.id;
+		const unmeasured = (message.type === "storage.usage" ? message.spaces.filter(isOwned) : [spaceOf(message.writes[0]?.[0] ?? "")]).find((space) => !quotas.isMeasured(space));
+		if (unmeasured !== void 0) quotas.measure(unmeasured, () => this.receive(message));
+		return unmeasured !== void 0;
+	}
 	#onRegistryChange(message, controllerTerm) {
 		this.#registryFence.change(controllerTerm, (done) => this.#parts.merges.merge(message, (versions, failure) => {
 			this.#reply(message, failure, versions);
@@ -42217,11 +45690,22 @@ var StorageNode = class {
 		}));
 	}
 	#onClear(message) {
-		const { outbox, idempotency } = this.#parts;
-		outbox.clear(message.space, (refused) => {
-			if (refused !== void 0) this.#reply(message, refused);
-			else idempotency.clear(message.space, (failure) => this.#reply(message, failure));
-		});
+		const { outbox, idempotency, indexBuilder } = this.#parts;
+		const { space } = message;
+		const reply = (failure) => this.#reply(message, failure);
+		const clearAnswers = (refused) => refused ? reply(refused) : idempotency.clear(space, reply);
+		outbox.clear(space, (refused) => refused ? reply(refused) : indexBuilder.clear(space, clearAnswers));
+	}
+	#onForgetAnswers({ from, request, runs, after }) {
+		const reply = {
+			type: "storage.answers-forgotten",
+			request,
+			from: this.address
+		};
+		this.#parts.idempotency.forget(runs, after, (outcome) => this.#ports.transport.send(from, {
+			...reply,
+			...outcome
+		}));
 	}
 	#onRemoveNotes({ from, request, notes }) {
 		const reply = {
@@ -42249,9 +45733,10 @@ var StorageNode = class {
 		});
 	}
 	#onUsage({ from, request, spaces }) {
+		const answers = this.#parts.idempotency.upkeep.usage;
 		const usageOf = (space) => space === "main" ? {
 			keys: this.keys,
-			bytes: this.#store.bytes()
+			bytes: this.#parts.values.counts.bytes
 		} : this.#parts.quotas.usageOf(space);
 		this.#ports.transport.send(from, {
 			type: "storage.usage-result",
@@ -42260,7 +45745,10 @@ var StorageNode = class {
 			usage: new Map(spaces.map((space) => [space, usageOf(space)])),
 			totals: {
 				term: this.#incarnation,
-				tombstones: this.#parts.values.deletedKeys.count,
+				tombstones: this.#parts.values.counts.tombstones,
+				answerBytes: answers.bytes,
+				answerBytesMax: answers.bytesMax,
+				answersKeptMs: answers.keepsMs,
 				memoryBytes: this.#parts.values.durable.bytes
 			}
 		});
@@ -42395,7 +45883,6 @@ async function startStorageAnew(storages, clusterStart, { hasEngine = false } = 
 	await Promise.all(storages.map((storage) => storage.term.recover(replicas)));
 	await Promise.all(storages.map((storage) => storage.term.whenIdle()));
 	await Promise.all(storages.map((storage) => storage.term.startAnew(clusterStart)));
-	await Promise.all(storages.map((storage) => storage.term.measureSpaces()));
 	for (const storage of storages) storage.term.startExpiring();
 }
 var createServerRoles = (options) => {
@@ -42986,6 +46473,7 @@ var stallsIn = ({ calls }) => calls.values().reduce((most, { timer }) => Math.ma
 var countOf = {
 	"cache.read": "reads",
 	"keys.listed": "reads",
+	"keys.queried": "reads",
 	"cache.write": "writes",
 	"message.sent": "messages",
 	"message.received": "messages",
@@ -43018,6 +46506,13 @@ var TraceBudget = class {
 	listed(facts) {
 		if (this.take("keys.listed")) this.#events.emit({
 			kind: "keys.listed",
+			...this.#origin,
+			...facts
+		});
+	}
+	queried(facts) {
+		if (this.take("keys.queried")) this.#events.emit({
+			kind: "keys.queried",
 			...this.#origin,
 			...facts
 		});
@@ -43233,11 +46728,11 @@ var CallRunner = class {
 			isCatchable: false
 		});
 	}
-	cancelAll(local) {
+	cancelAll(local, isCancelled) {
 		local.isCancelled = true;
 		local.cancelWaits();
 		for (const call of local.calls) {
-			this.#options.host.cancel(call.id);
+			this.#options.host.cancel(call.id, isCancelled);
 			this.#end(call, CANCELLED$1, STOPPED);
 		}
 	}
@@ -43399,6 +46894,7 @@ var CallRunner = class {
 		host.start({
 			id: call.id,
 			firstRun: local.start.firstRun,
+			isOfEndpoint: local.start.isOfEndpoint,
 			keyPath: otherKeyPathOf(local.start, spec.id),
 			definition: call.definition,
 			arguments: values,
@@ -43467,7 +46963,9 @@ var CallRunner = class {
 		this.#cloud.onRequest(call, request, (answer) => {
 			isAnswered = true;
 			if (isAwaited) call.timer.end(waitOf(request));
-			if (call.onSettled === void 0) reply(answer);
+			if (call.onSettled !== void 0) return;
+			if (answer.status === "refused" && answer.failure.type === "request-held") this.failRun(call, this.#failed(run, answer.failure).failure);
+			else reply(answer);
 		}, line);
 		if (isHangUp(request)) return;
 		run.hasWaited ||= !isAnswered && request.type !== "sleep";
@@ -43493,9 +46991,11 @@ var CallRunner = class {
 				...outcome,
 				value: stream.resultOf(outcome.value)
 			} : outcome;
+			const goOn = () => this.#onReturned(run, call, returned);
 			this.#cloud.whenWritten(call, (refused) => {
-				if (refused === void 0) this.#onReturned(run, call, returned);
-				else this.#fail(run, call, refused);
+				if (refused !== void 0) this.#fail(run, call, refused);
+				else if (call.hasSent && local.start.tellsResults) this.#options.onReturned(call, returned.value, goOn);
+				else goOn();
 			});
 		} else if (isLost(outcome)) {
 			this.#close(call, outcome, false);
@@ -43738,6 +47238,14 @@ var TOO_LARGE$1 = {
 	type: "value-too-large",
 	detail: `A chunk may have ${CHUNK_BYTES_MAX / 2 ** 20} MB.`
 };
+var NO_EVENT = {
+	kind: "event",
+	value: "null"
+};
+var NO_BYTES = {
+	kind: "bytes",
+	base64: ""
+};
 var NOT_WANTED = {
 	status: "values",
 	values: ["null"]
@@ -43750,7 +47258,7 @@ var bytesOfBase64 = (text) => text.length / 4 * 3 - (text.endsWith("==") ? 2 : N
 var VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
 var mayUpdate = ({ source, files = {} }) => [source, ...Object.values(files)].some((text) => VALIDATED_WRITE.test(text));
 var modeOf = ({ local, node, nesting }) => nesting === void 0 && local.outgoing(node).isSink ? local.start.stream : void 0;
-var listensFromStart = (call) => isLive(call.local.start.stream) && isLive(modeOf(call));
+var listensFromStart = (call) => isLive$1(call.local.start.stream) && isLive$1(modeOf(call));
 var CallStream = class {
 	hasSent = false;
 	bytes;
@@ -43773,13 +47281,10 @@ var CallStream = class {
 		else if (chunk.kind === "open") {
 			const { response } = chunk;
 			const isFit = response === void 0 || !this.#mayRollBack(response);
-			const opens = (isLive(mode) || mode === "whole") && isFit && this.#format === void 0;
+			const opens = (isLive$1(mode) || mode === "whole") && isFit && this.#format === void 0;
 			if (opens) [this.#format, this.#head] = [response === void 0 ? "event" : "bytes", response];
-			if (opens && mode === "head" && response === void 0) this.#sendPart({
-				kind: "event",
-				value: "null"
-			}, () => reply(NOT_WANTED));
-			else answer(reply, opens && isLive(mode));
+			if (opens && mode === "head" && (response === void 0 || chunk.isLazy === true)) this.#sendPart(response === void 0 ? NO_EVENT : NO_BYTES, () => reply(NOT_WANTED));
+			else answer(reply, opens && isLive$1(mode));
 		} else if (chunk.kind === "response" && this.#call.commits?.isAllCommitted === true) this.#send(chunk, () => answer(reply, true));
 		else if (mode === "whole" || mode === "committed") answer(reply, false);
 		else if (chunk.kind === "response") this.#respond(chunk, reply);
@@ -43797,7 +47302,7 @@ var CallStream = class {
 		return `{"streamedEvents":${returned?.startsWith("[") === true ? returned : "[]"}}`;
 	}
 	#awaitHangUp(reply) {
-		if (this.#hasHungUp || this.#replyAtHangUp !== void 0 || !isLive(modeOf(this.#call))) answer(reply, this.#hasHungUp);
+		if (this.#hasHungUp || this.#replyAtHangUp !== void 0 || !isLive$1(modeOf(this.#call))) answer(reply, this.#hasHungUp);
 		else {
 			this.#replyAtHangUp = reply;
 			this.listen();
@@ -44377,6 +47882,14 @@ var Flushes = class {
 			line
 		}, then));
 	}
+	afterEarlyReads(call, then) {
+		const { invocation, attempt, level, commitsAfter } = call.session;
+		if (commitsAfter === void 0) then();
+		else this.#send(call, { session: {
+			...emptySession(invocation, attempt, level),
+			commitsAfter
+		} }, then);
+	}
 	onFlushed({ flush, failure }) {
 		this.#requests.onReply(flush, failure);
 	}
@@ -44446,6 +47959,90 @@ function takeTurn(call, { request, reply }, { ports, pieces, outbound }, serve) 
 		});
 	});
 }
+init_src$1();
+var expiryText = (expiresAtMs) => expiresAtMs === void 0 ? void 0 : JSON.stringify(isoTimeOfMs(expiresAtMs));
+var droppedExpiryWarning = (key) => `cloud.update has dropped the expiry of ${key}, so the new value stays for ever. Pass keepTtl: true to keep the expiry, or keepTtl: false if you mean to drop it.`;
+function onReadForUpdate(call, key, expiresAtMs) {
+	if (expiresAtMs === void 0) call.expiries?.delete(key);
+	else (call.expiries ??= new Map()).set(key, expiresAtMs);
+}
+function keptExpiryMs(call, { key, ttlMs, keepTtl }) {
+	const expiresAtMs = call.expiries?.get(key);
+	if (expiresAtMs === void 0 || keepTtl === true) return expiresAtMs;
+	if ((keepTtl ?? ttlMs ?? call.hasDroppedExpiry) === void 0) {
+		call.hasDroppedExpiry = true;
+		call.traceBudget?.log("warn", droppedExpiryWarning(localName(key)));
+	}
+}
+init_src$1();
+var UNANSWERED = {
+	type: "unavailable",
+	detail: `Storage did not list its keys within ${ENGINE_STORE_TIMEOUT_MS} ms. Try again.`
+};
+var KeyLister = class {
+	scans;
+	#options;
+	#scanCount = 0;
+	constructor(options) {
+		this.#options = options;
+		this.scans = new ScanRequests(options.ports, options.from, options.incarnation);
+	}
+	list(listing, then) {
+		const { space, prefix, limit } = listing;
+		const own = ownWritesIn(listing);
+		const written = [...own].flatMap(([key, capsule]) => isDeleted(capsule) ? [] : [key]);
+		const omitsEpochs = own.values().every((one) => one.kind === "register" || !isDeleted(one));
+		const stored = [];
+		let cancel;
+		const scanAfter = (after) => {
+			const wanted = limit - stored.length + own.size - written.length;
+			const range = {
+				prefix,
+				after,
+				limit: Math.min(wanted, KEY_PAGE_SIZE_MAX$1)
+			};
+			const query = {
+				...qualifyRange(space, range),
+				isNamesOnly: true,
+				omitsEpochs
+			};
+			cancel = this.scans.scan(this.nextGroups(), query, (answers) => {
+				if (answers === void 0) {
+					then(fail$1(UNANSWERED));
+					return;
+				}
+				const page = namesOf$3(answers, range.limit);
+				let last;
+				for (const [qualified, epoch] of page.entries) {
+					last = localName(qualified);
+					if (!removes(own.get(last), epoch)) stored.push(last);
+				}
+				if (!page.complete && stored.length < limit) scanAfter(last);
+				else {
+					const keys = [...new Set([...stored, ...written])].toSorted(compareTexts);
+					then(succeed(keys.slice(0, limit)));
+				}
+			});
+		};
+		scanAfter(listing.after);
+		return () => cancel?.();
+	}
+	nextGroups() {
+		const { storages } = this.#options;
+		const first = this.#scanCount % storages.length;
+		this.#scanCount += 1;
+		return [[...storages.slice(first), ...storages.slice(0, first)]];
+	}
+};
+function ownWritesIn({ writes, prefix, after = "" }) {
+	const own = new Map();
+	for (const [qualified, capsule] of writes) {
+		const key = localName(qualified);
+		if (key.startsWith(prefix) && compareTexts(key, after) > 0) own.set(key, capsule);
+	}
+	return own;
+}
+var removes = (own, epoch) => own !== void 0 && isDeleted(own) && (own.kind === "register" || own.epoch > epoch);
 var KeyOrder = class {
 	#last = new Map();
 	#ready;
@@ -44469,14 +48066,19 @@ var KeyOrder = class {
 		});
 	}
 	flush(send) {
+		this.alone((end) => {
+			send();
+			end();
+		});
+	}
+	alone(begin) {
 		this.#behindFlush.add((next) => {
-			const sendAndGoOn = () => {
+			const beginNow = () => {
 				this.#onAllEnded = void 0;
-				send();
-				next();
+				begin(next);
 			};
-			if (this.#last.size === 0) sendAndGoOn();
-			else this.#onAllEnded = sendAndGoOn;
+			if (this.#last.size === 0) beginNow();
+			else this.#onAllEnded = beginNow;
 		});
 	}
 	close() {
@@ -44537,19 +48139,165 @@ var PutPipeline = class {
 	}
 };
 init_src$1();
+var replyOfQueryFailure = (method, failure) => failure.type === "invalid-request" ? {
+	status: "misused",
+	detail: `cloud.${method}: ${failure.detail}`
+} : {
+	status: "refused",
+	failure
+};
+function replyOfQuery({ method }, answer) {
+	if (method === "list") return {
+		status: "values",
+		values: answer.rows.map(({ key }) => JSON.stringify(key))
+	};
+	return {
+		status: "values",
+		values: [method === "count" ? String(answer.count) : pageTexts(answer).join("")]
+	};
+}
+var ownWritesOf = ({ session }) => new Map(session.writes.entries().map(([key, capsule]) => [localName(key), capsule]));
+var CallQueries = class {
+	#options;
+	constructor(options) {
+		this.#options = options;
+	}
+	ask(call, request, reply, line) {
+		const { ports, flushes } = this.#options;
+		if (ports.isUpgrading?.() === true) {
+			reply({
+				status: "refused",
+				failure: duringUpgrade(request.type === "list" ? "list at serializable" : request.type)
+			});
+			return;
+		}
+		const query = request.type === "list" ? parseQueryText("query", optionsOfList(request)) : parseQueryText(request.type, request.options);
+		if (!query.ok) {
+			reply(replyOfQueryFailure(request.type, query.failure));
+			return;
+		}
+		const asking = {
+			call,
+			request,
+			plan: new QueryPlan(request.type, query.value, ownWritesOf(call)),
+			reply,
+			line,
+			beganUs: ports.clock.nowUs()
+		};
+		flushes.afterEarlyReads(call, () => this.#advance(asking));
+	}
+	#advance(asking) {
+		const { call, plan, reply, line } = asking;
+		const step = plan.next();
+		if (step.type === "scan") this.#scan(asking, step);
+		else if (step.type === "failed") reply(replyOfQueryFailure(plan.method, step.failure));
+		else if (step.type === "done") this.#finish(asking, step.answer);
+		else if (call.onSettled === void 0) {
+			const keys = step.keys.map((key) => qualify(call.local.space, key));
+			const onRows = (rows) => {
+				plan.onRead(rows.map((row) => ({
+					...row,
+					key: localName(row.key)
+				})));
+				this.#advance(asking);
+			};
+			this.#options.readRows(call, {
+				keys,
+				line
+			}, onRows, reply);
+		}
+	}
+	#scan(asking, step) {
+		const { ring, lister, cancelsOf } = this.#options;
+		const { call, plan, reply } = asking;
+		const { space } = call.local;
+		const nodes = nodesOfSpace(ring, space);
+		const isValidated = levelTraits[call.session.level].validatesAll;
+		const cancels = cancelsOf(call);
+		let cancel = void 0;
+		cancel = lister.scans.scan(nodes.length === 1 ? [nodes] : lister.nextGroups(), scanOfStep(plan, step, {
+			space,
+			nodes: nodes.length,
+			isValidated
+		}), (answers) => {
+			if (cancel !== void 0) cancels.delete(cancel);
+			if (answers === void 0) {
+				reply({
+					status: "refused",
+					failure: UNANSWERED
+				});
+				return;
+			}
+			asking.found = joinPositions(answers, step.limit, plan.query.order === "desc");
+			plan.onScanned(asking.found);
+			this.#advance(asking);
+		});
+		cancels.add(cancel);
+	}
+	#finish(asking, answer) {
+		const { call, plan, reply, found } = asking;
+		if (found?.index !== void 0 && found.version !== void 0) {
+			const range = {
+				...answer.range,
+				space: call.local.space ?? "main",
+				index: found.index
+			};
+			call.session = recordRange(call.session, range, found.version);
+		}
+		this.#trace(asking, answer);
+		reply(replyOfQuery(plan, answer));
+	}
+	#trace({ call, request, plan, line, beganUs }, { rows, count, cursor, range }) {
+		const facts = {
+			count,
+			keys: rows.slice(0, 10).map(({ key }) => key),
+			durationUs: this.#options.ports.clock.nowUs() - beganUs,
+			line
+		};
+		if (request.type === "list") {
+			const { prefix, after, limit } = request;
+			call.traceBudget?.listed({
+				prefix,
+				after,
+				limit,
+				...facts
+			});
+			return;
+		}
+		const { index, prefix, where, order, limit } = plan.query;
+		call.traceBudget?.queried({
+			...index === void 0 ? { prefix } : {
+				index,
+				indexed: {
+					prefix: range.index.prefix,
+					fields: [...range.index.fields]
+				}
+			},
+			where,
+			order,
+			limit,
+			cursor: plan.query.cursor,
+			...facts,
+			...cursor !== void 0 && { hasMore: true },
+			...request.type === "count" && { isCount: true }
+		});
+	}
+};
+var optionsOfList = ({ prefix, after, limit }) => JSON.stringify({
+	prefix,
+	limit,
+	where: after === void 0 ? {} : { $key: { gt: after } }
+});
+init_src$1();
 var SLEEP_MS_MAX = 864e5;
 var PIPELINED_LENGTH_MAX = 65536;
-var LISTED_KEYS_TRACED_MAX = 10;
-var LIST_NOT_SERIALIZABLE = {
-	type: "not-serializable",
-	detail: "cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. Keep the names in a set or map, and read that."
-};
 var CloudApi = class {
 	#options;
 	#cache;
 	#gets;
 	#writes;
 	#flushes;
+	#queries;
 	#cancels = new Map();
 	#pieces;
 	#compacting = new Set();
@@ -44563,14 +48311,24 @@ var CloudApi = class {
 			...options,
 			cancelsOf: (call) => this.#cancelsOf(call)
 		});
+		this.#queries = new CallQueries({
+			...options,
+			flushes: this.#flushes,
+			cancelsOf: (call) => this.#cancelsOf(call),
+			readRows: (call, { keys, line }, then, refuse) => this.#readRows(call, keys, line, then, refuse)
+		});
 		this.#pieces = new Pieces(options.ports.timers);
 	}
 	onRequest(call, request, reply, askedAt = 0) {
 		const line = askedAt > 0 && this.#options.ports.isUpgrading?.() !== true ? askedAt : void 0;
 		const { space, writeBudget } = call.local;
-		const refused = writeBudget?.take(request);
+		const refused = this.#refusalDuringUpgrade(request) ?? writeBudget?.take(request);
 		if (refused !== void 0) reply(doneOr$1(refused));
 		else this.#accept(call, qualifyRequest(space, request), (answer) => reply(answer.status === "refused" ? doneOr$1(localFailure(space, answer.failure)) : answer), line);
+	}
+	#refusalDuringUpgrade(request) {
+		if ((request.type === "put" ? request.keepTtl : request.type === "get" && request.isOfExpiry) !== true || this.#options.ports.isUpgrading?.() !== true) return void 0;
+		return duringUpgrade(request.type === "put" ? "update with \"keepTtl\"" : "expiresAt");
 	}
 	#accept(call, request, reply, line) {
 		if (mustTakeTurn(call, request)) {
@@ -44738,7 +48496,7 @@ var CloudApi = class {
 	}
 	#enqueue(call, pipeline, request, reply, line) {
 		const { key } = request;
-		const write = operationOf(request);
+		const write = operationOf(call, request);
 		const { ports, address } = this.#options;
 		ports.transport.send(this.#cache, {
 			type: "cache.prefetch",
@@ -44756,7 +48514,7 @@ var CloudApi = class {
 	}
 	#replace(call, request, reply, line) {
 		const isAlone = call.writesWaiting === 0;
-		this.#write(call, request.key, operationOf(request), line, reply);
+		this.#write(call, request.key, operationOf(call, request), line, reply);
 		if (!isAlone || call.writesWaiting === 0) return;
 		call.waitedPuts += 1;
 		if (call.waitedPuts === 32) call.pipeline = new PutPipeline(this.#pieces);
@@ -44782,7 +48540,7 @@ var CloudApi = class {
 		}
 		switch (request.type) {
 			case "get":
-				this.#read(call, request, line, reply, (found) => this.#valuesFor(call.session, request.keys, found));
+				this.#read(call, request, line, reply, (found) => this.#answerOfGet(call, request, found));
 				break;
 			case "siblings":
 				this.#read(call, {
@@ -44791,8 +48549,12 @@ var CloudApi = class {
 					allSiblings: true
 				}, line, reply, ([found]) => siblingValues(found));
 				break;
+			case "query":
+			case "count":
+				this.#query(call, request, reply, line);
+				break;
 			case "list":
-				if (levelTraits[call.session.level].validatesAll) reply(doneOr$1(LIST_NOT_SERIALIZABLE));
+				if (levelTraits[call.session.level].validatesAll) this.#query(call, request, reply, line);
 				else if (call.keyOrder === void 0) this.#list(call, request, reply, line);
 				else call.keyOrder.flush(() => this.#list(call, request, reply, line));
 				break;
@@ -44877,6 +48639,16 @@ var CloudApi = class {
 			default: return request;
 		}
 	}
+	#answerOfGet(call, request, found) {
+		const { keys, isValidated, isOfExpiry } = request;
+		if (isValidated === true || isOfExpiry === true) {
+			const key = keys[0] ?? "";
+			const expiresAtMs = expiryFor(call.session, key, found[0] ?? "absent");
+			if (isOfExpiry === true) return [expiryText(expiresAtMs)];
+			onReadForUpdate(call, key, expiresAtMs);
+		}
+		return this.#valuesFor(call.session, keys, found);
+	}
 	#valuesFor(session, keys, found) {
 		const { valueFor } = this.#options.strategies;
 		return found.map((one, index) => valueFor(session, keys[index] ?? "", one));
@@ -44919,7 +48691,7 @@ var CloudApi = class {
 						after,
 						limit,
 						count: keys.length,
-						keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
+						keys: keys.slice(0, 10),
 						durationUs: ports.clock.nowUs() - beganUs,
 						line
 					});
@@ -44933,6 +48705,30 @@ var CloudApi = class {
 			cancels.add(cancel);
 		});
 	}
+	#query(call, request, reply, line) {
+		(call.keyOrder ??= new KeyOrder(this.#pieces)).alone((end) => this.#queries.ask(call, request, (answer) => {
+			reply(answer);
+			end();
+		}, line));
+	}
+	#readRows(call, keys, line, then, refuse) {
+		let expiries = [];
+		const valuesOf = (found) => {
+			expiries = found.map((one, at) => expiryFor(call.session, keys[at] ?? "", one));
+			return this.#valuesFor(call.session, keys, found);
+		};
+		const onReply = (reply) => reply.status === "values" ? then(keys.map((key, at) => ({
+			key,
+			value: reply.values[at],
+			expiresAtMs: expiries[at]
+		}))) : refuse(reply);
+		call.readGroup += 1;
+		this.#sendRead(call, keys, {
+			together: call.readGroup,
+			isOfQuery: true,
+			line
+		}, onReply, valuesOf);
+	}
 	#sleep(call, delayMs, reply) {
 		const cancels = this.#cancelsOf(call);
 		const cancel = this.#options.ports.timers.after(Math.min(delayMs, SLEEP_MS_MAX), () => {
@@ -44941,18 +48737,19 @@ var CloudApi = class {
 		});
 		cancels.add(cancel);
 	}
-	#read(call, { keys, isWithPrevious, allSiblings, isValidated }, line, reply, valuesOf) {
+	#read(call, { keys, isWithPrevious, allSiblings, isValidated, isOfExpiry }, line, reply, valuesOf) {
 		if (isWithPrevious !== true) call.readGroup += 1;
 		const asked = {
 			together: call.readGroup,
 			allSiblings,
 			isValidated,
+			isOfExpiry,
 			line
 		};
 		if (call.keyOrder === void 0) this.#sendRead(call, keys, asked, reply, valuesOf);
 		else call.keyOrder.read(keys, () => this.#sendRead(call, keys, asked, reply, valuesOf));
 	}
-	#sendRead(call, keys, { together, allSiblings, isValidated, line }, reply, valuesOf) {
+	#sendRead(call, keys, { together, allSiblings, isValidated, isOfQuery, isOfExpiry, line }, reply, valuesOf) {
 		const base = call.session;
 		const trace = call.traceBudget?.take("cache.read", keys.length) ?? false;
 		const { path: node, local } = call;
@@ -44969,6 +48766,7 @@ var CloudApi = class {
 			together,
 			...allSiblings === true && { allSiblings },
 			...isValidated === true && { isValidated },
+			...isOfQuery === true && { isOfQuery },
 			keys: [...keys]
 		};
 		this.#reportIfBulk(call, keys.length, 0);
@@ -44980,6 +48778,10 @@ var CloudApi = class {
 			else if (result.failure !== void 0) reply({
 				status: "refused",
 				failure: result.failure
+			});
+			else if (isOfExpiry === true) reply({
+				status: "values",
+				values: valuesOf(result.found)
 			});
 			else this.#withValues(result.found, valuesOf, {
 				local: call.local,
@@ -45081,15 +48883,18 @@ function isOvertaken({ updates, session }, key, write) {
 	const read = write.type === "put" && write.isValidated === true ? updates?.get(key) : void 0;
 	return read !== void 0 && !clocksEqual(read, versionOf(session.writes.get(key)));
 }
-function operationOf(request) {
+function operationOf(call, request) {
 	if (request.type === "delete") return { type: "delete" };
 	const { type, value, ttlMs, isValidated } = request;
-	if (isValidated === true) return {
-		type,
-		value,
-		ttlMs,
-		isValidated
-	};
+	if (isValidated === true) {
+		const expiresAtMs = keptExpiryMs(call, request);
+		return {
+			type,
+			value,
+			isValidated,
+			...expiresAtMs === void 0 ? { ttlMs } : { expiresAtMs }
+		};
+	}
 	return ttlMs === void 0 ? {
 		type,
 		value
@@ -45164,73 +48969,6 @@ var EffectGate = class {
 	}
 };
 init_src$1();
-var UNANSWERED = {
-	type: "unavailable",
-	detail: `Storage did not list its keys within ${ENGINE_STORE_TIMEOUT_MS} ms. Try again.`
-};
-var KeyLister = class {
-	scans;
-	#options;
-	#scanCount = 0;
-	constructor(options) {
-		this.#options = options;
-		this.scans = new ScanRequests(options.ports, options.from, options.incarnation);
-	}
-	list(listing, then) {
-		const { space, prefix, limit } = listing;
-		const own = ownWritesIn(listing);
-		const written = [...own].flatMap(([key, capsule]) => isDeleted(capsule) ? [] : [key]);
-		const stored = [];
-		let cancel;
-		const scanAfter = (after) => {
-			const wanted = limit - stored.length + own.size - written.length;
-			const range = {
-				prefix,
-				after,
-				limit: Math.min(wanted, KEY_PAGE_SIZE_MAX$1)
-			};
-			const query = {
-				...qualifyRange(space, range),
-				isNamesOnly: true
-			};
-			cancel = this.scans.scan(this.#nextGroups(), query, (answers) => {
-				if (answers === void 0) {
-					then(fail$1(UNANSWERED));
-					return;
-				}
-				const page = namesOf$3(answers, range.limit);
-				let last;
-				for (const [qualified, epoch] of page.entries) {
-					last = localName(qualified);
-					if (!removes(own.get(last), epoch)) stored.push(last);
-				}
-				if (!page.complete && stored.length < limit) scanAfter(last);
-				else {
-					const keys = [...new Set([...stored, ...written])].toSorted(compareTexts);
-					then(succeed(keys.slice(0, limit)));
-				}
-			});
-		};
-		scanAfter(listing.after);
-		return () => cancel?.();
-	}
-	#nextGroups() {
-		const { storages } = this.#options;
-		const first = this.#scanCount % storages.length;
-		this.#scanCount += 1;
-		return [[...storages.slice(first), ...storages.slice(0, first)]];
-	}
-};
-function ownWritesIn({ writes, prefix, after = "" }) {
-	const own = new Map();
-	for (const [qualified, capsule] of writes) {
-		const key = localName(qualified);
-		if (key.startsWith(prefix) && compareTexts(key, after) > 0) own.set(key, capsule);
-	}
-	return own;
-}
-var removes = (own, epoch) => own !== void 0 && isDeleted(own) && (own.kind === "register" || own.epoch > epoch);
-init_src$1();
 var Messenger = class {
 	#options;
 	#ports;
@@ -45270,6 +49008,11 @@ var Messenger = class {
 		const place = parseCallAddress(mail.to);
 		if (place === void 0) {
 			reply(gone(mail.to));
+			return;
+		}
+		if (call.local.start.holds !== void 0 && place.invocation !== call.local.invocation) {
+			call.traceBudget?.log("warn", `The dry run has not sent the message to ${mail.to}.`);
+			reply({ status: "done" });
 			return;
 		}
 		const outbox = this.#outboxOf(call);
@@ -46534,6 +50277,7 @@ var SchedulerRequests = class {
 	#requests;
 	#invoked = new Answers();
 	#started = new Answers();
+	#shielded = new Answers();
 	constructor(options) {
 		this.#options = options;
 		this.#requests = new Requests(options.ports, options.incarnation);
@@ -46591,6 +50335,27 @@ var SchedulerRequests = class {
 		}, (reply) => {
 			if (reply.type === "executor.sent-list") then(reply.list);
 		});
+	}
+	shield(local, node, then) {
+		const ask = (take) => this.#send(local, {
+			type: "scheduler.outbound",
+			...this.#fieldsOf(local, node),
+			ask: { type: "shield" }
+		}, () => take(succeed(void 0)));
+		this.#shielded.get(local, "", ask, then);
+	}
+	tellResult(call, value, then) {
+		if (value === void 0 || value.length > 4194304) return then();
+		const ask = {
+			type: "returned",
+			value
+		};
+		const fields = this.#fieldsOf(call.local, call);
+		return this.#send(call.local, {
+			type: "scheduler.outbound",
+			...fields,
+			ask
+		}, then);
 	}
 	#ask(local, caller, asked, then) {
 		const { executor, definitions } = this.#options;
@@ -46864,10 +50629,11 @@ var SubDagRun = class {
 	#checkpoint() {
 		const isPending = (node) => this.#endOf(node).outcome.status === "pending";
 		if (!this.#ends.keys().some(isPending)) return void 0;
+		const shielded = new Set(this.#dag.nodes.flatMap(({ id, shield }) => shield ? id : []));
 		return pending(this.#ends.entries().flatMap(([node, { outcome }]) => {
 			if (outcome.status === "pending") return outcome.inside;
 			const { isSink, edges } = this.#outgoing(node);
-			const isNeeded = isSink || edges.some(({ to }) => isPending(to));
+			const isNeeded = isSink || shielded.has(node) || edges.some(({ to }) => isPending(to));
 			return [[this.#idOf(node).path, givenOf(outcome, isNeeded)]];
 		}));
 	}
@@ -46893,14 +50659,40 @@ var SubDagRun = class {
 	}
 };
 init_src$1();
-var NAMED_MAX = 5;
-var changedText = (path, changed) => `In ${path}, the items at these positions have changed since their keys were sent: ${changed.slice(0, NAMED_MAX).join(", ")}${changed.length > NAMED_MAX ? ` and ${changed.length - NAMED_MAX} more` : ""}. They keep those keys, so a service takes their requests for repeats. If they are other items, give the node an "eachKey".`;
+init_zod();
+var NAMED_MAX$1 = 5;
+var changedText = (path, changed) => `In ${path}, the items at these positions have changed since their keys were sent: ${changed.slice(0, NAMED_MAX$1).join(", ")}${changed.length > NAMED_MAX$1 ? ` and ${changed.length - NAMED_MAX$1} more` : ""}. They keep those keys, so a service takes their requests for repeats. If they are other items, give the node an "eachKey".`;
+var outline = object({
+	eachKey: string().optional(),
+	digests: string()
+});
+var keptOutlineOf = ({ id, frame }) => ({
+	text: textOf$1(frame.given?.get(id.path + STATE.outline)),
+	mayDiffer: (frame.local.start.firstRun ?? frame.local.start.family) !== void 0
+});
+function outlineTextOf({ step, whole }, items) {
+	const { text, mayDiffer } = keptOutlineOf(step);
+	return text === void 0 || mayDiffer ? JSON.stringify(outlineOf(items, whole.eachKey)) : text;
+}
+function refusalOfPlaces(step, items) {
+	const { text, mayDiffer } = keptOutlineOf(step);
+	const { given } = step.frame;
+	if (text === void 0 || given === void 0 || !mayDiffer) return void 0;
+	const { path } = step.id;
+	return refusalOfMoves$1(path, outline.parse(JSON.parse(text)), begunIn(given, path), items);
+}
 function checkKeys({ step, whole, mayUseKeys }, items, { askSent, warn }, then) {
 	const { id, frame } = step;
 	const { start } = frame.local;
 	const unnamed = whole.eachKey === void 0 ? void 0 : refusalOfNames(id.path, items, whole.eachKey);
 	const mayHaveSent = start.hasSent === true || id.name !== id.path;
 	if (unnamed !== void 0) return then(failedAt(id, unnamed));
+	const moved = refusalOfPlaces(step, items);
+	if (moved !== void 0) return then({
+		status: "failed",
+		failure: moved,
+		isCatchable: false
+	});
 	if (!mayUseKeys || !mayHaveSent && start.family === void 0) return then();
 	const tag = listTagOf(start, id);
 	const judge = (own) => {
@@ -47026,7 +50818,18 @@ var NestedRunner = class {
 		};
 	}
 	#nestedNode(node) {
-		return this.#admitted(node, (step, session, then) => this.#runNode(node, step, session, then));
+		return this.#admitted(node, (step, session, then) => {
+			if (node.shield !== true) return this.#runNode(node, step, session, then);
+			const steps = new Steps();
+			this.requests.shield(step.frame.local, step.id, () => {
+				if (steps.isAborted) then({
+					outcome: STOPPED,
+					session
+				});
+				else steps.next(() => this.#runNode(node, step, session, then));
+			});
+			return steps.abort;
+		});
 	}
 	#nestedCall(node) {
 		return this.#admitted(node, (step, session, then) => this.#withRetries(node, step, session, then));
@@ -47221,7 +51024,11 @@ var NestedRunner = class {
 					executor,
 					join: this.#join
 				};
-				const then = (end) => outer.end(isRead ? withState$1(end, state, text) : end);
+				const then = (end) => {
+					if (end.outcome.status !== "pending") outer.end(end);
+					else if (isRead || kept !== void 0) outer.end(withState$1(end, state, text));
+					else outer.end(withState$1(end, step.id.path + STATE.outline, outlineTextOf(list, texts)));
+				};
 				texts = items.value;
 				checkKeys(list, texts, this.#keyMeansOf(step), (refusal) => {
 					const outcome = steps.isAborted ? STOPPED : refusal;
@@ -47482,7 +51289,9 @@ var NodeRunner = class {
 		else if (decision.kind === "skip") this.#skip(readyIf(false), session, decision);
 		else {
 			const ready = readyIf(true);
-			this.#calls.whenFree(local, () => this.#run(ready, session, decision.values));
+			const begin = () => this.#calls.whenFree(local, () => this.#run(ready, session, decision.values));
+			if (local.nodeOf(node).shield !== true) begin();
+			else this.#options.nested.requests.shield(local, callIdOf(node), begin);
 		}
 	}
 	#skip(ready, session, reason) {
@@ -47811,6 +51620,7 @@ var RequestBases = class {
 		};
 	}
 };
+init_src();
 init_src$1();
 var INTERRUPTED = {
 	error: "interrupted",
@@ -47839,6 +51649,10 @@ function refusalOf(request, bodyBytesMax) {
 	if (method.length + url.length + head > HEAD_LENGTH_MAX$1) return `URL and headers are larger than ${HEAD_LENGTH_MAX$1 / 1024} KB.`;
 	return isLarger(request, bodyBytesMax) ? `The body is larger than ${bodyBytesMax / MEGABYTE} MB.` : void 0;
 }
+var heldFailure = (request) => ({
+	type: "request-held",
+	detail: `The dry run has not sent ${request.method} ${tracedPartsOf(request).url}, and has no answer to it.`
+});
 var OutboundCalls = class {
 	#ports;
 	#from;
@@ -48032,6 +51846,7 @@ var OutboundCalls = class {
 		fetches.sent.set(fetch.id, fetch);
 		const timeoutMs = call.definition.timeoutMs + 500;
 		const { request, streams } = fetch;
+		if (!isSafeRequest(request)) call.hasSent = true;
 		const items = isSafeRequest(request) ? void 0 : sentItemsOf(call.local.start, call, fetch);
 		const ask = {
 			type: "fetch",
@@ -48100,12 +51915,16 @@ var OutboundCalls = class {
 	}
 	#answer(call, fetch, fetched) {
 		this.#trace(call, fetch, fetched);
-		fetch.reply({
+		if (fetched.notSent === "held") fetch.reply({
+			status: "refused",
+			failure: heldFailure(fetch.request)
+		});
+		else fetch.reply({
 			status: "fetched",
 			outcome: fetched.outcome
 		});
 	}
-	#trace(call, fetch, { outcome, ordinal, isReplayed }) {
+	#trace(call, fetch, { outcome, ordinal, isReplayed, notSent, sendAs }) {
 		this.#emit(call, fetch, {
 			...outcome.type === "error" ? {
 				error: outcome.code,
@@ -48115,16 +51934,22 @@ var OutboundCalls = class {
 				bytes: outcome.bytes
 			},
 			replayed: isReplayed,
-			request: ordinal
+			request: ordinal,
+			...notSent && { notSent },
+			...sendAs !== void 0 && { sendAs }
 		});
 	}
 	#emit(call, { request, startedUs, line }, ending) {
 		if (call.traceBudget === void 0) return;
 		const { idempotencyKey, ...parts } = tracedPartsOf(request);
 		const durationUs = this.#ports.clock.nowUs() - startedUs;
+		const holds = isSafeRequest(request) ? void 0 : call.local.start.holds;
+		const { body, isBase64Encoded } = request;
 		this.#emitEvent(call, {
 			...parts,
 			...!isSafeRequest(request) && { idempotencyKey },
+			...holds === "all" && { notSent: "held" },
+			...holds && body !== void 0 && !isBase64Encoded && { body: copyOfText(body.slice(0, 2e3)) },
 			durationUs,
 			...ending,
 			line
@@ -48270,6 +52095,7 @@ var Executor = class {
 		this.#cloud = new CloudApi({
 			outbound: this.#outbound,
 			lister: this.#lister,
+			ring,
 			decodedValueOf: options.decodedValueOf,
 			effects: this.#effects,
 			executor: options.id,
@@ -48291,6 +52117,7 @@ var Executor = class {
 			host: options.host,
 			cloud: this.#cloud,
 			outbound: this.#outbound,
+			onReturned: (call, value, then) => this.#nested.requests.tellResult(call, value, then),
 			effects: this.#effects,
 			messenger: this.#messenger,
 			strategies: this.#strategies
@@ -48316,6 +52143,14 @@ var Executor = class {
 			strategies: this.#strategies,
 			onAttemptDone: (local) => this.#end(local)
 		});
+		options.host.onWarmth?.((versionId, isWarm) => {
+			if (ports.isUpgrading?.() !== true) ports.transport.send(SCHEDULER, {
+				type: "scheduler.warmth",
+				worker: this.#worker,
+				versionId,
+				isWarm
+			});
+		});
 	}
 	receive(message) {
 		switch (message.type) {
@@ -48338,6 +52173,7 @@ var Executor = class {
 			case "executor.start-checked":
 			case "executor.parts-loaded":
 			case "executor.sent-list":
+			case "executor.noted":
 				this.#nested.requests.onReply(message);
 				break;
 			case "executor.timeout-stands":
@@ -48389,7 +52225,10 @@ var Executor = class {
 			case "executor.cancel":
 				this.#onCancel(message);
 				break;
-			case "executor.evict": this.#onEvict(message);
+			case "executor.evict":
+				this.#onEvict(message);
+				break;
+			case "executor.warm": this.#onWarm(message);
 		}
 	}
 	close() {
@@ -48482,6 +52321,17 @@ var Executor = class {
 			this.#host.evict?.(id);
 		}
 	}
+	#onWarm({ asker, ...request }) {
+		const done = (outcome) => {
+			if (asker !== void 0) this.#ports.transport.send(asker.from, {
+				type: "warmed",
+				request: asker.request,
+				...outcome
+			});
+		};
+		if (this.#host.warm === void 0) done({ hasLoaded: false });
+		else this.#host.warm(request, done);
+	}
 	#reportStarted({ session: { invocation, attempt } }) {
 		this.#ports.transport.send(SCHEDULER, {
 			type: "scheduler.started",
@@ -48566,7 +52416,7 @@ var Executor = class {
 		const local = this.#attempts.get(attemptIdOf(message));
 		if (local === void 0) this.#ended.add(attemptIdOf(message));
 		else {
-			this.#calls.cancelAll(local);
+			this.#calls.cancelAll(local, message.isCancelled);
 			this.#end(local);
 		}
 	}
@@ -48631,10 +52481,12 @@ var runOptionsOf = (request) => ({
 	traceparent: request.traceparent,
 	definitions: request.definitions,
 	isDryRun: request.isDryRun,
+	hold: request.hold,
 	keepsResults: request.keepsResults,
 	depth: request.depth,
 	on5xx: request.on5xx,
 	on4xx: request.on4xx,
+	isOfEndpoint: request.isOfEndpoint,
 	stream: request.stream,
 	watch: request.watch,
 	given: request.given,
@@ -48642,10 +52494,28 @@ var runOptionsOf = (request) => ({
 	isTokenBinding: request.isTokenBinding,
 	firstRun: request.firstRun,
 	family: request.family,
-	sharesTurn: request.sharesTurn
+	requestLog: request.requestLog,
+	sharesTurn: request.sharesTurn,
+	startedWith: request.startedWith
 });
+init_zod();
+var hold = object({
+	mocks: array(object({
+		url: string(),
+		method: string().optional(),
+		node: string().optional(),
+		outcome: fetchOutcome
+	})),
+	recorded: map(string(), array(fetchOutcome)),
+	send: string().optional()
+});
+_enum([
+	"mocked",
+	"recorded",
+	"held"
+]);
 init_src$1();
-var DEPTH_MAX$1 = 64;
+var DEPTH_MAX = 64;
 var LinkTransport = class {
 	isLossless = true;
 	backlogBytes;
@@ -48681,7 +52551,7 @@ var LinkTransport = class {
 		else this.#deliver(role, message);
 	}
 	#deliver(role, message) {
-		if (this.#depth >= DEPTH_MAX$1 || this.#waiting.length > 0) {
+		if (this.#depth >= DEPTH_MAX || this.#waiting.length > 0) {
 			this.#waiting.push({
 				role,
 				message
@@ -48791,14 +52661,14 @@ function memoryStore() {
 			assertOpen();
 			for (const key of keys) entries.delete(key);
 		},
-		scan: async ({ prefix, after, limit, bytesMax = Infinity, isKnown = () => false }) => {
+		scan: async ({ limit, bytesMax = Infinity, isKeysOnly, isKnown, ...bounds }) => {
 			assertOpen();
-			const keys = [...entries.keys()].filter((key) => key.startsWith(prefix) && (after === void 0 || key > after)).toSorted(compareTexts);
+			const keys = keysWithin(bounds, entries.keys());
 			const found = [];
 			let bytesFound = 0;
 			for (const key of keys) {
 				if (found.length >= limit || bytesFound >= bytesMax) break;
-				const bytes = (isKnown(key) ? void 0 : entries.get(key)?.slice()) ?? new Uint8Array();
+				const bytes = (isKnown?.(key) === true || isKeysOnly === true ? void 0 : entries.get(key)?.slice()) ?? new Uint8Array();
 				found.push({
 					key,
 					bytes
@@ -48886,6 +52756,178 @@ var TIMED_OUT = {
 	value: "null",
 	by: "timeout"
 };
+var json$1 = JSON.stringify;
+var TOKEN$2 = /^[\w!#$%&'*+.^`|~-]+$/u;
+var TARGET = /^\/[!-~\u0080-\u00FF]*$/u;
+var EVENTS_TYPE = /event-?stream|ndjson/iu;
+var FORBIDDEN_METHOD = /^(?:CONNECT|TRACE|TRACK)$/iu;
+var UNREAD_BYTES_MAX = 256 * 2 ** 20;
+var OPEN_MAX = 1e4;
+var DELAY_MS_MAX = 2 ** 31 - 1;
+var failed$1 = (message) => ({
+	type: "error",
+	code: "fetch-failed",
+	message
+});
+var sizeOf = (outcome) => outcome?.type === "response" ? outcome.body.length : 0;
+function requestOf$3([method, origin, target, sent, body]) {
+	if (typeof method !== "string" || !TOKEN$2.test(method) || FORBIDDEN_METHOD.test(method)) return `${json$1(String(method).slice(0, 50))} is not a method that fetch can send.`;
+	const address = URL.parse(String(origin));
+	if (!(/^https?:$/u.test(address?.protocol ?? "") && address?.href === `${address?.origin}/`) || !TARGET.test(String(target))) return "The URL is invalid.";
+	const headers = (Array.isArray(sent) ? sent : []).map((pair) => [String(pair[0]).toLowerCase(), String(pair[1])]);
+	const invalid = headers.find(([name, value]) => !TOKEN$2.test(name) || /[^\t -~\u0080-\u00FF]/u.test(value));
+	if (invalid !== void 0) return `The header ${json$1(invalid[0].slice(0, 50))} is invalid.`;
+	const base64 = Object(body).$bytes;
+	const bytes = typeof base64 === "string" ? Buffer.from(base64, "base64") : void 0;
+	const isBase64Encoded = bytes !== void 0 && !isUtf8(bytes);
+	return {
+		method: method.toUpperCase(),
+		url: address.origin + String(target),
+		headers,
+		body: bytes?.toString(isBase64Encoded ? "base64" : "utf8"),
+		isBase64Encoded,
+		redirect: "manual",
+		isVerbatim: true
+	};
+}
+var PythonFetches = class {
+	#request;
+	#open = new Map();
+	#warn;
+	#refusals = new Set();
+	#unreadBytes = 0;
+	constructor(request, warn) {
+		this.#request = request;
+		this.#warn = warn;
+	}
+	get refusal() {
+		return this.#refusals.values().next().value;
+	}
+	send(id, fields, line) {
+		if (this.#open.has(id) || this.#open.size >= OPEN_MAX) return;
+		const request = requestOf$3(fields);
+		const fetch = {
+			isInBody: false,
+			needsRecord: typeof request !== "string" && !isSafeRequest(request)
+		};
+		this.#open.set(id, fetch);
+		if (typeof request === "string") this.#arrive(id, fetch, failed$1(request));
+		else this.#ask(id, fetch, {
+			type: "fetch",
+			id,
+			request,
+			streams: true,
+			...fields[5] === true && { hasReadKey: true }
+		}, line);
+	}
+	read(id, timeoutMs, reader) {
+		const fetch = this.#open.get(id);
+		if (fetch === void 0 || fetch.reader !== void 0) {
+			const reason = "The request belongs to an earlier call, or too many are open.";
+			reader(() => [
+				"\"error\"",
+				json$1(reason),
+				"\"fetch-failed\""
+			]);
+			return;
+		}
+		fetch.reader = reader;
+		const { unread } = fetch;
+		if (unread !== void 0) {
+			this.#unreadBytes -= sizeOf(unread);
+			fetch.unread = void 0;
+			this.#arrive(id, fetch, unread);
+			return;
+		}
+		const expire = () => {
+			this.#forget(id);
+			this.#request({
+				type: "abort",
+				id
+			}, () => void 0);
+			reader(() => ["\"timeout\""]);
+		};
+		if (typeof timeoutMs === "number") fetch.timer = setTimeout(expire, Math.min(timeoutMs, DELAY_MS_MAX));
+		if (!fetch.isInBody) return;
+		fetch.needsRecord = false;
+		this.#ask(id, fetch, {
+			type: "read",
+			id,
+			what: "part"
+		});
+	}
+	close(id) {
+		const fetch = this.#open.get(id);
+		this.#forget(id);
+		if (fetch?.isInBody === true && !fetch.needsRecord) this.#request({
+			type: "abort",
+			id
+		}, () => void 0);
+		fetch?.reader?.(() => [
+			"\"error\"",
+			"\"The connection was closed.\"",
+			"\"fetch-failed\""
+		]);
+	}
+	end() {
+		for (const id of this.#open.keys()) this.#forget(id);
+	}
+	#ask(id, fetch, request, line) {
+		this.#request(request, (reply) => {
+			if (reply.status === "fetched") this.#noteRefusal(reply.outcome);
+			if (this.#open.get(id) !== fetch) return;
+			const reason = reply.status === "refused" ? reply.failure.detail : "The request was aborted.";
+			this.#arrive(id, fetch, reply.status === "fetched" ? reply.outcome : failed$1(reason));
+		}, line);
+	}
+	#noteRefusal(outcome) {
+		if (outcome.type !== "error" || outcome.code === "fetch-failed") return;
+		const text = `A request was refused: ${outcome.message} (${outcome.code})`;
+		if (this.#refusals.has(text) || this.#refusals.size >= OPEN_MAX) return;
+		this.#refusals.add(text);
+		this.#warn(text);
+	}
+	#arrive(id, fetch, outcome) {
+		const { reader, isInBody } = fetch;
+		if (reader === void 0) {
+			fetch.unread = this.#unreadBytes + sizeOf(outcome) <= UNREAD_BYTES_MAX ? outcome : failed$1("The call has left 256 MB of responses unread.");
+			this.#unreadBytes += sizeOf(fetch.unread);
+			return;
+		}
+		clearTimeout(fetch.timer);
+		fetch.reader = void 0;
+		const goesOn = outcome.type === "response" && outcome.isStreamed === true;
+		if (goesOn) {
+			fetch.isInBody = true;
+			fetch.needsRecord &&= !EVENTS_TYPE.test(new Map(outcome.headers).get("content-type") ?? "");
+		} else this.#forget(id);
+		reader((frame) => {
+			if (outcome.type === "error") return [
+				"\"error\"",
+				json$1(outcome.message),
+				json$1(outcome.code)
+			];
+			const { status, statusText, headers, body, isBase64Encoded } = outcome;
+			const bytes = frame.bytes(Buffer.from(body, isBase64Encoded ? "base64" : "utf8"));
+			return [
+				"\"response\"",
+				json$1(isInBody ? null : [
+					status,
+					statusText,
+					headers
+				]),
+				bytes,
+				json$1(goesOn)
+			];
+		});
+	}
+	#forget(id) {
+		const fetch = this.#open.get(id);
+		clearTimeout(fetch?.timer);
+		this.#unreadBytes -= sizeOf(fetch?.unread);
+		this.#open.delete(id);
+	}
+};
 var BYTES_START = "{\"$bytes\":\"";
 var NUMBERS = /[-+\d.eE,]*/y;
 var COLON = /\s*:/y;
@@ -48968,8 +53010,29 @@ var LEAVES_MAX = 2 ** 16;
 var BACKSLASH = 92;
 var LETTER_U = 117;
 var LONG_INTEGER = /[[,:]-?\d{16,}[,\]}]/u;
-var MARKED_LEAF = new RegExp(`${LEAF_MARK}(\\d+)`, "gu");
-var withLeaves = (text, leaves) => leaves.length === 0 ? text : text.replaceAll(MARKED_LEAF, (_mark, index) => must(leaves[index], "a leaf").toString("base64"));
+var MARKED_LEAF = new RegExp(`\\{"\\$bytes":"${LEAF_MARK}(\\d+)"\\}`, "u");
+var RESULT_KEPT_MS = 500;
+var newest;
+var forgetting;
+function fill({ outline, leaves }, textOf) {
+	const parts = outline.split(MARKED_LEAF);
+	return parts.reduce((text, part, at) => text + (at % 2 === 0 ? part : textOf(must(leaves[Number(part)], "a leaf"), parts[at - 1] ?? "")), "");
+}
+function withLeaves(outline, leaves) {
+	if (leaves.length === 0) return outline;
+	const text = fill({
+		outline,
+		leaves
+	}, (leaf) => `{"$bytes":"${leaf.toString("base64")}"}`);
+	newest = {
+		text,
+		outline,
+		leaves
+	};
+	clearTimeout(forgetting);
+	forgetting = setTimeout(() => newest = void 0, RESULT_KEPT_MS).unref();
+	return text;
+}
 function parseHead(head, leaves, onFrame) {
 	const mark = leaves.length === 0 ? "" : head.slice(0, MARK_LENGTH);
 	const text = head.slice(mark.length);
@@ -49042,7 +53105,7 @@ var OutgoingFrame = class {
 		return "NaN";
 	};
 	value(text, decoded) {
-		return bytesOutlineOf(text, decoded, this.bytes);
+		return newest?.text === text ? fill(newest, (leaf, before) => this.bytes(leaf, before.endsWith("\"data\":"))) : bytesOutlineOf(text, decoded, this.bytes);
 	}
 	send(socket, ...fields) {
 		const head = `[${fields.join(",")}]`;
@@ -49104,7 +53167,8 @@ var PythonCall = class {
 			json(this.#cloud.invocation),
 			leftMs
 		];
-		frame.send(socket, ...head, argumentsText$1(call, frame), ...handler ? [json(handler)] : []);
+		const values = options.loadsOnly === true ? "null" : argumentsText$1(call, frame);
+		frame.send(socket, ...head, values, json(handler ?? null), json(call.isOfEndpoint === true));
 	}
 	onFrame([type, ...fields], changed, leaves) {
 		if (this.#hasEnded) return;
@@ -49130,6 +53194,13 @@ var PythonCall = class {
 		this.#hasEnded = true;
 		this.#fetches?.end();
 	}
+	withRefusal(failure) {
+		const refused = this.#fetches?.refusal;
+		return refused === void 0 ? failure : {
+			...failure,
+			detail: `${failure.detail} ${refused}`
+		};
+	}
 	#onLog(level, text) {
 		if (typeof text !== "string") return;
 		const line = [...this.#options.call.secrets?.values() ?? []].some((value) => text.endsWith(value)) ? text : text.replace(/\r?\n$/u, "");
@@ -49147,7 +53218,7 @@ var PythonCall = class {
 			answer((frame) => replyFields(replied, frame, ticket));
 		};
 		if (operation === "fetch" || operation === "response") {
-			const fetches = this.#fetches ??= new PythonFetches(listener.request);
+			const fetches = this.#fetches ??= new PythonFetches(listener.request, (text) => this.#onLog("warn", text));
 			const [id, ...fields] = given;
 			if (operation === "response") fetches.read(Number(id), fields[0], answer);
 			else {
@@ -49191,6 +53262,27 @@ var PythonCall = class {
 			};
 			reply(opened);
 		});
+		if (operation === "respond") {
+			const response = encode$1("The response", given[0]);
+			return () => listener.request({
+				type: "chunk",
+				chunk: {
+					kind: "open",
+					response,
+					isLazy: true
+				}
+			}, reply);
+		}
+		if (operation === "write") {
+			const base64 = String(Object(given[0]).$bytes);
+			return () => listener.request({
+				type: "chunk",
+				chunk: {
+					kind: "bytes",
+					base64
+				}
+			}, reply);
+		}
 		if (operation === "aborted") return () => known(this.#isAborted())();
 		if (operation === "yield") {
 			const value = encode$1("A yielded value", given[0]) ?? "null";
@@ -49266,6 +53358,11 @@ var PythonCall = class {
 			error
 		};
 		const failure = functionFailure(definition, error);
+		const unfit = definition.parameters.find(({ name }) => name === Object(thrown).parameter);
+		if (unfit !== void 0) return {
+			...failure,
+			parameter: unfit.name
+		};
 		if (ticket === null || ticket === void 0) return error.code === "value-too-large" ? {
 			...failure,
 			type: error.code,
@@ -49300,6 +53397,50 @@ function writeOf(key, given) {
 	};
 }
 init_src$1();
+function mistakeOfIndexes(indexes = {}) {
+	if (Array.isArray(indexes)) return "indexes is an object, { name: { prefix, fields } }";
+	for (const [name, { prefix, fields }] of Object.entries(indexes)) {
+		const mistake = isPrefix(prefix) ? mistakeOfFields(fields) : "prefix is a string";
+		if (mistake !== void 0) return `in the index ${name}, ${mistake}`;
+	}
+}
+function checkIndexes(indexes) {
+	const mistake = mistakeOfIndexes(indexes);
+	if (mistake !== void 0) throw new TypeError(`testCloud: ${mistake}.`);
+}
+function positionsIn(keys, index, query) {
+	const range = rangeOfQuery(index, query);
+	if (!range.ok) return [];
+	const positions = keys.list(index.prefix, void 0, Infinity).flatMap((key) => positionOfValue(index, key, keys.get(key)) ?? []).filter((position) => isInRange(range.value, position)).toSorted();
+	return range.value.isDescending ? positions.toReversed() : positions;
+}
+function answerQuery(keys, indexes, { type, options }) {
+	const query = parseQueryText(type, options);
+	if (!query.ok) return replyOfQueryFailure(type, query.failure);
+	const { index: name = "", prefix } = query.value;
+	const index = prefix === void 0 ? new Map(Object.entries(indexes ?? {})).get(name) : {
+		prefix,
+		fields: []
+	};
+	if (index === void 0) return replyOfQueryFailure(type, {
+		type: "index-not-found",
+		detail: `This test has no index ${name}. Pass it as testCloud({ indexes: { ${name} } }), with its prefix and fields.`
+	});
+	const plan = new QueryPlan(type, query.value);
+	const positions = positionsIn(keys, index, query.value);
+	for (let step = plan.next();; step = plan.next()) {
+		if (step.type === "done") return replyOfQuery(plan, step.answer);
+		if (step.type === "failed") return replyOfQueryFailure(type, step.failure);
+		if (step.type === "read") plan.onRead(step.keys.map((key) => keys.rowOf(key)));
+		else plan.onScanned({
+			index,
+			isReady: true,
+			positions: type === "count" ? [] : positions,
+			count: positions.length
+		});
+	}
+}
+init_src$1();
 var doneOr = (failure) => failure === void 0 ? { status: "done" } : {
 	status: "refused",
 	failure
@@ -49318,6 +53459,7 @@ var MemoryCall = class {
 	#counts = new Map();
 	#mail = [];
 	#receivers = new Set();
+	#hasDroppedExpiry = false;
 	constructor(options) {
 		this.#options = options;
 	}
@@ -49333,6 +53475,10 @@ var MemoryCall = class {
 		if (refusal !== void 0) return doneOr(refusal);
 		switch (request.type) {
 			case "get": {
+				if (request.isOfExpiry === true) return {
+					status: "values",
+					values: request.keys.map((key) => expiryText(keys.expiryOf(key)))
+				};
 				const read = (key) => isUpdate ? keys.getForUpdate(key) : keys.get(key);
 				return {
 					status: "values",
@@ -49347,7 +53493,11 @@ var MemoryCall = class {
 				status: "values",
 				values: keys.list(request.prefix, request.after, request.limit).map((name) => JSON.stringify(name))
 			};
+			case "query":
+			case "count": return answerQuery(keys, this.#options.given.indexes, request);
 			case "put":
+				if (isUpdate) this.#warnOfDroppedExpiry(request);
+				return doneOr(keys.write(request));
 			case "merge":
 			case "delete": return doneOr(keys.write(request));
 			case "invoke": return this.#invoke(request);
@@ -49389,6 +53539,11 @@ var MemoryCall = class {
 			case "abort": return { status: "done" };
 			default: return request;
 		}
+	}
+	#warnOfDroppedExpiry({ key, ttlMs, keepTtl }) {
+		if ((keepTtl ?? ttlMs) !== void 0 || this.#hasDroppedExpiry) return;
+		this.#hasDroppedExpiry = this.#options.keys.expiryOf(key) !== void 0;
+		if (this.#hasDroppedExpiry) this.log("warn", droppedExpiryWarning(key));
 	}
 	async #invoke({ name, values }) {
 		const { given, cloudOf } = this.#options;
@@ -49520,13 +53675,18 @@ var MemoryKeys = class MemoryKeys {
 	#count = 0;
 	#journal;
 	#readForUpdate = new Map();
+	#expiriesRead = new Map();
 	get(key) {
 		const capsule = this.#held(key);
 		return capsule && valueOf(capsule);
 	}
 	getForUpdate(key) {
 		this.#readForUpdate.set(key, this.#entries.get(key));
+		this.#expiriesRead.set(key, this.expiryOf(key));
 		return this.get(key);
+	}
+	expiryOf(key) {
+		return this.#held(key) && this.#entries.get(key)?.expiresAtMs;
 	}
 	refusalOfUpdate(key) {
 		return this.#readForUpdate.get(key) === this.#entries.get(key) ? void 0 : stillSideBySide(key);
@@ -49534,15 +53694,22 @@ var MemoryKeys = class MemoryKeys {
 	list(prefix, after, limit) {
 		return [...this.#entries.keys()].filter((key) => key.startsWith(prefix) && compareTexts(key, after ?? "") > 0).filter((key) => this.#held(key) !== void 0).toSorted(compareTexts).slice(0, limit);
 	}
+	rowOf(key) {
+		return {
+			key,
+			value: this.get(key),
+			expiresAtMs: this.#entries.get(key)?.expiresAtMs
+		};
+	}
 	write(write) {
 		let failure;
-		if (write.type === "put") failure = this.#put(write.key, write.value, write.ttlMs);
+		if (write.type === "put") failure = this.#put(write);
 		else if (write.type === "merge") failure = this.#merge(write.key, write.operand);
 		else this.#entries.delete(write.key);
 		if (failure === void 0) this.#journal?.push(write);
 		return failure;
 	}
-	#put(key, value, ttlMs) {
+	#put({ key, value, ttlMs, keepTtl }) {
 		const kind = this.#held(key)?.kind ?? "register";
 		if (kind !== "register") return mismatchFailure(key, {
 			held: kind,
@@ -49553,9 +53720,10 @@ var MemoryKeys = class MemoryKeys {
 			context: EMPTY_CLOCK,
 			value
 		});
+		const keptMs = keepTtl === true ? this.#expiriesRead.get(key) : void 0;
 		this.#entries.set(key, {
 			capsule,
-			expiresAtMs: ttlMs && Date.now() + ttlMs
+			expiresAtMs: keptMs ?? (ttlMs && Date.now() + ttlMs)
 		});
 	}
 	#merge(key, operand) {
@@ -49570,6 +53738,7 @@ var MemoryKeys = class MemoryKeys {
 		const writes = [];
 		keys.#entries = new Map(this.#entries);
 		keys.#count = this.#count;
+		keys.#expiriesRead = this.#expiriesRead;
 		keys.#journal = writes;
 		const keep = () => writes.map((write) => this.write(write)).find((failure) => failure);
 		const isStale = () => [...keys.#readForUpdate.keys()].some((key) => before.get(key) !== this.#entries.get(key));
@@ -49614,7 +53783,6 @@ var MemoryRun = class {
 		this.#validatesAll = levelTraits[level].validatesAll;
 	}
 	take(request, depth) {
-		if (request.type === "list") return this.#validatesAll ? LIST_NOT_SERIALIZABLE : void 0;
 		if (request.type === "flush") return this.#flush();
 		if (request.type === "commit" && depth === 0) this.#commit();
 		if (request.type === "start") return this.#start(request);
@@ -49754,9 +53922,10 @@ function openTest(path) {
 			new OutgoingFrame().send(control, ...taken);
 			return;
 		}
-		const { secrets, functions, consistency, after } = Object(sent);
-		if (!allLevels.includes(consistency)) {
-			new OutgoingFrame().send(control, JSON.stringify(`consistency is one of ${allLevels.join(", ")}.`));
+		const { secrets, functions, indexes, consistency, after } = Object(sent);
+		const mistake = allLevels.includes(consistency) ? mistakeOfIndexes(indexes) : `consistency is one of ${allLevels.join(", ")}`;
+		if (mistake !== void 0) {
+			new OutgoingFrame().send(control, JSON.stringify(`${mistake}.`));
 			return;
 		}
 		new OutgoingFrame().send(control);
@@ -49765,6 +53934,7 @@ function openTest(path) {
 		const given = {
 			secrets,
 			functions: Object.fromEntries(functions.map((name) => [name, mockNamed(name)])),
+			indexes,
 			...lists
 		};
 		const run = new MemoryRun(invocationLevel(consistency, void 0));
@@ -69819,7 +73989,7 @@ var require_dist = __commonJSMin(((exports) => {
 		};
 	}
 }));
-function kindOf$1(example) {
+function kindOf$2(example) {
 	const { prototype } = getPrototypeOf(example);
 	return {
 		prototype,
@@ -69827,8 +73997,8 @@ function kindOf$1(example) {
 		end: prototype.return
 	};
 }
-var SYNC = kindOf$1(function* () {});
-var ASYNC = kindOf$1(async function* () {});
+var SYNC = kindOf$2(function* () {});
+var ASYNC = kindOf$2(async function* () {});
 var isGenerator = (value) => typeof value === "object" && (isPrototypeOf(ASYNC.prototype, value) || isPrototypeOf(SYNC.prototype, value));
 function sendChunk(slot, kind, text) {
 	if (kind === "event" || kind === "bytes") noteChunk(slot);
@@ -75271,7 +79441,7 @@ function parse$2(input, options) {
 	return Parser.parse(input, options);
 }
 init_src$1();
-function placeOf(node) {
+function placeOf$1(node) {
 	return node.loc ? {
 		line: node.loc.start.line,
 		column: node.loc.start.column + 1
@@ -75328,7 +79498,7 @@ function findUnsupported(program, javascript, mayAwait) {
 	const refuse = (node, detail) => ({
 		type: "syntax-error",
 		detail,
-		...placeOf(node)
+		...placeOf$1(node)
 	});
 	const awaited = mayAwait ? void 0 : topLevelAwaitOf(program);
 	if (awaited !== void 0) return refuse(awaited, "`await` works inside an async function only.");
@@ -75755,7 +79925,7 @@ function refuse$1(pattern) {
 	return fail$1({
 		type: "unsupported-signature",
 		detail,
-		...placeOf(pattern)
+		...placeOf$1(pattern)
 	});
 }
 function readSignature(node, source) {
@@ -75787,7 +79957,7 @@ var BESIDE_EVENT = /^_|^(?:context|ctx|callback|cb)$/u;
 var NO_FUNCTION = /^(?:\w*Literal|ObjectExpression|ArrayExpression|Class\w+)$/u;
 function refuse(detail, at) {
 	const place = at && {
-		...placeOf(at.node),
+		...placeOf$1(at.node),
 		file: at.module.file
 	};
 	return fail$1({
@@ -78348,7 +82518,7 @@ var findAnyEntry = (module, files, named) => {
 	const warning = {
 		detail,
 		...file !== void 0 && { file },
-		...placeOf(own.node)
+		...placeOf$1(own.node)
 	};
 	return succeed({
 		...found.value,
@@ -78492,7 +82662,7 @@ function lackingName(module, taken) {
 	if (lacking === void 0) return void 0;
 	return {
 		detail: `node:${module} has no ${lacking.name} here. It has ${known.join(", ")}.`,
-		...placeOf(lacking.node)
+		...placeOf$1(lacking.node)
 	};
 }
 var OF_NEXT = new Map([["next/server", [
@@ -78580,7 +82750,7 @@ function lackingIn(target, specifier, names) {
 	const other = known && names.find(({ name }) => !known.includes(name));
 	return other && {
 		detail: `${specifier} has no ${other.name} here. It has ${known.join(", ") || "only types"}.`,
-		...placeOf(other.node)
+		...placeOf$1(other.node)
 	};
 }
 function planJson(file, text) {
@@ -78645,7 +82815,7 @@ var Planner = class {
 		this.needsBuild ||= uses.namesBuffer || this.globals.size > 0;
 		for (const { specifier, node, reached, isRequire, names } of uses.imports) {
 			const place = {
-				...placeOf(node),
+				...placeOf$1(node),
 				...file !== void 0 && { file }
 			};
 			const alias = this.#files.aliasOf(specifier, file);
@@ -79525,7 +83695,7 @@ function findWarnings(analysis, build) {
 		return [...Map.groupBy(lacksOf(analysis, build), ({ detail }) => detail).values()].flatMap((same) => same.slice(0, 1)).slice(0, WARNINGS_MAX).map(({ detail, node, module: { file } }) => ({
 			detail: detail.slice(0, DETAIL_LENGTH_MAX),
 			...file !== void 0 && { file },
-			...placeOf(node)
+			...placeOf$1(node)
 		}));
 	} catch (error) {
 		if (!(error instanceof RangeError)) throw error;
@@ -85248,12 +89418,12 @@ var standIn = {
 	https: clientFor("https:")
 };
 init_src$1();
-var PREFIX$8 = "secret-";
+var PREFIX$11 = "secret-";
 var DECODED_BYTES_MAX = 8192;
 function secretIn(material) {
 	if (typeof material === "string") return secretNamedIn(material);
 	const bytes = Buffer.from(material.buffer, material.byteOffset, material.byteLength);
-	if (bytes.includes(PREFIX$8)) return secretNamedIn(bytes.toString("latin1"));
+	if (bytes.includes(PREFIX$11)) return secretNamedIn(bytes.toString("latin1"));
 	return bytes.length > DECODED_BYTES_MAX ? void 0 : secretNamedIn(bytes.toString("base64url"));
 }
 function placeholderRefusal(material) {
@@ -85550,6 +89720,7 @@ function testCloud(options = {}) {
 	const { after, invocation, ...own } = options;
 	const earlier = after && settings.get(after);
 	if (after !== void 0 && earlier === void 0) throw new TypeError("testCloud: after is a cloud that testCloud has returned.");
+	checkIndexes(own.indexes);
 	const { keys = new MemoryKeys(), given: inherited } = earlier ?? {};
 	for (const [key, value] of Object.entries(own.keys ?? {})) {
 		keys.write({
@@ -85875,6 +90046,19 @@ var boundReached = (limit) => ({
 	limit,
 	detail: DETAILS[limit]
 });
+init_src();
+var isUpgrading = ({ machines }) => admitsLastRelease(machines.view().protocol);
+function refusalDuringUpgrade(cluster, what) {
+	if (!isUpgrading(cluster)) return void 0;
+	return {
+		type: "unavailable",
+		detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`
+	};
+}
+function refusalOfNewFields(cluster, body) {
+	const field = isUpgrading(cluster) ? unreleasedFieldOf(body) : void 0;
+	return field === void 0 ? void 0 : refusalDuringUpgrade(cluster, `"${field}"`);
+}
 var SUB_DAG = "dag:";
 var unpublishedId = (name) => `draft:${name}`;
 function makeProgram(kind, target, functions, subDags = []) {
@@ -85952,6 +90136,7 @@ var storedDefinitions = object({
 var trialFields = {
 	definitions: storedDefinitions.optional(),
 	isDryRun: boolean().optional(),
+	hold: hold.optional(),
 	keepsResults: boolean().optional(),
 	program: storedDefinitions.optional(),
 	given: storedOutcomes.optional(),
@@ -85959,9 +90144,11 @@ var trialFields = {
 	isTokenBinding: boolean().optional(),
 	firstRun: string().optional(),
 	family: string().optional(),
+	requestLog: string().optional(),
 	depth: number().optional(),
 	on5xx: _enum(["roll-back", "warn"]).optional(),
 	on4xx: _enum(["roll-back", "warn"]).optional(),
+	isOfEndpoint: boolean().optional(),
 	watch: string().optional()
 };
 var target$1 = discriminatedUnion("kind", [object({
@@ -85978,7 +90165,8 @@ var keptValues = map(string(), object({
 		"link",
 		"timeout"
 	]),
-	caller: string().optional()
+	caller: string().optional(),
+	actor: string().optional()
 })).readonly();
 var waitingState = object({
 	segment: number(),
@@ -85991,6 +90179,7 @@ var waitingState = object({
 	isCancelled: boolean().optional(),
 	restarts: number().optional(),
 	hasParts: boolean().optional(),
+	unsaved: array(string()).readonly().optional(),
 	unrecorded: object({
 		credentials: array(string()).readonly(),
 		bodies: boolean()
@@ -86012,6 +90201,13 @@ var keptSlot = object({
 	keys: array(tuple([string(), string()])),
 	goesFirst: boolean()
 });
+var runMove = object({
+	atMs: number(),
+	segment: number(),
+	from: string(),
+	renamed: array(tuple([string(), string()])).optional(),
+	actor: string().optional()
+});
 var acceptedInvocation = object({
 	id: string(),
 	target: target$1,
@@ -86021,7 +90217,9 @@ var acceptedInvocation = object({
 	note: object({
 		by: string().optional(),
 		change: string().optional(),
-		lineage: lineage.optional()
+		lineage: lineage.optional(),
+		handled: string().optional(),
+		isOfAlert: boolean().optional()
 	}).optional(),
 	related: relatedRuns.optional(),
 	draft: object({
@@ -86041,6 +90239,7 @@ var acceptedInvocation = object({
 	}).optional(),
 	waiting: waitingState.optional(),
 	slot: keptSlot.optional(),
+	moves: array(runMove).readonly().optional(),
 	times: object({
 		queuedMs: number().optional(),
 		workedMs: number().optional()
@@ -86068,10 +90267,25 @@ var waitEnd = object({
 	request: storedIdentity.optional(),
 	kept: keptValues.optional()
 });
+var failureNotice = object({
+	triggers: array(string()).readonly(),
+	group: string(),
+	count: number(),
+	invocation: string(),
+	target: object({
+		kind: _enum(["dag", "function"]),
+		name: string()
+	}),
+	error: string()
+});
 var listedRun = object({
 	run: string(),
 	waits: string()
 });
+var sendingDryRuns = array(object({
+	id: string(),
+	keyNames: array(tuple([string(), string()]))
+}));
 var storedResponse = object({
 	key: string(),
 	ordinal: number(),
@@ -86092,6 +90306,11 @@ var storedResponse = object({
 			digests: string().optional()
 		})).readonly().optional()
 	}).optional(),
+	shield: string().optional(),
+	returned: object({
+		node: string(),
+		value: string()
+	}).optional(),
 	outcome: discriminatedUnion("type", [object({
 		type: literal$1("response"),
 		status: number(),
@@ -86111,26 +90330,34 @@ var storedResponse = object({
 init_src();
 init_src$1();
 init_zod();
+var targetReference = object({
+	kind: _enum(["dag", "function"]),
+	id: string(),
+	name: string()
+});
 var triggerRecord = object({
 	name: string(),
 	id: string(),
 	nonce: string(),
 	savedAtMs: number(),
 	dueAfterMs: number().optional(),
-	target: object({
-		kind: _enum(["dag", "function"]),
-		id: string(),
-		name: string()
-	}),
+	target: targetReference,
 	http: triggerDetail.shape.http,
 	schedule: triggerDetail.shape.schedule,
 	key: triggerDetail.shape.key,
+	failure: object({ of: targetReference.optional() }).optional(),
 	arguments: string().optional(),
 	consistency: _enum(allLevels).optional(),
 	enabled: boolean()
 });
 init_src$1();
 init_zod();
+var forgetIntent = object({
+	keys: array(string()).readonly(),
+	prefixes: array(string()).readonly(),
+	runs: array(string()).readonly(),
+	failed: array(string()).readonly()
+});
 var renameIntent$1 = object({
 	kind: _enum(["dag", "function"]),
 	from: string(),
@@ -86161,6 +90388,7 @@ var batchIntent$1 = object({
 	}).optional()
 });
 var projectsRecord$1 = map(string(), string());
+var exclusiveRecord$1 = map(string(), array(string()));
 var definitions = array(object({
 	name: string(),
 	before: object({
@@ -86197,7 +90425,13 @@ var signInRecord = object({
 	invitation: string().optional(),
 	joinedAtMs: number().optional(),
 	tokenTag: string().optional(),
-	linkSeed: string().optional()
+	linkSeed: string().optional(),
+	token: string().optional(),
+	tokenRole: _enum([
+		"read",
+		"operate",
+		"deploy"
+	]).optional()
 });
 var invitationRecord = object({
 	id: string(),
@@ -86305,15 +90539,43 @@ var apiKeyRecord = object({
 	digest: _instanceof(Uint8Array),
 	encrypted: _instanceof(Uint8Array)
 });
+var tokenRecord = object({
+	name: string(),
+	role: _enum([
+		"read",
+		"operate",
+		"deploy"
+	]),
+	createdAtMs: number(),
+	expiresAtMs: number().optional(),
+	usedAtMs: number().optional()
+});
+var runActions = array(object({
+	action: _enum(["retry", "cancel"]),
+	actor: string(),
+	atMs: number()
+}));
 var secretRecord = object({
 	hosts: array(string()),
 	value: _instanceof(Uint8Array),
 	readable: boolean().optional()
 });
+var holdRecord = object({
+	target: targetReference.optional(),
+	sinceMs: number()
+});
 var markSchema = object({
 	dueMs: number(),
 	dueAfterMs: number(),
 	invocation: string().optional()
+});
+var toldGroup = object({
+	untold: failureNotice.omit({ triggers: true }).optional(),
+	sinceMs: number(),
+	last: object({
+		invocation: string(),
+		atMs: number()
+	}).optional()
 });
 var settingsRecord = object({
 	objective: shownObjective.optional(),
@@ -86369,10 +90631,13 @@ var SCALING = "The settings of scaling";
 var TABLES = {
 	triggers: copied("triggers", "Triggers", triggerRecord),
 	apiKeys: copied("api-keys", "API keys", apiKeyRecord),
+	tokens: copied("tokens", "Tokens", tokenRecord),
 	secrets: copied("secrets", "Secrets", secretRecord),
 	secretsKey: copied("secrets-key", "Secrets and API keys", string()),
+	holds: copied("holds", "Holds", holdRecord),
 	outboundHosts: copied("outbound-hosts", "Outbound hosts", array(string())),
 	scheduleMarks: plain("schedule/", "Schedules", markSchema),
+	toldGroups: plain("told-group/", "Failure triggers", toldGroup),
 	scalingSettings: plain("table/scaling-settings/", SCALING, settingsRecord),
 	scalingWanted: plain("table/scaling-wanted/", SCALING, wantedRecord),
 	scalingMisses: plain("table/scaling-misses/", SCALING, missesRecord),
@@ -86406,6 +90671,10 @@ var RECORDS = {
 		prefix: "wait-end/",
 		schema: waitEnd
 	},
+	failureNotices: {
+		prefix: "failure-notice/",
+		schema: failureNotice
+	},
 	itemResults: {
 		prefix: "item-results/",
 		schema: string()
@@ -86421,6 +90690,14 @@ var RECORDS = {
 	functionVersions: {
 		prefix: "version/function/",
 		schema: storedFunction
+	},
+	sendingDryRuns: {
+		prefix: "sending-dry-runs/",
+		schema: sendingDryRuns
+	},
+	runActions: {
+		prefix: "run-actions/",
+		schema: runActions
 	},
 	deploys: {
 		prefix: "deploy/",
@@ -86442,6 +90719,14 @@ var RECORDS = {
 		prefix: "deployed-by",
 		schema: projectsRecord$1
 	},
+	exclusiveProjects: {
+		prefix: "exclusive-projects",
+		schema: exclusiveRecord$1
+	},
+	forgetIntent: {
+		prefix: "forgetting",
+		schema: forgetIntent
+	},
 	batchIntent: {
 		prefix: "copy",
 		schema: batchIntent$1
@@ -86453,7 +90738,11 @@ var RECORDS = {
 	earlyPins: { prefix: "pinned/" },
 	suspendedDue: { prefix: "suspended-due/" },
 	suspendedAt: { prefix: "suspended-at/" },
-	programUsers: { prefix: "program-user/" }
+	suspendedBy: { prefix: "suspended-by/" },
+	suspendedIndexed: { prefix: "indexed-suspended" },
+	programUsers: { prefix: "program-user/" },
+	blobs: { prefix: "blob/" },
+	blobPieces: { prefix: "blob-piece/" }
 };
 init_src$1();
 async function dropDamagedRecords({ client, disk }, storeKeys) {
@@ -86881,9 +91170,13 @@ var codeOf = (draft) => [
 var haveEqualCode = (a, b) => areEqual(codeOf(a), codeOf(b));
 function contentOfFunction(draft) {
 	const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
+	const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
+	const blobs = Object.entries(draft.blobs ?? {}).map(([path, { sha256 }]) => [normalPathOf(path), sha256]);
 	const tables = [
-		inAnyOrder(Object.entries(files).map(([path, text]) => [normalPathOf(path), text])),
+		inAnyOrder(texts),
+		inAnyOrder(blobs),
 		inOneOrder(packages),
+		inOneOrder(draft.hashes),
 		inOneOrder(env)
 	];
 	return [
@@ -87224,10 +91517,11 @@ function mustSucceed(result) {
 init_src$1();
 function layoutOf(layout, nodes) {
 	const places = new Map(Object.entries(layout));
+	const ids = new Set(nodes.map(({ id }) => id));
 	return new Map([...nodes.flatMap(({ id }) => {
 		const place = places.get(id);
 		return place === void 0 ? [] : [[id, place]];
-	}), ...[...places].filter(([name]) => isNoteName(name))]);
+	}), ...[...places].filter(([name]) => !ids.has(name) && belongsToLayout(name, ids))]);
 }
 function draftOf(name, body) {
 	const { layout, nodes, edges, consistency, timeoutMs } = body;
@@ -87259,21 +91553,31 @@ var withLimitsOf = (before, draft) => before === void 0 ? draft : {
 	memoryMb: (haveOneRuntime(before, draft) ? before : draft).memoryMb
 };
 init_src$1();
-var CALL$1 = /\binvoke\s*(?:<[^()]{1,200}>)?\(\s*['"`](?<name>[\w-]{1,64})['"`](?!\s*\+)/gu;
-var CALL_IN_CODE = new RegExp(`${/\/\/.*|\/\*[^]*?(?:\*\/|$)|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u.source}|${CALL$1.source}`, "gu");
-var CALL_IN_PYTHON = new RegExp(`${/#.*|'''[^]*?'''|"""[^]*?"""|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u.source}|${CALL$1.source}`, "gu");
-function namesIn$1({ source, files = {} }, pattern) {
-	const calls = [source, ...Object.values(files)].flatMap((text) => text.includes("invoke") ? [...text.matchAll(pattern)] : []);
+var ARGUMENT = /\s*(?:<[^()]{1,200}>)?\(\s*['"`](?<name>[\w-]{1,64})['"`](?!\s*\+)/u;
+var NO_CODE = {
+	javascript: /\/\/.*|\/\*[^]*?(?:\*\/|$)|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u,
+	python: /#.*|'''[^]*?'''|"""[^]*?"""|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u
+};
+function namesIn$1(draft, method, isInCode) {
+	const skipped = isInCode ? `${NO_CODE[draft.language === "python" ? "python" : "javascript"].source}|` : "";
+	const pattern = new RegExp(`${skipped}\\b${method}${ARGUMENT.source}`, "gu");
+	const calls = codeTextsOf(draft).flatMap((text) => text.includes(method) ? [...text.matchAll(pattern)] : []);
 	return [...new Set(calls.flatMap(({ groups }) => groups?.["name"] ?? []))];
 }
 var mentioned = new WeakMap();
 function namesMentionedBy(definition) {
-	const names = mentioned.get(definition) ?? namesIn$1(definition, CALL$1);
+	const names = mentioned.get(definition) ?? namesIn$1(definition, "invoke", false);
 	mentioned.set(definition, names);
 	return names;
 }
-var namesInvokedBy = (caller) => namesMentionedBy(caller).length === 0 ? [] : namesIn$1(caller, caller.language === "python" ? CALL_IN_PYTHON : CALL_IN_CODE);
+var namesInvokedBy = (caller) => namesMentionedBy(caller).length === 0 ? [] : namesIn$1(caller, "invoke", true);
 var invokes = (caller, name) => namesMentionedBy(caller).includes(name) && namesInvokedBy(caller).includes(name);
+var started = new WeakMap();
+function starts(caller, name) {
+	const names = started.get(caller) ?? namesIn$1(caller, "start", true);
+	started.set(caller, names);
+	return names.includes(name);
+}
 function reachOf(root, find) {
 	const dags = new Map();
 	const functions = new Map();
@@ -87351,24 +91655,24 @@ async function earlierDefinitionsOf({ dags, functions }, program, atMs) {
 	}
 }
 init_src$1();
-var kindOf = (draft) => "nodes" in draft ? "dag" : "function";
+var kindOf$1 = (draft) => "nodes" in draft ? "dag" : "function";
 function refusalOfOnFailure(draft, find) {
 	if (draft.onFailure === void 0) return void 0;
 	const signatureOf = signaturesOf((name) => name === draft.name && "source" in draft ? draft : find.function(name), (name) => name === draft.name && "nodes" in draft ? draft : find.dag(name));
 	const refusal = refusalOfHandler(draft.onFailure, signatureOf);
 	return refusal && {
 		...refusal,
-		[kindOf(draft)]: draft.name
+		[kindOf$1(draft)]: draft.name
 	};
 }
 function handlerInUse(kind, name, staying) {
 	const user = staying.find(({ onFailure }) => onFailure?.[kind] === name);
 	if (user === void 0) return void 0;
-	const detail = `${name} is the "onFailure" of ${kindOf(user)}s/${user.name}, so it stays. Change or delete that first.`;
+	const detail = `${name} is the "onFailure" of ${kindOf$1(user)}s/${user.name}, so it stays. Change or delete that first.`;
 	return {
 		type: `${kind}-in-use`,
 		detail,
-		[kindOf(user)]: user.name,
+		[kindOf$1(user)]: user.name,
 		[kind]: name
 	};
 }
@@ -87390,7 +91694,7 @@ function portsOf$1(draft, find) {
 	if (!plan.ok) return void 0;
 	return [...plan.value.values()].flatMap(({ id, parameters, fromEdges }) => parameters.flatMap(({ name }) => fromEdges.has(name) ? [] : `${id}.${name}`));
 }
-function refusalOfPaths(draft, find) {
+function refusalOfPaths$1(draft, find) {
 	const ports = portsOf$1(draft, find);
 	for (const [index, { key }] of (draft.limits ?? []).entries()) {
 		if (key === void 0 || ports === void 0) continue;
@@ -87405,24 +91709,11 @@ function refusalOfPaths(draft, find) {
 }
 function refusalOfLimits(draft, find) {
 	if (draft.limits === void 0) return void 0;
-	const refusal = refusalOfPaths(draft, find);
+	const refusal = refusalOfPaths$1(draft, find);
 	return refusal && {
 		...refusal,
-		[kindOf(draft)]: draft.name
+		[kindOf$1(draft)]: draft.name
 	};
-}
-init_src();
-var isUpgrading = ({ machines }) => admitsLastRelease(machines.view().protocol);
-function refusalDuringUpgrade(cluster, what) {
-	if (!isUpgrading(cluster)) return void 0;
-	return {
-		type: "unavailable",
-		detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`
-	};
-}
-function refusalOfNewFields(cluster, body) {
-	const field = isUpgrading(cluster) ? unreleasedFieldOf(body) : void 0;
-	return field === void 0 ? void 0 : refusalDuringUpgrade(cluster, `"${field}"`);
 }
 init_src$1();
 var { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
@@ -87491,7 +91782,7 @@ var Catalog = class {
 	of(kind) {
 		return kind === "dag" ? this.dags : this.functions;
 	}
-	putDag = (draft, precondition, { restores } = {}) => this.#change(async () => {
+	putDag = (draft, precondition, { restores, actor } = {}) => this.#change(async () => {
 		const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
 		const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
 		const [problem] = stamp.version === 0 ? [] : this.problemsOf(draft);
@@ -87504,20 +91795,22 @@ var Catalog = class {
 		return this.#put(this.dags, {
 			...draft,
 			functionIds,
-			...stamp
+			...stamp,
+			actor
 		}, precondition);
 	});
-	putFunction = (draft, precondition, { restores, keepsLimits = false } = {}) => this.#change(async () => {
+	putFunction = (draft, precondition, { restores, actor, keepsLimits = false } = {}) => this.#change(async () => {
 		const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
 		const refusal = this.refusalOfSettings(draft) ?? await this.refusalOfArtifacts([draft]);
 		if (refusal !== void 0) return fail$1(refusal);
 		const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
 		return this.#put(this.functions, {
 			...next,
-			...stamp
+			...stamp,
+			actor
 		}, precondition);
 	});
-	putTogether({ functions, dags, nonce, isUndo }) {
+	putTogether({ functions, dags, nonce, isUndo, actor }) {
 		return this.#change(async () => {
 			const all = [...functions.map((one) => ({
 				...one,
@@ -87535,7 +91828,8 @@ var Catalog = class {
 				return [draft.name, {
 					...draft,
 					...stamp,
-					nonce
+					nonce,
+					actor
 				}];
 			}));
 			const savedDags = new Map();
@@ -87553,7 +91847,8 @@ var Catalog = class {
 					...stamp,
 					version,
 					nonce,
-					functionIds
+					functionIds,
+					actor
 				};
 				savedDags.set(dag.name, dag);
 				return {
@@ -87585,11 +91880,12 @@ var Catalog = class {
 	refusalOfOnFailure(draft) {
 		return refusalOfOnFailure(draft, this.lookup());
 	}
-	refusalOfNewFields(draft) {
-		const refusal = refusalOfNewFields(this.#cluster, draft);
+	refusalOfNewFields(draft, find = this.lookup()) {
+		const port = requestsPortOf(draft.onFailure, signaturesOf(find.function, find.dag));
+		const refusal = refusalOfNewFields(this.#cluster, draft) ?? (port?.required ? refusalDuringUpgrade(this.#cluster, "A handler with \"requests\"") : void 0);
 		return refusal && {
 			...refusal,
-			[kindOf(draft)]: draft.name
+			[kindOf$1(draft)]: draft.name
 		};
 	}
 	refusalOfSettings(draft) {
@@ -87619,6 +91915,11 @@ var Catalog = class {
 			kind: "function",
 			name: found?.name ?? calleeOf(handlerNodeOf(onFailure))
 		};
+	};
+	takesRequests = (onFailure) => {
+		if (onFailure === void 0) return false;
+		const signatureOf = signaturesOf((name) => this.functions.find(name), (name) => this.dags.find(name));
+		return requestsPortOf(onFailure, signatureOf) !== void 0;
 	};
 	#findHandler(onFailure) {
 		const node = handlerNodeOf(onFailure);
@@ -87717,7 +92018,7 @@ var Catalog = class {
 	inTurn(work) {
 		return this.#change(work);
 	}
-	rename(kind, name, to, precondition) {
+	rename(kind, name, to, precondition, actor) {
 		return this.#change(async () => {
 			const from = this.of(kind).find(name)?.name;
 			if (from === void 0) return fail$1(notFound(kind, name));
@@ -87745,7 +92046,7 @@ var Catalog = class {
 				key: RENAME_KEY,
 				bytes: this.#renameCodec.encode(intent)
 			}]);
-			await this.#finish(intent);
+			await this.#finish(intent, actor);
 			return succeed(void 0);
 		});
 	}
@@ -87859,7 +92160,7 @@ var Catalog = class {
 		const users = this.#all().filter((one) => runs(one, kind, from));
 		return RENAME_BYTES_MIN + 2 * utf8BytesOf(JSON.stringify([this.of(kind).named(from), users]));
 	}
-	async #finish({ kind, from, to }) {
+	async #finish({ kind, from, to }, actor) {
 		this.#unfinished = {
 			kind,
 			from,
@@ -87875,7 +92176,8 @@ var Catalog = class {
 					[kind]: to
 				} },
 				...this.#stampAfter(user),
-				version: user.version + 1
+				version: user.version + 1,
+				actor
 			};
 			if ("nodes" in user) {
 				const nodes = user.nodes.map((node) => node[kind] === from ? withCallee(node, to) : node);
@@ -87902,7 +92204,7 @@ var Catalog = class {
 };
 var limitedOf = (definition) => definition?.limits && {
 	id: idOf$1(definition),
-	kind: kindOf(definition),
+	kind: kindOf$1(definition),
 	limits: definition.limits
 };
 var runs = (definition, kind, name) => definition.onFailure?.[kind] === name || "nodes" in definition && definition.nodes.some((node) => node[kind] === name);
@@ -87990,13 +92292,14 @@ var FINAL = new Set([
 ]);
 var digestOf = (content) => base64Of(sha256Of(content));
 var digestOfTrigger = (body) => {
-	const { function: name, dag, http, schedule, key, arguments: args = {}, consistency, enabled } = body;
+	const { function: name, dag, http, schedule, key, failure, arguments: args = {}, consistency, enabled } = body;
 	return digestOf(canonicalJson({
 		name,
 		dag,
 		http,
 		schedule,
 		key,
+		failure,
 		args,
 		consistency,
 		enabled
@@ -88133,16 +92436,31 @@ async function mapInSlices(turns, items, map) {
 	return mapped;
 }
 init_src$1();
-var WARNINGS_PER_DAG_MAX = 50;
-function unusedSettingsOf(outer, node, { limits = [], onFailure } = {}) {
+var hasOtherHandler = ({ onFailure: own }, { onFailure: outer }) => own !== void 0 && (own.function !== outer?.function || own.dag !== outer?.dag);
+function warningsOfNode(outer, node, inner = {}) {
 	const callee = `${node.dag === void 0 ? "the function" : "the DAG"} ${calleeOf(node)}`;
-	const isOuters = onFailure?.function === outer.onFailure?.function && onFailure?.dag === outer.onFailure?.dag;
-	return [limits.length > 0 && `The "limits" of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`, onFailure !== void 0 && !isOuters && `"onFailure" of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG an "onFailure".`].flatMap((detail) => detail === false ? [] : {
-		node: node.id,
-		detail
-	});
+	return [(inner.limits?.length ?? 0) > 0 && `The limits of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`, hasOtherHandler(inner, outer) && `The onFailure handler of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG a handler.`].filter((detail) => detail !== false);
 }
-async function dagWarningsOf(turns, { saved, present, functionOf }) {
+var warningsOfCall = (caller, callee) => callee?.limits === void 0 || callee.limits.length === 0 ? [] : [`The limits of ${callee.name} do not apply when ${caller} calls it with cloud.invoke. Begin that work with cloud.start.`];
+function warningsOfFunction(saved, { dags, functions, calleeNamed }) {
+	const { name, limits, onFailure } = saved;
+	const ofNodes = ((limits ?? onFailure) === void 0 ? [] : dags).flatMap((dag) => dag.nodes.flatMap((node) => node.function === name ? warningsOfNode(dag, node, saved) : []).map((detail) => `In the DAG ${dag.name}: ${detail}`));
+	const ofCallers = (limits === void 0 ? [] : functions).filter((one) => one.name !== name && invokes(one, name)).flatMap((caller) => warningsOfCall(caller.name, saved));
+	const ofCallees = namesInvokedBy(saved).flatMap((one) => warningsOfCall(name, one === name ? saved : calleeNamed(one)));
+	return [
+		warningOfWhen(onFailure) ?? [],
+		ofNodes,
+		ofCallers,
+		ofCallees
+	].flat().map((detail) => ({ detail }));
+}
+init_src$1();
+var WARNINGS_PER_DAG_MAX = 50;
+var unusedSettingsOf = (...at) => warningsOfNode(...at).map((detail) => ({
+	node: at[1].id,
+	detail
+}));
+async function dagWarningsOf(turns, { saved, present, functionOf, callers = [] }) {
 	const all = new Map([...present, ...saved].map((dag) => [dag.name, dag]));
 	const dagOf = (name) => all.get(name);
 	const signatureOf = signaturesOf(functionOf, dagOf);
@@ -88153,11 +92471,21 @@ async function dagWarningsOf(turns, { saved, present, functionOf }) {
 	const isAsked = (outer, inner) => names.has(outer.name) || reached.has(inner);
 	const asked = new Set(concerned.flatMap((dag) => dagsCalledBy(dag).filter((inner) => isAsked(dag, inner))));
 	const traits = new Map(await mapInSlices(turns, [...asked].flatMap((name) => dagOf(name) ?? []), (dag) => [dag.name, subDagTraitsOf(dag, signatureOf, dagOf)]));
+	const ofSettings = (dag) => [...[warningOfWhen(dag.onFailure) ?? []].flat(), ...(dag.limits === void 0 || functionOf(dag.name) !== void 0 ? [] : callers).filter((one) => invokes(one, dag.name)).flatMap((one) => warningsOfCall(one.name, dag))];
 	return (await mapInSlices(turns, concerned, (dag) => {
+		const mistakes = names.has(dag.name) ? mistakesIn(dag) : [];
+		const ofEdges = names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [];
 		const found = [
-			...(names.has(dag.name) ? mistakesIn(dag) : []).map((one) => ({ detail: describeDagProblem(one) })),
-			...names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [],
+			...mistakes.map((one) => ({
+				detail: describeDagProblem(one),
+				plain: describeCondition(dag, one)
+			})),
+			...ofEdges.map((one) => ({
+				...one,
+				isOfEdges: true
+			})),
 			...names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : [],
+			...(names.has(dag.name) ? ofSettings(dag) : []).map((detail) => ({ detail })),
 			...subDagWarningsOf(dag, (inner) => isAsked(dag, inner) ? traits.get(inner) : void 0),
 			...dag.nodes.flatMap((node) => {
 				if (node.dag !== void 0) return isAsked(dag, node.dag) ? unusedSettingsOf(dag, node, dagOf(node.dag)) : [];
@@ -88171,21 +92499,39 @@ async function dagWarningsOf(turns, { saved, present, functionOf }) {
 		}));
 	})).flat();
 }
-var RETRY_MS = 100;
-var sleepers = new WeakMap();
-function sleepersOf(signal) {
-	const known = sleepers.get(signal);
+async function within(timers, ms, work) {
+	const late = Promise.withResolvers();
+	const cancel = timers.after(ms, () => late.resolve(void 0));
+	try {
+		return await Promise.race([work, late.promise]);
+	} finally {
+		cancel();
+	}
+}
+var waits = new WeakMap();
+function waitsOf(signal) {
+	const known = waits.get(signal);
 	if (known !== void 0) return known;
 	const wakes = new Set();
-	sleepers.set(signal, wakes);
+	waits.set(signal, wakes);
 	signal.addEventListener("abort", () => {
 		for (const wake of wakes) wake();
 	});
 	return wakes;
 }
+function unlessAborted(signal, work, otherwise) {
+	const wakes = waitsOf(signal);
+	return new Promise((resolve, reject) => {
+		const wake = () => resolve(otherwise());
+		if (signal.aborted) wake();
+		else wakes.add(wake);
+		work.then(resolve, reject).finally(() => wakes.delete(wake));
+	});
+}
+var RETRY_MS = 100;
 function sleep({ timers, signal }, delayMs) {
 	if (signal.aborted) return Promise.resolve();
-	const wakes = sleepersOf(signal);
+	const wakes = waitsOf(signal);
 	return new Promise((resolve) => {
 		const wake = () => {
 			cancel();
@@ -88309,6 +92655,7 @@ var Replication = class {
 	}
 	async follow(signal) {
 		this.#machines.calls.serve(this.#topics.change, (update, from) => this.#take(update, from));
+		if (this.#machines.controller() === this.#machines.self) return;
 		await repeat({
 			timers: this.#timers,
 			signal
@@ -88826,9 +93173,13 @@ function checkTrigger(body, targets) {
 	if ([
 		http,
 		schedule,
-		key
-	].filter((kind) => kind !== void 0).length !== 1) return fail$1(invalid$3("A trigger has either \"http\" or \"schedule\" or \"key\""));
+		key,
+		body.failure
+	].filter((kind) => kind !== void 0).length !== 1) return fail$1(invalid$3("A trigger has either \"http\" or \"schedule\" or \"key\" or \"failure\""));
 	if (key?.prefix.isWellFormed() === false) return fail$1(unexpected("key/prefix", "text without a lone surrogate", key.prefix));
+	const { dag: watchedDag, function: watched } = body.failure ?? {};
+	const known = watchedDag === void 0 ? watched !== void 0 && checkFunction(watched, {}, targets) : checkDag(watchedDag, {}, targets);
+	if (known !== false && !known.ok) return known;
 	const isStreamedDag = http?.stream === true && dag !== void 0;
 	const failure = (http && httpFailure(http)) ?? (isStreamedDag ? refusalOfStream(body.name, dag, targets.dag) : void 0);
 	if (failure !== void 0) return fail$1(failure);
@@ -88840,9 +93191,10 @@ function checkTrigger(body, targets) {
 		name: checked.value
 	}) : checked;
 }
+init_src$1();
 var watchesOf = (triggers) => triggers.flatMap(({ id, key, enabled }) => key && enabled ? {
 	trigger: id,
-	prefix: key.prefix
+	...key
 } : []);
 var KeyWatches = class {
 	#deps;
@@ -88853,7 +93205,8 @@ var KeyWatches = class {
 	async add(triggers) {
 		const added = watchesOf(triggers);
 		if (added.length === 0) return void 0;
-		const isAdded = (one) => added.some(({ trigger, prefix }) => trigger === one.trigger && prefix === one.prefix);
+		const texts = new Set(added.map((one) => canonicalJson(one)));
+		const isAdded = (one) => texts.has(canonicalJson(one));
 		return this.#set([...watchesOf(this.#deps.saved()).filter((one) => !isAdded(one)), ...added]);
 	}
 	trim(term) {
@@ -88977,7 +93330,7 @@ function timesOf({ queuedMs = 0, workedMs = Infinity }, durationUs) {
 		...waitedMs > 0 && { waitedMs }
 	};
 }
-function runOf(record, isAccepted = false) {
+function runOf(record, isAccepted = record.times !== void 0) {
 	const { answer } = record;
 	const { outputField, output, onlySink } = answer === void 0 ? NO_OUTPUT : outputOf(answer);
 	return {
@@ -88987,6 +93340,7 @@ function runOf(record, isAccepted = false) {
 		trigger: record.trigger,
 		startedBy: record.note?.by,
 		related: record.related,
+		...record.moves && { moves: record.moves },
 		draft: record.draft,
 		isDryRun: record.isDryRun,
 		consistency: record.consistency,
@@ -89005,7 +93359,8 @@ function runOf(record, isAccepted = false) {
 		...onlySink !== void 0 && { onlySink },
 		session: answer?.sessionToken ?? "",
 		retry: answer === void 0 ? record.retry : void 0,
-		heldBy: record.heldBy
+		heldBy: record.heldBy,
+		...record.isOnHold === true && { isOnHold: true }
 	};
 }
 function lengthOfArguments(args) {
@@ -89043,6 +93398,7 @@ function openPortsOf(catalog, target, fixedOf) {
 			if (fromEdges.has(name)) continue;
 			ports.push({
 				node,
+				planned,
 				name,
 				required: required && !hasDefault(planned.node, name),
 				eventOf: eventFunctionOf(planned, name),
@@ -89135,6 +93491,27 @@ function authLevelWarningOf({ ports }) {
 		if (level !== void 0) return `${node} has the authLevel ${level}, which has no effect here: with "auth": "none" anybody may call it. Set "auth": "api-key".`;
 	}
 }
+function isSetByDag(planned, port, seen = new Set()) {
+	if (seen.has(planned)) return false;
+	seen.add(planned);
+	const { node, subDag } = planned;
+	if (node.wait !== void 0 && port === "until") return true;
+	if (hasDefault(node, port) && node.arguments?.[port] !== null) return true;
+	return (subDag?.ports ?? []).some((one) => {
+		const inner = one.name === port ? subDag?.plan.get(one.node) : void 0;
+		return inner !== void 0 && isSetByDag(inner, port, seen);
+	});
+}
+function overrideWarningOf({ ports }, path) {
+	const isOfPath = (name) => path.includes(`{${name}}`) || path.includes(`{${name}+}`);
+	const open = ports.filter(({ planned, name, fixed, eventOf }) => fixed === void 0 && eventOf === void 0 && name !== "request" && !isOfPath(name) && isSetByDag(planned, name));
+	const [first] = open;
+	if (first === void 0) return void 0;
+	const names = open.slice(0, 5).map(({ node, name }) => `${name} of ${node}`);
+	const more = open.length > names.length ? ` and ${open.length - names.length} more` : "";
+	const ofUntil = open.some(({ name }) => name === "until") ? " A wait's until takes null." : "";
+	return `Any caller can set ${names.join(", ")}${more}, as with ?${first.name}=… in the address. If the caller must not choose a value, fix it in the trigger's "arguments".${ofUntil}`;
+}
 var PATTERN = /\.?\*|\{\w+(?:=\*+)?\}|^\^|[$%?]$/u;
 function patternWarningOf(prefix) {
 	if (PATTERN.exec(prefix) === null) return void 0;
@@ -89144,8 +93521,15 @@ function patternWarningOf(prefix) {
 var MEMBERS_OF_CHANGE = new Set([
 	"key",
 	"value",
-	"by"
+	"by",
+	"cause",
+	"before"
 ]);
+var FILLED = {
+	change: ["change", "{key, value, by}"],
+	scheduledAt: ["due time", "the due time"],
+	failure: ["failure", "{invocation, error, group, count, url}"]
+};
 function portWarningOf({ ports }, filled) {
 	const isChange = filled === "change";
 	const isFilled = ({ name, eventOf }) => name === filled || eventOf !== void 0;
@@ -89153,15 +93537,17 @@ function portWarningOf({ ports }, filled) {
 	const empty = ports.filter((port) => port.fixed === void 0 && !isFilled(port) && (port.required || missesChange && MEMBERS_OF_CHANGE.has(port.name)));
 	if (empty.length === 0) return void 0;
 	const names = empty.slice(0, 5).map(({ node, name }) => `${name} of ${node}`);
-	const gets = isChange ? "{key, value, by}" : "the due time";
-	return `No ${isChange ? "change" : "due time"} fills the ${empty.length > 1 ? "ports" : "port"} ${names.join(", ")}${empty.some(({ required }) => required) ? ", so each run fails" : ""}. A port called ${filled} gets ${gets}; others need a default, or the trigger's "arguments".`;
+	const [cause, gets] = FILLED[filled];
+	return `No ${cause} fills the ${empty.length > 1 ? "ports" : "port"} ${names.join(", ")}${empty.some(({ required }) => required) ? ", so each run fails" : ""}. A port called ${filled} gets ${gets}; others need a default, or the trigger's "arguments".`;
 }
-function warningOf({ http, key, schedule }, open) {
+function warningOf$1({ http, key, schedule, failure }, open) {
 	const lines = [
 		key && patternWarningOf(key.prefix),
 		open && formWarningOf(open),
 		open && (key ?? schedule) && portWarningOf(open, key ? "change" : "scheduledAt"),
-		open && http?.auth === "none" ? authLevelWarningOf(open) : void 0
+		open && failure && portWarningOf(open, "failure"),
+		open && http?.auth === "none" ? authLevelWarningOf(open) : void 0,
+		open && http?.auth === "none" ? overrideWarningOf(open, http.path) : void 0
 	].filter((line) => line !== void 0);
 	return lines.length > 0 ? lines.join("\n") : void 0;
 }
@@ -89232,24 +93618,31 @@ var Triggers = class {
 	}
 	withTargetName(trigger) {
 		const { name } = this.#targetOf(trigger) ?? trigger.target;
+		const of = trigger.failure?.of;
+		const watched = of && {
+			...of,
+			name: (this.#deps.catalog.of(of.kind).newest(of) ?? of).name
+		};
 		return {
 			...trigger,
 			target: {
 				...trigger.target,
 				name
-			}
+			},
+			...watched && { failure: { of: watched } }
 		};
 	}
 	bodyOf(trigger) {
 		return this.savedBodyOf(this.withTargetName(trigger));
 	}
 	savedBodyOf(trigger) {
-		const { target, http, schedule, key, consistency, enabled } = trigger;
+		const { target, http, schedule, key, failure, consistency, enabled } = trigger;
 		return {
 			[target.kind]: target.name,
 			http,
 			schedule,
 			key,
+			failure: failure && { ...failure.of && { [failure.of.kind]: failure.of.name } },
 			arguments: argumentsOf$1(trigger),
 			consistency,
 			enabled
@@ -89264,7 +93657,7 @@ var Triggers = class {
 			...this.bodyOf(trigger),
 			url: http && urlOf() + http.path,
 			nextRunAt: schedule && enabled ? this.#schedules?.nextRunAt(trigger) : void 0,
-			warning: warningOf(trigger, open.ok ? open.value : void 0)
+			warning: warningOf$1(trigger, open.ok ? open.value : void 0)
 		};
 	}
 	portsOf(trigger) {
@@ -89340,12 +93733,18 @@ var Triggers = class {
 		const failure = await this.watches.add(changes.flatMap(([, trigger]) => trigger ?? []));
 		return failure === void 0 ? succeed(changes) : fail$1(failure);
 	}
-	#recordOf(body, formerId) {
-		const { catalog, cluster } = this.#deps;
-		const { nowMs, random } = cluster.ports;
-		const { name, dag, http, schedule, key, consistency, enabled = true } = body;
+	#referenceTo({ dag, function: name }) {
 		const kind = dag === void 0 ? "function" : "dag";
-		const target = must(catalog.of(kind).find(dag ?? body.function ?? ""), "it was checked");
+		const found = this.#deps.catalog.of(kind).find(dag ?? name ?? "");
+		return found && {
+			kind,
+			id: idOf$1(found),
+			name: found.name
+		};
+	}
+	#recordOf(body, formerId) {
+		const { nowMs, random } = this.#deps.cluster.ports;
+		const { name, http, schedule, key, failure, consistency, enabled = true } = body;
 		const before = this.get(name);
 		const goesOn = before?.enabled === true && canonicalJson(before.schedule ?? null) === canonicalJson(schedule ?? null);
 		return {
@@ -89354,14 +93753,11 @@ var Triggers = class {
 			nonce: newNonce(random),
 			savedAtMs: nowMs(),
 			dueAfterMs: schedule && (goesOn ? before.dueAfterMs : nowMs()),
-			target: {
-				kind,
-				id: idOf$1(target),
-				name: target.name
-			},
+			target: must(this.#referenceTo(body), "it was checked"),
 			http,
 			schedule,
 			key,
+			...failure && { failure: { of: this.#referenceTo(failure) } },
 			arguments: body.arguments && JSON.stringify(body.arguments),
 			consistency,
 			enabled
@@ -89416,11 +93812,14 @@ var Triggers = class {
 		return definition;
 	}
 	#useOf(kind, definition) {
-		const names = this.#all.filter(({ target }) => target.kind === kind && target.id === idOf$1(definition)).map(({ name }) => name);
+		const isIt = (one) => one?.kind === kind && one.id === idOf$1(definition);
+		const running = this.#all.filter(({ target }) => isIt(target));
+		const watching = this.#all.filter(({ failure }) => isIt(failure?.of));
+		const names = (running.length > 0 ? running : watching).map(({ name }) => name);
 		if (names.length === 0) return void 0;
 		const listed = names.slice(0, USERS_NAMED_MAX).join(", ");
 		const users = names.length === 1 ? `the trigger ${listed}. Delete that` : `the triggers ${listed}${names.length > USERS_NAMED_MAX ? " and more" : ""}. Delete those`;
-		const detail = `The ${NOUNS[kind]} ${definition.name} is run by ${users} first.`;
+		const detail = `The ${NOUNS[kind]} ${definition.name} is ${running.length > 0 ? "run" : "watched"} by ${users} first.`;
 		return {
 			type: `${kind}-in-use`,
 			detail,
@@ -89493,7 +93892,7 @@ function namesTaken(names) {
 	};
 }
 var unlessEmpty$1 = (list) => list.length > 0 ? list : void 0;
-var pathsOf = (names = {}) => Object.entries(names).flatMap(([list, ofList]) => ofList.map((name) => `${list}/${name}`));
+var pathsOf$1 = (names = {}) => Object.entries(names).flatMap(([list, ofList]) => ofList.map((name) => `${list}/${name}`));
 var ImportPlan = class {
 	#deps;
 	#drafts;
@@ -89567,7 +93966,7 @@ var ImportPlan = class {
 		const nodes = withCallees(bundled.nodes, this.#rename);
 		const ids = new Set(nodes.map(({ id }) => id));
 		const present = this.#deps.catalog.dags.named(bundled.name)?.layout;
-		const layout = bundled.layout ?? (present && new Map([...present].filter(([id]) => ids.has(id) || isNoteName(id))));
+		const layout = bundled.layout ?? (present && new Map([...present].filter(([name]) => belongsToLayout(name, ids))));
 		const draft = withHandler({
 			...bundled,
 			nodes,
@@ -89583,6 +93982,10 @@ var ImportPlan = class {
 			...bundled,
 			function: bundled.function && this.#functionName(bundled.function),
 			dag: bundled.dag && this.#dagName(bundled.dag),
+			...bundled.failure && { failure: {
+				function: bundled.failure.function && this.#functionName(bundled.failure.function),
+				dag: bundled.failure.dag && this.#dagName(bundled.failure.dag)
+			} },
 			enabled: state ?? present?.enabled
 		};
 		const enabled = present === void 0 || onConflict === "copy" ? enableTriggers && bundled.enabled !== false : body.enabled;
@@ -89608,18 +94011,18 @@ var ImportPlan = class {
 		const { removed } = this.#drafts;
 		if (removed === void 0) return void 0;
 		const { catalog, triggers } = this.#deps;
-		const gone = new Set(pathsOf(removed));
+		const gone = new Set(pathsOf$1(removed));
 		const dags = new Map([...catalog.dags.all().map((one) => [one.name, one]), ...this.#dags.drafts()]);
 		const bodies = new Map([...triggers.all().map((one) => [one.name, triggers.bodyOf(one)]), ...this.#triggers.drafts()]);
 		const uses = [...[...dags].flatMap(([name, { nodes }]) => nodes.map((callee) => ({
 			user: "dag",
 			name,
 			callee
-		}))), ...Array.from(bodies, ([name, callee]) => ({
+		}))), ...[...bodies].flatMap(([name, body]) => [body, body.failure ?? {}].map((callee) => ({
 			user: "trigger",
 			name,
 			callee
-		}))];
+		})))];
 		for (const { user, name, callee } of uses) {
 			const kind = callee.dag === void 0 ? "function" : "dag";
 			if (gone.has(`${user}s/${name}`) || !gone.has(`${kind}s/${callee[kind]}`)) continue;
@@ -89641,18 +94044,21 @@ var ImportPlan = class {
 		return [...functions, ...dags].flatMap((name) => {
 			if (staying.has(name) || this.#dagAfter(name) && !dags.includes(name)) return [];
 			const kind = functions.includes(name) ? "function" : "dag";
-			return [...staying.values()].filter((one) => invokes(one, name)).map((one) => ({
+			const callers = [...staying.values()].filter((one) => invokes(one, name) || starts(one, name));
+			const callOf = (one) => `cloud.${invokes(one, name) ? "invoke" : "start"}`;
+			return callers.map((one) => ({
 				caller: one.name,
 				kind,
-				name
+				name,
+				call: callOf(one)
 			}));
 		});
 	}
 	#checkInvoked() {
 		const [lost] = this.#lostCalls();
 		if (lost === void 0) return void 0;
-		const { caller, kind, name } = lost;
-		const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller} calls it with cloud.invoke. Nothing has changed.`;
+		const { caller, kind, name, call } = lost;
+		const detail = `The ${NOUNS[kind]} ${name} would be deleted, but functions/${caller} calls it with ${call}. Nothing has changed.`;
 		return {
 			type: `${kind}-in-use`,
 			detail,
@@ -89684,9 +94090,9 @@ var ImportPlan = class {
 	#checkSettings() {
 		const { catalog } = this.#deps;
 		const { removed } = this.#drafts;
-		const gone = new Set(pathsOf(removed));
+		const gone = new Set(pathsOf$1(removed));
 		const brought = [...this.#functions.drafts().values(), ...this.#dags.drafts().values()];
-		const pathOf = (one) => `${kindOf(one)}s/${one.name}`;
+		const pathOf = (one) => `${kindOf$1(one)}s/${one.name}`;
 		const users = [...new Map([
 			...catalog.functions.all(),
 			...catalog.dags.all(),
@@ -89700,7 +94106,7 @@ var ImportPlan = class {
 		return [
 			...(removed?.functions ?? []).map((name) => handlerInUse("function", name, users)),
 			...(removed?.dags ?? []).map((name) => handlerInUse("dag", name, users)),
-			...brought.map((one) => catalog.refusalOfNewFields(one)),
+			...brought.map((one) => catalog.refusalOfNewFields(one, find)),
 			...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(one, find)),
 			...brought.map((one) => refusalOfLimits(one, find))
 		].find((failure) => failure !== void 0);
@@ -89713,6 +94119,25 @@ var ImportPlan = class {
 			present: catalog.dags.all().filter(({ name }) => !removed.has(name)),
 			functionOf: this.#functionAfter
 		});
+	}
+	#functionWarnings() {
+		const { catalog } = this.#deps;
+		const { removed } = this.#drafts;
+		const saved = [...this.#functions.drafts().values(), ...this.#functions.equal];
+		const dags = [...this.#dags.drafts().values(), ...this.#dags.equal];
+		const without = (all, own, gone = []) => {
+			const names = new Set([...own.map(({ name }) => name), ...gone]);
+			return all.filter(({ name }) => !names.has(name));
+		};
+		const surroundings = {
+			dags: without(catalog.dags.all(), dags, removed?.dags),
+			functions: without(catalog.functions.all(), saved, removed?.functions),
+			calleeNamed: (name) => this.#functionAfter(name) ?? this.#dagAfter(name)
+		};
+		return saved.flatMap((one) => warningsOfFunction(one, surroundings).map((warning) => ({
+			function: one.name,
+			...warning
+		})));
 	}
 	#checkTriggers() {
 		const changes = {
@@ -89749,15 +94174,60 @@ var ImportPlan = class {
 			unchanged: this.#names(({ equal, kept }) => [...equal.map(({ name }) => name), ...kept]),
 			kept: unlessEmpty$1(this.#names(({ kept }) => kept)),
 			copies: copies.length > 0 ? Object.fromEntries(copies) : void 0,
-			deleted: unlessEmpty$1(pathsOf(removed)),
+			deleted: unlessEmpty$1(pathsOf$1(removed)),
 			breaks: unlessEmpty$1(broken),
-			warnings: unlessEmpty$1(this.#lostCalls().map(({ caller, kind, name }) => ({
+			warnings: unlessEmpty$1([...this.#lostCalls().map(({ caller, kind, name, call }) => ({
 				function: caller,
-				detail: `It calls the ${NOUNS[kind]} ${name} with cloud.invoke, and that is deleted.`
-			})))
+				detail: `It calls the ${NOUNS[kind]} ${name} with ${call}, and that is deleted.`
+			})), ...this.#functionWarnings()])
 		};
 	}
 };
+init_src$1();
+var WAIT_MS_MAX = 54e4;
+var PAUSE_MS_MAX$1 = 250;
+async function planIndexes(cluster, bundled, onConflict) {
+	const refusal = refusalDuringUpgrade(cluster, "Indexes");
+	if (refusal !== void 0) return fail$1(refusal);
+	const present = await cluster.gateway.indexes.list();
+	const mayKeep = onConflict === "keep" || onConflict === "copy";
+	const kept = bundled.filter((index) => mayKeep && present.some((one) => one.name === index.name && !isSameIndex(one, index)));
+	const wanted = bundled.filter((index) => !kept.includes(index));
+	const added = indexesToAdd(cluster.space, present, wanted);
+	return added.ok ? succeed({
+		wanted,
+		added: added.value,
+		kept
+	}) : added;
+}
+async function buildIndexes({ gateway, ports }, { wanted }) {
+	const created = await gateway.indexes.create(wanted);
+	if (!created.ok) return created;
+	for (let waitedMs = 0;;) {
+		const building = (await gateway.indexes.list()).find(({ name, status }) => status === "building" && wanted.some((one) => one.name === name));
+		if (building === void 0) return succeed(void 0);
+		if (waitedMs > WAIT_MS_MAX) {
+			const detail = `The index ${building.name} is still being built, and nothing else has changed. Send the bundle again when it is ready.`;
+			return fail$1({
+				type: "index-building",
+				detail
+			});
+		}
+		const pauseMs = Math.min(1 + waitedMs, PAUSE_MS_MAX$1);
+		await new Promise((resolve) => void ports.timers.after(pauseMs, resolve));
+		waitedMs += pauseMs;
+	}
+}
+var pathsOf = (indexes) => indexes.map(({ name }) => `indexes/${name}`);
+function withIndexes(answer, plan) {
+	const same = plan.wanted.filter((index) => !plan.added.includes(index));
+	return {
+		...answer,
+		created: [...pathsOf(plan.added), ...answer.created],
+		unchanged: [...pathsOf([...same, ...plan.kept]), ...answer.unchanged],
+		kept: unlessEmpty$1([...pathsOf(plan.kept), ...answer.kept ?? []])
+	};
+}
 init_src$1();
 function loweredIn(space, { functions, dags }) {
 	if (space === "main") return [];
@@ -89803,15 +94273,16 @@ function packagesOf(functions) {
 	const entries = functions.flatMap(({ name, packages }) => packages ? [[name, packages]] : []);
 	return entries.length > 0 ? Object.fromEntries(entries) : void 0;
 }
-var { prefix: PREFIX$7, schema: deployRecord } = RECORDS.deploys;
+var { prefix: PREFIX$10, schema: deployRecord } = RECORDS.deploys;
 var { prefix: PROJECTS_KEY, schema: projectsRecord } = RECORDS.projects;
+var { prefix: EXCLUSIVE_KEY, schema: exclusiveRecord } = RECORDS.exclusiveProjects;
 var NUMBER_DIGITS = 10;
 var LISTS$1 = [
 	"functions",
 	"dags",
 	"triggers"
 ];
-function currentPathOf({ catalog, triggers }, path) {
+function currentPathOf$1({ catalog, triggers }, path) {
 	const [list, name = ""] = path.split("/");
 	const now = list === "triggers" ? triggers.get(name) : catalog.of(list === "dags" ? "dag" : "function").find(name);
 	return now && `${list}/${now.name}`;
@@ -89821,7 +94292,7 @@ async function deploysIn(cluster) {
 	const { ownStore, ports } = cluster;
 	const codec = codecIn(cluster);
 	const entries = await ownStore.scan({
-		prefix: PREFIX$7,
+		prefix: PREFIX$10,
 		limit: Number.MAX_SAFE_INTEGER
 	});
 	return mapInSlices(ports.turns, entries, ({ key, bytes }) => ({
@@ -89834,7 +94305,7 @@ async function projectsIn(deps) {
 	const bytes = await deps.cluster.ownStore.load(PROJECTS_KEY);
 	const projects = new Map();
 	for (const [path, project] of bytes === void 0 ? [] : projectsCodecIn(deps).decode(bytes)) {
-		const current = currentPathOf(deps, path);
+		const current = currentPathOf$1(deps, path);
 		if (current !== void 0) projects.set(current, project);
 	}
 	return projects;
@@ -89849,10 +94320,20 @@ function entriesOfProjects(deps, before, changes) {
 		bytes: projectsCodecIn(deps).encode(after)
 	}];
 }
+var exclusiveCodecIn = ({ cluster }) => cluster.ports.codecOf((stored) => exclusiveRecord.parse(stored));
+async function exclusiveIn(deps) {
+	const bytes = await deps.cluster.ownStore.load(EXCLUSIVE_KEY);
+	const stored = bytes === void 0 ? [] : [...exclusiveCodecIn(deps).decode(bytes)];
+	return new Map(stored.map(([project, paths]) => [project, paths.flatMap((path) => currentPathOf$1(deps, path) ?? [])]));
+}
+var entriesOfExclusive = (deps, before, after) => JSON.stringify([...before]) === JSON.stringify([...after]) ? [] : [{
+	key: EXCLUSIVE_KEY,
+	bytes: exclusiveCodecIn(deps).encode(new Map(after))
+}];
 async function changeAdding(cluster, deploy) {
 	const all = await deploysIn(cluster);
-	const number = Number(all.at(-1)?.key.slice(PREFIX$7.length) ?? 0) + 1;
-	const key = PREFIX$7 + String(number).padStart(NUMBER_DIGITS, "0");
+	const number = Number(all.at(-1)?.key.slice(PREFIX$10.length) ?? 0) + 1;
+	const key = PREFIX$10 + String(number).padStart(NUMBER_DIGITS, "0");
 	const surplus = all.filter((one) => one.deploy.project === deploy.project).slice(0, -19);
 	const removed = surplus.length > 0 ? surplus : all.slice(0, -199);
 	return {
@@ -89864,7 +94345,7 @@ async function changeAdding(cluster, deploy) {
 	};
 }
 function deploysOf(deps, all, projects, project) {
-	const pathsIn = (deploy) => LISTS$1.flatMap((list) => deploy[list].map(({ name }) => `${list}/${name}`)).map((path) => currentPathOf(deps, path) ?? path);
+	const pathsIn = (deploy) => LISTS$1.flatMap((list) => deploy[list].map(({ name }) => `${list}/${name}`)).map((path) => currentPathOf$1(deps, path) ?? path);
 	const named = all.filter(({ deploy }) => project !== void 0 && deploy.project === project);
 	const own = new Set([...named.flatMap(({ deploy }) => pathsIn(deploy)), ...projects.keys().filter((path) => projects.get(path) === project)]);
 	return all.filter(({ deploy }) => {
@@ -89883,12 +94364,60 @@ async function lastDeployIn(deps, projects, project) {
 }
 init_src$1();
 var namesOf$1 = (list) => list.map(({ name }) => name);
-var isOfAnother = ({ project, projects }, path) => (projects.get(path) ?? project) !== project;
-var pathsTakenBy = ({ created, updated, unchanged }, { project }) => [
+var NO_PROJECTS = {
+	projects: new Map(),
+	exclusive: new Map()
+};
+var NAMES_TOLD_MAX = 10;
+function otherProjectOf({ project, projects, exclusive }, path) {
+	const [sharer] = [...exclusive].filter(([name]) => name !== project).find(([, paths]) => paths.includes(path)) ?? [];
+	return sharer ?? (projects.get(path) === project ? void 0 : projects.get(path));
+}
+var isOfAnother = (deployer, path) => otherProjectOf(deployer, path) !== void 0;
+function isWithheld(deployer, path) {
+	const other = deployer.takesOver === true ? void 0 : otherProjectOf(deployer, path);
+	return other !== void 0 && (deployer.isExclusive === true || deployer.exclusive.has(other));
+}
+var pathsTakenBy = ({ created, updated, unchanged }, deployer) => [
 	...created,
 	...updated,
-	...project === void 0 ? [] : unchanged
+	...deployer.project === void 0 ? [] : unchanged.filter((path) => !isWithheld(deployer, path))
 ];
+var withProjects = (deployer, names) => names.flatMap((name) => {
+	const project = otherProjectOf(deployer, name);
+	return project === void 0 ? [] : {
+		name,
+		project
+	};
+});
+function refusalOfTakeOver({ updated }, deployer) {
+	const taken = withProjects(deployer, updated.filter((path) => isWithheld(deployer, path)));
+	if (taken.length === 0) return void 0;
+	const told = taken.slice(0, NAMES_TOLD_MAX).map(({ name, project }) => `${name} of the project ${project}`);
+	const more = taken.length > told.length ? ` and ${taken.length - told.length} more` : "";
+	const which = deployer.isExclusive === true ? "This" : "That";
+	return {
+		type: "names-taken",
+		names: taken.map(({ name }) => name),
+		detail: `The deploy would replace ${told.join(", ")}${more} with other content. ${which} project is exclusive, so nothing has changed. Rename yours, or deploy with --take-over ("takeOver" in a bundle).`
+	};
+}
+function exclusiveAfter({ project, exclusive, isExclusive, takesOver }, answer) {
+	const replaced = new Set([
+		...answer.created,
+		...answer.updated,
+		...takesOver === true ? answer.unchanged : []
+	]);
+	const after = new Map(Array.from(exclusive, ([name, paths]) => [name, paths.filter((path) => !replaced.has(path))]));
+	if (project === void 0) return after;
+	if (isExclusive === true) after.set(project, [
+		...answer.created,
+		...answer.updated,
+		...answer.unchanged
+	].toSorted());
+	else after.delete(project);
+	return after;
+}
 function namesBeyond({ catalog, triggers }, drafts, deployer) {
 	const beyond = (list, present) => [...new Set(namesOf$1(present)).difference(new Set(namesOf$1(drafts[list])))].filter((name) => !isOfAnother(deployer, `${list}/${name}`)).toSorted();
 	return {
@@ -89897,23 +94426,17 @@ function namesBeyond({ catalog, triggers }, drafts, deployer) {
 		triggers: beyond("triggers", triggers.all())
 	};
 }
-var sparedBy = (deps, drafts, deployer) => unlessEmpty$1(pathsOf(namesBeyond(deps, drafts, {
+var sparedBy = (deps, drafts, deployer) => unlessEmpty$1(withProjects(deployer, pathsOf$1(namesBeyond(deps, drafts, {
 	...deployer,
-	projects: new Map()
-})).filter((name) => isOfAnother(deployer, name)).map((name) => ({
-	name,
-	project: deployer.projects.get(name) ?? ""
-})));
-var takenOverBy = (answer, deployer) => unlessEmpty$1(pathsTakenBy(answer, deployer).filter((name) => isOfAnother(deployer, name)).map((name) => ({
-	name,
-	project: deployer.projects.get(name) ?? ""
-})));
+	...NO_PROJECTS
+}))));
+var takenOverBy = (answer, deployer) => unlessEmpty$1(withProjects(deployer, pathsTakenBy(answer, deployer)));
 async function historyOfDeploy(deps, drafts, batch, deployer) {
 	const { project, projects } = deployer;
 	const { catalog, triggers } = deps;
 	const { removed } = batch;
-	const next = [...pathsTakenBy(batch.answer, deployer).map((path) => [path, project]), ...pathsOf(removed).map((path) => [path, void 0])];
-	const ofProjects = entriesOfProjects(deps, projects, next);
+	const next = [...pathsTakenBy(batch.answer, deployer).map((path) => [path, project]), ...pathsOf$1(removed).map((path) => [path, void 0])];
+	const ofProjects = [...entriesOfProjects(deps, projects, next), ...entriesOfExclusive(deps, deployer.exclusive, exclusiveAfter(deployer, batch.answer))];
 	if ([
 		batch.functions,
 		batch.dags,
@@ -90004,12 +94527,16 @@ async function continuing(changes, definitions, noted) {
 async function planRollback(deps, asked) {
 	const { catalog, triggers } = deps;
 	const projects = await projectsIn(deps);
+	const exclusive = await exclusiveIn(deps);
 	const last = await lastDeployIn(deps, projects, asked);
 	if (last === void 0) return fail$1(nothingBefore(asked));
 	const project = last.deploy.project ?? asked;
 	const { deploy, kept } = ownPartOf(last.deploy, {
 		project,
-		projects: project === void 0 ? new Map() : projects
+		...project === void 0 ? NO_PROJECTS : {
+			projects,
+			exclusive
+		}
 	});
 	const returned = [...last.deploy.projectsBefore ?? []].filter(([path]) => !kept.includes(path));
 	const functions = await versionsOf$2(catalog.functions, deploy.functions);
@@ -90040,6 +94567,8 @@ async function planRollback(deps, asked) {
 	if (!planned.ok) return planned;
 	const { answer } = planned.value;
 	const gone = (answer.deleted ?? []).map((path) => [path, void 0]);
+	const givenBack = new Set(returned.flatMap(([path, before]) => before === project ? [] : path));
+	const exclusiveLeft = new Map(Array.from(exclusive, ([name, paths]) => [name, name === project ? paths.filter((path) => !givenBack.has(path)) : paths]));
 	return succeed({
 		...planned.value,
 		answer: {
@@ -90053,7 +94582,7 @@ async function planRollback(deps, asked) {
 		triggerIds: new Map(deploy.triggers.flatMap(({ name, before }) => before ? [[name, before.id]] : [])),
 		keys: [],
 		history: {
-			saved: entriesOfProjects(deps, projects, [...returned, ...gone]),
+			saved: [...entriesOfProjects(deps, projects, [...returned, ...gone]), ...entriesOfExclusive(deps, exclusive, exclusiveLeft)],
 			removed: [last.key]
 		}
 	});
@@ -90072,8 +94601,14 @@ var RELATIONS = [
 ];
 var FIRST_RELATION_WORD = 14;
 var QUEUED_WORD = FIRST_RELATION_WORD + RELATIONS.length;
-function optionalText({ trigger, startedBy, related, queuedMs, waitedMs }) {
-	const times = (queuedMs ?? waitedMs) === void 0 ? [] : [queuedMs, waitedMs];
+var MOVES_WORD = QUEUED_WORD + 2;
+function optionalText({ trigger, startedBy, related, queuedMs, waitedMs, moves }) {
+	const last = moves === void 0 ? [] : [encodeURIComponent(JSON.stringify(moves))];
+	const times = (queuedMs ?? waitedMs ?? moves) === void 0 ? [] : [
+		queuedMs,
+		waitedMs,
+		...last
+	];
 	if (related !== void 0 || times.length > 0) return [
 		"",
 		trigger,
@@ -90140,6 +94675,7 @@ function parseRuns(text) {
 			...words.slice(FIRST_RELATION_WORD, QUEUED_WORD).some(Boolean) && { related: relatedIn(words) },
 			...word(QUEUED_WORD) !== "" && { queuedMs: Number(word(QUEUED_WORD)) },
 			...word(QUEUED_WORD + 1) !== "" && { waitedMs: Number(word(QUEUED_WORD + 1)) },
+			...word(MOVES_WORD) !== "" && { moves: JSON.parse(decodeURIComponent(word(MOVES_WORD))) },
 			...dryRun === "1" && { isDryRun: true },
 			...sent !== void 0 && { draft: {
 				sent,
@@ -90164,6 +94700,413 @@ var listed = (run) => ({
 	output: run.outputField === "error" ? run.output : [beginningOf(run.output, 2001)]
 });
 var beginningOf = (pieces, length) => pieces.reduce((text, piece) => text + piece.slice(0, length - text.length), "");
+init_src$1();
+var PAGE$5 = 2e3;
+var folderOf = (key) => key.slice(0, key.lastIndexOf("/") + 1);
+async function keysIn(store, range) {
+	const damaged = [];
+	const onDamaged = (key) => void damaged.push(key);
+	return [...(await store.scan({
+		...range,
+		isKeysOnly: true,
+		onDamaged
+	})).map(({ key }) => key), ...damaged].toSorted(compareTexts);
+}
+function noteBegun(tally, key, wasStored) {
+	const { pass } = tally;
+	if (pass === void 0 || key <= pass.passed || pass.written.has(key)) return;
+	pass.written.add(key);
+	tally.count += Number(wasStored);
+}
+var KeyCounts = class {
+	#cluster;
+	#tallies = new Map();
+	#writing = new Map();
+	constructor(cluster) {
+		this.#cluster = cluster;
+	}
+	async count(folder) {
+		const tally = this.#tallies.get(folder) ?? this.#begin(folder);
+		await tally.whenRead;
+		return tally.count;
+	}
+	startEmpty(folder) {
+		this.#tallies.set(folder, {
+			count: 0,
+			pass: void 0
+		});
+	}
+	dropIfEmpty(folder) {
+		const tally = this.#tallies.get(folder);
+		return tally?.count === 0 && tally.pass === void 0 && !this.#writing.has(folder) && this.#tallies.delete(folder);
+	}
+	follow(before, after) {
+		const changed = before.symmetricDifference(after);
+		for (const key of changed) {
+			const folder = folderOf(key);
+			const writing = this.#writing.get(folder) ?? new Map();
+			this.#writing.set(folder, writing.set(key, before.has(key)));
+			const tally = this.#tallies.get(folder);
+			if (tally !== void 0) noteBegun(tally, key, before.has(key));
+		}
+		return (isSaved) => {
+			for (const key of changed) {
+				const folder = folderOf(key);
+				const writing = this.#writing.get(folder);
+				if (writing?.delete(key) === true && writing.size === 0) this.#writing.delete(folder);
+				const tally = this.#tallies.get(folder);
+				if (!isSaved) this.#tallies.delete(folder);
+				else if (tally !== void 0) tally.count += before.has(key) ? -1 : 1;
+			}
+		};
+	}
+	#begin(folder) {
+		const tally = {
+			count: 0,
+			pass: {
+				passed: folder,
+				written: new Set()
+			}
+		};
+		this.#tallies.set(folder, tally);
+		for (const [key, was] of this.#writing.get(folder) ?? []) noteBegun(tally, key, was);
+		tally.whenRead = this.#read(folder, tally).catch((error) => {
+			if (this.#tallies.get(folder) === tally) this.#tallies.delete(folder);
+			throw error;
+		});
+		return tally;
+	}
+	async #read(prefix, tally) {
+		const { ownStore: store, ports } = this.#cluster;
+		for (let { pass } = tally; pass !== void 0; {pass} = tally) {
+			const { passed: after, written } = pass;
+			const keys = await keysIn(store, {
+				prefix,
+				after,
+				limit: PAGE$5
+			});
+			tally.count += keys.filter((key) => !written.has(key)).length;
+			const passed = keys.at(-1);
+			tally.pass = passed === void 0 ? void 0 : {
+				passed,
+				written
+			};
+			if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+		}
+	}
+};
+init_src$1();
+var ORDINAL_EPOCH_MS = startOfYearMs(2020);
+var ORDINAL_STEP = 40;
+var leastOrdinalAt = (startedAtMs) => (startedAtMs - ORDINAL_EPOCH_MS) * 1e3;
+function weightOf({ failure, sessionToken, results }) {
+	if (failure !== void 0) return failure.detail.length + (failure.error?.stack.length ?? 0);
+	let weight = sessionToken.length;
+	for (const value of results.values()) weight += value?.length ?? 0;
+	return weight;
+}
+var RunRecords = class {
+	#deps;
+	#onDropped;
+	#bounds;
+	#records = new InFlightMap();
+	#ended = [];
+	#evicted = 0;
+	#lastOrdinal = 0;
+	#weight = 0;
+	constructor(deps, onDropped) {
+		this.#deps = deps;
+		this.#onDropped = onDropped;
+		this.#bounds = boundsOf(deps.cluster);
+	}
+	has(id) {
+		return this.#records.has(id);
+	}
+	find(id) {
+		return this.#records.get(id);
+	}
+	all() {
+		return this.#records.values();
+	}
+	delete(id) {
+		this.#records.delete(id);
+	}
+	arrive(id, request) {
+		const { catalog, history, nowMs } = this.#deps;
+		const startedAtMs = Math.floor(nowMs());
+		const ordinal = this.nextOrdinal(startedAtMs);
+		return {
+			id,
+			startedAtMs,
+			ordinal,
+			program: catalog.programOf(request.target, request.definitions),
+			firstBlock: history.addStart(id, ordinal)
+		};
+	}
+	nextOrdinal(startedAtMs) {
+		const { history, machine } = this.#deps;
+		const least = Math.max(this.#lastOrdinal + 1, history.lastOrdinal + 1, leastOrdinalAt(startedAtMs));
+		const own = machine === void 0 ? 0 : numberOfMachine(machine);
+		this.#lastOrdinal = machine === void 0 ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
+		return this.#lastOrdinal;
+	}
+	track(request, { id, startedAtMs, ordinal, program, firstBlock }) {
+		const record = {
+			id,
+			ordinal,
+			firstBlock,
+			program,
+			arguments: this.#deps.masking.inArguments(id, request.arguments),
+			target: request.target,
+			trigger: request.trigger,
+			note: request.note,
+			related: request.related,
+			draft: request.draft,
+			isDryRun: request.isDryRun,
+			consistency: request.consistency,
+			startedAtMs,
+			traced: request.trace,
+			answer: void 0,
+			isDuplicate: false,
+			weight: 0
+		};
+		this.#records.set(id, record);
+		return record;
+	}
+	end(started, answer, isDuplicate = false) {
+		const { draft } = started;
+		const lengthOfDraft = draft === void 0 ? 0 : draft.sent.length + draft.details.length;
+		const record = {
+			...started,
+			answer: this.#deps.masking.inAnswer(answer),
+			isDuplicate,
+			weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft
+		};
+		this.#records.set(record.id, record);
+		this.#ended.push(record.id);
+		this.#weight += record.weight;
+		this.#evict();
+		return record;
+	}
+	drop(id) {
+		this.#weight -= this.#records.get(id)?.weight ?? 0;
+		this.#records.delete(id);
+		this.#onDropped(id);
+	}
+	#evict() {
+		for (let id = this.#ended[this.#evicted]; id !== void 0; id = this.#ended[this.#evicted]) {
+			if (this.#records.has(id) && this.#isWithinLimits()) break;
+			this.#evicted += 1;
+			this.drop(id);
+		}
+		if (this.#evicted < 1e4) return;
+		this.#ended = this.#ended.slice(this.#evicted);
+		this.#evicted = 0;
+	}
+	#isWithinLimits() {
+		return this.#records.size <= (this.#bounds?.retainedRuns ?? 1e4) && this.#weight <= (this.#bounds?.retainedLength ?? 67108864);
+	}
+};
+init_src();
+init_src$1();
+var SHOWN_WAITS_MAX = 100;
+var SEAL = new RegExp(String.raw`\[secret ([\w-]{1,64}) [\da-f]{${32}}\]`, "u");
+function mapGiven(given, change) {
+	const changed = (one) => {
+		if (one.status === "returned") return {
+			...one,
+			value: one.value && change(one.value)
+		};
+		if (one.status === "waiting") return {
+			...one,
+			question: one.question && change(one.question)
+		};
+		if (one.status === "skipped") return one;
+		const { detail, error } = one.failure;
+		const thrown = error && {
+			...error,
+			message: change(error.message),
+			stack: change(error.stack)
+		};
+		return {
+			...one,
+			failure: {
+				...one.failure,
+				detail: change(detail),
+				error: thrown
+			}
+		};
+	};
+	return new Map(Array.from(given, ([path, one]) => [path, changed(one)]));
+}
+var progressOf = ({ request, waiting }) => ({
+	given: request.given ?? new Map(),
+	kept: waiting.kept
+});
+var withProgress = (run, { given, kept }) => ({
+	...run,
+	request: {
+		...run.request,
+		given
+	},
+	waiting: {
+		...run.waiting,
+		kept
+	}
+});
+var withState = (run, state) => ({
+	...run,
+	waiting: {
+		...run.waiting,
+		...state
+	}
+});
+function openWaitsOf(run, masking, isShort) {
+	const { given, kept } = progressOf(run);
+	const open = waitsIn(given).filter(([node]) => !kept.has(node));
+	const lengthMax = isShort ? PREVIEW_LENGTH_MAX : Infinity;
+	const isKept = run.waiting.unrecorded?.bodies !== true || !isShort;
+	return open.slice(0, isShort ? SHOWN_WAITS_MAX : void 0).map(([node, wait]) => {
+		const { prompt, question: text, untilMs } = wait;
+		return {
+			node,
+			prompt,
+			question: text !== void 0 && text.length <= lengthMax && isKept ? JSON.parse(masking.inJson(run.id, masking.unseal(text))) : void 0,
+			until: isoTimeOf(untilMs)
+		};
+	});
+}
+function resumedWaitsOf(run, masking) {
+	const { given, kept } = progressOf(run);
+	return waitsIn(given).flatMap(([node, wait]) => {
+		const resume = kept.get(node);
+		if (resume === void 0) return [];
+		const { by, actor, caller, value } = resume;
+		const text = masking.unseal(endOfWait(wait, by === "timeout" ? void 0 : value).value);
+		const result = text.length <= 2e3 && run.waiting.unrecorded?.bodies !== true ? masking.inJson(run.id, text) : void 0;
+		return {
+			node,
+			invocation: run.id,
+			by,
+			actor,
+			caller,
+			result
+		};
+	});
+}
+var textsOf$2 = (parameters) => [...parameters?.values() ?? []].flatMap((one) => "value" in one ? one.value : []);
+function lostSecretOf({ request, target }, { isReady, unseal }) {
+	if (!isReady || request === void 0) return void 0;
+	const given = request.given ?? new Map();
+	const { nodes = [], edges = [] } = target.kind === "dag" ? target.dag : {};
+	const unread = new Set(nodes.map(({ id }) => id));
+	for (const { from, to } of edges) if (!given.has(to)) unread.delete(from);
+	return lostSecretIn([...[...request.arguments].flatMap(([node, args]) => given.has(node) ? [] : textsOf$2(args)), ...[...given].flatMap(([path, one]) => one.status === "returned" && !unread.has(path) ? [one.value ?? ""] : [])].map(unseal));
+}
+function lostSecretIn(texts) {
+	const name = texts.map((text) => SEAL.exec(text)?.[1]).find((one) => one !== void 0);
+	if (name === void 0) return void 0;
+	return {
+		type: "secret-not-found",
+		detail: `The run has kept a value of the secret ${name}, which was changed or deleted during its wait. Read a secret behind the wait, instead of passing it on.`
+	};
+}
+function unrecordedToSave(unrecorded, args) {
+	const mask = new Mask(unrecorded.credentials.map((one) => [one, ""]));
+	return args.values().some((one) => textsOf$2(one).some((text) => mask.mayBeIn(text))) ? unrecorded : {
+		...unrecorded,
+		credentials: []
+	};
+}
+function sealedValue(value, { withPlaceholders, seal }) {
+	const masked = withPlaceholders(new Map([["", new Map([["", { value }]])]])).get("")?.get("");
+	return seal(masked !== void 0 && "value" in masked ? masked.value : value);
+}
+var COHORT_PREFIX = RECORDS.suspendedBy.prefix;
+var DIGITS = 16;
+var PAGE$4 = {
+	first: 16,
+	max: 500
+};
+var ON_TIME_ORDINALS = 1e6;
+var sortable = (number) => String(Math.max(0, Math.ceil(number))).padStart(DIGITS, "0");
+var placeOf = (ordinal) => sortable(Number.MAX_SAFE_INTEGER - ordinal);
+var digestOfProgram = (text) => base64UrlOf(sha256Of(text).subarray(0, 9));
+function cohortKeyOf(run) {
+	const { kind, id, version } = parseProgram(run.program);
+	const ahead = run.ordinal - leastOrdinalAt(run.startedAtMs);
+	const flags = [
+		(run.waiting.restarts ?? 0) > 0,
+		isTrial(run),
+		waitsIn(progressOf(run).given).some(([, { prompt = "" }]) => prompt !== ""),
+		ahead >= 0 && ahead < ON_TIME_ORDINALS
+	];
+	return `${COHORT_PREFIX}${[
+		kind,
+		id,
+		version,
+		digestOfProgram(run.program),
+		run.trigger,
+		run.consistency
+	].join(" ")} ${flags.map(Number).join("")}/${placeOf(run.ordinal)}`;
+}
+function cohortOf(folder) {
+	const [kind, id = "", version, digest = "", trigger = "", consistency = "", flags = ""] = folder.slice(COHORT_PREFIX.length, -1).split(" ");
+	const has = (flag) => flags[flag] === "1";
+	return {
+		folder,
+		digest,
+		consistency,
+		trigger: trigger === "" ? void 0 : trigger,
+		program: {
+			kind: kind === "dag" ? "dag" : "function",
+			id,
+			version: Number(version)
+		},
+		isRestarted: has(0),
+		isTrial: has(1),
+		hasPrompt: has(2),
+		isOnTime: has(3)
+	};
+}
+function readingOf({ folder, isOnTime }, period, limit) {
+	const { before = Number.MAX_SAFE_INTEGER } = period;
+	const { from, to } = isOnTime ? period : {};
+	const end = to === void 0 ? before : Math.max(0, leastOrdinalAt(to) + ON_TIME_ORDINALS);
+	return {
+		prefix: folder,
+		limit,
+		unmerged: [],
+		isDone: false,
+		least: from === void 0 ? 0 : leastOrdinalAt(from),
+		before: Math.min(before, end)
+	};
+}
+async function readOn(store, reading) {
+	const { prefix, least, before, limit } = reading;
+	const ordinals = (await keysIn(store, {
+		prefix,
+		after: prefix + placeOf(before),
+		limit
+	})).map((key) => Number.MAX_SAFE_INTEGER - Number(key.slice(prefix.length)));
+	reading.unmerged = ordinals.filter((ordinal) => ordinal >= least);
+	reading.before = ordinals.at(-1) ?? 0;
+	reading.isDone = reading.unmerged.length < limit;
+	reading.limit = Math.min(2 * limit, PAGE$4.max);
+}
+async function* ordinalsOf(store, cohorts, period, wanted) {
+	const limit = Math.min(Math.ceil(wanted / cohorts.length), PAGE$4.first);
+	let readings = cohorts.map((cohort) => readingOf(cohort, period, limit));
+	while (readings.length > 0) {
+		const drained = readings.filter(({ unmerged }) => unmerged.length === 0);
+		await Promise.all(drained.map((reading) => readOn(store, reading)));
+		const sure = readings.reduce((max, one) => one.isDone ? max : Math.max(max, one.before), 0);
+		const merged = readings.flatMap(({ unmerged }) => unmerged.filter((one) => one >= sure));
+		for (const reading of readings) reading.unmerged = reading.unmerged.filter((one) => one < sure);
+		readings = readings.filter(({ isDone, unmerged }) => !isDone || unmerged.length > 0);
+		yield merged.toSorted((a, b) => b - a);
+	}
+}
 init_src$1();
 var misfit = (type, what, node, parameter) => ({
 	type,
@@ -90203,7 +95146,7 @@ function refit(values, definition, find, { isByPort, given }) {
 	const { node, name } = left;
 	return fail$1(misfit("unknown-parameter", `${node} takes no value for ${name}`, node, name));
 }
-var PAGE$2 = 500;
+var PAGE$3 = 500;
 function lookupAfter(catalog, { functions, dags, removed }) {
 	const after = (changes, gone = [], named) => {
 		const drafts = new Map(changes.map(({ draft }) => [draft.name, {
@@ -90247,9 +95190,16 @@ async function countWaitingRuns({ catalog, suspended }, changes) {
 		byProgram.set(program.text, known);
 		return known;
 	};
+	const samples = await suspended.newestOfEach(() => true);
+	const spared = new Set(samples.flatMap((run) => matches(run) ? [] : digestOfProgram(run.program.text)));
+	const isOf = ({ digest }) => !spared.has(digest);
 	const counts = new Map();
 	for (let before; before !== 0;) {
-		const { runs, reached } = await suspended.list(before, matches, PAGE$2);
+		const { runs, reached } = await suspended.list({
+			before,
+			isOf,
+			matches
+		}, PAGE$3);
 		for (const run of runs) {
 			const { kind } = run.program;
 			const { name } = newestOf(catalog, run.program) ?? run.program;
@@ -90292,9 +95242,27 @@ var BundleImporter = class {
 		this.#deps = deps;
 	}
 	async take(body, options) {
-		const { catalog, batches } = this.#deps;
+		const { cluster } = this.#deps;
+		const { indexes = [] } = body;
 		const refusal = this.#checkLists(body);
 		if (refusal !== void 0) return fail$1(refusal);
+		if (indexes.length === 0) return this.#write(body, options);
+		const plan = await planIndexes(cluster, indexes, body.onConflict);
+		if (!plan.ok) return plan;
+		if (!options.isDryRun) {
+			const trial = plan.value.added.length > 0 && await this.#write(body, {
+				...options,
+				isDryRun: true
+			});
+			if (trial !== false && !trial.ok) return trial;
+			const built = await buildIndexes(cluster, plan.value);
+			if (!built.ok) return built;
+		}
+		const taken = await this.#write(body, options);
+		return taken.ok ? succeed(withIndexes(taken.value, plan.value)) : taken;
+	}
+	async #write(body, options) {
+		const { catalog, batches } = this.#deps;
 		const built = [];
 		const taken = await batches.write(() => this.#plan(body, {
 			isDeploy: body.deploy,
@@ -90304,10 +95272,10 @@ var BundleImporter = class {
 			const saved = catalog.functions.named(draft.name);
 			if (saved !== void 0 && areEqualFunctions(saved, draft)) this.#builtFrom.set(saved, digest);
 		}
-		return taken;
+		return body.deploy === true ? this.#warmed(taken, options) : taken;
 	}
-	rollBack(options, project) {
-		return this.#deps.batches.write(async () => {
+	async rollBack(options, project) {
+		const undone = await this.#deps.batches.write(async () => {
 			const planned = await planRollback(this.#deps, project);
 			if (!planned.ok) return planned;
 			const waitingRuns = await countWaitingRuns(this.#deps, planned.value);
@@ -90319,6 +95287,18 @@ var BundleImporter = class {
 				}
 			});
 		}, options);
+		return this.#warmed(undone, options);
+	}
+	async #warmed(taken, { isDryRun }) {
+		const { catalog, warmFunctions } = this.#deps;
+		if (!taken.ok || isDryRun || warmFunctions === void 0) return taken;
+		const { created, updated, warnings = [] } = taken.value;
+		const names = [...created, ...updated].flatMap((path) => /^functions\/(.+)/u.exec(path)?.[1] ?? []).filter((name) => catalog.functions.named(name)?.language === "python");
+		const failed = names.length === 0 ? [] : await warmFunctions(names);
+		return failed.length === 0 ? taken : succeed({
+			...taken.value,
+			warnings: [...warnings, ...failed]
+		});
 	}
 	async draftFunctions(functions, options) {
 		const body = {
@@ -90352,6 +95332,9 @@ var BundleImporter = class {
 		const { functions = [], triggers = [], data = [] } = body;
 		if (body.prune === true && body.deploy !== true) return invalid$2("`prune` needs `deploy`", {});
 		if (body.project !== void 0 && body.deploy !== true) return invalid$2("`project` needs `deploy`", {});
+		if (body.exclusive === true && body.project === void 0) return invalid$2("`exclusive` needs `project`", {});
+		const tooEarly = body.exclusive === true && refusalDuringUpgrade(cluster, "\"exclusive\"");
+		if (tooEarly) return tooEarly;
 		if (body.deploy === true && body.onConflict !== "replace") return invalid$2("`deploy` needs `\"onConflict\": \"replace\"`", {});
 		const dags = dagsOf(body);
 		const lengths = {
@@ -90364,6 +95347,11 @@ var BundleImporter = class {
 			"dags",
 			"keys"
 		]) if (cluster.space !== "main" && lengths[limit] > SPACE_LIMITS[limit]) return spaceFull(limit);
+		const indexNames = (body.indexes ?? []).map(({ name }) => name);
+		for (const [at, name] of indexNames.entries()) {
+			if (!NAME_PATTERN.test(name)) return invalidName(name);
+			if (indexNames.indexOf(name) < at) return invalid$2(`The bundle has indexes/${name} twice`, {});
+		}
 		const bytesMax = boundsOf(cluster)?.bodyBytes;
 		for (const [kind, list] of Object.entries({
 			function: functions,
@@ -90406,7 +95394,10 @@ var BundleImporter = class {
 		};
 		const deployer = {
 			project: body.project,
-			projects: await projectsIn(this.#deps)
+			projects: await projectsIn(this.#deps),
+			exclusive: await exclusiveIn(this.#deps),
+			isExclusive: body.exclusive,
+			takesOver: body.takeOver
 		};
 		const beyond = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : void 0;
 		const mayGo = (name) => options.keepsPython !== true || this.#deps.catalog.functions.named(name)?.language !== "python";
@@ -90422,6 +95413,8 @@ var BundleImporter = class {
 		const conflict = this.#conflictOf(body);
 		if (conflict !== void 0) return fail$1(conflict);
 		if (!planned.ok) return planned;
+		const taken = body.deploy === true && refusalOfTakeOver(planned.value.answer, deployer);
+		if (taken) return fail$1(taken);
 		const { changes, kept } = await this.#compareKeys(entries.value, onConflict === "replace");
 		if (!options.isDryRun && planned.value.triggers.some(({ http }) => http !== void 0)) {
 			const opened = await this.#deps.endpoints.open();
@@ -90438,10 +95431,10 @@ var BundleImporter = class {
 				replaced,
 				kept
 			} : void 0,
-			warnings: unlessEmpty$1(functions.flatMap(({ name, warnings = [] }) => warnings.map((one) => ({
+			warnings: unlessEmpty$1([...functions.flatMap(({ name, warnings = [] }) => warnings.map((one) => ({
 				function: name,
 				...one
-			})))),
+			}))), ...planned.value.answer.warnings ?? []]),
 			missingSecrets: unlessEmpty$1([...named].filter((name) => !this.#deps.hasSecret(name)))
 		};
 		const batch = {
@@ -90474,7 +95467,7 @@ var BundleImporter = class {
 		const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
 		const answer = {
 			...batch.answer,
-			stale: body.prune === true ? void 0 : unlessEmpty$1(pathsOf(namesBeyond(this.#deps, drafts, deployer))),
+			stale: body.prune === true ? void 0 : unlessEmpty$1(pathsOf$1(namesBeyond(this.#deps, drafts, deployer))),
 			spared: body.prune === true ? sparedBy(this.#deps, drafts, deployer) : void 0,
 			takenOver: takenOverBy(batch.answer, deployer),
 			waitingRuns: await countWaitingRuns(this.#deps, batch),
@@ -90557,6 +95550,126 @@ var BundleImporter = class {
 		};
 	}
 };
+init_src$1();
+var PREFIX$9 = RECORDS.programs.prefix;
+var USER_PREFIX = RECORDS.programUsers.prefix;
+var SWEEP_MS = 6e5;
+var LOADED_MAX = 16;
+var userKeyOf = (key, run) => `${USER_PREFIX}${key}/${run}`;
+var versionsOf$1 = ({ dags, functions }) => [...dags, ...functions].map(({ id, name, version, nonce }) => `${id} ${name} ${version} ${nonce}`).join(" ");
+var KeptPrograms = class {
+	#deps;
+	#cluster;
+	#codec;
+	#keysInMemory;
+	#current = new Map();
+	#loaded = new Map();
+	#isSweepDue = false;
+	constructor(deps, keysInMemory) {
+		this.#deps = deps;
+		this.#cluster = deps.cluster;
+		this.#keysInMemory = keysInMemory;
+		this.#codec = deps.cluster.ports.codecOf((value) => storedDefinitions.parse(value));
+	}
+	pinOf(target, drafts) {
+		const { dags = [], functions = [] } = this.#deps.catalog.waitingDefinitionsOf(target, drafts) ?? {};
+		return this.pinOfVersions({
+			dags,
+			functions
+		}, drafts !== void 0);
+	}
+	pinOfVersions({ dags, functions }, isOwn = false) {
+		const versions = versionsOf$1({
+			dags,
+			functions
+		});
+		const known = isOwn ? void 0 : this.#current.get(versions);
+		if (known !== void 0) return known;
+		const definitions = {
+			dags,
+			functions: functions.map((one) => one.version < 0 ? one : {
+				...one,
+				version: -1 - this.#draw()
+			})
+		};
+		if (isOwn) return { draft: definitions };
+		const programKey = [this.#draw(), this.#draw()].map((part) => part.toString(36)).join("-");
+		const entries = [{
+			key: PREFIX$9 + programKey,
+			bytes: this.#codec.encode(definitions)
+		}];
+		this.#current.set(versions, {
+			programKey,
+			entries
+		});
+		this.#remember(programKey, definitions);
+		this.sweepLater();
+		return {
+			programKey,
+			entries
+		};
+	}
+	onSaved(programKey) {
+		const [versions] = this.#current.entries().find(([, copy]) => copy.programKey === programKey && copy.entries.length > 0) ?? [];
+		if (programKey !== void 0) {
+			if (versions === void 0) return;
+			this.#current.set(versions, {
+				programKey,
+				entries: []
+			});
+		}
+		this.#deps.endpoints?.reopen().catch(this.#cluster.ports.onBug);
+	}
+	async definitionsOf({ saved }) {
+		const key = saved.waiting?.programKey;
+		if (key === void 0) return saved.request?.program;
+		const bytes = this.#loaded.has(key) ? void 0 : await this.#cluster.ownStore.load(PREFIX$9 + key);
+		const definitions = this.#loaded.get(key) ?? this.#codec.decode(must(bytes, "a run keeps its program"));
+		this.#remember(key, definitions);
+		return definitions;
+	}
+	sweepLater() {
+		if (this.#isSweepDue) return;
+		this.#isSweepDue = true;
+		const { scope } = this.#deps;
+		sleep(scope, SWEEP_MS).then(() => {
+			this.#isSweepDue = false;
+			return scope.signal.aborted ? void 0 : this.#sweep().catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
+		});
+	}
+	async open() {
+		const hasCopies = await this.#cluster.ownStore.count(PREFIX$9) > 0;
+		if (hasCopies) this.sweepLater();
+		return hasCopies;
+	}
+	async #sweep() {
+		const { ownStore: store } = this.#cluster;
+		const range = {
+			prefix: PREFIX$9,
+			limit: Number.MAX_SAFE_INTEGER,
+			isKnown: () => true
+		};
+		const keys = (await store.scan(range)).map(({ key }) => key.slice(PREFIX$9.length));
+		this.#current.clear();
+		for (const key of new Set(keys).difference(this.#keysInMemory())) {
+			if ((await store.scan({
+				prefix: userKeyOf(key, ""),
+				limit: 1
+			})).length > 0 || this.#keysInMemory().has(key)) continue;
+			this.#loaded.delete(key);
+			await store.remove([PREFIX$9 + key]);
+		}
+	}
+	#remember(key, definitions) {
+		this.#loaded.delete(key);
+		this.#loaded.set(key, definitions);
+		for (const old of this.#loaded.keys()) if (this.#loaded.size > LOADED_MAX) this.#loaded.delete(old);
+	}
+	#draw() {
+		const { random } = this.#cluster.ports;
+		return Math.floor(random.next() * 2 ** 24) * 2 ** 24 + Math.floor(random.next() * 2 ** 24);
+	}
+};
 var RADIX = 36;
 var SUFFIX_LENGTH = 5;
 var lastTime = {
@@ -90579,15 +95692,6 @@ function machineOfInvocation(id) {
 function startedAtMsOf(id) {
 	const dash = id.indexOf("-");
 	return Number.parseInt(id.slice(1, (dash === -1 ? id.length : dash) - SUFFIX_LENGTH), RADIX);
-}
-async function within(timers, ms, work) {
-	const late = Promise.withResolvers();
-	const cancel = timers.after(ms, () => late.resolve(void 0));
-	try {
-		return await Promise.race([work, late.promise]);
-	} finally {
-		cancel();
-	}
 }
 init_zod();
 var bytes$1 = custom((value) => value instanceof Uint8Array);
@@ -90694,10 +95798,15 @@ var Calls = class {
 		if (machine === this.#self()) this.#callSelf(topic, request);
 		else this.#peers?.notify(machine, topic.name, this.#encode(topic.request, request));
 	}
-	serve(topic, handle, signal) {
+	serve(topic, handler, signal) {
 		if (signal?.aborted === true) return () => void 0;
 		const { name } = topic;
 		assert$1(!this.#handlers.has(name), `Two handlers for ${name}`);
+		const cutOff = () => Promise.reject(new PeerUnreachable(`Nobody there handles ${name} any more`));
+		const handle = (request, from) => {
+			const answer = handler(request, from);
+			return signal && answer instanceof Promise ? unlessAborted(signal, answer, cutOff) : answer;
+		};
 		this.#handlers.set(name, handle);
 		const stopForOthers = this.#peers?.serve(name, async (body, from) => this.#encode(topic.answer, await handle(this.#decode(topic.request, body), from)));
 		const stop = () => {
@@ -90713,7 +95822,7 @@ var Calls = class {
 		try {
 			return await handle?.(request, this.#self());
 		} catch (error) {
-			this.#ports.warn(error, `the handler of ${name} has failed`);
+			if (!(error instanceof PeerUnreachable)) this.#ports.warn(error, `the handler of ${name} has failed`);
 			return;
 		}
 	}
@@ -90788,6 +95897,7 @@ function soleMachine(storageNodes, originMs, ports, release) {
 		hasLease: () => true,
 		waits: () => NO_WAITS,
 		isRunning: () => false,
+		hasShare: () => true,
 		isIsolated: () => false,
 		isLinked: () => true,
 		isQuiet: () => false,
@@ -90800,6 +95910,10 @@ function soleMachine(storageNodes, originMs, ports, release) {
 		kill: nothing$1
 	};
 }
+var isOneOf = (value, wanted) => wanted?.includes(value) ?? true;
+var isOfTargets = ({ kind, id }, targets) => targets.every((target) => target.kind === kind && target.ids.includes(id));
+var isOfOrigin = (run, filter) => isOfTargets(run.program, filter.targets) && isOneOf(run.trigger, filter.trigger) && isOneOf(run.consistency, filter.consistency) && isOneOf(run.program.version, filter.version);
+var isOfPeriod = ({ ordinal, startedAtMs }, { before = Infinity, from = -Infinity, to = Infinity }) => ordinal < before && startedAtMs >= from && startedAtMs <= to;
 var isAboutNodes = ({ node, nodeHad, nodeMinMs }) => (node ?? nodeHad ?? nodeMinMs) !== void 0;
 var needsEvents = (filter) => (filter.read ?? filter.wrote) !== void 0 || isAboutNodes(filter) || marksOf(filter).length > 0;
 var marksOf = (filter) => [
@@ -90809,6 +95923,7 @@ var marksOf = (filter) => [
 	"write-skew",
 	"stale"
 ].filter((mark) => filter[mark] === true);
+var findsUnfinished = (filter, status) => isOneOf(status, filter.status) && (filter.worker ?? filter.minMs ?? filter.maxMs ?? filter.minWorkMs) === void 0 && (filter.result ?? "") === "" && filter.retried !== true && filter.dismissed !== true && !needsEvents(filter);
 var newestFirst = (a, b) => b.ordinal - a.ordinal;
 init_src$1();
 function keepIfLater(latest, dag, run) {
@@ -90865,6 +95980,12 @@ var LIST_RUNNING = topic({
 	}),
 	timeoutMs: QUESTION_TIMEOUT_MS
 });
+var LIST_STARTS = topic({
+	name: "runs.starts",
+	request: _null(),
+	answer: array(tuple([string(), number()])),
+	timeoutMs: QUESTION_TIMEOUT_MS
+});
 var AWAIT_RUN = topic({
 	name: "runs.settled",
 	request: string(),
@@ -90893,6 +96014,7 @@ var pastRun = object({
 	dags: array(storedDag).optional(),
 	family: string().optional(),
 	senders: array(string()).optional(),
+	requestLog: string().optional(),
 	trigger: string().optional(),
 	newest: string().optional()
 });
@@ -90917,7 +96039,8 @@ var retryRequest = object({
 		related
 	}).optional(),
 	identity: storedIdentity.optional(),
-	isAsync: boolean()
+	isAsync: boolean(),
+	actor: string().optional()
 });
 var submission = discriminatedUnion("status", [object({
 	status: literal$1("accepted"),
@@ -90969,7 +96092,17 @@ var handling = object({
 	depth: number(),
 	sessionToken: string().optional(),
 	traceparent: string().optional(),
-	unrecorded: waiting.unwrap().shape.unrecorded
+	unrecorded: waiting.unwrap().shape.unrecorded,
+	handled: string().optional(),
+	isOfAlert: boolean().optional()
+});
+var REPORT_FAILURES = topic({
+	name: "runs.failures",
+	request: object({
+		batch: string(),
+		notices: array(failureNotice).readonly()
+	}),
+	answer: literal$1(true)
 });
 var START_HANDLER = topic({
 	name: "runs.handle",
@@ -90998,7 +96131,8 @@ var assignment = object({
 	secrets: readableSecrets.optional(),
 	isRepeated: boolean(),
 	isCancelled: boolean(),
-	hasResponses: boolean().optional()
+	hasResponses: boolean().optional(),
+	shield: string().optional()
 });
 var ASSIGN = topic({
 	name: "accepted.assign",
@@ -91020,6 +96154,22 @@ var LIST_ASSIGNED = topic({
 	request: _null(),
 	answer: array(string()),
 	timeoutMs: QUESTION_TIMEOUT_MS
+});
+var placedCall = object({
+	id: string(),
+	of: string(),
+	keys: array(tuple([string(), string()]))
+});
+var LIST_PLACED = topic({
+	name: "limits.placed",
+	request: _null(),
+	answer: array(placedCall),
+	timeoutMs: QUESTION_TIMEOUT_MS
+});
+var AWAIT_PLACED = topic({
+	name: "limits.left",
+	request: string(),
+	answer: literal$1(true)
 });
 var CANCEL_ASSIGNED = topic({
 	name: "accepted.cancel",
@@ -91093,6 +96243,11 @@ var NEW_SEGMENT = {
 };
 var segmentOf = (run) => run !== void 0 && "segment" in run.state ? run.state.segment : void 0;
 var segmentIdOfRun = ({ saved }) => segmentIdOf(saved.id, saved.waiting?.segment ?? 1);
+function isAtRest({ state }) {
+	if (state.status !== "held" && state.status !== "on-hold") return state.status === "suspended";
+	const { machine, retry, isRepeated, isCancelled } = state.segment;
+	return (machine ?? retry) === void 0 && !isRepeated && !isCancelled;
+}
 var isPinned = ({ saved }) => saved.waiting?.programKey !== void 0 || saved.request?.program !== void 0;
 function lineOf({ id }, waiting) {
 	if ((waiting?.segment ?? 1) > 1) return `${id}~`;
@@ -91103,50 +96258,65 @@ var linesOf = ({ id }) => [
 	`${id}~`,
 	`${id}@`
 ];
+var idOfLine = (line) => line.replace(/[~@]$/u, "");
 var lineOfRun = ({ program, saved }) => lineOf(program, saved.waiting);
 init_src$1();
-var WAITING_MAX = 1e4;
-var WAITING_CHARACTERS_MAX = 268435456;
+var QUEUE_BUDGETS = {
+	waitingMax: 1e4,
+	charactersMax: 268435456,
+	wokenMax: 2e3,
+	heldMax: 1e3
+};
 var SMALL_SHARE = 1 / 100;
-var WOKEN_MAX = 2e3;
-var exceeds = ({ waiting, characters }, share) => waiting >= WAITING_MAX * share || characters >= WAITING_CHARACTERS_MAX * share;
+var WAITING = new Set([
+	"on-hold",
+	"held",
+	"queued",
+	"paused"
+]);
 var Dispatch = class {
+	budgets;
 	#deps;
 	#start;
 	#lines = new Map();
 	#all = {
 		waiting: 0,
 		held: 0,
+		onHold: 0,
 		characters: 0,
 		running: 0
 	};
 	#isRetrying = false;
 	constructor(deps, start) {
+		this.budgets = deps.budgets ?? QUEUE_BUDGETS;
 		this.#deps = deps;
 		this.#start = start;
 	}
 	get waiting() {
-		return this.#all.waiting - this.#all.held;
+		return this.#all.waiting - this.#all.held - this.#all.onHold;
 	}
 	get held() {
 		return this.#all.held;
 	}
 	get isFull() {
-		return exceeds(this.#all, 1);
+		return this.#exceeds(this.#all, 1);
+	}
+	get load() {
+		return this.#all;
 	}
 	heldOf(id) {
 		return linesOf({ id }).reduce((sum, name) => sum + (this.#lines.get(name)?.held ?? 0), 0);
 	}
 	admits(name) {
 		const line = this.#lines.get(name);
-		return !this.isFull || !(exceeds(this.#all, 2) || line && exceeds(line, SMALL_SHARE));
+		return !this.isFull || !(this.#exceeds(this.#all, 2) || line && this.#exceeds(line, SMALL_SHARE));
 	}
 	hasRoom = (name) => {
 		const { waiting = 0, held = 0 } = this.#lines.get(name) ?? {};
-		return waiting - held < WOKEN_MAX && (this.admits(name) || waiting + this.waiting === 0);
+		return waiting - held < this.budgets.wokenMax && (this.admits(name) || waiting + this.waiting === 0);
 	};
 	follow(before, after) {
-		if (before?.state.status === after?.state.status) return;
+		if (before?.state.status === after?.state.status && before?.saved.moves === after?.saved.moves) return;
 		this.#count(before, -1);
 		this.#count(after, 1);
 	}
@@ -91157,15 +96327,20 @@ var Dispatch = class {
 			return this.#isRetrying ? void 0 : true;
 		});
 	}
+	#exceeds({ waiting, characters }, share) {
+		const { waitingMax, charactersMax } = this.budgets;
+		return waiting >= waitingMax * share || characters >= charactersMax * share;
+	}
 	#count(run, sign) {
 		const status = run?.state.status;
-		if (run === void 0 || status !== "held" && status !== "queued" && status !== "paused") return;
+		if (run === void 0 || !WAITING.has(run.state.status)) return;
 		const name = lineOfRun(run);
 		const line = this.#lines.get(name) ?? {
 			name,
 			queued: new Set(),
 			waiting: 0,
 			held: 0,
+			onHold: 0,
 			characters: 0,
 			running: 0
 		};
@@ -91175,6 +96350,7 @@ var Dispatch = class {
 		for (const load of [line, this.#all]) {
 			load.waiting += sign;
 			if (status === "held") load.held += sign;
+			if (status === "on-hold") load.onHold += sign;
 			load.characters += sign * characters;
 		}
 		if (status === "queued" && sign > 0) line.queued.add(id);
@@ -91222,103 +96398,6 @@ var Dispatch = class {
 		this.#keep(line);
 	}
 };
-init_src();
-init_src$1();
-var SHOWN_WAITS_MAX = 100;
-var SEAL = new RegExp(String.raw`\[secret ([\w-]{1,64}) [\da-f]{${32}}\]`, "u");
-function mapGiven(given, change) {
-	const changed = (one) => {
-		if (one.status === "returned") return {
-			...one,
-			value: one.value && change(one.value)
-		};
-		if (one.status === "waiting") return {
-			...one,
-			question: one.question && change(one.question)
-		};
-		if (one.status === "skipped") return one;
-		const { detail, error } = one.failure;
-		const thrown = error && {
-			...error,
-			message: change(error.message),
-			stack: change(error.stack)
-		};
-		return {
-			...one,
-			failure: {
-				...one.failure,
-				detail: change(detail),
-				error: thrown
-			}
-		};
-	};
-	return new Map(Array.from(given, ([path, one]) => [path, changed(one)]));
-}
-var progressOf = ({ request, waiting }) => ({
-	given: request.given ?? new Map(),
-	kept: waiting.kept
-});
-var withProgress = (run, { given, kept }) => ({
-	...run,
-	request: {
-		...run.request,
-		given
-	},
-	waiting: {
-		...run.waiting,
-		kept
-	}
-});
-var withState = (run, state) => ({
-	...run,
-	waiting: {
-		...run.waiting,
-		...state
-	}
-});
-function openWaitsOf(run, masking, isShort) {
-	const { given, kept } = progressOf(run);
-	const open = waitsIn(given).filter(([node]) => !kept.has(node));
-	const lengthMax = isShort ? PREVIEW_LENGTH_MAX : Infinity;
-	const isKept = run.waiting.unrecorded?.bodies !== true || !isShort;
-	return open.slice(0, isShort ? SHOWN_WAITS_MAX : void 0).map(([node, wait]) => {
-		const { prompt, question: text, untilMs } = wait;
-		return {
-			node,
-			prompt,
-			question: text !== void 0 && text.length <= lengthMax && isKept ? JSON.parse(masking.inJson(run.id, masking.unseal(text))) : void 0,
-			until: isoTimeOf(untilMs)
-		};
-	});
-}
-var textsOf$2 = (parameters) => [...parameters?.values() ?? []].flatMap((one) => "value" in one ? one.value : []);
-function lostSecretOf({ request, target }, { isReady, unseal }) {
-	if (!isReady || request === void 0) return void 0;
-	const given = request.given ?? new Map();
-	const { nodes = [], edges = [] } = target.kind === "dag" ? target.dag : {};
-	const unread = new Set(nodes.map(({ id }) => id));
-	for (const { from, to } of edges) if (!given.has(to)) unread.delete(from);
-	return lostSecretIn([...[...request.arguments].flatMap(([node, args]) => given.has(node) ? [] : textsOf$2(args)), ...[...given].flatMap(([path, one]) => one.status === "returned" && !unread.has(path) ? [one.value ?? ""] : [])].map(unseal));
-}
-function lostSecretIn(texts) {
-	const name = texts.map((text) => SEAL.exec(text)?.[1]).find((one) => one !== void 0);
-	if (name === void 0) return void 0;
-	return {
-		type: "secret-not-found",
-		detail: `The run has kept a value of the secret ${name}, which was changed or deleted during its wait. Read a secret behind the wait, instead of passing it on.`
-	};
-}
-function unrecordedToSave(unrecorded, args) {
-	const mask = new Mask(unrecorded.credentials.map((one) => [one, ""]));
-	return args.values().some((one) => textsOf$2(one).some((text) => mask.mayBeIn(text))) ? unrecorded : {
-		...unrecorded,
-		credentials: []
-	};
-}
-function sealedValue(value, { withPlaceholders, seal }) {
-	const masked = withPlaceholders(new Map([["", new Map([["", { value }]])]])).get("")?.get("");
-	return seal(masked !== void 0 && "value" in masked ? masked.value : value);
-}
 init_src$1();
 var nameOf$2 = (target) => target.kind === "dag" ? { dag: target.dag.name } : { function: target.name };
 function changeArguments(request, change) {
@@ -91337,11 +96416,13 @@ function savedOf({ seal }, bound, { id, startedAtMs, ordinal, program }, identit
 	const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, ...options } = rest;
 	const sealed = mapArguments(options.arguments, seal);
 	const given = options.given && mapGiven(options.given, seal);
+	const requestLog = options.requestLog && seal(options.requestLog);
 	const request = {
 		...options,
 		arguments: sealed,
 		identity,
-		...given && { given }
+		...given && { given },
+		...requestLog && { requestLog }
 	};
 	return {
 		id,
@@ -91386,6 +96467,7 @@ function recordOf(masking, run) {
 		trigger: saved.trigger,
 		note: saved.note,
 		related: saved.related,
+		moves: saved.moves,
 		draft: saved.draft,
 		isDryRun: saved.isDryRun,
 		consistency: saved.consistency,
@@ -91473,10 +96555,30 @@ function suspendedRecordOf(run, saved, masking, isShort) {
 		waits
 	};
 }
+function servePlaces({ calls }, limits, whenSettled) {
+	calls.serve(LIST_PLACED, () => limits.placedCalls());
+	calls.serve(AWAIT_PLACED, async (id) => {
+		await whenSettled(id);
+		return true;
+	});
+}
+async function carryPlaces({ machines, ports }, limits, scope) {
+	if (isUpgrading({ machines })) return;
+	const ask = ({ id, incarnation }, topic, request) => repeat(scope, () => machines.view().machines.some((one) => one.id === id && one.incarnation === incarnation) ? machines.calls.call(id, topic, request) : null);
+	const carry = async (machine) => {
+		for (const call of await ask(machine, LIST_PLACED, null) ?? []) {
+			const leave = limits.takePlace(call.of, call);
+			ask(machine, AWAIT_PLACED, call.id).then(() => leave(true)).catch(ports.onBug);
+		}
+	};
+	const draining = machines.view().machines.filter(({ state }) => state === "draining");
+	await Promise.all(draining.map(carry));
+}
 var WOKEN_AT_ONCE_MAX = 200;
 var LOOK_MS_MAX$1 = 1e4;
 var CROWDED_MS = 50;
-var REFUSED_MS$1 = 1e3;
+var REFUSED_MS$3 = 1e3;
+var COUNTED_PAGE = 2e3;
 var DueTimer = class {
 	#options;
 	#dueMs = Infinity;
@@ -91492,12 +96594,44 @@ var DueTimer = class {
 		scope.signal.addEventListener("abort", () => this.#cancel?.());
 		const [first] = await store.firstDue(1);
 		if (first !== void 0) this.note(first.dueMs, first.line);
+		return first !== void 0;
 	}
 	note(dueMs, line) {
 		if (this.#isWaking || dueMs <= (this.#passed?.dueMs ?? -1)) this.#behind.add(line);
 		if (dueMs >= this.#dueMs) return;
 		this.#dueMs = dueMs;
 		this.#arm();
+	}
+	async nextDueMs() {
+		const { store, isOnHold } = this.#options;
+		for (let page = await store.firstDue(1); page.length > 0;) {
+			const first = page.find(({ line }) => !isOnHold(line));
+			if (first !== void 0) return first.dueMs;
+			page = await store.firstDue(COUNTED_PAGE, page.at(-1)?.key);
+		}
+		return Infinity;
+	}
+	lookAgain() {
+		if (this.#isWaking || this.#behind.size > 0) this.note(0, "");
+	}
+	async dueBy(byMs, max) {
+		const all = [];
+		if (!this.#isWaking && this.#behind.size === 0 && this.#dueMs > byMs) return all;
+		while (all.length < max) {
+			const limit = Math.min(all.length + 1, max - all.length, COUNTED_PAGE);
+			const due = (await this.#options.store.firstDue(limit, all.at(-1)?.key)).filter(({ dueMs }) => dueMs <= byMs);
+			all.push(...due);
+			if (due.length < limit) break;
+		}
+		return all;
+	}
+	async overdue(byMs, max) {
+		const { isOnHold, nowMs } = this.#options;
+		const late = (await this.dueBy(byMs, max)).filter(({ line }) => !isOnHold(line));
+		return {
+			count: late.length,
+			oldestMs: late[0] === void 0 ? 0 : nowMs() - late[0].dueMs
+		};
 	}
 	#arm() {
 		const { scope, nowMs } = this.#options;
@@ -91515,26 +96649,29 @@ var DueTimer = class {
 		this.#isWaking = true;
 		this.#dueMs = Infinity;
 		const nextMs = await this.#wakeDue().catch(ignoreRefusal).catch(onBug);
-		this.#dueMs = Math.min(this.#dueMs, nextMs ?? nowMs() + REFUSED_MS$1);
+		this.#dueMs = Math.min(this.#dueMs, nextMs ?? nowMs() + REFUSED_MS$3);
 		this.#isWaking = false;
 		this.#arm();
 	}
 	async #wakeDue() {
-		const { store, scope, nowMs, hasRoom, wake, onBug } = this.#options;
+		const { store, scope, nowMs, isOnHold, wake, onBug } = this.#options;
+		const hasRoom = (line) => !isOnHold(line) && this.#options.hasRoom(line);
 		const [passed, behind] = [this.#passed, [...this.#behind]];
 		const left = new Set();
 		[this.#passed, this.#behind] = [void 0, left];
 		let againMs = Infinity;
+		let hasLeft = false;
 		const leave = (line, pauseMs) => {
 			left.add(line);
-			againMs = Math.min(againMs, nowMs() + pauseMs);
+			hasLeft = true;
+			if (!isOnHold(line)) againMs = Math.min(againMs, nowMs() + pauseMs);
 		};
 		const wakeOne = async ({ id, line }) => {
 			try {
 				const crowded = hasRoom(line) ? await wake(id) : line;
 				if (crowded !== void 0) leave(crowded, CROWDED_MS);
 			} catch (error) {
-				leave(line, REFUSED_MS$1);
+				leave(line, REFUSED_MS$3);
 				if (!(error instanceof StoreRefusal)) onBug(error);
 			}
 		};
@@ -91548,7 +96685,7 @@ var DueTimer = class {
 			await Promise.all(due.map(wakeOne));
 			last = due.at(-1) ?? last;
 			if (due.length === first.length && first.length > 0) continue;
-			this.#passed = againMs === Infinity ? void 0 : last;
+			this.#passed = hasLeft ? last : void 0;
 			return Math.min(againMs, first[due.length]?.dueMs ?? Infinity);
 		}
 		return Infinity;
@@ -91563,10 +96700,38 @@ var FailureHandlers = class {
 	#records;
 	#accepted;
 	#isStopped = false;
+	#owed = 0;
 	constructor(deps, records, accepted) {
 		this.#deps = deps;
 		this.#records = records;
 		this.#accepted = accepted;
+	}
+	get isStopped() {
+		return this.#isStopped;
+	}
+	get owed() {
+		return this.#owed;
+	}
+	requestLogOf(request) {
+		if (request.related?.handles !== void 0) return void 0;
+		return this.#deps.catalog.takesRequests(this.#onFailureOf(request)) ? request.requestLog ?? EMPTY_REQUEST_LOG : void 0;
+	}
+	requestLogBefore({ saved: { request, target, related } }) {
+		const log = request && this.requestLogOf({
+			...request,
+			target,
+			related
+		});
+		return log && this.#deps.masking.unseal(log);
+	}
+	requestLogAfter(run, { checkpoint, failure }) {
+		const before = this.requestLogBefore(run);
+		const invocation = segmentIdOfRun(run);
+		const isCommitted = checkpoint !== void 0 || failure?.hasCommitted === true;
+		return before && withSegmentRequests(before, this.#deps.facts?.requestsOf(invocation), {
+			invocation,
+			isCommitted
+		});
 	}
 	ofAccepted(run, answer, committed) {
 		const { masking } = this.#deps;
@@ -91584,9 +96749,11 @@ var FailureHandlers = class {
 			...request,
 			target,
 			consistency,
+			note,
 			related,
 			...valuesOf(masking, run),
-			...checkpoint
+			...checkpoint,
+			requestLog: this.requestLogAfter(run, committed ?? answer)
 		};
 		if ((related?.retryOf ?? trigger ?? note) === void 0 && isRefusal$1(answer)) return void 0;
 		const handling = this.#handlingOf(last, answer, waiting?.unrecorded);
@@ -91602,7 +96769,7 @@ var FailureHandlers = class {
 		} : handling);
 	}
 	async startOfCall(request, answer, unrecorded) {
-		const { cluster, catalog, masking, scope, onBug } = this.#deps;
+		const { cluster, catalog, masking, scope, scopeOfCalls, onBug } = this.#deps;
 		if (answer.failure?.type === "unavailable" || isRefusal$1(answer)) return void 0;
 		const handling = this.#handlingOf(request, answer, unrecorded);
 		if (handling === void 0) return void 0;
@@ -91610,10 +96777,17 @@ var FailureHandlers = class {
 		const slot = this.#slotOf(id, mapArguments(request.arguments, masking.seal), answer);
 		const attempt = async () => {
 			const controller = cluster.machines.controller();
-			if (this.#accepted.isLeading) return this.accept(handling, slot).catch(ignoreRefusal);
+			if (this.#accepted.isLeading) {
+				const accepted = this.accept(handling, slot).catch(ignoreRefusal);
+				return unlessAborted(scope.signal, accepted, () => void 0);
+			}
 			return controller === void 0 ? void 0 : cluster.machines.calls.call(controller, START_HANDLER, handling);
 		};
-		if (await attempt() === void 0) repeat(scope, attempt).catch(onBug);
+		const onOver = () => void (this.#owed -= 1);
+		this.#owed += 1;
+		const first = attempt();
+		first.then((isTaken) => isTaken ?? repeat(scopeOfCalls, attempt).catch(onBug), () => void 0).finally(onOver);
+		await first;
 		return handlerIdOf(handling.failed);
 	}
 	accept(handling, slot) {
@@ -91660,6 +96834,7 @@ var FailureHandlers = class {
 	#handlingOf(request, { invocation, failure }, unrecorded) {
 		const { related, isDryRun, consistency, traceparent, depth = 0 } = request;
 		if (failure === void 0 || isDryRun === true || related?.handles !== void 0) return void 0;
+		if (failure.type === "answer-not-kept") return void 0;
 		const onFailure = this.#onFailureOf(request);
 		if (onFailure === void 0) return void 0;
 		const given = request.given ?? new Map();
@@ -91667,7 +96842,8 @@ var FailureHandlers = class {
 			invocation,
 			failure,
 			arguments: argumentsText(request),
-			results: resultsOfCalls(given)
+			results: resultsOfCalls(given),
+			requests: listOfRequests(request.requestLog ?? EMPTY_REQUEST_LOG, request.firstRun ?? invocation)
 		});
 		const sessionToken = request.isTokenBinding === true ? request.sessionToken : void 0;
 		return values && {
@@ -91678,10 +96854,13 @@ var FailureHandlers = class {
 			depth: depth + 1,
 			sessionToken,
 			traceparent,
-			unrecorded
+			unrecorded,
+			handled: this.#deps.catalog.programOf(request.target, request.definitions).id,
+			isOfAlert: request.note?.isOfAlert
 		};
 	}
-	#runOf({ failed, onFailure, values, unrecorded, ...inherited }, kept) {
+	#runOf(handling, kept) {
+		const { failed, onFailure, values, unrecorded, handled, isOfAlert, ...inherited } = handling;
 		const { catalog, masking, bindHandler } = this.#deps;
 		const id = handlerIdOf(failed);
 		const target = catalog.handlerOf(onFailure);
@@ -91689,7 +96868,11 @@ var FailureHandlers = class {
 		const origin = {
 			target,
 			consistency,
-			note: { by: failed },
+			note: {
+				by: failed,
+				handled,
+				isOfAlert
+			},
 			related: { handles: failed }
 		};
 		const arrival = this.#records.arrive(id, origin);
@@ -91750,713 +96933,6 @@ var FailureHandlers = class {
 				segment
 			}
 		};
-	}
-};
-init_src$1();
-var KEY_LENGTH_MAX = 200;
-var shortened = (text) => text.length <= KEY_LENGTH_MAX ? text : copyOfText(`${text.slice(0, KEY_LENGTH_MAX).toWellFormed()}… ${base64Of(sha256Of(text))}`);
-var fieldOf$1 = (value, name) => typeof value === "object" && value !== null && Object.hasOwn(value, name) ? Reflect.get(value, name) : void 0;
-var namesIn = (step) => step.split(/["']?\]\[["']?|\[["']?|["']?\]$/u).filter(Boolean);
-function headerOf(headers, name) {
-	return fieldOf$1(headers, (typeof headers === "object" && headers !== null ? Object.keys(headers) : []).find((one) => one.toLowerCase() === name.toLowerCase()) ?? name);
-}
-function valueAt$1(value, outer, [step, ...rest]) {
-	if (step === void 0) return value;
-	const field = fieldOf$1(value, step) ?? (outer === "headers" ? headerOf(value, step) : void 0);
-	if (field !== void 0) return valueAt$1(field, step, rest);
-	const names = namesIn(step);
-	return names.length > 1 ? valueAt$1(value, outer, [...names, ...rest]) : void 0;
-}
-function keyAt(path, kind, args) {
-	const steps = path.split(".");
-	const ports = kind === "dag" ? args.get(steps.shift() ?? "") : args.values().next().value;
-	const [port = "", ...inner] = namesIn(steps.shift() ?? "");
-	const argument = ports?.get(port);
-	if (argument === void 0) return void 0;
-	if ("ref" in argument) return shortened(argument.ref);
-	const value = valueAt$1(JSON.parse(argument.value), port, [...inner, ...steps]);
-	if (value === void 0 || value === null) return void 0;
-	return shortened(typeof value === "string" ? value : canonicalJson(value));
-}
-var limitKeysOf = (limits, kind, args) => limits.map(({ key }) => key && keyAt(key, kind, args));
-var missingKeyText = (key) => `The arguments have no value at ${key}, the key of a limit, so this run shares one count with all others that have none.`;
-init_src$1();
-async function earlierOr(catalog, run, otherwise) {
-	const { saved, program } = run;
-	if (saved.request?.definitions !== void 0 || saved.isDryRun === true) return otherwise;
-	const earlier = await catalog.earlierDefinitionsOf(program, saved.startedAtMs);
-	return earlier === void 0 ? otherwise : succeed({
-		target: saved.target,
-		program,
-		earlier
-	});
-}
-function follow$2(catalog, run) {
-	const { request, waiting } = run.saved;
-	const drafts = request?.definitions;
-	const target = drafts !== void 0 && run.program.version === 0 ? run.saved.target : catalog.targetOf(run.program);
-	const isDelayed = waiting?.startAtMs !== void 0;
-	if (target === void 0) return isDelayed ? earlierOr(catalog, run, void 0) : void 0;
-	const program = catalog.programOf(target, drafts);
-	if (program.text === run.program.text || request === void 0) return succeed({
-		target,
-		program
-	});
-	const find = catalog.lookup(drafts);
-	const definition = target.kind === "dag" ? target.dag : find.function(target.name);
-	const fitting = {
-		isByPort: isDelayed,
-		given: request.given
-	};
-	const fitted = definition && refit(request.arguments, definition, find, fitting);
-	if (fitted?.ok === false) return earlierOr(catalog, run, fail$1(fitted.failure));
-	return succeed({
-		target,
-		program,
-		arguments: isDelayed ? fitted?.value : void 0
-	});
-}
-init_src$1();
-var PREFIX$6 = RECORDS.programs.prefix;
-var USER_PREFIX = RECORDS.programUsers.prefix;
-var SWEEP_MS = 6e5;
-var LOADED_MAX = 16;
-var userKeyOf = (key, run) => `${USER_PREFIX}${key}/${run}`;
-var versionsOf$1 = ({ dags, functions }) => [...dags, ...functions].map(({ id, name, version, nonce }) => `${id} ${name} ${version} ${nonce}`).join(" ");
-var KeptPrograms = class {
-	#deps;
-	#cluster;
-	#codec;
-	#keysInMemory;
-	#current = new Map();
-	#loaded = new Map();
-	#isSweepDue = false;
-	constructor(deps, keysInMemory) {
-		this.#deps = deps;
-		this.#cluster = deps.cluster;
-		this.#keysInMemory = keysInMemory;
-		this.#codec = deps.cluster.ports.codecOf((value) => storedDefinitions.parse(value));
-	}
-	pinOf(target, drafts) {
-		const { dags = [], functions = [] } = this.#deps.catalog.waitingDefinitionsOf(target, drafts) ?? {};
-		return this.pinOfVersions({
-			dags,
-			functions
-		}, drafts !== void 0);
-	}
-	pinOfVersions({ dags, functions }, isOwn = false) {
-		const versions = versionsOf$1({
-			dags,
-			functions
-		});
-		const known = isOwn ? void 0 : this.#current.get(versions);
-		if (known !== void 0) return known;
-		const definitions = {
-			dags,
-			functions: functions.map((one) => one.version < 0 ? one : {
-				...one,
-				version: -1 - this.#draw()
-			})
-		};
-		if (isOwn) return { draft: definitions };
-		const programKey = [this.#draw(), this.#draw()].map((part) => part.toString(36)).join("-");
-		const entries = [{
-			key: PREFIX$6 + programKey,
-			bytes: this.#codec.encode(definitions)
-		}];
-		this.#current.set(versions, {
-			programKey,
-			entries
-		});
-		this.#remember(programKey, definitions);
-		this.sweepLater();
-		return {
-			programKey,
-			entries
-		};
-	}
-	onSaved(programKey) {
-		const [versions] = this.#current.entries().find(([, copy]) => copy.programKey === programKey && copy.entries.length > 0) ?? [];
-		if (programKey !== void 0) {
-			if (versions === void 0) return;
-			this.#current.set(versions, {
-				programKey,
-				entries: []
-			});
-		}
-		this.#deps.endpoints?.reopen().catch(this.#cluster.ports.onBug);
-	}
-	async definitionsOf({ saved }) {
-		const key = saved.waiting?.programKey;
-		if (key === void 0) return saved.request?.program;
-		const bytes = this.#loaded.has(key) ? void 0 : await this.#cluster.ownStore.load(PREFIX$6 + key);
-		const definitions = this.#loaded.get(key) ?? this.#codec.decode(must(bytes, "a run keeps its program"));
-		this.#remember(key, definitions);
-		return definitions;
-	}
-	sweepLater() {
-		if (this.#isSweepDue) return;
-		this.#isSweepDue = true;
-		const { scope } = this.#deps;
-		sleep(scope, SWEEP_MS).then(() => {
-			this.#isSweepDue = false;
-			return scope.signal.aborted ? void 0 : this.#sweep().catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
-		});
-	}
-	async open() {
-		const hasCopies = await this.#cluster.ownStore.count(PREFIX$6) > 0;
-		if (hasCopies) this.sweepLater();
-		return hasCopies;
-	}
-	async #sweep() {
-		const { ownStore: store } = this.#cluster;
-		const range = {
-			prefix: PREFIX$6,
-			limit: Number.MAX_SAFE_INTEGER,
-			isKnown: () => true
-		};
-		const keys = (await store.scan(range)).map(({ key }) => key.slice(PREFIX$6.length));
-		this.#current.clear();
-		for (const key of new Set(keys).difference(this.#keysInMemory())) {
-			if ((await store.scan({
-				prefix: userKeyOf(key, ""),
-				limit: 1
-			})).length > 0 || this.#keysInMemory().has(key)) continue;
-			this.#loaded.delete(key);
-			await store.remove([PREFIX$6 + key]);
-		}
-	}
-	#remember(key, definitions) {
-		this.#loaded.delete(key);
-		this.#loaded.set(key, definitions);
-		for (const old of this.#loaded.keys()) if (this.#loaded.size > LOADED_MAX) this.#loaded.delete(old);
-	}
-	#draw() {
-		const { random } = this.#cluster.ports;
-		return Math.floor(random.next() * 2 ** 24) * 2 ** 24 + Math.floor(random.next() * 2 ** 24);
-	}
-};
-var SWEPT_MIN = 1e3;
-function positionIn(line, { isResumed, ordinal }) {
-	let [low, high] = [0, line.length];
-	while (low < high) {
-		const middle = low + high >>> 1;
-		const other = line[middle];
-		if (other?.isResumed === isResumed ? other.ordinal < ordinal : !isResumed) low = middle + 1;
-		else high = middle;
-	}
-	return low;
-}
-function join$1(line, claim) {
-	const at = positionIn(line, claim);
-	if (line[at]?.id !== claim.id) line.splice(at, 0, claim);
-}
-function quit(line, claim) {
-	const at = positionIn(line, claim);
-	if (line[at]?.id === claim.id) line.splice(at, 1);
-}
-var isKeyed = ({ limit }) => limit.key !== void 0;
-var LimitCounts = class {
-	limits;
-	#deps;
-	#counts;
-	#ready = [];
-	#running = new Set();
-	#begun = new Set();
-	#changed = new Set();
-	#sweepAt = SWEPT_MIN;
-	#isOpen = false;
-	constructor(deps, limits, before) {
-		this.#deps = deps;
-		this.limits = limits;
-		this.#counts = limits.map(() => new Map());
-		for (const [index, limit] of limits.entries()) {
-			if (before === void 0 || limit.perMs === void 0) continue;
-			const alike = before.limits.filter(({ key, perMs }) => key === limit.key && perMs);
-			const old = alike.find(({ perMs }) => perMs === limit.perMs) ?? alike[0];
-			for (const { key, starts } of (old && before.#counts[before.limits.indexOf(old)]?.values()) ?? []) this.#countAt(index, limit, key).starts = [...starts];
-		}
-	}
-	open() {
-		this.#isOpen = true;
-		this.settle();
-	}
-	close() {
-		this.#isOpen = false;
-		for (const counts of this.#counts) for (const count of counts.values()) count.cancelTimer?.();
-	}
-	nextDueMs() {
-		return this.#counts.values().flatMap((counts) => counts.values()).filter(({ cancelTimer }) => cancelTimer !== void 0).reduce((ms, count) => Math.min(ms, this.#deps.nowMs() + this.#waitMsOf(count)), Infinity);
-	}
-	isRunning(id) {
-		return this.#running.has(id);
-	}
-	wait(claim) {
-		if (this.#running.has(claim.id)) return;
-		if (claim.isResumed) this.keep(claim);
-		const keyed = this.#touch(claim).filter(isKeyed);
-		for (const { line } of keyed) join$1(line, claim);
-		if (keyed.length === 0) join$1(this.#ready, claim);
-	}
-	occupy(claim) {
-		if (this.#running.has(claim.id)) return;
-		this.#running.add(claim.id);
-		this.keep(claim);
-		for (const count of this.#touch(claim)) {
-			quit(count.line, claim);
-			count.running += 1;
-		}
-		quit(this.#ready, claim);
-	}
-	start(claim) {
-		this.occupy(claim);
-		if (claim.isResumed) return;
-		for (const { limit, starts } of this.#touch(claim)) if (limit.perMs !== void 0) starts.push(this.#deps.nowMs());
-	}
-	keep(claim) {
-		if (this.#begun.has(claim.id)) return;
-		this.#begun.add(claim.id);
-		for (const count of this.#touch(claim)) count.begun += 1;
-	}
-	leave(claim, how) {
-		const isKept = how === "suspended" && this.limits.some((one) => one.whileSuspended === true);
-		if (isKept) this.keep(claim);
-		const wasRunning = this.#running.delete(claim.id);
-		const hadBegun = !isKept && this.#begun.delete(claim.id);
-		for (const count of this.#touch(claim)) {
-			quit(count.line, claim);
-			count.running -= Number(wasRunning);
-			count.begun -= Number(hadBegun);
-			if (wasRunning && how === "refused") count.starts.pop();
-		}
-		quit(this.#ready, claim);
-	}
-	settle() {
-		const placed = [];
-		while (this.#isOpen) {
-			for (const count of this.#changed) this.#advance(count);
-			this.#changed.clear();
-			const [first] = this.#ready;
-			if (first === void 0) break;
-			const counts = this.#countsOf(first);
-			if (!this.#hasTurn(first)) this.#ready.shift();
-			else if (counts.every((count) => this.#fitsOrWakes(first, count))) {
-				this.start(first);
-				placed.push(first);
-			} else break;
-		}
-		if (this.#isOpen) this.#sweep();
-		for (const { onPlaced } of placed) onPlaced?.();
-	}
-	obstaclesOf(claim) {
-		const counts = claim.keys.flatMap((key, index) => this.#counts[index]?.get(key) ?? []);
-		const full = counts.filter((count) => !this.#fits(claim, count));
-		const behind = counts.filter((one) => !full.includes(one) && positionIn(one.line, claim) > 0);
-		return [...full, ...behind].map((count) => {
-			const { index, limit, key, line } = count;
-			const { runs = 1, perMs = 0 } = limit;
-			const waitMs = this.#waitMsOf(count) + Math.floor(line.length / runs) * perMs;
-			return {
-				index,
-				limit,
-				key,
-				waiting: line.length,
-				waitMs
-			};
-		});
-	}
-	#countAt(index, limit, key) {
-		const counts = this.#counts[index];
-		const count = counts?.get(key) ?? {
-			index,
-			limit,
-			key,
-			running: 0,
-			begun: 0,
-			starts: [],
-			cancelTimer: void 0,
-			line: limit.key === void 0 ? this.#ready : []
-		};
-		counts?.set(key, count);
-		return count;
-	}
-	#countsOf({ keys }) {
-		return this.limits.map((limit, index) => this.#countAt(index, limit, keys[index]));
-	}
-	#touch(claim) {
-		const counts = this.#countsOf(claim);
-		for (const count of counts) this.#changed.add(count);
-		return counts;
-	}
-	#advance(count) {
-		const [first] = count.line;
-		if (first === void 0) this.#dropIfIdle(count);
-		else if (isKeyed(count) && this.#hasTurn(first)) join$1(this.#ready, first);
-	}
-	#hasTurn(claim) {
-		return this.#countsOf(claim).filter(isKeyed).every((count) => count.line[0]?.id === claim.id && this.#fitsOrWakes(claim, count));
-	}
-	#fits({ isResumed }, count) {
-		const { concurrent, whileSuspended = false } = count.limit;
-		if (concurrent === void 0) return isResumed || this.#waitMsOf(count) === 0;
-		return (whileSuspended && !isResumed ? count.begun : count.running) < concurrent;
-	}
-	#fitsOrWakes(claim, count) {
-		if (this.#fits(claim, count)) return true;
-		if (count.limit.perMs === void 0) return false;
-		count.cancelTimer ??= this.#deps.scope.timers.after(Math.ceil(this.#waitMsOf(count)), () => {
-			count.cancelTimer = void 0;
-			this.#changed.add(count);
-			this.settle();
-		});
-		return false;
-	}
-	#waitMsOf(count) {
-		const { runs = Infinity, perMs = 0 } = count.limit;
-		const nowMs = this.#deps.nowMs();
-		if ((count.starts.at(-1) ?? 0) > nowMs) count.starts = count.starts.map((atMs) => Math.min(atMs, nowMs));
-		const { starts } = count;
-		while ((starts[0] ?? Infinity) + perMs <= nowMs) starts.shift();
-		return starts.length < runs ? 0 : (starts.at(-runs) ?? 0) + perMs - nowMs;
-	}
-	#dropIfIdle(count) {
-		if (count.line.length > 0) return;
-		count.cancelTimer?.();
-		count.cancelTimer = void 0;
-		this.#waitMsOf(count);
-		if (count.begun + count.starts.length === 0) this.#counts[count.index]?.delete(count.key);
-	}
-	#sweep() {
-		const size = () => this.#counts.reduce((sum, counts) => sum + counts.size, 0);
-		if (size() < this.#sweepAt) return;
-		for (const counts of this.#counts) for (const count of counts.values()) this.#dropIfIdle(count);
-		this.#sweepAt = Math.max(SWEPT_MIN, 2 * size());
-	}
-};
-init_src$1();
-var HELD_MAX = 1e3;
-var isResumed = ({ saved }) => (saved.waiting?.segment ?? 1) > 1;
-function hasBegun(run) {
-	const { machine, retry } = segmentOf(run) ?? {};
-	return run.state.status === "saving" || (machine ?? retry) !== void 0;
-}
-var keepsSlots = ({ counts }) => counts.limits.some(({ whileSuspended }) => whileSuspended);
-var slotKeptBy = (run) => run !== void 0 && segmentOf(run) !== void 0 && !isResumed(run) ? run.saved.slot : void 0;
-function keysOf({ kind, counts, keys }, args) {
-	const found = keys.get(args) ?? limitKeysOf(counts.limits, kind, args);
-	keys.set(args, found);
-	return found;
-}
-var claimOfCall = (target, { id, arguments: args }) => ({
-	id,
-	ordinal: Infinity,
-	isResumed: false,
-	keys: keysOf(target, args)
-});
-var RunLimits = class {
-	#deps;
-	#targets = new Map();
-	#turns;
-	#lastTurn = 0;
-	#isOpen = false;
-	#refused = 0;
-	constructor(deps) {
-		this.#deps = deps;
-		this.#turns = new LimitCounts(deps, [{
-			key: "name",
-			concurrent: 1
-		}]);
-		this.#turns.open();
-		deps.scope.signal.addEventListener("abort", () => {
-			for (const { counts } of this.#targets.values()) counts.close();
-		});
-	}
-	get refused() {
-		return this.#refused;
-	}
-	nextDueMs() {
-		return Math.min(...this.#targets.values().map(({ counts }) => counts.nextDueMs()));
-	}
-	open() {
-		this.#isOpen = true;
-		for (const [id, target] of this.#targets) this.#open(id, target);
-	}
-	review() {
-		const all = new Map(this.#deps.allLimited().map((one) => [one.id, one]));
-		for (const id of new Set([...this.#targets.keys(), ...all.keys()])) {
-			const [before, now] = [this.#targets.get(id), all.get(id)];
-			if (canonicalJson(before?.counts.limits ?? []) !== canonicalJson(now?.limits ?? [])) this.#replace(id, before, now);
-		}
-	}
-	whenCounted({ id, limits }) {
-		if (canonicalJson(this.#targets.get(id)?.counts.limits ?? []) !== canonicalJson(limits)) this.review();
-		return this.#targets.get(id)?.counting;
-	}
-	refusalOf(id, args, mayBeHeld) {
-		const target = this.#targets.get(id);
-		const all = target?.counts.obstaclesOf(claimOfCall(target, {
-			id: "",
-			arguments: args
-		})) ?? [];
-		const obstacle = all.find(({ waiting }) => !mayBeHeld || waiting >= HELD_MAX);
-		if (obstacle === void 0) return void 0;
-		this.#refused += 1;
-		const waitMs = mayBeHeld ? 0 : Math.max(...all.map((one) => one.waitMs));
-		const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1e3));
-		const reason = mayBeHeld ? ", and 1,000 runs wait for it already" : "";
-		const limit = describeLimit(obstacle.limit);
-		const { key: path } = obstacle.limit;
-		return {
-			type: "too-many-runs",
-			detail: `The limit of ${limit} is reached${reason}.${path !== void 0 && obstacle.key === void 0 ? ` ${missingKeyText(path)}` : ""} Try again in ${retryAfterSeconds} s.`,
-			retryAfterSeconds
-		};
-	}
-	missingKeysOf(id, args) {
-		const target = this.#targets.get(id);
-		const values = target && keysOf(target, args);
-		const paths = target?.counts.limits.flatMap(({ key = [] }, at) => values?.[at] === void 0 ? key : []);
-		return [...new Set(paths)];
-	}
-	takePlace(id, call) {
-		const first = this.#targets.get(id);
-		first?.calls.add(call);
-		first?.counts.start(claimOfCall(first, call));
-		first?.counts.settle();
-		return (hasRun) => {
-			const target = this.#targets.get(id);
-			if (target?.calls.delete(call) !== true) return;
-			target.counts.leave(claimOfCall(target, call), hasRun ? "ended" : "refused");
-			target.counts.settle();
-		};
-	}
-	async inTurn(name, work) {
-		this.#lastTurn += 1;
-		const { promise: placed, resolve: onPlaced } = Promise.withResolvers();
-		const ordinal = this.#lastTurn;
-		const claim = {
-			id: String(ordinal),
-			ordinal,
-			isResumed: false,
-			keys: [name],
-			onPlaced
-		};
-		this.#turns.wait(claim);
-		this.#turns.settle();
-		const hasWaited = !this.#turns.isRunning(claim.id);
-		if (hasWaited) await placed;
-		try {
-			await work(hasWaited);
-		} finally {
-			this.#turns.leave(claim, "ended");
-			this.#turns.settle();
-		}
-	}
-	isHeld = (run) => this.#targetOf(run)?.counts.isRunning(run.saved.id) === false;
-	takesTurns(run) {
-		return this.#targetOf(run)?.counts.limits.some(({ concurrent }) => concurrent) === true;
-	}
-	heldBy(run) {
-		const target = run.state.status === "held" ? this.#targetOf(run) : void 0;
-		if (target === void 0 || !this.isHeld(run)) return void 0;
-		const claim = this.#claimOf(target, run);
-		const kept = target.counts.limits.findIndex(({ whileSuspended }) => whileSuspended);
-		const limit = target.counts.obstaclesOf(claim)[0]?.index ?? Math.max(0, kept);
-		return {
-			limit,
-			key: claim.keys[limit]
-		};
-	}
-	expect(run) {
-		const target = run.state.status === "queued" ? this.#targetOf(run) : void 0;
-		target?.counts.wait(this.#claimOf(target, run));
-		target?.counts.settle();
-	}
-	withdraw(run) {
-		const target = run.state.status === "queued" ? this.#targetOf(run) : void 0;
-		target?.counts.leave(this.#claimOf(target, run), "refused");
-		target?.counts.settle();
-	}
-	slotOf(id, args) {
-		const target = this.#targets.get(id);
-		if (target === void 0 || !keepsSlots(target)) return void 0;
-		const values = keysOf(target, args);
-		return {
-			of: id,
-			keys: target.counts.limits.flatMap(({ key }, at) => {
-				const value = values[at];
-				return key === void 0 || value === void 0 ? [] : [[key, value]];
-			})
-		};
-	}
-	followSlot(run) {
-		const { id, ordinal, slot } = run.saved;
-		const counts = slot && this.#targets.get(slot.of)?.counts;
-		if (slot === void 0 || counts === void 0) return;
-		const values = new Map(slot.keys);
-		const keys = counts.limits.map(({ key }) => key && values.get(key));
-		const claim = {
-			id: `slot of ${id}`,
-			ordinal,
-			isResumed: true,
-			keys
-		};
-		if (slotKeptBy(run) === void 0) counts.leave(claim, "ended");
-		else counts.keep(claim);
-		counts.settle();
-	}
-	follow(before, after) {
-		const [from, to] = [before && this.#targetOf(before), after && this.#targetOf(after)];
-		if (before !== void 0 && from !== void 0) {
-			const claim = this.#claimOf(from, before);
-			const isSame = to === from && after?.saved.request?.arguments === before.saved.request?.arguments;
-			const hasPaused = after?.state.status === "suspended" || after?.saved.waiting?.segment !== before.saved.waiting?.segment && this.isHeld(before);
-			if (after === void 0 || !isSame) from.counts.leave(claim, "ended");
-			else if (hasPaused) from.counts.leave(claim, isResumed(after) ? "suspended" : "ended");
-		}
-		if (after !== void 0 && to !== void 0) this.#enter(to, after);
-		from?.counts.settle();
-		if (to !== from) to?.counts.settle();
-		if (after === void 0) return;
-		this.followSlot(after);
-		this.#tell(after);
-	}
-	#targetOf({ program, saved }) {
-		return saved.request !== void 0 && saved.isDryRun !== true ? this.#targets.get(program.id) : void 0;
-	}
-	#claimOf(target, run) {
-		const { id, ordinal, request, slot } = run.saved;
-		const keys = keysOf(target, request?.arguments ?? new Map());
-		const onPlaced = () => void this.#deps.table.send(id, { type: "limited" });
-		const goesFirst = slot?.goesFirst === true && keepsSlots(target);
-		return {
-			id,
-			ordinal,
-			isResumed: isResumed(run) || goesFirst,
-			keys,
-			onPlaced
-		};
-	}
-	#enter(target, run) {
-		const claim = this.#claimOf(target, run);
-		if (run.state.status === "suspended") {
-			if (claim.isResumed) target.counts.leave(claim, "suspended");
-		} else if (hasBegun(run)) target.counts.occupy(claim);
-		else target.counts.wait(claim);
-	}
-	#tell(run) {
-		const { status } = run.state;
-		if ((status === "held" || status === "queued") && this.isHeld(run) !== (status === "held")) this.#deps.table.send(run.saved.id, { type: "limited" });
-	}
-	#replace(id, before, now) {
-		before?.counts.close();
-		this.#targets.delete(id);
-		const runs = [...this.#deps.table.all()].filter(({ program }) => program.id === id);
-		if (now !== void 0) {
-			const counts = new LimitCounts(this.#deps, now.limits, before?.counts);
-			const calls = before?.calls ?? new Set();
-			const target = {
-				kind: now.kind,
-				counts,
-				calls,
-				keys: new WeakMap()
-			};
-			this.#targets.set(id, target);
-			for (const call of calls) counts.occupy(claimOfCall(target, call));
-			for (const run of runs) if (this.#targetOf(run) !== void 0) this.#enter(target, run);
-			for (const run of this.#deps.table.all()) if (run.saved.slot?.of === id) this.followSlot(run);
-			if (this.#isOpen) this.#open(id, target);
-		}
-		for (const run of runs) this.#tell(run);
-	}
-	#open(id, target) {
-		const { scope, onBug } = this.#deps;
-		const open = () => {
-			target.counting = void 0;
-			if (this.#targets.get(id) === target && !scope.signal.aborted) target.counts.open();
-		};
-		if (!keepsSlots(target)) return open();
-		const count = () => this.#countSuspended(id, target).catch(ignoreRefusal);
-		target.counting = repeat(scope, count).catch(onBug).then(open);
-	}
-	async #countSuspended(id, target) {
-		const { table, suspendedOf, scope } = this.#deps;
-		const count = (run) => table.withRun(run, async (found) => {
-			if (found !== void 0 && this.#targetOf(found) === target) this.#enter(target, found);
-		});
-		for await (const page of suspendedOf(id)) {
-			if (this.#targets.get(id) !== target || scope.signal.aborted) return true;
-			await Promise.all(page.map(count));
-		}
-		const resumed = [...table.all(true)].filter((run) => run.program.id === id && isResumed(run));
-		await Promise.all(resumed.map(({ saved }) => count(saved.id)));
-		return true;
-	}
-};
-init_src$1();
-var PAGE$1 = 5e3;
-var ID_LENGTH_MAX = 100;
-var StoredIds = class {
-	#cluster;
-	#prefix;
-	#inTurn = oneAtATime();
-	#changed = new Set();
-	#ids;
-	constructor(cluster, prefix) {
-		this.#cluster = cluster;
-		this.#prefix = prefix;
-	}
-	async load(id) {
-		return id.length > ID_LENGTH_MAX ? void 0 : this.#cluster.ownStore.load(this.#prefix + id);
-	}
-	onWritten(id) {
-		if (this.#ids !== void 0) this.#changed.add(id);
-	}
-	async remove(ids) {
-		try {
-			await this.#cluster.ownStore.remove(ids.map((id) => this.#prefix + id));
-		} finally {
-			for (const id of ids) this.onWritten(id);
-		}
-	}
-	all() {
-		return this.#inTurn(async () => {
-			try {
-				const ids = this.#ids ?? await this.#loadAll();
-				for (const id of Array.from(this.#changed)) {
-					this.#changed.delete(id);
-					if (await this.load(id) === void 0) ids.delete(id);
-					else ids.add(id);
-				}
-				return ids;
-			} catch (error) {
-				this.#ids = void 0;
-				this.#changed.clear();
-				throw error;
-			}
-		});
-	}
-	async *pages() {
-		const { ownStore: store, ports } = this.#cluster;
-		const prefix = this.#prefix;
-		for (let after;;) {
-			const page = await store.scan({
-				prefix,
-				after,
-				limit: PAGE$1,
-				isKnown: () => true
-			});
-			if (page.length === 0) return;
-			yield page.map(({ key }) => key.slice(prefix.length));
-			after = page.at(-1)?.key;
-			if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
-		}
-	}
-	async #loadAll() {
-		const ids = new Set();
-		this.#ids = ids;
-		for await (const page of this.pages()) for (const id of page) ids.add(id);
-		return ids;
 	}
 };
 var n = channel(`lru-cache:metrics`);
@@ -93230,14 +97706,22 @@ function memberOf$1(run, path, text, cause) {
 		text: text === cause ? group.cause : copyOfText(text)
 	};
 }
+var needsNobody = ({ related, isAccepted }, failure) => related?.handledBy !== void 0 || !isAccepted && isPlatformFault(failure);
 function failedMemberOf(run) {
-	const { type, detail = "", node, error } = JSON.parse(run.output.join("") || "{}");
+	const { type = "internal", detail = "", node, error, limit } = JSON.parse(run.output.join("") || "{}");
 	const thrown = type === "function-failed" && error?.message ? error : void 0;
 	const name = thrown?.name === void 0 || thrown.name === "Error" ? "" : `${thrown.name}: `;
 	const whole = thrown === void 0 ? detail : name + thrown.message;
 	const cause = withoutIds(whole.slice(0, 2 * CAUSE_LENGTH_MAX));
 	const cut = (text) => text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX).toWellFormed()}…` : text;
-	return memberOf$1(run, node, cut(whole), cut(cause));
+	const member = memberOf$1(run, node, cut(whole), cut(cause));
+	return needsNobody(run, {
+		type,
+		limit
+	}) ? {
+		...member,
+		needsNobody: true
+	} : member;
 }
 function membersOf(run) {
 	if (isTrial(run)) return [];
@@ -93247,37 +97731,927 @@ function membersOf(run) {
 }
 var groupIdOf = (run) => run.retriedBy !== void 0 || run.isDismissed === true ? void 0 : membersOf(run)[0]?.group.id;
 init_src$1();
-var PREFIX$5 = RECORDS.suspended.prefix;
+var { prefix: PREFIX$8, schema: schema$1 } = RECORDS.failureNotices;
+var REMEMBERED_MAX$1 = 5e4;
+var MESSAGE_LENGTH_MAX = 4e3;
+function needsPerson(record, isAccepted) {
+	const failure = statusOf(record) === "failed" ? record.answer?.failure : void 0;
+	if (failure === void 0 || isTrial(record) || record.isDuplicate) return false;
+	return !needsNobody({
+		related: record.related,
+		isAccepted
+	}, failure);
+}
+var FailureNotices = class {
+	#cluster;
+	#codec;
+	#alerts = new h({
+		maxSize: REMEMBERED_MAX$1,
+		sizeCalculation: () => 1
+	});
+	#watchers;
+	constructor(cluster) {
+		this.#cluster = cluster;
+		this.#codec = cluster.ports.codecOf((value) => schema$1.parse(value));
+	}
+	watch(watchers) {
+		this.#watchers = watchers;
+	}
+	async load() {
+		return (await this.#cluster.ownStore.scan({
+			prefix: PREFIX$8,
+			limit: Number.MAX_SAFE_INTEGER
+		})).map(({ key, bytes }) => [key, this.#codec.decode(bytes)]);
+	}
+	follow({ saved: { id, note } }) {
+		if (note?.isOfAlert === true) this.#alerts.set(id, true);
+	}
+	isOfAlert(id) {
+		return id !== void 0 && this.#alerts.has(segmentOfId(id).run);
+	}
+	ofAccepted({ saved, program }, recordOf) {
+		const notice = this.#noticeOf({
+			program,
+			note: saved.note
+		}, recordOf, true);
+		return notice && {
+			notice,
+			entry: {
+				key: PREFIX$8 + saved.id,
+				bytes: this.#codec.encode(notice)
+			}
+		};
+	}
+	onSaved({ notice, entry }) {
+		this.#watchers?.take(notice, entry.key);
+	}
+	onEnded(record) {
+		const notice = record.answer?.failure && this.#noticeOf(record, () => record, false);
+		if (notice !== void 0) this.#watchers?.take(notice);
+	}
+	#noticeOf({ program, note }, recordOf, isAccepted) {
+		const triggers = this.#watchers?.of([program.id, note?.handled ?? []].flat()) ?? [];
+		if (triggers.length === 0 || note?.isOfAlert === true) return void 0;
+		const record = recordOf();
+		const failure = needsPerson(record, isAccepted) ? record.answer?.failure : void 0;
+		const [member] = failure === void 0 ? [] : membersOf(runOf(record, isAccepted));
+		if (failure === void 0 || member === void 0) return void 0;
+		const error = errorOfFailure(failure);
+		const message = error.message.slice(0, MESSAGE_LENGTH_MAX).toWellFormed();
+		return {
+			triggers,
+			group: member.group.id,
+			count: 1,
+			invocation: record.id,
+			target: {
+				kind: program.kind,
+				name: program.name
+			},
+			error: JSON.stringify({
+				...error,
+				message
+			})
+		};
+	}
+};
+init_src$1();
+var KEY_LENGTH_MAX = 200;
+var shortened = (text) => text.length <= KEY_LENGTH_MAX ? text : copyOfText(`${text.slice(0, KEY_LENGTH_MAX).toWellFormed()}… ${base64Of(sha256Of(text))}`);
+var fieldOf$1 = (value, name) => typeof value === "object" && value !== null && Object.hasOwn(value, name) ? Reflect.get(value, name) : void 0;
+var namesIn = (step) => step.split(/["']?\]\[["']?|\[["']?|["']?\]$/u).filter(Boolean);
+function headerOf(headers, name) {
+	return fieldOf$1(headers, (typeof headers === "object" && headers !== null ? Object.keys(headers) : []).find((one) => one.toLowerCase() === name.toLowerCase()) ?? name);
+}
+function valueAt$2(value, outer, [step, ...rest]) {
+	if (step === void 0) return value;
+	const field = fieldOf$1(value, step) ?? (outer === "headers" ? headerOf(value, step) : void 0);
+	if (field !== void 0) return valueAt$2(field, step, rest);
+	const names = namesIn(step);
+	return names.length > 1 ? valueAt$2(value, outer, [...names, ...rest]) : void 0;
+}
+function keyAt(path, kind, args) {
+	const steps = path.split(".");
+	const ports = kind === "dag" ? args.get(steps.shift() ?? "") : args.values().next().value;
+	const [port = "", ...inner] = namesIn(steps.shift() ?? "");
+	const argument = ports?.get(port);
+	if (argument === void 0) return void 0;
+	if ("ref" in argument) return shortened(argument.ref);
+	const value = valueAt$2(JSON.parse(argument.value), port, [...inner, ...steps]);
+	if (value === void 0 || value === null) return void 0;
+	return shortened(typeof value === "string" ? value : canonicalJson(value));
+}
+var limitKeysOf = (limits, kind, args) => limits.map(({ key }) => key && keyAt(key, kind, args));
+var missingKeyText = (key) => `The arguments have no value at ${key}, the key of a limit, so this run shares one count with all others that have none.`;
+init_src$1();
+async function earlierOr(catalog, run, otherwise) {
+	const { saved, program } = run;
+	if (saved.request?.definitions !== void 0 || saved.isDryRun === true) return otherwise;
+	const earlier = await catalog.earlierDefinitionsOf(program, saved.startedAtMs);
+	return earlier === void 0 ? otherwise : succeed({
+		target: saved.target,
+		program,
+		earlier
+	});
+}
+function follow$2(catalog, run) {
+	const { request, waiting } = run.saved;
+	const drafts = request?.definitions;
+	const target = drafts !== void 0 && run.program.version === 0 ? run.saved.target : catalog.targetOf(run.program);
+	const isDelayed = waiting?.startAtMs !== void 0;
+	if (target === void 0) return isDelayed ? earlierOr(catalog, run, void 0) : void 0;
+	const program = catalog.programOf(target, drafts);
+	if (program.text === run.program.text || request === void 0) return succeed({
+		target,
+		program
+	});
+	const find = catalog.lookup(drafts);
+	const definition = target.kind === "dag" ? target.dag : find.function(target.name);
+	const fitting = {
+		isByPort: isDelayed,
+		given: request.given
+	};
+	const fitted = definition && refit(request.arguments, definition, find, fitting);
+	if (fitted?.ok === false) return earlierOr(catalog, run, fail$1(fitted.failure));
+	return succeed({
+		target,
+		program,
+		arguments: isDelayed ? fitted?.value : void 0
+	});
+}
+var OwnAnswers = class {
+	#cluster;
+	#ofNotes = new Map();
+	constructor(cluster) {
+		this.#cluster = cluster;
+	}
+	onAccepted(id) {
+		if (isNoteId(id) && this.#cluster.machines.isAlone) this.#ofNotes.set(id, "used");
+	}
+	onNoteRemoved(id, mayReturn) {
+		const state = this.#ofNotes.get(id);
+		this.#ofNotes.delete(id);
+		if (!mayReturn && state === "unused") this.discard(id);
+		if (mayReturn && state !== void 0 && state !== "unused") this.#ofNotes.set(id, "lasting");
+	}
+	discard(segment) {
+		const { machines, gateway } = this.#cluster;
+		if (!machines.isAlone) return;
+		const { key } = acceptedIdentity(segment);
+		const state = this.#ofNotes.get(segment);
+		if (state === void 0) return gateway.discardAnswer(key);
+		if (state === "lasting") this.#ofNotes.delete(segment);
+		else this.#ofNotes.set(segment, "unused");
+		return gateway.releaseAnswer(key, segment);
+	}
+};
+var SWEPT_MIN = 1e3;
+function positionIn(line, { isResumed, ordinal }) {
+	let [low, high] = [0, line.length];
+	while (low < high) {
+		const middle = low + high >>> 1;
+		const other = line[middle];
+		if (other?.isResumed === isResumed ? other.ordinal < ordinal : !isResumed) low = middle + 1;
+		else high = middle;
+	}
+	return low;
+}
+function join$1(line, claim) {
+	const at = positionIn(line, claim);
+	if (line[at]?.id !== claim.id) line.splice(at, 0, claim);
+}
+function quit(line, claim) {
+	const at = positionIn(line, claim);
+	if (line[at]?.id === claim.id) line.splice(at, 1);
+}
+var isKeyed = ({ limit }) => limit.key !== void 0;
+var LimitCounts = class {
+	limits;
+	#deps;
+	#counts;
+	#ready = [];
+	#running = new Set();
+	#begun = new Set();
+	#changed = new Set();
+	#sweepAt = SWEPT_MIN;
+	#isOpen = false;
+	constructor(deps, limits, before) {
+		this.#deps = deps;
+		this.limits = limits;
+		this.#counts = limits.map(() => new Map());
+		for (const [index, limit] of limits.entries()) {
+			if (before === void 0 || limit.perMs === void 0) continue;
+			const alike = before.limits.filter(({ key, perMs }) => key === limit.key && perMs);
+			const old = alike.find(({ perMs }) => perMs === limit.perMs) ?? alike[0];
+			for (const { key, starts } of (old && before.#counts[before.limits.indexOf(old)]?.values()) ?? []) this.#countAt(index, limit, key).starts = [...starts];
+		}
+	}
+	open() {
+		this.#isOpen = true;
+		this.settle();
+	}
+	close() {
+		this.#isOpen = false;
+		for (const counts of this.#counts) for (const count of counts.values()) count.cancelTimer?.();
+	}
+	nextDueMs() {
+		return this.#counts.values().flatMap((counts) => counts.values()).filter(({ cancelTimer }) => cancelTimer !== void 0).reduce((ms, count) => Math.min(ms, this.#deps.nowMs() + this.#waitMsOf(count)), Infinity);
+	}
+	longestLine() {
+		return this.#counts.values().flatMap((counts) => counts.values()).reduce((most, { line }) => Math.max(most, line.length), 0);
+	}
+	isRunning(id) {
+		return this.#running.has(id);
+	}
+	wait(claim) {
+		if (this.#running.has(claim.id)) return;
+		if (claim.isResumed) this.keep(claim);
+		const keyed = this.#touch(claim).filter(isKeyed);
+		for (const { line } of keyed) join$1(line, claim);
+		if (keyed.length === 0) join$1(this.#ready, claim);
+	}
+	occupy(claim) {
+		if (this.#running.has(claim.id)) return;
+		this.#running.add(claim.id);
+		this.keep(claim);
+		for (const count of this.#touch(claim)) {
+			quit(count.line, claim);
+			count.running += 1;
+		}
+		quit(this.#ready, claim);
+	}
+	start(claim) {
+		this.occupy(claim);
+		if (claim.isResumed) return;
+		for (const { limit, starts } of this.#touch(claim)) if (limit.perMs !== void 0) starts.push(this.#deps.nowMs());
+	}
+	keep(claim) {
+		if (this.#begun.has(claim.id)) return;
+		this.#begun.add(claim.id);
+		for (const count of this.#touch(claim)) count.begun += 1;
+	}
+	leave(claim, how) {
+		const isKept = how === "suspended" && this.limits.some((one) => one.whileSuspended === true);
+		if (isKept) this.keep(claim);
+		const wasRunning = this.#running.delete(claim.id);
+		const hadBegun = !isKept && this.#begun.delete(claim.id);
+		for (const count of this.#touch(claim)) {
+			quit(count.line, claim);
+			count.running -= Number(wasRunning);
+			count.begun -= Number(hadBegun);
+			if (wasRunning && how === "refused") count.starts.pop();
+		}
+		quit(this.#ready, claim);
+	}
+	settle() {
+		const placed = [];
+		while (this.#isOpen) {
+			for (const count of this.#changed) this.#advance(count);
+			this.#changed.clear();
+			const [first] = this.#ready;
+			if (first === void 0) break;
+			const counts = this.#countsOf(first);
+			if (!this.#hasTurn(first)) this.#ready.shift();
+			else if (counts.every((count) => this.#fitsOrWakes(first, count))) {
+				this.start(first);
+				placed.push(first);
+			} else break;
+		}
+		if (this.#isOpen) this.#sweep();
+		for (const { onPlaced } of placed) onPlaced?.();
+	}
+	obstaclesOf(claim) {
+		const counts = claim.keys.flatMap((key, index) => this.#counts[index]?.get(key) ?? []);
+		const full = counts.filter((count) => !this.#fits(claim, count));
+		const behind = counts.filter((one) => !full.includes(one) && positionIn(one.line, claim) > 0);
+		return [...full, ...behind].map((count) => {
+			const { index, limit, key, line } = count;
+			const { runs = 1, perMs = 0 } = limit;
+			const waitMs = this.#waitMsOf(count) + Math.floor(line.length / runs) * perMs;
+			return {
+				index,
+				limit,
+				key,
+				waiting: line.length,
+				waitMs
+			};
+		});
+	}
+	#countAt(index, limit, key) {
+		const counts = this.#counts[index];
+		const count = counts?.get(key) ?? {
+			index,
+			limit,
+			key,
+			running: 0,
+			begun: 0,
+			starts: [],
+			cancelTimer: void 0,
+			line: limit.key === void 0 ? this.#ready : []
+		};
+		counts?.set(key, count);
+		return count;
+	}
+	#countsOf({ keys }) {
+		return this.limits.map((limit, index) => this.#countAt(index, limit, keys[index]));
+	}
+	#touch(claim) {
+		const counts = this.#countsOf(claim);
+		for (const count of counts) this.#changed.add(count);
+		return counts;
+	}
+	#advance(count) {
+		const [first] = count.line;
+		if (first === void 0) this.#dropIfIdle(count);
+		else if (isKeyed(count) && this.#hasTurn(first)) join$1(this.#ready, first);
+	}
+	#hasTurn(claim) {
+		return this.#countsOf(claim).filter(isKeyed).every((count) => count.line[0]?.id === claim.id && this.#fitsOrWakes(claim, count));
+	}
+	#fits({ isResumed }, count) {
+		const { concurrent, whileSuspended = false } = count.limit;
+		if (concurrent === void 0) return isResumed || this.#waitMsOf(count) === 0;
+		return (whileSuspended && !isResumed ? count.begun : count.running) < concurrent;
+	}
+	#fitsOrWakes(claim, count) {
+		if (this.#fits(claim, count)) return true;
+		if (count.limit.perMs === void 0) return false;
+		count.cancelTimer ??= this.#deps.scope.timers.after(Math.ceil(this.#waitMsOf(count)), () => {
+			count.cancelTimer = void 0;
+			this.#changed.add(count);
+			this.settle();
+		});
+		return false;
+	}
+	#waitMsOf(count) {
+		const { runs = Infinity, perMs = 0 } = count.limit;
+		const nowMs = this.#deps.nowMs();
+		if ((count.starts.at(-1) ?? 0) > nowMs) count.starts = count.starts.map((atMs) => Math.min(atMs, nowMs));
+		const { starts } = count;
+		while ((starts[0] ?? Infinity) + perMs <= nowMs) starts.shift();
+		return starts.length < runs ? 0 : (starts.at(-runs) ?? 0) + perMs - nowMs;
+	}
+	#dropIfIdle(count) {
+		if (count.line.length > 0) return;
+		count.cancelTimer?.();
+		count.cancelTimer = void 0;
+		this.#waitMsOf(count);
+		if (count.begun + count.starts.length === 0) this.#counts[count.index]?.delete(count.key);
+	}
+	#sweep() {
+		const size = () => this.#counts.reduce((sum, counts) => sum + counts.size, 0);
+		if (size() < this.#sweepAt) return;
+		for (const counts of this.#counts) for (const count of counts.values()) this.#dropIfIdle(count);
+		this.#sweepAt = Math.max(SWEPT_MIN, 2 * size());
+	}
+};
+init_src$1();
+var isResumed = ({ saved }) => (saved.waiting?.segment ?? 1) > 1;
+function hasBegun(run) {
+	const { machine, retry } = segmentOf(run) ?? {};
+	return run.state.status === "saving" || (machine ?? retry) !== void 0;
+}
+var keepsSlots = ({ counts }) => counts.limits.some(({ whileSuspended }) => whileSuspended);
+var slotKeptBy = (run) => run !== void 0 && segmentOf(run) !== void 0 && !isResumed(run) ? run.saved.slot : void 0;
+function keysOf({ kind, counts, keys }, args) {
+	const found = keys.get(args) ?? limitKeysOf(counts.limits, kind, args);
+	keys.set(args, found);
+	return found;
+}
+function keysByPath(target, args) {
+	const values = keysOf(target, args);
+	return target.counts.limits.flatMap(({ key }, at) => {
+		const value = values[at];
+		return key === void 0 || value === void 0 ? [] : [[key, value]];
+	});
+}
+function keysFromPaths({ limits }, keys) {
+	const values = new Map(keys);
+	return limits.map(({ key }) => key && values.get(key));
+}
+var claimOfCall = (target, call) => ({
+	id: call.id,
+	ordinal: Infinity,
+	isResumed: false,
+	keys: "keys" in call ? keysFromPaths(target.counts, call.keys) : keysOf(target, call.arguments)
+});
+var RunLimits = class {
+	#deps;
+	#targets = new Map();
+	#turns;
+	#lastTurn = 0;
+	#isOpen = false;
+	#refused = 0;
+	constructor(deps) {
+		this.#deps = deps;
+		this.#turns = new LimitCounts(deps, [{
+			key: "name",
+			concurrent: 1
+		}]);
+		this.#turns.open();
+		deps.scope.signal.addEventListener("abort", () => {
+			for (const { counts } of this.#targets.values()) counts.close();
+		});
+	}
+	get refused() {
+		return this.#refused;
+	}
+	longestLines() {
+		return Array.from(this.#targets, ([id, { counts }]) => [id, counts.longestLine()]);
+	}
+	nextDueMs() {
+		return Math.min(...this.#targets.values().map(({ counts }) => counts.nextDueMs()));
+	}
+	open() {
+		this.#isOpen = true;
+		for (const [id, target] of this.#targets) this.#open(id, target);
+	}
+	review() {
+		const all = new Map(this.#deps.allLimited().map((one) => [one.id, one]));
+		for (const id of new Set([...this.#targets.keys(), ...all.keys()])) {
+			const [before, now] = [this.#targets.get(id), all.get(id)];
+			if (canonicalJson(before?.counts.limits ?? []) !== canonicalJson(now?.limits ?? [])) this.#replace(id, before, now);
+		}
+	}
+	whenCounted({ id, limits }) {
+		if (canonicalJson(this.#targets.get(id)?.counts.limits ?? []) !== canonicalJson(limits)) this.review();
+		return this.#targets.get(id)?.counting;
+	}
+	refusalOf(id, args, mayBeHeld) {
+		const target = this.#targets.get(id);
+		const all = target?.counts.obstaclesOf(claimOfCall(target, {
+			id: "",
+			arguments: args
+		})) ?? [];
+		const { heldMax } = this.#deps;
+		const obstacle = all.find(({ waiting }) => !mayBeHeld || waiting >= heldMax);
+		if (obstacle === void 0) return void 0;
+		this.#refused += 1;
+		const waitMs = mayBeHeld ? 0 : Math.max(...all.map((one) => one.waitMs));
+		const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1e3));
+		const reason = mayBeHeld ? `, and ${heldMax.toLocaleString("en")} runs wait for it already` : "";
+		const limit = describeLimit(obstacle.limit);
+		const { key: path } = obstacle.limit;
+		return {
+			type: "too-many-runs",
+			detail: `The limit of ${limit} is reached${reason}.${path !== void 0 && obstacle.key === void 0 ? ` ${missingKeyText(path)}` : ""} Try again in ${retryAfterSeconds} s.`,
+			retryAfterSeconds
+		};
+	}
+	missingKeysOf(id, args) {
+		const target = this.#targets.get(id);
+		const values = target && keysOf(target, args);
+		const paths = target?.counts.limits.flatMap(({ key = [] }, at) => values?.[at] === void 0 ? key : []);
+		return [...new Set(paths)];
+	}
+	takePlace(id, call) {
+		const first = this.#targets.get(id);
+		first?.calls.add(call);
+		first?.counts["keys" in call ? "occupy" : "start"](claimOfCall(first, call));
+		first?.counts.settle();
+		return (hasRun) => {
+			const target = this.#targets.get(id);
+			if (target?.calls.delete(call) !== true) return;
+			target.counts.leave(claimOfCall(target, call), hasRun ? "ended" : "refused");
+			target.counts.settle();
+		};
+	}
+	placedCalls() {
+		return [...this.#targets].flatMap(([of, target]) => [...target.calls].flatMap((call) => "keys" in call ? [] : {
+			id: call.id,
+			of,
+			keys: keysByPath(target, call.arguments)
+		}));
+	}
+	callsWithKeptSlots() {
+		return this.placedCalls().flatMap(({ id, of }) => {
+			const target = this.#targets.get(of);
+			return target && keepsSlots(target) ? id : [];
+		});
+	}
+	async inTurn(name, work) {
+		this.#lastTurn += 1;
+		const { promise: placed, resolve: onPlaced } = Promise.withResolvers();
+		const ordinal = this.#lastTurn;
+		const claim = {
+			id: String(ordinal),
+			ordinal,
+			isResumed: false,
+			keys: [name],
+			onPlaced
+		};
+		this.#turns.wait(claim);
+		this.#turns.settle();
+		const hasWaited = !this.#turns.isRunning(claim.id);
+		if (hasWaited) await placed;
+		try {
+			await work(hasWaited);
+		} finally {
+			this.#turns.leave(claim, "ended");
+			this.#turns.settle();
+		}
+	}
+	isHeld = (run) => this.#targetOf(run)?.counts.isRunning(run.saved.id) === false;
+	takesTurns(run) {
+		return this.#targetOf(run)?.counts.limits.some(({ concurrent }) => concurrent) === true;
+	}
+	heldBy(run) {
+		const target = run.state.status === "held" ? this.#targetOf(run) : void 0;
+		if (target === void 0 || !this.isHeld(run)) return void 0;
+		const claim = this.#claimOf(target, run);
+		const kept = target.counts.limits.findIndex(({ whileSuspended }) => whileSuspended);
+		const limit = target.counts.obstaclesOf(claim)[0]?.index ?? Math.max(0, kept);
+		return {
+			limit,
+			key: claim.keys[limit]
+		};
+	}
+	expect(run) {
+		const target = run.state.status === "queued" ? this.#targetOf(run) : void 0;
+		target?.counts.wait(this.#claimOf(target, run));
+		target?.counts.settle();
+	}
+	withdraw(run) {
+		const target = run.state.status === "queued" ? this.#targetOf(run) : void 0;
+		target?.counts.leave(this.#claimOf(target, run), "refused");
+		target?.counts.settle();
+	}
+	slotOf(id, args) {
+		const target = this.#targets.get(id);
+		return target && keepsSlots(target) ? {
+			of: id,
+			keys: keysByPath(target, args)
+		} : void 0;
+	}
+	followSlot(run) {
+		const { id, ordinal, slot } = run.saved;
+		const counts = slot && this.#targets.get(slot.of)?.counts;
+		if (slot === void 0 || counts === void 0) return;
+		const keys = keysFromPaths(counts, slot.keys);
+		const claim = {
+			id: `slot of ${id}`,
+			ordinal,
+			isResumed: true,
+			keys
+		};
+		if (slotKeptBy(run) === void 0) counts.leave(claim, "ended");
+		else counts.keep(claim);
+		counts.settle();
+	}
+	follow(before, after) {
+		const [from, to] = [before && this.#targetOf(before), after && this.#targetOf(after)];
+		if (before !== void 0 && from !== void 0) {
+			const claim = this.#claimOf(from, before);
+			const isSame = to === from && after?.saved.request?.arguments === before.saved.request?.arguments;
+			const hasPaused = after?.state.status === "suspended" || after?.saved.waiting?.segment !== before.saved.waiting?.segment && this.isHeld(before);
+			if (after === void 0 || !isSame) from.counts.leave(claim, "ended");
+			else if (hasPaused) from.counts.leave(claim, isResumed(after) ? "suspended" : "ended");
+		}
+		if (after !== void 0 && to !== void 0) this.#enter(to, after);
+		from?.counts.settle();
+		if (to !== from) to?.counts.settle();
+		if (after === void 0) return;
+		this.followSlot(after);
+		this.#tell(after);
+	}
+	#targetOf({ program, saved }) {
+		return saved.request !== void 0 && saved.isDryRun !== true ? this.#targets.get(program.id) : void 0;
+	}
+	#claimOf(target, run) {
+		const { id, ordinal, request, slot } = run.saved;
+		const keys = keysOf(target, request?.arguments ?? new Map());
+		const onPlaced = () => void this.#deps.table.send(id, { type: "limited" });
+		const goesFirst = slot?.goesFirst === true && keepsSlots(target);
+		return {
+			id,
+			ordinal,
+			isResumed: isResumed(run) || goesFirst,
+			keys,
+			onPlaced
+		};
+	}
+	#enter(target, run) {
+		const claim = this.#claimOf(target, run);
+		if (run.state.status === "suspended") {
+			if (claim.isResumed) target.counts.leave(claim, "suspended");
+		} else if (hasBegun(run)) target.counts.occupy(claim);
+		else if (run.state.status !== "on-hold") target.counts.wait(claim);
+		else target.counts.leave(claim, isResumed(run) ? "suspended" : "refused");
+	}
+	#tell(run) {
+		const { status } = run.state;
+		if ((status === "held" || status === "queued") && this.isHeld(run) !== (status === "held")) this.#deps.table.send(run.saved.id, { type: "limited" });
+	}
+	#replace(id, before, now) {
+		before?.counts.close();
+		this.#targets.delete(id);
+		const runs = [...this.#deps.table.all()].filter(({ program }) => program.id === id);
+		if (now !== void 0) {
+			const counts = new LimitCounts(this.#deps, now.limits, before?.counts);
+			const calls = before?.calls ?? new Set();
+			const target = {
+				kind: now.kind,
+				counts,
+				calls,
+				keys: new WeakMap()
+			};
+			this.#targets.set(id, target);
+			for (const call of calls) counts.occupy(claimOfCall(target, call));
+			for (const run of runs) if (this.#targetOf(run) !== void 0) this.#enter(target, run);
+			for (const run of this.#deps.table.all()) if (run.saved.slot?.of === id) this.followSlot(run);
+			if (this.#isOpen) this.#open(id, target);
+		}
+		for (const run of runs) this.#tell(run);
+	}
+	#open(id, target) {
+		const { scope, onBug } = this.#deps;
+		const open = () => {
+			target.counting = void 0;
+			if (this.#targets.get(id) === target && !scope.signal.aborted) target.counts.open();
+		};
+		if (!keepsSlots(target)) return open();
+		const count = () => this.#countSuspended(id, target).catch(ignoreRefusal);
+		target.counting = repeat(scope, count).catch(onBug).then(open);
+	}
+	async #countSuspended(id, target) {
+		const { table, suspendedOf, scope } = this.#deps;
+		const count = (run) => table.withRun(run, async (found) => {
+			if (found !== void 0 && this.#targetOf(found) === target) this.#enter(target, found);
+		});
+		for await (const page of suspendedOf(id)) {
+			if (this.#targets.get(id) !== target || scope.signal.aborted) return true;
+			await Promise.all(page.map(count));
+		}
+		const resumed = [...table.all(true)].filter((run) => run.program.id === id && isResumed(run));
+		await Promise.all(resumed.map(({ saved }) => count(saved.id)));
+		return true;
+	}
+};
+init_src$1();
+var PAGE$2 = 5e3;
+var ID_LENGTH_MAX = 100;
+var StoredIds = class {
+	#cluster;
+	#prefix;
+	#inTurn = oneAtATime();
+	#changed = new Set();
+	#ids;
+	constructor(cluster, prefix) {
+		this.#cluster = cluster;
+		this.#prefix = prefix;
+	}
+	async load(id) {
+		return id.length > ID_LENGTH_MAX ? void 0 : this.#cluster.ownStore.load(this.#prefix + id);
+	}
+	onWritten(id) {
+		if (this.#ids !== void 0) this.#changed.add(id);
+	}
+	async remove(ids) {
+		try {
+			await this.#cluster.ownStore.remove(ids.map((id) => this.#prefix + id));
+		} finally {
+			for (const id of ids) this.onWritten(id);
+		}
+	}
+	all() {
+		return this.#inTurn(async () => {
+			try {
+				const ids = this.#ids ?? await this.#loadAll();
+				for (const id of Array.from(this.#changed)) {
+					this.#changed.delete(id);
+					if (await this.load(id) === void 0) ids.delete(id);
+					else ids.add(id);
+				}
+				return ids;
+			} catch (error) {
+				this.#ids = void 0;
+				this.#changed.clear();
+				throw error;
+			}
+		});
+	}
+	async *pages() {
+		const { ownStore: store, ports } = this.#cluster;
+		const prefix = this.#prefix;
+		for (let after;;) {
+			const page = await store.scan({
+				prefix,
+				after,
+				limit: PAGE$2,
+				isKnown: () => true
+			});
+			if (page.length === 0) return;
+			yield page.map(({ key }) => key.slice(prefix.length));
+			after = page.at(-1)?.key;
+			if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+		}
+	}
+	async #loadAll() {
+		const ids = new Set();
+		this.#ids = ids;
+		for await (const page of this.pages()) for (const id of page) ids.add(id);
+		return ids;
+	}
+};
+init_src$1();
+var PAGE$1 = 500;
+var CHANGED_MAX = 2e4;
+function keep({ runs }, dag, ordinal, run) {
+	const members = run === void 0 ? [] : membersOf(run);
+	const ofDag = runs.get(dag) ?? new Map();
+	if (members.length > 0) runs.set(dag, ofDag.set(ordinal, members));
+	else if (ofDag.delete(ordinal) && ofDag.size === 0) runs.delete(dag);
+}
+var AskingRuns = class {
+	#source;
+	#inTurn = oneAtATime();
+	#known;
+	constructor(source) {
+		this.#source = source;
+	}
+	onWritten(dag, ordinal) {
+		if ((this.#known?.changed.set(ordinal, dag).size ?? 0) > CHANGED_MAX) this.#known = void 0;
+	}
+	of(targets) {
+		return this.#inTurn(() => this.#update(targets).catch((error) => {
+			this.#known = void 0;
+			throw error;
+		}));
+	}
+	async #update(targets) {
+		const { cohorts, pagesOf, listedAt } = this.#source;
+		this.#known ??= {
+			runs: new Map(),
+			read: new Set(),
+			hasAll: false,
+			changed: new Map()
+		};
+		const known = this.#known;
+		const isWanted = (id) => isOfTargets({
+			kind: "dag",
+			id
+		}, targets);
+		const isUnread = ({ program: { id }, hasPrompt }) => hasPrompt && isWanted(id) && !known.read.has(id);
+		const all = await cohorts();
+		const unread = all?.filter(isUnread) ?? [];
+		if (!known.hasAll && (all === void 0 || unread.length > 0)) {
+			for await (const page of pagesOf(isUnread)) for (const run of page) keep(known, run.program.id, run.ordinal, run);
+			for (const { program } of unread) known.read.add(program.id);
+			known.hasAll = all === void 0;
+		}
+		const changed = [...known.changed].filter(([, dag]) => isWanted(dag));
+		for (let at = 0; at < changed.length; at += PAGE$1) {
+			const reads = changed.slice(at, at + PAGE$1).map(async ([ordinal, dag]) => {
+				known.changed.delete(ordinal);
+				keep(known, dag, ordinal, await listedAt(ordinal));
+			});
+			await Promise.all(reads);
+		}
+		return [...known.runs].flatMap(([dag, runs]) => isWanted(dag) ? [...runs.values()] : []);
+	}
+};
+init_src$1();
+var MARK = Uint8Array.of(1);
+var COMPLETE = {
+	key: RECORDS.suspendedIndexed.prefix,
+	bytes: MARK
+};
+var ADDED_AT_ONCE_MAX = 200;
+var REFUSED_MS$2 = 1e4;
+var CohortIndex = class {
+	#cluster;
+	#counts;
+	#inTurn = oneAtATime();
+	#cohorts = new Map();
+	#isComplete = false;
+	#isMarked = false;
+	#hasAllCohorts = false;
+	constructor(cluster, counts) {
+		this.#cluster = cluster;
+		this.#counts = counts;
+	}
+	async open(hasRuns, runs) {
+		const { ownStore: store, ports } = this.#cluster;
+		if (!isUpgrading(this.#cluster)) {
+			this.#hasAllCohorts = !hasRuns;
+			this.#isMarked = hasRuns && await store.load(COMPLETE.key).catch(skipDamaged) !== void 0;
+			this.#isComplete = this.#isMarked || !hasRuns;
+		}
+		if (!this.#isComplete) this.#complete(runs).catch(ports.onBug);
+	}
+	keysOf(run) {
+		return isUpgrading(this.#cluster) ? [] : [cohortKeyOf(run)];
+	}
+	unsavedMark() {
+		return this.#isComplete && !this.#isMarked ? [COMPLETE] : [];
+	}
+	follow(before, after) {
+		const foldersOf = (keys) => keys.values().flatMap((key) => key.startsWith(COHORT_PREFIX) ? [folderOf(key)] : []);
+		for (const folder of foldersOf(after)) {
+			if (this.#cohorts.has(folder)) continue;
+			this.#cohorts.set(folder, cohortOf(folder));
+			if (this.#hasAllCohorts) this.#counts.startEmpty(folder);
+		}
+		const hasMark = this.#isComplete && after.size > 0;
+		const onEnded = this.#counts.follow(before, after);
+		return (isSaved) => {
+			onEnded(isSaved);
+			this.#isMarked ||= isSaved && hasMark;
+			for (const folder of foldersOf(before)) if (this.#counts.dropIfEmpty(folder)) this.#cohorts.delete(folder);
+		};
+	}
+	async cohorts() {
+		if (!this.#isComplete) return void 0;
+		if (!this.#hasAllCohorts) await this.#inTurn(() => this.#loadCohorts());
+		return [...this.#cohorts.values()];
+	}
+	async #loadCohorts() {
+		for (let after; !this.#hasAllCohorts;) {
+			const [key] = await keysIn(this.#cluster.ownStore, {
+				prefix: COHORT_PREFIX,
+				after,
+				limit: 1
+			});
+			if (key === void 0) this.#hasAllCohorts = true;
+			else {
+				const folder = folderOf(key);
+				this.#cohorts.set(folder, cohortOf(folder));
+				after = `${folder}~`;
+			}
+		}
+	}
+	async #complete(runs) {
+		const { machines } = this.#cluster;
+		const { signal } = runs.scope;
+		if (isUpgrading(this.#cluster)) {
+			const { promise, resolve } = Promise.withResolvers();
+			const stop = machines.onChange(() => void (isUpgrading(this.#cluster) || resolve()));
+			signal.addEventListener("abort", () => resolve());
+			await promise;
+			stop();
+		}
+		await repeat(runs.scope, () => this.#addAll(runs).catch(ignoreRefusal), REFUSED_MS$2);
+	}
+	async #addAll({ scope, withRun, busy }) {
+		const { ownStore: store, ports } = this.#cluster;
+		const add = (id) => withRun(id, async (run) => {
+			if (run?.state.status === "suspended" && isWaitingRun(run.saved)) await store.save([{
+				key: cohortKeyOf(run.saved),
+				bytes: MARK
+			}]);
+		}).catch(skipDamaged);
+		await Promise.all(busy().map(add));
+		const { prefix } = RECORDS.suspended;
+		for (let after; !scope.signal.aborted && !this.#isComplete;) {
+			const keys = await keysIn(store, {
+				prefix,
+				after,
+				limit: ADDED_AT_ONCE_MAX
+			});
+			await Promise.all(keys.map((key) => add(key.slice(prefix.length))));
+			after = keys.at(-1);
+			if (after !== void 0) await ports.turns.nextTurn();
+			else {
+				await store.save([COMPLETE]);
+				[this.#isComplete, this.#isMarked] = [true, true];
+			}
+		}
+		return true;
+	}
+};
+init_src$1();
+var PREFIX$7 = RECORDS.suspended.prefix;
 var DUE_PREFIX = RECORDS.suspendedDue.prefix;
 var LIST_PREFIX = RECORDS.suspendedList.prefix;
 var NODE_PREFIX = RECORDS.suspendedAt.prefix;
-var DIGITS = 16;
 var PAGE = 500;
 var SEARCHED_MAX = 2e4;
-var COUNT_KEPT_MS_PER_RUN = .1;
-var CHANGED_MAX = 2e4;
-var MARK = Uint8Array.of(1);
-var sortable = (number) => String(Math.max(0, Math.ceil(number))).padStart(DIGITS, "0");
 var dueKeyOf = ({ id, waiting }) => `${DUE_PREFIX}${sortable(waiting.dueMs ?? 0)}/${id}`;
-var listKeyOf = (ordinal) => LIST_PREFIX + sortable(Number.MAX_SAFE_INTEGER - ordinal);
+var listKeyOf = (ordinal) => LIST_PREFIX + placeOf(ordinal);
 var nodePrefixOf = (dag, node) => `${NODE_PREFIX}${dag}/${node}/`;
 function nodeKeysOf(run) {
 	const { id: dag } = parseProgram(run.program);
 	const nodes = new Set(waitsIn(progressOf(run).given).map(([path]) => topNodeOf(path)));
 	return Array.from(nodes, (node) => nodePrefixOf(dag, node) + run.id);
 }
-var countSuspended = (store) => store.count(PREFIX$5);
+var countSuspended = (store) => store.count(PREFIX$7);
 var SuspendedStore = class {
+	index;
+	asking;
 	#cluster;
 	#codec;
 	#listCodec;
-	#counts = new Map();
-	#inTurn = oneAtATime();
-	#asking;
+	#counts;
 	constructor(cluster) {
 		this.#cluster = cluster;
 		this.#codec = cluster.ports.codecOf((value) => acceptedInvocation.parse(value));
 		this.#listCodec = cluster.ports.codecOf((value) => listedRun.parse(value));
+		this.#counts = new KeyCounts(cluster);
+		this.index = new CohortIndex(cluster, this.#counts);
+		this.asking = new AskingRuns({
+			cohorts: () => this.index.cohorts(),
+			pagesOf: (isOf) => this.#pagesOf({ isOf }, PAGE),
+			listedAt: (ordinal) => this.listedAt(ordinal)
+		});
 	}
 	entriesOf(run, shown, line) {
 		const row = {
@@ -93286,7 +98660,7 @@ var SuspendedStore = class {
 		};
 		return [
 			{
-				key: PREFIX$5 + run.id,
+				key: PREFIX$7 + run.id,
 				bytes: this.#codec.encode(run)
 			},
 			{
@@ -93297,31 +98671,48 @@ var SuspendedStore = class {
 				key: listKeyOf(run.ordinal),
 				bytes: this.#listCodec.encode(row)
 			},
-			...nodeKeysOf(run).map((key) => ({
+			...this.#countedKeysOf(run).map((key) => ({
 				key,
 				bytes: MARK
-			}))
+			})),
+			...this.index.unsavedMark()
 		];
 	}
 	keysOf(run) {
 		return [
-			PREFIX$5 + run.id,
+			PREFIX$7 + run.id,
 			dueKeyOf(run),
 			listKeyOf(run.ordinal),
-			...nodeKeysOf(run)
+			...this.#countedKeysOf(run)
 		];
 	}
-	async countAt(dag, node, nowMs) {
-		for (const [prefix, { untilMs }] of this.#counts) if (untilMs <= nowMs) this.#counts.delete(prefix);
-		const prefix = nodePrefixOf(dag, node);
-		const known = this.#counts.get(prefix);
-		if (known !== void 0) return known.runs;
-		const runs = await this.#cluster.ownStore.count(prefix);
-		this.#counts.set(prefix, {
-			runs,
-			untilMs: nowMs + Math.floor(runs * COUNT_KEPT_MS_PER_RUN)
-		});
-		return runs;
+	follow(before, after) {
+		const keysOf = (run) => new Set(run && this.#countedKeysOf(run));
+		const onEnded = this.index.follow(keysOf(before), keysOf(after));
+		return (isSaved) => {
+			onEnded(isSaved);
+			const { ordinal = 0 } = after ?? before ?? {};
+			const dags = [before, after].flatMap((run) => run ? parseProgram(run.program).id : []);
+			for (const dag of new Set(dags)) this.asking.onWritten(dag, ordinal);
+		};
+	}
+	#countedKeysOf(run) {
+		return [...nodeKeysOf(run), ...this.index.keysOf(run)];
+	}
+	countAt(dag, node) {
+		return this.#counts.count(nodePrefixOf(dag, node));
+	}
+	async count(isOf, before) {
+		const cohorts = (await this.index.cohorts())?.filter(isOf);
+		if (cohorts === void 0) return void 0;
+		let runs = (await Promise.all(cohorts.map(({ folder }) => this.#counts.count(folder)))).reduce((sum, count) => sum + count, 0);
+		if (before === void 0) return runs;
+		for await (const page of ordinalsOf(this.#cluster.ownStore, cohorts, {}, PAGE)) {
+			const newer = page.filter((ordinal) => ordinal >= before).length;
+			runs -= newer;
+			if (newer < page.length) break;
+		}
+		return Math.max(0, runs);
 	}
 	async *idsOf(dag) {
 		const range = {
@@ -93338,7 +98729,7 @@ var SuspendedStore = class {
 		}
 	}
 	async load(id) {
-		const bytes = id.length > 100 ? void 0 : await this.#cluster.ownStore.load(PREFIX$5 + id);
+		const bytes = id.length > 100 ? void 0 : await this.#cluster.ownStore.load(PREFIX$7 + id);
 		const run = bytes && this.#codec.decode(bytes);
 		return run && isWaitingRun(run) ? run : void 0;
 	}
@@ -93358,108 +98749,110 @@ var SuspendedStore = class {
 		});
 	}
 	async listedAt(ordinal) {
-		const bytes = await this.#cluster.ownStore.load(listKeyOf(ordinal));
-		const row = bytes && this.#listCodec.decode(bytes);
-		const [run] = parseRuns(row?.run ?? "");
-		return row && run && {
+		const bytes = await this.#cluster.ownStore.load(listKeyOf(ordinal)).catch(skipDamaged);
+		return bytes && this.#listedOf(bytes);
+	}
+	async oldest() {
+		const range = {
+			prefix: LIST_PREFIX,
+			isDescending: true,
+			limit: 1,
+			onDamaged: () => void 0
+		};
+		const [last] = await this.#cluster.ownStore.scan(range);
+		return last && this.#listedOf(last.bytes);
+	}
+	async newestOfEach(isOf) {
+		const cohorts = (await this.index.cohorts())?.filter(isOf);
+		if (cohorts === void 0) return (await this.list({
+			isOf,
+			matches: () => true
+		}, PAGE)).runs;
+		const newestOf = async (cohort) => {
+			for await (const page of this.#pagesOfCohorts([cohort], {}, 1)) if (page.length > 0) return page.slice(0, 1);
+			return [];
+		};
+		return (await Promise.all(cohorts.map(newestOf))).flat();
+	}
+	async list(search, limit) {
+		const { turns } = this.#cluster.ports;
+		const runs = [];
+		let searched = 0;
+		for await (const page of this.#pagesOf(search, Math.min(limit, PAGE))) for (const run of page) {
+			if (turns.isSliceOver()) await turns.nextTurn();
+			if (search.matches(run)) runs.push(run);
+			searched += 1;
+			if (runs.length === limit || searched === SEARCHED_MAX) return {
+				runs,
+				reached: run.ordinal
+			};
+		}
+		return {
+			runs,
+			reached: 0
+		};
+	}
+	async *#pagesOf({ isOf, ...period }, wanted) {
+		const { ownStore: store, ports } = this.#cluster;
+		const cohorts = await this.index.cohorts();
+		const { before, from, to } = period;
+		if (cohorts !== void 0 && !(cohorts.every(isOf) && (from ?? to) === void 0)) {
+			yield* this.#pagesOfCohorts(cohorts.filter(isOf), period, wanted);
+			return;
+		}
+		let after = before === void 0 ? void 0 : listKeyOf(before);
+		for (let limit = wanted;; limit = Math.min(2 * limit, PAGE)) {
+			if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+			const page = await store.scan({
+				prefix: LIST_PREFIX,
+				after,
+				limit
+			});
+			if (page.length === 0) return;
+			yield page.flatMap(({ bytes }) => this.#listedOf(bytes) ?? []);
+			after = page.at(-1)?.key;
+		}
+	}
+	async *#pagesOfCohorts(cohorts, period, wanted) {
+		const { ownStore: store, ports } = this.#cluster;
+		let read = 0;
+		for await (const ordinals of ordinalsOf(store, cohorts, period, wanted)) for (const left = [...ordinals]; left.length > 0;) {
+			if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+			const some = left.splice(0, Math.min(read < wanted ? wanted - read : read, PAGE));
+			read += some.length;
+			yield (await Promise.all(some.map((ordinal) => this.listedAt(ordinal)))).filter((run) => run !== void 0);
+		}
+	}
+	#listedOf(bytes) {
+		const row = this.#listCodec.decode(bytes);
+		const [run] = parseRuns(row.run);
+		return run && {
 			...run,
 			waits: JSON.parse(row.waits)
 		};
 	}
-	onWritten({ ordinal }) {
-		if ((this.#asking?.changed.add(ordinal).size ?? 0) > CHANGED_MAX) this.#asking = void 0;
-	}
-	asking() {
-		return this.#inTurn(() => this.#updateAsking().catch((error) => {
-			this.#asking = void 0;
-			throw error;
-		}));
-	}
-	async #updateAsking() {
-		const isNew = this.#asking === void 0;
-		const { runs, changed } = this.#asking ??= {
-			runs: new Map(),
-			changed: new Set()
-		};
-		const keep = (ordinal, run) => {
-			const members = run === void 0 ? [] : membersOf(run);
-			if (members.length > 0) runs.set(ordinal, members);
-			else runs.delete(ordinal);
-		};
-		for (let before = isNew ? void 0 : 0; before !== 0;) {
-			const page = await this.list(before, () => true, PAGE);
-			for (const run of page.runs) keep(run.ordinal, run);
-			before = page.reached;
-		}
-		for (let left = Array.from(changed); left.length > 0; left = left.slice(PAGE)) {
-			const reads = left.slice(0, PAGE).map(async (ordinal) => {
-				changed.delete(ordinal);
-				keep(ordinal, await this.listedAt(ordinal));
-			});
-			await Promise.all(reads);
-		}
-		return [...runs.values()];
-	}
-	async list(before, matches, limit) {
-		const { ownStore: store, ports } = this.#cluster;
-		const runs = [];
-		let after = before === void 0 ? void 0 : listKeyOf(before);
-		let reached = 0;
-		for (let searched = 0; searched < SEARCHED_MAX;) {
-			const pageSize = searched === 0 ? Math.min(limit, PAGE) : PAGE;
-			const page = await store.scan({
-				prefix: LIST_PREFIX,
-				after,
-				limit: pageSize
-			});
-			for (const { bytes } of page) {
-				if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
-				const row = this.#listCodec.decode(bytes);
-				for (const run of parseRuns(row.run)) {
-					reached = run.ordinal;
-					if (matches(run)) runs.push({
-						...run,
-						waits: JSON.parse(row.waits)
-					});
-				}
-				if (runs.length === limit) return {
-					runs,
-					reached
-				};
-			}
-			if (page.length === 0) return {
-				runs,
-				reached: 0
-			};
-			searched += page.length;
-			after = page.at(-1)?.key;
-		}
-		return {
-			runs,
-			reached
-		};
-	}
 };
-var PREFIX$4 = RECORDS.retried.prefix;
+var PREFIX$6 = RECORDS.retried.prefix;
 var CANCELLED_PREFIX = RECORDS.cancelledFailures.prefix;
 var CANCELLED = "!";
 var retryIdOf = (failed) => noteIdOf(`retry of ${failed}`);
 var RetryLinks = class {
 	ids;
 	cancelled;
+	#onCancelled;
 	constructor(cluster) {
-		this.ids = new StoredIds(cluster, PREFIX$4);
+		this.ids = new StoredIds(cluster, PREFIX$6);
 		this.cancelled = new StoredIds(cluster, CANCELLED_PREFIX);
 	}
 	entryOf(failed) {
 		return {
-			key: PREFIX$4 + failed,
+			key: PREFIX$6 + failed,
 			bytes: utf8ToBytes(retryIdOf(failed))
 		};
 	}
 	entriesOfCancelled(failed, handler = "") {
 		return [{
-			key: PREFIX$4 + failed,
+			key: PREFIX$6 + failed,
 			bytes: utf8ToBytes(CANCELLED + handler)
 		}, {
 			key: CANCELLED_PREFIX + failed,
@@ -93480,15 +98873,41 @@ var RetryLinks = class {
 		for (let next = await this.retryOf(id); next !== void 0; next = await this.retryOf(next)) family.unshift(next);
 		return family;
 	}
+	onCancelled(listener) {
+		this.#onCancelled = listener;
+	}
 	onWritten(entries) {
-		for (const { key } of entries) if (key.startsWith(PREFIX$4)) this.ids.onWritten(key.slice(PREFIX$4.length));
-		else if (key.startsWith(CANCELLED_PREFIX)) this.cancelled.onWritten(key.slice(CANCELLED_PREFIX.length));
+		for (const { key } of entries) if (key.startsWith(PREFIX$6)) this.ids.onWritten(key.slice(PREFIX$6.length));
+		else if (key.startsWith(CANCELLED_PREFIX)) {
+			this.cancelled.onWritten(key.slice(CANCELLED_PREFIX.length));
+			this.#onCancelled?.();
+		}
 	}
 };
-var PREFIX$3 = RECORDS.waitEnds.prefix;
+init_src$1();
+var renamesIn = (family) => (parseFamilyKeys(family).renames ?? []).map((moves) => new Map(moves));
+var through = (path, renames) => renames.reduce((moved, moves) => movedPath(moved, moves), path);
+function currentPathOf(family, path, isWait) {
+	if (family === void 0 || isWait(path)) return path;
+	const renames = renamesIn(family);
+	return renames.map((_, at) => through(path, renames.slice(at))).findLast(isWait) ?? path;
+}
+function allPathsOf(family, path) {
+	const paths = [path];
+	for (const moves of renamesIn(family).toReversed()) {
+		const back = new Map(Array.from(moves, ([from, to]) => [to, from]));
+		paths.push(movedPath(paths.at(-1) ?? path, back));
+	}
+	return [...new Set(paths)];
+}
+function leftPathsOf(family) {
+	const renames = renamesIn(family);
+	return renames.flatMap((moves, at) => Array.from(moves.keys(), (from) => [from, through(from, renames.slice(at))])).filter(([from, to]) => from !== to);
+}
+var PREFIX$5 = RECORDS.waitEnds.prefix;
 var DAY_MS$3 = 864e5;
 var REMOVED_AT_ONCE_MAX$1 = 1e3;
-var prefixOfDay = (day) => `${PREFIX$3}${String(day).padStart(6, "0")}/`;
+var prefixOfDay = (day) => `${PREFIX$5}${String(day).padStart(6, "0")}/`;
 var nameOf$1 = (run, node) => `${base64UrlOf(sha256Of(`${run} ${node}`).subarray(0, 18))}/`;
 var WaitEnds = class {
 	#cluster;
@@ -93500,28 +98919,36 @@ var WaitEnds = class {
 		this.#nowMs = nowMs;
 		this.#codec = cluster.ports.codecOf((value) => waitEnd.parse(value));
 	}
-	entriesOf({ id, waiting }, ends) {
+	entriesOf({ id, request, waiting }, ends) {
 		if (ends.length === 0) return [];
 		const day = this.#today();
 		if (day !== this.#sweptDay) {
 			this.#sweptDay = day;
 			this.#sweep(day).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
 		}
-		return ends.map((end) => ({
-			key: `${prefixOfDay(day)}${nameOf$1(id, end.node)}${waiting?.segment}`,
+		return ends.flatMap((end) => allPathsOf(request?.family, end.node).map((path) => ({
+			key: `${prefixOfDay(day)}${nameOf$1(id, path)}${waiting?.segment}`,
 			bytes: this.#codec.encode(end)
-		}));
+		})));
 	}
 	async find(run, node, days) {
+		return (await this.#entriesAt(run, node, days)).map(({ bytes }) => this.#codec.decode(bytes)).toSorted((a, b) => a.atMs - b.atMs);
+	}
+	async unusedValuesOf(run) {
+		return (await this.find(run, " ", 7)).at(-1)?.kept;
+	}
+	async forgetValuesOf(run) {
+		await this.#sweep(this.#today());
+		const keys = (await this.#entriesAt(run, " ", 7)).map(({ key }) => key);
+		if (keys.length > 0) await this.#cluster.ownStore.remove(keys);
+	}
+	async #entriesAt(run, node, days) {
 		const [name, first] = [nameOf$1(run, node), this.#today() - days];
 		const pages = Array.from({ length: days + 2 }, (_, day) => this.#cluster.ownStore.scan({
 			prefix: prefixOfDay(first + day) + name,
 			limit: 1e3
 		}));
-		return (await Promise.all(pages)).flat().map(({ bytes }) => this.#codec.decode(bytes)).toSorted((a, b) => a.atMs - b.atMs);
-	}
-	async unusedValuesOf(run) {
-		return (await this.find(run, " ", 7)).at(-1)?.kept;
+		return (await Promise.all(pages)).flat();
 	}
 	#today() {
 		return Math.floor(this.#nowMs() / DAY_MS$3);
@@ -93529,7 +98956,7 @@ var WaitEnds = class {
 	async #sweep(today) {
 		const { ownStore: store } = this.#cluster;
 		const range = {
-			prefix: PREFIX$3,
+			prefix: PREFIX$5,
 			limit: REMOVED_AT_ONCE_MAX$1,
 			isKnown: () => true
 		};
@@ -93541,11 +98968,12 @@ var WaitEnds = class {
 	}
 };
 init_zod();
-var PREFIX$2 = RECORDS.accepted.prefix;
-var ALL$2 = Number.MAX_SAFE_INTEGER;
+var PREFIX$4 = RECORDS.accepted.prefix;
+var ALL$3 = Number.MAX_SAFE_INTEGER;
 var partKeyOf = (run, part) => `${RECORDS.itemResults.prefix}${run}/${part}`;
 var userKeysOf = ({ id, waiting }) => waiting?.programKey === void 0 ? [] : [userKeyOf(waiting.programKey, id)];
 var partKeysOf = ({ id, request, waiting }) => waiting?.hasParts === true ? partsOf$3(request?.given).map((part) => partKeyOf(id, part)) : [];
+var suspendedOf = (run) => run?.state.status === "suspended" && isWaitingRun(run.saved) ? run.saved : void 0;
 var RunStore = class {
 	suspended;
 	ends;
@@ -93565,8 +98993,8 @@ var RunStore = class {
 	}
 	async loadAll() {
 		return (await this.#cluster.ownStore.scan({
-			prefix: PREFIX$2,
-			limit: ALL$2
+			prefix: PREFIX$4,
+			limit: ALL$3
 		})).map(({ bytes }) => this.#codec.decode(bytes)).toSorted((a, b) => a.startedAtMs - b.startedAtMs || (a.id < b.id ? -1 : 1));
 	}
 	async loadSuspended(id) {
@@ -93584,13 +99012,15 @@ var RunStore = class {
 		const bytes = await this.#cluster.ownStore.load(partKeyOf(run, part));
 		return bytes && this.#partCodec.decode(bytes);
 	}
-	write(before, after, write) {
-		const onWritten = () => {
-			for (const run of [before, after]) if (run?.state.status === "suspended" && isWaitingRun(run.saved)) this.suspended.onWritten(run.saved);
+	write(before, after, write, isNew = false) {
+		const written = this.#write(before, after, write);
+		const [was, is] = [isNew ? void 0 : suspendedOf(before), suspendedOf(after)];
+		const onEnded = (was ?? is) && this.suspended.follow(was, is);
+		const onWritten = (isSaved) => () => {
+			onEnded?.(isSaved);
 			if (write.type === "record") this.retries.onWritten(write.entries ?? []);
 		};
-		const written = this.#write(before, after, write);
-		written.then(onWritten, onWritten);
+		written.then(onWritten(true), onWritten(false));
 		return written;
 	}
 	#write(before, after, write) {
@@ -93601,7 +99031,8 @@ var RunStore = class {
 		const isSuspended = state.status === "suspended" && isWaitingRun(saved);
 		const outdated = [
 			...wasSuspended && isWaitingRun(before.saved) ? this.suspended.keysOf(before.saved) : [],
-			...isSuspended && !wasSuspended ? [PREFIX$2 + id] : [],
+			...isSuspended && !wasSuspended ? [PREFIX$4 + id] : [],
+			...new Set(userKeysOf(before.saved)).difference(new Set(userKeysOf(saved))),
 			...new Set(partKeysOf(before.saved)).difference(new Set(partKeysOf(saved)))
 		];
 		const ends = this.ends.entriesOf(saved, write.ends ?? []);
@@ -93615,7 +99046,8 @@ var RunStore = class {
 			const save = (record) => this.#cluster.ownStore.save([
 				this.#entryOf(record),
 				...ends,
-				...handler
+				...handler,
+				...write.entries ?? []
 			], outdated);
 			return save({
 				...ended,
@@ -93644,7 +99076,7 @@ var RunStore = class {
 	}
 	#entryOf(record) {
 		return {
-			key: PREFIX$2 + record.id,
+			key: PREFIX$4 + record.id,
 			bytes: this.#codec.encode(record)
 		};
 	}
@@ -93652,12 +99084,12 @@ var RunStore = class {
 		const { ownStore: store } = this.#cluster;
 		const range = {
 			prefix: partKeyOf(saved.id, ""),
-			limit: ALL$2,
+			limit: ALL$3,
 			isKnown: () => true
 		};
 		const parts = saved.waiting?.hasParts === true ? await store.scan(range) : [];
 		await store.remove([
-			PREFIX$2 + saved.id,
+			PREFIX$4 + saved.id,
 			...userKeysOf(saved),
 			...parts.map(({ key }) => key)
 		]);
@@ -93707,7 +99139,7 @@ function timesAfter({ times, waiting, startedAtMs }, segment, nowMs, hasCheckpoi
 	};
 }
 init_src$1();
-var REFUSED_MS = 1e3;
+var REFUSED_MS$1 = 1e3;
 var cancelled = (detail) => ({
 	type: "cancelled",
 	detail
@@ -93715,7 +99147,12 @@ var cancelled = (detail) => ({
 function step(run, event, now) {
 	const next = decide(run, event, now);
 	const state = next.run?.state;
-	if (next.run === void 0 || state?.status !== "queued" || !now.isHeld(next.run)) return next;
+	if (next.run === void 0 || state?.status !== "queued") return next;
+	if ((run.state.status !== "queued" || event.type === "accepted") && state.segment.machine === void 0 && now.isOnHold(next.run)) return putOnHold({
+		...next,
+		run: next.run
+	}, state.segment, event.type === "recalled");
+	if (!now.isHeld(next.run)) return next;
 	return {
 		...next,
 		run: {
@@ -93725,6 +99162,29 @@ function step(run, event, now) {
 				status: "held"
 			}
 		}
+	};
+}
+function putOnHold(next, segment, isRecalled = false) {
+	if (isRecalled || segment.retry === void 0 && !segment.isRepeated) return {
+		...next,
+		run: {
+			...next.run,
+			state: {
+				status: "on-hold",
+				segment
+			}
+		}
+	};
+	return {
+		...next,
+		run: {
+			...next.run,
+			state: {
+				status: "recalling",
+				segment
+			}
+		},
+		effects: [...next.effects ?? [], { type: "recall" }]
 	};
 }
 function decide(run, event, now) {
@@ -93773,7 +99233,15 @@ function decide(run, event, now) {
 				status: "queued"
 			}
 		} } : { run };
+		case "released": return state.status === "on-hold" && !now.isOnHold(run) ? { run: {
+			...run,
+			state: {
+				...state,
+				status: "queued"
+			}
+		} } : { run };
 		case "resumed": return resume(run, event, now);
+		case "moved": return move(run, event, now);
 		case "cancelled": return cancel(run, event, now);
 		case "forgotten":
 			if (state.status !== "ended") return { run };
@@ -93842,8 +99310,20 @@ function pinned(run, pin, nowMs) {
 		}
 	};
 }
-function accept(run, { entries, pin, isSaved = false, handler }, { nowMs }) {
+function telling(run, last, handler, now) {
+	const [failed, answer] = handler === void 0 ? [run, last] : [handler, handler.saved.answer];
+	const told = answer?.failure && now.noticeOf(failed, answer);
+	return told && {
+		entries: [told.entry],
+		effects: [{
+			type: "tell",
+			told
+		}]
+	};
+}
+function accept(run, { entries, pin, isSaved = false, handler }, now) {
 	const { saved, state } = run;
+	const { nowMs } = now;
 	if (state.status === "suspended" && isWaitingRun(saved)) return {
 		run: suspended(run, saved, nowMs),
 		write: {
@@ -93853,7 +99333,8 @@ function accept(run, { entries, pin, isSaved = false, handler }, { nowMs }) {
 	};
 	const own = pin !== void 0 && "entries" in pin ? pin.entries : [];
 	const { answer } = saved;
-	const effects = answer && [{
+	const told = isSaved ? void 0 : telling(run, answer, handler, now);
+	const effects = answer && [...told?.effects ?? [], {
 		type: "end",
 		answer,
 		first: void 0,
@@ -93870,7 +99351,8 @@ function accept(run, { entries, pin, isSaved = false, handler }, { nowMs }) {
 		write: {
 			type: "answer",
 			answer,
-			handler
+			handler,
+			...told && { entries: told.entries }
 		},
 		effects: [{
 			type: "handle",
@@ -93881,16 +99363,25 @@ function accept(run, { entries, pin, isSaved = false, handler }, { nowMs }) {
 		run: pin === void 0 ? run : pinned(run, pin, nowMs).run,
 		write: isSaved ? void 0 : {
 			type: "record",
-			entries: [...entries, ...own]
+			entries: [
+				...entries,
+				...own,
+				...told?.entries ?? []
+			]
 		},
 		effects
 	};
 }
-function dispatch(run, segment, { machine, binding }, { nowMs, isHeld }) {
-	const state = run.state.status === "queued" && isHeld({
+function dispatch(run, segment, { machine, binding }, { nowMs, isHeld, isOnHold }) {
+	const toSend = {
 		...run,
 		...binding && { program: binding.program }
-	}) ? {
+	};
+	if (machine !== segment.machine && isOnHold(toSend)) return putOnHold({ run }, {
+		...segment,
+		machine: void 0
+	});
+	const state = run.state.status === "queued" && isHeld(toSend) ? {
 		status: "held",
 		segment
 	} : {
@@ -93928,6 +99419,39 @@ function dispatch(run, segment, { machine, binding }, { nowMs, isHeld }) {
 		ifRefused: { run: bound }
 	};
 }
+function move(run, { target, program, pin, fitted, actor }, { nowMs }) {
+	const { saved: before } = run;
+	if (!isAtRest(run) || !isWaitingRun(before)) return { run };
+	const { segment } = before.waiting;
+	const { renamed } = fitted;
+	const record = {
+		atMs: Math.floor(nowMs),
+		segment,
+		from: before.program,
+		renamed,
+		actor
+	};
+	const saved = {
+		...before,
+		target,
+		program: program.text,
+		request: {
+			...before.request,
+			...fitted.request,
+			program: void 0
+		},
+		waiting: {
+			...before.waiting,
+			...fitted.waiting
+		},
+		moves: [...before.moves ?? [], record].slice(-20)
+	};
+	return pinned(withSegment({
+		...run,
+		saved,
+		program
+	}, { values: void 0 }), pin, nowMs);
+}
 function takeAnswer(run, before, answer, now) {
 	const { failure, attempts, lostValidations } = answer;
 	if (failure === void 0 || !isPlatformFault(failure)) return conclude(run, before, answer, now);
@@ -93943,7 +99467,7 @@ function takeAnswer(run, before, answer, now) {
 			segment
 		}
 	};
-	if (segment.isCancelled) return stop(paused, segment, now);
+	if (segment.isCancelled && !now.isShielded(run)) return stop(paused, segment, now);
 	if (hasLostTooOften(segment)) return withdraw(paused, segment, failure, now);
 	if (isGivenUp(segment)) return withdraw(paused, segment, givenUp(failure), now);
 	return {
@@ -93979,7 +99503,7 @@ function stop(run, segment, now) {
 			machine
 		}]
 	};
-	if (status === "running") return { run };
+	if (status === "running" || now.isShielded(run)) return { run };
 	return withdraw(run, segment, cancelled(retry === void 0 ? "It was cancelled before it ran." : `It was cancelled while it waited to run again. The last fault: ${retry.failure.detail}`), now);
 }
 function cancel(before, { isDurable, caller }, now) {
@@ -94028,7 +99552,7 @@ function conclude(run, segment, answer, now, isRecalled = false) {
 		},
 		effects: [{
 			type: "wake",
-			inMs: REFUSED_MS
+			inMs: REFUSED_MS$1
 		}]
 	};
 	if (checkpoint !== void 0 && isOwn && !segment.isCancelled && isWaitingRun(saved)) return {
@@ -94063,6 +99587,7 @@ function conclude(run, segment, answer, now, isRecalled = false) {
 		handledBy: handler.saved.id
 	} : saved.related;
 	const times = timesAfter(saved, segment, now.nowMs, isLater);
+	const told = isOwn ? telling(run, last, handler, now) : void 0;
 	const ended = {
 		run: {
 			...run,
@@ -94075,26 +99600,31 @@ function conclude(run, segment, answer, now, isRecalled = false) {
 			},
 			state: { status: "ended" }
 		},
-		effects: [...handler ? [{
-			type: "handle",
-			handler
-		}] : [], {
-			type: "end",
-			answer: last,
-			first,
-			isUntold,
-			checkpoint: isOwn ? checkpoint : void 0
-		}]
+		effects: [
+			...handler ? [{
+				type: "handle",
+				handler
+			}] : [],
+			...told?.effects ?? [],
+			{
+				type: "end",
+				answer: last,
+				first,
+				isUntold,
+				checkpoint: isOwn ? checkpoint : void 0
+			}
+		]
 	};
 	const ends = last.failure && !handler ? unusedValuesOf(run, now) : void 0;
-	const ifRefused = handler ?? ends ? saveLater : ended;
+	const ifRefused = handler ?? ends ?? told ? saveLater : ended;
 	return {
 		...ended,
 		write: {
 			type: "answer",
 			answer: last,
 			handler,
-			...ends && { ends }
+			...ends && { ends },
+			...told && { entries: told.entries }
 		},
 		ifRefused
 	};
@@ -94122,7 +99652,8 @@ function passCheckpoint(run, saved, answer, checkpoint, now) {
 		sessionToken: answer.sessionToken,
 		isTokenBinding: true,
 		on5xx: void 0,
-		on4xx: void 0
+		on4xx: void 0,
+		requestLog: now.requestLogOf(run, answer)
 	};
 	const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
 	const { parts, left } = spillResults(given, segment);
@@ -94160,13 +99691,14 @@ function passCheckpoint(run, saved, answer, checkpoint, now) {
 		}, ...effects]
 	};
 }
+var timeOfWaits = (run, now) => now.isOnHold(run) ? -Infinity : now.nowMs;
 function resume(run, { node, resume: value, request }, now) {
 	const { saved, state } = run;
 	if (!isWaitingRun(saved) || segmentOf(run)?.isCancelled === true) return {
 		run,
 		refusal: alreadyResumed(node, "its run has ended")
 	};
-	const progress = withResume(progressOf(saved), node, value, now.nowMs);
+	const progress = withResume(progressOf(saved), node, value, timeOfWaits(run, now));
 	if (!progress.ok) return {
 		run,
 		refusal: progress.failure
@@ -94206,12 +99738,13 @@ function resume(run, { node, resume: value, request }, now) {
 }
 function wake(run, now) {
 	const { saved } = run;
-	return isWaitingRun(saved) && now.hasRoom(lineOfRun(run)) ? goOn(run, saved, now) : { run };
+	const mayGoOn = now.hasRoom(lineOfRun(run)) && !now.isOnHold(run);
+	return isWaitingRun(saved) && mayGoOn ? goOn(run, saved, now) : { run };
 }
-function goOn(run, saved, { nowMs, hasRoom }) {
+function goOn(run, saved, { nowMs, hasRoom, isOnHold }) {
 	const progress = progressOf(saved);
 	const next = nextSegment(progress, nowMs);
-	if (!(next !== void 0 || (saved.waiting.startAtMs ?? Infinity) <= nowMs) || !hasRoom(lineOfRun({
+	if (!(next !== void 0 || (saved.waiting.startAtMs ?? Infinity) <= nowMs) || isOnHold(run) || !hasRoom(lineOfRun({
 		...run,
 		saved
 	}))) return {
@@ -94247,11 +99780,14 @@ function goOn(run, saved, { nowMs, hasRoom }) {
 		}]
 	};
 }
-function suspended(run, saved, nowMs) {
+function hasValue(saved) {
 	const { given, kept } = progressOf(saved);
-	const hasValue = kept.keys().some((node) => given.get(node)?.status === "waiting");
-	const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(given));
-	const dueMs = Math.ceil(hasValue ? Math.min(firstMs, nowMs) : firstMs);
+	return kept.keys().some((node) => given.get(node)?.status === "waiting");
+}
+function suspended(run, saved, nowMs) {
+	const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(progressOf(saved).given));
+	const wasDue = run.state.status === "suspended" && isWaitingRun(run.saved) && hasValue(run.saved);
+	const dueMs = Math.ceil(hasValue(saved) ? (wasDue ? saved.waiting.dueMs : void 0) ?? nowMs : firstMs);
 	return {
 		...run,
 		saved: withState(saved, { dueMs }),
@@ -94377,7 +99913,7 @@ var RunTable = class {
 		while (next.write !== void 0) {
 			entry.saving = next.run;
 			try {
-				await store.write(before, next.run, next.write);
+				await store.write(before, next.run, next.write, event.type === "accepted");
 				break;
 			} catch (error) {
 				if (next.ifRefused === void 0) throw error;
@@ -94425,15 +99961,18 @@ var AcceptedRuns = class {
 	limits;
 	programs;
 	handlers;
+	notices;
+	timer;
+	answers;
 	#deps;
 	#records;
-	#timer;
 	#withWaits = 0;
 	#isLeading = false;
 	constructor(deps, records) {
 		const { cluster, scope, masking, nowMs, onBug } = deps;
 		this.#deps = deps;
 		this.#records = records;
+		this.answers = new OwnAnswers(cluster);
 		this.store = new RunStore(cluster, masking, nowMs);
 		this.dispatch = new Dispatch({
 			...deps,
@@ -94443,16 +99982,34 @@ var AcceptedRuns = class {
 		const random = () => cluster.ports.random.next();
 		const handlerOf = (...end) => this.handlers.ofAccepted(...end);
 		const isHeld = (run) => this.limits.isHeld(run);
+		const isShielded = (run) => !this.handlers.isStopped && deps.facts?.shieldOf(segmentIdOfRun(run)) !== void 0;
+		const requestLogOf = (run, answer) => {
+			const log = this.handlers.requestLogAfter(run, answer);
+			return log && masking.seal(log);
+		};
+		this.notices = new FailureNotices(cluster);
+		const noticeOf = (run, last) => this.notices.ofAccepted(run, () => ({
+			...recordOf(masking, run),
+			answer: masking.inAnswer(last)
+		}));
+		const { isOnHold } = this;
+		const asked = {
+			random,
+			hasRoom,
+			isOnHold,
+			isHeld,
+			isShielded,
+			handlerOf,
+			requestLogOf,
+			noticeOf
+		};
 		this.table = new RunTable({
 			store: this.store,
 			scope,
 			onBug,
 			circumstances: () => ({
 				nowMs: nowMs(),
-				random,
-				hasRoom,
-				isHeld,
-				handlerOf
+				...asked
 			}),
 			onStep: (before, after, effects) => this.#onStep(before, after, effects)
 		});
@@ -94461,7 +100018,8 @@ var AcceptedRuns = class {
 			nowMs,
 			onBug,
 			table: this.table,
-			allLimited: deps.catalog.allLimited,
+			allLimited: () => deps.catalog.allLimited(),
+			heldMax: this.dispatch.budgets.heldMax,
 			suspendedOf: (dag) => this.store.suspended.idsOf(dag)
 		});
 		this.handlers = new FailureHandlers(deps, records, this);
@@ -94470,31 +100028,50 @@ var AcceptedRuns = class {
 			if (run?.state.status !== "suspended") return void 0;
 			return (await take({ type: "due" })).run === run ? lineOfRun(run) : void 0;
 		});
-		this.#timer = new DueTimer({
+		this.timer = new DueTimer({
 			store: this.store.suspended,
 			scope,
 			nowMs,
 			onBug,
 			hasRoom,
-			wake
+			wake,
+			isOnHold: (line) => deps.holds.has(idOfLine(line))
 		});
 	}
 	get isLeading() {
-		return this.#isLeading;
+		return this.#isLeading && !this.#deps.scope.signal.aborted;
 	}
 	get withWaits() {
 		return this.#withWaits;
 	}
+	isOnHold = ({ program }) => this.#deps.holds.isOn(program);
+	isWaitingOnHold(run) {
+		const { state } = run;
+		return "segment" in state && state.segment.machine === void 0 && state.status !== "saving" && this.isOnHold(run);
+	}
 	async start() {
-		const { cluster, catalog, endpoints } = this.#deps;
+		const { cluster, catalog, endpoints, holds, scope } = this.#deps;
 		if (boundsOf(cluster) !== void 0) this.#withWaits += await countSuspended(cluster.ownStore);
-		catalog.onChanged(() => this.limits.review());
+		catalog.onChanged(() => {
+			this.limits.review();
+			if (holds.all().length > 0) this.#release();
+		});
+		holds.onChange(() => this.#release());
 		this.limits.review();
-		await this.#recoverAll();
+		const hasLimits = cluster.space === "main" && catalog.allLimited().length > 0;
+		await Promise.all([this.#recoverAll(), hasLimits && carryPlaces(cluster, this.limits, scope)]);
 		this.limits.open();
 		this.#isLeading = true;
-		const [hasPrograms] = await Promise.all([this.programs.open(), this.#timer.start()]);
+		const [hasPrograms, hasRuns] = await Promise.all([this.programs.open(), this.timer.start()]);
+		await this.store.suspended.index.open(hasRuns, {
+			scope,
+			withRun: (id, work) => this.table.withRun(id, work),
+			busy: () => [...this.table.all(true).map(({ saved }) => saved.id)]
+		});
 		if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
+	}
+	releaseKeys() {
+		for (const { saved } of this.table.all(true)) if (saved.request !== void 0) this.#deps.cluster.gateway.idempotency.release(saved.request.identity.key);
 	}
 	async accept(run, entries = []) {
 		const { saved, state } = run;
@@ -94503,6 +100080,7 @@ var AcceptedRuns = class {
 		this.#withWaits += counted;
 		const isNew = !this.table.isBusy(saved.id);
 		if (isNew) this.limits.expect(run);
+		this.answers.onAccepted(saved.id);
 		try {
 			await this.table.accept(run, () => ({
 				type: "accepted",
@@ -94515,6 +100093,9 @@ var AcceptedRuns = class {
 		} finally {
 			this.#withWaits -= counted;
 		}
+	}
+	hasSent(run) {
+		return (this.#deps.facts?.sentBy(segmentIdOfRun(run))?.senders.length ?? 0) > 0;
 	}
 	isDurable(segment) {
 		const run = this.table.get(segmentOfId(segment).run);
@@ -94532,12 +100113,12 @@ var AcceptedRuns = class {
 	answer(run, answer, type = "answered") {
 		const { cluster, masking } = this.#deps;
 		const { id, startedAtMs, waiting } = run.saved;
-		const { checkpoint } = answer;
+		const checkpoint = isFact(answer) ? void 0 : answer.checkpoint;
 		const signed = forClient(cluster, answer, waiting !== void 0 && (waiting.segment > 1 || checkpoint !== void 0) ? waiting.segmentAtMs : void 0, startedAtMs);
 		const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
 		return this.table.send(id, {
 			type,
-			answer: sealed ? {
+			answer: answer.checkpoint ? {
 				...signed,
 				checkpoint: sealed
 			} : signed
@@ -94556,6 +100137,11 @@ var AcceptedRuns = class {
 			level: "warn",
 			text: missingKeyText(key)
 		});
+	}
+	#release() {
+		const onHold = this.table.all(true).filter(({ state }) => state.status === "on-hold");
+		for (const { saved } of [...onHold].toSorted((a, b) => a.saved.ordinal - b.saved.ordinal)) this.table.send(saved.id, { type: "released" });
+		this.timer.lookAgain();
 	}
 	async #carry(id) {
 		const { scope, onBug } = this.#deps;
@@ -94611,10 +100197,14 @@ var AcceptedRuns = class {
 				machine,
 				...binding && { binding }
 			});
-			if (run.state.status === "held") return "gone";
+			if (run.state.status !== "running") return "gone";
 			const segment = must(segmentOf(run), "a dispatched run has a segment");
 			const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : void 0);
-			const request = segmentRequestOf(this.#deps, run, program);
+			const request = {
+				...segmentRequestOf(this.#deps, run, program),
+				requestLog: this.handlers.requestLogBefore(run),
+				shield: this.#deps.facts?.shieldOf(segmentIdOfRun(run))
+			};
 			const sent = this.limits.takesTurns(run) ? withFreshSession(request) : request;
 			return {
 				run,
@@ -94650,11 +100240,14 @@ var AcceptedRuns = class {
 		this.#withWaits += Number(mayWait(after)) - Number(mayWait(before));
 		this.dispatch.follow(before, after);
 		const { waiting } = after?.saved ?? {};
-		if (after !== void 0 && isPinned(after) && !(before && isPinned(before))) this.programs.onSaved(waiting?.programKey);
-		if (after?.state.status === "suspended") this.#timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
+		const isMoved = before !== void 0 && after?.saved.moves !== before.saved.moves;
+		if (after !== void 0 && isPinned(after) && (isMoved || !(before && isPinned(before)))) this.programs.onSaved(waiting?.programKey);
+		if (isMoved) this.programs.sweepLater();
+		if (after?.state.status === "suspended") this.timer.note(waiting?.dueMs ?? 0, lineOfRun(after));
 		for (const effect of effects) if (effect.type === "handle") this.limits.followSlot(effect.handler);
 		this.limits.follow(before, after);
 		const run = must(before ?? after, "a step has a run");
+		this.notices.follow(run);
 		for (const effect of effects) this.#act(effect, run, after ?? run);
 		if (after?.state.status === "queued") this.dispatch.startQueued();
 	}
@@ -94672,6 +100265,7 @@ var AcceptedRuns = class {
 			case "handle":
 				this.handlers.enter(effect.handler, true).catch(this.#deps.onBug);
 				return;
+			case "tell": return this.notices.onSaved(effect.told);
 			case "checkpoint":
 				emit({
 					kind: "invocation.suspended",
@@ -94679,17 +100273,18 @@ var AcceptedRuns = class {
 					invocation: segment,
 					waits: openWaitsOf(withState(effect.after, { kept: new Map() }), masking, true)
 				});
-				this.#discardAnswer(segment);
+				this.answers.discard(segment);
 				return this.#leaveSegment(before);
 			case "begin":
 				if (waiting?.unrecorded !== void 0) masking.beginRun(id, waiting.unrecorded);
-				for (const [node, { by, caller }] of effect.resumed) emit({
+				for (const [node, { by, caller, actor }] of effect.resumed) emit({
 					kind: "invocation.resumed",
 					space,
 					invocation: segmentIdOfRun(after),
 					node,
 					by,
-					caller
+					caller,
+					actor
 				});
 				return;
 			case "end": {
@@ -94698,7 +100293,11 @@ var AcceptedRuns = class {
 				if (isUntold) emit({
 					...finishedEvent(segment, cluster.space, answer),
 					...given,
-					...answer.failure && keptFamily(request?.family, this.#deps.sentBy?.(segment))
+					...answer.failure && keptFamily(request?.family, this.#deps.facts?.sentBy(segment)),
+					...answer.failure && keptRequestLog(this.handlers.requestLogAfter(before, {
+						...answer,
+						checkpoint: effect.checkpoint
+					}))
 				});
 				const { related, times } = after.saved;
 				const started = {
@@ -94711,16 +100310,21 @@ var AcceptedRuns = class {
 				if (waiting !== void 0) this.programs.sweepLater();
 				return this.#deps.onSettled(record, true);
 			}
-			case "discard": return this.#discardAnswer(segment);
+			case "discard": return this.answers.discard(segment);
 			case "wake": return;
 		}
 	}
 	#leaveSegment(run) {
 		const { cluster, masking, onSegmentEnded } = this.#deps;
 		const { id, request } = run.saved;
-		if (request !== void 0) cluster.gateway.idempotency.release(request.identity.key);
+		const segment = segmentIdOfRun(run);
+		if (request !== void 0) {
+			const { key } = request.identity;
+			cluster.gateway.idempotency.release(key);
+			if (!(cluster.machines.isAlone && key === acceptedIdentity(segment).key)) cluster.gateway.releaseAnswer(key, segment);
+		}
 		masking.endRun(id);
-		onSegmentEnded?.(segmentIdOfRun(run));
+		onSegmentEnded?.(segment);
 	}
 	#givenForRetry(run, checkpoint) {
 		const { masking } = this.#deps;
@@ -94735,10 +100339,6 @@ var AcceptedRuns = class {
 			}
 		}, masking)) return { given: "" };
 		return keptGiven(checkpoint ? mapGiven(checkpoint, masking.unseal) : valuesOf(masking, run).given);
-	}
-	#discardAnswer(segment) {
-		const { machines, gateway } = this.#deps.cluster;
-		if (machines.isAlone) gateway.discardAnswer(acceptedIdentity(segment).key);
 	}
 	async #recall(run) {
 		const { id, request } = run.saved;
@@ -94768,6 +100368,7 @@ var AcceptedRuns = class {
 	async #recover(stored, isRecorded, running, turn) {
 		const { cluster, catalog, history, masking } = this.#deps;
 		const { id, request, waiting, answer } = stored;
+		this.answers.onAccepted(id);
 		const program = stored.program === void 0 ? await catalog.archiveUnversioned(stored.target) : parseProgram(stored.program);
 		const ordinal = stored.ordinal ?? this.#records.nextOrdinal(stored.startedAtMs);
 		const saved = {
@@ -94945,6 +100546,9 @@ var SynchronousCalls = class {
 	get size() {
 		return this.#pending.size;
 	}
+	get ids() {
+		return [...this.#pending.keys()];
+	}
 	whenSettled(id) {
 		return this.#pending.get(id);
 	}
@@ -94974,10 +100578,15 @@ var SynchronousCalls = class {
 		let answer;
 		let handledBy;
 		try {
-			const invoked = await cluster.gateway.invokeUnlocked(requestOf$2(this.#deps, id, request, identity));
+			const requestLog = handlers.requestLogOf(request);
+			const logged = requestLog === request.requestLog ? request : {
+				...request,
+				requestLog
+			};
+			const invoked = await cluster.gateway.invokeUnlocked(requestOf$2(this.#deps, id, logged, identity));
 			if (identity !== void 0) {
 				const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;
-				const { isUnrecorded = false, ...reply } = unsaved;
+				const { isUnrecorded = false, requestLog: _requestLog, ...reply } = unsaved;
 				const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
 				if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure)) await cluster.gateway.recordAnswer(identity, reply);
 				while (table.isBusy(id) && table.get(id) === void 0) await table.withRun(id, async () => 0);
@@ -94992,7 +100601,10 @@ var SynchronousCalls = class {
 			answer = forClient(cluster, invoked);
 			if (answer.failure !== void 0 && answer.invocation === id) {
 				this.#failed.add(id);
-				handledBy = await handlers.startOfCall(request, answer, unrecorded);
+				handledBy = await handlers.startOfCall({
+					...request,
+					requestLog: invoked.requestLog
+				}, answer, unrecorded);
 			}
 		} catch (error) {
 			onBug(error);
@@ -95024,116 +100636,6 @@ var SynchronousCalls = class {
 	}
 };
 init_src$1();
-var ORDINAL_EPOCH_MS = startOfYearMs(2020);
-var ORDINAL_STEP = 40;
-function weightOf({ failure, sessionToken, results }) {
-	if (failure !== void 0) return failure.detail.length + (failure.error?.stack.length ?? 0);
-	let weight = sessionToken.length;
-	for (const value of results.values()) weight += value?.length ?? 0;
-	return weight;
-}
-var RunRecords = class {
-	#deps;
-	#onDropped;
-	#bounds;
-	#records = new InFlightMap();
-	#ended = [];
-	#evicted = 0;
-	#lastOrdinal = 0;
-	#weight = 0;
-	constructor(deps, onDropped) {
-		this.#deps = deps;
-		this.#onDropped = onDropped;
-		this.#bounds = boundsOf(deps.cluster);
-	}
-	has(id) {
-		return this.#records.has(id);
-	}
-	find(id) {
-		return this.#records.get(id);
-	}
-	all() {
-		return this.#records.values();
-	}
-	delete(id) {
-		this.#records.delete(id);
-	}
-	arrive(id, request) {
-		const { catalog, history, nowMs } = this.#deps;
-		const startedAtMs = Math.floor(nowMs());
-		const ordinal = this.nextOrdinal(startedAtMs);
-		return {
-			id,
-			startedAtMs,
-			ordinal,
-			program: catalog.programOf(request.target, request.definitions),
-			firstBlock: history.addStart(id, ordinal)
-		};
-	}
-	nextOrdinal(startedAtMs) {
-		const { history, machine } = this.#deps;
-		const least = Math.max(this.#lastOrdinal + 1, history.lastOrdinal + 1, (startedAtMs - ORDINAL_EPOCH_MS) * 1e3);
-		const own = machine === void 0 ? 0 : numberOfMachine(machine);
-		this.#lastOrdinal = machine === void 0 ? least : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
-		return this.#lastOrdinal;
-	}
-	track(request, { id, startedAtMs, ordinal, program, firstBlock }) {
-		const record = {
-			id,
-			ordinal,
-			firstBlock,
-			program,
-			arguments: this.#deps.masking.inArguments(id, request.arguments),
-			target: request.target,
-			trigger: request.trigger,
-			note: request.note,
-			draft: request.draft,
-			isDryRun: request.isDryRun,
-			consistency: request.consistency,
-			startedAtMs,
-			traced: request.trace,
-			answer: void 0,
-			isDuplicate: false,
-			weight: 0
-		};
-		this.#records.set(id, record);
-		return record;
-	}
-	end(started, answer, isDuplicate = false) {
-		const { draft } = started;
-		const lengthOfDraft = draft === void 0 ? 0 : draft.sent.length + draft.details.length;
-		const record = {
-			...started,
-			answer: this.#deps.masking.inAnswer(answer),
-			isDuplicate,
-			weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft
-		};
-		this.#records.set(record.id, record);
-		this.#ended.push(record.id);
-		this.#weight += record.weight;
-		this.#evict();
-		return record;
-	}
-	drop(id) {
-		this.#weight -= this.#records.get(id)?.weight ?? 0;
-		this.#records.delete(id);
-		this.#onDropped(id);
-	}
-	#evict() {
-		for (let id = this.#ended[this.#evicted]; id !== void 0; id = this.#ended[this.#evicted]) {
-			if (this.#records.has(id) && this.#isWithinLimits()) break;
-			this.#evicted += 1;
-			this.drop(id);
-		}
-		if (this.#evicted < 1e4) return;
-		this.#ended = this.#ended.slice(this.#evicted);
-		this.#evicted = 0;
-	}
-	#isWithinLimits() {
-		return this.#records.size <= (this.#bounds?.retainedRuns ?? 1e4) && this.#weight <= (this.#bounds?.retainedLength ?? 67108864);
-	}
-};
-init_src$1();
 var unknownWait = (node) => ({
 	type: "unknown-node",
 	node,
@@ -95154,6 +100656,7 @@ function endedFailure(node, { by, atMs }) {
 		endedAt
 	};
 }
+var pathIn$1 = ({ saved }, definitions, path) => currentPathOf(saved.request?.family, path, (one) => !!definitions && hasWaitAt(definitions, one));
 var Waits = class {
 	#deps;
 	#runs;
@@ -95170,21 +100673,22 @@ var Waits = class {
 		const retry = answer === void 0 ? await this.#runs.store.retries.retryOf(id) : void 0;
 		return retry === void 0 ? answer : this.#inFamily(retry, ask);
 	}
-	#resume(id, node, { value, ...source }, identity) {
+	#resume(id, named, { value, ...source }, identity) {
 		const { masking } = this.#deps;
 		const { table, store } = this.#runs;
 		return table.withRun(id, async (run, take) => {
 			const days = source.caller === void 0 ? 1 : 7;
-			const first = (identity && await store.ends.find(id, node, days))?.find(({ request }) => request?.key === identity?.key)?.request;
+			const first = (identity && await store.ends.find(id, named, days))?.find(({ request }) => request?.key === identity?.key)?.request;
 			if (first !== void 0 && identity !== void 0) {
 				const differs = differingParts(first, identity);
 				return differs.length > 0 ? fail$1(keyReused(identity.key, differs)) : succeed("replayed");
 			}
 			if (run === void 0 || !isWaitingRun(run.saved)) return void 0;
 			const definitions = await this.#definitionsOf(run);
+			const node = pathIn$1(run, definitions, named);
 			if (definitions === void 0 || !hasWaitAt(definitions, node)) return fail$1(unknownWait(node));
 			const misfit = refusalOfAnswer(waitAnswersOf(definitions.dags, node).wait?.answer, value);
-			if (misfit !== void 0 && this.#isOpen(run.saved, node)) return fail$1({
+			if (misfit !== void 0 && this.#isOpen(run, run.saved, node)) return fail$1({
 				...misfit,
 				node,
 				detail: `${misfit.detail} The wait is still open.`
@@ -95200,7 +100704,7 @@ var Waits = class {
 			});
 			if (refusal === void 0) return succeed("resumed");
 			const wait = progressOf(run.saved).given.get(node);
-			const isOverdue = wait?.status === "waiting" && wait.untilMs <= this.#deps.nowMs();
+			const isOverdue = wait?.status === "waiting" && wait.untilMs <= this.#timeOf(run);
 			return fail$1(isOverdue ? endedFailure(node, {
 				by: "timeout",
 				atMs: wait.untilMs
@@ -95215,6 +100719,9 @@ var Waits = class {
 		end ??= (await ends.find(family[0], "", 7)).at(0);
 		return end === void 0 ? otherwise : endedFailure(node, end);
 	}
+	async pathOf(id, named) {
+		return await this.#inFamily(id, (one) => this.#runs.table.withRun(one, async (run) => run && isWaitingRun(run.saved) ? pathIn$1(run, await this.#definitionsOf(run), named) : void 0)) ?? named;
+	}
 	findWait(id, node) {
 		return this.#inFamily(id, (one) => this.#findWait(one, node));
 	}
@@ -95222,16 +100729,22 @@ var Waits = class {
 		const { masking } = this.#deps;
 		return this.#runs.table.withRun(id, async (run) => {
 			const saved = segmentOf(run)?.isCancelled === true ? void 0 : run?.saved;
-			if (saved === void 0 || !isWaitingRun(saved)) return void 0;
-			if (!this.#isOpen(saved, node)) return void 0;
+			if (run === void 0 || saved === void 0 || !isWaitingRun(saved)) return void 0;
+			if (!this.#isOpen(run, saved, node)) return void 0;
 			return openWaitsOf(saved, masking, false).find((wait) => wait.node === node) ?? { node };
 		});
 	}
-	#isOpen(run, node) {
-		return withResume(progressOf(run), node, {
+	#isOpen(run, saved, node) {
+		return withResume(progressOf(saved), node, {
 			value: "",
 			by: "link"
-		}, this.#deps.nowMs()).ok;
+		}, this.#timeOf(run)).ok;
+	}
+	#timeOf(run) {
+		return timeOfWaits(run, {
+			nowMs: this.#deps.nowMs(),
+			isOnHold: this.#runs.isOnHold
+		});
 	}
 	dagsOf(id) {
 		return this.#inFamily(id, (one) => this.#runs.table.withRun(one, async (run) => run && isWaitingRun(run.saved) ? (await this.#definitionsOf(run))?.dags : void 0));
@@ -95239,27 +100752,31 @@ var Waits = class {
 	outcomesOf(id) {
 		return this.#runs.table.withRun(id, async (run) => run && isWaitingRun(run.saved) ? progressOf(run.saved).given : new Map());
 	}
+	async resumedOf(id) {
+		const { table, store } = this.#runs;
+		const resumed = await table.withRun(id, async (run) => run && isWaitingRun(run.saved) ? resumedWaitsOf(run.saved, this.#deps.masking) : []);
+		const withTime = async (wait) => {
+			const end = (await store.ends.find(id, wait.node, 7)).at(-1);
+			return {
+				...wait,
+				at: end && isoTimeOf(end.atMs)
+			};
+		};
+		return Promise.all(resumed.map(withTime));
+	}
 	async #definitionsOf(run) {
 		return await this.#runs.programs.definitionsOf(run) ?? this.#deps.catalog.waitingDefinitionsOf(run.saved.target);
 	}
 	find(id) {
 		return this.#runs.table.withRun(id, async (run) => run?.state.status === "suspended" && isWaitingRun(run.saved) ? suspendedRecordOf(run, run.saved, this.#deps.masking, false) : void 0);
 	}
-	list(before, matches, limit) {
-		return this.#runs.store.suspended.list(before, matches, limit);
-	}
-	countAt(dag, node) {
-		return this.#runs.store.suspended.countAt(dag, node, this.#deps.nowMs());
-	}
-	countAll() {
-		return countSuspended(this.#deps.cluster.ownStore);
-	}
 };
 init_src$1();
 var FOR_LACK_OF_ROOM = new Set([
 	"overloaded",
 	"too-many-runs",
-	"space-full"
+	"space-full",
+	"on-hold"
 ]);
 var QUEUE_FULL = {
 	type: "overloaded",
@@ -95277,6 +100794,7 @@ var UNDER_WAY = {
 	type: "unavailable",
 	detail: "An equal request is under way. Try again."
 };
+var isKeptBack = (run) => run?.state.status === "held" || run?.state.status === "on-hold";
 var InvocationService = class {
 	accepted;
 	waits;
@@ -95284,6 +100802,7 @@ var InvocationService = class {
 	#isLimited;
 	#records;
 	#calls;
+	#awaited = new Set();
 	constructor(deps) {
 		this.#deps = deps;
 		this.#isLimited = boundsOf(deps.cluster) !== void 0;
@@ -95297,6 +100816,21 @@ var InvocationService = class {
 	}
 	get scope() {
 		return this.#deps.scope;
+	}
+	get scopeOfCalls() {
+		return this.#deps.scopeOfCalls;
+	}
+	get calls() {
+		return this.#calls.ids;
+	}
+	runsThatNeedTerm() {
+		const { table, limits } = this.accepted;
+		const joined = this.calls.filter((id) => table.isBusy(id));
+		return [
+			...this.#awaited,
+			...joined,
+			...limits.callsWithKeptSlots()
+		];
 	}
 	get load() {
 		const { dispatch, limits } = this.accepted;
@@ -95319,8 +100853,8 @@ var InvocationService = class {
 			join: isAsync && bound.ok ? (running) => this.#join(running, bound.value, identity) : void 0
 		});
 	}
-	refusalOfUnread(target) {
-		const failure = this.#deps.refusalByLag?.(target);
+	refusalOfUnread(target, joinsLine) {
+		const failure = this.#deps.refusalOfUnread?.(target, joinsLine);
 		if (failure !== void 0 && "dag" in target) this.#deps.onRefused?.(target.dag, void 0, failure);
 		return failure;
 	}
@@ -95420,26 +100954,32 @@ var InvocationService = class {
 		const run = this.accepted.table.get(id);
 		return run && segmentOf(run) ? this.#recordOf(run) : this.#records.find(id);
 	}
-	all() {
-		return [...this.#underWay().map((run) => this.#recordOf(run)), ...this.#records.all()].toSorted((a, b) => b.ordinal - a.ordinal);
+	all(select = (runs) => runs) {
+		return [...select(this.#underWay()).map((run) => this.#recordOf(run)), ...this.#records.all()].toSorted((a, b) => b.ordinal - a.ordinal);
 	}
 	whenSettled = (id) => this.accepted.table.whenSettled(id) ?? this.#calls.whenSettled(id);
 	isHeldUp(id) {
 		const run = this.accepted.table.get(id);
 		const status = run?.state.status;
-		return status === "held" || status === "queued" || segmentOf(run)?.retry !== void 0;
+		return isKeptBack(run) || status === "queued" || segmentOf(run)?.retry !== void 0;
 	}
 	release(ids) {
 		for (const id of ids) this.#records.drop(id);
 	}
 	async #run(bound, id, identity, isAsync, options) {
-		const { masking, cluster } = this.#deps;
+		const { masking, cluster, holds, catalog } = this.#deps;
 		let holdsLock = identity !== void 0;
 		try {
 			if (holdsLock && options.id !== void 0 && await this.#exists(id)) return succeed(acceptedBefore(id));
 			const late = masking.isReady ? void 0 : await masking.whenReady();
 			if (late !== void 0) return fail$1(late);
 			if (!bound.ok) return bound;
+			if (!isAsync && options.savedWith === void 0) {
+				const knowing = holds.whenKnown();
+				const { target, definitions } = bound.value;
+				const onHold = (knowing && await knowing) ?? holds.refusalOf(() => catalog.programOf(target, definitions));
+				if (onHold !== void 0) return this.#counted(bound.value, options, fail$1(onHold));
+			}
 			const limited = this.#limitedOf(bound.value);
 			if (limited !== void 0) {
 				if (!this.accepted.isLeading) return fail$1(NOT_COUNTING);
@@ -95499,7 +101039,11 @@ var InvocationService = class {
 	}
 	#recordOf(run) {
 		const { masking } = this.#deps;
-		const record = recordOf(masking, run);
+		const isOnHold = this.accepted.isWaitingOnHold(run) || void 0;
+		const record = {
+			...recordOf(masking, run),
+			isOnHold
+		};
 		const heldBy = this.accepted.limits.heldBy(run);
 		if (heldBy === void 0) return record;
 		const key = heldBy.key !== void 0 && run.saved.waiting?.unrecorded?.bodies !== true ? String(JSON.parse(masking.inJson(record.id, masking.unseal(JSON.stringify(heldBy.key))))) : void 0;
@@ -95581,10 +101125,12 @@ var InvocationService = class {
 		});
 		if (isAsync || this.scope.signal.aborted) return {};
 		onRun?.(id);
-		if (this.accepted.table.get(id)?.state.status === "held") return {};
+		if (isKeptBack(this.accepted.table.get(id))) return {};
+		this.#awaited.add(id);
 		return { answer: new Promise((resolve) => {
 			const stop = this.accepted.table.watch(id, (news) => {
 				stop();
+				this.#awaited.delete(id);
 				resolve(news.answer);
 			});
 		}) };
@@ -95640,26 +101186,50 @@ var forgottenRetry = (id) => ({
 var Retries = class {
 	#deps;
 	#sweptDay = 0;
+	#term;
 	constructor(deps) {
 		this.#deps = deps;
+		deps.invocations.accepted.store.retries.onCancelled(() => this.#sweepDaily());
 	}
 	serve(term) {
 		const decide = (request) => this.#decide(request).catch((error) => fail$1(failureOfRefusal(error)));
 		this.#deps.cluster.machines.calls.serve(RETRY_RUN, decide, term);
+		this.#term = term;
 	}
 	async retry(request) {
 		const { cluster, invocations } = this.#deps;
-		if (invocations.accepted.isLeading) return this.#decide(request);
+		if (invocations.accepted.isLeading) {
+			const decided = this.#decide(request);
+			return this.#term ? unlessAborted(this.#term, decided, () => fail$1(NO_CONTROLLER)) : decided;
+		}
 		const controller = cluster.machines.controller();
 		return (controller === void 0 ? void 0 : await cluster.machines.calls.call(controller, RETRY_RUN, request)) ?? fail$1(NO_CONTROLLER);
 	}
-	async #decide({ newest, bound, identity, isAsync }) {
+	async #decide({ newest, bound, identity, isAsync, actor }) {
 		if (bound === void 0) return this.#answerOf(newest, identity, isAsync);
 		this.#sweepDaily();
-		return (await this.#start(newest, bound, identity, isAsync))?.submitted ?? this.#answerOf(retryIdOf(newest), identity, isAsync);
+		return (await this.#start(newest, await this.#withOrigin(bound), {
+			identity,
+			isAsync,
+			actor
+		}))?.submitted ?? this.#answerOf(retryIdOf(newest), identity, isAsync);
 	}
-	#start(failed, bound, identity, isAsync) {
-		const { invocations } = this.#deps;
+	async #withOrigin(bound) {
+		const { runs, invocations, isFailureTrigger } = this.#deps;
+		const { firstRun, handles } = bound.related ?? {};
+		const [first, failed] = await Promise.all([firstRun, handles].map(async (id) => id === void 0 ? void 0 : runs.find(id)));
+		const isOfAlert = invocations.accepted.notices.isOfAlert(firstRun) || [first, failed].some((run) => run?.trigger !== void 0 && isFailureTrigger(run.trigger));
+		if (!isOfAlert && failed === void 0) return bound;
+		return {
+			...bound,
+			note: {
+				handled: failed?.program.id,
+				isOfAlert
+			}
+		};
+	}
+	#start(failed, bound, { identity, isAsync, actor }) {
+		const { invocations, runs } = this.#deps;
 		const { table, store } = invocations.accepted;
 		return table.withRun(failed, async () => {
 			const sequel = await store.retries.sequelOf(failed);
@@ -95668,13 +101238,16 @@ var Retries = class {
 			const kept = await store.ends.unusedValuesOf(failed);
 			const request = kept?.values().some(({ caller }) => caller !== void 0) === true ? withFreshSession(bound) : bound;
 			const { promise: durable, resolve } = Promise.withResolvers();
+			const id = retryIdOf(failed);
+			const ofActor = actor === void 0 ? [] : [runs.actors.entryOfRetry(id, actor)];
 			const submitted = invocations.submit(succeed(request), identity, isAsync, {
 				kept,
-				id: retryIdOf(failed),
-				savedWith: [store.retries.entryOf(failed)],
+				id,
+				savedWith: [store.retries.entryOf(failed), ...ofActor],
 				onRun: resolve
 			});
 			await Promise.race([durable, submitted]);
+			if (actor !== void 0) runs.actors.onWritten(id);
 			return { submitted };
 		});
 	}
@@ -95719,6 +101292,11 @@ var Retries = class {
 		}
 	}
 };
+init_src$1();
+var withMovedNodes = (events, moves) => events.map((event) => "node" in event && event.node !== void 0 ? {
+	...event,
+	node: movedPath(event.node, moves)
+} : event);
 function jsonOrNothing(text) {
 	try {
 		return JSON.parse(text ?? "");
@@ -95735,15 +101313,11 @@ var firstFailure = object({
 });
 var NOT_KEPT = {
 	type: "result-not-kept",
-	detail: "The history lacks the arguments or the results that its \"onFailure\" would get."
+	detail: "The history lacks the arguments, the results or the requests that its \"onFailure\" would get."
 };
 function cancellationOf({ output }) {
 	const first = firstFailure.safeParse(jsonOrNothing(output.join(""))).data;
-	return {
-		type: "cancelled",
-		detail: `It was cancelled after it had failed. ${first?.detail ?? ""}`,
-		...first?.hasCommitted && { hasCommitted: true }
-	};
+	return cancellationAfter(first ?? { detail: "" });
 }
 var asCancelled = (run, handledBy) => ({
 	...run,
@@ -95776,9 +101350,11 @@ async function cancelFailed({ cluster, catalog, invocations, runs }, id, caller)
 		invocation: id,
 		failure: withCanceller(cancellationOf(run), caller),
 		arguments: past.arguments || "{}",
-		results: resultsOfCalls(given ?? new Map())
+		results: resultsOfCalls(given ?? new Map()),
+		requests: listOfRequests(past.requestLog ?? EMPTY_REQUEST_LOG, run.related?.firstRun ?? id)
 	});
-	if (values && (given === void 0 || past.arguments.includes("\"[not kept]\""))) return NOT_KEPT;
+	const lacksRequests = past.requestLog === void 0 && catalog.takesRequests(onFailure);
+	if (values && (given === void 0 || lacksRequests || past.arguments.includes("\"[not kept]\""))) return NOT_KEPT;
 	const consistency = allLevels.find((level) => level === run.consistency) ?? "lww";
 	const handling = onFailure && values && {
 		failed: id,
@@ -95839,6 +101415,52 @@ function pastOf({ status, result, error, node, timedOut }) {
 		}
 	};
 }
+var sendersIn = (events) => [...new Set(events.flatMap((one) => one.kind === "fetch.finished" && !isSafeRequest(one) && one.notSent === void 0 && one.node !== void 0 ? nodePathOf(one.node) : []))];
+function withCommittedBefore(retry, before) {
+	const isTaken = (node) => !retry.outcomes.has(node) && before.given?.has(node) !== false;
+	return {
+		...retry,
+		outcomes: new Map([...[...before.outcomes].filter(([node]) => isTaken(node)), ...retry.outcomes]),
+		cut: [...retry.cut, ...before.cut.filter(isTaken)]
+	};
+}
+function requestLogOf$1({ id }, events, before) {
+	const isCut = (one) => one.kind === "events.omitted" && (one.requests ?? 0) + (one.calls ?? 0) > 0;
+	if (events.some(isCut)) return void 0;
+	const committed = events.findLast((one) => one.kind === "invocation.suspended");
+	const bySegment = Map.groupBy(events, (one) => ("segment" in one ? one.segment : void 0) ?? 1);
+	let log = before;
+	for (const [segment, own] of bySegment) {
+		const sent = own.filter((one) => one.kind === "fetch.finished").filter((one) => !isSafeRequest(one) && one.notSent === void 0);
+		const requests = Array.from(new Map(sent.map((one, at) => [one.request ?? -1 - at, one])).values(), ({ node = "", method, url, idempotencyKey: key = "", status, error = "unanswered" }) => ({
+			node,
+			method,
+			url,
+			key,
+			outcome: status ?? error
+		}));
+		const senders = new Set(requests.map(({ node }) => node));
+		const results = own.filter((one) => one.kind === "function.finished").flatMap(({ node = "", result = "" }) => senders.has(node) && isWhole(result) ? [[node, result]] : []);
+		const isCommitted = committed !== void 0 && segment <= (committed.segment ?? 1);
+		log = withSegmentRequests(log, {
+			requests,
+			results
+		}, {
+			invocation: id,
+			isCommitted
+		});
+	}
+	return log;
+}
+function withSentBy(past, dryRun, events) {
+	const { senders = [], requestLog } = past;
+	const isToAdd = requestLog?.includes(`"invocation":"${dryRun.id}"`) === false;
+	return {
+		...past,
+		senders: [...new Set([...senders, ...sendersIn(events)])],
+		requestLog: isToAdd ? requestLogOf$1(dryRun, events, requestLog) : requestLog
+	};
+}
 function pastRunOf(run, events) {
 	const attempts = new Map();
 	for (const event of events) if (event.kind === "invocation.started") attempts.set(event.segment, event.attempt);
@@ -95853,7 +101475,6 @@ function pastRunOf(run, events) {
 	const cut = [...outcomes].flatMap(([node, one]) => one.status === "returned" && !isWhole(one.value ?? "null") ? node : []);
 	const end = events.findLast((event) => event.kind === "invocation.finished");
 	const { status, consistency, arguments: args, program, related } = run;
-	const senders = events.flatMap((one) => one.kind === "fetch.finished" && !isSafeRequest(one) ? one.node ?? [] : []);
 	const kept = end && parseKeptGiven(end.given ?? "[]");
 	const isCause = (path, one) => end?.error?.type === "timeout" && end.error.node === path && "isTimedOut" in one;
 	const given = kept && new Map([...kept].filter(([path, one]) => !isCause(path, one)));
@@ -95871,7 +101492,8 @@ function pastRunOf(run, events) {
 		given,
 		related,
 		family: end?.family,
-		senders: [...new Set(senders.map(nodePathOf))],
+		senders: sendersIn(events),
+		requestLog: end && hasRunFailed(run) ? end.requestLog || requestLogOf$1(run, events) : void 0,
 		isRolledBack: end?.error?.type === "rolled-back",
 		...run.outputField === "error" && afterCommit.safeParse(jsonOrNothing(run.output.join(""))).success && { hasCommitted: true }
 	};
@@ -95943,6 +101565,181 @@ function retried({ given, status, related, hasCommitted }) {
 	else if (one.status !== "waiting") outcomes.set(path, one);
 	return succeed(outcomes);
 }
+init_src();
+init_zod();
+var PREFIX$3 = RECORDS.responses.prefix;
+var ALL$2 = {
+	limit: Number.MAX_SAFE_INTEGER,
+	onDamaged: () => void 0
+};
+function changeTexts(given, change) {
+	const { outcome, unsafe, intent, returned } = given;
+	const record = {
+		...given,
+		...unsafe && { unsafe: {
+			...unsafe,
+			host: change(unsafe.host)
+		} },
+		...returned && { returned: {
+			...returned,
+			value: change(returned.value)
+		} },
+		...intent && { intent: {
+			...intent,
+			url: change(intent.url),
+			idempotencyKey: change(intent.idempotencyKey)
+		} }
+	};
+	if (outcome.type === "error") return {
+		...record,
+		outcome: {
+			...outcome,
+			message: change(outcome.message)
+		}
+	};
+	const changed = {
+		...outcome,
+		statusText: change(outcome.statusText),
+		url: change(outcome.url),
+		headers: outcome.headers.map(([name, value]) => [name, change(value)]),
+		body: change(outcome.body)
+	};
+	return {
+		...record,
+		outcome: changed
+	};
+}
+function publicFormOf(outcome) {
+	if (outcome.type === "error") return { error: {
+		code: outcome.code,
+		message: outcome.message
+	} };
+	const { status, statusText, url, isRedirected, body, isBase64Encoded } = outcome;
+	const byName = Map.groupBy(outcome.headers, ([name]) => name.toLowerCase());
+	const headers = Array.from(byName, ([name, pairs]) => {
+		const values = pairs.map(([, value]) => value);
+		return [name, values.length === 1 ? values.join("") : values];
+	});
+	return {
+		status,
+		statusText,
+		redirectedTo: isRedirected ? url : void 0,
+		headers: Object.fromEntries(headers),
+		body,
+		isBase64Encoded
+	};
+}
+var archivedText = (outcome, budget, digest) => budget.takeBytes(outcome.type === "error" ? 0 : outcome.bytes) ? JSON.stringify({
+	...publicFormOf(outcome),
+	digest
+}) : void 0;
+recordedResponse.extend({ digest: string().optional() });
+var KeptResponses = class {
+	loadParts;
+	#deps;
+	#keys = new Map();
+	#facts = new Map();
+	#budget;
+	#codec;
+	constructor(deps) {
+		this.#deps = deps;
+		this.loadParts = deps.loadParts;
+		this.#budget = new ReplacedBudget(deps.ports.timers);
+		this.#codec = deps.ports.codecOf((value) => storedResponse.parse(value));
+	}
+	async open() {
+		const { store } = this.#deps;
+		const note = (key) => this.#note(key.split("/")[1] ?? "", key);
+		const range = {
+			...ALL$2,
+			prefix: PREFIX$3,
+			isKnown: () => true,
+			onDamaged: note
+		};
+		for (const { key } of await store.scan(range)) note(key);
+		for (const id of this.#keys.keys()) this.#noteFacts(id, await this.read(id).catch(() => []));
+	}
+	forgetEnded() {
+		for (const id of this.#keys.keys()) if (!this.#deps.isDurable(id)) this.forget(id);
+	}
+	sentBy(id) {
+		return this.#facts.get(id)?.lists.all();
+	}
+	requestsOf(id) {
+		return this.#facts.get(id)?.requests.all();
+	}
+	shieldOf(id) {
+		return this.#facts.get(id)?.shield;
+	}
+	has(id) {
+		return this.#keys.has(id);
+	}
+	async load(id) {
+		const { onBug } = this.#deps;
+		return this.read(id).catch((error) => {
+			onBug(error);
+			return [];
+		});
+	}
+	async read(id) {
+		if (!this.has(id)) return [];
+		const stored = await this.#deps.store.scan({
+			...ALL$2,
+			prefix: `${PREFIX$3}${id}/`
+		});
+		const { unseal, readable } = this.#deps.masking;
+		const records = stored.map(({ bytes }) => this.#codec.decode(bytes));
+		return readable === void 0 ? records : records.map((one) => changeTexts(one, unseal));
+	}
+	async save(id, record) {
+		await this.saveIntent(id, record);
+	}
+	async saveIntent(id, record) {
+		const { store, isDurable, masking, onBug } = this.#deps;
+		if (!isDurable(id)) return void 0;
+		const key = `${PREFIX$3}${id}/${record.key}`;
+		const bytes = this.#codec.encode(changeTexts(record, masking.seal));
+		const refusal = store.reserve?.(bytes.length);
+		if (refusal !== void 0) return refusal;
+		this.#note(id, key);
+		this.#noteFacts(id, [record]);
+		return store.save([{
+			key,
+			bytes
+		}]).then(() => void 0, failureOfRefusal).catch((error) => {
+			onBug(error);
+			return BUG;
+		});
+	}
+	archive(id, ordinal, outcome, digest) {
+		const text = this.#deps.history && archivedText(outcome, this.#budget, digest);
+		if (text !== void 0) this.archiveText(id, ordinal, text);
+	}
+	archiveText(id, ordinal, text) {
+		this.#deps.history?.addResponse(id, ordinal, this.#deps.masking.inJson(id, text));
+	}
+	forget(id) {
+		const keys = this.#keys.get(id);
+		if (keys === void 0) return;
+		this.#keys.delete(id);
+		this.#facts.delete(id);
+		const { store, onBug } = this.#deps;
+		store.remove([...keys]).catch(ignoreRefusal).catch(onBug);
+	}
+	#noteFacts(id, records) {
+		const facts = this.#facts.get(id) ?? {
+			lists: new SentLists(),
+			requests: new SentRequests()
+		};
+		this.#facts.set(id, facts);
+		facts.lists.noteSaved(records);
+		facts.requests.note(records);
+		facts.shield ??= records.find(({ shield }) => shield !== void 0)?.shield;
+	}
+	#note(id, key) {
+		this.#keys.set(id, (this.#keys.get(id) ?? new Set()).add(key));
+	}
+};
 init_src$1();
 var ServiceList = class {
 	#services;
@@ -95978,25 +101775,6 @@ var ServiceList = class {
 var listening = (listen) => ({ start: (signal) => signal.addEventListener("abort", listen()) });
 init_src$1();
 var memberOf = (holder, name) => isRecord$1(holder) && Object.hasOwn(holder, name) ? holder[name] : void 0;
-function begunIn(given, list) {
-	const done = (doneItemsOf(given, list)?.ranges ?? []).flatMap(([from, to]) => Array.from({ length: to - from }, (_, at) => from + at));
-	const open = [...given.keys()].flatMap((path) => path.startsWith(`${list}[`) ? Number.parseInt(path.slice(list.length + 1), 10) : []);
-	return [...new Set([...done, ...open])];
-}
-function hasMoved(before, now, begun, eachKey) {
-	if (eachKey === void 0) return !changesOfList("", {
-		digests: digestsOf(before),
-		sent: begun
-	}, {
-		eachKey,
-		digests: () => digestsOf(now)
-	}).ok;
-	return begun.some((at) => {
-		const [one, other] = [before[at], now[at]];
-		if (one === void 0 || other === void 0) return false;
-		return itemNameOf(one, eachKey) !== itemNameOf(other, eachKey);
-	});
-}
 var textsOf$1 = (items) => items.map((item) => JSON.stringify(item));
 function refusalOfMovedItems({ nodes, edges }, past, { given, pathOf }, sent) {
 	for (const { id, each: port, eachKey, arguments: defaults } of nodes) {
@@ -96009,12 +101787,8 @@ function refusalOfMovedItems({ nodes, edges }, past, { given, pathOf }, sent) {
 		const own = memberOf(memberOf(sent, id), port);
 		const now = typeof own === "string" ? jsonOrNothing(own) : own ?? called ?? memberOf(defaults, port);
 		if (!Array.isArray(before) || !Array.isArray(now)) continue;
-		if (!hasMoved(textsOf$1(before), textsOf$1(now), begun, eachKey)) continue;
-		return {
-			type: "retry-does-not-fit",
-			node: id,
-			detail: `Items of ${id} have passed a checkpoint, which knows them by their positions, and the list now has others there. Retry with those items in their former places. New items may follow them.`
-		};
+		const moved = refusalOfMoves$1(id, outlineOf(textsOf$1(before), eachKey), begun, textsOf$1(now));
+		if (moved !== void 0) return moved;
 	}
 }
 init_src$1();
@@ -96087,7 +101861,7 @@ function keyNamesAfter(earlier, moves, gone) {
 	}
 	return names;
 }
-function fitRetry({ renamed = {} }, past, given, now) {
+function fitRetry({ renamed = {} }, past, given, now, holder = "\"rerun\"") {
 	const { dags = [], senders = [] } = past;
 	const before = {
 		dag: dags[0] ?? { nodes: [] },
@@ -96134,7 +101908,7 @@ function fitRetry({ renamed = {} }, past, given, now) {
 		if (again === void 0) continue;
 		const earlier = movedPath(path, back);
 		const heir = kind === "dag" ? parentOf(again[0]) || again[0] : again[0];
-		const detail = `${earlier} has committed or sent a request, and is gone. The new node ${again[0]} would call ${again[1]} again, with new keys. Add "renamed": ${JSON.stringify({ [earlier]: heir })} to "rerun", or ${JSON.stringify({ [earlier]: null })} if that call is meant.`;
+		const detail = `${earlier} has committed or sent a request, and is gone. The new node ${again[0]} would call ${again[1]} again, with new keys. Add "renamed": ${JSON.stringify({ [earlier]: heir })} to ${holder}, or ${JSON.stringify({ [earlier]: null })} if that call is meant.`;
 		return fail$1({
 			type: "retry-does-not-fit",
 			node: earlier,
@@ -96142,11 +101916,13 @@ function fitRetry({ renamed = {} }, past, given, now) {
 		});
 	}
 	const keyNames = [...keyNamesAfter(new Map(family.keyNames), moves, gone)];
+	const renames = moves.size === 0 ? family.renames : [...family.renames ?? [], [...moves]];
 	const next = {
 		lists: family.lists,
 		senders: [],
 		acted: [...stillActed],
-		keyNames
+		keyNames,
+		renames
 	};
 	const isEmpty = next.lists.length + next.acted.length + keyNames.length === 0;
 	return succeed({
@@ -96191,7 +101967,7 @@ var BatchWriter = class {
 		await this.#intent.recover();
 		this.#keepUndoing();
 	}
-	write(plan, { isDryRun = false } = {}) {
+	write(plan, { isDryRun = false, actor } = {}) {
 		return this.#inTurn(async () => {
 			const notUndone = await this.#intent.retryUndo();
 			if (notUndone !== void 0) return fail$1(notUndone);
@@ -96208,7 +101984,7 @@ var BatchWriter = class {
 			const bytes = await bytesOf(this.#deps.cluster.ports.turns, batch, Object.values(this.#deletedBy(batch)).flat());
 			const { disk } = this.#deps.cluster;
 			const needed = bytes.written + 2 * bytes.replaced + count * RECORD_BYTES;
-			const failure = await this.#checkLimits(batch, bytes) ?? (isDryRun ? void 0 : disk.reserve(needed) ?? await this.#save(batch));
+			const failure = await this.#checkLimits(batch, bytes) ?? (isDryRun ? void 0 : disk.reserve(needed) ?? await this.#save(batch, actor));
 			this.#keepUndoing();
 			return failure === void 0 ? succeed(batch.answer) : fail$1(failure);
 		});
@@ -96277,7 +102053,7 @@ var BatchWriter = class {
 			deleted: this.#deletedBy(batch)
 		};
 	}
-	async #save(batch) {
+	async #save(batch, actor) {
 		const { functions, dags, keys } = batch;
 		const { random, turns } = this.#deps.cluster.ports;
 		const intent = {
@@ -96300,7 +102076,10 @@ var BatchWriter = class {
 		};
 		await this.#intent.save(intent);
 		const tried = [];
-		const failure = await this.#steps(batch, intent, tried).catch(failureOfRefusal);
+		const failure = await this.#steps(batch, {
+			...intent,
+			actor
+		}, tried).catch(failureOfRefusal);
 		if (failure !== void 0) await this.#intent.undo({
 			...intent,
 			keys: tried
@@ -96308,7 +102087,7 @@ var BatchWriter = class {
 		else if (batch.history === void 0) await this.#intent.remove();
 		return failure;
 	}
-	async #steps(batch, { nonce, deleted }, tried) {
+	async #steps(batch, { nonce, deleted, actor }, tried) {
 		const { cluster, catalog, triggers } = this.#deps;
 		const writeKey = async ({ draft, before }) => {
 			const written = await writeValue(cluster.gateway, draft, before).catch((error) => fail$1(failureOfRefusal(error)));
@@ -96332,6 +102111,7 @@ var BatchWriter = class {
 		const saved = await catalog.putTogether({
 			functions,
 			dags: batch.dags.map(conditional),
+			actor,
 			nonce
 		});
 		const options = {
@@ -96348,195 +102128,605 @@ var BatchWriter = class {
 		if (batch.history !== void 0) await this.#intent.remove(batch.history);
 	}
 };
-var PREFIX$1 = RECORDS.responses.prefix;
-var ALL$1 = {
-	limit: Number.MAX_SAFE_INTEGER,
-	onDamaged: () => void 0
+init_src$1();
+var Holds = class {
+	#cluster;
+	#catalog;
+	#table;
+	constructor(cluster, catalog) {
+		this.#cluster = cluster;
+		this.#catalog = catalog;
+		this.#table = new Table(cluster, TABLES.holds);
+	}
+	follow(signal) {
+		this.#table.follow(signal);
+	}
+	lead(term) {
+		return this.#table.lead(term);
+	}
+	get isCurrent() {
+		return this.#table.isCurrent;
+	}
+	whenKnown() {
+		return this.isCurrent || isUpgrading(this.#cluster) ? void 0 : this.#table.whenCurrent();
+	}
+	onChange(listener) {
+		return this.#table.onChange(listener);
+	}
+	all() {
+		return this.#table.sorted().map(([, hold]) => hold);
+	}
+	definitionOf(target) {
+		const definitions = this.#catalog.of(target.kind);
+		return definitions.newest(target) ?? definitions.named(target.name);
+	}
+	stops({ target }, id) {
+		if (target === void 0 || target.id === id) return true;
+		const definition = this.definitionOf(target);
+		return definition !== void 0 && idOf$1(definition) === id;
+	}
+	has = (id) => this.#table.size > 0 && this.all().some((hold) => this.stops(hold, id));
+	isOn(target) {
+		if (this.#table.size === 0) return false;
+		const definition = this.definitionOf(target);
+		return this.has(target.id) || definition !== void 0 && this.has(idOf$1(definition));
+	}
+	refusalOf(targetOf) {
+		const target = this.#table.size === 0 ? void 0 : targetOf();
+		if (target === void 0 || !this.isOn(target)) return void 0;
+		return {
+			type: "on-hold",
+			detail: `${this.#table.get("all") ? "Everything" : `The ${NOUNS[target.kind]} ${target.name}`} is on hold, and nothing has run. Try again when the hold has ended.`
+		};
+	}
+	async put(scope) {
+		const tooEarly = refusalDuringUpgrade(this.#cluster, "A hold");
+		if (tooEarly !== void 0) return fail$1(tooEarly);
+		const target = scope === "all" ? void 0 : this.#targetOf(scope);
+		if (scope !== "all" && target === void 0) return fail$1(notFound(scope.kind, scope.name));
+		let hold = {
+			target,
+			sinceMs: Math.floor(this.#cluster.ports.nowMs())
+		};
+		const saved = await this.#table.change(() => {
+			const [known] = this.#entriesOf(scope);
+			hold = known?.[1] ?? hold;
+			const key = target === void 0 ? "all" : `${target.kind}/${target.id}`;
+			return succeed(known === void 0 ? [[key, hold]] : []);
+		});
+		return saved.ok ? succeed(hold) : saved;
+	}
+	async remove(scope) {
+		if (this.#entriesOf(scope).length > 0) return this.#table.change(() => succeed(this.#entriesOf(scope).map(([key]) => [key, void 0])));
+		return scope === "all" || this.#targetOf(scope) !== void 0 ? succeed(void 0) : fail$1(notFound(scope.kind, scope.name));
+	}
+	#targetOf({ kind, name }) {
+		const found = this.#catalog.of(kind).find(name);
+		return found && {
+			kind,
+			id: idOf$1(found),
+			name: found.name
+		};
+	}
+	#entriesOf(scope) {
+		if (scope === "all") return this.#table.entries().filter(([key]) => key === "all");
+		const { name } = this.#targetOf(scope) ?? scope;
+		return this.#table.entries().filter(([, { target }]) => target?.kind === scope.kind && (this.definitionOf(target) ?? target).name === name);
+	}
 };
-function changeTexts(given, change) {
-	const { outcome, unsafe, intent } = given;
-	const record = {
-		...given,
-		...unsafe && { unsafe: {
-			...unsafe,
-			host: change(unsafe.host)
-		} },
-		...intent && { intent: {
-			...intent,
-			url: change(intent.url),
-			idempotencyKey: change(intent.idempotencyKey)
-		} }
-	};
-	if (outcome.type === "error") return {
-		...record,
-		outcome: {
-			...outcome,
-			message: change(outcome.message)
-		}
-	};
-	const changed = {
-		...outcome,
-		statusText: change(outcome.statusText),
-		url: change(outcome.url),
-		headers: outcome.headers.map(([name, value]) => [name, change(value)]),
-		body: change(outcome.body)
-	};
-	return {
-		...record,
-		outcome: changed
-	};
+init_src$1();
+var ITEM = /^(?<node>.+)\[\d+\]$/u;
+var idIn = (path) => path.slice(path.lastIndexOf("/") + 1);
+var pathIn = (parent, id) => parent === "" ? id : `${parent}/${id}`;
+function dagAround(tree, path) {
+	const parent = parentOf(path);
+	return parent === "" ? tree.dag : tree.dagOf(nodeAt(tree, parent)?.dag ?? "");
 }
-function publicFormOf(outcome) {
-	if (outcome.type === "error") return { error: {
-		code: outcome.code,
-		message: outcome.message
-	} };
-	const { status, statusText, url, isRedirected, body, isBase64Encoded } = outcome;
-	const byName = Map.groupBy(outcome.headers, ([name]) => name.toLowerCase());
-	const headers = Array.from(byName, ([name, pairs]) => {
-		const values = pairs.map(([, value]) => value);
-		return [name, values.length === 1 ? values.join("") : values];
+function earlierPathOf({ before, moves, pathOf }, path) {
+	const earlier = movedPath(path, new Map(Array.from(moves, ([from, to]) => [to, from])));
+	return pathOf(earlier) === path && nodeAt(before, earlier) !== void 0 ? earlier : void 0;
+}
+function hasHadEdge(change, path, edge, stage) {
+	const [from, to] = [pathIn(parentOf(path), edge.from), path].map((one) => earlierPathOf(change, one));
+	if (from === void 0 || to === void 0 || parentOf(from) !== parentOf(to)) return false;
+	const { edges = [] } = dagAround(change.before, to) ?? {};
+	const isGone = (id) => nodeAt(change.now, change.pathOf(pathIn(parentOf(to), id)) ?? "") === void 0;
+	const leadsThere = (id, seen) => !seen.has(id) && isGone(id) && edges.some((one) => one.from === id && (one.to === idIn(to) || leadsThere(one.to, seen.add(id))));
+	const mayBypass = stage !== "skipped" && (stage !== "open" || edge.parameter === void 0);
+	return edges.some((old) => {
+		const isAsStrict = (old.when === edge.when || edge.when === void 0 && stage !== "skipped") && (edge.required !== true || old.required === true);
+		if (old.from !== idIn(from) || !isAsStrict) return false;
+		if (old.to !== idIn(to)) return mayBypass && leadsThere(old.to, new Set());
+		return stage === "ended" || old.parameter === edge.parameter && old.value === edge.value;
 	});
+}
+function newEdgeInto(change, dag, path, stage) {
+	const earlier = earlierPathOf(change, path) ?? path;
+	const { edges: old = [] } = dagAround(change.before, earlier) ?? {};
+	const incoming = dag.edges.filter(({ to }) => to === idIn(path));
+	return incoming.find((edge) => {
+		const from = idIn(earlierPathOf(change, pathIn(parentOf(path), edge.from)) ?? "");
+		const had = old.filter((one) => one.from === from && one.to === idIn(earlier)).length;
+		return incoming.filter((one) => one.from === edge.from).length > Math.max(1, had) || !hasHadEdge(change, path, edge, stage);
+	});
+}
+var kindOf = ({ wait, dag, each, repeat }) => [
+	wait,
+	dag,
+	each,
+	repeat
+].map((field) => field !== void 0).join();
+function misfitOfPassed(change, dag, node, path, stage) {
+	const earlier = nodeAt(change.before, earlierPathOf(change, path) ?? "");
+	if (earlier === void 0) return `The run has passed the place of the new node ${path}, and would skip it.`;
+	if (kindOf(earlier) !== kindOf(node)) return `${path} has become another kind of node, and the run has already reached it.`;
+	const edge = newEdgeInto(change, dag, path, stage);
+	if (edge === void 0) return void 0;
+	const from = pathIn(parentOf(path), edge.from);
+	return earlierPathOf(change, from) === void 0 ? `The new node ${from} lies before ${path}, which the run has reached, so it would be skipped.` : `The edge from ${from} to ${path} is new or changed, and the run has already reached ${path}.`;
+}
+function misfitOfEndedCall(change, { dag: name }, path) {
+	const dag = name === void 0 ? void 0 : change.now.dagOf(name);
+	for (const node of dag?.nodes ?? []) {
+		const inner = pathIn(path, node.id);
+		const misfit = dag && (misfitOfPassed(change, dag, node, inner, "ended") ?? misfitOfEndedCall(change, node, inner));
+		if (misfit !== void 0) return misfit;
+	}
+}
+function misfitOfUnfinished(earlier, node, path, begun) {
+	const [placesBefore, places] = [earlier, node].map(({ concurrency = FLOW_LIMITS.concurrencyDefault }) => concurrency);
+	const listOf = ({ each = "", arguments: args = {} }) => canonicalJson([each, Object.hasOwn(args, each) ? args[each] : null]);
+	if (earlier.eachKey !== node.eachKey) return `The "eachKey" of the unfinished list ${path} has changed.`;
+	if (listOf(earlier) !== listOf(node)) return `The unfinished list ${path} would get other items.`;
+	if (earlier.repeat?.into !== node.repeat?.into) return `The "into" of the unfinished loop ${path} has changed.`;
+	if (node.each !== void 0 && places !== placesBefore && begun > (places ?? 0)) return `${begun} items of ${path} have begun, which is more than its new "concurrency".`;
+}
+function passageThrough(change, given) {
+	const outcomes = new Map(given);
+	const reached = [...given].flatMap(([path, one]) => one.status === "returned" && one.isMock === true ? [] : path.replace(/:\w+$/u, ""));
+	const begun = new Set(reached.flatMap((path) => [path, ...outerPathsOf(path)]));
+	const itemsOf = Map.groupBy(begun, (path) => ITEM.exec(path)?.groups?.["node"]);
+	const hasEnded = (call) => (outcomes.get(call)?.status ?? "waiting") !== "waiting";
+	const calls = [{
+		dag: change.now.dag,
+		prefix: ""
+	}];
+	const misfitAt = ({ dag, prefix }, node) => {
+		const call = prefix + node.id;
+		const [path, status] = [nodePathOf(call), outcomes.get(call)?.status];
+		const undecided = dag.edges.find(({ from, to }) => to === node.id && !hasEnded(prefix + from));
+		if (status === "skipped") {
+			if (undecided ?? newEdgeInto(change, dag, path, "skipped")) outcomes.delete(call);
+			return;
+		}
+		const stage = status === void 0 ? "open" : status === "waiting" ? "waiting" : "ended";
+		const items = itemsOf.get(call) ?? [];
+		const open = items.filter((item) => !hasEnded(item));
+		const hasEndedCall = stage === "ended" || open.length < items.length || outcomes.has(call + STATE.done) || Number(textOf$1(outcomes.get(call + STATE.round)) ?? 0) > 0;
+		const earlier = nodeAt(change.before, earlierPathOf(change, path) ?? "");
+		const misfit = misfitOfPassed(change, dag, node, path, stage) ?? (undecided && `${undecided.from} has not run, and now lies before ${path}, which the run has reached.`) ?? (stage === "open" && earlier ? misfitOfUnfinished(earlier, node, path, open.length) : void 0) ?? (hasEndedCall ? misfitOfEndedCall(change, node, path) : void 0);
+		const inner = stage === "open" && node.dag !== void 0 ? change.now.dagOf(node.dag) : void 0;
+		if (inner !== void 0) for (const one of (node.each ?? node.repeat) === void 0 ? [call] : open) calls.push({
+			dag: inner,
+			prefix: `${one}/`
+		});
+		return misfit;
+	};
+	for (const call of calls) {
+		const nodes = new Map(call.dag.nodes.map((node) => [node.id, node]));
+		for (const id of topologicalOrder(call.dag)) {
+			const node = begun.has(call.prefix + id) ? nodes.get(id) : void 0;
+			const misfit = node && misfitAt(call, node);
+			if (misfit !== void 0) return {
+				outcomes,
+				calls,
+				misfit
+			};
+		}
+	}
 	return {
-		status,
-		statusText,
-		redirectedTo: isRedirected ? url : void 0,
-		headers: Object.fromEntries(headers),
-		body,
-		isBase64Encoded
+		outcomes,
+		calls,
+		misfit: void 0
 	};
 }
-var archivedText = (outcome, budget) => budget.takeBytes(outcome.type === "error" ? 0 : outcome.bytes) ? JSON.stringify(publicFormOf(outcome)) : void 0;
-var KeptResponses = class {
-	loadParts;
+init_src$1();
+var treeOf = (dag, { dags }) => ({
+	dag,
+	dagOf: (name) => dags.find((one) => one.name === name)
+});
+var isState = (path) => path.includes(":");
+var isNulled = (renamed, path) => [path, ...outerPathsOf(path)].some((one) => renamed[one] === null);
+function misfitOfGone({ run, now, renamed, pathOf }) {
+	const all = [...progressOf(run).given].filter(([, { status }]) => status !== "skipped");
+	for (const [earlier, { status }] of all) {
+		const [node, path] = [nodePathOf(earlier), pathOf(earlier)];
+		if (status === "waiting" && (path === void 0 || !isWaitPath(now.dag, path, now.dagOf))) return `Its wait "${earlier}" is gone. If it has another path now, name that in "renamed".`;
+		if (!(path !== void 0 && nodeAt(now, nodePathOf(path)) !== void 0) && !isNulled(renamed, node) && !isState(earlier)) return `Its node "${node}" has run, and is gone. Name its new path in "renamed", or null if none takes its place.`;
+	}
+}
+var answerOf = (node) => canonicalJson(node?.wait?.answer ?? null);
+function keptAfter({ run, now, target, renamed, pathOf }) {
+	const kept = new Map();
+	for (const [earlier, resume] of run.waiting.kept) {
+		const path = pathOf(earlier);
+		if (isNulled(renamed, nodePathOf(earlier))) continue;
+		if (path === void 0 || !isWaitPath(now.dag, path, now.dagOf)) return `It has a value for the wait "${earlier}", which is gone. Name its new path in "renamed", or null.`;
+		if (refusalOfAnswer(waitAnswersOf(target.definitions.dags, path).wait?.answer, resume.value)) return `It has a value for the wait "${earlier}", which the new "answer" does not take.`;
+		kept.set(path, resume);
+	}
+	return kept;
+}
+function unsavedIn({ run, before }) {
+	const { given } = progressOf(run);
+	const hasEnded = (one) => one?.status === "skipped" || one !== void 0 && one.status !== "waiting" && one.isNew !== true;
+	const dropped = [...given].flatMap(([call, one]) => {
+		if (one.status !== "returned" || one.value !== void 0 || isState(call)) return [];
+		const path = nodePathOf(call);
+		const [dag, node] = [dagAround(before, path), nodeAt(before, path)];
+		if (dag === void 0 || node === void 0) return call;
+		const prefix = call.slice(0, call.lastIndexOf("/") + 1);
+		return (prefix === "" ? dag.onFailure !== void 0 : node.shield === true) || sinksOf(dag).includes(node.id) || dag.edges.some(({ from, to }) => from === node.id && !hasEnded(given.get(prefix + to))) ? [] : call;
+	});
+	return [...new Set([...run.waiting.unsaved ?? [], ...dropped])];
+}
+var readsResult = (edge) => !isErrorEdge(edge) && (edge.parameter !== void 0 || edge.when !== void 0 && !isTimeoutEdge(edge));
+function misfitOfOutcomes(move, { outcomes, calls }, unsaved) {
+	const { before, now, target } = move;
+	const ports = target.handlerPortsOf(now.dag);
+	const isHandled = ports.includes("results") || ports.includes("event");
+	for (const { dag, prefix } of calls) {
+		const sinks = sinksOf(dag);
+		for (const node of dag.nodes) {
+			const call = prefix + node.id;
+			const outcome = outcomes.get(call);
+			if (outcome === void 0 || outcome.status === "skipped") continue;
+			const edges = dag.edges.filter(({ from }) => from === node.id);
+			const reader = edges.find((edge) => readsResult(edge) && !outcomes.has(prefix + edge.to));
+			if (node.wait !== void 0 && reader !== void 0) {
+				if (answerOf(nodeAt(before, earlierPathOf(move, nodePathOf(call)) ?? "")) !== answerOf(node)) return `The "answer" of its wait "${call}" has changed.`;
+			}
+			if (outcome.status === "failed") {
+				const taken = takenEdges(edges, outcome);
+				if (!taken.ok || taken.value.size === 0) return `${call} has failed, and no edge catches that any more.`;
+			}
+			if (!unsaved.has(call)) continue;
+			if (reader !== void 0) return `${prefix}${reader.to} needs the result of ${call}, which was not saved.`;
+			if (sinks.includes(node.id)) return `The result of ${call} is now one of its DAG, and was not saved.`;
+			if (isHandled && (prefix === "" || node.shield === true)) return `The handler of "onFailure" needs the result of ${call}, which was not saved.`;
+		}
+	}
+}
+function misfitOfAnswers({ now }, outcomes) {
+	const [path] = [...outcomes].find(([call, one]) => one.status === "waiting" && !isState(call) && canonicalJson(one.answer ?? null) !== answerOf(nodeAt(now, nodePathOf(call)))) ?? [];
+	return path && `The "answer" of its wait "${path}" has changed.`;
+}
+function misfitOfSettings({ run, before, now, target }) {
+	const { consistency: level, request } = run;
+	const [was, is] = [before, now].map(({ dag }) => invocationLevel(void 0, dag));
+	if (was !== is && is !== level) return `The level has changed to ${is}, and the run is at ${level}.`;
+	const isValidating = (dag) => dag?.consistency !== void 0 && levelTraits[dag.consistency].validatesAll;
+	const stricter = target.definitions.dags.slice(1).find((dag) => isValidating(dag) && !isValidating(before.dagOf(dag.name)));
+	if (stricter !== void 0 && !levelTraits[level].validatesAll) return `The level of ${stricter.name} has changed to ${stricter.consistency}, and the run is at ${level}.`;
+	if (request.store !== void 0 && sinksOf(now.dag).length > 1) return "The run has \"store\", which needs one sink.";
+	const [took, takes] = [before, now].map(({ dag }) => target.handlerPortsOf(dag).includes("requests"));
+	const hasRun = [...progressOf(run).given].some(([path, { status }]) => status !== "skipped" && nodeAt(before, nodePathOf(path))?.function !== void 0);
+	return takes === true && took !== true && hasRun && request.requestLog === void 0 ? "The handler of \"onFailure\" needs the requests of the earlier segments, which were not saved." : void 0;
+}
+function misfitOfLinks({ now }, family) {
+	const waitsAt = (path) => {
+		const node = nodeAt(now, path);
+		return node !== void 0 && hasWaits({ nodes: [node] }, now.dagOf);
+	};
+	const [from, to] = leftPathsOf(family).find((paths) => paths.every(waitsAt)) ?? [];
+	return from && `The links to "${from}" lead to "${to}", so no other wait can have that path.`;
+}
+function argumentsAfter(move, outcomes) {
+	const { run, now, target, pathOf } = move;
+	const { given } = progressOf(run);
+	const args = new Map();
+	for (const [earlier, values] of run.request.arguments) {
+		const path = pathOf(earlier);
+		if (path === void 0 || given.has(earlier) && nodeAt(now, path) === void 0) continue;
+		args.set(topNodeOf(path), new Map([...args.get(topNodeOf(path)) ?? [], ...values]));
+	}
+	const fitted = refit(args, now.dag, target.find, {
+		isByPort: false,
+		given: outcomes
+	});
+	if (fitted.ok) return args;
+	const { type, node, parameter, detail } = fitted.failure;
+	if (type === "missing-argument") return `${node} needs a value for ${parameter}, which the run does not have.`;
+	return type === "unknown-parameter" && args.has(node ?? "") ? `The run has a value for ${parameter} of ${node}, which the DAG no longer takes.` : detail;
+}
+function fitMove(run, pinned, target, asked) {
+	const [dag] = pinned.dags;
+	assert$1(dag !== void 0, "the run is one of a DAG");
+	const [before, now] = [treeOf(dag, pinned), treeOf(target.dag, target.definitions)];
+	const renamed = Object.fromEntries(Object.entries(asked).filter(([path]) => nodeAt(before, path) !== void 0));
+	const { request } = run;
+	const fit = (given, family) => fitRetry({ renamed }, {
+		dags: [...pinned.dags],
+		family
+	}, given, {
+		...now,
+		nameOf: target.nameOf
+	}, "the request");
+	const named = fit(new Map());
+	if (!named.ok) return named.failure.detail;
+	const moves = new Map(Object.entries(renamed).flatMap(([from, to]) => to === null ? [] : [[from, to]]));
+	const move = {
+		run,
+		target,
+		renamed,
+		before,
+		now,
+		moves,
+		pathOf: named.value.pathOf
+	};
+	const early = misfitOfGone(move) ?? misfitOfSettings(move);
+	if (early !== void 0) return early;
+	const fitted = fit(progressOf(run).given, request.family);
+	if (!fitted.ok) return fitted.failure.detail;
+	const { given, family = JSON.stringify(parseFamilyKeys(void 0)) } = fitted.value;
+	const passage = passageThrough(move, new Map([...given].filter(([path]) => nodeAt(now, nodePathOf(path)) !== void 0)));
+	const { outcomes } = passage;
+	const unsaved = unsavedIn(move).flatMap((path) => move.pathOf(path) ?? []);
+	const misfit = passage.misfit ?? misfitOfAnswers(move, outcomes) ?? misfitOfOutcomes(move, passage, new Set(unsaved)) ?? misfitOfLinks(move, family);
+	if (misfit !== void 0) return misfit;
+	const [kept, args] = [keptAfter(move), argumentsAfter(move, outcomes)];
+	if (typeof kept === "string") return kept;
+	if (typeof args === "string") return args;
+	return {
+		request: {
+			arguments: args,
+			given: outcomes,
+			family,
+			timeoutMs: request.timeoutMs === dag.timeoutMs ? target.dag.timeoutMs : request.timeoutMs
+		},
+		waiting: {
+			kept,
+			unsaved
+		},
+		renamed: moves.size === 0 ? void 0 : [...moves]
+	};
+}
+init_src$1();
+var MOVED_AT_ONCE_MAX = 50;
+var RUNNING = "It is running. Move it when it is suspended.";
+var DELETED = "Its function or DAG has been deleted.";
+function savesOf({ dags, functions }) {
+	const all = [...dags, ...functions];
+	if (all.some(({ nonce }) => nonce === void 0)) return void 0;
+	return all.map(({ id, name, nonce }) => `${id} ${name} ${nonce}`).join(" ");
+}
+var Moves = class {
 	#deps;
-	#keys = new Map();
-	#sent = new Map();
-	#budget;
-	#codec;
 	constructor(deps) {
 		this.#deps = deps;
-		this.loadParts = deps.loadParts;
-		this.#budget = new ReplacedBudget(deps.ports.timers);
-		this.#codec = deps.ports.codecOf((value) => storedResponse.parse(value));
 	}
-	async open() {
-		const { store } = this.#deps;
-		const note = (key) => this.#note(key.split("/")[1] ?? "", key);
-		const range = {
-			...ALL$1,
-			prefix: PREFIX$1,
-			isKnown: () => true,
-			onDamaged: note
+	async move(ids, options = {}) {
+		const { turns } = this.#deps;
+		const answer = {
+			moved: [],
+			unfit: []
 		};
-		for (const { key } of await store.scan(range)) note(key);
-		for (const id of this.#keys.keys()) this.#noteSent(id, await this.read(id).catch(() => []));
+		for (const left = [...new Set(ids)]; left.length > 0;) {
+			if (turns.isSliceOver()) await turns.nextTurn();
+			const moves = left.splice(0, MOVED_AT_ONCE_MAX).map(async (id) => ({
+				id,
+				detail: await this.#moveOne(id, options)
+			}));
+			await Promise.allSettled(moves);
+			for (const { id, detail } of await Promise.all(moves)) if (detail === void 0) answer.moved.push(id);
+			else answer.unfit.push({
+				id,
+				detail
+			});
+		}
+		return answer;
 	}
-	forgetEnded() {
-		for (const id of this.#keys.keys()) if (!this.#deps.isDurable(id)) this.forget(id);
+	async #moveOne(id, options) {
+		const { accepted, statusOf } = this.#deps;
+		const found = await accepted.table.withRun(id, async (run, take) => run === void 0 || run.state.status === "ended" ? void 0 : { misfit: await this.#inTurn(run, take, options) });
+		if (found !== void 0) return found.misfit;
+		const status = await statusOf(id);
+		if (status === void 0) return "No such run is known here.";
+		return status === "running" ? RUNNING : "It has ended.";
 	}
-	sentBy(id) {
-		return this.#sent.get(id)?.all();
-	}
-	has(id) {
-		return this.#keys.has(id);
-	}
-	async load(id) {
-		const { onBug } = this.#deps;
-		return this.read(id).catch((error) => {
-			onBug(error);
-			return [];
+	async #inTurn(run, take, { renamed = {}, isDryRun, actor }) {
+		const { catalog, accepted } = this.#deps;
+		const { saved } = run;
+		if (isTrial(saved) || saved.request?.only !== void 0) return "It runs a draft or a part of a DAG, which has no newer version.";
+		const pinned = await accepted.programs.definitionsOf(run);
+		if (pinned === void 0 || !isWaitingRun(saved)) return isAtRest(run) ? this.#misfitOfUnpinned(run) : RUNNING;
+		const target = catalog.targetOf(run.program);
+		if (target === void 0) return DELETED;
+		if (target.kind === "function") return "Its arguments do not fit the newest version.";
+		const newest = this.#newestOf(target.dag);
+		const saves = savesOf(pinned);
+		if (saves !== void 0 && saves === savesOf(newest.definitions)) return void 0;
+		if (!isAtRest(run) || accepted.hasSent(run)) return RUNNING;
+		const fitted = fitMove(saved, pinned, newest, renamed);
+		if (typeof fitted === "string") return fitted;
+		if (isDryRun === true) return void 0;
+		const pin = accepted.programs.pinOfVersions(newest.definitions);
+		await take({
+			type: "moved",
+			target,
+			program: catalog.programOf(target),
+			pin,
+			fitted,
+			actor
 		});
 	}
-	async read(id) {
-		if (!this.has(id)) return [];
-		const stored = await this.#deps.store.scan({
-			...ALL$1,
-			prefix: `${PREFIX$1}${id}/`
-		});
-		const { unseal, readable } = this.#deps.masking;
-		const records = stored.map(({ bytes }) => this.#codec.decode(bytes));
-		return readable === void 0 ? records : records.map((one) => changeTexts(one, unseal));
+	async #misfitOfUnpinned(run) {
+		const { catalog } = this.#deps;
+		if (catalog.targetOf(run.program) === void 0) return DELETED;
+		const followed = await follow$2(catalog, run);
+		return followed?.ok === true && followed.value.earlier === void 0 ? void 0 : "Its arguments do not fit the newest version.";
 	}
-	async save(id, record) {
-		await this.saveIntent(id, record);
-	}
-	async saveIntent(id, record) {
-		const { store, isDurable, masking, onBug } = this.#deps;
-		if (!isDurable(id)) return void 0;
-		const key = `${PREFIX$1}${id}/${record.key}`;
-		const bytes = this.#codec.encode(changeTexts(record, masking.seal));
-		const refusal = store.reserve?.(bytes.length);
-		if (refusal !== void 0) return refusal;
-		this.#note(id, key);
-		if (record.unsafe !== void 0) this.#noteSent(id, [record]);
-		return store.save([{
-			key,
-			bytes
-		}]).then(() => void 0, failureOfRefusal).catch((error) => {
-			onBug(error);
-			return BUG;
-		});
-	}
-	archive(id, ordinal, outcome) {
-		const text = this.#deps.history && archivedText(outcome, this.#budget);
-		if (text !== void 0) this.archiveText(id, ordinal, text);
-	}
-	archiveText(id, ordinal, text) {
-		this.#deps.history?.addResponse(id, ordinal, this.#deps.masking.inJson(id, text));
-	}
-	forget(id) {
-		const keys = this.#keys.get(id);
-		if (keys === void 0) return;
-		this.#keys.delete(id);
-		this.#sent.delete(id);
-		const { store, onBug } = this.#deps;
-		store.remove([...keys]).catch(ignoreRefusal).catch(onBug);
-	}
-	#noteSent(id, records) {
-		const sent = this.#sent.get(id) ?? new SentLists();
-		this.#sent.set(id, sent);
-		sent.noteSaved(records);
-	}
-	#note(id, key) {
-		this.#keys.set(id, (this.#keys.get(id) ?? new Set()).add(key));
+	#newestOf(dag) {
+		const { catalog } = this.#deps;
+		const find = catalog.lookup();
+		const signatureOf = signaturesOf((name) => catalog.functions.find(name), (name) => catalog.dags.find(name));
+		return {
+			dag,
+			find,
+			definitions: reachOf(dag, find),
+			nameOf: (kind, name) => catalog.of(kind).find(name)?.name ?? name,
+			handlerPortsOf: ({ onFailure }) => (onFailure && signatureOf(handlerNodeOf(onFailure)))?.parameters.map(({ name }) => name) ?? []
+		};
 	}
 };
-var PREFIX = RECORDS.dismissed.prefix;
 var DAY_MS = 864e5;
+async function sweep(ids, { history, isKnown }) {
+	for await (const page of ids.pages()) {
+		const reader = history.reader();
+		if (reader === void 0) return;
+		const recorded = new Set(await reader.known(page));
+		const unused = [];
+		for (const id of page) if (!recorded.has(id) && !await isKnown(id)) unused.push(id);
+		if (unused.length > 0 && history.isRecording) await ids.remove(unused);
+	}
+}
+function dailySweep(ids, known, cluster) {
+	let sweptDay = 0;
+	return () => {
+		const { nowMs, onBug } = cluster.ports;
+		const day = Math.floor(nowMs() / DAY_MS);
+		if (day === sweptDay) return;
+		sweptDay = day;
+		sweep(ids, known).catch(ignoreRefusal).catch(onBug);
+	};
+}
+var PREFIX$2 = RECORDS.dismissed.prefix;
 var Dismissals = class {
 	ids;
 	#cluster;
-	#history;
-	#isKnown;
-	#sweptDay = 0;
-	constructor(cluster, history, isKnown) {
-		this.ids = new StoredIds(cluster, PREFIX);
+	#sweep;
+	constructor(cluster, known) {
+		this.ids = new StoredIds(cluster, PREFIX$2);
 		this.#cluster = cluster;
-		this.#history = history;
-		this.#isKnown = isKnown;
+		this.#sweep = dailySweep(this.ids, known, cluster);
 	}
 	async set(id, isDismissed) {
 		if (!isDismissed) return this.ids.remove([id]);
-		const { ownStore: store, ports } = this.#cluster;
+		const { ownStore: store } = this.#cluster;
 		await store.save([{
-			key: PREFIX + id,
+			key: PREFIX$2 + id,
 			bytes: MARK
 		}]).finally(() => this.ids.onWritten(id));
-		const day = Math.floor(ports.nowMs() / DAY_MS);
-		if (day === this.#sweptDay) return;
-		this.#sweptDay = day;
-		this.#sweep().catch(ignoreRefusal).catch(ports.onBug);
+		this.#sweep();
 	}
-	async #sweep() {
-		for await (const page of this.ids.pages()) {
-			const reader = this.#history.reader();
-			if (reader === void 0) return;
-			const recorded = new Set(await reader.known(page));
-			const unused = [];
-			for (const id of page) if (!recorded.has(id) && !await this.#isKnown(id)) unused.push(id);
-			if (unused.length > 0 && this.#history.isRecording) await this.ids.remove(unused);
-		}
+};
+init_src$1();
+function withPaths(event, moves) {
+	const pathOf = (path) => movedPath(path, moves);
+	if (event.kind === "invocation.started") {
+		const places = Object.entries(event.schedule).map(([node, at]) => [pathOf(node), at]);
+		return {
+			...event,
+			schedule: Object.fromEntries(places)
+		};
+	}
+	if (event.kind === "invocation.suspended") return {
+		...event,
+		waits: event.waits.map((wait) => ({
+			...wait,
+			node: pathOf(wait.node)
+		}))
+	};
+	if (event.kind === "function.triggered") return {
+		...event,
+		from: pathOf(event.from),
+		to: pathOf(event.to)
+	};
+	return "node" in event && event.node !== void 0 ? {
+		...event,
+		node: pathOf(event.node)
+	} : event;
+}
+function eventsAfterMoves(pieces, all = []) {
+	const renames = all.flatMap(({ segment, renamed }) => renamed ? {
+		segment,
+		moves: new Map(renamed)
+	} : []);
+	if (renames.length === 0) return pieces;
+	const moved = JSON.parse(pieces.join("")).map((event) => {
+		if ("of" in event) return event;
+		const own = ("segment" in event ? event.segment : void 0) ?? 1;
+		return renames.reduce((last, { segment, moves }) => own < segment ? withPaths(last, moves) : last, event);
+	});
+	return [JSON.stringify(moved)];
+}
+init_src$1();
+var { prefix: PREFIX$1, schema } = RECORDS.runActions;
+var SAVED_AT_ONCE_MAX = 1e3;
+var RunActors = class {
+	ids;
+	#cluster;
+	#codec;
+	#sweep;
+	#inTurn = oneAtATime();
+	constructor(cluster, known) {
+		this.ids = new StoredIds(cluster, PREFIX$1);
+		this.#cluster = cluster;
+		this.#codec = cluster.ports.codecOf((value) => schema.parse(value));
+		this.#sweep = dailySweep(this.ids, known, cluster);
+	}
+	entryOfRetry(retry, actor) {
+		return this.#entryOf(retry, [{
+			action: "retry",
+			actor,
+			atMs: this.#cluster.ports.nowMs()
+		}]);
+	}
+	onWritten(id) {
+		this.ids.onWritten(id);
+		this.#sweep();
+	}
+	async addCancel(ids, actor) {
+		if (actor === void 0) return;
+		const { ownStore, ports } = this.#cluster;
+		const added = {
+			action: "cancel",
+			actor,
+			atMs: ports.nowMs()
+		};
+		const save = async (part) => {
+			const entries = part.map(async (id) => {
+				const before = await this.#load(id);
+				return before.some((one) => one.action === "cancel") ? [] : [this.#entryOf(id, [...before, added])];
+			});
+			await ownStore.save((await Promise.all(entries)).flat()).finally(() => {
+				for (const id of part) this.onWritten(id);
+			});
+		};
+		for (let at = 0; at < ids.length; at += SAVED_AT_ONCE_MAX) await this.#inTurn(() => save(ids.slice(at, at + SAVED_AT_ONCE_MAX))).catch(ignoreRefusal);
+	}
+	async of({ id, status }) {
+		const isCancelled = status === "cancelled";
+		const actions = (await this.#load(id).catch(ignoreRefusal))?.filter(({ action }) => action !== "cancel" || isCancelled);
+		if (actions === void 0 || actions.length === 0) return {};
+		return {
+			actor: actions.findLast(({ action }) => action === "cancel" === isCancelled)?.actor,
+			actions: actions.map(({ action, actor, atMs }) => ({
+				action,
+				actor,
+				at: isoTimeOf(atMs)
+			}))
+		};
+	}
+	async #load(id) {
+		const bytes = (await this.ids.all()).has(id) ? await this.ids.load(id) : void 0;
+		return bytes === void 0 ? [] : this.#codec.decode(bytes);
+	}
+	#entryOf(id, actions) {
+		return {
+			key: PREFIX$1 + id,
+			bytes: this.#codec.encode(actions)
+		};
 	}
 };
 init_src$1();
@@ -96551,6 +102741,12 @@ var FailedRuns = class {
 	constructor(history) {
 		this.#history = history;
 	}
+	get usage() {
+		return {
+			used: this.#runs.size,
+			limit: RUNS_MAX
+		};
+	}
 	all(others) {
 		return this.#inTurn(async () => {
 			const pinned = await this.#catchUp();
@@ -96559,6 +102755,11 @@ var FailedRuns = class {
 				runs: [...this.#runs.values(), ...more.values().filter(({ id }) => !this.#runs.has(id))],
 				exact: this.#incompleteUntil < this.#oldestBlock
 			};
+		});
+	}
+	remove(ids) {
+		return this.#inTurn(async () => {
+			for (const id of ids) this.#runs.delete(id);
 		});
 	}
 	async #catchUp() {
@@ -96599,17 +102800,21 @@ var FailedRuns = class {
 var RUNS_PER_LOOK = 1024;
 var mostUrgentFirst = (a, b) => Number(a.status === "failed") - Number(b.status === "failed") || b.runs - a.runs || b.toMs - a.toMs;
 var RunGroups = class {
+	failed;
 	#deps;
-	#failed;
 	constructor(deps) {
 		this.#deps = deps;
-		this.#failed = new FailedRuns(deps.history);
+		this.failed = new FailedRuns(deps.history);
 	}
-	async count(targets) {
+	async count(targets, needsPerson = false) {
 		const groups = new Map();
-		const isWanted = ({ target }) => targets.every(({ kind, ids }) => kind === target.kind && ids.includes(target.id));
+		const isWanted = ({ target }) => isOfTargets(target, targets);
 		return {
-			...await this.#visit(isWanted, ({ group, text, startedAtMs }) => {
+			...await this.#visit({
+				targets,
+				isWanted,
+				needsPerson
+			}, ({ group, text, startedAtMs }) => {
 				let counted = groups.get(group.id);
 				if (counted === void 0) {
 					counted = {
@@ -96629,10 +102834,23 @@ var RunGroups = class {
 			groups: [...groups.values()].toSorted(mostUrgentFirst)
 		};
 	}
-	async list(group, after, limit) {
+	async ids() {
+		const ids = [];
+		await this.#visit({
+			targets: [],
+			isWanted: () => true,
+			needsPerson: true
+		}, ({ id }) => ids.push(id));
+		return ids;
+	}
+	async list(group, after, limit, needsPerson = false) {
 		const { store, find } = this.#deps;
 		const members = [];
-		await this.#visit(({ id }) => id === group, (member) => {
+		await this.#visit({
+			targets: [],
+			isWanted: ({ id }) => id === group,
+			needsPerson
+		}, (member) => {
 			if (member.ordinal > after) members.push(member);
 		});
 		const page = members.toSorted((a, b) => a.ordinal - b.ordinal).slice(0, limit);
@@ -96642,12 +102860,12 @@ var RunGroups = class {
 			total: members.length
 		};
 	}
-	async #visit(isWanted, visit) {
+	async #visit({ targets, isWanted, needsPerson }, visit) {
 		const { store, dismissals, turns, recentFailures } = this.#deps;
 		const recent = (await recentFailures()).flatMap(membersOf);
 		const [{ runs, exact }, asking, retried, cancelled, dismissed] = await Promise.all([
-			this.#failed.all(recent),
-			store.suspended.asking(),
+			this.failed.all(recent),
+			store.suspended.asking.of(targets),
 			store.retries.ids.all(),
 			store.retries.cancelled.all(),
 			dismissals.ids.all()
@@ -96657,6 +102875,7 @@ var RunGroups = class {
 			failed: 0,
 			retried: 0,
 			dismissed: 0,
+			hidden: 0,
 			exact
 		};
 		let seen = 0;
@@ -96670,16 +102889,138 @@ var RunGroups = class {
 		for (const run of runs) {
 			if (isSliceOver()) await turns.nextTurn();
 			if (!isWanted(run.group) || cancelled.has(run.id)) continue;
-			const state = retried.has(run.id) ? "retried" : dismissed.has(run.id) ? "dismissed" : "failed";
+			const state = retried.has(run.id) ? "retried" : dismissed.has(run.id) ? "dismissed" : needsPerson && run.needsNobody ? "hidden" : "failed";
 			totals[state] += 1;
 			if (state === "failed") visit(run);
 		}
-		return totals;
+		return {
+			...totals,
+			hidden: needsPerson ? totals.hidden : void 0
+		};
+	}
+};
+var NONE = {
+	runs: [],
+	reached: 0
+};
+var needsRecord = ({ argument = "", pinned }) => argument !== "" || pinned !== void 0;
+var cohortsOf = (filter) => (cohort) => isOfOrigin(cohort, filter) && cohort.isRestarted === (filter.restarted ?? cohort.isRestarted);
+function candidatesAmong(runs, filter, limit) {
+	if (!findsUnfinished(filter, "running")) return [];
+	const found = runs.filter(({ saved, program }) => isOfPeriod(saved, filter) && isOfOrigin({
+		program,
+		trigger: saved.trigger,
+		consistency: saved.consistency
+	}, filter));
+	if (needsRecord(filter) || filter.restarted !== void 0) return found;
+	return found.toSorted((a, b) => b.saved.ordinal - a.saved.ordinal).slice(0, limit);
+}
+function newestOfEachProgram(runs) {
+	const [real, trials] = [new Map(), new Map()];
+	for (const run of runs) {
+		const newest = isTrial(run.saved) ? trials : real;
+		const { text } = run.program;
+		if (run.saved.ordinal > (newest.get(text)?.saved.ordinal ?? 0)) newest.set(text, run);
+	}
+	return [...real.values(), ...trials.values()];
+}
+var SuspendedSearch = class {
+	#deps;
+	constructor(deps) {
+		this.#deps = deps;
+	}
+	async list(filter, limit) {
+		if (!findsUnfinished(filter, "suspended")) return NONE;
+		const { invocations, history, pinned } = this.#deps;
+		const isMatch = history.matcherOf(filter);
+		const matches = (run) => isMatch(run) && pinned.has(run.id) === (filter.pinned ?? pinned.has(run.id));
+		const { before, from, to } = filter;
+		const search = {
+			before,
+			from,
+			to,
+			matches,
+			isOf: cohortsOf(filter)
+		};
+		const { runs, reached } = filter.pinned === true ? {
+			runs: (await this.#pinnedRuns()).filter(matches),
+			reached: 0
+		} : await invocations.accepted.store.suspended.list(search, limit);
+		return {
+			runs: runs.map((run) => pinned.has(run.id) ? {
+				...run,
+				isPinned: true
+			} : run),
+			reached
+		};
+	}
+	async count(filter) {
+		const { suspended } = this.#deps.invocations.accepted.store;
+		const counted = findsUnfinished(filter, "suspended") && !needsRecord(filter) && (filter.from ?? filter.to) === void 0 ? await suspended.count(cohortsOf(filter), filter.before) : void 0;
+		if (counted !== void 0) return {
+			runs: counted,
+			exact: true
+		};
+		const { runs, reached } = await this.list(filter, Infinity);
+		return {
+			runs: runs.length,
+			exact: reached === 0
+		};
+	}
+	async #pinnedRuns() {
+		const { invocations, pinned } = this.#deps;
+		const { suspended } = invocations.accepted.store;
+		const reads = Array.from(pinned, async (id) => {
+			const run = await suspended.load(id);
+			return (run && await suspended.listedAt(run.ordinal)) ?? [];
+		});
+		return (await Promise.all(reads)).flat();
+	}
+};
+init_src$1();
+var PREFIX = RECORDS.sendingDryRuns.prefix;
+var PER_FAMILY_MAX = 50;
+var TOO_MANY = {
+	type: "invalid-request",
+	detail: `${PER_FAMILY_MAX} dry runs have sent a request with the keys of this run, which is the limit. Retry the run, or mock the answer.`
+};
+var SendingDryRuns = class {
+	#cluster;
+	#ids;
+	#codec;
+	#sweep;
+	#inTurn = oneAtATime();
+	constructor(cluster, known) {
+		this.#cluster = cluster;
+		this.#ids = new StoredIds(cluster, PREFIX);
+		this.#codec = cluster.ports.codecOf((value) => sendingDryRuns.parse(value));
+		this.#sweep = dailySweep(this.#ids, known, cluster);
+	}
+	async of(firstRun) {
+		const bytes = await this.#ids.load(firstRun);
+		return bytes === void 0 ? [] : this.#codec.decode(bytes);
+	}
+	add(firstRun, run) {
+		return this.#inTurn(async () => {
+			const before = await this.of(firstRun);
+			if (before.length >= PER_FAMILY_MAX) return TOO_MANY;
+			await this.#save(firstRun, [...before, run]);
+			this.#sweep();
+		});
+	}
+	remove(firstRun, id) {
+		return this.#inTurn(async () => this.#save(firstRun, (await this.of(firstRun)).filter((one) => one.id !== id)));
+	}
+	async #save(firstRun, runs) {
+		await this.#cluster.ownStore.save([{
+			key: PREFIX + firstRun,
+			bytes: this.#codec.encode(runs)
+		}]);
 	}
 };
 init_src$1();
 var EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
-var RECENT_SUSPENDED_MAX = 500;
+var RETRIES_READ_MAX = 50;
 var DELIVERY_PAUSES_MS = [
 	5,
 	10,
@@ -96694,14 +103035,27 @@ var DELIVERY_PAUSES_MS = [
 var RunDirectory = class {
 	groups;
 	dismissals;
+	actors;
+	sendingDryRuns;
 	#inTurn = oneAtATime();
 	#deps;
 	#pinnedEarly = new Set();
+	#suspended;
 	constructor(deps) {
 		this.#deps = deps;
 		const { cluster, history, invocations, turns } = deps;
 		const find = (id) => this.find(id);
-		this.dismissals = new Dismissals(cluster, history, async (id) => await find(id) !== void 0);
+		this.#suspended = new SuspendedSearch({
+			...deps,
+			pinned: this.#pinnedEarly
+		});
+		const known = {
+			history,
+			isKnown: async (id) => await find(id) !== void 0
+		};
+		this.dismissals = new Dismissals(cluster, known);
+		this.actors = new RunActors(cluster, known);
+		this.sendingDryRuns = new SendingDryRuns(cluster, known);
 		this.groups = new RunGroups({
 			history,
 			turns,
@@ -96779,7 +103133,7 @@ var RunDirectory = class {
 		}, Infinity);
 		const pages = [await running()];
 		for (let before; before !== 0;) {
-			const { runs, reached } = await this.#suspended({
+			const { runs, reached } = await this.#suspended.list({
 				targets,
 				before
 			}, Infinity);
@@ -96788,6 +103142,17 @@ var RunDirectory = class {
 		}
 		pages.push(await running());
 		return [...new Map(pages.flat().map((run) => [run.id, run])).values()].toSorted(newestFirst).toReversed();
+	}
+	async unrecorded() {
+		return [...await this.underWay([]), ...await this.#inMemory({ targets: [] }, Infinity)];
+	}
+	async forget(ids, failed) {
+		const { invocations, remote } = this.#deps;
+		const { table, store } = invocations.accepted;
+		invocations.release(ids);
+		remote?.forget(ids);
+		for (const id of ids) if (table.isBusy(id)) await table.withRun(id, async () => void 0);
+		for (const id of failed) await store.ends.forgetValuesOf(id);
 	}
 	async whenReported() {
 		await this.#deps.remote?.recent();
@@ -96827,6 +103192,10 @@ var RunDirectory = class {
 		return dags;
 	}
 	async #withSettlement(run) {
+		if (run.status === "suspended" && this.#deps.invocations.accepted.isOnHold(run)) return {
+			...run,
+			isOnHold: true
+		};
 		if (!hasRunFailed(run)) return run;
 		const [sequel, dismissal] = await Promise.all([this.#deps.invocations.accepted.store.retries.sequelOf(run.id).catch(ignoreRefusal), this.dismissals.ids.load(run.id).catch(ignoreRefusal)]);
 		if (sequel !== void 0 && sequel.retriedBy === void 0) return asCancelled(run, sequel.handledBy);
@@ -96860,7 +103229,7 @@ var RunDirectory = class {
 	async list(asked, limit) {
 		const filter = await this.#withSettledRuns(asked);
 		const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
-		const suspended = await this.#suspended(filter, limit + 1);
+		const suspended = await this.#suspended.list(filter, limit + 1);
 		const recorded = await this.#deps.history.reader()?.list(filter, limit) ?? {
 			runs: [],
 			reached: 0
@@ -96871,41 +103240,15 @@ var RunDirectory = class {
 			...suspended.runs,
 			...recorded.runs
 		].map((run) => [run.id, run])).values()].filter(({ ordinal }) => ordinal >= reached).toSorted(newestFirst);
+		if (all.length === 0 && reached > recorded.reached) return this.list({
+			...asked,
+			before: reached
+		}, limit);
 		const page = all.slice(0, limit);
 		const runs = await Promise.all(page.map((run) => this.#withSettlement(run)));
 		return {
 			runs,
 			reached: all.length > limit ? runs.at(-1)?.ordinal ?? 0 : reached
-		};
-	}
-	async #suspended(filter, limit) {
-		if (filter.status?.includes("suspended") === false || needsEvents(filter)) return {
-			runs: [],
-			reached: 0
-		};
-		const matches = this.#deps.history.matcherOf(filter);
-		const isWanted = (run) => matches(run) && (filter.pinned ?? this.#pinnedEarly.has(run.id)) === this.#pinnedEarly.has(run.id);
-		const { runs, reached } = await this.#deps.invocations.waits.list(filter.before, isWanted, limit);
-		return {
-			runs: runs.map((run) => this.#withEarlyPin(run)),
-			reached
-		};
-	}
-	async #countSuspended(filter) {
-		const { cancelledRuns: _cancelledRuns, retriedRuns: _retriedRuns, dismissedRuns: _dismissedRuns, ...asked } = filter;
-		const { status, targets, retried, dismissed, ...others } = asked;
-		if (retried === true || dismissed === true) return {
-			runs: 0,
-			exact: true
-		};
-		if (targets.length === 0 && Object.values(others).every((one) => one === void 0) && status?.includes("suspended") !== false) return {
-			runs: await this.#deps.invocations.waits.countAll(),
-			exact: true
-		};
-		const { runs, reached } = await this.#suspended(filter, Infinity);
-		return {
-			runs: runs.length,
-			exact: reached === 0
 		};
 	}
 	async count(asked) {
@@ -96915,7 +103258,7 @@ var RunDirectory = class {
 			runs: ids.length,
 			exact: true
 		};
-		const suspended = await this.#countSuspended(filter);
+		const suspended = await this.#suspended.count(filter);
 		return {
 			runs: runs + suspended.runs,
 			exact: exact && suspended.exact
@@ -96924,7 +103267,7 @@ var RunDirectory = class {
 	async latestOf(dags) {
 		const { invocations, history, remote } = this.#deps;
 		const elsewhere = await remote?.recent() ?? [];
-		const recent = invocations.all();
+		const recent = invocations.all(newestOfEachProgram);
 		const recorded = await history.reader()?.latest(dags);
 		const latest = new Map();
 		for (const record of recent) {
@@ -96936,19 +103279,20 @@ var RunDirectory = class {
 				durationUs
 			});
 		}
-		const suspended = await this.#suspended({ targets: [] }, RECENT_SUSPENDED_MAX);
-		for (const run of [...elsewhere, ...suspended.runs]) if (run.program.kind === "dag" && !isTrial(run)) keepIfLater(latest, run.program.id, run);
+		const wanted = new Set(dags);
+		const suspended = await invocations.accepted.store.suspended.newestOfEach((cohort) => wanted.has(cohort.program.id) && !cohort.isTrial);
+		for (const run of [...elsewhere, ...suspended]) if (run.program.kind === "dag" && !isTrial(run)) keepIfLater(latest, run.program.id, run);
 		for (const [dag, run] of recorded ?? []) keepIfLater(latest, dag, run);
 		return latest;
 	}
 	async programsOf(kind) {
 		const { invocations, history, remote } = this.#deps;
 		const elsewhere = await remote?.recent() ?? [];
-		const suspended = await this.#suspended({ targets: [] }, RECENT_SUSPENDED_MAX);
+		const suspended = await invocations.accepted.store.suspended.newestOfEach(({ program }) => program.kind === kind);
 		const recent = new Set([
-			...invocations.all(),
+			...invocations.all(newestOfEachProgram),
 			...elsewhere,
-			...suspended.runs
+			...suspended
 		].map(({ program }) => program));
 		const recorded = await history.reader()?.programs() ?? [];
 		return [...recent, ...recorded].filter((program) => program.kind === kind);
@@ -96973,7 +103317,8 @@ var RunDirectory = class {
 			const { isPinned = false } = run;
 			if (matches(run) && isPinned === (filter.pinned ?? isPinned)) runs.push(run);
 		};
-		await mapInSlices(this.#deps.turns, this.#deps.invocations.all(), (record) => {
+		const records = this.#deps.invocations.all((all) => candidatesAmong(all, filter, limit));
+		await mapInSlices(this.#deps.turns, records, (record) => {
 			if (runs.length < limit) offer(runOf(record));
 		});
 		await mapInSlices(this.#deps.turns, elsewhere, offer);
@@ -97013,7 +103358,14 @@ var RunDirectory = class {
 		}
 		if (this.#pinnedEarly.delete(id)) await store.remove([key]);
 	}
-	async trace({ id, firstBlock }, withKeys) {
+	async trace(run, withKeys) {
+		const trace = await this.#recordedTrace(run, withKeys);
+		return {
+			...trace,
+			events: eventsAfterMoves(trace.events, run.moves)
+		};
+	}
+	async #recordedTrace({ id, firstBlock }, withKeys) {
 		const { history, log, epochMs } = this.#deps;
 		await this.#deps.whenLogged();
 		const recorded = await history.trace({
@@ -97037,34 +103389,58 @@ var RunDirectory = class {
 		const isAccepted = this.#deps.invocations.accepted.table.get(id) !== void 0;
 		const run = await this.find(id);
 		if (run === void 0) return null;
-		const { events } = await this.trace(run, false);
 		const { retries } = this.#deps.invocations.accepted.store;
 		const [newest] = run.retriedBy === void 0 ? [] : await retries.familyFrom(run.retriedBy);
-		const past = pastRunOf(isAccepted ? {
+		const past = await this.#pastOf(isAccepted ? {
 			...run,
 			isAccepted
-		} : run, JSON.parse(events.join("")));
+		} : run);
 		const { firstRun } = run.related ?? {};
 		const { trigger } = (firstRun === void 0 ? run : await this.find(firstRun)) ?? {};
 		const dags = hasRunFailed(run) ? (await this.dagsOf(id))?.slice() : void 0;
 		const atStart = past.given === void 0 && await this.#givenAtStart(run);
-		return {
+		const whole = {
 			...past,
 			newest,
 			trigger,
 			dags,
 			...atStart
 		};
+		return hasRunFailed(run) && run.isDryRun !== true ? this.#withDryRuns(whole, firstRun ?? id) : whole;
+	}
+	async #eventsOf(run) {
+		return JSON.parse((await this.trace(run, false)).events.join(""));
+	}
+	async #pastOf(run, depth = 0) {
+		const past = pastRunOf(run, await this.#eventsOf(run));
+		const { retryOf } = run.related ?? {};
+		const before = retryOf === void 0 || depth >= RETRIES_READ_MAX ? void 0 : await this.find(retryOf);
+		return before === void 0 ? past : withCommittedBefore(past, await this.#pastOf(before, depth + 1));
+	}
+	async #withDryRuns(failed, firstRun) {
+		const renamed = new Map(parseFamilyKeys(failed.family).keyNames.map(([now, first]) => [first, now]));
+		let past = failed;
+		for (const { id, keyNames } of await this.sendingDryRuns.of(firstRun)) {
+			const run = await this.find(id);
+			if (run === void 0) continue;
+			const events = withMovedNodes(await this.#eventsOf(run), new Map(keyNames));
+			past = withSentBy(past, run, withMovedNodes(events, renamed));
+		}
+		return past;
 	}
 	async #givenAtStart({ attempts, related, trigger, startedBy }) {
 		if (attempts > 0) return {};
-		if (related?.retryOf === void 0) return (trigger ?? startedBy) === void 0 ? {} : { given: new Map() };
-		const { given, family, senders, dags } = await this.findPast(related.retryOf) ?? {};
+		if (related?.retryOf === void 0) return (trigger ?? startedBy) !== void 0 ? {
+			given: new Map(),
+			requestLog: EMPTY_REQUEST_LOG
+		} : {};
+		const { given, family, senders, dags, requestLog } = await this.findPast(related.retryOf) ?? {};
 		return {
 			given,
 			family,
 			senders,
-			dags
+			dags,
+			requestLog
 		};
 	}
 	#withEarlyPin(run) {
@@ -97211,12 +103587,299 @@ var ApiKeys = class {
 	}
 };
 init_src$1();
+var MINUTE_MS = 6e4;
+var RUNS_PER_MINUTE_MAX = 10;
+var GROUPS_MAX = 1e3;
+var OTHER_GROUPS = "other";
+var REFUSED_MS = 1e3;
+var triggerIn = (key) => key.slice(0, key.lastIndexOf("/"));
+var FailureTriggers = class {
+	#deps;
+	#groups;
+	#taken = new Map();
+	#loaded = new Set();
+	#batches = new h({ max: 1e3 });
+	#awaited = new Set();
+	#scope;
+	#working;
+	#looked;
+	#isWanted = false;
+	#dueMs = Infinity;
+	#cancelTimer;
+	constructor(deps) {
+		this.#deps = deps;
+		this.#groups = new Table(deps.cluster, TABLES.toldGroups);
+		deps.invocations.accepted.notices.watch({
+			of: (ids) => this.#enabled().flatMap(({ id, failure }) => failure?.of === void 0 || ids.includes(failure.of.id) ? id : []),
+			take: (notice, key) => {
+				if (key !== void 0 && this.#loaded.has(key)) return;
+				if (key !== void 0 && this.#scope === void 0) this.#loaded.add(key);
+				this.#take(notice, key === void 0 ? [] : [key]);
+				this.#workSoon();
+			}
+		});
+	}
+	async start(signal) {
+		const { cluster, triggers, holds, invocations } = this.#deps;
+		const [saved] = await Promise.all([invocations.accepted.notices.load(), this.#groups.lead(signal)]);
+		for (const [key, notice] of saved) if (!this.#loaded.has(key)) this.#take(notice, [key]);
+		this.#loaded = new Set(saved.map(([key]) => key));
+		this.#scope = {
+			timers: invocations.scope.timers,
+			signal
+		};
+		signal.addEventListener("abort", () => {
+			this.#cancelTimer?.();
+			this.#workSoon();
+		});
+		for (const table of [triggers, holds]) table.onChange(() => this.#workSoon());
+		const takeBatch = ({ batch, notices }) => {
+			if (!this.#batches.has(batch)) for (const notice of notices) this.#take(notice, []);
+			this.#batches.set(batch, true);
+			this.#workSoon();
+			return true;
+		};
+		if (!cluster.machines.isAlone && cluster.space === "main") cluster.machines.calls.serve(REPORT_FAILURES, takeBatch, signal);
+		this.#workSoon();
+	}
+	async whenStopped() {
+		await this.#looked;
+	}
+	get isReporting() {
+		return this.#working !== void 0 && this.#scope?.signal.aborted !== false;
+	}
+	async forgetErrors(runs) {
+		while (this.#working !== void 0) await this.#working;
+		const error = JSON.stringify(errorOfFailure({
+			type: "forgotten",
+			detail: "The run was forgotten."
+		}));
+		const saved = this.#groups.entries().map(async ([key, { untold, ...group }]) => {
+			if (untold !== void 0 && runs.has(untold.invocation)) await this.#groups.set(key, {
+				...group,
+				untold: {
+					...untold,
+					error
+				}
+			});
+		});
+		const saving = Promise.all(saved);
+		this.#working = Promise.allSettled([saving]).then(() => {
+			this.#working = void 0;
+			if (this.#isWanted) this.#workSoon();
+		});
+		await saving;
+	}
+	nextDueMs() {
+		return this.#dueMs;
+	}
+	#enabled() {
+		return this.#deps.triggers.all().filter(({ failure, enabled }) => failure !== void 0 && enabled);
+	}
+	#take(notice, keys) {
+		const nameOf = (group) => `${notice.triggers.join()} ${group}`;
+		const name = nameOf(this.#taken.size < GROUPS_MAX || this.#taken.has(nameOf(notice.group)) ? notice.group : OTHER_GROUPS);
+		const before = this.#taken.get(name);
+		const count = notice.count + (before?.notice.count ?? 0);
+		const all = before?.keys ?? [];
+		for (const key of keys) all.push(key);
+		this.#taken.set(name, {
+			notice: {
+				...notice,
+				count
+			},
+			keys: all
+		});
+	}
+	#workSoon() {
+		this.#isWanted = true;
+		if (this.#working !== void 0 || this.#taken.size + this.#groups.size === 0) return;
+		const work = async () => {
+			const scope = this.#scope;
+			this.#isWanted = false;
+			const { onBug } = this.#deps.cluster.ports;
+			if (scope === void 0 || scope.signal.aborted) await this.#report().catch(onBug);
+			else await (this.#looked = this.#look(scope).catch(onBug));
+		};
+		this.#working = Promise.resolve().then(work).then(() => {
+			this.#working = void 0;
+			if (this.#isWanted) this.#workSoon();
+		});
+	}
+	async #report() {
+		const { cluster, invocations } = this.#deps;
+		const { machines } = cluster;
+		const isOver = this.#scope !== void 0 && !machines.isAlone && cluster.space === "main";
+		const isOwn = () => machines.controller() === machines.self && !isOver;
+		if (isOwn() || this.#taken.size === 0) return;
+		const taken = [...this.#taken.values()];
+		this.#taken.clear();
+		const notices = taken.map(({ notice, keys }) => ({
+			...notice,
+			count: notice.count - keys.length
+		})).filter(({ count }) => count > 0);
+		if (notices.length === 0) return;
+		const request = {
+			batch: randomHex(cluster.ports.random, 8),
+			notices
+		};
+		await repeat(invocations.scopeOfCalls, async () => {
+			const controller = machines.controller();
+			if (!isOwn()) return controller === void 0 ? void 0 : machines.calls.call(controller, REPORT_FAILURES, request);
+			for (const { notice, keys } of taken) this.#take(notice, keys);
+			return true;
+		});
+	}
+	async #look(scope) {
+		const { nowMs } = this.#deps.cluster.ports;
+		this.#cancelTimer?.();
+		if (scope.signal.aborted) return;
+		const serve = async () => {
+			await this.#count();
+			await this.#forget();
+			const dues = await Promise.all(this.#enabled().map((trigger) => this.#serve(trigger, scope)));
+			return Math.min(...dues);
+		};
+		this.#dueMs = await serve().catch(ignoreRefusal) ?? nowMs() + REFUSED_MS;
+		if (this.#dueMs === Infinity || scope.signal.aborted) return;
+		const leftMs = Math.min(MINUTE_MS, Math.max(1, Math.ceil(this.#dueMs - nowMs())));
+		this.#cancelTimer = scope.timers.after(leftMs, () => this.#workSoon());
+	}
+	async #count() {
+		const { ownStore: store, ports } = this.#deps.cluster;
+		const taken = [...this.#taken.values()];
+		if (taken.length === 0) return;
+		this.#taken.clear();
+		const changed = new Map();
+		const sizes = Map.groupBy(this.#groups.entries(), ([key]) => triggerIn(key));
+		for (const { triggers, ...notice } of taken.map((one) => one.notice)) for (const trigger of triggers) {
+			const own = `${trigger}/${notice.group}`;
+			const key = this.#groups.get(own) !== void 0 || (sizes.get(trigger)?.length ?? 0) < GROUPS_MAX ? own : `${trigger}/${OTHER_GROUPS}`;
+			const { untold, sinceMs = 0, last } = changed.get(key) ?? this.#groups.get(key) ?? {};
+			changed.set(key, {
+				untold: {
+					...notice,
+					count: notice.count + (untold?.count ?? 0)
+				},
+				sinceMs: untold === void 0 ? ports.nowMs() : sinceMs,
+				last
+			});
+		}
+		const staged = Array.from(changed, ([key, group]) => this.#groups.stage(key, group));
+		try {
+			await store.save(staged.map(({ entry }) => entry), taken.flatMap(({ keys }) => keys));
+		} catch (error) {
+			const newer = [...this.#taken.values()];
+			this.#taken.clear();
+			for (const { notice, keys } of [...taken, ...newer]) this.#take(notice, keys);
+			throw error;
+		}
+		for (const { apply } of staged) apply();
+	}
+	async #forget() {
+		const enabled = new Set(this.#enabled().map(({ id }) => id));
+		const unused = [];
+		for (const [key, { untold, last }] of this.#groups.entries()) if (untold === void 0 && !this.#isRecent(last) && !await this.#isUnderWay(last) || !enabled.has(triggerIn(key))) unused.push(key);
+		await this.#groups.delete(unused);
+	}
+	#isRecent(last) {
+		return last !== void 0 && Math.abs(this.#deps.cluster.ports.nowMs() - last.atMs) < MINUTE_MS;
+	}
+	async #isUnderWay(last) {
+		const { invocations } = this.#deps;
+		if (last === void 0) return false;
+		const { invocation: id } = last;
+		if (this.#awaited.has(id)) return true;
+		return invocations.accepted.table.withRun(id, async (run) => {
+			if (run === void 0 || run.state.status === "ended") return false;
+			this.#awaited.add(id);
+			const stop = invocations.accepted.table.watch(id, ({ type }) => {
+				if (type !== "end") return;
+				stop();
+				this.#awaited.delete(id);
+				this.#workSoon();
+			});
+			return true;
+		});
+	}
+	async #serve(trigger, { signal }) {
+		const { holds, cluster } = this.#deps;
+		const own = () => this.#groups.entries().filter(([key]) => triggerIn(key) === trigger.id);
+		const recent = () => own().flatMap(([, { last }]) => last && this.#isRecent(last) ? last.atMs : []);
+		if (holds.isOn(trigger.target)) return Infinity;
+		let room = RUNS_PER_MINUTE_MAX - recent().length;
+		for (const [key, group] of own().toSorted(([, a], [, b]) => a.sinceMs - b.sinceMs)) {
+			if (room <= 0 || signal.aborted) break;
+			const { untold, last } = group;
+			if (untold === void 0 || this.#isRecent(last) || await this.#isUnderWay(last)) continue;
+			if (!await this.#run(trigger, key, untold)) return cluster.ports.nowMs() + REFUSED_MS;
+			room -= 1;
+		}
+		return Math.min(...recent()) + MINUTE_MS;
+	}
+	async #run(trigger, key, untold) {
+		const { cluster, catalog, triggers, invocations, studioUrl } = this.#deps;
+		const { invocation, group, count, target: failed } = untold;
+		const url = `${studioUrl?.() ?? ""}/${failed.kind === "dag" ? "d" : "f"}/${failed.name}/r/${invocation}`;
+		const value = JSON.stringify({
+			invocation,
+			error: JSON.parse(untold.error),
+			group,
+			count,
+			url
+		});
+		const bound = triggers.bind(trigger, ({ name, eventOf }) => name === "failure" || eventOf !== void 0 ? value : void 0);
+		const [id, atMs] = [invocations.newId(), cluster.ports.nowMs()];
+		const told = {
+			sinceMs: atMs,
+			last: {
+				invocation: id,
+				atMs
+			}
+		};
+		const note = { isOfAlert: true };
+		if (!bound.ok) {
+			const { kind, ...named } = trigger.target;
+			const target = catalog.targetOf(makeProgram(kind, {
+				...named,
+				version: 0
+			}, [])) ?? {
+				kind: "function",
+				name: named.name
+			};
+			const consistency = invocationLevel(trigger.consistency, target.kind === "dag" ? target.dag : void 0);
+			await invocations.recordFailed(id, {
+				target,
+				consistency,
+				trigger: trigger.name,
+				note
+			}, bound.failure);
+			await this.#groups.set(key, told);
+			return true;
+		}
+		const staged = this.#groups.stage(key, told);
+		const request = {
+			...bound,
+			value: withFreshSession({
+				...bound.value,
+				note
+			})
+		};
+		const submitted = await invocations.submit(request, void 0, true, {
+			id,
+			savedWith: [staged.entry]
+		});
+		if (submitted.ok) staged.apply();
+		return submitted.ok;
+	}
+};
+init_src$1();
 var REMEMBERED_MAX = 5e4;
 var CONDITION_MS = 3e5;
-var ADVICE = "Write outside the watched prefix, or start with an \"at\" a second or more ahead.";
+var ADVICE$1 = "Write outside the watched prefix, or start with an \"at\" a second or more ahead.";
 var TOO_DEEP = {
 	type: "trigger-loop",
-	detail: `Runs have started each other ${START_LIMITS.depthMax} deep, through cloud.start or key triggers, so this one does not run. ${ADVICE}`
+	detail: `Runs have started each other ${START_LIMITS.depthMax} deep, through cloud.start or key triggers, so this one does not run. ${ADVICE$1}`
 };
 var Lineages = class {
 	#settings;
@@ -97277,12 +103940,12 @@ var Lineages = class {
 		const finding = `Runs of ${name} lead to further runs of it, and one cause has led to ${passed} such runs.`;
 		const outcome = isSlowed ? `The further ones are slowed, and beyond ${repeatsMax} they fail with trigger-loop.` : "The further ones fail with trigger-loop.";
 		this.#hindered += 1;
-		if (this.#hindered === 1 || count === passed + 1) this.#settings.onLoop(`${finding} ${outcome} ${ADVICE}`);
+		if (this.#hindered === 1 || count === passed + 1) this.#settings.onLoop(`${finding} ${outcome} ${ADVICE$1}`);
 		if (this.#hindered === 1) this.#endWhenQuiet(scope);
 		if (isSlowed) return { notBeforeMs: lastMs };
 		return { failure: {
 			type: "trigger-loop",
-			detail: `${finding} So this one does not run. ${ADVICE} For a job of this size, raise REPEATS_MAX.`
+			detail: `${finding} So this one does not run. ${ADVICE$1} For a job of this size, raise REPEATS_MAX.`
 		} };
 	}
 	async #endWhenQuiet(scope) {
@@ -97407,6 +104070,20 @@ var WITHOUT_PAUSES = {
 };
 var pauseMsAfter = (failures) => backOffMs(failures, 10, 1e3);
 var turnNameOf = ({ trigger, key }) => `${trigger} ${key}`;
+var takesTurns = (note) => note.kind === "change" && note.cause === void 0;
+var HELD_BYTES_MAX = 16777216;
+var heldBytesOf = ({ key, before = "", value = "" }) => 1024 + key.length + before.length + value.length;
+function changeText(key, { cause, before, value, by }) {
+	const members = Object.entries({
+		before,
+		value,
+		by: by && JSON.stringify(by)
+	}).filter(([, text]) => text !== void 0).map(([name, text]) => `,"${name}":${text}`);
+	return `${JSON.stringify({
+		key,
+		cause
+	}).slice(0, -1)}${members.join("")}}`;
+}
 var NoteRuns = class {
 	#deps;
 	#lineages;
@@ -97415,6 +104092,9 @@ var NoteRuns = class {
 	#lines = new Limiter(1);
 	#admitted;
 	#submitting = new Set();
+	#delivering = new Map();
+	#held = new Set();
+	#heldBytes = 0;
 	#started = Promise.withResolvers();
 	#byId = new Map();
 	constructor(deps) {
@@ -97432,7 +104112,7 @@ var NoteRuns = class {
 		const index = () => {
 			const before = this.#byId;
 			this.#byId = new Map(triggers.all().flatMap((one) => one.key && one.enabled ? [[one.id, one]] : []));
-			const hasEnded = ({ id, key }) => this.#byId.get(id)?.key?.prefix !== key?.prefix;
+			const hasEnded = ({ id, key }) => canonicalJson(this.#byId.get(id)?.key ?? null) !== canonicalJson(key ?? null);
 			if (before.values().some(hasEnded)) triggers.watches.trim(signal);
 		};
 		signal.addEventListener("abort", triggers.onChange(index));
@@ -97445,31 +104125,65 @@ var NoteRuns = class {
 		}
 		this.#started.resolve(scope);
 	}
+	undeliveredSince() {
+		const isLate = ({ note }) => {
+			const trigger = this.#byId.get(note.trigger);
+			return trigger === void 0 || !this.#deps.holds.isOn(trigger.target);
+		};
+		const changes = this.#next.values().filter(isLate);
+		return [...this.#delivering.values(), ...changes.map(({ sinceMs }) => sinceMs)];
+	}
 	async whenStopped() {
 		await Promise.allSettled([...this.#submitting, this.#signals.whenStopped()]);
 	}
-	async take(notes, onDone) {
+	async take(notes, remove) {
 		const { cluster, invocations } = this.#deps;
+		const onDone = (note) => remove(note, () => {
+			const starter = note.kind === "start" && invocations.whenSettled(segmentOfId(note.by).run);
+			invocations.accepted.answers.onNoteRemoved(note.id, starter instanceof Promise);
+		});
 		const scope = await this.#started.promise;
 		const known = await invocations.known(notes.flatMap(({ kind, id }) => kind === "signal" ? [] : id));
+		const sinceMs = cluster.ports.nowMs();
 		await Promise.all(notes.map(async (note) => {
 			if (note.kind === "signal") {
-				await this.#signals.take(scope, note, () => onDone(note));
+				this.#delivering.set(note.id, this.#delivering.get(note.id) ?? sinceMs);
+				await this.#signals.take(scope, note, () => {
+					this.#delivering.delete(note.id);
+					onDone(note);
+				});
 				return;
 			}
 			const isKnown = known.has(note.id);
-			if (note.kind === "start") {
+			if (note.kind === "start" || note.cause !== void 0) {
 				if (isKnown) onDone(note);
-				else await this.#takeStart(scope, note, onDone);
+				else if (note.kind === "start" || !this.#hold(scope, note, onDone)) await this.#takeStart(scope, note, onDone);
 				return;
 			}
 			const submitted = this.#takeChange(scope, {
 				note,
 				isKnown,
-				onDone
+				onDone,
+				sinceMs
 			});
 			if (cluster.space === "main") await submitted;
 		}));
+	}
+	#hold(scope, note, onDone) {
+		const { cluster } = this.#deps;
+		if (this.#held.has(note.id)) return true;
+		const bytes = heldBytesOf(note);
+		if (cluster.space === "main" || this.#heldBytes + bytes > HELD_BYTES_MAX) return false;
+		this.#held.add(note.id);
+		this.#heldBytes += bytes;
+		this.#submit(scope, note, () => void 0).then((isDone) => isDone && onDone(note)).catch(cluster.ports.onBug).finally(() => {
+			this.#held.delete(note.id);
+			this.#heldBytes -= bytes;
+		});
+		return true;
+	}
+	#waitsForRoom(note) {
+		return takesTurns(note) || this.#held.has(note.id);
 	}
 	#takeStart(scope, note, onDone) {
 		const { promise, resolve } = Promise.withResolvers();
@@ -97487,7 +104201,8 @@ var NoteRuns = class {
 			note: {
 				...note,
 				depth
-			}
+			},
+			sinceMs: (next ?? change).sinceMs
 		});
 		if (next !== void 0) return void 0;
 		const { promise, resolve } = Promise.withResolvers();
@@ -97505,6 +104220,15 @@ var NoteRuns = class {
 		if (!invocations.scope.signal.aborted) onDone(note);
 	}
 	async #submit(scope, note, onSlowed) {
+		const { id } = note;
+		this.#delivering.set(id, this.#delivering.get(id) ?? this.#deps.cluster.ports.nowMs());
+		try {
+			return await this.#deliver(scope, note, onSlowed);
+		} finally {
+			this.#delivering.delete(id);
+		}
+	}
+	async #deliver(scope, note, onSlowed) {
 		const link = this.#lineages.linkOf(scope, note, this.#nameOf(note));
 		const pauseMs = (link.notBeforeMs ?? 0) - this.#deps.cluster.ports.nowMs();
 		if (pauseMs > 0) {
@@ -97521,7 +104245,7 @@ var NoteRuns = class {
 				this.#submitting.delete(tried);
 			}
 		};
-		const line = note.kind === "change" ? note.trigger : "";
+		const line = note.kind === "change" && this.#waitsForRoom(note) ? note.trigger : "";
 		if (!this.#lines.isBusy(line) && await attempt() === true) return true;
 		return await this.#lines.run(() => repeat(scope, attempt, pauseMsAfter), line) === true;
 	}
@@ -97538,11 +104262,13 @@ var NoteRuns = class {
 			triggers.watches.trim(scope.signal);
 			return true;
 		}
+		const isOfAlert = invocations.accepted.notices.isOfAlert(note.by) || void 0;
 		const origin = {
 			...plan.origin,
 			note: {
 				...plan.origin.note,
-				lineage: link.lineage
+				lineage: link.lineage,
+				isOfAlert
 			}
 		};
 		const bound = link.failure === void 0 ? plan.bound : fail$1(link.failure);
@@ -97559,10 +104285,10 @@ var NoteRuns = class {
 			savedWith: []
 		}) : bound;
 		let submitted = await submit();
-		if (note.kind === "start" && !submitted.ok && submitted.failure.type === "overloaded") submitted = await submit({ startAtMs: Math.floor(this.#deps.cluster.ports.nowMs()) });
+		if (!this.#waitsForRoom(note) && !submitted.ok && submitted.failure.type === "overloaded") submitted = await submit({ startAtMs: Math.floor(this.#deps.cluster.ports.nowMs()) });
 		if (submitted.ok) return true;
 		const { type, limit } = submitted.failure;
-		const isForGood = type === "space-full" && (note.kind === "start" || limit !== "runs");
+		const isForGood = type === "space-full" && (!this.#waitsForRoom(note) || limit !== "runs");
 		if (bound.ok && !isForGood) return void 0;
 		if (await this.#deps.cluster.gateway.recall(acceptedIdentity(id).key, id) === void 0 && !await invocations.isUnfinished(id)) await invocations.recordFailed(id, origin, submitted.failure, {
 			depth,
@@ -97611,10 +104337,12 @@ var NoteRuns = class {
 	}
 	#planOfChange(note) {
 		const { catalog, triggers } = this.#deps;
-		const { by } = note;
+		const { by, cause } = note;
 		const key = localName(note.key);
 		const trigger = this.#byId.get(note.trigger);
 		if (trigger?.key === void 0 || !key.startsWith(trigger.key.prefix)) return void 0;
+		const { on } = trigger.key;
+		if (cause === void 0 ? on !== void 0 : on?.includes(cause) !== true) return void 0;
 		const { kind, ...named } = trigger.target;
 		const target = catalog.targetOf(makeProgram(kind, {
 			...named,
@@ -97629,16 +104357,26 @@ var NoteRuns = class {
 			trigger: trigger.name,
 			note: {
 				by,
-				change: turnNameOf(note)
+				...takesTurns(note) && { change: turnNameOf(note) }
 			}
 		};
-		const change = {
+		if (note.isTooLarge === true) {
+			const detail = `The values of ${key} before and after its change have more than 16 MB together. Split the value, or use a trigger without "on".`;
+			return {
+				origin,
+				bound: fail$1({
+					type: "value-too-large",
+					detail
+				})
+			};
+		}
+		const change = takesTurns(note) ? {
 			ref: key,
 			change: JSON.stringify({
 				key,
 				by
 			})
-		};
+		} : changeText(key, note);
 		return {
 			origin,
 			bound: triggers.bind(trigger, ({ name, eventOf }) => name === "change" || eventOf !== void 0 ? change : void 0)
@@ -99203,6 +105941,7 @@ var Schedules = class {
 		await this.#marks.lead(signal);
 		for (const { schedule } of triggers.all()) if (schedule) await prepareDueTimes(schedule);
 		triggers.onChange(() => this.#onChange());
+		this.#deps.holds.onChange(() => this.#lookSoon());
 		this.#onChange();
 	}
 	async whenStopped() {
@@ -99225,6 +105964,20 @@ var Schedules = class {
 		if (plan === void 0 || plan.nextMs === Infinity) return void 0;
 		const nowMs = Math.floor(this.#ports.nowMs());
 		return isoTimeOf(plan.nextMs > nowMs ? plan.nextMs : plan.times.after(nowMs) ?? nowMs);
+	}
+	overdueSince(byMs) {
+		const { triggers, invocations } = this.#deps;
+		return triggers.all().flatMap((trigger) => {
+			const { nextMs = Infinity } = this.#plans.get(trigger) ?? {};
+			if (nextMs > byMs || this.#deps.holds.isOn(trigger.target)) return [];
+			const last = this.#marks.get(trigger.id)?.invocation;
+			return last !== void 0 && invocations.whenSettled(last) !== void 0 && !invocations.isHeldUp(last) ? [] : nextMs;
+		});
+	}
+	missedOnHold() {
+		const { triggers, holds } = this.#deps;
+		const isDue = (one) => (this.#planOf(one)?.nextMs ?? Infinity) <= this.#ports.nowMs();
+		return triggers.all().filter((one) => one.schedule && holds.isOn(one.target) && isDue(one));
 	}
 	#planOf(trigger) {
 		const { schedule, enabled } = trigger;
@@ -99309,6 +106062,7 @@ var Schedules = class {
 			if (invocations.isHeldUp(last)) this.#heldUp.add(settled);
 			return;
 		}
+		if (this.#deps.holds.isOn(trigger.target)) return void 0;
 		const skipsUntilMs = this.#slowRuns.get(trigger.id)?.skipsUntilMs ?? -Infinity;
 		if (isRepeating && skipsUntilMs >= plan.nextMs) return this.#pass(plan, times.upTo(Math.min(skipsUntilMs, nowMs)) ?? plan.nextMs);
 		if (nowMs - plan.nextMs <= CATCH_UP_MS_MAX) return this.#run(plan, plan.nextMs);
@@ -99412,6 +106166,49 @@ var Schedules = class {
 		for (const id of deleted) this.#slowRuns.delete(id);
 	}
 };
+init_src$1();
+var DUE_COUNTED_MAX = 1e4;
+var NAMED_MAX = 10;
+function calleesOf({ functions, dags }, caller) {
+	if (!("nodes" in caller)) return namesInvokedBy(caller).flatMap((name) => functions.find(name) ?? dags.find(name) ?? []);
+	return caller.nodes.flatMap((node) => {
+		const callees = calleeKindOf(node) === "dag" ? dags : functions;
+		return (node.wait === void 0 ? callees.named(calleeOf(node)) : void 0) ?? [];
+	});
+}
+function warningOf({ catalog, holds }, held) {
+	const callers = new Map();
+	for (const caller of [...catalog.dags.all(), ...catalog.functions.all()]) for (const callee of calleesOf(catalog, caller)) callers.set(callee, [...callers.get(callee) ?? [], caller]);
+	const reaching = new Set([held]);
+	for (const one of reaching) for (const caller of callers.get(one) ?? []) reaching.add(caller);
+	const names = [...reaching].flatMap((one) => holds.has(idOf$1(one)) ? [] : `${kindOf$1(one)}s/${one.name}`);
+	if (names.length === 0) return void 0;
+	const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : "";
+	return `A hold stops neither a node nor cloud.invoke, so ${held.name} still runs in ${names.slice(0, NAMED_MAX).join(", ")}${more}. Put those on hold too.`;
+}
+async function detailsOfHolds(parts, all) {
+	if (all.length === 0) return [];
+	const { holds, accepted, schedules } = parts;
+	const nowMs = parts.nowMs();
+	const runs = [...accepted.table.all()].filter((run) => accepted.isWaitingOnHold(run));
+	const due = await accepted.timer.dueBy(nowMs, DUE_COUNTED_MAX);
+	const missed = schedules.missedOnHold();
+	return all.map((hold) => {
+		const { target, sinceMs } = hold;
+		const definition = target && holds.definitionOf(target);
+		const count = (ids) => ids.filter((id) => holds.stops(hold, id)).length;
+		return {
+			...target === void 0 ? { all: true } : { [target.kind]: (definition ?? target).name },
+			since: isoTimeOf(sinceMs),
+			due: {
+				runs: count(runs.map(({ program }) => program.id)),
+				waits: count(due.map(({ line }) => idOfLine(line))),
+				schedules: count(missed.map((trigger) => trigger.target.id))
+			},
+			warning: definition && warningOf(parts, definition)
+		};
+	});
+}
 var ANSWER_LOST = {
 	type: "internal",
 	detail: "It has ended, but its answer was lost with the controller. Check what it wrote."
@@ -99561,9 +106358,9 @@ var RemoteResponses = class {
 			record
 		}) ?? void 0 : void 0;
 	}
-	archive(id, ordinal, outcome) {
+	archive(id, ordinal, outcome, digest) {
 		const controller = this.#machines.controller();
-		const text = archivedText(outcome, this.#budget);
+		const text = archivedText(outcome, this.#budget, digest);
 		if (controller !== void 0 && text !== void 0) this.#machines.calls.notify(controller, ARCHIVE_RESPONSE, {
 			id,
 			ordinal,
@@ -99586,12 +106383,23 @@ var RemoteRuns = class {
 	#retained = new Map();
 	#retainedLength = 0;
 	#awaited = new Map();
+	#starts = [];
 	constructor(deps) {
 		this.#deps = deps;
 	}
-	start(signal) {
+	serveStarts(signal) {
+		this.#deps.machines.calls.serve(LIST_STARTS, () => this.#starts, signal);
+	}
+	async noteStarts() {
+		this.#starts = (await this.recent()).map(({ id, firstBlock }) => [id, firstBlock]);
+	}
+	async start(signal) {
 		const take = (batch) => this.#onBatch(batch).then(() => true);
-		const { calls } = this.#deps.machines;
+		const { machines, history } = this.#deps;
+		const { calls } = machines;
+		const draining = machines.view().machines.filter(({ state }) => state === "draining");
+		const starts = await Promise.all(draining.map(({ id }) => calls.call(id, LIST_STARTS, null)));
+		for (const start of starts.flatMap((all) => all ?? [])) history.addEarlierStart(...start);
 		calls.serve(RUNS_ENDED, take, signal);
 		calls.serve(RUNS_CLOSED, (batch) => this.#onClosed(batch), signal);
 	}
@@ -99615,6 +106423,13 @@ var RemoteRuns = class {
 		const settled = this.#awaited.get(id) ?? this.#deps.machines.calls.call(machine, AWAIT_RUN, id).finally(() => this.#awaited.delete(id));
 		this.#awaited.set(id, settled);
 		return settled;
+	}
+	forget(ids) {
+		for (const id of ids) {
+			const run = this.#retained.get(id);
+			if (run !== void 0) this.#retainedLength -= runText(run).length;
+			this.#retained.delete(id);
+		}
 	}
 	cancel(id) {
 		const machine = this.#machineOf(id);
@@ -99698,6 +106513,12 @@ var RunReporter = class {
 		calls.serve(AWAIT_RUN, awaitRun, scope.signal);
 		calls.serve(CANCEL_RUN, (id) => invocations.cancel(id), scope.signal);
 	}
+	get backlog() {
+		return {
+			used: this.#backlogLength,
+			limit: BACKLOG_LENGTH_MAX
+		};
+	}
 	add(record) {
 		if (this.#backlogLength > BACKLOG_LENGTH_MAX) {
 			this.#lost += 1;
@@ -99711,7 +106532,7 @@ var RunReporter = class {
 		await within(this.#scope.timers, QUESTION_TIMEOUT_MS, this.#flush());
 	}
 	async #running({ id, hasWholeArguments }) {
-		const runs = (id ? [this.#invocations.find(id) ?? []].flat() : this.#invocations.all()).flatMap((one) => machineOfInvocation(one.id) ? runOf(one) : []);
+		const runs = (id ? [this.#invocations.find(id) ?? []].flat() : this.#invocations.all((runs) => runs.filter(({ saved }) => machineOfInvocation(saved.id)))).flatMap((one) => machineOfInvocation(one.id) ? runOf(one) : []);
 		await this.#flush();
 		return id || hasWholeArguments ? runs : runs.map(listed);
 	}
@@ -99772,16 +106593,35 @@ var RunReporter = class {
 		return isTaken ? "taken" : "not taken";
 	}
 };
-var onController = ({ cluster, responses }) => ({
-	schedulers: localSchedulers(cluster, (id) => responses.has(id)),
-	connect: () => ({
-		onMachine: listening(() => cluster.client.outbound.keepWith(cluster.space, responses)),
-		onController: {}
-	})
-});
+init_src$1();
+var LAST_SEGMENTS_MS_MAX = 2 * SPACE_LIMITS.timeoutMs;
+function onController({ cluster, responses }) {
+	const local = localSchedulers(cluster, (id) => responses.has(id));
+	const sent = new Set();
+	const send = (...segment) => {
+		const answer = local.send(...segment);
+		const forget = () => void sent.delete(answer);
+		sent.add(answer);
+		answer.then(forget, forget);
+		return answer;
+	};
+	const stop = () => within(cluster.ports.timers, LAST_SEGMENTS_MS_MAX, Promise.allSettled(sent));
+	const { isAlone } = cluster.machines;
+	return {
+		schedulers: isAlone ? local : {
+			...local,
+			send
+		},
+		connect: () => ({
+			onMachine: listening(() => cluster.client.outbound.keepWith(cluster.space, responses)),
+			onController: isAlone ? {} : { stop }
+		})
+	};
+}
 function onAnyMachine(deps) {
 	const { cluster, history, masking, responses } = deps;
 	const { machines, client, ports } = cluster;
+	const schedulers = new Assigner(cluster, (id) => responses.has(id));
 	const connect = ({ invocations, ...listener }) => {
 		const remote = new RemoteRuns({
 			machines,
@@ -99792,6 +106632,7 @@ function onAnyMachine(deps) {
 		const drain = async () => reporter?.drain();
 		return {
 			remote,
+			unreported: () => reporter?.backlog,
 			report: (record) => {
 				reporter?.add(record);
 				invocations.release([record.id]);
@@ -99806,34 +106647,106 @@ function onAnyMachine(deps) {
 					const assigned = new AssignedRuns(machines, client, signal, deps.isReady);
 					const keeper = new RemoteResponses(machines, assigned, masking, scope, ports.onBug);
 					client.outbound.keepWith(cluster.space, keeper);
+					servePlaces(machines, invocations.accepted.limits, invocations.whenSettled);
+					remote.serveStarts(signal);
 				},
 				stop: drain
 			},
 			onController: {
 				start: (signal) => {
 					serveResponses(machines, responses, signal);
-					remote.start(signal);
+					return remote.start(signal);
 				},
-				stop: drain
+				stop: async () => {
+					await Promise.all([
+						drain(),
+						remote.noteStarts(),
+						schedulers.findRunning()
+					]);
+					invocations.accepted.releaseKeys();
+				}
 			}
 		};
 	};
 	return {
-		schedulers: new Assigner(cluster, (id) => responses.has(id)),
+		schedulers,
 		machine: machines.self,
 		connect
 	};
 }
+init_src();
+var GRACE_MS = 1e3;
+var OVERDUE_COUNTED_MAX = 1e4;
+var backlogOf = (timesMs, nowMs) => ({
+	count: timesMs.length,
+	oldestMs: timesMs.reduce((ms, sinceMs) => Math.max(ms, nowMs - sinceMs), 0)
+});
+function longestLineOf({ accepted, catalog }) {
+	const limit = accepted.dispatch.budgets.heldMax;
+	const lines = accepted.limits.longestLines().map(([id, used]) => ({
+		id,
+		used,
+		limit
+	}));
+	const { id = "", used = 0 } = fullestOf(lines) ?? {};
+	if (used === 0) return {
+		used,
+		limit
+	};
+	const named = {
+		id,
+		name: "",
+		version: 0
+	};
+	return {
+		used,
+		limit,
+		of: (catalog.dags.newest(named) ?? catalog.functions.newest(named))?.name
+	};
+}
+async function readingsOfSpace(parts) {
+	const { accepted, runs, schedules, noteRuns } = parts;
+	const nowMs = parts.nowMs();
+	const { load, budgets } = accepted.dispatch;
+	const [queued, held] = [[], []];
+	for (const { state, saved } of accepted.table.all().filter((run) => !accepted.isWaitingOnHold(run))) {
+		const sinceMs = saved.waiting?.segmentAtMs ?? saved.startedAtMs;
+		if (state.status === "held") held.push(sinceMs);
+		else if (state.status === "queued" || state.status === "paused") queued.push(sinceMs);
+	}
+	return {
+		budgets: {
+			queue: {
+				used: load.waiting,
+				limit: budgets.waitingMax
+			},
+			"queue-bytes": {
+				used: load.characters,
+				limit: budgets.charactersMax
+			},
+			held: longestLineOf(parts),
+			"to-do": runs.groups.failed.usage
+		},
+		work: {
+			queued: backlogOf(queued, nowMs),
+			held: backlogOf(held, nowMs),
+			schedules: backlogOf(schedules.overdueSince(nowMs - GRACE_MS), nowMs),
+			notes: backlogOf(noteRuns.undeliveredSince(), nowMs),
+			overdue: await accepted.timer.overdue(nowMs - GRACE_MS, OVERDUE_COUNTED_MAX)
+		}
+	};
+}
 init_src$1();
 var following = ({ machines }, tables) => ({ start: (signal) => {
-	if (machines.controller() !== machines.self) for (const table of tables) table.follow(signal);
+	if (!machines.isAlone) for (const table of tables) table.follow(signal);
 } });
 var leading = (tables) => ({ start: (term) => Promise.all(tables.map((table) => table.lead(term))) });
 var abortedWithList = (controller) => ({ start: (signal) => signal.addEventListener("abort", () => controller.abort()) });
-function makeRunServices(deps, catalog, signal) {
+function makeRunServices(deps, catalog, holds, signals) {
 	const { cluster, history, masking, settings } = deps;
 	const { ports, ownStore: store } = cluster;
 	const { nowMs, onBug } = ports;
+	const { timers = ports.timers } = deps;
 	const responses = new KeptResponses({
 		ports,
 		store,
@@ -99843,7 +106756,8 @@ function makeRunServices(deps, catalog, signal) {
 		loadParts: (id, parts) => invocations.accepted.loadParts(id, parts),
 		onBug
 	});
-	const { schedulers, machine, connect } = (cluster.space === "main" && !cluster.machines.isAlone ? onAnyMachine : onController)({
+	const isSpread = cluster.space === "main" && !cluster.machines.isAlone;
+	const { schedulers, machine, connect } = (isSpread ? onAnyMachine : onController)({
 		cluster,
 		history,
 		masking,
@@ -99855,23 +106769,31 @@ function makeRunServices(deps, catalog, signal) {
 		schedulers,
 		machine,
 		catalog,
+		holds,
 		history,
 		masking,
 		nowMs,
 		onBug,
 		scope: {
-			timers: deps.timers ?? ports.timers,
-			signal
+			timers,
+			signal: signals.term
+		},
+		scopeOfCalls: {
+			timers,
+			signal: isSpread ? signals.machine : signals.term
 		},
 		endpoints: deps.endpoints,
+		budgets: deps.budgets,
+		capacity: deps.capacity,
 		bindHandler: (target, values) => bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? "event" : name)),
-		sentBy: (segment) => responses.sentBy(segment),
+		facts: responses,
 		onSegmentEnded: (segment) => responses.forget(segment),
 		refusalBySla: deps.refusalBySla,
-		refusalByLag: deps.refusalByLag,
+		refusalOfUnread: deps.refusalOfUnread,
 		onRefused: deps.onRefused,
 		onSettled: (record, isAccepted) => {
-			deps.onSettled?.(record);
+			deps.onSettled?.(record, isAccepted);
+			if (!isAccepted) invocations.accepted.notices.onEnded(record);
 			const { report } = placed;
 			if (report && !isAccepted && machineOfInvocation(record.id) !== void 0) report(record);
 			else runs.onSettled(record, isAccepted);
@@ -99906,13 +106828,25 @@ function makeRunServices(deps, catalog, signal) {
 function makeSpaceControl(deps) {
 	const { cluster, endpoints, cipher, settings, timers } = deps;
 	const [queueing, scheduling] = [new AbortController(), new AbortController()];
+	const living = new AbortController();
 	const catalog = new Catalog(cluster);
-	const { responses, invocations, runs, placed } = makeRunServices(deps, catalog, queueing.signal);
+	const holds = new Holds(cluster, catalog);
+	const { responses, invocations, runs, placed } = makeRunServices(deps, catalog, holds, {
+		term: queueing.signal,
+		machine: living.signal
+	});
 	const retries = new Retries({
 		cluster,
 		invocations,
 		runs,
-		history: deps.history
+		history: deps.history,
+		isFailureTrigger: (name) => triggers.get(name)?.failure !== void 0
+	});
+	const moves = new Moves({
+		catalog,
+		accepted: invocations.accepted,
+		turns: cluster.ports.turns,
+		statusOf: async (id) => (await runs.find(id))?.status
 	});
 	const triggers = new Triggers({
 		cluster,
@@ -99935,6 +106869,7 @@ function makeSpaceControl(deps) {
 		cluster,
 		catalog,
 		triggers,
+		holds,
 		invocations,
 		timers
 	});
@@ -99943,13 +106878,35 @@ function makeSpaceControl(deps) {
 		catalog,
 		triggers,
 		invocations,
+		holds,
 		runs,
 		loops: deps.loops
 	});
+	const failureTriggers = new FailureTriggers({
+		...deps,
+		catalog,
+		triggers,
+		holds,
+		invocations
+	});
 	const stopSchedules = async () => {
 		scheduling.abort();
-		await Promise.all([schedules.whenStopped(), noteRuns.whenStopped()]);
+		await Promise.all([
+			schedules,
+			noteRuns,
+			failureTriggers
+		].map((one) => one.whenStopped()));
 	};
+	const { accepted } = invocations;
+	const read = {
+		accepted,
+		catalog,
+		runs,
+		schedules,
+		noteRuns,
+		nowMs: () => cluster.ports.nowMs()
+	};
+	const readings = async () => [{ budgets: { "history-backlog": placed.unreported?.() } }, accepted.isLeading ? await readingsOfSpace(read) : {}];
 	return {
 		catalog,
 		invocations,
@@ -99959,15 +106916,27 @@ function makeSpaceControl(deps) {
 		noteRuns,
 		apiKeys,
 		batches,
-		ofMachine: new ServiceList([placed.onMachine, following(cluster, [
-			triggers,
-			apiKeys,
-			...settings
-		])]),
+		holds,
+		moves,
+		detailsOfHolds: (all) => detailsOfHolds({
+			...read,
+			holds
+		}, all),
+		failureTriggers,
+		ofMachine: new ServiceList([
+			abortedWithList(living),
+			placed.onMachine,
+			following(cluster, [
+				triggers,
+				apiKeys,
+				holds,
+				...settings
+			])
+		]),
 		ofController: new ServiceList([
 			abortedWithList(queueing),
 			abortedWithList(scheduling),
-			leading(settings),
+			leading([holds, ...settings]),
 			{ start: () => placed.remote && cluster.client.whenRegistryIsCurrent() },
 			{ start: () => Promise.all([deps.whenAble(), catalog.load()]) },
 			{ start: (term) => placed.remote && catalog.serveFormerNames(term) },
@@ -99992,6 +106961,7 @@ function makeSpaceControl(deps) {
 			},
 			{ start: () => runs.resumePins() },
 			{ start: () => noteRuns.start(scheduling.signal) },
+			{ start: () => failureTriggers.start(scheduling.signal) },
 			{
 				start: () => schedules.start(scheduling.signal),
 				stop: stopSchedules
@@ -99999,6 +106969,8 @@ function makeSpaceControl(deps) {
 			{ stop: () => queueing.abort() }
 		]),
 		stopSchedules,
+		readings,
+		owesController: () => (placed.unreported?.()?.used ?? 0) + accepted.handlers.owed > 0 || failureTriggers.isReporting,
 		onEvent: (entry) => placed.remote?.onEvent(entry)
 	};
 }
@@ -100011,14 +106983,18 @@ function removerOf({ client, ports }, scope, node) {
 	let isRemoving = false;
 	const removeAll = async () => {
 		while (due.length > 0 && !scope.signal.aborted) {
-			const notes = due.splice(0, REMOVED_AT_ONCE_MAX);
+			const taken = due.splice(0, REMOVED_AT_ONCE_MAX);
+			const notes = taken.map(({ note }) => note);
 			const remove = async () => await client.notes.remove(node, notes) === void 0 || void 0;
-			await repeat(scope, remove, PAUSE_MS);
+			if (await repeat(scope, remove, PAUSE_MS) === true) for (const { onRemoved } of taken) onRemoved?.();
 		}
 		isRemoving = false;
 	};
-	return (note) => {
-		due.push(note);
+	return (note, onRemoved) => {
+		due.push({
+			note,
+			onRemoved
+		});
 		if (isRemoving) return;
 		isRemoving = true;
 		removeAll().catch(ports.onBug);
@@ -100100,12 +107076,20 @@ var MemoryHistory = class {
 	isFailing = false;
 	lastOrdinal = 0;
 	runsHandled = 0;
+	runsMax = Infinity;
 	#options;
 	#runs = new Map();
+	#saved = new Map();
 	#block = [];
 	#inTurn = oneAtATime();
 	constructor(options) {
 		this.#options = options;
+	}
+	get isFull() {
+		return this.#saved.size > this.runsMax;
+	}
+	hasForgotten(id) {
+		return (this.#saved.get(id) ?? Infinity) < this.#saved.size - this.runsMax;
 	}
 	async open() {
 		const { store, codec } = this.#options;
@@ -100115,6 +107099,7 @@ var MemoryHistory = class {
 		});
 		for (const run of stored.flatMap(({ bytes }) => parseRuns(codec.decode(bytes)))) {
 			this.#runs.set(run.id, run);
+			this.#noteSaved(run);
 			this.addOrdinal(run.ordinal);
 		}
 		this.isRecording = true;
@@ -100127,6 +107112,7 @@ var MemoryHistory = class {
 		this.addOrdinal(ordinal);
 		return 1;
 	};
+	addEarlierStart = () => void 0;
 	addOrdinal = (ordinal) => {
 		this.lastOrdinal = Math.max(this.lastOrdinal, ordinal);
 	};
@@ -100158,13 +107144,13 @@ var MemoryHistory = class {
 	addLost = () => void 0;
 	addResponse = () => void 0;
 	trace = async () => void 0;
-	find = async (id) => this.#runs.get(id);
+	find = async (id) => this.hasForgotten(id) ? void 0 : this.#runs.get(id);
 	matcherOf = ({ status }) => (run) => status?.includes(run.status) ?? true;
 	reader = () => this.isRecording ? this.#queries : void 0;
 	#queries = {
-		known: async (ids) => ids.filter((id) => this.#runs.has(id)),
+		known: async (ids) => ids.filter((id) => this.#runs.has(id) && !this.hasForgotten(id)),
 		list: async (filter) => ({
-			runs: [...this.#runs.values()].filter(this.matcherOf(filter)),
+			runs: [...this.#runs.values()].filter(this.matcherOf(filter)).filter(({ id }) => !this.hasForgotten(id)),
 			reached: 0
 		}),
 		count: notKept,
@@ -100174,6 +107160,9 @@ var MemoryHistory = class {
 		marks: notKept,
 		pin: notKept
 	};
+	#noteSaved({ id }) {
+		if (!this.#saved.has(id)) this.#saved.set(id, this.#saved.size);
+	}
 	#write() {
 		const { store, codec, onRecorded } = this.#options;
 		const runs = this.#block.splice(0);
@@ -100185,7 +107174,9 @@ var MemoryHistory = class {
 			if (runs.length === 0) return;
 			const isSaved = await store.save(entries).then(() => true, ignoreRefusal);
 			this.isFailing = isSaved !== true;
-			if (isSaved === true) onRecorded(runs.map(({ id }) => id));
+			if (isSaved !== true) return;
+			for (const run of runs) this.#noteSaved(run);
+			onRecorded(runs.map(({ id }) => id));
 		});
 	}
 };
@@ -100805,7 +107796,7 @@ function connectOutbound({ client }, outbound, traceparentOf, resumeUrl) {
 	});
 }
 init_src();
-function valueAt(root, path) {
+function valueAt$1(root, path) {
 	let value = root;
 	for (const step of path) {
 		if (typeof value !== "object" || value === null || !Object.hasOwn(value, step)) return void 0;
@@ -100828,7 +107819,7 @@ function fieldProblems(issue, input, isSecret) {
 		}));
 	}
 	const expected = issue.message.replace(/^Invalid (?:input|option|string|key in record): /u, "").replace(/, received .*$/u, "").replace(/^expected record$/u, "expected object").replace(/^expected nonoptional$/u, "expected a value");
-	const message = isSecret ? expected : `${expected}, got ${shown(valueAt(input, issue.path))}`;
+	const message = isSecret ? expected : `${expected}, got ${shown(valueAt$1(input, issue.path))}`;
 	return [{
 		field: pointer(issue.path),
 		message
@@ -100844,6 +107835,16 @@ function schemaProblem(error, input, where, isSecret = false) {
 init_src();
 init_src$1();
 var targetField = (catalog, program) => ({ [program.kind]: (catalog.of(program.kind).newest(program) ?? program).name });
+function shownMove({ atMs, segment, from, actor }) {
+	const { version: dagVersion, functions } = parseProgram(from);
+	return {
+		at: new Date(atMs).toISOString(),
+		segment,
+		dagVersion,
+		functionVersions: versionsOf(functions),
+		actor
+	};
+}
 function headOf(catalog, run) {
 	const { id, program, trigger, startedBy, related, status, consistency, retry } = run;
 	return {
@@ -100860,6 +107861,8 @@ function headOf(catalog, run) {
 		status,
 		waits: run.waits,
 		heldBy: run.heldBy,
+		onHold: run.isOnHold,
+		moves: run.moves?.map(shownMove),
 		retry: retry && {
 			at: new Date(retry.atMs).toISOString(),
 			error: problemOf(retry.failure)
@@ -100883,13 +107886,14 @@ async function sinceThen(catalog, { program, draft }) {
 		ranAs: newest.name === program.name ? void 0 : program.name
 	};
 }
-async function statusText(catalog, run, lengthMax = Infinity, marks) {
+async function statusText(catalog, run, lengthMax = Infinity, more) {
 	const hasEnded = hasRunEnded(run);
 	const head = JSON.stringify({
 		...headOf(catalog, run),
 		...await sinceThen(catalog, run),
 		startedAt: new Date(run.startedAtMs).toISOString(),
 		durationMs: hasEnded ? run.durationUs / 1e3 : void 0,
+		isAccepted: run.isAccepted && run.program.kind === "function" && hasRunFailed(run) || void 0,
 		queuedMs: run.queuedMs,
 		waitedMs: run.waitedMs,
 		attempts: run.attempts,
@@ -100897,7 +107901,7 @@ async function statusText(catalog, run, lengthMax = Infinity, marks) {
 		pinned: run.isPinned === true,
 		dismissed: run.isDismissed,
 		group: groupIdOf(run),
-		marks,
+		...more,
 		session: run.session === "" ? void 0 : run.session
 	});
 	const field = (name, previewName, pieces) => {
@@ -101231,45 +108235,6 @@ function failureOf(error) {
 	if (error instanceof Error && "syscall" in error) return unreadable(error.message);
 	throw error;
 }
-var SETTINGS_FILE = "stormglass.json";
-var MANIFEST_FILE = "package.json";
-var REQUIREMENTS_FILE = "requirements.txt";
-var LISTS = [
-	"functions",
-	"dags",
-	"triggers"
-];
-var CODE_EXTENSIONS = [
-	".js",
-	".ts",
-	".mjs",
-	".cjs",
-	".mts",
-	".cts"
-];
-var IGNORED = /^[.#~]|~$|\.(?:d|test|spec)\.[cm]?[jt]s$|^(?:node_modules|__\w+__)$/u;
-var isIgnored = (name) => IGNORED.test(name);
-var mayHaveComments = (path) => !/^(?:dags|triggers)\/|(?:^|\/)package(?:-lock)?\.json$/u.test(path);
-function languageOf(path) {
-	if (path.endsWith(".py")) return "python";
-	return /\.[cm]?ts$/u.test(path) ? "typescript" : "javascript";
-}
-var isPythonTest = (path) => /(?:^|\/)(?:test_[^/]*|[^/]*_test|conftest)\.py$/u.test(path);
-function functionAt(path) {
-	const name = /^functions\/([^/]+)(?:(?:\/index)?\.[cm]?[jt]s|(?:\/main)?\.py)$/u.exec(path)?.[1];
-	return isPythonTest(path) || /\/_[^/]*\.py$/u.test(path) || path.split("/").some(isIgnored) ? void 0 : name;
-}
-var IMPORTED_EXTENSIONS = [...CODE_EXTENSIONS, ".json"];
-function meaningsOf(written) {
-	const path = written.replace(/\?raw$/u, "");
-	return [
-		path,
-		...IMPORTED_EXTENSIONS.map((ending) => path + ending),
-		path.replace(/\.([cm]?)js$/u, ".$1ts"),
-		...IMPORTED_EXTENSIONS.map((ending) => posix.join(path, `index${ending}`))
-	];
-}
-var packageNameOf = (specifier) => specifier.split("/", specifier.startsWith("@") ? 2 : 1).join("/");
 function placeAt(text, offset) {
 	const lines = text.slice(0, offset).split("\n");
 	return {
@@ -101369,16 +108334,195 @@ function placeOfField(text, path) {
 	return placeAt(text, found.offset);
 }
 var wrongFieldOf = ({ errors }) => (errors?.[0]?.field ?? "").split("/").slice(1).map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));
-var DEPTH_MAX = 12;
+var BLANKS = /[ \t]*/uy;
+var BLANK_LINES = /(?:\s|#.*)*/uy;
+var LINE_END = /[ \t]*(?:#.*)?(?:\r?\n|$)/uy;
+var BARE_KEY = /[\p{L}\d_-]+/uy;
+var STRING = /"""(?:\\[^]|[^\\])*?"{3,5}|'''[^]*?'{3,5}|"(?:\\.|[^"\\\n])*"|'[^'\n]*'/uy;
+var SCALAR = /(?:true|false|[+-]?(?:inf|nan|\d[\w.:+-]*(?: \d\d:[\w.:+-]*)?))/uy;
+var ESCAPE = /\\(?:u(\w{4})|U(\w{8})|[ \t]*\r?\n\s*|(.))/gu;
+var ESCAPED = new Map(Object.entries({
+	b: "\b",
+	t: "	",
+	n: "\n",
+	f: "\f",
+	r: "\r"
+}));
+var newTable = () => Object.create(null);
+function stringOf(written) {
+	const quotes = /^(?:"""|''')/u.test(written) ? 3 : 1;
+	const text = written.slice(quotes, -quotes).replace(/^\r?\n/u, "");
+	if (written.startsWith("'")) return text;
+	return text.replaceAll(ESCAPE, (_escape, short, long, letter = "") => {
+		const code = Number.parseInt(short ?? long, 16);
+		return code <= 1114111 ? String.fromCodePoint(code) : ESCAPED.get(letter) ?? letter;
+	});
+}
+var TomlReader = class {
+	#text;
+	#file;
+	#at = 0;
+	constructor(text, file) {
+		this.#text = text;
+		this.#file = file;
+	}
+	document() {
+		const root = newTable();
+		let table = root;
+		while (this.#take(BLANK_LINES) !== void 0 && this.#at < this.#text.length) {
+			const brackets = this.#take(/\[\[?/uy);
+			if (brackets === void 0) this.#pairInto(table);
+			else table = this.#header(root, brackets.length);
+			this.#need(LINE_END, "the end of the line");
+		}
+		return root;
+	}
+	#take(pattern) {
+		pattern.lastIndex = this.#at;
+		const found = pattern.exec(this.#text)?.[0];
+		this.#at += found?.length ?? 0;
+		return found;
+	}
+	#expected(what) {
+		const place = {
+			file: this.#file,
+			...placeAt(this.#text, this.#at)
+		};
+		return unreadable(`This is no TOML: ${what} should be here.`, place);
+	}
+	#need(pattern, what) {
+		const found = this.#take(pattern);
+		if (found === void 0) throw this.#expected(what);
+		return found;
+	}
+	#keyBelow(table) {
+		this.#take(BLANKS);
+		const name = this.#take(BARE_KEY) ?? stringOf(this.#need(STRING, "a key"));
+		this.#take(BLANKS);
+		if (this.#take(/\./uy) === void 0) return [table, name];
+		const found = table[name] ??= newTable();
+		const inner = Array.isArray(found) ? found.at(-1) : found;
+		if (!isObject(inner)) throw this.#expected(`a key of a table, which ${name} is not,`);
+		return this.#keyBelow(inner);
+	}
+	#header(root, brackets) {
+		const [parent, name] = this.#keyBelow(root);
+		this.#need(brackets === 1 ? /\]/uy : /\]\]/uy, "]".repeat(brackets));
+		const found = parent[name] ??= brackets === 1 ? newTable() : [];
+		if (brackets === 1 && isObject(found)) return found;
+		if (brackets === 1 || !Array.isArray(found)) throw this.#expected(`another name than ${name}`);
+		const table = newTable();
+		found.push(table);
+		return table;
+	}
+	#pairInto(table) {
+		const [parent, name] = this.#keyBelow(table);
+		this.#need(/=[ \t]*/uy, "=");
+		parent[name] = this.#value();
+	}
+	#items(end, readItem) {
+		for (let hasComma = true;; hasComma = this.#take(/,/uy) !== void 0) {
+			this.#take(BLANK_LINES);
+			if (this.#take(end) !== void 0) return;
+			if (!hasComma) throw this.#expected(`a comma or ${end.source.slice(1)}`);
+			readItem();
+			this.#take(BLANK_LINES);
+		}
+	}
+	#value() {
+		const string = this.#take(STRING);
+		if (string !== void 0) return stringOf(string);
+		const opening = this.#take(/[[{]/uy);
+		const list = [];
+		const table = newTable();
+		if (opening === "[") this.#items(/\]/uy, () => list.push(this.#value()));
+		if (opening === "{") this.#items(/\}/uy, () => this.#pairInto(table));
+		if (opening !== void 0) return opening === "[" ? list : table;
+		const scalar = this.#need(SCALAR, "a value");
+		return scalar === "true" || scalar !== "false" && scalar;
+	}
+};
+var parseToml = (text, file) => new TomlReader(text, file).document();
+var valueAt = (value, path) => path.reduce((one, name) => isObject(one) ? one[name] : void 0, value);
+var tableAt = (value, ...path) => [valueAt(value, path)].find(isObject) ?? {};
+var tablesAt = (value, ...path) => [valueAt(value, path)].flat().filter(isObject);
+var textsAt = (value, ...path) => [valueAt(value, path)].flat().filter((one) => typeof one === "string");
+var SETTINGS_FILE = "stormglass.json";
+var MANIFEST_FILE = "package.json";
+var REQUIREMENTS_FILE = "requirements.txt";
+var PROJECT_FILE = "pyproject.toml";
+var LISTS = [
+	"functions",
+	"dags",
+	"triggers"
+];
+var INDEX_BYTES_MAX = 8192;
+var isIndexFile = (reader, path) => reader.sizeOf(path) <= INDEX_BYTES_MAX && /"prefix"\s*:|^\W*\{\s*"fields"\s*:\s*\[\s*"/u.test(reader.bytes(path).toString().replaceAll("\0", ""));
+var CODE_EXTENSIONS = [
+	".js",
+	".ts",
+	".mjs",
+	".cjs",
+	".mts",
+	".cts"
+];
+var IGNORED = /^[.#~]|~$|\.(?:d|test|spec)\.[cm]?[jt]s$|^(?:node_modules|__\w+__)$/u;
+var isIgnored = (name) => IGNORED.test(name);
+var mayHaveComments = (path) => !/^(?:dags|triggers|indexes)\/|(?:^|\/)package(?:-lock)?\.json$/u.test(path);
+function languageOf(path) {
+	if (path.endsWith(".py")) return "python";
+	return /\.[cm]?ts$/u.test(path) ? "typescript" : "javascript";
+}
+var isScript = (path) => /\.[cm]?[jt]sx?$/iu.test(path);
+var isPythonTest = (path) => /(?:^|\/)(?:test_[^/]*|[^/]*_test|conftest)\.py$/u.test(path);
+function functionAt(path) {
+	const name = /^functions\/([^/]+)(?:(?:\/index)?\.[cm]?[jt]s|(?:\/main)?\.py)$/u.exec(path)?.[1];
+	return isPythonTest(path) || /\/_[^/]*\.py$/u.test(path) || path.split("/").some(isIgnored) ? void 0 : name;
+}
+var IMPORTED_EXTENSIONS = [...CODE_EXTENSIONS, ".json"];
+function meaningsOf(written) {
+	const path = written.replace(/\?raw$/u, "");
+	return [
+		path,
+		...IMPORTED_EXTENSIONS.map((ending) => path + ending),
+		path.replace(/\.([cm]?)js$/u, ".$1ts"),
+		...IMPORTED_EXTENSIONS.map((ending) => posix.join(path, `index${ending}`))
+	];
+}
+var packageNameOf = (specifier) => specifier.split("/", specifier.startsWith("@") ? 2 : 1).join("/");
+var normalName = (name) => name.replace(/\[.*/u, "").toLowerCase().replaceAll(/[-_.]+/gu, "-");
+var hashed = new Map();
+function blobAt(path) {
+	const [hash, piece, file] = [
+		createHash("sha256"),
+		Buffer.allocUnsafe(2 ** 20),
+		openSync(path, "r")
+	];
+	try {
+		let bytes = 0;
+		for (let length = readSync(file, piece); length > 0; length = readSync(file, piece)) {
+			hash.update(piece.subarray(0, length));
+			bytes += length;
+		}
+		return {
+			sha256: hash.digest("hex"),
+			bytes
+		};
+	} finally {
+		closeSync(file);
+	}
+}
 function look(path) {
 	try {
 		const stats = statSync(path);
 		if (stats.isDirectory()) {
-			const names = readdirSync(path).filter((name) => !isIgnored(name));
+			const all = readdirSync(path).toSorted();
+			const names = all.filter((name) => !isIgnored(name));
 			return {
 				kind: "folder",
-				state: `/${names.toSorted().join("/")}`,
-				names: names.toSorted()
+				state: `/${names.join("/")}`,
+				names,
+				ignored: all.filter(isIgnored)
 			};
 		}
 		const state = [
@@ -101389,7 +108533,8 @@ function look(path) {
 		].join(" ");
 		return {
 			kind: stats.isFile() ? "file" : "none",
-			state
+			state,
+			size: stats.size
 		};
 	} catch (error) {
 		const code = error instanceof Error && "code" in error ? error.code : void 0;
@@ -101418,14 +108563,53 @@ var FolderReader = class {
 	list(path) {
 		return (this.#look(path).names ?? []).map((name) => `${path}/${name}`);
 	}
+	ignoredIn(path) {
+		return (this.#look(path).ignored ?? []).map((name) => posix.join(path, name));
+	}
+	leadsBack(path) {
+		if (this.kindOf(path) !== "folder") return false;
+		const real = realpathSync(join(this.folder, path));
+		const steps = path.split("/");
+		return steps.some((_step, at) => realpathSync(join(this.folder, ...steps.slice(0, at))) === real);
+	}
+	leadsOut(path) {
+		const full = join(this.folder, path);
+		if (!lstatSync(full).isSymbolicLink()) return false;
+		const way = relative(realpathSync(this.folder), realpathSync(full));
+		return isAbsolute(way) || way.split(sep)[0] === "..";
+	}
+	isReadable(path) {
+		try {
+			accessSync(join(this.folder, path), constants.R_OK);
+			return true;
+		} catch {
+			return false;
+		}
+	}
+	sizeOf(path) {
+		return this.#look(path).size ?? 0;
+	}
+	bytes(path) {
+		this.#look(path);
+		return readFileSync(join(this.folder, path));
+	}
+	blob(path) {
+		const [{ state }, full] = [this.#look(path), resolve(this.folder, path)];
+		const known = hashed.get(full);
+		const blob = known?.state === state ? known.blob : blobAt(full);
+		hashed.set(full, {
+			state,
+			blob
+		});
+		return blob;
+	}
 	filesBelow(folder) {
 		const paths = this.list(folder);
 		if (paths.includes(`${folder}/pyvenv.cfg`)) return [];
-		return paths.flatMap((path) => this.kindOf(path) === "folder" && path.split("/").length < DEPTH_MAX ? this.filesBelow(path) : path);
+		return paths.flatMap((path) => this.kindOf(path) === "folder" && !this.leadsBack(path) ? this.filesBelow(path) : path);
 	}
 	text(path) {
-		this.#look(path);
-		const text = this.#texts.get(path) ?? decodeText(readFileSync(join(this.folder, path)), path);
+		const text = this.#texts.get(path) ?? decodeText(this.bytes(path), path);
 		this.#texts.set(path, text);
 		return text;
 	}
@@ -101434,6 +108618,11 @@ var FolderReader = class {
 		const object = this.#objects.get(path) ?? parseJsonObject(this.#json(path), path);
 		this.#objects.set(path, object);
 		return object;
+	}
+	toml(path) {
+		const table = this.#objects.get(path) ?? parseToml(this.text(path), path);
+		this.#objects.set(path, table);
+		return table;
 	}
 	#json(path) {
 		return mayHaveComments(path) ? withoutComments(this.text(path)) : this.text(path);
@@ -102093,7 +109282,7 @@ var USUAL_TARGET = {
 var TOKEN = /"[^"]*"|'[^']*'|===|[<>=!~]=|not\s+in\b|[\w.]+|\S/gu;
 var OPERATOR = /^(?:===|[<>=!~]=|[<>]|in|not\s+in)$/u;
 var VERSION = /^\d+(?:\.\d+)*(?:\.\*)?$/u;
-var variablesOf = ({ version, machine }) => new Map([
+var variablesOf = ({ version, machine, more = {} }) => new Map([
 	["python_version", version.split(".", 2).join(".")],
 	["python_full_version", version],
 	["implementation_version", version],
@@ -102103,7 +109292,8 @@ var variablesOf = ({ version, machine }) => new Map([
 	["sys_platform", "linux"],
 	["platform_system", "Linux"],
 	["platform_machine", machine],
-	["extra", ""]
+	["extra", ""],
+	...Object.entries(more)
 ]);
 function orderOf(left, right) {
 	return Array.from({ length: Math.max(left.length, right.length) }, (_, at) => Number(left[at] ?? 0) - Number(right[at] ?? 0)).find((difference) => difference !== 0) ?? 0;
@@ -102120,6 +109310,7 @@ function holds(left, operator, right) {
 	if (operator === "~=") return hasStem && order >= 0;
 	return operator.includes(order === 0 ? "=" : order < 0 ? "<" : ">");
 }
+var allows$1 = (range, version) => Array.from(range.matchAll(/([<>=!~]+)([^,]+)/gu)).every(([, operator = "", other = ""]) => holds(version, operator, other));
 function isMarkerTrue(marker, target) {
 	const variables = variablesOf(target);
 	const tokens = Array.from(marker.matchAll(TOKEN), ([token]) => token);
@@ -102185,7 +109376,7 @@ function listMeantBy(reader, file) {
 }
 function mayDefine(reader, file, entries) {
 	const [list, name = "", ...inner] = file.split("/");
-	if (list !== "functions") return list !== "lib";
+	if (list !== "functions") return list !== "lib" && list !== "indexes";
 	if (inner.length === 0) return !/^_.*\.py$/u.test(name);
 	if (entries.has(name)) return false;
 	return !SCRIPT.test(file) || reader.kindOf(file) !== "file" || EXPORTS_FUNCTION.test(reader.text(file));
@@ -102212,15 +109403,253 @@ function findPassedOver(reader, used) {
 			reason: reader.kindOf(file) === "none" ? "it is a link to nothing" : reason
 		}];
 	});
-	return [...atTop, ...below];
+	const ofIndexes = reader.list("indexes").filter((file) => DEFINITION.test(file) && !used.has(file)).map((file) => ({
+		file,
+		reason: "an index is a file indexes/NAME.json with \"prefix\" and \"fields\""
+	}));
+	return [
+		...atTop,
+		...below,
+		...ofIndexes
+	];
 }
+var WILDCARDS = new Map([
+	["**/", "(?:.*/)?"],
+	["**", ".*"],
+	["*", "[^/]*"]
+]);
+var sourceOf = (pattern) => pattern.replaceAll(/\*\*\/?|[$()*+.?[\\\]^{|}]/gu, (sign) => WILDCARDS.get(sign) ?? `\\${sign}`);
+function matcherOf(folder, patterns) {
+	const all = patterns.map((one) => posix.normalize(one).replace(/\/$/u, "")).map((one) => new RegExp(`^${sourceOf(one)}(?:/|$)`, "u"));
+	return (path) => all.some((one) => one.test(posix.relative(folder, path)));
+}
+var FURTHER_SIGNS = /(\\.|\?|\[[!^]?[\w.-]+\])/u;
+function sourceOfSign(sign) {
+	if (sign === "?") return "[^/]";
+	if (sign.startsWith("[")) return sign.replace("[!", "[^");
+	return `\\u{${sign.codePointAt(1)?.toString(16)}}`;
+}
+function rulesOf(line) {
+	const [, negation, glob = "", slash] = /^(!?)(.*?)(\/?)(?<!\\)\s*$/u.exec(line) ?? [];
+	if (glob === "" || line.startsWith("#")) return [];
+	const source = glob.replace(/^\//u, "").split(FURTHER_SIGNS).map((part, at) => at % 2 === 0 ? sourceOf(part) : sourceOfSign(part)).join("");
+	try {
+		return [{
+			pattern: new RegExp(`${glob.includes("/") ? "^" : "(?:^|/)"}${source}$`, "u"),
+			isNegated: negation === "!",
+			isForFolders: slash === "/"
+		}];
+	} catch {
+		return [];
+	}
+}
+function repositoryOf(folder) {
+	for (let top = folder; top !== dirname(top); top = dirname(top)) if (existsSync(join(top, ".git"))) return top;
+	return folder;
+}
+function gitIgnoresIn(reader) {
+	const root = resolve(reader.folder);
+	const above = relative(repositoryOf(root), root).split(sep).filter(Boolean);
+	const known = new Map();
+	const rulesIn = (steps) => {
+		const file = posix.relative(posix.join("/", ...above), posix.join("/", ...steps, ".gitignore"));
+		const read = () => reader.kindOf(file) === "file" ? reader.bytes(file).toString() : "";
+		const rules = known.get(file) ?? read().replace("﻿", "").split(/\r?\n/u).flatMap(rulesOf);
+		known.set(file, rules);
+		return rules;
+	};
+	return (path, isFolder) => {
+		const steps = [...above, ...path.split("/")];
+		return steps.flatMap((_step, at) => rulesIn(steps.slice(0, at)).filter(({ pattern, isForFolders }) => (isFolder || !isForFolders) && pattern.test(steps.slice(at).join("/")))).at(-1)?.isNegated === false;
+	};
+}
+var LOCATIONS = [
+	"git",
+	"url",
+	"path",
+	"file",
+	"workspace"
+];
+var OWN_KIT = "stormglass";
+var isLocated = (table) => LOCATIONS.some((field) => field in table);
+var clausesOf = (range) => range.split(/\s*,\s*|(?<=[\d*])\s+(?=[<>!])/u).flatMap((written) => {
+	const [, sign, version = ""] = /^([\^~])\s*(\d.*)$/u.exec(written) ?? [];
+	if (sign === void 0) return written === "*" ? [] : written.replace(/^=?(?=\d)/u, "==");
+	const numbers = version.split(".", 3).map((part) => Number.parseInt(part, 10));
+	const first = sign === "^" ? numbers.findIndex((number) => number > 0) : 1;
+	const at = first === -1 || first >= numbers.length ? numbers.length - 1 : first;
+	return [`>=${version}`, `<${[...numbers.slice(0, at), (numbers[at] ?? 0) + 1].join(".")}`];
+});
+var markerOfPythons = (range) => range.split(/\s*\|\|?\s*/u).map((one) => clausesOf(one.replace(/^\d+\.\d+$/u, "$&.*")).map((clause) => clause.replace(/^([<>=!~]+)\s*(.*)$/u, "python_full_version $1 \"$2\"")).join(" and ")).join(" or ");
+var poetryEntriesOf = (written) => typeof written === "string" ? [{ version: written }] : tablesAt(written);
+var linesOfPoetry = (dependencies) => Object.entries(dependencies).flatMap(([name, written]) => poetryEntriesOf(name === "python" ? [] : written).flatMap((entry) => {
+	if (Reflect.get(entry, "optional") === true) return [];
+	const extras = textsAt(entry, "extras").join(",");
+	const markers = [
+		...textsAt(entry, "markers"),
+		...textsAt(entry, "python").map(markerOfPythons),
+		...textsAt(entry, "platform").map((one) => `sys_platform == "${one}"`)
+	].flatMap((one) => one === "" ? [] : `(${one})`);
+	const range = isLocated(entry) ? " @ ." : textsAt(entry, "version").flatMap(clausesOf).join(",");
+	const requirement = `${name}${extras && `[${extras}]`}${range}`;
+	return markers.length === 0 ? requirement : `${requirement};${markers.join(" and ")}`;
+}));
+function dependenciesOf(project) {
+	const ofPoetry = tableAt(project, "tool", "poetry", "dependencies");
+	const located = Object.entries({
+		...ofPoetry,
+		...tableAt(project, "tool", "uv", "sources")
+	}).flatMap(([name, one]) => tablesAt(one).some(isLocated) ? normalName(name) : []);
+	const own = textsAt(project, "project", "dependencies");
+	return (own.length > 0 ? own : linesOfPoetry(ofPoetry)).flatMap((line) => {
+		const name = /^[\w.-]*/u.exec(line.trim())?.[0] ?? "";
+		if (normalName(name) === OWN_KIT) return [];
+		return {
+			name,
+			line: located.includes(normalName(name)) ? line.replace(/^[^;]*/u, `${name} @ .`) : line
+		};
+	});
+}
+var STANDARD_LOCK = "pylock.toml";
+var PYTHON_LOCKS = [
+	"uv.lock",
+	"poetry.lock",
+	STANDARD_LOCK
+];
+var PLAIN = /^(?:[<>=!~]*\d+(?:\.\d+)*(?:\.\*)?,?)+$/u;
+var pinOf = (table) => ({
+	name: normalName(textsAt(table, "name").join("")),
+	version: textsAt(table, "version").join("")
+});
+var ofUv = (table) => ({
+	...pinOf(table),
+	markers: textsAt(table, "resolution-markers"),
+	isLocated: !("registry" in tableAt(table, "source")),
+	hashes: tablesAt(table, "wheels").flatMap((one) => textsAt(one, "hash")),
+	dependencies: Object.entries({
+		"": table["dependencies"],
+		...tableAt(table, "optional-dependencies")
+	}).flatMap(([extra, list]) => tablesAt(list).map((one) => ({
+		name: pinOf(one).name,
+		extras: textsAt(one, "extra"),
+		marker: textsAt(one, "marker")[0],
+		ofExtra: extra || void 0
+	})))
+});
+function ofPoetry(table) {
+	const extrasWith = (name) => Object.entries(tableAt(table, "extras")).flatMap(([extra, lines]) => textsAt(lines).some((line) => normalName(line.replace(/[^\w.-].*/u, "")) === name) ? extra : []);
+	return {
+		...pinOf(table),
+		markers: [...textsAt(table, "markers"), ...textsAt(table, "markers", "main")],
+		isLocated: textsAt(table, "source", "type").some((type) => type !== "legacy"),
+		hashes: tablesAt(table, "files").flatMap((one) => textsAt(one, "file").join("").endsWith(".whl") ? textsAt(one, "hash") : []),
+		dependencies: Object.entries(tableAt(table, "dependencies")).flatMap(([written, entries]) => poetryEntriesOf(entries).flatMap((one) => {
+			const name = normalName(written);
+			const dependency = {
+				name,
+				extras: textsAt(one, "extras"),
+				marker: textsAt(one, "markers")[0]
+			};
+			if (Reflect.get(one, "optional") !== true) return dependency;
+			return extrasWith(name).map((ofExtra) => ({
+				...dependency,
+				ofExtra
+			}));
+		}))
+	};
+}
+var ofStandard = (table) => ({
+	...pinOf(table),
+	markers: textsAt(table, "marker"),
+	isLocated: [
+		"vcs",
+		"directory",
+		"archive"
+	].some((field) => field in table),
+	hashes: tablesAt(table, "wheels").flatMap((one) => textsAt(one, "hashes", "sha256").map((hex) => `sha256:${hex}`)),
+	dependencies: []
+});
+var PythonLock = class {
+	#target;
+	#packages;
+	#listed = [];
+	constructor(file, lock, target) {
+		this.file = file;
+		const groups = textsAt(lock, "default-groups").join(" ");
+		this.#target = {
+			...target,
+			more: {
+				platform_release: "",
+				extras: "",
+				dependency_groups: groups
+			}
+		};
+		const kind = posix.basename(file);
+		this.#packages = kind === "pylock.toml" ? tablesAt(lock, "packages").map(ofStandard) : tablesAt(lock, "package").map(kind === "uv.lock" ? ofUv : ofPoetry);
+		if (kind === "pylock.toml") this.#listed = this.#packages.filter((one) => !one.isLocated && this.#counts(one));
+	}
+	has(name) {
+		return this.#packages.some((one) => one.name === normalName(name));
+	}
+	packagesFor(direct) {
+		const needed = new Map();
+		const pending = [...direct, ...this.#listed.map(({ name }) => ({
+			name,
+			extras: []
+		}))];
+		for (const dependency of pending) {
+			const locked = this.#versionOf(dependency);
+			const extras = needed.get(locked) ?? new Set();
+			needed.set(locked, extras);
+			for (const extra of ["", ...dependency.extras.map(normalName)]) {
+				if (extras.has(extra)) continue;
+				extras.add(extra);
+				const own = locked.dependencies.filter(({ ofExtra = "" }) => normalName(ofExtra) === extra);
+				pending.push(...own.filter(({ marker, ofExtra }) => this.#holds(marker, ofExtra)));
+			}
+		}
+		return Array.from(needed, ([locked, extras]) => ({
+			...locked,
+			extras: [...extras].filter(Boolean)
+		}));
+	}
+	#versionOf({ name, range = "*" }) {
+		const all = this.#packages.filter((one) => one.name === name);
+		const found = all.length === 1 ? all[0] : all.findLast((one) => this.#counts(one));
+		const place = { file: this.file };
+		if (found === void 0 && all.length > 0) throw unreadable(`This has no version of ${name} for the server's Python ${this.#target.version}.`, place);
+		const isComparable = PLAIN.test(range) && PLAIN.test(found?.version ?? "");
+		if (found === void 0 || isComparable && !allows$1(range, found.version)) throw unreadable(`This lacks ${range === "*" ? name : name + range}, so it is out of date. Lock the packages again.`, place);
+		if (!found.isLocated) return found;
+		throw unreadable(`${name} comes from a URL or a path, and the server installs only from an index.`, place);
+	}
+	#counts({ markers }) {
+		return markers.length === 0 || markers.some((marker) => this.#holds(marker));
+	}
+	#holds(marker, extra = "") {
+		try {
+			const target = {
+				...this.#target,
+				more: {
+					...this.#target.more,
+					extra
+				}
+			};
+			return marker === void 0 || isMarkerTrue(marker, target);
+		} catch (error) {
+			throw error instanceof SyntaxError ? unreadable(error.message, { file: this.file }) : error;
+		}
+	}
+};
 var NAME$1 = /^([a-z\d](?:[\w.-]*[a-z\d])?)\s*(?:\[([\w\s,.-]*)\])?\s*(.*)$/iu;
 var CLAUSE = /^(?:===?|[<>]=?|[!~]=)v?\d[\w.*+!-]*$/u;
 var INCLUDE = /^(-r|-c|--requirement|--constraint)[\s=]*(["']?)(.+)\2$/u;
 var LOCATED = /^(?:-e|--editable|[./~\\]|[a-z]:\\)|:\/\/|@|\.(?:whl|zip|tar\.gz)$/iu;
+var NO_LOCATION = "The server installs no URL and no path. Name a package, or put the code into lib/.";
 var OPTION_OF_PIP = new RegExp("^(?:-[if]|--(?:(?:extra-)?index-url|no-index|find-links|trusted-host|pre|" + String.raw`(?:no|only|prefer)-binary|require-hashes|use-feature)\b)`, "u");
-var HASH = /\s--hash[\s=]+\S+/gu;
-var normalName = (name) => name.replace(/\[.*/u, "").toLowerCase().replaceAll(/[-_.]+/gu, "-");
+var HASH = /\s--hash[\s=]+(\S+)/gu;
+var SHA256 = /^sha256:[\da-f]{64}$/u;
+var UNREAD_LOCKS = ["pdm.lock", "Pipfile.lock"];
 function* logicalLines(text) {
 	let begun = {
 		text: "",
@@ -102240,12 +109669,37 @@ function* logicalLines(text) {
 		};
 	}
 }
-function nearestRequirements(reader, entry) {
-	for (let folder = posix.dirname(entry);; folder = posix.dirname(folder)) {
-		const file = posix.join(folder, REQUIREMENTS_FILE);
-		if (reader.kindOf(file) === "file") return file;
-		if (folder === posix.dirname(folder)) return void 0;
+function* filesFrom(reader, folder, names) {
+	yield* names.map((name) => posix.join(folder, name)).filter((file) => reader.kindOf(file) === "file");
+	if (folder !== posix.dirname(folder)) yield* filesFrom(reader, posix.dirname(folder), names);
+}
+var isProjectFile = (file) => file.endsWith("pyproject.toml") || file.endsWith("pylock.toml");
+function namesPackages(reader, file) {
+	try {
+		if (file.endsWith("pyproject.toml")) return dependenciesOf(reader.toml(file)).length > 0;
+		return logicalLines(reader.text(file)).next().done !== true;
+	} catch (error) {
+		if (error instanceof CommandFailure && isProjectFile(file)) return true;
+		throw error;
 	}
+}
+function nearestProject(reader, entry, top = ".") {
+	for (const file of filesFrom(reader, posix.dirname(entry), [PROJECT_FILE, STANDARD_LOCK])) {
+		if (posix.relative(top, file).startsWith("../")) break;
+		if (namesPackages(reader, file)) return file;
+	}
+}
+function nearestRequirements(reader, entry) {
+	const [list] = filesFrom(reader, posix.dirname(entry), [REQUIREMENTS_FILE]);
+	if (list !== void 0 && namesPackages(reader, list)) return list;
+	return nearestProject(reader, entry, list && posix.dirname(list)) ?? list;
+}
+function remarksOnHiddenProject(reader, entry) {
+	const [list] = filesFrom(reader, posix.dirname(entry), [REQUIREMENTS_FILE]);
+	if (list === void 0 || !namesPackages(reader, list)) return [];
+	const nearer = nearestProject(reader, entry, posix.dirname(list));
+	if (nearer === void 0 || posix.dirname(nearer) === posix.dirname(list)) return [];
+	return [`${nearer} is not read, since ${list} names the packages. ${`To choose it, put an empty ${REQUIREMENTS_FILE} beside it.`}`];
 }
 var Requirements = class {
 	#reader;
@@ -102255,13 +109709,30 @@ var Requirements = class {
 	#read = new Set();
 	remarks = new Set();
 	hasMarkers = false;
+	files = new Set();
+	project;
+	failure;
 	constructor(reader, file, target) {
 		this.#reader = reader;
 		this.#target = target;
-		if (file !== void 0) this.#readFile(file, false);
+		if (file !== void 0 && isProjectFile(file)) this.#tryProject(file);
+		else if (file !== void 0) this.#readFile(file, false);
+		const [first, ...others] = [...this.#constraints].filter(([name]) => !this.#wanted.has(name));
+		if (first === void 0) return;
+		const [name, { place }] = first;
+		const more = others.length === 0 ? "" : ` and ${others.length} more`;
+		this.remarks.add(`${place.file}:${place.line}: constraints limit only the packages that ${file} names, so not ${name}${more}. Name there those that the function needs.`);
 	}
 	get ranges() {
 		return Array.from(this.#wanted, ([name, { extras }]) => [extras.length === 0 ? name : `${name}[${[...new Set(extras)].join(",")}]`, this.rangeOf(name) ?? "*"]);
+	}
+	get hashes() {
+		return [...this.#wanted].flatMap(([name, own]) => {
+			const limit = this.#constraints.get(name);
+			const pin = [...own.clauses, ...limit?.clauses ?? []].find((one) => /^==[^=*]+$/u.test(one));
+			const hashes = [...new Set([...own.hashes, ...limit?.hashes ?? []])].filter((one) => SHA256.test(one));
+			return pin === void 0 || hashes.length === 0 ? [] : [[name + pin, hashes.toSorted()]];
+		});
 	}
 	rangeOf(name) {
 		const [own, limit] = [this.#wanted, this.#constraints].map((all) => all.get(normalName(name)));
@@ -102270,9 +109741,74 @@ var Requirements = class {
 	placeOf(name) {
 		return this.#wanted.get(normalName(name))?.place;
 	}
+	setAside(failure) {
+		this.failure = failure;
+		this.#wanted.clear();
+		this.remarks = new Set([`${failure.message} So the packages of ${this.project} are not deployed, and each function keeps those that it has.`]);
+	}
+	#tryProject(file) {
+		this.project = file;
+		this.files.add(file);
+		try {
+			if (file.endsWith("pyproject.toml")) this.#readProject(file);
+			else this.#follow(this.#lockAt(file));
+		} catch (error) {
+			if (!(error instanceof CommandFailure)) throw error;
+			this.setAside(error);
+		}
+	}
+	#lockAt(file) {
+		return new PythonLock(file, this.#reader.toml(file), this.#target);
+	}
+	#readProject(file) {
+		const [reader, folder] = [this.#reader, posix.dirname(file)];
+		const text = reader.text(file);
+		const [project, listAt] = [reader.toml(file), text.search(/dependencies/u)];
+		for (const { name, line } of dependenciesOf(project)) {
+			const place = {
+				file,
+				...placeAt(text, Math.max(0, text.indexOf(name, listAt)))
+			};
+			if (LOCATED.test(line.replace(/;.*/u, "").trim())) this.remarks.add(`${file}:${place.line}: ${name} is left out. ${NO_LOCATION}`);
+			else this.#add(line, place, this.#wanted);
+		}
+		if (/^\s*\[\[tool\.(?:uv\.index|poetry\.source)\]\]/mu.test(text)) this.remarks.add(`${file}: its indexes have no effect. The server's pip has its own settings.`);
+		const [name = ""] = textsAt(project, "project", "name");
+		for (const path of filesFrom(reader, folder, PYTHON_LOCKS)) {
+			const lock = this.#lockAt(path);
+			if (posix.dirname(path) !== folder && !(path.endsWith("uv.lock") && lock.has(name))) continue;
+			this.#follow(lock);
+			return;
+		}
+		for (const path of UNREAD_LOCKS.map((one) => posix.join(folder, one))) if (reader.kindOf(path) === "file") this.remarks.add(`${path} is not read. Export it as ${REQUIREMENTS_FILE} or ${STANDARD_LOCK}.`);
+	}
+	#follow(lock) {
+		const { file } = lock;
+		this.hasMarkers = true;
+		this.files.add(file);
+		const direct = Array.from(this.#wanted, ([name, { extras }]) => ({
+			name,
+			extras,
+			range: this.rangeOf(name) ?? "*"
+		}));
+		for (const { name, version, extras, hashes } of lock.packagesFor(direct)) {
+			const place = this.placeOf(name) ?? {
+				file,
+				line: 1,
+				column: 1
+			};
+			this.#wanted.set(name, {
+				extras,
+				clauses: [`==${version}`],
+				hashes,
+				place
+			});
+		}
+	}
 	#readFile(file, isConstraint) {
 		if (this.#read.has(`${isConstraint} ${file}`)) return;
 		this.#read.add(`${isConstraint} ${file}`);
+		this.files.add(file);
 		for (const { text, line } of logicalLines(this.#reader.text(file))) {
 			const place = {
 				file,
@@ -102292,17 +109828,19 @@ var Requirements = class {
 	}
 	#add(text, place, all) {
 		const plain = text.replaceAll(HASH, "");
-		if (plain !== text) this.remarks.add(`${place.file}: the server takes packages by version, and checks no hash.`);
+		const hashes = Array.from(text.matchAll(HASH), ([, hash = ""]) => hash.toLowerCase());
 		const [, written = "", marker] = /^([^;]*?)\s*(?:;(.*))?$/u.exec(plain.trim()) ?? [];
 		if (marker !== void 0 && !this.#applies(marker, place)) return;
-		if (LOCATED.test(written)) throw unreadable("The server installs no URL and no path. Name a package, or put the code into lib/.", place);
+		if (LOCATED.test(written)) throw unreadable(NO_LOCATION, place);
 		const [, name, extras = "", range = ""] = NAME$1.exec(written) ?? [];
 		const clauses = range.replaceAll(/^\(|\)$|\s/gu, "").match(/[^,]+/gu) ?? [];
 		if (name === void 0 || !clauses.every((clause) => CLAUSE.test(clause))) throw unreadable(`'${written}' is no requirement. Write one package a line, such as numpy or numpy==2.1.0.`, place);
+		if (hashes.length > 0 && !(hashes.some((one) => SHA256.test(one)) && /==[^*]*$/u.test(range))) this.remarks.add(`${place.file}:${place.line}: the server checks only a sha256 of an exact version.`);
 		const before = all.get(normalName(name));
 		all.set(normalName(name), {
 			extras: [...before?.extras ?? [], ...extras.match(/[^\s,]+/gu) ?? []],
 			clauses: [...before?.clauses ?? [], ...clauses],
+			hashes: [...before?.hashes ?? [], ...hashes],
 			place: before?.place ?? place
 		});
 	}
@@ -102315,63 +109853,231 @@ var Requirements = class {
 		}
 	}
 };
+var TEXTS_LENGTH_MAX = 524288;
+var BLOB_BYTES_MAX = 2 ** 30;
+var BLOBS_MAX = 1e4;
+var UNNAMED_LENGTH_MAX = 65536;
+var UNFIT_PATH = /[\\\p{Cc}]|.{500}/u;
+var ADVICE = "Name it in \"include\" of stormglass.json if the function needs it";
+var RANKS = {
+	imported: 0,
+	module: 1,
+	named: 2,
+	included: 3,
+	other: 4
+};
 var IMPORT = /(?:^|[;:])[ \t]*(?:from[ \t]+\.?(\w+)[\w.]*[ \t]+import\b|import[ \t]+([\w., \t]+))/gmu;
 var QUOTED_FILE = /(["'])([\w./ -]+\.\w+)\1/gu;
+var OTHER_ENCODING = /^(?:.*\n)?[ \t]*#.*?coding[:=][ \t]*(?!utf-?8)[\w.-]/iu;
+var LITTER = /(?:^|\/)(?:__pycache__|\.DS_Store|\.\w+_cache|\.gitignore|\.gitkeep|\.?#.*|.*~|\..*\.sw\w)$/u;
 var modulesImportedBy = (source) => Array.from(source.matchAll(IMPORT)).flatMap(([, from, list = ""]) => from ?? list.split(",").flatMap((one) => /\w+/u.exec(one) ?? []));
+function exactTextOf(bytes) {
+	const text = bytes.toString();
+	return !text.includes("\0") && Buffer.from(text).equals(bytes) ? text : void 0;
+}
 var PythonFiles = class {
 	#reader;
 	#entry;
-	#folder;
+	#packages;
+	#isExcluded;
+	#isIgnoredByGit;
+	#ranks = new Map();
+	#leftOut = new Map();
+	#withheld = new Map();
+	#walked = new Set();
 	files = new Map();
-	constructor(reader, entry, packages, target) {
+	blobs = new Map();
+	saved = {};
+	constructor(reader, entry, { packages, include, exclude }, target) {
 		this.#reader = reader;
 		this.#entry = entry;
-		this.#folder = posix.dirname(entry);
+		this.#packages = packages;
+		this.folder = posix.dirname(entry);
+		this.hasOwnFolder = ![".", ...LISTS].includes(this.folder);
+		this.#isExcluded = matcherOf(this.folder, exclude);
+		const isIgnoredByGit = gitIgnoresIn(reader);
+		this.#isIgnoredByGit = isIgnoredByGit(entry, false) ? () => false : isIgnoredByGit;
 		this.requirements = new Requirements(reader, nearestRequirements(reader, entry), target);
-		const own = new Set(Object.keys(packages).map(normalName));
-		this.ranges = new Map([...this.requirements.ranges.filter(([name]) => !own.has(normalName(name))), ...Object.entries(packages)]);
 		this.#follow(entry);
-		if (![".", ...LISTS].includes(this.#folder)) this.#addModules(this.#folder);
-		if (reader.kindOf(posix.join(this.#folder, "lib")) !== "folder") this.#addModules("lib");
+		if (this.hasOwnFolder) this.#addFolder(this.folder);
+		const hasLib = !(reader.kindOf(posix.join(this.folder, "lib")) === "folder") && reader.filesBelow("lib").some((path) => path.endsWith(".py"));
+		if (hasLib) this.#addFolder("lib", isScript);
+		for (const folder of include.length === 0 ? [] : [this.folder, ...hasLib ? ["lib"] : []]) this.#addIncluded(folder, matcherOf(this.folder, include));
+		if (this.#ranks.size > BLOBS_MAX) this.#withholdUnnamed();
+		this.#divide();
+	}
+	get ranges() {
+		const own = new Set(Object.keys(this.#packages).map(normalName));
+		const ofFolder = [...this.requirements.ranges, ...Object.entries(this.saved.packages ?? {})];
+		return new Map([...ofFolder.filter(([name]) => !own.has(normalName(name))), ...Object.entries(this.#packages)]);
+	}
+	get hashes() {
+		return [...this.requirements.hashes, ...Object.entries(this.saved.hashes ?? {})];
+	}
+	get unnamed() {
+		return [...this.#ranks].flatMap(([path, rank]) => rank === RANKS.other ? posix.relative(this.folder, path) : []);
 	}
 	pathOf(file) {
-		return file === "" ? this.#entry : posix.join(this.#folder, file);
+		return file === "" ? this.#entry : posix.join(this.folder, file);
 	}
-	#addModules(folder) {
-		for (const path of this.#reader.filesBelow(folder)) if (path.endsWith(".py") && !isPythonTest(path)) this.#add(posix.normalize(path));
+	accountsFor(path) {
+		return path === this.#entry || this.#ranks.has(path) || this.#isExcluded(path);
 	}
-	#add(path) {
-		const file = posix.relative(this.#folder, path);
-		if (path === this.#entry || this.files.has(file) || this.#reader.kindOf(path) !== "file") return;
-		this.files.set(file, this.#reader.text(path));
-		if (path.endsWith(".py")) this.#follow(path);
+	tellsOf(path) {
+		return this.#leftOut.has(path);
+	}
+	get remarks() {
+		const sent = [...this.#ranks.keys()];
+		const hasSent = (folder) => sent.some((one) => one.startsWith(`${folder}/`));
+		const leftOut = [...this.#leftOut].filter(([path]) => !this.accountsFor(path) && !hasSent(path) && !this.#withheld.has(path));
+		const withheld = [...this.#withheld].flatMap(([file, reason]) => this.accountsFor(file) ? [] : reason);
+		return [
+			...this.requirements.remarks,
+			...remarksOnHiddenProject(this.#reader, this.#entry),
+			...leftOut.map(([path, why]) => `${path} is not deployed: ${why}.`),
+			...Array.from(new Set(withheld), ({ path, why }) => hasSent(path) ? `Some data in ${path} is not deployed: ${why}.` : `${path} is not deployed: ${why}.`)
+		];
+	}
+	#addFolder(folder, isForOthers = () => false, above) {
+		const reader = this.#reader;
+		if (this.#walked.has(folder) || this.#isExcluded(folder)) return;
+		this.#walked.add(folder);
+		if (reader.kindOf(`${folder}/pyvenv.cfg`) === "file") {
+			this.#leftOut.set(folder, "it is a virtual environment");
+			return;
+		}
+		for (const path of reader.ignoredIn(folder)) if (!LITTER.test(path) && !isForOthers(path)) this.#leftOut.set(path, `it is hidden, or has the name of a tool's file. ${ADVICE}`);
+		for (const path of reader.list(folder).map((one) => posix.normalize(one))) {
+			const kind = reader.kindOf(path);
+			if (kind === "none") this.#leftOut.set(path, "it is a link to nothing, or no file");
+			else if (reader.leadsBack(path)) this.#leftOut.set(path, "it is a link to a folder above it");
+			else if (kind === "folder") this.#addFolder(path, isForOthers, above ?? this.#whyNot(path));
+			else if (isPythonTest(path)) this.#leftOut.set(path, `it is a test. ${ADVICE}`);
+			else if (!isForOthers(path) && !this.requirements.files.has(path)) this.#addFound(path, above);
+		}
+	}
+	#addFound(path, above) {
+		const isModule = path.endsWith(".py");
+		const reason = isModule ? void 0 : above ?? this.#whyNot(path);
+		if (reason === void 0) this.#add(path, isModule ? RANKS.module : RANKS.other);
+		else this.#withheld.set(path, reason);
+	}
+	#whyNot(path) {
+		const reader = this.#reader;
+		if (this.#isIgnoredByGit(path, reader.kindOf(path) === "folder")) return {
+			path,
+			why: `git ignores it. ${ADVICE}`
+		};
+		if (reader.leadsOut(path)) return {
+			path,
+			why: `it is a link out of the project. ${ADVICE}`
+		};
+		if (UNFIT_PATH.test(path)) return {
+			path,
+			why: "its path is too long, or has a backslash or a control character"
+		};
+		if (!reader.isReadable(path)) return {
+			path,
+			why: "it cannot be read"
+		};
+		return reader.sizeOf(path) > BLOB_BYTES_MAX ? {
+			path,
+			why: "a file may have 1 GB"
+		} : void 0;
+	}
+	#withholdUnnamed() {
+		const reason = {
+			path: this.folder,
+			why: `a function may have ${BLOBS_MAX} files. Name those that it does not need in "exclude" of stormglass.json`
+		};
+		for (const path of this.unnamed.map((file) => this.pathOf(file))) {
+			this.#ranks.delete(path);
+			this.#withheld.set(path, reason);
+		}
+	}
+	#addIncluded(folder, isIncluded) {
+		const reader = this.#reader;
+		for (const written of [...reader.list(folder), ...reader.ignoredIn(folder)]) {
+			const path = posix.normalize(written);
+			if (/(?:^|\/)(?:\.git|__pycache__)$/u.test(path) || reader.leadsBack(path)) continue;
+			if (reader.kindOf(path) === "folder") this.#addIncluded(path, isIncluded);
+			else if (isIncluded(path)) this.#add(path, path.endsWith(".py") ? RANKS.module : RANKS.included);
+		}
+	}
+	#add(path, rank) {
+		if (path === this.#entry || this.#isExcluded(path) || this.#reader.kindOf(path) !== "file") return;
+		const before = this.#ranks.get(path);
+		this.#ranks.set(path, Math.min(rank, before ?? rank));
+		if (before === void 0 && path.endsWith(".py")) this.#follow(path);
+	}
+	#codeOf(path) {
+		const bytes = this.#reader.bytes(path);
+		return OTHER_ENCODING.test(bytes.toString("latin1", 0, 1e3)) && exactTextOf(bytes) === void 0 ? void 0 : this.#reader.text(path);
+	}
+	#isSmallText(path) {
+		const reader = this.#reader;
+		if (!reader.isReadable(path) || reader.sizeOf(path) > 3 * TEXTS_LENGTH_MAX) return false;
+		try {
+			const text = reader.text(path);
+			return text.length <= TEXTS_LENGTH_MAX && !text.includes("\0");
+		} catch (error) {
+			if (error instanceof CommandFailure) return false;
+			throw error;
+		}
 	}
 	#follow(path) {
-		const source = this.#reader.text(path);
+		const source = this.#codeOf(path) ?? this.#reader.bytes(path).toString("latin1");
 		for (const name of modulesImportedBy(source)) {
-			this.#add(posix.join(this.#folder, `${name}.py`));
-			const folder = posix.join(this.#folder, name);
-			if (this.#reader.kindOf(`${folder}/main.py`) === "none") this.#addModules(folder);
+			this.#add(posix.join(this.folder, `${name}.py`), RANKS.imported);
+			const folder = posix.join(this.folder, name);
+			if (this.#walked.has(folder)) continue;
+			if (this.#reader.filesBelow(folder).some((one) => one.endsWith(".py")) && this.#reader.kindOf(`${folder}/main.py`) === "none") this.#addFolder(folder, folder === "lib" ? isScript : void 0);
 		}
 		for (const [, , name = ""] of source.matchAll(QUOTED_FILE)) {
-			const isHidden = name.split("/").some((part) => /^\.[^/]/u.test(part));
+			if (name.endsWith(".py") || name === "requirements.txt") continue;
 			const named = posix.join(path, "..", name);
-			if (!isHidden && name !== "requirements.txt" && this.#isText(named)) this.#add(named);
+			if (!name.split("/").some((part) => /^\.[^/]/u.test(part)) && this.#reader.kindOf(named) === "file") {
+				if (this.#isSmallText(named)) this.#add(named, RANKS.named);
+				else this.#leftOut.set(named, `${path} names it, but it is no small text. ${ADVICE}`);
+			}
+			const other = [named, posix.normalize(name)].find((one) => this.#reader.kindOf(one) === "file");
+			if (other !== void 0 && !this.#leftOut.has(other)) this.#leftOut.set(other, `${path} names it, but it is hidden or outside the function's folder`);
 		}
 	}
-	#isText(path) {
-		if (path.endsWith(".py") || this.#reader.kindOf(path) !== "file") return false;
-		try {
-			if (!this.#reader.text(path).includes("\0")) return true;
-		} catch (error) {
-			if (!(error instanceof CommandFailure)) throw error;
+	#divide() {
+		const reader = this.#reader;
+		const room = {
+			all: TEXTS_LENGTH_MAX - reader.text(this.#entry).length,
+			unnamed: UNNAMED_LENGTH_MAX
+		};
+		const texts = new Map();
+		const inOrder = [...this.#ranks].toSorted(([a, x], [b, y]) => x - y || reader.sizeOf(a) - reader.sizeOf(b));
+		for (const [path, rank] of inOrder) {
+			const most = rank > RANKS.named ? Math.min(room.all, room.unnamed) : room.all;
+			if (reader.sizeOf(path) > 3 * most) continue;
+			const text = path.endsWith(".py") ? this.#codeOf(path) : exactTextOf(reader.bytes(path));
+			if (text === void 0 || text.length > most) continue;
+			texts.set(path, text);
+			room.all -= text.length;
+			if (rank > RANKS.named) room.unnamed -= text.length;
 		}
-		this.requirements.remarks.add(`${path} is not deployed: it is no text. Keep it in a key.`);
-		return false;
+		this.#checkBlobs([...this.#ranks.keys()].filter((path) => !texts.has(path)));
+		for (const path of this.#ranks.keys()) {
+			const [file, text] = [posix.relative(this.folder, path), texts.get(path)];
+			if (text === void 0) this.blobs.set(file, reader.blob(path));
+			else this.files.set(file, text);
+		}
+	}
+	#checkBlobs(paths) {
+		const advice = "Move away what the function does not need, or name it in \"exclude\" of stormglass.json.";
+		const large = paths.find((path) => this.#reader.sizeOf(path) > BLOB_BYTES_MAX);
+		if (large !== void 0) throw unreadable(`A file may have 1 GB, and this has ${Math.ceil(this.#reader.sizeOf(large) / 2 ** 20)} MB. ${advice}`, { file: large });
+		if (paths.length > BLOBS_MAX) throw unreadable(`A function may have ${BLOBS_MAX} files. ${advice}`, { file: this.folder });
 	}
 };
 var FIELDS = [
 	"project",
+	"exclusive",
 	"functions",
 	"env",
 	"environments",
@@ -102382,7 +110088,8 @@ var SETTING_NAMES = [
 	"onFailure",
 	"limits",
 	"needs",
-	"streamFetch"
+	"streamFetch",
+	"keepWarm"
 ];
 var FUNCTION_FIELDS = [
 	"timeoutMs",
@@ -102390,6 +110097,9 @@ var FUNCTION_FIELDS = [
 	...SETTING_NAMES,
 	"env",
 	"packages",
+	"hashes",
+	"include",
+	"exclude",
 	"main",
 	"project",
 	"export",
@@ -102421,6 +110131,30 @@ function environmentNamed(environments, name) {
 	if (found !== void 0) return found;
 	const names = environments.map((one) => one.name).join(", ");
 	throw wrongUsage(`${SETTINGS_FILE} has no environment ${name}${names && `, only ${names}`}.`);
+}
+function patternsOf(reader, name, field) {
+	const { [field]: patterns = [] } = reader.objectAt(SETTINGS_FILE, ["functions", name]);
+	if (Array.isArray(patterns) && patterns.every((one) => typeof one === "string")) return patterns;
+	throw unreadable(`"${field}" must be a list of paths from the source's folder, such as ["data", "*.csv"].`, reader.placeOf(SETTINGS_FILE, [
+		"functions",
+		name,
+		field
+	]));
+}
+var NO_DATA = new RegExp(String.raw`\.(?:py|pyi|md|lock)$|(?:^|/)(?:tests?|LICENSE|Makefile|Dockerfile|requirements.*\.txt|` + String.raw`(?:pyproject|pylock)\.toml|(?:stormglass|package|package-lock|tsconfig)\.json)$`, "u");
+function findUnsentData(reader, python, sent, ownFolders) {
+	const unsentAt = (written) => {
+		const path = posix.normalize(written);
+		if ([
+			...LISTS,
+			"indexes",
+			"lib"
+		].includes(path) || ownFolders.has(path) || sent.includes(path) || NO_DATA.test(path) || isScript(path) || python.some((one) => one.accountsFor(path) || one.tellsOf(path))) return [];
+		if (reader.kindOf(path) !== "folder") return [path];
+		if (sent.some((one) => one.startsWith(`${path}/`))) return reader.list(path).flatMap(unsentAt);
+		return reader.filesBelow(path).some((one) => unsentAt(one).length > 0) ? [path] : [];
+	};
+	return [...new Set(python.flatMap(({ folder, hasOwnFolder }) => hasOwnFolder ? [] : folder))].flatMap((folder) => reader.list(folder).flatMap(unsentAt));
 }
 var isPython = (path) => languageOf(path) === "python";
 function findEntries(reader, settings) {
@@ -102461,10 +110195,11 @@ var FolderBundle = class {
 	#helpers = new Map();
 	unread = new Map();
 	#sharedEnvs = [["env"]];
+	#ofOlderServer = [];
 	constructor(reader, environment, target = USUAL_TARGET) {
 		this.#reader = reader;
 		this.#target = target;
-		if (LISTS.every((list) => reader.kindOf(list) !== "folder")) {
+		if ([...LISTS, "indexes"].every((list) => reader.kindOf(list) !== "folder")) {
 			const what = reader.kindOf(".") === "folder" ? "has no folder functions/" : "is no folder";
 			throw unreadable(`${reader.folder === "." ? "This folder" : reader.folder} ${what}. \`stormglass init\` starts one.`);
 		}
@@ -102485,6 +110220,7 @@ var FolderBundle = class {
 		}
 		this.#readBodiesIn("dags");
 		this.#readBodiesIn("triggers");
+		this.#readBodiesIn("indexes");
 		for (const [name, error] of this.unread) if (!this.leaveOut({
 			...error.problem,
 			function: name
@@ -102492,10 +110228,12 @@ var FolderBundle = class {
 	}
 	get lists() {
 		const bodiesIn = (list) => [...this.#bodies].flatMap(([path, text]) => path.startsWith(`${list}/`) ? text : []);
+		const indexes = bodiesIn("indexes");
 		return {
 			functions: [...this.#functions.values()],
 			dags: bodiesIn("dags"),
-			triggers: bodiesIn("triggers")
+			triggers: bodiesIn("triggers"),
+			...indexes.length > 0 && { indexes }
 		};
 	}
 	mayBeHelper(name) {
@@ -102521,9 +110259,60 @@ var FolderBundle = class {
 		]) table.delete(name);
 		return true;
 	}
+	get unusedProjects() {
+		return new Map([...this.#python].flatMap(([name, { requirements: { failure } }]) => failure === void 0 ? [] : [[name, failure]]));
+	}
+	setProjectAside(problem) {
+		const { project, failure } = this.#python.get(problem.function ?? "")?.requirements ?? {};
+		const isOfPackages = problem.package !== void 0 || ["package-not-found", "unavailable"].includes(problem.type) || ["packages", "hashes"].includes(wrongFieldOf(problem)[2] ?? "");
+		if (project === void 0 || failure !== void 0 || !isOfPackages) return false;
+		const cause = refused(this.locate(problem));
+		for (const { requirements } of this.#python.values()) if (requirements.project === project) requirements.setAside(cause);
+		return true;
+	}
+	keepPackages(name, saved) {
+		const [python, text] = [this.#python.get(name), this.#functions.get(name)];
+		if (python === void 0 || text === void 0) return;
+		python.saved = saved;
+		this.#functions.set(name, JSON.stringify({
+			...JSON.parse(text),
+			...this.#packagesOf(name)
+		}));
+	}
+	get blobs() {
+		return [...this.#python.values()].flatMap((one) => Array.from(one.blobs, ([name, blob]) => {
+			const file = one.pathOf(name);
+			return {
+				...blob,
+				file,
+				path: join(this.#reader.folder, file)
+			};
+		}));
+	}
+	get unnamedData() {
+		return new Map(Array.from(this.#python, ([name, { unnamed }]) => [name, unnamed]));
+	}
+	leaveOutBlobsAndHashes() {
+		const before = this.text;
+		for (const [name, text] of this.#functions) this.#functions.set(name, JSON.stringify({
+			...JSON.parse(text),
+			blobs: void 0,
+			hashes: void 0
+		}));
+		if (this.text === before) return false;
+		this.#ofOlderServer = ["This server is of an earlier release. It checks no hashes of packages, and takes no blobs.", ...this.blobs.map(({ file }) => `${file} is not deployed: it is too large for this server, or no text.`)];
+		return true;
+	}
+	get #sent() {
+		return [
+			...[...this.#imports.values(), ...this.#python.values()].flatMap((one) => ["", ...one.files.keys()].map((file) => one.pathOf(file))),
+			...this.blobs.map(({ file }) => file),
+			...this.#bodies.keys()
+		];
+	}
 	get passedOver() {
-		const sent = [...this.#imports.values(), ...this.#python.values()].flatMap((one) => ["", ...one.files.keys()].map((file) => one.pathOf(file)));
-		return findPassedOver(this.#reader, new Set([...sent, ...this.#bodies.keys()])).map((one) => {
+		const python = [...this.#python.values()];
+		return findPassedOver(this.#reader, new Set(this.#sent)).filter(({ file }) => !python.some((one) => one.hasOwnFolder && one.accountsFor(file))).map((one) => {
 			const { file } = one;
 			const rival = isPython(file) ? this.#entries.get(functionAt(file) ?? "") : void 0;
 			const reason = rival === void 0 ? this.#helpers.get(file) : `${rival} has its name`;
@@ -102540,7 +110329,14 @@ var FolderBundle = class {
 		return [...this.#python.values()].some(({ requirements }) => requirements.hasMarkers);
 	}
 	get remarks() {
-		return [...new Set([...this.#python.values()].flatMap((one) => [...one.requirements.remarks]))];
+		const python = [...this.#python.values()];
+		const folders = new Set(Array.from(this.#entries.values(), (entry) => posix.dirname(entry)));
+		const unsent = findUnsentData(this.#reader, python, this.#sent, folders).map((path) => `${path} is not deployed: no function names it. A function in a folder of its own, such as functions/NAME/main.py, gets all the files there.`);
+		return [...new Set([
+			...python.flatMap(({ remarks }) => remarks),
+			...unsent,
+			...this.#ofOlderServer
+		])];
 	}
 	get unverified() {
 		const all = [...new Map([...this.#imports.values()].flatMap((one) => [...one.unverified]))];
@@ -102575,7 +110371,13 @@ var FolderBundle = class {
 			name,
 			"project"
 		]);
-		const imports = languageOf(entry) === "python" ? new PythonFiles(reader, entry, packages, this.#target) : new FunctionImports(resolvers, entry, {
+		const [include, exclude] = [patternsOf(reader, name, "include"), patternsOf(reader, name, "exclude")];
+		if (!isPython(entry) && include.length + exclude.length > 0) throw unreadable("\"include\" and \"exclude\" are for Python. A script is sent with the files that it imports.", reader.placeOf(SETTINGS_FILE, ["functions", name]));
+		const imports = languageOf(entry) === "python" ? new PythonFiles(reader, entry, {
+			packages,
+			include,
+			exclude
+		}, this.#target) : new FunctionImports(resolvers, entry, {
 			packages,
 			project
 		});
@@ -102591,9 +110393,22 @@ var FolderBundle = class {
 			env: tableOf(this.#envsOf(name).flatMap((path) => Object.entries(reader.objectAt("stormglass.json", path)))) ?? own["env"],
 			export: exported,
 			form,
-			packages: tableOf(imports.ranges),
+			...this.#packagesOf(name),
 			files: tableOf(imports.files),
+			blobs: tableOf(this.#python.get(name)?.blobs ?? []),
 			project: this.#imports.get(name)?.project
+		};
+	}
+	#packagesOf(name) {
+		const python = this.#python.get(name);
+		const own = this.#reader.objectAt(SETTINGS_FILE, [
+			"functions",
+			name,
+			"hashes"
+		]);
+		return {
+			packages: tableOf((python ?? this.#imports.get(name))?.ranges ?? []),
+			hashes: tableOf([...python?.hashes ?? [], ...Object.entries(own)])
 		};
 	}
 	#envsOf(name) {
@@ -102607,12 +110422,14 @@ var FolderBundle = class {
 		const reader = this.#reader;
 		for (const path of reader.list(list)) {
 			if (!path.endsWith(".json") || reader.kindOf(path) !== "file") continue;
+			if (list === "indexes" && !isIndexFile(reader, path)) continue;
 			reader.object(path);
 			this.#bodies.set(path, withFields(reader.text(path), { name: posix.basename(path, ".json") }));
 		}
 	}
 	locate(problem) {
 		const [list, index, ...field] = wrongFieldOf(problem);
+		if (list === "indexes") return this.#locateInIndex(problem, index, field);
 		const isInList = LISTS.includes(list ?? "") && index !== void 0;
 		const path = isInList ? field : wrongFieldOf(problem);
 		const detail = (isInList ? problem.detail.replace(`${list}/${index}/`, "") : problem.detail).replace(/ (?:PUT it first|Send it in `files`)\.$/u, " Check the name, or add its file.").replace(/or delete that trigger\.$/u, "or remove its file and deploy with --prune.");
@@ -102620,6 +110437,19 @@ var FolderBundle = class {
 			...problem,
 			detail,
 			...this.#placeOf(problem, path)
+		};
+	}
+	#locateInIndex(problem, at, path) {
+		const file = [...this.#bodies.keys()].filter((one) => one.startsWith("indexes/"))[Number(at)];
+		if (file === void 0) return {
+			...problem,
+			detail: "This server is of an earlier release, and has no indexes."
+		};
+		const detail = problem.detail.replace(`indexes/${at}/`, "");
+		return {
+			...problem,
+			detail,
+			...this.#reader.placeOf(file, path)
 		};
 	}
 	#placeOf(problem, path) {
@@ -102675,6 +110505,21 @@ var FIELDS_OF_PROBLEMS = new Map([
 	["unknown-parameter", "arguments"],
 	["route-taken", "http"]
 ]);
+init_src$1();
+async function missingBlobOf(store, { blobs = {} }) {
+	const hashes = Object.values(blobs).map(({ sha256 }) => sha256);
+	const sizes = await store?.use(hashes) ?? succeed(new Map());
+	if (!sizes.ok) return sizes;
+	const [file, blob] = Object.entries(blobs).find(([, one]) => sizes.value.get(one.sha256) !== one.bytes) ?? [];
+	if (blob === void 0) return succeed(void 0);
+	const stored = sizes.value.get(blob.sha256);
+	const detail = stored === void 0 ? `The server does not have the file ${file}: it was never sent, or went after an hour without use. Deploy its folder, or PUT the blob first.` : `The file ${file} has ${stored} bytes, and not ${blob.bytes}.`;
+	return succeed({
+		type: "invalid-request",
+		detail,
+		file
+	});
+}
 var require_debug = __commonJSMin(((exports, module) => {
 	module.exports = typeof process === "object" && process.env && process.env.NODE_DEBUG && /\bsemver\b/i.test(process.env.NODE_DEBUG) ? (...args) => console.error("SEMVER", ...args) : () => {};
 }));
@@ -103754,12 +111599,12 @@ var invalid = (detail) => ({
 	type: "invalid-request",
 	detail
 });
-function refusalOfFiles(files = {}) {
+function refusalOfPaths(field, body) {
 	const seen = new Set();
-	for (const file of Object.keys(files)) {
+	for (const file of Object.keys(body[field] ?? {})) {
 		const path = posix.normalize(file);
-		if (file.length > PATH_LENGTH_MAX || /^\/|[\\\p{Cc}]|(?:^|\/)\.{0,2}$/u.test(file)) return invalid(`A key of \`files\` is a path from the source's folder, such as lib/money.js; this is ${shown(file)}.`);
-		if (seen.has(path)) return invalid(`Two keys of \`files\` mean ${shown(path)}.`);
+		if (file.length > PATH_LENGTH_MAX || /^\/|[\\\p{Cc}]|(?:^|\/)\.{0,2}$/u.test(file)) return invalid(`A key of \`${field}\` is a path from the source's folder, such as lib/money.js; this is ${shown(file)}.`);
+		if (seen.has(path)) return invalid(`Two keys of \`${field}\` mean ${shown(path)}.`);
 		seen.add(path);
 	}
 }
@@ -103782,16 +111627,26 @@ async function refusalOfProject(project) {
 	const wrong = (await Promise.resolve().then(() => (init_packages(), packages_exports))).mistakeOfLock(project);
 	return wrong === void 0 ? void 0 : invalid(`${shown(wrong)} of \`project.lock\` is no version of a package of the registry.`);
 }
-function refusalInPython({ form }) {
+function refusalInPython({ form, files = {}, blobs = {} }) {
+	if (Object.keys(blobs).length > 1e4) return invalid(`A function may have ${BLOBS_MAX$1} \`blobs\`. Pack small files into an archive.`);
+	const paths = new Set(Object.keys({
+		...files,
+		...blobs
+	}).map((path) => posix.normalize(path)));
+	const isInFile = (path) => path.includes("/") && (paths.has(posix.dirname(path)) || isInFile(posix.dirname(path)));
+	const inner = paths.values().find(isInFile);
+	if (inner !== void 0) return invalid(`The folder of ${shown(inner)} is a file of the function too.`);
 	return isAdapted(form) ? invalid(`Python has the forms ports, lambda, openlambda and cloudburst, but not ${form}.`) : void 0;
 }
 async function refusalInJavaScript(body) {
 	const { form, memoryMb = 0 } = body;
 	if (form === "openlambda" || form === "cloudburst") return invalid(`The form ${form} needs "language": "python".`);
+	const field = ["hashes", "blobs"].find((one) => body[one] !== void 0);
+	if (field !== void 0) return invalid(`\`${field}\` needs "language": "python".`);
 	if (memoryMb > 512) return invalid(`\`memoryMb\` is at most 512, unless the function is Python.`);
 	return await refusalOfPackages(body.packages) ?? refusalOfProject(body.project);
 }
-var refusalOfFields = async (body) => refusalOfFiles(body.files) ?? refusalOfEnv(body.env) ?? (body.language === "python" ? refusalInPython(body) : refusalInJavaScript(body));
+var refusalOfFields = async (body) => refusalOfPaths("files", body) ?? refusalOfPaths("blobs", body) ?? refusalOfEnv(body.env) ?? (body.language === "python" ? refusalInPython(body) : refusalInJavaScript(body));
 function refusalOfSize({ source, files = {} }) {
 	const length = Object.values(files).reduce((sum, text) => sum + text.length, source.length);
 	if (length <= 524288) return void 0;
@@ -103801,13 +111656,25 @@ var draft_python_exports = __exportAll({ draftPython: () => draftPython });
 async function draftPython(name, body, interpreter) {
 	const { source, files = {} } = body;
 	const modules = Object.entries(files).filter(([path]) => path.endsWith(".py"));
-	const mistake = await interpreter.checkSyntax(new Map([["", source], ...modules]));
+	const texts = new Map([["", source], ...modules]);
+	const mistake = await interpreter.checkSyntax(texts);
 	if (mistake !== void 0) return fail$1(mistake);
 	const entry = readPython(source, body);
 	if (!entry.ok) return entry;
-	const packages = await interpreter.lock(body.packages ?? {});
-	if (!packages.ok) return packages;
+	const locked = await interpreter.lock(body);
+	if (!locked.ok) return locked;
 	const { exportName, form, isHandler, parameters, cloudPosition } = entry.value;
+	const textPaths = new Set(Object.keys(files).map((path) => posix.normalize(path)));
+	const blobs = Object.fromEntries(Object.entries(body.blobs ?? {}).filter(([path]) => !textPaths.has(posix.normalize(path))));
+	const code = {
+		texts,
+		paths: Object.keys({
+			...files,
+			...blobs
+		}),
+		withPorts: form === "ports" ? exportName : void 0
+	};
+	const ofImports = await interpreter.checkImports(code, locked.value) ?? [];
 	return succeed({
 		name,
 		language: "python",
@@ -103821,7 +111688,10 @@ async function draftPython(name, body, interpreter) {
 		...form !== "ports" && { runsAs: form },
 		entry: { exportName },
 		files: unlessEmpty(files),
-		packages: unlessEmpty(packages.value),
+		blobs: unlessEmpty(blobs),
+		packages: unlessEmpty(locked.value.packages),
+		hashes: unlessEmpty(locked.value.hashes),
+		warnings: unlessEmpty([...locked.value.warnings ?? [], ...ofImports]),
 		env: unlessEmpty(body.env),
 		timeoutMs: body.timeoutMs ?? 1e4,
 		memoryMb: body.memoryMb ?? 256
@@ -103890,7 +111760,7 @@ var NO_PYTHON = fail$1({
 	type: "unsupported-language",
 	detail: "Python needs a real server."
 });
-async function draftInPython({ cluster: { loadPython, machines } }, name, body, { saved, mayInstall }) {
+async function draftInPython({ cluster: { loadPython, machines, blobs } }, name, body, { saved, mayInstall, isDryRun }) {
 	const tooLarge = refusalOfSize(body);
 	if (tooLarge !== void 0) return fail$1(tooLarge);
 	const python = await loadPython?.() ?? NO_PYTHON;
@@ -103901,14 +111771,23 @@ async function draftInPython({ cluster: { loadPython, machines } }, name, body, 
 			detail: where + python.failure.detail
 		});
 	}
-	const { checkSyntax, lock } = python.value;
-	const pins = saved?.language === "python" && saved.packages || {};
+	const missing = await missingBlobOf(blobs, body);
+	if (!missing.ok) return missing;
+	if (missing.value !== void 0 && isDryRun !== true) return fail$1(missing.value);
+	const { checkSyntax, checkImports, lock } = python.value;
+	const before = saved?.language === "python" ? saved : {};
 	const { draftPython } = await Promise.resolve().then(() => (init_draft_python(), draft_python_exports));
 	const drafted = await draftPython(name, body, {
 		checkSyntax,
-		lock: (ranges) => lock(ranges, pins, mayInstall)
+		checkImports,
+		lock: (sent) => lock(sent, before, mayInstall)
 	});
-	return drafted.ok ? succeed(withNeeds(drafted.value, body.needs)) : drafted;
+	if (!drafted.ok) return drafted;
+	const warnings = missing.value && [{
+		detail: "The server does not have this file yet, so a dry run cannot load the function.",
+		file: missing.value.file
+	}];
+	return succeed(withWarnings(withNeeds(drafted.value, body.needs), warnings));
 }
 var savedFormOf = (saved) => saved && {
 	form: formOf$1(saved),
@@ -103963,9 +111842,11 @@ function makeFunctionDrafter(deps) {
 			...drafted.failure,
 			function: name
 		});
+		const isIdle = body.keepWarm !== void 0 && body.language !== "python";
+		const detail = "`keepWarm` has no effect on JavaScript, whose instances start in milliseconds.";
 		return succeed({
 			...settingsOf$2(body),
-			...drafted.value
+			...withWarnings(drafted.value, isIdle ? [{ detail }] : [])
 		});
 	};
 }
@@ -104169,6 +112050,7 @@ function mockOutbound(mock, secrets, clock) {
 	};
 }
 var responseRulesOf = ({ rollbackOn5xx, rollbackOn4xx }) => ({
+	isOfEndpoint: true,
 	on5xx: rollbackOn5xx === true ? "roll-back" : "warn",
 	...rollbackOn4xx !== false && { on4xx: rollbackOn4xx === true ? "roll-back" : "warn" }
 });
@@ -104273,6 +112155,10 @@ function rulesOfRetry({ triggers }, past) {
 		...http && responseRulesOf(http),
 		...past.isRolledBack && { on5xx: "roll-back" }
 	};
+}
+function requestLogOf({ catalog }, dag, past) {
+	const { onFailure } = (past.function === void 0 ? dag : catalog.functions.find(dag.name)) ?? {};
+	return catalog.takesRequests(onFailure) ? past.requestLog : void 0;
 }
 function fitTo({ catalog, cluster }, { dag, brought }, rerun, past, given) {
 	const tooEarly = rerun.renamed && refusalDuringUpgrade(cluster, "\"renamed\"");
@@ -104385,6 +112271,7 @@ function bindEarlier(context, dag, request, { past, mocks, sent }) {
 		only: rerun?.only && [...new Set(rerun.only)],
 		firstRun,
 		family: fitted?.value.family,
+		requestLog: retried && requestLogOf(context, dag, retried),
 		related: isInFamily ? {
 			retryOf: retried?.id,
 			firstRun,
@@ -104398,7 +112285,11 @@ function bindEarlier(context, dag, request, { past, mocks, sent }) {
 }
 init_src$1();
 init_zod();
-object({ dryRun: _enum(["true", "false"]).optional().describe("Nothing is committed or flushed. `fetch` does send.") });
+object({ dryRun: _enum([
+	"true",
+	"false",
+	"hold"
+]).optional().describe("Nothing is committed or flushed. With `true`, `fetch` does send. With `hold`, only safe requests leave.") });
 function rawArguments(body) {
 	return typeof body === "object" && body !== null && "arguments" in body ? body.arguments : void 0;
 }
@@ -104412,11 +112303,46 @@ var requestOf = (target, args, options) => ({
 	trace: options.trace !== "off",
 	keepsResults: options.keepResults
 });
+var problems = [
+	"missing-argument",
+	"unknown-node",
+	"unknown-parameter",
+	"parameter-bound-twice",
+	"invalid-session",
+	"invalid-idempotency-key",
+	"idempotency-key-reused",
+	"answer-not-kept",
+	"forgotten",
+	"function-failed",
+	"request-held",
+	"receiver-gone",
+	"memory-limit",
+	"value-too-large",
+	"lattice-mismatch",
+	"key-deleted",
+	"timeout",
+	"cancelled",
+	"overloaded",
+	"too-many-runs",
+	"on-hold",
+	"no-placement",
+	"not-serializable",
+	"index-not-found",
+	"index-building",
+	"serialization-failure",
+	"invalid-name",
+	"syntax-error",
+	"unsupported-signature",
+	"unsupported-module",
+	"package-not-found",
+	"unavailable"
+];
 var withEarlierRun = (request, options, given) => ({
 	...request,
 	consistency: options.consistency ?? given.consistency ?? request.consistency,
 	firstRun: given.firstRun,
 	family: given.family,
+	requestLog: given.requestLog,
 	related: given.related,
 	...given.responseRules
 });
@@ -104463,6 +112389,7 @@ var bindFunction = ({ catalog }, name, rawBody, options, brought, given) => {
 	}, bound.value, options);
 	return succeed(given === void 0 ? request : withEarlierRun(request, options, given));
 };
+[...problems];
 init_src$1();
 var textsOf = (values) => Object.fromEntries(Object.entries(values).map(([name, value]) => [name, encode$1(name, value)]));
 function byNode({ catalog }, dag, values) {
@@ -104631,6 +112558,12 @@ var TestFolder = class {
 		if (found === void 0) return accepted(fail$1(notFound(program.kind, program.name)));
 		return this.#runOf("nodes" in found ? submitDag(this.#server, found, {}, { rerun }) : retryFunction(this.#server, found, rerun));
 	}
+	async hold(name) {
+		accepted(await this.#clock.settle(this.#server.holds.put(this.#scopeOf(name))));
+	}
+	async unhold(name) {
+		accepted(await this.#clock.settle(this.#server.holds.remove(this.#scopeOf(name))));
+	}
 	async advance(ms) {
 		if (!Number.isFinite(ms) || ms < 0) throw new TypeError("advance takes a number of milliseconds, 0 or more.");
 		await this.#clock.settle(Promise.resolve(), ms);
@@ -104664,6 +112597,16 @@ var TestFolder = class {
 			isComplete = page.complete;
 		}
 		return keys;
+	}
+	#scopeOf(name) {
+		if (name === void 0) return "all";
+		return this.#server.catalog.functions.named(name) === void 0 ? {
+			kind: "dag",
+			name: name.replace(/^dags\//u, "")
+		} : {
+			kind: "function",
+			name
+		};
 	}
 	async #runOf(submitted) {
 		const made = accepted(await this.#clock.settle(submitted));
@@ -104702,11 +112645,11 @@ async function writeKey({ cluster: { gateway } }, key, given) {
 		operand: write.operand
 	}));
 }
-async function nextDueMs({ invocations, triggers }, expiries, nowMs) {
+async function nextDueMs({ invocations, triggers, failureTriggers }, expiries, nowMs) {
 	for (const atMs of expiries) if (atMs < nowMs) expiries.delete(atMs);
-	const [wait] = await invocations.accepted.store.suspended.firstDue(1);
+	const waitMs = await invocations.accepted.timer.nextDueMs();
 	const scheduled = triggers.all().flatMap((one) => triggers.detailOf(one, () => "").nextRunAt ?? []);
-	return [...expiries, ...scheduled.map((time) => Date.parse(time))].reduce((first, atMs) => Math.min(first, atMs), Math.min(wait?.dueMs ?? Infinity, invocations.accepted.limits.nextDueMs()));
+	return [...expiries, ...scheduled.map((time) => Date.parse(time))].reduce((first, atMs) => Math.min(first, atMs), Math.min(waitMs, failureTriggers.nextDueMs(), invocations.accepted.limits.nextDueMs()));
 }
 async function start(folder, options, clock) {
 	const code = new FolderCode(folder, options, (error) => reportAssertion(error, clock));
@@ -104754,7 +112697,7 @@ async function start(folder, options, clock) {
 	});
 	connectOutbound({ client: { outbound: { connect } } }, mockOutbound(options.fetch, secrets, clock), void 0, async (_space, run, path) => ({ url: `http://localhost/resume/${run}/${encodeURIComponent(path)}` }));
 	clock.activity = {
-		isBusy: () => server.invocations.all().some(({ answer, heldBy }) => (answer ?? heldBy) === void 0),
+		isBusy: () => server.invocations.all().some(({ answer, heldBy, isOnHold }) => (answer ?? heldBy ?? isOnHold) === void 0),
 		nextDueMs: () => nextDueMs(server, expiries, clock.nowMs())
 	};
 	for (const [key, value] of Object.entries(options.keys ?? {})) await writeKey(server, key, value);
