@@ -54,6 +54,13 @@ const THIS_LAUNCHER: Replacement = {
     env: { ...env, STORMGLASS_E2E_SERVER: ${JSON.stringify(relative(projectRoot, SERVER))} },`,
 };
 
+/** `backup` and `restore` are part of the server, and the release's own refuse a newer data format. */
+const THIS_BACKUP: Replacement = {
+  file: 'e2e/contract/waits.long.spec.ts',
+  was: '[BACKUP_MAIN,',
+  now: `[${JSON.stringify(join(projectRoot, 'apps/server/src/commands/backup-main.ts'))},`,
+};
+
 /** `init` writes the Python package together with the kit that it speaks to, so both stay the release's. */
 const ITS_PYTHON_KIT: Replacement = {
   file: 'apps/cli/src/commands/init.mjs',
@@ -69,7 +76,7 @@ async function replaceIn(folder: string, { file, was, now }: Replacement): Promi
 
 export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
-    for (const one of [THIS_LAUNCHER, ITS_PYTHON_KIT, ...replacements])
+    for (const one of [THIS_LAUNCHER, THIS_BACKUP, ITS_PYTHON_KIT, ...replacements])
       await replaceIn(folder, one);
     await ensureKitBuilt();
     const kit = join(folder, 'apps/cli/template/kit');
