@@ -275,6 +275,64 @@ function streamTests(): void {
     expect((await api.key(`${name}:begun`)).value).toBe(1);
   });
 
+  test('a value that is refused with 400 needs nobody, unless work is left undone', async ({
+    api,
+    unique,
+  }) => {
+    const name = unique('typed');
+    await putPython(api, name, 'def main(n: int): return n');
+    await api.putFunction(`${name}-ok`, 'export default () => 1');
+    const typed = { id: 'typed', function: name };
+    const first = { id: 'first', function: `${name}-ok` };
+    const alone = { nodes: [typed], edges: [] };
+    const waiting = { nodes: [typed, { id: 'w', wait: {} }], edges: [{ from: 'typed', to: 'w' }] };
+    const second = { nodes: [first, typed], edges: [{ from: 'first', to: 'typed' }] };
+    const cases = [
+      ['plain', alone, {}, 400, 0],
+      ['waiting', waiting, {}, 400, 0],
+      ['second', second, {}, 400, 1],
+      ['queued', alone, { http: { async: true } }, 202, 1],
+      ['fixed', alone, { arguments: { typed: { n: 'own' } } }, 500, 1],
+    ] as const;
+    for (const [kind, body, more, status, failed] of cases) {
+      const dag = `${name}-${kind}`;
+      await api.http.send('PUT', `/api/v1/dags/${dag}`, body);
+      const alert = { function: `${name}-ok`, failure: { dag } };
+      await api.http.send('PUT', `/api/v1/triggers/${dag}-alert`, alert);
+      const http = {
+        path: `/${dag}`,
+        method: 'POST',
+        auth: 'none',
+        ...('http' in more && more.http),
+      };
+      const saved = await api.http.send<{ url: string }>('PUT', `/api/v1/triggers/${dag}`, {
+        ...more,
+        dag,
+        http,
+      });
+      const response = await fetch(`${saved.body.url}?n=abc`, { method: 'POST' });
+      expect(response.status, kind).toBe(status);
+      if (status === 400)
+        expect(await response.json()).toMatchObject({
+          type: 'invalid-request',
+          detail: 'The value for n does not have the type that this endpoint takes.',
+        });
+      await api.settled();
+      const toDo = await api.http.get(`/api/v1/invocations/groups?dag=${dag}&needsPerson=true`);
+      expect(toDo.body, kind).toMatchObject({ failed, hidden: 1 - failed });
+    }
+    const alerts = async () => {
+      const path = `/api/v1/invocations?function=${name}-ok`;
+      const { body } = await api.http.get<{ invocations: { trigger?: string }[] }>(path);
+      return body.invocations
+        .flatMap(({ trigger = '' }) => (trigger.endsWith('-alert') ? trigger : []))
+        .toSorted();
+    };
+    await expect
+      .poll(alerts)
+      .toEqual(['fixed', 'queued', 'second'].map((kind) => `${name}-${kind}-alert`));
+  });
+
   test('boto3 gets the object that it names as it is stored, also above 16 MB', async ({
     api,
     unique,

@@ -211,6 +211,7 @@ export {
   ARGUMENTS_TOO_LARGE,
   bindPorts,
   fillPorts,
+  type OpenPorts,
   type Port,
   type PortValues,
 } from './triggers/open-ports.ts';
@@ -233,6 +234,7 @@ export { groupIdOf, membersOf } from './protocol/run-groups.ts';
 export { isUpgrading, refusalDuringUpgrade } from './service/upgrade.ts';
 export type { HoldScope } from './runs/holds.ts';
 export { holdAllSpaces } from './spaces/hold-all-spaces.ts';
+export { asRefusedValue, isRefusedValue } from './protocol/run-groups.ts';
 export { needsPerson } from './runs/failure-notices.ts';
 export type { NamedToken } from './tables/records.ts';
 export type { ForgetIntent } from './tables/change-records.ts';

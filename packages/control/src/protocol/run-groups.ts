@@ -24,7 +24,7 @@ export interface Member {
   readonly group: Group;
   /** The cause with its numbers and ids. */
   readonly text: string;
-  /** A handler has taken the failure on, or the platform has refused a call, which its caller can repeat. */
+  /** A handler has taken the failure on, or a call was refused, which its caller can repeat or correct. */
   readonly needsNobody?: true;
 }
 
@@ -59,11 +59,29 @@ function memberOf(run: RunRecord, path: string | undefined, text: string, cause:
   };
 }
 
+/** The failure of a run whose caller is told, with 400, that its value for a parameter does not fit. */
+export const asRefusedValue = (failure: Failure, trigger: string): Failure => ({
+  ...failure,
+  type: 'invalid-request',
+  trigger,
+});
+
+/** Whether {@link asRefusedValue} has made this failure. No other failure of a run has all three. */
+export const isRefusedValue = ({
+  type,
+  trigger,
+  parameter,
+}: Pick<Failure, 'type' | 'trigger' | 'parameter'>): boolean =>
+  type === 'invalid-request' && trigger !== undefined && parameter !== undefined;
+
 /** Whether a run that has ended with this failure needs nobody. A handler that fails needs somebody. */
 export const needsNobody = (
   { related, isAccepted }: Pick<RunRecord, 'related' | 'isAccepted'>,
-  failure: Pick<Failure, 'type' | 'limit'>,
-): boolean => related?.handledBy !== undefined || (!isAccepted && isPlatformFault(failure));
+  failure: Pick<Failure, 'type' | 'limit' | 'trigger' | 'parameter'>,
+): boolean =>
+  related?.handledBy !== undefined ||
+  isRefusedValue(failure) ||
+  (!isAccepted && isPlatformFault(failure));
 
 function failedMemberOf(run: RunRecord): Member {
   const {
@@ -72,6 +90,8 @@ function failedMemberOf(run: RunRecord): Member {
     node,
     error,
     limit,
+    trigger,
+    parameter,
   }: Partial<Failure> = JSON.parse(run.output.join('') || '{}');
   const thrown = type === 'function-failed' && error?.message ? error : undefined;
   const name = thrown?.name === undefined || thrown.name === 'Error' ? '' : `${thrown.name}: `;
@@ -81,7 +101,9 @@ function failedMemberOf(run: RunRecord): Member {
   const cut = (text: string): string =>
     text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX).toWellFormed()}…` : text;
   const member = memberOf(run, node, cut(whole), cut(cause));
-  return needsNobody(run, { type, limit }) ? { ...member, needsNobody: true } : member;
+  return needsNobody(run, { type, limit, trigger, parameter })
+    ? { ...member, needsNobody: true }
+    : member;
 }
 
 /** The run in each of its groups, whether or not it has been retried or dismissed. */

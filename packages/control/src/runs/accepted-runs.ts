@@ -44,9 +44,11 @@ import { FailureNotices } from './failure-notices.ts';
 import {
   BUG,
   failedAnswer,
+  type FailureOfCall,
   finishedEvent,
   type InvocationRecord,
   runOf,
+  withFailureOfCall,
 } from './invocation-record.ts';
 import type { Holds } from './holds.ts';
 import { missingKeyText } from './limit-keys.ts';
@@ -112,6 +114,8 @@ export class AcceptedRuns {
   readonly notices: FailureNotices;
   readonly timer: DueTimer;
   readonly answers: OwnAnswers;
+  /** An entry lasts only while the caller waits: after a 202, nobody is told of its failure. */
+  readonly failuresOfCalls = new Map<InvocationId, FailureOfCall>();
   readonly #deps: AcceptedRunsDependencies;
   readonly #records: RunRecords;
   #withWaits = 0;
@@ -287,7 +291,7 @@ export class AcceptedRuns {
     const isLater = waiting !== undefined && (waiting.segment > 1 || checkpoint !== undefined);
     const signed = forClient(
       cluster,
-      answer,
+      withFailureOfCall(answer, this.failuresOfCalls.get(id)),
       isLater ? waiting.segmentAtMs : undefined,
       startedAtMs,
     );

@@ -6,7 +6,14 @@ import { type InvocationAnswer, isPlatformFault, type RequestIdentity } from '@s
 import type { Unrecorded } from '../ports/masking.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
 import { type BoundRequest, type CallAnswer, forClient, requestOf } from './bound-request.ts';
-import { type Arrival, BUG, failedAnswer, type InvocationRecord } from './invocation-record.ts';
+import {
+  type Arrival,
+  BUG,
+  failedAnswer,
+  type FailureOfCall,
+  type InvocationRecord,
+  withFailureOfCall,
+} from './invocation-record.ts';
 import type { RunRecords } from './run-records.ts';
 
 export interface CallOptions {
@@ -15,6 +22,7 @@ export interface CallOptions {
   /** The call has begun. */
   readonly onRun?: (id: InvocationId) => void;
   readonly unrecorded?: Unrecorded | undefined;
+  readonly failureOf?: FailureOfCall | undefined;
 }
 
 /** The state of a request when its caller is answered. A run that has been suspended counts as accepted. */
@@ -82,17 +90,15 @@ export class SynchronousCalls {
     request: BoundRequest,
     arrival: Arrival,
     identity: RequestIdentity | undefined,
-    { unrecorded, onRun, onClose }: CallOptions,
+    { unrecorded, failureOf, onRun, onClose }: CallOptions,
   ): Promise<Result<Submission>> {
     const { cluster, masking } = this.#deps;
     const { id } = arrival;
     if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
-    const pending = this.#execute(
-      this.#records.track(request, arrival),
-      request,
-      identity,
+    const pending = this.#execute(this.#records.track(request, arrival), request, identity, {
       unrecorded,
-    );
+      failureOf,
+    });
     this.#pending.set(id, pending);
     onRun?.(id);
     const stopListening = onClose?.(() => {
@@ -111,7 +117,7 @@ export class SynchronousCalls {
     record: InvocationRecord,
     request: BoundRequest,
     identity: RequestIdentity | undefined,
-    unrecorded: Unrecorded | undefined,
+    { unrecorded, failureOf }: CallOptions,
   ): Promise<InvocationAnswer | undefined> {
     const { cluster, onBug, onSettled } = this.#deps;
     const { table, dispatch, handlers } = this.#accepted;
@@ -141,7 +147,7 @@ export class SynchronousCalls {
         }
         cluster.gateway.idempotency.release(identity.key, isKeyFree ? undefined : reply);
       }
-      answer = forClient(cluster, invoked);
+      answer = withFailureOfCall(forClient(cluster, invoked), failureOf);
       if (answer.failure !== undefined && answer.invocation === id) {
         this.#failed.add(id);
         handledBy = await handlers.startOfCall(

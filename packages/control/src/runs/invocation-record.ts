@@ -81,6 +81,17 @@ export const failedAnswer = (
   failure,
 });
 
+/** The failure of a run as its waiting caller is told of it. The run ends with that failure. */
+export type FailureOfCall = (failure: Failure) => Failure;
+
+export const withFailureOfCall = <Answer extends InvocationAnswer>(
+  answer: Answer,
+  failureOf: FailureOfCall | undefined,
+): Answer =>
+  answer.failure === undefined || failureOf === undefined
+    ? answer
+    : { ...answer, failure: failureOf(answer.failure) };
+
 export type InvocationStatusName = 'running' | 'succeeded' | 'failed' | 'cancelled';
 
 function endOf({ failure }: InvocationAnswer): Exclude<InvocationStatusName, 'running'> {

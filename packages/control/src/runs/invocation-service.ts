@@ -389,10 +389,13 @@ export class InvocationService {
         mayWait,
         options,
       );
+      if (!isAsync && options.failureOf !== undefined)
+        this.accepted.failuresOfCalls.set(id, options.failureOf);
       const answered = await this.#accept(run, isAsync, options);
       holdsLock &&= run.state.status === 'suspended';
       return succeed(submissionOf(id, await answered.answer));
     } finally {
+      this.accepted.failuresOfCalls.delete(id);
       if (holdsLock && identity !== undefined) cluster.gateway.idempotency.release(identity.key);
     }
   }

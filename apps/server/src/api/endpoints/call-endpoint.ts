@@ -3,7 +3,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '@stormglass/control';
-import { type FunctionDefinition, isAdapted, succeed } from '@stormglass/core';
+import { type Failure, type FunctionDefinition, isAdapted, succeed } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
@@ -34,6 +34,7 @@ import {
 } from './request-values.ts';
 import { refusalOfPlaceholder, replaceSecrets, unrecordedOf } from './request-secrecy.ts';
 import {
+  failureOfCall,
   isSuccess,
   refuseRequest,
   respondAsAccepted,
@@ -195,6 +196,8 @@ export async function callEndpoint(
       onClose: onCloseOf(response.req),
       onRun: onRunOf(response.req),
       unrecorded: unrecordedOf(parts, headers, route),
+      failureOf: (failure: Failure) =>
+        open.ok ? failureOfCall(failure, open.value, route.trigger.name) : failure,
     };
     if (!identity.ok) return identity;
     if (isAsync) {

@@ -4,7 +4,13 @@
  */
 import type { ServerResponse } from 'node:http';
 import { problemTypes } from '@stormglass/contract';
-import { outputOf, type Port } from '@stormglass/control';
+import {
+  asRefusedValue,
+  isRefusedValue,
+  type OpenPorts,
+  outputOf,
+  type Port,
+} from '@stormglass/control';
 import type { Failure, ProblemType } from '@stormglass/core';
 import { type InvocationAnswer, isFact } from '@stormglass/runtime';
 import type { RefusalReason } from '../../adapters/cluster/refused-requests.ts';
@@ -193,6 +199,21 @@ const isUnfitValue = ({ type, node, parameter }: Failure, ports: readonly Port[]
   type === 'function-failed' &&
   ports.some((port) => port.fixed === undefined && port.node === node && port.name === parameter);
 
+/**
+ * The failure with which the run of a waiting caller ends. If that caller's value is refused, nobody else has
+ * to look, unless the run had done a part of its work.
+ */
+export function failureOfCall(
+  failure: Failure,
+  { target, ports }: OpenPorts,
+  trigger: string,
+): Failure {
+  const hasBegun =
+    failure.hasCommitted === true ||
+    (target.kind === 'dag' && target.dag.edges.some(({ to }) => to === failure.node));
+  return isUnfitValue(failure, ports) && !hasBegun ? asRefusedValue(failure, trigger) : failure;
+}
+
 export function respondWithRun(
   response: ServerResponse,
   route: Route,
@@ -205,7 +226,7 @@ export function respondWithRun(
   response.setHeader('x-invocation-id', invocation);
   if (respondWithFact(response, answer)) return;
   if (isReplayed) response.setHeader('idempotent-replayed', 'true');
-  if (failure !== undefined && isUnfitValue(failure, ports)) {
+  if (failure !== undefined && (isRefusedValue(failure) || isUnfitValue(failure, ports))) {
     const { parameter } = failure;
     const detail = `The value for ${parameter} does not have the type that this endpoint takes.`;
     refuse(response, 'invalid-request', detail, { parameter, invocation });
