@@ -109,6 +109,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
       deploy: true,
     });
   }
+  await sdk.listProjects(client);
   await sdk.rollBack(client);
   for (const route of [sdk.getSecret, sdk.deleteSecret]) await route(client, 'PAY');
   for (const route of [sdk.getTrigger, sdk.deleteTrigger]) await route(client, 't');

@@ -1,15 +1,21 @@
 /**
  * In the settings, a function gets a host, a secret and an API key.
  */
+import { importBundle } from '@stormglass/client';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expectLegible } from '../drivers/legibility.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 test('hosts, secrets and API keys are added and removed', async ({ api, page, studio }) => {
   await api.putFunction('sign', "export default (cloud) => cloud.hmac('HOOK', '')");
+  await importBundle(api.client, {
+    ...{ stormglass: 1, deploy: true, onConflict: 'replace', project: 'shop', exclusive: true },
+    dags: [{ name: 'signing', nodes: [{ id: 'sign', function: 'sign' }] }],
+  });
   const rowsOf = (name: string) => page.getByRole('region', { name }).getByRole('listitem');
   await page.goto('./');
   await page.getByRole('link', { name: 'Settings' }).click();
+  await expect(rowsOf('Projects')).toHaveText([/^shopExclusive: .*DAGssigning$/u]);
 
   await page.getByLabel('Host to add').fill('*');
   await studio.press('Enter');

@@ -28,6 +28,7 @@ export { type Connection, type ConnectionStatus, isCurrent } from './live/connec
 export { type ConnectionStore, LiveStream, type LiveStreamOptions } from './live/live-stream.ts';
 export { createApiKey, deleteApiKey, listApiKeys } from './routes/api-keys.ts';
 export { createToken, deleteToken, listTokens } from './routes/tokens.ts';
+export { listProjects } from './routes/projects.ts';
 export { getUsage } from './routes/usage.ts';
 export { forget } from './routes/forget.ts';
 export {

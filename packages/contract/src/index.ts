@@ -332,6 +332,7 @@ export {
   type RunMarks,
   type RunTotal,
 } from './http/invocations.ts';
+export { type ProjectDetail, projectList } from './http/projects.ts';
 export { type HoldDetail, holdDetail, holdList } from './http/holds.ts';
 export {
   type MoveBody,

@@ -67,7 +67,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     Indexes; `keys.queried`; `commit.refused` may say `isPhantom`.
  *     A key trigger may have `on`. Summaries and prefixes of keys.
  *     Named tokens: `tokenRole` of a person, and `actor` of a version, a resume and a run.
- *     Exclusive projects, the usage of a prefix, and forgetting.
+ *     Exclusive projects, the list of projects, the usage of a prefix, and forgetting.
  */
 export const CONTRACT_VERSION = 21;
 

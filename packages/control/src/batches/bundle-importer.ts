@@ -1,7 +1,7 @@
 /**
  * Brings a bundle into a space. Everything is checked and built before the first write.
  */
-import type { bundleBody, BundleImported, FunctionBody } from '@stormglass/contract';
+import type { bundleBody, BundleImported, FunctionBody, ProjectDetail } from '@stormglass/contract';
 import type { Endpoints } from '../ports/endpoints.ts';
 import { parseTime } from '../service/calendar.ts';
 import { shown } from '../service/json-values.ts';
@@ -35,7 +35,7 @@ import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change, WriteOptions } from './batch-writer.ts';
 import { buildIndexes, planIndexes, withIndexes } from './bundled-indexes.ts';
 import { formNotesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
-import { exclusiveIn, projectsIn } from './deploy-history.ts';
+import { exclusiveIn, projectDetailsIn, projectsIn } from './deploy-history.ts';
 import {
   type Deployer,
   historyOfDeploy,
@@ -133,6 +133,10 @@ export class BundleImporter {
         this.#builtFrom.set(saved, digest);
     }
     return body.deploy === true ? this.#warmed(taken, options) : taken;
+  }
+
+  projects(): Promise<ProjectDetail[]> {
+    return projectDetailsIn(this.#deps);
   }
 
   /** Takes back the last deploy: of the project, or for an empty one the last that named none. */

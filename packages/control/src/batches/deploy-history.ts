@@ -2,6 +2,7 @@
  * The last deploys of a space, and the project that has deployed each name last. A deploy has what its names
  * meant just before it, which a rollback brings back.
  */
+import type { ProjectDetail } from '@stormglass/contract';
 import type { StoreEntry } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
@@ -96,6 +97,27 @@ export async function exclusiveIn(deps: BatchDependencies): Promise<Exclusive> {
       paths.flatMap((path) => currentPathOf(deps, path) ?? []),
     ]),
   );
+}
+
+/** The projects that have a function, DAG or trigger now, sorted by name. */
+export async function projectDetailsIn(deps: BatchDependencies): Promise<ProjectDetail[]> {
+  const [projects, exclusive] = await Promise.all([projectsIn(deps), exclusiveIn(deps)]);
+  const shared = [...exclusive].flatMap(([project, paths]) =>
+    paths.map((path) => [path, project] as const),
+  );
+  const byProject = Map.groupBy([...projects, ...shared], ([, project]) => project);
+  return [...byProject.keys()].toSorted().map((name) => {
+    const paths = [...new Set(byProject.get(name)?.map(([path]) => path))].toSorted();
+    const namesIn = (list: (typeof LISTS)[number]): string[] =>
+      paths.flatMap((path) => (path.startsWith(`${list}/`) ? path.slice(list.length + 1) : []));
+    return {
+      name,
+      exclusive: exclusive.has(name),
+      functions: namesIn('functions'),
+      dags: namesIn('dags'),
+      triggers: namesIn('triggers'),
+    };
+  });
 }
 
 export const entriesOfExclusive = (

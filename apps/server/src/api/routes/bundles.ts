@@ -7,6 +7,7 @@ import {
   bundleImported,
   expiryFactsOf,
   type Problem,
+  projectList,
 } from '@stormglass/contract';
 import {
   bundledDag,
@@ -255,9 +256,25 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
       ),
   });
 
+const projectsRoute = ({ bundles }: ServerContext): Endpoint =>
+  endpoint({
+    method: 'GET',
+    tokenNeeds: 'read',
+    path: '/api/v1/projects',
+    tag,
+    summary: 'The projects that have deployed the functions, DAGs and triggers of the space',
+    description:
+      'Each has the names that it has deployed last. An `exclusive` one also has those that it shares with ' +
+      'another project.',
+    answers: { 200: { description: 'Sorted by name.', schema: projectList } },
+    problems: ['unavailable'],
+    handle: async () => json(200, { projects: await bundles.projects() }),
+  });
+
 export const bundleRoutes = (context: ServerContext): readonly Endpoint[] => [
   spaceBundleRoute(context),
   dagBundleRoute(context),
   importRoute(context),
   rollbackRoute(context),
+  projectsRoute(context),
 ];

@@ -68,6 +68,25 @@ test('an exclusive project neither takes nor gives', async () => {
   expect(await as('blog', 4_000)).toMatchObject({ updated: ['dags/notify'] });
 });
 
+test('a project lists its names as they are now, and an exclusive one also those it shares', async () => {
+  await using app = await makeTestApp();
+  const { json, deploy } = apiOf(app);
+  await json('PUT', 'functions/one', { source: 'export default () => 1' });
+  expect(await json('GET', 'projects')).toEqual({ projects: [] });
+  const [order, notify] = ['order', 'notify'].map((name) => running(name, { function: 'one' }));
+  await deploy({ project: 'blog', dags: [notify], functions: [giving('post', 1)] });
+  const triggers = [at('buy', { dag: 'order' })];
+  await deploy({ project: 'shop', exclusive: true, dags: [order, notify], triggers });
+  await json('PATCH', 'dags/order', { name: 'sale' });
+  const shop = { name: 'shop', exclusive: true, functions: [], triggers: ['buy'] };
+  expect((await json('GET', 'projects')).projects).toEqual([
+    { name: 'blog', exclusive: false, functions: ['post'], dags: ['notify'], triggers: [] },
+    { ...shop, dags: ['notify', 'sale'] },
+  ]);
+  for (const path of ['dags/notify', 'functions/post']) await app.send('DELETE', `/api/v1/${path}`);
+  expect((await json('GET', 'projects')).projects).toEqual([{ ...shop, dags: ['sale'] }]);
+});
+
 test('prune keeps what a function starts', async () => {
   await using app = await makeTestApp();
   const { json, deploy } = apiOf(app);

@@ -10,7 +10,7 @@ interface SectionProps {
   readonly problem: Problem | undefined;
   /** `undefined` while they load. */
   readonly rows: readonly ReactNode[] | undefined;
-  readonly empty: string;
+  readonly empty: ReactNode;
   /** The way to add a row, or why the reader has none. */
   readonly footer: ReactNode;
 }

@@ -1,4 +1,4 @@
-/** The settings of a space: outbound hosts, secrets, API keys, and for the owner tokens and forgetting. */
+/** The settings of a space: outbound hosts, secrets, API keys, projects, and the owner's sections. */
 import { getOutboundHosts } from '@stormglass/client';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
@@ -7,6 +7,7 @@ import { Page } from '../../base/page/Page.tsx';
 import { ApiKeys } from './ApiKeys.tsx';
 import { Forgetting } from './Forgetting.tsx';
 import { OutboundHosts } from './OutboundHosts.tsx';
+import { Projects } from './Projects.tsx';
 import { Secrets } from './Secrets.tsx';
 import { Tokens } from './Tokens.tsx';
 import styles from './Settings.module.css';
@@ -36,6 +37,7 @@ export function SettingsScreen() {
         <Secrets outbound={own.value && ofClass.value && [...own.value, ...ofClass.value]} />
         <ApiKeys />
         {isOwner && space === undefined && <Tokens />}
+        <Projects />
         {isOwner && <Forgetting />}
       </div>
     </Page>

@@ -1,0 +1,18 @@
+/**
+ * The body of `GET /api/v1/projects` (docs/reference/deploying.md#projects).
+ */
+import * as z from 'zod';
+
+const names = z.array(z.string());
+
+/** The names that a project has deployed last. An exclusive one also has those that it shares. */
+const projectDetail = z.object({
+  name: z.string(),
+  exclusive: z.boolean(),
+  functions: names,
+  dags: names,
+  triggers: names,
+});
+export type ProjectDetail = z.infer<typeof projectDetail>;
+
+export const projectList = z.object({ projects: z.array(projectDetail) });
