@@ -93238,6 +93238,10 @@ var failedAnswer = ({ id, consistency }, failure) => ({
 	sessionToken: "",
 	failure
 });
+var withFailureOfCall = (answer, failureOf) => answer.failure === void 0 || failureOf === void 0 ? answer : {
+	...answer,
+	failure: failureOf(answer.failure)
+};
 function endOf({ failure }) {
 	if (failure === void 0) return "succeeded";
 	return failure.type === "cancelled" ? "cancelled" : "failed";
@@ -94326,6 +94330,22 @@ async function exclusiveIn(deps) {
 	const stored = bytes === void 0 ? [] : [...exclusiveCodecIn(deps).decode(bytes)];
 	return new Map(stored.map(([project, paths]) => [project, paths.flatMap((path) => currentPathOf$1(deps, path) ?? [])]));
 }
+async function projectDetailsIn(deps) {
+	const [projects, exclusive] = await Promise.all([projectsIn(deps), exclusiveIn(deps)]);
+	const shared = [...exclusive].flatMap(([project, paths]) => paths.map((path) => [path, project]));
+	const byProject = Map.groupBy([...projects, ...shared], ([, project]) => project);
+	return [...byProject.keys()].toSorted().map((name) => {
+		const paths = [...new Set(byProject.get(name)?.map(([path]) => path))].toSorted();
+		const namesIn = (list) => paths.flatMap((path) => path.startsWith(`${list}/`) ? path.slice(list.length + 1) : []);
+		return {
+			name,
+			exclusive: exclusive.has(name),
+			functions: namesIn("functions"),
+			dags: namesIn("dags"),
+			triggers: namesIn("triggers")
+		};
+	});
+}
 var entriesOfExclusive = (deps, before, after) => JSON.stringify([...before]) === JSON.stringify([...after]) ? [] : [{
 	key: EXCLUSIVE_KEY,
 	bytes: exclusiveCodecIn(deps).encode(new Map(after))
@@ -95273,6 +95293,9 @@ var BundleImporter = class {
 			if (saved !== void 0 && areEqualFunctions(saved, draft)) this.#builtFrom.set(saved, digest);
 		}
 		return body.deploy === true ? this.#warmed(taken, options) : taken;
+	}
+	projects() {
+		return projectDetailsIn(this.#deps);
 	}
 	async rollBack(options, project) {
 		const undone = await this.#deps.batches.write(async () => {
@@ -97706,9 +97729,10 @@ function memberOf$1(run, path, text, cause) {
 		text: text === cause ? group.cause : copyOfText(text)
 	};
 }
-var needsNobody = ({ related, isAccepted }, failure) => related?.handledBy !== void 0 || !isAccepted && isPlatformFault(failure);
+var isRefusedValue = ({ type, trigger, parameter }) => type === "invalid-request" && trigger !== void 0 && parameter !== void 0;
+var needsNobody = ({ related, isAccepted }, failure) => related?.handledBy !== void 0 || isRefusedValue(failure) || !isAccepted && isPlatformFault(failure);
 function failedMemberOf(run) {
-	const { type = "internal", detail = "", node, error, limit } = JSON.parse(run.output.join("") || "{}");
+	const { type = "internal", detail = "", node, error, limit, trigger, parameter } = JSON.parse(run.output.join("") || "{}");
 	const thrown = type === "function-failed" && error?.message ? error : void 0;
 	const name = thrown?.name === void 0 || thrown.name === "Error" ? "" : `${thrown.name}: `;
 	const whole = thrown === void 0 ? detail : name + thrown.message;
@@ -97717,7 +97741,9 @@ function failedMemberOf(run) {
 	const member = memberOf$1(run, node, cut(whole), cut(cause));
 	return needsNobody(run, {
 		type,
-		limit
+		limit,
+		trigger,
+		parameter
 	}) ? {
 		...member,
 		needsNobody: true
@@ -99964,6 +99990,7 @@ var AcceptedRuns = class {
 	notices;
 	timer;
 	answers;
+	failuresOfCalls = new Map();
 	#deps;
 	#records;
 	#withWaits = 0;
@@ -100114,7 +100141,8 @@ var AcceptedRuns = class {
 		const { cluster, masking } = this.#deps;
 		const { id, startedAtMs, waiting } = run.saved;
 		const checkpoint = isFact(answer) ? void 0 : answer.checkpoint;
-		const signed = forClient(cluster, answer, waiting !== void 0 && (waiting.segment > 1 || checkpoint !== void 0) ? waiting.segmentAtMs : void 0, startedAtMs);
+		const isLater = waiting !== void 0 && (waiting.segment > 1 || checkpoint !== void 0);
+		const signed = forClient(cluster, withFailureOfCall(answer, this.failuresOfCalls.get(id)), isLater ? waiting.segmentAtMs : void 0, startedAtMs);
 		const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
 		return this.table.send(id, {
 			type,
@@ -100555,11 +100583,14 @@ var SynchronousCalls = class {
 	isUnanswered(id) {
 		return this.#pending.has(id) && !this.#failed.has(id);
 	}
-	async run(request, arrival, identity, { unrecorded, onRun, onClose }) {
+	async run(request, arrival, identity, { unrecorded, failureOf, onRun, onClose }) {
 		const { cluster, masking } = this.#deps;
 		const { id } = arrival;
 		if (unrecorded !== void 0) masking.beginRun(id, unrecorded);
-		const pending = this.#execute(this.#records.track(request, arrival), request, identity, unrecorded);
+		const pending = this.#execute(this.#records.track(request, arrival), request, identity, {
+			unrecorded,
+			failureOf
+		});
 		this.#pending.set(id, pending);
 		onRun?.(id);
 		const stopListening = onClose?.(() => {
@@ -100571,7 +100602,7 @@ var SynchronousCalls = class {
 		if (answer?.failure !== void 0 && isRefusal(answer)) return fail$1(answer.failure);
 		return succeed(submissionOf(id, answer));
 	}
-	async #execute(record, request, identity, unrecorded) {
+	async #execute(record, request, identity, { unrecorded, failureOf }) {
 		const { cluster, onBug, onSettled } = this.#deps;
 		const { table, dispatch, handlers } = this.#accepted;
 		const { id } = record;
@@ -100598,7 +100629,7 @@ var SynchronousCalls = class {
 				}
 				cluster.gateway.idempotency.release(identity.key, isKeyFree ? void 0 : reply);
 			}
-			answer = forClient(cluster, invoked);
+			answer = withFailureOfCall(forClient(cluster, invoked), failureOf);
 			if (answer.failure !== void 0 && answer.invocation === id) {
 				this.#failed.add(id);
 				handledBy = await handlers.startOfCall({
@@ -101011,10 +101042,12 @@ var InvocationService = class {
 				return submitted.ok ? submitted : this.#counted(request, options, submitted);
 			}
 			const run = this.#newRun(request, arrival, identity ?? acceptedIdentity(id), mayWait, options);
+			if (!isAsync && options.failureOf !== void 0) this.accepted.failuresOfCalls.set(id, options.failureOf);
 			const answered = await this.#accept(run, isAsync, options);
 			holdsLock &&= run.state.status === "suspended";
 			return succeed(submissionOf(id, await answered.answer));
 		} finally {
+			this.accepted.failuresOfCalls.delete(id);
 			if (holdsLock && identity !== void 0) cluster.gateway.idempotency.release(identity.key);
 		}
 	}
