@@ -259,7 +259,7 @@ class CloudburstConnection:
     ) -> CloudburstFuture:
         obj_id = key or f"cloudburst/results/{uuid.uuid4()}"
         answer = self._invoke(path, given, {**fields, "store": obj_id}, {"prefer": "respond-async"})
-        return CloudburstFuture(obj_id, answer["invocation"], self._client, is_new_key=not key)
+        return CloudburstFuture(obj_id, answer["invocation"], self._client, self._client, is_new_key=not key)
 
     def _invoke(
         self,

@@ -8,6 +8,7 @@ from typing import Any
 from stormglass.client import Client
 from stormglass.cloudburst_form import CloudburstReference, opened
 from stormglass.errors import CloudError
+from stormglass.pickles import Keys
 
 _PAUSE_S_MIN = 0.001
 _PAUSE_S_MAX = 0.25
@@ -20,15 +21,15 @@ _KEY_ONLY_S = 0.2
 class CloudburstFuture:
     """`obj_id` is the key of the result, and `invocation` the id of the run."""
 
-    def __init__(self, obj_id: str, invocation: str, client: Client, *, is_new_key: bool) -> None:
+    def __init__(self, obj_id: str, invocation: str, client: Client, keys: Keys, *, is_new_key: bool) -> None:
         self.obj_id, self.invocation = obj_id, invocation
-        self._client, self._is_new_key = client, is_new_key
+        self._client, self._keys, self._is_new_key = client, keys, is_new_key
         self._stored: Any = ...
 
     def get(self, timeout: float | None = None) -> Any:
         """Raises `CloudError` if the run has failed, and `TimeoutError` after `timeout` seconds."""
         self.wait(timeout)
-        return opened(self._stored, self._client)
+        return opened(self._stored, self._keys)
 
     def wait(self, timeout: float | None = None) -> None:
         began_s, waited_s = time.monotonic(), 0.0
