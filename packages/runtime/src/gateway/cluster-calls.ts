@@ -20,7 +20,7 @@ import {
   type WriterId,
 } from '@stormglass/core';
 import { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
-import { REQUEST_RETRY_MS } from '../limits.ts';
+import { REQUEST_RETRY_MS, WARM_TIMEOUT_MS } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { KeyRange } from '../messaging/scan-answers.ts';
 import { groupsByMachine } from '../messaging/scan-requests.ts';
@@ -93,8 +93,6 @@ type GatewayReply = MessageOf<
 const PEEK_TIMEOUT_MS = 250;
 
 const LIST_TIMEOUT_MS = 2_000;
-
-const WARM_TIMEOUT_MS = 60_000;
 
 const PROVISIONAL_POLL_MS = 250;
 /** Together as long as the members wait for a heartbeat. */

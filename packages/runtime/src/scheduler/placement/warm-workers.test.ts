@@ -18,6 +18,8 @@ function start() {
       scheduler.receive({ type: 'scheduler.warm', ...envelope, name, keeps: 2 }),
     report: (worker: string, isWarm: boolean) =>
       scheduler.receive({ type: 'scheduler.warmth', worker, versionId: 'f@1', isWarm }),
+    lose: (worker: string) =>
+      scheduler.receive({ type: 'scheduler.worker', worker, executors: [], status: 'lost' }),
     /** The workers of two calls at once. */
     burst: (name: string) => {
       const ids = [`${name}1`, `${name}2`];
@@ -54,4 +56,13 @@ test('[SCHED40] a machine is asked to load only the Python functions that it can
   for (const name of ['f', 'script', 'elsewhere', 'absent']) warm(name);
   expect(stage.take('executor.warm')).toMatchObject([{ keeps: 2, asker: { from: 'client' } }]);
   expect(stage.take('warmed')).toHaveLength(3);
+});
+
+test('[SCHED40] a request to load is answered when its worker is lost, and not for another', () => {
+  const { stage, warm, lose } = start();
+  warm('f');
+  lose('w2');
+  expect(stage.take('warmed')).toEqual([]);
+  lose('w1');
+  expect(stage.take('warmed')).toMatchObject([{ request: 1, hasLoaded: true }]);
 });

@@ -11,6 +11,7 @@ import {
   type Schedule,
   type WorkerId,
 } from '@stormglass/core';
+import { WARM_TIMEOUT_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -21,12 +22,15 @@ import { type Fleet, hasRoom, type WorkerState } from '../workers/fleet.ts';
 const ASK_AGAIN_US = 30_000_000;
 
 type Secrets = MessageOf<'executor.warm'>['secrets'];
+type Asker = NonNullable<MessageOf<'executor.warm'>['asker']>;
 
 interface Warmth {
   /** Version ids. */
   readonly warm: Set<string>;
   /** By version id, when the worker was asked to load it. */
   readonly askedUs: Map<string, number>;
+  /** The requests that the gateway may still wait for, and when each came. The worker answers it directly. */
+  readonly askers: Map<Asker, number>;
 }
 
 const pythonOf = (plan: Plan, node: DagNode): readonly FunctionDefinition[] =>
@@ -71,19 +75,31 @@ export class WarmWorkers {
         ) ??
         lasting[0]);
     const executor = worker?.executors[0];
-    if (definition === undefined || executor === undefined) {
+    if (definition === undefined || worker === undefined || executor === undefined) {
       this.#ports.transport.send(from, { type: 'warmed', request, hasLoaded: false });
       return;
     }
     this.#fleet.warm(executor, definition.name);
-    const message = {
-      type: 'executor.warm',
-      definition,
-      secrets,
-      keeps,
-      asker: { request, from },
-    } as const;
+    const [asker, nowUs] = [{ request, from }, this.#ports.clock.nowUs()];
+    const { askers } = this.#warmthOf(worker);
+    for (const [one, atUs] of askers) {
+      if (nowUs - atUs < WARM_TIMEOUT_MS * 1_000) break;
+      askers.delete(one);
+    }
+    askers.set(asker, nowUs);
+    const message = { type: 'executor.warm', definition, secrets, keeps, asker } as const;
     this.#ports.transport.send(executorAddress(executor.id), message);
+  }
+
+  /**
+   * Answers in the place of a lost worker, before it leaves the fleet. Its loads count as made, so that a
+   * function whose load ends workers is tried ever more rarely.
+   */
+  onLost(worker: WorkerId): void {
+    const state = this.#fleet.worker(worker);
+    if (state === undefined) return;
+    for (const { request, from } of this.#warmthOf(state).askers.keys())
+      this.#ports.transport.send(from, { type: 'warmed', request, hasLoaded: true });
   }
 
   /**
@@ -146,7 +162,11 @@ export class WarmWorkers {
   }
 
   #warmthOf(worker: WorkerState): Warmth {
-    const warmth = this.#warmth.get(worker) ?? { warm: new Set(), askedUs: new Map() };
+    const warmth = this.#warmth.get(worker) ?? {
+      warm: new Set(),
+      askedUs: new Map(),
+      askers: new Map(),
+    };
     this.#warmth.set(worker, warmth);
     return warmth;
   }
