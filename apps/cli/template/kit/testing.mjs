@@ -23531,6 +23531,7 @@ var COMPACTION_GRACE_MS = 1e3;
 var COMPACTION_WAIT_MS_MAX = 1e4;
 var CHUNK_BYTES_MAX = 16777216;
 var UNREAD_BYTES_MAX$1 = 67108864;
+var WARM_TIMEOUT_MS = 6e4;
 var SCHEDULER = "scheduler";
 var CLIENT = "client";
 var cacheAddress = (cache) => `cache/${cache}`;
@@ -28173,7 +28174,6 @@ var isWatched = ({ current, joining }) => current.size + joining.size > 0;
 init_src$1();
 var PEEK_TIMEOUT_MS = 250;
 var LIST_TIMEOUT_MS = 2e3;
-var WARM_TIMEOUT_MS = 6e4;
 var PROVISIONAL_POLL_MS = 250;
 var SILENT_POLLS_MAX = 16;
 var UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
@@ -36114,8 +36114,9 @@ var WarmWorkers = class {
 	}
 	onWarm({ request, from, keeps, secrets }, definition) {
 		const lasting = this.#fleet.workers().filter(({ lender, isDraining }) => lender === void 0 && !isDraining).toSorted((a, b) => Number(a.isExtra) - Number(b.isExtra));
-		const executor = (definition && (lasting.find((one) => this.#isWarm(one, [definition])) ?? lasting.find(({ executors, isExtra }) => !isExtra && executors[0]?.warm.has(definition.name)) ?? lasting[0]))?.executors[0];
-		if (definition === void 0 || executor === void 0) {
+		const worker = definition && (lasting.find((one) => this.#isWarm(one, [definition])) ?? lasting.find(({ executors, isExtra }) => !isExtra && executors[0]?.warm.has(definition.name)) ?? lasting[0]);
+		const executor = worker?.executors[0];
+		if (definition === void 0 || worker === void 0 || executor === void 0) {
 			this.#ports.transport.send(from, {
 				type: "warmed",
 				request,
@@ -36124,17 +36125,33 @@ var WarmWorkers = class {
 			return;
 		}
 		this.#fleet.warm(executor, definition.name);
+		const [asker, nowUs] = [{
+			request,
+			from
+		}, this.#ports.clock.nowUs()];
+		const { askers } = this.#warmthOf(worker);
+		for (const [one, atUs] of askers) {
+			if (nowUs - atUs < 6e7) break;
+			askers.delete(one);
+		}
+		askers.set(asker, nowUs);
 		const message = {
 			type: "executor.warm",
 			definition,
 			secrets,
 			keeps,
-			asker: {
-				request,
-				from
-			}
+			asker
 		};
 		this.#ports.transport.send(executorAddress(executor.id), message);
+	}
+	onLost(worker) {
+		const state = this.#fleet.worker(worker);
+		if (state === void 0) return;
+		for (const { request, from } of this.#warmthOf(state).askers.keys()) this.#ports.transport.send(from, {
+			type: "warmed",
+			request,
+			hasLoaded: true
+		});
 	}
 	redirect(schedule, plan, secrets, workersFor) {
 		let places = schedule;
@@ -36182,7 +36199,8 @@ var WarmWorkers = class {
 	#warmthOf(worker) {
 		const warmth = this.#warmth.get(worker) ?? {
 			warm: new Set(),
-			askedUs: new Map()
+			askedUs: new Map(),
+			askers: new Map()
 		};
 		this.#warmth.set(worker, warmth);
 		return warmth;
@@ -37474,6 +37492,7 @@ var Scheduler = class {
 				break;
 			case "lost": {
 				this.#families.onLost(message.worker, this.#settledCheck(message.worker));
+				this.#warm.onLost(message.worker);
 				this.#fleet.leave(message.worker);
 				const cache = cacheAddress(message.worker);
 				for (const node of this.#ring.nodes) this.#ports.transport.send(storageAddress(node), {
