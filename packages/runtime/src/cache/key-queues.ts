@@ -40,7 +40,8 @@ interface Place {
   readonly keys: Set<Key>;
   /** The accesses that wait for admission. */
   readonly accesses: (() => void)[];
-  status: 'waiting' | 'running' | 'committing';
+  /** After its only call has returned, an attempt awaits the commit of its puts, or only of its merges. */
+  status: 'waiting' | 'running' | 'committing' | 'merging';
   admittedUs: number;
 }
 
@@ -118,13 +119,15 @@ export class KeyQueues {
 
   /**
    * The attempt's only call has returned, but the next one cannot read its writes before their commit. It
-   * keeps its place if it has put a contended key: the next put would become a sibling, whereas merges join.
+   * keeps its place if it has written a contended key. Beside its put, the next one would become a sibling.
+   * Merges join, but each uncommitted one takes a writer slot, which stays in the key's clock.
    */
   awaitCommit(session: Session): void {
     const place = this.#placeOf(session);
     if (place?.status !== 'running') return;
-    if (place.keys.values().some((key) => session.writes.get(key)?.kind === 'register')) {
-      place.status = 'committing';
+    const kinds = [...place.keys].flatMap((key) => session.writes.get(key)?.kind ?? []);
+    if (kinds.length > 0) {
+      place.status = kinds.includes('register') ? 'committing' : 'merging';
       this.#admit(place.queue);
     } else this.leave(session);
   }
@@ -229,10 +232,11 @@ export class KeyQueues {
 
   /** How long a full queue waits before it is bypassed; `undefined` if it has room. */
   #fullWaitMs({ admitted }: KeyQueue): number | undefined {
-    let committing = 0;
-    for (const { status } of admitted) if (status === 'committing') committing += 1;
-    if (committing >= PUTS_COMMITTING_MAX) return COMMITS_WAIT_MS;
-    return admitted.size >= this.#togetherMax ? WRITERS_WAIT_MS : undefined;
+    const counts = { waiting: 0, running: 0, committing: 0, merging: 0 };
+    for (const { status } of admitted) counts[status] += 1;
+    if (counts.committing >= PUTS_COMMITTING_MAX) return COMMITS_WAIT_MS;
+    if (admitted.size < this.#togetherMax) return undefined;
+    return counts.running === 0 ? COMMITS_WAIT_MS : WRITERS_WAIT_MS;
   }
 
   /** No writer has ended in time: lets all waiting accesses through and suspends the queue. */

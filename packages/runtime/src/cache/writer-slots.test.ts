@@ -332,7 +332,7 @@ function returnNext(cache: Writers, write: WriteOperation): Session | undefined 
 
 test.each([
   ['put', PUT, 2],
-  ['merge', ADD, 20],
+  ['merge', ADD, 12],
 ] as const)(
   '[CACHE38] of 20 calls that %s two keys, some commit together',
   (_, write, together) => {
@@ -348,7 +348,8 @@ test.each([
     expect(returned).toHaveLength(together);
     expect(returnNext(cache, write)).toBeUndefined();
     for (const session of returned) cache.commit(session);
-    expect(cache.take('cache.get-result')).toHaveLength(together === 20 ? 0 : 1);
+    expect(cache.writerIdsOf('a').length).toBeLessThanOrEqual(together + 1);
+    expect(cache.take('cache.get-result')).toHaveLength(1);
   },
 );
 
