@@ -287,7 +287,11 @@ function streamTests(): void {
     const alone = { nodes: [typed], edges: [] };
     const waiting = { nodes: [typed, { id: 'w', wait: {} }], edges: [{ from: 'typed', to: 'w' }] };
     const second = { nodes: [first, typed], edges: [{ from: 'first', to: 'typed' }] };
+    const beside = { nodes: [first, typed], edges: [] };
+    const mapped = { nodes: [{ ...typed, each: 'n' }], edges: [] };
     const cases = [
+      ['beside', beside, {}, 400, 1],
+      ['mapped', mapped, {}, 400, 1],
       ['plain', alone, {}, 400, 0],
       ['waiting', waiting, {}, 400, 0],
       ['second', second, {}, 400, 1],
@@ -310,7 +314,11 @@ function streamTests(): void {
         dag,
         http,
       });
-      const response = await fetch(`${saved.body.url}?n=abc`, { method: 'POST' });
+      const response = await fetch(saved.body.url, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ n: kind === 'mapped' ? [1, 'abc'] : 'abc' }),
+      });
       expect(response.status, kind).toBe(status);
       if (status === 400)
         expect(await response.json()).toMatchObject({
@@ -330,7 +338,9 @@ function streamTests(): void {
     };
     await expect
       .poll(alerts)
-      .toEqual(['fixed', 'queued', 'second'].map((kind) => `${name}-${kind}-alert`));
+      .toEqual(
+        ['beside', 'fixed', 'mapped', 'queued', 'second'].map((kind) => `${name}-${kind}-alert`),
+      );
   });
 
   test('boto3 gets the object that it names as it is stored, also above 16 MB', async ({

@@ -11,7 +11,7 @@ import {
   outputOf,
   type Port,
 } from '@stormglass/control';
-import type { Failure, ProblemType } from '@stormglass/core';
+import { type Dag, type Failure, type ProblemType, sourcesOf } from '@stormglass/core';
 import { type InvocationAnswer, isFact } from '@stormglass/runtime';
 import type { RefusalReason } from '../../adapters/cluster/refused-requests.ts';
 import { writeProblem } from '../../http/answer.ts';
@@ -199,19 +199,23 @@ const isUnfitValue = ({ type, node, parameter }: Failure, ports: readonly Port[]
   type === 'function-failed' &&
   ports.some((port) => port.fixed === undefined && port.node === node && port.name === parameter);
 
+/** Whether every run begins with one call of this node, and with no other call beside it. */
+const beginsWith = (dag: Dag, node: Failure['node']): boolean =>
+  sourcesOf(dag).every((source) => source === node) &&
+  dag.nodes.some(({ id, each }) => id === node && each === undefined);
+
 /**
  * The failure with which the run of a waiting caller ends. If that caller's value is refused, nobody else has
- * to look, unless the run had done a part of its work.
+ * to look, unless the run may have done a part of its work.
  */
 export function failureOfCall(
   failure: Failure,
   { target, ports }: OpenPorts,
   trigger: string,
 ): Failure {
-  const hasBegun =
-    failure.hasCommitted === true ||
-    (target.kind === 'dag' && target.dag.edges.some(({ to }) => to === failure.node));
-  return isUnfitValue(failure, ports) && !hasBegun ? asRefusedValue(failure, trigger) : failure;
+  if (!isUnfitValue(failure, ports) || failure.hasCommitted === true) return failure;
+  const isUntouched = target.kind !== 'dag' || beginsWith(target.dag, failure.node);
+  return isUntouched ? asRefusedValue(failure, trigger) : failure;
 }
 
 export function respondWithRun(
