@@ -16,9 +16,11 @@ test('odd requests get answers that fit their schemas, and stall nobody', async 
     onFinding: (one) => findings.push(one),
   });
   expect(findings).toEqual([]);
-  // Nobody can join a server without a token, and a single server refuses to stop.
+  // A server without a token has no people and no named tokens, and a single server refuses to stop.
   expect([...report.unreached]).toEqual([
     'DELETE /api/v1/cluster/machines/{id}',
+    'POST /api/v1/tokens',
+    'DELETE /api/v1/tokens/{name}',
     'GET /api/v1/events',
     'PUT /api/v1/me/link',
     'PATCH /api/v1/people/{id}',

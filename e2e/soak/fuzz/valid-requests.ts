@@ -108,7 +108,7 @@ export class ValidRequests {
       const { params, ...rest } = await this.of({ ...operation, path }, isFailing);
       // The resources are in `main`, so only requests that need none go to another space.
       const isSelfContained =
-        (!/\{|api-keys|rollback|blob/u.test(path) && rest.query === undefined) ||
+        (!/\{|api-keys|rollback|move|blob/u.test(path) && rest.query === undefined) ||
         (operation.method === 'PUT' && !/dags|triggers|blobs|holds/u.test(path));
       return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, ...rest };
     }
