@@ -24,7 +24,11 @@ export { tooDeep } from './executor/nested/invokes.ts';
 export { stillSideBySide, updatedAfterFlush } from './scheduler/life-cycle/lost-validations.ts';
 export { Executor } from './executor/executor.ts';
 export { Gateway, type SpaceUsage } from './gateway/gateway.ts';
-export { type InvocationRequest, runOptionsOf } from './gateway/invocation-request.ts';
+export {
+  type InvocationRequest,
+  pathOfTarget,
+  runOptionsOf,
+} from './gateway/invocation-request.ts';
 export {
   type ActedNode,
   keptFamily,

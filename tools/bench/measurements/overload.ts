@@ -62,6 +62,14 @@ const loads: readonly Load[] = [
     warmUpCalls: 1_000,
   },
   {
+    name: 'two puts',
+    code: 'async (key, cloud) => { await cloud.put(key, 1); await cloud.put(`${key}/2`, 2) }',
+    callers: 64,
+    warmUpCalls: WARM_UP_CALLS.heavy,
+    consistency: 'lww',
+    quotedAs: 'put two keys of their own',
+  },
+  {
     name: 'shared counters',
     code: `async (key, cloud) => {
       await cloud.put(key, 1);

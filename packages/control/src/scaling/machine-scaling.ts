@@ -5,7 +5,12 @@
 import type { Objective, ScalingDecision, ScalingSample, WorkerStatus } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Failure } from '@stormglass/core';
-import { type InvocationRequest, PLAN_PERIOD_MS, QUEUE_MS_DEFAULT } from '@stormglass/runtime';
+import {
+  type InvocationRequest,
+  pathOfTarget,
+  PLAN_PERIOD_MS,
+  QUEUE_MS_DEFAULT,
+} from '@stormglass/runtime';
 import { DECISION_TOPICS, SAMPLE_TOPICS } from '../protocol/shared-log-topics.ts';
 import { SharedLog } from '../log/shared-log.ts';
 import { FullLines } from './full-lines.ts';
@@ -48,9 +53,6 @@ interface Dependencies {
 
 const LAGGING = 'These calls come faster than the server can take them. Try again in a moment.';
 
-const nameOf = (target: Target): string =>
-  'dag' in target ? `dags/${target.dag}` : `functions/${target.function}`;
-
 const refusalOf = (target: Target, of: string, { rate }: Objective): Failure => ({
   ...target,
   type: 'overloaded',
@@ -84,7 +86,7 @@ export class MachineScaling {
     client.observeCalls(({ space, target, isAccepted, definitions }, answered) => {
       // A draft's times say nothing about the published code.
       if (definitions !== undefined) return;
-      const name = nameOf(target);
+      const name = pathOfTarget(target);
       const inSpace = space === undefined ? name : `${space}/${name}`;
       const cost = this.#meter.arrive(inSpace);
       void answered.then(
@@ -114,9 +116,10 @@ export class MachineScaling {
    * @param joinsLine false if it may be accepted, or repeat an earlier request
    */
   admitUnread(target: Target, joinsLine: boolean): Failure | undefined {
-    const name = nameOf(target);
+    const name = pathOfTarget(target);
     const ofLine = joinsLine ? this.#full.refusalOf(name, this.clock.nowMs()) : undefined;
     if (ofLine === undefined && this.#loop.admit(name)) return undefined;
+    if (ofLine !== undefined) this.#deps.cluster.client.countRefused(target);
     this.#offer(target);
     this.#meter.arrive(name);
     this.refused.queue += 1;
@@ -127,7 +130,7 @@ export class MachineScaling {
   admit(target: Target): Failure | undefined {
     const objective = this.#offer(target);
     if (this.#limits.size === 0 || this.verdict() === undefined) return undefined;
-    const name = nameOf(target);
+    const name = pathOfTarget(target);
     const nowMs = this.clock.nowMs();
     // An objective that has changed since the verdict has not been missed yet.
     const limits = [name, CLUSTER].flatMap((of) => {
@@ -190,7 +193,7 @@ export class MachineScaling {
   #offer(target: Target): Objective | undefined {
     const objective = this.#objectiveOf(target);
     this.#meter.subject(CLUSTER).offered += 1;
-    if (objective !== undefined) this.#meter.subject(nameOf(target)).offered += 1;
+    if (objective !== undefined) this.#meter.subject(pathOfTarget(target)).offered += 1;
     return objective;
   }
 

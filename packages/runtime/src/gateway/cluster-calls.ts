@@ -33,6 +33,7 @@ import { cacheAddress, CLIENT, SCHEDULER, storageAddress } from '../protocol/add
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import type { Keyspace } from '../protocol/to-storage.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
+import { type InvocationRequest, pathOfTarget } from './invocation-request.ts';
 import { KeyWriter } from './key-writer.ts';
 import { RegistryCopy } from './registry-copy.ts';
 import type { WriteReply } from './unanswered-writes.ts';
@@ -120,6 +121,8 @@ export class ClusterCalls {
   readonly registry = new RegistryCopy();
   observer: CallObserver | undefined;
   #unanswered = 0;
+  /** By target of `main`, the calls that were refused in the scheduler's place and that it has not heard of. */
+  readonly #refused = new Map<string, number>();
   #watched: WatchedKeys | undefined;
 
   constructor(options: GatewayOptions) {
@@ -204,7 +207,22 @@ export class ClusterCalls {
     return this.#unanswered;
   }
 
-  invoke(message: MessageOf<'scheduler.invoke'>): Promise<MessageOf<'invoked'>> {
+  countRefused(target: InvocationRequest['target']): void {
+    const key = pathOfTarget(target);
+    this.#refused.set(key, (this.#refused.get(key) ?? 0) + 1);
+  }
+
+  /** Only a call that joins the line of the refused ones brings their count. */
+  #withRefused(message: MessageOf<'scheduler.invoke'>): MessageOf<'scheduler.invoke'> {
+    const { space, target, isAccepted, definitions } = message;
+    if (space !== undefined || isAccepted === true || definitions !== undefined) return message;
+    const key = pathOfTarget(target);
+    const refusedBefore = this.#refused.get(key);
+    return this.#refused.delete(key) ? { ...message, refusedBefore } : message;
+  }
+
+  invoke(given: MessageOf<'scheduler.invoke'>): Promise<MessageOf<'invoked'>> {
+    const message = this.#refused.size === 0 ? given : this.#withRefused(given);
     this.#unanswered += 1;
     this.invoking.set(message.invocation, message);
     const { identity } = message;

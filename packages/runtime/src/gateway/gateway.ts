@@ -85,6 +85,11 @@ export class Gateway extends SpaceGateway implements Role {
     this.#calls.observer = observer;
   }
 
+  /** Counts a call of `main` that was refused after `fullForMs`. The target's next call tells the scheduler. */
+  countRefused(target: MessageOf<'scheduler.invoke'>['target']): void {
+    this.#calls.countRefused(target);
+  }
+
   /** Holds the puts and deletes of all spaces. Resolves when those under way are answered. */
   pauseWrites(): Promise<void> {
     return this.#calls.keys.pause();

@@ -5,8 +5,12 @@ import type { MessageOf } from '../protocol/role-message.ts';
 
 /** Its keys and its idempotency key are local to the space. */
 export type InvocationRequest = Readonly<
-  Omit<MessageOf<'scheduler.invoke'>, 'type' | 'request' | 'from' | 'space'>
+  Omit<MessageOf<'scheduler.invoke'>, 'type' | 'request' | 'from' | 'space' | 'refusedBefore'>
 >;
+
+/** A name that tells a function from a DAG of the same name: `functions/f` or `dags/f`. */
+export const pathOfTarget = (target: InvocationRequest['target']): string =>
+  'dag' in target ? `dags/${target.dag}` : `functions/${target.function}`;
 
 /** The fields that go from the caller to the scheduler as they are. All others are set on the way. */
 export type RunOptions = Omit<

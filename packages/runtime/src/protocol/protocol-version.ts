@@ -41,7 +41,7 @@
  *     `storage.forget-answers` and its result.
  *     An invocation and its start may say `isOfEndpoint`.
  *     The controller may move from a machine that drains; `limits.placed`, `limits.left` and `runs.starts`.
- *     A refusal may say `fullForMs`.
+ *     A refusal may say `fullForMs`, and the next invocation how many were `refusedBefore`.
  */
 export const PROTOCOL_VERSION = 26;
 

@@ -435,6 +435,8 @@ const schedulerInvoke = z.object({
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
   isAccepted: z.boolean().optional(),
+  /** So many calls of this target has the sender refused by itself, after `fullForMs`, since its last one. */
+  refusedBefore: z.number().optional(),
   /** In a limited space, the run overlaps with its neighbours in the queue that say so too. */
   sharesTurn: z.boolean().optional(),
   /** The runs that have started together with this one. It commits only when they have done their work. */

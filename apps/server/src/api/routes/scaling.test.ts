@@ -4,6 +4,7 @@ import { type MessageOf, PLAN_PERIOD_MS } from '@stormglass/runtime';
 import { expect, test, vi } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { startTestCluster, type TestCluster } from '../../testkit/test-cluster.ts';
+import { endpointsOf } from '../../testkit/test-endpoints.ts';
 import { startTestMachines } from '../../testkit/test-machines.ts';
 
 const SCALING = '/api/v1/cluster/scaling';
@@ -294,12 +295,17 @@ test('while a line is known to be full, only the calls that would join it are re
   const { send, invoke, put, refuse, pass } = server;
   await put();
   await send('PUT', '/api/v1/functions/other', { source });
+  const url = await endpointsOf(send).trigger('f');
+  const counts: unknown[] = [];
+  server.cluster.client.observeCalls(({ refusedBefore }) => counts.push(refusedBefore));
   const failure = { type: 'overloaded', detail: 'The line is full.', function: 'f' } as const;
   refuse(failure, 50);
   const path = '/api/v1/functions/f/invocations';
   const refused = await send('POST', path, { unread: true });
   expect([refused.statusCode, refused.headers['retry-after']]).toEqual([503, '1']);
   expect(refused.json()).toMatchObject(failure);
+  const ofEndpoint = await fetch(`${url}/f`, { method: 'POST' });
+  expect([ofEndpoint.status, ofEndpoint.headers.get('retry-after')]).toEqual([503, '1']);
   const others = [
     await invoke('other'),
     await send('POST', path, {}, { 'idempotency-key': 'k' }),
@@ -307,7 +313,8 @@ test('while a line is known to be full, only the calls that would join it are re
   ];
   expect(others.map(({ statusCode }) => statusCode)).toEqual([200, 200, 202]);
   const { body: metrics } = await send('GET', '/metrics');
-  expect(metrics).toContain('stormglass_invocations_refused_total{reason="queue"} 2\n');
+  expect(metrics).toContain('stormglass_invocations_refused_total{reason="queue"} 3\n');
   pass(50);
   expect((await invoke()).statusCode).toBe(200);
+  expect(counts.filter(Boolean)).toEqual([2]);
 });

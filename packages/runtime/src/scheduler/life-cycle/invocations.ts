@@ -364,6 +364,8 @@ export class Invocations {
     }
     this.queue.catchUp();
     const invocation = openInvocation(request, terms, nowUs);
+    if (request.refusedBefore !== undefined)
+      line.backlog?.noteRefused(nowUs / 1_000, request.refusedBefore);
     const isFull = !this.queue.offer(line, this.#fleet.total);
     // A short call may find a worker that the long ones in its line may not take.
     const placement = isFull ? this.#place(invocation, line) : undefined;

@@ -125,9 +125,14 @@ test('[QUEUE1] a large QUEUE_MS refuses nothing, and a deployment does not end t
 
 /** Offers calls as a server does that heeds `fullForMs`. Returns the share that the scheduler has refused. */
 function offerHeeding(load, perSecond) {
-  let [seen, fullUntilMs] = [load.answers.length, 0];
-  for (let ms = 0; ms < LOAD_MS; ms += 2) {
-    load.run(2, load.nowMs < fullUntilMs ? {} : { busy: perSecond });
+  let [seen, fullUntilMs, refusedBefore] = [load.answers.length, 0, 0];
+  for (let ms = 0; ms < LOAD_MS; ms += 1_000 / perSecond) {
+    if (load.nowMs < fullUntilMs) refusedBefore += 1;
+    else {
+      load.call('busy', { refusedBefore });
+      refusedBefore = 0;
+    }
+    load.run(1_000 / perSecond);
     for (const { fullForMs } of load.answers.slice(seen))
       if (fullForMs !== undefined) fullUntilMs = load.nowMs + fullForMs;
     seen = load.answers.length;
@@ -139,13 +144,25 @@ test.each(loads.filter(({ kind }) => kind === 'short' || kind === 'writing'))(
   '[QUEUE6] a sender that refuses $kind calls itself while their line stays full loses no goodput',
   ({ busy }) => {
     const [heeding, asking] = [new LoadStage({ busy }), new LoadStage({ busy })];
-    expect(offerHeeding(heeding, 1_000)).toBeLessThan(0.35);
+    expect(offerHeeding(heeding, 1_000)).toBeLessThan(0.1);
     asking.run(LOAD_MS, { busy: 1_000 });
     expect(served(heeding.answers).length / served(asking.answers).length).toBeGreaterThan(0.99);
     expect(heeding.drain()).toBeLessThan(3_000);
     expect(p95(served(heeding.answers))).toBeLessThanOrEqual(5_000);
   },
 );
+
+test.each([
+  [1_000, true],
+  [50, false],
+])('[QUEUE6] with %i calls a second that the sender refuses, a burst is cut: %s', (rate, isCut) => {
+  const load = new LoadStage({ busy: { computeMs: 12, commitMs: 1 } });
+  const burst = new Set(times(1_500, () => load.call('busy')));
+  offerHeeding(load, rate);
+  load.drain();
+  const ofBurst = load.answers.filter(({ invocation }) => burst.has(invocation));
+  expect(failures(ofBurst).length > 0).toBe(isCut);
+});
 
 test('[QUEUE6] a line of calls that may be long is never said to stay full', () => {
   const load = new LoadStage({ busy: { computeMs: 140 } }, { workers: 8, workersMax: 8 });

@@ -14,10 +14,6 @@ const FIRST_WAIT_MAX = 4;
 /** A line that stays full needs no new calls for this share of `QUEUE_MS`, if a call leaves it in that time. */
 const FULL_SHARE = 1 / 20;
 
-/** The calls that may go on waiting in an overload. */
-const keptOf = (begun: number): number =>
-  Math.max(WAITING_MIN, Math.ceil((begun * FIRST_WAIT_MAX) / 2));
-
 export class Backlog {
   readonly #queueMs: number;
   /** When the first call had to wait. A backlog ends with its last call. */
@@ -60,6 +56,11 @@ export class Backlog {
     this.#begun.add(nowMs);
   }
 
+  /** Counts calls that their sender has refused after {@link fullForMs}, since they too were offered. */
+  noteRefused(nowMs: number, count: number): void {
+    this.#offered.add(nowMs, count);
+  }
+
   /**
    * Counts a new call. Returns whether it may wait.
    * @param workMs the work of a call, if it mostly sleeps or fetches
@@ -77,12 +78,10 @@ export class Backlog {
 
   /**
    * How long further calls may be refused without being offered, after one was refused. The calls that wait
-   * last twenty times as long. Absent while {@link excess} may need the count of those that are offered.
+   * last twenty times as long.
    */
   fullForMs(nowMs: number): number | undefined {
-    const begun = this.#begun.at(nowMs);
-    const isSteady = nowMs - this.sinceMs >= this.#queueMs && this.size <= keptOf(begun);
-    return isSteady && begun * FULL_SHARE >= 1 ? this.#queueMs * FULL_SHARE : undefined;
+    return this.#begun.at(nowMs) * FULL_SHARE >= 1 ? this.#queueMs * FULL_SHARE : undefined;
   }
 
   /**
@@ -93,7 +92,7 @@ export class Backlog {
     const stood = (nowMs - this.sinceMs) / this.#queueMs;
     if (stood < FIRST_WAIT_MAX / 2) return [];
     const begun = this.#begun.at(nowMs);
-    const kept = keptOf(begun);
+    const kept = Math.max(WAITING_MIN, Math.ceil((begun * FIRST_WAIT_MAX) / 2));
     // The offered calls are counted over half the span, so this is twice the rate.
     const isOverload = this.#offered.at(nowMs) > Math.max(begun, WAITING_MIN / 2);
     return isOverload && this.#arrived.size > kept ? [...this.#arrived].slice(kept) : [];

@@ -12,9 +12,9 @@ export class RecentCount {
     this.#spanMs = spanMs;
   }
 
-  add(nowMs: number): void {
+  add(nowMs: number, count = 1): void {
     this.#advance(nowMs);
-    this.#current += 1;
+    this.#current += count;
   }
 
   at(nowMs: number): number {
