@@ -10,6 +10,7 @@ import {
   type ExecutorId,
   type Failure,
   type FunctionDefinition,
+  InFlightMap,
   type Key,
   localFailure,
   type NodeId,
@@ -139,7 +140,7 @@ interface CallInput {
 export class CallRunner {
   readonly #options: CallRunnerOptions;
   readonly #cloud: CloudApi;
-  readonly #runs = new Map<Call, Run>();
+  readonly #runs = new InFlightMap<Call, Run>();
   readonly #waiting: { readonly local: LocalAttempt; readonly begin: () => void }[] = [];
   readonly #utilisation: Utilisation;
 

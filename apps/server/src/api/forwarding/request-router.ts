@@ -150,7 +150,7 @@ export class RequestRouter {
   async handOver(term: Term, deadlineMs: number, closedMsMax = CLOSED_MS_MAX): Promise<boolean> {
     const { changes, reads } = this.atController;
     const underWay = () => [
-      ...changes.values().filter((one) => !outlastsTerm(one)),
+      ...changes.keys().filter((one) => !outlastsTerm(one)),
       ...term.neededBy(),
     ];
     const close = async (untilMs: number): Promise<boolean> => {
@@ -169,7 +169,7 @@ export class RequestRouter {
     this.#phase = 'ended';
     await term.end();
     // Nothing would answer them any more. A machine that has passed one on asks the next controller.
-    for (const response of reads) if (!response.writableEnded) response.destroy();
+    for (const response of reads.keys()) if (!response.writableEnded) response.destroy();
     return true;
   }
 
@@ -182,7 +182,12 @@ export class RequestRouter {
     };
     if (this.#phase === 'ended') await close(deadlineMs);
     else if (this.#phase === 'open')
-      await this.#whenClosed(() => this.atController.changes, close, deadlineMs, closedMsMax);
+      await this.#whenClosed(
+        () => this.atController.changes.keys(),
+        close,
+        deadlineMs,
+        closedMsMax,
+      );
   }
 
   /**

@@ -3,6 +3,7 @@
  * on when storage answers, so an idempotency key stays locked until the outcome is known.
  */
 import type { ServerResponse } from 'node:http';
+import { InFlightMap } from '@stormglass/core';
 import { writeProblem } from '../../http/answer.ts';
 import { problemFor } from '../../http/problem-document.ts';
 
@@ -13,13 +14,14 @@ const IN_DOUBT =
   'names the cause. Try again in a moment, with the same Idempotency-Key.';
 
 interface Watched {
+  readonly response: ServerResponse;
   /** When the request came, or last waited for something else, on the `performance.now` clock. */
   sinceMs: number;
   readonly waitsElsewhere: (() => boolean) | undefined;
 }
 
 export class StalledRequests {
-  readonly #watched = new Map<ServerResponse, Watched>();
+  readonly #watched = new InFlightMap<ServerResponse, Watched>();
   readonly #timer: NodeJS.Timeout;
 
   /** @param heldUpMs for how long the engine or a storage node has left this machine without an answer */
@@ -31,7 +33,7 @@ export class StalledRequests {
 
   /** @param waitsElsewhere whether the request now waits for something that has its own limit of time */
   watch(response: ServerResponse, waitsElsewhere?: () => boolean): void {
-    this.#watched.set(response, { sinceMs: performance.now(), waitsElsewhere });
+    this.#watched.set(response, { response, sinceMs: performance.now(), waitsElsewhere });
     // A forwarded answer has as many listeners as Node allows without a warning.
     response.setMaxListeners(response.getMaxListeners() + 1);
     response.on('close', () => this.#watched.delete(response));
@@ -42,9 +44,9 @@ export class StalledRequests {
   }
 
   #answer(untilMs: number): void {
-    for (const [response, watched] of this.#watched) {
+    for (const watched of this.#watched.values()) {
       if (watched.waitsElsewhere?.() === true) watched.sinceMs = performance.now();
-      if (watched.sinceMs <= untilMs) writeProblem(response, problemFor('unavailable', IN_DOUBT));
+      if (watched.sinceMs <= untilMs) writeProblem(watched.response, problemFor('unavailable', IN_DOUBT));
     }
   }
 }

@@ -3,6 +3,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
+import { InFlightMap } from '@stormglass/core';
 import { isRead } from './destination.ts';
 
 /** How long a server that stops waits for its runs and requests. */
@@ -32,8 +33,8 @@ export async function whenPresentOver(
 
 /** The requests that are not answered yet. */
 export class Unanswered {
-  readonly reads = new Set<ServerResponse>();
-  readonly changes = new Set<ServerResponse>();
+  readonly reads = new InFlightMap<ServerResponse, true>();
+  readonly changes = new InFlightMap<ServerResponse, true>();
 
   /** Returns a function that ends the count before the answer does. */
   add(request: IncomingMessage, response: ServerResponse): () => void {
@@ -42,7 +43,7 @@ export class Unanswered {
       response.off('close', remove);
       all.delete(response);
     };
-    all.add(response);
+    all.set(response, true);
     response.on('close', remove);
     return remove;
   }

@@ -12,6 +12,7 @@ import {
   type ExecutorId,
   expiryFor,
   type Failure,
+  InFlightMap,
   joinWatched,
   type Key,
   levelTraits,
@@ -121,7 +122,7 @@ export class CloudApi {
   readonly #flushes: Flushes;
   readonly #queries: CallQueries;
   /** Cancels the pending sleeps, scans and flushes of each call. */
-  readonly #cancels = new Map<Call, Set<Cancel>>();
+  readonly #cancels = new InFlightMap<Call, Set<Cancel>>();
   readonly #pieces: Pieces;
   readonly #compacting = new Set<AttemptId>();
   /** The last prefetched key that holds no register. The cache reports it before `send` returns. */
