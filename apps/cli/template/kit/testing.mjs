@@ -24623,8 +24623,9 @@ var KeyQueues = class {
 	awaitCommit(session) {
 		const place = this.#placeOf(session);
 		if (place?.status !== "running") return;
-		if (place.keys.values().some((key) => session.writes.get(key)?.kind === "register")) {
-			place.status = "committing";
+		const kinds = [...place.keys].flatMap((key) => session.writes.get(key)?.kind ?? []);
+		if (kinds.length > 0) {
+			place.status = kinds.includes("register") ? "committing" : "merging";
 			this.#admit(place.queue);
 		} else this.leave(session);
 	}
@@ -24712,10 +24713,16 @@ var KeyQueues = class {
 		return aloneUs;
 	}
 	#fullWaitMs({ admitted }) {
-		let committing = 0;
-		for (const { status } of admitted) if (status === "committing") committing += 1;
-		if (committing >= 2) return COMMITS_WAIT_MS;
-		return admitted.size >= this.#togetherMax ? 250 : void 0;
+		const counts = {
+			waiting: 0,
+			running: 0,
+			committing: 0,
+			merging: 0
+		};
+		for (const { status } of admitted) counts[status] += 1;
+		if (counts.committing >= 2) return COMMITS_WAIT_MS;
+		if (admitted.size < this.#togetherMax) return void 0;
+		return counts.running === 0 ? COMMITS_WAIT_MS : 250;
 	}
 	#bypass({ key, waiting, admitted }) {
 		this.#queues.delete(key);
@@ -27760,6 +27767,33 @@ var ScanRequests = class {
 		this.#requests.close();
 	}
 };
+var pathOfTarget = (target) => "dag" in target ? `dags/${target.dag}` : `functions/${target.function}`;
+var runOptionsOf = (request) => ({
+	arguments: request.arguments,
+	consistency: request.consistency,
+	store: request.store,
+	timeoutMs: request.timeoutMs,
+	trace: request.trace,
+	traceparent: request.traceparent,
+	definitions: request.definitions,
+	isDryRun: request.isDryRun,
+	hold: request.hold,
+	keepsResults: request.keepsResults,
+	depth: request.depth,
+	on5xx: request.on5xx,
+	on4xx: request.on4xx,
+	isOfEndpoint: request.isOfEndpoint,
+	stream: request.stream,
+	watch: request.watch,
+	given: request.given,
+	only: request.only,
+	isTokenBinding: request.isTokenBinding,
+	firstRun: request.firstRun,
+	family: request.family,
+	requestLog: request.requestLog,
+	sharesTurn: request.sharesTurn,
+	startedWith: request.startedWith
+});
 var UNKNOWN_OUTCOME = {
 	type: "unavailable",
 	detail: "Storage did not answer, and the engine is full now, so this write may or may not have taken effect. Free some room; send an Idempotency-Key to learn the outcome of such a write."
@@ -28188,6 +28222,7 @@ var ClusterCalls = class {
 	registry = new RegistryCopy();
 	observer;
 	#unanswered = 0;
+	#refused = new Map();
 	#watched;
 	constructor(options) {
 		this.#options = options;
@@ -28258,7 +28293,22 @@ var ClusterCalls = class {
 	get unansweredInvocations() {
 		return this.#unanswered;
 	}
-	invoke(message) {
+	countRefused(target) {
+		const key = pathOfTarget(target);
+		this.#refused.set(key, (this.#refused.get(key) ?? 0) + 1);
+	}
+	#withRefused(message) {
+		const { space, target, isAccepted, definitions } = message;
+		if (space !== void 0 || isAccepted === true || definitions !== void 0) return message;
+		const key = pathOfTarget(target);
+		const refusedBefore = this.#refused.get(key);
+		return this.#refused.delete(key) ? {
+			...message,
+			refusedBefore
+		} : message;
+	}
+	invoke(given) {
+		const message = this.#refused.size === 0 ? given : this.#withRefused(given);
 		this.#unanswered += 1;
 		this.invoking.set(message.invocation, message);
 		const { identity } = message;
@@ -30291,6 +30341,9 @@ var Gateway = class extends SpaceGateway {
 	observeCalls(observer) {
 		this.#calls.observer = observer;
 	}
+	countRefused(target) {
+		this.#calls.countRefused(target);
+	}
 	pauseWrites() {
 		return this.#calls.keys.pause();
 	}
@@ -32186,9 +32239,9 @@ var RecentCount = class {
 	constructor(spanMs) {
 		this.#spanMs = spanMs;
 	}
-	add(nowMs) {
+	add(nowMs, count = 1) {
 		this.#advance(nowMs);
-		this.#current += 1;
+		this.#current += count;
 	}
 	at(nowMs) {
 		this.#advance(nowMs);
@@ -32206,7 +32259,6 @@ var WAITING_MIN = 10;
 var BURST_MIN = 250;
 var FIRST_WAIT_MAX = 4;
 var FULL_SHARE = 1 / 20;
-var keptOf = (begun) => Math.max(WAITING_MIN, Math.ceil(begun * FIRST_WAIT_MAX / 2));
 var Backlog = class {
 	#queueMs;
 	sinceMs;
@@ -32239,6 +32291,9 @@ var Backlog = class {
 	noteBegun(nowMs) {
 		this.#begun.add(nowMs);
 	}
+	noteRefused(nowMs, count) {
+		this.#offered.add(nowMs, count);
+	}
 	offer(nowMs, workMs = Infinity) {
 		this.#offered.add(nowMs);
 		const stood = (nowMs - this.sinceMs) / this.#queueMs;
@@ -32248,13 +32303,12 @@ var Backlog = class {
 		return stood < 1 / 2 || this.size < Math.max(BURST_MIN, FIRST_WAIT_MAX * begun / stood);
 	}
 	fullForMs(nowMs) {
-		const begun = this.#begun.at(nowMs);
-		return nowMs - this.sinceMs >= this.#queueMs && this.size <= keptOf(begun) && begun * FULL_SHARE >= 1 ? this.#queueMs * FULL_SHARE : void 0;
+		return this.#begun.at(nowMs) * FULL_SHARE >= 1 ? this.#queueMs * FULL_SHARE : void 0;
 	}
 	excess(nowMs) {
 		if ((nowMs - this.sinceMs) / this.#queueMs < FIRST_WAIT_MAX / 2) return [];
 		const begun = this.#begun.at(nowMs);
-		const kept = keptOf(begun);
+		const kept = Math.max(WAITING_MIN, Math.ceil(begun * FIRST_WAIT_MAX / 2));
 		return this.#offered.at(nowMs) > Math.max(begun, WAITING_MIN / 2) && this.#arrived.size > kept ? [...this.#arrived].slice(kept) : [];
 	}
 };
@@ -34194,6 +34248,7 @@ var Invocations = class {
 		}
 		this.queue.catchUp();
 		const invocation = openInvocation(request, terms, nowUs);
+		if (request.refusedBefore !== void 0) line.backlog?.noteRefused(nowUs / 1e3, request.refusedBefore);
 		const isFull = !this.queue.offer(line, this.#fleet.total);
 		const placement = isFull ? this.#place(invocation, line) : void 0;
 		if (isFull && placement === void 0) {
@@ -46680,7 +46735,7 @@ var CANCELLED$1 = { status: "cancelled" };
 var CallRunner = class {
 	#options;
 	#cloud;
-	#runs = new Map();
+	#runs = new InFlightMap();
 	#waiting = [];
 	#utilisation;
 	constructor(options) {
@@ -48317,7 +48372,7 @@ var CloudApi = class {
 	#writes;
 	#flushes;
 	#queries;
-	#cancels = new Map();
+	#cancels = new InFlightMap();
 	#pieces;
 	#compacting = new Set();
 	#lastOfOtherKind;
@@ -52491,32 +52546,6 @@ var createWorkerRoles = (options) => {
 		executors
 	};
 };
-var runOptionsOf = (request) => ({
-	arguments: request.arguments,
-	consistency: request.consistency,
-	store: request.store,
-	timeoutMs: request.timeoutMs,
-	trace: request.trace,
-	traceparent: request.traceparent,
-	definitions: request.definitions,
-	isDryRun: request.isDryRun,
-	hold: request.hold,
-	keepsResults: request.keepsResults,
-	depth: request.depth,
-	on5xx: request.on5xx,
-	on4xx: request.on4xx,
-	isOfEndpoint: request.isOfEndpoint,
-	stream: request.stream,
-	watch: request.watch,
-	given: request.given,
-	only: request.only,
-	isTokenBinding: request.isTokenBinding,
-	firstRun: request.firstRun,
-	family: request.family,
-	requestLog: request.requestLog,
-	sharesTurn: request.sharesTurn,
-	startedWith: request.startedWith
-});
 init_zod();
 var hold = object({
 	mocks: array(object({
