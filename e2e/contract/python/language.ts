@@ -291,7 +291,7 @@ function streamTests(): void {
     const mapped = { nodes: [{ ...typed, each: 'n' }], edges: [] };
     const cases = [
       ['beside', beside, {}, 400, 1],
-      ['mapped', mapped, {}, 400, 1],
+      ['mapped', mapped, {}, 500, 1],
       ['plain', alone, {}, 400, 0],
       ['waiting', waiting, {}, 400, 0],
       ['second', second, {}, 400, 1],

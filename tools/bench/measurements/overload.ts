@@ -65,7 +65,7 @@ const loads: readonly Load[] = [
     name: 'two puts',
     code: 'async (key, cloud) => { await cloud.put(key, 1); await cloud.put(`${key}/2`, 2) }',
     callers: 64,
-    warmUpCalls: WARM_UP_CALLS.heavy,
+    warmUpCalls: WARM_UP_CALLS.small,
     consistency: 'lww',
     quotedAs: 'put two keys of their own',
   },

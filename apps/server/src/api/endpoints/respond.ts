@@ -11,7 +11,7 @@ import {
   outputOf,
   type Port,
 } from '@stormglass/control';
-import { type Dag, type Failure, type ProblemType, sourcesOf } from '@stormglass/core';
+import { type Failure, type ProblemType, sourcesOf } from '@stormglass/core';
 import { type InvocationAnswer, isFact } from '@stormglass/runtime';
 import type { RefusalReason } from '../../adapters/cluster/refused-requests.ts';
 import { writeProblem } from '../../http/answer.ts';
@@ -199,11 +199,6 @@ const isUnfitValue = ({ type, node, parameter }: Failure, ports: readonly Port[]
   type === 'function-failed' &&
   ports.some((port) => port.fixed === undefined && port.node === node && port.name === parameter);
 
-/** Whether every run begins with one call of this node, and with no other call beside it. */
-const beginsWith = (dag: Dag, node: Failure['node']): boolean =>
-  sourcesOf(dag).every((source) => source === node) &&
-  dag.nodes.some(({ id, each }) => id === node && each === undefined);
-
 /**
  * The failure with which the run of a waiting caller ends. If that caller's value is refused, nobody else has
  * to look, unless the run may have done a part of its work.
@@ -214,8 +209,9 @@ export function failureOfCall(
   trigger: string,
 ): Failure {
   if (!isUnfitValue(failure, ports) || failure.hasCommitted === true) return failure;
-  const isUntouched = target.kind !== 'dag' || beginsWith(target.dag, failure.node);
-  return isUntouched ? asRefusedValue(failure, trigger) : failure;
+  const isOnlySource =
+    target.kind !== 'dag' || sourcesOf(target.dag).every((source) => source === failure.node);
+  return isOnlySource ? asRefusedValue(failure, trigger) : failure;
 }
 
 export function respondWithRun(

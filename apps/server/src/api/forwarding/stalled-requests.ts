@@ -46,7 +46,8 @@ export class StalledRequests {
   #answer(untilMs: number): void {
     for (const watched of this.#watched.values()) {
       if (watched.waitsElsewhere?.() === true) watched.sinceMs = performance.now();
-      if (watched.sinceMs <= untilMs) writeProblem(watched.response, problemFor('unavailable', IN_DOUBT));
+      if (watched.sinceMs <= untilMs)
+        writeProblem(watched.response, problemFor('unavailable', IN_DOUBT));
     }
   }
 }
