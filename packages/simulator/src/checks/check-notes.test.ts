@@ -111,6 +111,21 @@ test('[SVC12] the runs of a key take turns, know who has changed it, and end the
   ]);
 });
 
+test.each([
+  ['ok', ['t/k was changed, and has had no run']],
+  ['unanswered', []],
+])('[SVC7] a trigger with "on" has no run for a put that is %s, and a delete', (outcome, found) => {
+  const touches = [1, null].map((version) => ({ do: 'touch', name: 't/k', version }));
+  const history = [
+    { kind: 'requested', name: 't/k', version: 1, outcome },
+    { kind: 'requested', name: 't/k', version: null, outcome: 'ok' },
+    { kind: 'effects', values: new Map() },
+  ];
+  const clients = [[{ do: 'watch', name: 't', manner: 'each' }, ...touches]];
+  const violations = checkNotes(history, { ...CALM_SCENARIO, clients });
+  expect(violations.map(({ sentence }) => sentence)).toEqual(found);
+});
+
 test('[SVC14] a note is removed only when its run has a record', () => {
   const saved = { kind: 'controller-saved', keys: ['accepted/n'] };
   const removed = { kind: 'note-removed', run: 'n' };

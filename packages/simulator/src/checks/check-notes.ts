@@ -173,7 +173,11 @@ function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
   meet('a chain of changes ends after 16 runs', isAnswered && trigger.manner === 'echoes');
   if (trigger.manner === 'each') {
     const seen = seenBy(watched, values);
-    if (isAnswered && touches.some(({ version }) => version !== null) && seen.length === 0)
+    // A write without an answer may not have happened, and a delete of an absent key changes nothing.
+    const wasWritten = requests.some(
+      ({ version, outcome }) => version !== null && outcome === 'ok',
+    );
+    if (isAnswered && wasWritten && seen.length === 0)
       yield `${name} was changed, and has had no run`;
     meet('each change has one run', seen.length > 2);
     meet(
