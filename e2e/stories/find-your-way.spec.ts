@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
+import { switchTo } from '../drivers/switch-to.ts';
 import { coldTest } from '../fixtures/cold-fixture.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 
@@ -69,6 +70,9 @@ test('every page has the same sections and theme switch', async ({ page }) => {
     await page.goBack();
     await expect(best).toContainText('malformed-msgpack');
     await link(page, 'All pages').click();
+    await expect(page.getByRole('article').getByRole('link', { name: 'Glossary' })).toBeVisible();
+    await switchTo(page, '/manual/reference');
+    await expect(page.getByRole('heading', { name: 'Reference', level: 1 })).toBeVisible();
     await expect(page.getByRole('article').getByRole('link', { name: 'Glossary' })).toBeVisible();
   });
   await page.setViewportSize({ width: 360, height: 740 });

@@ -1,8 +1,8 @@
-/** The list of the manual's pages, by folder. */
+/** The lists of the manual's pages: all by folder, and those of one folder. */
 import { useEffect, useRef } from 'react';
 import { Link } from 'wouter';
 import { manualAddress } from '../../base/address/addresses.ts';
-import { type ListedPage, pagesMatching } from './folders.ts';
+import { type Folder, type ListedPage, pagesMatching } from './folders.ts';
 import { folders, pageTexts } from './manual-files.ts';
 import styles from './Manual.module.css';
 
@@ -18,6 +18,16 @@ function Titles({ listed }: { readonly listed: readonly ListedPage[] }) {
         </li>
       ))}
     </ul>
+  );
+}
+
+export function FolderPages({ folder }: { readonly folder: Folder }) {
+  return (
+    <article className={styles['text']}>
+      <h1>{folder.title}</h1>
+      <p>{folder.reader}:</p>
+      <Titles listed={folder.pages} />
+    </article>
   );
 }
 

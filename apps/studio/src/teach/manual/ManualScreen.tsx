@@ -1,14 +1,14 @@
 /** A page of the manual. It comes with the studio, so it needs no internet. */
-import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { Link, Redirect } from 'wouter';
 import { navigate, useLocationProperty } from 'wouter/use-browser-location';
 import { manualAddress } from '../../base/address/addresses.ts';
 import { inThisSpace } from '../../base/address/space-address.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { Page } from '../../base/page/Page.tsx';
-import { ALL_PAGES, AllPages } from './AllPages.tsx';
+import { ALL_PAGES, AllPages, FolderPages } from './AllPages.tsx';
 import { Contents } from './Contents.tsx';
-import { movedAddresses, pageTexts, pictureUrls } from './manual-files.ts';
+import { folders, movedAddresses, pageTexts, pictureUrls } from './manual-files.ts';
 import { fileOfPage } from './parse-page.ts';
 import { type ManualFiles, type RenderedPage, renderPage } from './render-page.ts';
 import { Search } from './Search.tsx';
@@ -70,14 +70,23 @@ function NoPage() {
   );
 }
 
+/** The title and the content at an address. */
+function contentOf(page: string, text: RenderedPage | undefined): readonly [string, ReactNode] {
+  if (text !== undefined) return [text.title, <Text key="text" text={text} />];
+  if (page === ALL_PAGES) return ['All pages', <AllPages key="all" />];
+  const folder = folders.find(({ name }) => page === name || page === `${name}/`);
+  if (folder !== undefined) return [folder.title, <FolderPages key="folder" folder={folder} />];
+  return ['Manual', <NoPage key="none" />];
+}
+
 function ManualPage({ page }: { readonly page: string }) {
   const text = useMemo(() => renderedOf(page), [page]);
   const isSearching = (useAddressQuery()['q'] ?? '').trim() !== '';
-  const isList = page === ALL_PAGES;
+  const [title, content] = contentOf(page, text);
   return (
-    <Page title={text?.title ?? (isList ? 'All pages' : 'Manual')} section="Manual" hasOwnHeading>
+    <Page title={title} section="Manual" hasOwnHeading>
       <div className={styles['manual']}>
-        <Search>{text ? <Text text={text} /> : isList ? <AllPages /> : <NoPage />}</Search>
+        <Search>{content}</Search>
         <Contents shown={isSearching ? undefined : page} sections={text?.sections ?? []} />
       </div>
     </Page>
