@@ -30,6 +30,8 @@ export interface ReadRequirement {
   readonly clock: VectorClock;
   /** Caches that can serve a version covering `clock` for this attempt. */
   readonly holders: readonly CacheId[];
+  /** `clock` covers what storage had at some time during this attempt. That of a token need not. */
+  readonly isCurrent?: true;
 }
 
 /** A `cloud.start` that waits for the session's commit. */

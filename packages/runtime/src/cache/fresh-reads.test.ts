@@ -19,3 +19,15 @@ test.each(allLevels)('[CACHE48] %s: a read that has waited for storage is a miss
   expect(cold).toMatchObject({ held: [{ source: 'local', verdict: 'none' }, served] });
   expect(warm).toMatchObject({ held: [{ source: 'local', verdict: 'unused' }, served] });
 });
+
+test.each(allLevels)('[CACHE48] %s: a key of an earlier segment is fetched too', (level) => {
+  const stage = new CacheStage({ registration: 1 });
+  stage.get(stage.session(level, 'earlier'), 'k');
+  stage.store('k', causal('own', ['w2', 1]));
+  stage.take('cache.get-result');
+  const readRequirements = new Map([['k', { clock: new Map([['w2', 1]]), holders: [] }]]);
+  stage.get({ ...stage.session(level, 'resumed'), readRequirements, isFresh: true }, 'k');
+  expect(stage.take('cache.get-result')).toEqual([]);
+  stage.store('k', causal('of another run', ['w2', 2]));
+  expect(stage.take('cache.get-result')).toHaveLength(1);
+});

@@ -30,7 +30,8 @@ export type Refreshes = ReadonlyMap<Key, Refresh>;
 /** Whether the session is fresh, and has not had the key from storage. */
 export function needsRefresh(session: Session, key: Key): boolean {
   if (session.isFresh !== true || session.reads.has(key)) return false;
-  return levelTraits[session.level].recordsReads || !session.readRequirements.has(key);
+  if (levelTraits[session.level].recordsReads) return true;
+  return session.readRequirements.get(key)?.isCurrent !== true;
 }
 
 /** Storage has found the row by its newest value, which an older copy need not match. */
