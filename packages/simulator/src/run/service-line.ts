@@ -95,17 +95,18 @@ export class ServiceLine {
   }
 
   async lookUp(name: string, run: InvocationId, isLast: boolean): Promise<void> {
-    const { queue, record } = this.#options;
+    const { hosts, queue, record } = this.#options;
     const found = await this.read(async ({ runs }) => {
+      // The controller may be gone by the time its answer is here.
+      const history = hosts.controller?.services?.history;
       const { status, output, waits } = (await runs.find(run)) ?? {};
+      if (status === undefined && history?.hasForgotten(run) === true) return undefined;
       const open = waits?.map(
         ({ node, question, until }) => [node, question, parseTime(until)] as const,
       );
       const text = output?.join('');
       return { status, output: status === 'failed' && text ? inOneOrder(text) : text, waits: open };
     });
-    const isForgotten = this.#options.hosts.controller?.services?.history.hasForgotten(run);
-    if (found?.status === undefined && isForgotten === true) return;
     if (found) record({ kind: 'looked-up', atUs: queue.nowUs, name, run, ...found, isLast });
   }
 
