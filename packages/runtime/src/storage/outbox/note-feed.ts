@@ -134,13 +134,26 @@ export class NoteFeed {
     store
       .scan({ ...range, onDamaged: () => undefined })
       .then((page) => {
-        const notes = page.map(({ bytes }) => codec.decode(bytes)).filter(isNote);
-        const reply = (): void => this.#reply(ask, notes, { ...cursor, after: page.at(-1)?.key });
+        const records = page.map(({ key, bytes }) => ({ key, record: codec.decode(bytes) }));
+        const reply = (): void => {
+          const notes = records.flatMap(({ key, record }) =>
+            isNote(record) ? this.#handOut(key, record) : [],
+          );
+          this.#reply(ask, notes, { ...cursor, after: page.at(-1)?.key });
+        };
         // The store may show a batch before it is durable, and a start before its commit is merged.
         if (page.length === 0) reply();
         else work.whenEnded(reply);
       }, ignoreRefusal)
       .catch(failed);
+  }
+
+  /** The note to send for a stored one. If that is in memory too, it goes as it would from there. */
+  #handOut(key: string, stored: Note): Note {
+    const recent = this.#recent.get(key);
+    if (recent?.note.id !== stored.id) return stored;
+    recent.isSent = true;
+    return recent.note;
   }
 
   #reply({ from, request }: Ask, notes: Note[], cursor: NoteCursor): void {
