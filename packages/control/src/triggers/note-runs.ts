@@ -93,7 +93,9 @@ export class NoteRuns {
   readonly #lineages: Lineages;
   readonly #signals: Signals;
   /** By trigger and key: the newest change that waits for its turn. */
-  readonly #next = new Map<string, Change>();
+  readonly #next = new Map<string, Change & { readonly isCopy: boolean }>();
+  /** By trigger and key: the id of the note that has the turn. Its run may not be accepted yet. */
+  readonly #current = new Map<string, string>();
   /** The notes that wait for room, by trigger, and the starts. Only the first of a line asks again. */
   readonly #lines = new Limiter(1);
   /** A request counts against a space's room while it is saved, also one that is then suspended. */
@@ -244,16 +246,24 @@ export class NoteRuns {
     const name = turnNameOf(note);
     const next = this.#next.get(name);
     // One run stands for both changes, so the end of a loop must not swallow a change from outside.
-    const depth = Math.min(note.depth, next?.isKnown === false ? next.note.depth : Infinity);
+    // A note that has come twice has a run of its own, and its depth would make the chain longer.
+    const depth = Math.min(note.depth, next?.isCopy === false ? next.note.depth : Infinity);
     this.#next.set(name, {
       ...change,
+      isCopy: change.isKnown || this.#current.get(name) === note.id,
       note: { ...note, depth },
       sinceMs: (next ?? change).sinceMs,
     });
     if (next !== undefined) return undefined;
     const { promise, resolve } = Promise.withResolvers<void>();
     invocations.accepted.limits
-      .inTurn(name, (hasWaited) => this.#runChange(scope, name, hasWaited, resolve))
+      .inTurn(name, async (hasWaited) => {
+        try {
+          await this.#runChange(scope, name, hasWaited, resolve);
+        } finally {
+          this.#current.delete(name);
+        }
+      })
       .catch(cluster.ports.onBug)
       .finally(resolve);
     return this.#next.has(name) ? undefined : promise;
@@ -269,6 +279,7 @@ export class NoteRuns {
     const { invocations } = this.#deps;
     const { note, isKnown, onDone } = must(this.#next.get(name), 'a turn has its change');
     this.#next.delete(name);
+    this.#current.set(name, note.id);
     // The term's end settles a run that has not ended. The next controller has it, and the waiting note.
     if (invocations.scope.signal.aborted) return;
     // A note that has come twice has waited for its own run.

@@ -16,8 +16,9 @@ const MIRRORING = `export default async (cloud, change) => {
   return change;
 }`;
 
-async function start(restarts?) {
+async function start(restarts?, prepare?) {
   const cluster = await startTestCluster({ restarts });
+  prepare?.(cluster);
   const server = await makeTestApp({ cluster });
   onTestFinished(() => server.app.close());
   const send = async (method, path: string, body?: unknown) => {
@@ -111,6 +112,27 @@ test('a trigger that changes its own key ends with trigger-loop', async () => {
   await expectStatuses('t', [...chain, 'failed']);
   const [last, failed] = (await runsOf('t')).slice(-2);
   expect(failed).toMatchObject({ startedBy: last.invocation, error: { type: 'trigger-loop' } });
+});
+
+test('a chain grows no longer by a note that comes twice before its run is accepted', async () => {
+  const { put, expectStatuses } = await start(undefined, ({ client: { notes } }) => {
+    const take = notes.take.bind(notes);
+    notes.take = async (node, cursor) => {
+      const page = await take(node, cursor);
+      return { ...page, notes: page.notes.flatMap((one) => (one.depth === 1 ? [one, one] : one)) };
+    };
+  });
+  // The flush and the sleep bring the next note while the copy still waits.
+  const source = `export default async (cloud, change) => {
+    await cloud.put(change.key, change.value + 1);
+    await cloud.flush();
+    await cloud.sleep(10);
+  }`;
+  await put('functions/loop', { source });
+  await put('triggers/t', { function: 'loop', key: { prefix: 'n' } });
+  await put('keys/n', { value: 0 });
+  const chain = Array.from({ length: START_LIMITS.depthMax }, () => 'succeeded');
+  await expectStatuses('t', [...chain, 'failed']);
 });
 
 test('a function that starts itself 40 times on two levels has 1,600 leaves', async () => {
