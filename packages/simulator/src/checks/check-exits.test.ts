@@ -68,6 +68,14 @@ test('[SIM30] a stream may succeed without a chunk only if its caller has left b
   expect([after(0), after(100), after()]).toEqual([[], ['exit-effect'], ['exit-effect']]);
 });
 
+test('[SIM28] overloaded needs no fault only as the refusal of a 202, which calls nothing', () => {
+  const [parcel, refused] = [{ kind: 'parcel' }, answered('overloaded')];
+  expect(judged(parcel, refused)).toEqual([]);
+  expect(judged({ kind: 'answer' }, refused)).toEqual(['broken-exit']);
+  expect(judged(parcel, [...refused, at('service-call')])).toEqual(['broken-exit']);
+  expect(judged(parcel, accepted('failed', 'overloaded'), HANDLED)).toEqual(['broken-exit']);
+});
+
 test('[SIM26] a retry is refused only if the commit of its run has taken effect', () => {
   const retry = { ...requested, what: 'retry', outcome: 'retry-does-not-fit' };
   const history = [...accepted('failed', 'function-failed'), retry];

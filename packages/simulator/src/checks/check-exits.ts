@@ -111,7 +111,14 @@ function violationsOfStep(
       broken('ran-after-commit', 'was called again after cloud.commit()');
     // Only a fault breaks a run that cannot restart, and none ends an accepted run that can.
     const isOwnDoing = ['ok', 'function-failed', 'cancelled', 'too-many-runs'].includes(outcome);
-    if (!isOwnDoing && (wasCalm || (isAccepted && (!run.commits || outcome !== 'stream-broken'))))
+    // `checkBudgets` judges whether the queue was full.
+    const isRefused =
+      run.kind === 'parcel' && request?.outcome === 'overloaded' && calls.length === 0;
+    if (
+      !isOwnDoing &&
+      !isRefused &&
+      (wasCalm || (isAccepted && (!run.commits || outcome !== 'stream-broken')))
+    )
       broken('broken-exit', `has failed with ${outcome}`);
 
     meet(
