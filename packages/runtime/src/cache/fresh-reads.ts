@@ -72,7 +72,7 @@ export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin
       refuse(failure);
       return;
     }
-    session = withRequirement(session, key, versions.peek(key)?.version ?? EMPTY_CLOCK);
+    session = withRequirement(session, key, versions.peek(key)?.version ?? EMPTY_CLOCK, true);
     if (awaited.size > 0) return;
     cancel();
     then({ ...message, session }, refreshes);

@@ -137,7 +137,7 @@ function play(levels: ConsistencyLevel[], steps: Step[], strategies: ProtocolStr
       if (step.type === 'return')
         stage.cache.receive({ type: 'cache.returned', node: 'n', session: sessions[run]! });
     } else if (step.type === 'require')
-      sessions[run] = withRequirement(session, step.key, versionOf(stored.get(step.key)));
+      sessions[run] = withRequirement(session, step.key, versionOf(stored.get(step.key)), false);
     else if (step.type === 'evict') stage.cache.evict(step.key);
     else if (step.type === 'lapse') stage.advance(25_000);
     else {

@@ -227,6 +227,31 @@ test('[CACHE30] a speculative write is withdrawn when only an earlier flush was 
   expect(result?.session.commitsAfter).toBeUndefined();
 });
 
+test.each(['single-key-causal', 'multi-key-causal', 'causal'] as const)(
+  '[CACHE30] %s: an update does not go back behind a write that was read early',
+  (level) => {
+    const cache = new Writers();
+    cache.commit(cache.invoke('k', PUT));
+    const early = cache.invoke('k', { type: 'put', value: '2' }, true);
+    cache.returned(early);
+    cache.sendGet(cache.session(level, 'next'), ['k'], 'n', true);
+    const { session } = must(cache.take('cache.get-result')[0], 'it was read');
+    const access = {
+      request: 1,
+      from: 'executor/w1/e1',
+      executor: 'w1/e1',
+      node: 'n',
+      trace: false,
+    };
+    const update = { ...access, session, keys: ['k'], isOnlyCall: true, isValidated: true };
+    cache.cache.receive({ type: 'cache.get', ...update });
+    cache.store('k', cache.durable('k'));
+    cache.commit(early);
+    cache.advance(100);
+    expect(cache.take('cache.get-result')[0]?.found.map(valueOf)).toEqual(['2']);
+  },
+);
+
 test('[CACHE29] a key admits twelve concurrent writers of multi-node invocations', () => {
   const cache = new Writers();
   cache.commit(cache.invoke('k', PUT));

@@ -60,7 +60,7 @@ export function takeTurn(
       // The run must not lose this update, so it needs the key's lock and its newest version.
       outbound.lock(call, key, (version) => {
         lockedKeys.add(key);
-        if (version !== undefined) call.session = withRequirement(call.session, key, version);
+        if (version !== undefined) call.session = withRequirement(call.session, key, version, true);
         if (call.onSettled === undefined) serve(reply);
         next();
       });
