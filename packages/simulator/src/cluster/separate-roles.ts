@@ -14,7 +14,7 @@ import {
   storageAddress,
   StorageNode,
 } from '@stormglass/runtime';
-import { CONTROL_MACHINE } from '../schedule/scenario.ts';
+import { ALL_ANSWERS_STAY, CONTROL_MACHINE } from '../schedule/scenario.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
 import type { SimDisk, SimStore } from '../world/sim-store.ts';
 import type { Interceptor } from './planted.ts';
@@ -143,7 +143,7 @@ export class SeparateRoles implements SimServer {
       strategies: planted?.strategies,
       writesPerPartMax: scenario.writesPerPartMax,
       deltaSizes: scenario.deltaSizes,
-      answerBudgets: scenario.answerBudgets,
+      answerBudgets: scenario.answerBudgets ?? ALL_ANSWERS_STAY,
       pace: scenario.pace,
       hotKeyWrites: scenario.hotKeyWrites,
       gossipMs: deps.steering.gossipMs,

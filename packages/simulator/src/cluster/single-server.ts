@@ -23,7 +23,7 @@ import {
   type StorePart,
 } from '@stormglass/runtime';
 import type { ServerMoment } from '../schedule/planned-fault.ts';
-import { CONTROL_MACHINE, SERVER_MACHINE } from '../schedule/scenario.ts';
+import { ALL_ANSWERS_STAY, CONTROL_MACHINE, SERVER_MACHINE } from '../schedule/scenario.ts';
 import { drawChance } from '../world/draws.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
 import { type SimDisk, type SimStore, withSave } from '../world/sim-store.ts';
@@ -217,7 +217,7 @@ export class SingleServer implements SimServer {
         pace,
         writesPerPartMax,
         deltaSizes,
-        answerBudgets,
+        answerBudgets: answerBudgets ?? ALL_ANSWERS_STAY,
         strategies: planted?.strategies,
       },
       onStoreFailure: fail,

@@ -25,7 +25,7 @@ import { SimEnvironment } from '../cluster/sim-environment.ts';
 import type { HistoryEntry } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
 import type { Host, MachinesPlan, Moment } from '../schedule/machines-plan.ts';
-import type { Scenario } from '../schedule/scenario.ts';
+import { ALL_ANSWERS_STAY, type Scenario } from '../schedule/scenario.ts';
 import { EFFECT_FUNCTION } from '../schedule/service-steps.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
@@ -270,7 +270,7 @@ export class SimMachine {
         pace: scenario.pace,
         writesPerPartMax: scenario.writesPerPartMax,
         deltaSizes: scenario.deltaSizes,
-        answerBudgets: scenario.answerBudgets,
+        answerBudgets: scenario.answerBudgets ?? ALL_ANSWERS_STAY,
       },
       found: async (_store, generation) => {
         this.#world.founded.add(generation);

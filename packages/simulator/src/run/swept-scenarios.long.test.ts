@@ -122,3 +122,12 @@ test('neither checking messages nor keeping events changes what happens', async 
   }
   expect(hashes.size).toBe(5);
 });
+
+// This schedule has an answer that is above 1 KB with the codec of strict mode, and a few bytes without it.
+test('the size of a stored answer does not change what happens', async () => {
+  const schedule = { seed: '5', scenario: drawSweptScenario('5', 'causal') };
+  const strict = await runSchedule(schedule, { isStrict: true });
+  const loose = await runSchedule(schedule, { isStrict: false });
+  expect(strict.violations).toEqual([]);
+  expect(loose.simulation?.hash).toBe(strict.simulation?.hash);
+});

@@ -155,7 +155,7 @@ export interface Scenario {
   /** Defaults to the production values. With small ones, a few members are pushed and saved as deltas. */
   readonly deltaSizes?: DeltaSizes | undefined;
   /**
-   * Defaults to the production values. With small ones answers become facts, and at the end each successful
+   * Defaults to {@link ALL_ANSWERS_STAY}. With small ones answers become facts, and at the end each successful
    * call with an idempotency key is repeated.
    */
   readonly answerBudgets?: AnswerBudgets | undefined;
@@ -258,3 +258,14 @@ export function nodeAndAncestors(node: NodeId, edges: readonly DagEdge[]): Reado
   }
   return found;
 }
+
+/**
+ * The budgets under which no answer counts as large. Production draws that line at 1 KB, but the size of a
+ * record depends on the codec, and a seed must mean the same run with either.
+ */
+export const ALL_ANSWERS_STAY: AnswerBudgets = {
+  smallBytes: Number.MAX_SAFE_INTEGER,
+  mainBytes: Number.MAX_SAFE_INTEGER,
+  spaceBytes: Number.MAX_SAFE_INTEGER,
+  allSpacesBytes: Number.MAX_SAFE_INTEGER,
+};

@@ -6,6 +6,7 @@ import { drawSweptScenario } from '../../workload/swept-scenario.ts';
 import { ProgressLine } from './progress-line.ts';
 import { reportPromises } from './promise-report.ts';
 import { printTrace, shrinkAndReport } from './schedule-reports.ts';
+import { checksOf } from './seed-checks.ts';
 import type { SweepOptions } from './sweep-options.ts';
 import { brokenSeedText, levelSummary, SHOWN_SEEDS_MAX } from './sweep-summary.ts';
 import { SweepThreads } from './sweep-threads.ts';
@@ -72,8 +73,6 @@ export function runSeeds(options: SweepOptions): Promise<boolean> {
   const { tracedSeed: seed, levels } = options;
   if (seed === undefined) return sweep(options);
   const level = must(levels[0], 'there is a level');
-  return printTrace({
-    seed,
-    scenario: drawSweptScenario(seed, level, options.machines, options.hasReplicas),
-  });
+  const scenario = drawSweptScenario(seed, level, options.machines, options.hasReplicas);
+  return printTrace({ seed, scenario }, checksOf(Number(seed), options));
 }

@@ -12,6 +12,7 @@ import { shrinkSchedule } from '../../shrink/shrink-schedule.ts';
 import { describeTrace } from '../../trace/describe-trace.ts';
 import type { TraceStep } from '../../trace/trace-step.ts';
 import { workloadFunctions } from '../../workload/workload.ts';
+import type { SeedChecks } from './seed-checks.ts';
 
 const FOLDER = '.cache/simulate';
 /** Trace lines printed; the full trace goes to a file. */
@@ -50,17 +51,18 @@ export async function shrinkAndReport(name: string, schedule: SeededSchedule): P
 }
 
 /** Prints everything that happens in a schedule; true when it breaks no rule. */
-export async function printTrace(schedule: SeededSchedule): Promise<boolean> {
-  process.stdout.write(textOf([...describeSchedule(schedule), '', ...(await traceOf(schedule))]));
-  const violations = await violationsOf(schedule);
+export async function printTrace(schedule: SeededSchedule, checks: SeedChecks): Promise<boolean> {
+  const trace = await traceOf(schedule, checks.isStrict);
+  process.stdout.write(textOf([...describeSchedule(schedule), '', ...trace]));
+  const violations = await violationsOf(schedule, checks);
   const sentences = violations.map(({ kind, sentence }) => `${kind}: ${sentence}`);
   process.stdout.write(textOf(['', ...(sentences.length === 0 ? ['breaks no rule'] : sentences)]));
   return violations.length === 0;
 }
 
-async function traceOf(schedule: SeededSchedule): Promise<readonly string[]> {
+async function traceOf(schedule: SeededSchedule, isStrict = true): Promise<readonly string[]> {
   const steps: TraceStep[] = [];
-  await runSchedule(schedule, { trace: (step) => steps.push(step) });
+  await runSchedule(schedule, { isStrict, trace: (step) => steps.push(step) });
   return describeTrace(schedule.scenario, steps);
 }
 
