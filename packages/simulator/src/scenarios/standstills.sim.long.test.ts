@@ -21,6 +21,7 @@ interface Case {
   /** Who stands still, from when, and for how long. */
   readonly pauses: readonly (readonly [readonly string[], number, number])[];
   readonly isAccepted?: boolean;
+  readonly hasKey?: boolean;
   readonly world?: Partial<Scenario>;
 }
 
@@ -39,7 +40,7 @@ function* handler(): ScriptRun {
   return 'handled';
 }
 
-async function run({ limit, f, pauses, isAccepted = true, world }: Case) {
+async function run({ limit, f, pauses, isAccepted = true, hasKey = false, world }: Case) {
   const callee = limit === 'handled sub-DAG' ? { dag: 'inner' } : { function: 'f' };
   const first: DagNode = { id: 'f', ...callee, ...(limit !== 'run' && { timeoutMs: LIMIT_MS }) };
   const flow = limit.startsWith('handled')
@@ -85,6 +86,7 @@ async function run({ limit, f, pauses, isAccepted = true, world }: Case) {
         consistency: 'causal',
         trace: true,
         ...(isAccepted && { isAccepted }),
+        ...(hasKey && { identity: { key: 'once', digests: new Map() } }),
         ...(limit === 'run' && { timeoutMs: LIMIT_MS }),
       });
       const counter = await client.get('n');
@@ -144,6 +146,32 @@ describe.each(LIMITS)('with the time-out of the %s', (limit) => {
       expect(ended).toMatchObject({ outcome: 'timeout', count: 0 });
     },
   );
+});
+
+// An accepted run with the same key would end with a recorded time-out, and `unavailable` is never recorded.
+describe.each(['call', 'run'] as const)('a synchronous call at the time-out of the %s', (limit) => {
+  const heldUp = {
+    limit,
+    // The wait begins early enough for the probe after two seconds to report a tenth.
+    f: counting(1_600),
+    pauses: [[STORAGE, 1_200, 2_500]],
+    isAccepted: false,
+  } as const;
+
+  test('[STILL2] leaves its idempotency key free if storage has taken a third of its time', async () => {
+    expect(await run({ ...heldUp, hasKey: true })).toMatchObject({
+      outcome: 'unavailable',
+      attempts: 1,
+      count: 0,
+    });
+  });
+
+  test('[STILL4] times out without a key, or if it has used its time itself', async () => {
+    expect(await run(heldUp)).toMatchObject({ outcome: 'timeout' });
+    expect(await run({ ...heldUp, f: counting(3_300), pauses: [], hasKey: true })).toMatchObject({
+      outcome: 'timeout',
+    });
+  });
 });
 
 test('[STILL4] an endless function fails after five excused time-outs, if storage is slow in each', async () => {
