@@ -126,7 +126,10 @@ export class AssignedRuns {
     if (found === undefined) {
       const ended = this.#ended.get(id);
       const mayRunAgain = assignment.isAccepted === true && isPlatformFault(ended?.failure);
-      return ended === undefined || mayRunAgain ? undefined : failed(ended.failure ?? ANSWER_LOST);
+      if (ended === undefined || mayRunAgain) return undefined;
+      if (ended.failure === undefined) return failed(ANSWER_LOST);
+      // Without its attempts the failure would pass for a refusal, which starts no handler.
+      return { ...failed(ended.failure), attempts: ended.attempts };
     }
     if ('detail' in found) return failed(found);
     const differs = differingParts(found.identity, identity);

@@ -1,0 +1,31 @@
+import { expect, test, vi } from 'vitest';
+import { ASSIGN } from '../protocol/run-topics.ts';
+import { AssignedRuns } from './assigned-runs.ts';
+
+/** The second answer to a run whose first one storage has no record of. */
+async function answerAgain(first) {
+  const served = new Map();
+  const calls = { serve: (topic, serve) => served.set(topic, serve) };
+  const invokeUnlocked = vi.fn(async () => ({ invocation: 'i', ...first }));
+  const client = { unansweredInvocations: 0, invokeUnlocked, recall: async () => undefined };
+  const runs = new AssignedRuns({ calls }, client, new AbortController().signal, () => true);
+  const assignment = { invocation: 'i', identity: { key: 'k' }, isAccepted: true };
+  await served.get(ASSIGN)(assignment);
+  expect(runs.has('i')).toBe(false);
+  const again = await served.get(ASSIGN)(assignment);
+  expect(invokeUnlocked).toHaveBeenCalledOnce();
+  return again;
+}
+
+test.each([
+  ['function-failed', 2],
+  ['missing-argument', 0],
+])('[SVC21] the next controller is told of %s with its %i attempts', async (type, attempts) => {
+  const first = { attempts, failure: { type, detail: 'Planned.' } };
+  expect(await answerAgain(first)).toMatchObject(first);
+});
+
+test('a success whose answer is lost shows no attempt that a handler would undo', async () => {
+  const lost = { attempts: 0, failure: { type: 'internal' } };
+  expect(await answerAgain({ attempts: 1 })).toMatchObject(lost);
+});
