@@ -110,7 +110,13 @@ export class ServiceLine {
     if (found) record({ kind: 'looked-up', atUs: queue.nowUs, name, run, ...found, isLast });
   }
 
-  /** Sends a request and records it. Resolves with `undefined` if no answer comes. */
+  /**
+   * Sends a request and records it. Resolves with `undefined` if no answer comes.
+   *
+   * The server holds a request until the machine has a lease. Here it goes in all the same, like one that was
+   * under way when the lease ended, and only its answer is held. A controller that another has followed would
+   * else answer from outdated tables wherever it finds nothing to save.
+   */
   async request<Answer>(
     { client, ...subject }: Subject,
     send: Send<Answer>,
@@ -119,9 +125,13 @@ export class ServiceLine {
     const { queue, record, onAnswer } = this.#options;
     const sinceUs = queue.nowUs;
     let waiting = 0;
-    const answer = await this.ask(await this.#controller(), (own) => {
+    const machine = await this.#controller();
+    const answer = await this.ask(machine, (own) => {
       waiting = waitingIn(own);
-      return send(own).finally(() => (waiting = Math.max(waiting, waitingIn(own))));
+      const hadLease = this.#hasLease(machine);
+      const sent = send(own).finally(() => (waiting = Math.max(waiting, waitingIn(own))));
+      if (hadLease) return sent;
+      return Promise.allSettled([sent, this.#untilLeased(machine)]).then(() => sent);
     });
     const atUs = queue.nowUs;
     const failure = answer?.ok === false ? answer.failure : undefined;
@@ -145,13 +155,12 @@ export class ServiceLine {
 
   /**
    * Resolves with `undefined` if no answer comes, or a refusal. As in the server, a controller without a lease
-   * answers no read, since another may have followed it. Writes go in all the same, like those that were
-   * under way when the lease ended.
+   * answers no read, since another may have followed it.
    */
   async read<Answer>(read: (services: Services) => Promise<Answer>): Promise<Answer | undefined> {
     const machine = await this.#controller();
     const answer = await this.ask(machine, async (own) =>
-      succeed(this.#options.hosts.leased.includes(machine) ? await read(own) : undefined),
+      succeed(this.#hasLease(machine) ? await read(own) : undefined),
     );
     return answer?.ok === true ? answer.value : undefined;
   }
@@ -170,6 +179,14 @@ export class ServiceLine {
     const answer = await services.count(answered);
     cancel();
     return answer === 'lost' ? undefined : answer;
+  }
+
+  #hasLease(machine: ServiceHost): boolean {
+    return this.#options.hosts.leased.includes(machine);
+  }
+
+  async #untilLeased(machine: ServiceHost): Promise<void> {
+    while (machine.lifetime.isAlive && !this.#hasLease(machine)) await this.wait(POLL_MS);
   }
 
   async #controller(): Promise<ServiceHost> {
