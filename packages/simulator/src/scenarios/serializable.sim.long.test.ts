@@ -178,6 +178,33 @@ test('[FETCH7] items that update one key pay once each, though the last is the f
   ]);
 });
 
+test('[FETCH7] an item that has paid keeps its ticket, though another is faster after a restart', async () => {
+  let starts = 0;
+  const scripts: Play['scripts'] = {
+    *mail(item) {
+      if (item === 'early') yield* work(++starts === 1 ? 1 : 60);
+      else yield* work(item === 'late' ? 40 : 20);
+      yield* pay(item === 'seat' ? 100 * Number(yield* draw('seats')) : yield* draw('tickets'));
+    },
+    *hold() {
+      yield* pay(100 * Number(yield* draw('seats')));
+      yield* work(50);
+    },
+  };
+  const nodes = [
+    { id: 'all', function: 'mail', each: 'a', arguments: { a: ['late', 'early', 'seat'] } },
+  ];
+  const played = await playPayments({
+    scripts,
+    dags: [{ name: 'mails', nodes, edges: [] }],
+    clients: [
+      [calling('hold', 'h', 'lww')],
+      [{ do: 'invoke', invocation: 'i', dag: 'mails', level: 'lww' }],
+    ],
+  });
+  expect(played.paid).toEqual([1, 2, 100, 200]);
+});
+
 test('[FETCH7] items at a concurrency of 1 keep their order, though only the last has paid', async () => {
   const scripts: Play['scripts'] = {
     *book(item) {

@@ -22,7 +22,7 @@ export class RequestBases {
   #last: Session | undefined;
 
   /** `undefined` for the session of the last time, as between most chunks. */
-  next(session: Session): Basis {
+  next(session: Session, ownWrites?: ReadonlySet<Key>): Basis {
     if (session === this.#last) return undefined;
     this.#last = session;
     const validated = new Map<Key, VectorClock>();
@@ -35,6 +35,12 @@ export class RequestBases {
       written.set(key, versionOf(own));
       this.#written.set(key, own);
     }
-    return { validated, written, putSideBySide: sideBySideKeyOf(session) };
+    const byCall = ownWrites && [...written.keys()].filter((key) => ownWrites.has(key));
+    return {
+      validated,
+      written,
+      ...(byCall && { byCall }),
+      putSideBySide: sideBySideKeyOf(session),
+    };
   }
 }

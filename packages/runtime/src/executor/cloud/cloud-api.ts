@@ -14,6 +14,7 @@ import {
   type Failure,
   InFlightMap,
   joinWatched,
+  isValidating,
   type Key,
   levelTraits,
   localFailure,
@@ -782,6 +783,7 @@ export class CloudApi {
       this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
         call.writesWaiting -= 1;
         call.flushedWrites?.noteWritten(key);
+        if (failure === undefined && isValidating(session)) (call.ownWrites ??= new Set()).add(key);
         if (this.#joinSession(call, base, session))
           end(() => this.#answerWrite(call, failure, reply));
       });

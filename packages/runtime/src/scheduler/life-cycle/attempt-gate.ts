@@ -20,7 +20,7 @@ import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import type { Commits } from '../commit/commits.ts';
 import type { RunLocks } from '../commit/run-locks.ts';
 import { isSequential } from '../state/contention.ts';
-import { mayRestart } from '../state/exits.ts';
+import { mayRestart, overtakenWriterOf } from '../state/exits.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 type Outbound = MessageOf<'scheduler.outbound'>;
@@ -173,9 +173,14 @@ export class AttemptGate {
     });
   }
 
-  #sideBySideKeyOf({ written, putSideBySide }: Basis, path: string): Key | undefined {
-    const { contention, plan } = this.#invocation;
+  #sideBySideKeyOf({ written, byCall, putSideBySide }: Basis, path: string): Key | undefined {
+    const { attempt, contention, exits, plan } = this.#invocation;
     if (putSideBySide !== undefined || isSequential(contention)) return putSideBySide;
+    // A request of an earlier attempt has left for good, so the value that it rests on is taken.
+    for (const key of mayRestart(exits) ? (byCall ?? []) : []) {
+      const overtaken = overtakenWriterOf(exits, key, path, attempt.number);
+      if (overtaken !== undefined && mayOverlap(plan.dag, path, overtaken)) return key;
+    }
     for (const [key, version] of written) {
       const other = this.#written.get(key);
       if (other !== undefined && covers(other.version, version)) continue;

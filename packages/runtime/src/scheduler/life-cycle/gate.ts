@@ -223,7 +223,13 @@ export class Gate {
     const { from: gateway, space, trace, hold } = invocation.request;
     commits.whenCommitted(invocation, message, () => {
       const isUnsafe = ask.type === 'fetch' && isExit(message);
-      if (isUnsafe) onExit(invocation, { kind: 'request', path: node, attempt });
+      if (isUnsafe)
+        onExit(invocation, {
+          kind: 'request',
+          path: node,
+          attempt,
+          written: message.basis?.byCall,
+        });
       if (ask.type === 'chunk') {
         onExit(invocation, { kind: 'response' });
         this.#watchLocks(invocation, node);

@@ -2,7 +2,7 @@
  * The record of what has left a run and cannot be taken back, and what follows from that
  * (docs/internals/runs.md#what-leaves-a-run).
  */
-import type { Failure } from '@stormglass/core';
+import type { Failure, Key } from '@stormglass/core';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 
 export interface Exits {
@@ -15,6 +15,8 @@ export interface Exits {
    * have very many, so the records of one run share this map.
    */
   readonly senders?: Map<string, number>;
+  /** By validated key, those of the senders that had written it themselves, the longest ago first. */
+  readonly writers?: Map<Key, Map<string, number>>;
   /** A part of the response, or the flush before it, has left. */
   readonly hasResponded?: true;
   /** The run's latest `cloud.commit()`, as its provisional answer names it. */
@@ -26,7 +28,12 @@ export interface Exits {
 export type Exit =
   | { readonly kind: 'effect' | 'question' | 'response' | 'cancellation' }
   | { readonly kind: 'shield'; readonly path: string }
-  | { readonly kind: 'request'; readonly path: string; readonly attempt: number }
+  | {
+      readonly kind: 'request';
+      readonly path: string;
+      readonly attempt: number;
+      readonly written?: readonly Key[] | undefined;
+    }
   | { readonly kind: 'commit'; readonly commit: NonNullable<Exits['commit']> };
 
 export const NO_EXITS: Exits = {};
@@ -51,7 +58,13 @@ export function afterExit(before: Exits, exit: Exit): Exits {
       const { senders = new Map<string, number>() } = before;
       if (senders.get(exit.path) !== exit.attempt) senders.delete(exit.path);
       senders.set(exit.path, exit.attempt);
-      return before.senders ? before : { ...before, senders };
+      const { writers = new Map<Key, Map<string, number>>() } = before;
+      for (const key of exit.written ?? []) {
+        const ofKey = writers.get(key) ?? new Map<string, number>();
+        ofKey.delete(exit.path);
+        writers.set(key, ofKey.set(exit.path, exit.attempt));
+      }
+      return before.senders ? before : { ...before, senders, writers };
     }
   }
 }
@@ -70,6 +83,22 @@ export const keepsLocks = (exits: Exits): boolean =>
  */
 export const sendersInOrder = ({ senders }: Exits): string[] | undefined =>
   senders && [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
+
+/**
+ * The call that the one at `path` would overtake: in an earlier attempt it has written the key and sent a
+ * request, and it has yet to do so in this one.
+ */
+export function overtakenWriterOf(
+  { writers }: Exits,
+  key: Key,
+  path: string,
+  attempt: number,
+): string | undefined {
+  const ofKey = writers?.get(key);
+  if (ofKey === undefined || ofKey.has(path)) return undefined;
+  const [first] = ofKey;
+  return first !== undefined && first[1] < attempt ? first[0] : undefined;
+}
 
 /** The failure of a run in place of a restart that it may not have. */
 export const brokenBy = ({ commit }: Exits, cause: string): Failure => ({
