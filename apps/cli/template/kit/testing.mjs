@@ -10456,11 +10456,12 @@ function startSession({ invocation, attempt, level, token, isTokenBinding = fals
 		participants: []
 	};
 }
-function withRequirement(session, key, version) {
+function withRequirement(session, key, version, isCurrent) {
 	const before = session.readRequirements.get(key);
 	const required = {
 		clock: joinClocks(before?.clock ?? EMPTY_CLOCK, version),
-		holders: before?.holders ?? []
+		holders: before?.holders ?? [],
+		...isCurrent && { isCurrent }
 	};
 	return {
 		...session,
@@ -10904,9 +10905,12 @@ function joinRead(a, b) {
 function joinRequirements(a, b) {
 	const clock = joinClocks(a.clock, b.clock);
 	const holders = unionOf(a.holders, b.holders);
-	return clock === a.clock && holders === a.holders ? a : {
+	const isCurrent = a.isCurrent ?? b.isCurrent;
+	if (clock === a.clock && holders === a.holders && isCurrent === a.isCurrent) return a;
+	return {
 		clock,
-		holders
+		holders,
+		...isCurrent && { isCurrent }
 	};
 }
 function joinWrites(a, b, mismatches) {
@@ -24519,7 +24523,8 @@ var expiredLeaseReason = (cache) => lostReason(`${cache} could not reach storage
 init_src$1();
 function needsRefresh(session, key) {
 	if (session.isFresh !== true || session.reads.has(key)) return false;
-	return levelTraits[session.level].recordsReads || !session.readRequirements.has(key);
+	if (levelTraits[session.level].recordsReads) return true;
+	return session.readRequirements.get(key)?.isCurrent !== true;
 }
 var needsRefreshAsRow = (session, key) => !(levelTraits[session.level].repeatsReads && session.reads.has(key)) && session.writes.get(key)?.kind !== "register";
 function withFreshKeys(state, message, then) {
@@ -24552,7 +24557,7 @@ function withFreshKeys(state, message, then) {
 			refuse(failure);
 			return;
 		}
-		session = withRequirement(session, key, versions.peek(key)?.version ?? EMPTY_CLOCK);
+		session = withRequirement(session, key, versions.peek(key)?.version ?? EMPTY_CLOCK, true);
 		if (awaited.size > 0) return;
 		cancel();
 		then({
@@ -25371,8 +25376,10 @@ var Reader = class {
 			request.session = recordValidated(request.session, read.key, version);
 		}
 		if (read.speculative !== void 0) {
-			if (includes(capsule, read.speculative.capsule)) request.session = withCommitsAfter(request.session, read.speculative.last);
-			else read.speculative = void 0;
+			if (includes(capsule, read.speculative.capsule)) {
+				request.session = withCommitsAfter(request.session, read.speculative.last);
+				if (!levelTraits[level].bindsLaterReads) request.session = withRequirement(request.session, read.key, versionOf(capsule), false);
+			} else read.speculative = void 0;
 		}
 		this.#count(read, decision);
 		if (isTraced(read)) this.#emitRead(read, decision, held);
@@ -30954,6 +30961,7 @@ var newAttempt = (plan, number, restart, commits) => ({
 	nodeTimes: void 0,
 	watched: void 0,
 	stalledUs: 0,
+	heldUpTimeOutUs: void 0,
 	standstills: void 0,
 	committingUs: void 0,
 	results: new SinkResults(plan.sinks),
@@ -31010,9 +31018,16 @@ function afterExit(before, exit) {
 			const { senders = new Map() } = before;
 			if (senders.get(exit.path) !== exit.attempt) senders.delete(exit.path);
 			senders.set(exit.path, exit.attempt);
+			const { writers = new Map() } = before;
+			for (const key of exit.written ?? []) {
+				const ofKey = writers.get(key) ?? new Map();
+				ofKey.delete(exit.path);
+				writers.set(key, ofKey.set(exit.path, exit.attempt));
+			}
 			return before.senders ? before : {
 				...before,
-				senders
+				senders,
+				writers
 			};
 		}
 	}
@@ -31020,6 +31035,12 @@ function afterExit(before, exit) {
 var mayRestart = ({ hasResponded, commit }) => hasResponded === void 0 && commit === void 0;
 var keepsLocks = (exits) => exits.senders !== void 0 || !mayRestart(exits);
 var sendersInOrder = ({ senders }) => senders && [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
+function overtakenWriterOf({ writers }, key, path, attempt) {
+	const ofKey = writers?.get(key);
+	if (ofKey === void 0 || ofKey.has(path)) return void 0;
+	const [first] = ofKey;
+	return first !== void 0 && first[1] < attempt ? first[0] : void 0;
+}
 var brokenBy = ({ commit }, cause) => ({
 	type: "stream-broken",
 	detail: commit === void 0 ? `${cause} The response had begun, so the run cannot begin again.` : `${cause} The run had called cloud.commit(), so it cannot begin again. What it did before that call is committed.`
@@ -31233,9 +31254,13 @@ var AttemptGate = class {
 			conflict
 		});
 	}
-	#sideBySideKeyOf({ written, putSideBySide }, path) {
-		const { contention, plan } = this.#invocation;
+	#sideBySideKeyOf({ written, byCall, putSideBySide }, path) {
+		const { attempt, contention, exits, plan } = this.#invocation;
 		if (putSideBySide !== void 0 || isSequential(contention)) return putSideBySide;
+		for (const key of mayRestart(exits) ? byCall ?? [] : []) {
+			const overtaken = overtakenWriterOf(exits, key, path, attempt.number);
+			if (overtaken !== void 0 && mayOverlap(plan.dag, path, overtaken)) return key;
+		}
 		for (const [key, version] of written) {
 			const other = this.#written.get(key);
 			if (other !== void 0 && covers(other.version, version)) continue;
@@ -31637,7 +31662,8 @@ var Gate = class {
 			if (isUnsafe) onExit(invocation, {
 				kind: "request",
 				path: node,
-				attempt
+				attempt,
+				written: message.basis?.byCall
 			});
 			if (ask.type === "chunk") {
 				onExit(invocation, { kind: "response" });
@@ -33574,6 +33600,10 @@ var LOST = {
 	type: "unavailable",
 	detail: "Most of the run's time went into attempts that were lost. Try again."
 };
+var HELD_UP = {
+	type: "unavailable",
+	detail: "The run's time ran out after storage, a worker or a lost attempt had held it up. Try again."
+};
 function platformFailureOf(invocation, { ports, fleet, history, hadOutageSince }) {
 	const { attempt, request, plan, startedUs, timeoutMs, isolation } = invocation;
 	const { lost } = invocation.contention;
@@ -33600,6 +33630,19 @@ function platformFailureOf(invocation, { ports, fleet, history, hadOutageSince }
 		...late
 	} : void 0;
 }
+function heldUpFailureOf(invocation, nowUs) {
+	const { attempt, request, timeoutMs, lostUs } = invocation;
+	if (request.identity === void 0 || request.isAccepted === true) return void 0;
+	if (attempt.heldUpTimeOutUs !== void 0) return {
+		...HELD_UP,
+		timedOutAfterMs: Math.round(attempt.heldUpTimeOutUs / 1e3)
+	};
+	return nowUs >= requestedDeadlineUs(invocation) - EARLY_US && isExcusable(lostUs + attempt.stalledUs, timeoutMs * 1e3) ? {
+		...HELD_UP,
+		timedOutAfterMs: timeoutMs
+	} : void 0;
+}
+var isExcusable = (takenUs, spanUs) => takenUs > 0 && takenUs >= .1 * spanUs;
 function excuseOf(invocation, nowUs, timeOut) {
 	const { attempt, request, excuses, timeoutMs } = invocation;
 	const { spanUs = timeoutMs * 1e3, stalledUs = 0, cutShortUs = 0, workerStillUs } = timeOut ?? {};
@@ -33609,7 +33652,7 @@ function excuseOf(invocation, nowUs, timeOut) {
 	const isRunOver = nowUs >= requestedDeadlineUs(invocation) - EARLY_US;
 	const storageUs = request.isAccepted === true ? Math.max(stalledUs, isRunOver ? attempt.stalledUs : 0) : 0;
 	const lostUs = Math.max(stillUs, storageUs);
-	if (lostUs === 0 || lostUs < .1 * spanUs) return void 0;
+	if (!isExcusable(lostUs, spanUs)) return void 0;
 	return `Its time ran out after ${lostUs === stillUs ? "the platform had stood still" : "it had waited for storage or its worker"} for ${Math.round(lostUs / 1e3)} ms.`;
 }
 function heldUpUs({ id, attempt }, fleet, nowUs) {
@@ -34513,13 +34556,15 @@ var Invocations = class {
 	onTimedOut(message) {
 		const invocation = this.current(message);
 		if (invocation === void 0) return;
-		const { from, request } = message;
+		const { from, request, stalledUs, spanUs } = message;
 		const cause = excuseOf(invocation, this.#ports.clock.nowUs(), message);
-		if (cause === void 0) this.#ports.transport.send(from, {
-			type: "executor.timeout-stands",
-			request
-		});
-		else this.#repeatExcused(invocation, cause);
+		if (cause === void 0) {
+			if (isExcusable(stalledUs, spanUs)) invocation.attempt.heldUpTimeOutUs = spanUs;
+			this.#ports.transport.send(from, {
+				type: "executor.timeout-stands",
+				request
+			});
+		} else this.#repeatExcused(invocation, cause);
 	}
 	#onDeadline(invocation) {
 		const cause = isUnderWay(invocation.attempt) && platformFailureOf(invocation, this.#circumstances) === void 0 ? excuseOf(invocation, this.#ports.clock.nowUs()) : void 0;
@@ -34812,7 +34857,7 @@ var Invocations = class {
 			this.#repeat(invocation, failure.detail);
 			return;
 		}
-		const excuse = failure.type === "timeout" && platformFailureOf(invocation, this.#circumstances);
+		const excuse = failure.type === "timeout" && (platformFailureOf(invocation, this.#circumstances) ?? heldUpFailureOf(invocation, this.#ports.clock.nowUs()));
 		const cause = failureAfter(invocation.exits, excuse || failure);
 		this.#placer.shares.onOutcome(invocation, cause);
 		this.#stop(invocation, [], cause.type === "cancelled");
@@ -39900,14 +39945,26 @@ var NoteFeed = class {
 			...range,
 			onDamaged: () => void 0
 		}).then((page) => {
-			const notes = page.map(({ bytes }) => codec.decode(bytes)).filter(isNote);
-			const reply = () => this.#reply(ask, notes, {
-				...cursor,
-				after: page.at(-1)?.key
-			});
+			const records = page.map(({ key, bytes }) => ({
+				key,
+				record: codec.decode(bytes)
+			}));
+			const reply = () => {
+				const notes = records.flatMap(({ key, record }) => isNote(record) ? this.#handOut(key, record) : []);
+				this.#reply(ask, notes, {
+					...cursor,
+					after: page.at(-1)?.key
+				});
+			};
 			if (page.length === 0) reply();
 			else work.whenEnded(reply);
 		}, ignoreRefusal).catch(failed);
+	}
+	#handOut(key, stored) {
+		const recent = this.#recent.get(key);
+		if (recent?.note.id !== stored.id) return stored;
+		recent.isSent = true;
+		return recent.note;
 	}
 	#reply({ from, request }, notes, cursor) {
 		const { transport, address } = this.#options;
@@ -48027,7 +48084,7 @@ function takeTurn(call, { request, reply }, { ports, pieces, outbound }, serve) 
 			next();
 		} else outbound.lock(call, key, (version) => {
 			lockedKeys.add(key);
-			if (version !== void 0) call.session = withRequirement(call.session, key, version);
+			if (version !== void 0) call.session = withRequirement(call.session, key, version, true);
 			if (call.onSettled === void 0) serve(reply);
 			next();
 		});
@@ -48909,6 +48966,7 @@ var CloudApi = class {
 			this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
 				call.writesWaiting -= 1;
 				call.flushedWrites?.noteWritten(key);
+				if (failure === void 0 && isValidating(session)) (call.ownWrites ??= new Set()).add(key);
 				if (this.#joinSession(call, base, session)) end(() => this.#answerWrite(call, failure, reply));
 			});
 		});
@@ -51674,7 +51732,7 @@ var RequestBases = class {
 	#validated = new Map();
 	#written = new Map();
 	#last;
-	next(session) {
+	next(session, ownWrites) {
 		if (session === this.#last) return void 0;
 		this.#last = session;
 		const validated = new Map();
@@ -51687,9 +51745,11 @@ var RequestBases = class {
 			written.set(key, versionOf(own));
 			this.#written.set(key, own);
 		}
+		const byCall = ownWrites && [...written.keys()].filter((key) => ownWrites.has(key));
 		return {
 			validated,
 			written,
+			...byCall && { byCall },
 			putSideBySide: sideBySideKeyOf(session)
 		};
 	}
@@ -51974,7 +52034,7 @@ var OutboundCalls = class {
 	}
 	#message(call, request, ask) {
 		const { local, path: node, session } = call;
-		const basis = (ask.type === "chunk" && this.#ports.isUpgrading?.() !== true || ask.type === "fetch" && !isSafeRequest(ask.fetch)) && isValidating(session) ? (local.requestBases ??= new RequestBases()).next(session) : void 0;
+		const basis = (ask.type === "chunk" && this.#ports.isUpgrading?.() !== true || ask.type === "fetch" && !isSafeRequest(ask.fetch)) && isValidating(session) ? (local.requestBases ??= new RequestBases()).next(session, call.ownWrites) : void 0;
 		return {
 			type: "scheduler.outbound",
 			request,
@@ -104170,6 +104230,7 @@ var NoteRuns = class {
 	#lineages;
 	#signals;
 	#next = new Map();
+	#current = new Map();
 	#lines = new Limiter(1);
 	#admitted;
 	#submitting = new Set();
@@ -104276,9 +104337,10 @@ var NoteRuns = class {
 		const { note } = change;
 		const name = turnNameOf(note);
 		const next = this.#next.get(name);
-		const depth = Math.min(note.depth, next?.isKnown === false ? next.note.depth : Infinity);
+		const depth = Math.min(note.depth, next?.isCopy === false ? next.note.depth : Infinity);
 		this.#next.set(name, {
 			...change,
+			isCopy: change.isKnown || this.#current.get(name) === note.id,
 			note: {
 				...note,
 				depth
@@ -104287,13 +104349,20 @@ var NoteRuns = class {
 		});
 		if (next !== void 0) return void 0;
 		const { promise, resolve } = Promise.withResolvers();
-		invocations.accepted.limits.inTurn(name, (hasWaited) => this.#runChange(scope, name, hasWaited, resolve)).catch(cluster.ports.onBug).finally(resolve);
+		invocations.accepted.limits.inTurn(name, async (hasWaited) => {
+			try {
+				await this.#runChange(scope, name, hasWaited, resolve);
+			} finally {
+				this.#current.delete(name);
+			}
+		}).catch(cluster.ports.onBug).finally(resolve);
 		return this.#next.has(name) ? void 0 : promise;
 	}
 	async #runChange(scope, name, hasWaited, onSubmitted) {
 		const { invocations } = this.#deps;
 		const { note, isKnown, onDone } = must(this.#next.get(name), "a turn has its change");
 		this.#next.delete(name);
+		this.#current.set(name, note.id);
 		if (invocations.scope.signal.aborted) return;
 		if (!(isKnown || hasWaited && (await invocations.known([note.id])).has(note.id)) && !await this.#submit(scope, note, onSubmitted)) return;
 		onSubmitted();
@@ -106378,7 +106447,12 @@ var AssignedRuns = class {
 		if (found === void 0) {
 			const ended = this.#ended.get(id);
 			const mayRunAgain = assignment.isAccepted === true && isPlatformFault(ended?.failure);
-			return ended === void 0 || mayRunAgain ? void 0 : failed(ended.failure ?? ANSWER_LOST);
+			if (ended === void 0 || mayRunAgain) return void 0;
+			if (ended.failure === void 0) return failed(ANSWER_LOST);
+			return {
+				...failed(ended.failure),
+				attempts: ended.attempts
+			};
 		}
 		if ("detail" in found) return failed(found);
 		const differs = differingParts(found.identity, identity);
