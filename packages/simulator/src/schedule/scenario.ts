@@ -155,8 +155,8 @@ export interface Scenario {
   /** Defaults to the production values. With small ones, a few members are pushed and saved as deltas. */
   readonly deltaSizes?: DeltaSizes | undefined;
   /**
-   * Defaults to {@link ALL_ANSWERS_STAY}. With small ones answers become facts, and at the end each successful
-   * call with an idempotency key is repeated.
+   * Defaults to {@link ALL_ANSWERS_STAY}. With small ones answers become facts, and at the end each
+   * successful call with an idempotency key is repeated.
    */
   readonly answerBudgets?: AnswerBudgets | undefined;
   /**
