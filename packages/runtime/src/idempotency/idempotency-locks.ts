@@ -3,6 +3,7 @@
  * concurrent duplicates wait for its answer, and later ones get the answer that storage has recorded.
  */
 import { fail, type InvocationId, type Result, succeed } from '@stormglass/core';
+import { isPlatformFault } from '../protocol/values/failure.ts';
 import type {
   IdempotentResult,
   InvocationAnswer,
@@ -62,7 +63,11 @@ export class IdempotencyLocks {
       return succeed(await handlers.join(lock.invocation));
     const answer = recorded?.answer ?? (await lock.released.promise);
     if (answer === undefined) return this.runOnce(identity, invocation, handlers);
-    return succeed(await handlers.replay(answer));
+    // A try on another machine may have succeeded while the platform failed the one here.
+    const isOpen = recorded === undefined && isPlatformFault(answer.failure);
+    const found = isOpen ? await this.#lookUp(key, invocation) : undefined;
+    const isOwn = found !== undefined && differingParts(found.identity, identity).length === 0;
+    return succeed(await handlers.replay(isOwn ? found.answer : answer));
   }
 
   /** Waiting duplicates get the answer. Without one the request did not run, and they try again. */
