@@ -27573,6 +27573,50 @@ var HashRing = class {
 		return this.nodes.length === 1 ? 1 : owned / RING_SIZE;
 	}
 };
+init_zod();
+init_src();
+init_src$1();
+var failure$1 = object({
+	type: custom(isProblemType),
+	detail: string(),
+	node: string().optional(),
+	dag: string().optional(),
+	function: string().optional(),
+	parameter: string().optional(),
+	key: string().optional(),
+	limit: string().optional(),
+	timedOutAfterMs: number().optional(),
+	hasCommitted: boolean().optional(),
+	recipient: string().optional(),
+	differs: array(string()).optional(),
+	trigger: string().optional(),
+	package: string().optional(),
+	module: string().optional(),
+	names: array(string()).optional(),
+	edge: number().optional(),
+	at: number().optional(),
+	cycle: array(string()).optional(),
+	file: string().optional(),
+	line: number().optional(),
+	column: number().optional(),
+	error: thrownError$1.optional()
+});
+var faultsOfThePlatform = new Set([
+	"unavailable",
+	"overloaded",
+	"no-placement",
+	"serialization-failure",
+	"storage-full",
+	"damaged-record"
+]);
+var isPlatformFault = (one) => one !== void 0 && (faultsOfThePlatform.has(one.type) || one.type === "space-full" && one.limit === "runs");
+var NO_RECEIPT = "did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.";
+var unansweredMail = (to) => ({
+	type: "unavailable",
+	detail: `The function at ${to} ${NO_RECEIPT}`,
+	recipient: to
+});
+var isUnansweredMail = ({ type, recipient, detail }, isUpgrading = false) => type === "unavailable" && (recipient !== void 0 || isUpgrading && detail.includes(NO_RECEIPT));
 init_src$1();
 var acceptedIdentity = (id) => ({
 	key: `accepted\n${id}`,
@@ -27678,7 +27722,9 @@ var IdempotencyLocks = class {
 		if (recorded === void 0 && handlers.join !== void 0) return succeed(await handlers.join(lock.invocation));
 		const answer = recorded?.answer ?? await lock.released.promise;
 		if (answer === void 0) return this.runOnce(identity, invocation, handlers);
-		return succeed(await handlers.replay(answer));
+		const found = recorded === void 0 && isPlatformFault(answer.failure) ? await this.#lookUp(key, invocation) : void 0;
+		const isOwn = found !== void 0 && differingParts(found.identity, identity).length === 0;
+		return succeed(await handlers.replay(isOwn ? found.answer : answer));
 	}
 	release(key, answer) {
 		const lock = this.#locks.get(key);
@@ -28728,50 +28774,6 @@ var NoteCalls = class {
 		});
 	}
 };
-init_zod();
-init_src();
-init_src$1();
-var failure$1 = object({
-	type: custom(isProblemType),
-	detail: string(),
-	node: string().optional(),
-	dag: string().optional(),
-	function: string().optional(),
-	parameter: string().optional(),
-	key: string().optional(),
-	limit: string().optional(),
-	timedOutAfterMs: number().optional(),
-	hasCommitted: boolean().optional(),
-	recipient: string().optional(),
-	differs: array(string()).optional(),
-	trigger: string().optional(),
-	package: string().optional(),
-	module: string().optional(),
-	names: array(string()).optional(),
-	edge: number().optional(),
-	at: number().optional(),
-	cycle: array(string()).optional(),
-	file: string().optional(),
-	line: number().optional(),
-	column: number().optional(),
-	error: thrownError$1.optional()
-});
-var faultsOfThePlatform = new Set([
-	"unavailable",
-	"overloaded",
-	"no-placement",
-	"serialization-failure",
-	"storage-full",
-	"damaged-record"
-]);
-var isPlatformFault = (one) => one !== void 0 && (faultsOfThePlatform.has(one.type) || one.type === "space-full" && one.limit === "runs");
-var NO_RECEIPT = "did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.";
-var unansweredMail = (to) => ({
-	type: "unavailable",
-	detail: `The function at ${to} ${NO_RECEIPT}`,
-	recipient: to
-});
-var isUnansweredMail = ({ type, recipient, detail }, isUpgrading = false) => type === "unavailable" && (recipient !== void 0 || isUpgrading && detail.includes(NO_RECEIPT));
 init_src$1();
 init_zod();
 var marks$1 = {
