@@ -1,7 +1,7 @@
 /**
  * Reduces a bundle's source map to the author's files, and measures the rest.
  */
-import { decode, encode, type SourceMapSegment } from '@jridgewell/sourcemap-codec';
+import { encode, type SourceMapMappings, type SourceMapSegment } from '@jridgewell/sourcemap-codec';
 import type { Artifact } from '@stormglass/core';
 
 export interface ReducedMap {
@@ -13,12 +13,12 @@ export interface ReducedMap {
 /** @param authorIndexes for each source of the map, its index among the author's files, or -1 */
 export function reduceMap(
   code: string,
-  mappings: string,
+  mappings: SourceMapMappings,
   authorIndexes: readonly number[],
 ): ReducedMap {
   const lines = code.split('\n');
   const bytes = authorIndexes.map(() => 0);
-  const reduced = decode(mappings).map((segments, row) => {
+  const reduced = mappings.map((segments, row) => {
     const kept: SourceMapSegment[] = [];
     for (const [index, segment] of segments.entries()) {
       const [column, source = -1, line = 0, ownColumn = 0] = segment;
@@ -42,10 +42,10 @@ export type AuthorPlace = readonly [file: number, line: number, column: number];
  * @param importPlaces for each source of the map, where its package is imported
  */
 export function mapToImports(
-  mappings: string,
+  mappings: SourceMapMappings,
   importPlaces: readonly (AuthorPlace | undefined)[],
 ): string {
-  const reduced = decode(mappings).map((segments) => {
+  const reduced = mappings.map((segments) => {
     const kept: SourceMapSegment[] = [];
     for (const [column, source = -1] of segments) {
       const place = importPlaces[source] ?? [];

@@ -5,7 +5,7 @@ import type { Artifact, Failure, FunctionWarning } from '@stormglass/core';
 import type { BuildPlan, PlannedImport } from '../host/analyze-function.ts';
 
 export const BUILD_MS_MAX = 30_000;
-export const BUILD_MEMORY_MB_MAX = 512;
+export const BUILD_MEMORY_MB_MAX = 768;
 
 /** A list of these comes as JSON on standard input. Standard output gets a `Result<Bundled>` for each. */
 export interface BuildTask {

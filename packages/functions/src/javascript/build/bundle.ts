@@ -148,7 +148,8 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
     .replaceAll(KEPT_STRICT, '"use strict"');
   const ids = (chunk.map?.sources ?? []).map((source) => resolve('/', source));
   const authorIndexes = ids.map((id) => graph.authorIds.indexOf(id));
-  const { mappings, bytes } = reduceMap(body, chunk.map?.mappings ?? '', authorIndexes);
+  const decoded = decode(chunk.map?.mappings ?? '');
+  const { mappings, bytes } = reduceMap(body, decoded, authorIndexes);
   const packageBytes = new Map(task.packages.map(({ name }) => [name, 0]));
   for (const [index, id] of ids.entries()) {
     const name = graph.packageOf(id)?.name;
@@ -161,7 +162,7 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
   if (size > ARTIFACT_MB_MAX * 2 ** 20) return fail(tooLarge(task, size, packageBytes));
   const sources = task.plan.modules.map(({ file = '' }) => file);
   const importPlaces = ids.map((id) => placeOfImport(task, graph.packageOf(id)?.name));
-  const toImports = mapToImports(chunk.map?.mappings ?? '', importPlaces);
+  const toImports = mapToImports(decoded, importPlaces);
   const map = JSON.stringify({
     version: 3,
     sources,

@@ -25,12 +25,17 @@ const TOGETHER_MAX = 8;
 const TOGETHER_MS_MAX = 10_000;
 /** A dry run is usually followed by the same request in earnest. */
 const RECENT = { maxSize: 16 * 2 ** 20, ttl: 60_000, ttlAutopurge: true };
-/** By default the bundler starts threads for every core, each with its own memory. */
+/**
+ * By default the bundler starts threads for every core, each with its own memory, and keeps what it has freed
+ * for a while. Both would count against the limit, and so would V8's large young generation.
+ */
 const ENVIRONMENT = {
+  MIMALLOC_PURGE_DELAY: '0',
   RAYON_NUM_THREADS: '2',
   ROLLDOWN_WORKER_THREADS: '2',
   ROLLDOWN_MAX_BLOCKING_THREADS: '4',
 };
+const HEAP_FLAGS = [`--max-old-space-size=${BUILD_MEMORY_MB_MAX}`, '--max-semi-space-size=4'];
 /** How a jail reports that its process was ended by a signal. */
 const SIGNALLED_CODE_MIN = 128;
 
@@ -96,7 +101,7 @@ export class BuildProcesses {
 
   async #run(jobs: readonly Job[], timeLimitMs: number): Promise<Result<Result<Bundled>[]>> {
     const readPaths = [...new Set(jobs.flatMap((job) => job.readPaths))];
-    const end = await this.#node.run([`--max-old-space-size=${BUILD_MEMORY_MB_MAX}`, ENTRY], {
+    const end = await this.#node.run([...HEAP_FLAGS, ENTRY], {
       input: `[${jobs.map(({ input }) => input).join(',')}]`,
       environment: ENVIRONMENT,
       readPaths,
