@@ -31,7 +31,7 @@ beforeAll(() => {
     ['install', ...options, `./${tarball.trim()}`, 'ws@8', '@types/ws@8'],
     inProject,
   );
-}, 360_000);
+}, 600_000);
 afterAll(() => rmSync(project, { recursive: true }));
 
 test('the package has its licence and needs no private package', () => {

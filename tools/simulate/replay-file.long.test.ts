@@ -26,7 +26,7 @@ function replay(content: object, encoding: BufferEncoding, ...flags: string[]) {
   return [status, stdout + stderr];
 }
 
-describe('--replay', { timeout: 60_000 }, () => {
+describe('--replay', () => {
   test('finishes and judges the schedule of a file in UTF-16', () => {
     expect(replay(saved, 'utf16le')).toEqual([0, expect.stringContaining('The rule holds.')]);
   });

@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ChildServer } from '../bench/harness/child-server.ts';
 import { startStormglass } from '../bench/harness/servers.ts';
 import { startMockServices } from './mock-services.ts';
@@ -15,6 +15,9 @@ import { environmentFor, SAMPLES } from './samples.ts';
 
 const PAGE = join(import.meta.dirname, '../../docs/reference/other-platforms.md');
 const HEAD = '| Package | Runs |\n|---|---|\n';
+
+// Writing or removing 20,000 files takes minutes on a disk that other installations keep busy.
+vi.setConfig({ hookTimeout: 600_000 });
 
 const project = mkdtempSync(join(tmpdir(), 'stormglass-packages-'));
 const dependencies = Object.fromEntries(
@@ -48,13 +51,13 @@ beforeAll(async () => {
     symlinkSync(project, join(folder, version));
   }
   await send('PUT', 'outbound-hosts', { hosts: [mock.host] });
-}, 360_000);
+});
 
 afterAll(async () => {
   mock.close();
   await server.dispose();
   rmSync(project, { recursive: true });
-}, 60_000);
+});
 
 // One at a time, since a build has 30 s of wall time.
 test.for(

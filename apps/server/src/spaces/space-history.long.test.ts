@@ -30,7 +30,7 @@ async function startWithHistory() {
   return { ...server, run, pin, whenLogged, thread: await nextThread };
 }
 
-test('parallel pins stop at the limit', { timeout: 60_000 }, async () => {
+test('parallel pins stop at the limit', async () => {
   await using server = await startWithHistory();
   const ids: string[] = [];
   while (ids.length < 23) ids.push(await server.run());
@@ -44,7 +44,7 @@ test('parallel pins stop at the limit', { timeout: 60_000 }, async () => {
   expect(await Promise.all(ids.map(server.pin))).toEqual(statuses);
 });
 
-test('a history is reopened after its shared thread has crashed', { timeout: 60_000 }, async () => {
+test('a history is reopened after its shared thread has crashed', async () => {
   await using server = await startWithHistory();
   const { run, pin, thread } = server;
   const earlier = await run();
@@ -57,21 +57,17 @@ test('a history is reopened after its shared thread has crashed', { timeout: 60_
   expect(await pin(await run())).toBe(200);
 });
 
-test(
-  'a copy finds the keys of a run without parsing its trace on the main thread',
-  { timeout: 60_000 },
-  async () => {
-    await using server = await startWithHistory();
-    const { send } = server;
-    const source =
-      'export default async (cloud) => { for (let n = 0; n < 100; n++) await cloud.put(String(n), n) }';
-    await send('PUT', '/api/v1/functions/fill', { source });
-    await send('PUT', '/api/v1/dags/fill', { nodes: [{ id: 'a', function: 'fill' }] });
-    await send('POST', '/api/v1/dags/fill/invocations', {});
-    const parse = vi.spyOn(JSON, 'parse');
-    onTestFinished(() => parse.mockRestore());
-    const body = { from: { space: 'main', dag: 'fill' }, data: true };
-    expect((await send('POST', `${SPACE}/copies?dryRun=true`, body)).json().keys).toBe(100);
-    expect(parse.mock.calls.filter(([text]) => text.includes('"cache.write"')).length).toBe(0);
-  },
-);
+test('a copy finds the keys of a run without parsing its trace on the main thread', async () => {
+  await using server = await startWithHistory();
+  const { send } = server;
+  const source =
+    'export default async (cloud) => { for (let n = 0; n < 100; n++) await cloud.put(String(n), n) }';
+  await send('PUT', '/api/v1/functions/fill', { source });
+  await send('PUT', '/api/v1/dags/fill', { nodes: [{ id: 'a', function: 'fill' }] });
+  await send('POST', '/api/v1/dags/fill/invocations', {});
+  const parse = vi.spyOn(JSON, 'parse');
+  onTestFinished(() => parse.mockRestore());
+  const body = { from: { space: 'main', dag: 'fill' }, data: true };
+  expect((await send('POST', `${SPACE}/copies?dryRun=true`, body)).json().keys).toBe(100);
+  expect(parse.mock.calls.filter(([text]) => text.includes('"cache.write"')).length).toBe(0);
+});

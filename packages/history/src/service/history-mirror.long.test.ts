@@ -139,61 +139,53 @@ test('a run counts as recorded only when the store has it', async () => {
   await expect.poll(() => recorded).toEqual([id]);
 });
 
-test(
-  'while old blocks are loaded, recent runs are answered and a list waits',
-  { timeout: 60_000 },
-  async () => {
-    const store = memoryStore();
-    const first = await open(store);
-    const runs = Array.from({ length: 600 }, () => first.run());
-    await first.history.close();
+test('while old blocks are loaded, recent runs are answered and a list waits', async () => {
+  const store = memoryStore();
+  const first = await open(store);
+  const runs = Array.from({ length: 600 }, () => first.run());
+  await first.history.close();
 
-    let pages = 0;
-    const scan = (after?: string) => after?.includes('block') === true && (pages += 1) > 1;
-    const { held, release } = gated(store, { scan });
-    const next = await open(held);
-    const answered: string[] = [];
-    const list = next.ids().finally(() => answered.push('list'));
-    const old = next
-      .reader()
-      .known([idOf(1)])
-      .finally(() => answered.push('old'));
-    const added = next.run();
-    expect(await next.reader().known([idOf(590), added.id, idOf(700)])).toEqual([
-      idOf(590),
-      added.id,
-    ]);
-    expect((await next.reader().trace(runs[589]!, false)).kinds).toEqual(['cache.read']);
-    expect(answered).toEqual([]);
-    release();
-    expect(await old).toEqual([idOf(1)]);
-    expect(await list).toHaveLength(601);
-  },
-);
+  let pages = 0;
+  const scan = (after?: string) => after?.includes('block') === true && (pages += 1) > 1;
+  const { held, release } = gated(store, { scan });
+  const next = await open(held);
+  const answered: string[] = [];
+  const list = next.ids().finally(() => answered.push('list'));
+  const old = next
+    .reader()
+    .known([idOf(1)])
+    .finally(() => answered.push('old'));
+  const added = next.run();
+  expect(await next.reader().known([idOf(590), added.id, idOf(700)])).toEqual([
+    idOf(590),
+    added.id,
+  ]);
+  expect((await next.reader().trace(runs[589]!, false)).kinds).toEqual(['cache.read']);
+  expect(answered).toEqual([]);
+  release();
+  expect(await old).toEqual([idOf(1)]);
+  expect(await list).toHaveLength(601);
+});
 
-test(
-  'the store stays within the budget, also when the next controller has a smaller one',
-  { timeout: 60_000 },
-  async () => {
-    const store = memoryStore();
-    const first = await open(store, { bytesMax: 2 * MB });
-    const large = () => first.run('k', JSON.stringify(randomBytes(100_000).toString('base64')));
-    const pinned = large();
-    await first.reader().pin(pinned.id, true);
-    for (let count = 0; count < 39; count += 1) large();
-    const { runs, forgotten } = await first.history.status();
-    await first.history.close();
-    expect(forgotten).toBeGreaterThan(20);
-    expect(store.bytes()).toBeLessThan(2 * MB);
+test('the store stays within the budget, also when the next controller has a smaller one', async () => {
+  const store = memoryStore();
+  const first = await open(store, { bytesMax: 2 * MB });
+  const large = () => first.run('k', JSON.stringify(randomBytes(100_000).toString('base64')));
+  const pinned = large();
+  await first.reader().pin(pinned.id, true);
+  for (let count = 0; count < 39; count += 1) large();
+  const { runs, forgotten } = await first.history.status();
+  await first.history.close();
+  expect(forgotten).toBeGreaterThan(20);
+  expect(store.bytes()).toBeLessThan(2 * MB);
 
-    const same = await open(store, { bytesMax: 2 * MB });
-    expect(await same.history.status()).toMatchObject({ runs, forgotten });
-    await same.history.close();
-    const smaller = await open(store, { bytesMax: MB });
-    await expect.poll(() => store.bytes()).toBeLessThan(MB);
-    expect(await smaller.reader().find(pinned.id)).toMatchObject({ isPinned: true });
-  },
-);
+  const same = await open(store, { bytesMax: 2 * MB });
+  expect(await same.history.status()).toMatchObject({ runs, forgotten });
+  await same.history.close();
+  const smaller = await open(store, { bytesMax: MB });
+  await expect.poll(() => store.bytes()).toBeLessThan(MB);
+  expect(await smaller.reader().find(pinned.id)).toMatchObject({ isPinned: true });
+});
 
 test('what a full engine has refused is saved when it has room again', async () => {
   const store = memoryStore();

@@ -4,7 +4,7 @@ import { callInIsolate } from './call-in-isolate.ts';
 
 const LAB = new URL('isolated-lab.ts', import.meta.url);
 
-test('a saved test finds no process, network or modules', { timeout: 60_000 }, async () => {
+test('a saved test finds no process, network or modules', async () => {
   const guest = `() => {
     const real = ({}).constructor.constructor('return this')();
     const found = ['JSON', 'process', 'require', 'WebSocket'].filter((name) => name in real);
@@ -18,7 +18,7 @@ test('a saved test finds no process, network or modules', { timeout: 60_000 }, a
   });
 });
 
-test('an endless loop in a saved test is stopped and named', { timeout: 60_000 }, async () => {
+test('an endless loop in a saved test is stopped and named', async () => {
   const experiment = experimentOf({ spin: '() => { for (;;); }' });
   expect(await callInIsolate(LAB, 'replay', experiment, 2_000)).toMatchObject({
     failure: { detail: expect.stringMatching(/^The function spin computed for 2 s/u) },

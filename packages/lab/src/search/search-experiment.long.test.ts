@@ -71,7 +71,7 @@ test('Timeline breaks in 96 of 210 ways, and its smallest way replays to the sam
   expect((await judgeSchedule({ ...timeline, schedule: lines.join('\n') }, code)).verdict).toEqual(
     verdict,
   );
-}, 60_000);
+});
 
 test('Timeline fixes its setup, so a level that holds counts the same 210 ways', async () => {
   const result = await search(await loadTimeline(), { level: 'repeatable-read' });

@@ -68,4 +68,4 @@ test('the added steps give every outcome that "maybe" lines give', async () => {
     },
   );
   await fc.assert(property, { seed: 1, numRuns: 10 });
-}, 60_000);
+});

@@ -134,4 +134,4 @@ test('the reduction loses no outcome of drawn programs', async () => {
     (text, level) => expectSameOutcomes(programOf(text), level),
   );
   await fc.assert(property, { seed: 1, numRuns: 15 });
-}, 60_000);
+});

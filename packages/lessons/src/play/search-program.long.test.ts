@@ -59,7 +59,7 @@ test('after 2,000 ways the search gives no verdict', async () => {
     verdict: 'over-budget',
     ways: 2_000,
   });
-}, 60_000);
+});
 
 test('a program with too many ways to list can still be broken', async () => {
   const lines = Array.from(
@@ -70,7 +70,7 @@ test('a program with too many ways to list can still be broken', async () => {
     verdict: 'broken',
     ways: 1,
   });
-}, 60_000);
+});
 
 test('a search can be aborted', async () => {
   const controller = new AbortController();

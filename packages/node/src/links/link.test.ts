@@ -229,7 +229,7 @@ test('frames for a peer that does not read are held unencoded, and then arrive i
   await all.promise;
   expect(arrived).toEqual(targets.map((to) => `${to} ${value.length}`));
   expect(onTransfer).toHaveBeenCalled();
-}, 60_000);
+});
 
 test('held pushes count in the backlog with their size', async () => {
   const { near, dispose } = await connectSockets();

@@ -81,7 +81,7 @@ test('large sessions are encoded over several turns, and later frames stay behin
   const firstTurnBytes = near.bytesWritten;
   await expect.poll(() => keyCountsOf(seen.received), PATIENTLY).toEqual(counts);
   expect(firstTurnBytes).toBeLessThan(near.bytesWritten * 0.75);
-}, 60_000);
+});
 
 test('a flush fills the socket with parts, and a link that ends sends the rest', async () => {
   const { seen, near, sender } = await linked();
@@ -90,7 +90,7 @@ test('a flush fills the socket with parts, and a link that ends sends the rest',
   expect(near.writableLength).toBeGreaterThan(0);
   sender.end('Done');
   await expect.poll(() => keyCountsOf(seen.received), PATIENTLY).toEqual([5_000, 1]);
-}, 60_000);
+});
 
 test('nothing is sent of a session with too many characters, and the link goes on', async () => {
   const { seen, sender } = await linked();
@@ -99,7 +99,7 @@ test('nothing is sent of a session with too many characters, and the link goes o
   await expect.poll(() => seen.received, PATIENTLY).toEqual([sinkOf(1, '1')]);
   // The reset, and the small message.
   expect(seen).toMatchObject({ refused: [expect.any(FrameTooLarge)], framesOnWire: 2 });
-}, 60_000);
+});
 
 test('the parts of a session with too many bytes are discarded, and the link goes on', async () => {
   const { seen, sender } = await linked();
@@ -109,4 +109,4 @@ test('the parts of a session with too many bytes are discarded, and the link goe
   await expect.poll(() => seen.received, PATIENTLY).toEqual([sinkOf(1, '1')]);
   expect(seen.refused).toEqual([expect.any(FrameTooLarge)]);
   expect(seen.framesOnWire).toBeGreaterThan(2);
-}, 60_000);
+});

@@ -36,24 +36,20 @@ function hitsWithoutUpdate(events: readonly RuntimeEvent[]): readonly Read[] {
   return hits;
 }
 
-test.each(allLevels)(
-  '[EVT1] [EVT2] at %s every read has a source',
-  { timeout: 60_000 },
-  async (level) => {
-    let hits = 0;
-    for (let seed = 1; seed <= SEEDS; seed += 1) {
-      const run = await runSimulation(`${seed}`, drawScenario(`${seed}`, level), {
-        isStrict: false,
-      });
-      const events = run.events.map(({ event }) => event);
-      const reads = events.filter((event) => event.kind === 'cache.read');
-      expect(
-        reads.filter((read) => !hasClearSource(read)),
-        `seed ${seed}`,
-      ).toEqual([]);
-      expect(hitsWithoutUpdate(events), `seed ${seed}`).toEqual([]);
-      hits += reads.filter(isLiveHit).length;
-    }
-    expect(hits).toBeGreaterThan(SEEDS);
-  },
-);
+test.each(allLevels)('[EVT1] [EVT2] at %s every read has a source', async (level) => {
+  let hits = 0;
+  for (let seed = 1; seed <= SEEDS; seed += 1) {
+    const run = await runSimulation(`${seed}`, drawScenario(`${seed}`, level), {
+      isStrict: false,
+    });
+    const events = run.events.map(({ event }) => event);
+    const reads = events.filter((event) => event.kind === 'cache.read');
+    expect(
+      reads.filter((read) => !hasClearSource(read)),
+      `seed ${seed}`,
+    ).toEqual([]);
+    expect(hitsWithoutUpdate(events), `seed ${seed}`).toEqual([]);
+    hits += reads.filter(isLiveHit).length;
+  }
+  expect(hits).toBeGreaterThan(SEEDS);
+});

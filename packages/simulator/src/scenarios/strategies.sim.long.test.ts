@@ -46,7 +46,7 @@ async function firstBroken(
   return undefined;
 }
 
-describe('a replaced decision is found out by the check', { timeout: 60_000 }, () => {
+describe('a replaced decision is found out by the check', () => {
   for (const [level, defect, strategies] of [
     ['repeatable-read', 'whatever is here is served', decidingAt('lww')],
     ['repeatable-read', 'no conflict at fan-in', withoutConflicts],

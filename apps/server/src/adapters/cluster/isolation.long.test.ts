@@ -23,7 +23,7 @@ test('[SPACE1] 200 spaces and main use the same names and never meet, also after
     expect(client.in(id).registry.function('f')?.source).toContain(`'${id}'`);
     expect(await client.usageOf(id)).toMatchObject({ functions: 1, keys: 2 });
   }
-}, 60_000);
+});
 
 test('[SPACE3] deleted keys are bounded too, and their names stay usable', async () => {
   const first = await startTestCluster();
@@ -47,4 +47,4 @@ test('[SPACE3] deleted keys are bounded too, and their names stay usable', async
 
   const { client } = await startTestCluster({ restarts: first });
   expect((await client.in('a').put('new', '1')).ok).toBe(true);
-}, 60_000);
+});

@@ -102,7 +102,7 @@ test('[SPACE3] writes past 1,000 keys are refused whole, also together and after
   await space.delete('k1');
   expect((await space.put('newer', '1')).ok).toBe(true);
   expect((await run(client, fill(1_001), lww)).failure).toBeUndefined();
-}, 30_000);
+});
 
 test('[SPACE3] 16 MB count in UTF-8, and a smaller value frees room', async () => {
   const { client } = await startTestCluster();

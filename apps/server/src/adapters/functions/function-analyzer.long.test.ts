@@ -28,7 +28,7 @@ test('a source is saved even if the search for its warnings takes too long', asy
   expect(await makeFunctionAnalyzer()({ name: 'f', source, version: 1 })).toMatchObject({
     ok: true,
   });
-}, 60_000);
+});
 
 test.each(['javascript', 'typescript'] as const)(
   'deep nesting in %s is answered, and does not affect the next source',

@@ -141,7 +141,7 @@ test('a viewer that does not read holds up nobody, and gets an image at last', a
   await slow.until(has('image'));
   const types = slow.frames.map(({ type }) => type);
   expect(types.indexOf('gap')).toBe(types.indexOf('image') - 1);
-}, 30_000);
+});
 
 test.each(['http://evil.test', 'null', 'http://127.0.0.1.evil.test', 'http://127.0.0.1:1'])(
   'an upgrade from the page %s is refused',

@@ -21,9 +21,9 @@ test('a token that nearly fills a body continues its session', async () => {
   const answer = await continueSessionOf(11_500);
   expect(answer.tokenLength).toBeGreaterThan(15_000_000);
   expect(answer).toMatchObject({ status: 200, result: 1 });
-}, 60_000);
+});
 
 test('continuing a session that is too large for a body names the cause', async () => {
   const detail = expect.stringContaining('too many keys');
   expect(await continueSessionOf(13_000)).toMatchObject({ status: 400, detail });
-}, 60_000);
+});

@@ -152,4 +152,4 @@ test('no request makes the server fail, and none keeps it from answering the nex
     }),
     { seed: SEED, numRuns: RUNS, endOnFailure: true },
   );
-}, 60_000);
+});

@@ -173,7 +173,7 @@ test('a waitUntil that outlasts the call leaves its response, and one that rejec
   expect(lines.join()).toContain('waitUntil did not settle');
   expect(delaysMs[0]).toBeLessThanOrEqual(3_600);
   expect(await call(DUE)).toMatchObject({ failure: { error: { message: 'no backup' } } });
-}, 30_000);
+});
 
 test('what a streaming handler of Lambda writes is its response', async () => {
   const { call } =

@@ -11,7 +11,7 @@ const waiter = `
   parentPort.postMessage(readEntry(workerData));
 `;
 
-test('an entry wakes the thread that waits for it', { timeout: 60_000 }, async () => {
+test('an entry wakes the thread that waits for it', async () => {
   const memory = createWatchedMemory();
   const url = new URL(`data:text/javascript,${encodeURIComponent(waiter)}`);
   const thread = new Worker(url, { workerData: memory });
