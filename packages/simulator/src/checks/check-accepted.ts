@@ -9,7 +9,10 @@ import {
   type RequestedEntry,
 } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
+import { FUNCTION_TIMEOUT_MS } from '../schedule/definitions.ts';
+import type { Scenario } from '../schedule/scenario.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
+import { faultsIn } from './check-liveness.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
@@ -34,7 +37,11 @@ export function hasChangedController(
   return termAt(sinceUs) !== termAt(untilUs);
 }
 
-export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): readonly Violation[] {
+export function checkAccepted(
+  history: SimHistory,
+  scenario: Scenario,
+  meet: Meet = UNCOUNTED,
+): readonly Violation[] {
   const effects = history.find((entry) => entry.kind === 'effects');
   if (effects === undefined) return [];
   const requests = history
@@ -62,14 +69,19 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
       beganUs > atUs && hasChangedController(history, atUs, beganUs),
     );
   }
+  const timedOut = new Map(
+    requests.filter((one) => isRightTimeOut(one, history, scenario)).map((one) => [one.name, one]),
+  );
   const ofKind = (kind: string) => (sentence: string) => ({ kind, sentence });
   return [
     ...requests.flatMap((one) => earlyAnswer(one, history)).map(ofKind('accepted-early')),
     ...[...Map.groupBy(requests, ({ name }) => name)]
-      .flatMap(([name, own]) => wrongEffect(name, own, effects))
+      .flatMap(([name, own]) =>
+        timedOut.has(name) ? effectOfTimeOut(name, effects) : wrongEffect(name, own, effects),
+      )
       .map(ofKind('accepted-effect')),
     ...lookUps
-      .filter((one) => !endsWithFact(one, history))
+      .filter((one) => !endsWithFact(one, history) && !sharesTimeOut(one, timedOut.get(one.name)))
       .flatMap((one) => wrongStatus(one, effects))
       .map(ofKind('accepted-status')),
     ...(history.find((entry) => entry.kind === 'outdated-records')?.keys ?? [])
@@ -102,6 +114,49 @@ function wrongEffect(
 const endsWithFact = ({ name, output }: LookedUpEntry, history: SimHistory): boolean =>
   output?.includes('"answer-not-kept"') === true &&
   history.some((one) => one.kind === 'requested' && one.what === 'twin' && one.name === name);
+
+/**
+ * Whether a synchronous twin has timed out as it may: a fault took the rest of its time, but not most of it,
+ * which gives 503. The standstill of a single server takes no time of a call.
+ */
+function isRightTimeOut(
+  { what, name, outcome, sinceUs, atUs }: RequestedEntry,
+  history: SimHistory,
+  scenario: Scenario,
+): boolean {
+  if (what !== 'twin' || outcome !== 'timeout') return false;
+  const step = scenario.clients
+    .flat()
+    .filter((one) => one.do === 'accept')
+    .find((one) => one.name === name);
+  const pauses = new Set(
+    scenario.faults.filter(({ kind }) => kind === 'pause').map(({ id }) => id),
+  );
+  const { spans, recoveryUs } = faultsIn(
+    history.filter((entry) => entry.kind !== 'disturbance' || !pauses.has(entry.fault)),
+    scenario,
+  );
+  return (
+    atUs - sinceUs >= FUNCTION_TIMEOUT_MS * 1000 &&
+    (step?.workMs ?? 0) >= FUNCTION_TIMEOUT_MS / 2 &&
+    spans.some((span) => span.atUs <= atUs && sinceUs <= span.untilUs + recoveryUs)
+  );
+}
+
+/** One key has one outcome (docs/internals/scheduling.md#standstills). */
+function sharesTimeOut(
+  { status, output }: LookedUpEntry,
+  twin: RequestedEntry | undefined,
+): boolean {
+  if (twin === undefined || status !== 'failed' || !output) return false;
+  const problem: { readonly type?: string; readonly detail?: string } = JSON.parse(output);
+  return problem.type === 'timeout' && problem.detail === twin.detail;
+}
+
+function effectOfTimeOut(name: string, effects: EffectsEntry): readonly string[] {
+  const { count, torn } = effectOf(effects, name);
+  return count === 0 ? torn : [`${name} has timed out, and has taken effect ${count} times`];
+}
 
 function wrongStatus(
   { name, run, status, output, isLast }: LookedUpEntry,

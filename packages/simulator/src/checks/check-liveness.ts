@@ -48,9 +48,9 @@ interface Faults {
   readonly recoveryUs: number;
 }
 
-export function checkLiveness(history: SimHistory, scenario: Scenario): readonly Violation[] {
+export function faultsIn(history: SimHistory, scenario: Scenario): Faults {
   const isLossy = (scenario.network.lossShare ?? 0) > 0;
-  const faults: Faults = {
+  return {
     spans: [
       // Messages are lost at random for as long as the clients play.
       ...(isLossy ? [{ atUs: 0, untilUs: Infinity }] : []),
@@ -58,6 +58,10 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
     ],
     recoveryUs: RECOVERY_MS[scenario.machines === undefined ? 'single' : 'machines'] * 1000,
   };
+}
+
+export function checkLiveness(history: SimHistory, scenario: Scenario): readonly Violation[] {
+  const faults = faultsIn(history, scenario);
   const limited = new Set<string | undefined>(
     scenario.clients
       .flat()

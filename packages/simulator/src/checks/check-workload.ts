@@ -64,7 +64,7 @@ const violationsOfKept = (
   ...checkQueries(history, scenario, meet),
   ...checkRepeats(history, scenario, meet),
   ...checkSpace(history, scenario),
-  ...checkAccepted(history, meet),
+  ...checkAccepted(history, scenario, meet),
   ...checkWaits(history, scenario, meet),
   ...checkOrders(history, scenario, meet),
   ...checkLimits(history, scenario, meet),

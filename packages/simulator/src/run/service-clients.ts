@@ -1,10 +1,11 @@
 /**
  * The clients of the controller's services.
  */
-import { parseTime, RECORDS, type RunRecord } from '@stormglass/control';
+import { parseTime, RECORDS, type RunRecord, type Submission } from '@stormglass/control';
 import { must, succeed, valueOf } from '@stormglass/core';
 import { NOTE_PREFIX } from '@stormglass/runtime';
 import { violationsOfNotes } from '../checks/check-notes.ts';
+import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { Services } from '../machines/sim-services.ts';
 import { TOUCH_TTL_MS } from '../schedule/note-steps.ts';
 import {
@@ -175,10 +176,8 @@ export class ServiceClients {
       twin = this.#line
         .ask(machine, (own) => submit(own, step, false))
         .then((answer) => {
-          const isDone = answer?.ok === true && 'answer' in answer.value;
-          const outcome = isDone && answer.value.answer.failure === undefined ? 'ok' : 'unanswered';
-          const { nowUs } = queue;
-          this.#options.record({ kind: 'requested', atUs: nowUs, ...subject, outcome });
+          const end = endOfTwin(answer?.ok === true ? answer.value : undefined);
+          this.#options.record({ kind: 'requested', atUs: queue.nowUs, ...subject, ...end });
         });
       await queue.wait(twinBeforeMs);
     }
@@ -256,6 +255,17 @@ export class ServiceClients {
     record({ kind: 'batch-parts', atUs: queue.nowUs, name: step.name, versions });
     return batch;
   }
+}
+
+/** A replayed time-out may be that of the accepted run, so only the twin's own is recorded as one. */
+function endOfTwin(submission: Submission | undefined): Pick<RequestedEntry, 'outcome' | 'detail'> {
+  if (submission === undefined || submission.status === 'accepted')
+    return { outcome: 'unanswered' };
+  const { failure } = submission.answer;
+  if (failure === undefined) return { outcome: 'ok' };
+  return failure.type === 'timeout' && submission.status === 'ended'
+    ? { outcome: 'timeout', detail: failure.detail }
+    : { outcome: 'unanswered' };
 }
 
 const nameOf = (step: object): unknown => ('name' in step ? step.name : undefined);

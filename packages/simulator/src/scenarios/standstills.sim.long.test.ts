@@ -148,31 +148,23 @@ describe.each(LIMITS)('with the time-out of the %s', (limit) => {
   );
 });
 
-// An accepted run with the same key would end with a recorded time-out, and `unavailable` is never recorded.
-describe.each(['call', 'run'] as const)('a synchronous call at the time-out of the %s', (limit) => {
-  const heldUp = {
-    limit,
-    // The wait begins early enough for the probe after two seconds to report a tenth.
-    f: counting(1_600),
-    pauses: [[STORAGE, 1_200, 2_500]],
-    isAccepted: false,
-  } as const;
-
-  test('[STILL2] leaves its idempotency key free if storage has taken a third of its time', async () => {
-    expect(await run({ ...heldUp, hasKey: true })).toMatchObject({
-      outcome: 'unavailable',
-      attempts: 1,
-      count: 0,
-    });
-  });
-
-  test('[STILL4] times out without a key, or if it has used its time itself', async () => {
-    expect(await run(heldUp)).toMatchObject({ outcome: 'timeout' });
-    expect(await run({ ...heldUp, f: counting(3_300), pauses: [], hasKey: true })).toMatchObject({
-      outcome: 'timeout',
-    });
-  });
-});
+test.each(['call', 'run'] as const)(
+  '[STILL2] a synchronous %s that storage holds up for a third of its time times out, key or not',
+  async (limit) => {
+    const heldUp = {
+      limit,
+      f: counting(1_600),
+      pauses: [[STORAGE, 1_200, 2_500]],
+      isAccepted: false,
+    } as const;
+    for (const hasKey of [true, false])
+      expect(await run({ ...heldUp, hasKey })).toMatchObject({
+        outcome: 'timeout',
+        attempts: 1,
+        count: 0,
+      });
+  },
+);
 
 test('[STILL4] an endless function fails after five excused time-outs, if storage is slow in each', async () => {
   let key = 0;

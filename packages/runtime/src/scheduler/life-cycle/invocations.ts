@@ -76,14 +76,7 @@ import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.t
 import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
-import {
-  type Circumstances,
-  excuseOf,
-  heldUpFailureOf,
-  isExcusable,
-  platformFailureOf,
-  timeoutDetail,
-} from './late-runs.ts';
+import { type Circumstances, excuseOf, platformFailureOf, timeoutDetail } from './late-runs.ts';
 import { dropsWrites, warnOfCommit, warnOfDrop } from './error-responses.ts';
 import { OwnFaults } from './own-faults.ts';
 import type { Loss } from './attempt-gate.ts';
@@ -696,14 +689,13 @@ export class Invocations {
   }
 
   onTimedOut(message: MessageOf<'scheduler.timed-out'>): void {
-    const invocation: Owned | undefined = this.current(message);
+    const invocation = this.current(message);
     if (invocation === undefined) return;
-    const { from, request, stalledUs, spanUs } = message;
+    const { from, request } = message;
     const cause = excuseOf(invocation, this.#ports.clock.nowUs(), message);
-    if (cause === undefined) {
-      if (isExcusable(stalledUs, spanUs)) invocation.attempt.heldUpTimeOutUs = spanUs;
+    if (cause === undefined)
       this.#ports.transport.send(from, { type: 'executor.timeout-stands', request });
-    } else this.#repeatExcused(invocation, cause);
+    else this.#repeatExcused(invocation, cause);
   }
 
   #onDeadline(invocation: Invocation): void {
@@ -1050,10 +1042,7 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
-    const excuse =
-      failure.type === 'timeout' &&
-      (platformFailureOf(invocation, this.#circumstances) ??
-        heldUpFailureOf(invocation, this.#ports.clock.nowUs()));
+    const excuse = failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances);
     const cause = failureAfter(invocation.exits, excuse || failure);
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, [], cause.type === 'cancelled');

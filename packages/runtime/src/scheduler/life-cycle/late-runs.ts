@@ -33,12 +33,6 @@ const LOST: Failure = {
   detail: "Most of the run's time went into attempts that were lost. Try again.",
 };
 
-const HELD_UP: Failure = {
-  type: 'unavailable',
-  detail:
-    "The run's time ran out after storage, a worker or a lost attempt had held it up. Try again.",
-};
-
 export interface Circumstances {
   readonly ports: Pick<Ports, 'clock' | 'isUpgrading'>;
   readonly fleet: Fleet;
@@ -78,26 +72,6 @@ export function platformFailureOf(
   return waitedUs + attempt.stalledUs > halfUs ? { ...STALLED, ...late } : undefined;
 }
 
-/**
- * The failure of a synchronous call with an idempotency key, for a time-out that an accepted run would
- * have been spared. A request with that key may have got 202, on any machine, and would end with a recorded
- * time-out. This failure is not recorded, so the accepted run goes on.
- */
-export function heldUpFailureOf(invocation: Invocation, nowUs: number): Failure | undefined {
-  const { attempt, request, timeoutMs, lostUs } = invocation;
-  if (request.identity === undefined || request.isAccepted === true) return undefined;
-  if (attempt.heldUpTimeOutUs !== undefined)
-    return { ...HELD_UP, timedOutAfterMs: Math.round(attempt.heldUpTimeOutUs / 1_000) };
-  const isRunOver = nowUs >= requestedDeadlineUs(invocation) - EARLY_US;
-  return isRunOver && isExcusable(lostUs + attempt.stalledUs, timeoutMs * 1_000)
-    ? { ...HELD_UP, timedOutAfterMs: timeoutMs }
-    : undefined;
-}
-
-/** Whether the platform has taken enough of a time that ran out. */
-export const isExcusable = (takenUs: number, spanUs: number): boolean =>
-  takenUs > 0 && takenUs >= EXCUSED_SHARE * spanUs;
-
 type TimeOut = Pick<
   MessageOf<'scheduler.timed-out'>,
   'spanUs' | 'stalledUs' | 'cutShortUs' | 'workerStillUs'
@@ -128,7 +102,7 @@ export function excuseOf(
   const storageUs =
     request.isAccepted === true ? Math.max(stalledUs, isRunOver ? attempt.stalledUs : 0) : 0;
   const lostUs = Math.max(stillUs, storageUs);
-  if (!isExcusable(lostUs, spanUs)) return undefined;
+  if (lostUs === 0 || lostUs < EXCUSED_SHARE * spanUs) return undefined;
   const what =
     lostUs === stillUs ? 'the platform had stood still' : 'it had waited for storage or its worker';
   return `Its time ran out after ${what} for ${Math.round(lostUs / 1_000)} ms.`;

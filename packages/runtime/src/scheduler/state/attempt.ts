@@ -52,8 +52,6 @@ export interface Attempt {
    * probes.
    */
   readonly stalledUs: number;
-  /** The length of a time-out in it that has stood, although the platform had held the call up. */
-  readonly heldUpTimeOutUs: number | undefined;
   /** Absent until it is placed. */
   readonly standstills: Standstills | undefined;
   /** When its last commit began. */
@@ -80,7 +78,6 @@ const newAttempt = (
   nodeTimes: undefined,
   watched: undefined,
   stalledUs: 0,
-  heldUpTimeOutUs: undefined,
   standstills: undefined,
   committingUs: undefined,
   results: new SinkResults(plan.sinks),
