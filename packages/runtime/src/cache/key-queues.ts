@@ -19,6 +19,7 @@ import {
 } from '@stormglass/core';
 import {
   COMMITS_WAIT_MS,
+  MERGES_WAIT_MS,
   PUTS_COMMITTING_MAX,
   WRITER_ALONE_MS,
   WRITERS_WAIT_MS,
@@ -42,6 +43,7 @@ interface Place {
   readonly accesses: (() => void)[];
   /** After its only call has returned, an attempt awaits the commit of its puts, or only of its merges. */
   status: 'waiting' | 'running' | 'committing' | 'merging';
+  readonly enteredUs: number;
   admittedUs: number;
 }
 
@@ -109,10 +111,11 @@ export class KeyQueues {
       keys: new Set([key]),
       accesses: [proceed],
       status: 'waiting',
+      enteredUs: this.#ports.clock.nowUs(),
       admittedUs: 0,
     };
     this.#places.set(attempt, place);
-    if (queue.waiting.size === 0) queue.movedUs = this.#ports.clock.nowUs();
+    if (queue.waiting.size === 0) queue.movedUs = place.enteredUs;
     queue.waiting.add(place);
     this.#admit(queue);
   }
@@ -189,6 +192,7 @@ export class KeyQueues {
     const { clock } = this.#ports;
     for (const next of queue.waiting) {
       if (this.#fullWaitMs(queue) !== undefined || this.#aloneUs(queue) > 0) break;
+      if (this.#behindMergesUs(queue) > 0) break;
       queue.waiting.delete(next);
       queue.admitted.add(next);
       next.status = 'running';
@@ -212,7 +216,10 @@ export class KeyQueues {
       const waitedMs = (clock.nowUs() - queue.movedUs) / 1_000;
       return timers.after(Math.max(0, fullWaitMs - waitedMs), () => this.#bypass(queue));
     }
-    return timers.after(this.#aloneUs(queue) / 1_000, () => {
+    const aloneUs = this.#aloneUs(queue);
+    if (aloneUs === 0)
+      return timers.after(Math.ceil(this.#behindMergesUs(queue) / 1_000), () => this.#admit(queue));
+    return timers.after(aloneUs / 1_000, () => {
       queue.sharedUntilUs = clock.nowUs() + SHARED_MS * 1_000;
       this.#admit(queue);
     });
@@ -235,8 +242,17 @@ export class KeyQueues {
     const counts = { waiting: 0, running: 0, committing: 0, merging: 0 };
     for (const { status } of admitted) counts[status] += 1;
     if (counts.committing >= PUTS_COMMITTING_MAX) return COMMITS_WAIT_MS;
-    if (admitted.size < this.#togetherMax) return undefined;
-    return counts.running === 0 ? COMMITS_WAIT_MS : WRITERS_WAIT_MS;
+    return admitted.size - counts.merging >= this.#togetherMax ? WRITERS_WAIT_MS : undefined;
+  }
+
+  /**
+   * How much longer the first waiting attempt waits for the places of uncommitted merges. Its time counts
+   * from its own arrival, so that slow commits delay each call but never bound the rate of calls.
+   */
+  #behindMergesUs({ admitted, waiting }: KeyQueue): number {
+    const [first] = waiting;
+    if (first === undefined || admitted.size < this.#togetherMax) return 0;
+    return Math.max(0, first.enteredUs + MERGES_WAIT_MS * 1_000 - this.#ports.clock.nowUs());
   }
 
   /** No writer has ended in time: lets all waiting accesses through and suspends the queue. */

@@ -356,11 +356,11 @@ function returnNext(cache: Writers, write: WriteOperation): Session | undefined 
 }
 
 test.each([
-  ['put', PUT, 2],
-  ['merge', ADD, 12],
+  ['put', PUT, 2, 1_000],
+  ['merge', ADD, 12, 49],
 ] as const)(
   '[CACHE38] of 20 calls that %s two keys, some commit together',
-  (_, write, together) => {
+  (_, write, together, waitMs) => {
     const cache = new Writers();
     cache.read('a', 'n', true);
     const first = must(returnNext(cache, write), 'the first call is not queued');
@@ -369,7 +369,7 @@ test.each([
     for (let next = returnNext(cache, write); next; next = returnNext(cache, write))
       returned.push(next);
     cache.commit(first);
-    cache.advance(1_000);
+    cache.advance(waitMs);
     expect(returned).toHaveLength(together);
     expect(returnNext(cache, write)).toBeUndefined();
     for (const session of returned) cache.commit(session);
