@@ -25,7 +25,7 @@ test.each([
   expect(await answerAgain(first)).toMatchObject(first);
 });
 
-test('a success whose answer is lost shows no attempt that a handler would undo', async () => {
+test('a success whose answer is lost shows no attempt', async () => {
   const lost = { attempts: 0, failure: { type: 'internal' } };
   expect(await answerAgain({ attempts: 1 })).toMatchObject(lost);
 });

@@ -15,12 +15,13 @@ import {
   isPlatformFault,
   keyReused,
 } from '@stormglass/runtime';
-import { failedAnswer } from './invocation-record.ts';
+import { ANSWER_LOST, failedAnswer } from './invocation-record.ts';
 
-/** Unlike `unavailable`, this failure does not make the invocation run again. */
-const ANSWER_LOST: Failure = {
+/** The run cannot go on without its checkpoint, so it has failed for certain. */
+const CHECKPOINT_LOST: Failure = {
   type: 'internal',
-  detail: 'It has ended, but its answer was lost with the controller. Check what it wrote.',
+  detail:
+    'It has reached a wait, but its checkpoint was lost with the controller. Check what it wrote.',
 };
 
 interface Run {
@@ -110,7 +111,10 @@ export class AssignedRuns {
     if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
     const answer = await invoked;
     this.#ended.delete(id);
-    this.#ended.set(id, { attempts: Math.max(attempts, answer.attempts), failure: answer.failure });
+    this.#ended.set(id, {
+      attempts: Math.max(attempts, answer.attempts),
+      failure: answer.failure ?? (answer.checkpoint && CHECKPOINT_LOST),
+    });
     if (this.#ended.size > 2 * ENDED_ATTEMPTS_MAX)
       for (const old of this.#ended.keys().take(ENDED_ATTEMPTS_MAX)) this.#ended.delete(old);
     return answer;

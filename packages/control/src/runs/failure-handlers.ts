@@ -33,7 +33,12 @@ import type { InvocationTarget } from '../protocol/program.ts';
 import { type Handling, START_HANDLER } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { type BoundRequest, changeArguments, savedOf, valuesOf } from './bound-request.ts';
-import { argumentsText, failedAnswer, mapArguments } from './invocation-record.ts';
+import {
+  argumentsText,
+  failedAnswer,
+  mapArguments,
+  mayHaveSucceeded,
+} from './invocation-record.ts';
 import type { RunCatalog } from './kept-programs.ts';
 import { NEW_SEGMENT, type Run, segmentIdOfRun } from './run.ts';
 import type { RunLimits } from './run-limits.ts';
@@ -279,7 +284,7 @@ export class FailureHandlers {
     if (failure === undefined || isDryRun === true || related?.handles !== undefined)
       return undefined;
     // The work may have succeeded, and must then stay.
-    if (failure.type === 'answer-not-kept') return undefined;
+    if (mayHaveSucceeded(failure)) return undefined;
     const onFailure = this.#onFailureOf(request);
     if (onFailure === undefined) return undefined;
     const given: GivenOutcomes = request.given ?? new Map();

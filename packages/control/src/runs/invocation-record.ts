@@ -81,6 +81,19 @@ export const failedAnswer = (
   failure,
 });
 
+/**
+ * Stands in for a success that storage has no record of. Unlike `unavailable`, it does not make the run begin
+ * again. Machines of earlier releases send the same text, by which the controller knows it.
+ */
+export const ANSWER_LOST: Failure = {
+  type: 'internal',
+  detail: 'It has ended, but its answer was lost with the controller. Check what it wrote.',
+};
+
+/** Whether the failure only stands in for an answer that is gone. */
+export const mayHaveSucceeded = ({ type, detail }: Failure): boolean =>
+  type === 'answer-not-kept' || (type === ANSWER_LOST.type && detail === ANSWER_LOST.detail);
+
 /** The failure of a run as its waiting caller is told of it. The run ends with that failure. */
 export type FailureOfCall = (failure: Failure) => Failure;
 

@@ -62,5 +62,5 @@ export async function makeTestService(
     ...listeners,
   });
   const { table, dispatch, store } = service.accepted;
-  return { service, table, queue: dispatch, store };
+  return { service, catalog, table, queue: dispatch, store };
 }
