@@ -367,7 +367,8 @@ export class AcceptedRuns {
     const next = isNew || status === 'queued' ? followed : undefined;
     const lostSecret = isNew && last.values === undefined && lostSecretOf(before.saved, masking);
     const failure = next?.ok === false ? next.failure : lostSecret;
-    if (failure) return take({ type: 'unsendable', failure }).then(() => 'gone' as const);
+    // A machine that has the segment may still succeed with it.
+    if (failure && isNew) return take({ type: 'unsendable', failure }).then(() => 'gone' as const);
     const binding = next?.ok === true ? this.#bindingOf(before, next.value) : undefined;
     const release = schedulers.reserve(machine);
     try {
@@ -573,7 +574,8 @@ export class AcceptedRuns {
     }
     const machine = running.get(segmentIdOfRun(ended));
     const isCancelled = waiting?.isCancelled === true;
-    const segment = { ...NEW_SEGMENT, machine, isRepeated: machine !== undefined, isCancelled };
+    const isRepeated = machine !== undefined;
+    const segment = { ...NEW_SEGMENT, machine, isRepeated, isCancelled, isTakenOver: true };
     const run: Run = { ...ended, state: { status: 'recalling', segment } };
     if (waiting?.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
     this.table.restore(run);

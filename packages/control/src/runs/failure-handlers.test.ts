@@ -1,10 +1,14 @@
 // The handler of an accepted run whose machine is given it a second time.
 import { acceptedIdentity } from '@stormglass/runtime';
 import { expect, test, vi } from 'vitest';
+import { startMemoryCluster } from '../memory/memory-server.ts';
 import { ASSIGN } from '../protocol/run-topics.ts';
 import { untilIdle } from '../testkit/manual-clock.ts';
 import { makeTestService, requestFor, startWithoutWorkers } from '../testkit/test-service.ts';
+import { putFunction, testOptions } from '../testkit/test-server.ts';
 import { AssignedRuns } from './assigned-runs.ts';
+import { localSchedulers } from './assigner.ts';
+import { failedAnswer } from './invocation-record.ts';
 
 /** The end of a triggered run whose first answer has reached neither the controller nor storage. */
 async function endAfterLosing(first) {
@@ -49,3 +53,29 @@ test.each([
     expect(await endAfterLosing(first)).toEqual({ type: 'internal', isHandled: true });
   },
 );
+
+test('[SVC21] a new controller awaits a run under way whose arguments no longer fit', async () => {
+  const restarts = await startWithoutWorkers();
+  const first = await makeTestService(restarts);
+  const submitted = await first.service.submit(requestFor('one'), acceptedIdentity('i'), true);
+  const { invocation: id } = submitted.value;
+  await untilIdle();
+
+  const cluster = await startMemoryCluster({ ...testOptions(), workers: 0, restarts });
+  const machine = { id: 'other', incarnation: 1, address: '' };
+  const schedulers = {
+    ...localSchedulers(cluster, () => false),
+    findRunning: async () => new Map([[id, machine]]),
+    place: () => machine,
+    send: async () => ({ ...failedAnswer({ id, consistency: 'lww' }, undefined), attempts: 1 }),
+  };
+  const failures = [];
+  const onSettled = ({ answer }) => void failures.push(answer.failure);
+  const { service, catalog } = await makeTestService(cluster, 4, { schedulers, onSettled });
+  await putFunction(catalog, 'one', ['more']);
+  vi.spyOn(catalog, 'targetOf').mockReturnValue({ kind: 'function', name: 'one' });
+  vi.spyOn(catalog, 'earlierDefinitionsOf').mockResolvedValue(undefined);
+  await service.accepted.start();
+  await untilIdle();
+  expect(failures).toEqual([undefined]);
+});

@@ -40,7 +40,7 @@ import {
   mayHaveSucceeded,
 } from './invocation-record.ts';
 import type { RunCatalog } from './kept-programs.ts';
-import { NEW_SEGMENT, type Run, segmentIdOfRun } from './run.ts';
+import { NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf } from './run.ts';
 import type { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
 import type { RunStore } from './run-store.ts';
@@ -161,8 +161,9 @@ export class FailureHandlers {
       ...checkpoint,
       requestLog: this.requestLogAfter(run, committed ?? answer),
     };
+    const isRefused = isRefusal(answer) && segmentOf(run)?.isTakenOver !== true;
     // A retry goes on with another's work, and nobody hears of the refusal of a triggered run.
-    if ((related?.retryOf ?? trigger ?? note) === undefined && isRefusal(answer)) return undefined;
+    if ((related?.retryOf ?? trigger ?? note) === undefined && isRefused) return undefined;
     const handling = this.#handlingOf(last, answer, waiting?.unrecorded);
     return (
       handling && this.#runOf(handling, this.#slotOf(run.program.id, request.arguments, answer))

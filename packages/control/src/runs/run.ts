@@ -18,6 +18,8 @@ export interface Segment {
   readonly sentAtMs?: number | undefined;
   /** A machine has had it without answering, and may have committed it. */
   readonly isRepeated: boolean;
+  /** An earlier controller has had it, and may have seen attempts that this one cannot count. */
+  readonly isTakenOver?: boolean | undefined;
   readonly isCancelled: boolean;
   /** The run that has called `cloud.cancel`. */
   readonly cancelledBy?: InvocationId | undefined;
