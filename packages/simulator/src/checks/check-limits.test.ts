@@ -41,7 +41,7 @@ function judged(limit, given, more = [], marks = {}) {
   const values = new Map(
     Object.entries(marks).map(([call, mark]) => [`~/turn/x/${call}`, JSON.stringify(mark)]),
   );
-  const step = { do: 'limited', name: 'x', limits: [limit], runs, waitMs: 100 };
+  const step = { do: 'limited', name: 'x', limits: [limit].flat(), runs, waitMs: 100 };
   const history = [...runs.flatMap(entriesOf), ...more, { kind: 'effects', values }];
   const scenario = { clients: [[step]], budgets: { queue: { heldMax: 1 } } };
   return checkLimits(history, scenario).map(({ sentence }) => sentence.slice('x '.length));
@@ -205,6 +205,26 @@ test('[SIM31] only a start that has found the queue full may be overtaken', () =
   expect(savedAs('started', 'suspended/i', 'accepted/i')).toEqual([]);
   expect(savedAs('started', 'accepted/i', 'suspended/i')).toEqual(wrong);
   expect(savedAs('synchronous', 'suspended/i')).toEqual(wrong);
+});
+
+test('[SIM33] only a caller who waits for the count may be refused for a later run', () => {
+  const kept = { ...SLOT, whileSuspended: true };
+  const caller = { manner: 'beside', outcomes: ['too-many-runs'] };
+  const counting = [{ ...look([], 'x/0'), isCounting: true }];
+  const wrong = ['has refused x/0, although every limit had a place'];
+  expect(judged(kept, [caller, {}], counting)).toEqual([]);
+  expect(judged(kept, [caller, { manner: 'started' }], counting)).toEqual([]);
+  expect(judged(kept, [caller, {}], [look([], 'x/0')])).toEqual(wrong);
+  expect(judged(SLOT, [caller, {}], counting)).toEqual(wrong);
+  expect(judged(kept, [caller, { key: 'bob' }], counting)).toEqual(wrong);
+  expect(judged(kept, [caller, { manner: 'beside' }], counting)).toEqual(wrong);
+  expect(judged(kept, [{ ...caller, manner: 'accepted' }, {}], counting)).toEqual(wrong);
+  const late = { kind: 'requested', what: 'limited', name: 'x/1', outcome: 'ok', sinceUs: 6_000 };
+  expect(judged(kept, [caller, { outcomes: [] }], [...counting, late])).toEqual(wrong);
+
+  const toldOf = (retryAfterSeconds) =>
+    judged([kept, { runs: 1, perMs: 2_000 }], [{ ...caller, retryAfterSeconds }, {}], counting);
+  expect([toldOf(4), toldOf(5)]).toEqual([[], [expect.stringMatching(/^has told x\/0/u)]]);
 });
 
 test('[CAP12] Retry-After lasts until a rate has room behind the held runs', () => {

@@ -17,6 +17,7 @@ import {
   spansOf,
   type Turn,
   type Turns,
+  turnsAhead,
   turnsOf,
 } from './limited-turns.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
@@ -170,13 +171,13 @@ function* unfinished({ step, history, all, final, meet }: Turns): Iterable<strin
   }
 }
 
-/** The step's client sends one request after another, so only earlier runs can have a limit's places. */
-function* needlessRefusals({ step, all, heldMax, meet }: Turns): Iterable<string> {
-  for (const [index, turn] of all.entries()) {
+/** Only the runs ahead of a request can have a limit's places. */
+function* needlessRefusals(turns: Turns): Iterable<string> {
+  const { step, all, heldMax, meet } = turns;
+  for (const turn of all) {
     const { name, manner, requests } = turn;
-    const admitted = all.slice(0, index).filter((one) => !one.isRefused && one.manner !== 'dry');
-    const mayBeReached = (limit: RunLimit, isAsync: boolean): boolean => {
-      const counted = admitted.filter((one) => sharesCount(limit, one, turn));
+    const mayBeReached = (limit: RunLimit, ahead: readonly Turn[], isAsync: boolean): boolean => {
+      const counted = ahead.filter((one) => sharesCount(limit, one, turn));
       const open = counted.filter(
         (one) => one.isAccepted || one.status === undefined || one.manner === 'beside',
       );
@@ -185,10 +186,12 @@ function* needlessRefusals({ step, all, heldMax, meet }: Turns): Iterable<string
         counted.length >= (limit.runs ?? Infinity) || open.length >= (limit.concurrent ?? Infinity)
       );
     };
-    for (const [number, { outcome }] of requests.entries()) {
+    for (const [number, request] of requests.entries()) {
+      const { outcome } = request;
+      const ahead = turnsAhead(turns, turn, request);
       const isRepeat = number > 0 && requests[0]?.outcome === 'ok';
       const isAsync = manner === 'accepted' || manner === 'cancelled' || (number > 0 && !isRepeat);
-      const isReached = step.limits.some((limit) => mayBeReached(limit, isAsync));
+      const isReached = step.limits.some((limit) => mayBeReached(limit, ahead, isAsync));
       const isFree = isRepeat || manner === 'dry' || hasNoCaller(turn);
       if (outcome === 'too-many-runs' && (isFree || !isReached))
         yield `has refused ${name}, although every limit had a place`;

@@ -3,19 +3,19 @@
  */
 import type { RunLimit } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';
-import { sharesCount, type Turn, type Turns } from './limited-turns.ts';
+import { isCaller, sharesCount, type Turn, type Turns, turnsAhead } from './limited-turns.ts';
 
 /** The least and the most milliseconds after which a rate has room for the refused caller. */
 function boundsOf(
-  { step, turns, looks }: Turns,
+  all: Turns,
   limit: RunLimit,
   turn: Turn,
-  { atUs }: RequestedEntry,
+  request: RequestedEntry,
 ): readonly [number, number] {
   const { runs = 1, perMs = 0 } = limit;
-  const earlier = turns
-    .slice(0, turns.indexOf(turn))
-    .filter((one) => !one.isRefused && sharesCount(limit, one, turn));
+  const { step, looks } = all;
+  const { atUs } = request;
+  const earlier = turnsAhead(all, turn, request).filter((one) => sharesCount(limit, one, turn));
   const mostMs = perMs * (1 + Math.floor(earlier.length / runs));
   // A run begins between its request and its first call.
   const begun = earlier.filter(({ first }) => (first[0] ?? Infinity) < atUs);
@@ -36,8 +36,8 @@ export function* retryTimes(all: Turns): Iterable<string> {
   for (const turn of turns)
     for (const [number, request] of turn.requests.entries()) {
       if (request.outcome !== 'too-many-runs') continue;
-      const isCaller = number === 0 && turn.manner !== 'accepted' && turn.manner !== 'cancelled';
-      const bounds = isCaller ? step.limits.map((one) => boundsOf(all, one, turn, request)) : [];
+      const waits = number === 0 && isCaller(turn);
+      const bounds = waits ? step.limits.map((one) => boundsOf(all, one, turn, request)) : [];
       const secondsAt = (end: 0 | 1): number =>
         Math.max(1, ...bounds.map((both) => Math.ceil(both[end] / 1_000)));
       const { retryAfterSeconds: told = 0 } = request;

@@ -51,8 +51,34 @@ export type Rule = (turns: Turns) => Iterable<string>;
 export const isRefusal = ({ outcome }: RequestedEntry): boolean =>
   outcome === 'too-many-runs' || outcome === 'overloaded';
 
+/** Whether the run's first request waits for the answer. */
+export const isCaller = (turn: Turn): boolean =>
+  turn.manner !== 'accepted' && turn.manner !== 'cancelled' && !hasNoCaller(turn);
+
 export const sharesCount = (limit: RunLimit, one: Turn, other: Turn): boolean =>
   limit.key === undefined || one.count === other.count;
+
+/**
+ * The runs that the limits may have met before they judged the request. The step's client sends one request
+ * after another, so those are the earlier ones. But a caller waits while the suspended runs are counted, and
+ * the runs that are accepted meanwhile get their places first (docs/internals/runs.md#run-limits).
+ */
+export function turnsAhead(
+  { step, turns, all, looks }: Turns,
+  turn: Turn,
+  { atUs }: RequestedEntry,
+): readonly Turn[] {
+  const hasWaited =
+    step.limits.some(({ whileSuspended }) => whileSuspended) &&
+    looks.some(({ before, isCounting }) => before === turn.name && isCounting);
+  const isAhead = (one: Turn): boolean =>
+    all.indexOf(one) < all.indexOf(turn) ||
+    (hasWaited &&
+      isCaller(turn) &&
+      !isCaller(one) &&
+      (one.requests[0]?.sinceUs ?? Infinity) < atUs);
+  return turns.filter((one) => !one.isRefused && isAhead(one));
+}
 
 /** Whether one controller has had the whole stretch. A new one shows only at its first save. */
 export function isInOneTerm(history: SimHistory, sinceUs: number, untilUs: number): boolean {
