@@ -94,6 +94,8 @@ export interface Session {
    * `serializable` of the keys that were put unread. Absent if there are none.
    */
   readonly validated?: ReadonlyMap<Key, VectorClock> | undefined;
+  /** By validated key, the path of the call that has made the session's latest write of it. */
+  readonly writtenBy?: ReadonlyMap<Key, string> | undefined;
   /** At `serializable`, the version of each range that was queried or listed. Absent if there are none. */
   readonly ranges?: ReadonlyMap<string, VectorClock> | undefined;
   /** A validated key that two branches have used in no serial order. The attempt must not commit. */

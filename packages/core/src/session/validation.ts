@@ -34,6 +34,29 @@ export function validatedByEither(a: Session, b: Session): Pick<Session, 'valida
   return { validated: a.validated ? joinEntries(a.validated, b.validated, staler) : b.validated };
 }
 
+/** Notes that the call at `path` has made the session's write of the key, if that key is validated. */
+export function recordWriter(session: Session, key: Key, path: string): Session {
+  const { level, validated, writtenBy } = session;
+  const isValidated = levelTraits[level].validatesAll || validated?.has(key) === true;
+  if (!isValidated || writtenBy?.get(key) === path) return session;
+  const next = writtenBy === undefined ? new Map<Key, string>() : writableMap(writtenBy, false);
+  return { ...session, writtenBy: next.set(key, path) };
+}
+
+/** The `writtenBy` of two merged sessions, as fields to spread over the first. The later write decides. */
+export function writtenByEither(a: Session, b: Session): Pick<Session, 'writtenBy'> {
+  if (b.writtenBy === undefined) return {};
+  if (a.writtenBy === undefined) return { writtenBy: b.writtenBy };
+  let joined: Map<Key, string> | undefined;
+  for (const [key, path] of entriesToJoin(a.writtenBy, b.writtenBy)) {
+    const other = a.writtenBy.get(key);
+    if (other === path) continue;
+    if (other === undefined || !covers(versionOf(a.writes.get(key)), versionOf(b.writes.get(key))))
+      (joined ??= writableMap(a.writtenBy, false)).set(key, path);
+  }
+  return joined === undefined ? {} : { writtenBy: joined };
+}
+
 /** By key or range name, the version that storage must still have. `undefined` if the commit is not validated. */
 export function versionsToValidate(session: Session): Map<Key, VectorClock> | undefined {
   if (!isValidating(session)) return undefined;

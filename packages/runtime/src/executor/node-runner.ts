@@ -497,7 +497,8 @@ const sessionFor = (
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
   whole: Session,
 ): Session => {
-  if (whole.causalContext.size === 0) return whole;
+  // A function without `cloud` can still send a request, and the gate must see the updates that it follows.
+  if (whole.causalContext.size === 0 || whole.writtenBy !== undefined) return whole;
   const keys = local.keysReadAfter(from, to);
   return keys === undefined ? whole : sessionForKeys(whole, keys, from);
 };

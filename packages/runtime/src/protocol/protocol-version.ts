@@ -17,7 +17,7 @@
  *     A flush may say `isCommit`, and an answer then has `commit`; `cache.committed`, `scheduler.find-run`.
  *     A chunk has its `basis`. A call may ask for a `lock`, whose renewals name the `waiters`.
  *     The controller saves intents, and a response may name the `interrupted` requests of its call.
- *     An abort may say `ifUnsent`. A basis may name the keys written `byCall`.
+ *     An abort may say `ifUnsent`. A session and a basis may have `writtenBy`.
  *     A past run may name its `function`, and a signal may say `takesFailed`.
  *     The `stream` of an invocation may be `head`.
  *     A function may have `streamFetch`, and its requests then say `streamsAnyType`.

@@ -135,8 +135,8 @@ const schedulerOutbound = z.object({
       validated: dependencies,
       /** The versions of the session's own writes of such keys. */
       written: dependencies,
-      /** Those keys of `written` that the call has written itself, and not a call before it. */
-      byCall: z.array(z.string()).optional(),
+      /** By key of `written`, the path of the call that has made the write. */
+      writtenBy: z.map(z.string(), z.string()).optional(),
       putSideBySide: z.string().optional(),
     })
     .optional(),

@@ -1,5 +1,6 @@
 // Validated commits while storage nodes are taken over, machines die and the cluster is compacted.
 import { expect, test } from 'vitest';
+import { allLevels } from '@stormglass/core';
 import { runSchedule } from '../run/run-schedule.ts';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import type { PlannedFault } from '../schedule/planned-fault.ts';
@@ -14,7 +15,7 @@ import {
 } from '../testkit/transactions.ts';
 import { orderFunctions } from '../workload/with-orders.ts';
 import { pay } from '../world/payments.ts';
-import { fetchUrl, update, work } from '../world/script.ts';
+import { fetchUrl, invoke, update, work } from '../world/script.ts';
 
 const SERIAL = 'serializable';
 const SEEDS = times(8, (index) => index + 1);
@@ -196,6 +197,166 @@ test('[FETCH7] an item that has paid keeps its ticket, though another is faster 
   ];
   const played = await playPayments({
     scripts,
+    dags: [{ name: 'mails', nodes, edges: [] }],
+    clients: [
+      [calling('hold', 'h', 'lww')],
+      [{ do: 'invoke', invocation: 'i', dag: 'mails', level: 'lww' }],
+    ],
+  });
+  expect(played.paid).toEqual([1, 2, 100, 200]);
+});
+
+/**
+ * `early` pays first, and then `seat` meets a lock, which restarts the run. In the next attempt `late` is the
+ * faster one.
+ */
+async function playOvertaking(dag: Omit<NonNullable<Play['dags']>[number], 'name'>) {
+  let starts = 0;
+  const dawdle = (who: unknown) => work(who === 'late' ? 40 : ++starts === 1 ? 1 : 60);
+  const scripts: Play['scripts'] = {
+    *take(who) {
+      yield* dawdle(who);
+      return yield* draw('tickets');
+    },
+    *charge(ticket) {
+      yield* pay(ticket);
+    },
+    *chargeLater(ticket, who) {
+      yield* dawdle(who);
+      yield* pay(ticket);
+    },
+    *ticket() {
+      return yield* draw('tickets');
+    },
+    *calleePays(who) {
+      yield* dawdle(who);
+      yield* invoke('charge', { a: yield* draw('tickets'), b: null });
+    },
+    *calleeDraws(who) {
+      yield* pay(yield* invoke('take', { a: who, b: null }));
+    },
+    *seat() {
+      yield* work(20);
+      yield* pay(100 * Number(yield* draw('seats')));
+    },
+    *hold() {
+      yield* pay(100 * Number(yield* draw('seats')));
+      yield* work(50);
+    },
+  };
+  const played = await playPayments({
+    scripts,
+    dags: [{ ...dag, name: 'sale', nodes: [...dag.nodes, { id: 'seat', function: 'seat' }] }],
+    clients: [
+      [calling('hold', 'h', 'lww')],
+      [{ do: 'invoke', invocation: 'i', dag: 'sale', level: 'lww' }],
+    ],
+  });
+  expect(starts).toBeGreaterThan(1);
+  const warnings = played.events.flatMap((event) => (event.kind === 'log' ? event.text : []));
+  return { paid: played.paid, warnings };
+}
+
+const BUYERS = ['late', 'early'];
+const eachBuyer = (name: string) => ({
+  nodes: [{ id: 'all', function: name, each: 'a', arguments: { a: BUYERS } }],
+  edges: [],
+});
+
+test.each([
+  [
+    'a later node pays',
+    {
+      nodes: BUYERS.flatMap((who) => [
+        { id: who, function: 'take', arguments: { a: who } },
+        { id: `${who}Pays`, function: 'charge' },
+      ]),
+      edges: BUYERS.map((who) => ({ from: who, to: `${who}Pays`, parameter: 'a' })),
+    },
+  ],
+  ['its callee pays', eachBuyer('calleePays')],
+  ['its callee draws', eachBuyer('calleeDraws')],
+])('[FETCH7] a branch keeps its ticket over a restart if %s', async (_, dag) => {
+  expect(await playOvertaking(dag)).toEqual({
+    paid: [1, 2, 100, 200],
+    warnings: [expect.stringContaining('"tickets" side by side')],
+  });
+});
+
+test('[FETCH7] branches that pay on one earlier update stay parallel after a restart', async () => {
+  const played = await playOvertaking({
+    nodes: [
+      { id: 'ticket', function: 'ticket' },
+      ...BUYERS.map((who) => ({ id: who, function: 'chargeLater', arguments: { b: who } })),
+    ],
+    edges: BUYERS.map((who) => ({ from: 'ticket', to: who, parameter: 'a' })),
+  });
+  expect(played).toEqual({ paid: [1, 1, 100, 200], warnings: [] });
+});
+
+test.each(allLevels)(
+  '[FETCH7] branches pay once each through nodes without cloud, at %s',
+  async (level) => {
+    const scripts: Play['scripts'] = {
+      *take(delayMs) {
+        yield* work(Number(delayMs));
+        return yield* draw('tickets');
+      },
+      *charge(ticket) {
+        yield* pay(ticket);
+      },
+      // It takes the worker of `take`, so the session travels to `charge` in a trigger.
+      *aside() {
+        yield* work(1);
+      },
+    };
+    const delays = [30, 20, 10, 1];
+    const nodes = delays.flatMap((a) => [
+      { id: `take${a}`, function: 'take', arguments: { a } },
+      { id: `aside${a}`, function: 'aside' },
+      { id: `charge${a}`, function: 'charge' },
+    ]);
+    const edges = delays.flatMap((a) =>
+      ['aside', 'charge'].map((to) => ({ from: `take${a}`, to: `${to}${a}`, parameter: 'a' })),
+    );
+    const played = await playPayments({
+      scripts,
+      workers: times(12, (at) => ({ ...CALM_SCENARIO.workers[0]!, id: `w${at + 1}` })),
+      withoutCloud: ['charge'],
+      dags: [{ name: 'sale', nodes, edges }],
+      clients: [[{ do: 'invoke', invocation: 'i', dag: 'sale', level }]],
+    });
+    expect(played.paid).toEqual([1, 2, 3, 4]);
+  },
+);
+
+test('[FETCH7] items that have both paid keep their order after a restart', async () => {
+  const starts = { first: 0, idle: 0 };
+  const scripts: Play['scripts'] = {
+    // `last` follows `first` in the first attempt, and `idle` in the next.
+    *mail(item) {
+      if (item === 'first') yield* work(++starts.first === 1 ? 1 : 60);
+      if (item === 'idle') yield* work(++starts.idle === 1 ? 900 : 1);
+      else yield* pay(yield* draw('tickets'));
+    },
+    *seat() {
+      yield* work(700);
+      yield* pay(100 * Number(yield* draw('seats')));
+    },
+    *hold() {
+      yield* pay(100 * Number(yield* draw('seats')));
+      yield* work(750);
+    },
+  };
+  const a = ['first', 'idle', 'last'];
+  const nodes = [
+    { id: 'all', function: 'mail', each: 'a', concurrency: 2, arguments: { a } },
+    { id: 'seat', function: 'seat' },
+  ];
+  const played = await playPayments({
+    scripts,
+    // Two workers would share the list, each with a fixed part.
+    workers: [{ ...CALM_SCENARIO.workers[0]!, executors: 3 }],
     dags: [{ name: 'mails', nodes, edges: [] }],
     clients: [
       [calling('hold', 'h', 'lww')],

@@ -43,7 +43,7 @@ export interface ScenarioFunction {
   readonly parameters: readonly string[];
   /** The parameters without a default; by default none. */
   readonly required?: readonly string[] | undefined;
-  /** Default true. If false, the script must not make `cloud` requests. */
+  /** Default true. If false, the script must make no request but `fetch`. */
   readonly usesCloud?: boolean | undefined;
   /** The labels that its machine must have. */
   readonly needs?: readonly string[] | undefined;

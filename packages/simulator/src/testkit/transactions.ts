@@ -78,13 +78,21 @@ export interface Play extends Partial<Scenario> {
   readonly clients: Scenario['clients'];
   readonly stored?: Readonly<Record<Key, unknown>>;
   readonly scripts?: Readonly<Record<string, ScenarioFunction['script']>>;
+  /** The scripts whose functions are not given `cloud`. */
+  readonly withoutCloud?: readonly string[];
 }
 
 export async function playTransactions(
-  { clients, stored = {}, scripts = {}, dags = [], ...rest }: Play,
+  { clients, stored = {}, scripts = {}, withoutCloud = [], dags = [], ...rest }: Play,
   { seed = '1', ...options }: SimulationOptions & { readonly seed?: string } = {},
 ) {
-  const functions = [...programs, ...Object.entries(scripts).map((one) => keyed(...one))];
+  const functions = [
+    ...programs,
+    ...Object.entries(scripts).map(([name, script]) => ({
+      ...keyed(name, script),
+      ...(withoutCloud.includes(name) && { usesCloud: false }),
+    })),
+  ];
   const begin: ClientStep = { do: 'wait', durationMs: BEGIN_MS, isFromStart: true };
   const scenario: Scenario = {
     ...CALM_SCENARIO,

@@ -150,7 +150,11 @@ export class SimFunctionHost implements FunctionHost {
   /** Returns a synchronous reply. A later reply resumes the call by itself. */
   #request(call: Call, request: CloudRequest): Resumption | undefined {
     const { name, cloudPosition } = call.definition;
-    assert(cloudPosition !== undefined, `The function ${name} was declared without cloud`);
+    // `fetch` is a global.
+    assert(
+      cloudPosition !== undefined || request.type === 'fetch',
+      `The function ${name} was declared without cloud`,
+    );
     let atOnce: Resumption | undefined;
     let isInside = true;
     call.listener.request(request, (reply) => {

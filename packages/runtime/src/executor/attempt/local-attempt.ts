@@ -150,8 +150,6 @@ export interface Call extends CallId {
   lists?: StepQueue;
   /** Made at the first update. By key, the version of the session's own write when the update read it. */
   updates?: Map<Key, VectorClock>;
-  /** The keys that it has written while its session was validating. */
-  ownWrites?: Set<Key>;
   /** By key, when the value that its last update has read expires, in milliseconds since 1970. */
   expiries?: Map<Key, number>;
   /** Its log has the warning that an update has dropped an expiry. */

@@ -22,11 +22,12 @@ export class RequestBases {
   #last: Session | undefined;
 
   /** `undefined` for the session of the last time, as between most chunks. */
-  next(session: Session, ownWrites?: ReadonlySet<Key>): Basis {
+  next(session: Session): Basis {
     if (session === this.#last) return undefined;
     this.#last = session;
     const validated = new Map<Key, VectorClock>();
     const written = new Map<Key, VectorClock>();
+    const writtenBy = new Map<Key, string>();
     for (const [key, version] of versionsToValidate(session) ?? []) {
       if (this.#validated.get(key) !== version) validated.set(key, version);
       this.#validated.set(key, version);
@@ -34,12 +35,13 @@ export class RequestBases {
       if (own?.kind !== 'register' || this.#written.get(key) === own) continue;
       written.set(key, versionOf(own));
       this.#written.set(key, own);
+      const writer = session.writtenBy?.get(key);
+      if (writer !== undefined) writtenBy.set(key, writer);
     }
-    const byCall = ownWrites && [...written.keys()].filter((key) => ownWrites.has(key));
     return {
       validated,
       written,
-      ...(byCall && { byCall }),
+      ...(writtenBy.size > 0 && { writtenBy }),
       putSideBySide: sideBySideKeyOf(session),
     };
   }

@@ -14,10 +14,10 @@ import {
   type Failure,
   InFlightMap,
   joinWatched,
-  isValidating,
   type Key,
   levelTraits,
   localFailure,
+  recordWriter,
   type NodeId,
   type ProtocolStrategies,
   type Row,
@@ -783,9 +783,8 @@ export class CloudApi {
       this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
         call.writesWaiting -= 1;
         call.flushedWrites?.noteWritten(key);
-        if (failure === undefined && isValidating(session)) (call.ownWrites ??= new Set()).add(key);
-        if (this.#joinSession(call, base, session))
-          end(() => this.#answerWrite(call, failure, reply));
+        const next = failure === undefined ? recordWriter(session, key, call.path) : session;
+        if (this.#joinSession(call, base, next)) end(() => this.#answerWrite(call, failure, reply));
       });
     });
   }

@@ -341,7 +341,7 @@ export class OutboundCalls {
     const isExit = isChunk || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
     const basis =
       isExit && isValidating(session)
-        ? (local.requestBases ??= new RequestBases()).next(session, call.ownWrites)
+        ? (local.requestBases ??= new RequestBases()).next(session)
         : undefined;
     return {
       type: 'scheduler.outbound',

@@ -65,6 +65,7 @@ export const session: z.ZodType<Session> = z.object({
   commitsAfter: z.array(z.string()).optional(),
   lasting: z.object({ writes: writesByKey, causalContext: dependencies, starts }).optional(),
   validated: dependencies.optional(),
+  writtenBy: z.map(z.string(), z.string()).optional(),
   ranges: dependencies.optional(),
   putSideBySide: z.string().optional(),
   starts,

@@ -20,7 +20,7 @@ import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import type { Commits } from '../commit/commits.ts';
 import type { RunLocks } from '../commit/run-locks.ts';
 import { isSequential } from '../state/contention.ts';
-import { mayRestart, overtakenWriterOf } from '../state/exits.ts';
+import { mayRestart, overtakenWriters } from '../state/exits.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 type Outbound = MessageOf<'scheduler.outbound'>;
@@ -173,13 +173,13 @@ export class AttemptGate {
     });
   }
 
-  #sideBySideKeyOf({ written, byCall, putSideBySide }: Basis, path: string): Key | undefined {
+  #sideBySideKeyOf({ written, writtenBy, putSideBySide }: Basis, path: string): Key | undefined {
     const { attempt, contention, exits, plan } = this.#invocation;
     if (putSideBySide !== undefined || isSequential(contention)) return putSideBySide;
     // A request of an earlier attempt has left for good, so the value that it rests on is taken.
-    for (const key of mayRestart(exits) ? (byCall ?? []) : []) {
-      const overtaken = overtakenWriterOf(exits, key, path, attempt.number);
-      if (overtaken !== undefined && mayOverlap(plan.dag, path, overtaken)) return key;
+    for (const [key, writer] of mayRestart(exits) ? (writtenBy ?? []) : []) {
+      const overtaken = overtakenWriters(exits, key, writer, attempt.number);
+      if (overtaken.some((other) => mayOverlap(plan.dag, writer, other))) return key;
     }
     for (const [key, version] of written) {
       const other = this.#written.get(key);

@@ -228,7 +228,7 @@ export class Gate {
           kind: 'request',
           path: node,
           attempt,
-          written: message.basis?.byCall,
+          writtenBy: message.basis?.writtenBy,
         });
       if (ask.type === 'chunk') {
         onExit(invocation, { kind: 'response' });

@@ -15,7 +15,10 @@ export interface Exits {
    * have very many, so the records of one run share this map.
    */
   readonly senders?: Map<string, number>;
-  /** By validated key, those of the senders that had written it themselves, the longest ago first. */
+  /**
+   * By validated key, the calls whose write of it a request has followed, whichever call has sent that. Each
+   * has the last attempt in which one did, and the longest ago comes first.
+   */
   readonly writers?: Map<Key, Map<string, number>>;
   /** A part of the response, or the flush before it, has left. */
   readonly hasResponded?: true;
@@ -32,7 +35,7 @@ export type Exit =
       readonly kind: 'request';
       readonly path: string;
       readonly attempt: number;
-      readonly written?: readonly Key[] | undefined;
+      readonly writtenBy?: ReadonlyMap<Key, string> | undefined;
     }
   | { readonly kind: 'commit'; readonly commit: NonNullable<Exits['commit']> };
 
@@ -59,10 +62,10 @@ export function afterExit(before: Exits, exit: Exit): Exits {
       if (senders.get(exit.path) !== exit.attempt) senders.delete(exit.path);
       senders.set(exit.path, exit.attempt);
       const { writers = new Map<Key, Map<string, number>>() } = before;
-      for (const key of exit.written ?? []) {
+      for (const [key, writer] of exit.writtenBy ?? []) {
         const ofKey = writers.get(key) ?? new Map<string, number>();
-        ofKey.delete(exit.path);
-        writers.set(key, ofKey.set(exit.path, exit.attempt));
+        if (ofKey.get(writer) !== exit.attempt) ofKey.delete(writer);
+        writers.set(key, ofKey.set(writer, exit.attempt));
       }
       return before.senders ? before : { ...before, senders, writers };
     }
@@ -85,19 +88,23 @@ export const sendersInOrder = ({ senders }: Exits): string[] | undefined =>
   senders && [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
 
 /**
- * The call that the one at `path` would overtake: in an earlier attempt it has written the key and sent a
- * request, and it has yet to do so in this one.
+ * The calls that `writer` would overtake. A request has followed their write of the key in an earlier
+ * attempt, and none has yet in this one. They rank ahead of it as in {@link sendersInOrder}.
  */
-export function overtakenWriterOf(
+export function* overtakenWriters(
   { writers }: Exits,
   key: Key,
-  path: string,
+  writer: string,
   attempt: number,
-): string | undefined {
+): Generator<string, void> {
   const ofKey = writers?.get(key);
-  if (ofKey === undefined || ofKey.has(path)) return undefined;
-  const [first] = ofKey;
-  return first !== undefined && first[1] < attempt ? first[0] : undefined;
+  const own = ofKey?.get(writer) ?? -1;
+  let isPassed = false;
+  for (const [other, last] of ofKey ?? []) {
+    if (Math.max(last, own) >= attempt) return;
+    isPassed ||= other === writer;
+    if (last > own || (last === own && !isPassed)) yield other;
+  }
 }
 
 /** The failure of a run in place of a restart that it may not have. */
