@@ -88,7 +88,6 @@ export class OutsideClient {
       key,
       value: value === undefined ? null : JSON.stringify(value),
     });
-    this.#time.turns.notePromise();
     await this.#time.settle();
     const written = await writing;
     return written.ok ? undefined : written.failure;
@@ -122,7 +121,6 @@ export class OutsideClient {
     void asking.then((answer) => answers.push(answer));
     for (let round = 0; answers.length === 0; round += 1) {
       assert(round < GATEWAY_ROUNDS_MAX, 'storage answers the gateway');
-      this.#time.turns.notePromise();
       await this.#time.settle();
     }
     return asking;

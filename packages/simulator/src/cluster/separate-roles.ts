@@ -87,7 +87,6 @@ export class SeparateRoles implements SimServer {
 
   start(): void {
     this.scheduler.start();
-    this.#deps.queue.notePromise();
     this.#workers.startAll();
   }
 

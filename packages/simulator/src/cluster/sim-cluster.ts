@@ -14,7 +14,6 @@ import type {
 } from '@stormglass/core';
 import {
   type CacheStatistics,
-  CLIENT,
   type DiskCodecs,
   type Gateway,
   HashRing,
@@ -249,9 +248,6 @@ export class SimCluster {
 
   #beforeDelivery(to: string, lifetime: SimLifetime, message: RoleMessage): void {
     this.#watch(to, lifetime.machine);
-    // A node begins to answer a query with promises, before it asks its store.
-    const isQuery = message.type === 'storage.scan' && message.positions !== undefined;
-    if (to === CLIENT || isQuery) this.#options.queue.notePromise();
     if (!lifetime.isAlive) return;
     this.#options.onDelivery?.(to, message);
     if (message.type === 'invoked') this.#options.onAnswer?.(message);

@@ -74,7 +74,7 @@ export class SimWorker {
 
   /** Reads a key from the cache in a new session, as an executor would. */
   probeCache(key: Key): Promise<CapsuleOrAbsent> {
-    const { network, queue } = this.#deps;
+    const { network } = this.#deps;
     const { id } = this.declared;
     const address = `executor/${id}/probe ${key}`;
     const transport = network.transportOf(address, this.lifetime);
@@ -97,7 +97,6 @@ export class SimWorker {
           probeCache();
           return;
         }
-        queue.notePromise();
         resolve(message.found[0] ?? 'absent');
       };
       network.attach({ address, receive, close: () => undefined }, this.lifetime);

@@ -225,16 +225,14 @@ export class ClientScripts {
     const { scenario, queue, record } = this.#options;
     if (scenario.space === undefined) return;
     const { client } = await this.#options.cluster.connect();
-    const found = await queue.settleDuring(readSpace(client));
+    const found = await readSpace(client);
     record({ kind: 'space', atUs: queue.nowUs, ...found });
   }
 
   async #recordIndexes(): Promise<void> {
-    const { scenario, queue } = this.#options;
+    const { scenario } = this.#options;
     if (scenario.clients.flat().every((step) => step.do !== 'put-index')) return;
-    const listed = await queue.settleDuring(
-      this.#request({ client: 0 }, (role) => role.indexes.list()),
-    );
+    const listed = await this.#request({ client: 0 }, (role) => role.indexes.list());
     for (const { name: index, status } of isUnanswered(listed) ? [] : listed) {
       assert(status === 'ready', `At rest the index ${index} is ready`);
       const options = JSON.stringify({ index, limit: 100 });
@@ -246,9 +244,7 @@ export class ClientScripts {
   async #query(client: number, step: QueryStep, isAtRest = false): Promise<void> {
     const { queue, record } = this.#options;
     const sinceUs = queue.nowUs;
-    const answer = await queue.settleDuring(
-      this.#request({ client }, (role) => sendQueryStep(role, step)),
-    );
+    const answer = await this.#request({ client }, (role) => sendQueryStep(role, step));
     if (step.do !== 'query' || isUnanswered(answer) || answer.page === undefined) return;
     const { query: method, options } = step;
     record({
@@ -334,7 +330,6 @@ export class ClientScripts {
     const { client, lost } = await cluster.connect(subject);
     const silence = Promise.withResolvers<'silence'>();
     const cancel = queue.after(clientTimeoutMs(subject, scenario) * 1000, () => {
-      queue.notePromise();
       silence.resolve('silence');
     });
     const outcome = await Promise.race([
@@ -343,8 +338,6 @@ export class ClientScripts {
       silence.promise,
     ]);
     cancel();
-    // The gateway's promises may have used up this turn's hops, and no later turn need settle any.
-    queue.notePromise();
     const isAnswered = typeof outcome === 'object';
     const ending = isAnswered ? endingOf(outcome.answer) : {};
     record({ kind: 'waited', atUs: queue.nowUs, sinceUs, ...subject, isAnswered, ...ending });
@@ -467,7 +460,7 @@ export class ClientScripts {
         if (complete || own.length < entries.length) return new Map(found);
       }
     });
-    const asked = await queue.settleDuring(scanning);
+    const asked = await scanning;
     if (asked === undefined) return;
     const { request, answer: capsules } = asked;
     record({ kind: 'found', atUs: queue.nowUs, request, client, capsules });
@@ -555,7 +548,6 @@ export class ClientScripts {
         if (event.kind !== step.kind) return;
         if (step.node !== undefined && !('node' in event && event.node === step.node)) return;
         stop();
-        this.#options.queue.notePromise();
         resolve();
       });
     });

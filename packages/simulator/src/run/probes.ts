@@ -36,7 +36,7 @@ export async function probe(options: ProbeOptions): Promise<readonly ProbeEntry[
       return failure && `${failure.type}: ${failure.detail}`;
     });
     const silence = queue.wait(PATIENCE_MS).then(() => NO_ANSWER);
-    const problem = await queue.settleDuring(Promise.race([answered, silence]));
+    const problem = await Promise.race([answered, silence]);
     entries.push({ kind: 'probe', atUs: queue.nowUs, sinceUs, what, problem });
   };
   for (const [index, { name, client }] of cluster.entrances().entries()) {

@@ -5,9 +5,8 @@ import { must } from '@stormglass/core';
 import type { MachineWorld } from '../machines/sim-machine.ts';
 import { SimMachines, type SimMachinesOptions } from '../machines/sim-machines.ts';
 import type { Scenario } from '../schedule/scenario.ts';
-import type { EventQueue } from '../world/event-queue.ts';
+import { EventQueue } from '../world/event-queue.ts';
 import { seededRandom } from '../world/seeded-random.ts';
-import { SettlingQueue } from '../world/settling-queue.ts';
 import { StrictLinks } from '../world/strict-links.ts';
 import { entryBesideServices } from './beside-services.ts';
 import type { ClientScripts } from './client-script.ts';
@@ -95,5 +94,5 @@ export function runMachines(
     return { cluster: clients, serve: services.do, play, mayLose };
   };
   const kept = plan.hasServices === true ? entryBesideServices : undefined;
-  return simulate(scenario, options, new SettlingQueue(), build, kept);
+  return simulate(scenario, options, new EventQueue(), build, kept);
 }

@@ -10,7 +10,7 @@ import { type ServiceHost, SimServices } from '../machines/sim-services.ts';
 import type { Moment } from '../schedule/machines-plan.ts';
 import { CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
 import { isServiceRun } from '../schedule/service-steps.ts';
-import { ServerQueue } from '../world/settling-queue.ts';
+import { ServerQueue } from '../world/server-queue.ts';
 import { WALL_START_MS } from '../world/sim-clock.ts';
 import { withSave } from '../world/sim-store.ts';
 import { entryBesideServices } from './beside-services.ts';

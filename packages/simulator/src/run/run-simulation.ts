@@ -42,7 +42,7 @@ import { drive } from '../world/drive.ts';
 import { EventQueue } from '../world/event-queue.ts';
 import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
 import { seededRandom } from '../world/seeded-random.ts';
-import { ServerQueue } from '../world/settling-queue.ts';
+import { ServerQueue } from '../world/server-queue.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
 import { simFetchService } from '../world/sim-fetch-service.ts';
 import { StrictLinks } from '../world/strict-links.ts';

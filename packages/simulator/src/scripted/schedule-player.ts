@@ -190,7 +190,6 @@ export class SchedulePlayer implements StepGate {
     const isLast = this.#schedule.runs.get(step.run)?.steps.at(-1) === step;
     return new Promise((resolve, reject) => {
       const cancel = queue.after(STEP_TIMEOUT_MS * 1_000, () => {
-        queue.notePromise();
         reject(
           new ScheduleError(step, 'never ends. Heal the links that it needs before this line.'),
         );
@@ -198,7 +197,6 @@ export class SchedulePlayer implements StepGate {
       this.#onProgress = () => {
         if (!this.answers.has(step.run) && (isLast || !this.#done.has(step))) return;
         cancel();
-        queue.notePromise();
         resolve();
       };
       this.#onProgress();

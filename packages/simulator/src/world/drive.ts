@@ -30,7 +30,8 @@ export async function drive(
       `Nothing is left to happen, and a client still waits. ${describeWaits()}`.trim(),
     );
     turns += 1;
-    if (queue.takePromise()) await settlePromises();
+    // Any turn may start a chain of promises, also one that never reaches a store or a client.
+    await settlePromises();
     for (let left = queue.extraRounds(); left > 0; left -= 1) await settlePromises();
   }
   await play;

@@ -21,8 +21,6 @@ export class EventQueue {
   readonly #heap: Entry[] = [];
   #nowUs = 0;
   #order = 0;
-  #hasPromise = false;
-  #settlingWork = 0;
 
   /** Microseconds of virtual time since the simulation started. */
   get nowUs(): number {
@@ -60,44 +58,19 @@ export class EventQueue {
   /** Resolves after this much virtual time. */
   wait(durationMs: number): Promise<void> {
     return new Promise((resolve) => {
-      this.after(durationMs * 1000, () => {
-        this.notePromise();
-        resolve();
-      });
+      this.after(durationMs * 1000, resolve);
     });
   }
 
-  /** Notes that this turn settled a promise, whose continuations must run before the next turn. */
-  notePromise(): void {
-    this.#hasPromise = true;
-  }
-
-  /** Whether a promise was settled since the last call. */
-  takePromise(): boolean {
-    const hadPromise = this.#hasPromise;
-    this.#hasPromise = false;
-    return hadPromise || this.#settlingWork > 0;
-  }
-
-  /** Whether a promise was settled after {@link takePromise}, and no turn is due within `us`. */
-  protected hasPromiseBeforePause(us: number): boolean {
-    if (!this.#hasPromise) return false;
+  /** Whether no turn is due within `us`. */
+  protected pausesFor(us: number): boolean {
     while (this.#heap.length > 0 && this.#heap[0]?.run === undefined) this.#removeFirst();
     return (this.#heap[0]?.atUs ?? Infinity) - this.#nowUs > us;
   }
 
-  /** How many more rounds of promises run before the next turn. */
+  /** How many more rounds of promises run before the next turn, after the one that follows every turn. */
   extraRounds(): number {
-    return this.hasPromiseBeforePause(OVERTAKING_US_MAX) ? 1 : 0;
-  }
-
-  /** For work whose roles settle promises in turns of their own, which nobody notes. */
-  async settleDuring<Result>(work: Promise<Result>): Promise<Result> {
-    this.#settlingWork += 1;
-    const result = await work;
-    this.#settlingWork -= 1;
-    this.notePromise();
-    return result;
+    return this.pausesFor(OVERTAKING_US_MAX) ? 1 : 0;
   }
 
   /** Runs the next turn; false when there is none. */

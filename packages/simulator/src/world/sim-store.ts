@@ -118,12 +118,7 @@ export class SimStore implements Store {
   #read<T>(read: () => T): Promise<T> {
     const { queue, lifetime } = this.#options;
     return new Promise((resolve) => {
-      queue.after(this.#delayUs(), () =>
-        lifetime.run(queue, () => {
-          queue.notePromise();
-          resolve(read());
-        }),
-      );
+      queue.after(this.#delayUs(), () => lifetime.run(queue, () => resolve(read())));
     });
   }
 
@@ -135,10 +130,7 @@ export class SimStore implements Store {
       queue.at(this.#syncedUntilUs, () => {
         if (!lifetime.isAlive) return;
         this.#applyOldest();
-        lifetime.run(queue, () => {
-          queue.notePromise();
-          resolve();
-        });
+        lifetime.run(queue, resolve);
       });
     });
   }
