@@ -10774,6 +10774,26 @@ function validatedByEither(a, b) {
 	if (b.validated === void 0) return {};
 	return { validated: a.validated ? joinEntries(a.validated, b.validated, staler) : b.validated };
 }
+function recordWriter(session, key, path) {
+	const { level, validated, writtenBy } = session;
+	if (!(levelTraits[level].validatesAll || validated?.has(key) === true) || writtenBy?.get(key) === path) return session;
+	const next = writtenBy === void 0 ? new Map() : writableMap(writtenBy, false);
+	return {
+		...session,
+		writtenBy: next.set(key, path)
+	};
+}
+function writtenByEither(a, b) {
+	if (b.writtenBy === void 0) return {};
+	if (a.writtenBy === void 0) return { writtenBy: b.writtenBy };
+	let joined;
+	for (const [key, path] of entriesToJoin(a.writtenBy, b.writtenBy)) {
+		const other = a.writtenBy.get(key);
+		if (other === path) continue;
+		if (other === void 0 || !covers(versionOf(a.writes.get(key)), versionOf(b.writes.get(key)))) (joined ??= writableMap(a.writtenBy, false)).set(key, path);
+	}
+	return joined === void 0 ? {} : { writtenBy: joined };
+}
 function versionsToValidate(session) {
 	if (!isValidating(session)) return void 0;
 	const versions = new Map(session.validated);
@@ -10851,6 +10871,7 @@ function mergeTwo(a, b, conflicts, mismatches) {
 		...commitsAfterBoth(a, b),
 		...b.lasting && { lasting: a.lasting ? joinLasting(a.lasting, b.lasting) : b.lasting },
 		...validatedByEither(a, b),
+		...writtenByEither(a, b),
 		...rangesOfEither(a, b),
 		...b.starts && startsOfEither(a, b),
 		...b.watched && { watched: joinWatched(a.watched, b.watched) },
@@ -10996,11 +11017,12 @@ function withoutWritesSince(before, after) {
 	const { lasting = NOTHING } = after;
 	const writes = joinWrites(before.writes, lasting.writes, new Set());
 	const unread = new Set(after.writes.keys().filter((key) => !writes.has(key) && !before.inheritedContext.has(key)).filter((key) => after.inheritedContext.has(key)));
-	const { starts: _starts, watched: _watched, ...rest } = after;
+	const { starts: _starts, watched: _watched, writtenBy: _writtenBy, ...rest } = after;
 	return {
 		...rest,
 		...startsOfEither(before, lasting),
 		...before.watched && { watched: before.watched },
+		...before.writtenBy && { writtenBy: before.writtenBy },
 		writes,
 		causalContext: joinDependencies(before.causalContext, lasting.causalContext),
 		inheritedContext: unread.size === 0 ? after.inheritedContext : new Map(after.inheritedContext.entries().filter(([key]) => !unread.has(key)))
@@ -24618,10 +24640,11 @@ var KeyQueues = class {
 			keys: new Set([key]),
 			accesses: [proceed],
 			status: "waiting",
+			enteredUs: this.#ports.clock.nowUs(),
 			admittedUs: 0
 		};
 		this.#places.set(attempt, place);
-		if (queue.waiting.size === 0) queue.movedUs = this.#ports.clock.nowUs();
+		if (queue.waiting.size === 0) queue.movedUs = place.enteredUs;
 		queue.waiting.add(place);
 		this.#admit(queue);
 	}
@@ -24683,6 +24706,7 @@ var KeyQueues = class {
 		const { clock } = this.#ports;
 		for (const next of queue.waiting) {
 			if (this.#fullWaitMs(queue) !== void 0 || this.#aloneUs(queue) > 0) break;
+			if (this.#behindMergesUs(queue) > 0) break;
 			queue.waiting.delete(next);
 			queue.admitted.add(next);
 			next.status = "running";
@@ -24702,7 +24726,9 @@ var KeyQueues = class {
 			const waitedMs = (clock.nowUs() - queue.movedUs) / 1e3;
 			return timers.after(Math.max(0, fullWaitMs - waitedMs), () => this.#bypass(queue));
 		}
-		return timers.after(this.#aloneUs(queue) / 1e3, () => {
+		const aloneUs = this.#aloneUs(queue);
+		if (aloneUs === 0) return timers.after(Math.ceil(this.#behindMergesUs(queue) / 1e3), () => this.#admit(queue));
+		return timers.after(aloneUs / 1e3, () => {
 			queue.sharedUntilUs = clock.nowUs() + SHARED_MS * 1e3;
 			this.#admit(queue);
 		});
@@ -24726,8 +24752,12 @@ var KeyQueues = class {
 		};
 		for (const { status } of admitted) counts[status] += 1;
 		if (counts.committing >= 2) return COMMITS_WAIT_MS;
-		if (admitted.size < this.#togetherMax) return void 0;
-		return counts.running === 0 ? COMMITS_WAIT_MS : 250;
+		return admitted.size - counts.merging >= this.#togetherMax ? 250 : void 0;
+	}
+	#behindMergesUs({ admitted, waiting }) {
+		const [first] = waiting;
+		if (first === void 0 || admitted.size < this.#togetherMax) return 0;
+		return Math.max(0, first.enteredUs + 5e4 - this.#ports.clock.nowUs());
 	}
 	#bypass({ key, waiting, admitted }) {
 		this.#queues.delete(key);
@@ -30963,7 +30993,6 @@ var newAttempt = (plan, number, restart, commits) => ({
 	nodeTimes: void 0,
 	watched: void 0,
 	stalledUs: 0,
-	heldUpTimeOutUs: void 0,
 	standstills: void 0,
 	committingUs: void 0,
 	results: new SinkResults(plan.sinks),
@@ -31021,10 +31050,10 @@ function afterExit(before, exit) {
 			if (senders.get(exit.path) !== exit.attempt) senders.delete(exit.path);
 			senders.set(exit.path, exit.attempt);
 			const { writers = new Map() } = before;
-			for (const key of exit.written ?? []) {
+			for (const [key, writer] of exit.writtenBy ?? []) {
 				const ofKey = writers.get(key) ?? new Map();
-				ofKey.delete(exit.path);
-				writers.set(key, ofKey.set(exit.path, exit.attempt));
+				if (ofKey.get(writer) !== exit.attempt) ofKey.delete(writer);
+				writers.set(key, ofKey.set(writer, exit.attempt));
 			}
 			return before.senders ? before : {
 				...before,
@@ -31037,11 +31066,15 @@ function afterExit(before, exit) {
 var mayRestart = ({ hasResponded, commit }) => hasResponded === void 0 && commit === void 0;
 var keepsLocks = (exits) => exits.senders !== void 0 || !mayRestart(exits);
 var sendersInOrder = ({ senders }) => senders && [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
-function overtakenWriterOf({ writers }, key, path, attempt) {
+function* overtakenWriters({ writers }, key, writer, attempt) {
 	const ofKey = writers?.get(key);
-	if (ofKey === void 0 || ofKey.has(path)) return void 0;
-	const [first] = ofKey;
-	return first !== void 0 && first[1] < attempt ? first[0] : void 0;
+	const own = ofKey?.get(writer) ?? -1;
+	let isPassed = false;
+	for (const [other, last] of ofKey ?? []) {
+		if (Math.max(last, own) >= attempt) return;
+		isPassed ||= other === writer;
+		if (last > own || last === own && !isPassed) yield other;
+	}
 }
 var brokenBy = ({ commit }, cause) => ({
 	type: "stream-broken",
@@ -31256,13 +31289,10 @@ var AttemptGate = class {
 			conflict
 		});
 	}
-	#sideBySideKeyOf({ written, byCall, putSideBySide }, path) {
+	#sideBySideKeyOf({ written, writtenBy, putSideBySide }, path) {
 		const { attempt, contention, exits, plan } = this.#invocation;
 		if (putSideBySide !== void 0 || isSequential(contention)) return putSideBySide;
-		for (const key of mayRestart(exits) ? byCall ?? [] : []) {
-			const overtaken = overtakenWriterOf(exits, key, path, attempt.number);
-			if (overtaken !== void 0 && mayOverlap(plan.dag, path, overtaken)) return key;
-		}
+		for (const [key, writer] of mayRestart(exits) ? writtenBy ?? [] : []) if (overtakenWriters(exits, key, writer, attempt.number).some((other) => mayOverlap(plan.dag, writer, other))) return key;
 		for (const [key, version] of written) {
 			const other = this.#written.get(key);
 			if (other !== void 0 && covers(other.version, version)) continue;
@@ -31665,7 +31695,7 @@ var Gate = class {
 				kind: "request",
 				path: node,
 				attempt,
-				written: message.basis?.byCall
+				writtenBy: message.basis?.writtenBy
 			});
 			if (ask.type === "chunk") {
 				onExit(invocation, { kind: "response" });
@@ -33602,10 +33632,6 @@ var LOST = {
 	type: "unavailable",
 	detail: "Most of the run's time went into attempts that were lost. Try again."
 };
-var HELD_UP = {
-	type: "unavailable",
-	detail: "The run's time ran out after storage, a worker or a lost attempt had held it up. Try again."
-};
 function platformFailureOf(invocation, { ports, fleet, history, hadOutageSince }) {
 	const { attempt, request, plan, startedUs, timeoutMs, isolation } = invocation;
 	const { lost } = invocation.contention;
@@ -33632,19 +33658,6 @@ function platformFailureOf(invocation, { ports, fleet, history, hadOutageSince }
 		...late
 	} : void 0;
 }
-function heldUpFailureOf(invocation, nowUs) {
-	const { attempt, request, timeoutMs, lostUs } = invocation;
-	if (request.identity === void 0 || request.isAccepted === true) return void 0;
-	if (attempt.heldUpTimeOutUs !== void 0) return {
-		...HELD_UP,
-		timedOutAfterMs: Math.round(attempt.heldUpTimeOutUs / 1e3)
-	};
-	return nowUs >= requestedDeadlineUs(invocation) - EARLY_US && isExcusable(lostUs + attempt.stalledUs, timeoutMs * 1e3) ? {
-		...HELD_UP,
-		timedOutAfterMs: timeoutMs
-	} : void 0;
-}
-var isExcusable = (takenUs, spanUs) => takenUs > 0 && takenUs >= .1 * spanUs;
 function excuseOf(invocation, nowUs, timeOut) {
 	const { attempt, request, excuses, timeoutMs } = invocation;
 	const { spanUs = timeoutMs * 1e3, stalledUs = 0, cutShortUs = 0, workerStillUs } = timeOut ?? {};
@@ -33654,7 +33667,7 @@ function excuseOf(invocation, nowUs, timeOut) {
 	const isRunOver = nowUs >= requestedDeadlineUs(invocation) - EARLY_US;
 	const storageUs = request.isAccepted === true ? Math.max(stalledUs, isRunOver ? attempt.stalledUs : 0) : 0;
 	const lostUs = Math.max(stillUs, storageUs);
-	if (!isExcusable(lostUs, spanUs)) return void 0;
+	if (lostUs === 0 || lostUs < .1 * spanUs) return void 0;
 	return `Its time ran out after ${lostUs === stillUs ? "the platform had stood still" : "it had waited for storage or its worker"} for ${Math.round(lostUs / 1e3)} ms.`;
 }
 function heldUpUs({ id, attempt }, fleet, nowUs) {
@@ -34558,15 +34571,13 @@ var Invocations = class {
 	onTimedOut(message) {
 		const invocation = this.current(message);
 		if (invocation === void 0) return;
-		const { from, request, stalledUs, spanUs } = message;
+		const { from, request } = message;
 		const cause = excuseOf(invocation, this.#ports.clock.nowUs(), message);
-		if (cause === void 0) {
-			if (isExcusable(stalledUs, spanUs)) invocation.attempt.heldUpTimeOutUs = spanUs;
-			this.#ports.transport.send(from, {
-				type: "executor.timeout-stands",
-				request
-			});
-		} else this.#repeatExcused(invocation, cause);
+		if (cause === void 0) this.#ports.transport.send(from, {
+			type: "executor.timeout-stands",
+			request
+		});
+		else this.#repeatExcused(invocation, cause);
 	}
 	#onDeadline(invocation) {
 		const cause = isUnderWay(invocation.attempt) && platformFailureOf(invocation, this.#circumstances) === void 0 ? excuseOf(invocation, this.#ports.clock.nowUs()) : void 0;
@@ -34859,7 +34870,7 @@ var Invocations = class {
 			this.#repeat(invocation, failure.detail);
 			return;
 		}
-		const excuse = failure.type === "timeout" && (platformFailureOf(invocation, this.#circumstances) ?? heldUpFailureOf(invocation, this.#ports.clock.nowUs()));
+		const excuse = failure.type === "timeout" && platformFailureOf(invocation, this.#circumstances);
 		const cause = failureAfter(invocation.exits, excuse || failure);
 		this.#placer.shares.onOutcome(invocation, cause);
 		this.#stop(invocation, [], cause.type === "cancelled");
@@ -48968,8 +48979,8 @@ var CloudApi = class {
 			this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
 				call.writesWaiting -= 1;
 				call.flushedWrites?.noteWritten(key);
-				if (failure === void 0 && isValidating(session)) (call.ownWrites ??= new Set()).add(key);
-				if (this.#joinSession(call, base, session)) end(() => this.#answerWrite(call, failure, reply));
+				const next = failure === void 0 ? recordWriter(session, key, call.path) : session;
+				if (this.#joinSession(call, base, next)) end(() => this.#answerWrite(call, failure, reply));
 			});
 		});
 	}
@@ -51725,7 +51736,7 @@ function summaryOf(session, { start: { clusterStart } }) {
 	};
 }
 var sessionFor = (local, { from, to }, whole) => {
-	if (whole.causalContext.size === 0) return whole;
+	if (whole.causalContext.size === 0 || whole.writtenBy !== void 0) return whole;
 	const keys = local.keysReadAfter(from, to);
 	return keys === void 0 ? whole : sessionForKeys(whole, keys, from);
 };
@@ -51734,11 +51745,12 @@ var RequestBases = class {
 	#validated = new Map();
 	#written = new Map();
 	#last;
-	next(session, ownWrites) {
+	next(session) {
 		if (session === this.#last) return void 0;
 		this.#last = session;
 		const validated = new Map();
 		const written = new Map();
+		const writtenBy = new Map();
 		for (const [key, version] of versionsToValidate(session) ?? []) {
 			if (this.#validated.get(key) !== version) validated.set(key, version);
 			this.#validated.set(key, version);
@@ -51746,12 +51758,13 @@ var RequestBases = class {
 			if (own?.kind !== "register" || this.#written.get(key) === own) continue;
 			written.set(key, versionOf(own));
 			this.#written.set(key, own);
+			const writer = session.writtenBy?.get(key);
+			if (writer !== void 0) writtenBy.set(key, writer);
 		}
-		const byCall = ownWrites && [...written.keys()].filter((key) => ownWrites.has(key));
 		return {
 			validated,
 			written,
-			...byCall && { byCall },
+			...writtenBy.size > 0 && { writtenBy },
 			putSideBySide: sideBySideKeyOf(session)
 		};
 	}
@@ -52036,7 +52049,7 @@ var OutboundCalls = class {
 	}
 	#message(call, request, ask) {
 		const { local, path: node, session } = call;
-		const basis = (ask.type === "chunk" && this.#ports.isUpgrading?.() !== true || ask.type === "fetch" && !isSafeRequest(ask.fetch)) && isValidating(session) ? (local.requestBases ??= new RequestBases()).next(session, call.ownWrites) : void 0;
+		const basis = (ask.type === "chunk" && this.#ports.isUpgrading?.() !== true || ask.type === "fetch" && !isSafeRequest(ask.fetch)) && isValidating(session) ? (local.requestBases ??= new RequestBases()).next(session) : void 0;
 		return {
 			type: "scheduler.outbound",
 			request,
@@ -93348,6 +93361,11 @@ var failedAnswer = ({ id, consistency }, failure) => ({
 	sessionToken: "",
 	failure
 });
+var ANSWER_LOST = {
+	type: "internal",
+	detail: "It has ended, but its answer was lost with the controller. Check what it wrote."
+};
+var mayHaveSucceeded = ({ type, detail }) => type === "answer-not-kept" || type === ANSWER_LOST.type && detail === ANSWER_LOST.detail;
 var withFailureOfCall = (answer, failureOf) => answer.failure === void 0 || failureOf === void 0 ? answer : {
 	...answer,
 	failure: failureOf(answer.failure)
@@ -96888,7 +96906,8 @@ var FailureHandlers = class {
 			...checkpoint,
 			requestLog: this.requestLogAfter(run, committed ?? answer)
 		};
-		if ((related?.retryOf ?? trigger ?? note) === void 0 && isRefusal$1(answer)) return void 0;
+		const isRefused = isRefusal$1(answer) && segmentOf(run)?.isTakenOver !== true;
+		if ((related?.retryOf ?? trigger ?? note) === void 0 && isRefused) return void 0;
 		const handling = this.#handlingOf(last, answer, waiting?.unrecorded);
 		return handling && this.#runOf(handling, this.#slotOf(run.program.id, request.arguments, answer));
 	}
@@ -96967,7 +96986,7 @@ var FailureHandlers = class {
 	#handlingOf(request, { invocation, failure }, unrecorded) {
 		const { related, isDryRun, consistency, traceparent, depth = 0 } = request;
 		if (failure === void 0 || isDryRun === true || related?.handles !== void 0) return void 0;
-		if (failure.type === "answer-not-kept") return void 0;
+		if (mayHaveSucceeded(failure)) return void 0;
 		const onFailure = this.#onFailureOf(request);
 		if (onFailure === void 0) return void 0;
 		const given = request.given ?? new Map();
@@ -100323,7 +100342,7 @@ var AcceptedRuns = class {
 		const next = isNew || status === "queued" ? followed : void 0;
 		const lostSecret = isNew && last.values === void 0 && lostSecretOf(before.saved, masking);
 		const failure = next?.ok === false ? next.failure : lostSecret;
-		if (failure) return take({
+		if (failure && isNew) return take({
 			type: "unsendable",
 			failure
 		}).then(() => "gone");
@@ -100528,11 +100547,13 @@ var AcceptedRuns = class {
 		}
 		const machine = running.get(segmentIdOfRun(ended));
 		const isCancelled = waiting?.isCancelled === true;
+		const isRepeated = machine !== void 0;
 		const segment = {
 			...NEW_SEGMENT,
 			machine,
-			isRepeated: machine !== void 0,
-			isCancelled
+			isRepeated,
+			isCancelled,
+			isTakenOver: true
 		};
 		const run = {
 			...ended,
@@ -106361,9 +106382,9 @@ async function detailsOfHolds(parts, all) {
 		};
 	});
 }
-var ANSWER_LOST = {
+var CHECKPOINT_LOST = {
 	type: "internal",
-	detail: "It has ended, but its answer was lost with the controller. Check what it wrote."
+	detail: "It has reached a wait, but its checkpoint was lost with the controller. Check what it wrote."
 };
 var AssignedRuns = class {
 	#isReady;
@@ -106432,7 +106453,7 @@ var AssignedRuns = class {
 		this.#ended.delete(id);
 		this.#ended.set(id, {
 			attempts: Math.max(attempts, answer.attempts),
-			failure: answer.failure
+			failure: answer.failure ?? (answer.checkpoint && CHECKPOINT_LOST)
 		});
 		if (this.#ended.size > 8192) for (const old of this.#ended.keys().take(ENDED_ATTEMPTS_MAX)) this.#ended.delete(old);
 		return answer;
