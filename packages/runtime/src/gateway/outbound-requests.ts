@@ -4,14 +4,14 @@
  */
 import { fullestOf, type Usage } from '@stormglass/contract';
 import { type InvocationId, MAIN_SPACE, segmentOfId, type SpaceId } from '@stormglass/core';
-import { RECORDED_BYTES_MAX, runLimitsOf } from '../limits.ts';
+import { RECORDED_BYTES_MAX, runLimitsOf, WAIT_STALL_MS } from '../limits.ts';
 import type { ChunkListener, FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
 import type { Ports } from '../ports/ports.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { PARTS_UNAVAILABLE } from '../protocol/values/item-results.ts';
 import { fetchFailed } from '../protocol/values/outbound.ts';
-import { RunRequests } from './run-requests.ts';
+import { type Asker, RunRequests } from './run-requests.ts';
 
 const UNCONNECTED = fetchFailed('Nothing is sent from here.');
 
@@ -154,6 +154,21 @@ export class OutboundRequests {
     return { failure: { type: 'unavailable', detail: 'No link can be made here.' } };
   }
 
+  /** The call may time out before the save ends, so it hears of the wait while that lasts. */
+  #tellOfSave(saved: Promise<unknown>, asker: () => Asker | undefined): void {
+    const { timers, transport } = this.#ports;
+    const tell = (): void => {
+      const waiting = asker();
+      if (waiting === undefined) return;
+      if (this.#ports.isUpgrading?.() !== true)
+        transport.send(waiting.from, { type: 'executor.saving', request: waiting.request });
+      cancel = timers.after(WAIT_STALL_MS, tell);
+    };
+    let cancel = timers.after(WAIT_STALL_MS, tell);
+    const stop = (): void => cancel();
+    void saved.then(stop, stop);
+  }
+
   #runOf(
     asked: Pick<MessageOf<'outbound'>, 'invocation' | 'trace' | 'space'>,
     service: FetchService,
@@ -170,6 +185,7 @@ export class OutboundRequests {
         service,
         keeper: this.#keepers.get(space),
         isUpgrading: () => this.#ports.isUpgrading?.() === true,
+        tellOfSave: (saved, asker) => this.#tellOfSave(saved, asker),
         onRefused: (failure) =>
           this.#ports.transport.send(SCHEDULER, {
             type: 'scheduler.outbound-refused',

@@ -44,6 +44,7 @@ function world(refusal?: Failure) {
         keeper,
       },
       isUpgrading: () => false,
+      tellOfSave: () => undefined,
       onRefused: (failure) => void refusals.push(failure),
     });
     for (line of lines) {
@@ -129,6 +130,7 @@ test('[LEAVE4] a request that waits for its intent is withdrawn, and the next tr
       saveIntent: () => disk.promise,
     } as unknown as ResponseKeeper,
     isUpgrading: () => false,
+    tellOfSave: () => undefined,
     onRefused: () => undefined,
   });
   const fetch = {

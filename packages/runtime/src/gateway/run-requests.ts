@@ -36,6 +36,7 @@ import type { SegmentRequests } from '../protocol/values/request-log.ts';
 type Asked = MessageOf<'outbound'>;
 type Fetch = Extract<Asked['ask'], { type: 'fetch' }>;
 type Read = Extract<Asked['ask'], { type: 'read' }>;
+export type Asker = Pick<Asked, 'from' | 'request' | 'attempt'>;
 type Answer = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 
 interface Entry {
@@ -63,6 +64,8 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly isUpgrading: () => boolean;
   /** An intent cannot be saved, so the run cannot go on for now. */
   readonly onRefused: (failure: Failure) => void;
+  /** Keeps telling `asker` that it waits for a save. A new attempt may take its place meanwhile. */
+  readonly tellOfSave: (saved: Promise<unknown>, asker: () => Asker | undefined) => void;
 }
 
 const RECORD_OVERHEAD_BYTES = 256;
@@ -115,8 +118,8 @@ export class RunRequests {
   /** The key of each unanswered fetch, by its executor and its number there. */
   readonly #unanswered = new Map<string, string>();
   readonly #streamed = new StreamedBodies();
-  /** By key, the last attempt that has made the request. */
-  readonly #askedIn = new Map<string, number>();
+  /** By key, who has made the request in the last attempt that did. */
+  readonly #askers = new Map<string, Asker>();
   /** Some of the loaded records may have been saved with the headers of an unsafe request. */
   #hasLoaded = false;
   readonly #intents = new Intents();
@@ -157,7 +160,9 @@ export class RunRequests {
       const message = `A run in this space may send ${limits.requests} requests.`;
       return { outcome: fetchFailed(message), isReplayed: false };
     }
-    this.#askedIn.set(key, Math.max(asked.attempt, this.#askedIn.get(key) ?? 0));
+    const { from, request, attempt } = asked;
+    if (attempt >= (this.#askers.get(key)?.attempt ?? 0))
+      this.#askers.set(key, { from, request, attempt });
     const isUnsafe = !isSafeRequest(fetch.fetch);
     const named = asked.hold !== undefined && isUnsafe && { sendAs: key };
     const inPlace = known === undefined ? this.#answerInPlace(asked, fetch, key) : undefined;
@@ -269,7 +274,7 @@ export class RunRequests {
     await this.#loaded;
     const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) =>
       unsafe === undefined ||
-      this.#askedIn.get(key) === attempt ||
+      this.#askers.get(key)?.attempt === attempt ||
       this.#intents.isNeedless(ordinal)
         ? []
         : [unsafe],
@@ -382,6 +387,7 @@ export class RunRequests {
       return sent.outcome;
     };
     const saving = unsafe && this.#saveIntent({ key, ordinal, unsafe }, asked, fetch, items);
+    this.#tellOfSave(key, saving);
     const sending =
       saving?.then((isSaved) => {
         if (!isSaved || this.#isPaused) entry.isDropped = true;
@@ -464,6 +470,11 @@ export class RunRequests {
     });
   }
 
+  #tellOfSave(key: string, saving: Promise<unknown> | undefined): void {
+    if (saving !== undefined)
+      this.#options.tellOfSave(saving, () => (this.#hasEnded ? undefined : this.#askers.get(key)));
+  }
+
   /** @param received `undefined` if the function has aborted the request */
   async #record(
     { key, ordinal, unsafe }: Omit<ResponseRecord, 'outcome'>,
@@ -479,8 +490,11 @@ export class RunRequests {
     const saved = bytes <= SAVED_RESPONSE_BYTES_MAX ? kept : missing;
     this.#requests.note([{ key, ordinal, outcome: received ?? UNKNOWN }]);
     // Until then a new attempt waits like the first, so that no function acts on what a crash would forget.
-    if (saved !== undefined)
-      await keeper?.save(invocation, { key, ordinal, unsafe, outcome: saved });
+    if (saved !== undefined) {
+      const saving = keeper?.save(invocation, { key, ordinal, unsafe, outcome: saved });
+      this.#tellOfSave(key, saving);
+      await saving;
+    }
     if (kept === undefined) this.#entries.delete(key);
     else this.#entries.set(key, { ordinal, outcome: Promise.resolve(kept), unsafe });
   }

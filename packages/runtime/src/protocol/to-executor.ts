@@ -341,6 +341,9 @@ const executorFetched = z.object({
   sendAs: z.string().optional(),
 });
 
+/** For the last `WAIT_STALL_MS`, a fetch has waited for the save of its intent or response. */
+const executorSaving = z.object({ type: z.literal('executor.saving'), request: z.number() });
+
 /** The gateway's answer to the `scheduler.outbound` of a chunk. */
 const executorStreamed = z.object({
   type: z.literal('executor.streamed'),
@@ -438,6 +441,7 @@ export const toExecutor = [
   executorFlushed,
   executorEffectAllowed,
   executorFetched,
+  executorSaving,
   executorStreamed,
   executorLocked,
   executorSigned,

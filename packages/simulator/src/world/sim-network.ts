@@ -433,6 +433,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'executor.parts-loaded',
   'executor.sent-list',
   'executor.noted',
+  'executor.saving',
   'scheduler.timed-out',
   'executor.timeout-stands',
   'storage.notes',

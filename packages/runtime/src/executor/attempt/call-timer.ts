@@ -43,6 +43,7 @@ export class CallTimer {
   #ownStallUs = 0;
   /** The sum of the stalls since then. */
   #ownStallsUs = 0;
+  #savingUntilUs = -Infinity;
   #instanceWaitUs = 0;
   #instanceSinceUs: number | undefined;
   #sinceUs = 0;
@@ -109,6 +110,17 @@ export class CallTimer {
     this.#sinceUs = nowUs;
     this.#awaited -= 1;
     if (wait === 'outside') this.#awaitedOutside -= 1;
+  }
+
+  /**
+   * A request has spent the last {@link WAIT_STALL_MS} on a save, which the call cannot tell from a slow
+   * service. Time that is already counted, for another request or for storage, counts once.
+   */
+  noteSaving(): void {
+    const nowUs = this.#clock.nowUs();
+    if (this.#stallUntil(nowUs) === 0)
+      this.#ownStallsUs += Math.min(WAIT_STALL_MS * 1_000, nowUs - this.#savingUntilUs);
+    this.#savingUntilUs = nowUs;
   }
 
   /**

@@ -250,6 +250,11 @@ export class OutboundCalls {
     });
   }
 
+  onSaving({ request }: MessageOf<'executor.saving'>): void {
+    for (const [call, { sent }] of this.#fetches)
+      if (sent.values().some(({ number }) => number === request)) call.timer.noteSaving();
+  }
+
   onAnswer(answer: Answer): void {
     this.#requests.onReply(answer.request, answer);
   }
