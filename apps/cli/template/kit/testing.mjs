@@ -29428,7 +29428,7 @@ var RunRequests = class {
 	#counts = new Map();
 	#unanswered = new Map();
 	#streamed = new StreamedBodies();
-	#askedIn = new Map();
+	#askers = new Map();
 	#hasLoaded = false;
 	#intents = new Intents();
 	#sent = new SentLists();
@@ -29461,7 +29461,12 @@ var RunRequests = class {
 			outcome: fetchFailed(`A run in this space may send ${limits.requests} requests.`),
 			isReplayed: false
 		};
-		this.#askedIn.set(key, Math.max(asked.attempt, this.#askedIn.get(key) ?? 0));
+		const { from, request, attempt } = asked;
+		if (attempt >= (this.#askers.get(key)?.attempt ?? 0)) this.#askers.set(key, {
+			from,
+			request,
+			attempt
+		});
 		const isUnsafe = !isSafeRequest(fetch.fetch);
 		const named = asked.hold !== void 0 && isUnsafe && { sendAs: key };
 		const inPlace = known === void 0 ? this.#answerInPlace(asked, fetch, key) : void 0;
@@ -29586,7 +29591,7 @@ var RunRequests = class {
 	}
 	async abandonedBy(attempt) {
 		await this.#loaded;
-		const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) => unsafe === void 0 || this.#askedIn.get(key) === attempt || this.#intents.isNeedless(ordinal) ? [] : [unsafe]);
+		const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) => unsafe === void 0 || this.#askers.get(key)?.attempt === attempt || this.#intents.isNeedless(ordinal) ? [] : [unsafe]);
 		return [...this.#intents.repeated().map((one) => ({
 			...one,
 			wasInterrupted: true
@@ -29694,6 +29699,7 @@ var RunRequests = class {
 			ordinal,
 			unsafe
 		}, asked, fetch, items);
+		this.#tellOfSave(key, saving);
 		const sending = saving?.then((isSaved) => {
 			if (!isSaved || this.#isPaused) entry.isDropped = true;
 			if (isAborted || entry.isDropped === true) return void 0;
@@ -29770,6 +29776,9 @@ var RunRequests = class {
 			return false;
 		});
 	}
+	#tellOfSave(key, saving) {
+		if (saving !== void 0) this.#options.tellOfSave(saving, () => this.#hasEnded ? void 0 : this.#askers.get(key));
+	}
 	async #record({ key, ordinal, unsafe }, request, received) {
 		const { keeper, invocation } = this.#options;
 		const bytes = isWhole$2(received) ? sizeOf$2(received) : Infinity;
@@ -29783,12 +29792,16 @@ var RunRequests = class {
 			ordinal,
 			outcome: received ?? UNKNOWN
 		}]);
-		if (saved !== void 0) await keeper?.save(invocation, {
-			key,
-			ordinal,
-			unsafe,
-			outcome: saved
-		});
+		if (saved !== void 0) {
+			const saving = keeper?.save(invocation, {
+				key,
+				ordinal,
+				unsafe,
+				outcome: saved
+			});
+			this.#tellOfSave(key, saving);
+			await saving;
+		}
 		if (kept === void 0) this.#entries.delete(key);
 		else this.#entries.set(key, {
 			ordinal,
@@ -29942,6 +29955,21 @@ var OutboundRequests = class {
 			detail: "No link can be made here."
 		} };
 	}
+	#tellOfSave(saved, asker) {
+		const { timers, transport } = this.#ports;
+		const tell = () => {
+			const waiting = asker();
+			if (waiting === void 0) return;
+			if (this.#ports.isUpgrading?.() !== true) transport.send(waiting.from, {
+				type: "executor.saving",
+				request: waiting.request
+			});
+			cancel = timers.after(100, tell);
+		};
+		let cancel = timers.after(100, tell);
+		const stop = () => cancel();
+		saved.then(stop, stop);
+	}
 	#runOf(asked, service) {
 		const { invocation, trace, space = MAIN_SPACE } = asked;
 		const limits = runLimitsOf(asked.space);
@@ -29953,6 +29981,7 @@ var OutboundRequests = class {
 			service,
 			keeper: this.#keepers.get(space),
 			isUpgrading: () => this.#ports.isUpgrading?.() === true,
+			tellOfSave: (saved, asker) => this.#tellOfSave(saved, asker),
 			onRefused: (failure) => this.#ports.transport.send("scheduler", {
 				type: "scheduler.outbound-refused",
 				invocation,
@@ -46344,6 +46373,7 @@ var CallTimer = class {
 	#longestStallUs = 0;
 	#ownStallUs = 0;
 	#ownStallsUs = 0;
+	#savingUntilUs = -Infinity;
 	#instanceWaitUs = 0;
 	#instanceSinceUs;
 	#sinceUs = 0;
@@ -46400,6 +46430,11 @@ var CallTimer = class {
 		this.#sinceUs = nowUs;
 		this.#awaited -= 1;
 		if (wait === "outside") this.#awaitedOutside -= 1;
+	}
+	noteSaving() {
+		const nowUs = this.#clock.nowUs();
+		if (this.#stallUntil(nowUs) === 0) this.#ownStallsUs += Math.min(1e5, nowUs - this.#savingUntilUs);
+		this.#savingUntilUs = nowUs;
 	}
 	stalledUs() {
 		const stalledUs = Math.max(this.#longestStallUs, this.#stallUntil(this.#clock.nowUs()));
@@ -51952,6 +51987,9 @@ var OutboundCalls = class {
 			then(answer);
 		});
 	}
+	onSaving({ request }) {
+		for (const [call, { sent }] of this.#fetches) if (sent.values().some(({ number }) => number === request)) call.timer.noteSaving();
+	}
 	onAnswer(answer) {
 		this.#requests.onReply(answer.request, answer);
 	}
@@ -52367,6 +52405,9 @@ var Executor = class {
 			case "executor.linked":
 			case "executor.locked":
 				this.#outbound.onAnswer(message);
+				break;
+			case "executor.saving":
+				this.#outbound.onSaving(message);
 				break;
 			case "executor.probe":
 				this.#onProbe(message);
