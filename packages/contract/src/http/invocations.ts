@@ -288,7 +288,7 @@ export const moveBody = z
   .strictObject({
     ids: z.array(z.string().max(100)).optional(),
     /** Takes the runs of this DAG that have not ended. */
-    dag: z.string().optional(),
+    dag: z.string().max(100).optional(),
     /** The new path of each node that has another one now, or `null` if it is gone. */
     renamed: z.record(z.string(), z.string().nullable()).optional(),
     dryRun: z.boolean().optional(),

@@ -200,6 +200,13 @@ test('an early resume follows its wait, and no other wait may take the old path'
   expect(await find(id)).toMatchObject({ status: 'succeeded' });
 });
 
+test('a text that is too long for the name of a DAG is refused, and not echoed', async () => {
+  const { move } = await start();
+  const refusal = await move({ dag: 'x'.repeat(50_000) });
+  expect(refusal).toMatchObject({ type: 'invalid-request' });
+  expect(JSON.stringify(refusal).length).toBeLessThan(1_000);
+});
+
 test('the items of an unfinished list go on in their sub-DAG', async () => {
   const { put, send, accept, mend, resume, sent } = await start();
   const list = { id: 'all', dag: 'order', each: 'x', eachKey: '.' };
