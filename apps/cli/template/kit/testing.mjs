@@ -22187,13 +22187,17 @@ var init_bundles = __esmMin((() => {
 		partlyLoaded: array(string()).optional()
 	});
 }));
+function bounded(detail) {
+	if (detail.length <= DETAIL_LENGTH_MAX$1) return detail;
+	return `${detail.slice(0, 7999)}…${detail.slice(-8e3)}`.toWellFormed();
+}
 function problemFor(type, detail, fields = {}) {
 	const { title, status } = problemTypes[type];
 	return {
 		type,
 		title,
 		status,
-		detail,
+		detail: bounded(detail),
 		help: `${HELP_PATH}/${type}`,
 		...fields
 	};
@@ -22205,7 +22209,7 @@ function problemOf(failure) {
 		...fields
 	} : fields);
 }
-var problemTypes, HELP_PATH;
+var problemTypes, HELP_PATH, DETAIL_LENGTH_MAX$1;
 var init_problem = __esmMin((() => {
 	init_zod();
 	problemTypes = {
@@ -22607,6 +22611,7 @@ var init_problem = __esmMin((() => {
 		hasCommitted: boolean().optional()
 	});
 	HELP_PATH = "/docs/errors";
+	DETAIL_LENGTH_MAX$1 = 16e3;
 })), recordedResponse;
 var init_recorded_response = __esmMin((() => {
 	init_zod();
