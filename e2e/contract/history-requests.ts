@@ -18,6 +18,19 @@ export async function findRuns(api: ApiDriver, filter: Record<string, string>): 
   return cursor === undefined ? ids : [...ids, ...(await findRuns(api, { ...filter, cursor }))];
 }
 
+/** A key's history across all pages. On a busy machine a page may end before its limit. */
+export async function wholeKeyHistory(api: ApiDriver, key: string) {
+  const path = `keys/${key}/history?limit=200`;
+  const whole = await read(api, path);
+  for (let { cursor } = whole; cursor !== undefined;) {
+    const page = await read(api, `${path}&cursor=${cursor}`);
+    whole.versions.push(...page.versions);
+    whole.writes.push(...page.writes);
+    ({ cursor } = page);
+  }
+  return whole;
+}
+
 /** Starts a run at `repeatable-read` that reads the key, waits to be resumed, and reads it again. */
 export async function startPaused(api: ApiDriver, name: string, key: string) {
   await api.putFunction(`${name}_wake`, 'export default (id, cloud) => cloud.send(id, 1)');

@@ -4,7 +4,7 @@
 import { allLevels, consistencyLevels, levelTraits } from '@stormglass/core';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
-import { findRuns, read } from './history-requests.ts';
+import { findRuns, read, wholeKeyHistory } from './history-requests.ts';
 
 const TAKE = `export default async (key, cloud) => {
   const stock = (await cloud.get(key)) ?? 500
@@ -26,7 +26,7 @@ const markedRuns = (api: ApiDriver, key: string) =>
 async function expectCountOfValue(api: ApiDriver, key: string, total: number): Promise<number> {
   await api.settled();
   const { value } = await read(api, `keys/${key}`);
-  const { updates, writes } = await read(api, `keys/${key}/history?limit=200`);
+  const { updates, writes } = await wholeKeyHistory(api, key);
   expect(updates, key).toEqual({ total, lost: total - (500 - value) });
   const marked = writes.filter(({ lostUpdate }) => lostUpdate !== undefined);
   expect(marked.length > 0, key).toBe(updates.lost > 0);

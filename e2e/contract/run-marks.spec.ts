@@ -2,7 +2,7 @@
  * The list of runs and the history of a key agree on which reads are stale.
  */
 import { expect, test } from '../fixtures/shared-server-fixture.ts';
-import { findRuns, read, startPaused } from './history-requests.ts';
+import { findRuns, read, startPaused, wholeKeyHistory } from './history-requests.ts';
 
 const PUT = 'export default (key, value, cloud) => cloud.put(key, value)';
 
@@ -27,7 +27,7 @@ test('racing reads are stale in the list exactly if they are in the history of t
   }
   await reader.resume();
   await api.settled();
-  const { versions } = await read(api, `keys/${key}/history?limit=200`);
+  const { versions } = await wholeKeyHistory(api, key);
   const stale = versions.flatMap(({ reads }) => reads).filter((one) => one.stale);
   const expected = new Set(stale.map(({ invocation }) => invocation));
   expect(expected).toContain(reader.id);

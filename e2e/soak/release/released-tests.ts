@@ -68,6 +68,19 @@ const ITS_PYTHON_KIT: Replacement = {
   now: "template('kit/released.mjs')",
 };
 
+/** This test reads only the first page, which the release too ends early on a busy machine. */
+const ALL_PAGES: Replacement = {
+  file: 'e2e/contract/lost-updates.long.spec.ts',
+  was: 'const { updates, writes } = await read(api, `keys/${key}/history?limit=200`);',
+  now: `const path = 'keys/' + key + '/history?limit=200';
+    let { updates, writes, cursor } = await read(api, path);
+    while (cursor !== undefined) {
+      const page = await read(api, path + '&cursor=' + cursor);
+      writes.push(...page.writes);
+      ({ cursor } = page);
+    }`,
+};
+
 async function replaceIn(folder: string, { file, was, now }: Replacement): Promise<void> {
   const parts = (await readFile(join(folder, file), 'utf8')).split(was);
   if (parts.length !== 2) throw new Error(`${file} has this ${parts.length - 1} times: ${was}`);
@@ -76,7 +89,7 @@ async function replaceIn(folder: string, { file, was, now }: Replacement): Promi
 
 export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
-    for (const one of [THIS_LAUNCHER, THIS_BACKUP, ITS_PYTHON_KIT, ...replacements])
+    for (const one of [THIS_LAUNCHER, THIS_BACKUP, ITS_PYTHON_KIT, ALL_PAGES, ...replacements])
       await replaceIn(folder, one);
     await ensureKitBuilt();
     const kit = join(folder, 'apps/cli/template/kit');
