@@ -204,12 +204,16 @@ export class LimitCounts {
     for (const { onPlaced } of placed) onPlaced?.();
   }
 
-  /** The limits that are full for the claim, and then those at which others wait before it. */
+  /**
+   * The limits that are full for the claim, then those at which others wait before it, and then the rates
+   * whose timer has yet to give it its place.
+   */
   obstaclesOf(claim: Claim): readonly Obstacle[] {
     const counts = claim.keys.flatMap((key, index) => this.#counts[index]?.get(key) ?? []);
     const full = counts.filter((count) => !this.#fits(claim, count));
-    const behind = counts.filter((one) => !full.includes(one) && positionIn(one.line, claim) > 0);
-    return [...full, ...behind].map((count) => {
+    const behind = counts.filter((one) => positionIn(one.line, claim) > 0);
+    const due = counts.filter(({ line, cancelTimer }) => cancelTimer && line[0]?.id === claim.id);
+    return [...new Set([...full, ...behind, ...due])].map((count) => {
       const { index, limit, key, line } = count;
       const { runs = 1, perMs = 0 } = limit;
       const waitMs = this.#waitMsOf(count) + Math.floor(line.length / runs) * perMs;

@@ -9,8 +9,8 @@ const source = 'export default (order, change) => 1';
 const EACH_MINUTE = { runs: 1, perMs: MINUTE_MS };
 const WAITS = { nodes: [{ id: 'ok', wait: {} }], edges: [] };
 
-async function start() {
-  const server = await makeTestApp({ clock: new ManualClock(Date.now()) });
+async function start(clock = new ManualClock(Date.now())) {
+  const server = await makeTestApp({ clock });
   onTestFinished(() => server.app.close());
   const send = async (method, path: string, body?: unknown, headers?) => {
     const answer = await server.send(method, `/api/v1/${path}`, body, headers);
@@ -138,3 +138,22 @@ test('[LIM8] a schedule and a key trigger wait for a rate, and lose no run', asy
     ['succeeded', 'held'],
   ]);
 });
+
+test.each([undefined, 'order'])(
+  'a run is held by its rate, with the key %s, until a late timer lets it begin',
+  async (key) => {
+    const clock = new ManualClock(Date.now());
+    const { send, accept, find, statuses, advance } = await start(clock);
+    await send('PUT', 'functions/f', {
+      source,
+      limits: [{ concurrent: 5 }, { ...EACH_MINUTE, key }],
+    });
+    const body = { arguments: { order: 7, change: 0 } };
+    const ids = [await accept('functions/f', body), await accept('functions/f', body)];
+    expect(await statuses(ids)).toEqual(['succeeded', 'held']);
+    clock.set(clock.nowMs() + MINUTE_MS);
+    expect(await find(ids[1])).toMatchObject({ heldBy: { limit: 1 } });
+    await advance(0);
+    expect(await statuses(ids)).toEqual(['succeeded', 'succeeded']);
+  },
+);
