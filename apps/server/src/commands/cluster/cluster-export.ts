@@ -188,11 +188,17 @@ async function copyBlobs(controller: ReadableStore, folder: BlobFolder): Promise
 }
 
 /** Lets the folder's first start go on from the cluster's numbers, its time and its last era. */
-async function copyCounters({ state, storeOf }: Source, own: Store): Promise<void> {
+async function copyCounters(
+  { state, storeOf }: Source,
+  opened: readonly OpenStore[],
+): Promise<void> {
+  const own = ownStoreOf(opened);
   for (const machine of Object.keys(state.incarnations))
     await own.save([...(await workerIncarnationsIn(storeOf(machine))).values()]);
   const watermarkMs = await latestWatermark(storesOf(state).map(storeOf));
-  await own.save([lastStartEntry(state.generation), watermarkEntry(watermarkMs)]);
+  await own.save([lastStartEntry(state.generation)]);
+  // A store without a watermark would count with the time of its file, which no write of the cluster has.
+  await Promise.all(opened.map(({ store }) => store.save([watermarkEntry(watermarkMs)])));
   await (await Eras.load(own, state.generation)).endLast(watermarkMs);
 }
 
@@ -209,7 +215,7 @@ async function fill(folder: string, source: Source, options: ExportOptions): Pro
       await copyNodes(source, opened.slice(1), count);
       await copyController(source.storeOf(CONTROLLER), { own, folder }, count);
       await copyBlobs(source.storeOf(CONTROLLER), new BlobFolder(join(folder, BLOBS_FOLDER)));
-      await copyCounters(source, own);
+      await copyCounters(source, opened);
       await source.checkUnchanged();
       return STORAGE_VERSION;
     }),
