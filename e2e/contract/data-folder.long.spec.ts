@@ -9,7 +9,7 @@ import { ApiDriver } from '../drivers/api-driver.ts';
 import { keyPath } from '../drivers/raw-http.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 import { flipBit } from '../fixtures/data-files.ts';
-import { clockMovedBy } from '../drivers/moved-clock.ts';
+import { clockMovedBy, clockSetBy } from '../drivers/moved-clock.ts';
 import { ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read } from './history-requests.ts';
 
@@ -57,6 +57,29 @@ test('what is written after the clock was set back wins, and comes later', async
   expect((await api.http.get('/api/v1/functions/g')).status).toBe(404);
   expect((await api.key('k')).value).toBe('after');
   expect((await api.http.putKey('k', 'beyond the range of timestamps')).status).toBe(200);
+});
+
+test("waits and starts follow the machine's clock when that is set ahead or back", async () => {
+  const [HOUR_MS, YEARS_MS] = [3_600_000, 800 * 86_400_000];
+  const file = test.info().outputPath('clock');
+  writeFileSync(file, '0');
+  await using server = await ServerProcess.start({ env: { ...ONE_WORKER, ...clockSetBy(file) } });
+  const api = new ApiDriver(server.url);
+  await api.putDag('hour', { nodes: [{ id: 'ok', wait: { timeoutMs: HOUR_MS } }], edges: [] });
+  await api.putFunction('f', 'export default () => 1');
+  await api.putFunction('later', "export default (at, cloud) => cloud.start('f', {}, { at })");
+  for (const aheadMs of [YEARS_MS, -YEARS_MS]) {
+    writeFileSync(file, String(aheadMs));
+    const dueMs = Date.now() + aheadMs + HOUR_MS;
+    const id = await api.startDag('hour');
+    await api.event(id, { kind: 'invocation.suspended' });
+    const { status, waits } = await api.awaitInvocation(id, 0);
+    expect(status).toBe('suspended');
+    expect(Math.abs(Date.parse(waits![0]!.until) - dueMs)).toBeLessThan(HOUR_MS / 2);
+    const startAt = (ms: number) => api.invokeFunction('later', { at: new Date(ms).toISOString() });
+    await startAt(dueMs);
+    await expect(startAt(dueMs + YEARS_MS)).rejects.toThrow('a year ahead');
+  }
 });
 
 test('a damaged record fails alone, is counted, and can be replaced', async ({

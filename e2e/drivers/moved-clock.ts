@@ -3,12 +3,24 @@
  */
 import type { TestEngine } from '../cluster/test-engine.ts';
 
+const importing = (source: string): Record<string, string> => ({
+  NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(source)}`,
+});
+
 /** The environment of a Node process whose clock is ahead by this much. */
 export function clockMovedBy(ms: number): Record<string, string> {
   const source = `const now = Date.now; Date.now = () => now() + ${ms};
     Object.defineProperty(performance, 'timeOrigin', { value: performance.timeOrigin + ${ms} });`;
-  return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(source)}` };
+  return importing(source);
 }
+
+/**
+ * The environment of a Node process whose clock is ahead by the milliseconds that this file has at the moment.
+ * Its monotonic clock stays as it is, as when a machine has slept.
+ */
+export const clockSetBy = (file: string): Record<string, string> =>
+  importing(`import { readFileSync } from 'node:fs'; const now = Date.now;
+    Date.now = () => now() + Number(readFileSync(${JSON.stringify(file)}, 'utf8'));`);
 
 /** Moves the clock that the database's later connections read. A cluster's machines follow it. */
 export async function moveEngineClock(engine: TestEngine, url: string, ms: number): Promise<void> {

@@ -6,4 +6,9 @@ export interface Clock {
   readonly nowUs: () => number;
   /** Milliseconds since 1970 as this machine believes; may jump. Only for timestamps of writes. */
   readonly wallMs: () => number;
+  /**
+   * By how many milliseconds the controller's clock, by which waits end and delayed runs start, is ahead of
+   * `wallMs`. Negative if it is behind, and `undefined` while the two agree.
+   */
+  readonly controllerAheadMs?: () => number | undefined;
 }

@@ -84,6 +84,8 @@ const executorStart = z.object({
   reportsWait: z.boolean().optional(),
   /** When the run arrived. Present if its nodes are timed, because a function has an objective. */
   arrivedUs: z.number().optional(),
+  /** `Clock.controllerAheadMs` of the scheduler, as the attempt begins. */
+  controllerAheadMs: z.number().optional(),
   secrets: readableSecrets.optional(),
   /** The key that the only sink's value is also written to. */
   store: z.string().optional(),

@@ -41,6 +41,22 @@ import { type LoadPython, pythonLoaderOf } from './load-python.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
+/** Readings of two clocks that agree may differ by this much. */
+const READING_ERROR_MS_MAX = 10;
+
+/**
+ * Timestamps count on from the start, while the controller follows the machine's clock. The two part when
+ * that clock is set, and while the machine sleeps.
+ */
+function withController(clock: Clock, controllerMs: () => number): Clock {
+  const controllerAheadMs = (): number | undefined => {
+    // In this order, a pause between the readings never makes a wait end early.
+    const wallMs = clock.wallMs();
+    const aheadMs = Math.round(controllerMs() - wallMs);
+    return Math.abs(aheadMs) > READING_ERROR_MS_MAX ? aheadMs : undefined;
+  };
+  return { ...clock, controllerAheadMs };
+}
 
 interface PartDependencies {
   readonly startedAtNs: bigint;
@@ -115,7 +131,8 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
       `Timestamps go on from ${time}, the time of the last write. Check this machine's clock.`,
     );
   }
-  const clock = systemClock(startedAtNs, startedAtWallMs);
+  const ports = nodePorts(logger);
+  const clock = withController(systemClock(startedAtNs, startedAtWallMs), ports.nowMs);
   const { own: ownStore, nodes: stores, group: storeGroup } = folder.stores(clock);
   const incarnations = new Incarnations(ownStore);
   const boot = await incarnations.next(SERVER_NAME, await lastStartOf(stores.values()));
@@ -144,7 +161,6 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   folder.watch();
   const { hub, roles, supervisor, merges } = await startParts(config, logger, deps);
   const joined = addWorkers(supervisor, config.workers);
-  const ports = nodePorts(logger);
   const stopTrimming = startMemoryTrimmer(logger);
   return {
     client: roles.client,

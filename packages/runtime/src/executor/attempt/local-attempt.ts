@@ -232,6 +232,10 @@ interface RunningShare {
   readonly stopAfter: (index: number) => void;
 }
 
+/** The time on the controller's clock when this worker's wall clock shows `wallMs`. */
+export const controllerMsAt = ({ start }: LocalAttempt, wallMs: number): number =>
+  wallMs + (start.controllerAheadMs ?? 0);
+
 export class LocalAttempt {
   readonly start: MessageOf<'executor.start'>;
   /** `undefined` for `main`, which has no write budget either. */

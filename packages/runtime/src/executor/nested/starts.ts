@@ -22,7 +22,7 @@ import { noteIdOf } from '../../messaging/note-id.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { CloudRequest } from '../../ports/function-host.ts';
 import { misfitOf } from '../attempt/callees.ts';
-import type { Call } from '../attempt/local-attempt.ts';
+import { type Call, controllerMsAt } from '../attempt/local-attempt.ts';
 import type { SchedulerRequests } from './scheduler-requests.ts';
 
 type Request = Extract<CloudRequest, { type: 'start' }>;
@@ -126,11 +126,12 @@ export class Starts {
 
   #timeOf(at: string): Result<Pick<Start, 'atMs' | 'isAhead'>> {
     const { clock } = this.#options;
-    const time = startTimeOf(at, clock.wallMs());
+    const nowMs = controllerMsAt(this.#call.local, clock.wallMs());
+    const time = startTimeOf(at, nowMs);
     if (!time.ok) return time;
     const atMs = time.value;
     // Measured from the call's beginning, since the function has read its clock some time after that.
-    const beganMs = Math.floor(clock.wallMs() - (clock.nowUs() - this.#call.startedUs) / 1_000);
+    const beganMs = Math.floor(nowMs - (clock.nowUs() - this.#call.startedUs) / 1_000);
     return succeed({ atMs, isAhead: atMs - beganMs >= START_LIMITS.aheadMsMin });
   }
 }

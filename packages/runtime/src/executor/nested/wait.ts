@@ -12,6 +12,7 @@ import {
 } from '@stormglass/core';
 import type { CallOutcome } from '../attempt/call-end.ts';
 import { pending } from '../attempt/given-calls.ts';
+import { controllerMsAt } from '../attempt/local-attempt.ts';
 import { failedAt, type Frame, type Step } from './frame.ts';
 import { endOfWait } from '../../protocol/values/given.ts';
 
@@ -37,7 +38,7 @@ export function openWait(
   if (local.start.isDryRun === true) return endOfWait({ answer, question }, undefined);
   // The default must not end a wait before the time that was asked for.
   const longestMs = timeoutMs ?? (askedMs === Infinity ? FLOW_LIMITS.waitMsMax : Infinity);
-  const untilMs = Math.min(askedMs, Math.ceil(wallMs) + longestMs);
+  const untilMs = Math.min(askedMs, Math.ceil(controllerMsAt(local, wallMs)) + longestMs);
   return pending([
     [id.path, { status: 'waiting', untilMs, prompt, question, ...(answer && { answer }) }],
   ]);

@@ -99,6 +99,7 @@ export class Dispatcher {
       ? emptySession(id, attempt.number, level)
       : (pinned ?? this.#constrainedSession(invocation));
     const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1_000);
+    const controllerAheadMs = ports.clock.controllerAheadMs?.();
     const executors = executorsOf(schedule);
     const messages = executors.map((executor) => {
       const message: MessageOf<'executor.start'> = {
@@ -127,6 +128,7 @@ export class Dispatcher {
         reportsStart: reportsStart ? true : undefined,
         reportsWait: plan.python === 'none' ? undefined : true,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
+        ...(controllerAheadMs !== undefined && { controllerAheadMs }),
         secrets: request.secrets,
         store: request.store,
         isDryRun: request.isDryRun,
