@@ -10,6 +10,7 @@ import {
 } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import { FUNCTION_TIMEOUT_MS } from '../schedule/definitions.ts';
+import type { EngineFault, EngineManner } from '../schedule/machines-plan.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
 import { faultsIn } from './check-liveness.ts';
@@ -117,7 +118,7 @@ const endsWithFact = ({ name, output }: LookedUpEntry, history: SimHistory): boo
 
 /**
  * Whether a synchronous twin has timed out as it may: a fault took the rest of its time, but not most of it,
- * which gives 503. The standstill of a single server takes no time of a call.
+ * which gives 503, as an outage does. The standstill of a single server takes no time of a call.
  */
 function isRightTimeOut(
   { what, name, outcome, sinceUs, atUs }: RequestedEntry,
@@ -136,11 +137,40 @@ function isRightTimeOut(
     history.filter((entry) => entry.kind !== 'disturbance' || !pauses.has(entry.fault)),
     scenario,
   );
+  const dueUs = sinceUs + FUNCTION_TIMEOUT_MS * 1000;
+  // The run may have begun long after its request, and its answer may have waited for an outage to end.
+  const calledUs =
+    history.findLast((one) => one.kind === 'service-call' && one.name === name && one.atUs <= atUs)
+      ?.atUs ?? Infinity;
   return (
-    atUs - sinceUs >= FUNCTION_TIMEOUT_MS * 1000 &&
+    atUs >= dueUs &&
+    !spansWithoutLeases(history, scenario).some(
+      (span) => span.atUs < dueUs && calledUs < span.untilUs,
+    ) &&
     (step?.workMs ?? 0) >= FUNCTION_TIMEOUT_MS / 2 &&
     spans.some((span) => span.atUs <= atUs && sinceUs <= span.untilUs + recoveryUs)
   );
+}
+
+const UNACKNOWLEDGED: ReadonlySet<EngineManner> = new Set(['outage', 'lost answer', 'late']);
+
+/** The times at which certainly no machine has a lease: the engine has acknowledged no beat for that long. */
+function spansWithoutLeases(history: SimHistory, { machines }: Scenario) {
+  if (machines === undefined) return [];
+  const spansOf = (fits: (fault: EngineFault) => boolean) =>
+    history
+      .filter((entry) => entry.kind === 'disturbance')
+      .filter(({ fault }) =>
+        machines.faults.some((one) => one.id === fault && one.kind === 'engine' && fits(one)),
+      );
+  // A statement meets only one fault, so a slow one may get through an outage.
+  const slow = spansOf(({ manner }) => manner === 'slow');
+  return spansOf(
+    ({ manner, hitsAll, share }) => UNACKNOWLEDGED.has(manner) && hitsAll && share === 1,
+  )
+    .filter(({ atUs, untilUs }) => !slow.some((one) => one.atUs <= untilUs && atUs <= one.untilUs))
+    .map(({ atUs, untilUs }) => ({ atUs: atUs + machines.leaseMs * 1000, untilUs }))
+    .filter(({ atUs, untilUs }) => atUs <= untilUs);
 }
 
 /** One key has one outcome (docs/internals/scheduling.md#standstills). */

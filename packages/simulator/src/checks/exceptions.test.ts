@@ -319,12 +319,15 @@ test('[SIM32] an accepted run may share only the rightful time-out of its synchr
     workMs = 6_000,
     keys = [],
     faults = [],
+    engine,
+    more = [],
   }) => {
     const request = { kind: 'requested', sinceUs: 0, name: 'x' };
     const output = JSON.stringify({ ...problem, ...ended });
     const history = [
       { ...request, atUs, what: 'accept', outcome: 'ok' },
       { kind: 'disturbance', atUs: 5e6, untilUs: 9.5e6, fault: 'held', ...fault },
+      ...more,
       { ...request, atUs: 10e6, what: 'twin', outcome: 'timeout', detail: problem.detail, ...twin },
       {
         kind: 'looked-up',
@@ -343,7 +346,13 @@ test('[SIM32] an accepted run may share only the rightful time-out of its synchr
       },
     ];
     const clients = [[{ do: 'accept', name: 'x', workMs }]];
-    return checkAccepted(history, { ...CALM_SCENARIO, clients, faults }).map(({ kind }) => kind);
+    const scenario = {
+      ...CALM_SCENARIO,
+      clients,
+      faults,
+      machines: engine && { ...machines, faults: engine },
+    };
+    return checkAccepted(history, scenario).map(({ kind }) => kind);
   };
   expect(alarms({})).toEqual([]);
   const both = ['accepted-effect', 'accepted-status'];
@@ -356,6 +365,20 @@ test('[SIM32] an accepted run may share only the rightful time-out of its synchr
   expect(alarms({ ended: { detail: 'Another.' } })).toEqual(['accepted-status']);
   expect(alarms({ ended: { type: 'unavailable' } })).toEqual(['accepted-status']);
   expect(alarms({ keys: effectKeysOf('x') })).toEqual(['accepted-effect']);
+
+  const outage = { id: 'held', kind: 'engine', manner: 'outage', hitsAll: true, share: 1 };
+  const call = { kind: 'service-call', atUs, name: 'x' };
+  const inOutage = (other) => alarms({ engine: [outage], more: [call], ...other });
+  expect(inOutage({})).toEqual(both);
+  // In each of these, the twin's machine may have had its lease throughout the run.
+  expect(inOutage({ fault: { untilUs: 7e6 } })).toEqual([]);
+  expect(inOutage({ fault: { atUs: 9e6, untilUs: 14e6 }, twin: { atUs: 15e6 } })).toEqual([]);
+  expect(inOutage({ more: [{ ...call, atUs: 10e6 }], twin: { atUs: 20e6 } })).toEqual([]);
+  expect(inOutage({ engine: [{ ...outage, hitsAll: false }] })).toEqual([]);
+  expect(inOutage({ engine: [{ ...outage, share: 0.3 }] })).toEqual([]);
+  const slow = { kind: 'disturbance', atUs: 4e6, untilUs: 8e6, fault: 'slow' };
+  const engine = [outage, { ...outage, id: 'slow', manner: 'slow' }];
+  expect(inOutage({ engine, more: [call, slow] })).toEqual([]);
 });
 
 test('[STO50] a repeat gets the first answer, or a fact if the budget is small, and never runs', () => {

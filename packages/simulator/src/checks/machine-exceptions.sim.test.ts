@@ -118,3 +118,26 @@ test.each([
     });
   },
 );
+
+test('[SIM32] a keyed call whose time runs out in an outage leaves its accepted twin to succeed', async () => {
+  const outage = {
+    ...ENGINE_FAULT,
+    manner: 'outage',
+    hitsAll: true,
+    atMs: 4_000,
+    durationMs: 7_000,
+  };
+  const machines = { count: 3, leaseMs: 4_000, hasServices: true, faults: [outage] };
+  const client = [
+    { do: 'wait', durationMs: 200 },
+    { do: 'accept', name: 'x', level: 'causal', workMs: 8_000, hasKey: true, twinBeforeMs: 100 },
+  ];
+  const scenario = { ...CALM_SCENARIO, functions: [leaveEffect], clients: [client], machines };
+  const { simulation, violations } = await runSchedule(
+    { seed: '1', scenario },
+    { isStrict: false },
+  );
+  expect(violations).toEqual([]);
+  expect(simulation.history.find(({ what }) => what === 'twin').outcome).not.toBe('timeout');
+  expect(simulation.history.findLast(({ kind }) => kind === 'looked-up').status).toBe('succeeded');
+});
