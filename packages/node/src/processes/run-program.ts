@@ -20,6 +20,7 @@ export type ProgramEnd =
   | {
       readonly status: 'ended';
       readonly code: number | null;
+      readonly signal?: string;
       readonly output: string;
       readonly errors: string;
     }
@@ -52,9 +53,9 @@ async function run(
   // A program that ends without reading its input says so with its exit code.
   stdin.on('error', () => undefined).end(input);
   const printed = Promise.all([stdout, stderr].map((stream) => text(stream).catch(() => '')));
-  child.on('close', (code) => {
+  child.on('close', (code, signal) => {
     void printed.then(([output = '', errors = '']) =>
-      ended.resolve({ status: 'ended', code, output, errors }),
+      ended.resolve({ status: 'ended', code, ...(signal !== null && { signal }), output, errors }),
     );
   });
   return ended.promise.finally(() => {

@@ -6,6 +6,8 @@ import type { BuildPlan, PlannedImport } from '../host/analyze-function.ts';
 
 export const BUILD_MS_MAX = 30_000;
 export const BUILD_MEMORY_MB_MAX = 768;
+/** On standard error before a build ends itself at its memory limit. */
+export const MEMORY_LIMIT_NOTICE = 'The build has reached its memory limit.';
 
 /** A list of these comes as JSON on standard input. Standard output gets a `Result<Bundled>` for each. */
 export interface BuildTask {

@@ -3,6 +3,7 @@
  * one takes longer than most builds, so the tasks that come together, as those of a bundle do, share it.
  */
 import { hash } from 'node:crypto';
+import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { fail, fewAtATime, must, type Result, succeed } from '@stormglass/core';
@@ -12,9 +13,10 @@ import {
   BUILD_MS_MAX,
   type BuildTask,
   type Bundled,
+  MEMORY_LIMIT_NOTICE,
   unsupported,
 } from '../build/build-task.ts';
-import type { NodeInJail } from '../packages/programs.ts';
+import type { NodeInJail, ProgramEnd } from '../packages/programs.ts';
 
 const ENTRY = fileURLToPath(new URL('../build/build-main.ts', import.meta.url));
 const BUILDS_AT_ONCE = 2;
@@ -38,9 +40,28 @@ const ENVIRONMENT = {
 const HEAP_FLAGS = [`--max-old-space-size=${BUILD_MEMORY_MB_MAX}`, '--max-semi-space-size=4'];
 /** How a jail reports that its process was ended by a signal. */
 const SIGNALLED_CODE_MIN = 128;
+/** On standard error before V8 aborts at the limit of its heap. */
+const HEAP_LIMIT_NOTICE = 'JavaScript heap out of memory';
 
 const beyond = (limit: string): Result<never> =>
   fail(unsupported(`Bundling the imports takes more than ${limit}. Import less.`, undefined));
+
+/** The failure of a build that a signal has ended. Only the process itself can tell that memory was the cause. */
+export function failureOfSignal({
+  code,
+  signal,
+  errors,
+}: Extract<ProgramEnd, { status: 'ended' }>): Result<never> {
+  if (errors.includes(MEMORY_LIMIT_NOTICE) || errors.includes(HEAP_LIMIT_NOTICE))
+    return beyond(`${BUILD_MEMORY_MB_MAX} MB of memory`);
+  const name =
+    signal ??
+    Object.entries(constants.signals).find(
+      ([, number]) => SIGNALLED_CODE_MIN + number === code,
+    )?.[0];
+  const detail = `Bundling the imports ended with ${name ?? `the code ${code}`}. One possible cause is that the machine lacks memory.`;
+  return fail(unsupported(detail, undefined));
+}
 
 /** One task as JSON, and the folders that it reads. */
 interface Job {
@@ -113,8 +134,7 @@ export class BuildProcesses {
         type: 'unavailable',
         detail: `The build could not be started (${end.reason}).`,
       });
-    if (end.code === null || end.code >= SIGNALLED_CODE_MIN)
-      return beyond(`${BUILD_MEMORY_MB_MAX} MB of memory`);
+    if (end.code === null || end.code >= SIGNALLED_CODE_MIN) return failureOfSignal(end);
     if (end.code !== 0)
       throw new Error(`The build ended with ${end.code}: ${end.errors.slice(-2_000)}`);
     const built: Result<Bundled>[] = JSON.parse(end.output);

@@ -6,6 +6,7 @@ export type ProgramEnd =
   | {
       readonly status: 'ended';
       readonly code: number | null;
+      readonly signal?: string;
       readonly output: string;
       readonly errors: string;
     }
