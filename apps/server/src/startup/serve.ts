@@ -77,7 +77,8 @@ function listenFailure(error: NodeJS.ErrnoException, config: Config): CannotList
       : `PORT=${other} npm ${isClass ? 'run class' : 'start'}`;
   switch (error.code) {
     case 'EADDRINUSE': {
-      const other = withPort(port + 1);
+      // If another Stormglass runs there, its endpoints have the next port.
+      const other = withPort(port + 2);
       return new CannotListen(
         `Port ${port} is in use. Stop what runs there, or take another port: ${other}`,
       );
