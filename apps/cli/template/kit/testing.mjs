@@ -33553,6 +33553,7 @@ var Dispatcher = class {
 		const isPlain = pinned === void 0 && minimumVersions.size === 0 && request.depth === void 0;
 		const session = isPlain ? emptySession(id, attempt.number, level) : pinned ?? this.#constrainedSession(invocation);
 		const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1e3);
+		const controllerAheadMs = ports.clock.controllerAheadMs?.();
 		const executors = executorsOf$1(schedule);
 		const messages = executors.map((executor) => {
 			const message = {
@@ -33577,6 +33578,7 @@ var Dispatcher = class {
 				reportsStart: reportsStart ? true : void 0,
 				reportsWait: plan.python === "none" ? void 0 : true,
 				arrivedUs: plan.hasTimedNodes ? invocation.startedUs : void 0,
+				...controllerAheadMs !== void 0 && { controllerAheadMs },
 				secrets: request.secrets,
 				store: request.store,
 				isDryRun: request.isDryRun,
@@ -47780,6 +47782,7 @@ function cpuBudgetOf({ space, sliceMs, schedule }, worker, nodesHere) {
 	const onWorker = [...schedule.values()].filter((place) => place.worker === worker);
 	return { leftMs: cpuMs * nodesHere / onWorker.length };
 }
+var controllerMsAt = ({ start }, wallMs) => wallMs + (start.controllerAheadMs ?? 0);
 var LocalAttempt = class {
 	start;
 	space;
@@ -49841,10 +49844,11 @@ var Starts = class {
 	}
 	#timeOf(at) {
 		const { clock } = this.#options;
-		const time = startTimeOf(at, clock.wallMs());
+		const nowMs = controllerMsAt(this.#call.local, clock.wallMs());
+		const time = startTimeOf(at, nowMs);
 		if (!time.ok) return time;
 		const atMs = time.value;
-		const beganMs = Math.floor(clock.wallMs() - (clock.nowUs() - this.#call.startedUs) / 1e3);
+		const beganMs = Math.floor(nowMs - (clock.nowUs() - this.#call.startedUs) / 1e3);
 		return succeed({
 			atMs,
 			isAhead: atMs - beganMs >= START_LIMITS.aheadMsMin
@@ -50348,7 +50352,7 @@ function openWait({ local }, id, { timeoutMs, prompt, answer }, { question, unti
 		question
 	}, void 0);
 	const longestMs = timeoutMs ?? (askedMs === Infinity ? FLOW_LIMITS.waitMsMax : Infinity);
-	const untilMs = Math.min(askedMs, Math.ceil(wallMs) + longestMs);
+	const untilMs = Math.min(askedMs, Math.ceil(controllerMsAt(local, wallMs)) + longestMs);
 	return pending([[id.path, {
 		status: "waiting",
 		untilMs,
@@ -98223,8 +98227,13 @@ var LimitCounts = class {
 	obstaclesOf(claim) {
 		const counts = claim.keys.flatMap((key, index) => this.#counts[index]?.get(key) ?? []);
 		const full = counts.filter((count) => !this.#fits(claim, count));
-		const behind = counts.filter((one) => !full.includes(one) && positionIn(one.line, claim) > 0);
-		return [...full, ...behind].map((count) => {
+		const behind = counts.filter((one) => positionIn(one.line, claim) > 0);
+		const due = counts.filter(({ line, cancelTimer }) => cancelTimer && line[0]?.id === claim.id);
+		return [...new Set([
+			...full,
+			...behind,
+			...due
+		])].map((count) => {
 			const { index, limit, key, line } = count;
 			const { runs = 1, perMs = 0 } = limit;
 			const waitMs = this.#waitMsOf(count) + Math.floor(line.length / runs) * perMs;
