@@ -15,7 +15,7 @@ export function clockMovedBy(ms: number): Record<string, string> {
 }
 
 /**
- * The environment of a Node process whose clock is ahead by the milliseconds that this file has at the moment.
+ * The environment of a Node process whose clock is ahead by the milliseconds in this file, read anew.
  * Its monotonic clock stays as it is, as when a machine has slept.
  */
 export const clockSetBy = (file: string): Record<string, string> =>

@@ -46,7 +46,7 @@ const HEAP_LIMIT_NOTICE = 'JavaScript heap out of memory';
 const beyond = (limit: string): Result<never> =>
   fail(unsupported(`Bundling the imports takes more than ${limit}. Import less.`, undefined));
 
-/** The failure of a build that a signal has ended. Only the process itself can tell that memory was the cause. */
+/** The failure of a build that a signal has ended. Only the process can tell that memory was the cause. */
 export function failureOfSignal({
   code,
   signal,
