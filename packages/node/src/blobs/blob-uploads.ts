@@ -83,9 +83,12 @@ export class BlobUploads {
   }
 
   async #refusalOf(
-    { offset, bytes }: BlobPart,
+    { upload, offset, bytes }: BlobPart,
     received: number,
   ): Promise<Result<never> | undefined> {
+    if (offset > bytes) return invalid(`A file of ${bytes} bytes has no part at ${offset}.`);
+    if (offset > 0 && upload === '')
+      return invalid('A part with an `offset` has to name its `upload`.');
     if (offset > 0 && received === 0) {
       const detail =
         'The server no longer has the earlier parts of this upload. Send the file again.';

@@ -26,8 +26,12 @@ async function machineOn(store: Store | undefined, time = { nowMs: 1e12 }) {
     nowMs: () => time.nowMs,
     timers: { after: (_delayMs, wake) => (timers.add(wake), () => void timers.delete(wake)) },
   });
-  const send = (from: number, to: number, { isWhole = true, sha256 = SHA256 } = {}) => {
-    const part = { sha256, upload: 'a', offset: from, bytes: CONTENT.length };
+  const send = (
+    from: number,
+    to: number,
+    { isWhole = true, sha256 = SHA256, upload = 'a' } = {},
+  ) => {
+    const part = { sha256, upload, offset: from, bytes: CONTENT.length };
     return blobs.uploads.receive(part, Readable.from([CONTENT.subarray(from, to)]), () => isWhole);
   };
   const files = () =>
@@ -97,6 +101,16 @@ describe.each([
     if (tree.ok) await tree.value.remove();
     expect(files()).toEqual([]);
   });
+});
+
+test("a part that no upload could have is the sender's fault, and a lost upload the server's", async () => {
+  const { send } = await machineOn(undefined);
+  const answers = [await send(1e14, Infinity), await send(1, 2, { upload: '' }), await send(1, 2)];
+  expect(answers.map(({ failure }) => failure.type)).toEqual([
+    'invalid-request',
+    'invalid-request',
+    'unavailable',
+  ]);
 });
 
 test('another machine fetches a blob when it needs it, and trims its cache', async () => {
