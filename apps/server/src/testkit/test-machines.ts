@@ -108,6 +108,7 @@ async function joinCluster(engine: Engine) {
     controller: () => machine.view().holders.get(CONTROLLER)?.machine,
     hasLease: machine.hasLease,
     waits: machine.waits,
+    store: ready.ownStore,
     isRunning: machine.isRunning,
     hasShare: () => true,
     isIsolated: machine.isIsolated,

@@ -2,7 +2,7 @@
  * The machines of the cluster, as one of them sees them. A single server has `soleMachine`.
  */
 import type { InvocationId, MachineId } from '@stormglass/core';
-import type { ClusterView, MachineWaits } from '@stormglass/runtime';
+import type { ClusterView, MachineWaits, Store } from '@stormglass/runtime';
 import type { Calls } from './calls.ts';
 import type { Peers } from './peers.ts';
 
@@ -27,6 +27,8 @@ export interface Machines {
   readonly controller: () => MachineId | undefined;
   readonly hasLease: () => boolean;
   readonly waits: () => MachineWaits;
+  /** This machine's store in the engine. A single server has none. */
+  readonly store?: Pick<Store, 'load'>;
   /** Whether the functions of this machine's invocation are at work, and it neither waits nor commits. */
   readonly isRunning: (id: InvocationId) => boolean;
   /** Whether this machine reaches none of the others. */

@@ -312,6 +312,14 @@ export const ASSIGN = topic({
   }),
 });
 
+/** To a machine, while a schedule's run is timed. Answered with whether it can read from the engine. */
+export const PROBE = topic({
+  name: 'machine.probe',
+  request: z.null(),
+  answer: z.boolean(),
+  timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
 /** To a machine. Answered with the ids of the accepted invocations that it runs. */
 export const LIST_ASSIGNED = topic({
   name: 'accepted.assigned',

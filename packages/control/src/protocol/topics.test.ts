@@ -16,7 +16,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   22: '4a8bdf40',
   23: '505e3c36',
   24: '17f2fd34',
-  26: 'd3ed85b5',
+  26: 'a6e880f8',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -62,7 +62,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'limits: left placed',
     'log: closed flush offer open',
     'machine-changes: all put',
-    'machine: add-worker end end-worker longest-attempt prepare-compaction refused status workers',
+    'machine: add-worker end end-worker longest-attempt prepare-compaction probe refused status workers',
     'outage-reports: all put',
     'responses: archive load save save-intent',
     'results: load',

@@ -17,6 +17,7 @@ import { RemoteResponses, serveResponses } from '../responses/remote-responses.t
 import { RemoteRuns } from '../directory/remote-runs.ts';
 import { RunReporter } from '../directory/run-reporter.ts';
 import { listening, type Service } from '../service/service.ts';
+import { serveProbes } from '../triggers/stall-meter.ts';
 
 /** A segment in a space with limits may first wait for the run before it. */
 const LAST_SEGMENTS_MS_MAX = 2 * SPACE_LIMITS.timeoutMs;
@@ -102,6 +103,7 @@ export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
           client.outbound.keepWith(cluster.space, keeper);
           servePlaces(machines, invocations.accepted.limits, invocations.whenSettled);
           remote.serveStarts(signal);
+          serveProbes(machines, signal);
         },
         stop: drain,
       },

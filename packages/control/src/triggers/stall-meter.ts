@@ -3,25 +3,35 @@
  * a slow function. Leases notice a fault only after seconds, and a schedule may be due every second.
  */
 import type { ControlCluster } from '../ports/cluster.ts';
-import { LIST_ASSIGNED } from '../protocol/run-topics.ts';
+import type { Machines } from '../ports/machines.ts';
+import { LIST_ASSIGNED, PROBE } from '../protocol/run-topics.ts';
 import type { Scope } from '../service/repeat.ts';
-import { type Cancel, failureOfRefusal } from '@stormglass/runtime';
+import { isUpgrading } from '../service/upgrade.ts';
+import { type Cancel, failureOfRefusal, type Store } from '@stormglass/runtime';
 
 /** The pause between probes. A run that is shorter causes none. */
 const PROBE_MS = 250;
 
-/** Whether the store and every machine answer. Hangs for as long as one of them does. */
+const canRead = async (store: Pick<Store, 'load'>): Promise<boolean> =>
+  (await store.load('probe').then(() => undefined, failureOfRefusal)) === undefined;
+
+/** A machine that has lost the engine still answers its peers, while its storage nodes hold up every run. */
+export function serveProbes({ calls, store }: Machines, signal: AbortSignal): void {
+  calls.serve(PROBE, () => store === undefined || canRead(store), signal);
+}
+
+/** Whether every machine answers and can read its store. Hangs for as long as one of them does. */
 export async function probeCluster({ ownStore, machines }: ControlCluster): Promise<boolean> {
   const serving = machines
     .view()
     // A machine that drains still has runs and storage nodes.
     .machines.filter(({ id, state }) => state !== 'joining' && id !== machines.self);
   const asked = serving.map(async ({ id }) =>
-    machines.calls.call(id, LIST_ASSIGNED, null, Infinity),
+    isUpgrading({ machines })
+      ? (await machines.calls.call(id, LIST_ASSIGNED, null, Infinity)) !== undefined
+      : machines.calls.call(id, PROBE, null, Infinity),
   );
-  const loaded = ownStore.load('probe').then(() => undefined, failureOfRefusal);
-  const [refusal, answers] = await Promise.all([loaded, Promise.all(asked)]);
-  return refusal === undefined && !answers.includes(undefined);
+  return (await Promise.all([canRead(ownStore), ...asked])).every((isWell) => isWell === true);
 }
 
 interface StallMeterDependencies extends Scope {

@@ -42,7 +42,7 @@
  *     An invocation and its start may say `isOfEndpoint`.
  *     The controller may move from a machine that drains; `limits.placed`, `limits.left` and `runs.starts`.
  *     A refusal may say `fullForMs`, and the next invocation how many were `refusedBefore`.
- *     `executor.saving`. A start may say `controllerAheadMs`.
+ *     `executor.saving`. A start may say `controllerAheadMs`. The topic `machine.probe`.
  */
 export const PROTOCOL_VERSION = 26;
 

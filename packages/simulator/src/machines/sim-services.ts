@@ -88,6 +88,7 @@ export function machinesOf(options: MemberOptions): Machines {
     ...{ view, hasLease, waits, isRunning, hasShare: () => true, isIsolated, onChange, isStopping },
     self: ready.id,
     incarnation: ready.incarnation,
+    store: ready.ownStore,
     isAlone: false,
     controller: () => view().holders.get(CONTROLLER)?.machine,
     isLinked: links.isLinked,

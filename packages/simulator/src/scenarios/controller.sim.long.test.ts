@@ -276,6 +276,11 @@ test('a batch whose undoing a full engine has refused is undone when there is ro
   expect(history).toContainEqual(expect.objectContaining({ version: 2, outcome: 'storage-full' }));
 });
 
+const calledTimesOf = (history): number[] =>
+  history.flatMap((entry) =>
+    entry.kind === 'service-call' && entry.scheduledAt ? Date.parse(entry.scheduledAt) : [],
+  );
+
 test('a schedule skips no time because a machine that drains has held up its run', async () => {
   const due = { everyMs: 1_000 };
   const ticks: ClientStep = { do: 'schedule', name: 'tick', level: 'lww', workMs: 200, due };
@@ -298,11 +303,26 @@ test('a schedule skips no time because a machine that drains has held up its run
     hasKey: false,
   };
   const { history } = await play([[busy, ticks]], [], { steerMachines });
-  const timesMs = history.flatMap((entry) =>
-    entry.kind === 'service-call' && entry.scheduledAt ? Date.parse(entry.scheduledAt) : [],
-  );
+  const timesMs = calledTimesOf(history);
   expect(timesMs).toEqual(timesMs.map((_, at) => timesMs[0]! + at * due.everyMs));
 });
+
+test.each([2_500, 9_000])(
+  'a schedule skips no time because one machine has lost the engine for %i ms',
+  async (durationMs) => {
+    const due = { everyMs: 1_000 };
+    const ticks: ClientStep = { do: 'schedule', name: 'tick', level: 'lww', workMs: 1, due };
+    for (const host of ['h1', 'h2', 'h3']) {
+      const cut: MachineFault = {
+        ...{ id: 'cut', host, atMs: 2_000, durationMs },
+        ...{ kind: 'engine', manner: 'outage', hitsAll: false, share: 1, lateMs: 0 },
+      };
+      const { history } = await play([[ticks, { do: 'wait', durationMs: 12_000 }]], [cut]);
+      const timesMs = [...new Set(calledTimesOf(history))];
+      expect(timesMs, host).toEqual(timesMs.map((_, at) => timesMs[0]! + at * due.everyMs));
+    }
+  },
+);
 
 test('a controller that stops hands over at once, and the next has the handler of a call that then fails', async () => {
   const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {

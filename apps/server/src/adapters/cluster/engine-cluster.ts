@@ -286,6 +286,7 @@ async function startOn(
     controller: () => machine.view().holders.get(CONTROLLER)?.machine,
     hasLease: machine.hasLease,
     waits: machine.waits,
+    store: ownStore,
     isRunning: machine.isRunning,
     hasShare: machine.hasShare,
     isIsolated: machine.isIsolated,
