@@ -96350,6 +96350,12 @@ var ASSIGN = topic({
 		decode: (body, records) => body && records(storedAnswer).decode(body)
 	})
 });
+var PROBE = topic({
+	name: "machine.probe",
+	request: _null(),
+	answer: boolean(),
+	timeoutMs: QUESTION_TIMEOUT_MS
+});
 var LIST_ASSIGNED = topic({
 	name: "accepted.assigned",
 	request: _null(),
@@ -106072,11 +106078,13 @@ function scheduledEventOf({ runsAs }, trigger, { time, ...more }) {
 	};
 }
 var PROBE_MS = 250;
+var canRead = async (store) => await store.load("probe").then(() => void 0, failureOfRefusal) === void 0;
+function serveProbes({ calls, store }, signal) {
+	calls.serve(PROBE, () => store === void 0 || canRead(store), signal);
+}
 async function probeCluster({ ownStore, machines }) {
-	const asked = machines.view().machines.filter(({ id, state }) => state !== "joining" && id !== machines.self).map(async ({ id }) => machines.calls.call(id, LIST_ASSIGNED, null, Infinity));
-	const loaded = ownStore.load("probe").then(() => void 0, failureOfRefusal);
-	const [refusal, answers] = await Promise.all([loaded, Promise.all(asked)]);
-	return refusal === void 0 && !answers.includes(void 0);
+	const asked = machines.view().machines.filter(({ id, state }) => state !== "joining" && id !== machines.self).map(async ({ id }) => isUpgrading({ machines }) ? await machines.calls.call(id, LIST_ASSIGNED, null, Infinity) !== void 0 : machines.calls.call(id, PROBE, null, Infinity));
+	return (await Promise.all([canRead(ownStore), ...asked])).every((isWell) => isWell === true);
 }
 var StallMeter = class {
 	#deps;
@@ -106882,6 +106890,7 @@ function onAnyMachine(deps) {
 					client.outbound.keepWith(cluster.space, keeper);
 					servePlaces(machines, invocations.accepted.limits, invocations.whenSettled);
 					remote.serveStarts(signal);
+					serveProbes(machines, signal);
 				},
 				stop: drain
 			},
