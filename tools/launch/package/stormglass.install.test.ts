@@ -172,7 +172,7 @@ test('a solution is graded, with nothing but JSON on stdout', async () => {
 test('a port in use is answered with the option, not with npm start', async () => {
   const { port } = new URL(await start().url());
   const refused = run(command, ['--port', port, '--data-dir', 'second']);
-  const stderr = expect.stringContaining(`another port: --port ${Number(port) + 1}\n`);
+  const stderr = expect.stringContaining(`another port: --port ${Number(port) + 2}\n`);
   await expect(refused).rejects.toMatchObject({ code: 1, stderr });
 });
 
