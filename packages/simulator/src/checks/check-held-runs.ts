@@ -39,7 +39,9 @@ function mayCount({ history }: Turns, look: HeldRunsEntry, limit: RunLimit, othe
   const beganUs = other.first.at(-1) ?? Infinity;
   // A look at the very end of a standstill comes before the rate's timer, which was due during it.
   const { atUs } =
-    history.find((one) => one.kind === 'disturbance' && one.untilUs === look.atUs) ?? look;
+    history.find(
+      (one) => one.kind === 'disturbance' && one.isStandstill === true && one.untilUs === look.atUs,
+    ) ?? look;
   // The clock of a controller may be slow.
   return beganUs >= atUs - limit.perMs * 1_010 || !isInOneTerm(history, sinceUs, look.atUs);
 }

@@ -276,7 +276,7 @@ test('[FULL2] a resumed run has to end', () => {
 });
 
 test('[SIM34] a rate that has room may hold a run only in the instant in which a standstill ends', () => {
-  const standstill = { kind: 'disturbance', fault: 'standstill', atUs: 200_000, untilUs: 2e6 };
+  const standstill = { kind: 'disturbance', isStandstill: true, atUs: 200_000, untilUs: 2e6 };
   const heldAt = (atUs: number, more = {}) =>
     judged(
       RATE,
@@ -288,6 +288,7 @@ test('[SIM34] a rate that has room may hold a run only in the instant in which a
     );
   const needless = ['has held x/1, although the limit 0 had a place'];
   expect(heldAt(2e6)).toEqual([]);
+  expect(heldAt(2e6, { isStandstill: false })).toEqual(needless);
   expect(heldAt(2e6 + 1)).toEqual(needless);
   expect(heldAt(2e6, { atUs: 1e6 })).toEqual(needless);
 });

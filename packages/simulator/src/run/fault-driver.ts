@@ -111,7 +111,7 @@ export class FaultDriver {
       must(server, 'Only a single server crashes').crash(restartAfterMs);
     else if (isWorker(scenario, machine)) cluster.crashWorker(machine, restartAfterMs);
     else cluster.crashStorage(machine, restartAfterMs);
-    this.#record(id, restartAfterMs);
+    this.#record(id, restartAfterMs, 'crash');
   }
 
   #begin(fault: Exclude<PlannedFault, Crash>): void {
@@ -119,7 +119,7 @@ export class FaultDriver {
     const { id, ...measures } = fault;
     this.#trace(`${id} begins: ${JSON.stringify(measures)}`);
     if (!HARMLESS.has(fault.kind))
-      this.#record(id, 'durationMs' in fault ? fault.durationMs : 0, fault.kind === 'tight-disk');
+      this.#record(id, 'durationMs' in fault ? fault.durationMs : 0, fault.kind);
     switch (fault.kind) {
       case 'partition':
         this.#partition(fault);
@@ -237,14 +237,15 @@ export class FaultDriver {
     this.#timers.push(this.#options.queue.after(afterMs * 1000, turn));
   }
 
-  #record(fault: string, durationMs: number, isFull = false): void {
+  #record(fault: string, durationMs: number, kind: PlannedFault['kind']): void {
     const atUs = this.#options.queue.nowUs;
     this.#options.record({
       kind: 'disturbance',
       atUs,
       untilUs: atUs + durationMs * 1000,
       fault,
-      ...(isFull && { isFull }),
+      ...(kind === 'tight-disk' && { isFull: true }),
+      ...(kind === 'pause' && { isStandstill: true }),
     });
   }
 

@@ -106,7 +106,8 @@ export class MachineFaultDriver {
     const atUs = queue.nowUs;
     const untilUs = atUs + durationOf(fault) * 1000;
     const isFull = fault.kind === 'engine' && fault.manner === 'full';
-    record({ kind: 'disturbance', atUs, untilUs, fault: id, isFull });
+    const isStandstill = fault.kind === 'pause';
+    record({ kind: 'disturbance', atUs, untilUs, fault: id, isFull, isStandstill });
     switch (fault.kind) {
       case 'crash':
         machines.crash(host, fault.restartAfterMs, fault);
