@@ -82,6 +82,36 @@ test("waits and starts follow the machine's clock when that is set ahead or back
   }
 });
 
+test('a sleep counts towards the life of earlier keys, and takes nothing from later ones', async () => {
+  const [HOUR_MS, SLEPT_MS] = [3_600_000, 3 * 86_400_000];
+  const file = test.info().outputPath('clock');
+  writeFileSync(file, '0');
+  await using server = await ServerProcess.start({ env: { ...ONE_WORKER, ...clockSetBy(file) } });
+  const api = new ApiDriver(server.url);
+  const source = `export default async (key, cloud) => {
+    await cloud.put(key, 1, { ttlMs: ${HOUR_MS} })
+    await cloud.merge('calls', cloud.lattice.counter(1))
+  }`;
+  await api.putFunction('keep', source);
+  const path = '/api/v1/functions/keep/invocations';
+  const keepOnce = () =>
+    api.http.send('POST', path, { arguments: { key: 'once' } }, { 'idempotency-key': 'once' });
+  await api.invokeFunction('keep', { key: 'earlier' });
+  writeFileSync(file, String(SLEPT_MS));
+  const { invocation } = await api.invokeFunction('keep', { key: 'later' });
+  await keepOnce();
+  await api.http.send('PUT', keyPath('put'), { value: 1, ttlMs: HOUR_MS });
+  expect.soft(await keysOf(api)).toEqual(['calls', 'later', 'once', 'put']);
+  await expect.poll(() => server.output).toContain('This machine has slept for');
+  await server.stop();
+  await server.start();
+  await keepOnce();
+  expect.soft(await keysOf(api)).toEqual(['calls', 'later', 'once', 'put']);
+  expect((await api.key('calls')).value).toBe(3);
+  const { clusterStartedAt } = await read(api, `invocations/${invocation}/trace`);
+  expect(Math.abs(Date.parse(clusterStartedAt) - Date.now() - SLEPT_MS)).toBeLessThan(HOUR_MS);
+});
+
 test('a damaged record fails alone, is counted, and can be replaced', async ({
   ownServer: server,
 }) => {

@@ -16,7 +16,8 @@ const WATERMARK_KEY = '!time';
  */
 const AHEAD_MS = 200;
 /** Later times are ignored: within a month their timestamps would exceed the safe integers. */
-const WALL_MS_MAX = Number.MAX_SAFE_INTEGER / HYBRID_TICKS_PER_MS - 30 * 24 * 60 * 60 * 1_000;
+export const WALL_MS_MAX =
+  Number.MAX_SAFE_INTEGER / HYBRID_TICKS_PER_MS - 30 * 24 * 60 * 60 * 1_000;
 
 /** `undefined` if the record is damaged, and in data formats 1 to 3. */
 async function readWatermark(store: Pick<Store, 'load'>): Promise<number | undefined> {

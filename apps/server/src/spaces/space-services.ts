@@ -149,6 +149,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
   const isMain = space === MAIN_SPACE;
   const history: RunHistory = new RunHistory({
     epochMs,
+    driftMs: cluster.driftMs,
     thread: deps.historyThread,
     engine: deps.mirrorsHistory ? { store: cluster.ownStore, nowMs } : undefined,
     onRecorded: (ids) => control.invocations.release(ids),

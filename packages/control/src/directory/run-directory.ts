@@ -63,6 +63,8 @@ export interface RunDirectoryDependencies {
   readonly pinsMax: number | undefined;
   /** When `at` of the log's events was 0, in milliseconds since 1970. */
   readonly epochMs: number;
+  /** See `ControlCluster.driftMs`. */
+  readonly driftMs?: (() => number) | undefined;
   /** Resolves when the log has the events of every invocation answered so far. */
   readonly whenLogged: () => Promise<void>;
   readonly onBug: (error: unknown) => void;
@@ -442,14 +444,14 @@ export class RunDirectory {
     { id, firstBlock }: RunRecord,
     withKeys: boolean,
   ): Promise<TraceText<readonly string[]>> {
-    const { history, log, epochMs } = this.#deps;
+    const { history, log, epochMs, driftMs } = this.#deps;
     await this.#deps.whenLogged();
     const recorded = await history.trace({ id, firstBlock }, withKeys);
     if (recorded !== undefined && recorded.kinds.length > 0) return recorded;
     const events = log.trace(id);
     const texts = await mapInSlices(this.#deps.turns, events, ({ text }) => text());
     return {
-      epochMs: events.length === 0 ? undefined : epochMs,
+      epochMs: events.length === 0 ? undefined : epochMs + (driftMs?.() ?? 0),
       kinds: events.map(({ kind }) => kind),
       events: ['[', texts.join(','), ']'],
     };

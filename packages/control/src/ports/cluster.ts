@@ -42,6 +42,8 @@ interface TokenSigner {
 
 export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly ports: ControlPorts;
+  /** Only on a single server: by how many milliseconds `ports.nowMs` has run ahead of the events' `at`. */
+  readonly driftMs?: (() => number) | undefined;
   /** The space to which `gateway` and `ownStore` belong. */
   readonly space: SpaceId;
   readonly gateway: SpaceGateway;

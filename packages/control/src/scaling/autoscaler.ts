@@ -279,12 +279,8 @@ export class Autoscaler {
       unmet: [...unmet],
       snapshot,
     };
-    cluster.router.append(
-      logEntry(
-        Math.max(0, Math.round((cluster.ports.nowMs() - cluster.startedAtMs) * 1_000)),
-        event,
-      ),
-    );
+    const elapsedMs = cluster.ports.nowMs() - cluster.startedAtMs - (cluster.driftMs?.() ?? 0);
+    cluster.router.append(logEntry(Math.max(0, Math.round(elapsedMs * 1_000)), event));
   }
 
   /** Judges the calls up to now, and tells the machines. */

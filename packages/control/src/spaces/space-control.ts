@@ -177,6 +177,7 @@ function makeRunServices(
     ...{ invocations, catalog, store, onBug },
     remote: placed.remote,
     turns: ports.turns,
+    driftMs: cluster.driftMs,
     pinsMax: boundsOf(cluster)?.pins,
   });
   return { responses, invocations, runs, placed };

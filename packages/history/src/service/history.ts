@@ -44,6 +44,8 @@ const PERIODS_MAX = 100_000;
 export interface HistoryDependencies {
   /** The origin of the events' `at`, in milliseconds since 1970. */
   readonly epochMs: number;
+  /** Without an engine: by how much the machine's clock has run ahead of the events' `at`. */
+  readonly driftMs?: (() => number) | undefined;
   readonly onRecorded: (ids: readonly InvocationId[]) => void;
   /** Receives a fault and its remedy, or `undefined` when the fault has ended. */
   readonly onCondition: (detail: string | undefined) => void;
@@ -52,9 +54,6 @@ export interface HistoryDependencies {
   /** With an engine: the store that keeps the history, and the engine's clock. */
   readonly engine?: { readonly store: Store; readonly nowMs: () => number } | undefined;
 }
-
-/** Smaller drift is jitter between the wall clock and the monotonic clock, and must not reorder events. */
-const DRIFT_MS_MIN = 250;
 
 const REOPEN_MS = 5_000;
 const REOPEN_AFTER_CRASH_MS = 1_000;
@@ -86,8 +85,6 @@ export class RunHistory implements HistoryPort {
   #delayMs: number;
   /** Tells this start's blocks from others; see {@link #clocks}. */
   #startMs: number | undefined;
-  readonly #clockOffsetMs = Date.now() - performance.now();
-  #driftMs = 0;
   #lastOrdinal = 0;
   #backlogLength = 0;
   #lost = 0;
@@ -428,9 +425,7 @@ export class RunHistory implements HistoryPort {
       const startMs = this.#startMs ?? epochMs;
       return { epochMs: startMs, driftMs: epochMs - startMs, closedMs: this.nowMs() };
     }
-    const driftMs = Math.round(Date.now() - performance.now() - this.#clockOffsetMs);
-    if (Math.abs(driftMs - this.#driftMs) > DRIFT_MS_MIN) this.#driftMs = driftMs;
-    return { epochMs, driftMs: this.#driftMs, closedMs: this.nowMs() };
+    return { epochMs, driftMs: this.#deps.driftMs?.() ?? 0, closedMs: this.nowMs() };
   }
 
   #onRecorded(ids: readonly InvocationId[]): void {

@@ -8,6 +8,7 @@
 import type { WorkerId } from '@stormglass/core';
 import { type LinkFrameOf, UTILISATION_PERIOD_MS } from '@stormglass/runtime';
 import type { EngineClock } from '../engine-clock.ts';
+import type { ServerClock } from '../server-clock.ts';
 import { nodeTimers } from '../system-ports.ts';
 import type { Connection, SupervisedWorker } from './supervised-worker.ts';
 
@@ -29,6 +30,8 @@ export interface HeartbeatOptions {
   readonly heartbeatTimeoutMs: number | undefined;
   /** Pings pass its corrections on. */
   readonly engineClock?: EngineClock | undefined;
+  /** Pings pass its jumps on, ahead of the server's later messages. */
+  readonly serverClock?: ServerClock | undefined;
   /** Pings pass its result on. */
   readonly clusterProtocol?: (() => number) | undefined;
   /** Called for a worker that has exceeded a time-out at two checks in a row. */
@@ -44,11 +47,15 @@ export class Heartbeat {
   constructor(options: HeartbeatOptions) {
     this.#options = options;
     this.#timer = setInterval(() => this.#beat(), INTERVAL_MS);
+    options.serverClock?.onJump(() => {
+      for (const { connection } of options.workers.values())
+        if (connection) this.pingNow(connection);
+    });
   }
 
-  /** Requests the first statistics of a new worker. */
-  begin({ socket }: Connection): void {
-    socket.send({ type: 'ping', number: UNAWAITED });
+  /** Sets a worker's clock and requests its statistics, without waiting for the next beat. */
+  pingNow({ socket }: Connection): void {
+    socket.send({ type: 'ping', number: UNAWAITED, jumpedMs: this.#options.serverClock?.jumpedMs });
   }
 
   notePong(worker: SupervisedWorker, { number, stats }: LinkFrameOf<'pong'>): void {
@@ -87,6 +94,8 @@ export class Heartbeat {
   #beat(): void {
     const { workers, heartbeatTimeoutMs = HEARTBEAT_TIMEOUT_MS, onSilent } = this.#options;
     const nowMs = performance.now();
+    // Only a reading notices a jump, and a call that is under way may cause none.
+    this.#options.serverClock?.wallMs();
     const engineTime = this.#options.engineClock?.time;
     const clusterProtocol = this.#options.clusterProtocol?.();
     for (const worker of workers.values()) {

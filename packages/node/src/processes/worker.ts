@@ -139,6 +139,8 @@ class WelcomedWorker {
   readonly #knowledge: CausalKnowledge;
   readonly #log: Log;
   readonly #engineClock: EngineClock | undefined;
+  /** See `ServerClock.jumpedMs`. */
+  #jumpedMs = 0;
   #clusterProtocol: number;
   readonly #inbox = new Inbox({
     nowMs: () => performance.now(),
@@ -155,8 +157,8 @@ class WelcomedWorker {
       this.#engineClock = new EngineClock();
       this.#engineClock.adopt(welcome.engineTime);
     }
-    const clock =
-      this.#engineClock ?? systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
+    const { nowUs, wallMs } = systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
+    const clock = this.#engineClock ?? { nowUs, wallMs: () => wallMs() + this.#jumpedMs };
     this.#worker = worker;
     this.#machine = welcome.machine;
     this.#clusterProtocol = welcome.clusterProtocol ?? PROTOCOL_VERSION;
@@ -224,6 +226,7 @@ class WelcomedWorker {
         return true;
       case 'ping':
         if (frame.engineTime !== undefined) this.#engineClock?.adopt(frame.engineTime);
+        this.#jumpedMs = frame.jumpedMs ?? this.#jumpedMs;
         this.#clusterProtocol = frame.clusterProtocol ?? this.#clusterProtocol;
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;

@@ -209,6 +209,8 @@ const linkPing = z.object({
   type: z.literal('ping'),
   number: z.number(),
   engineTime: engineTime.optional(),
+  /** Without an engine: by how much the wall time has jumped forward since `startedAtWallMs`. */
+  jumpedMs: z.number().optional(),
   clusterProtocol: z.number().optional(),
 });
 const linkPong = z.object({

@@ -25,7 +25,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   23: '2759391d',
   24: '09f9b15b',
   25: '3f360a61',
-  26: '97b0d8e9',
+  26: '5891e878',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

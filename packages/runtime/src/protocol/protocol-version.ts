@@ -43,6 +43,7 @@
  *     The controller may move from a machine that drains; `limits.placed`, `limits.left` and `runs.starts`.
  *     A refusal may say `fullForMs`, and the next invocation how many were `refusedBefore`.
  *     `executor.saving`. A start may say `controllerAheadMs`. The topic `machine.probe`.
+ *     A ping may say `jumpedMs`.
  */
 export const PROTOCOL_VERSION = 26;
 

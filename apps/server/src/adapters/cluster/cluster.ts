@@ -35,6 +35,10 @@ export const announceIn =
     valueChanges?.emit(`replaced in ${space}`, name, before);
   };
 
+/** The wall time from which `at` of recent events counts. A sleep of the machine moves it. */
+export const eventOriginMs = ({ startedAtMs, driftMs }: Cluster): number =>
+  startedAtMs + (driftMs?.() ?? 0);
+
 export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'compactor'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;

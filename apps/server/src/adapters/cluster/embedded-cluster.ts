@@ -9,13 +9,13 @@ import { MAIN_SPACE, PYTHON_LABEL, type StorageId } from '@stormglass/core';
 import {
   Blobs,
   monotonicNs,
+  ServerClock,
   type ServerHub,
   startMemoryTrimmer,
   type Supervisor,
   systemClock,
 } from '@stormglass/node';
 import {
-  type Clock,
   createServerRoles,
   lastStartOf,
   type ServerRoles,
@@ -27,6 +27,7 @@ import type { Config } from '../../config/config.ts';
 import { Conditions } from '../../data/conditions.ts';
 import { DataFolder } from '../../data/data-folder.ts';
 import { BLOBS_FOLDER } from '../../data/folder-layout.ts';
+import { WALL_MS_MAX } from '../../data/time-watermark.ts';
 import { createLogWithImages } from './cluster-image.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
@@ -41,27 +42,37 @@ import { type LoadPython, pythonLoaderOf } from './load-python.ts';
 
 /** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
-/** Readings of two clocks that agree may differ by this much. */
-const READING_ERROR_MS_MAX = 10;
 
-/**
- * Timestamps count on from the start, while the controller follows the machine's clock. The two part when
- * that clock is set, and while the machine sleeps.
- */
-function withController(clock: Clock, controllerMs: () => number): Clock {
-  const controllerAheadMs = (): number | undefined => {
-    // In this order, a pause between the readings never makes a wait end early.
-    const wallMs = clock.wallMs();
-    const aheadMs = Math.round(controllerMs() - wallMs);
-    return Math.abs(aheadMs) > READING_ERROR_MS_MAX ? aheadMs : undefined;
-  };
-  return { ...clock, controllerAheadMs };
+function startClock(folder: DataFolder, machineMs: () => number, logger: Logger) {
+  const startedAtNs = monotonicNs();
+  const startedAtMs = machineMs();
+  const startedAtWallMs = folder.wallMsAt(startedAtMs);
+  if (Math.abs(startedAtWallMs - startedAtMs) > CLOCK_ERROR_MS_MIN) {
+    const time = new Date(startedAtWallMs).toISOString();
+    logger.warn(
+      `Timestamps go on from ${time}, the time of the last write. Check this machine's clock.`,
+    );
+  }
+  const clock = new ServerClock({
+    steady: systemClock(startedAtNs, startedAtWallMs),
+    machineMs,
+    startedAtMs,
+    wallMsMax: WALL_MS_MAX,
+  });
+  clock.onJump((byMs) => {
+    if (byMs <= CLOCK_ERROR_MS_MIN) return;
+    const seconds = Math.round(byMs / 1_000).toLocaleString('en');
+    logger.warn(
+      `This machine has slept for ${seconds} s, or its clock was set ahead. Keys that were due meanwhile expire now.`,
+    );
+  });
+  return { clock, startedAtNs, startedAtMs, startedAtWallMs };
 }
 
 interface PartDependencies {
   readonly startedAtNs: bigint;
   readonly startedAtWallMs: number;
-  readonly clock: Clock;
+  readonly clock: ServerClock;
   readonly stores: ReadonlyMap<StorageId, Store>;
   readonly storeGroup: StoreGroup;
   readonly incarnations: Incarnations;
@@ -99,6 +110,7 @@ async function startParts(
     storageNodes: [...stores.keys()],
     startedAtNs,
     startedAtWallMs,
+    serverClock: deps.clock,
     era,
     placeholderKey: deps.placeholderKey,
     nextIncarnation: (worker) => incarnations.next(worker),
@@ -122,17 +134,12 @@ async function startParts(
 export async function startEmbeddedCluster(config: Config, logger: Logger): Promise<Cluster> {
   const conditions = new Conditions(logger);
   const folder = await DataFolder.open(config, conditions, logger);
-  const startedAtNs = monotonicNs();
-  const startedAtMs = Date.now();
-  const startedAtWallMs = folder.wallMsAt(startedAtMs);
-  if (Math.abs(startedAtWallMs - startedAtMs) > CLOCK_ERROR_MS_MIN) {
-    const time = new Date(startedAtWallMs).toISOString();
-    logger.warn(
-      `Timestamps go on from ${time}, the time of the last write. Check this machine's clock.`,
-    );
-  }
   const ports = nodePorts(logger);
-  const clock = withController(systemClock(startedAtNs, startedAtWallMs), ports.nowMs);
+  const { clock, startedAtNs, startedAtMs, startedAtWallMs } = startClock(
+    folder,
+    ports.nowMs,
+    logger,
+  );
   const { own: ownStore, nodes: stores, group: storeGroup } = folder.stores(clock);
   const incarnations = new Incarnations(ownStore);
   const boot = await incarnations.next(SERVER_NAME, await lastStartOf(stores.values()));
@@ -170,6 +177,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,
+    driftMs: clock.driftMs,
     supervisor,
     labels: config.labels,
     loadPython: deps.loadPython,

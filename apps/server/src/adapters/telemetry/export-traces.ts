@@ -14,7 +14,7 @@ import {
 import { BatchSpanProcessor, type SpanExporter, TracerProvider } from '@opentelemetry/sdk-trace';
 import { ENDPOINT_ANSWERED } from '@stormglass/control';
 import type { Logger } from 'pino';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, eventOriginMs } from '../cluster/cluster.ts';
 import { releaseOf } from '../cluster/release.ts';
 import type { TelemetrySettings } from '../../config/telemetry-settings.ts';
 import { RunIds, samplerOf } from './run-context.ts';
@@ -97,14 +97,15 @@ export function exportTraces(
   logger: Logger,
   isScheduled: IsScheduled,
 ): () => Promise<void> {
-  const { router, startedAtMs, whenLogged, machines } = cluster;
+  const { router, whenLogged, machines } = cluster;
   const ids = new RunIds();
   const provider = makeProvider(settings, logger, ids);
   if (typeof provider === 'string') {
     logger.error(`${provider}, so no traces are exported`);
     return () => Promise.resolve();
   }
-  const spans = new RunSpans(provider.getTracer('stormglass'), startedAtMs, ids, isScheduled);
+  const originMs = (): number => eventOriginMs(cluster);
+  const spans = new RunSpans(provider.getTracer('stormglass'), originMs, ids, isScheduled);
   const stopListening = router.onAppend(spans.add);
   const stopWatching = router.watch(() => true);
   const stopServing = machines.calls.serve(ENDPOINT_ANSWERED, (facts) => {

@@ -32,6 +32,8 @@ const FUNCTION_LABEL = 'function:';
 
 interface Run {
   readonly span: Span;
+  /** Fixed for the run, so that a jump of the clock changes no duration. */
+  readonly originMs: number;
   /** The calls under way, by attempt and path. */
   readonly calls: Map<string, Span>;
   lastAt: number;
@@ -49,13 +51,18 @@ const parentOf = (run: Run, { attempt, node = '' }: Parameters<typeof callOf>[0]
     .map((outer) => run.calls.get(callOf({ attempt, node: outer })))
     .find((span) => span !== undefined) ?? run.span;
 
+function timeOf({ originMs }: Pick<Run, 'originMs'>, at: number): HrTime {
+  const us = Math.round(originMs * 1_000 + at);
+  return [Math.floor(us / 1e6), (us % 1e6) * 1_000];
+}
+
 function markFailed(span: Span, type: string, message: string): void {
   span.setAttribute('error.type', type).setStatus({ code: SpanStatusCode.ERROR, message });
 }
 
 export class RunSpans {
   readonly #tracer: Tracer;
-  readonly #startedAtMs: number;
+  readonly #originMs: () => number;
   readonly #ids: RunIds;
   readonly #isScheduled: IsScheduled;
   /** An answer may overtake the events of its run, so it waits here for the span's end. */
@@ -65,12 +72,12 @@ export class RunSpans {
     dispose: (run, invocation) => this.#end(run, invocation),
   });
 
-  /** @param startedAtMs the wall time from which `at` of events counts */
-  constructor(tracer: Tracer, startedAtMs: number, ids: RunIds, isScheduled: IsScheduled) {
+  /** @param originMs gives the wall time from which `at` of events counts */
+  constructor(tracer: Tracer, originMs: () => number, ids: RunIds, isScheduled: IsScheduled) {
     this.#ids = ids;
     this.#isScheduled = isScheduled;
     this.#tracer = tracer;
-    this.#startedAtMs = startedAtMs;
+    this.#originMs = originMs;
   }
 
   /** The events of a run that the sampler has dropped are not even parsed. */
@@ -112,17 +119,24 @@ export class RunSpans {
       'stormglass.space': space ?? MAIN_SPACE,
     };
     const kind = isScheduled ? SpanKind.INTERNAL : SpanKind.SERVER;
-    const options = { kind, startTime: this.#timeOf(at), attributes };
+    const originMs = this.#originMs();
+    const options = { kind, startTime: timeOf({ originMs }, at), attributes };
     const span = this.#ids.forRun(invocation, () =>
       this.#tracer.startSpan(`run ${name}`, options, callerOf(traceparent)),
     );
     if (span.isRecording())
-      this.#runs.set(invocation, { span, calls: new Map(), lastAt: at, endedAt: undefined });
+      this.#runs.set(invocation, {
+        span,
+        originMs,
+        calls: new Map(),
+        lastAt: at,
+        endedAt: undefined,
+      });
   }
 
   #follow(run: Run, event: RuntimeEvent, at: number): void {
     const note = (span: Span | undefined, name: string, attributes: Attributes): void =>
-      void (span ?? run.span).addEvent(name, attributes, this.#timeOf(at));
+      void (span ?? run.span).addEvent(name, attributes, timeOf(run, at));
     if (event.kind === 'function.started') this.#startCall(run, event, at);
     else if (event.kind === 'function.finished') this.#finishCall(run, event, at);
     else if (event.kind === 'fetch.finished') this.#addFetch(run, event, at);
@@ -177,7 +191,7 @@ export class RunSpans {
       'stormglass.worker': event.worker,
       'stormglass.attempt': event.attempt,
     };
-    const options = { startTime: this.#timeOf(at), attributes };
+    const options = { startTime: timeOf(run, at), attributes };
     const span = this.#tracer.startSpan(
       event.node ?? event.function,
       options,
@@ -186,7 +200,8 @@ export class RunSpans {
     run.calls.set(callOf(event), span);
   }
 
-  #finishCall({ calls }: Run, event: EventOf<'function.finished'>, at: number): void {
+  #finishCall(run: Run, event: EventOf<'function.finished'>, at: number): void {
+    const { calls } = run;
     const span = calls.get(callOf(event));
     if (span === undefined) return;
     calls.delete(callOf(event));
@@ -194,10 +209,10 @@ export class RunSpans {
     const { error } = event;
     if (error !== undefined && event.status === 'failed') {
       const { name, message, stack } = error;
-      span.recordException({ name, message, ...(stack && { stack }) }, this.#timeOf(at));
+      span.recordException({ name, message, ...(stack && { stack }) }, timeOf(run, at));
       markFailed(span, error.type, message);
     }
-    span.end(this.#timeOf(at));
+    span.end(timeOf(run, at));
   }
 
   #addFetch(run: Run, event: EventOf<'fetch.finished'>, at: number): void {
@@ -214,11 +229,11 @@ export class RunSpans {
     };
     const span = this.#tracer.startSpan(
       method,
-      { kind: SpanKind.CLIENT, startTime: this.#timeOf(at - event.durationUs), attributes },
+      { kind: SpanKind.CLIENT, startTime: timeOf(run, at - event.durationUs), attributes },
       under(run.calls.get(callOf(event)) ?? run.span),
     );
     if (status === undefined || status >= 400) markFailed(span, error ?? String(status), '');
-    span.end(this.#timeOf(at));
+    span.end(timeOf(run, at));
   }
 
   #finishRun(run: Run, event: EventOf<'invocation.finished'>, at: number): void {
@@ -229,7 +244,8 @@ export class RunSpans {
     setTimeout(() => this.#runs.delete(invocation), LINGER_MS).unref();
   }
 
-  #end({ span, calls, endedAt, lastAt }: Run, invocation: InvocationId): void {
+  #end(run: Run, invocation: InvocationId): void {
+    const { span, calls, endedAt, lastAt } = run;
     const answer = this.#answers.get(invocation);
     this.#answers.delete(invocation);
     if (answer !== undefined)
@@ -239,14 +255,9 @@ export class RunSpans {
         'http.route': answer.route,
         'http.response.status_code': answer.status,
       });
-    const endTime = this.#timeOf(endedAt ?? lastAt);
+    const endTime = timeOf(run, endedAt ?? lastAt);
     for (const call of calls.values()) call.setAttribute('stormglass.status', 'lost').end(endTime);
     if (endedAt === undefined) span.setAttribute('stormglass.status', 'lost');
     span.end(endTime);
-  }
-
-  #timeOf(at: number): HrTime {
-    const us = Math.round(this.#startedAtMs * 1_000 + at);
-    return [Math.floor(us / 1e6), (us % 1e6) * 1_000];
   }
 }

@@ -29,7 +29,7 @@ import {
 import { type IndexRows, linksOf, matcherOf, type RunHistory, Touches } from '@stormglass/history';
 import { turns } from '@stormglass/node';
 import { type Codec, failureOfRefusal, StoreRefusal } from '@stormglass/runtime';
-import type { Cluster } from '../../adapters/cluster/cluster.ts';
+import { type Cluster, eventOriginMs } from '../../adapters/cluster/cluster.ts';
 import { closureOf } from './run-closure.ts';
 import { historyRequestOf } from '../../data/purge.ts';
 
@@ -239,7 +239,8 @@ export class Forgetter {
 
   /** Without a history, only the log has events. */
   async #surveyLog(choice: ChoiceWithRows, deletedAtMs: number) {
-    const { log, startedAtMs } = this.#deps.cluster;
+    const { log } = this.#deps.cluster;
+    const originMs = eventOriginMs(this.#deps.cluster);
     const touches = new Touches(choice, choice.rows);
     const queries: EventRecord[] = [];
     const last = log.newest;
@@ -248,7 +249,7 @@ export class Forgetter {
       const entry = log.entry(seq);
       if (entry === undefined) continue;
       const event = recordOf(seq, entry);
-      touches.note(event, startedAtMs + entry.at / 1_000 >= deletedAtMs);
+      touches.note(event, originMs + entry.at / 1_000 >= deletedAtMs);
       if (event.kind === 'keys.queried') queries.push(event);
     }
     for (const event of queries) touches.noteQuery(event);

@@ -3,7 +3,7 @@
  * because a machine of a cluster keeps no log of its own.
  */
 import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
-import type { Cluster } from '../../../adapters/cluster/cluster.ts';
+import { type Cluster, eventOriginMs } from '../../../adapters/cluster/cluster.ts';
 
 const TAIL_BYTES = 4_096;
 
@@ -24,7 +24,7 @@ export class LogTail {
       if (entry.invocation !== id || entry.kind !== 'log') return;
       const event = entry.event();
       if (event.kind !== 'log' || (entry.space ?? MAIN_SPACE) !== cluster.space) return;
-      const time = new Date(cluster.startedAtMs + entry.at / 1_000).toISOString();
+      const time = new Date(eventOriginMs(cluster) + entry.at / 1_000).toISOString();
       this.#add(`${time}\t${id}\t${event.level.toUpperCase()}\t${event.text}\n`);
     });
   }
