@@ -103591,7 +103591,7 @@ var RunDirectory = class {
 		};
 	}
 	async #recordedTrace({ id, firstBlock }, withKeys) {
-		const { history, log, epochMs } = this.#deps;
+		const { history, log, epochMs, driftMs } = this.#deps;
 		await this.#deps.whenLogged();
 		const recorded = await history.trace({
 			id,
@@ -103601,7 +103601,7 @@ var RunDirectory = class {
 		const events = log.trace(id);
 		const texts = await mapInSlices(this.#deps.turns, events, ({ text }) => text());
 		return {
-			epochMs: events.length === 0 ? void 0 : epochMs,
+			epochMs: events.length === 0 ? void 0 : epochMs + (driftMs?.() ?? 0),
 			kinds: events.map(({ kind }) => kind),
 			events: [
 				"[",
@@ -107058,6 +107058,7 @@ function makeRunServices(deps, catalog, holds, signals) {
 		onBug,
 		remote: placed.remote,
 		turns: ports.turns,
+		driftMs: cluster.driftMs,
 		pinsMax: boundsOf(cluster)?.pins
 	});
 	return {
