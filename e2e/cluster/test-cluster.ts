@@ -3,6 +3,7 @@
  * test.
  */
 import type { ClusterStatus } from '@stormglass/contract';
+import { must } from '@stormglass/core';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { RawHttp } from '../drivers/raw-http.ts';
 import { HANG_MS, ServerProcess, USUAL_PROBES, waitUntil } from '../drivers/server-process.ts';
@@ -70,11 +71,33 @@ export class TestCluster {
     return new RoamingClient(() => this.machines.map(({ url }) => url));
   }
 
-  async status(): Promise<ClusterStatus> {
+  /** The first answer, which lacks the workers and conditions of each machine that is late or dead. */
+  async partialStatus(): Promise<ClusterStatus> {
     const { STORMGLASS_TOKEN: token } = this.env;
     const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
     return (await this.roaming().send<ClusterStatus>('GET', '/api/v1/cluster', undefined, headers))
       .body;
+  }
+
+  /** A status to which every member has answered. Waits until a dead machine is no member any more. */
+  status(): Promise<ClusterStatus> {
+    return this.#statusWhen('every machine answers', ({ machines = [] }) =>
+      machines.every(({ state, isSilent }) => state !== 'joining' && !isSilent),
+    );
+  }
+
+  async #statusWhen(
+    what: string,
+    holds: (status: ClusterStatus) => boolean,
+  ): Promise<ClusterStatus> {
+    let status: ClusterStatus | undefined;
+    await waitUntil(what, HANG_MS, async () => {
+      status = await this.partialStatus();
+      return holds(status);
+    }).catch((error: unknown) => {
+      throw new Error(`${String(error)}\n${JSON.stringify(status?.machines)}\n${this.output}`);
+    });
+    return must(status, 'the wait has read one');
   }
 
   /** Such as `m2`. A machine may get another with each start. */
@@ -83,7 +106,7 @@ export class TestCluster {
   }
 
   async controller(): Promise<ServerProcess> {
-    const id = (await this.status()).machines?.find(({ isController }) => isController)?.id;
+    const id = (await this.partialStatus()).machines?.find(({ isController }) => isController)?.id;
     for (const machine of this.running) if ((await this.idOf(machine)) === id) return machine;
     throw new Error(`The controller ${id} is no running machine.`);
   }
@@ -101,10 +124,7 @@ export class TestCluster {
    * nodes.
    */
   async whenSettled(): Promise<void> {
-    let status: ClusterStatus | undefined;
-    await waitUntil('the cluster has settled', HANG_MS, async () => {
-      status = await this.status();
-      const { machines = [], storage } = status;
+    await this.#statusWhen('the cluster has settled', ({ machines = [], storage }) => {
       const shares = machines.map(
         ({ id }) => storage.filter(({ machine }) => machine === id).length,
       );
@@ -114,8 +134,6 @@ export class TestCluster {
         storage.every(({ machine }) => machine !== undefined) &&
         Math.max(...shares) - Math.min(...shares) <= 1
       );
-    }).catch((error: unknown) => {
-      throw new Error(`${String(error)}\n${JSON.stringify(status?.machines)}\n${this.output}`);
     });
   }
 

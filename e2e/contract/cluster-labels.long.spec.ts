@@ -73,13 +73,10 @@ def main():
     .poll(async () => (await cluster.status()).workers.filter(isWarm).map(({ machine }) => machine))
     .toEqual([ids[1]]);
   expect((await cluster.api(2).invokeFunction('greeting')).result).toEqual(['1.0', blob.sha256]);
-  const { machines = [] } = await cluster.status();
+  const { machines = [], workers } = await cluster.status();
   const hasPython = (id: string) => machines.find((one) => one.id === id)?.python !== undefined;
   expect(ids.map((id) => hasPython(id))).toEqual([true, true, false]);
-  // A status lacks the workers of a machine that answers late.
-  await expect
-    .poll(async () => (await cluster.status()).workers.find(({ lentTo }) => lentTo === ids[2]))
-    .toMatchObject({ machine: ids[1] });
+  expect(workers.find(({ lentTo }) => lentTo === ids[2])).toMatchObject({ machine: ids[1] });
 }
 
 test('C18: a node runs only where its label is; when that machine dies, on another or nowhere', async () => {

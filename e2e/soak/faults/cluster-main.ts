@@ -78,7 +78,7 @@ try {
   await injectFaults(faulty);
   log('the faults are over');
   await waitUntil('every machine is back', HEAL_MS_MAX, async () => {
-    const { machines = [] } = await cluster.status();
+    const { machines = [] } = await cluster.partialStatus();
     const ready = machines.filter(({ state, isSilent }) => state === 'ready' && !isSilent);
     return ready.length === urls.length && cluster.running.length === urls.length;
   });
