@@ -2,7 +2,7 @@
  * Opens a recorded data folder in three ways: as it is, imported into a cluster, and exported from that.
  * Opens a recorded engine too.
  */
-import { copyFileSync, existsSync, readFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { ApiDriver } from '../drivers/api-driver.ts';
@@ -26,6 +26,16 @@ const SETTINGS = { LABELS: 'gpu', ...ONE_WORKER, ...LONG_LEASE };
 
 const archiveOf = (format: Format): string =>
   join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`);
+
+const NEWEST = Math.max(
+  ...readdirSync(join(import.meta.dirname, 'recorded-data')).map((name) =>
+    Number(/^format-(\d+)/u.exec(name)?.[1] ?? 0),
+  ),
+);
+
+/** Every change opens every folder and engine. Only a release imports and exports the older folders. */
+const isTransferred = (format: Format): boolean =>
+  format === NEWEST || process.env['STORMGLASS_ALL'] !== 'no';
 
 /** Within the day for which a repeated request is known, and after the four hours of an invitation. */
 const AGE_MS = 12 * 3_600_000;
@@ -89,6 +99,7 @@ export function testRecordedFolder(title: string, format: Format, use: Use, more
 /** Call {@link stopEngine} after all tests of the file. */
 export function testRecorded(title: string, format: Format, use: Use, more?: Env): void {
   testRecordedFolder(title, format, use, more);
+  if (!isTransferred(format)) return;
   test(`C13: ${title}, imported and exported`, () => {
     test.skip(...withoutPostgres);
     return withCluster(format, use, more);

@@ -1,6 +1,6 @@
 // Decides what a command line runs: which stages, and which of their test files.
 import { isTestFile } from './inputs.mjs';
-import { stageGroups, stages } from './stages.mjs';
+import { isOfARelease, stageGroups, stages } from './stages.mjs';
 
 /** @typedef {import('./stages.mjs').Stage} Stage */
 /** @typedef {import('./stages.mjs').Suite} Suite */
@@ -21,6 +21,7 @@ import { stageGroups, stages } from './stages.mjs';
  * @typedef {object} Plan
  * @property {Suite} suite
  * @property {boolean} isFiltered
+ * @property {boolean} isAll whether the tests of a release run too, and every seed and format in a file
  * @property {boolean} showsCosts whether the summary has a long list of the slowest files
  * @property {number} minutes how long the soak starts new stages
  * @property {readonly PlannedStage[]} stages
@@ -31,12 +32,13 @@ const SOAK_MINUTES = 60;
 const stageNames = [...stages.map(({ name }) => name), ...stageGroups.keys()];
 
 export const USAGE = `Usage: npm test -- [--changed] [STAGE…] [FILTER…]
-       npm run test:long -- [--changed] [STAGE…] [FILTER…]
+       npm run test:long -- [--all] [--changed] [STAGE…] [FILTER…]
        npm run test:soak -- [--minutes ${SOAK_MINUTES}] [STAGE…] [FILTER…]
        npm run test:costs -- [--long] [STAGE…] [FILTER…]
 
   STAGE      ${stageNames.join(' ')}
   FILTER     a part of a test file's path, perhaps with :LINE; it finds quick and long files alike
+  --all      adds the tests that block only a release; a FILTER does so too
   --changed  leaves out what has passed with the same inputs
   --minutes  the soak plays rounds with new seeds, and starts no stage after this time`;
 
@@ -80,7 +82,7 @@ function filterOf(word) {
 function readArguments(args) {
   const all = args.flatMap((arg) => (arg.startsWith('--minutes=') ? arg.split('=') : [arg]));
   const isSoak = all.includes('--soak');
-  const known = isSoak ? ['--soak', '--minutes'] : ['--long', '--changed', '--costs'];
+  const known = isSoak ? ['--soak', '--minutes'] : ['--long', '--all', '--changed', '--costs'];
   const flags = all.filter((arg) => arg.startsWith('-'));
   const unknownFlag = flags.find((flag) => !known.includes(flag));
   if (unknownFlag !== undefined) return `There is no option ${unknownFlag}.`;
@@ -108,6 +110,7 @@ export function planRun(args, checkout, stamps) {
   const isFiltered = filters.length > 0;
   /** @type {Suite[]} */
   const suites = isFiltered && suite !== 'soak' ? ['quick', 'long'] : [suite];
+  const isAll = flags.includes('--all') || isFiltered || suite !== 'long';
   const testFiles = checkout.files.filter(isTestFile);
   const digestOfTest = testDigests(checkout);
 
@@ -123,10 +126,11 @@ export function planRun(args, checkout, stamps) {
     }
     return testFiles
       .filter((file) => suites.some((each) => stage.has(file, each, checkout)))
+      .filter((file) => isAll || !isOfARelease(stage, file))
       .flatMap((file) => {
         const filter = filters.find(({ path }) => file.includes(path));
         if (isFiltered && filter === undefined) return [];
-        const digest = digestOfTest(file, stage.folders(file));
+        const digest = `${digestOfTest(file, stage.folders(file))} ${isAll}`;
         return [{ id: `${suite} ${stage.name} ${file}`, file, digest, line: filter?.line ?? '' }];
       });
   };
@@ -153,7 +157,8 @@ export function planRun(args, checkout, stamps) {
     const parts = all.filter(({ id, digest }) => !mayBeLeftOut || stamps.get(id) !== digest);
     return { stage, parts, unchanged: all.length - parts.length };
   });
-  return { suite, isFiltered, showsCosts: flags.includes('--costs'), minutes, stages: planned };
+  const showsCosts = flags.includes('--costs');
+  return { suite, isFiltered, isAll, showsCosts, minutes, stages: planned };
 }
 
 /**

@@ -66,7 +66,7 @@ const namesOf = (parts: ReturnType<typeof partsOf>) =>
 test.each([
   [[], [[], ['contract', 'stories']]],
   [
-    ['--long'],
+    ['--long', '--all'],
     [
       ['page', 'studio'],
       ['contract', 'stories'],
@@ -90,6 +90,13 @@ test('a file runs in the suite of its name, and one with properties in the soak 
   expect(namesOf(partsOf(root, ['--soak']))).toEqual([SEARCH, SWEEP, FUZZ]);
 });
 
+test('a new end-to-end file runs with --all, and when a filter names it', () => {
+  const { root } = smallCheckout();
+  expect(namesOf(partsOf(root, ['--long', 'e2e']))).toEqual([]);
+  expect(namesOf(partsOf(root, ['--long', '--all', 'e2e']))).toEqual([LONG_CONTRACT, LONG_STORY]);
+  expect(namesOf(partsOf(root, ['rename']))).toEqual([LONG_STORY]);
+});
+
 test('the soak takes its minutes, and only its own filters find its files', () => {
   const { root } = smallCheckout();
   const planOf = (...args) => planRun(['--soak', ...args], new Checkout(root), new Map());
@@ -111,7 +118,7 @@ test('a stage of the long suite alone runs in the quick one only where it is nam
 
 test('every test file of this repository is in one of the suites', () => {
   const planned = new Set(
-    namesOf([[], ['--long'], ['--soak']].flatMap((args) => partsOf(projectRoot, args))),
+    namesOf([[], ['--long', '--all'], ['--soak']].flatMap((args) => partsOf(projectRoot, args))),
   );
   const files = new Checkout(projectRoot).files.filter(isTestFile);
   expect(files.length).toBeGreaterThan(100);
@@ -142,11 +149,8 @@ test('what passed in one suite has not passed in the other', () => {
   const { root } = smallCheckout();
   const stamps = new Map(partsOf(root, []).map(({ id, digest }) => [id, digest]));
   expect(namesOf(partsOf(root, ['--long', '--changed', 'lint'], stamps))).toEqual(['lint']);
-  expect(namesOf(partsOf(root, ['--long', '--changed', 'unit', 'e2e'], stamps))).toEqual([
-    LONG,
-    LONG_CONTRACT,
-    LONG_STORY,
-  ]);
+  const all = ['--long', '--all', '--changed', 'unit', 'e2e'];
+  expect(namesOf(partsOf(root, all, stamps))).toEqual([LONG, LONG_CONTRACT, LONG_STORY]);
 });
 
 test('a filter finds its file in any stage or suite, and one that finds none is refused', () => {

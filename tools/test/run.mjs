@@ -75,7 +75,8 @@ async function runAndStamp(planned, whole, seed) {
   if (needsOf(planned).length > 0) await (unit.includes(planned) ? programsOfUnit : systemPrograms);
   const stageStartedMs = performance.now();
   if (parts.length > 0) console.log(`\n== ${stage.heading} (${stage.name})`);
-  const settings = { STORMGLASS_SUITE: suite, STORMGLASS_SEED: seed };
+  const all = whole.isAll ? 'yes' : 'no';
+  const settings = { STORMGLASS_SUITE: suite, STORMGLASS_SEED: seed, STORMGLASS_ALL: all };
   const results = parts.length > 0 ? await runStage(planned, settings) : [];
   if (endingSignal() !== undefined) process.exit(130);
 

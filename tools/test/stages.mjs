@@ -106,6 +106,52 @@ function suiteOfSpec(file) {
   return QUICK_STORIES.includes(file) ? 'quick' : 'long';
 }
 
+/** The long end-to-end tests that block a change: one for each boundary, and for each way to lose work. */
+const END_TO_END_OF_A_CHANGE = new Set([
+  ...[
+    'accepted',
+    'cluster-controller',
+    'cluster-faults',
+    'command-line',
+    'exits',
+    'failures',
+    'python',
+    'recorded-data',
+    'released-client',
+    'secrets',
+    'stopping',
+    'waits',
+  ].map((name) => `e2e/contract/${name}.long.spec.ts`),
+  ...[
+    'a11y',
+    'draw-flows',
+    'edit-together',
+    'open-in-the-lab',
+    'run-a-strangers-code',
+    'sign-in',
+    'try-without-acting',
+    'tutorial',
+  ].map((name) => `e2e/stories/${name}.spec.ts`),
+]);
+
+/** Searches of lessons and of the Lab, tests of the benches and of the simulator's tools, and installs. */
+const VITEST_OF_A_RELEASE = [
+  /^(?:packages\/(?:lab|lessons)|tools\/bench)\/.*\.long\.test\.ts$/u,
+  /^packages\/simulator\/src\/(?:defects|shrink|run\/swept-).*\.long\.test\.ts$/u,
+  /\.install\.test\.ts$/u,
+];
+
+/**
+ * Whether the long suite runs a file only with `--all`. That holds for every new end-to-end file.
+ *
+ * @param {Stage} stage
+ * @param {string} file
+ */
+export function isOfARelease(stage, file) {
+  if (stage.kind === 'playwright') return !END_TO_END_OF_A_CHANGE.has(file);
+  return stage.name === 'page' || VITEST_OF_A_RELEASE.some((pattern) => pattern.test(file));
+}
+
 /** @type {readonly Stage[]} */
 export const stages = [
   {

@@ -9,7 +9,8 @@ const MAIN = join(import.meta.dirname, '../../../../tools/simulate/simulate-main
 /** Neighbouring seeds of the suite get different schedules. */
 const SEEDS_APART = 100_000;
 /** A count ends each level, so that a slow and a quick machine play the same schedules. */
-const SCHEDULES_A_LEVEL = inject('suite') === 'soak' ? 40 : 16;
+const FIXED_SCHEDULES = process.env['STORMGLASS_ALL'] === 'no' ? 6 : 16;
+const SCHEDULES_A_LEVEL = inject('suite') === 'soak' ? 40 : FIXED_SCHEDULES;
 /** With `--minutes` each level gets seeds of its own. These never run out before the test's time does. */
 const TIMED = ['--minutes', '600'];
 
