@@ -1,6 +1,6 @@
-// One vitest project per folder, so `vitest run --project core` runs one part alone. Those named
+// Each project loads its modules in processes of its own, so there are few. Those named
 // `…-in-chromium` run in a page: the whole of core, and the simulator.
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig } from 'vitest/config';
 import { chromiumLaunchOptions } from './tools/test/browsers.mjs';
@@ -14,9 +14,9 @@ const installTests = '**/*.install.test.ts';
 /** Tests that start, wait, sweep or search. */
 const longTests = '**/*.{long,soak}.test.ts';
 /** These start processes and threads, or keep state in modules. The files of the others share a process. */
-const ISOLATED = new Set(['tools', 'install', 'functions', 'client']);
-// Only long tests of this package need a process of their own, and each costs a second.
-if (process.env['STORMGLASS_SUITE'] !== 'quick') ISOLATED.add('node');
+const ISOLATED = new Set(['tools', 'install', 'isolated']);
+const isolatedTests = 'packages/{functions,node}/src/**/*.{long,soak}.test.ts';
+const STUDIO = 'apps/studio';
 
 /**
  * How long a test waits for a condition: three times the longest that a busy machine holds a process up.
@@ -55,7 +55,7 @@ function project(name: string, root: string, include: readonly string[]) {
       environment: 'node',
       expect: { poll: { timeout: WAIT_MS_MAX } },
       // Node runs the sources as it does in production, a fifth faster than Vite's runner. JSX needs Vite.
-      experimental: { viteModuleRunner: root === 'apps/studio', nodeLoader: false },
+      experimental: { viteModuleRunner: root === STUDIO, nodeLoader: false },
       // Or every test process, and every command that a test starts, would strip the same types again.
       env: { NODE_COMPILE_CACHE: join(import.meta.dirname, '.cache/compiled') },
     },
@@ -88,9 +88,12 @@ export default defineConfig({
       project('tidy', 'tools', ['**/*.test.ts', `!${installTests}`, `!${longTests}`]),
       project('tools', 'tools', [longTests]),
       project('install', 'tools', [installTests]),
-      ...UNIT_FOLDERS.map((folder) =>
-        project(basename(folder), folder, ['src/**/*.test.{ts,tsx}']),
-      ),
+      project('shared', '.', [
+        ...UNIT_FOLDERS.filter((one) => one !== STUDIO).map((one) => `${one}/src/**/*.test.ts`),
+        `!${isolatedTests}`,
+      ]),
+      project('isolated', '.', [isolatedTests]),
+      project('studio', STUDIO, ['src/**/*.test.{ts,tsx}']),
       inChromium('core-in-chromium', 'packages', ['{core,contract}/src/**/*.test.ts']),
       inChromium(
         'simulator-in-chromium',

@@ -30,7 +30,7 @@
 /** @type {Partial<Record<Suite, number>>} */
 export const SUITE_BUDGET_S = { quick: 4 * 60, long: 20 * 60 };
 
-/** The Vitest projects that run in Node, each named after its folder. */
+/** The folders whose tests Vitest runs in Node. */
 export const UNIT_FOLDERS = [
   'packages/core',
   'packages/checker',
@@ -201,7 +201,7 @@ export const stages = [
     heading: 'Unit and property tests',
     budgetS: { quick: 130, long: 370, soak: 300 },
     kind: 'vitest',
-    projects: [...UNIT_FOLDERS.map((folder) => folder.replace(/.*\//u, '')), 'tools'],
+    projects: ['shared', 'isolated', 'studio', 'tools'],
     needsInLong: ['bubblewrap', 'postgres', 'python'],
     has: isUnitFile,
     folders: (file) => [file.startsWith('tools/') ? '.' : packageOf(file)],
@@ -211,7 +211,7 @@ export const stages = [
     heading: 'A sweep of seeds in the simulator',
     budgetS: { long: 190, soak: 190 },
     kind: 'vitest',
-    projects: ['simulator'],
+    projects: ['shared'],
     has: (file) => file === SWEEP,
     folders: (file) => [packageOf(file)],
   },
