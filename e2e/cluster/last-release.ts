@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { toolchainEnvironment } from '../../tools/launch/toolchain.mjs';
 
-const COMMIT = '2e60df47';
+const COMMIT = '74b6409e';
 const PROJECT = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
 

@@ -214,36 +214,9 @@ test('machines of the last release are replaced one by one, and refused once the
     const { http } = cluster.api(cluster.machines.indexOf(machine));
     return (await http.send('POST', '/api/v1/functions/commits/invocations', {})).body;
   };
-  await test.step('what the last release would drop is refused', async () => {
-    const api = cluster.api(cluster.machines.indexOf(second!));
-    await api.putFunction('fails', 'export default () => { throw new Error("Planned.") }');
-    await api.putDag('fails', { nodes: [{ id: 'pay', function: 'fails' }] });
-    const { invocation } = await api.awaitInvocation(await api.startDag('fails'));
-    const end = { id: 'end', function: 'limited' };
-    const endpoint = (more: object) => ({
-      function: 'limited',
-      http: { method: 'POST', path: '/new', ...more },
-    });
-    const late = { from: 'ask', to: 'end', when: 'timeout' };
-    const renamed = { rerun: { invocation, renamed: { pay: null } } };
-    for (const [method, path, body] of [
-      ['PUT', 'dags/new', { nodes: [{ id: 'ask', wait: { answer: 'yes-no' } }] }],
-      ['PUT', 'dags/new', { nodes: [{ id: 'ask', wait: { timeoutMs: 1 } }, end], edges: [late] }],
-      ['PUT', 'dags/new', { nodes: [{ ...end, each: 'key', eachKey: '.' }] }],
-      ['PUT', 'dags/new', { nodes: [{ ...end, shield: true }] }],
-      ['PUT', 'triggers/new', endpoint({ rollbackOn4xx: true })],
-      ['PUT', 'triggers/new', endpoint({ async: true })],
-      ['POST', 'dags/fails/invocations', renamed],
-    ] as const)
-      expect
-        .soft(await api.http.send(method, `/api/v1/${path}`, body), JSON.stringify(body))
-        .toMatchObject({ status: 503, body: { detail: expect.stringContaining('upgrade') } });
-  });
+  expect(await commitAt(second!)).not.toHaveProperty('detail');
   await replace(first, {});
   await expect.poll(upgrade).toHaveProperty('endsAt');
-  expect(await commitAt(first)).toMatchObject({
-    detail: expect.stringContaining('upgrade has ended'),
-  });
   await load.finish();
 
   await test.step('a start of all machines ends the upgrade', async () => {

@@ -231,8 +231,8 @@ export type { RegistryView } from './gateway/registry-copy.ts';
 export { answersOfGet, keysOfGet } from './protocol/get-keys.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
 export {
-  admitsLastRelease,
   PROTOCOL_VERSION,
+  PROTOCOL_VERSION_MIN,
   protocolMismatch,
 } from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';
@@ -350,3 +350,4 @@ export { NOT_THE_SINK } from './executor/cloud/call-commits.ts';
 export { isWithin, type KeyBounds, keysWithin, leastKeyOf, orderOf } from './ports/store.ts';
 export { replyOfQuery, replyOfQueryFailure } from './executor/cloud/call-queries.ts';
 export { droppedExpiryWarning, expiryText } from './executor/cloud/kept-expiry.ts';
+export { type Addition, speaks } from './protocol/additions.ts';

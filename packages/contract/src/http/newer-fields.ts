@@ -2,7 +2,7 @@
  * The fields of functions, DAGs and triggers that older clients and older machines do not know
  * (docs/reference/events.md#versions).
  */
-import { isTimeoutEdge, settingNames, settingTable } from '@stormglass/core';
+import { settingNames, settingTable } from '@stormglass/core';
 
 interface NewerField {
   /** From the body to the field. A list on the way stands for each of its entries. */
@@ -31,7 +31,7 @@ const newerFields: readonly NewerField[] = [
 ];
 
 /** The contract version of the release whose machines may be in a cluster during a rolling upgrade. */
-const LAST_RELEASE = 20;
+const LAST_RELEASE = 21;
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -86,10 +86,8 @@ const hasField = (value: unknown, [name, ...below]: NewerField['path']): boolean
     ? value !== undefined
     : entriesOf(value).some((entry) => hasField(entry[name], below));
 
-/** The name of a field or a condition in this body that a machine of the last release would misread. */
+/** The name of a field in this body that a machine of the last release would misread. */
 export function unreleasedFieldOf(body: object): string | undefined {
-  const edges = 'edges' in body ? entriesOf(body.edges) : [];
-  if (edges.some(({ when }) => isTimeoutEdge({ when: String(when) }))) return 'timeout';
   return newerFields
     .find(({ path, since }) => since > LAST_RELEASE && hasField(body, path))
     ?.path.at(-1);

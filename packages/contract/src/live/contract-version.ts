@@ -68,8 +68,9 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A key trigger may have `on`. Summaries and prefixes of keys.
  *     Named tokens: `tokenRole` of a person, and `actor` of a version, a resume and a run.
  *     Exclusive projects, the list of projects, the usage of a prefix, and forgetting.
+ * 22: the release 1.2.0.
  */
-export const CONTRACT_VERSION = 21;
+export const CONTRACT_VERSION = 22;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

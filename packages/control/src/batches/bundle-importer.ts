@@ -6,7 +6,6 @@ import type { Endpoints } from '../ports/endpoints.ts';
 import { parseTime } from '../service/calendar.ts';
 import { shown } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import {
   fail,
   fewAtATime,
@@ -212,8 +211,6 @@ export class BundleImporter {
       return invalid('`project` needs `deploy`', {});
     if (body.exclusive === true && body.project === undefined)
       return invalid('`exclusive` needs `project`', {});
-    const tooEarly = body.exclusive === true && refusalDuringUpgrade(cluster, '"exclusive"');
-    if (tooEarly) return tooEarly;
     if (body.deploy === true && body.onConflict !== 'replace')
       return invalid('`deploy` needs `"onConflict": "replace"`', {});
     const dags = dagsOf(body);

@@ -6,7 +6,6 @@ import type { BundleImported, ConflictChoice } from '@stormglass/contract';
 import { fail, isSameIndex, type NamedIndex, type Result, succeed } from '@stormglass/core';
 import { indexesToAdd } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 import { unlessEmpty } from './import-plan.ts';
 
 /** Less than a command waits for an answer. */
@@ -25,8 +24,6 @@ export async function planIndexes(
   bundled: readonly NamedIndex[],
   onConflict: ConflictChoice | undefined,
 ): Promise<Result<IndexPlan>> {
-  const refusal = refusalDuringUpgrade(cluster, 'Indexes');
-  if (refusal !== undefined) return fail(refusal);
   const present = await cluster.gateway.indexes.list();
   const mayKeep = onConflict === 'keep' || onConflict === 'copy';
   const kept = bundled.filter(

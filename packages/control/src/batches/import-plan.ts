@@ -366,7 +366,7 @@ export class ImportPlan {
     return [
       ...(removed?.functions ?? []).map((name) => handlerInUse('function', name, users)),
       ...(removed?.dags ?? []).map((name) => handlerInUse('dag', name, users)),
-      ...brought.map((one) => catalog.refusalOfNewFields(one, find)),
+      ...brought.map((one) => catalog.refusalOfNewFields(one)),
       ...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(one, find)),
       ...brought.map((one) => refusalOfLimits(one, find)),
     ].find((failure) => failure !== undefined);

@@ -74,7 +74,7 @@ import { earlierDefinitionsOf } from './earlier-versions.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from './handlers.ts';
 import { type Lookup, reachOf } from './invoked-names.ts';
 import { refusalOfLimits } from './limit-paths.ts';
-import { refusalDuringUpgrade, refusalOfNewFields } from '../service/upgrade.ts';
+import { refusalOfNewFields } from '../service/upgrade.ts';
 
 const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
@@ -298,16 +298,8 @@ export class Catalog {
   }
 
   /** The reason why a rolling upgrade has to end before this definition is saved or run. */
-  refusalOfNewFields(
-    draft: DagDraft | FunctionDraft,
-    find: Parameters<typeof refusalOfOnFailure>[1] = this.lookup(),
-  ): Failure | undefined {
-    const port = requestsPortOf(draft.onFailure, signaturesOf(find.function, find.dag));
-    const refusal =
-      refusalOfNewFields(this.#cluster, draft) ??
-      (port?.required
-        ? refusalDuringUpgrade(this.#cluster, 'A handler with "requests"')
-        : undefined);
+  refusalOfNewFields(draft: DagDraft | FunctionDraft): Failure | undefined {
+    const refusal = refusalOfNewFields(this.#cluster, draft);
     return refusal && { ...refusal, [kindOf(draft)]: draft.name };
   }
 

@@ -15,14 +15,11 @@ import { EMPTY_REQUEST_LOG, listOfRequests, resultsOfCalls } from '@stormglass/r
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import { jsonOrNothing } from '../effects/traced-run.ts';
-import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
-import { refusalDuringUpgrade } from '../service/upgrade.ts';
 
 interface Dependencies {
-  readonly cluster: ControlCluster;
   readonly catalog: Catalog;
   readonly invocations: InvocationService;
   readonly runs: {
@@ -65,12 +62,10 @@ function onFailureOf(catalog: Catalog, run: RunRecord, past: PastRun) {
 
 /** The run's turn lasts until the cancellation is durable, so no retry comes between. */
 export async function cancelFailed(
-  { cluster, catalog, invocations, runs }: Dependencies,
+  { catalog, invocations, runs }: Dependencies,
   id: InvocationId,
   caller: InvocationId | undefined,
 ): Promise<Failure | undefined> {
-  const tooEarly = refusalDuringUpgrade(cluster, 'The cancellation of a failed run');
-  if (tooEarly !== undefined) return tooEarly;
   const { table, store, handlers } = invocations.accepted;
   const [run, past] = [await runs.find(id), await runs.findPast(id)];
   const settled: Failure = { type: 'already-handled', detail: 'It has been retried or handled.' };

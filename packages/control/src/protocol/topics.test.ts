@@ -8,7 +8,7 @@ import { isEncoded, type Payload, type Topic } from './topic.ts';
 
 /**
  * The hash of the topics, under the protocol version from which on it holds. When a schema changes, raise
- * `PROTOCOL_VERSION`, describe the change in its history, and add a line here. Never change the line of a
+ * `PROTOCOL_VERSION`, and add a line here. Never change the line of a
  * released version.
  */
 const fingerprints: Readonly<Record<number, string>> = {

@@ -220,7 +220,6 @@ export class AcceptedRuns {
     await this.store.suspended.index.open(hasRuns, {
       scope,
       withRun: (id, work) => this.table.withRun(id, work),
-      busy: () => [...this.table.all(true).map(({ saved }) => saved.id)],
     });
     if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
   }

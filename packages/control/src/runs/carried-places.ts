@@ -9,7 +9,6 @@ import type { Machines } from '../ports/machines.ts';
 import { AWAIT_PLACED, LIST_PLACED } from '../protocol/run-topics.ts';
 import type { Topic } from '../protocol/topic.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
-import { isUpgrading } from '../service/upgrade.ts';
 import type { RunLimits } from './run-limits.ts';
 
 /** Answers for as long as the machine's links are open, since the start of a controller waits for that. */
@@ -31,8 +30,6 @@ export async function carryPlaces(
   limits: RunLimits,
   scope: Scope,
 ): Promise<void> {
-  // No controller hands over early then, and a machine of the last release would never answer.
-  if (isUpgrading({ machines })) return;
   /** Resolves with `null` if the machine has ended. */
   const ask = <Request, Answer>(
     { id, incarnation }: MachinePeer,

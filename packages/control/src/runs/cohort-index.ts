@@ -1,14 +1,12 @@
 /**
  * Knows which cohorts have suspended runs, and whether the index has all of those runs. Formats before 16
- * lack it, and a controller of the last release would not keep it. So it is written once an upgrade has
- * ended, and the runs from before are then added in the background.
+ * lack it, so their runs are added in the background.
  */
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { ignoreRefusal, skipDamaged, type StoreEntry } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { isWaitingRun, type WaitingRun } from '../protocol/accepted-records.ts';
+import { isWaitingRun } from '../protocol/accepted-records.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
-import { isUpgrading } from '../service/upgrade.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { type Cohort, COHORT_PREFIX, cohortKeyOf, cohortOf } from './cohorts.ts';
 import { folderOf, type KeyCounts, keysIn } from './key-counts.ts';
@@ -24,8 +22,6 @@ export interface IndexedRuns {
   readonly scope: Scope;
   /** Calls `work` with the run while nothing else changes it. */
   readonly withRun: (id: InvocationId, work: (run?: Run) => Promise<void>) => Promise<void>;
-  /** The runs whose write is under way. */
-  readonly busy: () => readonly InvocationId[];
 }
 
 export class CohortIndex {
@@ -47,17 +43,10 @@ export class CohortIndex {
   /** Call at the start of the term. @param hasRuns whether any run was suspended just now */
   async open(hasRuns: boolean, runs: IndexedRuns): Promise<void> {
     const { ownStore: store, ports } = this.#cluster;
-    if (!isUpgrading(this.#cluster)) {
-      this.#hasAllCohorts = !hasRuns;
-      this.#isMarked = hasRuns && (await store.load(COMPLETE.key).catch(skipDamaged)) !== undefined;
-      this.#isComplete = this.#isMarked || !hasRuns;
-    }
+    this.#hasAllCohorts = !hasRuns;
+    this.#isMarked = hasRuns && (await store.load(COMPLETE.key).catch(skipDamaged)) !== undefined;
+    this.#isComplete = this.#isMarked || !hasRuns;
     if (!this.#isComplete) this.#complete(runs).catch(ports.onBug);
-  }
-
-  /** The index's keys of a run that is suspended, or is about to be. */
-  keysOf(run: WaitingRun): readonly string[] {
-    return isUpgrading(this.#cluster) ? [] : [cohortKeyOf(run)];
   }
 
   /** To be saved with a suspended run, so that a store without any needs no write. */
@@ -109,28 +98,17 @@ export class CohortIndex {
   }
 
   async #complete(runs: IndexedRuns): Promise<void> {
-    const { machines } = this.#cluster;
-    const { signal } = runs.scope;
-    if (isUpgrading(this.#cluster)) {
-      const { promise, resolve } = Promise.withResolvers<void>();
-      const stop = machines.onChange(() => void (isUpgrading(this.#cluster) || resolve()));
-      signal.addEventListener('abort', () => resolve());
-      await promise;
-      stop();
-    }
     await repeat(runs.scope, () => this.#addAll(runs).catch(ignoreRefusal), REFUSED_MS);
   }
 
   /** A run that is suspended meanwhile gets its entry with that write. */
-  async #addAll({ scope, withRun, busy }: IndexedRuns): Promise<true> {
+  async #addAll({ scope, withRun }: IndexedRuns): Promise<true> {
     const { ownStore: store, ports } = this.#cluster;
     const add = (id: InvocationId) =>
       withRun(id, async (run) => {
         if (run?.state.status === 'suspended' && isWaitingRun(run.saved))
           await store.save([{ key: cohortKeyOf(run.saved), bytes: MARK }]);
       }).catch(skipDamaged);
-    // Their writes may have begun during the upgrade.
-    await Promise.all(busy().map(add));
     const { prefix } = RECORDS.suspended;
     for (let after: string | undefined; !scope.signal.aborted && !this.#isComplete;) {
       const keys = await keysIn(store, { prefix, after, limit: ADDED_AT_ONCE_MAX });

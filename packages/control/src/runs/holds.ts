@@ -7,7 +7,6 @@ import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Definition, DefinitionKind } from '../protocol/program.ts';
-import { isUpgrading, refusalDuringUpgrade } from '../service/upgrade.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import type { Hold } from '../tables/records.ts';
 import { Table } from '../tables/table.ts';
@@ -43,9 +42,9 @@ export class Holds {
     return this.#table.isCurrent;
   }
 
-  /** `undefined` if this machine knows the holds. A controller of the last release has none to tell. */
+  /** `undefined` if this machine knows the holds. */
   whenKnown(): Promise<Failure | undefined> | undefined {
-    return this.isCurrent || isUpgrading(this.#cluster) ? undefined : this.#table.whenCurrent();
+    return this.isCurrent ? undefined : this.#table.whenCurrent();
   }
 
   onChange(listener: () => void): () => void {
@@ -92,8 +91,6 @@ export class Holds {
 
   /** Resolves when no machine begins a further run. A hold that exists stays as it is. */
   async put(scope: HoldScope): Promise<Result<Hold>> {
-    const tooEarly = refusalDuringUpgrade(this.#cluster, 'A hold');
-    if (tooEarly !== undefined) return fail(tooEarly);
     const target = scope === ALL ? undefined : this.#targetOf(scope);
     if (scope !== ALL && target === undefined) return fail(notFound(scope.kind, scope.name));
     let hold: Hold = { target, sinceMs: Math.floor(this.#cluster.ports.nowMs()) };

@@ -20,7 +20,7 @@ import { listed, parseRuns, type RunRecord, runText } from '../protocol/run-reco
 import { RECORDS } from '../tables/all-tables.ts';
 import { AskingRuns } from './asking-runs.ts';
 import { CohortIndex, MARK } from './cohort-index.ts';
-import { type Cohort, ordinalsOf, type Period, placeOf, sortable } from './cohorts.ts';
+import { type Cohort, cohortKeyOf, ordinalsOf, type Period, placeOf, sortable } from './cohorts.ts';
 import { KeyCounts } from './key-counts.ts';
 import { progressOf } from './waiting-record.ts';
 
@@ -122,7 +122,7 @@ export class SuspendedStore {
   }
 
   #countedKeysOf(run: WaitingRun): readonly string[] {
-    return [...nodeKeysOf(run), ...this.index.keysOf(run)];
+    return [...nodeKeysOf(run), cohortKeyOf(run)];
   }
 
   /** The runs of the DAG with this id that wait at the node, or in a call below it. */

@@ -3,11 +3,9 @@
  * (docs/internals/machines.md#handing-over).
  */
 import type { Machines } from '../ports/machines.ts';
-import { isUpgrading } from './upgrade.ts';
 
-/** Whether another machine could begin a term at once. One of the last release would miss the calls here. */
+/** Whether another machine could begin a term at once. */
 export const hasSuccessor = (machines: Pick<Machines, 'self' | 'view'>): boolean =>
-  !isUpgrading({ machines }) &&
   machines
     .view()
     .machines.some(

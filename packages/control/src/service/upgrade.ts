@@ -4,7 +4,7 @@
 import { type ClusterStatus, unreleasedFieldOf } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
 import type { Failure } from '@stormglass/core';
-import { admitsLastRelease, type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
+import { type Addition, type ClusterView, PROTOCOL_VERSION, speaks } from '@stormglass/runtime';
 import { isoTimeOf } from './calendar.ts';
 
 /** The field of the cluster's status that tells of a pending upgrade, or no field. */
@@ -14,22 +14,20 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
   return { upgrade: { from: protocol, to: PROTOCOL_VERSION, endsAt } };
 }
 
-/**
- * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it
- * would misread may then be sent or saved. Roles ask `Ports.isUpgrading`.
- */
-export const isUpgrading = ({ machines }: { readonly machines: Pick<Machines, 'view'> }): boolean =>
-  admitsLastRelease(machines.view().protocol);
+interface WithMachines {
+  readonly machines: Pick<Machines, 'view'>;
+}
 
 /**
- * The reason to refuse a feature while the cluster speaks the last release's protocol.
+ * The reason to refuse a feature while the cluster does not speak the addition that it needs.
  * @param what begins a sentence
  */
-export function refusalDuringUpgrade(
-  cluster: Parameters<typeof isUpgrading>[0],
+function refusalUnlessSpoken(
+  { machines }: WithMachines,
+  name: Addition,
   what: string,
 ): Failure | undefined {
-  if (!isUpgrading(cluster)) return undefined;
+  if (speaks(name, machines.view().protocol)) return undefined;
   return {
     type: 'unavailable',
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,
@@ -37,10 +35,9 @@ export function refusalDuringUpgrade(
 }
 
 /** The reason to refuse a function, a DAG or a trigger with a field that the last release would drop. */
-export function refusalOfNewFields(
-  cluster: Parameters<typeof isUpgrading>[0],
-  body: object,
-): Failure | undefined {
-  const field = isUpgrading(cluster) ? unreleasedFieldOf(body) : undefined;
-  return field === undefined ? undefined : refusalDuringUpgrade(cluster, `"${field}"`);
+export function refusalOfNewFields(cluster: WithMachines, body: object): Failure | undefined {
+  const field = unreleasedFieldOf(body);
+  return field === undefined
+    ? undefined
+    : refusalUnlessSpoken(cluster, 'definition-fields', `"${field}"`);
 }

@@ -4,9 +4,8 @@
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
-import { LIST_ASSIGNED, PROBE } from '../protocol/run-topics.ts';
+import { PROBE } from '../protocol/run-topics.ts';
 import type { Scope } from '../service/repeat.ts';
-import { isUpgrading } from '../service/upgrade.ts';
 import { type Cancel, failureOfRefusal, type Store } from '@stormglass/runtime';
 
 /** The pause between probes. A run that is shorter causes none. */
@@ -26,11 +25,7 @@ export async function probeCluster({ ownStore, machines }: ControlCluster): Prom
     .view()
     // A machine that drains still has runs and storage nodes.
     .machines.filter(({ id, state }) => state !== 'joining' && id !== machines.self);
-  const asked = serving.map(async ({ id }) =>
-    isUpgrading({ machines })
-      ? (await machines.calls.call(id, LIST_ASSIGNED, null, Infinity)) !== undefined
-      : machines.calls.call(id, PROBE, null, Infinity),
-  );
+  const asked = serving.map(({ id }) => machines.calls.call(id, PROBE, null, Infinity));
   return (await Promise.all([canRead(ownStore), ...asked])).every((isWell) => isWell === true);
 }
 

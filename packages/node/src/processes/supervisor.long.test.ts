@@ -283,15 +283,15 @@ test('a drained worker goes on until it is stopped, and is not replaced', async 
 });
 
 test('a worker is told of an upgrade, and of its end', async () => {
-  let protocol = 25;
+  let protocol = 26;
   const clusterProtocol = () => protocol;
   const { answers, sendCommand } = await startCluster(1, { machine: 'm1', clusterProtocol });
-  sendCommand('w1', 'isUpgrading:');
-  await vi.waitFor(() => expect(answers).toEqual(['w1: true']));
+  sendCommand('w1', 'protocol:');
+  await vi.waitFor(() => expect(answers).toEqual(['w1: 26']));
   protocol += 1;
   await vi.waitFor(() => {
-    sendCommand('w1', 'isUpgrading:');
-    expect(answers).toContain('w1: false');
+    sendCommand('w1', 'protocol:');
+    expect(answers).toContain('w1: 27');
   });
 });
 

@@ -5,7 +5,6 @@
 import { createConnection, type Server, type Socket } from 'node:net';
 import { type MachineId, machineOfWorker, type WorkerId } from '@stormglass/core';
 import {
-  admitsLastRelease,
   CausalKnowledge,
   type FunctionHost,
   type LinkFrame,
@@ -206,7 +205,7 @@ class WelcomedWorker {
           random: systemRandom(),
           transport: this.#transport,
           events: this.#outbox,
-          isUpgrading: () => admitsLastRelease(this.#clusterProtocol),
+          clusterProtocol: () => this.#clusterProtocol,
         },
       },
       (host) => this.#guard.wrap(host),

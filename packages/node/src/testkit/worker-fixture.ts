@@ -71,7 +71,7 @@ function createRoles(
   const host = guard(busyHost);
   const commands: Readonly<Record<string, (text: string) => void>> = {
     echo: report,
-    isUpgrading: () => report(String(ports.isUpgrading?.())),
+    protocol: () => report(String(ports.clusterProtocol?.())),
     emit: (id) => ports.events.emit({ kind: 'cluster.changed', change: 'storage-joined', id }),
     /**
      * `<worker>,<worker>,…;<event>`: each worker emits `<event>@<worker>` and forwards; the last one

@@ -36,7 +36,6 @@ import type { Store } from '../ports/store.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import { cacheAddress, MEMBERSHIP, parseAddress } from '../protocol/address.ts';
-import { admitsLastRelease } from '../protocol/protocol-version.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
@@ -89,8 +88,8 @@ export class MachineRoles {
     const { machine, self, hasLease, hurry } = options;
     this.#options = options;
     this.#state = state;
-    const isUpgrading = (): boolean => admitsLastRelease(this.#state.protocol);
-    this.#ports = withLocalEvents({ ...machine.ports, isUpgrading });
+    const clusterProtocol = (): number => this.#state.protocol;
+    this.#ports = withLocalEvents({ ...machine.ports, clusterProtocol });
     this.#ring = new HashRing(storageIdsOf(state));
     this.#stores = new EngineStores({
       engine: machine.engine,
@@ -181,8 +180,6 @@ export class MachineRoles {
     const opened = this.#nodes.follow(state);
     if (state.founder !== id) for (const node of opened) this.#takeOver(node);
     else if (before?.founder !== id) this.#found(opened).catch(this.#options.onStartFailed);
-    if (before && admitsLastRelease(before.protocol) && !admitsLastRelease(state.protocol))
-      for (const node of this.#nodes.open()) if (!opened.includes(node)) node.term.onUpgraded();
     const self = memberOf(state, id);
     if (this.#calls === undefined && self !== undefined && isServing(self)) {
       if (state.founding !== undefined) this.#serve(state.founding);

@@ -400,15 +400,11 @@ test('[ENT1] a failure and a cancellation name the item that the entry has reach
   expect(endsOf(cancelled!, 'i1').slice(0, 2)).toEqual(['f[0] succeeded', 'f[1] cancelled']);
 });
 
-test.each([
-  [false, 7],
-  [true, undefined],
-])('while upgrading is %s, an access has the line %s', (isUpgrading, line) => {
+test('an access has its line', () => {
   const stage = new ExecutorStage('w1', 'lww');
-  Object.assign(stage.ports, { isUpgrading: () => isUpgrading });
   stage.start({ trace: true });
   stage.calls[0]!.request({ type: 'get', keys: ['k'] }, () => undefined, 7);
   stage.calls[0]!.request({ type: 'put', key: 'l', value: '1' }, () => undefined, 7);
   const accesses = [...stage.take('cache.get'), ...stage.take('cache.write')];
-  expect(accesses.map((access) => access.line)).toEqual([line, line]);
+  expect(accesses.map((access) => access.line)).toEqual([7, 7]);
 });

@@ -421,7 +421,6 @@ export class ClusterCalls {
   }
 
   releaseAnswer(key: string, invocation: InvocationId): void {
-    if (this.#ports.isUpgrading?.() === true) return;
     const message = { type: 'storage.release-answer', key, invocation } as const;
     this.#ports.transport.send(this.#ownerOf(key), message);
   }

@@ -160,8 +160,7 @@ export class OutboundRequests {
     const tell = (): void => {
       const waiting = asker();
       if (waiting === undefined) return;
-      if (this.#ports.isUpgrading?.() !== true)
-        transport.send(waiting.from, { type: 'executor.saving', request: waiting.request });
+      transport.send(waiting.from, { type: 'executor.saving', request: waiting.request });
       cancel = timers.after(WAIT_STALL_MS, tell);
     };
     let cancel = timers.after(WAIT_STALL_MS, tell);
@@ -184,7 +183,6 @@ export class OutboundRequests {
         limits,
         service,
         keeper: this.#keepers.get(space),
-        isUpgrading: () => this.#ports.isUpgrading?.() === true,
         tellOfSave: (saved, asker) => this.#tellOfSave(saved, asker),
         onRefused: (failure) =>
           this.#ports.transport.send(SCHEDULER, {

@@ -43,7 +43,6 @@ function world(refusal?: Failure) {
         service,
         keeper,
       },
-      isUpgrading: () => false,
       tellOfSave: () => undefined,
       onRefused: (failure) => void refusals.push(failure),
     });
@@ -129,7 +128,6 @@ test('[LEAVE4] a request that waits for its intent is withdrawn, and the next tr
       save: async () => undefined,
       saveIntent: () => disk.promise,
     } as unknown as ResponseKeeper,
-    isUpgrading: () => false,
     tellOfSave: () => undefined,
     onRefused: () => undefined,
   });

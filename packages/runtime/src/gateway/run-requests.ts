@@ -61,7 +61,6 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly limits: RunLimits;
   readonly service: FetchService;
   readonly keeper: ResponseKeeper | undefined;
-  readonly isUpgrading: () => boolean;
   /** An intent cannot be saved, so the run cannot go on for now. */
   readonly onRefused: (failure: Failure) => void;
   /** Keeps telling `asker` that it waits for a save. A new attempt may take its place meanwhile. */
@@ -459,9 +458,7 @@ export class RunRequests {
 
   /** Resolves with whether the record is durable. If it is not, the run cannot go on. */
   #saveFirst(record: ResponseRecord, forget?: () => void): Promise<boolean> | undefined {
-    const { keeper, invocation, isUpgrading, onRefused } = this.#options;
-    // A machine of the last release would take the record for a response.
-    if (isUpgrading()) return undefined;
+    const { keeper, invocation, onRefused } = this.#options;
     return keeper?.saveIntent(invocation, record).then((refusal) => {
       if (refusal === undefined) return true;
       forget?.();

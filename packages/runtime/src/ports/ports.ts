@@ -18,11 +18,6 @@ export interface Ports {
    * its machine is frozen. Absent if nothing measures that.
    */
   readonly stoodStillUs?: (() => number) | undefined;
-  /**
-   * Whether a machine of the last release may still be in the cluster, or come back to it. Nothing that it
-   * would misread may then be sent to a role that may be on another machine, or be saved. It turns false
-   * once, on each machine and worker at its own moment, so a receiver must not depend on it. Absent without
-   * an engine.
-   */
-  readonly isUpgrading?: (() => boolean) | undefined;
+  /** The protocol version that the cluster's machines speak now, for `speaks`. Absent without an engine. */
+  readonly clusterProtocol?: (() => number) | undefined;
 }

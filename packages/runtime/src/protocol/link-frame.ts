@@ -117,7 +117,7 @@ const linkWelcome = z.object({
   /** Only with an engine. The worker then follows `engineTime`, and ignores the two fields above. */
   machine: z.string().optional(),
   engineTime: engineTime.optional(),
-  /** For `Ports.isUpgrading`. A `ping` tells when it rises. */
+  /** For `Ports.clusterProtocol`. A `ping` tells when it rises. */
   clusterProtocol: z.number().optional(),
   peers: z.array(peer),
 });

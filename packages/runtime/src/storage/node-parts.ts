@@ -151,7 +151,6 @@ export function buildNodeParts(
   const failed = (cause: unknown): void => {
     if (!isClosed() && !(cause instanceof StoreRefusal)) options.onStoreFailure(cause);
   };
-  const isUpgrading = (): boolean => ports.isUpgrading?.() === true;
   let arrivals = 0;
   const nextArrival = (): number => (arrivals += 1);
   const ownerOf = (key: Key): StorageId => ownerOfRead(ring, key);
@@ -169,7 +168,6 @@ export function buildNodeParts(
     pieces,
     bytesMax: options.memoryBytesMax ?? STORAGE_BYTES_MAX,
     deltaSizes,
-    isUpgrading,
     // Dependency records are read only during recovery.
     isNeeded: (key) => stability.hasDependencies(key) || replication.owned.has(key),
     onLoaded: (key, capsule) => stability.onDurable(key, capsule),
@@ -263,7 +261,6 @@ export function buildNodeParts(
     tally: values.tally,
     groupCommit,
     budgets: options.answerBudgets ?? ANSWER_BUDGETS,
-    isUpgrading,
     failed,
   });
   const commitRecords = new CommitRecords({

@@ -9,6 +9,8 @@ import {
   type WriteClocks,
   type Ownership,
   type Ports,
+  PROTOCOL_VERSION,
+  PROTOCOL_VERSION_MIN,
   type Random,
   type PlaceAttempt,
   type ReplicaFor,
@@ -114,7 +116,8 @@ export class SimEnvironment {
       random: this.random.fork(`${address} from ${queue.nowUs}`),
       transport: network.transportOf(address, lifetime),
       events: this.#log.sinkOf(lifetime),
-      isUpgrading: () => queue.nowUs < upgradeEndsAtMs * 1_000,
+      clusterProtocol: () =>
+        queue.nowUs < upgradeEndsAtMs * 1_000 ? PROTOCOL_VERSION_MIN : PROTOCOL_VERSION,
     };
   }
 

@@ -1,7 +1,7 @@
 /**
  * The client of a DAG that is deployed anew while its runs wait. It repeats each request that gets no answer.
  */
-import { type BoundRequest, isUpgrading } from '@stormglass/control';
+import type { BoundRequest } from '@stormglass/control';
 import { type InvocationId, must, type Result, succeed, valueOf } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { Services } from '../machines/sim-services.ts';
@@ -38,8 +38,6 @@ export class DeployClient {
 
   async play(): Promise<void> {
     const { name, level: consistency, runs } = this.#step;
-    // All three features are refused during an upgrade.
-    if ((await this.#line.read(async ({ cluster }) => isUpgrading(cluster))) !== false) return;
     const trigger = {
       name,
       function: DEPLOY_FUNCTIONS.alert,

@@ -107,21 +107,17 @@ function drawWithFeatures(
     if (has(name)) scenario = feature(random.fork(name), level, scenario);
   };
   const { validatesAll } = levelTraits[level];
-  if (has('upgrade') && !validatesAll)
-    scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
-  else {
-    if (has('flows'))
-      scenario = withFlows(seed, level, scenario, { isNested: has('nested calls') });
-    if (has('transactions') || (validatesAll && drawChance(random.fork('contended'), 0.6)))
-      scenario = withTransactions(seed, level, scenario);
-    add('fetch', withFetches);
-  }
+  if (has('upgrade')) scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
+  if (has('flows')) scenario = withFlows(seed, level, scenario, { isNested: has('nested calls') });
+  if (has('transactions') || (validatesAll && drawChance(random.fork('contended'), 0.6)))
+    scenario = withTransactions(seed, level, scenario);
+  add('fetch', withFetches);
   if (has('shared machine')) {
     scenario = { ...scenario, sharesMachine: true };
     add('journal faults', withJournalFaults);
   }
   add('lists', withLists);
-  if (scenario.upgradeEndsAtMs === undefined) add('queries', withQueries);
+  add('queries', withQueries);
   add('space', withSpace);
   add('lent workers', withLentWorkers);
   if (hasReplicas !== false) add('hot keys', withHotKeys);

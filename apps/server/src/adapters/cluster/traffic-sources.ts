@@ -1,3 +1,4 @@
+import { must } from '@stormglass/core';
 import type { TrafficSources } from '@stormglass/history';
 import type { Cluster } from './cluster.ts';
 import { askAllMachines, LIST_REFUSED, LIST_WORKERS } from './machine-calls.ts';
@@ -27,9 +28,10 @@ export const trafficSourcesOf = (cluster: Cluster): TrafficSources => ({
     const request = { space: cluster.space, fromMs, calls: callsNameOf(dag, draft) };
     const answers = await askAllMachines(cluster, LIST_REFUSED, request);
     const counts = new Map<number, number>();
-    // An earlier release answers with its endpoints, which have no second.
-    for (const { second, requests } of [...answers.values()].flat())
-      if (second !== undefined) counts.set(second, (counts.get(second) ?? 0) + requests);
+    for (const refused of [...answers.values()].flat()) {
+      const second = must(refused.second, 'refused calls are counted by the second');
+      counts.set(second, (counts.get(second) ?? 0) + refused.requests);
+    }
     return counts;
   },
 });

@@ -3,11 +3,7 @@
  * work of `waitUntil`.
  */
 import type { ServerResponse } from 'node:http';
-import {
-  type BoundRequest,
-  type InvocationService,
-  refusalDuringUpgrade,
-} from '@stormglass/control';
+import type { BoundRequest, InvocationService } from '@stormglass/control';
 import { type Failure, type Result, succeed } from '@stormglass/core';
 import type { RequestIdentity, Timers } from '@stormglass/runtime';
 import type { Address } from './endpoint-address.ts';
@@ -27,18 +23,16 @@ const NO_ANSWER: Failure = { type: 'internal', detail: 'The run has left no answ
 
 /** A repeat of a request with an idempotency key needs a stored answer, so that is never sent in chunks. */
 function modeOf(
-  { address, route: { http }, response }: Caller,
+  { route: { http }, response }: Caller,
   { target }: BoundRequest,
   identity: RequestIdentity | undefined,
 ): BoundRequest['stream'] {
-  const { cluster } = address.services;
   if (http.stream === true) {
     if (identity !== undefined) return 'whole';
-    const isHead = response.req.method === 'HEAD';
-    return isHead && refusalDuringUpgrade(cluster, 'HEAD') === undefined ? 'head' : 'live';
+    return response.req.method === 'HEAD' ? 'head' : 'live';
   }
   if (identity === undefined && target.kind === 'function') return 'early';
-  return refusalDuringUpgrade(cluster, 'cloud.commit') === undefined ? 'committed' : undefined;
+  return 'committed';
 }
 
 /** Ends a response that has begun. Any other is left to the caller, as after `submit`. */

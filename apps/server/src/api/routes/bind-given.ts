@@ -17,7 +17,6 @@ import {
   NO_CONTROLLER,
   NOUNS,
   type PastRun,
-  refusalDuringUpgrade,
   refusalOfMovedItems,
   shown,
   type SpaceControl,
@@ -215,14 +214,12 @@ function requestLogOf({ catalog }: Context, dag: Dag, past: PastRun): string | u
 
 /** The outcomes, arguments and keys of a failed run, under the paths that its nodes have in today's DAG. */
 function fitTo(
-  { catalog, cluster }: Context,
+  { catalog }: Context,
   { dag, brought }: { readonly dag: Dag; readonly brought: BroughtDefinitions | undefined },
   rerun: Rerun,
   past: PastRun,
   given: GivenOutcomes,
 ) {
-  const tooEarly = rerun.renamed && refusalDuringUpgrade(cluster, '"renamed"');
-  if (tooEarly !== undefined) return fail(tooEarly);
   const fitted = fitRetry(rerun, past, given, {
     dag,
     dagOf: catalog.lookup(brought).dag,
@@ -285,8 +282,6 @@ export async function bindRetryOfFunction(
   definition: FunctionDefinition,
   request: GivenRequest & { readonly rerun: Rerun },
 ): Promise<Result<BoundGiven | NeedlessRetry>> {
-  const tooEarly = refusalDuringUpgrade(context.cluster, 'The retry of a function');
-  if (tooEarly !== undefined) return fail(tooEarly);
   const { invocation } = request.rerun;
   const past = await findEarlier(context, invocation, joinsFamily(request), 'function');
   if (!past.ok) return past;

@@ -7,7 +7,6 @@ import {
   type BoundRequest,
   type Family,
   parseArchived,
-  refusalDuringUpgrade,
   shown,
   type TracedRun,
 } from '@stormglass/control';
@@ -94,8 +93,6 @@ export async function bindHold(
   request: BoundRequest,
   options: HoldOptions,
 ): Promise<Result<BoundRequest>> {
-  const tooEarly = refusalDuringUpgrade(context.cluster, 'A dry run that holds its requests');
-  if (tooEarly !== undefined) return fail(tooEarly);
   const { invocation, node, mockResponses = [], send } = options;
   if (send !== undefined && !request.trace)
     return invalid('"hold.send" needs a trace, from which the request is counted.');

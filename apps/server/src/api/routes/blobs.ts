@@ -9,7 +9,6 @@ import {
   missingBlobs,
   sha256,
 } from '@stormglass/contract';
-import { refusalDuringUpgrade } from '@stormglass/control';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { type BlobPart, type Blobs, failureOfBlobs } from '@stormglass/node';
 import * as z from 'zod';
@@ -107,8 +106,6 @@ const putBlob = (context: ServerContext): Endpoint =>
       const [blobs, part, body] = [blobsOf(context), partOf(input, query), input.rawBody];
       if (!blobs.ok) return refuseFailure(blobs.failure);
       if (!(body instanceof Readable)) return refuseFailure(NO_BYTES);
-      const refusal = refusalDuringUpgrade(context.cluster, '"blobs"');
-      if (refusal !== undefined) return refuseFailure(refusal);
       const received = part.ok ? await receive(blobs.value, part.value, body) : part;
       // A client may read the answer only when it has sent all.
       body.resume();

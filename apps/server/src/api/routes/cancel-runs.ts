@@ -6,7 +6,6 @@ import {
   hasRunEnded,
   isUnsettled,
   notFound,
-  refusalDuringUpgrade,
   type RunFilter,
   type RunRecord,
 } from '@stormglass/control';
@@ -107,8 +106,6 @@ export const cancelRunsRoute = (context: ServerContext): Endpoint =>
     handle: async ({ caller }, body) => {
       const statuses = new Set(body.status.split(',').map((one) => one.trim()));
       const withFailed = statuses.has('failed');
-      const tooEarly = withFailed && refusalDuringUpgrade(context.cluster, '"failed"');
-      if (tooEarly) return refuseFailure(tooEarly);
       const found = await candidatesOf(context, body, withFailed);
       if (!found.ok) return refuseFailure(found.failure);
       const taken = found.value.filter(({ status }) => statuses.has(status));

@@ -2,7 +2,7 @@
  * `POST /api/v1/invocations/move`: moves waiting runs to the newest versions.
  */
 import { moveBody, movedInvocations } from '@stormglass/contract';
-import { notFound, refusalDuringUpgrade } from '@stormglass/control';
+import { notFound } from '@stormglass/control';
 import { actorOf } from '../../class/access/sign-ins.ts';
 import { json, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
@@ -28,9 +28,7 @@ export const moveRunsRoute = (context: ServerContext): Endpoint =>
     },
     problems: ['dag-not-found'],
     handle: async ({ caller }, { ids, dag = '', renamed, dryRun: isDryRun }) => {
-      const { cluster, runs, moves } = context;
-      const tooEarly = refusalDuringUpgrade(cluster, 'A move');
-      if (tooEarly !== undefined) return refuseFailure(tooEarly);
+      const { runs, moves } = context;
       const targets = ids === undefined ? await targetFilters(context, { dag }) : [];
       // An empty answer must not hide a mistyped name.
       if (ids === undefined && (targets[0]?.ids.length ?? 0) === 0)

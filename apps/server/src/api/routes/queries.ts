@@ -11,9 +11,8 @@ import {
   queryCount,
   queryPage,
 } from '@stormglass/contract';
-import { invalidName, isUpgrading, maskLinks, refusalDuringUpgrade } from '@stormglass/control';
+import { invalidName, maskLinks } from '@stormglass/control';
 import {
-  fail,
   indexNotFound,
   NAME_PATTERN,
   pageTexts,
@@ -41,11 +40,10 @@ const tag = 'Queries';
 const path = '/api/v1/indexes/{name}';
 const QUERY_PROBLEMS = ['index-not-found', 'index-building', 'unavailable'] as const;
 
-/** A machine of the last release would not answer, and no index can exist beside one. */
 export const indexesOf = async ({
   cluster,
 }: Pick<ServerContext, 'cluster'>): Promise<readonly IndexState[]> =>
-  isUpgrading(cluster) ? [] : cluster.gateway.indexes.list();
+  cluster.gateway.indexes.list();
 
 async function describe(context: ServerContext, name: string, status = 200): Promise<HttpAnswer> {
   const index = (await indexesOf(context)).find((one) => one.name === name);
@@ -57,8 +55,7 @@ async function ask(
   method: QueryMethod,
   body: unknown,
 ): Promise<Result<QueryAnswer>> {
-  const refusal = refusalDuringUpgrade(cluster, 'Queries');
-  const query = refusal === undefined ? parseQuery(method, body) : fail(refusal);
+  const query = parseQuery(method, body);
   return query.ok ? cluster.gateway.query(method, query.value, valueInSlices) : query;
 }
 
@@ -123,10 +120,7 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
     handle: async ({ param }, { prefix, fields }) => {
       const { cluster } = context;
       const name = param('name');
-      const refusal = NAME_PATTERN.test(name)
-        ? refusalDuringUpgrade(cluster, 'Indexes')
-        : invalidName(name);
-      if (refusal !== undefined) return refuseFailure(refusal);
+      if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
       const created = await cluster.gateway.indexes.create([{ name, prefix, fields }]);
       if (!created.ok) return refuseFailure(created.failure);
       return describe(context, name, created.value.length > 0 ? 201 : 200);
@@ -143,7 +137,6 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
     problems: ['index-not-found', 'unavailable'],
     handle: async ({ param }) => {
       const { cluster } = context;
-      if (isUpgrading(cluster)) return refuseFailure(indexNotFound(param('name')));
       return answerResult(await cluster.gateway.indexes.delete(param('name')), () => NO_CONTENT);
     },
   }),

@@ -4,14 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { TokenBody, TokenCreated, TokenDetail } from '@stormglass/contract';
-import {
-  type NamedToken,
-  refusalDuringUpgrade,
-  Table,
-  type TableCluster,
-  TABLES,
-  TOKEN_USED,
-} from '@stormglass/control';
+import { type NamedToken, Table, type TableCluster, TABLES, TOKEN_USED } from '@stormglass/control';
 import { compareTexts, fail, type Result, succeed } from '@stormglass/core';
 import { digestOf } from './secrets.ts';
 
@@ -112,8 +105,6 @@ export class NamedTokens {
 
   /** Resolves when every machine accepts the token. */
   async create({ name, role, expiresAt }: TokenBody): Promise<Result<TokenCreated>> {
-    const tooEarly = refusalDuringUpgrade(this.#cluster, 'A named token');
-    if (tooEarly !== undefined) return fail(tooEarly);
     const expiresAtMs = expiresAt === undefined ? undefined : Date.parse(expiresAt);
     const token = { name, role, createdAtMs: Math.floor(this.#nowMs()), expiresAtMs };
     if ((expiresAtMs ?? Infinity) <= token.createdAtMs)

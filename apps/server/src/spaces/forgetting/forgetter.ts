@@ -6,13 +6,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { EventRecord, ForgetBody, Forgotten } from '@stormglass/contract';
-import {
-  type ForgetIntent,
-  RECORDS,
-  recordOf,
-  refusalDuringUpgrade,
-  type SpaceControl,
-} from '@stormglass/control';
+import { type ForgetIntent, RECORDS, recordOf, type SpaceControl } from '@stormglass/control';
 import {
   fail,
   hasValue,
@@ -82,8 +76,6 @@ export class Forgetter {
 
   /** After a failure, some may be forgotten. A repeat finishes the work. */
   async forget(body: ForgetBody): Promise<Result<Forgotten>> {
-    const tooEarly = refusalDuringUpgrade(this.#deps.cluster, 'Forgetting');
-    if (tooEarly !== undefined) return fail(tooEarly);
     return this.#inTurn(() => this.#forget(body)).then(succeed, (error: unknown) =>
       fail(failureOfRefusal(error)),
     );

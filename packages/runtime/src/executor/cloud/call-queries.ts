@@ -25,7 +25,6 @@ import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { FoundPositions } from '../../protocol/values/query.ts';
 import type { Call } from '../attempt/local-attempt.ts';
-import { duringUpgrade } from './during-upgrade.ts';
 import type { Flushes } from './flushes.ts';
 import { type KeyLister, LISTED_KEYS_TRACED_MAX, UNANSWERED } from './key-lister.ts';
 
@@ -88,13 +87,6 @@ export class CallQueries {
   /** Call when the session has the call's earlier writes, and none of its later ones. */
   ask(call: Call, request: QueryRequest, reply: Reply, line: number | undefined): void {
     const { ports, flushes } = this.#options;
-    if (ports.isUpgrading?.() === true) {
-      const failure = duringUpgrade(
-        request.type === 'list' ? 'list at serializable' : request.type,
-      );
-      reply({ status: 'refused', failure });
-      return;
-    }
     const query =
       request.type === 'list'
         ? parseQueryText('query', optionsOfList(request))

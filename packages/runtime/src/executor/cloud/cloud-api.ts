@@ -49,7 +49,6 @@ import { collectionText, isLargeCollection } from '../../turns/collection-texts.
 import { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
 import { CallStream, listensFromStart } from './call-stream.ts';
-import { duringUpgrade } from './during-upgrade.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
 import { mustTakeTurn, takeTurn } from './in-turn.ts';
@@ -146,10 +145,9 @@ export class CloudApi {
   }
 
   onRequest(call: Call, request: CloudRequest, reply: Reply, askedAt = 0): void {
-    // The last release would misread a run line that has this field.
-    const line = askedAt > 0 && this.#options.ports.isUpgrading?.() !== true ? askedAt : undefined;
+    const line = askedAt > 0 ? askedAt : undefined;
     const { space, writeBudget } = call.local;
-    const refused = this.#refusalDuringUpgrade(request) ?? writeBudget?.take(request);
+    const refused = writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
       this.#accept(
@@ -160,14 +158,6 @@ export class CloudApi {
         line,
       );
     }
-  }
-
-  /** A retry of the run on a machine of the last release would drop the expiry, or lack the method. */
-  #refusalDuringUpgrade(request: CloudRequest): Failure | undefined {
-    const isNew =
-      request.type === 'put' ? request.keepTtl : request.type === 'get' && request.isOfExpiry;
-    if (isNew !== true || this.#options.ports.isUpgrading?.() !== true) return undefined;
-    return duringUpgrade(request.type === 'put' ? 'update with "keepTtl"' : 'expiresAt');
   }
 
   #accept(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
@@ -467,9 +457,7 @@ export class CloudApi {
       case 'start':
       case 'resume':
       case 'cancel':
-        if ('takesFailed' in request && this.#options.ports.isUpgrading?.() === true)
-          reply(doneOr(duringUpgrade('cancel with "failed"')));
-        else (call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
+        (call.callings ??= this.#options.callingsOf(call)).defer(request, reply);
         break;
       case 'watch':
         reply(doneOr(this.#watch(call, request.keys)));

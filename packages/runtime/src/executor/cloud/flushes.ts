@@ -20,7 +20,6 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { FlushedWrites } from '../attempt/flushed-writes.ts';
 import { awaited, type Call } from '../attempt/local-attempt.ts';
 import { CallCommits } from './call-commits.ts';
-import { duringUpgrade } from './during-upgrade.ts';
 
 type Flush = MessageOf<'scheduler.flush'>;
 type Reply = (reply: CloudReply) => void;
@@ -70,10 +69,6 @@ export class Flushes {
   }
 
   commit(call: Call, reply: Reply, line: number | undefined): void {
-    if (this.#options.ports.isUpgrading?.() === true) {
-      reply({ status: 'refused', failure: duringUpgrade('commit') });
-      return;
-    }
     call.commits ??= new CallCommits(call);
     call.commits.commit(reply, (session, then) => this.#commit(call, { session, line }, then));
   }

@@ -4,7 +4,6 @@
  */
 import { type Key, levelTraits, type Session, withRequirement } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
-import type { Ports } from '../../ports/ports.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
 import type { Call } from '../attempt/local-attempt.ts';
@@ -13,7 +12,6 @@ import type { OutboundCalls } from './outbound-calls.ts';
 type Reply = (reply: CloudReply) => void;
 
 interface Means {
-  readonly ports: Pick<Ports, 'isUpgrading'>;
   readonly pieces: Pieces;
   readonly outbound: OutboundCalls;
 }
@@ -37,7 +35,7 @@ export const mustTakeTurn = ({ local, inTurn }: Call, request: CloudRequest): bo
 export function takeTurn(
   call: Call,
   { request, reply }: { readonly request: CloudRequest; readonly reply: Reply },
-  { ports, pieces, outbound }: Means,
+  { pieces, outbound }: Means,
   serve: (reply: Reply) => void,
 ): void {
   (call.inTurn ??= new StepQueue(pieces)).add((next) => {
@@ -49,11 +47,7 @@ export function takeTurn(
         reply(answer);
         next();
       });
-    } else if (
-      key === undefined ||
-      lockedKeys?.has(key) !== false ||
-      ports.isUpgrading?.() === true
-    ) {
+    } else if (key === undefined || lockedKeys?.has(key) !== false) {
       serve(reply);
       next();
     } else {

@@ -279,8 +279,7 @@ export class OutboundCalls {
 
   /** A request that the gate still holds must not leave behind the back of the call's next try. */
   #withdraw(call: Call, { request, number }: Fetch): void {
-    // The last release would also abort one that has left.
-    if (isSafeRequest(request) || this.#ports.isUpgrading?.() === true) return;
+    if (isSafeRequest(request)) return;
     const ask = { type: 'abort', ifUnsent: true } as const;
     this.#ports.transport.send(SCHEDULER, this.#message(call, number, ask));
   }
@@ -341,9 +340,7 @@ export class OutboundCalls {
 
   #message(call: Call, request: number, ask: OutboundAsk): MessageOf<'scheduler.outbound'> {
     const { local, path: node, session } = call;
-    // A scheduler of the last release would drop the basis of a chunk, which is told only once.
-    const isChunk = ask.type === 'chunk' && this.#ports.isUpgrading?.() !== true;
-    const isExit = isChunk || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
+    const isExit = ask.type === 'chunk' || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
     const basis =
       isExit && isValidating(session)
         ? (local.requestBases ??= new RequestBases()).next(session)

@@ -400,11 +400,7 @@ export class NestedRunner {
   #keyMeansOf({ frame: { local }, id }: Step): Parameters<typeof checkKeys>[2] {
     const { ports, worker, executor } = this.#options;
     return {
-      // The server of a machine of the last release would not answer.
-      askSent: (tag, then) =>
-        ports.isUpgrading?.() === true && local.start.hasSent !== true
-          ? then(undefined)
-          : this.requests.askSent(local, id, tag, then),
+      askSent: (tag, then) => this.requests.askSent(local, id, tag, then),
       warn: (text) => {
         const origin = originOf({ local, path: id.path, worker, executor });
         if (local.trace) new TraceBudget(ports.events, origin).log('warn', text);

@@ -46,23 +46,13 @@ export const isPlatformFault = (one: Pick<Failure, 'type' | 'limit'> | undefined
   one !== undefined &&
   (faultsOfThePlatform.has(one.type) || (one.type === 'space-full' && one.limit === 'runs'));
 
-const NO_RECEIPT =
-  'did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.';
-
 /** The refusal of a message that got no receipt. */
 export const unansweredMail = (to: string): Failure => ({
   type: 'unavailable',
-  detail: `The function at ${to} ${NO_RECEIPT}`,
+  detail: `The function at ${to} did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.`,
   recipient: to,
 });
 
-/**
- * Storage's failures have the same type.
- * @param isUpgrading it may come from a worker of the last release, which names no recipient
- */
-export const isUnansweredMail = (
-  { type, recipient, detail }: Failure,
-  isUpgrading = false,
-): boolean =>
-  type === 'unavailable' &&
-  (recipient !== undefined || (isUpgrading && detail.includes(NO_RECEIPT)));
+/** Storage's failures have the same type. */
+export const isUnansweredMail = ({ type, recipient }: Failure): boolean =>
+  type === 'unavailable' && recipient !== undefined;

@@ -34,7 +34,7 @@ const LOST: Failure = {
 };
 
 export interface Circumstances {
-  readonly ports: Pick<Ports, 'clock' | 'isUpgrading'>;
+  readonly ports: Pick<Ports, 'clock'>;
   readonly fleet: Fleet;
   readonly history: FunctionHistory;
   /** Whether the engine or a machine has been unreachable since then. */

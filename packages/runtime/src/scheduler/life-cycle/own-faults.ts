@@ -49,10 +49,7 @@ export class OwnFaults {
     // A node is `overloaded` only for want of an instance.
     if (failure.type === 'overloaded') return !this.#hasNeighbour(invocation, node);
     // A node reports `no-placement` only from `cloud.invoke`, and no further try is placed for the callee.
-    return (
-      failure.type === 'no-placement' ||
-      isUnansweredMail(failure, this.#circumstances.ports.isUpgrading?.())
-    );
+    return failure.type === 'no-placement' || isUnansweredMail(failure);
   }
 
   /** Whether another run may hold the instances of the node's worker, so that this one waits its turn. */

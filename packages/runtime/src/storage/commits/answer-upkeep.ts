@@ -46,8 +46,6 @@ export interface AnswerUpkeepOptions {
   readonly groupCommit: Pick<GroupCommit, 'change'>;
   readonly queue: IdempotencyQueue;
   readonly budgets: AnswerBudgets;
-  /** The last release has no index. While it may hold the node, records get none, and none goes. */
-  readonly isUpgrading: () => boolean;
   readonly failed: (cause: unknown) => void;
 }
 
@@ -131,10 +129,9 @@ export class AnswerUpkeep {
     if (isBudgeted) this.#makeRoomSoon();
   }
 
-  /** Indexes the records that were saved without an index, unless that is done or has to wait. */
+  /** Indexes the records that were saved without an index, unless that is done. */
   indexEarlier(): void {
-    const { tally, isUpgrading } = this.#options;
-    if (tally.marks.answersIndexed !== true && !isUpgrading())
+    if (this.#options.tally.marks.answersIndexed !== true)
       this.#start('index', () => this.#indexAll());
   }
 

@@ -26,13 +26,12 @@ const numbered = (name: string, count: number): string[] =>
 
 class Stage extends RoleStage {
   readonly store: Store = memoryStore();
-  isUpgrading = false;
   node!: StorageNode;
   #requests = 0;
 
   async start(): Promise<this> {
     this.node?.close();
-    const ports = { ...this.ports, isUpgrading: () => this.isUpgrading };
+    const { ports } = this;
     this.node = createStorageNode(
       { codecOf: plainDataCodec, onStoreFailure: (_, cause) => expect.unreachable(String(cause)) },
       {
@@ -185,18 +184,15 @@ test('[STO7] after a week without saves, an invocation has an hour to find its o
   expect(await stage.statesOf(keys, true)).toEqual(['none', 'none']);
 });
 
-test('[STO52] during an upgrade only plain records are saved, and they are indexed once it has ended', async () => {
-  const stage = new Stage();
-  stage.isUpgrading = true;
-  await stage.start();
-  await stage.commitAll(numbered('k', 5));
+test('[STO52] the records of a format without indexes are indexed in the background', async () => {
+  const stage = await new Stage().start();
+  await stage.commitAll(numbered('k', 3));
   await stage.commitAll(numbered('small', 300), 1);
+  const keys = (await stage.store.scan({ prefix: '', limit: 10_000 })).map(({ key }) => key);
+  await stage.store.remove(keys.filter((key) => !key.startsWith('!answer/')));
+  expect(await stage.store.count('')).toBe(303);
   await stage.start();
-  expect(await stage.store.count('')).toBe(305);
-  expect(await stage.statesOf(['k0'])).toEqual(['answer']);
-  stage.isUpgrading = false;
-  stage.node.term.onUpgraded();
-  await stage.settle();
+  await stage.commitAll(['k3', 'k4']);
   // The next term goes on where the first page has ended.
   await stage.commit('meanwhile', 1);
   await stage.start();

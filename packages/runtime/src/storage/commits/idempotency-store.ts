@@ -99,7 +99,7 @@ export class IdempotencyStore {
 
   /** Encodes the record. The caller saves it atomically with the invocation's writes, in the key's turn. */
   encode({ identity, answer, isAwaited }: IdempotentResult): PendingRecord {
-    const { codec, clock, budgets, isUpgrading } = this.#options;
+    const { codec, clock, budgets } = this.#options;
     const { key } = identity;
     const keptAtMs = clock.wallMs();
     const name = { key, atMs: Math.floor(keptAtMs) };
@@ -107,21 +107,16 @@ export class IdempotencyStore {
     const isOwn = isKeyOfOwnRecord(key);
     const isLarge = !isOwn && isWorthDropping(answer, bytes.length, budgets);
     const entry = { bytes: bytes.length, isBudgeted: isLarge && isAwaited !== true };
-    const isIndexed = !isUpgrading();
     const record = { key: ANSWER_PREFIX + key, bytes };
     this.#absent.delete(key);
     return {
-      entries: isIndexed
-        ? [{ ...record, amounts: amountsOfEntry(key, entry) }, ...indexEntriesOf(name, entry)]
-        : [record],
+      entries: [{ ...record, amounts: amountsOfEntry(key, entry) }, ...indexEntriesOf(name, entry)],
       onDurable: () => {
         this.#awaited.delete(key);
         if (isOwn) this.#noteOwn(key);
-        if (isOwn || (isAwaited === true && isIndexed))
+        if (isOwn || isAwaited === true)
           this.#await({ name, invocation: answer.invocation, entry, isLarge });
-        if (isIndexed) this.upkeep.onSaved(keptAtMs, entry);
-        // The upgrade has ended meanwhile, and the pass over the earlier records may be beyond this one.
-        else if (!isUpgrading()) this.upkeep.index(name, entry).catch(this.#options.failed);
+        this.upkeep.onSaved(keptAtMs, entry);
       },
     };
   }

@@ -186,14 +186,6 @@ export class Term {
     this.allowReplicas();
   }
 
-  /** No machine of the last release can hold the node any more, so it saves what that would not have kept. */
-  onUpgraded(): void {
-    this.#parts.waiting.whenOpen(() => {
-      this.#parts.idempotency.upkeep.indexEarlier();
-      this.#parts.values.groupCommit.save([], [], () => undefined);
-    });
-  }
-
   /**
    * Deletes the writes that are overdue, and others from now on, gives keys their replicas back, and goes on
    * building indexes. Call after {@link startAnew}.

@@ -39,7 +39,6 @@ interface NodeValuesOptions {
   readonly pieces: Pieces;
   readonly bytesMax: number;
   readonly deltaSizes: DeltaSizes;
-  readonly isUpgrading: () => boolean;
   /** Whether another part of the node needs the user key's value in memory. */
   readonly isNeeded: (key: Key) => boolean;
   readonly placeEntries: Place;
@@ -86,7 +85,7 @@ export class NodeValues {
       isEvictable: (storeKey) => this.#isEvictable(storeKey),
       failed,
     });
-    const tally = new Tally({ store, isUpgrading: options.isUpgrading });
+    const tally = new Tally(store);
     this.tally = tally;
     this.counts = new KeyCounts({
       store,

@@ -14,12 +14,6 @@ import {
   tallyRecord,
 } from '../records/tally-record.ts';
 
-export interface TallyOptions {
-  readonly store: Store;
-  /** A machine of the last release would not keep the tally, so none is saved while one may hold the node. */
-  readonly isUpgrading: () => boolean;
-}
-
 /** The tally's part in one batch. */
 export interface TallySave {
   /** Absent if the stored record stays as it is. */
@@ -30,7 +24,7 @@ export interface TallySave {
 export class Tally {
   /** Whether the sum {@link BYTES} is kept. */
   readonly hasBytes: boolean;
-  readonly #options: TallyOptions;
+  readonly #store: Store;
   #sums = new Map<string, number>();
   /** Until it is loaded, the tally is that of an empty store. */
   #marks: TallyMarks = { counted: true };
@@ -39,9 +33,9 @@ export class Tally {
   #revision = 0;
   #savedRevision = 0;
 
-  constructor(options: TallyOptions) {
-    this.#options = options;
-    this.hasBytes = options.store.bytes() === undefined;
+  constructor(store: Store) {
+    this.#store = store;
+    this.hasBytes = store.bytes() === undefined;
   }
 
   get marks(): Readonly<TallyMarks> {
@@ -54,7 +48,7 @@ export class Tally {
   }
 
   async load(): Promise<void> {
-    const bytes = await this.#options.store.load(TALLY_KEY).catch((cause: unknown) => {
+    const bytes = await this.#store.load(TALLY_KEY).catch((cause: unknown) => {
       this.#isDamaged = true;
       return ignoreRefusal(cause);
     });
@@ -97,13 +91,11 @@ export class Tally {
     const net = [...addAmounts(new Map(), this.#kept(amounts))];
     const revision = this.#revision;
     const isChanged = net.length > 0 || revision !== this.#savedRevision;
-    const isSaved = isChanged && !this.#options.isUpgrading();
     return {
-      entry: isSaved ? tallyEntry(addAmounts(new Map(this.#sums), net), this.#marks) : undefined,
+      entry: isChanged ? tallyEntry(addAmounts(new Map(this.#sums), net), this.#marks) : undefined,
       onDurable: () => {
         addAmounts(this.#sums, net);
-        if (isSaved) this.#savedRevision = revision;
-        else if (isChanged) this.#revision += 1;
+        if (isChanged) this.#savedRevision = revision;
       },
     };
   }
