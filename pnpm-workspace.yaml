@@ -59,6 +59,7 @@ catalog:
   fast-check: 4.10.2
   fastest-levenshtein: 1.0.16
   fastify: 5.12.10
+  find-my-way: 9.10.1
   ioredis: 6.2.0
   ipaddr.js: 2.5.0
   isolated-vm: 7.0.2

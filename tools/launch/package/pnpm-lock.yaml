@@ -195,6 +195,9 @@ catalogs:
     fastify:
       specifier: 5.12.10
       version: 5.12.10
+    find-my-way:
+      specifier: 9.10.1
+      version: 9.10.1
     idb-keyval:
       specifier: 6.3.0
       version: 6.3.0
@@ -494,6 +497,9 @@ importers:
       fastify:
         specifier: 'catalog:'
         version: 5.12.10
+      find-my-way:
+        specifier: 'catalog:'
+        version: 9.10.1
       lru-cache:
         specifier: 'catalog:'
         version: 11.6.6

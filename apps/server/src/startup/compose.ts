@@ -43,6 +43,7 @@ import { usageOfBodies } from '../http/receive-request.ts';
 import { LessonStore } from '../class/lessons/lesson-store.ts';
 import { Solutions } from '../class/lessons/solutions.ts';
 import { liveStream } from '../api/live/socket.ts';
+import { addStudio } from '../api/routes/studio.ts';
 import { makeApp } from '../api/make-app.ts';
 import type { AnswerCounts } from '../adapters/metrics/answer-counts.ts';
 import { Metrics } from '../adapters/metrics/metrics.ts';
@@ -491,7 +492,7 @@ function addGauges(app: FastifyInstance, { cluster, spaces }: ServerContext): vo
 /** Resolves when the machine's services have started, and the controller's if it is the controller. */
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const { cluster, security } = dependencies;
-  const { app, codec, addLastRoutes } = makeApp(dependencies);
+  const { app, codec } = makeApp(dependencies);
   const clock = dependencies.scalingClock ?? systemScalingClock;
   const scaling = new MachineScaling({ ...dependencies, clock });
   const context = makeContext(
@@ -526,7 +527,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   // In turns, since a machine's heartbeats need this thread.
   await turns.finish(addEndpoints(app, routes, codec));
   addOpenApi(app, routes);
-  await addLastRoutes();
+  await addStudio(app, dependencies.studioFolder);
   const { isForMachine } = app.endpoints;
   app.decorate('destinationOf', destinationsOf(routes, signIns.hasToken, isForMachine));
 

@@ -1,6 +1,5 @@
 /**
- * Turns errors outside the handlers into problem documents: unparsable bodies, unknown paths, unsupported
- * methods, and bugs.
+ * Turns errors outside the handlers into problem documents: unparsable bodies, unknown paths, and bugs.
  */
 import type { Problem } from '@stormglass/contract';
 import type { Failure, ProblemType } from '@stormglass/core';
@@ -79,31 +78,6 @@ function discardRest(request: FastifyRequest, reply: FastifyReply): void {
   if (announced > DISCARDED_BYTES_MAX) return;
   reply.removeHeader('connection');
   request.raw.resume();
-}
-
-function methodProblem(request: FastifyRequest, allowed: readonly string[]): Problem {
-  const detail = `This address takes ${allowed.join(', ')}, not ${request.method}.`;
-  return problemFor('method-not-allowed', detail, { allow: allowed });
-}
-
-const METHODS = ['GET', 'PUT', 'POST', 'PATCH', 'DELETE', 'OPTIONS'] as const;
-
-/** Answers 405 to every method that a path does not support. Must be called after the routes are added. */
-export function* refuseOtherMethods(
-  app: FastifyInstance,
-  methodsByPath: ReadonlyMap<string, ReadonlySet<string>>,
-): Generator<undefined, void> {
-  for (const [url, taken] of methodsByPath) {
-    const allowed = [...taken].filter((method) => method !== 'HEAD');
-    const refuse = (request: FastifyRequest, reply: FastifyReply): void => {
-      reply.header('allow', allowed.join(', '));
-      sendProblem(reply, methodProblem(request, allowed));
-    };
-    const method = METHODS.filter((name) => !taken.has(name));
-    // `onRequest` refuses before the body is parsed.
-    app.route({ method, url, config: { needs: 'follow' }, onRequest: refuse, handler: refuse });
-    yield;
-  }
 }
 
 export function addressProblem(request: FastifyRequest): Problem {

@@ -6,7 +6,7 @@
 import { type AccessRole, hasRole, type Problem } from '@stormglass/contract';
 import type { SignIn } from '@stormglass/control';
 import type { IncomingHttpHeaders } from 'node:http';
-import { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
+import type { FastifyContextConfig, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { isTokenSecret } from '../../class/access/named-tokens.ts';
 import { refusalOfToken, roleNeeded } from '../../class/access/role-needed.ts';
 import { readCookie } from '../../class/access/sign-in-cookie.ts';
@@ -16,6 +16,7 @@ import { refusalPage } from '../../http/docs-page.ts';
 import type { Endpoint } from '../../http/endpoint.ts';
 import { HELP_PATH, problemFor } from '../../http/problem-document.ts';
 import { addCors } from './cors.ts';
+import { watchMethods } from './methods.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -179,10 +180,15 @@ function makeGuards(
 }
 
 /** Sets the request's caller, and checks the role before the body is read. */
-function admit(request: FastifyRequest, needs: AccessRole, signIns: SignIns): Problem | undefined {
+function admit(
+  request: FastifyRequest,
+  needs: AccessRole,
+  signIns: SignIns,
+  route: Pick<FastifyContextConfig, 'action' | 'tokenNeeds'> = request.routeOptions.config,
+): Problem | undefined {
   request.caller = signIns.personOf(request.headers);
   if (request.caller === undefined) return unauthorizedProblem(request.headers, signIns);
-  const { action = 'This request', tokenNeeds = 'owner' } = request.routeOptions.config;
+  const { action = 'This request', tokenNeeds = 'owner' } = route;
   if (request.caller.tokenRole !== undefined)
     return refusalOfToken(request.caller, tokenNeeds, action);
   return hasRole(request.caller, needs) ? undefined : roleNeeded(needs, action);
@@ -221,14 +227,32 @@ function admitAgainAfterBody(app: FastifyInstance, signIns: SignIns): void {
   });
 }
 
-/** Guards every route of the app. Returns the guard for WebSocket upgrades, which bypass the router. */
+function sendRefusal(reply: FastifyReply, problem: Problem): void {
+  if (problem.type === 'forbidden-host' && reply.request.headers.accept?.startsWith('text/html')) {
+    const page = refusalPage(problem.title, problem.detail);
+    reply.code(problem.status).headers(PAGE_HEADERS).type('text/html; charset=utf-8').send(page);
+  } else sendProblem(reply, problem);
+}
+
+/** Guards every route that is added later, and refuses the methods that its path lacks. Returns the guard for WebSocket upgrades, which bypass the router. */
 export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIns: SignIns): Guard {
   const origins = new Set(config.allowedOrigins);
   addCors(app, origins);
   const { named, open, full, site } = makeGuards(config, origins, signIns);
   const tieToToken = answersOfTokens(signIns);
+  const wrongMethodOf = watchMethods(app, (url) => url !== STUDIO_FILES && url !== '/');
   app.decorateRequest('caller');
   app.addHook('onRequest', (request, reply, done) => {
+    const wrong = wrongMethodOf(request);
+    if (wrong !== undefined) {
+      const refusal =
+        open(request) ??
+        (OPEN_ROUTES.has(wrong.url) ? undefined : admit(request, 'follow', signIns, {})) ??
+        (isData(wrong.url) ? site(request) : undefined);
+      if (refusal === undefined) reply.header('allow', wrong.allow.join(', '));
+      sendRefusal(reply, refusal ?? wrong.problem);
+      return;
+    }
     // The route, not the address as it was spelled: `/%61pi` is `/api` to the router.
     const { url, config: route } = request.routeOptions;
     const { needs = 'owner' } = route;
@@ -243,10 +267,7 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
       done();
       return;
     }
-    if (problem.type === 'forbidden-host' && request.headers.accept?.startsWith('text/html')) {
-      const page = refusalPage(problem.title, problem.detail);
-      reply.code(problem.status).headers(PAGE_HEADERS).type('text/html; charset=utf-8').send(page);
-    } else sendProblem(reply, problem);
+    sendRefusal(reply, problem);
   });
   if (signIns.hasToken) admitAgainAfterBody(app, signIns);
   return full;
