@@ -4,6 +4,9 @@
  * running user code or sending a large session. The same timer enforces the invocation's deadline.
  * An attempt is stalled at the first such sign, and while it waits long for the platform.
  *
+ * Silence may only mean that a worker is slow. A run that cannot restart has nothing to gain from giving up, so
+ * it keeps its attempt until the worker is reported lost, or until its deadline.
+ *
  * An accepted invocation gets a last probe at its deadline, since its worker may have stood still.
  */
 import { type ExecutorId, InFlightMap, type InvocationId, type WorkerId } from '@stormglass/core';
@@ -14,6 +17,7 @@ import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { type Attempt, isDecided, isUnderWay, scheduleOf } from '../state/attempt.ts';
+import { mayRestart } from '../state/exits.ts';
 import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf } from '../state/placement.ts';
 
@@ -35,6 +39,8 @@ interface Probe {
   readonly replies: Map<ExecutorId, MessageOf<'scheduler.progress'>>;
   /** The latest combined progress; `undefined` if a call was running. Unchanged means stuck. */
   progress: string | undefined;
+  /** The executors that have left the probe before this one unanswered. */
+  readonly silent?: readonly ExecutorId[];
   /** When it was sent, if that was at the deadline. */
   readonly lastUs?: number;
 }
@@ -107,7 +113,7 @@ export class AttemptWatch {
     if (nowUs >= deadlineUsOf(invocation)) {
       if (invocation.request.isAccepted === true && isUnderWay(invocation.attempt))
         this.#probeLast(invocation, nowUs);
-      else this.#options.onDeadline(invocation);
+      else this.#onDeadline(invocation);
       return;
     }
     this.begin(invocation);
@@ -119,6 +125,15 @@ export class AttemptWatch {
       this.#options.onStalled(invocation);
   }
 
+  /** An executor that has been silent until now is to blame, and not the function. */
+  #onDeadline(invocation: Invocation): void {
+    const { attempt } = invocation;
+    const probe = isUnderWay(attempt) ? this.#probes.get(attempt) : undefined;
+    const lost = probe?.silent?.filter((executor) => !probe.replies.has(executor)) ?? [];
+    if (lost.length > 0) this.#giveUp(invocation, causeOfSilence(lost));
+    else this.#options.onDeadline(invocation);
+  }
+
   #probe(invocation: Invocation): void {
     const { attempt } = invocation;
     const executors = executorsOf(scheduleOf(attempt));
@@ -127,12 +142,12 @@ export class AttemptWatch {
     for (const executor of silent) this.#suspect(executor);
     const nowUs = this.#options.ports.clock.nowUs();
     const lost = silent.filter((executor) => !this.#options.fleet.isBusy(executor, nowUs));
-    if (lost.length > 0) {
-      this.#giveUp(invocation, `${lost.join(', ')} did not answer.`);
+    if (lost.length > 0 && mayRestart(invocation.exits)) {
+      this.#giveUp(invocation, causeOfSilence(lost));
       return;
     }
     const progress = silent.length > 0 ? undefined : before?.progress;
-    this.#send(invocation, { replies: new Map(), progress });
+    this.#send(invocation, { replies: new Map(), progress, silent: lost });
   }
 
   #probeLast(invocation: Invocation, lastUs: number): void {
@@ -149,7 +164,7 @@ export class AttemptWatch {
         return;
       }
       for (const executor of lost) this.#suspect(executor);
-      this.#giveUp(invocation, `${lost.join(', ')} did not answer.`);
+      this.#giveUp(invocation, causeOfSilence(lost));
     };
     this.#timers.set(id, ports.timers.after(LAST_PROBE_MS, onSilence));
     this.#send(invocation, probe);
@@ -205,6 +220,9 @@ export class AttemptWatch {
     this.#options.fleet.suspect(worker, false);
   }
 }
+
+const causeOfSilence = (executors: readonly ExecutorId[]): string =>
+  `${executors.join(', ')} did not answer.`;
 
 /** The executors' combined progress as comparable text; `undefined` while a call runs. */
 const idleProgressOf = (
