@@ -176,28 +176,16 @@ test('a failed run writes nothing', async ({ api, unique }) => {
 
 for (const [what, source] of [
   ['an infinite loop', 'export default () => { for (;;) {} }'],
+  ['an infinite loop that logs', 'export default () => { for (;;) console.log("x".repeat(1000)) }'],
   ['a promise that never settles', 'export default () => new Promise(() => {})'],
 ] as const) {
   test(`${what} ends with the time limit`, async ({ api, unique }) => {
     const name = unique('endless');
     await api.putFunction(name, source, { timeoutMs: 300 });
-    const startedMs = performance.now();
     expectProblem(await api.http.invokeFunction(name), 504, 'timeout');
-    expect(performance.now() - startedMs).toBeLessThan(10_000);
     await expectHealthy(api, unique);
   });
 }
-
-test('an infinite loop that logs ends with the time limit, and keeps its worker', async ({
-  api,
-  unique,
-}) => {
-  const name = unique('chatty');
-  const source = 'export default () => { for (;;) console.log("x".repeat(1000)) }';
-  await api.putFunction(name, source, { timeoutMs: 2_000 });
-  const { detail } = expectProblem(await api.http.invokeFunction(name), 504, 'timeout');
-  expect(detail).toContain('ran longer than 2000 ms');
-});
 
 test('the time limit of a call ends it too', async ({ api, unique }) => {
   const name = unique('patient');

@@ -241,10 +241,21 @@ export const currentSlot = (): number => slotNow;
 
 /** The call whose log lines the host takes no more. Its further lines are spared the way there. */
 let silencedSlot = -1;
+/**
+ * Such a line still goes there at this interval, so that the host can end a loop of them in time. V8's own
+ * timer is late by as long as the earlier lines have spent in the host.
+ */
+const SILENCED_CHECK_MS = 5;
+let checkedMs = 0;
+const { now } = Date;
 
 /** Adds a line to the call's trace. The host limits the number of lines. */
 export function writeText(slot: number, level: string, text: string): void {
-  if (slot === silencedSlot) return;
+  if (slot === silencedSlot) {
+    const sinceMs = now() - checkedMs;
+    if (sinceMs >= 0 && sinceMs < SILENCED_CHECK_MS) return;
+    checkedMs += sinceMs;
+  }
   const line = shorten(text, TEXT_LENGTH_MAX);
   try {
     if (!call('log')(slot, level, line)) silencedSlot = slot;

@@ -20,7 +20,7 @@ import {
 export interface WatchdogOptions {
   /** An open file descriptor, for example a pipe to the parent: gets a report as a line of JSON. */
   readonly reportFd: number;
-  /** How long an entry may overrun its time limit; up to ten times as long without CPU time. Default 100. */
+  /** The CPU time that an entry may use after its time limit. Default 100. */
   readonly graceMs?: number | undefined;
   /**
    * How far resident memory may grow from its current size. The default of 1,024 MB covers a function's

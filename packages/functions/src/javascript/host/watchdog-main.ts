@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync, readlinkSync, writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ThreadReport } from '@stormglass/runtime';
+import { Overrun } from './overrun.ts';
 import type { WatchdogReport, WatchdogThreadData } from './start-watchdog.ts';
 import {
   entryNumber,
@@ -245,24 +246,12 @@ interface Seen {
   readonly number: number;
   readonly sinceMs: number;
   awakeMs: number;
-  /** The CPU time of the process when the entry's time ran out. */
-  cpuMsAtDeadline: number | undefined;
-}
-
-/**
- * On an overloaded machine V8 may get no CPU time to end the entry. So after the grace period an entry
- * is overdue only if the process has computed for half of that period, or ten periods have passed.
- */
-function isOverdue(seen: Seen, budgetMs: number, graceMs: number, nowMs: number): boolean {
-  const lateMs = nowMs - seen.sinceMs - budgetMs;
-  if (lateMs <= 0) return false;
-  seen.cpuMsAtDeadline ??= cpuMs();
-  if (lateMs <= graceMs) return false;
-  return lateMs > graceMs * 10 || cpuMs() - seen.cpuMsAtDeadline > graceMs / 2;
+  readonly overrun: Overrun;
 }
 
 function watch(data: WatchdogThreadData): never {
   const { memory, reportFd, graceMs, rssBytesMax, parentPid, standstillMsMin } = data;
+  const thread = { cpuMs: mainThreadCpuMs, showsState: mainThreadState() !== 'unknown' };
   let seen: Seen | undefined;
 
   function end(failedCall: WatchedEntry | undefined, type: WatchdogReport['type'], detail: string) {
@@ -273,12 +262,12 @@ function watch(data: WatchdogThreadData): never {
   function checkEntry(entry: WatchedEntry, nowMs: number): void {
     const { number, budgetMs } = entry;
     if (seen?.number !== number) {
-      seen = { number, sinceMs: nowMs, awakeMs: nowMs, cpuMsAtDeadline: undefined };
+      seen = { number, sinceMs: nowMs, awakeMs: nowMs, overrun: new Overrun(graceMs, thread) };
     } else if (mainThreadState() !== 'asleep') seen.awakeMs = nowMs;
     if (nowMs - seen.awakeMs > ASLEEP_MS && isAnotherThreadAwake()) seen.awakeMs = nowMs;
     if (nowMs - seen.awakeMs > ASLEEP_MS) {
       end(entry, 'memory-limit', 'The function ran out of memory in a way that V8 cannot undo.');
-    } else if (isOverdue(seen, budgetMs, graceMs, nowMs)) {
+    } else if (seen.overrun.isOverdue(nowMs - seen.sinceMs - budgetMs)) {
       end(
         entry,
         'timeout',
