@@ -7,6 +7,7 @@ import { withEmptyCall } from './python/empty-call.ts';
 import { createWorkerHost } from './worker-host.ts';
 import { checkLoad, type LoadOutcome } from './javascript/host/check-load.ts';
 import { startWatchdog } from './javascript/host/start-watchdog.ts';
+import { loadDespiteDelays } from './javascript/host/starved-load.ts';
 import { withMapOfImports } from './javascript/build/author-map.ts';
 import type { LoadTask } from './javascript/builder/load-task.ts';
 
@@ -28,7 +29,9 @@ const load = (definition: FunctionDefinition): Promise<LoadOutcome> =>
 
 /** An error that a package throws as it loads has no line of the author's, so it gets that of the import. */
 async function loadWithPlace(definition: FunctionDefinition): Promise<LoadOutcome> {
-  const outcome = await load(definition);
+  const outcome = await loadDespiteDelays(definition.timeoutMs, (timeoutMs) =>
+    load({ ...definition, timeoutMs }),
+  );
   if (outcome.status !== 'failed') return outcome;
   const { failure } = outcome;
   const hasNoLine = failure.error !== undefined && failure.error.line === undefined;

@@ -2,7 +2,7 @@
  * Parses request bodies, and packs answers as MessagePack. Large ones go to a separate thread, so that they
  * do not block other requests.
  */
-import { fail, type Result } from '@stormglass/core';
+import { assert, fail, type Failure, type Result } from '@stormglass/core';
 import { type TaskOutcome, ThreadPool } from '@stormglass/node';
 import type { CodecAnswer, CodecTask } from './body-codec-main.ts';
 import { packJsonText } from './msgpack.ts';
@@ -11,7 +11,9 @@ import { type Content, type ContentToRead, readContent } from './read-content.ts
 
 /** Up to this many bytes are handled inline, which takes less than a millisecond. */
 const AT_ONCE_MAX = 64 * 1024;
+/** CPU time. */
 const TIME_LIMIT_MS = 30_000;
+const WAIT_MS_MAX = 120_000;
 const THREADS_MAX = 2;
 /**
  * The large stack is for values stored before nesting was limited. The heap limit deliberately refuses
@@ -19,10 +21,29 @@ const THREADS_MAX = 2;
  */
 const RESOURCE_LIMITS = { maxOldGenerationSizeMb: 768, stackSizeMb: 32 };
 
-const TOO_COSTLY = {
-  type: 'body-too-large',
-  detail: 'Reading the body takes too much memory: it holds millions of values. Send it in parts.',
-} as const;
+type Unanswered = Exclude<TaskOutcome<CodecAnswer>, { readonly ok: true }>;
+
+const isOutOfMemory = (error: unknown): boolean =>
+  error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+
+/** Only a limit that the body itself has reached gives 413, which tells clients not to send it again. */
+export function failureOfReading(outcome: Unanswered): Pick<Failure, 'type' | 'detail'> {
+  if (outcome.reason === 'starved')
+    return { type: 'overloaded', detail: 'The server is too busy to read the body. Try again.' };
+  if (outcome.reason === 'time-limit') {
+    const detail = `Reading the body takes more than ${TIME_LIMIT_MS / 1_000} s of CPU time. Send it in parts.`;
+    return { type: 'body-too-large', detail };
+  }
+  if (!isOutOfMemory(outcome.error)) {
+    const detail = `The thread that reads large bodies has failed (${String(outcome.error)}). Try again.`;
+    return { type: 'unavailable', detail };
+  }
+  return {
+    type: 'body-too-large',
+    detail:
+      'Reading the body takes too much memory: it holds millions of values. Send it in parts.',
+  };
+}
 
 /** Bytes that share their memory with others are copied. */
 const transferOf = ({ buffer, byteLength }: Uint8Array): ArrayBuffer[] =>
@@ -33,6 +54,7 @@ export class BodyCodec {
     entry: new URL('body-codec-main.ts', import.meta.url),
     threadsMax: THREADS_MAX,
     timeLimitMs: TIME_LIMIT_MS,
+    waitMsMax: WAIT_MS_MAX,
     resourceLimits: RESOURCE_LIMITS,
   });
 
@@ -56,13 +78,16 @@ export class BodyCodec {
 
   async #readLarge(body: BodyToRead): Promise<BodyRead> {
     const outcome = await this.#threads.run({ type: 'read', body }, transferOf(body.bytes));
-    if (outcome.ok && outcome.answer.type === 'read') return outcome.answer.read;
-    return { ok: false, ...TOO_COSTLY };
+    if (!outcome.ok) return { ok: false, ...failureOfReading(outcome) };
+    assert(outcome.answer.type === 'read', 'an answer has the type of its task');
+    return outcome.answer.read;
   }
 
   async #readLargeContent(body: ContentToRead): Promise<Result<Content>> {
     const outcome = await this.#threads.run({ type: 'content', body }, transferOf(body.bytes));
-    return outcome.ok && outcome.answer.type === 'content' ? outcome.answer.read : fail(TOO_COSTLY);
+    if (!outcome.ok) return fail(failureOfReading(outcome));
+    assert(outcome.answer.type === 'content', 'an answer has the type of its task');
+    return outcome.answer.read;
   }
 
   async #packLarge(text: string): Promise<Uint8Array> {

@@ -6,24 +6,31 @@ import { text } from 'node:stream/consumers';
 import {
   BUILD_MEMORY_MB_MAX,
   BUILD_MS_MAX,
+  BUILD_WAIT_MS_MAX,
   type BuildTask,
   MEMORY_LIMIT_NOTICE,
+  TIME_LIMIT_NOTICE,
 } from './build-task.ts';
 import { bundle } from './bundle.ts';
 
 const LOOK_INTERVAL_MS = 20;
 
-// The bundler's memory is outside the heap, so no flag of V8 limits it.
-setInterval(() => {
-  if (process.memoryUsage.rss() > BUILD_MEMORY_MB_MAX * 2 ** 20) {
-    try {
-      writeSync(process.stderr.fd, MEMORY_LIMIT_NOTICE);
-    } finally {
-      process.kill(process.pid, 'SIGKILL');
-    }
+function end(notice: string): void {
+  try {
+    writeSync(process.stderr.fd, notice);
+  } finally {
+    process.kill(process.pid, 'SIGKILL');
   }
-  // The server ends a slow build, unless it has been killed itself.
-  if (performance.now() > 2 * BUILD_MS_MAX) process.kill(process.pid, 'SIGKILL');
+}
+
+setInterval(() => {
+  // The bundler's memory is outside the heap, so no flag of V8 limits it.
+  if (process.memoryUsage.rss() > BUILD_MEMORY_MB_MAX * 2 ** 20) end(MEMORY_LIMIT_NOTICE);
+  const { user, system } = process.cpuUsage();
+  // Threads that work side by side use CPU time faster than the clock runs, which must not shorten the limit.
+  if (Math.min(performance.now(), (user + system) / 1_000) > BUILD_MS_MAX) end(TIME_LIMIT_NOTICE);
+  // The server ends a starved build, unless it has been killed itself.
+  if (performance.now() > 2 * BUILD_WAIT_MS_MAX) end('');
 }, LOOK_INTERVAL_MS);
 
 const tasks: readonly BuildTask[] = JSON.parse(await text(process.stdin));

@@ -4,10 +4,15 @@
 import type { Artifact, Failure, FunctionWarning } from '@stormglass/core';
 import type { BuildPlan, PlannedImport } from '../host/analyze-function.ts';
 
+/** CPU time, so that a busy machine refuses no source. */
 export const BUILD_MS_MAX = 30_000;
+/** On the clock. A build that has not had its CPU time by then is given up, through no fault of its source. */
+export const BUILD_WAIT_MS_MAX = 120_000;
 export const BUILD_MEMORY_MB_MAX = 768;
 /** On standard error before a build ends itself at its memory limit. */
 export const MEMORY_LIMIT_NOTICE = 'The build has reached its memory limit.';
+/** Likewise at its limit of CPU time. */
+export const TIME_LIMIT_NOTICE = 'The build has reached its time limit.';
 
 /** A list of these comes as JSON on standard input. Standard output gets a `Result<Bundled>` for each. */
 export interface BuildTask {

@@ -11,9 +11,11 @@ import { LRUCache } from 'lru-cache';
 import {
   BUILD_MEMORY_MB_MAX,
   BUILD_MS_MAX,
+  BUILD_WAIT_MS_MAX,
   type BuildTask,
   type Bundled,
   MEMORY_LIMIT_NOTICE,
+  TIME_LIMIT_NOTICE,
   unsupported,
 } from '../build/build-task.ts';
 import type { NodeInJail, ProgramEnd } from '../packages/programs.ts';
@@ -46,7 +48,7 @@ const HEAP_LIMIT_NOTICE = 'JavaScript heap out of memory';
 const beyond = (limit: string): Result<never> =>
   fail(unsupported(`Bundling the imports takes more than ${limit}. Import less.`, undefined));
 
-/** The failure of a build that a signal has ended. Only the process can tell that memory was the cause. */
+/** The failure of a build that a signal has ended. Only the process can tell that a limit was the cause. */
 export function failureOfSignal({
   code,
   signal,
@@ -54,6 +56,7 @@ export function failureOfSignal({
 }: Extract<ProgramEnd, { status: 'ended' }>): Result<never> {
   if (errors.includes(MEMORY_LIMIT_NOTICE) || errors.includes(HEAP_LIMIT_NOTICE))
     return beyond(`${BUILD_MEMORY_MB_MAX} MB of memory`);
+  if (errors.includes(TIME_LIMIT_NOTICE)) return beyond(`${BUILD_MS_MAX / 1_000} s of CPU time`);
   const name =
     signal ??
     Object.entries(constants.signals).find(
@@ -87,7 +90,7 @@ export class BuildProcesses {
     this.#node = node;
   }
 
-  /** Fails with `syntax-error`, `unsupported-module` or `unavailable`. */
+  /** Fails with `syntax-error`, `unsupported-module`, `overloaded` or `unavailable`. */
   async build(task: Omit<BuildTask, 'codePaths'>): Promise<Result<Bundled>> {
     const input = JSON.stringify({ ...task, codePaths: this.#node.codePaths } satisfies BuildTask);
     const key = hash('sha256', input);
@@ -116,7 +119,7 @@ export class BuildProcesses {
   }
 
   async #alone(job: Job): Promise<Result<Bundled>> {
-    const all = await this.#run([job], BUILD_MS_MAX);
+    const all = await this.#run([job], BUILD_WAIT_MS_MAX);
     return all.ok ? must(all.value[0], 'each task has its answer') : all;
   }
 
@@ -128,7 +131,11 @@ export class BuildProcesses {
       readPaths,
       timeLimitMs,
     });
-    if (end.status === 'time-limit') return beyond(`${timeLimitMs / 1_000} s`);
+    if (end.status === 'time-limit')
+      return fail({
+        type: 'overloaded',
+        detail: 'The server is too busy to bundle the imports. Try again.',
+      });
     if (end.status === 'not-started')
       return fail({
         type: 'unavailable',
