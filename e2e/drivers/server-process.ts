@@ -24,7 +24,7 @@ export const HANG_MS = 90_000;
  */
 export const PATIENT = { QUEUE_MS: '60000', ATTEMPT_TIMEOUT_MS: '10000' };
 
-/** For tests of the data folder. A second worker and a spare would be a third of each start's work. */
+/** For tests of the data folder. A second worker would add to each start's work. */
 export const ONE_WORKER = { WORKERS: '1', WORKERS_MAX: '1' };
 
 /** For tests in which the server has to notice a stopped worker or a lost message as it does for users. */

@@ -136,11 +136,11 @@ export function planRun(args, checkout, stamps) {
   };
 
   /** @param {Stage} stage */
-  const isChosen = ({ name, budgetS }) => {
+  const isChosen = ({ name, suites: own }) => {
     if (named.includes(name)) return true;
     const isMeant =
       named.length === 0 || named.some((word) => stageGroups.get(word)?.includes(name));
-    return isMeant && suites.some((each) => budgetS[each] !== undefined);
+    return isMeant && suites.some((each) => own.includes(each));
   };
   const chosen = stages
     .filter(isChosen)

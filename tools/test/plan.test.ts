@@ -18,7 +18,7 @@ const FUZZ = 'e2e/soak/fuzz.spec.ts';
 const LONG = 'packages/runtime/src/load.long.test.ts';
 const STUDIO = 'apps/studio/src/view.test.tsx';
 const CONTRACT = 'e2e/contract/keys.spec.ts';
-const STORY = 'e2e/stories/write-a-function.spec.ts';
+const STORY = 'e2e/stories/build-the-weather-dag.spec.ts';
 const LONG_CONTRACT = 'e2e/contract/crash.long.spec.ts';
 const LONG_STORY = 'e2e/stories/rename.spec.ts';
 const FILES = {
@@ -64,7 +64,7 @@ const namesOf = (parts: ReturnType<typeof partsOf>) =>
   parts.map(({ id, file, line }) => (file === '' ? id.replace(/^\w+ /u, '') : file + line));
 
 test.each([
-  [[], [[], ['contract', 'stories']]],
+  [[], [[], ['stories']]],
   [
     ['--long', '--all'],
     [
@@ -92,8 +92,12 @@ test('a file runs in the suite of its name, and one with properties in the soak 
 
 test('a new end-to-end file runs with --all, and when a filter names it', () => {
   const { root } = smallCheckout();
-  expect(namesOf(partsOf(root, ['--long', 'e2e']))).toEqual([]);
-  expect(namesOf(partsOf(root, ['--long', '--all', 'e2e']))).toEqual([LONG_CONTRACT, LONG_STORY]);
+  expect(namesOf(partsOf(root, ['--long', 'e2e']))).toEqual([CONTRACT]);
+  expect(namesOf(partsOf(root, ['--long', '--all', 'e2e']))).toEqual([
+    LONG_CONTRACT,
+    CONTRACT,
+    LONG_STORY,
+  ]);
   expect(namesOf(partsOf(root, ['rename']))).toEqual([LONG_STORY]);
 });
 
@@ -114,6 +118,8 @@ test('a stage of the long suite alone runs in the quick one only where it is nam
   const pageParts = (args) => partsOf(root, args).filter(({ id }) => id.includes(' page '));
   expect(pageParts([])).toEqual([]);
   expect(namesOf(pageParts(['page']))).toEqual([CORE]);
+  expect(namesOf(partsOf(root, []))).not.toContain(CONTRACT);
+  expect(namesOf(partsOf(root, ['contract']))).toEqual([CONTRACT]);
 });
 
 test('every test file of this repository is in one of the suites', () => {
@@ -150,7 +156,7 @@ test('what passed in one suite has not passed in the other', () => {
   const stamps = new Map(partsOf(root, []).map(({ id, digest }) => [id, digest]));
   expect(namesOf(partsOf(root, ['--long', '--changed', 'lint'], stamps))).toEqual(['lint']);
   const all = ['--long', '--all', '--changed', 'unit', 'e2e'];
-  expect(namesOf(partsOf(root, all, stamps))).toEqual([LONG, LONG_CONTRACT, LONG_STORY]);
+  expect(namesOf(partsOf(root, all, stamps))).toEqual([LONG, LONG_CONTRACT, CONTRACT, LONG_STORY]);
 });
 
 test('a filter finds its file in any stage or suite, and one that finds none is refused', () => {

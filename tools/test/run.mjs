@@ -9,7 +9,6 @@ import { ensureInstalled } from '../launch/workspace.mjs';
 import { Checkout } from './inputs.mjs';
 import { greenParts, laterRoundOf, phasesOf, planRun, USAGE } from './plan.mjs';
 import { REPORTS_FOLDER, runStage } from './run-stage.mjs';
-import { SUITE_BUDGET_S } from './stages.mjs';
 import { hasFailed, soakLines, stageLine, summaryLines } from './summary.mjs';
 import { installSystemPrograms } from './system-programs.mjs';
 
@@ -89,15 +88,7 @@ async function runAndStamp(planned, whole, seed) {
   writeFileSync(STAMPS_FILE, [...stamps].map((stamp) => stamp.join('\t')).join('\n'));
 
   const durationMs = performance.now() - stageStartedMs;
-  const { name, budgetS } = stage;
-  const result = {
-    name,
-    durationMs,
-    budgetS: budgetS[suite],
-    results,
-    unchanged,
-    ran: parts.length,
-  };
+  const result = { name: stage.name, durationMs, results, unchanged, ran: parts.length };
   if (parts.length > 0) console.log(`== ${stageLine(result)}`);
   return result;
 }
@@ -149,7 +140,6 @@ const finished =
 const run = {
   suite,
   durationMs: performance.now() - startedMs,
-  budgetS: SUITE_BUDGET_S[suite],
   showsCosts: plan.showsCosts,
 };
 const names = plan.stages.map(({ stage }) => stage.name);

@@ -22,13 +22,10 @@
  * @typedef {object} StageHead
  * @property {string} name
  * @property {string} heading
- * @property {Partial<Record<Suite, number>>} budgetS seconds on two cores, in each suite that has the stage
+ * @property {readonly Suite[]} suites those that run the stage without being asked to
  * @property {boolean} [runsOnce] whether only the soak's first round has it, because no seed changes it
  * @typedef {StageHead & (Check | Build | VitestStage | PlaywrightStage)} Stage
  */
-
-/** @type {Partial<Record<Suite, number>>} */
-export const SUITE_BUDGET_S = { quick: 4 * 60, long: 20 * 60 };
 
 /** The folders whose tests Vitest runs in Node. */
 export const UNIT_FOLDERS = [
@@ -85,26 +82,8 @@ function isUnitFile(file, suite, checkout) {
 /** End-to-end tests run the server and the commands of its packages. */
 const SERVER_SIDE = ['e2e', 'apps/cli', 'apps/server', 'tools/launch'];
 
-/** The stories of `npm test`: one for each main flow. */
-const QUICK_STORIES = [
-  'build-the-weather-dag',
-  'write-a-function',
-  'see-a-failure',
-  'step-to-a-conflict',
-  'hold-an-update',
-  'solve-a-lesson',
-].map((name) => `e2e/stories/${name}.spec.ts`);
-
-/**
- * The suite of a contract test or a story.
- *
- * @param {string} file
- * @returns {Suite}
- */
-function suiteOfSpec(file) {
-  if (file.startsWith('e2e/contract/')) return file.endsWith('.long.spec.ts') ? 'long' : 'quick';
-  return QUICK_STORIES.includes(file) ? 'quick' : 'long';
-}
+/** The story of `npm test`: the main job, on a built server and in a browser. */
+const QUICK_STORY = 'e2e/stories/build-the-weather-dag.spec.ts';
 
 /** The long end-to-end tests that block a change: one for each boundary, and for each way to lose work. */
 const END_TO_END_OF_A_CHANGE = new Set([
@@ -126,11 +105,16 @@ const END_TO_END_OF_A_CHANGE = new Set([
     'a11y',
     'draw-flows',
     'edit-together',
+    'hold-an-update',
     'open-in-the-lab',
     'run-a-strangers-code',
+    'see-a-failure',
     'sign-in',
+    'solve-a-lesson',
+    'step-to-a-conflict',
     'try-without-acting',
     'tutorial',
+    'write-a-function',
   ].map((name) => `e2e/stories/${name}.spec.ts`),
 ]);
 
@@ -142,12 +126,15 @@ const VITEST_OF_A_RELEASE = [
 ];
 
 /**
- * Whether the long suite runs a file only with `--all`. That holds for every new end-to-end file.
+ * Whether the long suite runs a file only with `--all`. That holds for every new file with a server or a browser
+ * of its own.
  *
  * @param {Stage} stage
  * @param {string} file
  */
 export function isOfARelease(stage, file) {
+  // A contract test without `long` in its name shares one server with all the others.
+  if (stage.name === 'contract' && !file.endsWith('.long.spec.ts')) return false;
   if (stage.kind === 'playwright') return !END_TO_END_OF_A_CHANGE.has(file);
   return stage.name === 'page' || VITEST_OF_A_RELEASE.some((pattern) => pattern.test(file));
 }
@@ -157,7 +144,7 @@ export const stages = [
   {
     name: 'format',
     heading: 'Format',
-    budgetS: { quick: 5 },
+    suites: ['quick'],
     kind: 'check',
     command: ['oxfmt', '--check', '.'],
     inputs: ANY_FILE,
@@ -165,7 +152,7 @@ export const stages = [
   {
     name: 'lint',
     heading: 'Lint, in the long suite with types',
-    budgetS: { quick: 15, long: 65 },
+    suites: ['quick', 'long'],
     kind: 'check',
     command: ['oxlint'],
     inputs: NO_PAGES,
@@ -173,7 +160,7 @@ export const stages = [
   {
     name: 'tidy',
     heading: 'Imports and house rules',
-    budgetS: { quick: 25 },
+    suites: ['quick'],
     kind: 'vitest',
     projects: ['tidy'],
     has: (file) => file.startsWith('tools/') && !isLongFile(file),
@@ -182,7 +169,7 @@ export const stages = [
   {
     name: 'unused',
     heading: 'Unused files, exports and dependencies',
-    budgetS: { quick: 15 },
+    suites: ['quick'],
     kind: 'check',
     command: ['knip'],
     inputs: NO_PAGES,
@@ -190,7 +177,7 @@ export const stages = [
   {
     name: 'types',
     heading: 'Types of the source',
-    budgetS: { quick: 55 },
+    suites: ['quick'],
     kind: 'check',
     // Each of a project's four checkers would work out the same types again, which doubles the CPU time.
     command: ['tsc', '-b', 'tsconfig.source.json', '--checkers', '1'],
@@ -199,7 +186,7 @@ export const stages = [
   {
     name: 'unit',
     heading: 'Unit and property tests',
-    budgetS: { quick: 130, long: 370, soak: 300 },
+    suites: ['quick', 'long', 'soak'],
     kind: 'vitest',
     projects: ['shared', 'isolated', 'studio', 'tools'],
     needsInLong: ['bubblewrap', 'postgres', 'python'],
@@ -209,7 +196,7 @@ export const stages = [
   {
     name: 'sweep',
     heading: 'A sweep of seeds in the simulator',
-    budgetS: { long: 190, soak: 190 },
+    suites: ['long', 'soak'],
     kind: 'vitest',
     projects: ['shared'],
     has: (file) => file === SWEEP,
@@ -218,7 +205,7 @@ export const stages = [
   {
     name: 'page',
     heading: 'Core, contract and the simulator in Chromium',
-    budgetS: { long: 50 },
+    suites: ['long'],
     kind: 'vitest',
     projects: ['core-in-chromium', 'simulator-in-chromium'],
     needs: ['chromium'],
@@ -228,35 +215,37 @@ export const stages = [
   {
     name: 'studio',
     heading: 'Builds of the studio and the server',
-    budgetS: { quick: 30, long: 30 },
+    suites: ['quick', 'long'],
     kind: 'build',
   },
   {
     name: 'contract',
     heading: 'The API of a real server',
-    budgetS: { quick: 50, long: 530 },
+    suites: ['long'],
     kind: 'playwright',
     project: 'contract',
     needs: ['bubblewrap'],
     needsInLong: ['postgres', 'python'],
-    has: (file, suite) => file.startsWith('e2e/contract/') && suiteOfSpec(file) === suite,
+    has: (file, suite) =>
+      file.startsWith('e2e/contract/') && (suite === 'long' || !file.endsWith('.long.spec.ts')),
     folders: (file) => [...SERVER_SIDE, ...(file.includes('first-script') ? ['apps/studio'] : [])],
   },
   {
     name: 'stories',
     heading: 'Stories in a browser',
-    budgetS: { quick: 50, long: 600 },
+    suites: ['quick', 'long'],
     kind: 'playwright',
     project: 'studio',
     needs: ['bubblewrap', 'chromium'],
     needsInLong: ['nginx', 'postgres', 'python'],
-    has: (file, suite) => file.startsWith('e2e/stories/') && suiteOfSpec(file) === suite,
+    has: (file, suite) =>
+      file.startsWith('e2e/stories/') && (file === QUICK_STORY) === (suite === 'quick'),
     folders: () => [...SERVER_SIDE, 'apps/studio'],
   },
   {
     name: 'firefox',
     heading: 'A story in Firefox',
-    budgetS: { long: 20 },
+    suites: ['long'],
     kind: 'playwright',
     project: 'firefox',
     needs: ['firefox'],
@@ -266,7 +255,7 @@ export const stages = [
   {
     name: 'release',
     heading: "The last release's own tests, against this server",
-    budgetS: { soak: 600 },
+    suites: ['soak'],
     runsOnce: true,
     kind: 'playwright',
     project: 'soak',
@@ -277,7 +266,7 @@ export const stages = [
   {
     name: 'soak',
     heading: 'The fuzzer, and random faults on real processes',
-    budgetS: { soak: 240 },
+    suites: ['soak'],
     kind: 'playwright',
     project: 'soak',
     needs: ['bubblewrap', 'postgres'],
@@ -287,7 +276,7 @@ export const stages = [
   {
     name: 'install',
     heading: 'The packages, packed and installed',
-    budgetS: { long: 110 },
+    suites: ['long'],
     kind: 'vitest',
     projects: ['install'],
     needs: ['helm', 'promtool'],

@@ -7,7 +7,6 @@ import { countsOf } from './reports.mjs';
  * @typedef {object} StageResult
  * @property {string} name
  * @property {number} durationMs
- * @property {number | undefined} budgetS absent where the suite does not have this stage
  * @property {readonly TestResult[]} results
  * @property {number} unchanged how many parts `--changed` left out
  * @property {number} ran how many parts ran
@@ -36,24 +35,17 @@ const seconds = (durationMs) => `${(durationMs / 1_000).toFixed(1).padStart(7)} 
 /** @param {string} heading @param {readonly string[]} rows */
 const section = (heading, rows) => (rows.length === 0 ? [] : ['', heading, ...rows]);
 
-/** @param {number} durationMs @param {number | undefined} budgetS */
-const timeBesideBudget = (durationMs, budgetS) =>
-  `${seconds(durationMs)} ${(budgetS === undefined ? '' : `of ${budgetS} s`).padEnd(9)}`;
-
 /** @param {StageResult} stage */
-export function stageLine({ name, durationMs, budgetS, results, unchanged, ran }) {
+export function stageLine({ name, durationMs, results, unchanged, ran }) {
   const { passed, failed, skipped } = countsOf(results);
-  const isOver = budgetS !== undefined && durationMs > budgetS * 1_000;
   const notes = [
     passed > 0 && `${passed} passed`,
     failed > 0 && `${failed} failed`,
     skipped > 0 && `${skipped} skipped`,
     unchanged > 0 && (ran === 0 ? 'unchanged' : `${unchanged} unchanged files left out`),
-    isOver && 'over its budget',
   ].filter(Boolean);
   const verdict = failed > 0 ? 'FAILED' : ran === 0 ? '-' : 'ok';
-  const time = timeBesideBudget(durationMs, budgetS);
-  return `${verdict.padEnd(7)}${name.padEnd(9)}${time}  ${notes.join(', ')}`.trimEnd();
+  return `${verdict.padEnd(7)}${name.padEnd(9)}${seconds(durationMs)}  ${notes.join(', ')}`.trimEnd();
 }
 
 /**
@@ -102,10 +94,9 @@ export function failureLines(results) {
  * @param {object} run
  * @param {import('./stages.mjs').Suite} run.suite
  * @param {number} run.durationMs
- * @param {number | undefined} run.budgetS
  * @param {boolean} [run.showsCosts]
  */
-export function summaryLines(stages, { suite, durationMs, budgetS, showsCosts = false }) {
+export function summaryLines(stages, { suite, durationMs, showsCosts = false }) {
   const results = stages.flatMap((stage) => stage.results);
   const tooSlow = results.filter(
     (test) => suite === 'quick' && test.durationMs > QUICK_TEST_MAX_MS,
@@ -124,7 +115,7 @@ export function summaryLines(stages, { suite, durationMs, budgetS, showsCosts = 
     ),
     '',
     ...stages.map(stageLine),
-    `${'all of it'.padStart(16)}${timeBesideBudget(durationMs, budgetS)}`.trimEnd(),
+    `${'all of it'.padStart(16)}${seconds(durationMs)}`,
     ...failureLines(results),
     '',
     `tests: ${passed} passed, ${failed} failed`,

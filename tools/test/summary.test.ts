@@ -84,17 +84,17 @@ test('the files of both runners are ranked together, with their nested suites', 
   expect(slowestFileLines([], 2)).toEqual([]);
 });
 
-test('the summary has each time beside its budget, and names slow, skipped and unchanged parts', () => {
+test('the summary has the time of each stage, and names slow, skipped and unchanged parts', () => {
   const one = { file: 'a.test.ts', message: '' };
   const results = [
     { ...one, title: 'crawls', status: 'passed', durationMs: 21_000 },
     { ...one, title: 'needs a jail', status: 'skipped', durationMs: 0 },
   ] as const;
   const stages = [
-    { name: 'lint', durationMs: 0, budgetS: 45, results: [], unchanged: 1, ran: 0 },
-    { name: 'unit', durationMs: 22_000, budgetS: 20, results, unchanged: 3, ran: 1 },
+    { name: 'lint', durationMs: 0, results: [], unchanged: 1, ran: 0 },
+    { name: 'unit', durationMs: 22_000, results, unchanged: 3, ran: 1 },
   ];
-  const lines = summaryLines(stages, { suite: 'quick', durationMs: 23_000, budgetS: 600 });
+  const lines = summaryLines(stages, { suite: 'quick', durationMs: 23_000 });
   expect(lines.slice(3)).toEqual([
     '',
     'Tests above 20 s, which may belong in test:long',
@@ -103,9 +103,9 @@ test('the summary has each time beside its budget, and names slow, skipped and u
     'Skipped, so not proved on this machine',
     '  a.test.ts  needs a jail',
     '',
-    '-      lint         0.0 s of 45 s    unchanged',
-    'ok     unit        22.0 s of 20 s    1 passed, 1 skipped, 3 unchanged files left out, over its budget',
-    '       all of it   23.0 s of 600 s',
+    '-      lint         0.0 s  unchanged',
+    'ok     unit        22.0 s  1 passed, 1 skipped, 3 unchanged files left out',
+    '       all of it   23.0 s',
     '',
     'tests: 1 passed, 0 failed',
   ]);
