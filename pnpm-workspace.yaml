@@ -6,6 +6,10 @@ packages:
 
 catalogMode: strict
 
+# `npm start` installs no devDependencies, so the server and the test kit are built with the studio's Vite.
+publicHoistPattern:
+  - vite
+
 catalog:
   '@astral-sh/ruff-wasm-nodejs': 0.17.4
   '@aws-sdk/client-lambda': 3.1184.0

@@ -4,7 +4,7 @@ import { readInCheckout } from './checkout-command.mjs';
 import { endTogether } from './child-process.mjs';
 import { readBackupCommandLine } from './package/command-line.mjs';
 import { ensureToolchain, projectRoot } from './toolchain.mjs';
-import { ensureInstalled } from './workspace.mjs';
+import { ensureStartable } from './workspace.mjs';
 
 const USAGE = `Usage: npm run backup -- FILE [--data-dir FOLDER]
        npm run restore -- FILE [--data-dir FOLDER] [--hold]
@@ -14,5 +14,5 @@ The data folder is that of npm start: --data-dir, else DATA_DIR, else .data in t
 const command = readInCheckout(readBackupCommandLine, process.env, USAGE);
 endTogether();
 await ensureToolchain();
-await ensureInstalled();
+await ensureStartable();
 process.exit(await runBackupCommand(projectRoot, command));

@@ -4,16 +4,12 @@ import { endTogether } from './child-process.mjs';
 import { runClusterCommand } from './cluster-command.mjs';
 import { clusterUsage, readClusterCommandLine } from './package/command-line.mjs';
 import { ensureToolchain, projectRoot, toolchainEnvironment } from './toolchain.mjs';
-import { ensureInstalled, ensureServerBuilt, ensureStudioBuilt } from './workspace.mjs';
+import { ensureBothBuilt, ensureStartable } from './workspace.mjs';
 
 const usage = clusterUsage('npm run cluster --', '.data in the checkout');
 const command = readInCheckout(readClusterCommandLine, toolchainEnvironment(), usage);
 endTogether();
 console.log('Stormglass');
 await ensureToolchain();
-await ensureInstalled();
-const code = await runClusterCommand(projectRoot, command, async () => {
-  await ensureStudioBuilt();
-  return ensureServerBuilt();
-});
-process.exit(code);
+await ensureStartable();
+process.exit(await runClusterCommand(projectRoot, command, ensureBothBuilt));

@@ -3,6 +3,17 @@ import { constants } from 'node:os';
 import { endingSignal, exitCode, startProcess } from './child-process.mjs';
 
 const signOfLifeMs = 10_000;
+/** The title of the step that has printed last. Beside another one, a step has to name itself. */
+let lastTitle = '';
+
+/**
+ * @param {string} title
+ * @param {string} news
+ */
+function tell(title, news) {
+  console.log(title === lastTitle ? `    ${news}` : `  ${title}: ${news}`);
+  lastTitle = title;
+}
 
 /** @param {number} startedMs */
 export function secondsSince(startedMs) {
@@ -20,6 +31,7 @@ export function secondsSince(startedMs) {
 async function run(title, command, args, env) {
   const startedMs = performance.now();
   console.log(`  ${title} …`);
+  lastTitle = title;
   const child = startProcess(command, args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
   /** @type {Buffer[]} */
   const output = [];
@@ -29,7 +41,7 @@ async function run(title, command, args, env) {
     output.push(Buffer.from(`${command} could not be started (${message}). Is it installed?\n`));
   });
   const signOfLife = setInterval(() => {
-    console.log(`    still working, ${secondsSince(startedMs)}`);
+    tell(title, `still working, ${secondsSince(startedMs)}`);
   }, signOfLifeMs);
   const code = await exitCode(child);
   clearInterval(signOfLife);
@@ -37,7 +49,7 @@ async function run(title, command, args, env) {
   // it.
   const signal = endingSignal();
   if (signal !== undefined) process.exit(128 + constants.signals[signal]);
-  if (code === 0) console.log(`    done in ${secondsSince(startedMs)}`);
+  if (code === 0) tell(title, `done in ${secondsSince(startedMs)}`);
   return { code, output: Buffer.concat(output) };
 }
 

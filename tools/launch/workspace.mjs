@@ -55,16 +55,38 @@ export function buildCommand(app) {
   return [pnpmPath, ['--filter', `@stormglass/${app}`, 'build'], env];
 }
 
-/** Installs exactly what the lockfile says. */
-export async function ensureInstalled() {
+/** pnpm's options for what the server needs to run. */
+export const FOR_THE_SERVER = ['--prod', '--filter', '@stormglass/server...'];
+/** Likewise with the studio and both builds, which is half of the whole. */
+export const FOR_A_START = [...FOR_THE_SERVER, '--filter', '@stormglass/studio...'];
+
+const STAMP_OF_ALL = 'node_modules/.stormglass-install';
+const STAMP_OF_A_START = 'node_modules/.stormglass-install-start';
+
+/**
+ * @param {string} stampFile
+ * @param {readonly string[]} selection
+ */
+async function install(stampFile, selection) {
   const buildStep = {
     root: projectRoot,
     files: manifests,
     result: 'node_modules/.pnpm',
-    stampFile: 'node_modules/.stormglass-install',
+    stampFile,
   };
-  await whenChanged(buildStep, () => step('Installing the dependencies', ...installCommand()));
+  await whenChanged(buildStep, () =>
+    step('Installing the dependencies', ...installCommand(...selection)),
+  );
 }
+
+/** Installs exactly what the lockfile says. */
+export const ensureInstalled = () => install(STAMP_OF_ALL, []);
+
+/** Installs only what a start needs. A checkout that has the tools for tests keeps them. */
+export const ensureStartable = () =>
+  [STAMP_OF_ALL, 'node_modules/vitest'].some((path) => existsSync(join(projectRoot, path)))
+    ? ensureInstalled()
+    : install(STAMP_OF_A_START, FOR_A_START);
 
 /**
  * @param {'studio' | 'server'} app
@@ -115,6 +137,16 @@ export async function ensureServerBuilt() {
     `    It could not be built, so its sources run. 'npm run with -- pnpm --filter @stormglass/server build' says why.`,
   );
   return 'apps/server/src/main.ts';
+}
+
+/**
+ * Builds the studio and the server side by side.
+ *
+ * @returns {Promise<string>} as {@link ensureServerBuilt}
+ */
+export async function ensureBothBuilt() {
+  const [, server] = await Promise.all([ensureStudioBuilt(), ensureServerBuilt()]);
+  return server;
 }
 
 /** Builds the test kit in a checkout that is installed. A package has only the kit in git. */

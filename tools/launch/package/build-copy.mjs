@@ -4,18 +4,23 @@ import { basename, dirname, join } from 'node:path';
 import { endTogether } from '../child-process.mjs';
 import { step } from '../progress.mjs';
 import { ensureToolchain, keepOnlyNode, projectRoot } from '../toolchain.mjs';
-import { buildCommand, installCommand, manifests } from '../workspace.mjs';
-
-const server = ['--filter', '@stormglass/server...'];
-const studio = ['--filter', '@stormglass/studio...'];
+import {
+  buildCommand,
+  FOR_A_START,
+  FOR_THE_SERVER,
+  installCommand,
+  manifests,
+} from '../workspace.mjs';
 
 endTogether();
 await ensureToolchain({ usesThisNode: process.argv.includes('--this-node') });
-await step('Installing the dependencies', ...installCommand(...server, ...studio));
-await step('Building the studio', ...buildCommand('studio'));
-await step('Building the server', ...buildCommand('server'));
+await step('Installing the dependencies', ...installCommand(...FOR_A_START));
+await Promise.all([
+  step('Building the studio', ...buildCommand('studio')),
+  step('Building the server', ...buildCommand('server')),
+]);
 for (const path of manifests.filter((each) => basename(each) === 'package.json')) {
   rmSync(join(projectRoot, dirname(path), 'node_modules'), { recursive: true, force: true });
 }
-await step('Keeping what the server needs', ...installCommand('--prod', ...server));
+await step('Keeping what the server needs', ...installCommand(...FOR_THE_SERVER));
 keepOnlyNode();
