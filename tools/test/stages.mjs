@@ -12,8 +12,10 @@
  *   to the stage
  * @property {(file: string) => readonly string[]} folders the folders on which a test file depends, with
  *   the packages that they depend on
- * @property {readonly import('./system-programs.mjs').Program[]} [needs] installed first, where that is possible
- * @property {readonly import('./system-programs.mjs').Program[]} [needsInLong] further ones outside the quick suite
+ * @property {readonly import('./system-programs.mjs').Program[]} [needs] installed first, where that is
+ * possible
+ * @property {readonly import('./system-programs.mjs').Program[]} [needsInLong] further ones outside the quick
+ * suite
  * @typedef {Tests & { kind: 'vitest', projects: readonly string[] }} VitestStage
  * @typedef {Tests & { kind: 'playwright', project: string }} PlaywrightStage
  */
@@ -126,8 +128,8 @@ const VITEST_OF_A_RELEASE = [
 ];
 
 /**
- * Whether the long suite runs a file only with `--all`. That holds for every new file with a server or a browser
- * of its own.
+ * Whether the long suite runs a file only with `--all`. That holds for every new file with a server or a
+ * browser of its own.
  *
  * @param {Stage} stage
  * @param {string} file

@@ -7,7 +7,8 @@ import * as z from 'zod';
 
 /**
  * Version → the hash of its schemas. When this test fails, the schemas have changed: raise
- * `CONTRACT_VERSION`, say in its history what changed, and add a line here. Never change the line of a released version.
+ * `CONTRACT_VERSION`, say in its history what changed, and add a line here. Never change the line of a
+ * released version.
  */
 const fingerprints: Readonly<Record<number, string>> = {
   1: '00dd8b69',

@@ -121,7 +121,9 @@ export class ClusterCalls {
   readonly registry = new RegistryCopy();
   observer: CallObserver | undefined;
   #unanswered = 0;
-  /** By target of `main`, the calls that were refused in the scheduler's place and that it has not heard of. */
+  /**
+   * By target of `main`, the calls that were refused in the scheduler's place and that it has not heard of.
+   */
   readonly #refused = new Map<string, number>();
   #watched: WatchedKeys | undefined;
 
@@ -285,8 +287,8 @@ export class ClusterCalls {
   }
 
   /**
-   * Resolves with `undefined` if the key has no value. Rejects with a {@link StoreRefusal} if the change cannot
-   * be saved.
+   * Resolves with `undefined` if the key has no value. Rejects with a {@link StoreRefusal} if the change
+   * cannot be saved.
    * @param count fixes the number of replicas; `null` leaves it to the policy
    */
   async replicas(key: Key, count?: number | null): Promise<KeyHolders | undefined> {

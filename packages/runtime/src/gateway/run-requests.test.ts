@@ -20,7 +20,10 @@ function world(refusal?: Failure) {
     save: async (_id, record) => void records.set(record.key, record),
     saveIntent: async (_id, record) => refusal ?? void records.set(record.key, record),
   } satisfies Partial<ResponseKeeper> as unknown as ResponseKeeper;
-  /** Plays lines such as `all[0] POST a`, and gives those that were sent. One that ends in `…` gets no response. */
+  /**
+   * Plays lines such as `all[0] POST a`, and gives those that were sent. One that ends in `…` gets no
+   * response.
+   */
   const play = async (...lines: string[]) => {
     const sent: string[] = [];
     let line = '';

@@ -1,7 +1,7 @@
 /**
- * What this release sends or saves, and a machine of the last release would misread. Code that has to wait for
- * the end of a rolling upgrade asks {@link speaks} with a name of this table. After a release, delete the rows:
- * the compiler then lists their branches.
+ * The additions of this release that a machine of the last release would misread. Code that has to wait for
+ * the end of a rolling upgrade asks {@link speaks} with a name of this table. After a release, delete the
+ * rows: the compiler then lists their branches.
  */
 const ADDITIONS = {
   'definition-fields': {
@@ -14,10 +14,11 @@ const ADDITIONS = {
 export type Addition = keyof typeof ADDITIONS;
 
 /**
- * Whether every machine that is in the cluster, or may come back to it, knows the addition. It turns true once,
- * on each machine and worker at its own moment, so a receiver must not depend on it.
+ * Whether every machine that is in the cluster, or may come back to it, knows the addition. It turns true
+ * once, on each machine and worker at its own moment, so a receiver must not depend on it.
  *
- * @param clusterProtocol from `Ports.clusterProtocol`, or from the view of the machines; none without an engine
+ * @param clusterProtocol from `Ports.clusterProtocol`, or from the view of the machines; none without an
+ * engine
  */
 export const speaks = (name: Addition, clusterProtocol: number | undefined): boolean =>
   clusterProtocol === undefined || clusterProtocol >= ADDITIONS[name].protocol;

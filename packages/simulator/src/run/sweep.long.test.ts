@@ -1,4 +1,5 @@
-// A sweep of `npm run simulate`, on fixed seeds, or on new ones in the soak. An alarm prints its replay command.
+// A sweep of `npm run simulate`, on fixed seeds, or on new ones in the soak. An alarm prints its replay
+// command.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';

@@ -1,6 +1,7 @@
 /**
- * Finds the requests whose path exists, but not with their method. Fastify's router looks at the method first,
- * so a second one knows the paths alone. A route for each missing method would double the time to build an app.
+ * Finds the requests whose path exists, but not with their method. Fastify's router looks at the method
+ * first, so a second one knows the paths alone. A route for each missing method would double the time to
+ * build an app.
  */
 import type { Problem } from '@stormglass/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';

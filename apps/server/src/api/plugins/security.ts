@@ -234,7 +234,10 @@ function sendRefusal(reply: FastifyReply, problem: Problem): void {
   } else sendProblem(reply, problem);
 }
 
-/** Guards every route that is added later, and refuses the methods that its path lacks. Returns the guard for WebSocket upgrades, which bypass the router. */
+/**
+ * Guards every route that is added later, and refuses the methods that its path lacks. Returns the guard for
+ * WebSocket upgrades, which bypass the router.
+ */
 export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIns: SignIns): Guard {
   const origins = new Set(config.allowedOrigins);
   addCors(app, origins);

@@ -80,7 +80,9 @@ const TOO_LARGE: Failure = {
   detail: `The results that a run is given may take ${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON.`,
 };
 
-/** The history has a reference in place of the value of a key trigger's change. A rerun gets today's value. */
+/**
+ * The history has a reference in place of the value of a key trigger's change. A rerun gets today's value.
+ */
 async function withChangedValues(
   gateway: Context['cluster']['gateway'],
   past: PastRun,

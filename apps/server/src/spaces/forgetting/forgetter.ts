@@ -169,8 +169,8 @@ export class Forgetter {
   }
 
   /**
-   * A key trigger with `on` gets the deleted value, so its runs have to go too. Resolves when they have ended or
-   * wait, or else after a while with whether they all exist.
+   * A key trigger with `on` gets the deleted value, so its runs have to go too. Resolves when they have ended
+   * or wait, or else after a while with whether they all exist.
    */
   async #awaitKeyTriggers(deleted: readonly Key[], from: number): Promise<boolean> {
     const { runs, triggers } = this.#deps;

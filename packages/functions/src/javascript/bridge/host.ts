@@ -47,7 +47,9 @@ export interface HostCalls {
     line: number,
     ...texts: readonly (number | string | undefined)[]
   ) => DirectReply;
-  /** A secret's placeholder, or its value if it is readable; `undefined` for a name that no secret can have. */
+  /**
+   * A secret's placeholder, or its value if it is readable; `undefined` for a name that no secret can have.
+   */
   readonly placeholder: (name: string) => string | undefined;
   /** Returns whether the call may log further lines. */
   readonly log: (slot: number, level: string, text: string) => boolean;

@@ -6,7 +6,9 @@ import type { BuildPlan, PlannedImport } from '../host/analyze-function.ts';
 
 /** CPU time, so that a busy machine refuses no source. */
 export const BUILD_MS_MAX = 30_000;
-/** On the clock. A build that has not had its CPU time by then is given up, through no fault of its source. */
+/**
+ * On the clock. A build that has not had its CPU time by then is given up, through no fault of its source.
+ */
 export const BUILD_WAIT_MS_MAX = 120_000;
 export const BUILD_MEMORY_MB_MAX = 768;
 /** On standard error before a build ends itself at its memory limit. */

@@ -1,6 +1,7 @@
 /**
- * Decides when an entry that has passed its time limit costs its worker. V8 needs CPU time to end an entry, and
- * on a busy machine the thread may wait long for that. So the grace period counts the thread's own CPU time.
+ * Decides when an entry that has passed its time limit costs its worker. V8 needs CPU time to end an entry,
+ * and on a busy machine the thread may wait long for that. So the grace period counts the thread's own CPU
+ * time.
  */
 
 /** Grace periods on the clock after which an entry is overdue, however little its thread has run. */

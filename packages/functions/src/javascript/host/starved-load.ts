@@ -1,6 +1,6 @@
 /**
- * Keeps a busy machine from refusing a module as too slow. V8 ends a load by the clock, so one that has waited
- * long for a core runs again with a longer limit.
+ * Keeps a busy machine from refusing a module as too slow. V8 ends a load by the clock, so one that has
+ * waited long for a core runs again with a longer limit.
  */
 import type { LoadOutcome } from './check-load.ts';
 

@@ -232,8 +232,8 @@ export class CloudApi {
   }
 
   /**
-   * Calls `done` once all writes and callees of a returned function, awaited or not, have ended, or a write is
-   * refused.
+   * Calls `done` once all writes and callees of a returned function, awaited or not, have ended, or a write
+   * is refused.
    */
   whenWritten(call: Call, done: (failure: Failure | undefined) => void): void {
     if (call.inTurn === undefined) this.#whenWritten(call, done);

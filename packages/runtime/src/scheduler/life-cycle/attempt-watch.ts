@@ -4,8 +4,8 @@
  * running user code or sending a large session. The same timer enforces the invocation's deadline.
  * An attempt is stalled at the first such sign, and while it waits long for the platform.
  *
- * Silence may only mean that a worker is slow. A run that cannot restart has nothing to gain from giving up, so
- * it keeps its attempt until the worker is reported lost, or until its deadline.
+ * Silence may only mean that a worker is slow. A run that cannot restart has nothing to gain from giving up,
+ * so it keeps its attempt until the worker is reported lost, or until its deadline.
  *
  * An accepted invocation gets a last probe at its deadline, since its worker may have stood still.
  */
