@@ -13,26 +13,33 @@ import {
 import { INVOCATIONS_MAX, INVOCATIONS_RESERVED } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Placer } from '../placement/placer.ts';
 import type { Line } from '../queue/line.ts';
+import type { RunQueue } from '../queue/run-queue.ts';
 import type { Plan } from '../registry/plan.ts';
-import type { InvocationTerms } from '../state/invocation.ts';
+import { type Invocation, type InvocationTerms, openInvocation } from '../state/invocation.ts';
+import type { Placement } from '../state/placement.ts';
+import type { Fleet } from '../workers/fleet.ts';
 
 /** A function or DAG with fewer invocations under way may use the reserve. */
 const FEW_INVOCATIONS = 50;
 
-export const overloaded = ({ target }: MessageOf<'scheduler.invoke'>, cause: string): Failure => ({
+export const overloaded = (
+  { target }: Pick<MessageOf<'scheduler.invoke'>, 'target'>,
+  cause: string,
+): Failure => ({
   type: 'overloaded',
   detail: `${cause} Try again in a moment.`,
   ...target,
 });
 
-export const causeOfBacklog = (line: Line, nowUs: number): string =>
+const causeOfBacklog = (line: Line, nowUs: number): string =>
   line.isHeldByStorage(nowUs / 1_000)
     ? 'These calls come faster than their reads and writes can be served.'
     : 'These calls come faster than the workers can run them.';
 
 /** Whether the scheduler has room for another invocation of a target that has `ofTarget` under way. */
-export const isWithinLimit = (underWay: number, ofTarget: number): boolean =>
+const isWithinLimit = (underWay: number, ofTarget: number): boolean =>
   underWay < INVOCATIONS_MAX + (ofTarget < FEW_INVOCATIONS ? INVOCATIONS_RESERVED : 0);
 
 /** Checks that the request fits its plan, and resolves its level and time-out. */
@@ -62,12 +69,67 @@ export const admit = (
   });
 };
 
+type Lack = Pick<MessageOf<'invoked'>, 'refusal' | 'fullForMs'>;
+
+export interface Entrance {
+  readonly ports: Pick<Ports, 'clock'>;
+  readonly fleet: Fleet;
+  readonly placer: Placer;
+  readonly queue: RunQueue;
+  readonly place: (invocation: Invocation, line: Line) => Placement | undefined;
+}
+
+type Entry =
+  /** `excess` are the calls that wait beyond the queue's bound, and fail in the same way. */
+  | {
+      readonly type: 'refuse';
+      readonly failure: Failure;
+      readonly lack: Lack;
+      readonly excess: readonly Invocation[];
+    }
+  /** With a `placement` the call starts at once, although its queue is full. */
+  | {
+      readonly type: 'take';
+      readonly invocation: Invocation;
+      readonly line: Line;
+      readonly placement: Placement | undefined;
+    };
+
+/** Decides whether there is room for an admitted request, beside the `running` invocations. */
+export function entryOf(
+  request: MessageOf<'scheduler.invoke'>,
+  terms: InvocationTerms,
+  running: number,
+  { ports, fleet, placer, queue, place }: Entrance,
+): Entry {
+  const nowUs = ports.clock.nowUs();
+  const line = queue.lineOf({ plan: terms.plan, request });
+  if (!isWithinLimit(running, line.underWay)) {
+    const failure = overloaded(request, `${INVOCATIONS_MAX} invocations are under way.`);
+    return { type: 'refuse', failure, lack: { refusal: 'limit' }, excess: [] };
+  }
+  queue.catchUp();
+  const invocation = openInvocation(request, terms, nowUs);
+  if (request.refusedBefore !== undefined)
+    line.backlog?.noteRefused(nowUs / 1_000, request.refusedBefore);
+  const isFull = !queue.offer(line, fleet.total);
+  // A short call may find a worker that the long ones in its queue may not take.
+  const placement = isFull ? place(invocation, line) : undefined;
+  if (!isFull || placement !== undefined) return { type: 'take', invocation, line, placement };
+  const failure = overloaded(request, causeOfBacklog(line, nowUs));
+  // A short call may pass long ones. A DAG with waits has only its dry runs in this queue.
+  const isAlike = request.isDryRun !== true && !placer.wantsOwnWorkers(invocation);
+  const fullForMs = isAlike ? line.backlog?.fullForMs(nowUs / 1_000) : undefined;
+  const excess = line.backlog?.excess(nowUs / 1_000) ?? [];
+  return { type: 'refuse', failure, lack: { refusal: 'queue', fullForMs }, excess };
+}
+
 /** Replies to a request that was not accepted and so had no effect. */
 export const refuse = (
   request: MessageOf<'scheduler.invoke'>,
   failure: Failure,
   ports: Ports,
-  lack?: Pick<MessageOf<'invoked'>, 'refusal' | 'fullForMs'>,
+  lack?: Lack,
 ): void =>
   ports.transport.send(request.from, {
     type: 'invoked',

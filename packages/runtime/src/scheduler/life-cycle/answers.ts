@@ -105,14 +105,14 @@ export class Answers {
     answer: InvocationAnswer,
     { sent, requests }: Pick<MessageOf<'scheduler.outbound-ended'>, 'sent' | 'requests'> = {},
   ): void {
-    const { id, request, attempt, startedUs } = invocation;
+    const { id, request, attempt } = invocation;
     const { ports } = this.#options;
     const { failure } = answer;
     // A stored answer's duration excludes the commit. A request that the client can retry has digests and
     // must get the same answer each time; all other durations include the commit.
     const isRepeatable = (request.identity?.digests.size ?? 0) > 0;
     const nowUs = ports.clock.nowUs();
-    const elapsedUs = nowUs - startedUs;
+    const elapsedUs = nowUs - invocation.time.startedUs;
     const durationUs = isRepeatable ? answer.durationUs : elapsedUs;
     const { time: path, committingUs = nowUs } = attempt;
     const watched = failure === undefined && answer.invocation === id ? attempt.watched : undefined;
@@ -169,7 +169,7 @@ export class Answers {
     failure: Failure | undefined,
     committed?: Session,
   ): InvocationAnswer {
-    const { id, level, attempt, startedUs, workers, request } = invocation;
+    const { id, level, attempt, time, workers, request } = invocation;
     const { commit } = invocation.exits;
     const { only } = request;
     const checkpoint = failure === undefined ? attempt.results.checkpoint : undefined;
@@ -180,7 +180,7 @@ export class Answers {
       invocation: id,
       consistency: level,
       attempts: attempt.number,
-      durationUs: this.#options.ports.clock.nowUs() - startedUs,
+      durationUs: this.#options.ports.clock.nowUs() - time.startedUs,
       results: checkpoint === undefined ? withoutSecrets(results, request) : new Map(),
       ...(hasOtherSinks && { hasOtherSinks: true }),
       ...(checkpoint && { checkpoint }),

@@ -18,7 +18,8 @@ import type { Cancel } from '../../ports/timers.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { type Attempt, isDecided, isUnderWay, scheduleOf } from '../state/attempt.ts';
 import { mayRestart } from '../state/exits.ts';
-import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
+import type { Invocation } from '../state/invocation.ts';
+import { deadlineUsOf } from '../state/run-time.ts';
 import { executorsOf } from '../state/placement.ts';
 
 /** An attempt is stuck when two successive probes see the same idle state. */
@@ -120,7 +121,7 @@ export class AttemptWatch {
     if (isProbe && isUnderWay(invocation.attempt)) this.#probe(invocation);
     else if (
       invocation.attempt.state.status === 'waiting' &&
-      nowUs - invocation.waitingSinceUs >= LOCK_STALL_MS * 1_000
+      nowUs - invocation.time.waitingSinceUs >= LOCK_STALL_MS * 1_000
     )
       this.#options.onStalled(invocation);
   }

@@ -21,7 +21,8 @@ import { isShareId, takesPart } from '../../protocol/values/shares.ts';
 import { definitionsIn, type Plan } from '../registry/plan.ts';
 import { scheduleOf } from '../state/attempt.ts';
 import { isSequential } from '../state/contention.ts';
-import { deadlineUsOf, type Invocation, mayHaveSent } from '../state/invocation.ts';
+import { type Invocation, mayHaveSent } from '../state/invocation.ts';
+import { deadlineUsOf } from '../state/run-time.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { sendersInOrder } from '../state/exits.ts';
@@ -127,7 +128,7 @@ export class Dispatcher {
           invocation.exits.senders && { senders: sendersInOrder(invocation.exits) }),
         reportsStart: reportsStart ? true : undefined,
         reportsWait: plan.python === 'none' ? undefined : true,
-        arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
+        arrivedUs: plan.hasTimedNodes ? invocation.time.startedUs : undefined,
         ...(controllerAheadMs !== undefined && { controllerAheadMs }),
         secrets: request.secrets,
         store: request.store,

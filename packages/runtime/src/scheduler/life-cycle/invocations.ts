@@ -11,43 +11,35 @@ import {
   type Dependencies,
   type Failure,
   type FunctionDefinition,
+  hasChanges,
   InFlightMap,
   type InvocationId,
   invocationOf,
   joinDependencies,
   type Key,
-  type MachineId,
   type MergedSessions,
   must,
   NO_DEPENDENCIES,
   type NodeId,
-  type ProtocolStrategies,
   type Schedule,
   type Session,
   type SpaceId,
   versionsToValidate,
   type WorkerId,
-  hasChanges,
 } from '@stormglass/core';
-import { ENDED_ATTEMPTS_MAX, INVOCATIONS_MAX, LOCK_PROBE_MS, WAIT_STALL_MS } from '../../limits.ts';
+import { ENDED_ATTEMPTS_MAX, LOCK_PROBE_MS, WAIT_STALL_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
-import type { Requests } from '../../messaging/requests.ts';
-import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
-import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Conflict } from '../../protocol/values/conflict.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { lostReason, type RestartReason } from '../../protocol/values/restart-reason.ts';
-import { Pieces } from '../../turns/pieces.ts';
-import { Commits } from '../commit/commits.ts';
-import type { ReplicaRoutes } from '../commit/replica-routes.ts';
-import type { FunctionHistory } from '../placement/function-history.ts';
+import type { RunLocks } from '../commit/run-locks.ts';
 import type { Placer } from '../placement/placer.ts';
 import type { Line } from '../queue/line.ts';
-import { RunQueue } from '../queue/run-queue.ts';
-import type { Registries } from '../registry/registry.ts';
+import type { RunQueue } from '../queue/run-queue.ts';
 import {
   type Attempt,
   attemptAfter,
@@ -60,58 +52,12 @@ import {
   WAITING,
 } from '../state/attempt.ts';
 import {
-  deadlineUsOf,
-  hasBegun,
-  type Invocation,
-  type InvocationTerms,
-  isUnrecorded,
-  openInvocation,
-} from '../state/invocation.ts';
-import { type Placement, workersOf } from '../state/placement.ts';
-import type { Merging } from '../state/sink-results.ts';
-import { Standstills } from '../state/standstills.ts';
-import type { Fleet } from '../workers/fleet.ts';
-import { causeOfBacklog, isWithinLimit, overloaded, refuse } from './admission.ts';
-import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
-import { Answers } from './answers.ts';
-import { AttemptWatch } from './attempt-watch.ts';
-import { Dispatcher } from './dispatcher.ts';
-import { type Circumstances, excuseOf, platformFailureOf, timeoutDetail } from './late-runs.ts';
-import { dropsWrites, warnOfCommit, warnOfDrop } from './error-responses.ts';
-import { OwnFaults } from './own-faults.ts';
-import type { Loss } from './attempt-gate.ts';
-import { Gate } from './gate.ts';
-import { RetiredVersions } from './retired-versions.ts';
-import { SpaceTurns } from './space-turns.ts';
-import { RunLocks } from '../commit/run-locks.ts';
-import type { Conflict } from '../../protocol/values/conflict.ts';
-import {
-  causeOfConflict,
-  causeOfDeadlock,
-  causeOfSideBySide,
-  failureOfLosses,
-  isLateForLocks,
-  lateForLocks,
-  reasonOfHeldExit,
-  refusedEvent,
-  stillSideBySide,
-} from './lost-validations.ts';
-import {
   afterCommit,
   afterLoss,
   afterSideBySide,
   isSequential,
   type LostValidations,
 } from '../state/contention.ts';
-import {
-  afterComputing,
-  afterCrash,
-  afterMove,
-  afterPlacement,
-  lastAttemptOf,
-} from '../state/isolation.ts';
-import { Rendezvous } from './rendezvous.ts';
-import { type Verdict, verdictOf } from './verdict.ts';
 import {
   afterExit,
   brokenBy,
@@ -121,6 +67,51 @@ import {
   keepsLocks,
   mayRestart,
 } from '../state/exits.ts';
+import {
+  hasBegun,
+  type Invocation,
+  type InvocationTerms,
+  isUnrecorded,
+} from '../state/invocation.ts';
+import {
+  afterComputing,
+  afterCrash,
+  afterMove,
+  afterPlacement,
+  lastAttemptOf,
+} from '../state/isolation.ts';
+import { type Placement, workersOf } from '../state/placement.ts';
+import { type Restart, RESTART_RULES, type RestartRule } from '../state/restarts.ts';
+import {
+  afterPause,
+  afterPlaced,
+  afterQueued,
+  afterRestart,
+  deadlineUsOf,
+} from '../state/run-time.ts';
+import { Standstills } from '../state/standstills.ts';
+import type { Fleet } from '../workers/fleet.ts';
+import { type Entrance, entryOf, overloaded, refuse } from './admission.ts';
+import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
+import type { Loss } from './attempt-gate.ts';
+import { warnOfCommit, warnOfDrop } from './error-responses.ts';
+import type { Gate } from './gate.ts';
+import { type Judgement, judgeTimeOut, type Occasion } from './judge-time-out.ts';
+import { timeFactsOf, timeoutDetail } from './late-runs.ts';
+import {
+  causeOfConflict,
+  causeOfSideBySide,
+  failureOfLosses,
+  isLateForLocks,
+  lateForLocks,
+  reasonOfHeldExit,
+  refusedEvent,
+  stillSideBySide,
+} from './lost-validations.ts';
+import { ParkedRuns } from './parked-runs.ts';
+import { closeParts, type InvocationsOptions, makeParts, type Parts } from './parts.ts';
+import { SpaceTurns } from './space-turns.ts';
+import { commitWayOf, type Verdict, verdictOf } from './verdict.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
@@ -135,30 +126,6 @@ const CANCELLED: Failure = { type: 'cancelled', detail: 'The invocation was canc
 /** Each time that an accepted invocation is sent, it is another request. */
 const requestIdOf = ({ invocation, isAccepted, earlier }: Invocation['request']): string =>
   isAccepted === true ? `${invocation}#${earlier?.attempts ?? 0}` : invocation;
-
-export interface InvocationsOptions {
-  readonly ports: Ports;
-  readonly fleet: Fleet;
-  readonly placer: Placer;
-  readonly history: FunctionHistory;
-  readonly registries: Registries;
-  readonly ring: Ownership;
-  readonly routes: ReplicaRoutes;
-  readonly requests: Requests<StorageReply>;
-  readonly strategies: ProtocolStrategies;
-  readonly clusterStart: () => number | undefined;
-  readonly ordinalBase: number;
-  readonly machine: MachineId | undefined;
-  readonly hasTakeOvers: boolean;
-  /** Whether the engine or a machine has been unreachable since then. Absent without an engine. */
-  readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
-  /** Milliseconds without a sign of progress after which an attempt is given up. */
-  readonly attemptTimeoutMs: number;
-  readonly queueMs: number;
-  readonly writesPerPartMax: number | undefined;
-  /** An invocation waits for a worker. */
-  readonly onWaiting: () => void;
-}
 
 /** A restart for the sake of isolation. */
 export interface Move {
@@ -176,125 +143,48 @@ export class Invocations {
   readonly queue: RunQueue;
   readonly gate: Gate;
   readonly locks: RunLocks;
+  readonly #options: InvocationsOptions;
   readonly #ports: Ports;
   readonly #fleet: Fleet;
   readonly #placer: Placer;
-  readonly #history: FunctionHistory;
-  readonly #onWaiting: () => void;
-  readonly #merging: Merging;
-  readonly #dispatcher: Dispatcher;
-  readonly #watch: AttemptWatch;
-  readonly #commits: Commits;
-  readonly #answers: Answers;
-  readonly #circumstances: Circumstances;
-  readonly #ownFaults: OwnFaults;
-  readonly #registries: Registries;
-  readonly #retired: RetiredVersions;
+  readonly #parts: Parts;
+  readonly #entrance: Entrance;
   readonly #turns = new SpaceTurns();
-  readonly #rendezvous: Rendezvous;
   readonly #inFlight = new InFlightMap<InvocationId, Owned>();
   /** Recently ended invocations, to ignore duplicate requests. */
   readonly #ended = new RecentSet(ENDED_ATTEMPTS_MAX);
-  /** During a pause: the invocations that wait for its end, each with the time since when. */
-  #parked: Map<Owned, number> | undefined;
+  readonly #parked = new ParkedRuns();
   #completed = 0;
 
   constructor(options: InvocationsOptions) {
-    const { ports, fleet, clusterStart } = options;
-    const pieces = new Pieces(ports.timers);
-    this.#ports = ports;
-    this.#fleet = fleet;
+    this.#options = options;
+    this.#ports = options.ports;
+    this.#fleet = options.fleet;
     this.#placer = options.placer;
-    this.#history = options.history;
-    this.#onWaiting = options.onWaiting;
-    this.#rendezvous = new Rendezvous(ports.timers, (id) => {
-      const attempt = this.#inFlight.get(id)?.attempt;
-      return attempt !== undefined && !isDecided(attempt);
+    this.#parts = makeParts(options, {
+      get: (id) => this.#inFlight.get(id),
+      inFlight: () => this.#inFlight.values(),
+      mayCommit: this.#mayCommit.bind(this),
+      begin: this.#begin.bind(this),
+      restart: this.#restart.bind(this),
+      runInSequence: this.#runInSequence.bind(this),
+      noteExit: this.#noteExit.bind(this),
+      reject: this.#reject.bind(this),
+      onRefused: this.#onRefused.bind(this),
+      onLostAtGate: this.#onLostAtGate.bind(this),
+      onDeadline: this.#onDeadline.bind(this),
+      succeed: this.#succeed.bind(this),
+      fail: this.#fail.bind(this),
+      endAsEarlier: this.#endAsEarlier.bind(this),
     });
-    this.#merging = { mergeSessions: options.strategies.mergeSessions, pieces };
-    this.queue = new RunQueue({
-      ports,
-      queueMs: options.queueMs,
-      hasRoom: () => fleet.hasRoom || fleet.total > fleet.size,
-      rankOf: (invocation) => options.placer.rankOf(invocation),
-      mayOvertake: (invocation, first) => options.placer.mayOvertake(invocation, first),
-      begin: (invocation) => this.#begin(invocation),
-    });
-    this.#dispatcher = new Dispatcher(options);
-    this.#answers = new Answers({
-      ports,
-      pieces,
-      clusterStart,
-      hasEngine: options.ordinalBase > 0,
-      machine: options.machine,
-    });
-    this.#registries = options.registries;
-    this.#circumstances = options;
-    this.#ownFaults = new OwnFaults(options, () => this.#inFlight.values());
-    this.#retired = new RetiredVersions(options);
-    this.locks = new RunLocks({
-      ports,
-      ring: options.ring,
-      requests: options.requests,
-      hasOtherMachines: options.ordinalBase > 0,
-      onAnswered: (invocation, earlier) => {
-        // The reply to a commit under way tells the same.
-        const isCommitting = this.gate.defersEnd(invocation, () => undefined);
-        if (!isCommitting && !isDecided(invocation.attempt))
-          this.#endAsEarlier(invocation, [], earlier);
-      },
-    });
-    this.#commits = new Commits({
-      ports,
-      ring: options.ring,
-      routes: options.routes,
-      requests: options.requests,
-      pieces,
-      writesPerPartMax: options.writesPerPartMax,
-      ordinalBase: options.ordinalBase,
-      hasTakeOvers: options.hasTakeOvers,
-      isAlive: (attempt) => this.#mayCommit(attempt),
-      makeAnswer: (...made) => this.#answers.ofSuccess(...made),
-      onCommitted: (...committed) => this.#succeed(...committed),
-      onFailed: (invocation, failure) => this.#fail(invocation, failure),
-      onRefused: (...refused) => this.#onRefused(...refused),
-      onEarlier: (invocation, { participants }, earlier) =>
-        this.#endAsEarlier(invocation, participants, earlier),
-      onLost: (invocation) =>
-        this.#repeat(invocation, 'It had read a value that was not committed in the end.'),
-    });
-    this.gate = new Gate({
-      ports,
-      locks: this.locks,
-      commits: this.#commits,
-      answers: this.#answers,
-      onExit: (invocation, exit) => this.#noteExit(invocation, exit),
-      onSideBySide: (invocation, key) => this.#runInSequence(invocation, key),
-      onLost: (invocation, loss) => this.#onLostAtGate(invocation, loss),
-      onDeadlock: (invocation, key) =>
-        this.#fail(invocation, brokenBy(invocation.exits, causeOfDeadlock(key))),
-      onVerdict: (...judged) => this.#reject(...judged),
-      onRefused: (...refused) => this.#onRefused(...refused),
-      onEarlier: (invocation, { participants }, earlier) =>
-        this.#endAsEarlier(invocation, participants, earlier),
-    });
-    this.#watch = new AttemptWatch({
-      ports,
-      fleet,
-      timeoutMs: options.attemptTimeoutMs,
-      onDeadline: (invocation) => this.#onDeadline(invocation),
-      onStuck: (invocation, cause) => this.#restartLost(invocation, lostReason(cause), []),
-      onStalled: (invocation) => this.gate.onStalled(invocation),
-    });
+    this.queue = this.#parts.queue;
+    this.gate = this.#parts.gate;
+    this.locks = this.#parts.locks;
+    this.#entrance = { ...options, queue: this.queue, place: this.#place.bind(this) };
   }
 
   close(): void {
-    this.queue.close();
-    this.#watch.close();
-    this.gate.close();
-    this.#rendezvous.close();
-    this.locks.close();
-    this.#merging.pieces.close();
+    closeParts(this.#parts);
   }
 
   // What the other parts may read.
@@ -355,33 +245,17 @@ export class Invocations {
 
   /** Begins the invocation or lets it wait, unless there is no room for it. */
   take(request: MessageOf<'scheduler.invoke'>, terms: InvocationTerms): void {
-    const nowUs = this.#ports.clock.nowUs();
-    const line = this.queue.lineOf({ plan: terms.plan, request });
-    if (!isWithinLimit(this.running, line.underWay)) {
-      const cause = `${INVOCATIONS_MAX} invocations are under way.`;
-      refuse(request, overloaded(request, cause), this.#ports, { refusal: 'limit' });
+    const entry = entryOf(request, terms, this.running, this.#entrance);
+    if (entry.type === 'refuse') {
+      refuse(request, entry.failure, this.#ports, entry.lack);
+      this.#failWaiting(entry.excess, () => entry.failure);
       return;
     }
-    this.queue.catchUp();
-    const invocation = openInvocation(request, terms, nowUs);
-    if (request.refusedBefore !== undefined)
-      line.backlog?.noteRefused(nowUs / 1_000, request.refusedBefore);
-    const isFull = !this.queue.offer(line, this.#fleet.total);
-    // A short call may find a worker that the long ones in its line may not take.
-    const placement = isFull ? this.#place(invocation, line) : undefined;
-    if (isFull && placement === undefined) {
-      const failure = overloaded(request, causeOfBacklog(line, nowUs));
-      // A short call may pass long ones. A DAG with waits has only its dry runs in this line.
-      const isAlike = request.isDryRun !== true && !this.#placer.wantsOwnWorkers(invocation);
-      const fullForMs = isAlike ? line.backlog?.fullForMs(nowUs / 1_000) : undefined;
-      refuse(request, failure, this.#ports, { refusal: 'queue', fullForMs });
-      this.#failWaiting(line.backlog?.excess(nowUs / 1_000) ?? [], () => failure);
-      return;
-    }
+    const { invocation, line, placement } = entry;
     this.#inFlight.set(invocation.id, invocation);
-    this.#retired.onTaken(invocation);
+    this.#parts.retired.onTaken(invocation);
     line.underWay += 1;
-    this.#watch.begin(invocation);
+    this.#parts.watch.begin(invocation);
     if (!this.#turns.enter(invocation)) return;
     if (placement === undefined) this.#begin(invocation);
     else this.#start(invocation, line, placement);
@@ -407,7 +281,7 @@ export class Invocations {
 
   /** Places the attempt and starts it; without a worker it goes on waiting. */
   #begin(invocation: Owned): void {
-    if (this.#parked !== undefined) {
+    if (this.#parked.isPaused) {
       this.#park(invocation, this.#ports.clock.nowUs());
       return;
     }
@@ -431,20 +305,20 @@ export class Invocations {
     line.onBegun(attempt, placement);
     if (plan.python !== 'none') line.enterPython(attempt);
     this.queue.delete(invocation);
-    invocation.waitedUs += placedUs - invocation.waitingSinceUs;
+    invocation.time = afterPlaced(invocation.time, placedUs);
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };
     attempt.standstills = new Standstills(this.#ports);
     invocation.isolation = afterPlacement(invocation.isolation, sliceMs !== undefined);
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
     if (invocation.contention.lost !== undefined && this.locks.has(invocation.id))
-      this.#watch.begin(invocation, LOCK_PROBE_MS);
+      this.#parts.watch.begin(invocation, LOCK_PROBE_MS);
     // The running time counts from here, which brings the deadline forward.
     else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted)
-      this.#watch.begin(invocation);
-    this.#dispatcher.announce(invocation, placement);
-    if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
-    else this.#dispatcher.start(invocation, placement);
+      this.#parts.watch.begin(invocation);
+    this.#parts.dispatcher.announce(invocation, placement);
+    if (conflictKeys.size > 0) this.#parts.dispatcher.pin(invocation, placement);
+    else this.#parts.dispatcher.start(invocation, placement);
   }
 
   #wait(invocation: Invocation): void {
@@ -452,7 +326,7 @@ export class Invocations {
     if (refusal !== undefined) this.#fail(invocation, refusal);
     else {
       this.queue.add(invocation);
-      this.#onWaiting();
+      this.#options.onWaiting();
     }
   }
 
@@ -462,10 +336,15 @@ export class Invocations {
     if (invocation?.attempt.state.status !== 'pinning') return;
     const { placement } = invocation.attempt.state;
     if (failure !== undefined) this.#fail(invocation, failure);
-    else if (restart !== undefined) this.#restart(invocation, restart, session.participants);
+    else if (restart !== undefined)
+      this.#restart(invocation, {
+        cause: 'conflict',
+        reason: restart,
+        participants: session.participants,
+      });
     else {
       invocation.attempt.state = { status: 'running', placement };
-      this.#dispatcher.start(invocation, placement, session);
+      this.#parts.dispatcher.start(invocation, placement, session);
     }
   }
 
@@ -473,7 +352,7 @@ export class Invocations {
 
   /** No attempt begins until {@link resume}, and the time-outs of those that wait stand still. */
   pause(): void {
-    this.#parked ??= new Map();
+    this.#parked.pause();
     const invocations = [...this.#inFlight.values()];
     // A lock's answer has versions, which must not cross a compaction.
     for (const { attempt } of invocations)
@@ -488,27 +367,18 @@ export class Invocations {
   /** Stops the attempts that are under way. Neither the attempt limit nor the time-out counts them. */
   interrupt(): void {
     const reason = lostReason('The cluster was compacted.');
-    for (const invocation of [...this.#inFlight.values()]) {
-      const placement = placementUnderWay(invocation.attempt);
-      if (placement === undefined) continue;
-      invocation.isolation = afterMove(invocation.isolation);
-      this.locks.release(invocation.id);
-      if (this.#replaceAttempt(invocation, reason, [])) this.#park(invocation, placement.placedUs);
-    }
+    for (const invocation of [...this.#inFlight.values()])
+      if (isUnderWay(invocation.attempt))
+        this.#replace(invocation, { cause: 'compaction', reason })?.();
   }
 
   resume(): void {
-    const parked = [...(this.#parked ?? [])].filter(
-      ([{ attempt }]) => attempt.state.status === 'waiting',
-    );
-    this.#parked = undefined;
+    const parked: readonly (readonly [Owned, number])[] = this.#parked.release();
     for (const [invocation, sinceUs] of parked) {
-      const nowUs = this.#ports.clock.nowUs();
-      invocation.pausedUs += nowUs - sinceUs;
-      invocation.waitingSinceUs = Math.min(nowUs, invocation.waitingSinceUs + nowUs - sinceUs);
+      invocation.time = afterPause(invocation.time, sinceUs, this.#ports.clock.nowUs());
       // No compacted value covers a clock from before, and every one is as new as that.
       invocation.minimumVersions = NO_DEPENDENCIES;
-      this.#watch.begin(invocation);
+      this.#parts.watch.begin(invocation);
     }
     for (const [invocation] of parked) {
       const isDue =
@@ -519,8 +389,8 @@ export class Invocations {
 
   #park(invocation: Owned, sinceUs: number): void {
     this.queue.delete(invocation);
-    this.#watch.end(invocation);
-    if (this.#parked?.has(invocation) === false) this.#parked.set(invocation, sinceUs);
+    this.#parts.watch.end(invocation);
+    this.#parked.add(invocation, sinceUs);
   }
 
   // While it runs.
@@ -550,7 +420,7 @@ export class Invocations {
     if (message.waitsOutside === true) this.queue.lineOf(invocation).onWaitsOutside(attempt);
     // The report of its start may have been lost.
     this.#fleet.executor(executor)?.window.acknowledge(attempt);
-    this.#watch.onProgress(invocation, message);
+    this.#parts.watch.onProgress(invocation, message);
     this.queue.dispatch();
   }
 
@@ -597,7 +467,7 @@ export class Invocations {
     this.#noteResult(invocation, message);
     const worker = scheduleOf(invocation.attempt).get(message.node)?.worker;
     if (worker !== undefined) this.#placer.bulk.onResult(invocation, worker, message.value);
-    const failure = invocation.attempt.results.addSink(message, this.#merging);
+    const failure = invocation.attempt.results.addSink(message, this.#parts.merging);
     if (failure === undefined) this.#commitIfComplete(invocation);
     else this.#fail(invocation, failure);
     this.queue.dispatch();
@@ -616,7 +486,7 @@ export class Invocations {
   onSession(message: MessageOf<'scheduler.session'>): void {
     const invocation = this.current(message);
     if (invocation === undefined) return;
-    invocation.attempt.results.addFullSession(message, this.#merging);
+    invocation.attempt.results.addFullSession(message, this.#parts.merging);
     this.#commitIfComplete(invocation);
   }
 
@@ -628,50 +498,53 @@ export class Invocations {
     const awaited = attempt.results.awaited();
     const lost = awaited.find((node) => !placement.schedule.has(node));
     if (lost !== undefined) {
-      this.#restartLost(
-        invocation,
-        lostReason(`What ${lost} had seen was lost with its worker.`),
-        [],
-      );
+      const reason = lostReason(`What ${lost} had seen was lost with its worker.`);
+      this.#restart(invocation, { cause: 'loss', reason });
     }
     if (awaited.length > 0) return;
     if (attempt.results.isLarge) attempt.state = { status: 'merging', placement };
-    attempt.results.merge(this.#merging, (merged) => this.#commit(invocation, placement, merged));
+    attempt.results.merge(this.#parts.merging, (merged) =>
+      this.#commit(invocation, placement, merged),
+    );
   }
 
   #commit(invocation: Owned, placement: Placement, merged: MergedSessions): void {
     const { session } = merged;
     if (session.watched !== undefined) invocation.attempt.watched = session.watched;
     const verdict = verdictOf(invocation, merged);
-    if (verdict.type !== 'commit') this.#reject(invocation, verdict, session);
-    else if (invocation.request.isDryRun === true) {
-      invocation.attempt.state = { status: 'committing', placement };
-      this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
-      this.#commits.whenCommitted(invocation, session, () =>
-        this.#endUncommitted(invocation, session),
-      );
-    } else if (dropsWrites(invocation)) this.#drop(invocation, placement, session);
-    else {
-      const { attempt, request } = invocation;
-      const line = this.queue.lineOf(invocation);
-      const commits = hasChanges(session) || request.identity !== undefined;
-      attempt.state = { status: 'committing', placement };
-      line.onResult(attempt.time, commits);
-      if (commits) {
-        attempt.committingUs = this.#ports.clock.nowUs();
-        line.enterStorage(attempt);
-      }
-      // The others may be waiting for a lock that this run holds.
-      if (request.startedWith && mayRestart(invocation.exits) && !this.locks.has(invocation.id))
-        this.#rendezvous.arrive(request.startedWith, () => this.#commits.take(invocation, session));
-      else if (mayRestart(invocation.exits)) this.#commits.take(invocation, session);
-      else
-        this.gate.lockForCommit(invocation, session, () => this.#commits.take(invocation, session));
+    if (verdict.type !== 'commit') {
+      this.#reject(invocation, verdict, session);
+      return;
     }
+    const { attempt, request } = invocation;
+    const { commits, rendezvous } = this.#parts;
+    const way = commitWayOf(invocation, this.locks.has(invocation.id));
+    const isKept = way.type !== 'dry-run' && way.type !== 'drop';
+    const saves = isKept && (hasChanges(session) || request.identity !== undefined);
+    const line = this.queue.lineOf(invocation);
+    attempt.state = { status: 'committing', placement };
+    line.onResult(attempt.time, saves);
+    if (saves) {
+      attempt.committingUs = this.#ports.clock.nowUs();
+      line.enterStorage(attempt);
+    }
+    if (way.type === 'commit') commits.take(invocation, session);
+    else if (way.type === 'lock')
+      this.gate.lockForCommit(invocation, session, () => commits.take(invocation, session));
+    else if (way.type === 'together')
+      rendezvous.arrive(way.others, () => commits.take(invocation, session));
+    else if (way.type === 'drop') this.#drop(invocation, session);
+    else
+      commits.whenCommitted(invocation, session, () => this.#endUncommitted(invocation, session));
   }
 
   #reject(invocation: Invocation, verdict: Verdict, session: Session): void {
-    if (verdict.type === 'restart') this.#restart(invocation, verdict.reason, session.participants);
+    if (verdict.type === 'restart')
+      this.#restart(invocation, {
+        cause: 'conflict',
+        reason: verdict.reason,
+        participants: session.participants,
+      });
     else if (verdict.type === 'run-in-sequence') this.#runInSequence(invocation, verdict.key);
     else if (verdict.type === 'fail') this.#fail(invocation, verdict.failure);
     else if (verdict.type === 'fail-if-valid')
@@ -685,56 +558,38 @@ export class Invocations {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
     invocation.attempt.stoppedBy = message.node;
-    this.#restartLost(invocation, message.reason, message.participants);
+    const { reason, participants } = message;
+    this.#restart(invocation, { cause: 'loss', reason, participants });
   }
 
   onTimedOut(message: MessageOf<'scheduler.timed-out'>): void {
     const invocation = this.current(message);
     if (invocation === undefined) return;
     const { from, request } = message;
-    const cause = excuseOf(invocation, this.#ports.clock.nowUs(), message);
-    if (cause === undefined)
-      this.#ports.transport.send(from, { type: 'executor.timeout-stands', request });
-    else this.#repeatExcused(invocation, cause);
+    const judged = this.#judge(invocation, { kind: 'call', report: message });
+    if (judged.type === 'run-again')
+      this.#restart(invocation, { cause: 'excuse', reason: lostReason(judged.cause) });
+    else this.#ports.transport.send(from, { type: 'executor.timeout-stands', request });
   }
 
   #onDeadline(invocation: Invocation): void {
-    const mayRunAgain =
-      isUnderWay(invocation.attempt) &&
-      platformFailureOf(invocation, this.#circumstances) === undefined;
-    const cause = mayRunAgain ? excuseOf(invocation, this.#ports.clock.nowUs()) : undefined;
-    if (cause === undefined)
-      this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) });
-    else this.#repeatExcused(invocation, cause);
+    const judged = this.#judge(invocation, { kind: 'deadline' });
+    if (judged.type === 'run-again')
+      this.#restart(invocation, { cause: 'excuse', reason: lostReason(judged.cause) });
+    // `#fail` judges again, since it may first have to wait for a commit.
+    else this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) });
   }
 
-  /** The next attempt has the time that this one had. */
-  #repeatExcused(invocation: Owned, cause: string): void {
-    invocation.excuses += 1;
-    invocation.pausedUs += this.#runningUsOf(invocation);
-    this.#repeat(invocation, cause);
-  }
-
-  /** A lost attempt costs an accepted invocation no time. The attempt limit counts it. */
-  #restartLost(invocation: Owned, reason: RestartReason, participants: readonly CacheId[]): void {
-    if (invocation.request.isAccepted === true)
-      invocation.pausedUs += this.#runningUsOf(invocation);
-    else invocation.lostUs += this.#runningUsOf(invocation);
-    this.#restart(invocation, reason, participants);
-  }
-
-  /** The time since the attempt was placed, without standstills. */
-  #runningUsOf({ attempt }: Invocation): number {
-    const nowUs = this.#ports.clock.nowUs();
-    const placedUs = placementUnderWay(attempt)?.placedUs ?? nowUs;
-    return Math.max(0, nowUs - placedUs - stoodStillUsOf(attempt));
+  #judge(invocation: Invocation, occasion: Occasion): Judgement {
+    return judgeTimeOut(invocation.time, timeFactsOf(invocation, occasion, this.#options));
   }
 
   #runInSequence(invocation: Owned, key: Key): void {
     if (isSequential(invocation.contention)) this.#fail(invocation, stillSideBySide(key));
     else {
       invocation.contention = afterSideBySide(invocation.contention, key);
-      this.#repeat(invocation, causeOfSideBySide(key));
+      const reason = lostReason(causeOfSideBySide(key));
+      this.#restart(invocation, { cause: 'interference', reason });
     }
   }
 
@@ -743,7 +598,7 @@ export class Invocations {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
     const keys = [...seen.keys(), ...(conflict.rangeLocks ?? [])];
     invocation.contention = afterLoss(invocation.contention, conflict.key, keys);
-    this.#restartForLocks(invocation, causeOfConflict(conflict), keepsLocks(invocation.exits));
+    this.#onLostValidation(invocation, causeOfConflict(conflict), keepsLocks(invocation.exits));
   }
 
   #onLostAtGate(invocation: Owned, { before, keys, conflict }: Loss): void {
@@ -757,38 +612,32 @@ export class Invocations {
     invocation.contention = contention;
     const hasAll = [...contention.lost.keys].every((one) => this.locks.holds(invocation.id, one));
     const cause = `It began again before it sent ${before}: ${reason}.`;
-    this.#restartForLocks(invocation, cause, hasAll || keepsLocks(invocation.exits));
+    this.#onLostValidation(invocation, cause, hasAll || keepsLocks(invocation.exits));
   }
 
-  /** @param isLocked it keeps its locks, so that its keys stay and it makes the same requests again */
-  #restartForLocks(invocation: Owned, cause: string, isLocked: boolean): void {
+  /** @param isLocked the run keeps its locks */
+  #onLostValidation(invocation: Owned, cause: string, isLocked: boolean): void {
     const lost = must(invocation.contention.lost, 'the run has lost');
     const failure = failureOfLosses(invocation, lost);
-    if (failure !== undefined) {
-      this.#fail(invocation, failure);
-      return;
-    }
-    invocation.isolation = afterMove(invocation.isolation);
-    if (!isLocked || this.#parked !== undefined) this.locks.release(invocation.id);
-    if (this.#replaceAttempt(invocation, lostReason(cause), [])) {
-      if (this.#parked === undefined) this.#beginWithLocks(invocation, lost);
-      else this.#begin(invocation);
-    }
-    this.queue.dispatch();
+    const reason = lostReason(cause);
+    if (failure !== undefined) this.#fail(invocation, failure);
+    else this.#restart(invocation, { cause: 'validation', reason, keepsLocks: isLocked });
   }
 
-  /** A run that has lost a validation, and has no locks, first waits for them. */
-  #beginAgain(invocation: Owned): void {
-    const { id } = invocation;
+  /**
+   * A run that has lost a validation, and has no locks, first waits for them.
+   * @param takesLocks it may have some, and needs further ones
+   */
+  #beginAgain(invocation: Owned, takesLocks = false): void {
     const { lost } = invocation.contention;
-    if (lost === undefined || this.#parked !== undefined || this.locks.has(id))
-      this.#begin(invocation);
+    const hasLocks = !takesLocks && this.locks.has(invocation.id);
+    if (lost === undefined || this.#parked.isPaused || hasLocks) this.#begin(invocation);
     else this.#beginWithLocks(invocation, lost);
   }
 
   #beginWithLocks(invocation: Owned, lost: LostValidations): void {
     invocation.attempt.state = { status: 'locking' };
-    this.#watch.begin(invocation);
+    this.#parts.watch.begin(invocation);
     this.locks.take(invocation, lost.keys, (versions) => {
       const nowUs = this.#ports.clock.nowUs();
       if (isLateForLocks(invocation, nowUs)) {
@@ -797,26 +646,22 @@ export class Invocations {
       }
       invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
       invocation.attempt.state = WAITING;
-      invocation.waitingSinceUs = nowUs;
+      invocation.time = afterQueued(invocation.time, nowUs);
       this.#begin(invocation);
     });
   }
 
   /** Restarts an attempt that `moves.ts` wants elsewhere. The attempt limit does not count it. */
   move(invocation: Owned, { reason, isCutOff, request }: Move): void {
-    invocation.isolation = afterMove(invocation.isolation, isCutOff);
     if (request !== undefined) invocation.attempt.stoppedBy = request.node;
-    this.#restart(invocation, reason, request?.participants ?? []);
+    const participants = request?.participants;
+    this.#restart(invocation, { cause: 'move', reason, participants, isCutOff });
   }
 
   /** Stops all these attempts before it begins a new one, so that no new call meets an old one. */
   moveTogether(invocations: Iterable<Owned>, reason: RestartReason): void {
-    const replaced: Owned[] = [];
-    for (const invocation of invocations) {
-      invocation.isolation = afterMove(invocation.isolation);
-      if (this.#replaceAttempt(invocation, reason, [])) replaced.push(invocation);
-    }
-    for (const invocation of replaced) this.#beginAgain(invocation);
+    const begins = Array.from(invocations, (one) => this.#replace(one, { cause: 'move', reason }));
+    for (const begin of begins) begin?.();
     this.queue.dispatch();
   }
 
@@ -839,7 +684,7 @@ export class Invocations {
     const cause = `The worker ${worker} was lost.`;
     const remainder = remainderWithout(invocation, worker);
     if (remainder === undefined) {
-      this.#restartLost(invocation, lostReason(cause), []);
+      this.#restart(invocation, { cause: 'loss', reason: lostReason(cause) });
       return;
     }
     const { schedule } = remainder;
@@ -848,28 +693,38 @@ export class Invocations {
     this.#commitIfComplete(invocation);
   }
 
-  /** Restarts an attempt that other invocations kept from committing. The attempt limit does not count it. */
-  #repeat(invocation: Owned, cause: string): void {
-    invocation.isolation = afterMove(invocation.isolation);
-    this.#watch.begin(invocation);
-    this.#restart(invocation, lostReason(cause), []);
-  }
-
-  #restart(invocation: Owned, reason: RestartReason, participants: readonly CacheId[]): void {
-    if (this.#replaceAttempt(invocation, reason, participants)) this.#beginAgain(invocation);
+  #restart(invocation: Owned, restart: Restart): void {
+    this.#replace(invocation, restart)?.();
     this.queue.dispatch();
   }
 
+  /**
+   * Ends the attempt by the rule of the restart's cause.
+   * @returns the step that begins the next attempt, if there is one now
+   */
+  #replace(invocation: Owned, restart: Restart): (() => void) | undefined {
+    const rule: RestartRule = RESTART_RULES[restart.cause];
+    const nowUs = this.#ports.clock.nowUs();
+    const placedUs = placementUnderWay(invocation.attempt)?.placedUs ?? nowUs;
+    invocation.time = afterRestart(invocation, rule, nowUs);
+    if (!rule.isCounted) invocation.isolation = afterMove(invocation.isolation, restart.isCutOff);
+    if (rule.needsTimer) this.#parts.watch.begin(invocation);
+    const keeps = rule.locks === 'kept' || (restart.keepsLocks === true && !this.#parked.isPaused);
+    if (!keeps) this.locks.release(invocation.id);
+    if (!this.#replaceAttempt(invocation, restart)) return undefined;
+    if (rule.time === 'paused') return () => this.#park(invocation, placedUs);
+    return () => this.#beginAgain(invocation, rule.locks === 'taken');
+  }
+
   /** @returns whether there is a new attempt; at the limit, or if it cannot restart, the run fails */
-  #replaceAttempt(
-    invocation: Owned,
-    reason: RestartReason,
-    participants: readonly CacheId[],
-  ): boolean {
+  #replaceAttempt(invocation: Owned, restart: Restart): boolean {
+    const { reason, participants = [] } = restart;
     const { cause, conflicts, minimumVersions } = reason;
     const { attempt } = invocation;
     const restartLater = (): void => {
-      if (isUnderWay(attempt)) this.#restart(invocation, reason, participants);
+      if (!isUnderWay(attempt)) return;
+      if (this.#replaceAttempt(invocation, restart)) this.#beginAgain(invocation);
+      this.queue.dispatch();
     };
     if (this.gate.defersEnd(invocation, restartLater)) return false;
     this.#stop(invocation, participants);
@@ -884,9 +739,9 @@ export class Invocations {
       this.#answerFailure(invocation, failureOfLastAttempt(invocation, cause));
       return false;
     }
-    invocation.pausedUs += stoodStillUsOf(attempt);
     invocation.attempt = attemptAfter(attempt, plan, cause);
-    invocation.waitingSinceUs = this.#ports.clock.nowUs();
+    const nowUs = this.#ports.clock.nowUs();
+    invocation.time = afterQueued(invocation.time, nowUs, stoodStillUsOf(attempt));
     return true;
   }
 
@@ -894,13 +749,13 @@ export class Invocations {
   #stop(invocation: Invocation, participants: readonly CacheId[], isCancelled = false): void {
     const { attempt } = invocation;
     attempt.results.cancelMerge();
-    this.#dispatcher.cancel(invocation, isCancelled);
+    this.#parts.dispatcher.cancel(invocation, isCancelled);
     const placement = placementUnderWay(attempt);
     if (placement?.sliceMs !== undefined)
       this.#fleet.noteSlicedStop(workersOf(placement.schedule), invocation.plan.versionIds);
-    this.#commits.notifyStopped(invocation, cachesOf(scheduleOf(attempt), participants));
+    this.#parts.commits.notifyStopped(invocation, cachesOf(scheduleOf(attempt), participants));
     this.#endAttempt(invocation);
-    this.#commits.onStopped(invocation);
+    this.#parts.commits.onStopped(invocation);
   }
 
   #endAttempt(invocation: Owned): void {
@@ -924,18 +779,19 @@ export class Invocations {
     const { number: attempt, state } = invocation.attempt;
     warnOfCommit(this.#ports.events, invocation, session);
     this.#placer.shares.onOutcome(invocation, undefined);
-    this.#dispatcher.releaseShares(invocation);
+    this.#parts.dispatcher.releaseShares(invocation);
     const isUncertain = invocation.exits.commit !== undefined;
     const notice = { caches: session.participants, committed, final: true, attempt, isUncertain };
-    this.#commits.notifyCaches(invocation, notice, () => {
+    this.#parts.commits.notifyCaches(invocation, notice, () => {
       const computedUs =
         invocation.isolation.hasComputed && 'placement' in state
           ? this.#ports.clock.nowUs() - state.placement.placedUs
           : 0;
-      this.#history.noteDone(invocation, computedUs);
+      this.#options.history.noteDone(invocation, computedUs);
       if (this.#fleet.isTaken) this.#fleet.noteDone(invocation.id);
       if (answer !== undefined) this.#close(invocation, answer);
-      else this.#answers.ofSuccess(invocation, session, (made) => this.#close(invocation, made));
+      else
+        this.#parts.answers.ofSuccess(invocation, session, (made) => this.#close(invocation, made));
     });
   }
 
@@ -950,12 +806,10 @@ export class Invocations {
   }
 
   /** A refusal may stem from a stale read, so it is validated like a failure. */
-  #drop(invocation: Owned, placement: Placement, session: Session): void {
-    invocation.attempt.state = { status: 'committing', placement };
-    this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
+  #drop(invocation: Invocation, session: Session): void {
     const seen = mayRestart(invocation.exits) ? versionsToValidate(session) : undefined;
-    this.#commits.whenCommitted(invocation, session, () =>
-      this.#commits.whenValid(invocation, seen, () => {
+    this.#parts.commits.whenCommitted(invocation, session, () =>
+      this.#parts.commits.whenValid(invocation, seen, () => {
         warnOfDrop(this.#ports.events, invocation);
         this.#endUncommitted(invocation, session);
       }),
@@ -964,7 +818,7 @@ export class Invocations {
 
   /** The run succeeds, but the caches drop its writes, as those of a failed attempt. */
   #endUncommitted(invocation: Invocation, { participants }: Session): void {
-    const answer = this.#answers.ofUncommitted(invocation);
+    const answer = this.#parts.answers.ofUncommitted(invocation);
     this.#placer.shares.onOutcome(invocation, undefined);
     this.#stop(invocation, participants);
     this.#answerUncommitted(invocation, answer);
@@ -981,9 +835,9 @@ export class Invocations {
       this.#runInSequence(invocation, message.putSideBySide);
       return;
     }
-    const failure = this.#ownFaults.judge(invocation, message.node, message.failure);
+    const failure = this.#parts.ownFaults.judge(invocation, message.node, message.failure);
     // The failure may stem from an uncommitted write. If that write is lost, the attempt restarts instead.
-    this.#commits.whenCommitted(invocation, message, () =>
+    this.#parts.commits.whenCommitted(invocation, message, () =>
       this.#failIfValid(invocation, message.validated, failure),
     );
   }
@@ -997,8 +851,8 @@ export class Invocations {
       return;
     }
     invocation.attempt.state = { status: 'committing', placement: state.placement };
-    this.#dispatcher.cancel(invocation);
-    this.#commits.whenValid(invocation, seen, () => this.#fail(invocation, failure));
+    this.#parts.dispatcher.cancel(invocation);
+    this.#parts.commits.whenValid(invocation, seen, () => this.#fail(invocation, failure));
   }
 
   cancel(id: InvocationId): void {
@@ -1021,36 +875,42 @@ export class Invocations {
     this.#fail(invocation, overloaded(invocation.request, cause));
   }
 
-  /** Ends the space's invocations, shielded ones too, the waiting ones first. Forgets it before `then` runs. */
+  /**
+   * Ends the space's invocations, shielded ones too, the waiting ones first. Forgets it before `then` runs.
+   */
   cancelSpace(space: SpaceId, then: () => void): void {
     for (const { id } of this.#turns.invocationsOf(space).toReversed()) this.end(id, CANCELLED);
     this.#turns.whenEmpty(space, () => {
       this.#placer.shares.forget(space);
-      this.#registries.dropIfEmpty(space);
+      this.#options.registries.dropIfEmpty(space);
       then();
     });
   }
 
   /** Call when a function version has been replaced or deleted. */
   onRetired(definition: FunctionDefinition): void {
-    this.#retired.onRetired(definition, this.inFlight());
+    this.#parts.retired.onRetired(definition, this.inFlight());
   }
 
   #fail(invocation: Invocation, failure: Failure): void {
     if (this.gate.defersEnd(invocation, () => this.end(invocation.id, failure))) return;
     if (failure.type === 'key-deleted' && mayRepeat(invocation, this.#ports.clock.nowUs())) {
-      this.#repeat(invocation, failure.detail);
+      this.#restart(invocation, { cause: 'interference', reason: lostReason(failure.detail) });
       return;
     }
-    const excuse = failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances);
-    const cause = failureAfter(invocation.exits, excuse || failure);
+    const judged =
+      failure.type === 'timeout' ? this.#judge(invocation, { kind: 'failure' }) : undefined;
+    const cause = failureAfter(
+      invocation.exits,
+      judged?.type === 'fail' ? judged.failure : failure,
+    );
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, [], cause.type === 'cancelled');
     this.#answerFailure(invocation, cause);
   }
 
   #answerFailure(invocation: Invocation, failure: Failure): void {
-    this.#answerUncommitted(invocation, this.#answers.ofFailure(invocation, failure));
+    this.#answerUncommitted(invocation, this.#parts.answers.ofFailure(invocation, failure));
   }
 
   /** With an idempotency key, the answer becomes durable before the reply, unless a retry may do better. */
@@ -1062,16 +922,19 @@ export class Invocations {
     const mayPass = failure !== undefined && isTransient(failure);
     if (identity === undefined || mayPass || isUnrecorded(invocation, true))
       this.#close(invocation, answer);
-    else this.#commits.recordAnswer(invocation, answer, (first) => this.#close(invocation, first));
+    else
+      this.#parts.commits.recordAnswer(invocation, answer, (first) =>
+        this.#close(invocation, first),
+      );
   }
 
   /** @param isEarlier the answer is that of another try */
   #close(invocation: Invocation, answer: InvocationAnswer, isEarlier = false): void {
     const { id } = invocation;
-    this.#watch.end(invocation);
+    this.#parts.watch.end(invocation);
     this.locks.release(id);
     if (this.#inFlight.delete(id)) {
-      this.#retired.onEnded(invocation);
+      this.#parts.retired.onEnded(invocation);
       this.queue.lineOf(invocation).underWay -= 1;
     }
     this.#ended.add(requestIdOf(invocation.request));
@@ -1079,7 +942,7 @@ export class Invocations {
     this.#endAttempt(invocation);
     const next = this.#turns.leave(invocation);
     this.gate.answer(invocation, answer, isEarlier);
-    this.#rendezvous.check();
+    this.#parts.rendezvous.check();
     this.queue.dispatch();
     for (const one of next) if (one.attempt.state.status === 'waiting') this.#begin(one);
   }

@@ -11,7 +11,8 @@ import {
 import type { Conflict } from '../../protocol/values/conflict.ts';
 import type { LostValidations } from '../state/contention.ts';
 import { keepsLocks } from '../state/exits.ts';
-import { deadlineUsOf, type Invocation, lostWithRequests } from '../state/invocation.ts';
+import { type Invocation, lostWithRequests } from '../state/invocation.ts';
+import { deadlineUsOf } from '../state/run-time.ts';
 
 const quoted = (key: Key): string => JSON.stringify(localName(key));
 

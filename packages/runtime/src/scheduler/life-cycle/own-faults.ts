@@ -45,7 +45,7 @@ export class OwnFaults {
   }
 
   #isUnexplained(invocation: Invocation, node: NodeId, failure: Failure): boolean {
-    if (this.#circumstances.hadOutageSince?.(invocation.startedUs) === true) return false;
+    if (this.#circumstances.hadOutageSince?.(invocation.time.startedUs) === true) return false;
     // A node is `overloaded` only for want of an instance.
     if (failure.type === 'overloaded') return !this.#hasNeighbour(invocation, node);
     // A node reports `no-placement` only from `cloud.invoke`, and no further try is placed for the callee.

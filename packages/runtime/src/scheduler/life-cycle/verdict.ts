@@ -4,6 +4,7 @@
 import {
   type Failure,
   FLOW_LIMITS,
+  type InvocationId,
   type Key,
   type MergedSessions,
   type Session,
@@ -13,9 +14,10 @@ import {
 import { lengthOfGiven } from '../../protocol/values/given.ts';
 import { reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { refusalOfStarts } from '../commit/start-notes.ts';
+import { mayRestart } from '../state/exits.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { updatedAfterFlush } from './lost-validations.ts';
-import { rollbackOf } from './error-responses.ts';
+import { dropsWrites, rollbackOf } from './error-responses.ts';
 
 export type Verdict =
   | { readonly type: 'commit' }
@@ -65,4 +67,25 @@ export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdi
     return { type: 'fail', failure: CHECKPOINT_TOO_LARGE };
   const tooMany = refusalOfStarts(session) ?? (session.watched && watchFailure(session.watched));
   return tooMany === undefined ? COMMIT : { type: 'fail', failure: tooMany };
+}
+
+/** The way in which an attempt with the verdict `commit` ends. */
+export type CommitWay =
+  | { readonly type: 'commit' | 'dry-run' }
+  /** Its endpoint has answered with a refusal, and keeps no writes then. */
+  | { readonly type: 'drop' }
+  /** It cannot restart, so it locks its keys first. */
+  | { readonly type: 'lock' }
+  /** It waits until the runs that were started with it have done their work. */
+  | { readonly type: 'together'; readonly others: readonly InvocationId[] };
+
+const AT_ONCE: CommitWay = { type: 'commit' };
+
+export function commitWayOf(invocation: Invocation, hasLocks: boolean): CommitWay {
+  const { isDryRun, startedWith: others } = invocation.request;
+  if (isDryRun === true) return { type: 'dry-run' };
+  if (dropsWrites(invocation)) return { type: 'drop' };
+  if (!mayRestart(invocation.exits)) return { type: 'lock' };
+  // The others may be waiting for a lock that this run holds.
+  return others === undefined || hasLocks ? AT_ONCE : { type: 'together', others };
 }

@@ -12,7 +12,12 @@ test.each(['arrives', 'is tried again'])(
     const stage = new RoleStage();
     const nowMs = () => stage.ports.clock.nowUs() / 1_000;
     const plan = { label: 'f', limits: MAIN_RUN_LIMITS };
-    const call = { plan, request: {}, workers: [], waitingSinceUs: stage.ports.clock.nowUs() };
+    const call = {
+      plan,
+      request: {},
+      workers: [],
+      time: { waitingSinceUs: stage.ports.clock.nowUs() },
+    };
     let hasRoom = false;
     const queue = new RunQueue({
       ports: stage.ports,
@@ -64,7 +69,7 @@ test('[QUEUE2] while a lost worker is replaced, a few dozen callers wait and are
   const line = queue.lineOf({ plan, request: {} });
   const add = (calls) => {
     for (let count = 0; count < calls; count += 1)
-      queue.add({ plan, request: {}, workers: [], waitingSinceUs: 0 });
+      queue.add({ plan, request: {}, workers: [], time: { waitingSinceUs: 0 } });
   };
   add(32);
   stage.advance(5_000);

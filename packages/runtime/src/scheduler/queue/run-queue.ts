@@ -151,7 +151,7 @@ export class RunQueue {
     }
     line.backlog.add(invocation);
     this.#size += 1;
-    this.#wakeFor(line, invocation.waitingSinceUs / 1_000);
+    this.#wakeFor(line, invocation.time.waitingSinceUs / 1_000);
   }
 
   delete(invocation: Invocation): void {

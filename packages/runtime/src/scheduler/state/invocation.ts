@@ -14,10 +14,11 @@ import {
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 import type { Plan } from '../registry/plan.ts';
-import { type Attempt, firstAttempt, stoodStillUsOf } from './attempt.ts';
+import { type Attempt, firstAttempt } from './attempt.ts';
 import { type Contention, UNCONTENDED } from './contention.ts';
 import { type Exits, NO_EXITS } from './exits.ts';
 import { firstIsolation, type Isolation } from './isolation.ts';
+import { firstTime, type RunTime } from './run-time.ts';
 
 export interface InvocationTerms {
   readonly plan: Plan;
@@ -29,16 +30,7 @@ export interface InvocationTerms {
 export interface Invocation extends InvocationTerms {
   readonly id: InvocationId;
   readonly request: MessageOf<'scheduler.invoke'>;
-  readonly startedUs: number;
-  /** The time that compactions and faults have cost it, which its time-out does not count. */
-  readonly pausedUs: number;
-  /** The time of lost attempts that its time-out does count, because a caller waits. */
-  readonly lostUs: number;
-  /** Attempts that were repeated because their time-out was the platform's. */
-  readonly excuses: number;
-  /** How long its attempts have waited before they were placed, and since when the current one has. */
-  readonly waitedUs: number;
-  readonly waitingSinceUs: number;
+  readonly time: RunTime;
   /** A restart replaces it with a new object. */
   readonly attempt: Attempt;
   readonly isolation: Isolation;
@@ -66,16 +58,11 @@ export const openInvocation = (
   timeoutMs: terms.timeoutMs,
   id: request.invocation,
   request,
-  startedUs,
-  pausedUs: 0,
-  lostUs: 0,
-  excuses: 0,
+  time: firstTime(startedUs),
   attempt: firstAttempt(terms.plan, request.earlier),
   isolation: firstIsolation(request.earlier?.attempts),
   contention: UNCONTENDED,
   exits: request.shield === undefined ? NO_EXITS : { shield: { path: request.shield } },
-  waitedUs: 0,
-  waitingSinceUs: startedUs,
   workers: NO_WORKERS,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
@@ -108,24 +95,3 @@ export const lockHolderOf = ({ id, request: { identity } }: Invocation): string 
 
 /** Whether any of its attempts has been sent to a worker. */
 export const hasBegun = ({ workers }: Invocation): boolean => workers.length > 0;
-
-/** The time of an accepted invocation stands still while it waits. */
-export function requestedDeadlineUs(invocation: Invocation): number {
-  const { request, attempt, startedUs, pausedUs, waitedUs, timeoutMs } = invocation;
-  const deadlineUs = startedUs + pausedUs + stoodStillUsOf(attempt) + timeoutMs * 1_000;
-  if (request.isAccepted !== true) return deadlineUs;
-  return attempt.state.status === 'waiting' ? Infinity : deadlineUs + waitedUs;
-}
-
-/** The running time that a space allows counts from the placement of each attempt. */
-export function deadlineUsOf(invocation: Invocation): number {
-  const { state } = invocation.attempt;
-  const requestedUs = requestedDeadlineUs(invocation);
-  if (!('placement' in state)) return requestedUs;
-  const { runningMs } = invocation.plan.limits;
-  if (runningMs === Infinity) return requestedUs;
-  return Math.min(
-    requestedUs,
-    state.placement.placedUs + stoodStillUsOf(invocation.attempt) + runningMs * 1_000,
-  );
-}

@@ -1,0 +1,205 @@
+/**
+ * Builds the parts that carry out an invocation's life cycle, and connects them to its one writer.
+ */
+import type {
+  AttemptId,
+  Dependencies,
+  Failure,
+  InvocationId,
+  Key,
+  MachineId,
+  ProtocolStrategies,
+  Session,
+  CacheId,
+} from '@stormglass/core';
+import type { Requests } from '../../messaging/requests.ts';
+import type { Ownership } from '../../ports/ownership.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { StorageReply } from '../../protocol/from-storage.ts';
+import type { Conflict } from '../../protocol/values/conflict.ts';
+import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
+import { lostReason } from '../../protocol/values/restart-reason.ts';
+import { Pieces } from '../../turns/pieces.ts';
+import { Commits, type CommitsOptions } from '../commit/commits.ts';
+import type { ReplicaRoutes } from '../commit/replica-routes.ts';
+import { RunLocks } from '../commit/run-locks.ts';
+import type { FunctionHistory } from '../placement/function-history.ts';
+import type { Placer } from '../placement/placer.ts';
+import { RunQueue } from '../queue/run-queue.ts';
+import type { Registries } from '../registry/registry.ts';
+import { isDecided } from '../state/attempt.ts';
+import { brokenBy, type Exit } from '../state/exits.ts';
+import type { Invocation } from '../state/invocation.ts';
+import type { Restart } from '../state/restarts.ts';
+import type { Merging } from '../state/sink-results.ts';
+import type { Fleet } from '../workers/fleet.ts';
+import { Answers } from './answers.ts';
+import type { Loss } from './attempt-gate.ts';
+import { AttemptWatch } from './attempt-watch.ts';
+import { Dispatcher } from './dispatcher.ts';
+import { Gate } from './gate.ts';
+import { causeOfDeadlock } from './lost-validations.ts';
+import { OwnFaults } from './own-faults.ts';
+import { Rendezvous } from './rendezvous.ts';
+import { RetiredVersions } from './retired-versions.ts';
+import type { Verdict } from './verdict.ts';
+
+export interface InvocationsOptions {
+  readonly ports: Ports;
+  readonly fleet: Fleet;
+  readonly placer: Placer;
+  readonly history: FunctionHistory;
+  readonly registries: Registries;
+  readonly ring: Ownership;
+  readonly routes: ReplicaRoutes;
+  readonly requests: Requests<StorageReply>;
+  readonly strategies: ProtocolStrategies;
+  readonly clusterStart: () => number | undefined;
+  readonly ordinalBase: number;
+  readonly machine: MachineId | undefined;
+  readonly hasTakeOvers: boolean;
+  /** Whether the engine or a machine has been unreachable since then. Absent without an engine. */
+  readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
+  /** Milliseconds without a sign of progress after which an attempt is given up. */
+  readonly attemptTimeoutMs: number;
+  readonly queueMs: number;
+  readonly writesPerPartMax: number | undefined;
+  /** An invocation waits for a worker. */
+  readonly onWaiting: () => void;
+}
+
+/** The steps that the parts may ask of `Invocations`. */
+interface LifeCycle {
+  readonly get: (id: InvocationId) => Invocation | undefined;
+  readonly inFlight: () => Iterable<Invocation>;
+  readonly mayCommit: (attempt: AttemptId) => boolean;
+  readonly begin: (invocation: Invocation) => void;
+  readonly restart: (invocation: Invocation, restart: Restart) => void;
+  readonly runInSequence: (invocation: Invocation, key: Key) => void;
+  readonly noteExit: (invocation: Invocation, exit: Exit) => void;
+  readonly reject: (invocation: Invocation, verdict: Verdict, session: Session) => void;
+  readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
+  readonly onLostAtGate: (invocation: Invocation, loss: Loss) => void;
+  readonly onDeadline: (invocation: Invocation) => void;
+  readonly succeed: CommitsOptions['onCommitted'];
+  readonly fail: (invocation: Invocation, failure: Failure) => void;
+  readonly endAsEarlier: (
+    invocation: Invocation,
+    participants: readonly CacheId[],
+    earlier: InvocationAnswer,
+  ) => void;
+}
+
+export interface Parts {
+  readonly queue: RunQueue;
+  readonly dispatcher: Dispatcher;
+  readonly watch: AttemptWatch;
+  readonly gate: Gate;
+  readonly locks: RunLocks;
+  readonly merging: Merging;
+  readonly rendezvous: Rendezvous;
+  readonly commits: Commits;
+  readonly answers: Answers;
+  readonly ownFaults: OwnFaults;
+  readonly retired: RetiredVersions;
+}
+
+const LOST_EARLY_READ: Restart = {
+  cause: 'interference',
+  reason: lostReason('It had read a value that was not committed in the end.'),
+};
+
+export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts {
+  const { ports, fleet, placer, ring, requests, ordinalBase } = options;
+  const pieces = new Pieces(ports.timers);
+  const onEarlier: CommitsOptions['onEarlier'] = (invocation, { participants }, earlier) =>
+    cycle.endAsEarlier(invocation, participants, earlier);
+  const rendezvous = new Rendezvous(ports.timers, (id) => {
+    const attempt = cycle.get(id)?.attempt;
+    return attempt !== undefined && !isDecided(attempt);
+  });
+  const queue = new RunQueue({
+    ports,
+    queueMs: options.queueMs,
+    hasRoom: () => fleet.hasRoom || fleet.total > fleet.size,
+    rankOf: (invocation) => placer.rankOf(invocation),
+    mayOvertake: (invocation, first) => placer.mayOvertake(invocation, first),
+    begin: cycle.begin,
+  });
+  const answers = new Answers({
+    ports,
+    pieces,
+    clusterStart: options.clusterStart,
+    hasEngine: ordinalBase > 0,
+    machine: options.machine,
+  });
+  const locks = new RunLocks({
+    ports,
+    ring,
+    requests,
+    hasOtherMachines: ordinalBase > 0,
+    onAnswered: (invocation, earlier) => {
+      // The reply to a commit under way tells the same.
+      const isCommitting = gate.defersEnd(invocation, () => undefined);
+      if (!isCommitting && !isDecided(invocation.attempt))
+        cycle.endAsEarlier(invocation, [], earlier);
+    },
+  });
+  const commits = new Commits({
+    ports,
+    ring,
+    routes: options.routes,
+    requests,
+    pieces,
+    writesPerPartMax: options.writesPerPartMax,
+    ordinalBase,
+    hasTakeOvers: options.hasTakeOvers,
+    isAlive: cycle.mayCommit,
+    makeAnswer: (...made) => answers.ofSuccess(...made),
+    onCommitted: cycle.succeed,
+    onFailed: cycle.fail,
+    onRefused: cycle.onRefused,
+    onEarlier,
+    onLost: (invocation) => cycle.restart(invocation, LOST_EARLY_READ),
+  });
+  const gate: Gate = new Gate({
+    ports,
+    locks,
+    commits,
+    answers,
+    onExit: cycle.noteExit,
+    onSideBySide: cycle.runInSequence,
+    onLost: cycle.onLostAtGate,
+    onDeadlock: (invocation, key) =>
+      cycle.fail(invocation, brokenBy(invocation.exits, causeOfDeadlock(key))),
+    onVerdict: cycle.reject,
+    onRefused: cycle.onRefused,
+    onEarlier,
+  });
+  const watch = new AttemptWatch({
+    ports,
+    fleet,
+    timeoutMs: options.attemptTimeoutMs,
+    onDeadline: cycle.onDeadline,
+    onStuck: (invocation, cause) =>
+      cycle.restart(invocation, { cause: 'loss', reason: lostReason(cause) }),
+    onStalled: (invocation) => gate.onStalled(invocation),
+  });
+  return {
+    queue,
+    dispatcher: new Dispatcher(options),
+    watch,
+    gate,
+    locks,
+    merging: { mergeSessions: options.strategies.mergeSessions, pieces },
+    rendezvous,
+    commits,
+    answers,
+    ownFaults: new OwnFaults(options, cycle.inFlight),
+    retired: new RetiredVersions(options),
+  };
+}
+
+export function closeParts({ queue, watch, gate, rendezvous, locks, merging }: Parts): void {
+  for (const part of [queue, watch, gate, rendezvous, locks, merging.pieces]) part.close();
+}
