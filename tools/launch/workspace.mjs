@@ -129,6 +129,7 @@ export const buildApp = (app) =>
 /**
  * Builds the server, which then starts in less than half of the time.
  *
+ * @public the benches load this file from the checkout that they measure
  * @returns {Promise<string>} the module to run: the built one, or its source when it could not be built
  */
 export async function ensureServerBuilt() {

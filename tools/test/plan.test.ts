@@ -138,9 +138,9 @@ test.each([
   [CORE, [...CHECKS, CORE]],
   [STORY, [...CHECKS, STORY]],
   ['apps/studio/src/view.tsx', [...CHECKS, STUDIO, STORY]],
-  ['packages/runtime/src/worker-main.ts', [...CHECKS, SWEEP, CONTRACT, STORY]],
-  ['packages/core/src/new-file.ts', [...CHECKS, STUDIO, CORE, SWEEP, CONTRACT, STORY]],
-  ['pnpm-lock.yaml', [...CHECKS, STUDIO, CORE, SWEEP, CONTRACT, STORY]],
+  ['packages/runtime/src/worker-main.ts', [...CHECKS, SWEEP, STORY]],
+  ['packages/core/src/new-file.ts', [...CHECKS, STUDIO, CORE, SWEEP, STORY]],
+  ['pnpm-lock.yaml', [...CHECKS, STUDIO, CORE, SWEEP, STORY]],
   ['apps/studio/dist/index.html', []],
 ])('after a change to %s, --changed runs %j', (file, expected) => {
   const { root, write } = smallCheckout();

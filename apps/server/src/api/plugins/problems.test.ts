@@ -78,8 +78,8 @@ test('an unknown address, a wrong method, an address that cannot be read', async
   expect(wrong.headers.allow).toBe('PUT, GET, DELETE, PATCH');
   expect(wrong.json().type).toBe('method-not-allowed');
   // The studio's files, and a run whose id is "move", do not get these.
-  for (const path of ['/api/v1/dags/x/invocations/', '/api/v1/invocations/move?a=1'])
-    expect((await server.send('GET', path)).headers.allow).toBe('POST');
+  for (const url of ['/api/v1/dags/x/invocations/', '/api/v1/invocations/move?a=1'])
+    expect((await server.send('GET', url)).headers.allow).toBe('POST');
   const unreadable = await server.send('GET', '/api/v1/dags/%E0%A4%A');
   expect(unreadable.statusCode).toBe(400);
   expect(unreadable.json().type).toBe('invalid-request');
