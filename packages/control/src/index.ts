@@ -238,3 +238,12 @@ export { needsPerson } from './runs/failure-notices.ts';
 export type { NamedToken } from './tables/records.ts';
 export type { ForgetIntent } from './tables/change-records.ts';
 export { retryIdOf } from './runs/retry-links.ts';
+export {
+  bindRun,
+  type BoundDraft,
+  type Requested,
+  requestRun,
+  type RunBody,
+  type RunCaller,
+} from './requests/request-run.ts';
+export { responseRulesOf } from './requests/response-rules.ts';

@@ -1,22 +1,18 @@
 /**
- * Submits a test's `run` or `retry` as the API submits a request.
+ * Submits a test's `run` as the API submits a request.
  */
-import type { Rerun } from '@stormglass/contract';
-import { isRecord, type RetryAnswer, type Submission } from '@stormglass/control';
+import { isRecord, type Requested, requestRun } from '@stormglass/control';
 import type { MemoryServer } from '@stormglass/control/memory';
 import {
   type ConsistencyLevel,
   type Dag,
   fail,
-  type FunctionDefinition,
   openPorts,
   type Result,
   signaturesOf,
   succeed,
 } from '@stormglass/core';
 import { encode } from '@stormglass/functions/testing';
-import { bindGiven, bindRetryOfFunction } from '../api/routes/bind-given.ts';
-import { bindDag, bindFunction } from '../api/routes/invoke.ts';
 
 export type Values = Readonly<Record<string, unknown>>;
 
@@ -48,44 +44,20 @@ function byNode({ catalog }: MemoryServer, dag: Dag, values: Values): Result<Val
   return succeed(Object.fromEntries(nodes));
 }
 
-type Submitted = Promise<Result<Submission | RetryAnswer>>;
+type Submitted = Promise<Requested>;
 
-export async function submitDag(
+async function submitDag(
   server: MemoryServer,
   dag: Dag,
   values: Values,
-  { mockResults = {}, consistency, rerun }: RunOptions & { readonly rerun?: Rerun },
+  { mockResults = {}, consistency }: RunOptions,
 ): Submitted {
   const sent = byNode(server, dag, values);
   if (!sent.ok) return sent;
   const mocks: unknown = JSON.parse(encode('mockResults', mockResults) ?? '{}');
-  const rawBody = { arguments: sent.value, mockResults: mocks };
-  const hasGiven = rerun !== undefined || Object.keys(mockResults).length > 0;
-  const request = { rawBody, rerun, brought: undefined, isDryRun: undefined };
-  const found = hasGiven ? await bindGiven(server, dag, request) : succeed(undefined);
-  if (!found.ok) return found;
-  const [given, how] = [found.value, { identity: undefined, isAsync: false }];
-  if (given !== undefined && 'newest' in given) return server.retries.retry({ ...given, ...how });
-  const bound = bindDag(server, dag.name, rawBody, { consistency }, undefined, given);
-  const newest = given?.related?.retryOf;
-  return bound.ok && newest !== undefined
-    ? server.retries.retry({ newest, bound: bound.value, ...how })
-    : server.invocations.submit(bound, undefined, false);
-}
-
-export async function retryFunction(
-  server: MemoryServer,
-  definition: FunctionDefinition,
-  rerun: Rerun,
-): Submitted {
-  const request = { rawBody: {}, rerun, brought: undefined, isDryRun: undefined };
-  const found = await bindRetryOfFunction(server, definition, request);
-  if (!found.ok) return found;
-  const [given, how] = [found.value, { identity: undefined, isAsync: false }];
-  if ('newest' in given) return server.retries.retry({ ...given, ...how });
-  const bound = bindFunction(server, definition.name, {}, {}, undefined, given);
-  const newest = given.related?.retryOf ?? rerun.invocation;
-  return bound.ok ? server.retries.retry({ newest, bound: bound.value, ...how }) : bound;
+  const raw = { arguments: sent.value, mockResults: mocks };
+  const options = { consistency, ...(Object.keys(mockResults).length > 0 && { mockResults }) };
+  return requestRun(server, { kind: 'dag', name: dag.name }, { raw, options });
 }
 
 /** @param name of a function, else of a DAG; `dags/NAME` chooses the DAG */
@@ -105,6 +77,6 @@ export async function submitRun(
   }
   const detail = `mockResults needs a DAG, and ${name} is a function.`;
   if (options.mockResults !== undefined) return fail({ type: 'invalid-request', detail });
-  const bound = bindFunction(server, name, { arguments: textsOf(values) }, options, undefined);
-  return server.invocations.submit(bound, undefined, false);
+  const raw = { arguments: textsOf(values) };
+  return requestRun(server, { kind: 'function', name }, { raw, options });
 }

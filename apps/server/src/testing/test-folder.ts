@@ -7,6 +7,7 @@ import {
   hasWaitAt,
   type HoldScope,
   notFound,
+  requestRun,
   type RunRecord,
   unknownWait,
 } from '@stormglass/control';
@@ -27,7 +28,7 @@ import { alreadyResumed, type FetchService } from '@stormglass/runtime';
 import { statusText } from '../api/routes/run-text.ts';
 import { type CodeOptions, FolderCode } from './folder-code.ts';
 import { type MockFetch, mockOutbound, reportAssertion } from './mock-outbound.ts';
-import { retryFunction, type RunOptions, submitDag, submitRun, type Values } from './submit-run.ts';
+import { type RunOptions, submitRun, type Values } from './submit-run.ts';
 
 // A test may replace the global one.
 const { setImmediate } = globalThis;
@@ -115,11 +116,8 @@ class TestFolder {
     const rerun = { invocation: id, renamed };
     const found = catalog.of(program.kind).named(program.name);
     if (found === undefined) return accepted(fail(notFound(program.kind, program.name)));
-    return this.#runOf(
-      'nodes' in found
-        ? submitDag(this.#server, found, {}, { rerun })
-        : retryFunction(this.#server, found, rerun),
-    );
+    const target = { kind: program.kind, name: found.name };
+    return this.#runOf(requestRun(this.#server, target, { raw: {}, options: { rerun } }));
   }
 
   /** @param name of a function, else of a DAG; without one, the whole folder is put on hold */

@@ -57,7 +57,7 @@ import { RunRecords } from './run-records.ts';
 import { unrecordedToSave } from './waiting-record.ts';
 import { Waits } from './waits.ts';
 
-interface SubmitOptions extends CallOptions {
+export interface SubmitOptions extends CallOptions {
   /** From {@link InvocationService.newId}, for a caller that has to know it beforehand. */
   readonly id?: InvocationId | undefined;
   /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */

@@ -2,7 +2,13 @@
  * Runs the trigger of an HTTP endpoint for one request that may call it.
  */
 import type { ServerResponse } from 'node:http';
-import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '@stormglass/control';
+import {
+  ARGUMENTS_BYTES_MAX,
+  fillPorts,
+  type Port,
+  type PortValues,
+  responseRulesOf,
+} from '@stormglass/control';
 import { type Failure, type FunctionDefinition, isAdapted, succeed } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
@@ -45,7 +51,6 @@ import { paramsOf, type Route } from './route-table.ts';
 import { submitQueued } from './submit-queued.ts';
 import { submitStreamed } from './submit-streamed.ts';
 import { type Watches, watchOf } from './watches.ts';
-import { responseRulesOf } from '../../http/response-rules.ts';
 
 export interface CallDependencies {
   readonly codec: BodyCodec;

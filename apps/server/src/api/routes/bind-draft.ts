@@ -5,13 +5,13 @@
 import { createHash } from 'node:crypto';
 import type { dagInvocationBody, InvocationProgram } from '@stormglass/contract';
 import {
+  type BoundDraft,
   type Catalog,
   draftOf,
   emptyDag,
   type FunctionDraft,
   idOf,
   invalidName,
-  type RecordedDraft,
   withCallees,
   withinLimits,
 } from '@stormglass/control';
@@ -35,12 +35,7 @@ import { mayInstallPackages } from '../../class/access/role-needed.ts';
 
 export type SentDraft = NonNullable<z.output<typeof dagInvocationBody>['draft']>;
 
-export interface BoundDraft {
-  readonly definitions: BroughtDefinitions;
-  readonly draft: RecordedDraft;
-}
-
-/** The content of {@link RecordedDraft.details}. */
+/** The content of `RecordedDraft.details`. */
 export type DraftDetails = Pick<InvocationProgram, 'dag' | 'functions'>;
 
 const withDraft = z.object({ draft: z.unknown() });

@@ -1,41 +1,29 @@
 /**
- * `POST …/invocations`, the server's hot path: binds the arguments, submits the request to the invocation
- * service, and splices the results into the answer as JSON text.
+ * `POST …/invocations`, the server's hot path: passes the request to `requestRun`, and
+ * splices the results into the answer as JSON text.
  */
 import {
   concurrentInvocations,
   concurrentInvocationsBody,
   dagInvocationBody,
   functionInvocationBody,
-  type HoldOptions,
   invocationAccepted,
   invocationResult,
   problem,
-  type Rerun,
 } from '@stormglass/contract';
 import {
-  bindDagArguments,
-  bindFunctionArguments,
-  type BoundRequest,
+  bindRun,
   hasRunEnded,
   type InvocationTarget,
   outputOf,
+  type Requested,
+  requestRun,
   resultsBeside,
-  type RetryAnswer,
+  type RunBody,
+  type RunCaller,
   type RunRecord,
-  type Submission,
-  withActionParameters,
 } from '@stormglass/control';
-import {
-  type ConsistencyLevel,
-  fail,
-  type Failure,
-  invocationLevel,
-  type ProblemType,
-  type Result,
-  succeed,
-} from '@stormglass/core';
-import { type ArgumentMap, parseFamilyKeys } from '@stormglass/runtime';
+import { assert, type Failure, type ProblemType, succeed } from '@stormglass/core';
 import * as z from 'zod';
 import { type HttpAnswer, jsonText, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput, paramOf } from '../../http/endpoint.ts';
@@ -47,40 +35,15 @@ import {
 } from '../../http/idempotency-key.ts';
 import { parseQuery } from '../../http/parse-query.ts';
 import { problemOf } from '../../http/problem-document.ts';
-import { inTraceOf, traceparentHeader } from '../../http/traceparent.ts';
-import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
-import {
-  bindGiven,
-  bindRetryOfFunction,
-  type BoundGiven,
-  type GivenRequest,
-} from './bind-given.ts';
-import { bindHold } from './bind-hold.ts';
+import { traceparentHeader, traceparentOf } from '../../http/traceparent.ts';
+import { bindDraft, type SentDraft } from './bind-draft.ts';
+import { familyOf } from './run-family.ts';
 import type { ServerContext } from './server-context.ts';
 import { refusalOfToken } from '../../class/access/role-needed.ts';
 import { actorOf } from '../../class/access/sign-ins.ts';
 
-interface Options {
-  readonly consistency?: ConsistencyLevel | undefined;
-  readonly session?: string | undefined;
-  readonly store?: string | undefined;
-  readonly timeoutMs?: number | undefined;
-  readonly trace?: 'full' | 'off' | undefined;
-  readonly keepResults?: boolean | undefined;
-  readonly draft?: SentDraft | undefined;
-  readonly mockResults?: unknown;
-  readonly rerun?: Rerun | undefined;
-  readonly hold?: HoldOptions | undefined;
-}
-
-type Bind = (
-  context: Pick<ServerContext, 'catalog'>,
-  name: string,
-  rawBody: unknown,
-  options: Options,
-  brought: BoundDraft['definitions'] | undefined,
-  given?: BoundGiven,
-) => Result<BoundRequest>;
+type Options = RunBody['options'] & { readonly draft?: SentDraft | undefined };
+type Kind = InvocationTarget['kind'];
 
 const query = z.object({
   dryRun: z
@@ -90,13 +53,6 @@ const query = z.object({
       'Nothing is committed or flushed. With `true`, `fetch` does send. With `hold`, only safe requests leave.',
     ),
 });
-
-/** Reads the arguments from the raw body, because a schema would drop an entry called `__proto__`. */
-function rawArguments(body: unknown): unknown {
-  return typeof body === 'object' && body !== null && 'arguments' in body
-    ? body.arguments
-    : undefined;
-}
 
 function resultText(
   answer: Readonly<
@@ -131,7 +87,7 @@ function joinedAnswerOf(run: RunRecord, isAsync: boolean): HttpAnswer {
   return jsonText(200, resultText({ ...run, invocation, sessionToken }, run), IDEMPOTENT_REPLAYED);
 }
 
-function httpAnswerOf(submitted: Result<Submission | RetryAnswer>, isAsync: boolean): HttpAnswer {
+function httpAnswerOf(submitted: Requested, isAsync: boolean): HttpAnswer {
   if (!submitted.ok) return refuseFailure(submitted.failure);
   if (submitted.value.status === 'joined') return joinedAnswerOf(submitted.value.run, isAsync);
   if (submitted.value.status === 'accepted')
@@ -147,131 +103,55 @@ function httpAnswerOf(submitted: Result<Submission | RetryAnswer>, isAsync: bool
 }
 
 function invoke(
-  { invocations }: ServerContext,
+  context: ServerContext,
   input: EndpointInput,
-  path: string,
-  bound: Result<BoundRequest>,
-  id?: string,
+  kind: Kind,
+  body: RunBody,
 ): HttpAnswer | Promise<HttpAnswer> {
+  const name = input.param('name');
+  // An idempotency key must not answer a real request with the result of a dry run.
+  const path = `/api/v1/${kind}s/${name}${body.dryRun === undefined ? '' : `?dryRun=${body.dryRun}`}`;
   const identity = requestIdentityOf(input, path);
   if (!identity.ok) return refuseFailure(identity.failure);
   const isAsync = hasPreference(input.header('prefer'), 'respond-async');
-  const request = inTraceOf(input.header('traceparent'), bound);
-  return invocations
-    .submit(request, identity.value, isAsync, { id, onClose: input.onClose, onRun: input.onRun })
-    .then((submitted) => httpAnswerOf(submitted, isAsync));
-}
-
-/** @param bound absent if the family's newest run has not failed */
-async function retry(
-  { retries }: ServerContext,
-  input: EndpointInput,
-  path: string,
-  { newest, bound }: { readonly newest: string; readonly bound?: BoundRequest },
-): Promise<HttpAnswer> {
-  const identity = requestIdentityOf(input, path);
-  if (!identity.ok) return refuseFailure(identity.failure);
-  const isAsync = hasPreference(input.header('prefer'), 'respond-async');
-  const traced = bound && inTraceOf(input.header('traceparent'), succeed(bound));
-  const request = {
-    newest,
-    bound: traced?.ok ? traced.value : undefined,
+  const caller: RunCaller = {
     identity: identity.value,
     isAsync,
     actor: actorOf(input.caller),
+    traceparent: traceparentOf(input.header('traceparent')),
+    onClose: input.onClose,
+    onRun: input.onRun,
+    traces: body.dryRun === 'hold' ? pastTracesOf(context) : undefined,
   };
-  return httpAnswerOf(await retries.retry(request), isAsync);
+  return requestRun(context, { kind, name }, body, caller).then((requested) =>
+    httpAnswerOf(requested, isAsync),
+  );
 }
 
-/** A dry run that may send with the keys of a family is linked to that before it begins. */
-async function invokeHeld(
-  context: ServerContext,
-  input: EndpointInput,
-  path: string,
-  bound: Result<BoundRequest>,
-): Promise<HttpAnswer> {
-  const { invocations, runs } = context;
-  const { hold, firstRun, family } = bound.ok ? bound.value : {};
-  if (hold?.send === undefined || firstRun === undefined)
-    return invoke(context, input, path, bound);
-  const id = invocations.newId(!hasPreference(input.header('prefer'), 'respond-async'));
-  const refusal = await runs.sendingDryRuns.add(firstRun, {
-    id,
-    keyNames: parseFamilyKeys(family).keyNames,
-  });
-  if (refusal !== undefined) return refuseFailure(refusal);
-  const answer = await invoke(context, input, path, bound, id);
-  // The request was refused, or has got the answer of an equal one.
-  if ((await runs.find(id)) === undefined) await runs.sendingDryRuns.remove(firstRun, id);
-  return answer;
-}
+const pastTracesOf = (context: ServerContext): RunCaller['traces'] => ({
+  familyOf: (run) => familyOf(context, run, false),
+  response: (segment, request) => context.history.response(segment, request),
+});
 
 const HOLD_ALONE: Failure = {
   type: 'invalid-request',
   detail: '"hold" needs ?dryRun=hold. Without that, the run would send its requests.',
 };
 
-const hasGiven = ({ mockResults, rerun }: Options): boolean => (mockResults ?? rerun) !== undefined;
-
-type Collection = 'dags' | 'functions';
-
-/** `undefined` if the target is unknown, which binding it will tell. */
-function findGiven(
-  context: ServerContext,
-  collection: Collection,
-  name: string,
-  request: GivenRequest,
-) {
-  const { catalog } = context;
-  const { brought, rerun } = request;
-  if (collection === 'dags') {
-    const dag = brought?.dags[0] ?? catalog.dags.find(name);
-    return dag && bindGiven(context, dag, request);
-  }
-  const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
-  return definition && rerun && bindRetryOfFunction(context, definition, { ...request, rerun });
-}
-
-/** The way of a request with a draft, given outcomes or `dryRun`, which the hot path is spared. */
+/** The way of a request with a draft or `dryRun`, which the hot path is spared. */
 async function invokeTrial(
   context: ServerContext,
   input: EndpointInput,
-  {
-    collection,
-    path,
-    options,
-    bind,
-  }: { collection: Collection; path: string; options: Options; bind: Bind },
+  kind: Kind,
+  options: Options,
 ): Promise<HttpAnswer> {
   const parsed = parseQuery(query, input.rawQuery);
   if (!parsed.ok) return refuse(parsed.problem);
-  const { dryRun = 'false' } = parsed.query;
+  const dryRun = parsed.query.dryRun === 'false' ? undefined : parsed.query.dryRun;
   if (options.hold !== undefined && dryRun !== 'hold') return refuseFailure(HOLD_ALONE);
-  const isDryRun = dryRun !== 'false' || undefined;
   const drafted = options.draft && (await bindDraft(context, input, options.draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
-  const { rawBody } = input;
-  const [name, brought] = [input.param('name'), drafted?.definitions];
-  const { rerun } = options;
-  const found = hasGiven(options)
-    ? await findGiven(context, collection, name, { rawBody, rerun, brought, isDryRun })
-    : undefined;
-  // An idempotency key must not answer a real request with the result of a dry run.
-  const keyedPath = isDryRun ? `${path}?dryRun=${dryRun}` : path;
-  if (found?.ok === false) return invoke(context, input, keyedPath, found);
-  const given = found?.value;
-  if (given !== undefined && 'newest' in given) return retry(context, input, path, given);
-  const bound = bind(context, name, rawBody, options, brought, given);
-  if (!bound.ok) return invoke(context, input, keyedPath, bound);
-  const request = { ...bound.value, ...drafted, isDryRun };
-  if (dryRun === 'hold') {
-    const hold = { invocation: rerun?.invocation, ...options.hold };
-    return invokeHeld(context, input, keyedPath, await bindHold(context, request, hold));
-  }
-  const newest = request.related?.retryOf;
-  return newest === undefined
-    ? invoke(context, input, keyedPath, succeed(request))
-    : retry(context, input, path, { newest, bound: request });
+  return invoke(context, input, kind, { raw: input.rawBody, options, drafted, dryRun });
 }
 
 /** With these fields a caller runs its own code, writes a key of its choice, or makes results up. */
@@ -285,17 +165,15 @@ function refusalOfFields({ caller }: EndpointInput, options: Options): HttpAnswe
 }
 
 const handlerOf =
-  (context: ServerContext, collection: Collection, bind: Bind) =>
+  (context: ServerContext, kind: Kind) =>
   (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
     const refusal = refusalOfFields(input, options);
     if (refusal !== undefined) return refusal;
     const { rawQuery, rawBody } = input;
-    const name = input.param('name');
-    const path = `/api/v1/${collection}/${name}`;
     const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
-    return namesDryRun || (options.draft ?? options.hold) !== undefined || hasGiven(options)
-      ? invokeTrial(context, input, { collection, path, options, bind })
-      : invoke(context, input, path, bind(context, name, rawBody, options, undefined));
+    return namesDryRun || (options.draft ?? options.hold) !== undefined
+      ? invokeTrial(context, input, kind, options)
+      : invoke(context, input, kind, { raw: rawBody, options });
   };
 
 const refusalOfUnread =
@@ -309,22 +187,6 @@ const refusalOfUnread =
     );
     return failure && problemOf(failure);
   };
-
-const requestOf = (
-  target: InvocationTarget,
-  args: ArgumentMap,
-  options: Options,
-): BoundRequest => ({
-  target,
-  arguments: args,
-  consistency: invocationLevel(options.consistency, target.kind === 'dag' ? target.dag : undefined),
-  sessionToken: options.session,
-  store: options.store,
-  // A queued invocation keeps the time-out with which it was accepted, also if its DAG changes.
-  timeoutMs: options.timeoutMs ?? (target.kind === 'dag' ? target.dag.timeoutMs : undefined),
-  trace: options.trace !== 'off',
-  keepsResults: options.keepResults,
-});
 
 const problems: readonly ProblemType[] = [
   'missing-argument',
@@ -388,57 +250,6 @@ const headers = [
   traceparentHeader,
 ];
 
-const withEarlierRun = (
-  request: BoundRequest,
-  options: Options,
-  given: BoundGiven,
-): BoundRequest => ({
-  ...request,
-  consistency: options.consistency ?? given.consistency ?? request.consistency,
-  firstRun: given.firstRun,
-  family: given.family,
-  requestLog: given.requestLog,
-  related: given.related,
-  ...given.responseRules,
-});
-
-export const bindDag: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
-  const dag = brought?.dags[0] ?? catalog.dags.find(name);
-  if (dag === undefined) {
-    const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
-    return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
-  }
-  const find = catalog.lookup(brought);
-  const input = given === undefined ? rawArguments(rawBody) : given.arguments;
-  const bound = bindDagArguments(dag, input, find.function, find.dag, given?.given);
-  if (!bound.ok) return bound;
-  const request = requestOf({ kind: 'dag', dag }, bound.value, options);
-  if (given === undefined) return succeed(request);
-  return succeed({
-    ...withEarlierRun(request, options, given),
-    given: given.given,
-    only: given.only,
-    arguments: new Map([...given.unused, ...bound.value]),
-  });
-};
-
-export const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought, given) => {
-  const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
-  if (definition === undefined) {
-    const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
-    return fail(
-      catalog.functions.damageOf(name) ?? { type: 'function-not-found', detail, function: name },
-    );
-  }
-  const bound = bindFunctionArguments(
-    definition,
-    withActionParameters(definition, given === undefined ? rawArguments(rawBody) : given.arguments),
-  );
-  if (!bound.ok) return bound;
-  const request = requestOf({ kind: 'function', name: definition.name }, bound.value, options);
-  return succeed(given === undefined ? request : withEarlierRun(request, options, given));
-};
-
 function isForController(
   catalog: ServerContext['catalog'],
   kind: 'dag' | 'function',
@@ -469,23 +280,13 @@ async function invokeTogether(
 ): Promise<HttpAnswer> {
   const drafted = options.draft && (await bindDraft(context, input, options.draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
-  const { rawBody } = input;
-  const [name, brought] = [input.param('name'), drafted?.definitions];
-  const found = hasGiven(options)
-    ? await findGiven(context, 'dags', name, {
-        rawBody,
-        brought,
-        rerun: undefined,
-        isDryRun: undefined,
-      })
-    : undefined;
-  if (found?.ok === false) return refuseFailure(found.failure);
-  const given = found === undefined || 'newest' in found.value ? undefined : found.value;
-  const bound = bindDag(context, name, rawBody, options, brought, given);
+  const target = { kind: 'dag', name: input.param('name') } as const;
+  const bound = await bindRun(context, target, { raw: input.rawBody, options, drafted });
   if (!bound.ok) return refuseFailure(bound.failure);
-  const isSynchronous = !context.catalog.mayWait(bound.value.target, brought);
+  assert(!('newest' in bound.value), 'runs that start together retry nothing');
+  const isSynchronous = !context.catalog.mayWait(bound.value.target, drafted?.definitions);
   const startedWith = Array.from({ length: count }, () => context.invocations.newId(isSynchronous));
-  const request = succeed({ ...bound.value, ...drafted, sharesTurn: true, startedWith });
+  const request = succeed({ ...bound.value, sharesTurn: true, startedWith });
   const submitted = await Promise.all(
     startedWith.map((id) => context.invocations.submit(request, undefined, false, { id })),
   );
@@ -533,7 +334,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         'retry-does-not-fit',
       ],
       refusalOf: refusalOfUnread(context, 'dag'),
-      handle: handlerOf(context, 'dags', bindDag),
+      handle: handlerOf(context, 'dag'),
     }),
     bodyEndpoint({
       method: 'POST',
@@ -574,7 +375,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         'retry-does-not-fit',
       ],
       refusalOf: refusalOfUnread(context, 'function'),
-      handle: handlerOf(context, 'functions', bindFunction),
+      handle: handlerOf(context, 'function'),
     }),
   ];
 }

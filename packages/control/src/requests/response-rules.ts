@@ -3,7 +3,7 @@
  * (docs/reference/endpoints.md#a-response-of-500).
  */
 import type { HttpTrigger } from '@stormglass/contract';
-import type { BoundRequest } from '@stormglass/control';
+import type { BoundRequest } from '../runs/bound-request.ts';
 
 export type ResponseRules = Pick<BoundRequest, 'on5xx' | 'on4xx' | 'isOfEndpoint'>;
 

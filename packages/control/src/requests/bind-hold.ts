@@ -3,13 +3,6 @@
  * recorded responses of an earlier run. Only the controller takes such a request.
  */
 import type { HoldOptions } from '@stormglass/contract';
-import {
-  type BoundRequest,
-  type Family,
-  parseArchived,
-  shown,
-  type TracedRun,
-} from '@stormglass/control';
 import { fail, movedPath, type Result, segmentIdOf, succeed } from '@stormglass/core';
 import {
   type FetchOutcome,
@@ -18,8 +11,18 @@ import {
   outcomeOfMock,
   parseFamilyKeys,
 } from '@stormglass/runtime';
-import { familyOf } from './run-family.ts';
-import type { ServerContext } from './server-context.ts';
+import type { Family, TracedRun } from '../effects/traced-run.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
+import { parseArchived } from '../responses/kept-responses.ts';
+import type { BoundRequest } from '../runs/bound-request.ts';
+import { shown } from '../service/json-values.ts';
+import type { RequestServices } from './request-services.ts';
+
+/** The traces and the archived responses of earlier runs, which only a server keeps. */
+export interface PastTraces {
+  readonly familyOf: (run: RunRecord) => Promise<Family>;
+  readonly response: (segment: string, request: string) => Promise<string | undefined>;
+}
 
 /** The responses travel with the request. One that does not fit counts as not recorded. */
 const RECORDED_LENGTH_MAX = 4 * 2 ** 20;
@@ -29,7 +32,7 @@ const invalid = (detail: string) => fail({ type: 'invalid-request', detail });
 
 /** By the digest of each unsafe request, the responses of the newest run that has sent it. */
 async function recordedIn(
-  { history }: ServerContext,
+  traces: PastTraces,
   { runs, dryRuns }: Family,
 ): Promise<Hold['recorded']> {
   const recorded: Hold['recorded'] = new Map();
@@ -40,7 +43,7 @@ async function recordedIn(
     const own = new Map<string, FetchOutcome[]>();
     for (const { segment, request } of unsafeRequestsIn(events).slice(0, RECORDED_MAX - count)) {
       count += 1;
-      const text = await history.response(segmentIdOf(run.id, segment), String(request));
+      const text = await traces.response(segmentIdOf(run.id, segment), String(request));
       const { digest, ...response } = parseArchived(text) ?? {};
       if (digest === undefined || recorded.has(digest)) continue;
       length += text?.length ?? 0;
@@ -89,7 +92,8 @@ function keysOf(request: BoundRequest, { run, events }: TracedRun, { node, send 
 }
 
 export async function bindHold(
-  context: ServerContext,
+  { runs }: RequestServices,
+  traces: PastTraces,
   request: BoundRequest,
   options: HoldOptions,
 ): Promise<Result<BoundRequest>> {
@@ -104,21 +108,21 @@ export async function bindHold(
   }));
   if (invocation === undefined)
     return succeed({ ...request, hold: { mocks, recorded: new Map(), send } });
-  const earlier = await context.runs.find(invocation);
+  const earlier = await runs.find(invocation);
   if (earlier === undefined)
     return fail({
       type: 'invocation-not-found',
       detail: `No invocation ${shown(invocation)} is known here.`,
     });
-  const own = await familyOf(context, earlier, false);
+  const own = await traces.familyOf(earlier);
   // A dry run stands for the family whose keys it has.
   const lender = earlier.isDryRun === true && earlier.related?.firstRun;
-  const first = lender ? await context.runs.find(lender) : undefined;
-  const family = first === undefined ? own : await familyOf(context, first, false);
+  const first = lender ? await runs.find(lender) : undefined;
+  const family = first === undefined ? own : await traces.familyOf(first);
   const traced = own.runs.find(({ run }) => run.id === invocation);
   return succeed({
     ...request,
     ...(traced && keysOf(request, traced, options)),
-    hold: { mocks, recorded: await recordedIn(context, family), send },
+    hold: { mocks, recorded: await recordedIn(traces, family), send },
   });
 }

@@ -3,25 +3,6 @@
  */
 import type { Rerun } from '@stormglass/contract';
 import {
-  type BoundRequest,
-  type ControlCluster,
-  FIND_PAST_RUN,
-  fitRetry,
-  forgottenRetry,
-  givenOfRerun,
-  hasRunFailed,
-  idOf,
-  isRecord,
-  isReference,
-  mocked,
-  NO_CONTROLLER,
-  NOUNS,
-  type PastRun,
-  refusalOfMovedItems,
-  shown,
-  type SpaceControl,
-} from '@stormglass/control';
-import {
   allLevels,
   type ConsistencyLevel,
   type Dag,
@@ -43,11 +24,23 @@ import {
   isNoteId,
   lengthOfGiven,
 } from '@stormglass/runtime';
-import { type ResponseRules, responseRulesOf } from '../../http/response-rules.ts';
+import { NOUNS } from '../catalog/catalog.ts';
+import { idOf } from '../catalog/definitions.ts';
+import { refusalOfMovedItems } from '../directory/moved-items.ts';
+import { fitRetry } from '../directory/renamed-nodes.ts';
+import { givenOfRerun, mocked } from '../directory/rerun.ts';
+import { forgottenRetry, NO_CONTROLLER } from '../directory/retries.ts';
+import { hasRunFailed } from '../protocol/run-record.ts';
+import { FIND_PAST_RUN, type PastRun } from '../protocol/run-topics.ts';
+import type { BoundRequest } from '../runs/bound-request.ts';
+import { isRecord, isReference, shown } from '../service/json-values.ts';
+import type { RequestServices } from './request-services.ts';
+import { type ResponseRules, responseRulesOf } from './response-rules.ts';
 
-type Context = Pick<SpaceControl, 'catalog' | 'invocations' | 'runs' | 'triggers'> & {
-  readonly cluster: ControlCluster;
-};
+export interface TargetName {
+  readonly kind: PastRun['kind'];
+  readonly name: string;
+}
 
 export interface BoundGiven {
   readonly given: GivenOutcomes;
@@ -68,7 +61,7 @@ export interface BoundGiven {
 }
 
 /** A retry of a family whose newest run has not failed. It starts nothing. */
-export interface NeedlessRetry {
+interface NeedlessRetry {
   readonly newest: string;
 }
 
@@ -84,7 +77,7 @@ const TOO_LARGE: Failure = {
  * The history has a reference in place of the value of a key trigger's change. A rerun gets today's value.
  */
 async function withChangedValues(
-  gateway: Context['cluster']['gateway'],
+  gateway: RequestServices['cluster']['gateway'],
   past: PastRun,
 ): Promise<PastRun> {
   const args: unknown = JSON.parse(past.arguments || '{}');
@@ -114,7 +107,7 @@ const asRunOfDag = (past: PastRun, name: string): PastRun => ({
 });
 
 async function findPast(
-  { invocations, runs, cluster }: Context,
+  { invocations, runs, cluster }: RequestServices,
   id: string,
   kind: PastRun['kind'],
 ): Promise<Result<PastRun>> {
@@ -143,7 +136,7 @@ type Earlier = PastRun & { readonly id: string };
 
 /** The run that `rerun` names or, for a retry, the newest one of its family. */
 async function findEarlier(
-  context: Context,
+  context: RequestServices,
   named: string,
   isRetry: boolean,
   kind: PastRun['kind'],
@@ -202,13 +195,13 @@ function argumentsOf(
 }
 
 /** A retry treats an error response as its endpoint does, also if the run has failed for another reason. */
-function rulesOfRetry({ triggers }: Context, past: PastRun): ResponseRules {
+function rulesOfRetry({ triggers }: RequestServices, past: PastRun): ResponseRules {
   const http = past.trigger === undefined ? undefined : triggers.get(past.trigger)?.http;
   return { ...(http && responseRulesOf(http)), ...(past.isRolledBack && { on5xx: 'roll-back' }) };
 }
 
 /** The requests that the handler of a retry is to learn of too. */
-function requestLogOf({ catalog }: Context, dag: Dag, past: PastRun): string | undefined {
+function requestLogOf({ catalog }: RequestServices, dag: Dag, past: PastRun): string | undefined {
   const { onFailure } =
     (past.function === undefined ? dag : catalog.functions.find(dag.name)) ?? {};
   return catalog.takesRequests(onFailure) ? past.requestLog : undefined;
@@ -216,7 +209,7 @@ function requestLogOf({ catalog }: Context, dag: Dag, past: PastRun): string | u
 
 /** The outcomes, arguments and keys of a failed run, under the paths that its nodes have in today's DAG. */
 function fitTo(
-  { catalog }: Context,
+  { catalog }: RequestServices,
   { dag, brought }: { readonly dag: Dag; readonly brought: BroughtDefinitions | undefined },
   rerun: Rerun,
   past: PastRun,
@@ -239,7 +232,7 @@ function fitTo(
   });
 }
 
-export interface GivenRequest {
+interface GivenRequest {
   /** A schema would drop an entry called `__proto__`. */
   readonly rawBody: unknown;
   readonly rerun: Rerun | undefined;
@@ -254,8 +247,8 @@ const isRetryBy = (rerun: Rerun | undefined): boolean =>
 const joinsFamily = ({ rerun, isDryRun }: GivenRequest): boolean =>
   isRetryBy(rerun) && isDryRun !== true;
 
-export async function bindGiven(
-  context: Context,
+async function bindGivenOfDag(
+  context: RequestServices,
   dag: Dag,
   request: GivenRequest,
 ): Promise<Result<BoundGiven | NeedlessRetry>> {
@@ -279,8 +272,8 @@ export async function bindGiven(
 }
 
 /** Binds the retry of a function as that of a DAG with one node. `arguments` are those of that node. */
-export async function bindRetryOfFunction(
-  context: Context,
+async function bindRetryOfFunction(
+  context: RequestServices,
   definition: FunctionDefinition,
   request: GivenRequest & { readonly rerun: Rerun },
 ): Promise<Result<BoundGiven | NeedlessRetry>> {
@@ -307,8 +300,24 @@ export async function bindRetryOfFunction(
   });
 }
 
+/** `undefined` if the target is unknown, which binding it will tell. */
+export function bindGiven(
+  services: RequestServices,
+  { kind, name }: TargetName,
+  request: GivenRequest,
+): Promise<Result<BoundGiven | NeedlessRetry>> | undefined {
+  const { catalog } = services;
+  const { brought, rerun } = request;
+  if (kind === 'dag') {
+    const dag = brought?.dags[0] ?? catalog.dags.find(name);
+    return dag && bindGivenOfDag(services, dag, request);
+  }
+  const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
+  return definition && rerun && bindRetryOfFunction(services, definition, { ...request, rerun });
+}
+
 function bindEarlier(
-  context: Context,
+  context: RequestServices,
   dag: Dag,
   request: GivenRequest,
   { past, mocks, sent }: { past: Earlier | undefined; mocks: GivenOutcomes; sent: unknown },

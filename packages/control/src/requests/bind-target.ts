@@ -1,0 +1,114 @@
+/**
+ * Binds a request's arguments and options to its function or DAG.
+ */
+import {
+  type ConsistencyLevel,
+  fail,
+  invocationLevel,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import type { ArgumentMap, BroughtDefinitions } from '@stormglass/runtime';
+import {
+  bindDagArguments,
+  bindFunctionArguments,
+  withActionParameters,
+} from '../catalog/bind-arguments.ts';
+import type { Catalog } from '../catalog/catalog.ts';
+import type { InvocationTarget } from '../protocol/program.ts';
+import type { BoundRequest } from '../runs/bound-request.ts';
+import type { BoundGiven } from './bind-given.ts';
+
+export interface RunOptions {
+  readonly consistency?: ConsistencyLevel | undefined;
+  readonly session?: string | undefined;
+  readonly store?: string | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly trace?: 'full' | 'off' | undefined;
+  readonly keepResults?: boolean | undefined;
+}
+
+type Bind = (
+  catalog: Catalog,
+  name: string,
+  rawBody: unknown,
+  options: RunOptions,
+  brought?: BroughtDefinitions,
+  given?: BoundGiven,
+) => Result<BoundRequest>;
+
+/** Reads the arguments from the raw body, because a schema would drop an entry called `__proto__`. */
+function rawArguments(body: unknown): unknown {
+  return typeof body === 'object' && body !== null && 'arguments' in body
+    ? body.arguments
+    : undefined;
+}
+
+const requestOf = (
+  target: InvocationTarget,
+  args: ArgumentMap,
+  options: RunOptions,
+): BoundRequest => ({
+  target,
+  arguments: args,
+  consistency: invocationLevel(options.consistency, target.kind === 'dag' ? target.dag : undefined),
+  sessionToken: options.session,
+  store: options.store,
+  // A queued invocation keeps the time-out with which it was accepted, also if its DAG changes.
+  timeoutMs: options.timeoutMs ?? (target.kind === 'dag' ? target.dag.timeoutMs : undefined),
+  trace: options.trace !== 'off',
+  keepsResults: options.keepResults,
+});
+
+const withEarlierRun = (
+  request: BoundRequest,
+  options: RunOptions,
+  given: BoundGiven,
+): BoundRequest => ({
+  ...request,
+  consistency: options.consistency ?? given.consistency ?? request.consistency,
+  firstRun: given.firstRun,
+  family: given.family,
+  requestLog: given.requestLog,
+  related: given.related,
+  ...given.responseRules,
+});
+
+const bindDag: Bind = (catalog, name, rawBody, options, brought, given) => {
+  const dag = brought?.dags[0] ?? catalog.dags.find(name);
+  if (dag === undefined) {
+    const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
+    return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
+  }
+  const find = catalog.lookup(brought);
+  const input = given === undefined ? rawArguments(rawBody) : given.arguments;
+  const bound = bindDagArguments(dag, input, find.function, find.dag, given?.given);
+  if (!bound.ok) return bound;
+  const request = requestOf({ kind: 'dag', dag }, bound.value, options);
+  if (given === undefined) return succeed(request);
+  return succeed({
+    ...withEarlierRun(request, options, given),
+    given: given.given,
+    only: given.only,
+    arguments: new Map([...given.unused, ...bound.value]),
+  });
+};
+
+const bindFunction: Bind = (catalog, name, rawBody, options, brought, given) => {
+  const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
+  if (definition === undefined) {
+    const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
+    return fail(
+      catalog.functions.damageOf(name) ?? { type: 'function-not-found', detail, function: name },
+    );
+  }
+  const bound = bindFunctionArguments(
+    definition,
+    withActionParameters(definition, given === undefined ? rawArguments(rawBody) : given.arguments),
+  );
+  if (!bound.ok) return bound;
+  const request = requestOf({ kind: 'function', name: definition.name }, bound.value, options);
+  return succeed(given === undefined ? request : withEarlierRun(request, options, given));
+};
+
+export const bindTarget = { dag: bindDag, function: bindFunction } as const;

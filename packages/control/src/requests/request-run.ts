@@ -1,0 +1,166 @@
+/**
+ * The one entry for a request to run or to retry: it finds the earlier run, fits it to today's definitions,
+ * binds the arguments, and then submits or retries. The API, the test kit and the simulator all enter here.
+ */
+import type { HoldOptions, Rerun } from '@stormglass/contract';
+import { fail, must, type Result, succeed } from '@stormglass/core';
+import {
+  type BroughtDefinitions,
+  parseFamilyKeys,
+  type RequestIdentity,
+} from '@stormglass/runtime';
+import type { RecordedDraft } from '../protocol/run-record.ts';
+import type { RetryAnswer } from '../protocol/run-topics.ts';
+import type { BoundRequest } from '../runs/bound-request.ts';
+import type { Submission } from '../runs/calls.ts';
+import type { SubmitOptions } from '../runs/invocation-service.ts';
+import { bindGiven, type TargetName } from './bind-given.ts';
+import { bindHold, type PastTraces } from './bind-hold.ts';
+import { bindTarget, type RunOptions } from './bind-target.ts';
+import type { RequestServices } from './request-services.ts';
+
+export interface BoundDraft {
+  readonly definitions: BroughtDefinitions;
+  readonly draft: RecordedDraft;
+}
+
+export interface RunBody {
+  /**
+   * The body as it was read, with `arguments` and `mockResults`. A schema would drop an entry `__proto__`.
+   */
+  readonly raw: unknown;
+  readonly options: RunOptions & {
+    readonly mockResults?: unknown;
+    readonly rerun?: Rerun | undefined;
+    readonly hold?: HoldOptions | undefined;
+  };
+  readonly drafted?: BoundDraft | undefined;
+  /** With `hold`, only safe requests leave. */
+  readonly dryRun?: 'true' | 'hold' | undefined;
+}
+
+export interface RunCaller extends Pick<SubmitOptions, 'onClose' | 'onRun'> {
+  readonly identity?: RequestIdentity | undefined;
+  /** The caller wants an answer as soon as the request is accepted. */
+  readonly isAsync?: boolean;
+  readonly actor?: string | undefined;
+  readonly traceparent?: string | undefined;
+  /** Needed for a dry run that holds its requests. */
+  readonly traces?: PastTraces | undefined;
+}
+
+export type Requested = Result<Submission | RetryAnswer>;
+
+const hasGiven = ({ options }: RunBody): boolean =>
+  (options.mockResults ?? options.rerun) !== undefined;
+
+const inTrace = (request: BoundRequest, { traceparent }: RunCaller): BoundRequest =>
+  traceparent === undefined ? request : { ...request, traceparent };
+
+function submit(
+  { invocations }: RequestServices,
+  bound: Result<BoundRequest>,
+  caller: RunCaller,
+  id?: string,
+): Promise<Requested> {
+  const { identity, isAsync = false, onClose, onRun } = caller;
+  const request =
+    bound.ok && caller.traceparent !== undefined ? succeed(inTrace(bound.value, caller)) : bound;
+  return invocations.submit(request, identity, isAsync, { id, onClose, onRun });
+}
+
+/** @param bound absent if the family's newest run has not failed */
+function retry(
+  { retries }: RequestServices,
+  newest: string,
+  bound: BoundRequest | undefined,
+  caller: RunCaller,
+): Promise<Requested> {
+  const { identity, isAsync = false, actor } = caller;
+  return retries.retry({
+    newest,
+    bound: bound && inTrace(bound, caller),
+    identity,
+    isAsync,
+    actor,
+  });
+}
+
+/** A dry run that may send with the keys of a family is linked to that before it begins. */
+async function submitHeld(
+  services: RequestServices,
+  bound: Result<BoundRequest>,
+  caller: RunCaller,
+): Promise<Requested> {
+  const { invocations, runs } = services;
+  const { hold, firstRun, family } = bound.ok ? bound.value : {};
+  if (hold?.send === undefined || firstRun === undefined) return submit(services, bound, caller);
+  const id = invocations.newId(caller.isAsync !== true);
+  const { keyNames } = parseFamilyKeys(family);
+  const refusal = await runs.sendingDryRuns.add(firstRun, { id, keyNames });
+  if (refusal !== undefined) return fail(refusal);
+  const answer = await submit(services, bound, caller, id);
+  // The request was refused, or has got the answer of an equal one.
+  if ((await runs.find(id)) === undefined) await runs.sendingDryRuns.remove(firstRun, id);
+  return answer;
+}
+
+/** Binds a request without submitting it. `newest` answers a retry of a family that needs none. */
+export async function bindRun(
+  services: RequestServices,
+  target: TargetName,
+  body: RunBody,
+): Promise<Result<BoundRequest | { readonly newest: string }>> {
+  const { raw, options, drafted } = body;
+  const [brought, isDryRun] = [drafted?.definitions, body.dryRun !== undefined || undefined];
+  const found = hasGiven(body)
+    ? await bindGiven(services, target, { rawBody: raw, rerun: options.rerun, brought, isDryRun })
+    : undefined;
+  if (found?.ok === false) return found;
+  const given = found?.value;
+  if (given !== undefined && 'newest' in given) return succeed(given);
+  const bound = bindTarget[target.kind](
+    services.catalog,
+    target.name,
+    raw,
+    options,
+    brought,
+    given,
+  );
+  return bound.ok ? succeed({ ...bound.value, ...drafted, isDryRun }) : bound;
+}
+
+async function requestTrial(
+  services: RequestServices,
+  target: TargetName,
+  body: RunBody,
+  caller: RunCaller,
+): Promise<Requested> {
+  const bound = await bindRun(services, target, body);
+  // A repeat of the request gets its first answer, also if it could not be bound any more.
+  if (!bound.ok) return submit(services, bound, caller);
+  const request = bound.value;
+  if ('newest' in request) return retry(services, request.newest, undefined, caller);
+  if (body.dryRun === 'hold') {
+    const traces = must(caller.traces, 'a dry run that holds has the traces of earlier runs');
+    const hold = { invocation: body.options.rerun?.invocation, ...body.options.hold };
+    return submitHeld(services, await bindHold(services, traces, request, hold), caller);
+  }
+  const newest = request.related?.retryOf;
+  return newest === undefined
+    ? submit(services, succeed(request), caller)
+    : retry(services, newest, request, caller);
+}
+
+/** A plain call is bound and submitted in the same turn. */
+export function requestRun(
+  services: RequestServices,
+  target: TargetName,
+  body: RunBody,
+  caller: RunCaller = {},
+): Promise<Requested> {
+  if ((body.drafted ?? body.dryRun) !== undefined || hasGiven(body))
+    return requestTrial(services, target, body, caller);
+  const bound = bindTarget[target.kind](services.catalog, target.name, body.raw, body.options);
+  return submit(services, bound, caller);
+}
