@@ -15,7 +15,10 @@ const installTests = '**/*.install.test.ts';
 const longTests = '**/*.{long,soak}.test.ts';
 /** These start processes and threads, or keep state in modules. The files of the others share a process. */
 const ISOLATED = new Set(['tools', 'install', 'isolated']);
-const isolatedTests = 'packages/{functions,node}/src/**/*.{long,soak}.test.ts';
+const isolatedTests = [
+  'packages/{functions,node}/src/**/*.{long,soak}.test.ts',
+  '{apps,packages}/*/src/**/*.alone.test.ts',
+];
 const STUDIO = 'apps/studio';
 
 /**
@@ -90,9 +93,9 @@ export default defineConfig({
       project('install', 'tools', [installTests]),
       project('shared', '.', [
         ...UNIT_FOLDERS.filter((one) => one !== STUDIO).map((one) => `${one}/src/**/*.test.ts`),
-        `!${isolatedTests}`,
+        ...isolatedTests.map((files) => `!${files}`),
       ]),
-      project('isolated', '.', [isolatedTests]),
+      project('isolated', '.', isolatedTests),
       project('studio', STUDIO, ['src/**/*.test.{ts,tsx}']),
       inChromium('core-in-chromium', 'packages', ['{core,contract}/src/**/*.test.ts']),
       inChromium(

@@ -46,6 +46,7 @@ interface TestClusterOptions {
   /** The number of the first worker. Default 1. */
   readonly firstWorker?: number;
   readonly eventCapacity?: number;
+  /** By default so long that a busy machine causes no refusal. */
   readonly queueMs?: number;
   /** Storage node, scheduler and gateway get each message a turn later, copied and parsed. */
   readonly isDistant?: boolean;
@@ -114,7 +115,7 @@ export async function startTestCluster({
   workers,
   firstWorker,
   eventCapacity,
-  queueMs,
+  queueMs = 60_000,
   isDistant = false,
   restarts,
   stoodStillUs,

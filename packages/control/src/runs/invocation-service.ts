@@ -264,7 +264,9 @@ export class InvocationService {
     );
   }
 
-  /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended, is suspended or unknown. */
+  /**
+   * Ends the invocation with the failure `cancelled`. Does nothing if it has ended, is suspended or unknown.
+   */
   cancel(id: InvocationId): void {
     const { table } = this.accepted;
     // The scheduler knows the invocations of all spaces.

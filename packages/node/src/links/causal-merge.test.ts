@@ -1,7 +1,7 @@
 import { logEntry, type LogEntry, type RuntimeEvent } from '@stormglass/contract';
 import { CausalKnowledge, CausalMerge, type Causes, SentCauses } from '@stormglass/runtime';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, inject, test } from 'vitest';
 import { inLaterTurn } from '../turns.ts';
 import { EventOutbox, readEventLines } from './event-outbox.ts';
 
@@ -373,6 +373,6 @@ test('however links race and workers die, causes come first and no event is held
         }
       }
     }),
-    { numRuns: 400 },
+    { numRuns: inject('suite') === 'quick' ? 100 : 400 },
   );
 });

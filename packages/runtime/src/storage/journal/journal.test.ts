@@ -1,7 +1,7 @@
 // The journal over stores in memory, whose saves the test may refuse or count.
 import type { Failure, StorageId } from '@stormglass/core';
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { memoryStore } from '../../memory/memory-store.ts';
 import { type Store, StoreRefusal } from '../../ports/store.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
@@ -197,5 +197,5 @@ test('[STO48] reads show the saves in their order, whenever checkpoints and cras
         expect(await sizesOf(life.store(id), asked)).toEqual(await sizesOf(model, asked));
     }
   });
-  await fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: inject('suite') === 'quick' ? 20 : 60 });
 });
