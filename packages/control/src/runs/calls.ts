@@ -18,9 +18,9 @@ import type { RunRecords } from './run-records.ts';
 
 export interface CallOptions {
   /** A call whose caller hangs up before it has begun is dropped. */
-  readonly onClose?: (listener: () => void) => () => void;
+  readonly onClose?: ((listener: () => void) => () => void) | undefined;
   /** The call has begun. */
-  readonly onRun?: (id: InvocationId) => void;
+  readonly onRun?: ((id: InvocationId) => void) | undefined;
   readonly unrecorded?: Unrecorded | undefined;
   readonly failureOf?: FailureOfCall | undefined;
 }
