@@ -1,6 +1,6 @@
 /**
  * The one entry for a request to run or to retry: it finds the earlier run, fits it to today's definitions,
- * binds the arguments, and then submits or retries. The API, the test kit and the simulator all enter here.
+ * binds the arguments, and then submits or retries. The API and the test kit both enter here.
  */
 import type { HoldOptions, Rerun } from '@stormglass/contract';
 import { fail, must, type Result, succeed } from '@stormglass/core';
