@@ -1,5 +1,5 @@
 /**
- * Takes the manual's pictures anew: `node e2e/screenshots.ts [readme] [tutorial]`, after the studio is
+ * Takes the manual's pictures anew: `node e2e/screenshots.ts [readme] [tutorial] [webhook]`, after the studio is
  * built. Each set has a server of its own over an empty folder, and every picture is of something that
  * really ran on it.
  */
@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { ApiDriver } from './drivers/api-driver.ts';
 import { launchChromium } from './drivers/launch-chromium.ts';
 import { playTutorial } from './drivers/play-tutorial.ts';
+import { drawWebhook } from './drivers/play-webhook.ts';
 import { switchToRun } from './drivers/run-page-driver.ts';
 import { ServerProcess } from './drivers/server-process.ts';
 import { StudioDriver } from './drivers/studio-driver.ts';
@@ -139,9 +140,18 @@ async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
   await page.close();
 }
 
+async function takeWebhook(browser: Browser, baseURL: string): Promise<void> {
+  const page = await browser.newPage({ viewport: SIZE, reducedMotion: 'reduce', baseURL });
+  await drawWebhook(new StudioDriver(page), '127.0.0.1:4700');
+  await page.getByRole('button', { name: 'Hide the library' }).click();
+  await take(page, 'webhook');
+  await page.close();
+}
+
 const sets = new Map([
   ['readme', takeReadme],
   ['tutorial', takeTutorial],
+  ['webhook', takeWebhook],
 ]);
 
 async function main(names: readonly string[]): Promise<void> {

@@ -16,7 +16,7 @@ type OnPicture = (name: string) => Promise<void>;
 const KEY = 'visits:home';
 
 /** A section as a reader goes through it. */
-function read(words: string) {
+export function read(words: string) {
   const { heading, text, blocks } = sectionOf('start/tutorial', words);
   const unread = [...blocks];
   const named = (name: string, mark: string): string => {
@@ -41,9 +41,9 @@ async function drawJar(studio: StudioDriver, onPicture: OnPicture): Promise<void
   await studio.startEmpty();
   await press('Get a key');
   await chooseKey();
-  await studio.expectNodes('get');
+  await studio.expectNodes('get-jar');
   await press('Add to a number');
-  await studio.expectNodes('get', 'add');
+  await studio.expectNodes('get-jar', 'add');
   await press('Put a key');
   await chooseKey();
   await studio.expectLinks(2);
@@ -55,6 +55,7 @@ async function drawJar(studio: StudioDriver, onPicture: OnPicture): Promise<void
   await expect(page.getByTestId('step-code')).toHaveCount(2);
   await onPicture('why');
   await press('Repair it');
+  await page.getByRole('button', { name: label('Run at Serializable') }).click();
   await studio.expectNote(/now Serializable/u);
   await studio.fromRunMenu(label('Run two at once'));
   await studio.expectNote(new RegExp(nextBlock(), 'u'));

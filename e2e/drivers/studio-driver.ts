@@ -341,10 +341,23 @@ export class StudioDriver {
     await expect(this.#code()).toBeVisible();
   }
 
+  /** Opens the inspector of the selected node, unless a run has. */
+  async openInspector(): Promise<void> {
+    const [show, open] = [
+      this.page.getByTestId('show-inspector'),
+      this.page.getByTestId('delete-node'),
+    ];
+    await expect(show.or(open).filter({ visible: true })).toHaveCount(1);
+    if (await show.isVisible()) await show.click();
+    await expect(open).toBeVisible();
+  }
+
   /** Opens the workbench of the selected node, unless one is open. */
   async openWorkbench(): Promise<void> {
     const button = this.page.getByTestId('open-workbench');
-    await expect(button.or(this.#code())).toBeVisible();
+    const show = this.page.getByTestId('show-inspector');
+    await expect(button.or(show).or(this.#code()).filter({ visible: true })).toBeVisible();
+    if (await this.#code().isHidden()) await this.openInspector();
     if (await button.isVisible()) await button.click();
     await expect(this.#code()).toBeVisible();
   }
@@ -438,7 +451,7 @@ export class StudioDriver {
     parameter: string,
     act: (field: Locator) => Promise<void>,
   ): Promise<void> {
-    if (!this.page.url().includes('open=input')) await this.fromRunMenu('Input…');
+    if (!this.page.url().includes('open=input')) await this.fromRunMenu('Input and options…');
     await act(this.page.getByTestId(`argument-${node}-${parameter}`));
     await this.page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
     await expect(this.page.getByRole('dialog')).toBeHidden();
@@ -446,7 +459,10 @@ export class StudioDriver {
 
   async chooseLevel(level: ConsistencyLevel): Promise<void> {
     await this.page.getByTestId('level').click();
-    await this.page.getByTestId(`level-${level}`).click();
+    const wanted = this.page.getByTestId(`level-${level}`);
+    await expect(this.page.getByTestId('level-causal')).toBeVisible();
+    if (await wanted.isHidden()) await this.page.getByTestId('more-levels').click();
+    await wanted.click();
     await expect(this.page.getByTestId('level')).toHaveAttribute('data-level', level);
   }
 

@@ -9,7 +9,7 @@ test('the tutorial goes as its page says', async ({ studio }) => {
   const renewable: string[] = [];
   await playTutorial(studio, async (name) => void renewable.push(`tutorial-${name}.png`));
   const shown = sectionsOf('start/tutorial').flatMap(
-    ({ text }) => text.match(/[\w-]+\.png/gu) ?? [],
+    ({ text }) => text.match(/tutorial-[\w-]+\.png/gu) ?? [],
   );
   expect(shown).toEqual(renewable);
 });

@@ -48,7 +48,7 @@ function useReloadedFunctions(): void {
   }, [backend]);
 }
 
-/** Raises the draft's level for *Repair it*, which asks by `?repair=level`. */
+/** Raises the draft's level for an address with `?repair=level`. */
 function useLevelRepair(isOpen: boolean): void {
   const isAsked = useAddressQuery()['repair'] === 'level';
   useEffect(() => {

@@ -1,9 +1,9 @@
 /** The editor's one *Run*, with its menu and the dialogs that the menu opens. */
 import {
   Activity,
-  Braces,
   ChevronDown,
   Copy,
+  Eye,
   FlaskConical,
   Play,
   SlidersHorizontal,
@@ -81,16 +81,16 @@ export function RunButton() {
         face={<ChevronDown size={14} aria-hidden />}
       >
         <MenuCommand
-          Icon={Play}
-          title="Run"
-          hint={`${isDraft ? 'The draft, once' : 'Once'}. Writes real keys`}
-          keys={commands.run.keys[0]}
-          onChoose={run}
+          Icon={Eye}
+          title="Try the DAG"
+          hint="Writes and sends nothing"
+          testId="try"
+          onChoose={state.tryAll}
         />
         <MenuCommand
           Icon={SquarePlay}
           title="Run one node"
-          hint="Only tries: writes and sends nothing"
+          hint="Tries the selected node alone"
           keys={commands['run-alone'].keys[0]}
           onChoose={runOneNode}
         />
@@ -123,22 +123,12 @@ export function RunButton() {
           hint="Call it with curl, or from a program"
           onChoose={opener('call')}
         />
-        <hr />
-        {fields.length > 0 && (
-          <MenuCommand
-            Icon={Braces}
-            title="Input…"
-            hint="What the next run starts with"
-            testId="open-input"
-            onChoose={opener('input')}
-          />
-        )}
         <MenuCommand
           Icon={SlidersHorizontal}
-          title="Options of a run…"
-          hint={`${isUnusual ? 'Changed. ' : ''}Session, trace, mocked results`}
+          title="Input and options…"
+          hint={`${isUnusual ? 'Changed. ' : ''}What the next run starts with`}
           testId="run-options"
-          onChoose={opener('options')}
+          onChoose={opener(fields.length > 0 ? 'input' : 'options')}
         />
       </NativeMenu>
       {problem !== undefined && (
@@ -153,8 +143,13 @@ export function RunButton() {
             fields={fields}
             errors={state.errors}
             onErrors={state.setErrors}
-            onRun={run}
-            onClose={close}
+            action={state.isTrying ? 'Try' : 'Run'}
+            onRun={state.isTrying ? state.tryAll : run}
+            onOptions={opener('options')}
+            onClose={() => {
+              state.setTrying(false);
+              close();
+            }}
           />
         )}
         {open === 'options' && (

@@ -1,10 +1,11 @@
 /** Runs the DAG as it is on the screen. A run brings the draft, and saves nothing. */
+import { startDag } from '@stormglass/client';
 import type { DagInvocationBody, Problem } from '@stormglass/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
-import { showNote } from '../author/canvas/interaction-store.ts';
+import { showVerdict } from '../author/canvas/interaction-store.ts';
 import { editAddress, whyAddress } from '../base/address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
@@ -21,6 +22,7 @@ import { useCommandKeys, useOfferedCommands } from '../base/ui/commands.ts';
 import { loadEditorDraft } from './load-saving.ts';
 import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
 import type { TwoRuns } from './run-two.ts';
+import { mocksOf } from '../base/run/held/mock-store.ts';
 
 const NO_ERRORS: FieldErrors = new Map();
 
@@ -58,6 +60,8 @@ export function useRunForm() {
   const { from } = useAddressQuery();
   const [errors, setErrors] = useState(NO_ERRORS);
   const [problem, setProblem] = useRefusal();
+  // A try that lacks its input must go on as a try, when the input is there.
+  const [isTrying, setTrying] = useState(false);
   const [isStarting, setIsStarting] = useState(false);
   const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
   const prepare = () => prepareDraft(backend);
@@ -74,7 +78,7 @@ export function useRunForm() {
     if (texts.size > 0) changeForm(name, { texts });
   }, [name, fields, nodes]);
 
-  const start = async (isTwice = false) => {
+  const start = async (way: 'once' | 'twice' | 'try') => {
     if (isStarting || dag.nodes.length === 0) return;
     setIsStarting(true);
     setProblem(undefined);
@@ -85,8 +89,16 @@ export function useRunForm() {
       if (response.ok) Object.assign(two, response.value);
       return response;
     }
+    const sendTry = (to: string, body: DagInvocationBody) =>
+      startDag(
+        backend,
+        to,
+        { ...body, hold: { mockResponses: mocksOf(backend) } },
+        { dryRun: 'hold' },
+      );
+    setTrying(way === 'try');
     const begun = await startRun(backend, {
-      send: isTwice ? sendTwo : undefined,
+      send: { once: undefined, twice: sendTwo, try: sendTry }[way],
       session: form.continuesSession ? session : undefined,
       mocked,
       prepare,
@@ -96,19 +108,21 @@ export function useRunForm() {
     else changeQuery({ open: begun.status === 'incomplete' ? 'input' : undefined });
     if (begun.status === 'started' && two.key !== undefined)
       navigate(whyAddress(begun.invocation, two.key));
-    if (two.note !== undefined) showNote(two.note);
+    if (two.note !== undefined) showVerdict(two.note);
+    if (begun.status !== 'incomplete') setTrying(false);
     if (begun.status === 'refused') setProblem(begun.problem);
     if (begun.status === 'incomplete') setErrors(begun.errors);
   };
-  const run = () => void start();
+  const run = () => void start('once');
   const onShortcut = useEffectEvent((event: KeyboardEvent) => {
     event.preventDefault();
     event.stopPropagation();
     run();
   });
-  const runTwo = () => void start(true);
+  const runTwo = () => void start('twice');
+  const tryAll = () => void start('try');
   useOfferedCommands({ run });
-  useCommandKeys({ 'run-two': runTwo });
+  useCommandKeys({ 'run-two': runTwo, try: tryAll });
   // In the capture phase: the code editor has a meaning of its own for this key.
   useEffect(
     () =>
@@ -119,5 +133,18 @@ export function useRunForm() {
       ),
     [],
   );
-  return { ...input, session, errors, setErrors, problem, setProblem, isStarting, run, runTwo };
+  return {
+    ...input,
+    session,
+    errors,
+    setErrors,
+    problem,
+    setProblem,
+    isStarting,
+    run,
+    runTwo,
+    tryAll,
+    isTrying,
+    setTrying,
+  };
 }

@@ -32,8 +32,8 @@ export class TrafficWatches {
     wanted: TrafficSelection & { readonly dag: string; readonly seconds?: number },
     listener: TrafficListener,
   ): (() => void) => {
-    const { dag, seconds = TRAFFIC_SECONDS_DEFAULT, draft, newest } = wanted;
-    const watch = { dag, seconds, draft, newest, listener };
+    const { dag, seconds = TRAFFIC_SECONDS_DEFAULT, draft, newest, lastTraffic } = wanted;
+    const watch = { dag, seconds, draft, newest, lastTraffic, listener };
     this.#watches.add(watch);
     this.#sendList();
     return () => {

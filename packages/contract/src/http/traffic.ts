@@ -25,13 +25,18 @@ export const trafficSelection = z.object({
     .boolean()
     .optional()
     .describe('Counts only the runs of the newest versions of the DAG and its functions.'),
+  lastTraffic: z
+    .boolean()
+    .optional()
+    .describe('While no run ends, the window stays at the last one, however long ago that was.'),
 });
 export type TrafficSelection = z.infer<typeof trafficSelection>;
 
 /** Equal for two watches, or a watch and its frame, that count the same runs. */
 export const trafficWatchName = (
   watch: TrafficSelection & { readonly dag: string; readonly seconds: number },
-): string => `${watch.seconds} ${watch.draft ?? watch.newest === true} ${watch.dag}`;
+): string =>
+  `${watch.seconds} ${watch.draft ?? watch.newest === true} ${watch.lastTraffic === true} ${watch.dag}`;
 
 /** The three kinds of read exclude each other. A read from another cache is a miss. */
 const reads = {
@@ -132,7 +137,7 @@ const trafficKey = z.object({
   silentStore: z.boolean().optional(),
   /** The caches that have the key. `behind` counts the stored versions that a cache has not got yet. */
   caches: z.array(heldVersion.extend({ worker: z.string(), behind: z.number().optional() })),
-  /** The newest writes, of any run, and all versions that are held. Oldest first. */
+  /** The newest writes, of any run, all versions that are held, and the two writes of `lostUpdateRun`'s race. */
   versions: z.array(trafficVersion).optional(),
 });
 export type TrafficKey = z.infer<typeof trafficKey>;
@@ -204,6 +209,8 @@ export const dagTraffic = z.object({
   held: z.number().optional(),
   /** When the earliest of the runs began (ISO 8601). */
   since: z.string().optional(),
+  /** With `lastTraffic`, once the window has stopped: the second of the last run (ISO 8601). */
+  stoppedAt: z.string().optional(),
   /** The levels of the runs, the most used first. */
   levels: z.array(z.object({ consistency: z.enum(allLevels), runs: z.number() })).optional(),
   /** The runs with more than one attempt. */

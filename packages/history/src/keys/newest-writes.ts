@@ -25,12 +25,23 @@ export interface KeyPlaces {
   readonly key: Key;
   readonly store?: HeldState | undefined;
   readonly caches: readonly (HeldState & { readonly worker: string })[];
+  /** A run that is marked for a lost update of the key. Its write is listed, beside the one that it missed. */
+  readonly lostUpdateRun?: string | undefined;
 }
 
-function recentCommits(reader: CommitReader, keyText: string): readonly Commit[] {
+/** The write that a put has missed may be logged a little after it. */
+const LATER_BLOCKS = 2;
+
+function recentCommits(
+  reader: CommitReader,
+  keyText: string,
+  last = reader.store.newest,
+): readonly Commit[] {
   const blocks: number[] = [];
   let count = 0;
-  for (const block of reader.store.withTerm(keyTerm('change', keyText)).take(BLOCKS_MAX)) {
+  for (const block of reader.store
+    .withTerm(keyTerm('change', keyText), reader.store.oldest, last)
+    .take(BLOCKS_MAX)) {
     blocks.push(block);
     count += reader.commitsIn(block, keyText).commits.length;
     if (count >= COMMITS_SOUGHT) break;
@@ -80,6 +91,37 @@ function siblingsIn(chain: readonly Commit[], state: HeldState): readonly Commit
   return isWhole && siblings.length > 0 ? siblings : undefined;
 }
 
+/** The marked run's write and the one that it missed, oldest first, each with whether it is lost. */
+function racingPairOf(reader: CommitReader, { key, lostUpdateRun }: KeyPlaces) {
+  const { store } = reader;
+  const ended = lostUpdateRun === undefined ? undefined : store.find(lostUpdateRun);
+  if (ended === undefined) return [];
+  const commits = recentCommits(
+    reader,
+    JSON.stringify(key),
+    Math.min(store.newest, ended.block + LATER_BLOCKS),
+  );
+  const { missed, lost } = verdictsOn(commits);
+  // Under heavy traffic, the newest commits of those blocks are of later runs, which race too.
+  const marked =
+    commits.findLast((one) => one.invocation === lostUpdateRun && missed.has(one)) ??
+    commits.findLast((one) => missed.has(one));
+  return commits
+    .filter((one) => marked !== undefined && (one === marked || one === missed.get(marked)))
+    .map((commit) => ({ commit, isLost: lost.has(commit) }));
+}
+
+function writeOf({ version, etag, preview, invocation, event, read }: Commit, isLost: boolean) {
+  const write = {
+    etag,
+    invocation,
+    worker: event?.worker,
+    read: read && { preview: read.preview },
+    ...(isLost && { lost: true }),
+  };
+  return { version, preview, write };
+}
+
 function versionsOf(reader: CommitReader, places: KeyPlaces): readonly TrafficVersion[] {
   const chain = chainTo(places, recentCommits(reader, JSON.stringify(places.key)));
   const { lost } = verdictsOn(chain);
@@ -99,26 +141,30 @@ function versionsOf(reader: CommitReader, places: KeyPlaces): readonly TrafficVe
     holders.filter(({ siblings }) => siblings === undefined),
     ({ version }) => JSON.stringify(version),
   );
-  const writes = chain.flatMap((commit, at) => {
-    const held = holders.filter(({ siblings }) => siblings?.includes(commit));
-    if (held.length === 0 && at < chain.length - NEWEST_MAX) return [];
-    const { version, etag, preview, invocation, event, read } = commit;
-    const write = {
-      etag,
-      invocation,
-      worker: event?.worker,
-      read: read && { preview: read.preview },
-      ...(lost.has(commit) && { lost: true }),
-    };
-    return [{ version, preview, write, ...placesOf(held) }];
-  });
+  const writes = chain
+    .flatMap((commit, at) => {
+      const held = holders.filter(({ siblings }) => siblings?.includes(commit));
+      if (held.length === 0 && at < chain.length - NEWEST_MAX) return [];
+      return [{ ...writeOf(commit, lost.has(commit)), ...placesOf(held) }];
+    })
+    .slice(-LISTED_MAX);
+  const racing = racingPairOf(reader, places)
+    .map(({ commit, isLost }) => ({ ...writeOf(commit, isLost), stored: false, caches: [] }))
+    .filter(
+      (one) =>
+        !writes.some(
+          (listed) =>
+            listed.write.invocation === one.write.invocation && isSame(listed.version, one.version),
+        ),
+    );
   return [
+    ...racing,
     ...Array.from(states.values(), (same) => ({
       version: same[0]?.version ?? {},
       preview: same.find(({ preview }) => preview !== undefined)?.preview,
       ...placesOf(same),
     })),
-    ...writes.slice(-LISTED_MAX),
+    ...writes,
   ];
 }
 

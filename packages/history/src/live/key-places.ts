@@ -47,9 +47,9 @@ async function askPlaces(cluster: TrafficSources, workers: readonly WorkerId[], 
 export async function placesOfKeys(
   { cluster, history }: { readonly cluster: TrafficSources; readonly history: RunHistory },
   workers: readonly WorkerId[],
-  keys: readonly Key[],
+  keys: readonly Pick<TrafficKey, 'key' | 'lostUpdateRun'>[],
 ): Promise<{ readonly places: readonly Places[]; readonly silent: readonly WorkerId[] }> {
-  const asked = await Promise.all(keys.map((key) => askPlaces(cluster, workers, key)));
+  const asked = await Promise.all(keys.map(({ key }) => askPlaces(cluster, workers, key)));
   if (keys.length > 0) await unlessSlow(cluster.whenLogged());
   const compared = asked.map(async ({ store, silentStore, caches, query }): Promise<Places> => {
     const states =
@@ -68,9 +68,13 @@ export async function placesOfKeys(
     };
   });
   const places = await Promise.all(compared);
-  const versions = await history
-    .reader()
-    ?.newestWrites(places.map((one, at) => ({ ...one, key: keys[at] ?? '' })));
+  const versions = await history.reader()?.newestWrites(
+    places.map((one, at) => ({
+      ...one,
+      key: keys[at]?.key ?? '',
+      lostUpdateRun: keys[at]?.lostUpdateRun,
+    })),
+  );
   return {
     places: places.map((one, at) => ({ ...one, versions: versions?.[at]?.slice() })),
     silent: [...new Set(asked.flatMap(({ silent }) => silent))],

@@ -141,29 +141,33 @@ export class TrafficReader {
   }
 
   async #read(dag: Dag, watch: TrafficWatch, asker: Asker): Promise<Result<DagTraffic>> {
-    const { seconds, draft, newest } = watch;
+    const { seconds, draft, newest, lastTraffic } = watch;
+    const backSeconds = lastTraffic === true ? TRAFFIC_SECONDS_MAX : seconds;
     const { catalog, cluster, history } = this.#deps;
     const [{ workers, silentMachines }, refusedIn] = await Promise.all([
       this.#catchUp(asker),
-      cluster.countRefusedCalls({ dag: idOf(dag), draft }, history.nowMs() - (seconds + 1) * 1_000),
+      cluster.countRefusedCalls(
+        { dag: idOf(dag), draft },
+        history.nowMs() - (backSeconds + 1) * 1_000,
+      ),
     ]);
     const reader = history.reader();
     if (reader === undefined) return fail(NO_HISTORY);
     const nowMs = history.nowMs();
     const last = Math.floor(nowMs / 1_000) - (asker === 'watch' ? 1 : 0);
     const program = catalog.programOf({ kind: 'dag', dag }).text;
-    const selected = { dag: idOf(dag), program, draft, newest };
-    const query = { ...selected, last, seconds, nowMs, isRepeated: asker === 'watch' };
+    const selected = { dag: idOf(dag), program, draft, newest, lastTraffic };
+    const lastRefused = Math.max(0, ...refusedIn.keys());
+    const query = { ...selected, last, lastRefused, seconds, nowMs, isRepeated: asker === 'watch' };
     const figures = await this.#withSettled(await reader.traffic(query, graphOf(dag)));
-    const names = figures.keys.map(({ key }) => key);
     const { places, silent } = await placesOfKeys(
       this.#deps,
       workers.map(({ worker }) => worker),
-      names,
+      figures.keys,
     );
     const held = this.#deps.countHeld(idOf(dag));
-    const series = figures.series.map((one, at) => {
-      const second = last - seconds + 1 + at;
+    const series = figures.series.map((one) => {
+      const second = Date.parse(one.at) / 1_000;
       const isSilent = this.#silentSeconds.has(second);
       return { ...one, refused: refusedIn.get(second), ...(isSilent && { incomplete: true }) };
     });

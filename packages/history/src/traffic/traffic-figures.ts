@@ -9,7 +9,7 @@ import { shownEventsOf } from './sampled-runs.ts';
 import { FAILED_RUNS_MAX, type TrafficSecond } from './traffic-second.ts';
 import { edgeName, largest, type ReadCounts, TrafficTally } from './traffic-tally.ts';
 import type { UpdateFigures } from './traffic-updates.ts';
-import { RATE_SECONDS, type TrafficQuery, TrafficWindow } from './traffic-window.ts';
+import { atLastTraffic, RATE_SECONDS, type TrafficQuery, TrafficWindow } from './traffic-window.ts';
 
 const KEYS_LISTED_MAX = 10;
 /** A run stays in the sample for this long, so that a viewer learns of a later verdict on its update. */
@@ -181,9 +181,11 @@ function sampleOf(
 /** Yields after each piece of work, so that the thread can append blocks in between. */
 export function* trafficFigures(
   store: BlockStore,
-  query: TrafficQuery,
+  asked: TrafficQuery,
   graph: TrafficGraph,
 ): Generator<undefined, TrafficFigures> {
+  const { query, stoppedAt } =
+    asked.lastTraffic === true ? yield* atLastTraffic(store, asked) : { query: asked };
   const window = new TrafficWindow(store, query);
   yield* window.summarise();
   const { seconds } = window;
@@ -207,7 +209,8 @@ export function* trafficFigures(
   const truncated = sumOf(seconds, (second) => second.truncated);
   const repeatedRequests = (all?.requests ?? 0) > 0 ? window.countRepeatedRequests() : 0;
   return {
-    seconds: seconds.length,
+    seconds: asked.seconds,
+    ...(stoppedAt !== undefined && { stoppedAt: new Date(stoppedAt * 1_000).toISOString() }),
     ...recordFigures(seconds, query),
     requests: all && Math.round(all.requests),
     ...(repeatedRequests > 0 && { repeatedRequests }),

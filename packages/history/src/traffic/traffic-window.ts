@@ -28,6 +28,8 @@ export interface TrafficQuery extends SelectedRuns {
   readonly nowMs: number;
   /** The query comes again in a second, so it judges less, and leaves the rest for then. */
   readonly isRepeated: boolean;
+  /** The second of the newest refused call, which is traffic too. */
+  readonly lastRefused?: number | undefined;
 }
 
 /** The time for judging the events of earlier seconds, and as much again for the updates of keys. */
@@ -40,6 +42,8 @@ interface Remembered {
   readonly seconds: Map<number, TrafficSecond>;
   /** By the key's JSON text. */
   readonly updates: LRUCache<string, UpdateCounts>;
+  /** The second of the newest counted run in the blocks up to `block`, if one was found. */
+  lastRun?: { readonly block: number; readonly second: number | undefined };
 }
 const rememberedByStore = new WeakMap<object, LRUCache<string, Remembered>>();
 
@@ -79,6 +83,51 @@ function runsOf(store: BlockStore, selected: SelectedRuns, second: number): read
   return blocks
     .flatMap((block) => store.runsOf(block).map((run) => ({ run, block })))
     .filter((ended) => isCounted(ended, selected));
+}
+
+/** The first search for the last run opens at most this many blocks of the DAG's other runs. */
+const LAST_RUN_BLOCKS_MAX = 2_000;
+
+/** Yields after each block. A later search opens only the blocks that have come since. */
+function* lastRunSecondOf(
+  store: BlockStore,
+  query: TrafficQuery,
+): Generator<undefined, number | undefined> {
+  const remembered = rememberedOf(store, selectionName(query));
+  const { block: searched = 0, second: known } = remembered.lastRun ?? {};
+  const { newest } = store;
+  const first = Math.max(store.oldest, searched + 1);
+  const blocks =
+    first > newest ? [] : [...store.withTerm(query.dag, first).take(LAST_RUN_BLOCKS_MAX)];
+  let second = known;
+  for (const block of blocks) {
+    if (block < store.oldest) break;
+    if (store.runsOf(block).some((run) => isCounted({ run, block }, query))) {
+      second = Math.floor(
+        store.database.number('SELECT closed_ms FROM blocks WHERE id = ?', block) / 1_000,
+      );
+      break;
+    }
+    yield;
+  }
+  remembered.lastRun = { block: newest, second };
+  return second;
+}
+
+/**
+ * The query for `lastTraffic`. Its window begins where it did at the last run, so no run leaves it. Its end
+ * moves on until the rates are zero, and `stoppedAt` is the last run's second from then on.
+ */
+export function* atLastTraffic(
+  store: BlockStore,
+  query: TrafficQuery,
+): Generator<undefined, { readonly query: TrafficQuery; readonly stoppedAt?: number }> {
+  const lastRun = yield* lastRunSecondOf(store, query);
+  const active = Math.max(lastRun ?? Infinity, query.lastRefused ?? 0);
+  if (active >= query.last) return { query };
+  const last = Math.min(query.last, active + RATE_SECONDS + 1);
+  const seconds = Math.min(TRAFFIC_SECONDS_MAX, query.seconds + last - active);
+  return { query: { ...query, last, seconds }, ...(last < query.last && { stoppedAt: active }) };
 }
 
 /** One query's way through its seconds, in steps, so that blocks are appended in between. */

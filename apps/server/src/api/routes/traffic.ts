@@ -29,6 +29,10 @@ const dagTrafficQuery = trafficQuery.extend({
     .stringbool()
     .optional()
     .describe(trafficSelection.shape.newest.description ?? ''),
+  lastTraffic: z
+    .stringbool()
+    .optional()
+    .describe(trafficSelection.shape.lastTraffic.description ?? ''),
 });
 
 export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>

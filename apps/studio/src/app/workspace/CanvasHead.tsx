@@ -1,5 +1,5 @@
 /** The top of the canvas: the way back to a hidden library, the run's headline, and a warning of mocks. */
-import { PanelLeftOpen, X } from 'lucide-react';
+import { PanelLeftOpen, PanelRightOpen, X } from 'lucide-react';
 import type { ListedRun } from '../../base/address/addresses.ts';
 import { changeForm } from '../../base/document/run-form-store.ts';
 import { countText } from '../../base/text/format-amount.ts';
@@ -7,6 +7,7 @@ import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { commands } from '../../base/ui/commands.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { useInput } from '../../base/run/form/use-input.ts';
+import { openTab } from '../../base/document/inspector-tab-store.ts';
 import styles from './CanvasHead.module.css';
 
 const useHeadline = deferredModule(() => import('./RunHeadline.tsx'));
@@ -16,9 +17,11 @@ interface CanvasHeadProps {
   /** Absent while the library is open. */
   readonly onShowLibrary: (() => void) | undefined;
   readonly otherRun: ListedRun | undefined;
+  /** The selected node, while the inspector is closed. */
+  readonly unshown: string | undefined;
 }
 
-export function CanvasHead({ onShowLibrary, otherRun }: CanvasHeadProps) {
+export function CanvasHead({ onShowLibrary, otherRun, unshown }: CanvasHeadProps) {
   const headline = useHeadline();
   const marks = useMarks();
   const { dag, mocked } = useInput();
@@ -55,6 +58,18 @@ export function CanvasHead({ onShowLibrary, otherRun }: CanvasHeadProps) {
           {countText(mocked.length, 'mock')}
           <X size={14} aria-hidden />
         </Button>
+      )}
+      {unshown !== undefined && (
+        <span className={styles['tool']}>
+          <IconButton
+            label={`Options and code of ${unshown}`}
+            shortcut={commands['toggle-inspector'].keys[0]}
+            data-testid="show-inspector"
+            onPress={() => openTab('options')}
+          >
+            <PanelRightOpen size={16} aria-hidden />
+          </IconButton>
+        </span>
       )}
     </div>
   );

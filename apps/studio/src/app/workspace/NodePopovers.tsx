@@ -12,12 +12,22 @@ const GroupDialog = lazyComponent(
   async () => (await import('../../author/flow-forms/GroupDialog.tsx')).GroupDialog,
 );
 
+const TriggerDialog = lazyComponent(
+  async () => (await import('../../author/triggers/TriggerDialog.tsx')).TriggerDialog,
+);
+
 export function NodePopovers() {
   const interaction = useInteraction((state) => state.interaction);
   if (interaction.kind === 'grouping')
     return (
       <Suspense fallback={<TypeAhead />}>
         <GroupDialog ids={interaction.ids} />
+      </Suspense>
+    );
+  if (interaction.kind === 'adding-trigger' || interaction.kind === 'editing-trigger')
+    return (
+      <Suspense fallback={<TypeAhead />}>
+        <TriggerDialog about={interaction} />
       </Suspense>
     );
   if (!('node' in interaction) || interaction.kind === 'renaming') return null;

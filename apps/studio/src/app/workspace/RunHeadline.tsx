@@ -32,7 +32,7 @@ import { refusalOf } from '../../base/run/marks/refusal.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { flowSummaryOf } from '../../base/text/flow-texts.ts';
-import { durationText } from '../../base/text/format-amount.ts';
+import { countText, durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { runFailureOf } from '../../base/text/run-failure.ts';
@@ -105,12 +105,17 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
   const isOfOthers = outcome !== undefined && outcome.invocation !== ownRun();
   const mayLose =
     shownUpdateOf(run)?.isUnchecked === true && outcome?.consistency !== 'serializable';
+  const reads = [...nodes.values()].flatMap((node) => node.reads);
+  const hits = reads.filter((read) => read.outcome === 'hit').length;
   const notes = [
     mayLose && 'Two runs at once can lose an update',
     isOfOthers && (outcome.isDraft === true ? 'a draft' : hasDraft && 'without your draft'),
     isOfOthers && outcome.consistency !== level && levelWords(outcome.consistency),
     !isLive && isOpen(shownStatus(run)) && 'last known state',
     outcome?.isDryRun === true && 'dry run, wrote nothing',
+    !mayLose &&
+      reads.length > 0 &&
+      `${hits.toLocaleString('en')} of ${countText(reads.length, 'read')} hit a cache`,
     ran,
     handled,
     summary !== undefined && summary.attempt > 1 && `attempt ${summary.attempt}`,
@@ -147,7 +152,15 @@ function Sentence({ run }: { readonly run: RunState }) {
   const reads = [...run.nodes.values()].flatMap((node) => node.reads);
   const failure = runFailureOf(run.summary, run.outcome, run.nodes);
   const refusal = status === 'succeeded' ? refusalOf(graph, run.nodes)?.text : undefined;
-  const update = refusal === undefined ? shownUpdateOf(run) : undefined;
+  // A new attempt gets the recorded responses of the one before, and sends those requests no second time.
+  const requests = run.records
+    .filter((record) => record.kind === 'fetch.finished')
+    .filter((record) => record.status !== undefined && !record.replayed);
+  const update = refusal === undefined && requests.length === 0 ? shownUpdateOf(run) : undefined;
+  const isDryRun = run.outcome?.isDryRun === true;
+  const written = [...run.nodes.values()].flatMap(({ writes, uncommitted }) =>
+    writes.filter((write) => uncommitted?.has(write) !== true),
+  );
   const text = update?.change
     ? `Done: ${update.key} ${update.change}.`
     : runHeadlineOf({
@@ -155,8 +168,10 @@ function Sentence({ run }: { readonly run: RunState }) {
         refusal,
         failure,
         waitsAt: run.summary?.waitsAt ?? [],
-        reads: reads.length,
-        hits: reads.filter(({ outcome }) => outcome === 'hit').length,
+        requests,
+        written: written.map(({ key }) => key),
+        read: reads.map(({ key }) => key),
+        isDryRun,
       });
   return (
     <span className={styles['sentence']} data-long={text.length > SHORT_LENGTH_MAX}>

@@ -6,23 +6,23 @@ import { lazy, useEffect, useEffectEvent, useLayoutEffect, useSyncExternalStore 
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
 import { Canvas } from '../../author/canvas/Canvas.tsx';
 import { NodePopovers } from './NodePopovers.tsx';
-import { showNote } from '../../author/canvas/interaction-store.ts';
+import { showNote, showVerdict } from '../../author/canvas/interaction-store.ts';
 import { keepRoomForInput } from '../../author/canvas/viewport.ts';
 import type { ListedRun } from '../../base/address/addresses.ts';
 import { getDocument, useDocument } from '../../base/document/document-store.ts';
 import { clearSelection, useSelectedNode } from '../../base/document/selection-store.ts';
-import { closeWorkbench } from '../../base/document/workbench-store.ts';
+import { askForInspector } from '../../base/document/inspector-tab-store.ts';
 import { RunPicture } from '../../base/picture/RunPicture.tsx';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { useInput } from '../../base/run/form/use-input.ts';
-import { awaitDoubleClick, useInspector } from './use-inspector.ts';
+import { awaitDoubleClick, useInspector, useIsInspectorWanted } from './use-inspector.ts';
 import { CanvasHead } from './CanvasHead.tsx';
 import { WorkbenchDock } from './WorkbenchDock.tsx';
 import { InspectorRegion } from './InspectorRegion.tsx';
 import { Region } from '../../base/ui/Region.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { useLibraryPanel } from './use-library-panel.ts';
-import { useIsTriggersShown, useRoomForTriggers } from './use-room-for-triggers.ts';
+import { useHasTriggers, useIsTriggersShown, useRoomForTriggers } from './use-room-for-triggers.ts';
 import { useSidePanel } from './use-side-panel.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { browserStorage } from '../../base/storage/safe-storage.ts';
@@ -96,7 +96,9 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
   const hasWorkbench = useWorkbench(library);
   const selected = useSelectedNode();
   const hasNode = useDocument().nodes.some(({ id }) => id === selected);
-  const hasInspector = (hasNode || isTriggersShown) && !hasWorkbench;
+  const hasTriggers = useHasTriggers(dag);
+  const isWanted = useIsInspectorWanted();
+  const hasInspector = ((hasNode && isWanted) || isTriggersShown) && !hasWorkbench;
   const input = useInputCard();
   useInspector(inspector, hasInspector, isOnPhone);
   useRoomForTriggers(library, inspector);
@@ -111,7 +113,7 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
   }, [isOnPhone, hasInspector]);
   function toggleInspector() {
     if (hasInspector) inspector.toggle();
-    else if (hasNode) closeWorkbench();
+    else if (hasNode) askForInspector();
     else if (hasWorkbench) clearSelection();
     else showNote('Select a node to inspect it.');
   }
@@ -150,9 +152,9 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
             <RunPicture className={styles['picture']}>
               <Canvas>
                 {input && !isTriggersShown && <input.InputCard />}
-                {isTriggersShown && (
+                {hasTriggers && (
                   <Region>
-                    <TriggerPills dag={dag} />
+                    <TriggerPills isOnTab={isTriggersShown} />
                   </Region>
                 )}
               </Canvas>
@@ -163,6 +165,7 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
             <CanvasHead
               onShowLibrary={library.isOpen ? undefined : library.toggle}
               otherRun={otherRun}
+              unshown={hasNode && !hasInspector && !hasWorkbench ? selected : undefined}
             />
           </section>
         </WorkbenchDock>
@@ -186,7 +189,7 @@ function useArrivalNote(): void {
   useEffect(() => {
     const note: unknown = history.state;
     if (typeof note !== 'string') return;
-    showNote(note);
+    showVerdict(note);
     history.replaceState(null, '');
   }, []);
 }

@@ -1,8 +1,21 @@
-/** The inspector is open while it has something to show: a selected node, or the triggers. */
+/** The inspector is open while it has something to show: a selected node that has run, or the triggers. */
 import { type MouseEvent, useEffect, useEffectEvent } from 'react';
+import { useStore } from 'zustand';
 import { isViewFitted, useReveal } from '../../author/canvas/viewport.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
 import type { useSidePanel } from './use-side-panel.ts';
+import { useRun } from '../../base/backend/run-store.ts';
+import { useIsInspectorAsked } from '../../base/document/inspector-tab-store.ts';
+import { runOfNode } from '../../base/document/use-node-run.ts';
+
+/** A node that the shown run has not reached has nothing to tell, unless the user asks. */
+export function useIsInspectorWanted(): boolean {
+  const { selectedNode, output } = useStore(selectionStore);
+  const hasRun = useRun(
+    (run) => selectedNode !== undefined && runOfNode(run, selectedNode) !== undefined,
+  );
+  return useIsInspectorAsked() || hasRun || output !== undefined;
+}
 
 /** @param layout changes whenever the panels return to their first widths */
 export function useInspector(

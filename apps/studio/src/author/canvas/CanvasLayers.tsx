@@ -31,7 +31,7 @@ export function CanvasLayers({ nodes, edges, missing, notes = [], isDragging }: 
       <Suspense>{(notes.length > 0 || isWriting) && <StickyNotes notes={notes} />}</Suspense>
       <RunOverlays />
       {hasBothKinds && <Legend />}
-      <MarkLayer nodes={nodes} missing={missing} />
+      <MarkLayer nodes={nodes} edges={edges} missing={missing} />
     </>
   );
 }

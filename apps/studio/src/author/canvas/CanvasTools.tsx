@@ -3,6 +3,7 @@ import { type RefObject } from 'react';
 import { CanvasKeys } from './CanvasKeys.tsx';
 import { useInteraction } from './interaction-store.ts';
 import { ConnectionHint } from './interactions/ConnectionHint.tsx';
+import { HostOffer } from './interactions/HostOffer.tsx';
 import { LibraryDrop } from './interactions/LibraryDrop.tsx';
 import { ListOffer } from './interactions/ListOffer.tsx';
 import { PasteTarget } from './interactions/PasteTarget.tsx';
@@ -32,6 +33,7 @@ export function CanvasTools({ region }: ToolsProps) {
       <SelectionBar />
       <QuickAdd />
       <ListOffer />
+      <HostOffer />
     </>
   );
 }

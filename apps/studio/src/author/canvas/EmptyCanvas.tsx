@@ -16,8 +16,8 @@ export function EmptyCanvas() {
       <p className={styles['title']}>Begin with a block or a function</p>
       <p className={styles['text']}>
         <strong>Get a key</strong>, <strong>Add to a number</strong> and <strong>Put a key</strong>{' '}
-        make a counter without code. <strong>New function</strong> makes your own. Draw a line from
-        a result to a port.
+        make a counter without code. An <strong>Endpoint</strong> begins a service, and{' '}
+        <strong>New function</strong> makes your own. Draw a line from a result to a port.
       </p>
       <Button
         variant="primary"

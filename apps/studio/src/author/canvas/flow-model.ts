@@ -21,6 +21,7 @@ import type { FlowProblems } from './flow-problems.ts';
 import { keepApart } from '../../base/graph/keep-apart.ts';
 import { type NodeFace, nodeFaceOf } from './node-face.ts';
 import { NODE_WIDTH, nodeHeight, portBox, sentenceRow } from '../../base/graph/node-geometry.ts';
+import { chipText, fieldPartsIn, templatesOf } from '../../base/document/templates.ts';
 
 /** The handle at a node's sentence, for the dashed lines. */
 export const AFTER_PORT = 'after:';
@@ -80,6 +81,11 @@ function problemOf(node: DagNode, { ports }: NodeFace, input: FlowInput): string
     return `There is no ${node.dag === undefined ? 'function' : 'DAG'} ${name} yet.`;
   const gone = ports.find((port) => port.isGone);
   if (gone !== undefined) return `${name} has no parameter ${gone.name} any more.`;
+  const loose = fieldPartsIn(templatesOf(node).values()).find(({ port }) =>
+    ports.every((one) => one.name !== port),
+  );
+  if (loose !== undefined)
+    return `No line brings the field ${chipText(loose)}. Remove it, and drag it in again.`;
   return input.functionProblems.get(calleeKey(node));
 }
 
@@ -96,8 +102,8 @@ function describe({
     node.wait === undefined
       ? `${node.dag === undefined ? 'function' : 'DAG'} ${calleeOf(node)}`
       : 'a wait';
-  const inputs = ports.map(({ name, from, isEach, fixed }) => {
-    const open = fixed === undefined ? 'not connected' : `is ${fixed}`;
+  const inputs = ports.map(({ name, from, isEach, tag }) => {
+    const open = tag === undefined ? 'not connected' : `is ${tag.title}`;
     return `${isEach ? 'each ' : ''}${name} ${from.length === 0 ? open : `from ${from.join(' or ')}`}`;
   });
   return [

@@ -29,6 +29,7 @@ import { insertionInto } from './insertion.ts';
 import { announce, interact, type LinkEnd, showNote } from './interaction-store.ts';
 import { newNode } from './new-node.ts';
 import { freeShift, onGrid } from './placement.ts';
+import { whileBusy } from '../../base/ui/busy.ts';
 
 const documentAfter = (commands: readonly Command[]) =>
   applyGesture(getDocument(), { label: '', commands });
@@ -47,8 +48,11 @@ export function addNodeOf(
     freeShift(getDocument(), [wanted])(wanted),
   );
   const document = documentAfter(commands);
+  const isOutcome = link?.kind === 'result' && link.when !== undefined;
   const end =
-    callee.preset && ({ kind: 'parameter', node: id, parameter: callee.preset.port } as const);
+    callee.preset && !isOutcome
+      ? ({ kind: 'parameter', node: id, parameter: callee.preset.port } as const)
+      : undefined;
   const drop = link && dropOf(document, getCallees(backend), link, { node: id, end });
   const isClear = drop?.targets.length === 1;
   const lines = isClear ? linesOf(document, drop.source, drop.targets[0]) : [];
@@ -123,9 +127,20 @@ export function drawLink(source: LinkSource, target: LinkTarget, moved?: EdgeKey
   else if (moved === undefined) showNote('That line is there already.');
 }
 
-export function finishDrop({ source, targets: [target, other] }: Drop, moved?: EdgeKey): void {
-  if (other === undefined) drawLink(source, target, moved);
-  else interact({ kind: 'choosing-port', node: target.node, source, moved });
+/** Puts a field into a block's text or object. That code loads when it is first needed. */
+export const dropField = (backend: Backend, source: LinkSource, target: LinkTarget): void =>
+  void whileBusy(
+    import('./block-edits.ts').then((edits) => edits.putField(backend, source, target)),
+  );
+
+export function finishDrop(backend: Backend, drop: Drop, moved?: EdgeKey): void {
+  const { source, targets, use } = drop;
+  const [target, other] = targets;
+  const port = use === 'either' ? target.parameter : undefined;
+  if (other !== undefined || port !== undefined)
+    interact({ kind: 'choosing-port', node: target.node, source, moved, port });
+  else if (use === undefined) drawLink(source, target, moved);
+  else dropField(backend, source, target);
 }
 
 /** Adds an output, or changes `before`, and selects it. */

@@ -8,6 +8,7 @@ import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
 import type { Output } from '../../base/document/outputs.ts';
 import type { BlockId } from '../library/blocks.ts';
 import type { Refusal } from './connection-rule.ts';
+import type { BlockTexts } from '../library/block-texts.ts';
 
 /** Where a link that is being drawn begins. */
 export type LinkEnd =
@@ -34,7 +35,20 @@ export type Interaction =
       readonly node: NodeId;
       readonly source: LinkSource;
       readonly moved: EdgeKey | undefined;
+      /** The port is known, and only the way in which it gets the field is open. */
+      readonly port?: string | undefined;
     }
+  /** The form of a block. It begins with `texts` or with the command `curl` in place of the node's own. */
+  | {
+      readonly kind: 'editing-block';
+      readonly node: NodeId;
+      readonly port: string | undefined;
+      readonly texts?: BlockTexts;
+      readonly curl?: string | undefined;
+    }
+  /** The form of a trigger: one that the DAG has, or a new one of this kind. */
+  | { readonly kind: 'editing-trigger'; readonly trigger: string }
+  | { readonly kind: 'adding-trigger'; readonly of: 'http' | 'schedule'; readonly place: NodePlace }
   | { readonly kind: 'adding-output'; readonly node: NodeId }
   | { readonly kind: 'choosing-list'; readonly node: NodeId }
   | { readonly kind: 'handling-error'; readonly node: NodeId }
@@ -50,7 +64,13 @@ export type Interaction =
       readonly hasElse?: boolean;
     }
   /** Without a parameter, the node's ports are offered first. */
-  | { readonly kind: 'editing-port'; readonly node: NodeId; readonly parameter: string | undefined }
+  | {
+      readonly kind: 'editing-port';
+      readonly node: NodeId;
+      readonly parameter: string | undefined;
+      /** A block's port gets the form that any port has, in place of the block's own. */
+      readonly isPlain?: boolean;
+    }
   | { readonly kind: 'repeating'; readonly node: NodeId; readonly backEdge: DagEdge }
   | { readonly kind: 'grouping'; readonly ids: ReadonlySet<NodeId> }
   | { readonly kind: 'mocking'; readonly node: NodeId }
@@ -124,6 +144,15 @@ export function showNote(sentence: string): void {
   clearTimeout(noteTimer);
   interactionStore.setState({ announcement: sentence, note: sentence });
   noteTimer = setTimeout(() => interactionStore.setState({ note: undefined }), NOTE_SHOWN_MS);
+}
+
+const clearNote = (): void => interactionStore.setState({ note: undefined });
+
+/** A note that tells a result. It stays until the user's next click. */
+export function showVerdict(sentence: string): void {
+  showNote(sentence);
+  clearTimeout(noteTimer);
+  window.addEventListener('pointerdown', clearNote, { capture: true, once: true });
 }
 
 export function showRefusal(refusal: ShownRefusal): void {

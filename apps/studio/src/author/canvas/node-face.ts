@@ -4,7 +4,6 @@
 import {
   type DagEdge,
   type DagNode,
-  hasDefault,
   isErrorEdge,
   type NodeId,
   portsNamedBy,
@@ -25,6 +24,9 @@ import type { GraphNode } from '../../base/graph/graph-model.ts';
 import { countText, ttlText } from '../../base/text/format-amount.ts';
 import { SENTENCE_ROWS } from '../../base/graph/node-geometry.ts';
 import { passesQuestion, waitOutcomeOf } from '../../base/text/wait-outcomes.ts';
+import { offeredPorts } from '../../base/document/templates.ts';
+import { blockOf } from '../../base/picture/block-look.ts';
+import { type PortTag, portTagOf, tagLength } from './port-tag.ts';
 
 export interface PortModel {
   readonly name: string;
@@ -37,8 +39,8 @@ export interface PortModel {
   /** Named by an edge or an option although the function has no such parameter any more. */
   readonly isGone: boolean;
   readonly isEach: boolean;
-  /** Its fixed value as JSON. */
-  readonly fixed: string | undefined;
+  /** Its fixed value, or what a line brings in place of that. */
+  readonly tag: PortTag | undefined;
 }
 
 export interface OutputModel {
@@ -76,25 +78,20 @@ export interface NodeFace {
 /** The characters that a port and an output can share in one row. A tag's padding counts as two. */
 const ROW_LENGTH = 23;
 
-/** The characters that a port's name and its fixed value can share, also from afar. */
-const PORT_LENGTH = 14;
-
-/** A value that would be cut is only mentioned. */
-export const fixedTag = ({ name, fixed }: PortModel): string | undefined =>
-  fixed !== undefined && fixed.length > Math.max(5, PORT_LENGTH - name.length) ? 'default' : fixed;
-
-function lengthOf(port: PortModel): number {
-  const tag = fixedTag(port) ?? (port.isOptional ? 'optional' : undefined);
-  return port.name.length + (port.isEach ? 6 : 0) + (tag === undefined ? 0 : tag.length + 2);
+function lengthOf({ name, tag, isOptional, isEach }: PortModel): number {
+  const words = tag ? tagLength(tag.parts) + 2 : isOptional ? 'optional'.length + 2 : 0;
+  return name.length + (isEach ? 6 : 0) + words;
 }
 
 function portsOf({ node, ports, inputs }: GraphNode<DagNode>, callee: Callee | undefined) {
   const named = portsNamedBy(node).map(([, port]) => port);
-  const names = new Set([...ports.map(({ name }) => name), ...named]);
+  const all = [...new Set([...ports.map(({ name }) => name), ...named])];
+  const offered = new Set(offeredPorts(all));
   const declared = new Set(callee?.parameters);
   const optional = new Set(callee?.optional);
   const edges = Map.groupBy(inputs, ({ parameter }) => parameter);
-  return Array.from(names, (name): PortModel => {
+  const names = all.filter((name) => offered.has(name) || edges.has(name));
+  return names.map((name): PortModel => {
     const last = edges.get(name)?.at(-1);
     return {
       name,
@@ -103,7 +100,7 @@ function portsOf({ node, ports, inputs }: GraphNode<DagNode>, callee: Callee | u
       edge: last && edgeKey(last),
       isGone: callee !== undefined && !declared.has(name),
       isEach: node.each === name,
-      fixed: hasDefault(node, name) ? JSON.stringify(node.arguments?.[name]) : undefined,
+      tag: portTagOf(node, name, edges.get(name) ?? [], blockOf(node) !== undefined),
     };
   });
 }
@@ -216,7 +213,7 @@ export function nodeFaceOf(
       if (port === undefined) return false;
       if (output.id !== RESULT_PORT) return lengthOf(port) + output.text.length + 2 > ROW_LENGTH;
       // A long name alone is cut beside the result, as in a plain DAG.
-      return (port.isEach || port.fixed !== undefined) && lengthOf(port) + 5 > ROW_LENGTH;
+      return (port.isEach || port.tag !== undefined) && lengthOf(port) + 5 > ROW_LENGTH;
     };
     while (isTight(ports[next])) next += 1;
     return { ...output, row: top + next++ };

@@ -25,12 +25,17 @@ interface Size {
 }
 
 let roomAtLeft = 0;
+let isLeftFirst = false;
 /** Below this zoom the text in that room could not be read, so the last nodes are left out of view. */
 const LEFT_ZOOM_MIN = 0.62;
 
-/** Makes a fitted view include what is drawn up to this many canvas pixels left of the nodes. */
-export function keepRoomAtLeft(width: number): void {
+/**
+ * Makes a fitted view include what is drawn up to this many canvas pixels left of the nodes.
+ * @param isFirst that must stay legible, even if nodes are then out of view
+ */
+export function keepRoomAtLeft(width: number, isFirst: boolean): void {
   roomAtLeft = width;
+  isLeftFirst = isFirst;
 }
 
 let hasInput = false;
@@ -72,7 +77,7 @@ function fittedViewport(
   const bottom = Math.max(...boxes.map((box) => box.y + box.height));
   const bounds = { x: left, y: top, width: right - left, height: bottom - top };
   const all = getViewportForBounds(bounds, width, height, MIN_ZOOM, 1, PADDING);
-  if (roomAtLeft === 0 || all.zoom >= LEFT_ZOOM_MIN) return all;
+  if (!isLeftFirst || all.zoom >= LEFT_ZOOM_MIN) return all;
   const first = nodes.find(({ position }) => position.x - roomAtLeft === left)?.position.y ?? top;
   const zoom = LEFT_ZOOM_MIN;
   return { x: MARGIN.x - left * zoom, y: height / 2 - first * zoom, zoom };

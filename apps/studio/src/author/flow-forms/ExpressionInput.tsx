@@ -7,6 +7,7 @@ import { interact } from '../canvas/interaction-store.ts';
 import { useKnownSubjects } from '../fields/use-known-result.ts';
 import { ProblemAt } from './ProblemAt.tsx';
 import { comparisonsFor, completed, type Member, membersFor } from './would-have.ts';
+import { offeredCommands } from '../../base/ui/commands.ts';
 import styles from './Forms.module.css';
 
 interface ExpressionInputProps {
@@ -117,7 +118,11 @@ export function ExpressionInput({
       )}
       {text === 'result.' && members.length === 0 && (
         <p className={styles['quiet']}>
-          No field of {node} is known yet. Run it once, or{' '}
+          No field of {node} is known yet.{' '}
+          <Button variant="link" size="small" onPress={() => offeredCommands().get('try')?.()}>
+            Try the DAG
+          </Button>
+          , which writes and sends nothing, or{' '}
           <Button variant="link" size="small" onPress={() => interact({ kind: 'mocking', node })}>
             mock a result
           </Button>

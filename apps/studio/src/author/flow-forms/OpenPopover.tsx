@@ -9,11 +9,22 @@ import { AddOutputPopover, OutputPopover } from './OutputPopover.tsx';
 import { PortChoice } from './PortChoice.tsx';
 import { PortPopover } from './PortPopover.tsx';
 import { RepeatPopover } from './RepeatPopover.tsx';
+import { useCallees } from '../../base/document/callee-store.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { portsOf } from '../canvas/drop.ts';
+import { textPortsOf } from '../library/block-texts.ts';
+import { isFieldPort } from '../../base/document/templates.ts';
+
+const BlockDialog = lazyComponent(
+  async () => (await import('./blocks/BlockDialog.tsx')).BlockDialog,
+);
 
 type AtNode = Exclude<Extract<Interaction, { node: string }>, { kind: 'renaming' }>;
 
 export function OpenPopover({ interaction }: { readonly interaction: AtNode }) {
-  const node = useDocument().nodes.find(({ id }) => id === interaction.node);
+  const document = useDocument();
+  const node = document.nodes.find(({ id }) => id === interaction.node);
+  const texts = textPortsOf(node, portsOf(document, useCallees(), interaction.node));
   const isGone = node === undefined;
   useEffect(() => {
     if (isGone) stopInteraction();
@@ -30,8 +41,23 @@ export function OpenPopover({ interaction }: { readonly interaction: AtNode }) {
       return <ErrorPopover key={node.id} node={node} />;
     case 'editing-output':
       return <OutputPopover {...interaction} />;
-    case 'editing-port':
-      return <PortPopover node={node} parameter={interaction.parameter} />;
+    case 'editing-block':
+      return <BlockDialog {...interaction} node={node} ports={texts} />;
+    case 'editing-port': {
+      const { parameter, isPlain } = interaction;
+      const isOfBlock =
+        isPlain !== true &&
+        (texts.includes(parameter ?? '') || (isFieldPort(parameter) && texts.length > 0));
+      return isOfBlock ? (
+        <BlockDialog
+          node={node}
+          ports={texts}
+          port={isFieldPort(parameter) ? undefined : parameter}
+        />
+      ) : (
+        <PortPopover node={node} parameter={parameter} />
+      );
+    }
     case 'mocking':
       return <MockPopover node={node.id} />;
     case 'repeating':

@@ -12,7 +12,7 @@ import { edgeKey } from '../../base/document/document.ts';
 import { edgesOfOutput, type Output } from '../../base/document/outputs.ts';
 import { type OutputKind, outputKindOf } from '../../base/text/conditions.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
-import { outputProblem } from './expression-problem.ts';
+import { outputProblem, typedExpression } from './expression-problem.ts';
 import { KeptField } from './KeptField.tsx';
 import { WouldHave } from './WouldHave.tsx';
 import styles from './Forms.module.css';
@@ -74,8 +74,13 @@ function Condition({ node, output }: OutputProps) {
               : undefined
           }
           value={output.when}
-          check={(when) => outputProblem({ when }, 'when')}
-          onKeep={(when) => set(when ?? (kind === 'error' ? 'error' : undefined))}
+          check={(when) => outputProblem({ when: typedExpression({}, 'when', when) }, 'when')}
+          onKeep={(when) =>
+            set(
+              (when && typedExpression({}, 'when', when)) ??
+                (kind === 'error' ? 'error' : undefined),
+            )
+          }
         />
       )}
     </section>

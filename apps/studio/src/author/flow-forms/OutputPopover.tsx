@@ -13,7 +13,7 @@ import { nodeIn, type Output, outputText } from '../../base/document/outputs.ts'
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { passesQuestion } from '../../base/text/wait-outcomes.ts';
 import { type Choice, Choices } from './Choices.tsx';
-import { isRefusal, outputProblem } from './expression-problem.ts';
+import { isRefusal, outputProblem, typedExpression } from './expression-problem.ts';
 import { ExpressionInput } from './ExpressionInput.tsx';
 import { NodePopover } from './NodePopover.tsx';
 import { PopoverFoot } from './PopoverFoot.tsx';
@@ -78,8 +78,9 @@ export function OutputPopover({
       : 'result';
   const first = given ?? output?.[field] ?? `${about}.`;
   const [text, setText] = useState(first);
-  const problem = outputProblem({ ...output, [field]: text }, field);
-  const typed = { ...output, [field]: text.trim() };
+  const meant = typedExpression({ ...output }, field, text);
+  const problem = outputProblem({ ...output, [field]: meant }, field);
+  const typed = { ...output, [field]: meant.trim() };
   const submit = () => (hasElse ? branch(node, typed) : keepOutput(node, output, typed));
   const label = field === 'when' ? `Go on after ${node} when` : `The part of the ${about} to carry`;
   return (

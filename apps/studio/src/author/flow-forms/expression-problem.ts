@@ -5,6 +5,7 @@ import { type DagEdge, type DagNode, mistakesIn, validateDag } from '@stormglass
 import { documentStore } from '../../base/document/document-store.ts';
 import type { NodeOptions } from '../../base/document/document.ts';
 import type { Output } from '../../base/document/outputs.ts';
+import { longExpression } from '../../base/text/conditions.ts';
 
 export interface ExpressionProblem {
   readonly reason: string;
@@ -32,3 +33,12 @@ export const outputProblem = (output: Output, field: keyof Output): ExpressionPr
 
 export const optionsProblem = (options: NodeOptions): ExpressionProblem | undefined =>
   problemsOf([{ ...options, id: 'a', function: 'f' }], [])[0];
+
+/** The text as it is typed, unless it is refused only for being written as the canvas shows it. */
+export function typedExpression(output: Output, field: keyof Output, text: string): string {
+  const isRefused = (one: string) => isRefusal(outputProblem({ ...output, [field]: one }, field));
+  const long = longExpression(text);
+  return isRefused(text) && outputProblem({ ...output, [field]: long }, field) === undefined
+    ? long
+    : text;
+}

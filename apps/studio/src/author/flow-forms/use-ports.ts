@@ -2,9 +2,10 @@
 import { type DagNode, portsNamedBy } from '@stormglass/core';
 import { useCallees } from '../../base/document/callee-store.ts';
 import { calleeKey } from '../../base/document/callees.ts';
+import { offeredPorts } from '../../base/document/templates.ts';
 
 /** With the ports that only an option still names, so that the option can be taken away. */
 export function usePorts(node: DagNode): readonly string[] {
   const declared = useCallees()?.get(calleeKey(node))?.parameters ?? [];
-  return [...new Set([...declared, ...portsNamedBy(node).map(([, port]) => port)])];
+  return offeredPorts([...new Set([...declared, ...portsNamedBy(node).map(([, port]) => port)])]);
 }

@@ -22,14 +22,18 @@ interface InputsDialogProps {
   /** Why the last run did not start, by field. */
   readonly errors: FieldErrors;
   readonly onErrors: (errors: FieldErrors) => void;
+  /** The word for `onRun`. */
+  readonly action: string;
   readonly onRun: () => void;
+  readonly onOptions: () => void;
   readonly onClose: () => void;
 }
 
 const spread = (texts: Texts): Texts =>
   new Map([...texts].map(([id, text]) => [id, spreadText(text)]));
 
-export function InputsDialog({ dag, fields, errors, onErrors, onRun, onClose }: InputsDialogProps) {
+export function InputsDialog(props: InputsDialogProps) {
+  const { dag, fields, errors, action, onErrors, onRun, onOptions, onClose } = props;
   const { texts } = useStore(runFormStore, (forms) => forms.get(dag)) ?? formOf(dag);
   // The texts of the JSON editors, while those are shown. The form follows every valid change.
   const [edited, setEdited] = useState<Texts>();
@@ -55,6 +59,9 @@ export function InputsDialog({ dag, fields, errors, onErrors, onRun, onClose }: 
       onClose={onClose}
       actions={
         <>
+          <Button variant="plain" onPress={onOptions}>
+            Options…
+          </Button>
           <Button
             variant="plain"
             data-testid="edit-inputs"
@@ -65,7 +72,7 @@ export function InputsDialog({ dag, fields, errors, onErrors, onRun, onClose }: 
           </Button>
           <Button onPress={onClose}>Close</Button>
           <Button variant="primary" isDisabled={!isValid} onPress={run}>
-            Run
+            {action}
           </Button>
         </>
       }

@@ -13,7 +13,7 @@ import { Field } from '../../base/ui/Field.tsx';
 import { LongList } from '../../base/ui/LongList.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { blockOf, isCodeBlock } from '../../base/picture/block-look.ts';
-import { type Block, BLOCKS, matchBlocks } from './blocks.ts';
+import { type Block, BLOCKS, isTrigger, matchBlocks } from './blocks.ts';
 import { pickEntry } from './library-store.ts';
 import { BlockItem, FunctionItem } from './LibraryItem.tsx';
 import { foldFunctions, matchFunctions } from './match-functions.ts';
@@ -147,7 +147,11 @@ export function Library({ onHide }: { readonly onHide: () => void }) {
       </div>
       <div className={styles['list']}>
         <BlockList title="Without code" blocks={blocks.filter(({ id }) => isCodeBlock(id))} />
-        <BlockList title="Flow" blocks={blocks.filter(({ id }) => !isCodeBlock(id))} />
+        <BlockList
+          title="Flow"
+          blocks={blocks.filter(({ id }) => !isCodeBlock(id) && !isTrigger(id))}
+        />
+        <BlockList title="Triggers" blocks={blocks.filter(({ id }) => isTrigger(id))} />
         <h2 className={styles['title']}>Functions</h2>
         <ul>
           <BlockItem block={BLOCKS.new} onPress={() => setCreating(true)} />

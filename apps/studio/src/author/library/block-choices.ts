@@ -1,17 +1,20 @@
 /** The rows from which a block without code gets its key or its URL, for a typed text. Pure. */
 import { type DagNode, foldText, isKey } from '@stormglass/core';
 import { blockOf } from '../../base/picture/block-look.ts';
+import { isCurl, readCurl, urlOf } from './read-curl.ts';
 
 export interface BlockChoice {
   readonly name: string;
   readonly hint: string;
   /** The defaults of the new node. */
   readonly defaults: NonNullable<DagNode['arguments']>;
+  /** The command with which the block's form then opens. */
+  readonly curl?: string;
 }
 
 const FIRST_KEY = 'jar';
 const STORED_KEYS_MAX = 5;
-const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
+export const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 
 /**
  * The typed key, the keys of the DAG's other blocks with the newest first, and some of the store's.
@@ -36,14 +39,19 @@ export function keyChoices(
   ];
 }
 
-/** A service on this machine or at a bare address rarely has a certificate. */
-function urlOf(text: string): string {
-  if (/^[a-z][a-z\d+.-]*:\/\//iu.test(text)) return text;
-  return `${/^(?:localhost\b|[\d.]+(?:[:/]|$)|\[)/u.test(text) ? 'http' : 'https'}://${text}`;
+/** The node gets only the address. Tokens stay in the form until it has offered to keep them secret. */
+export function curlChoice(curl: string): BlockChoice {
+  const read = readCurl(curl);
+  const url = typeof read === 'string' ? undefined : URL.parse(read.url);
+  if (typeof read === 'string' || !url)
+    return { name: 'From curl', hint: '', defaults: { method: 'GET' }, curl };
+  const defaults = { method: read.method, url: url.origin + url.pathname };
+  return { name: 'From curl', hint: `${defaults.method} ${defaults.url}`, defaults, curl };
 }
 
 /** One row for each method, or only for the one with which the text begins. */
 export function requestChoices(text: string): BlockChoice[] {
+  if (isCurl(text)) return [curlChoice(text)];
   const [word = ''] = text.split(/\s/u);
   const named = METHODS.find((method) => method === word.toUpperCase());
   const address = named === undefined ? text : text.slice(word.length).trim();

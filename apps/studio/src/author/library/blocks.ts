@@ -1,9 +1,28 @@
 /** The blocks with which the library and quick add begin. */
 import { foldText } from '@stormglass/core';
-import { Copy, Hourglass, type LucideIcon, Plus, RotateCw, Split, Workflow } from 'lucide-react';
+import {
+  CalendarClock,
+  Copy,
+  Hourglass,
+  type LucideIcon,
+  Plus,
+  RotateCw,
+  Split,
+  Webhook,
+  Workflow,
+} from 'lucide-react';
 import { BLOCK_LOOKS, type CodeBlockId } from '../../base/picture/block-look.ts';
 
-export type BlockId = CodeBlockId | 'if' | 'each' | 'wait' | 'dag' | 'error' | 'new';
+export type BlockId =
+  | Exclude<CodeBlockId, 'receive'>
+  | 'http'
+  | 'schedule'
+  | 'if'
+  | 'each'
+  | 'wait'
+  | 'dag'
+  | 'error'
+  | 'new';
 
 export interface Block {
   readonly id: BlockId;
@@ -27,7 +46,21 @@ export const BLOCKS = {
     ...BLOCK_LOOKS.request,
     id: 'request',
     hint: 'Call another service',
-    words: 'fetch api url post',
+    words: 'fetch api url post curl',
+  },
+  http: {
+    id: 'http',
+    title: 'Endpoint',
+    hint: 'Run it when a URL is called',
+    icon: Webhook,
+    words: 'webhook trigger',
+  },
+  schedule: {
+    id: 'schedule',
+    title: 'Schedule',
+    hint: 'Run it at set times',
+    icon: CalendarClock,
+    words: 'cron timer trigger',
   },
   if: {
     id: 'if',
@@ -70,6 +103,9 @@ export const BLOCKS = {
 /** These change a node. The others add one. */
 export const isForNode = (id: BlockId | undefined): id is 'if' | 'each' | 'error' =>
   id === 'if' || id === 'each' || id === 'error';
+
+export const isTrigger = (id: BlockId | undefined): id is 'http' | 'schedule' =>
+  id === 'http' || id === 'schedule';
 
 /** The blocks with a word that begins with the text. */
 export const matchBlocks = (text: string): readonly Block[] =>

@@ -36,6 +36,7 @@ export interface Mark extends Intent {
     | 'no-yes'
     | 'two-values'
     | 'not-needed'
+    | 'replaced'
     | 'unchecked';
   /** The consequence, and when it arises. Together they are one sentence. */
   readonly headline: readonly [effect: string, rest: string];

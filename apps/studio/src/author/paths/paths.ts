@@ -6,7 +6,7 @@ import { applyGesture } from '../../base/document/command.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import type { Mark, Mend } from './mark.ts';
 import { PathAnalysis } from './path-analysis.ts';
-import { notNeededMarks, twoValuesMarks } from './rival-marks.ts';
+import { notNeededMarks, replacedMarks, twoValuesMarks } from './rival-marks.ts';
 import { type Sentence, sentenceOf } from './sentence.ts';
 import { neverMarks, noLineMarks, noValueMarks, unusedMarks } from './skip-marks.ts';
 import { afterNoMarks, noYesMarks } from './wait-marks.ts';
@@ -24,6 +24,7 @@ type Finder = (paths: PathAnalysis, node: NodeId) => readonly Mark[];
 
 /** In each row, a later finder would only find the consequence of an earlier one's mark. */
 const FINDERS: readonly (readonly Finder[])[] = [
+  [replacedMarks],
   [noValueMarks, unusedMarks, neverMarks],
   [twoValuesMarks],
   [afterNoMarks, notNeededMarks],

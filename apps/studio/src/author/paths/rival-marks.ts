@@ -1,9 +1,9 @@
 /** The marks of lines into one node that stand in for each other. Pure. */
-import { type DagEdge, isErrorEdge, type NodeId, outvotedOf } from '@stormglass/core';
-import { drawCommands, isDashed } from '../../base/document/lines.ts';
+import { type DagEdge, hasDefault, isErrorEdge, type NodeId, outvotedOf } from '@stormglass/core';
+import { drawCommands, edgeBetween, isDashed } from '../../base/document/lines.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { situationText } from './edge-words.ts';
-import { type Mark, type Mend, removeCommand } from './mark.ts';
+import { type Mark, type Mend, removeCommand, sourceOf } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
 import { requireCommands } from './sentence.ts';
 import { carriedText, originKey, originsOf } from './value-origins.ts';
@@ -66,6 +66,30 @@ export function twoValuesMarks(paths: PathAnalysis, node: NodeId): Mark[] {
         keep(first, second),
         keep(second, first),
       ],
+    };
+  });
+}
+
+/** The lines from an outcome into a port that has a fixed value. Most are meant only to say when. */
+export function replacedMarks(paths: PathAnalysis, node: NodeId): Mark[] {
+  const target = paths.node(node);
+  return paths.possible.edgesInto(node).flatMap((line): Mark | [] => {
+    const { parameter, when } = line;
+    if (when === undefined || parameter === undefined || !target || !hasDefault(target, parameter))
+      return [];
+    const dashed = edgeBetween(paths.document, sourceOf(paths, line), {
+      node,
+      parameter: undefined,
+    });
+    const commands = [removeCommand([line]), ...drawCommands([dashed])];
+    return {
+      kind: 'replaced',
+      node,
+      subject: `.${parameter}`,
+      headline: [`${node} loses its \`${parameter}\``, situationText(paths, line)],
+      title: `${paths.labelOf(line)} replaces the fixed value of \`${parameter}\``,
+      text: `The line ends on the dot of \`${parameter}\`, which therefore gets ${carriedText(line)}.`,
+      mends: [{ kind: 'edit', label: 'Only say when', commands }],
     };
   });
 }

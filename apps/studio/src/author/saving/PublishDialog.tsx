@@ -1,4 +1,5 @@
 /** Names what publishing will change, and whom it reaches. It asks a new DAG for its name. */
+import type { TriggerBody } from '@stormglass/contract';
 import { useId, useState } from 'react';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { renameDocument } from '../../base/document/rename-document.ts';
@@ -45,9 +46,22 @@ function Rows({ title, rows }: { readonly title: string; readonly rows: readonly
   );
 }
 
-const changedRows = ({ changes, followers, open }: Publication, typed: string): Row[] =>
-  changes.map(({ kind, name, isNew }) => {
+function triggerLines({ http, schedule, enabled }: TriggerBody, now: Date): string[] {
+  const callers = http?.auth === 'none' ? 'everybody' : 'whoever has an API key';
+  return [
+    ...(http ? [`${http.method} ${http.path}, for ${callers}`] : []),
+    ...(schedule ? [scheduleText(schedule, now)] : []),
+    ...(enabled === false ? ['Switched off'] : []),
+  ];
+}
+
+const changedRows = ({ changes, followers, open }: Publication, typed: string, now: Date): Row[] =>
+  changes.map(({ kind, name, isNew, body }) => {
     const key = `${kind} ${name}`;
+    if (kind === 'trigger') {
+      const note = body === undefined ? 'deleted' : isNew ? 'new' : 'changed';
+      return { key, kind: 'Trigger', name, note, lines: body && triggerLines(body, now) };
+    }
     if (kind === 'function')
       return { key, kind: 'Function', name, note: isNew ? 'new' : 'new code' };
     const note = followers.includes(name)
@@ -143,10 +157,15 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
             }}
           />
         )}
-        <Rows title="It changes, all at once" rows={changedRows(question, text.trim())} />
+        <Rows
+          title="It changes, all at once"
+          rows={changedRows(question, text.trim(), nowOf(backend))}
+        />
         {reached.length > 0 && <Rows title="It reaches" rows={reached} />}
         <p className={styles['quiet']}>
-          {reached.length === 0 && 'No trigger or other DAG uses it. '}
+          {reached.length === 0 &&
+            changes.every(({ kind }) => kind !== 'trigger') &&
+            'No trigger or other DAG uses it. '}
           Programs that call it by name get it from their next call on.
         </p>
         {signatures.map(({ name, before, after }) => (

@@ -1,11 +1,14 @@
 /** The effects of publishing: the definitions that change, and the DAGs and triggers that use them. Pure. */
 import type { BundleImported, DagDetail, TriggerDetail } from '@stormglass/contract';
 import { type DagName, functionsCalledBy, withSubDags } from '@stormglass/core';
+import type { TriggerChange } from '../../base/document/document.ts';
 
 export interface Change {
-  readonly kind: 'dag' | 'function';
+  readonly kind: 'dag' | 'function' | 'trigger';
   readonly name: string;
   readonly isNew: boolean;
+  /** What a trigger is afterwards. Absent if it is deleted. */
+  readonly body?: TriggerChange['body'];
 }
 
 export interface SignatureChange {
@@ -31,17 +34,27 @@ export interface Publication {
 }
 
 const changesOf = (paths: readonly string[], isNew: boolean): Change[] =>
-  paths.map((path) => {
+  paths.flatMap((path) => {
     const [list, name = ''] = path.split('/');
-    return { kind: list === 'dags' ? 'dag' : 'function', name, isNew };
+    return list === 'triggers' ? [] : { kind: list === 'dags' ? 'dag' : 'function', name, isNew };
   });
 
 export function reachOf(
   { created, updated, breaks = [], warnings, dagWarnings }: BundleImported,
   dags: readonly Pick<DagDetail, 'name' | 'nodes' | 'edges'>[],
   triggers: readonly TriggerDetail[],
+  ofTriggers: readonly TriggerChange[] = [],
 ): Pick<Publication, 'changes' | 'dags' | 'triggers' | 'breaks' | 'warnings' | 'dagWarnings'> {
-  const changes = [...changesOf(updated, false), ...changesOf(created, true)];
+  const changes = [
+    ...changesOf(updated, false),
+    ...changesOf(created, true),
+    ...ofTriggers.map(({ name, body, etag }): Change => ({
+      kind: 'trigger',
+      name,
+      isNew: etag === undefined,
+      body,
+    })),
+  ];
   const isChanged = (kind: Change['kind'], name: string | undefined): boolean =>
     changes.some((one) => one.kind === kind && one.name === name);
   const byName = new Map(dags.map((dag) => [dag.name, dag]));
@@ -55,9 +68,11 @@ export function reachOf(
   return {
     changes,
     dags: reached.filter((name) => !isChanged('dag', name)),
-    triggers: triggers.filter((one) =>
-      one.dag === undefined ? isChanged('function', one.function) : reached.includes(one.dag),
-    ),
+    triggers: triggers
+      .filter(({ name }) => !isChanged('trigger', name))
+      .filter((one) =>
+        one.dag === undefined ? isChanged('function', one.function) : reached.includes(one.dag),
+      ),
     breaks,
     warnings,
     dagWarnings,

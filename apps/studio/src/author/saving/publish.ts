@@ -20,6 +20,7 @@ import {
   getDocument,
   hasUnsavedChanges,
   keepMine,
+  persistDocument,
   takeNewer,
 } from '../../base/document/document-store.ts';
 import { type DagDocument, toDagBody, toDagDetail } from '../../base/document/document.ts';
@@ -41,6 +42,9 @@ import { type CheckedDraft, checkDrafts, draftOf, mayReplace } from './function-
 import { reachOf } from './publication.ts';
 import { promptUser } from './question-store.ts';
 import { unlessAsking } from './serialize.ts';
+import { reloadQueries } from '../../base/backend/queries.ts';
+import { withoutTriggerChanges } from '../../base/document/undo-history.ts';
+import { deleteTriggers, triggerPartOf, unseenChangeOf } from './trigger-changes.ts';
 
 interface Parts {
   readonly functions: readonly CheckedDraft[];
@@ -101,11 +105,13 @@ const withRenames = <T extends Parameters<typeof inGraph>[0]>(
 ) => drafts.reduce((sofar, { renames }) => inGraph(sofar, renames), graph);
 
 const bundleOf = ({ functions, dag, followers }: Parts): BundleBody => ({
+  ...triggerPartOf(dag).fields,
   stormglass: 1,
   onConflict: 'replace',
   functions: functions.map(({ body }) => body),
   dags: [...(dag ? [{ ...toDagBody(dag.document), name: dag.name }] : []), ...followers],
   ifMatch: Object.fromEntries([
+    ...triggerPartOf(dag).etags,
     ...functions.map(({ body, published }) => [`functions/${body.name}`, published?.etag ?? null]),
     ...[...(dag ? [dag] : []), ...followers].map(({ name, etag }) => [
       `dags/${name}`,
@@ -134,6 +140,14 @@ async function notePublished(backend: Backend, { functions, dag, followers }: Pa
   if (current.ok) compareWithServer(current.value);
 }
 
+async function noteTriggersPublished(backend: Backend, dag: DagName | undefined): Promise<void> {
+  await reloadQueries(backend);
+  const { name, history } = documentStore.getState();
+  if (name !== dag) return;
+  documentStore.setState({ history: withoutTriggerChanges(history) });
+  persistDocument(documentStore.getState());
+}
+
 async function confirmAndSend(
   backend: Backend,
   parts: Parts,
@@ -143,6 +157,9 @@ async function confirmAndSend(
     previewBundle(backend, bundleOf(parts)),
     listTriggers(backend),
   ]);
+  const changed = parts.dag?.document.triggers ?? [];
+  const unseen = triggers.ok ? unseenChangeOf(changed, triggers.value) : undefined;
+  if (unseen !== undefined) return unseen;
   if (!preview.ok) {
     if (isConflict(preview)) return 'changed-meanwhile';
     // A DAG that the renames do not mend stays as it is, and the dialog names it as broken.
@@ -156,7 +173,7 @@ async function confirmAndSend(
     const before = published?.parameters ?? [];
     return before.every((one) => after.includes(one)) ? [] : { name, before, after };
   });
-  const reach = reachOf(preview.value, dags, triggers.value);
+  const reach = reachOf(preview.value, dags, triggers.value, changed);
   const followers = parts.followers.map(({ name }) => name);
   const { dag } = parts;
   const before = dags.find(({ name }) => name === dag?.name);
@@ -171,8 +188,10 @@ async function confirmAndSend(
   const named = isNew ? { ...parts, dag: { ...dag, name: documentStore.getState().name } } : parts;
   const response = await importBundle(backend, bundleOf(named));
   if (!response.ok) return isConflict(response) ? 'changed-meanwhile' : response.problem;
+  const refusal = await deleteTriggers(backend, changed);
+  if (changed.length > 0) await noteTriggersPublished(backend, named.dag?.name);
   await notePublished(backend, named);
-  return 'ended';
+  return refusal ?? 'ended';
 }
 
 async function attempt(backend: Backend, only: FunctionName | undefined): Promise<Outcome> {

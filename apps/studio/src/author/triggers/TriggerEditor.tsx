@@ -16,6 +16,7 @@ import { Row } from './Row.tsx';
 import { bodyOf, errorsOf, formOf, type TriggerForm } from './trigger-form.ts';
 import {
   AddressFields,
+  AuthField,
   CallerFields,
   FailureFields,
   KeyFields,
@@ -182,6 +183,7 @@ export function TriggerEditor(props: TriggerEditorProps) {
         {ports && form.target && (
           <Gives form={form} ports={ports} warning={draft ? undefined : saved?.warning} />
         )}
+        {form.kind === 'http' && <AuthField {...fields} />}
         {form.kind === 'http' && <CallerFields {...fields} />}
         <RunFields {...fields} />
         {mayChange && (

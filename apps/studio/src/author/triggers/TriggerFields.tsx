@@ -136,29 +136,35 @@ const AUTH_WORDS = [
   ['api-key', 'Whoever has an API key'],
 ] as const;
 
-export function CallerFields(props: FieldsProps) {
-  const { form, saved, change } = props;
+export function AuthField({ form, saved, change }: FieldsProps) {
   const group = useId();
   const mayChange = useMayChange();
   return (
+    <Row title="Who may call">
+      <div role="radiogroup" aria-label="Who may call" className={styles['chips']}>
+        {AUTH_WORDS.map(([auth, words]) => (
+          <label key={auth} className={styles['option']}>
+            <input
+              type="radio"
+              name={group}
+              checked={form.auth === auth}
+              disabled={!mayChange}
+              onChange={() => change({ auth })}
+            />
+            {words}
+          </label>
+        ))}
+      </div>
+      {form.auth === 'api-key' && mayChange && saved && <KeyChips trigger={saved.name} />}
+    </Row>
+  );
+}
+
+export function CallerFields(props: FieldsProps) {
+  const { form, change } = props;
+  const mayChange = useMayChange();
+  return (
     <>
-      <Row title="Who may call">
-        <div role="radiogroup" aria-label="Who may call" className={styles['chips']}>
-          {AUTH_WORDS.map(([auth, words]) => (
-            <label key={auth} className={styles['option']}>
-              <input
-                type="radio"
-                name={group}
-                checked={form.auth === auth}
-                disabled={!mayChange}
-                onChange={() => change({ auth })}
-              />
-              {words}
-            </label>
-          ))}
-        </div>
-        {form.auth === 'api-key' && mayChange && saved && <KeyChips trigger={saved.name} />}
-      </Row>
       <TextRow
         {...props}
         name="origins"

@@ -2,6 +2,9 @@
 import type { FunctionSummary, TriggerDetail } from '@stormglass/contract';
 import { type DagEdge, type DagNode, type DagOf, openPorts, signaturesOf } from '@stormglass/core';
 import { quoted } from '../../base/run/form/curl-line.ts';
+import { isRecord } from '../../base/document/stored-document.ts';
+import { typedText } from '../../base/run/form/invocation-form.ts';
+import { offeredPorts } from '../../base/document/templates.ts';
 
 export interface Graph {
   readonly nodes: readonly DagNode[];
@@ -49,9 +52,11 @@ export function openPortsOf(
     return ports && { parameters: ports };
   }, dagOf);
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
-  return openPorts(graph, signatureOf).map(({ node: id, name, required }) => {
+  return openPorts(graph, signatureOf).flatMap(({ node: id, name, required }) => {
     const node = nodes.get(id);
-    const row = (node && signatureOf(node))?.parameters.findIndex((one) => one.name === name) ?? 0;
+    const declared = (node && signatureOf(node))?.parameters.map((one) => one.name) ?? [];
+    const row = offeredPorts(declared).indexOf(name);
+    if (row === -1) return [];
     const isEvent =
       row === 0 && node?.function !== undefined && takesEvent(functionOf(node.function));
     return { node: id, name, row, isRequired: required, isEvent };
@@ -83,16 +88,29 @@ const CURL_OPTIONS = new Map([
   ['HEAD', '-I '],
 ]);
 
-/** A command for a POSIX shell, in which the name of each value in capitals stands for that value. */
-export function curlLineOf(trigger: TriggerDetail, ports: readonly OpenPort[]): string {
+/**
+ * A command for a POSIX shell, in which the name of each value in capitals stands for that value.
+ * @param example the JSON text of a body, whose fields the call has too
+ */
+export function curlLineOf(
+  trigger: TriggerDetail,
+  ports: readonly OpenPort[],
+  example = '{}',
+): string {
   const { http, url = '' } = trigger;
   const names = ports
     .filter((port) => port.isRequired && sourceOf(port, trigger) === 'caller')
     .map(({ name }) => name);
-  const values = Object.fromEntries(names.map((name) => [name, name.toUpperCase()]));
+  const given: unknown = JSON.parse(example);
+  const needed = Object.fromEntries(names.map((name) => [name, name.toUpperCase()]));
+  const values = { ...needed, ...(isRecord(given) && given) };
   const method = http?.method === 'ANY' ? 'POST' : (http?.method ?? 'GET');
   const hasBody = ['POST', 'PUT', 'PATCH'].includes(method);
-  const query = hasBody ? '' : new URLSearchParams(values).toString();
+  const query = hasBody
+    ? ''
+    : new URLSearchParams(
+        Object.entries(values).map(([name, value]) => [name, typedText(value)]),
+      ).toString();
   const address = url.replaceAll(/\{(?<name>[^}+]+)\+?\}/gu, (_all, name: string) =>
     name.toUpperCase(),
   );
@@ -101,7 +119,9 @@ export function curlLineOf(trigger: TriggerDetail, ports: readonly OpenPort[]): 
     `curl ${option}${quoted(query === '' ? address : `${address}?${query}`)}`,
     ...(http?.auth === 'api-key' ? ['-H "authorization: Bearer $API_KEY"'] : []),
     ...(hasBody
-      ? [`-H 'content-type: application/json' -d ${quoted(JSON.stringify(values))}`]
+      ? [
+          `-H 'content-type: application/json' -d ${quoted(JSON.stringify(isRecord(given) ? values : given))}`,
+        ]
       : []),
   ].join(' \\\n  ');
 }

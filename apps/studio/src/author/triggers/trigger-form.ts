@@ -54,7 +54,7 @@ const DEFAULT_NAMES = {
   failure: 'failures',
 };
 
-function unusedName(base: string, taken: readonly string[]): string {
+export function unusedName(base: string, taken: readonly string[]): string {
   const stem = base.slice(0, 60);
   let name = stem;
   for (let number = 2; taken.includes(name); number += 1) name = `${stem}-${number}`;

@@ -19,6 +19,7 @@ import type { NodeOfRun } from './load-run.ts';
 import type { Place } from './place.ts';
 import { Truncated } from './Truncated.tsx';
 import { type InputsState, TYPED } from './use-inputs.ts';
+import { offeredPorts } from '../../base/document/templates.ts';
 import styles from './Workbench.module.css';
 
 const DESCRIPTION_LENGTH_MAX = 90;
@@ -52,7 +53,10 @@ function absenceText({ record, node, ran, missing }: NodeOfRun): string | undefi
   if (keptArguments(record) === undefined)
     return 'The history has not kept the inputs of that run.';
   if (ran?.startedAt !== undefined || record.status === 'running') return undefined;
-  return missing ?? `${node} did not start in that run, so it has only what the request brought.`;
+  return (
+    missing ??
+    `${node} did not start in that run. It has what the request brought, and the results beside it.`
+  );
 }
 
 interface InputsPaneProps {
@@ -64,7 +68,15 @@ interface InputsPaneProps {
   readonly errors: Texts;
 }
 
-export function InputsPane({ name, place, ports, state, errors }: InputsPaneProps) {
+/** A block's ports for fields matter only while a line leads to them. */
+function shownPortsOf(ports: readonly Parameter[], place: Place | undefined): readonly Parameter[] {
+  if (place === undefined) return ports;
+  const offered = offeredPorts(ports.map(({ name }) => name));
+  return ports.filter(({ name }) => offered.includes(name) || originOf(name, place) !== '');
+}
+
+export function InputsPane({ name, place, ports: declared, state, errors }: InputsPaneProps) {
+  const ports = shownPortsOf(declared, place);
   const now = nowOf(useBackend());
   const { from, run, runs, problem, isEdited, inputs } = state;
   const isUnlisted = run && runs.every(({ invocation }) => invocation !== run.record.invocation);

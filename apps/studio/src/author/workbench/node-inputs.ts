@@ -1,10 +1,19 @@
 /** The inputs of one node: what a run gave it, what was typed over that, and the arguments to send. Pure. */
 import type { InvocationStatus, NodeRun } from '@stormglass/contract';
-import { type NodeId, type Parameter, parseJsonText } from '@stormglass/core';
+import {
+  type DagEdge,
+  hasDefault,
+  isErrorEdge,
+  type NodeId,
+  type Parameter,
+  parseJsonText,
+  takenEdges,
+} from '@stormglass/core';
 import type { Texts } from '../../base/document/run-form-store.ts';
 import { hasHiddenPart, NOT_KEPT } from '../../base/run/form/hidden-inputs.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { editorText, inputError } from '../inputs/input-text.ts';
+import type { Place } from './place.ts';
 
 export interface RunInputs {
   /** Parameter → the whole value, as its editor shows it. */
@@ -39,6 +48,47 @@ export function inputsOfRun(
   }
   for (const [name, text] of texts) if (text === NOT_KEPT) texts.delete(name);
   return { texts, truncated };
+}
+
+/**
+ * What the lines into a node would bring, by port. A line counts whatever its condition says, since the
+ * user wants to try this node.
+ * @param results for each line, the JSON text of its node's result, if that is known
+ */
+export function inputsAlong(
+  lines: readonly DagEdge[],
+  results: readonly (string | undefined)[],
+): Texts {
+  const brought = lines.flatMap((line, at) => {
+    const [{ parameter }, value] = [line, results[at]];
+    if (parameter === undefined || isErrorEdge(line) || !parseJsonText(value ?? '').ok) return [];
+    const edge = { ...line, when: undefined };
+    const taken = takenEdges([edge], { status: 'returned', value });
+    const parsed = parseJsonText((taken.ok ? taken.value.get(edge) : undefined) ?? '');
+    return parsed.ok ? [[parameter, editorText(parsed.value)] as const] : [];
+  });
+  // The first line into a port counts.
+  return new Map(brought.toReversed());
+}
+
+/**
+ * A run's inputs for the node as it is drawn now. A fixed value is the node's present one, and a port that
+ * the run has not filled gets what stands beside the node.
+ * @param given the ports that the run's request has filled
+ */
+export function inputsAt(
+  { node, edges }: Pick<Place, 'node' | 'edges'>,
+  { texts, truncated }: RunInputs,
+  given: readonly string[],
+  beside: Texts,
+): RunInputs {
+  const hasLine = (port: string) =>
+    edges.some(({ to, parameter }) => to === node.id && parameter === port);
+  const counts = ([port]: readonly [string, string]) =>
+    given.includes(port) ? !beside.has(port) : hasLine(port) || !hasDefault(node, port);
+  const cut = new Map([...truncated].filter(counts));
+  const filled = [...beside].filter(([port]) => !cut.has(port));
+  return { texts: new Map([...filled, ...[...texts].filter(counts)]), truncated: cut };
 }
 
 /** Whether the published DAG and the recorded arguments make the same request again. */

@@ -1,5 +1,5 @@
 /** The workbench's inputs: those of a chosen run with what was typed over them, or typed ones. */
-import type { DagName, FunctionName, InvocationId } from '@stormglass/core';
+import { type DagName, type FunctionName, hasDefault, type InvocationId } from '@stormglass/core';
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
@@ -13,8 +13,11 @@ import {
 } from '../../base/document/run-form-store.ts';
 import { spreadText } from '../inputs/input-text.ts';
 import { loadNodeOfRun, loadRunChoices, type NodeOfRun } from './load-run.ts';
-import { inputsOfRun, NO_INPUTS, withEdits } from './node-inputs.ts';
+import { inputsAlong, inputsAt, inputsOfRun, NO_INPUTS, withEdits } from './node-inputs.ts';
 import type { Place } from './place.ts';
+import { documentStore } from '../../base/document/document-store.ts';
+import { idsOverTime } from '../../base/document/node-renames.ts';
+import { useResultTexts } from '../fields/use-known-result.ts';
 
 /** The choice of inputs that come from no run. */
 export const TYPED = 'typed';
@@ -76,10 +79,28 @@ export function useInputs(
         : loadNodeOfRun(backend, invocation, name, node),
     (loaded) => loaded?.record.status === 'running' && RUNNING_POLL_MS,
   );
+  const edges = place?.edges;
+  const lines = useMemo(() => edges?.filter(({ to }) => to === node) ?? [], [edges, node]);
+  const results = useResultTexts(lines.map((line) => line.from));
+  const drawn = place?.node;
   const inputs = useMemo(() => {
-    if (from === TYPED) return withEdits(NO_INPUTS, typed);
-    return withEdits(run ? inputsOfRun(run.record, run.node, run.ran) : NO_INPUTS, edits);
-  }, [from, typed, run, edits]);
+    const ofRun = run ? inputsOfRun(run.record, run.node, run.ran) : NO_INPUTS;
+    if (drawn === undefined || edges === undefined)
+      return withEdits(ofRun, from === TYPED ? typed : edits);
+    const beside = inputsAlong(lines, results);
+    // Blocks share their function, so the run's node of that function may be another one.
+    const isOwn = run && idsOverTime(documentStore.getState().history, drawn.id).includes(run.node);
+    const own =
+      isOwn === true || (beside.size === 0 && drawn.arguments === undefined) ? ofRun : NO_INPUTS;
+    const requested =
+      run && own === ofRun ? [...inputsOfRun(run.record, run.node, undefined).texts.keys()] : [];
+    const at = inputsAt({ node: drawn, edges }, own, requested, beside);
+    if (from !== TYPED) return withEdits(at, edits);
+    // What was typed for another node of the function does not replace this one's lines and fixed values.
+    const isOpen = ([port]: readonly [string, string]) =>
+      !beside.has(port) && !hasDefault(drawn, port);
+    return withEdits(at, new Map([...[...typed].filter(isOpen), ...edits]));
+  }, [from, typed, run, edits, drawn, edges, lines, results]);
 
   return {
     from,
@@ -87,16 +108,17 @@ export function useInputs(
     run: run ?? undefined,
     problem: problem ?? listed.problem,
     isLoading: from === undefined || (run === undefined && problem === undefined),
-    isEdited: edits.size > 0,
+    isEdited: from !== TYPED && edits.size > 0,
     inputs,
     takeFrom: (chosen: string) => choose({ given, from: chosen, edits: NO_EDITS }),
     takeSaved: (texts: Texts) => {
-      changeForm(form, { texts: new Map([...texts].map(([id, text]) => [id, spreadText(text)])) });
-      choose({ given, from: TYPED, edits: NO_EDITS });
+      const spread = new Map([...texts].map(([id, text]) => [id, spreadText(text)]));
+      changeForm(form, { texts: spread });
+      choose({ given, from: TYPED, edits: spread });
     },
     type: (parameter: string, text: string) => {
       changeForm(form, { texts: new Map(inputs.texts).set(parameter, text) });
-      if (from !== TYPED) choose({ ...choice, edits: new Map(edits).set(parameter, text) });
+      choose({ ...choice, edits: new Map(edits).set(parameter, text) });
     },
   };
 }

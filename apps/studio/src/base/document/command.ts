@@ -11,6 +11,7 @@ import { setNote, type SetNote } from './commands/set-note.ts';
 import { setOptions, type SetOptions } from './commands/set-options.ts';
 import { setOutput, type SetOutput } from './commands/set-output.ts';
 import { setRequired, type SetRequired } from './commands/set-required.ts';
+import { setTrigger, type SetTrigger } from './commands/set-trigger.ts';
 import type { DagDocument } from './document.ts';
 import { configure, type Configure } from './commands/configure.ts';
 
@@ -25,7 +26,8 @@ export type Command =
   | SetNote
   | SetOptions
   | SetOutput
-  | SetRequired;
+  | SetRequired
+  | SetTrigger;
 
 /** One undo step: its label and its commands in order. */
 export interface Gesture {
@@ -57,6 +59,8 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
       return setOutput(document, command);
     case 'set-required':
       return setRequired(document, command);
+    case 'set-trigger':
+      return setTrigger(document, command);
   }
 }
 

@@ -1,7 +1,7 @@
 /**
  * The DAG being edited: immutable, with a place for every node.
  */
-import type { DagBody, DagDetail } from '@stormglass/contract';
+import type { DagBody, DagDetail, TriggerBody } from '@stormglass/contract';
 import {
   type ConsistencyLevel,
   type DagEdge,
@@ -22,12 +22,21 @@ import {
 } from '@stormglass/core';
 import { edgesToSave, outputId, type WithOutputs } from './outputs.ts';
 
+export interface TriggerChange {
+  readonly name: string;
+  /** Absent if the trigger is to be deleted. Publishing fills in the DAG's name. */
+  readonly body?: TriggerBody | undefined;
+  /** That of the published trigger with which the change began. Absent for a new one. */
+  readonly etag?: string | undefined;
+}
+
 export interface DagDocument extends WithOutputs, DagSettings {
   /** Top left corner of every node, canvas pixels on the 8 px grid. */
   readonly places: ReadonlyMap<NodeId, NodePlace>;
   readonly notes?: readonly Note[] | undefined;
   /** The marks that the author has called intended. */
   readonly intents?: readonly Intent[] | undefined;
+  readonly triggers?: readonly TriggerChange[] | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
 }

@@ -4,7 +4,7 @@
 import type { ReadRecord, WriteRecord } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
 import type { Backend } from '../backend/backend.ts';
-import { selectNode } from './selection-store.ts';
+import { selectionStore, selectNode } from './selection-store.ts';
 import { closeWorkbench } from './workbench-store.ts';
 import { runStoreOf } from '../backend/run-store.ts';
 
@@ -16,8 +16,22 @@ const inspectorTabStore = createStore<{ readonly tab: InspectorTab }>(() => ({
 
 export const useInspectorTab = (): InspectorTab => useStore(inspectorTabStore, ({ tab }) => tab);
 
-export function openTab(tab: InspectorTab): void {
+/** The user has asked for the inspector. That holds from node to node, until nothing is selected. */
+const askedStore = createStore(() => false);
+
+selectionStore.subscribe(({ selectedNode }) => {
+  if (selectedNode === undefined) askedStore.setState(false, true);
+});
+
+export const useIsInspectorAsked = (): boolean => useStore(askedStore);
+
+export function askForInspector(): void {
   closeWorkbench();
+  askedStore.setState(true, true);
+}
+
+export function openTab(tab: InspectorTab): void {
+  askForInspector();
   inspectorTabStore.setState({ tab });
 }
 

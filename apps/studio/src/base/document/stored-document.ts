@@ -1,10 +1,16 @@
 /**
  * A document in browser storage. The whole command log is stored, so that undo survives a reload.
  */
-import { dagBody } from '@stormglass/contract';
+import { dagBody, triggerBody } from '@stormglass/contract';
 import { type DagName, settingsOf } from '@stormglass/core';
 import type { Command, Gesture } from './command.ts';
-import { type DagDocument, fromDagBody, sameDocument, toDagBody } from './document.ts';
+import {
+  type DagDocument,
+  fromDagBody,
+  sameDocument,
+  toDagBody,
+  type TriggerChange,
+} from './document.ts';
 import { currentDocument, restoreHistory, type UndoHistory } from './undo-history.ts';
 import { draftStorage } from '../storage/draft-storage.ts';
 
@@ -36,6 +42,12 @@ const isOutputIfAny = (value: unknown): boolean =>
   (isRecord(value) && isTextIfAny(value['when']) && isTextIfAny(value['value']));
 const isNode = (node: unknown): boolean => dagBody.safeParse({ nodes: [node] }).success;
 
+const isTriggerChange = (value: unknown): value is TriggerChange =>
+  isRecord(value) &&
+  isText(value['name']) &&
+  isTextIfAny(value['etag']) &&
+  triggerBody.optional().safeParse(value['body']).success;
+
 const commandChecks: {
   readonly [T in Command['type']]: (value: Readonly<Record<string, unknown>>) => boolean;
 } = {
@@ -61,11 +73,12 @@ const commandChecks: {
   'set-intent': ({ kind, node, subject, isIntended }) =>
     isTexts([kind, node, subject]) && typeof isIntended === 'boolean',
   'set-note': (note) => typeof note['id'] === 'number' && isText(note['text']) && isPlace(note),
-  'set-options': ({ id, options, wait }) =>
+  'set-options': ({ id, options, wait, function: name = id }) =>
     isRecord(options) &&
-    isNode({ ...options, id, ...(wait === undefined ? { function: id } : { wait }) }),
+    isNode({ ...options, id, ...(wait === undefined ? { function: name } : { wait }) }),
   'set-output': ({ node, before, after }) => isText(node) && [before, after].every(isOutputIfAny),
   'set-required': ({ edge, required = false }) => isText(edge) && typeof required === 'boolean',
+  'set-trigger': isTriggerChange,
 };
 
 const isCommandType = (type: unknown): type is Command['type'] =>
@@ -94,12 +107,13 @@ export function parseStored(text: string): StoredDocument | undefined {
     return undefined;
   }
   if (!isRecord(value) || value['format'] !== 1) return undefined;
-  const { base: baseBody, gestures, done, saved } = value;
+  const { base: baseBody, triggers, gestures, done, saved } = value;
   const base = parseDocument(baseBody);
   if (base === undefined || !Array.isArray(gestures) || !gestures.every(isGesture))
     return undefined;
   if (typeof done !== 'number') return undefined;
-  const history = restoreHistory(base, gestures, done);
+  const changes = Array.isArray(triggers) && { triggers: triggers.filter(isTriggerChange) };
+  const history = restoreHistory({ ...base, ...changes }, gestures, done);
   if (!isRecord(saved) || typeof saved['version'] !== 'number')
     return { history, saved: undefined };
   const document = parseDocument(saved['document']);
@@ -111,6 +125,7 @@ export function printStored({ history, saved }: StoredDocument): string {
   return JSON.stringify({
     format: 1,
     base: toDagBody(history.base),
+    triggers: history.base.triggers,
     gestures: history.gestures,
     done: history.done,
     ...(saved === undefined
@@ -120,7 +135,9 @@ export function printStored({ history, saved }: StoredDocument): string {
 }
 
 export const hasChanges = ({ history, saved }: StoredDocument): boolean =>
-  saved === undefined || !sameDocument(currentDocument(history), saved.document);
+  saved === undefined ||
+  (currentDocument(history).triggers?.length ?? 0) > 0 ||
+  !sameDocument(currentDocument(history), saved.document);
 
 export const readStored = (name: DagName): StoredDocument | undefined =>
   parseStored(draftStorage.peek(PREFIX + name) ?? '');

@@ -16,12 +16,11 @@ export interface UndoHistory {
   readonly documents: readonly DagDocument[];
 }
 
-export const startHistory = (base: DagDocument): UndoHistory => ({
-  base,
-  gestures: [],
-  done: 0,
-  documents: [base],
-});
+/** Changes of triggers belong to the history in which they were made, and to no copy of its document. */
+export function startHistory(document: DagDocument): UndoHistory {
+  const base = document.triggers === undefined ? document : { ...document, triggers: undefined };
+  return { base, gestures: [], done: 0, documents: [base] };
+}
 
 export function currentDocument(history: UndoHistory): DagDocument {
   return history.documents[history.done] ?? history.base;
@@ -61,6 +60,22 @@ export function rewriteHistory(
     }),
   }));
   return restoreHistory(base, gestures, history.done);
+}
+
+/** The history without its changes of triggers, once the server has them. */
+export function withoutTriggerChanges({ base, gestures, done }: UndoHistory): UndoHistory {
+  const rest = (some: readonly Gesture[]) =>
+    some
+      .map(({ label, commands }) => ({
+        label,
+        commands: commands.filter(({ type }) => type !== 'set-trigger'),
+      }))
+      .filter(({ commands }) => commands.length > 0);
+  return restoreHistory(
+    startHistory(base).base,
+    rest(gestures),
+    rest(gestures.slice(0, done)).length,
+  );
 }
 
 /** Records a gesture; what was undone is dropped. A gesture that changes nothing is not recorded. */

@@ -15,3 +15,28 @@ export function outputKindOf(output: Pick<DagEdge, 'when'>): OutputKind {
 /** An expression without the `result.` with which nearly all begin. Quoted texts stay whole. */
 export const shortExpression = (text: string): string =>
   text.replaceAll(/('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")|(?<![\w$.])result\./gu, '$1');
+
+const OWN_WORDS = new Set([
+  'result',
+  'error',
+  'else',
+  'timeout',
+  'true',
+  'false',
+  'null',
+  'undefined',
+]);
+const SIGNS = new Map([
+  ['≤', '<='],
+  ['≥', '>='],
+  ['≠', '!='],
+]);
+
+/** The expression that the canvas would show as this text: `total ≤ 500` is `result.total <= 500`. */
+export const longExpression = (text: string): string =>
+  text.replaceAll(
+    /('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")|(?<![\w$.])[A-Za-z_$][\w$]*(?![\w$]*\s*\()|[≤≥≠]/gu,
+    (found, quoted?: string) =>
+      SIGNS.get(found) ??
+      (quoted !== undefined || OWN_WORDS.has(found) ? found : `result.${found}`),
+  );

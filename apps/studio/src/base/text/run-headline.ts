@@ -1,7 +1,7 @@
 /** The sentence about a run that stands over the editor's canvas. Pure. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { countText } from './format-amount.ts';
-import { namesText } from './phrases.ts';
+import { capital, namesText } from './phrases.ts';
 import { failureHeadline, type RunFailure } from './run-failure.ts';
 
 interface HeadlineFacts {
@@ -9,8 +9,10 @@ interface HeadlineFacts {
   readonly failure: RunFailure | undefined;
   readonly refusal?: string | undefined;
   readonly waitsAt: readonly string[];
-  readonly reads: number;
-  readonly hits: number;
+  readonly requests: readonly { readonly method: string; readonly url: string }[];
+  readonly written: readonly string[];
+  readonly read: readonly string[];
+  readonly isDryRun: boolean;
 }
 
 export const RUN_WORDS = {
@@ -24,8 +26,31 @@ export const RUN_WORDS = {
 export const heldHeadline = ({ node }: RunFailure): string =>
   `${node} has stopped at a request that was not sent.`;
 
+function requestsText(requests: HeadlineFacts['requests']): string {
+  const [method = '', other] = new Set(requests.map((one) => one.method));
+  const { host, pathname = '/' } = URL.parse(requests[0]?.url ?? '') ?? {};
+  if (requests.length === 1) return `${method} ${pathname === '/' ? host : pathname}`;
+  return countText(requests.length, other === undefined ? `${method} request` : 'request');
+}
+
+function keysText(keys: readonly string[]): string {
+  const distinct = [...new Set(keys)];
+  return distinct.length === 1 ? distinct.join('') : countText(distinct.length, 'key');
+}
+
+/** What the run did, with its requests first: those cannot be taken back. Empty if it only computed. */
+function deedsText({ requests, written, read, isDryRun }: HeadlineFacts): string {
+  const [send, write] = isDryRun ? ['would send', 'would write'] : ['sent', 'wrote'];
+  const deeds = [
+    ...(requests.length > 0 ? [`${send} ${requestsText(requests)}`] : []),
+    ...(written.length > 0 ? [`${write} ${keysText(written)}`] : []),
+    ...(read.length > 0 ? [`read ${keysText(read)}`] : []),
+  ];
+  return deeds.length === 0 ? '' : ` ${capital(namesText(deeds))}.`;
+}
+
 export function runHeadlineOf(facts: HeadlineFacts): string {
-  const { status, failure, refusal, waitsAt, reads, hits } = facts;
+  const { status, failure, refusal, waitsAt } = facts;
   if (failure?.type === 'request-held') return heldHeadline(failure);
   if (failure !== undefined) {
     const cause = failure.thrown === undefined ? failure.detail : failureHeadline(failure);
@@ -33,6 +58,5 @@ export function runHeadlineOf(facts: HeadlineFacts): string {
   }
   if (refusal !== undefined) return `${RUN_WORDS[status]}. ${refusal}.`;
   if (status === 'suspended' && waitsAt.length > 0) return `Waiting at ${namesText(waitsAt)}.`;
-  const cache = ` ${hits.toLocaleString('en')} of ${countText(reads, 'read')} hit a cache.`;
-  return `${RUN_WORDS[status]}.${reads === 0 ? '' : cache}`;
+  return `${RUN_WORDS[status]}.${status === 'succeeded' ? deedsText(facts) : ''}`;
 }

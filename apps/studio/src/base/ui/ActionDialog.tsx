@@ -51,7 +51,8 @@ export function ActionDialog(props: ActionDialogProps) {
         className={styles['form']}
         onSubmit={(event) => {
           event.preventDefault();
-          if (!isPending) void submit();
+          // The events of a dialog that was opened from this one pass through here.
+          if (!isPending && event.target === event.currentTarget) void submit();
         }}
       >
         {children}

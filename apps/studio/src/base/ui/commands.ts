@@ -16,6 +16,7 @@ interface CommandInfo {
 
 export const commands = {
   run: { title: 'Run', scope: 'everywhere', keys: ['$mod+Enter'] },
+  try: { title: 'Try the DAG', scope: 'everywhere', keys: ['$mod+Alt+Shift+Enter'] },
   'run-alone': { title: 'Run one node', scope: 'everywhere', keys: ['$mod+Shift+Enter'] },
   'run-two': { title: 'Run two at once', scope: 'everywhere', keys: ['$mod+Alt+Enter'] },
   save: { title: 'Publish', scope: 'everywhere', keys: ['$mod+s'] },

@@ -4,11 +4,16 @@ import { Fragment, useState } from 'react';
 import { Link } from 'wouter';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { lostUpdateRemedy } from '../../base/text/levels.ts';
-import { countText } from '../../base/text/format-amount.ts';
+import { ageText, countText } from '../../base/text/format-amount.ts';
 import { FigureLink } from './FigureLink.tsx';
 import type { Counted } from './figures.ts';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
 import { type NewestLoss, newestLossOf, noneLostText } from './none-lost.ts';
+import { useNowMs } from '../../base/backend/use-now-ms.ts';
+import { timeText } from '../../base/text/time-text.ts';
+
+/** A window stops no sooner, whatever the browser's clock says. */
+const AGE_MS_MIN = 6_000;
 
 interface LiveHeadlineProps {
   readonly traffic: Counted;
@@ -16,6 +21,16 @@ interface LiveHeadlineProps {
   readonly about: string | undefined;
   /** Why the figures no longer change. */
   readonly interruption: string | undefined;
+}
+
+function StoppedAt({ at }: { readonly at: string }) {
+  const nowMs = useNowMs(true, 1_000);
+  return (
+    <b data-testid="live-stopped">
+      The last traffic, {ageText(Math.max(AGE_MS_MIN, nowMs - Date.parse(at)))} ago, at{' '}
+      {timeText(at, new Date(nowMs))}.{' '}
+    </b>
+  );
 }
 
 export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps) {
@@ -28,10 +43,7 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
   const isAboutKey = subject?.preposition === 'of';
   const notes = [
     tone === 'success' || of !== undefined ? undefined : noneLostText(traffic, loss),
-    lostBefore !== undefined &&
-      (of === 'newest'
-        ? 'Runs before the last change lost updates, and are left out.'
-        : `Earlier, ${countText(lostBefore, 'update was', 'updates were')} lost.`),
+    lostBefore !== undefined && 'Runs before the last change lost updates, and are left out.',
     note,
     held !== undefined && `${countText(held, 'run waits', 'runs wait')} for a limit.`,
     !mayChange && isAboutKey && tone === 'danger' && lostUpdateRemedy,
@@ -52,6 +64,7 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
         {ending === '.' ? ending : ` ${ending}`} {why !== undefined && <Link href={why}>Why?</Link>}
       </h2>
       <p>
+        {traffic.stoppedAt !== undefined && <StoppedAt at={traffic.stoppedAt} />}
         <span data-testid="live-totals">
           {totals.map((total, at) => (
             <Fragment key={at}>

@@ -17,7 +17,7 @@ export interface Figure {
 /** Figures, and whose they are. Without `of`, those of all published runs. */
 export interface Counted extends DagTraffic {
   readonly of?: 'draft' | 'newest';
-  /** The updates that were lost in runs which are not counted: older ones, or those of older versions. */
+  /** The updates that were lost in runs which are not counted, since they ran older versions. */
   readonly lostBefore?: number | undefined;
   /** Judging has lately fallen behind the traffic, so even complete figures count as estimates. */
   readonly isBehind?: boolean | undefined;

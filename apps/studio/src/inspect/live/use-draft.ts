@@ -17,7 +17,7 @@ import { openDocument, type PlaceNodes } from '../../base/document/open-document
 import { trafficStoreOf } from '../../base/traffic/traffic-store.ts';
 
 /** Only a DAG without places needs the editor's layout. */
-const placeNodes: PlaceNodes = async (backend, document) =>
+export const placeNodes: PlaceNodes = async (backend, document) =>
   (await import('../../author/canvas/layout/tidy.ts')).placeNodes(backend, document);
 
 export interface LiveDraft {

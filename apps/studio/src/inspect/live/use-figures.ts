@@ -1,10 +1,9 @@
 /** The figures that the Live view shows: of all published runs, of the newest versions, or of the draft. */
-import { getDagTraffic } from '@stormglass/client';
 import { type DagTraffic, TRAFFIC_SECONDS_MAX, type TrafficSelection } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
-import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
+import { reloadQueries } from '../../base/backend/queries.ts';
 import { useTraffic } from '../../base/traffic/traffic-store.ts';
 import type { Counted } from './figures.ts';
 import { type Pace, paceAfter } from './steady-verdict.ts';
@@ -33,8 +32,12 @@ function useWatched(dag: string, watch: (TrafficSelection & { seconds: number })
   const [watched, setWatched] = useState<Paced>({});
   useEffect(() => {
     if (seconds === undefined) return undefined;
-    const stop = watchWhileVisible(backend, { dag, seconds, draft, newest }, document, (change) =>
-      setWatched((before) => pacedAfter(before.draft === draft ? before : { draft }, change)),
+    const stop = watchWhileVisible(
+      backend,
+      { dag, seconds, draft, newest, lastTraffic: true },
+      document,
+      (change) =>
+        setWatched((before) => pacedAfter(before.draft === draft ? before : { draft }, change)),
     );
     return () => {
       stop();
@@ -75,11 +78,6 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
   const mayBeRepaired = lossOfAll !== undefined && all.traffic?.outdated !== undefined;
   const { traffic: newest } = useWatched(dag, (isDraft || mayBeRepaired) && NEWEST);
   const drafted = useWatched(dag, draftId !== undefined && { ...LONGEST, draft: draftId });
-  const isIdle = all.traffic?.runs === 0;
-  // Somebody who comes back from reading why is still offered the repairs.
-  const { value: earlier } = useRequest<DagTraffic | null>(['earlier traffic', dag, isIdle], () =>
-    isIdle ? getDagTraffic(backend, dag, NEWEST) : Promise.resolve({ ok: true, value: null }),
-  );
   const shape = (all.traffic ?? all.problem) && shapeOf(all);
   // Events are paused, so the figures are the only sign that the DAG has changed.
   useEffect(() => {
@@ -90,9 +88,7 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
 
   const isSent = draftId !== undefined && sent?.draftId === draftId;
   const isNewestKnown = newest !== undefined || mayBeRepaired;
-  const loss = isNewestKnown
-    ? (worstLossOf(newest) ?? worstLossOf(drafted.traffic))
-    : (lossOfAll ?? worstLossOf(earlier ?? undefined));
+  const loss = isNewestKnown ? (worstLossOf(newest) ?? worstLossOf(drafted.traffic)) : lossOfAll;
   const losses = { loss, lostKey: (loss ?? lossOfAll)?.key };
   const hasRun = isSent || (drafted.traffic?.runs ?? 0) > 0;
   const isTried = isDraft && (hasRun || loss !== undefined);
@@ -102,10 +98,7 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
   const trial = isTried ? { published: newest, draft: tried } : undefined;
   if (isTried && tried && (chosen === undefined ? isLater : chosen === 'draft'))
     return { problem: drafted.problem, traffic: { ...tried, of: 'draft' }, ...losses, trial };
-  if (newest === undefined || !(isTried || mayBeRepaired)) {
-    const traffic = all.traffic && { ...all.traffic, lostBefore: isIdle ? loss?.count : undefined };
-    return { ...all, traffic, ...losses, trial };
-  }
+  if (newest === undefined || !(isTried || mayBeRepaired)) return { ...all, ...losses, trial };
   const lostBefore = mayBeRepaired && loss === undefined ? lossOfAll.count : undefined;
   // The charts keep to the time that was chosen.
   const span = isTried ? {} : { seconds, series: newest.series.slice(-seconds) };

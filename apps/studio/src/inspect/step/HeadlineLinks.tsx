@@ -1,11 +1,10 @@
 /** The ways on from the headline: to the reason, to the run whose write was read, and to a repair. */
-import { getDag } from '@stormglass/client';
 import type { Moment, Timeline } from '@stormglass/contract';
 import { topNodeOf } from '@stormglass/core';
-import { useLocation } from 'wouter';
-import { codeAddress, editAddress, liveAddress } from '../../base/address/addresses.ts';
-import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useState } from 'react';
 import { Button } from '../../base/ui/Button.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import { gotText } from './code/deeds.ts';
 import { shownValuesOf } from './panel/shown-values.ts';
 import { isConflict } from './scene.ts';
@@ -65,36 +64,30 @@ export function HeadlineLinks(props: HeadlineLinksProps) {
   );
 }
 
-/** Live offers its repairs for the losses of this time. */
-const LIVE_MS = 50_000;
+const RepairDialog = lazyComponent(
+  async () => (await import('../live/repair/RepairDialog.tsx')).RepairDialog,
+);
 
-/**
- * Leads to Live's repairs while they are offered, and otherwise to the code with an example of one. If one
- * node gets and another puts, no line of code can be mended, so the draft gets the level Serializable.
- */
+/** Offers the repairs that Live has beside its picture. */
 export function RepairButton({ run, two }: { readonly run: SteppedRun; readonly two: TwoRuns }) {
-  const backend = useBackend();
-  const [, navigate] = useLocation();
+  const [isOpen, setOpen] = useState(false);
   const { record } = lastOf(two.stops, two.sides[1], 'cache.write', undefined) ?? {};
   if (run.status === undefined || record?.kind !== 'cache.write') return null;
-  const { dag, startedAt } = run.status;
-  const node = topNodeOf(record.node ?? '');
-  const code = run.graph.nodes.find(({ id }) => id === node)?.function;
-  if (code === undefined) return null;
-  const read = lastOf(two.stops, two.sides[1], 'cache.read', record.key)?.record;
-  const isApart = read?.kind === 'cache.read' && read.node !== record.node;
-  const repair = async () => {
-    const place = { code, line: record.line, repair: 'update' };
-    const isRecent = Number(nowOf(backend)) - Date.parse(startedAt) < LIVE_MS;
-    if (dag === undefined) navigate(codeAddress({ dag: '', node: undefined }, place));
-    // Live shows only what is published.
-    else if (isRecent && (await getDag(backend, dag)).ok) navigate(liveAddress(dag));
-    else if (isApart) navigate(editAddress(dag, undefined, { repair: 'level' }));
-    else navigate(codeAddress({ dag, node }, place));
-  };
   return (
-    <Button variant="primary" size="large" onPress={() => void repair()}>
-      Repair it
-    </Button>
+    <>
+      <Button variant="primary" size="large" onPress={() => setOpen(true)}>
+        Repair it
+      </Button>
+      <Suspense>
+        {isOpen && (
+          <RepairDialog
+            run={run.status}
+            lostKey={record.key}
+            node={topNodeOf(record.node ?? '')}
+            onClose={() => setOpen(false)}
+          />
+        )}
+      </Suspense>
+    </>
   );
 }

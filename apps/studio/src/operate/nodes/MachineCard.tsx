@@ -14,9 +14,10 @@ interface MachineCardProps {
   readonly status: ClusterStatus;
   readonly isLive: boolean;
   readonly actions: ReactNode;
+  readonly hasDetails: boolean;
 }
 
-export function MachineCard({ machine, status, isLive, actions }: MachineCardProps) {
+export function MachineCard({ machine, status, isLive, actions, hasDetails }: MachineCardProps) {
   const { id, address, state, isController, busy, workers, nodes } = machine;
   const { labels = [], release } = status.machines?.find((one) => one.id === id) ?? {};
   return (
@@ -50,7 +51,12 @@ export function MachineCard({ machine, status, isLive, actions }: MachineCardPro
           </li>
         ))}
       </ul>
-      <StorageTable label={`Storage nodes of ${id}`} nodes={nodes} status={status} />
+      <StorageTable
+        label={`Storage nodes of ${id}`}
+        nodes={nodes}
+        status={status}
+        hasDetails={hasDetails}
+      />
     </li>
   );
 }
@@ -59,11 +65,15 @@ interface StorageTableProps {
   readonly label: string;
   readonly nodes: readonly NodeTile[];
   readonly status: ClusterStatus;
+  /** With terms, shares of the ring and tombstones. */
+  readonly hasDetails: boolean;
 }
+
+const PLAIN_COLUMNS = ['Keys', 'Data', 'Memory'];
 
 const numberText = (count: number | undefined): string => count?.toLocaleString('en') ?? '–';
 
-export function StorageTable({ label, nodes, status }: StorageTableProps) {
+export function StorageTable({ label, nodes, status, hasDetails }: StorageTableProps) {
   if (nodes.length === 0) return <p className={page['quiet']}>It holds no storage node.</p>;
   return (
     <div className={dashboard['scroller']} tabIndex={0}>
@@ -71,11 +81,13 @@ export function StorageTable({ label, nodes, status }: StorageTableProps) {
         <thead>
           <tr>
             <th>Node</th>
-            {['Term', 'Ring', 'Keys', 'Data', 'Memory', 'Tombstones'].map((title) => (
-              <th key={title} data-number>
-                {title}
-              </th>
-            ))}
+            {(hasDetails ? ['Term', 'Ring', ...PLAIN_COLUMNS, 'Tombstones'] : PLAIN_COLUMNS).map(
+              (title) => (
+                <th key={title} data-number>
+                  {title}
+                </th>
+              ),
+            )}
           </tr>
         </thead>
         <tbody>
@@ -92,14 +104,14 @@ export function StorageTable({ label, nodes, status }: StorageTableProps) {
                 <th scope="row">
                   {id} {from !== undefined && <span className={styles['from']}>from {from}</span>}
                 </th>
-                <td data-number>{numberText(term)}</td>
-                <td data-number>{percentText(ringShare)}</td>
+                {hasDetails && <td data-number>{numberText(term)}</td>}
+                {hasDetails && <td data-number>{percentText(ringShare)}</td>}
                 <td data-number>{numberText(keys)}</td>
                 <td data-number title={tier && `On ${tier}`}>
                   {bytesText(bytes)}
                 </td>
                 <td data-number>{memoryBytes === undefined ? '–' : bytesText(memoryBytes)}</td>
-                <td data-number>{numberText(tombstones)}</td>
+                {hasDetails && <td data-number>{numberText(tombstones)}</td>}
               </tr>
             );
           })}

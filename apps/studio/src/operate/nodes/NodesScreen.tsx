@@ -1,5 +1,6 @@
 /** The Nodes page: what happened to the machines over time, and what each has now. */
 import type { ClusterStatus } from '@stormglass/contract';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useNowMs } from '../../base/backend/use-now-ms.ts';
@@ -21,6 +22,7 @@ import { Compact } from './Compact.tsx';
 import { happeningsOf, outageInNews } from './happenings.ts';
 import { MachineCard, StorageTable } from './MachineCard.tsx';
 import { OverTime } from './OverTime.tsx';
+import { Button } from '../../base/ui/Button.tsx';
 import dashboard from '../dashboard/Dashboard.module.css';
 import page from '../../base/page/Page.module.css';
 import styles from './Nodes.module.css';
@@ -59,6 +61,8 @@ function Nodes({ status, workers, isLive }: NodesProps) {
   const { engine, epoch, storage, conditions = [], spares } = status;
   const { moves, machines, setEnding, dialog } = useMachines(status, workers);
   const mayEnd = useHasRole('owner') && epoch !== undefined;
+  const [isAsked, setAsked] = useState(false);
+  const hasDetails = isAsked || engine !== undefined;
   const nowMs = useNowMs(true, 500);
   const history = useClusterHistory();
   const happenings = happeningsOf(history.changes);
@@ -91,13 +95,21 @@ function Nodes({ status, workers, isLive }: NodesProps) {
             {countText(spares.length, 'spare worker')}
           </span>
         )}
-        <Compact status={status} />
+        {hasDetails && <Compact status={status} />}
+        {engine === undefined && (
+          <Button variant="plain" aria-expanded={isAsked} onPress={() => setAsked(!isAsked)}>
+            Storage details
+          </Button>
+        )}
       </div>
       <ul className={styles['machines']} aria-label="Machines">
         {machines.map((machine) => (
           <MachineCard
             key={machine.id}
-            {...{ machine, status, isLive }}
+            machine={machine}
+            status={status}
+            isLive={isLive}
+            hasDetails={hasDetails}
             actions={mayEnd && <EndButtons machine={machine} isLive={isLive} onEnd={setEnding} />}
           />
         ))}
@@ -107,6 +119,7 @@ function Nodes({ status, workers, isLive }: NodesProps) {
             <StorageTable
               label="Storage nodes that no machine holds"
               nodes={unheld}
+              hasDetails={hasDetails}
               status={status}
             />
           </li>

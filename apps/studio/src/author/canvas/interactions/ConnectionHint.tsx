@@ -35,6 +35,7 @@ export function ConnectionHint({ region }: { readonly region: RefObject<HTMLDivE
       const hint = drop && {
         node: drop.node,
         target: other ? undefined : target,
+        isLine: drop.use === undefined,
         text: dropText(getDocument(), drop),
       };
       dropHintStore.setState(drop?.refusal === undefined ? hint : undefined, true);

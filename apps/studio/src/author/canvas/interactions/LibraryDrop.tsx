@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { getDocument } from '../../../base/document/document-store.ts';
 import { edgeKey } from '../../../base/document/document.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
-import { type BlockId, BLOCKS, isForNode } from '../../library/blocks.ts';
+import { type BlockId, BLOCKS, isForNode, isTrigger } from '../../library/blocks.ts';
 import { DRAG_TYPE, type LibraryEntry, libraryStore } from '../../library/library-store.ts';
 import { nodeElement } from '../focus-node.ts';
 import { useInteraction } from '../interaction-store.ts';
@@ -27,6 +27,7 @@ import styles from './LibraryDrop.module.css';
 const REACH = 20;
 
 function dropText(block: BlockId, node: NodeId | undefined, isOnEdge: boolean): string {
+  if (isTrigger(block)) return 'Drop to put it before the first nodes';
   if (node === undefined && isForNode(block)) return 'Drop it on a node';
   if (node === undefined)
     return isOnEdge ? 'Drop to insert it into this edge' : 'Drop to add it here';
@@ -83,7 +84,7 @@ export function LibraryDrop({ region }: { readonly region: RefObject<HTMLDivElem
       { snapToGrid: false },
     );
     const reach = REACH / getZoom();
-    if (node !== undefined || isForNode(dragged.block)) takeDropEdge();
+    if (node !== undefined || isForNode(dragged.block) || isTrigger(dragged.block)) takeDropEdge();
     else aimAtEdge({ x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach });
     setAim(
       event.type === 'drop' ? undefined : { ...anchor, node, isRight: anchor.x > bounds.width / 2 },

@@ -22,7 +22,7 @@ function questionOf(block: BlockId | undefined): string {
   if (block === 'new') return 'Name of the new function';
   if (block === 'dag') return 'Which DAG?';
   if (block === 'get' || block === 'put') return `Which key to ${block}?`;
-  if (block === 'request') return 'Which URL?';
+  if (block === 'request') return 'Which URL? Or paste a curl command';
   const { title } = BLOCKS[block];
   return getDocument().nodes.length === 0
     ? `${title} needs a function. Type a name`
@@ -69,7 +69,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
       setError(
         block === undefined || block === 'new' ? nameErrorOf(backend, text.trim()) : undefined,
       );
-    else if (isCodeBlock(block)) await takeBlock(block, option.defaults, adding);
+    else if (isCodeBlock(block)) await takeBlock(block, option.defaults, adding, option.curl);
     else if (option.block !== undefined) {
       const node = isForNode(option.block) ? selectionStore.getState().selectedNode : undefined;
       const isLinked = (adding.link ?? adding.edge) !== undefined;

@@ -17,6 +17,8 @@ interface DropHint {
   readonly node: string;
   /** Absent if the user will have to choose. */
   readonly target: LinkTarget | undefined;
+  /** False for a field that goes into the port's text or object. */
+  readonly isLine: boolean;
   readonly text: string;
 }
 
@@ -33,7 +35,8 @@ export function documentForLink(): DagDocument {
 /** `undefined` beside all nodes, and on the link's own node unless it is on a port there. */
 export function dropAt(backend: Backend, event: PointerLike, from: LinkEnd) {
   const aim = aimOf(event);
-  const isOnEnd = aim?.end !== undefined && aim.end.kind !== from.kind;
+  const isAtName = from.kind === 'result' && from.when === undefined && aim?.row?.isAtName === true;
+  const isOnEnd = isAtName || (aim?.end !== undefined && aim.end.kind !== from.kind);
   if (aim === undefined || (aim.node === from.node && !isOnEnd)) return undefined;
   const moved = edgeWithKey(interactionStore.getState().movedEdge);
   // A dashed line stays one unless it is moved to a port.
@@ -42,8 +45,14 @@ export function dropAt(backend: Backend, event: PointerLike, from: LinkEnd) {
     ? ({ kind: 'parameter', node: aim.node, parameter: undefined } as const)
     : aim.end;
   const [document, callees] = [documentForLink(), getCallees(backend)];
-  const drop = dropOf(document, callees, from, { ...aim, end });
-  return { ...drop, node: aim.node, refusal: refusalOfDrop(document, callees, drop) };
+  const drop = dropOf(document, callees, from, {
+    ...aim,
+    end,
+    row: moved && !isAtName ? undefined : aim.row,
+  });
+  // A line that is moved stays a line.
+  const use = moved === undefined ? drop.use : undefined;
+  return { ...drop, use, node: aim.node, refusal: refusalOfDrop(document, callees, drop) };
 }
 
 /** Hands a press on to the element that begins a drag in React Flow. */

@@ -18,8 +18,11 @@ import { addNodeOf } from '../gestures.ts';
 import { nextPlace } from '../placement.ts';
 import { readPasted } from '../read-pasted.ts';
 import { placeNodes } from '../layout/tidy.ts';
-import { showNote } from '../interaction-store.ts';
+import { interact, showNote } from '../interaction-store.ts';
 import { insertPart, nodesText } from './use-clipboard.ts';
+import { curlChoice } from '../../library/block-choices.ts';
+import { calleeOfBlock } from '../../library/code-blocks.ts';
+import { isCurl } from '../../library/read-curl.ts';
 
 export interface PasteRefusal {
   readonly headline: string;
@@ -58,6 +61,15 @@ async function takeFunction(
   return undefined;
 }
 
+async function pasteCurl(backend: Backend, curl: string): Promise<PasteRefusal | undefined> {
+  const callee = await calleeOfBlock(backend, 'request', curlChoice(curl).defaults);
+  if (typeof callee === 'string')
+    return { headline: 'The command was not pasted.', reason: callee, showsShape: false };
+  const node = addNodeOf(backend, callee, nextPlace(getDocument()));
+  interact({ kind: 'editing-block', node, port: undefined, curl });
+  return undefined;
+}
+
 async function pasteOne(backend: Backend, item: string | File): Promise<PasteRefusal | undefined> {
   const isText = typeof item === 'string';
   const refuse = (reason: string) => ({
@@ -67,6 +79,7 @@ async function pasteOne(backend: Backend, item: string | File): Promise<PasteRef
   });
   const read = isText ? ({ ok: true, text: item } as const) : await readTextFile(item);
   if (!read.ok) return refuse(`It ${read.reason}`);
+  if (isCurl(read.text)) return pasteCurl(backend, read.text);
   const pasted = readPasted(read.text);
   if (pasted.kind === 'refused') return refuse(pasted.reason);
   if (pasted.kind === 'dag') return pasteDag(backend, pasted.body);

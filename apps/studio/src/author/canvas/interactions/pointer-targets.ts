@@ -39,12 +39,22 @@ export function linkEndOf(
     : { kind: 'parameter', node, parameter: handle === AFTER_PORT ? undefined : handle };
 }
 
+/** This share of a row's width belongs to its port, however long the port's words are. */
+const NAME_SHARE = 0.4;
+
+function rowOf(element: Element | null, x: number): Aim['row'] {
+  const row = element?.closest('[data-row]');
+  if (row === null || row === undefined) return undefined;
+  const { left, width } = row.getBoundingClientRect();
+  return { port: row.getAttribute('data-row') ?? '', isAtName: x - left < NAME_SHARE * width };
+}
+
 /** An element with `data-port` or `data-output` stands for the handle of that id. */
 export function aimOf(event: PointerLike): Aim | undefined {
   const [node, element] = [nodeUnder(event), elementUnder(event)];
   const endAt = (name: string, type: 'source' | 'target') =>
     linkEndOf(node, element?.closest(`[${name}]`)?.getAttribute(name), type);
-  return node === undefined
-    ? undefined
-    : { node, end: endAt('data-port', 'target') ?? endAt('data-output', 'source') };
+  if (node === undefined) return undefined;
+  const end = endAt('data-port', 'target') ?? endAt('data-output', 'source');
+  return { node, end, row: rowOf(element, pointOf(event).x) };
 }

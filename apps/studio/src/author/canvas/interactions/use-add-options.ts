@@ -8,7 +8,7 @@ import { useCallees, useDags } from '../../../base/document/callee-store.ts';
 import { calleeKey, type CalleeName } from '../../../base/document/callees.ts';
 import { useDocument, useOpenDocument } from '../../../base/document/document-store.ts';
 import { keyChoices, requestChoices } from '../../library/block-choices.ts';
-import { type BlockId, isForNode, matchBlocks } from '../../library/blocks.ts';
+import { type BlockId, isForNode, isTrigger, matchBlocks } from '../../library/blocks.ts';
 import { nameErrorOf } from '../../library/create-function.ts';
 import { matchFunctions } from '../../library/match-functions.ts';
 import { useListedFunctions } from '../../library/use-listed-functions.ts';
@@ -28,6 +28,7 @@ export interface AddOption {
   readonly node?: NodeId;
   /** Those of the block without code that has asked. */
   readonly defaults?: DagNode['arguments'];
+  readonly curl?: string;
 }
 
 const PLAIN_WAIT: AddOption = {
@@ -116,7 +117,7 @@ export function useAddOptions(
       .filter(({ id }) => foldText(id).includes(foldText(text)))
       .map(({ id }) => ({ id: `to-${id}`, name: id, hint: '', node: id }));
   const blocks = matchBlocks(text)
-    .filter(({ id }) => !isLinked || !isForNode(id))
+    .filter(({ id }) => !isLinked || !(isForNode(id) || isTrigger(id)))
     .map(({ id, title, hint, icon }) => ({
       id: `block-${id}`,
       name: title,

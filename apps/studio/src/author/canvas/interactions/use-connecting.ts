@@ -51,7 +51,7 @@ export function useEndLink(): (event: PointerLike, from: LinkEnd) => void {
       if (drop?.refusal !== undefined) {
         showRefusal({ ...drop.refusal, ...pointInCanvas(event) });
         letRefusalFade();
-      } else if (drop !== undefined) finishDrop(drop, movedEdge);
+      } else if (drop !== undefined) finishDrop(backend, drop, movedEdge);
       else if (movedEdge === undefined && isOverPane(event)) {
         const { x, y } = screenToFlowPosition(pointOf(event));
         const place = {

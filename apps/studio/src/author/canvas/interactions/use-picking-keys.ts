@@ -10,7 +10,8 @@ import { getDocument } from '../../../base/document/document-store.ts';
 import { edgeBetween } from '../../../base/document/lines.ts';
 import { type Output, outputLabel } from '../../../base/document/outputs.ts';
 import { goesByCode } from '../../../base/ui/commands.ts';
-import { drawLink } from '../gestures.ts';
+import { fieldUseAt } from '../drop.ts';
+import { finishDrop } from '../gestures.ts';
 import {
   announce,
   interact,
@@ -60,21 +61,24 @@ function activate(picking: Picking, index: number): void {
   if (target !== undefined) announce(`${target.parameter ?? 'Sentence'} of ${target.node}.`);
 }
 
-function finish(picking: Picking, index: number): void {
+function finish(backend: Backend, picking: Picking, index: number): void {
   const target = picking.targets[index];
   if (target === undefined) return;
   stopInteraction();
   const source = { ...picking.output, node: picking.from };
   const edge = edgeBetween(getDocument(), source, target);
   if (picking.offers === 'back') interact({ kind: 'repeating', node: edge.from, backEdge: edge });
-  else drawLink(source, target);
+  else {
+    const use = fieldUseAt(getDocument(), getCallees(backend), source, target);
+    finishDrop(backend, { source, targets: [target], use });
+  }
 }
 
 function press(backend: Backend, picking: Picking, key: string): boolean {
   if (key === 'ArrowDown' || key === 'ArrowRight') activate(picking, picking.active + 1);
   else if (key === 'ArrowUp' || key === 'ArrowLeft') activate(picking, picking.active - 1);
-  else if (key === 'Enter') finish(picking, picking.active);
-  else if (/^[1-9]$/u.test(key)) finish(picking, Number(key) - 1);
+  else if (key === 'Enter') finish(backend, picking, picking.active);
+  else if (/^[1-9]$/u.test(key)) finish(backend, picking, Number(key) - 1);
   else if (key === '0') toggle(backend, picking, 'after');
   else if (key === 'r') toggle(backend, picking, 'back');
   else if (key === 'Escape') {

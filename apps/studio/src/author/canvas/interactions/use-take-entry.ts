@@ -7,7 +7,7 @@ import { selectionStore, selectNode } from '../../../base/document/selection-sto
 import { openWorkbench } from '../../../base/document/workbench-store.ts';
 import type { CodeBlockId } from '../../../base/picture/block-look.ts';
 import { whileBusy } from '../../../base/ui/busy.ts';
-import { isForNode } from '../../library/blocks.ts';
+import { isForNode, isTrigger } from '../../library/blocks.ts';
 import type { LibraryEntry } from '../../library/library-store.ts';
 import { focusNode } from '../focus-node.ts';
 import { addNodeOf, edgeWithKey, insertNode } from '../gestures.ts';
@@ -53,7 +53,12 @@ export function useTakeEntry() {
     return id;
   }
 
-  async function addBlock(block: CodeBlockId, defaults: DagNode['arguments'], to: Destination) {
+  async function addBlock(
+    block: CodeBlockId,
+    defaults: DagNode['arguments'],
+    to: Destination,
+    curl?: string,
+  ) {
     stopInteraction();
     const { calleeOfBlock } = await import('../../library/code-blocks.ts');
     const callee = await calleeOfBlock(backend, block, defaults);
@@ -63,7 +68,13 @@ export function useTakeEntry() {
       ...to,
       place: to.edge ? to.place : clearPlace(getDocument(), to.place),
     });
-    return void requestAnimationFrame(() => focusNode(id));
+    // The form says that a name in braces is only text, and offers the fields.
+    const braced = ['key', 'url'].find((port) =>
+      /[{}]/u.test(JSON.stringify(defaults?.[port] ?? '')),
+    );
+    if (curl === undefined && braced === undefined)
+      return void requestAnimationFrame(() => focusNode(id));
+    return interact({ kind: 'editing-block', node: id, port: braced, curl });
   }
   const takeBlock: typeof addBlock = (...given) => whileBusy(addBlock(...given));
 
@@ -76,7 +87,8 @@ export function useTakeEntry() {
     if (block === undefined) {
       add({ function: entry.function }, to);
       if (entry.isNew === true) openNewCode();
-    } else if (block === 'add') void takeBlock(block, { amount: 1 }, to);
+    } else if (isTrigger(block)) interact({ kind: 'adding-trigger', of: block, place: to.place });
+    else if (block === 'add') void takeBlock(block, { amount: 1 }, to);
     else if (block === 'wait' && node !== undefined) {
       const link = { kind: 'parameter', node, parameter: undefined } as const;
       add(APPROVAL, { ...to, place: placeBefore(node), link });

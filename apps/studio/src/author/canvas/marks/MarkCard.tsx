@@ -26,10 +26,12 @@ interface MarkCardProps {
   /** Those of the mark's node and of all nodes, in canvas pixels. */
   readonly box: Rect;
   readonly boxes: readonly Rect[];
+  /** Around the two ends of each line that the mark is about. */
+  readonly ends: readonly Rect[];
   readonly isAsked: boolean;
 }
 
-export function MarkCard({ mark, marks, box, boxes, isAsked }: MarkCardProps) {
+export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardProps) {
   const backend = useBackend();
   const [drawn, callees, id] = [useDocument(), useCallees(), useId()];
   const card = useRef<HTMLDivElement>(null);
@@ -89,7 +91,7 @@ export function MarkCard({ mark, marks, box, boxes, isAsked }: MarkCardProps) {
     ...{ width: one.width * zoom, height: one.height * zoom },
   });
   const at = sizes
-    ? cardPlaceOf(onScreen(box), boxes.map(onScreen), sizes.card, sizes.room)
+    ? cardPlaceOf(onScreen(box), boxes.map(onScreen), sizes.card, sizes.room, ends.map(onScreen))
     : { left: 0, top: 0 };
   const [{ mend: first, after } = { mend: undefined, after: undefined }] = mends;
   const subject = after?.node === mark.node ? 'it' : after?.node;

@@ -1,6 +1,6 @@
 /** The open marks on the canvas: their missing lines, and the card of one. A new mark opens its card. */
 import { intentName } from '@stormglass/core';
-import { ViewportPortal } from '@xyflow/react';
+import { type Rect, ViewportPortal } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { documentStore } from '../../../base/document/document-store.ts';
@@ -14,6 +14,7 @@ import type { Flow } from '../flow-model.ts';
 import { interactionStore, useInteraction } from '../interaction-store.ts';
 import { canvasElement, useReveal } from '../viewport.ts';
 import { MarkCard } from './MarkCard.tsx';
+import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import styles from './Marks.module.css';
 
 /** A shorter stretch has no room for the words. */
@@ -70,7 +71,20 @@ function useOpenAtEdit(marks: readonly Mark[]): void {
   useEffect(() => closeMark, []);
 }
 
-export function MarkLayer({ nodes, missing }: Pick<Flow, 'nodes' | 'missing'>) {
+/** A line's end, with the words in its row and a stretch of the line. */
+const END = { outside: 40, height: 32 };
+
+/** Without a missing line, the mark is about those that lead into its node. */
+function endsOf(mark: Mark, { nodes, edges, missing }: Flow): Rect[] {
+  const lines = (mark.missing ? missing : edges).filter(({ target }) => target === mark.node);
+  const size = { width: NODE_WIDTH + END.outside, height: END.height };
+  return wiresOf(nodes, lines).flatMap(({ start, end }) => [
+    { x: start.x - NODE_WIDTH, y: start.y - END.height / 2, ...size },
+    { x: end.x - END.outside, y: end.y - END.height / 2, ...size },
+  ]);
+}
+
+export function MarkLayer({ nodes, edges, missing }: Flow) {
   const { marks } = usePaths();
   const { name, isAsked } = useStore(markStore);
   const isIdle = useInteraction(({ interaction }) => interaction.kind === 'idle');
@@ -99,6 +113,7 @@ export function MarkLayer({ nodes, missing }: Pick<Flow, 'nodes' | 'missing'>) {
           marks={marks}
           box={boxOf(node)}
           boxes={nodes.map(boxOf)}
+          ends={endsOf(mark, { nodes, edges, missing })}
           isAsked={isAsked}
         />
       )}

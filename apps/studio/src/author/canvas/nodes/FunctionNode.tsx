@@ -25,7 +25,7 @@ import { Suspense } from '../../../base/ui/Suspense.tsx';
 import { openMark } from '../../paths/mark-store.ts';
 import { withCode } from '../../paths/Words.tsx';
 import { dropHintStore } from '../interactions/dragged-link.ts';
-import { blockOf, blockTitleOf } from '../../../base/picture/block-look.ts';
+import { blockOf } from '../../../base/picture/block-look.ts';
 import { NodeIcon } from '../../../base/picture/NodeCard.tsx';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { FlowNode } from '../flow-model.ts';
@@ -88,10 +88,7 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
   const { node } = data;
   const { id } = node;
   const callee = calleeOf(node);
-  const title = blockTitleOf(node, (name) =>
-    data.ports.some((one) => one.name === name && one.edge !== undefined),
-  );
-  const shown = title ?? id;
+  const isBlock = blockOf(node) !== undefined;
   const isRenaming = useInteraction(
     ({ interaction }) => interaction.kind === 'renaming' && interaction.node === id,
   );
@@ -120,15 +117,15 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
       ) : (
         <span
           className={styles['name']}
-          title={title === undefined ? id : `${title}, the node ${id}`}
-          data-long={shown.length >= NAME_LENGTH_MIN - 1}
-          data-end={shown.length > 2 * END_LENGTH ? shown.slice(-END_LENGTH) : undefined}
-          data-wraps={shown.length > NAME_LENGTH_MIN}
+          title={id}
+          data-long={id.length >= NAME_LENGTH_MIN - 1}
+          data-end={id.length > 2 * END_LENGTH ? id.slice(-END_LENGTH) : undefined}
+          data-wraps={id.length > NAME_LENGTH_MIN}
         >
-          {withBreaks(shown)}
+          {withBreaks(id)}
         </span>
       )}
-      {callee === id || title !== undefined || node.wait !== undefined || isRenaming ? null : (
+      {callee === id || isBlock || node.wait !== undefined || isRenaming ? null : (
         <span
           className={styles['function']}
           title={`${node.dag === undefined ? 'Function' : 'DAG'} ${callee}`}
@@ -202,8 +199,9 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
         {Array.from({ length: portRows }, (_, at) => {
           const row = top + at;
           const [port, output] = [ports[at], outputs.find((one) => one.row === row)];
+          const isAside = isAsking && port?.name === 'until';
           return (
-            <div key={at} className={styles['row']}>
+            <div key={at} className={styles['row']} data-row={isAside ? undefined : port?.name}>
               {port && (
                 <PortRow
                   key={port.name}
@@ -211,7 +209,7 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
                   port={port}
                   row={row}
                   hasOutput={output !== undefined}
-                  isAside={isAsking && port.name === 'until'}
+                  isAside={isAside}
                 />
               )}
               {output && <OutputRow key={output.id} node={id} model={output} />}

@@ -10,7 +10,7 @@ import type { LinkTarget } from '../../../base/document/lines.ts';
 import { refusalOfDrop } from '../drop.ts';
 import { interact, type Interaction, useInteraction } from '../interaction-store.ts';
 import { documentForLink, dropHintStore, grabEdgeEnd } from '../interactions/dragged-link.ts';
-import { fixedTag, type PortModel } from '../node-face.ts';
+import type { PortModel } from '../node-face.ts';
 import { portMiddle } from '../../../base/graph/node-geometry.ts';
 import styles from './FunctionNode.module.css';
 
@@ -70,21 +70,28 @@ interface PortRowProps {
 }
 
 function PortRowView({ node, port, row, hasOutput, isAside }: PortRowProps) {
-  const { name, fixed } = port;
+  const { name, tag } = port;
   const fit = useLinkFit({ node, parameter: name });
   const isAimedAt = useIsAimedAt({ node, parameter: name });
+  const isReplaced = useStore(dropHintStore, (hint) => isAimedAt && hint?.isLine === true);
+  const isOutcomeDragged = useInteraction(
+    ({ interaction }) =>
+      interaction.kind === 'dragging-link' &&
+      interaction.from.kind === 'result' &&
+      interaction.from.when !== undefined,
+  );
   function edit(event: MouseEvent) {
     if (event.shiftKey) return;
     event.preventDefault();
     interact({ kind: 'editing-port', node, parameter: name });
   }
-  const isOptional = port.isOptional && fixed === undefined && !port.isEach;
+  const isOptional = port.isOptional && tag === undefined && !port.isEach;
   return (
     <div
       className={styles['port']}
-      data-port={isAside ? undefined : name}
-      data-quiet={(isAside && (port.edge ?? fixed) === undefined) || undefined}
+      data-quiet={(isAside && (port.edge ?? tag) === undefined) || undefined}
       data-aimed={isAimedAt || undefined}
+      data-replaced={isReplaced || undefined}
       data-fit={fit}
       data-gone={port.isGone}
       onContextMenu={edit}
@@ -98,6 +105,7 @@ function PortRowView({ node, port, row, hasOutput, isAside }: PortRowProps) {
         onMouseDownCapture={(event) => grabEdgeEnd(event, port.edge)}
         data-port={name}
         data-bound={port.edge !== undefined}
+        data-exact={isOutcomeDragged || undefined}
         data-fit={fit}
         data-gone={port.isGone}
         data-testid={`port-${node}-${port.name}`}
@@ -113,9 +121,13 @@ function PortRowView({ node, port, row, hasOutput, isAside }: PortRowProps) {
           {name}
         </span>
         {port.isEach && <span className={styles['each']}>each</span>}
-        {fixed !== undefined && (
-          <span className={styles['fixed']} title={fixed}>
-            {fixedTag(port)}
+        {tag !== undefined && (
+          <span className={styles['fixed']} title={tag.title} data-testid={`tag-${node}-${name}`}>
+            {tag.parts.map(({ text, kind }, at) => (
+              <span key={at} data-kind={kind}>
+                {text}
+              </span>
+            ))}
           </span>
         )}
         {isOptional && name.length <= roomBesideOptional(hasOutput) && (

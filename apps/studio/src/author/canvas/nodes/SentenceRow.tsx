@@ -9,16 +9,22 @@ import { grabEdgeEnd } from '../interactions/dragged-link.ts';
 import { PickNumber, useIsAimedAt, useLinkFit } from './PortRow.tsx';
 import styles from './FunctionNode.module.css';
 
+/** From afar, a line of the sentence is higher than a row. */
+const LINES_PER_ROW = 0.75;
+
 interface SentenceRowProps extends Pick<FlowNode, 'data'> {
   readonly isSelected: boolean;
 }
 
 export function SentenceRow({ data, isSelected }: SentenceRowProps) {
-  const { node, sentence, after, top, sentenceLines } = data;
+  const { node, sentence, after, top, rows, sentenceLines } = data;
   const target = { node: node.id, parameter: undefined };
   const [fit, isAimedAt] = [useLinkFit(target), useIsAimedAt(target)];
   const last = after.at(-1);
-  const clamp: CSSProperties = { WebkitLineClamp: sentenceLines };
+  const clamp: CSSProperties & Record<`--${string}`, number> = {
+    WebkitLineClamp: sentenceLines,
+    '--lines-from-afar': Math.floor(rows * LINES_PER_ROW),
+  };
   return (
     <div
       className={styles['sentence']}

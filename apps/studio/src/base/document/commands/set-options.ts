@@ -1,7 +1,7 @@
 /**
  * Setting how a node is called: its fixed values, retries, time-out, items and rounds.
  */
-import type { NodeId, Wait } from '@stormglass/core';
+import { type FunctionName, type NodeId, type Wait, withCallee } from '@stormglass/core';
 import { calleeFieldOf, type DagDocument, nodeBody, type NodeOptions } from '../document.ts';
 
 export interface SetOptions {
@@ -11,12 +11,16 @@ export interface SetOptions {
   readonly options: NodeOptions;
   /** Replaces the settings of a wait node. */
   readonly wait?: Wait | undefined;
+  /** Replaces the function of a function's node. */
+  readonly function?: FunctionName | undefined;
 }
 
-export function setOptions(document: DagDocument, { id, options, wait }: SetOptions): DagDocument {
+export function setOptions(document: DagDocument, command: SetOptions): DagDocument {
+  const { id, options, wait, function: name } = command;
   const before = document.nodes.find((node) => node.id === id);
   if (before === undefined) return document;
-  const callee = before.wait !== undefined && wait !== undefined ? { wait } : calleeFieldOf(before);
+  const called = name === undefined ? before : withCallee(before, name);
+  const callee = before.wait !== undefined && wait !== undefined ? { wait } : calleeFieldOf(called);
   const after = nodeBody({ ...options, id, ...callee });
   if (JSON.stringify(after) === JSON.stringify(nodeBody(before))) return document;
   return { ...document, nodes: document.nodes.map((node) => (node === before ? after : node)) };

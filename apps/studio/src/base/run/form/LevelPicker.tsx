@@ -4,6 +4,7 @@
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import { Check, ChevronDown, CircleDashed, Minus } from 'lucide-react';
+import { useState } from 'react';
 import {
   Button,
   Label,
@@ -31,12 +32,25 @@ interface LevelPickerProps {
 const answerWords = { yes: 'yes', part: 'within one key or cache', no: 'no' } as const;
 const answerIcons = { yes: Check, part: CircleDashed, no: Minus } as const;
 
+/** The fastest, the one that a new DAG has, and the safest. */
+const FIRST_LEVELS: ReadonlySet<ConsistencyLevel> = new Set(['lww', 'causal', 'serializable']);
+const MORE = 'more';
+
 export function LevelPicker({ value, isInBar, onChange }: LevelPickerProps) {
+  const [isOpen, setOpen] = useState(false);
+  const [isUnfolded, setUnfolded] = useState(false);
+  const isWhole = isUnfolded || isInBar !== true;
+  const shown = levels.filter(({ level }) => isWhole || level === value || FIRST_LEVELS.has(level));
+  const folded = levels.filter((entry) => !shown.includes(entry));
   return (
     <Select
       className={styles['select'] ?? ''}
       value={value}
+      isOpen={isOpen}
+      onOpenChange={setOpen}
+      shouldCloseOnSelect={false}
       onChange={(key) => {
+        if (key === MORE) setUnfolded(true);
         if (isConsistencyLevel(key)) onChange(key);
       }}
     >
@@ -68,10 +82,12 @@ export function LevelPicker({ value, isInBar, onChange }: LevelPickerProps) {
             </span>
           ))}
         </div>
-        <ListBox className={styles['list'] ?? ''} items={levels}>
-          {(entry) => (
+        <ListBox className={styles['list'] ?? ''}>
+          {shown.map((entry) => (
             <ListBoxItem
+              key={entry.level}
               id={entry.level}
+              onPress={() => setOpen(false)}
               textValue={entry.words}
               className={styles['item'] ?? ''}
               data-testid={`level-${entry.level}`}
@@ -104,9 +120,22 @@ export function LevelPicker({ value, isInBar, onChange }: LevelPickerProps) {
                 );
               })}
             </ListBoxItem>
+          ))}
+          {folded.length > 0 && (
+            <ListBoxItem
+              id={MORE}
+              textValue="More levels"
+              className={styles['item'] ?? ''}
+              data-testid="more-levels"
+            >
+              <span className={styles['name']}>{folded.length} more levels…</span>
+              <span className={styles['sentence']}>
+                {folded.map(({ words }) => words).join(', ')}
+              </span>
+            </ListBoxItem>
           )}
         </ListBox>
-        <p className={styles['rule']}>{putRule}</p>
+        {isWhole && <p className={styles['rule']}>{putRule}</p>}
       </Popover>
     </Select>
   );

@@ -21,6 +21,14 @@ function valueText(value: unknown): string {
   return list === '' || list.length > LIST_LENGTH_MAX ? countText(value.length, 'item') : list;
 }
 
+/** The port `request` gets a whole request, whose body is what matters. */
+function shownFieldsOf(parameter: string, value: unknown): [string, unknown][] {
+  const body =
+    parameter === 'request' && isRecord(value) && 'body' in value ? value.body : undefined;
+  const shown = isRecord(body) ? body : value;
+  return isRecord(shown) ? Object.entries(shown) : [];
+}
+
 /** A lone object shows its fields. Optional parameters without a value come last. */
 export function inputRowsOf(fields: readonly ArgumentField[], texts: Texts): readonly InputRow[] {
   const isUnset = ({ id, isRequired }: ArgumentField) =>
@@ -34,7 +42,7 @@ export function inputRowsOf(fields: readonly ArgumentField[], texts: Texts): rea
     if (typed.kind === 'reference') return [{ name, value: `key ${typed.key}` }];
     if (typed.kind === 'empty')
       return [{ name, value: defaultText ?? (isRequired ? undefined : 'default') }];
-    const inner = fields.length === 1 && isRecord(typed.value) ? Object.entries(typed.value) : [];
+    const inner = fields.length === 1 ? shownFieldsOf(parameter, typed.value) : [];
     return inner.length === 0
       ? [{ name, value: valueText(typed.value) }]
       : inner.map(([field, value]) => ({ name: field, value: valueText(value) }));

@@ -6,6 +6,7 @@ import type { DagDetail, DagInvocationBody, Problem } from '@stormglass/contract
 import { type NodeId, openPorts, parseJsonText } from '@stormglass/core';
 import { calleeKey, type Callees, signatureIn } from '../../document/callees.ts';
 import { fieldId } from '../../document/run-form-store.ts';
+import { offeredPorts, templatesOf } from '../../document/templates.ts';
 
 export interface ArgumentField {
   readonly id: string;
@@ -22,11 +23,16 @@ export function argumentFieldsOf(
   callees: Callees,
 ): readonly ArgumentField[] {
   const signatureOf = signatureIn(callees);
-  return openPorts(dag, (node) => signatureOf(calleeKey(node))).map(({ node, name, required }) => {
-    const fixed = new Map(Object.entries(dag.nodes.find(({ id }) => id === node)?.arguments ?? {}));
-    const field = { id: fieldId(node, name), node, parameter: name, isRequired: required };
-    return fixed.has(name) ? { ...field, defaultText: typedText(fixed.get(name)) } : field;
-  });
+  return openPorts(dag, (node) => signatureOf(calleeKey(node))).flatMap(
+    ({ node, name, required }) => {
+      const own = dag.nodes.find(({ id }) => id === node);
+      const offered = offeredPorts((own && callees.get(calleeKey(own))?.parameters) ?? []);
+      if (own === undefined || !offered.includes(name) || templatesOf(own).has(name)) return [];
+      const fixed = new Map(Object.entries(own.arguments ?? {}));
+      const field = { id: fieldId(node, name), node, parameter: name, isRequired: required };
+      return fixed.has(name) ? { ...field, defaultText: typedText(fixed.get(name)) } : field;
+    },
+  );
 }
 
 export type Typed =

@@ -6,6 +6,7 @@ import { useDocument, useOpenDocument } from '../../document/document-store.ts';
 import { toDagDetail } from '../../document/document.ts';
 import { formOf, mockId, runFormStore } from '../../document/run-form-store.ts';
 import { argumentFieldsOf } from './invocation-form.ts';
+import { takesTemplates } from '../../document/templates.ts';
 
 export const NO_FUNCTIONS = new Map<string, never>();
 
@@ -19,10 +20,17 @@ export function useInput() {
   const fields = useMemo(() => argumentFieldsOf(dag, functions), [dag, functions]);
   const mocked = dag.nodes.map(({ id }) => id).filter((id) => form.mocks.has(mockId(id)));
   const waits = new Set(dag.nodes.flatMap(({ id, wait }) => (wait === undefined ? [] : id)));
-  // The card leaves out a default, which its node shows, and a wait's `until`. The dialog has them.
+  const blocks = new Set(
+    dag.nodes.flatMap(({ id, function: callee = '' }) =>
+      takesTemplates(functions.get(callee)?.parameters) ? id : [],
+    ),
+  );
+  // The card leaves out a default, which its node shows, a wait's `until`, and what a block can do without.
+  // The dialog has them.
   const onCard = fields.filter(
-    ({ id, node, parameter, defaultText }) =>
-      (defaultText === undefined && (!waits.has(node) || parameter !== 'until')) ||
+    ({ id, node, parameter, defaultText, isRequired }) =>
+      (defaultText === undefined &&
+        (isRequired || !(blocks.has(node) || (waits.has(node) && parameter === 'until')))) ||
       (form.texts.get(id) ?? '').trim() !== '',
   );
   return { dag, functions, form, fields, onCard, mocked };

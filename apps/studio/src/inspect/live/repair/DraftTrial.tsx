@@ -35,7 +35,7 @@ function Comparison({ figures: { trial, traffic, lostKey } }: { readonly figures
     <table className={styles['compared']} data-testid="before-and-after">
       <thead>
         <tr>
-          <th scope="col">Last 30 minutes</th>
+          <th scope="col">Last traffic</th>
           {SIDES.map(([of, title]) => (
             <th key={of} scope="col">
               <button

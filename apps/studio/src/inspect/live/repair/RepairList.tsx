@@ -21,7 +21,7 @@ interface RepairListProps {
   readonly dag: string;
   readonly offer: Offer;
   readonly lostKey: string;
-  readonly onApplied: () => void;
+  readonly onApplied: (repair: Repair) => void;
 }
 
 export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) {
@@ -43,7 +43,7 @@ export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) 
     );
     const choose = () => {
       apply(repair);
-      onApplied();
+      onApplied(repair);
     };
     const control = { 'data-testid': `repair-${kind}`, onClick: choose };
     return draft === undefined ? (

@@ -9,8 +9,10 @@ import { setLevel, useDocument } from '../../../base/document/document-store.ts'
 import { levelOf } from '../../../base/document/document.ts';
 import {
   editFunction,
+  functionStoreOf,
   loadSource,
   setDraft,
+  unpublishedOf,
   useFunctions,
 } from '../../../base/document/function-store.ts';
 import { trafficStoreOf } from '../../../base/traffic/traffic-store.ts';
@@ -35,7 +37,12 @@ async function loadPublished(backend: Backend, dag: DagDetail): Promise<ApiResul
   const own = functionsOf(dag, dags.value);
   const shared = sharersOf(dag, dags.value);
   const names = new Set([...own, ...shared.flat()]);
-  const loaded = await Promise.all([...names].map((name) => loadSource(backend, name)));
+  const loaded = await Promise.all(
+    [...names].map(async (name): Promise<ApiResult<FunctionDetail>> => {
+      const value = unpublishedOf(functionStoreOf(backend).getState(), name);
+      return value === undefined ? loadSource(backend, name) : { ok: true, value };
+    }),
+  );
   const details = loaded.flatMap((one) => (one.ok ? one.value : []));
   const named = (some: readonly string[]) => details.filter(({ name }) => some.includes(name));
   const value = { dags: dags.value, functions: named(own), sharers: shared.map(named) };
@@ -53,10 +60,11 @@ export interface Offer extends Repairs, Published {
 
 const sourceOf = (repair: Repair | undefined) => repair?.draft?.functions?.[0]?.source;
 
-export function useRepairs(dag: DagDetail, loss: Loss | undefined) {
+export function useRepairs(dag: DagDetail, loss: Pick<Loss, 'key' | 'node'> | undefined) {
   const backend = useBackend();
-  const { value: published, problem } = useRequest(['repairs', dag.etag], () =>
-    loadPublished(backend, dag),
+  const { value: published, problem } = useRequest(
+    ['repairs', dag.name, dag.etag ?? dag.nodes],
+    () => loadPublished(backend, dag),
   );
   const { repairsOf } = useRepairModule() ?? {};
   const drafts = useFunctions((state) => state.drafts);
@@ -95,7 +103,8 @@ export function useRepairs(dag: DagDetail, loss: Loss | undefined) {
         // The old code must not go on writing the key while the draft is judged.
         const sent = trafficStoreOf(backend).getState();
         if (sent?.dag === dag.name) sent.stop();
-        if (isRewritten) setDraft(backend, name, undefined);
+        if (isRewritten && unpublishedOf(functionStoreOf(backend).getState(), name) === undefined)
+          setDraft(backend, name, undefined);
         if (isRaised) setLevel(levelOf(dag));
         const { dag: changed, functions: [code] = [] } = repair.draft ?? {};
         if (changed !== undefined) setLevel(levelOf(changed));

@@ -1,0 +1,29 @@
+/** Says that a block's host is not an outbound host, and lets the owner list it. */
+import { useState } from 'react';
+import { useBackend } from '../../base/backend/backend.ts';
+import { useHasRole } from '../../base/backend/use-rights.ts';
+import { namesText } from '../../base/text/phrases.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Notice } from '../../base/ui/Notice.tsx';
+import { allowHost, coversHost, entriesFor, useOutboundHosts } from './request-hosts.ts';
+
+/** Shows the first of the hosts that is not listed, if any. */
+export function AllowHost({ hosts }: { readonly hosts: readonly string[] }) {
+  const backend = useBackend();
+  const isOwner = useHasRole('owner');
+  const listed = useOutboundHosts();
+  const [refusal, setRefusal] = useState<string>();
+  const host = listed && hosts.find((one) => !coversHost(listed, one));
+  if (host === undefined) return null;
+  const allow = (
+    <Button size="small" onPress={() => void allowHost(backend, host).then(setRefusal)}>
+      Allow this host
+    </Button>
+  );
+  return (
+    <Notice tone="warning" data-testid="host-offer" actions={isOwner ? allow : undefined}>
+      Functions may not call <code>{namesText(entriesFor(host))}</code> yet.{' '}
+      {refusal ?? (!isOwner && 'The owner can allow that in the settings.')}
+    </Notice>
+  );
+}

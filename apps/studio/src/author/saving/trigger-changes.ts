@@ -1,0 +1,49 @@
+/** Publishes the changes that a draft makes to its DAG's triggers. */
+import { deleteTrigger, orAbsent } from '@stormglass/client';
+import type { Problem, TriggerDetail } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import type { DagDocument, TriggerChange } from '../../base/document/document.ts';
+
+/** The fields of a bundle for the new and changed triggers, and the entries of its `ifMatch`. */
+export function triggerPartOf(
+  dag: { readonly name: DagName; readonly document: DagDocument } | undefined,
+) {
+  const put = dag?.document.triggers?.filter(({ body }) => body !== undefined) ?? [];
+  const triggers = put.map(({ name, body }) => ({ ...body, name, dag: dag?.name }));
+  return {
+    fields: put.length === 0 ? {} : { triggers, enableTriggers: true },
+    etags: put.map(({ name, etag }) => [`triggers/${name}`, etag ?? null] as const),
+  };
+}
+
+/** The problem if the server's trigger is no longer the one with which a change began. */
+export function unseenChangeOf(
+  changes: readonly TriggerChange[],
+  published: readonly TriggerDetail[],
+): Problem | undefined {
+  const unseen = changes.find(({ name, body, etag }) => {
+    const now = published.find((one) => one.name === name)?.etag;
+    return now !== etag && (now ?? body) !== undefined;
+  });
+  return (
+    unseen && {
+      type: 'precondition-failed',
+      title: 'A trigger has changed',
+      status: 412,
+      detail: `The trigger ${unseen.name} has changed on the server since your draft began. Open it on the canvas and keep it again to replace that, or undo your change.`,
+    }
+  );
+}
+
+/** A bundle deletes nothing, so this follows it. Resolves to the first refusal. */
+export async function deleteTriggers(
+  backend: Backend,
+  changes: readonly TriggerChange[],
+): Promise<Problem | undefined> {
+  const gone = changes.filter(({ body }) => body === undefined);
+  const responses = await Promise.all(
+    gone.map(({ name }) => deleteTrigger(backend, name).then(orAbsent)),
+  );
+  return responses.find((response) => !response.ok)?.problem;
+}

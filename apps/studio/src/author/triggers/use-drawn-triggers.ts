@@ -1,0 +1,36 @@
+/** The open DAG's triggers as its canvas shows them: the published ones, with the draft's changes. */
+import { type TriggerDetail, triggerDetail } from '@stormglass/contract';
+import { useDocument, useOpenDocument } from '../../base/document/document-store.ts';
+import { useTriggers } from './use-triggers.ts';
+
+export interface DrawnTrigger {
+  readonly trigger: TriggerDetail;
+  readonly published: TriggerDetail | undefined;
+  readonly state: 'published' | 'changed' | 'deleted';
+}
+
+export function useDrawnTriggers() {
+  const dag = useOpenDocument(({ name }) => name);
+  const { triggers: changes = [] } = useDocument();
+  const { all = [], shown = [], chosen } = useTriggers({ kind: 'dag', name: dag });
+  const names = new Set([...shown, ...changes].map(({ name }) => name));
+  const drawn = [...names].flatMap((name): DrawnTrigger | [] => {
+    const [published, change] = [
+      all.find((one) => one.name === name),
+      changes.find((one) => one.name === name),
+    ];
+    if (change?.body === undefined)
+      return published
+        ? { trigger: published, published, state: change ? 'deleted' : 'published' }
+        : [];
+    const { data } = triggerDetail.safeParse({
+      enabled: true,
+      ...change.body,
+      name,
+      dag,
+      etag: '',
+    });
+    return data ? { trigger: data, published, state: 'changed' } : [];
+  });
+  return { dag, drawn, chosen, taken: [...all, ...changes].map(({ name }) => name) };
+}

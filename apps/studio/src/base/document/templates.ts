@@ -1,0 +1,99 @@
+/**
+ * The texts and objects of a block that have fields or secrets in them. They stand in the node's port
+ * `templates`, apart from all data, so no value that a line or a caller brings is ever taken for one. Pure.
+ */
+import type { DagNode } from '@stormglass/core';
+import * as z from 'zod';
+import { isRecord } from './stored-document.ts';
+
+/** Each gets the whole result of one node whose fields are used. */
+export const FIELD_PORTS = ['fields', 'fields2', 'fields3', 'fields4'] as const;
+export const TEMPLATES_PORT = 'templates';
+/** The fixed value of a port whose value is made by its template. */
+export const FROM_TEMPLATE = { $template: true };
+
+export interface FieldPart {
+  /** One of {@link FIELD_PORTS}. */
+  readonly port: string;
+  /** Empty for the whole value. */
+  readonly path: readonly string[];
+}
+
+export type Chip = FieldPart | { readonly secret: string };
+export type Part = string | Chip;
+export type Member = readonly [name: string, template: Template];
+
+export type Template =
+  | { readonly text: readonly Part[] }
+  | { readonly members: readonly Member[] }
+  | { readonly value: unknown };
+
+const storedPart = z.union([
+  z.string(),
+  z.object({ port: z.string(), path: z.array(z.string()) }),
+  z.object({ secret: z.string() }),
+]);
+
+const storedTemplate: z.ZodType<Template> = z.lazy(() =>
+  z.union([
+    z.object({ text: z.array(storedPart) }),
+    z.object({ members: z.array(z.tuple([z.string(), storedTemplate])) }),
+    z.object({ value: z.unknown() }),
+  ]),
+);
+
+/** Whether the function declares the ports through which templates are filled in. */
+export const takesTemplates = (parameters: readonly string[] = []): boolean =>
+  [TEMPLATES_PORT, ...FIELD_PORTS].every((port) => parameters.includes(port));
+
+export const isFieldPort = (port: string | undefined): boolean =>
+  FIELD_PORTS.some((one) => one === port);
+
+/** The ports that a user fills. The studio fills those of templates. */
+export const offeredPorts = (parameters: readonly string[]): readonly string[] =>
+  takesTemplates(parameters)
+    ? parameters.filter((port) => port !== TEMPLATES_PORT && !isFieldPort(port))
+    : parameters;
+
+/** By port. Only those count whose port still asks for its template. */
+export function templatesOf({ arguments: fixed = {} }: DagNode): ReadonlyMap<string, Template> {
+  const stored = fixed[TEMPLATES_PORT];
+  return new Map(
+    Object.entries(isRecord(stored) ? stored : {}).flatMap(([port, value]) => {
+      const [asking, { data }] = [fixed[port], storedTemplate.safeParse(value)];
+      const isAsked = isRecord(asking) && asking['$template'] === true;
+      return isAsked && data !== undefined ? [[port, data] as const] : [];
+    }),
+  );
+}
+
+export function chipsIn(template: Template): Chip[] {
+  if ('members' in template) return template.members.flatMap(([, one]) => chipsIn(one));
+  return 'text' in template ? template.text.filter((part) => typeof part !== 'string') : [];
+}
+
+export const fieldPartsIn = (templates: Iterable<Template>): FieldPart[] =>
+  [...templates].flatMap((one) => chipsIn(one)).filter((chip) => 'port' in chip);
+
+/** `customer.name`, `result` or `PAY_KEY` */
+export const chipText = (chip: Chip): string =>
+  'secret' in chip ? chip.secret : chip.path.join('.') || 'result';
+
+/** The port's template, or its plain fixed value as one. `undefined` if it has neither. */
+export function templateOfPort(node: DagNode, port: string): Template | undefined {
+  const fixed = new Map(Object.entries(node.arguments ?? {}));
+  return templatesOf(node).get(port) ?? (fixed.has(port) ? templateOf(fixed.get(port)) : undefined);
+}
+
+export function templateOf(value: unknown): Template {
+  if (typeof value === 'string') return { text: [value] };
+  if (!isRecord(value)) return { value };
+  return { members: Object.entries(value).map(([name, one]) => [name, templateOf(one)]) };
+}
+
+/** The value of a template without chips. */
+export function plainValueOf(template: Template): unknown {
+  if ('value' in template) return template.value;
+  if ('text' in template) return template.text.filter((part) => typeof part === 'string').join('');
+  return Object.fromEntries(template.members.map(([name, one]) => [name, plainValueOf(one)]));
+}
