@@ -17,6 +17,7 @@ export class MockBank {
   readonly ledger: LedgerEntry[];
   /** The POSTs whose key was in the ledger already. */
   readonly repeats: LedgerEntry[] = [];
+  readonly authorizations = new Set<string | undefined>();
   readonly #server = createServer((request, response) => void this.#serve(request, response));
 
   private constructor(ledger: readonly LedgerEntry[]) {
@@ -50,6 +51,7 @@ export class MockBank {
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (request.method === 'GET') return void response.write(`${this.ledger.length} entries\n`);
     const { url: path = '', headers } = request;
+    this.authorizations.add(headers.authorization);
     const key = String(headers['idempotency-key']);
     const entry = { path, key, body: await json(request) };
     (this.ledger.some((one) => one.key === key) ? this.repeats : this.ledger).push(entry);

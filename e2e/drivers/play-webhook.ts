@@ -23,7 +23,10 @@ async function fit({ page }: StudioDriver): Promise<void> {
 }
 
 const outcomeOf = ({ page }: StudioDriver, node: string, words: string) =>
-  page.getByTestId(`node-${node}`).getByRole('button', { name: words }).first();
+  page
+    .getByTestId(`node-${node}`)
+    .getByText(words, { exact: true })
+    .and(page.locator('button > *'));
 
 async function saveOrder(studio: StudioDriver): Promise<void> {
   const { page } = studio;
@@ -86,13 +89,14 @@ async function charge(
   await studio.answer(label('Keep'));
   await expect(form).toBeHidden();
   await idle(page);
-  await page.getByTestId('canvas').press('l');
   await fit(studio);
   const node = page.getByTestId(`node-${typed('post-charge')}`);
   await studio.drag(outcomeOf(studio, 'approve', label('Yes')), node);
   await studio.drag(outcomeOf(studio, 'put-order', typed('else')), node);
   await expect(page.getByTestId('when-post-charge')).toHaveText(nextBlock());
-  await studio.expectNoMarks();
+  await expect(page.locator('[data-marked]')).toHaveCount(0);
+  await page.getByTestId('canvas').press('l');
+  await fit(studio);
 }
 
 /** @param host that of the payment service */
@@ -111,10 +115,7 @@ export async function tryWebhook(studio: StudioDriver): Promise<void> {
   const { page } = studio;
   const { label, nextBlock } = read('Try it, and publish it');
   await studio.fromRunMenu(label('Try the DAG'));
-  await page
-    .getByTestId('node-approve-status')
-    .getByRole('button', { name: label('Yes') })
-    .click();
+  await page.getByRole('button', { name: label('Try with Yes') }).click();
   await expect(page.getByTestId('tried-request')).toContainText(nextBlock());
 }
 

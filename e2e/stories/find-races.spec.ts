@@ -51,7 +51,8 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
 
   await test.step('of twenty concurrent runs, only one books the last seat at Serializable', async () => {
     await studio.switchToDag('booking');
-    await studio.fromRunMenu('Options of a run');
+    await studio.fromRunMenu('Input and options…');
+    await studio.answer('Options…');
     await page.getByRole('link', { name: 'Concurrent runs' }).click();
     await expect(page.getByRole('region', { name: 'At Causal' })).toContainText(
       'lost updates among them',

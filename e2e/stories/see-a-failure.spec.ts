@@ -65,7 +65,7 @@ test("a function that throws: the node, the words, the user's own line", async (
     await studio.expectResult(7);
     expect((await stored()).body).toMatchObject({ value: 7 });
 
-    await studio.fromRunMenu('Input…');
+    await studio.fromRunMenu('Input and options…');
     await page.getByTestId('edit-inputs').click();
     await studio.answer('Save these inputs');
     await studio.type('untagged\n');

@@ -50,15 +50,15 @@ test('trying never acts, and Send it and Retry together pay once', async ({
   await press('HTTP request');
   await studio.type(`post ${bank.host}/charges`);
   await studio.press('Enter');
-  await studio.expectNodes('basket', 'request');
+  await studio.expectNodes('basket', 'post-charges');
   await page.getByRole('button', { name: /^Fit/u }).click();
-  await studio.link('basket', 'request', 'body');
+  await studio.link('basket', 'post-charges', 'body');
   await studio.pressPublish();
   await page.getByLabel('Name of the DAG').fill('shop');
   await studio.press('Enter');
   await studio.expectSaved();
   const failed = await studio.run();
-  await studio.expectStatus('request', 'failed');
+  await studio.expectStatus('post-charges', 'failed');
   bank.isDown = false;
 
   await test.step('Run one node gets the recorded answer or a mock, or stops', async () => {

@@ -32,6 +32,8 @@ test('a damaged key is named, a key gets a replica, the store is compacted, and 
   await expect(page.getByRole('region', { name: 'Replicas' })).toContainText('took 1 write');
 
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();
+  await expect(page.getByText(/tombstone/iu)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Storage details' }).click();
   await page.getByRole('button', { name: 'Compact now' }).click();
   await confirm('Compact');
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('was compacted');

@@ -3,6 +3,8 @@ import {
   deleteDag,
   getDag,
   getFunction,
+  listTriggers,
+  putTrigger,
   renameDag,
   renameFunction,
   unwrap,
@@ -337,13 +339,13 @@ async function addBlock(block: CodeBlockId, defaults: Record<string, unknown>, f
 test('blocks count without code, also as a sub-DAG, and leave a function of their name alone', async () => {
   await api.putFunction('putKey', 'export default () => 0');
   await loadPage(await createDag(backend));
-  const key = `${dag}:jar`;
+  const key = 'jar';
   await addBlock(
     'put',
     { key },
     await addBlock('add', { amount: 1 }, await addBlock('get', { key })),
   );
-  await addBlock('add', { amount: 10 }, 'put');
+  await addBlock('add', { amount: 10 }, 'put-jar');
   expect(getDocument().nodes.map((node) => node.function)).toEqual([
     'getKey',
     'addToNumber',
@@ -352,7 +354,7 @@ test('blocks count without code, also as a sub-DAG, and leave a function of thei
   ]);
   expect([await resultOfRun(), await resultOfRun()]).toEqual([11, 12]);
 
-  const ids = new Set(['get', 'add', 'put']);
+  const ids = new Set(['get-jar', 'add', 'put-jar']);
   const grouping = {
     document: getDocument(),
     ids,
@@ -365,6 +367,27 @@ test('blocks count without code, also as a sub-DAG, and leave a function of thei
   expect(await resultOfRun()).toBe(13);
   undoGesture();
   expect(await resultOfRun()).toBe(14);
+});
+
+test('a trigger of the draft survives a reload, and changes the server only when it is published', async () => {
+  const body = { schedule: { cron: '0 7 * * *' } };
+  const triggers = async () =>
+    (await unwrap(listTriggers(api.client))).filter((trigger) => trigger.dag === dag);
+  performGesture('Add', { type: 'set-trigger', name: dag, body });
+  await loadPage();
+  expect([hasEditorDraft(backend), await triggers()]).toEqual([true, []]);
+  await answering(() => publishOpen(backend), 'confirm');
+  const [first] = await triggers();
+  expect(first).toMatchObject({ ...body, enabled: true });
+  expect(hasEditorDraft(backend)).toBe(false);
+
+  performGesture('Delete', { type: 'set-trigger', name: dag, etag: first?.etag });
+  const { etag } = await unwrap(putTrigger(api.client, dag, { ...body, dag, enabled: false }));
+  await answering(() => publishOpen(backend));
+  expect(documentStore.getState().saveProblem?.detail).toContain('has changed on the server');
+  performGesture('Delete', { type: 'set-trigger', name: dag, etag });
+  await answering(() => publishOpen(backend), 'confirm');
+  expect([hasEditorDraft(backend), await triggers()]).toEqual([false, []]);
 });
 
 test('a new DAG starts at Causal without the runs of the last, and publishing names it and its changes', async () => {

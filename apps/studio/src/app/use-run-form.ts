@@ -1,5 +1,4 @@
 /** Runs the DAG as it is on the screen. A run brings the draft, and saves nothing. */
-import { startDag } from '@stormglass/client';
 import type { DagInvocationBody, Problem } from '@stormglass/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { tinykeys } from 'tinykeys';
@@ -22,7 +21,6 @@ import { useCommandKeys, useOfferedCommands } from '../base/ui/commands.ts';
 import { loadEditorDraft } from './load-saving.ts';
 import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
 import type { TwoRuns } from './run-two.ts';
-import { mocksOf } from '../base/run/held/mock-store.ts';
 
 const NO_ERRORS: FieldErrors = new Map();
 
@@ -89,13 +87,8 @@ export function useRunForm() {
       if (response.ok) Object.assign(two, response.value);
       return response;
     }
-    const sendTry = (to: string, body: DagInvocationBody) =>
-      startDag(
-        backend,
-        to,
-        { ...body, hold: { mockResponses: mocksOf(backend) } },
-        { dryRun: 'hold' },
-      );
+    const sendTry = async (to: string, body: DagInvocationBody) =>
+      (await import('../base/run/held/start-try.ts')).startTry(backend, to, body);
     setTrying(way === 'try');
     const begun = await startRun(backend, {
       send: { once: undefined, twice: sendTwo, try: sendTry }[way],

@@ -69,6 +69,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     Named tokens: `tokenRole` of a person, and `actor` of a version, a resume and a run.
  *     Exclusive projects, the list of projects, the usage of a prefix, and forgetting.
  * 22: the release 1.2.0.
+ *     A watch of traffic may ask for the `lastTraffic`, and then learns when that `stoppedAt`.
  */
 export const CONTRACT_VERSION = 22;
 

@@ -485,6 +485,36 @@ test('each place holds the newest of the writes that it covers, or else a state'
   expect(held(99, 99, 98)).toEqual(['99 state store w1', '98 state w2']);
 });
 
+test('with lastTraffic the window stops at the last run, and loses none of its runs on the way', () => {
+  const history = new History().second([{ puts: true }, { puts: true, reads: 1 }]);
+  for (let second = 1; second < 10; second += 1) history.second([{ puts: true }]);
+  const last = () => history.traffic(10, true, GRAPH, { lastTraffic: true });
+  const counted = { seconds: 10, runs: 11, keys: [{ updates: 11, lostUpdates: 1 }] };
+  expect(last()).not.toHaveProperty('stoppedAt');
+  for (let second = 0; second < 30; second += 1) {
+    history.second([{ dag: 'other' }, { draft: '{}' }]);
+    expect(last()).toMatchObject(counted);
+  }
+  expect(last().stoppedAt).toBe(new Date(EPOCH_MS + 9_000).toISOString());
+  expect(last().sample?.flatMap(({ runs }) => runs)).toEqual([]);
+  expect(history.traffic(10).runs).toBe(0);
+  history.second([{}]);
+  expect(last().runs).toBe(1);
+  expect(last()).not.toHaveProperty('stoppedAt');
+});
+
+test('the versions of a key that has lost an update have the two writes of that race, however old', () => {
+  const history = new History().second([{ puts: true }, { puts: true, reads: 1 }]);
+  for (let second = 0; second < 10; second += 1) history.second(times(10, () => ({ puts: true })));
+  const { lostUpdateRun } = history.traffic().keys[0] ?? {};
+  const places = { key: 'stock', store: state(103), caches: [], lostUpdateRun };
+  const [versions = []] = newestWritesOf(history.store, [places]);
+  expect(versions.map(({ version, write }) => [version['lww'], write?.lost])).toEqual([
+    [2, true],
+    ...[3, 100, 101, 102, 103].map((lww) => [lww, undefined]),
+  ]);
+});
+
 test('a second is provisional until late events have had their time, and is then not read again', () => {
   const history = new History();
   const addEvents = history.record({});

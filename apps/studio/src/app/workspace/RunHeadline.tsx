@@ -54,6 +54,20 @@ const HeldRun = lazyComponent(
   async () => (await import('../../base/run/again/HeldRun.tsx')).HeldRun,
 );
 
+const TriedWait = lazyComponent(async () => (await import('./TriedWait.tsx')).TriedWait);
+
+/** The first wait that a dry run has reached. There it times out at once, where a real run would wait. */
+function useTriedWait(run: RunState) {
+  const { nodes } = useDocument();
+  if (run.outcome?.isDryRun !== true) return undefined;
+  const { type, node: failed } = run.outcome.error ?? {};
+  return nodes.find(
+    ({ id, wait }) =>
+      wait?.answer !== undefined &&
+      (run.nodes.get(id)?.timedOut === true || (type === 'timeout' && failed === id)),
+  );
+}
+
 /** A longer sentence gets smaller print, and two lines. */
 const SHORT_LENGTH_MAX = 48;
 
@@ -137,8 +151,16 @@ function Sentence({ run }: { readonly run: RunState }) {
   );
   const [anomaly] = anomaliesOf({ marks: useRunMarks(run.outcome) });
   const graph = useDocument();
+  const wait = useTriedWait(run);
   const status = shownStatus(run);
   if (status === undefined) return run.problem === undefined && <strong>Opening the run…</strong>;
+  if (wait !== undefined)
+    return (
+      <span className={styles['sentence']}>
+        <StateMark status="suspended" size={16} />
+        <strong>A real run would wait at {wait.id}.</strong>
+      </span>
+    );
   if (status === 'succeeded' && hasConflict) return <ConflictCaption />;
   if (anomaly !== undefined) {
     const text = `Done, but marked: ${anomaly.name} on ${namesText(anomaly.keys)}.`;
@@ -244,6 +266,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   const run = useRun((state) => state);
   const isLive = useStore(useBackend().connection, isCurrent);
   const outdated = useOutdatedRun();
+  const wait = useTriedWait(run);
   const { dag, invocation } = run;
   if (otherRun !== undefined) {
     return (
@@ -261,7 +284,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   const status = shownStatus(run);
   const failed = runFailureOf(run.summary, run.outcome, run.nodes);
   const isHeld = failed?.type === 'request-held';
-  const culprit = failed?.function === undefined ? undefined : failed.node;
+  const culprit = failed?.function === undefined || wait !== undefined ? undefined : failed.node;
   const behind = outdated === undefined ? 0 : versionsBehind(outdated);
   return (
     <div
@@ -270,7 +293,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
       aria-live="off"
       data-testid="provenance"
       data-kind={provenanceOf(run, isLive)}
-      data-status={isHeld ? 'held' : status}
+      data-status={isHeld || wait !== undefined ? 'held' : status}
       data-run={invocation}
     >
       <div className={styles['words']}>
@@ -283,6 +306,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
       </div>
       <span className={styles['links']}>
         {isOpen(status) && <CancelButton key={invocation} invocation={invocation} />}
+        <Suspense>{wait && <TriedWait run={run} node={wait} />}</Suspense>
         {culprit !== undefined && (
           <Button
             size="small"

@@ -11,9 +11,10 @@ import { runOfNode } from '../../base/document/use-node-run.ts';
 /** A node that the shown run has not reached has nothing to tell, unless the user asks. */
 export function useIsInspectorWanted(): boolean {
   const { selectedNode, output } = useStore(selectionStore);
-  const hasRun = useRun(
-    (run) => selectedNode !== undefined && runOfNode(run, selectedNode) !== undefined,
-  );
+  const hasRun = useRun((run) => {
+    const { startedAt, skipped, result } = runOfNode(run, selectedNode ?? '') ?? {};
+    return (startedAt ?? skipped ?? result) !== undefined;
+  });
   return useIsInspectorAsked() || hasRun || output !== undefined;
 }
 

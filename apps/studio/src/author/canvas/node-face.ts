@@ -78,6 +78,9 @@ export interface NodeFace {
 /** The characters that a port and an output can share in one row. A tag's padding counts as two. */
 const ROW_LENGTH = 23;
 
+/** From afar, a longer tag would be cut beside the result. */
+const SHARING_TAG_LENGTH_MAX = 7;
+
 function lengthOf({ name, tag, isOptional, isEach }: PortModel): number {
   const words = tag ? tagLength(tag.parts) + 2 : isOptional ? 'optional'.length + 2 : 0;
   return name.length + (isEach ? 6 : 0) + words;
@@ -212,6 +215,7 @@ export function nodeFaceOf(
     const isTight = (port: PortModel | undefined): boolean => {
       if (port === undefined) return false;
       if (output.id !== RESULT_PORT) return lengthOf(port) + output.text.length + 2 > ROW_LENGTH;
+      if (tagLength(port.tag?.parts ?? []) > SHARING_TAG_LENGTH_MAX) return true;
       // A long name alone is cut beside the result, as in a plain DAG.
       return (port.isEach || port.tag !== undefined) && lengthOf(port) + 5 > ROW_LENGTH;
     };

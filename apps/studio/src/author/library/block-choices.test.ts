@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blockTitleOf } from '../../base/picture/block-look.ts';
+import { blockNameOf } from '../../base/picture/block-look.ts';
 import { keyChoices, requestChoices } from './block-choices.ts';
 
 const get = { id: 'get2', function: 'getKey', arguments: { key: 'gift:$&' } };
@@ -21,8 +21,15 @@ test.each([
   expect(requestChoices(text)[0]?.defaults).toEqual({ method, url });
 });
 
-test('a title names the key only while that is the one that counts', () => {
-  expect(blockTitleOf(get, () => false)).toBe('Get gift:$&');
-  expect(blockTitleOf(get, () => true)).toBe('Get a key');
-  expect(blockTitleOf({ ...get, id: 'load' }, () => false)).toBeUndefined();
+test.each([
+  ['get', { key: 'cart' }, 'get-cart'],
+  ['put', { key: 'order:' }, 'put-order'],
+  ['put', { key: 'shop:orders:2027:Zürich' }, 'put-2027-Zurich'],
+  ['put', { key: '注文' }, 'put'],
+  ['request', { method: 'POST', url: 'http://127.0.0.1:22100/charge' }, 'post-charge'],
+  ['request', { method: 'POST', url: 'http://127.0.0.1:22100/hold/7?a=b' }, 'post-hold'],
+  ['request', { method: 'GET', url: 'https://api.pay.example' }, 'get-pay'],
+  ['request', { method: 'GET' }, 'get-url'],
+] as const)('the block %s with %j is called %s', (block, fixed, name) => {
+  expect(blockNameOf(block, fixed)).toBe(name);
 });

@@ -1,7 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { editorText, lineText } from '../inputs/input-text.ts';
-import { inputsOfRun, isRepeatable, NO_INPUTS, readInputs, withEdits } from './node-inputs.ts';
+import {
+  inputsAlong,
+  inputsAt,
+  inputsOfRun,
+  isRepeatable,
+  NO_INPUTS,
+  readInputs,
+  withEdits,
+} from './node-inputs.ts';
 
 const ports = [
   { name: 'order', required: true },
@@ -79,4 +87,21 @@ test('a run is repeated for a whole value only if its request can be made again'
   expect(isRepeatable({ arguments: { pay: { card: '[masked]' } } })).toBe(false);
   expect(isRepeatable({ arguments: { pay: { card: '[not kept]' } } })).toBe(false);
   expect(isRepeatable({ arguments: {}, isDraft: true })).toBe(false);
+});
+
+test('a node takes the results beside it along its lines, and its fixed values as they are now', () => {
+  const edges = [
+    {
+      from: 'cart',
+      to: 'post',
+      parameter: 'body',
+      value: 'result.seats',
+      when: 'result.total > 500',
+    },
+    { from: 'new', to: 'post', parameter: 'headers' },
+  ];
+  const beside = inputsAlong(edges, ['{"seats": 3, "total": 1}', undefined]);
+  const node = { id: 'post', function: 'httpRequest', arguments: { url: 'now' } };
+  const ofRun = { texts: new Map([['url', '"then"']]), truncated: new Map() };
+  expect(inputsAt({ node, edges }, ofRun, [], beside).texts).toEqual(new Map([['body', '3']]));
 });

@@ -51,11 +51,25 @@ test('a joined port names the edge that was taken', () => {
   ]);
 });
 
-test('a run’s headline counts its hits, unless it waits or has failed', () => {
-  const run = { status: 'succeeded', failure: undefined, waitsAt: [], reads: 8, hits: 6 } as const;
+test('a run’s headline names requests, then writes, then reads, unless it waits or has failed', () => {
+  const run = {
+    status: 'succeeded',
+    failure: undefined,
+    waitsAt: [],
+    requests: [],
+    written: [],
+    read: [],
+    isDryRun: false,
+  } as const;
   const failure = { type: 'timeout', detail: 'It ran for 10 s.', node: 'pay' };
-  expect(runHeadlineOf(run)).toBe('Done. 6 of 8 reads hit a cache.');
-  expect(runHeadlineOf({ ...run, reads: 0, hits: 0 })).toBe('Done.');
+  const post = { method: 'POST', url: 'https://pay.example/charge' };
+  const all = { ...run, requests: [post], written: ['order:7'], read: ['a', 'b', 'a'] };
+  expect(runHeadlineOf(all)).toBe('Done. Sent POST /charge, wrote order:7 and read 2 keys.');
+  expect(runHeadlineOf({ ...run, requests: [post, post, post] })).toBe(
+    'Done. Sent 3 POST requests.',
+  );
+  expect(runHeadlineOf({ ...run, written: ['a'], isDryRun: true })).toBe('Done. Would write a.');
+  expect(runHeadlineOf(run)).toBe('Done.');
   expect(runHeadlineOf({ ...run, status: 'suspended', waitsAt: ['ask'] })).toBe('Waiting at ask.');
   expect(runHeadlineOf({ ...run, status: 'failed', failure })).toBe('pay failed: It ran for 10 s.');
 });

@@ -22,3 +22,22 @@ test('in a low canvas it stays inside, and leaves the node’s name in sight', (
     top: 354,
   });
 });
+
+test('it leaves the ends of its line in sight, although the room between them is free', () => {
+  const [source, marked] = [
+    { ...node, x: 40, y: 110 },
+    { ...node, x: 600, y: 110 },
+  ];
+  const others = [
+    { ...node, x: 600, y: 290 },
+    { ...node, x: 330, y: 290 },
+  ];
+  const ends = [
+    { x: 40, y: 190, width: 180, height: 32 },
+    { x: 560, y: 150, width: 180, height: 32 },
+  ];
+  const topOf = (some: typeof ends) =>
+    cardPlaceOf(marked, [source, marked, ...others], card, { width: 840, height: 480 }, some).top;
+  expect(topOf([])).toBeLessThan(222);
+  expect(topOf(ends)).toBeGreaterThanOrEqual(222);
+});

@@ -58,7 +58,7 @@ export function useSecrets(form: BlockForm) {
       );
     }
     void reloadQueries(backend);
-    return textsOfForm(withSecrets(form, accepted));
+    return withSecrets(texts, accepted);
   }
 
   const fields = (

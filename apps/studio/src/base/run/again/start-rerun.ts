@@ -9,6 +9,7 @@ import { preparerOf } from '../form/editor-draft.ts';
 import { rememberOwnRun } from '../form/own-run.ts';
 import { noteToldToSend } from '../held/held-requests.ts';
 import { mocksOf } from '../held/mock-store.ts';
+import { noteTry, requestOfTry } from '../held/start-try.ts';
 
 export function codeWords({ dag = '', isDraft }: InvocationStatus): string {
   if (preparerOf(dag) !== undefined) return 'as it is in the editor';
@@ -49,7 +50,16 @@ export async function startRerun(
   if (prepared === undefined) return 'The draft has a problem, which the editor shows.';
   const { name, draft } = prepared;
   const rerun = { invocation, from: from === undefined ? undefined : [from], renamed };
-  const body = { rerun, hold, draft, consistency, keepResults: true };
+  // A try goes the same way again, past the waits that it has had answered.
+  const tried = dryRun && from === undefined ? requestOfTry(invocation) : undefined;
+  const body = {
+    rerun,
+    hold,
+    draft,
+    consistency,
+    mockResults: tried?.mockResults,
+    keepResults: true,
+  };
   const isRetry = from === undefined && draft === undefined && !dryRun;
   const idempotencyKey = isRetry ? retryKeyOf(invocation) : undefined;
   const response = await startDag(backend, name, body, {
@@ -60,6 +70,7 @@ export async function startRerun(
     const { type, node, detail } = response.problem;
     return (type === 'retry-does-not-fit' && typeof node === 'string' && onGone?.(node)) || detail;
   }
+  if (tried !== undefined) noteTry(response.value.invocation, tried);
   if (send !== undefined) noteToldToSend(response.value.invocation);
   if (prepare !== undefined) rememberOwnRun(response.value.invocation);
   navigate((prepare === undefined ? runAddress : editAddress)(name, response.value.invocation));
