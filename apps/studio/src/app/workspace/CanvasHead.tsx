@@ -60,7 +60,7 @@ export function CanvasHead({ onShowLibrary, otherRun, unshown }: CanvasHeadProps
         </Button>
       )}
       {unshown !== undefined && (
-        <span className={styles['tool']}>
+        <span className={styles['tool']} data-last>
           <IconButton
             label={`Options and code of ${unshown}`}
             shortcut={commands['toggle-inspector'].keys[0]}

@@ -42,9 +42,9 @@ const storedTemplate: z.ZodType<Template> = z.lazy(() =>
   ]),
 );
 
-/** Whether the function declares the ports through which templates are filled in. */
+/** Whether the function declares the ports through which templates are filled in. A sub-DAG passes on those without a line. */
 export const takesTemplates = (parameters: readonly string[] = []): boolean =>
-  [TEMPLATES_PORT, ...FIELD_PORTS].every((port) => parameters.includes(port));
+  parameters.includes(TEMPLATES_PORT) && parameters.includes(FIELD_PORTS[3]);
 
 export const isFieldPort = (port: string | undefined): boolean =>
   FIELD_PORTS.some((one) => one === port);
