@@ -30,6 +30,8 @@ test('a wait gets choices and a time-out, a list its key, and the endpoint queue
   await page.getByLabel('Field that names an item').fill('id');
   await press('Keep');
   await studio.selectNode('ask');
+  await expect(page.getByRole('region', { name: 'Inspector' })).toBeHidden();
+  await studio.openInspector();
   await page.getByTestId('tab-options').click();
   await page.getByLabel('Answer', { exact: true }).fill('now, never');
   await studio.press('Enter');

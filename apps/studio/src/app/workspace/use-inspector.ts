@@ -5,7 +5,7 @@ import { isViewFitted, useReveal } from '../../author/canvas/viewport.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
 import type { useSidePanel } from './use-side-panel.ts';
 import { useRun } from '../../base/backend/run-store.ts';
-import { useIsInspectorAsked } from '../../base/document/inspector-tab-store.ts';
+import { keepInspector, useIsInspectorAsked } from '../../base/document/inspector-tab-store.ts';
 import { runOfNode } from '../../base/document/use-node-run.ts';
 
 /** A node that the shown run has not reached has nothing to tell, unless the user asks. */
@@ -15,6 +15,10 @@ export function useIsInspectorWanted(): boolean {
     const { startedAt, skipped, result } = runOfNode(run, selectedNode ?? '') ?? {};
     return (startedAt ?? skipped ?? result) !== undefined;
   });
+  // Once open it stays, or each new run would close it for a moment.
+  useEffect(() => {
+    if (hasRun) keepInspector();
+  }, [hasRun, selectedNode]);
   return useIsInspectorAsked() || hasRun || output !== undefined;
 }
 

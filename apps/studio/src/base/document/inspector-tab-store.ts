@@ -16,7 +16,7 @@ const inspectorTabStore = createStore<{ readonly tab: InspectorTab }>(() => ({
 
 export const useInspectorTab = (): InspectorTab => useStore(inspectorTabStore, ({ tab }) => tab);
 
-/** The user has asked for the inspector. That holds from node to node, until nothing is selected. */
+/** The inspector is wanted. That holds from node to node, until nothing is selected. */
 const askedStore = createStore(() => false);
 
 selectionStore.subscribe(({ selectedNode }) => {
@@ -25,9 +25,11 @@ selectionStore.subscribe(({ selectedNode }) => {
 
 export const useIsInspectorAsked = (): boolean => useStore(askedStore);
 
+export const keepInspector = (): void => askedStore.setState(true, true);
+
 export function askForInspector(): void {
   closeWorkbench();
-  askedStore.setState(true, true);
+  keepInspector();
 }
 
 export function openTab(tab: InspectorTab): void {
