@@ -383,7 +383,7 @@ test('a trigger of the draft survives a reload, and changes the server only when
 
   performGesture('Delete', { type: 'set-trigger', name: dag, etag: first?.etag });
   const { etag } = await unwrap(putTrigger(api.client, dag, { ...body, dag, enabled: false }));
-  await answering(() => publishOpen(backend));
+  await answering(() => publishOpen(backend), 'confirm');
   expect(documentStore.getState().saveProblem?.detail).toContain('has changed on the server');
   performGesture('Delete', { type: 'set-trigger', name: dag, etag });
   await answering(() => publishOpen(backend), 'confirm');

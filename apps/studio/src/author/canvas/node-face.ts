@@ -78,8 +78,8 @@ export interface NodeFace {
 /** The characters that a port and an output can share in one row. A tag's padding counts as two. */
 const ROW_LENGTH = 23;
 
-/** From afar, a longer tag would be cut beside the result. */
-const SHARING_TAG_LENGTH_MAX = 7;
+/** From afar, a port whose name and tag are longer would be cut beside the result. */
+const SHARING_LENGTH_MAX = 10;
 
 function lengthOf({ name, tag, isOptional, isEach }: PortModel): number {
   const words = tag ? tagLength(tag.parts) + 2 : isOptional ? 'optional'.length + 2 : 0;
@@ -129,7 +129,7 @@ function optionsOf({ retry, timeoutMs, repeat, wait }: DagNode): NodeFace['optio
 }
 
 /** The characters that a line of the sentence has, also when the canvas is zoomed out a little. */
-const LINE_LENGTH = 24;
+const LINE_LENGTH = 21;
 const LINES_MAX = 5;
 /** The rows that each line after the second adds. */
 const LINE_ROWS = 0.75;
@@ -215,9 +215,10 @@ export function nodeFaceOf(
     const isTight = (port: PortModel | undefined): boolean => {
       if (port === undefined) return false;
       if (output.id !== RESULT_PORT) return lengthOf(port) + output.text.length + 2 > ROW_LENGTH;
-      if (tagLength(port.tag?.parts ?? []) > SHARING_TAG_LENGTH_MAX) return true;
+      if (port.tag && port.name.length + tagLength(port.tag.parts) > SHARING_LENGTH_MAX)
+        return true;
       // A long name alone is cut beside the result, as in a plain DAG.
-      return (port.isEach || port.tag !== undefined) && lengthOf(port) + 5 > ROW_LENGTH;
+      return port.isEach && lengthOf(port) + 5 > ROW_LENGTH;
     };
     while (isTight(ports[next])) next += 1;
     return { ...output, row: top + next++ };

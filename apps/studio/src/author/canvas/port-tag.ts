@@ -1,7 +1,13 @@
 /** The few words beside a port's name that say what it will get. Pure. */
 import { type DagEdge, type DagNode, hasDefault, isErrorEdge } from '@stormglass/core';
 import { isRecord } from '../../base/document/stored-document.ts';
-import { chipText, type Part, type Template, templatesOf } from '../../base/document/templates.ts';
+import {
+  chipText,
+  type Part,
+  type Template,
+  templatesOf,
+  templateText,
+} from '../../base/document/templates.ts';
 import { shortExpression } from '../../base/text/conditions.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { QUESTION } from '../../base/text/wait-outcomes.ts';
@@ -14,7 +20,7 @@ export interface TagPart {
 
 export interface PortTag {
   readonly parts: readonly TagPart[];
-  /** All of it, with fields in braces. */
+  /** All of it, with each chip in angle quotes. */
   readonly title: string;
 }
 
@@ -41,15 +47,6 @@ function endOf(parts: readonly TagPart[], room: number): readonly TagPart[] {
   const left = room - 1 - tagLength(rest) - Number(cut.kind !== 'text');
   const end = left > 0 ? cut.text.slice(-left).toWellFormed() : '';
   return [{ ...cut, text: `…${end.replace(/^[^/]+(?=\/.)/u, '')}` }, ...rest];
-}
-
-function titleOf(template: Template): string {
-  if ('value' in template) return JSON.stringify(template.value);
-  if ('members' in template)
-    return `{ ${template.members.map(([name, one]) => `${name}: ${titleOf(one)}`).join(', ')} }`;
-  return template.text
-    .map((part) => (typeof part === 'string' ? part : `‹${chipText(part)}›`))
-    .join('');
 }
 
 const countOf = (port: string, count: number): TagPart =>
@@ -108,5 +105,5 @@ export function portTagOf(
   }
   if (!isFixed) return undefined;
   const template = templatesOf(node).get(port) ?? { value: node.arguments?.[port] };
-  return { parts: templateParts(port, template, room), title: titleOf(template) };
+  return { parts: templateParts(port, template, room), title: templateText(template) };
 }

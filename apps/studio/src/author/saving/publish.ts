@@ -44,7 +44,7 @@ import { promptUser } from './question-store.ts';
 import { unlessAsking } from './serialize.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { withoutTriggerChanges } from '../../base/document/undo-history.ts';
-import { deleteTriggers, triggerPartOf, unseenChangeOf } from './trigger-changes.ts';
+import { deleteTriggers, triggerFieldsOf, unseenChangeOf } from './trigger-changes.ts';
 
 interface Parts {
   readonly functions: readonly CheckedDraft[];
@@ -105,13 +105,12 @@ const withRenames = <T extends Parameters<typeof inGraph>[0]>(
 ) => drafts.reduce((sofar, { renames }) => inGraph(sofar, renames), graph);
 
 const bundleOf = ({ functions, dag, followers }: Parts): BundleBody => ({
-  ...triggerPartOf(dag).fields,
+  ...triggerFieldsOf(dag),
   stormglass: 1,
   onConflict: 'replace',
   functions: functions.map(({ body }) => body),
   dags: [...(dag ? [{ ...toDagBody(dag.document), name: dag.name }] : []), ...followers],
   ifMatch: Object.fromEntries([
-    ...triggerPartOf(dag).etags,
     ...functions.map(({ body, published }) => [`functions/${body.name}`, published?.etag ?? null]),
     ...[...(dag ? [dag] : []), ...followers].map(({ name, etag }) => [
       `dags/${name}`,
@@ -158,8 +157,6 @@ async function confirmAndSend(
     listTriggers(backend),
   ]);
   const changed = parts.dag?.document.triggers ?? [];
-  const unseen = triggers.ok ? unseenChangeOf(changed, triggers.value) : undefined;
-  if (unseen !== undefined) return unseen;
   if (!preview.ok) {
     if (isConflict(preview)) return 'changed-meanwhile';
     // A DAG that the renames do not mend stays as it is, and the dialog names it as broken.
@@ -186,6 +183,11 @@ async function confirmAndSend(
   // The dialog gives a new DAG its name.
   const isNew = dag !== undefined && dag.etag === undefined;
   const named = isNew ? { ...parts, dag: { ...dag, name: documentStore.getState().name } } : parts;
+  const unseen = await unseenChangeOf(backend, changed);
+  if (unseen !== undefined) {
+    await reloadQueries(backend);
+    return unseen;
+  }
   const response = await importBundle(backend, bundleOf(named));
   if (!response.ok) return isConflict(response) ? 'changed-meanwhile' : response.problem;
   const refusal = await deleteTriggers(backend, changed);

@@ -1,29 +1,32 @@
 /** Publishes the changes that a draft makes to its DAG's triggers. */
-import { deleteTrigger, orAbsent } from '@stormglass/client';
-import type { Problem, TriggerDetail } from '@stormglass/contract';
+import { deleteTrigger, listTriggers, orAbsent } from '@stormglass/client';
+import type { Problem } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import type { DagDocument, TriggerChange } from '../../base/document/document.ts';
 
-/** The fields of a bundle for the new and changed triggers, and the entries of its `ifMatch`. */
-export function triggerPartOf(
+/** The fields of a bundle for the new and changed triggers. */
+export function triggerFieldsOf(
   dag: { readonly name: DagName; readonly document: DagDocument } | undefined,
 ) {
   const put = dag?.document.triggers?.filter(({ body }) => body !== undefined) ?? [];
   const triggers = put.map(({ name, body }) => ({ ...body, name, dag: dag?.name }));
-  return {
-    fields: put.length === 0 ? {} : { triggers, enableTriggers: true },
-    etags: put.map(({ name, etag }) => [`triggers/${name}`, etag ?? null] as const),
-  };
+  return put.length === 0 ? {} : { triggers, enableTriggers: true };
 }
 
-/** The problem if the server's trigger is no longer the one with which a change began. */
-export function unseenChangeOf(
+/**
+ * The problem if the server's trigger is no longer the one with which a change began. A bundle has no
+ * precondition for triggers, so this is asked right before it is sent.
+ */
+export async function unseenChangeOf(
+  backend: Backend,
   changes: readonly TriggerChange[],
-  published: readonly TriggerDetail[],
-): Problem | undefined {
+): Promise<Problem | undefined> {
+  if (changes.length === 0) return undefined;
+  const listed = await listTriggers(backend);
+  if (!listed.ok) return listed.problem;
   const unseen = changes.find(({ name, body, etag }) => {
-    const now = published.find((one) => one.name === name)?.etag;
+    const now = listed.value.find((one) => one.name === name)?.etag;
     return now !== etag && (now ?? body) !== undefined;
   });
   return (

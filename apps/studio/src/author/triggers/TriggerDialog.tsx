@@ -128,7 +128,7 @@ export function TriggerDialog({ about }: { readonly about: AboutTrigger }) {
     if (!isSame) showNote('The trigger takes effect when you publish.');
     return undefined;
   }
-  function change(label: string, etag: string | undefined) {
+  function withoutBody(label: string, etag: string | undefined) {
     stopInteraction();
     performGesture(`${label} the trigger ${form.name}`, {
       type: 'set-trigger',
@@ -206,12 +206,12 @@ export function TriggerDialog({ about }: { readonly about: AboutTrigger }) {
               Enabled
             </label>
             {published && state !== 'published' && (
-              <Button size="small" onPress={() => change('Restore', undefined)}>
+              <Button size="small" onPress={() => withoutBody('Restore', undefined)}>
                 Back to what is published
               </Button>
             )}
             {state !== 'deleted' && (
-              <Button size="small" onPress={() => change('Delete', published?.etag)}>
+              <Button size="small" onPress={() => withoutBody('Delete', published?.etag)}>
                 Delete
               </Button>
             )}

@@ -56,7 +56,9 @@ export const offeredPorts = (parameters: readonly string[]): readonly string[] =
     : parameters;
 
 /** By port. Only those count whose port still asks for its template. */
-export function templatesOf({ arguments: fixed = {} }: DagNode): ReadonlyMap<string, Template> {
+export function templatesOf({
+  arguments: fixed = {},
+}: Pick<DagNode, 'arguments'>): ReadonlyMap<string, Template> {
   const stored = fixed[TEMPLATES_PORT];
   return new Map(
     Object.entries(isRecord(stored) ? stored : {}).flatMap(([port, value]) => {
@@ -96,4 +98,14 @@ export function plainValueOf(template: Template): unknown {
   if ('value' in template) return template.value;
   if ('text' in template) return template.text.filter((part) => typeof part === 'string').join('');
   return Object.fromEntries(template.members.map(([name, one]) => [name, plainValueOf(one)]));
+}
+
+/** Such as `order:‹id›`. */
+export function templateText(template: Template): string {
+  if ('value' in template) return JSON.stringify(template.value);
+  if ('members' in template)
+    return `{ ${template.members.map(([name, one]) => `${name}: ${templateText(one)}`).join(', ')} }`;
+  return template.text
+    .map((part) => (typeof part === 'string' ? part : `‹${chipText(part)}›`))
+    .join('');
 }
