@@ -1,7 +1,7 @@
 /**
- * Takes the manual's pictures anew: `node e2e/screenshots.ts [readme] [tutorial] [webhook]`, after the studio is
- * built. Each set has a server of its own over an empty folder, and every picture is of something that
- * really ran on it.
+ * Takes the manual's pictures anew: `node e2e/screenshots.ts [readme] [tutorial] [webhook]`, after the
+ * studio is built. Each set has a server of its own over an empty folder, and every picture is of something
+ * that really ran on it.
  */
 import type { Browser, Page } from '@playwright/test';
 import { listExamples, putTrigger, unwrap } from '@stormglass/client';

@@ -25,7 +25,7 @@ export interface KeyPlaces {
   readonly key: Key;
   readonly store?: HeldState | undefined;
   readonly caches: readonly (HeldState & { readonly worker: string })[];
-  /** A run that is marked for a lost update of the key. Its write is listed, beside the one that it missed. */
+  /** A run that is marked for a lost update. Its write is listed, beside the one that it missed. */
   readonly lostUpdateRun?: string | undefined;
 }
 

@@ -128,6 +128,8 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
     !isLive && isOpen(shownStatus(run)) && 'last known state',
     outcome?.isDryRun === true && 'dry run, wrote nothing',
     !mayLose &&
+      outcome?.isDryRun !== true &&
+      shownStatus(run) === 'succeeded' &&
       reads.length > 0 &&
       `${hits.toLocaleString('en')} of ${countText(reads.length, 'read')} hit a cache`,
     ran,

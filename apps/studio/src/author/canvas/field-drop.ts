@@ -1,4 +1,4 @@
-/** What a field does that is dropped on a block's key, URL, headers or body. Pure. */
+/** The effect of a field that is dropped on a block's key, URL, headers or body. Pure. */
 import { type DagNode, parseCondition } from '@stormglass/core';
 import type { DagDocument } from '../../base/document/document.ts';
 import type { LinkSource } from '../../base/document/lines.ts';

@@ -19,6 +19,7 @@ import { waitMsOf, waitTimeError } from './wait-time.ts';
 import { fieldsIn, listsIn, namedFieldsOf } from '../fields/fields.ts';
 import type { PastOutcome } from '../fields/use-past-outcomes.ts';
 import { comparisonsFor, completed, membersFor, verdictOf } from './would-have.ts';
+import { typedExpression } from './expression-problem.ts';
 
 const functions = new Map([
   ['f', { parameters: ['x'], optional: [] }],
@@ -213,4 +214,13 @@ test('the length of a wait is read as people type it', () => {
   for (const text of ['30', '-1 s', '1 month', 'soon'])
     expect(waitTimeError(text)).toContain('unit');
   expect(waitTimeError('400 d')).toBe('At most a year.');
+});
+
+test.each([
+  ['total > 500', 'result.total > 500'],
+  ["buyer.name == 'a b' && total ≤ 1e3", "result.buyer.name == 'a b' && result.total <= 1e3"],
+  ['result.total > 500', 'result.total > 500'],
+  ['total = 5', 'total = 5'],
+])('the condition %s, as the canvas shows it, is kept as %s', (typed, kept) => {
+  expect(typedExpression({}, 'when', typed)).toBe(kept);
 });

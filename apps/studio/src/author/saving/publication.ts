@@ -7,7 +7,7 @@ export interface Change {
   readonly kind: 'dag' | 'function' | 'trigger';
   readonly name: string;
   readonly isNew: boolean;
-  /** What a trigger is afterwards. Absent if it is deleted. */
+  /** A trigger as it is afterwards. Absent if it is deleted. */
   readonly body?: TriggerChange['body'];
 }
 

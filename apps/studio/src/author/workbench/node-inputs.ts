@@ -51,8 +51,8 @@ export function inputsOfRun(
 }
 
 /**
- * What the lines into a node would bring, by port. A line counts whatever its condition says, since the
- * user wants to try this node.
+ * The values that the lines into a node would bring, by port. A line counts whatever its condition says,
+ * since the user wants to try this node.
  * @param results for each line, the JSON text of its node's result, if that is known
  */
 export function inputsAlong(

@@ -42,7 +42,7 @@ const storedTemplate: z.ZodType<Template> = z.lazy(() =>
   ]),
 );
 
-/** Whether the function declares the ports through which templates are filled in. A sub-DAG passes on those without a line. */
+/** Whether a function, or a sub-DAG around one, has the ports through which templates are filled in. */
 export const takesTemplates = (parameters: readonly string[] = []): boolean =>
   parameters.includes(TEMPLATES_PORT) && parameters.includes(FIELD_PORTS[3]);
 

@@ -38,7 +38,7 @@ function keysText(keys: readonly string[]): string {
   return distinct.length === 1 ? distinct.join('') : countText(distinct.length, 'key');
 }
 
-/** What the run did, with its requests first: those cannot be taken back. Empty if it only computed. */
+/** The run's requests, which cannot be taken back, and then its writes and reads. Empty without any. */
 function deedsText({ requests, written, read, isDryRun }: HeadlineFacts): string {
   const [send, write] = isDryRun ? ['would send', 'would write'] : ['sent', 'wrote'];
   const deeds = [

@@ -1,4 +1,4 @@
-/** The form of a block: its key and value, or its request, beside the fields and secrets that they can have. */
+/** The form of a block: its key and value, or its request, beside the fields and secrets for them. */
 import type { DagNode } from '@stormglass/core';
 import { type ClipboardEvent, useRef, useState } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';

@@ -61,7 +61,11 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   const cause = whole === '' || isCut ? undefined : whole;
   const conflictOf = (access: Access) => conflictKindOf(kinds, access);
   const lead = leadingAccessOf(run, conflictOf);
-  const status = wait === undefined ? run.status : 'suspended';
+  const isDryRun = useRun(({ outcome }) => outcome?.isDryRun === true);
+  // In a dry run a wait times out at once, which is no fault of the drawing.
+  const isPassedOver = isDryRun && node.wait !== undefined && run.error?.type === 'timeout';
+  const status = wait === undefined && !isPassedOver ? run.status : 'suspended';
+  const word = isPassedOver ? 'would wait here' : wait && promptOf(wait);
   const answers = wait && (
     <Suspense>
       <NodeWaits
@@ -88,7 +92,9 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
       data-status={status}
       data-skipped={run.skipped !== undefined || undefined}
       data-attempt={run.attempt}
-      data-look={wait === undefined ? outcomeLookOf(run, lead !== undefined) : status}
+      data-look={
+        wait === undefined && !isPassedOver ? outcomeLookOf(run, lead !== undefined) : status
+      }
     >
       <NodeRunRows
         node={node}
@@ -96,7 +102,7 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
         run={run}
         room={room}
         status={status}
-        word={status === 'waiting' ? 'not run yet' : wait && promptOf(wait)}
+        word={status === 'waiting' ? 'not run yet' : word}
         note={answers ?? cause}
         timeline={timeline}
         conflictOf={conflictOf}
