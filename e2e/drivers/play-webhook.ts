@@ -7,11 +7,12 @@ import type { StudioDriver } from './studio-driver.ts';
 
 /** Drags a block of the library to a point that is given in shares of the canvas. */
 async function dropBlock({ page }: StudioDriver, name: string, x: number, y: number) {
-  const canvas = must((await page.getByTestId('canvas').boundingBox()) ?? undefined, 'a canvas');
+  await idle(page);
   await page
     .getByRole('navigation', { name: 'Library' })
     .getByRole('button', { name, exact: true })
     .hover();
+  const canvas = must((await page.getByTestId('canvas').boundingBox()) ?? undefined, 'a canvas');
   await page.mouse.down();
   await page.mouse.move(canvas.x + x * canvas.width, canvas.y + y * canvas.height, { steps: 6 });
   await page.mouse.up();

@@ -128,7 +128,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await drag('output-approve-Timed out', 'port-late-order');
     await press(page, 'Mend…');
     await press(page, 'Connect Yes…');
-    await at('port-name-yes-order').click();
+    await at('port-yes-order').click();
     await drag('output-approve-Yes', 'node-no');
     await expect(at('when-no')).toHaveText('Runs when approve says No');
     await expect(at('mark')).toContainText('order lacks a value on one path');

@@ -157,7 +157,7 @@ ${IN_KEY}${FILLER}`,
 };
 
 /** The block *HTTP request* of the release 1.1.0. Its nodes can change to today's, which sends the same. */
-export const REQUEST_WITHOUT_HEADERS = `// A repeated call has the same key, so that a service can act only once.
+export const FIRST_REQUEST = `// A repeated call has the same key, so that a service can act only once.
 export default async (url, method, body = undefined, cloud) => {
   const headers = { 'idempotency-key': cloud.invocation.key }
   if (body !== undefined) headers['content-type'] = 'application/json'

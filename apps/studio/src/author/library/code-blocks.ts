@@ -4,7 +4,7 @@ import type { Backend } from '../../base/backend/backend.ts';
 import type { CalleeName } from '../../base/document/callees.ts';
 import { functionStoreOf, loadFunctions, loadSource } from '../../base/document/function-store.ts';
 import { BLOCK_LOOKS, blockNameOf, type CodeBlockId } from '../../base/picture/block-look.ts';
-import { REQUEST_WITHOUT_HEADERS, SOURCES, SOURCES_WITH_FIELDS } from './block-sources.ts';
+import { FIRST_REQUEST, SOURCES, SOURCES_WITH_FIELDS } from './block-sources.ts';
 import { createFunction, nameErrorOf } from './create-function.ts';
 
 /** The port that is left for a line. */
@@ -62,7 +62,7 @@ export async function functionWithFields(
   before: FunctionName,
 ): Promise<{ readonly function: FunctionName } | string> {
   const [own, source] = [await sourceOf(backend, before), SOURCES_WITH_FIELDS[block]];
-  if (source === undefined || (own !== SOURCES[block] && own !== REQUEST_WITHOUT_HEADERS))
+  if (source === undefined || (own !== SOURCES[block] && own !== FIRST_REQUEST))
     return `${before} has code of its own, which fills in no fields. Take a new block from the library.`;
   const look = BLOCK_LOOKS[block];
   return functionWith(backend, look.withFields ?? look.function, source);
