@@ -60,11 +60,11 @@ const TriedWait = lazyComponent(async () => (await import('./TriedWait.tsx')).Tr
 function useTriedWait(run: RunState) {
   const { nodes } = useDocument();
   if (run.outcome?.isDryRun !== true) return undefined;
-  const { type, node: failed } = run.outcome.error ?? {};
+  const { error } = run.outcome;
   return nodes.find(
     ({ id, wait }) =>
       wait?.answer !== undefined &&
-      (run.nodes.get(id)?.timedOut === true || (type === 'timeout' && failed === id)),
+      (run.nodes.get(id)?.timedOut === true || (error?.type === 'timeout' && error['node'] === id)),
   );
 }
 
