@@ -20,7 +20,7 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
   expect(await getKey(api.client, 'order:17')).toMatchObject({ ok: false });
 
   await publishWebhook(studio);
-  await page.getByRole('button', { name: 'Trigger POST /orders' }).click();
+  await page.getByTitle('POST /orders', { exact: true }).click();
   const call = must((await page.getByTestId('trigger-curl').textContent()) ?? undefined, 'a call');
   await expectAccessible(page, 'the form of an endpoint');
   expect(call).toContain('{"id":"17","total":900}');

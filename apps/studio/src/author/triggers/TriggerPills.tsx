@@ -60,7 +60,6 @@ function Pill({ drawn, isChosen, isListed, from, ends }: PillProps) {
         className="nopan nodrag"
         tabIndex={isListed ? -1 : undefined}
         title={text}
-        aria-label={`Trigger ${text}`}
         style={{ left: from.x - width, top: from.y - height / 2, width, height }}
         onClick={(event) => {
           event.stopPropagation();
