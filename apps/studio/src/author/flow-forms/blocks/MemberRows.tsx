@@ -67,11 +67,7 @@ export function MemberRows({ of, members, isAimedAt = false, onChange }: MemberR
         </div>
       ))}
       <div className={styles['more']}>
-        <Button
-          size="small"
-          aria-label={`Add a row to ${of}`}
-          onPress={() => onChange([...members, ['', { text: [] }]])}
-        >
+        <Button size="small" onPress={() => onChange([...members, ['', { text: [] }]])}>
           <Plus size={14} aria-hidden />
           {isHeaders ? 'Header' : 'Row'}
         </Button>
