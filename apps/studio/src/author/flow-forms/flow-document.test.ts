@@ -218,9 +218,10 @@ test('the length of a wait is read as people type it', () => {
 
 test.each([
   ['total > 500', 'result.total > 500'],
-  ["buyer.name == 'a b' && total ≤ 1e3", "result.buyer.name == 'a b' && result.total <= 1e3"],
+  ["buyer.name == 'a b' && total ≤ 1000", "result.buyer.name == 'a b' && result.total <= 1000"],
   ['result.total > 500', 'result.total > 500'],
   ['total = 5', 'total = 5'],
+  ['status == paid', 'status == paid'],
 ])('the condition %s, as the canvas shows it, is kept as %s', (typed, kept) => {
   expect(typedExpression({}, 'when', typed)).toBe(kept);
 });

@@ -32,10 +32,13 @@ const SIGNS = new Map([
   ['≠', '!='],
 ]);
 
-/** The expression that the canvas would show as this text: `total ≤ 500` is `result.total <= 500`. */
+/**
+ * The expression that the canvas would show as this text: `total ≤ 500` is `result.total <= 500`. A word
+ * after `==` stays as it is, since it may be a text that lacks its quotes.
+ */
 export const longExpression = (text: string): string =>
   text.replaceAll(
-    /('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")|(?<![\w$.])[A-Za-z_$][\w$]*(?![\w$]*\s*\()|[≤≥≠]/gu,
+    /('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")|(?<![\w$.]|(?:[=!]=|≠)\s*)[A-Za-z_$][\w$]*(?![\w$]*\s*\()|[≤≥≠]/gu,
     (found, quoted?: string) =>
       SIGNS.get(found) ??
       (quoted !== undefined || OWN_WORDS.has(found) ? found : `result.${found}`),
