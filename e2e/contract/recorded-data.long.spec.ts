@@ -12,6 +12,7 @@ import { expect, test } from '../fixtures/contract-fixture.ts';
 import { flipBit } from '../fixtures/data-files.ts';
 import type { ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read } from './history-requests.ts';
+import { keepsItsEdition } from './recorded-editions.ts';
 import {
   stopEngine,
   testRecorded,
@@ -557,3 +558,6 @@ testRecordedEngine('format 15: the same in an engine', 15, isAllOfFormat15);
 
 testRecorded('format 16: a shop with work under way goes on', 16, shopGoesOn, SHOP_SETTINGS);
 testRecordedEngine('format 16: the same in an engine', 16, shopGoesOn, SHOP_SETTINGS);
+
+testRecorded('format 17: a project keeps its edition', 17, keepsItsEdition);
+testRecordedEngine('format 17: the same in an engine', 17, keepsItsEdition);

@@ -15,12 +15,14 @@ import { FolderReader } from './folder-reader.mjs';
 const FIELDS = ['project', 'exclusive', 'functions', 'env', 'environments', '$schema'];
 /** The settings that pass between this file and the server as they are. A test holds them to core. */
 export const SETTING_NAMES = [
+  'edition',
   'objective',
   'onFailure',
   'limits',
   'needs',
   'streamFetch',
   'keepWarm',
+  'annotations',
 ];
 const FUNCTION_FIELDS = [
   'timeoutMs',

@@ -2,7 +2,7 @@
  * The fields of functions, DAGs and triggers that older clients and older machines do not know
  * (docs/reference/events.md#versions).
  */
-import { settingNames, settingTable } from '@stormglass/core';
+import { settingTable, triggerSettingTable } from '@stormglass/core';
 
 interface NewerField {
   /** From the body to the field. A list on the way stands for each of its entries. */
@@ -14,7 +14,10 @@ interface NewerField {
 }
 
 const newerFields: readonly NewerField[] = [
-  ...settingNames.map((name) => ({ path: [name], since: settingTable[name].since })),
+  ...Object.entries({ ...settingTable, ...triggerSettingTable }).map(([name, { since }]) => ({
+    path: [name],
+    since,
+  })),
   { path: ['blobs'], since: 21, qualifies: 'language' },
   { path: ['hashes'], since: 21, qualifies: 'language' },
   { path: ['edges', 'required'], since: 20 },

@@ -1,9 +1,16 @@
 /**
- * The settings of functions and DAGs: strict schemas for requests, and schemas for answers, which a later
+ * The settings of functions, DAGs and triggers: strict schemas for requests, and schemas for answers, which a later
  * release may extend.
  */
 import * as z from 'zod';
-import { type DagSettings, type FunctionSettings, LABEL_PATTERN } from '@stormglass/core';
+import {
+  annotationRules,
+  type DagSettings,
+  editions,
+  type FunctionSettings,
+  LABEL_PATTERN,
+  type TriggerSettings,
+} from '@stormglass/core';
 import { onFailure, shownOnFailure } from './on-failure.ts';
 import { runLimits, shownLimits } from './run-limits.ts';
 import { objective, shownObjective } from './scaling.ts';
@@ -12,6 +19,8 @@ type ShapeOf<Settings> = { readonly [Name in keyof Settings]-?: z.ZodType<Settin
 
 const NEEDS_MAX = 16;
 const KEPT_WARM_MAX = 32;
+const OPENED_PORTS_MAX = 1_000;
+const EXPECTED_EDITION = `expected the edition ${editions.join(' or ')}, or null for none`;
 
 const label = z
   .string()
@@ -20,7 +29,16 @@ const label = z
     'expected a label such as gpu, of up to 63 letters, digits and . _ - / : =',
   );
 
+export const edition = z
+  .number(EXPECTED_EDITION)
+  .refine((year) => editions.some((known) => known === year), EXPECTED_EDITION)
+  .nullable()
+  .transform((year) => year ?? undefined)
+  .optional()
+  .describe('Chooses better defaults than those of earlier releases.');
+
 export const dagSettings = {
+  edition,
   objective: objective.optional(),
   onFailure: onFailure.optional(),
   limits: runLimits.optional(),
@@ -41,9 +59,29 @@ export const functionSettings = {
     .max(KEPT_WARM_MAX)
     .optional()
     .describe('For Python: each machine keeps so many instances loaded.'),
+  annotations: z
+    .enum(annotationRules)
+    .optional()
+    .describe('For Python: which arguments get the type of their annotation.'),
 } satisfies ShapeOf<FunctionSettings>;
 
+export const triggerSettings = {
+  edition,
+  open: z
+    .union([z.literal('*'), z.array(z.string().min(1).max(300)).max(OPENED_PORTS_MAX)], {
+      error: 'expected "*", or a list of ports such as ["list.cursor"]',
+    })
+    .optional()
+    .describe("The ports that the caller of a DAG's endpoint may fill although they have a value."),
+} satisfies ShapeOf<TriggerSettings>;
+
+export const shownTriggerSettings = {
+  edition: z.number().optional(),
+  open: z.union([z.literal('*'), z.array(z.string())]).optional(),
+} satisfies ShapeOf<TriggerSettings>;
+
 export const shownDagSettings = {
+  edition: z.number().optional(),
   objective: shownObjective.optional(),
   onFailure: shownOnFailure.optional(),
   limits: shownLimits.optional(),
@@ -57,4 +95,5 @@ export const shownFunctionSettings = {
   streamFetch: z.boolean().optional(),
   /** Each machine keeps so many instances loaded. */
   keepWarm: z.number().optional(),
+  annotations: z.enum(annotationRules).optional(),
 } satisfies ShapeOf<FunctionSettings>;

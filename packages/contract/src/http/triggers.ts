@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { allLevels, changeCauses, KEY_LENGTH_MAX } from '@stormglass/core';
+import { shownTriggerSettings, triggerSettings } from './settings.ts';
 
 export const triggerMethods = [
   'GET',
@@ -80,6 +81,7 @@ export const triggerBody = z.strictObject({
   /** As in an invocation: parameter → value for a function, node → parameter → value for a DAG. */
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(allLevels).optional(),
+  ...triggerSettings,
   /** By default true. */
   enabled: z.boolean().optional(),
   // These let the body of a GET be sent back in a PUT, and are ignored.
@@ -121,6 +123,7 @@ export const triggerDetail = z.object({
   failure: z.object({ dag: z.string().optional(), function: z.string().optional() }).optional(),
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(allLevels).optional(),
+  ...shownTriggerSettings,
   enabled: z.boolean(),
   /** The address of an HTTP endpoint. Path parameters stay as `{name}`. */
   url: z.string().optional(),

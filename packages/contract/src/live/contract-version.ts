@@ -70,6 +70,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     Exclusive projects, the list of projects, the usage of a prefix, and forgetting.
  * 22: the release 1.2.0.
  *     A watch of traffic may ask for the `lastTraffic`, and then learns when that `stoppedAt`.
+ *     A function, a DAG and a trigger may have an `edition`, a function `annotations`, and a trigger `open`.
  */
 export const CONTRACT_VERSION = 22;
 

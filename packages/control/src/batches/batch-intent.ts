@@ -13,6 +13,7 @@ import {
   type Failure,
   type ProblemType,
   type Result,
+  triggerSettingsOf,
 } from '@stormglass/core';
 import {
   type Codec,
@@ -59,7 +60,18 @@ export const digestOfTrigger = (body: Omit<NamedBody, 'name'>): string => {
     enabled,
   } = body;
   return digestOf(
-    canonicalJson({ name, dag, http, schedule, key, failure, args, consistency, enabled }),
+    canonicalJson({
+      name,
+      dag,
+      http,
+      schedule,
+      key,
+      failure,
+      args,
+      consistency,
+      enabled,
+      ...triggerSettingsOf(body),
+    }),
   );
 };
 

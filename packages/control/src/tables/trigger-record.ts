@@ -2,7 +2,7 @@
  * A trigger as it is stored.
  */
 import { triggerDetail } from '@stormglass/contract';
-import { allLevels } from '@stormglass/core';
+import { allLevels, type TriggerSettings } from '@stormglass/core';
 import * as z from 'zod';
 
 /** The id finds the function or DAG after a rename. The name is the one that it had at the save. */
@@ -12,6 +12,11 @@ export const targetReference = z.object({
   name: z.string(),
 });
 export type TargetReference = z.infer<typeof targetReference>;
+
+const settings = {
+  edition: triggerDetail.shape.edition,
+  open: triggerDetail.shape.open,
+} satisfies Record<keyof TriggerSettings, z.ZodType>;
 
 export const triggerRecord = z.object({
   name: z.string(),
@@ -32,6 +37,7 @@ export const triggerRecord = z.object({
   /** JSON text. */
   arguments: z.string().optional(),
   consistency: z.enum(allLevels).optional(),
+  ...settings,
   enabled: z.boolean(),
 });
 export type Trigger = z.infer<typeof triggerRecord>;

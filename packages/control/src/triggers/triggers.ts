@@ -21,6 +21,7 @@ import {
   type Precondition,
   type Result,
   succeed,
+  triggerSettingsOf,
   versionConflict,
 } from '@stormglass/core';
 import type { Argument } from '@stormglass/runtime';
@@ -172,6 +173,11 @@ export class Triggers {
     return this.savedBodyOf(this.withTargetName(trigger));
   }
 
+  bodyNamed(name: string): SavedBody | undefined {
+    const trigger = this.get(name);
+    return trigger && this.bodyOf(trigger);
+  }
+
   /** The body with the target's name in the record. */
   savedBodyOf(trigger: Trigger): SavedBody {
     const { target, http, schedule, key, failure, consistency, enabled } = trigger;
@@ -183,6 +189,7 @@ export class Triggers {
       failure: failure && { ...(failure.of && { [failure.of.kind]: failure.of.name }) },
       arguments: argumentsOf(trigger),
       consistency,
+      ...triggerSettingsOf(trigger),
       enabled,
     };
   }
@@ -334,6 +341,7 @@ export class Triggers {
       ...(failure && { failure: { of: this.#referenceTo(failure) } }),
       arguments: body.arguments && JSON.stringify(body.arguments),
       consistency,
+      ...triggerSettingsOf(body),
       enabled,
     };
   }

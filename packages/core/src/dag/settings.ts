@@ -1,10 +1,11 @@
 /**
- * The settings of functions and DAGs, in one table. Code that copies, compares or shows a definition takes
- * them from here, so that it cannot drop one.
+ * The settings of functions and DAGs in one table, and those of triggers in another. Code that copies,
+ * compares or shows a definition takes them from here, so that it cannot drop one.
  */
 import type { DagName, FunctionName } from '../base/ids.ts';
 import { canonicalJson } from '../text/canonical-json.ts';
 import { compareTexts } from '../text/text-order.ts';
+import type { AnnotationRule } from './editions.ts';
 
 /** A limit for one percentile of the latency. With a `rate`, in calls a second, it is an SLA. */
 export interface Objective {
@@ -33,6 +34,8 @@ export interface RunLimit {
 
 /** A function has these too. */
 export interface DagSettings {
+  /** Chooses the defaults of editions.ts. */
+  readonly edition?: number | undefined;
   readonly objective?: Objective | undefined;
   readonly onFailure?: OnFailure | undefined;
   readonly limits?: RunLimit[] | undefined;
@@ -45,6 +48,14 @@ export interface FunctionSettings extends DagSettings {
   readonly streamFetch?: boolean | undefined;
   /** Each machine that can run this Python function keeps so many instances of it loaded. */
   readonly keepWarm?: number | undefined;
+  readonly annotations?: AnnotationRule | undefined;
+}
+
+export interface TriggerSettings {
+  /** Chooses the defaults of editions.ts. */
+  readonly edition?: number | undefined;
+  /** The ports that the caller of a DAG's endpoint may fill although they have a value, as `node.port`. */
+  readonly open?: '*' | string[] | undefined;
 }
 
 export type SettingName = keyof FunctionSettings;
@@ -60,13 +71,29 @@ interface Setting {
 
 /** In the order of an export. */
 export const settingTable: Readonly<Record<SettingName, Setting>> = {
+  edition: { label: 'edition', since: 22 },
   objective: { label: 'objective', since: 15 },
   onFailure: { label: 'on failure', since: 20 },
   limits: { label: 'limit', since: 20 },
   needs: { label: 'needs', since: 15, isUnordered: true },
   streamFetch: { label: 'stream fetch', since: 21 },
   keepWarm: { label: 'keep warm', since: 21 },
+  annotations: { label: 'annotations', since: 22 },
 };
+
+export const triggerSettingTable: Readonly<Record<keyof TriggerSettings, Pick<Setting, 'since'>>> =
+  {
+    edition: { since: 22 },
+    open: { since: 22 },
+  };
+
+/** The settings that a trigger states. An empty `open` is one of them: it closes ports without an edition. */
+export const triggerSettingsOf = (trigger: TriggerSettings): TriggerSettings =>
+  Object.fromEntries(
+    Object.entries(trigger).filter(
+      ([name, value]) => value !== undefined && Object.hasOwn(triggerSettingTable, name),
+    ),
+  );
 
 const isSettingName = (name: string): name is SettingName => Object.hasOwn(settingTable, name);
 

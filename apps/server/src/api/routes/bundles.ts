@@ -196,7 +196,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
         dag: sent.dag && restored(sent.dag),
         dags: sent.dags?.map(restored),
         triggers: sent.triggers?.map((one) =>
-          withStoredFields(headers, one, triggers.get(one.name)),
+          withStoredFields(headers, one, triggers.bodyNamed(one.name)),
         ),
       };
       const keepsPython =

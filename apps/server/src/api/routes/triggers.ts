@@ -89,7 +89,7 @@ const putTrigger = (context: ServerContext): Endpoint =>
     ],
     handle: async (input, body) => {
       const name = input.param('name');
-      const whole = withStoredFields(input.headers, body, context.triggers.get(name));
+      const whole = withStoredFields(input.headers, body, context.triggers.bodyNamed(name));
       const named = { ...whole, name, arguments: argumentsIn(input.rawBody) };
       const saved = await context.triggers.put(named, preconditionOf(input));
       if (!saved.ok) return refuseWrite(context, input, saved.failure);

@@ -93,8 +93,9 @@
  *    record of what tokens have done to it.
  *    A space may have a record of its exclusive projects.
  *    A fact may have the failure `forgotten`. A space may have the record of a forgetting that is under way.
+ * 17: a function, a DAG and a trigger may have an `edition`, a function `annotations`, and a trigger `open`.
  */
-export const STORAGE_VERSION = 16;
+export const STORAGE_VERSION = 17;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;

@@ -1,0 +1,16 @@
+/**
+ * The checks of format 17, whose recording is a project in the edition 2027. It was deployed twice. The second
+ * deploy has replaced the index `by-time` by `by-sku`, and `by-time` was then deleted.
+ */
+import { expect } from '@playwright/test';
+import type { ApiDriver } from '../drivers/api-driver.ts';
+import { read } from './history-requests.ts';
+
+export async function keepsItsEdition(api: ApiDriver): Promise<void> {
+  expect(await read(api, 'functions/plain')).toMatchObject({
+    edition: 2027,
+    annotations: 'ignore',
+  });
+  expect(await read(api, 'dags/quote')).toMatchObject({ edition: 2027 });
+  expect(await read(api, 'triggers/quote')).toMatchObject({ edition: 2027, open: ['price.page'] });
+}
