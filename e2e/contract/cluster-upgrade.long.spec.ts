@@ -209,6 +209,23 @@ test('machines of the last release are replaced one by one, and refused once the
   const limited = { source: COUNT, limits: [{ concurrent: 1 }] };
   const saved = await cluster.api().http.send('PUT', '/api/v1/functions/limited', limited);
   expect(saved.status).toBe(201);
+  const inEdition = { source: COUNT, edition: 2027 };
+  const news = [
+    ['functions/new', inEdition],
+    ['functions/new', { source: COUNT, annotations: 'ignore' }],
+    ['functions/new', { source: COUNT, locked: true }],
+    ['dags/new', { nodes: [{ id: 'a', function: 'limited' }], edition: 2027 }],
+    ...[{ edition: 2027 }, { open: '*' }, { publicAddress: true }, { decodeCharset: true }].map(
+      (setting) =>
+        ['triggers/new', { function: 'limited', key: { prefix: 'new' }, ...setting }] as const,
+    ),
+    ['indexes/new', { prefix: 'new', fields: ['items[0]'] }],
+  ] as const;
+  const { http: ofNewer } = cluster.api(cluster.machines.indexOf(second!));
+  for (const [path, body] of news)
+    expect((await ofNewer.send('PUT', `/api/v1/${path}`, body)).status, JSON.stringify(body)).toBe(
+      503,
+    );
   await cluster.api().putFunction('commits', 'export default (cloud) => cloud.commit()');
   const commitAt = async (machine: typeof first) => {
     const { http } = cluster.api(cluster.machines.indexOf(machine));
@@ -224,6 +241,11 @@ test('machines of the last release are replaced one by one, and refused once the
     await first.start();
     expect(await upgrade()).toBeUndefined();
     expect(await commitAt(first)).not.toHaveProperty('detail');
+    const { http } = cluster.api(cluster.machines.indexOf(first));
+    expect((await http.send('PUT', '/api/v1/functions/new', inEdition)).body).toHaveProperty(
+      'edition',
+      2027,
+    );
     await orders.finish(cluster.api(cluster.machines.indexOf(first)));
     await triggers.check({ isIdle: true });
     expect(await storedKeys(cluster.roaming())).toEqual(stored);

@@ -445,7 +445,7 @@ export {
   versionList,
   type VersionList,
 } from './http/versions.ts';
-export { unreleasedFieldOf, withNewerFields } from './http/newer-fields.ts';
+export { unreleasedFieldOf, unsetSince, withNewerFields } from './http/newer-fields.ts';
 export { CONTRACT_HEADER, releasedValues } from './http/released-values.ts';
 export {
   CONTRACT_VERSION,

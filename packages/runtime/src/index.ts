@@ -349,5 +349,5 @@ export type { SentChunk } from './protocol/values/outbound.ts';
 export { NOT_THE_SINK } from './executor/cloud/call-commits.ts';
 export { isWithin, type KeyBounds, keysWithin, leastKeyOf, orderOf } from './ports/store.ts';
 export { replyOfQuery, replyOfQueryFailure } from './executor/cloud/call-queries.ts';
-export { droppedExpiryWarning, expiryText } from './executor/cloud/kept-expiry.ts';
+export { droppedExpiryWarning, expiryText, unstatedExpiry } from './executor/cloud/kept-expiry.ts';
 export { type Addition, speaks } from './protocol/additions.ts';

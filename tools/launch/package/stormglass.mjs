@@ -41,7 +41,7 @@ function read(args) {
 async function main() {
   const found = findCommand(process.argv.slice(2));
   if (found !== undefined) {
-    if (found.name === 'init') await ensureKitBuilt();
+    if (found.name === 'init' || found.name === 'new') await ensureKitBuilt();
     const { runCommand } = await import('../../../apps/cli/src/commands/run-command.mjs');
     return runCommand(found.name, found.args);
   }

@@ -69,10 +69,16 @@ const COMMON_OPTIONS = {
 
 /** @satisfies {Record<string, Command>} */
 const COMMANDS = {
+  new: {
+    operands: 'FOLDER',
+    summary: 'start a project, with the safe defaults of the newest edition',
+    details: `Writes a function, a test for \`node --test\`, types and settings. It needs no server.`,
+    options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
+  },
   init: {
     operands: '[FOLDER]',
-    summary: 'start a folder of functions, with types for your editor',
-    details: `Writes a function, a test for \`node --test\`, types and settings. It overwrites only
+    summary: 'give a folder of functions its types and its test kit',
+    details: `Writes what \`new\` writes and the folder lacks, but no edition. It overwrites only
 stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
   },
@@ -90,9 +96,9 @@ FOLDER is the current one by default:
   indexes/NAME.json   an index, {"prefix", "fields"}; the deploy waits until it is built
   package.json        npm packages; their versions come from the lock file
   requirements.txt    Python packages; or pyproject.toml
-  stormglass.json     {"project", "env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
-                       {"timeoutMs", "memoryMb", "objective", "onFailure", "limits",
-                        "env", "needs", "export", "form"}}}
+  stormglass.json     {"project", "edition", "env": {…}, "environments": {NAME: {"url", "env"}},
+                       "functions": {NAME: {"timeoutMs", "memoryMb", "objective", "onFailure",
+                        "limits", "env", "needs", "export", "form"}}}
 
 The project is "project" of stormglass.json, else "name" of package.json. With "exclusive": true
 there, it replaces nothing of another project, and no other replaces anything of it.`,
@@ -107,9 +113,9 @@ there, it replaces nothing of another project, and no other replaces anything of
   rollback: {
     operands: '[FOLDER]',
     summary: 'take back the last deploy, all or nothing',
-    details: `Functions, DAGs and triggers become what they were before it, and keys stay. The server
-remembers 20 deploys of a project, and each rollback goes one further back. FOLDER names the
-project. Outside a folder of functions, the last deploy of any project is taken back.`,
+    details: `Functions, DAGs and triggers become what they were before it, and get their indexes back.
+Keys stay. The server remembers 20 deploys of a project, and each rollback goes one further back. FOLDER
+names the project. Outside a folder of functions, the last deploy of any project is taken back.`,
     options: { '--dry-run': 'check and tell, but change nothing' },
   },
   invoke: {
@@ -190,7 +196,7 @@ as it is, and the command says why.
     operands: '[NAME]',
     summary: 'let no run of a function or DAG begin, until unhold',
     details: `Accepted runs and resumes are kept, no wait times out, and a synchronous call is refused.
-NAME is a function, else a DAG; dags/NAME chooses the DAG.`,
+NAME means the function and the DAG of that name; functions/NAME and dags/NAME choose one.`,
     options: { '--all': 'the whole space' },
   },
   unhold: {

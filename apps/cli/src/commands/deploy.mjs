@@ -272,6 +272,7 @@ async function deployOnce(call, reader, told) {
   const { options } = call;
   const bundle = await readBundle(call, reader);
   const ofEnvironment = checkEnvironment(call, reader);
+  bundle.checkDeclarations({ withPackages: true });
   for (const [name, failure] of bundle.unread) if (await hasInPython(call, name)) throw failure;
   await keepSavedPackages(call, bundle);
   await tellOfNewData(call, bundle);
@@ -296,8 +297,10 @@ async function deployOnce(call, reader, told) {
     answer.unchanged,
     (answer.waitingRuns ?? []).map(({ name }) => name),
   ];
-  const { remarks: ofMoves = [], ...moves } =
-    options.move && !options['dry-run'] ? await moveAfterDeploy(call, paths.flat()) : {};
+  const isMoving = options.move === true && !options['dry-run'];
+  const { remarks: ofMoves = [], ...moves } = isMoving
+    ? await moveAfterDeploy(call, paths.flat())
+    : {};
   const { passedOver, unverified } = bundle;
   if (options.json) {
     const own = Object.entries({
@@ -313,10 +316,15 @@ async function deployOnce(call, reader, told) {
     ...ofEnvironment,
     ...remarksOnFolder(bundle),
     ...unverified.map(remarkOnUnverified),
-    ...remarksOn(call, options.move ? withoutSuspended(answer) : answer, (one) =>
+    ...remarksOn(call, isMoving ? withoutSuspended(answer) : answer, (one) =>
       bundle.pathOf(one.function, one.file),
     ),
     ...ofMoves,
+    ...(options.move && !isMoving && answer.waitingRuns?.some(({ suspended }) => suspended > 0)
+      ? [
+          '--move would then move those of the waiting runs that fit. Only the saved versions can show which do.',
+        ]
+      : []),
   ];
   await remarkNew(remarks);
   if (options['dry-run']) await remark(DRY_RUN);

@@ -2,7 +2,7 @@
 import { wrongUsage } from '../base/command-failure.mjs';
 import { print, printRows, remark } from '../base/output.mjs';
 import { counted } from './send-bundle.mjs';
-import { withTarget } from './target.mjs';
+import { withTargets } from './target.mjs';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
@@ -28,23 +28,24 @@ const dueOf = ({ due }) =>
  * @param {CommandCall} call
  * @param {'PUT' | 'DELETE'} method
  */
-function send({ server, operands: [name], options }, method) {
+async function send({ server, operands: [name], options }, method) {
   if (name === undefined && !options.all)
     throw wrongUsage('NAME is missing. --all takes everything.');
   if (name !== undefined && options.all) throw wrongUsage("'--all' takes no NAME.");
   return name === undefined
-    ? server.send(method, '/holds/all')
-    : withTarget(name, ({ path }) => server.send(method, `/holds${path}`));
+    ? [await server.send(method, '/holds/all')]
+    : withTargets(name, ({ path }) => server.send(method, `/holds${path}`));
 }
 
 /** @param {CommandCall} call */
 export async function hold(call) {
-  const text = await send(call, 'PUT');
-  if (call.options.json) return print(text);
-  /** @type {Hold} */
-  const made = JSON.parse(text);
-  await remark(`On hold: ${nameOf(made)}. Segments that are under way finish.`);
-  return made.warning === undefined ? undefined : remark(made.warning);
+  /** @type {Hold[]} */
+  const made = (await send(call, 'PUT')).map((text) => JSON.parse(text));
+  // Scripts read one document.
+  if (call.options.json) return print(JSON.stringify({ ...made[0], also: made[1] }));
+  await remark(`On hold: ${made.map(nameOf).join(' and ')}. Segments that are under way finish.`);
+  for (const { warning } of made) if (warning !== undefined) await remark(warning);
+  return undefined;
 }
 
 /** @param {CommandCall} call */

@@ -1,4 +1,4 @@
-// `stormglass init`: the first files of a folder.
+// `stormglass new` and `stormglass init`: the first files of a folder.
 import { randomBytes } from 'node:crypto';
 import {
   cpSync,
@@ -12,6 +12,8 @@ import {
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { entryPathsOf, LISTS, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
+import { EDITIONS } from '../folder/settings.mjs';
+import { wrongUsage } from '../base/command-failure.mjs';
 import { remark } from '../base/output.mjs';
 
 const IGNORED = 'node_modules\nstormglass-data\n.env\n';
@@ -183,13 +185,18 @@ async function initJavaScript(folder) {
   await provideKit(folder, isNew);
 }
 
-/** @param {import('./command-call.mjs').CommandCall} call */
-export async function init({ operands: [folder = '.'], options: { python = false } }) {
-  // A folder that may have been deployed keeps its project.
-  if (![SETTINGS_FILE, ...LISTS].some((path) => existsSync(join(folder, path)))) {
-    const project = `${projectNameOf(folder)}-${randomBytes(3).toString('hex')}`;
-    await writeIfMissing(folder, SETTINGS_FILE, jsonFile({ project, exclusive: true }));
-  }
+/**
+ * Such a folder may have been deployed, and keeps its project and its behaviour.
+ * @param {string} folder
+ */
+const isProject = (folder) =>
+  [SETTINGS_FILE, ...LISTS].some((path) => existsSync(join(folder, path)));
+
+/**
+ * @param {string} folder
+ * @param {boolean} python
+ */
+async function fill(folder, python) {
   await (python ? initPython(folder) : initJavaScript(folder));
   if (python || existsSync(join(folder, PYTHON_KIT))) await providePythonKit(folder);
   const operand = folder === '.' ? '' : ` ${/^[\w./-]+$/u.test(folder) ? folder : `"${folder}"`}`;
@@ -200,4 +207,30 @@ With a server running:
 
 Without one, in the folder:
   ${python ? 'python3 -m unittest' : 'node --test'}`);
+}
+
+/** @param {import('./command-call.mjs').CommandCall} call */
+export async function newProject({ operands: [folder = '.'], options: { python = false } }) {
+  const edition = EDITIONS.at(-1);
+  if (isProject(folder))
+    throw wrongUsage(
+      `${folder} is a project already. To give it the edition, add "edition": ${edition} to its ${SETTINGS_FILE}, and see what \`stormglass deploy --dry-run\` says.`,
+    );
+  // Two people's folders may have one name.
+  const project = `${projectNameOf(folder)}-${randomBytes(3).toString('hex')}`;
+  await writeIfMissing(folder, SETTINGS_FILE, jsonFile({ project, edition, exclusive: true }));
+  await fill(folder, python);
+}
+
+/** @param {import('./command-call.mjs').CommandCall} call */
+export async function init({ operands: [folder = '.'], options: { python = false } }) {
+  const isNew = !isProject(folder);
+  // A script makes its folder anew for each deploy, and that has to be the same project.
+  const settings = jsonFile({ project: projectNameOf(folder), exclusive: true });
+  if (isNew) await writeIfMissing(folder, SETTINGS_FILE, settings);
+  await fill(folder, python);
+  if (isNew)
+    await remark(
+      '\n`stormglass new FOLDER` starts a project with the safer defaults of an edition.',
+    );
 }

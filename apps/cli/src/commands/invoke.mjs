@@ -1,7 +1,7 @@
 // `stormglass invoke`: runs a function or a DAG.
 import { failureOf, refused } from '../base/command-failure.mjs';
 import { print, printValue, remark } from '../base/output.mjs';
-import { withTarget } from './target.mjs';
+import { withTargets } from './target.mjs';
 import { parseJsonObject, readJsonArgument, withFields } from '../base/user-text.mjs';
 
 const BY_NODE = 'A DAG takes its arguments by node: {"NODE": {"PARAMETER": value}}.';
@@ -11,17 +11,21 @@ export async function invoke({ server, operands: [name = '', json = '{}'], optio
   const args = await readJsonArgument(json, parseJsonObject);
   const body = withFields(`{"arguments":${args}}`, { consistency: options.consistency });
   const headers = options.async ? { prefer: 'respond-async' } : {};
-  const text = await withTarget(name, ({ kind, path }) =>
-    server
-      .send('POST', `${path}/invocations`, body, headers)
-      .catch(async (/** @type {unknown} */ error) => {
-        // The server checks the body before the name, and a function's arguments do not fit a DAG's body.
-        const { problem } = failureOf(error);
-        if (kind !== 'dag' || problem.type !== 'invalid-request') throw error;
-        await server.get(path);
-        if (!problem.errors?.some(({ field }) => /^\/arguments\/[^/]+$/u.test(field))) throw error;
-        throw refused({ ...problem, detail: `${problem.detail} ${BY_NODE}` });
-      }),
+  const [text] = await withTargets(
+    name,
+    ({ kind, path }) =>
+      server
+        .send('POST', `${path}/invocations`, body, headers)
+        .catch(async (/** @type {unknown} */ error) => {
+          // The server checks the body before the name, and a function's arguments do not fit a DAG's body.
+          const { problem } = failureOf(error);
+          if (kind !== 'dag' || problem.type !== 'invalid-request') throw error;
+          await server.get(path);
+          if (!problem.errors?.some(({ field }) => /^\/arguments\/[^/]+$/u.test(field)))
+            throw error;
+          throw refused({ ...problem, detail: `${problem.detail} ${BY_NODE}` });
+        }),
+    1,
   );
   if (options.json) return print(text);
   /** @type {{ invocation: string, attempts?: number, result?: unknown, results?: unknown }} */

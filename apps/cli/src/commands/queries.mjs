@@ -73,5 +73,9 @@ export async function listIndexes({ server, options }) {
 /** @param {CommandCall} call */
 export async function deleteIndex({ server, operands: [name = ''], options }) {
   await server.send('DELETE', `/indexes/${encodeURIComponent(name)}`);
-  return options.json ? print(JSON.stringify({ deleted: name })) : remark(`Deleted ${name}.`);
+  return options.json
+    ? print(JSON.stringify({ deleted: name }))
+    : remark(
+        `Deleted ${name}. Each query of it fails, until a deploy or a rollback declares it again.`,
+      );
 }

@@ -8,7 +8,7 @@ import { deploy, rollback } from './deploy.mjs';
 import { hold, holds, unhold } from './holds.mjs';
 import { addHosts, listHosts, removeHosts } from './hosts.mjs';
 import { forget } from './forget.mjs';
-import { init } from './init.mjs';
+import { init, newProject } from './init.mjs';
 import { invoke } from './invoke.mjs';
 import { get, put } from './keys.mjs';
 import { logs } from './logs.mjs';
@@ -21,6 +21,7 @@ import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
 import { createToken, deleteToken, listTokens } from './tokens.mjs';
 
 const RUNNERS = {
+  new: newProject,
   init,
   deploy,
   rollback,

@@ -1,7 +1,7 @@
 // The filter that `runs`, `retry --all` and `cancel --all` share, and the runs that match it.
 import { failureOf, wrongUsage } from '../base/command-failure.mjs';
 import { listOf } from './command-call.mjs';
-import { splitTarget, withTarget } from './target.mjs';
+import { splitTarget, withTargets } from './target.mjs';
 
 /**
  * @typedef {import('../base/server.mjs').Server} Server
@@ -119,7 +119,7 @@ export async function* findRuns(server, target, filter) {
   }
   // An empty answer must not hide a mistyped name.
   if (isEmpty && (await listOfName({ limit: '1' }).next()).done === true)
-    await withTarget(target, ({ path }) => server.get(path));
+    await withTargets(target, ({ path }) => server.get(path));
   return undefined;
 }
 

@@ -19,13 +19,18 @@ import { withFields } from '../base/user-text.mjs';
  * @property {{ name: string, from: string, to: string }[]} [formChanges]
  * @property {string[]} [keptPorts]
  * @property {Warning[]} [warnings]
- * @property {{ dag: string, detail: string }[]} [dagWarnings]
+ * @property {{ dag: string, id?: string, detail: string }[]} [dagWarnings]
+ * @property {{ trigger: string, id?: string, detail: string }[]} [triggerWarnings]
+ * @property {{ index: string, id?: string, detail: string }[]} [indexWarnings]
+ * @property {Record<string, string[]>} [closedPorts]
+ * @property {{ name: string, detail: string }[]} [editionChanges]
  * @property {string} [project]
  * @property {{ name: string, project: string }[]} [takenOver]
  * @property {{ name: string, project: string }[]} [spared]
  * @property {WaitingRuns[]} [waitingRuns]
  * @typedef {{ name: string, suspended: number, starts: number, unfitStarts: number }} WaitingRuns
- * @typedef {{ function: string, detail: string, file?: string, line?: number, column?: number }} Warning
+ * @typedef {{ function: string, id?: string, detail: string, file?: string, line?: number,
+ *   column?: number }} Warning
  */
 
 /**
@@ -44,13 +49,19 @@ export const counted = (count, noun, plural = `${noun}s`) =>
 async function triggerNotes(server) {
   /**
    * @type {{ triggers: { name: string, enabled: boolean, url?: string, nextRunAt?: string, warning?: string,
-   *   http?: { method: string } }[] }}
+   *   warnings?: { id?: string, detail: string }[], http?: { method: string } }[] }}
    */
   const { triggers } = await server.get('/triggers');
   return new Map(
-    triggers.map(({ name, enabled, url, nextRunAt, warning, http }) => {
+    triggers.map(({ name, enabled, url, nextRunAt, warning, warnings, http }) => {
       const note = http ? `${http.method} ${url}` : nextRunAt && `next at ${nextRunAt}`;
-      return [`triggers/${name}`, { note: enabled ? note : 'disabled', warning }];
+      return [
+        `triggers/${name}`,
+        {
+          note: enabled ? note : 'disabled',
+          lines: warnings?.map(withId) ?? warning?.split('\n') ?? [],
+        },
+      ];
     }),
   );
 }
@@ -58,6 +69,20 @@ async function triggerNotes(server) {
 /** @param {Warning} warning */
 const pathOnServer = ({ function: name, file }) =>
   `functions/${name}${file === undefined ? '' : ` ${file}`}`;
+
+/** @param {{ id?: string, detail: string }} warning */
+const withId = ({ id, detail }) => (id === undefined ? detail : `${detail} [${id}]`);
+
+/**
+ * A line for each change, with all the definitions that it concerns.
+ *
+ * @param {NonNullable<BundleImported['editionChanges']>} changes
+ */
+const remarksOnEdition = (changes) =>
+  Array.from(new Set(changes.map(({ detail }) => detail)), (detail) => {
+    const names = changes.flatMap((one) => (one.detail === detail ? one.name : []));
+    return `${names.join(', ')}: changed by the edition: ${detail}`;
+  });
 
 /** @param {WaitingRuns} count */
 function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
@@ -114,10 +139,16 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
     ...new Set(
       (answer.warnings ?? []).map(
         (one) =>
-          `${[pathOf(one), one.line ?? [], one.column ?? []].flat().join(':')}: warning: ${one.detail}`,
+          `${[pathOf(one), one.line ?? [], one.column ?? []].flat().join(':')}: warning: ${withId(one)}`,
       ),
     ),
-    ...(answer.dagWarnings ?? []).map(({ dag, detail }) => `dags/${dag}: warning: ${detail}`),
+    ...(answer.dagWarnings ?? []).map((one) => `dags/${one.dag}: warning: ${withId(one)}`),
+    // After a real deploy, those of all triggers are read from the server.
+    ...(options['dry-run'] ? (answer.triggerWarnings ?? []) : []).map(
+      (one) => `triggers/${one.trigger}: ${withId(one)}`,
+    ),
+    ...(answer.indexWarnings ?? []).map((one) => `indexes/${one.index}: warning: ${withId(one)}`),
+    ...remarksOnEdition(answer.editionChanges ?? []),
     ...(answer.project === undefined
       ? []
       : [`That was a deploy of the project ${answer.project}.`]),
@@ -177,14 +208,19 @@ export async function printOutcomes({ server, options }, answer, listsUnchanged 
         .map((one) => one.join('@'))
         .join(', '),
     );
+  for (const [name, ports] of Object.entries(answer.closedPorts ?? {}))
+    notes.set(
+      `triggers/${name}`,
+      `${notes.get(`triggers/${name}`) ?? ''}  closed: ${ports.join(', ')}`.trim(),
+    );
   const width = Math.max(0, ...rows.map(({ name }) => name.length));
   for (const { outcome, name } of rows)
     await print(`${outcome.padEnd(10)} ${name.padEnd(width)}  ${notes.get(name) ?? ''}`.trimEnd());
   if (keys?.written) await print(`written    ${counted(keys.written, 'key')}`);
   if (keys?.kept) await print(`kept       ${counted(keys.kept, 'key')} with another value`);
   if (rows.length === 0 && keys === undefined) await remark('Nothing has changed.');
-  for (const [name, { warning }] of ofTriggers ?? [])
-    for (const line of warning?.split('\n') ?? []) await remark(`${name}: ${line}`);
+  for (const [name, { lines }] of ofTriggers ?? [])
+    for (const line of lines) await remark(`${name}: ${line}`);
 }
 
 /**

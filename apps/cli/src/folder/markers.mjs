@@ -1,4 +1,5 @@
-// Evaluates the environment markers and the version ranges of pip (PEP 508) for a server's Python.
+// Evaluates the environment markers of pip (PEP 508) for a server's Python.
+import { meets } from './versions.mjs';
 
 /**
  * @typedef {object} PythonTarget
@@ -12,7 +13,6 @@ export const USUAL_TARGET = { version: '3.12.0', machine: 'x86_64' };
 
 const TOKEN = /"[^"]*"|'[^']*'|===|[<>=!~]=|not\s+in\b|[\w.]+|\S/gu;
 const OPERATOR = /^(?:===|[<>=!~]=|[<>]|in|not\s+in)$/u;
-const VERSION = /^\d+(?:\.\d+)*(?:\.\*)?$/u;
 
 /** @param {PythonTarget} target */
 const variablesOf = ({ version, machine, more = {} }) =>
@@ -31,20 +31,6 @@ const variablesOf = ({ version, machine, more = {} }) =>
   ]);
 
 /**
- * Negative if `left` is the earlier version.
- *
- * @param {readonly string[]} left
- * @param {readonly string[]} right
- */
-function orderOf(left, right) {
-  const differences = Array.from(
-    { length: Math.max(left.length, right.length) },
-    (_, at) => Number(left[at] ?? 0) - Number(right[at] ?? 0),
-  );
-  return differences.find((difference) => difference !== 0) ?? 0;
-}
-
-/**
  * @param {string} left
  * @param {string} operator
  * @param {string} right
@@ -52,25 +38,11 @@ function orderOf(left, right) {
  */
 function holds(left, operator, right) {
   if (operator.endsWith('in')) return right.includes(left) === (operator === 'in');
-  if (operator === '!=') return !holds(left, '==', right);
-  const areVersions = VERSION.test(left) && VERSION.test(right) && operator !== '===';
-  const [own, other] = [left.split('.'), right.split('.')];
-  const stem = other.slice(0, -1);
-  const hasStem = orderOf(own.slice(0, stem.length), stem) === 0;
-  if (areVersions && other.at(-1) === '*') return hasStem;
-  const order = areVersions ? orderOf(own, other) : Number(left > right) - Number(left < right);
-  if (operator === '~=') return hasStem && order >= 0;
-  return operator.includes(order === 0 ? '=' : order < 0 ? '<' : '>');
+  const ofVersions = meets(left, operator, right);
+  if (ofVersions !== undefined) return ofVersions;
+  if (operator === '!=') return left !== right;
+  return operator.includes(left === right ? '=' : left < right ? '<' : '>');
 }
-
-/**
- * @param {string} range such as `>=2,<3`, or `*`
- * @param {string} version
- */
-export const allows = (range, version) =>
-  Array.from(range.matchAll(/([<>=!~]+)([^,]+)/gu)).every(([, operator = '', other = '']) =>
-    holds(version, operator, other),
-  );
 
 /**
  * Throws a `SyntaxError` for a marker that cannot be evaluated.

@@ -1,6 +1,6 @@
 // Finds the code and the definitions of a folder that a deploy does not send, and says why.
 import { posix } from 'node:path';
-import { isPythonTest, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
+import { isIndexFile, isPythonTest, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 
 /** @typedef {import('./folder-reader.mjs').FolderReader} FolderReader */
 
@@ -9,6 +9,8 @@ const SCRIPT = /\.[cm]?[jt]s$/iu;
 const OTHER_CODE = /\.(?:[jt]sx|vue|svelte|coffee|wasm|py|rb|go|rs|java|kt|cs|php|sh)$/iu;
 const DEFINITION = /\.(?:json[c5]?|ya?ml|toml)$/iu;
 const MISNAMED_SETTINGS = /^\.?stormglass(?:\.config|rc)?\.(?:json[c5]?|ya?ml|toml|[cm]?[jt]s)$/iu;
+/** The files in which other platforms have a function's variables. A template of one has no values. */
+const VARIABLES = /^\.(?:env|dev\.vars)(?:\.(?!example$|sample$|template$|dist$)[\w.-]+)?$/u;
 const EXPORTS_FUNCTION =
   /\bexport\s+default\b|\bmodule\.exports\b|\bexports?\b.*\b(?:handler|main)\b/u;
 
@@ -51,7 +53,14 @@ function listMeantBy(reader, file) {
       name[0] === list[0] && Math.abs(name.length - list.length) <= 1 && odd.length <= 1;
     return isNear && reader.kindOf(file) === 'folder' && reader.kindOf(list) === 'none';
   };
-  return LISTS.find((list) => list === name || isSlipFor(list));
+  // A site or a search engine may have a folder of such a name too.
+  const hasIndexes =
+    /^(?:ind|idx)[a-z]{0,5}$/u.test(file.toLowerCase()) &&
+    file !== 'indexes' &&
+    reader
+      .filesBelow(file)
+      .some((path) => reader.kindOf(path) === 'file' && isIndexFile(reader, path));
+  return hasIndexes ? 'indexes' : LISTS.find((list) => list === name || isSlipFor(list));
 }
 
 /**
@@ -63,12 +72,31 @@ function listMeantBy(reader, file) {
  */
 export function mayDefine(reader, file, entries) {
   const [list, name = '', ...inner] = file.split('/');
+  if (VARIABLES.test(file)) return false;
   if (list !== 'functions') return list !== 'lib' && list !== 'indexes';
   if (inner.length === 0) return !/^_.*\.py$/u.test(name);
   if (entries.has(name)) return false;
   return (
     !SCRIPT.test(file) || reader.kindOf(file) !== 'file' || EXPORTS_FUNCTION.test(reader.text(file))
   );
+}
+
+/**
+ * Whether a file or folder that was passed over has settings, a DAG, a trigger or an index. Code may be a
+ * helper.
+ *
+ * @param {FolderReader} reader
+ * @param {string} file
+ */
+export function isDeclaration(reader, file) {
+  const [top = '', ...below] = file.split('/');
+  if (MISNAMED_SETTINGS.test(file)) return DEFINITION.test(file);
+  if (top === 'indexes')
+    return /\bprefix\b|\bfields?\b/iu.test(reader.bytes(file).toString('utf8', 0, 1_000));
+  if (below.length > 0) return (top === 'dags' || top === 'triggers') && DEFINITION.test(file);
+  const list = reader.kindOf(file) === 'folder' ? listMeantBy(reader, file) : undefined;
+  const isOwn = list === 'functions' ? SCRIPT : DEFINITION;
+  return list !== undefined && reader.filesBelow(file).some((path) => isOwn.test(path));
 }
 
 /**
@@ -120,5 +148,12 @@ export function findPassedOver(reader, used) {
       file,
       reason: 'an index is a file indexes/NAME.json with "prefix" and "fields"',
     }));
-  return [...atTop, ...below, ...ofIndexes];
+  const ofVariables = reader
+    .ignoredIn('.')
+    .filter((file) => VARIABLES.test(file) && reader.kindOf(file) === 'file' && !used.has(file))
+    .map((file) => ({
+      file,
+      reason: `a function's variables are "env" of ${SETTINGS_FILE}, and its secrets come from \`stormglass secret set\``,
+    }));
+  return [...atTop, ...below, ...ofIndexes, ...ofVariables];
 }

@@ -15,7 +15,7 @@ import {
 import { gitIgnoresIn } from './git-ignores.mjs';
 import { planRequirements } from './plan-requirements.mjs';
 import { matcherOf } from './path-patterns.mjs';
-import { patternsOf, readSettings, settingsOf } from './settings.mjs';
+import { editionOf, patternsOf, readSettings, settingsOf } from './settings.mjs';
 import { holds } from './write-folder.mjs';
 
 /**
@@ -28,6 +28,7 @@ import { holds } from './write-folder.mjs';
  * @property {string} language
  * @property {number} timeoutMs
  * @property {number} memoryMb
+ * @property {number} [edition]
  * @property {object} [env]
  * @property {string} [export]
  * @property {string} [form]
@@ -38,8 +39,8 @@ import { holds } from './write-folder.mjs';
  * @property {object} [project]
  * @typedef {object} Bundle
  * @property {BundledFunction[]} functions
- * @property {{ name: string }[]} dags
- * @property {{ name: string }[]} triggers
+ * @property {{ name: string, edition?: number }[]} dags
+ * @property {{ name: string, edition?: number }[]} triggers
  * @property {{ name: string }[]} [indexes]
  * @property {unknown[]} [data]
  */
@@ -261,6 +262,13 @@ function patternsFor(reader, definition, entry) {
  */
 export function planFolder(reader, { functions, dags, triggers, indexes = [] }, environment) {
   const { functions: settings, environments, env: ofAll } = readSettings(reader);
+  const [common, ...otherEditions] = new Set(
+    [...functions, ...dags, ...triggers].map((one) => one.edition),
+  );
+  const isNew = [SETTINGS_FILE, ...LISTS].every((path) => reader.kindOf(path) === 'none');
+  const ofFolder = isNew && otherEditions.length === 0 ? common : editionOf(reader);
+  /** @param {{ edition?: number | undefined }} definition */
+  const ownEdition = ({ edition }) => (edition === ofFolder ? undefined : (edition ?? null));
   const shared = { ...ofAll, ...environments.find(({ name }) => name === environment)?.env };
   const { files, entries } = layOutCode(reader, functions, settings);
   const ofNpm = functions.filter(({ language }) => language !== 'python');
@@ -286,6 +294,9 @@ export function planFolder(reader, { functions, dags, triggers, indexes = [] }, 
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
       memoryMb: memoryMb === usualMemoryMb ? undefined : memoryMb,
       ...settingsOf(how),
+      edition: ownEdition(how),
+      // The folder's lock file says so itself.
+      locked: requirements.own.get(name)?.isLocked === true ? undefined : settingsOf(how)['locked'],
       env:
         ownEnv.length === 0 && Object.keys(shared).length > 0
           ? undefined
@@ -302,8 +313,19 @@ export function planFolder(reader, { functions, dags, triggers, indexes = [] }, 
   }
   const planned = JSON.parse(JSON.stringify(sortedTable(settings)));
   // Writing the file again would drop its comments.
-  if (!isDeepStrictEqual(planned, reader.objectAt(SETTINGS_FILE, ['functions'])))
-    files.set(SETTINGS_FILE, jsonFile({ ...reader.object(SETTINGS_FILE), functions: planned }));
+  const edition = isNew ? ofFolder : undefined;
+  if (
+    edition !== undefined ||
+    !isDeepStrictEqual(planned, reader.objectAt(SETTINGS_FILE, ['functions']))
+  )
+    files.set(
+      SETTINGS_FILE,
+      jsonFile({
+        ...(edition && { edition }),
+        ...reader.object(SETTINGS_FILE),
+        functions: planned,
+      }),
+    );
   if (versions.size > 0) {
     const manifest = reader.kindOf(MANIFEST_FILE) === 'file' && reader.object(MANIFEST_FILE);
     const dependencies = {
@@ -316,8 +338,10 @@ export function planFolder(reader, { functions, dags, triggers, indexes = [] }, 
       jsonFile({ ...(manifest || { private: true }), dependencies: sorted }),
     );
   }
-  for (const [list, items] of Object.entries({ dags, triggers, indexes }))
-    for (const { name, ...body } of items) files.set(`${list}/${name}.json`, jsonFile(body));
+  for (const [list, items] of Object.entries({ dags, triggers }))
+    for (const { name, ...body } of items)
+      files.set(`${list}/${name}.json`, jsonFile({ ...body, edition: ownEdition(body) }));
+  for (const { name, ...body } of indexes) files.set(`indexes/${name}.json`, jsonFile(body));
   const replaced = functions.flatMap(({ name }) => {
     const present = entryPathsOf(name).filter((path) => reader.kindOf(path) === 'file');
     // A Python file beside a script of its name is not that function's source.

@@ -1,11 +1,12 @@
 // Where an export writes the packages of Python functions.
 import { REQUIREMENTS_FILE } from './folder-layout.mjs';
-import { allows, USUAL_TARGET } from './markers.mjs';
+import { USUAL_TARGET } from './markers.mjs';
 import { nearestRequirements, Requirements } from './requirements.mjs';
+import { allows } from './versions.mjs';
 
 /**
  * @typedef {import('./plan-folder.mjs').BundledFunction} BundledFunction
- * @typedef {{ packages: [string, string][], hashes: [string, string[]][] }} OwnPackages
+ * @typedef {{ packages: [string, string][], hashes: [string, string[]][], isLocked: boolean }} OwnPackages
  */
 
 /**
@@ -55,7 +56,14 @@ export function planRequirements(reader, functions, entries) {
       hashes.some(([pin]) => pin === `${name}==${version}`),
     );
     /** @type {[string, OwnPackages]} */
-    const entry = [definition.name, { packages: [...new Map([...packages, ...exact])], hashes }];
+    const entry = [
+      definition.name,
+      {
+        packages: [...new Map([...packages, ...exact])],
+        hashes,
+        isLocked: written.isLocked && packages.length + exact.length === 0,
+      },
+    ];
     return entry;
   });
   const text = Array.from(shared.values(), (line) => `${line}\n`).join('');

@@ -13,7 +13,8 @@ import { nearestRequirements, remarksOnHiddenProject, Requirements } from './req
  * @property {Record<string, unknown>} packages they win over the folder's
  * @property {readonly string[]} include
  * @property {readonly string[]} exclude
- * @typedef {{ packages?: Record<string, string>, hashes?: Record<string, string[]> }} SavedPackages
+ * @typedef {{ packages?: Record<string, string>, hashes?: Record<string, string[]>, locked?: boolean }}
+ *   SavedPackages
  * @typedef {{ path: string, why: string }} Reason why a file, or all data below a folder, is not sent
  */
 
@@ -115,6 +116,22 @@ export class PythonFiles {
       ...ofFolder.filter(([name]) => !own.has(normalName(name))),
       ...Object.entries(this.#packages),
     ]);
+  }
+
+  /** Whether the packages are all and only those of a lock file. */
+  get isLocked() {
+    return this.requirements.isLocked && Object.keys(this.#packages).length === 0;
+  }
+
+  /** Sentences about the texts that version 1.0.0 sent without their byte order mark, or as UTF-8. */
+  get remarksOnMarks() {
+    return [...this.#ranks].flatMap(([path, rank]) => {
+      const head = rank === RANKS.named ? this.#reader.bytes(path).toString('hex', 0, 3) : '';
+      const encoding = head === 'efbbbf' ? 'utf-8-sig' : /^(?:fffe|feff)/u.test(head) && 'utf-16';
+      return encoding === false
+        ? []
+        : `${path} begins with a byte order mark, and is sent as it is. Open it with encoding="${encoding}", or save it as UTF-8 without the mark.`;
+    });
   }
 
   get hashes() {

@@ -3,15 +3,16 @@ import { posix } from 'node:path';
 import { unreadable } from '../base/command-failure.mjs';
 import { tableAt, tablesAt, textsAt } from '../base/toml.mjs';
 import { normalName } from './folder-layout.mjs';
-import { allows, isMarkerTrue } from './markers.mjs';
+import { isMarkerTrue } from './markers.mjs';
 import { poetryEntriesOf } from './python-project.mjs';
+import { allows } from './versions.mjs';
 
 /**
  * @typedef {Record<string, unknown>} Table
  * @typedef {object} Dependency
  * @property {string} name
  * @property {readonly string[]} extras
- * @property {string} [range] of the project's own dependencies, which the lock must still meet
+ * @property {readonly string[]} [ranges] of the project's own dependencies; the lock must still meet one
  * @property {string | undefined} [marker]
  * @property {string | undefined} [ofExtra] the extra of its package that needs it
  * @typedef {object} LockedPackage
@@ -26,7 +27,12 @@ import { poetryEntriesOf } from './python-project.mjs';
 export const STANDARD_LOCK = 'pylock.toml';
 export const PYTHON_LOCKS = ['uv.lock', 'poetry.lock', STANDARD_LOCK];
 
-const PLAIN = /^(?:[<>=!~]*\d+(?:\.\d+)*(?:\.\*)?,?)+$/u;
+/** By file: the field that has the version of its format, and the major versions that are read. */
+const FORMATS = new Map([
+  ['uv.lock', { path: ['version'], known: /^1$/u }],
+  ['poetry.lock', { path: ['metadata', 'lock-version'], known: /^[12]\./u }],
+  [STANDARD_LOCK, { path: ['lock-version'], known: /^1\./u }],
+]);
 
 /** @param {Table} table */
 const pinOf = (table) => ({
@@ -98,6 +104,8 @@ const ofStandard = (table) => ({
 export class PythonLock {
   #target;
   #packages;
+  /** The requirements that each package of a uv.lock had in its pyproject.toml when it was locked. */
+  #asked;
   /** @type {LockedPackage[]} The standard lock lists what to install, and need not say what needs what. */
   #listed = [];
 
@@ -115,6 +123,17 @@ export class PythonLock {
       more: { platform_release: '', extras: '', dependency_groups: groups },
     };
     const kind = posix.basename(file);
+    const { path = [], known = /^/u } = FORMATS.get(kind) ?? {};
+    const format = tableAt(lock, ...path.slice(0, -1))[path.at(-1) ?? ''];
+    /** The version of the lock's format, if that is not one of those that are read. */
+    this.unknownFormat =
+      (typeof format === 'string' || typeof format === 'number') && !known.test(String(format))
+        ? String(format)
+        : undefined;
+    this.#asked = tablesAt(lock, 'package').map((one) => ({
+      ...pinOf(one),
+      requires: tablesAt(one, 'metadata', 'requires-dist'),
+    }));
     this.#packages =
       kind === STANDARD_LOCK
         ? tablesAt(lock, 'packages').map(ofStandard)
@@ -126,6 +145,23 @@ export class PythonLock {
   /** @param {string} name */
   has(name) {
     return this.#packages.some((one) => one.name === normalName(name));
+  }
+
+  /**
+   * An extra that the project asks for now, and did not when it was locked.
+   *
+   * @param {string} project its name
+   * @param {readonly Dependency[]} direct
+   */
+  extraAddedTo(project, direct) {
+    const { requires = [] } = this.#asked.find(({ name }) => name === normalName(project)) ?? {};
+    return direct.flatMap(({ name, extras }) => {
+      const then = requires.filter((one) => pinOf(one).name === name);
+      const had = new Set(then.flatMap((one) => textsAt(one, 'extras')).map(normalName));
+      return extras.flatMap((extra) =>
+        then.length === 0 || had.has(normalName(extra)) ? [] : `${name}[${extra}]`,
+      );
+    })[0];
   }
 
   /**
@@ -155,7 +191,7 @@ export class PythonLock {
   }
 
   /** @param {Dependency} dependency */
-  #versionOf({ name, range = '*' }) {
+  #versionOf({ name, ranges = ['*'] }) {
     const all = this.#packages.filter((one) => one.name === name);
     const found = all.length === 1 ? all[0] : all.findLast((one) => this.#counts(one));
     const place = { file: this.file };
@@ -164,10 +200,8 @@ export class PythonLock {
         `This has no version of ${name} for the server's Python ${this.#target.version}.`,
         place,
       );
-    // Other versions are left to pip, which knows their order.
-    const isComparable = PLAIN.test(range) && PLAIN.test(found?.version ?? '');
-    if (found === undefined || (isComparable && !allows(range, found.version))) {
-      const wanted = range === '*' ? name : name + range;
+    if (found === undefined || !ranges.some((range) => allows(range, found.version))) {
+      const wanted = ranges.includes('*') ? name : name + ranges.join(' || ');
       throw unreadable(
         `This lacks ${wanted}, so it is out of date. Lock the packages again.`,
         place,

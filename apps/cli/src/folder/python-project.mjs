@@ -25,10 +25,12 @@ const clausesOf = (range) =>
     return [`>=${version}`, `<${[...numbers.slice(0, at), (numbers[at] ?? 0) + 1].join('.')}`];
   });
 
+const OR = /\s*\|\|?\s*/u;
+
 /** @param {string} range of Python's versions, which may have alternatives */
 const markerOfPythons = (range) =>
   range
-    .split(/\s*\|\|?\s*/u)
+    .split(OR)
     .map((one) =>
       clausesOf(one.replace(/^\d+\.\d+$/u, '$&.*'))
         .map((clause) => clause.replace(/^([<>=!~]+)\s*(.*)$/u, 'python_full_version $1 "$2"'))
@@ -55,13 +57,19 @@ const linesOfPoetry = (dependencies) =>
         ...textsAt(entry, 'python').map(markerOfPythons),
         ...textsAt(entry, 'platform').map((one) => `sys_platform == "${one}"`),
       ].flatMap((one) => (one === '' ? [] : `(${one})`));
-      const range = isLocated(entry)
-        ? ' @ .'
-        : textsAt(entry, 'version').flatMap(clausesOf).join(',');
+      const ranges = textsAt(entry, 'version')
+        .flatMap((one) => one.split(OR))
+        .map((one) => clausesOf(one).join(','));
+      // pip knows no alternatives, and Poetry's authors write the newest last.
+      const range = isLocated(entry) ? ' @ .' : (ranges.at(-1) ?? '');
       const requirement = `${name}${extras && `[${extras}]`}${range}`;
-      return markers.length === 0 ? requirement : `${requirement};${markers.join(' and ')}`;
+      const line = markers.length === 0 ? requirement : `${requirement};${markers.join(' and ')}`;
+      return { line, otherRanges: ranges.slice(0, -1) };
     }),
   );
+
+/** @param {string} line a requirement */
+const nameIn = (line) => /^[\w.-]*/u.exec(line.trim())?.[0] ?? '';
 
 /**
  * A package that does not come from an index is written with `@`.
@@ -75,12 +83,53 @@ export function dependenciesOf(project) {
     tablesAt(one).some(isLocated) ? normalName(name) : [],
   );
   const own = textsAt(project, 'project', 'dependencies');
-  return (own.length > 0 ? own : linesOfPoetry(ofPoetry)).flatMap((line) => {
-    const name = /^[\w.-]*/u.exec(line.trim())?.[0] ?? '';
+  const lines =
+    own.length > 0 ? own.map((line) => ({ line, otherRanges: [] })) : linesOfPoetry(ofPoetry);
+  return lines.flatMap(({ line, otherRanges }) => {
+    const name = nameIn(line);
     if (normalName(name) === OWN_KIT) return [];
     return {
       name,
+      otherRanges,
       line: located.includes(normalName(name)) ? line.replace(/^[^;]*/u, `${name} @ .`) : line,
     };
   });
+}
+
+/**
+ * Whether a build backend computes the dependencies. Poetry's are in its own table.
+ *
+ * @param {Record<string, unknown>} project
+ */
+export const hasDynamicDependencies = (project) =>
+  textsAt(project, 'project', 'dynamic').includes('dependencies') &&
+  Object.keys(tableAt(project, 'tool', 'poetry', 'dependencies')).length === 0;
+
+/**
+ * The packages whose ranges uv replaces, wherever they are asked for.
+ *
+ * @param {Record<string, unknown>} project
+ */
+export const overridesOf = (project) =>
+  textsAt(project, 'tool', 'uv', 'override-dependencies').map((line) => ({
+    name: normalName(nameIn(line)),
+    line,
+  }));
+
+/**
+ * The versions of Python that a project or its lock is for: each as it is written, and as a marker.
+ *
+ * @param {Record<string, unknown>} table a pyproject.toml, or a lock file
+ * @returns {{ written: string, marker: string }[]}
+ */
+export function pythonsOf(table) {
+  const ranges = [
+    ...textsAt(table, 'project', 'requires-python'),
+    ...textsAt(table, 'tool', 'poetry', 'dependencies', 'python'),
+    ...textsAt(table, 'requires-python'),
+    ...textsAt(table, 'metadata', 'python-versions'),
+  ].map((range) => ({ written: `Python ${range}`, marker: markerOfPythons(range) }));
+  const systems = [...textsAt(table, 'environments'), ...textsAt(table, 'supported-markers')];
+  const marker = systems.map((one) => `(${one})`).join(' or ');
+  return [...ranges, { written: marker, marker }].filter((one) => one.marker !== '');
 }

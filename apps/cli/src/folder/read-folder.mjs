@@ -3,11 +3,12 @@ import { join, posix } from 'node:path';
 import { CommandFailure, refused, unreadable } from '../base/command-failure.mjs';
 import { functionAt, isIndexFile, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
+import { isRefused, refuseIneffective } from './ineffective.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
 import { USUAL_TARGET } from './markers.mjs';
-import { findPassedOver, mayDefine } from './passed-over.mjs';
+import { findPassedOver, isDeclaration, mayDefine } from './passed-over.mjs';
 import { PythonFiles } from './python-files.mjs';
-import { environmentNamed, patternsOf, readSettings, settingsOf } from './settings.mjs';
+import { editionOf, environmentNamed, patternsOf, readSettings, settingsOf } from './settings.mjs';
 import { findUnsentData } from './unsent-data.mjs';
 import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
 
@@ -72,6 +73,11 @@ export class FolderBundle {
   /** @type {Map<string, PythonFiles>} */
   #python = new Map();
   #target;
+  #edition;
+  /** @type {Map<string, CommandFailure>} By project file, the first refusal of its packages. */
+  #causes = new Map();
+  /** @type {Set<string>} The functions whose lock is sent as it is, after pip has found a conflict in it. */
+  #unresolved = new Set();
   /** @type {Map<string, string>} The functions that are sent, as JSON text, by name. */
   #functions = new Map();
   /** @type {Map<string, string>} The texts of the DAGs, triggers and indexes, by path. */
@@ -96,10 +102,11 @@ export class FolderBundle {
     if ([...LISTS, 'indexes'].every((list) => reader.kindOf(list) !== 'folder')) {
       const what = reader.kindOf('.') === 'folder' ? 'has no folder functions/' : 'is no folder';
       const name = reader.folder === '.' ? 'This folder' : reader.folder;
-      throw unreadable(`${name} ${what}. \`stormglass init\` starts one.`);
+      throw unreadable(`${name} ${what}. \`stormglass new FOLDER\` starts one.`);
     }
     const { functions, environments } = readSettings(reader);
     this.#settings = functions;
+    this.#edition = editionOf(reader);
     if (environment !== undefined)
       this.#sharedEnvs.push([
         'environments',
@@ -163,13 +170,51 @@ export class FolderBundle {
    */
   leaveOut({ type, function: name = '', dag, trigger, detail }) {
     // A helper that has ever run has no syntax error.
-    if (type === 'syntax-error' || (dag ?? trigger) !== undefined || !this.mayBeHelper(name))
+    if (
+      ['syntax-error', 'ineffective-declaration'].includes(type) ||
+      (dag ?? trigger) !== undefined ||
+      !this.mayBeHelper(name)
+    )
       return false;
     // The sentences after the first are about a deploy that fails.
     const [said] = detail.split(/\.(?:\s|$)/u);
     this.#helpers.set(this.#entries.get(name) ?? '', `it does not run as a function (${said})`);
     for (const table of [this.#entries, this.#functions, this.#python]) table.delete(name);
     return true;
+  }
+
+  /** @param {string} name of a function */
+  #editionOf(name) {
+    const { edition = this.#edition } = this.#settings.get(name) ?? {};
+    return typeof edition === 'number' ? edition : undefined;
+  }
+
+  /**
+   * @param {string} name of a Python function, which in an edition gets the packages of its files, or none
+   */
+  #needsItsPackages(name) {
+    return isRefused({ id: 'unusable-packages', edition: this.#editionOf(name) });
+  }
+
+  /**
+   * Throws if the folder has a declaration that can never take effect, and its edition allows none.
+   *
+   * @param {{ withPackages: boolean }} options false if the server's Python is not known
+   */
+  checkDeclarations({ withPackages }) {
+    /** @type {import('./ineffective.mjs').Ineffective[]} */
+    const found = [];
+    for (const { file, reason } of this.#edition === undefined ? [] : this.passedOver)
+      if (isDeclaration(this.#reader, file))
+        found.push({
+          id: 'misplaced-file',
+          detail: `${file} is not deployed: ${reason}. Rename it, or move it away.`,
+          edition: this.#edition,
+        });
+    for (const [name, { requirements }] of withPackages ? this.#python : [])
+      for (const detail of requirements.unmet)
+        found.push({ id: 'unusable-packages', detail, edition: this.#editionOf(name) });
+    refuseIneffective(found);
   }
 
   /** By the name of a Python function, why it does not get the packages of its project file. */
@@ -187,21 +232,39 @@ export class FolderBundle {
   }
 
   /**
-   * Sets a project file aside, if the refusal is about its packages. Returns whether it has. Each of its
-   * functions then needs {@link keepPackages}.
+   * Answers a refusal that is about the packages of a project file, and returns whether to send the bundle
+   * again. Without an edition, pip first gets the chance to complete a lock, as in version 1.1.0. Then the
+   * lock is sent as it is. At last the file is set aside, and each of its functions needs
+   * {@link keepPackages}.
    *
    * @param {Problem} problem
    */
   setProjectAside(problem) {
-    const { project, failure } = this.#python.get(problem.function ?? '')?.requirements ?? {};
+    const { function: name = '' } = problem;
+    const python = this.#python.get(name);
+    const { project, failure } = python?.requirements ?? {};
     const isOfPackages =
       problem.package !== undefined ||
       ['package-not-found', 'unavailable'].includes(problem.type) ||
-      ['packages', 'hashes'].includes(wrongFieldOf(problem)[2] ?? '');
-    if (project === undefined || failure !== undefined || !isOfPackages) return false;
-    const cause = refused(this.locate(problem));
-    for (const { requirements } of this.#python.values())
-      if (requirements.project === project) requirements.setAside(cause);
+      ['packages', 'hashes', 'locked'].includes(wrongFieldOf(problem)[2] ?? '');
+    if (
+      project === undefined ||
+      failure !== undefined ||
+      !isOfPackages ||
+      this.#needsItsPackages(name)
+    )
+      return false;
+    const alike = [...this.#python].filter(
+      ([one, { requirements }]) => requirements.project === project && !this.#needsItsPackages(one),
+    );
+    const isResolved = python?.isLocked === true && !this.#unresolved.has(name);
+    const cause = this.#causes.get(project) ?? refused(this.locate(problem));
+    this.#causes.set(project, cause);
+    for (const [one, { requirements }] of alike) {
+      if (!isResolved) requirements.setAside(cause);
+      this.#unresolved.add(one);
+      this.keepPackages(one, {});
+    }
     return true;
   }
 
@@ -291,8 +354,16 @@ export class FolderBundle {
         `${path} is not deployed: no function names it. A function in a folder of its own, such as ` +
         'functions/NAME/main.py, gets all the files there.',
     );
+    const ofMarks = [...this.#python].flatMap(([name, one]) =>
+      this.#editionOf(name) === undefined ? one.remarksOnMarks : [],
+    );
     return [
-      ...new Set([...python.flatMap(({ remarks }) => remarks), ...unsent, ...this.#ofOlderServer]),
+      ...new Set([
+        ...python.flatMap(({ remarks }) => remarks),
+        ...ofMarks,
+        ...unsent,
+        ...this.#ofOlderServer,
+      ]),
     ];
   }
 
@@ -359,6 +430,7 @@ export class FolderBundle {
       timeoutMs,
       memoryMb,
       ...settingsOf(own),
+      edition: own['edition'] === undefined ? this.#edition : (own['edition'] ?? undefined),
       env:
         tableOf(
           this.#envsOf(name).flatMap((path) =>
@@ -378,7 +450,10 @@ export class FolderBundle {
   #packagesOf(name) {
     const python = this.#python.get(name);
     const own = this.#reader.objectAt(SETTINGS_FILE, ['functions', name, 'hashes']);
+    const isAsItIs =
+      python?.isLocked === true && (this.#needsItsPackages(name) || this.#unresolved.has(name));
     return {
+      locked: this.#settings.get(name)?.['locked'] ?? (isAsItIs || python?.saved.locked),
       packages: tableOf((python ?? this.#imports.get(name))?.ranges ?? []),
       hashes: tableOf([...(python?.hashes ?? []), ...Object.entries(own)]),
     };
@@ -395,11 +470,9 @@ export class FolderBundle {
     for (const path of reader.list(list)) {
       if (!path.endsWith('.json') || reader.kindOf(path) !== 'file') continue;
       if (list === 'indexes' && !isIndexFile(reader, path)) continue;
-      reader.object(path);
-      this.#bodies.set(
-        path,
-        withFields(reader.text(path), { name: posix.basename(path, '.json') }),
-      );
+      const edition = 'edition' in reader.object(path) ? undefined : this.#edition;
+      const name = posix.basename(path, '.json');
+      this.#bodies.set(path, withFields(reader.text(path), { name, edition }));
     }
   }
 
@@ -410,6 +483,11 @@ export class FolderBundle {
    * @returns {Problem}
    */
   locate(problem) {
+    // It names each of its definitions itself.
+    if (problem.type === 'ineffective-declaration') return problem;
+    const [first] = problem.errors ?? [];
+    if (first?.field.endsWith('/edition') === true && first.message.includes('no such'))
+      return { ...problem, detail: 'This server is of an earlier release, and knows no edition.' };
     const [list, index, ...field] = wrongFieldOf(problem);
     if (list === 'indexes') return this.#locateInIndex(problem, index, field);
     const isInList = LISTS.includes(list ?? '') && index !== undefined;

@@ -6,7 +6,12 @@ import { placeAt } from '../base/user-text.mjs';
 import { normalName, PROJECT_FILE, REQUIREMENTS_FILE } from './folder-layout.mjs';
 import { isMarkerTrue } from './markers.mjs';
 import { PYTHON_LOCKS, PythonLock, STANDARD_LOCK } from './python-locks.mjs';
-import { dependenciesOf } from './python-project.mjs';
+import {
+  dependenciesOf,
+  hasDynamicDependencies,
+  overridesOf,
+  pythonsOf,
+} from './python-project.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
@@ -73,7 +78,10 @@ const isProjectFile = (file) => file.endsWith(PROJECT_FILE) || file.endsWith(STA
  */
 function namesPackages(reader, file) {
   try {
-    if (file.endsWith(PROJECT_FILE)) return dependenciesOf(reader.toml(file)).length > 0;
+    if (file.endsWith(PROJECT_FILE))
+      return (
+        dependenciesOf(reader.toml(file)).length > 0 || hasDynamicDependencies(reader.toml(file))
+      );
     return logicalLines(reader.text(file)).next().done !== true;
   } catch (error) {
     if (error instanceof CommandFailure && isProjectFile(file)) return true;
@@ -136,6 +144,14 @@ export class Requirements {
   #read = new Set();
   /** @type {Set<string>} Sentences about the parts that have no effect. */
   remarks = new Set();
+  /**
+   * @type {Set<string>} Those of `remarks` that say why the server installs something else than is written.
+   */
+  unmet = new Set();
+  /** @type {Map<string, string[]>} By package, the ranges that a lock may meet in place of its own. */
+  #otherRanges = new Map();
+  /** Whether the packages are those of a lock file that was made for the server's Python. */
+  isLocked = false;
   hasMarkers = false;
   /** @type {Set<string>} The paths of the files that were read. */
   files = new Set();
@@ -198,16 +214,42 @@ export class Requirements {
   }
 
   /**
-   * Goes on without the packages of the project file. Version 1.0.0 read none, so none may stop a deploy.
+   * Goes on without the packages of the project file. Version 1.0.0 read none, so only in an edition does
+   * that stop a deploy.
    *
    * @param {CommandFailure} failure
    */
   setAside(failure) {
     this.failure = failure;
     this.#wanted.clear();
+    this.isLocked = false;
+    this.unmet = new Set([failure.message]);
     this.remarks = new Set([
       `${failure.message} So the packages of ${this.project} are not deployed, and each function keeps those that it has.`,
     ]);
+  }
+
+  /** @param {string} sentence */
+  #noteUnmet(sentence) {
+    this.remarks.add(sentence);
+    this.unmet.add(sentence);
+  }
+
+  /**
+   * Whether the project or the lock is meant for the server's Python.
+   *
+   * @param {string} file
+   */
+  #fitsPython(file) {
+    const place = { file, line: 1, column: 1 };
+    const unfit = pythonsOf(this.#reader.toml(file)).find(
+      ({ marker }) => !this.#applies(marker, place),
+    );
+    if (unfit !== undefined)
+      this.#noteUnmet(
+        `${file} is for ${unfit.written}, and the server has Python ${this.#target.version} on Linux.`,
+      );
+    return unfit === undefined;
   }
 
   /** @param {string} file */
@@ -233,11 +275,18 @@ export class Requirements {
     const [reader, folder] = [this.#reader, posix.dirname(file)];
     const text = reader.text(file);
     const [project, listAt] = [reader.toml(file), text.search(/dependencies/u)];
-    for (const { name, line } of dependenciesOf(project)) {
+    if (hasDynamicDependencies(project))
+      throw unreadable(
+        `Its dependencies are dynamic, and the server runs no build backend. List them in "dependencies", or in a ${REQUIREMENTS_FILE}.`,
+        { file },
+      );
+    this.#fitsPython(file);
+    for (const { name, line, otherRanges } of dependenciesOf(project)) {
+      this.#otherRanges.set(normalName(name), otherRanges);
       const place = { file, ...placeAt(text, Math.max(0, text.indexOf(name, listAt))) };
       // The project may have it for other code than its functions.
       if (LOCATED.test(line.replace(/;.*/u, '').trim()))
-        this.remarks.add(`${file}:${place.line}: ${name} is left out. ${NO_LOCATION}`);
+        this.#noteUnmet(`${file}:${place.line}: ${name} is left out. ${NO_LOCATION}`);
       else this.#add(line, place, this.#wanted);
     }
     if (/^\s*\[\[tool\.(?:uv\.index|poetry\.source)\]\]/mu.test(text))
@@ -249,12 +298,25 @@ export class Requirements {
       const lock = this.#lockAt(path);
       // A workspace of uv has one lock file for all its members.
       if (posix.dirname(path) !== folder && !(path.endsWith('uv.lock') && lock.has(name))) continue;
-      this.#follow(lock);
+      // The root of a workspace has the overrides of all members.
+      const root = posix.join(path, '..', PROJECT_FILE);
+      for (const one of reader.kindOf(root) === 'file' ? overridesOf(reader.toml(root)) : []) {
+        const overrides = new Map();
+        this.#add(one.line, { file: root, line: 1, column: 1 }, overrides);
+        const range = overrides.get(one.name)?.clauses.join(',');
+        if (range !== undefined)
+          this.#otherRanges.set(one.name, [...(this.#otherRanges.get(one.name) ?? []), range]);
+      }
+      this.#follow(lock, name);
       return;
     }
+    if (overridesOf(project).length > 0)
+      this.#noteUnmet(
+        `${file}: override-dependencies counts only through a lock file. Run \`uv lock\`.`,
+      );
     for (const path of UNREAD_LOCKS.map((one) => posix.join(folder, one)))
       if (reader.kindOf(path) === 'file')
-        this.remarks.add(
+        this.#noteUnmet(
           `${path} is not read. Export it as ${REQUIREMENTS_FILE} or ${STANDARD_LOCK}.`,
         );
   }
@@ -263,16 +325,25 @@ export class Requirements {
    * Replaces the project's ranges with the locked versions of all that they need.
    *
    * @param {PythonLock} lock
+   * @param {string} [project] its name
    */
-  #follow(lock) {
+  #follow(lock, project = '') {
     const { file } = lock;
     this.hasMarkers = true;
     this.files.add(file);
     const direct = Array.from(this.#wanted, ([name, { extras }]) => ({
       name,
       extras,
-      range: this.rangeOf(name) ?? '*',
+      ranges: [this.rangeOf(name) ?? '*', ...(this.#otherRanges.get(name) ?? [])],
     }));
+    const added = lock.extraAddedTo(project, direct);
+    if (added !== undefined)
+      this.#noteUnmet(`${file} lacks ${added}, so it is out of date. Lock the packages again.`);
+    if (lock.unknownFormat !== undefined)
+      this.#noteUnmet(
+        `${file} has the format ${lock.unknownFormat}, which this command does not know. Export it as ${REQUIREMENTS_FILE}.`,
+      );
+    this.isLocked = this.#fitsPython(file) && (added ?? lock.unknownFormat) === undefined;
     for (const { name, version, extras, hashes } of lock.packagesFor(direct)) {
       const place = this.placeOf(name) ?? { file, line: 1, column: 1 };
       this.#wanted.set(name, { extras, clauses: [`==${version}`], hashes, place });
@@ -324,7 +395,7 @@ export class Requirements {
         place,
       );
     if (hashes.length > 0 && !(hashes.some((one) => SHA256.test(one)) && /==[^*]*$/u.test(range)))
-      this.remarks.add(
+      this.#noteUnmet(
         `${place.file}:${place.line}: the server checks only a sha256 of an exact version.`,
       );
     const before = all.get(normalName(name));

@@ -12,7 +12,7 @@ import { FolderReader } from './folder-reader.mjs';
  * @property {Record<string, unknown>} env
  */
 
-const FIELDS = ['project', 'exclusive', 'functions', 'env', 'environments', '$schema'];
+const FIELDS = ['project', 'edition', 'exclusive', 'functions', 'env', 'environments', '$schema'];
 /** The settings that pass between this file and the server as they are. A test holds them to core. */
 export const SETTING_NAMES = [
   'edition',
@@ -23,7 +23,10 @@ export const SETTING_NAMES = [
   'streamFetch',
   'keepWarm',
   'annotations',
+  'locked',
 ];
+/** Oldest first. A test holds them to core. */
+export const EDITIONS = [2027];
 const FUNCTION_FIELDS = [
   'timeoutMs',
   'memoryMb',
@@ -85,6 +88,40 @@ export function projectOf(reader) {
 }
 
 /**
+ * The edition of the definitions that name none.
+ *
+ * @param {FolderReader} reader
+ * @param {string} [file]
+ */
+export function editionOf(reader, file = SETTINGS_FILE) {
+  const { edition = null } = reader.object(file);
+  const known = EDITIONS.find((one) => one === edition);
+  if (edition === null || known !== undefined) return known;
+  const detail = `"edition" is ${JSON.stringify(edition)}, and this command knows the edition ${EDITIONS.join(' and ')}.`;
+  throw unreadable(detail, reader.placeOf(file, ['edition']));
+}
+
+/**
+ * The path of the stormglass.json of the folder, or of the nearest one above it.
+ *
+ * @param {FolderReader} reader
+ */
+function nearestSettings(reader) {
+  for (let above = resolve(reader.folder); ; above = dirname(above)) {
+    const file = relative(reader.folder, join(above, SETTINGS_FILE));
+    if (reader.kindOf(file) === 'file') return file;
+    if (above === dirname(above)) return undefined;
+  }
+}
+
+/** @param {string} folder */
+export function nearestEdition(folder) {
+  const reader = new FolderReader(folder);
+  const file = nearestSettings(reader);
+  return file === undefined ? undefined : editionOf(reader, file);
+}
+
+/**
  * Whether the folder's project neither takes nor gives definitions.
  *
  * @param {FolderReader} reader
@@ -119,15 +156,9 @@ export function environmentNamed(environments, name) {
  */
 export function findEnvironment(name, folder) {
   const reader = new FolderReader(folder);
-  for (let above = resolve(folder); ; above = dirname(above)) {
-    const file = relative(folder, join(above, SETTINGS_FILE));
-    if (reader.kindOf(file) === 'file')
-      return environmentNamed(readSettings(reader, file).environments, name);
-    if (above === dirname(above))
-      throw wrongUsage(
-        `--env names one of the "environments" in ${SETTINGS_FILE}, which is missing.`,
-      );
-  }
+  const file = nearestSettings(reader);
+  if (file !== undefined) return environmentNamed(readSettings(reader, file).environments, name);
+  throw wrongUsage(`--env names one of the "environments" in ${SETTINGS_FILE}, which is missing.`);
 }
 
 /**

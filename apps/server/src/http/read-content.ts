@@ -3,10 +3,18 @@
  * come out, as JSON text. For large bodies this runs on a separate thread (body-codec-main.ts).
  */
 import { isUtf8 } from 'node:buffer';
-import { fail, parseJsonText, type Result, succeed } from '@stormglass/core';
+import {
+  fail,
+  ownMemberOf,
+  parseJsonText,
+  type Result,
+  succeed,
+  valueAtSteps,
+} from '@stormglass/core';
 import { ARGUMENTS_TOO_LARGE } from '@stormglass/control';
 import { digestOf, VALUE_DEPTH_MAX } from './read-body.ts';
 import { readMultipart, readUrlEncoded } from './read-form.ts';
+import { transcoded } from './read-text.ts';
 
 export interface ContentToRead {
   readonly bytes: Uint8Array;
@@ -17,6 +25,8 @@ export interface ContentToRead {
   /** Asks for `body` and `text`. */
   readonly needsWhole: boolean;
   readonly needsRaw: boolean;
+  /** The trigger's setting. */
+  readonly decodeCharset?: boolean | undefined;
   /** The path of an idempotency key that begins with `body` or `text`. */
   readonly keyPath: readonly string[] | undefined;
   /** The bytes of JSON that `body` and `text` together may take, and so may `raw`. */
@@ -29,6 +39,10 @@ export interface Content {
   readonly body: string | undefined;
   /** Absent if the body is not UTF-8, or is binary and too large to be passed twice. */
   readonly text: string | undefined;
+  /** With `decodeCharset`: the body as it came, if that is not `text` in UTF-8, and there is room for it. */
+  readonly bytes?: string | undefined;
+  /** The texts were read in another character set than UTF-8. */
+  readonly isTranscoded?: true;
   /** The body as a string, in base64 unless it is text. Absent if it is empty. */
   readonly raw: { readonly text: string; readonly isBase64: boolean } | undefined;
   readonly key: string | undefined;
@@ -79,12 +93,6 @@ export function groupFields(entries: Iterable<readonly [string, unknown]>): Map<
 export function keyOf(value: unknown): string | undefined {
   if (value === undefined || value === null || value === '') return undefined;
   return digestOf(typeof value === 'number' ? String(value) : value);
-}
-
-function memberOf(value: unknown, name: string): unknown {
-  return typeof value === 'object' && value !== null
-    ? Object.getOwnPropertyDescriptor(value, name)?.value
-    : undefined;
 }
 
 /** A webhook's sender cannot be asked to quote its 64-bit ids, and rounding would make two ids one. */
@@ -154,7 +162,7 @@ function contentOf(toRead: ContentToRead, text: string | undefined, parsed: unkn
   };
   const fields = new Map<string, string>();
   for (const name of Array.isArray(parsed) ? [] : toRead.fields) {
-    const value = memberOf(parsed, name);
+    const value = ownMemberOf(parsed, name);
     if (value !== undefined) fields.set(name, JSON.stringify(value));
   }
   return {
@@ -168,11 +176,11 @@ function contentOf(toRead: ContentToRead, text: string | undefined, parsed: unkn
             isBase64: plain() === undefined,
           }
         : undefined,
-    key: keyPath && keyOf(keyPath.reduce(memberOf, { body: body(), text })),
+    key: keyPath && keyOf(valueAtSteps({ body: body(), text }, keyPath)),
   };
 }
 
-export function readContent(toRead: ContentToRead): Result<Content> {
+function readAsUtf8(toRead: ContentToRead): Result<Content> {
   const { bytes, contentType } = toRead;
   const isReadable = isUtf8(bytes);
   const hasText = isReadable && hasRoomForText(toRead);
@@ -183,4 +191,35 @@ export function readContent(toRead: ContentToRead): Result<Content> {
   const text = hasText ? bufferOf(bytes).toString() : undefined;
   const parsed = parseFields(toRead, text);
   return parsed?.ok === false ? parsed : succeed(contentOf(toRead, text, parsed?.value));
+}
+
+/** Adds the bytes that a signature covers, where `text` does not have them. */
+function withBytes({ bytes, needsWhole, jsonBytesMax }: ContentToRead, content: Content): Content {
+  const { body = '', text, isTranscoded = false } = content;
+  const hasRoom =
+    (bytes.length * 4) / 3 + Buffer.byteLength(body) + Buffer.byteLength(text ?? '') <=
+    jsonBytesMax;
+  return needsWhole && (isTranscoded || text === undefined) && hasRoom
+    ? { ...content, bytes: JSON.stringify(bytesValue(bytes)) }
+    : content;
+}
+
+export function readContent(toRead: ContentToRead): Result<Content> {
+  const { bytes, contentType, isParsed, needsRaw, decodeCharset = false } = toRead;
+  if (!decodeCharset) return readAsUtf8(toRead);
+  // A form has the character set of its fields, and a handler decodes its body itself.
+  const isText = isParsed && TEXT_TYPE.test(contentType) && !FORM_TYPE.test(contentType);
+  const text = isText ? transcoded(bytes, contentType) : undefined;
+  if (text?.ok === false) return text;
+  const inUtf8 = text && Buffer.from(text.value);
+  if (inUtf8 === undefined || inUtf8.equals(bytes)) {
+    const read = readAsUtf8(toRead);
+    return read.ok ? succeed(withBytes(toRead, read.value)) : read;
+  }
+  const read = readAsUtf8({ ...toRead, bytes: inUtf8, needsRaw: false });
+  if (!read.ok) return read;
+  const raw = needsRaw
+    ? { text: JSON.stringify(bytesValue(bytes).$bytes), isBase64: true }
+    : undefined;
+  return succeed(withBytes(toRead, { ...read.value, raw, isTranscoded: true }));
 }

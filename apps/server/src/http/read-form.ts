@@ -8,6 +8,7 @@ import {
   parseMultipart,
 } from '@remix-run/multipart-parser';
 import { fail, type Result, succeed } from '@stormglass/core';
+import { charsetIn } from './read-text.ts';
 
 interface FormFile {
   readonly name: string;
@@ -21,9 +22,6 @@ export type FormEntry = readonly [name: string, value: string | FormFile];
 const FIELD_TYPE = /^(?:$|text\/|application\/(?:[^\s;]*(?:json|xml)|x-www-form-urlencoded)\b)/iu;
 
 class UnreadableForm extends Error {}
-
-const charsetIn = (contentType: string): string | undefined =>
-  /;\s*charset="?([^\s";]+)/iu.exec(contentType)?.[1];
 
 /** Bytes of no stated character set are UTF-8 if they can be, and else what older senders use. */
 function decode(bytes: Uint8Array, stated: string | undefined): string {

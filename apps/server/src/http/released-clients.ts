@@ -7,6 +7,7 @@ import {
   type BundleImported,
   CONTRACT_HEADER,
   releasedValues,
+  unsetSince,
   withNewerFields,
 } from '@stormglass/contract';
 import type { Dag } from '@stormglass/core';
@@ -57,12 +58,31 @@ export const withStoredFields = <Body extends object>(
 
 const SPARED_CONTRACT = 21;
 
+const EDITIONS_CONTRACT = 22;
+
+export const knowsEditions = (headers: IncomingHttpHeaders): boolean =>
+  !(Number(headers[CONTRACT_HEADER]) < EDITIONS_CONTRACT);
+
 /** An older command prints a deploy's answer as it is with `--json`, and scripts may compare that whole. */
 export const readableDeploy = (
   headers: IncomingHttpHeaders,
   answer: BundleImported,
-): BundleImported =>
-  Number(headers[CONTRACT_HEADER]) < SPARED_CONTRACT ? { ...answer, spared: undefined } : answer;
+): BundleImported => ({
+  ...answer,
+  ...(Number(headers[CONTRACT_HEADER]) < SPARED_CONTRACT && { spared: undefined }),
+  ...(!knowsEditions(headers) && {
+    triggerWarnings: undefined,
+    indexWarnings: undefined,
+    closedPorts: undefined,
+    editionChanges: undefined,
+  }),
+});
+
+/** A definition for a bundle. An older client refuses one with a setting that it does not know. */
+export const readableSettings = <Body extends object>(
+  headers: IncomingHttpHeaders,
+  body: Body,
+): Body => (knowsEditions(headers) ? body : { ...body, ...unsetSince(EDITIONS_CONTRACT) });
 
 const INDEXES_CONTRACT = 21;
 

@@ -511,6 +511,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   addEndpointsApp(app, {
     timers: dependencies.timers ?? cluster.ports.timers,
     tracing: parts.telemetry?.tracing,
+    statedUrl: context.endpoints.statedUrl,
     spaces: {
       main: spaces.main.services,
       find: (name) => spaces.find(name),

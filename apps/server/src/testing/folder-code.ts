@@ -27,6 +27,9 @@ const notBuilt = (): never => {
   throw new Error('A test builds nothing');
 };
 
+/** The script that stands in for a Python function must not be refused for that function's settings. */
+const OF_PYTHON_ONLY = { keepWarm: undefined, annotations: undefined, locked: undefined };
+
 /** Python does not run in Node. Such a function is saved with its real ports, and a call needs a mock. */
 const withPythonPorts =
   (draft: FunctionDrafter): FunctionDrafter =>
@@ -40,7 +43,11 @@ const withPythonPorts =
       ? 'export const handler = (event, context) => {}'
       : 'export default () => {}';
     const { timeoutMs, env } = body;
-    const drafted = await draft(name, { source, timeoutMs, env, ...settingsOf(body) }, options);
+    const drafted = await draft(
+      name,
+      { source, timeoutMs, env, ...settingsOf(body), ...OF_PYTHON_ONLY },
+      options,
+    );
     return drafted.ok && !isHandler ? succeed({ ...drafted.value, parameters }) : drafted;
   };
 
@@ -62,6 +69,7 @@ export class FolderCode {
   /** Throws where a deploy would be refused, with the file and the line. */
   async saveIn(server: MemoryServer): Promise<void> {
     const { env, triggers, functions: mocks = {} } = this.#options;
+    this.#bundle.checkDeclarations({ withPackages: false });
     const sent: unknown = JSON.parse(this.#bundle.text);
     const parsed = bundleBody.safeParse(sent);
     if (!parsed.success) throw this.#refusal(schemaProblem(parsed.error, sent, 'body'));

@@ -25,6 +25,7 @@ import {
 import { systemRandom } from '@stormglass/node/system-ports';
 import { connectOutbound } from '@stormglass/outbound/offline';
 import { alreadyResumed, type FetchService } from '@stormglass/runtime';
+import { splitTarget } from '../../../cli/src/commands/target.mjs';
 import { statusText } from '../api/routes/run-text.ts';
 import { type CodeOptions, FolderCode } from './folder-code.ts';
 import { type MockFetch, mockOutbound, reportAssertion } from './mock-outbound.ts';
@@ -120,13 +121,15 @@ class TestFolder {
     return this.#runOf(requestRun(this.#server, target, { raw: {}, options: { rerun } }));
   }
 
-  /** @param name of a function, else of a DAG; without one, the whole folder is put on hold */
+  /** @param name of a function, a DAG or both; without one, the whole folder is put on hold */
   async hold(name?: string): Promise<void> {
-    accepted(await this.#clock.settle(this.#server.holds.put(this.#scopeOf(name))));
+    for (const scope of this.#scopesOf(name))
+      accepted(await this.#clock.settle(this.#server.holds.put(scope)));
   }
 
   async unhold(name?: string): Promise<void> {
-    accepted(await this.#clock.settle(this.#server.holds.remove(this.#scopeOf(name))));
+    for (const scope of this.#scopesOf(name))
+      accepted(await this.#clock.settle(this.#server.holds.remove(scope)));
   }
 
   async advance(ms: number): Promise<void> {
@@ -168,11 +171,14 @@ class TestFolder {
     return keys;
   }
 
-  #scopeOf(name: string | undefined): HoldScope {
-    if (name === undefined) return 'all';
-    return this.#server.catalog.functions.named(name) === undefined
-      ? { kind: 'dag', name: name.replace(/^dags\//u, '') }
-      : { kind: 'function', name };
+  /** A name that means nothing is left to the server, which refuses it. */
+  #scopesOf(argument: string | undefined): HoldScope[] {
+    if (argument === undefined) return ['all'];
+    const { kinds, name } = splitTarget(argument);
+    const found = (['function', 'dag'] as const).filter(
+      (kind) => kinds.includes(kind) && this.#server.catalog.of(kind).named(name) !== undefined,
+    );
+    return found.length === 0 ? [{ kind: 'dag', name }] : found.map((kind) => ({ kind, name }));
   }
 
   async #runOf(submitted: ReturnType<typeof submitRun>): Promise<TestRun> {

@@ -44,7 +44,13 @@ export const keysQueried = z.object({
   /** It has `index` and `indexed`, or `prefix`. */
   index: z.string().optional(),
   /** The definition of the index. */
-  indexed: z.object({ prefix: z.string(), fields: z.array(z.string()) }).optional(),
+  indexed: z
+    .object({
+      prefix: z.string(),
+      fields: z.array(z.string()),
+      readsBrackets: z.literal(true).optional(),
+    })
+    .optional(),
   prefix: z.string().optional(),
   /** By field, a value or a range. */
   where: z.record(z.string(), z.unknown()),

@@ -16,6 +16,7 @@ export const queryFacts = z.object({
   /** Absent for a query of a prefix, which has no `fields` either. */
   index: z.string().optional(),
   fields: z.array(z.string()),
+  readsBrackets: z.literal(true).optional(),
   where: z.record(z.string(), z.unknown()),
   order: z.enum(['asc', 'desc']).optional(),
   cursor: z.string().optional(),
@@ -41,11 +42,11 @@ export const positionsOfRange = ({ prefix, from, before }: QueryRange): QueryFac
 
 /** Whether a key with this value, as JSON text, lies in the range of a query under this prefix. */
 export const isRowOf = (
-  { fields, range }: QueryFacts,
+  { fields, readsBrackets, range }: QueryFacts,
   prefix: string,
   key: string,
   value: string | undefined,
-): boolean => isInRange(range, positionOfValue({ prefix, fields }, key, value));
+): boolean => isInRange(range, positionOfValue({ prefix, fields, readsBrackets }, key, value));
 
 type Queried = Extract<EventRecord, { kind: 'keys.queried' }>;
 
@@ -65,6 +66,7 @@ export function factsOfQueried(event: Queried): QueryFacts | undefined {
   return {
     index,
     fields: [...keyIndex.fields],
+    ...(keyIndex.readsBrackets && { readsBrackets: true }),
     where,
     order,
     cursor,

@@ -7,6 +7,7 @@ import { dagBody, dagWarning } from './dags.ts';
 import { functionBody, functionWarning } from './functions.ts';
 import { keyBody } from './keys.ts';
 import { indexBody } from './queries.ts';
+import { declarationWarning } from './settings.ts';
 import { triggerBody } from './triggers.ts';
 
 const DEFINITIONS_MAX = 2_000;
@@ -92,6 +93,14 @@ export const bundleImported = z.object({
   warnings: z.array(functionWarning.extend({ function: z.string() })).optional(),
   /** The places where the bundle's DAGs, or those that run them, may not do what was drawn. */
   dagWarnings: z.array(dagWarning).optional(),
+  /** The reasons why the bundle's triggers may not run as meant. */
+  triggerWarnings: z.array(declarationWarning.extend({ trigger: z.string() })).optional(),
+  /** The reasons why the bundle's indexes may not order their keys. */
+  indexWarnings: z.array(declarationWarning.extend({ index: z.string() })).optional(),
+  /** Endpoint → the ports that its caller cannot fill, as `node.port`. */
+  closedPorts: z.record(z.string(), z.array(z.string())).optional(),
+  /** How a definition behaves differently from now on, because its edition changes. */
+  editionChanges: z.array(z.object({ name, setting: z.string(), detail: z.string() })).optional(),
   /** The names that `prune` or a rollback has deleted. */
   deleted: names.optional(),
   /** The functions that are called in another form from now on. */

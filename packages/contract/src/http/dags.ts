@@ -61,6 +61,8 @@ export const savedDag = dagDetail.extend({
 export type SavedDag = z.infer<typeof savedDag>;
 
 export const dagWarning = z.object({
+  /** For a declaration that can never take effect. */
+  id: z.string().optional(),
   dag: z.string(),
   node: z.string().optional(),
   detail: z.string(),

@@ -95,3 +95,11 @@ export function unreleasedFieldOf(body: object): string | undefined {
     .find(({ path, since }) => since > LAST_RELEASE && hasField(body, path))
     ?.path.at(-1);
 }
+
+/** Each setting that this contract version or a later one has added, as `undefined`. */
+export const unsetSince = (version: number): Fields =>
+  Object.fromEntries(
+    newerFields.flatMap(({ path: [name, ...below], since }) =>
+      since >= version && below.length === 0 ? [[name, undefined]] : [],
+    ),
+  );

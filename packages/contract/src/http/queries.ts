@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { isPrefix, KEY_LENGTH_MAX, KEY_PAGE_SIZE_MAX, mistakeOfFields } from '@stormglass/core';
+import { declarationWarning, edition } from './settings.ts';
 
 const prefix = z.string().max(KEY_LENGTH_MAX).refine(isPrefix, 'expected well-formed text');
 
@@ -14,9 +15,13 @@ export const indexBody = z.strictObject({
     const message = mistakeOfFields(fields);
     if (message !== undefined) context.addIssue({ code: 'custom', message });
   }),
-  /** These two are ignored, so that an answer can be sent back. */
+  /** It is not stored, and only decides whether a deploy refuses an index that can never work. */
+  edition,
+  /** These are ignored, so that an answer can be sent back. */
   name: z.string().optional(),
   status: z.string().optional(),
+  readsBrackets: z.literal(true).optional(),
+  warnings: z.array(declarationWarning).optional(),
 });
 export type IndexBody = z.input<typeof indexBody>;
 
@@ -25,6 +30,10 @@ export const indexDetail = z.object({
   prefix: z.string(),
   fields: z.array(z.string()),
   status: z.enum(['building', 'ready']),
+  /** Brackets in its fields are read as a path. An index of release 1.1.0 takes them for part of a name. */
+  readsBrackets: z.literal(true).optional(),
+  /** In the answer to a `PUT`. */
+  warnings: z.array(declarationWarning).optional(),
 });
 export type IndexDetail = z.infer<typeof indexDetail>;
 

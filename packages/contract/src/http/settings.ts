@@ -1,6 +1,6 @@
 /**
- * The settings of functions, DAGs and triggers: strict schemas for requests, and schemas for answers, which a later
- * release may extend.
+ * The settings of functions, DAGs and triggers: strict schemas for requests, and schemas for answers, which
+ * a later release may extend.
  */
 import * as z from 'zod';
 import {
@@ -37,6 +37,9 @@ export const edition = z
   .optional()
   .describe('Chooses better defaults than those of earlier releases.');
 
+/** A warning of saving. That of a declaration which can never take effect has an `id`. */
+export const declarationWarning = z.object({ id: z.string().optional(), detail: z.string() });
+
 export const dagSettings = {
   edition,
   objective: objective.optional(),
@@ -63,6 +66,10 @@ export const functionSettings = {
     .enum(annotationRules)
     .optional()
     .describe('For Python: which arguments get the type of their annotation.'),
+  locked: z
+    .boolean()
+    .optional()
+    .describe('For Python: `packages` are installed as they are, without their dependencies.'),
 } satisfies ShapeOf<FunctionSettings>;
 
 export const triggerSettings = {
@@ -73,11 +80,21 @@ export const triggerSettings = {
     })
     .optional()
     .describe("The ports that the caller of a DAG's endpoint may fill although they have a value."),
+  publicAddress: z
+    .boolean()
+    .optional()
+    .describe('A function gets the address of `ENDPOINTS_URL`, or that which a proxy forwards.'),
+  decodeCharset: z
+    .boolean()
+    .optional()
+    .describe('A text body is read in the charset that it states.'),
 } satisfies ShapeOf<TriggerSettings>;
 
 export const shownTriggerSettings = {
   edition: z.number().optional(),
   open: z.union([z.literal('*'), z.array(z.string())]).optional(),
+  publicAddress: z.boolean().optional(),
+  decodeCharset: z.boolean().optional(),
 } satisfies ShapeOf<TriggerSettings>;
 
 export const shownDagSettings = {
@@ -96,4 +113,5 @@ export const shownFunctionSettings = {
   /** Each machine keeps so many instances loaded. */
   keepWarm: z.number().optional(),
   annotations: z.enum(annotationRules).optional(),
+  locked: z.boolean().optional(),
 } satisfies ShapeOf<FunctionSettings>;

@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import { allLevels, changeCauses, KEY_LENGTH_MAX } from '@stormglass/core';
-import { shownTriggerSettings, triggerSettings } from './settings.ts';
+import { declarationWarning, shownTriggerSettings, triggerSettings } from './settings.ts';
 
 export const triggerMethods = [
   'GET',
@@ -90,6 +90,8 @@ export const triggerBody = z.strictObject({
   url: z.string().optional(),
   nextRunAt: z.string().optional(),
   warning: z.string().optional(),
+  warnings: z.array(declarationWarning).optional(),
+  closed: z.array(z.string()).optional(),
 });
 export type TriggerBody = z.input<typeof triggerBody>;
 
@@ -131,6 +133,10 @@ export const triggerDetail = z.object({
   nextRunAt: z.string().optional(),
   /** A line for each reason why the trigger may not run as meant. */
   warning: z.string().optional(),
+  /** The same reasons one by one. */
+  warnings: z.array(declarationWarning).optional(),
+  /** The ports that the endpoint's caller cannot fill, as `node.port`. */
+  closed: z.array(z.string()).optional(),
 });
 export type TriggerDetail = z.infer<typeof triggerDetail>;
 

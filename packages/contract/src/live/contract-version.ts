@@ -71,6 +71,9 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 22: the release 1.2.0.
  *     A watch of traffic may ask for the `lastTraffic`, and then learns when that `stoppedAt`.
  *     A function, a DAG and a trigger may have an `edition`, a function `annotations`, and a trigger `open`.
+ *     A function, a DAG and a trigger may have an `edition`, a function `annotations` and `locked`, and a
+ *     trigger `open`, `publicAddress` and `decodeCharset`. A warning may have an `id`. An index may say
+ *     `readsBrackets`.
  */
 export const CONTRACT_VERSION = 22;
 

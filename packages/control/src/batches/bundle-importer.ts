@@ -32,7 +32,7 @@ import type {
 import type { SuspendedStore } from '../runs/suspended-store.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change, WriteOptions } from './batch-writer.ts';
-import { buildIndexes, planIndexes, withIndexes } from './bundled-indexes.ts';
+import { buildIndexes, planIndexes, planIndexesBack, withIndexes } from './bundled-indexes.ts';
 import { formNotesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
 import { exclusiveIn, projectDetailsIn, projectsIn } from './deploy-history.ts';
 import {
@@ -45,6 +45,8 @@ import {
   takenOverBy,
 } from './deploys.ts';
 import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
+import { warningsOfIndex } from './index-warnings.ts';
+import { refusalOfIneffective } from './ineffective-refusal.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
 import { secretsNamedBy } from './secret-names.ts';
 import { countWaitingRuns } from './waiting-runs.ts';
@@ -66,6 +68,8 @@ interface ImportOptions extends DraftOptions, WriteOptions {
   readonly isDryRun: boolean;
   /** The sender's lists and exports leave Python functions out, so its `prune` must not delete them. */
   readonly keepsPython?: boolean | undefined;
+  /** The sender knows no editions, so one that a stored definition has must not stop its deploy. */
+  readonly onlyWarns?: boolean | undefined;
 }
 
 type Planned = Batch & { readonly answer: BundleImported };
@@ -107,6 +111,12 @@ export class BundleImporter {
     if (indexes.length === 0) return this.#write(body, options);
     const plan = await planIndexes(cluster, indexes, body.onConflict);
     if (!plan.ok) return plan;
+    const indexWarnings = [];
+    for (const index of plan.value.wanted) {
+      const stored = plan.value.present.find(({ name }) => name === index.name);
+      for (const one of await warningsOfIndex(cluster, index, stored))
+        indexWarnings.push({ index: index.name, ...one });
+    }
     if (!options.isDryRun) {
       // A bundle that is refused must leave no index.
       const trial =
@@ -116,7 +126,12 @@ export class BundleImporter {
       if (!built.ok) return built;
     }
     const taken = await this.#write(body, options);
-    return taken.ok ? succeed(withIndexes(taken.value, plan.value)) : taken;
+    return taken.ok
+      ? succeed({
+          ...withIndexes(taken.value, plan.value),
+          indexWarnings: unlessEmpty(indexWarnings),
+        })
+      : taken;
   }
 
   async #write(body: Body, options: ImportOptions): Promise<Result<BundleImported>> {
@@ -143,13 +158,26 @@ export class BundleImporter {
     options: Pick<ImportOptions, 'isDryRun' | 'actor'>,
     project?: string,
   ): Promise<Result<BundleImported>> {
+    const { cluster } = this.#deps;
+    // The indexes are ready before the functions that ask them, and a refused rollback builds none.
+    const trial = await planRollback(this.#deps, project);
+    const plan = trial.ok ? await planIndexesBack(cluster, trial.value.undone) : undefined;
+    if (plan?.ok === false) return plan;
+    if (plan !== undefined && plan.value.added.length > 0 && !options.isDryRun) {
+      const built = await buildIndexes(cluster, plan.value);
+      if (!built.ok) return built;
+    }
     const undone = await this.#deps.batches.write(async () => {
       const planned = await planRollback(this.#deps, project);
       if (!planned.ok) return planned;
       const waitingRuns = await countWaitingRuns(this.#deps, planned.value);
       return succeed({ ...planned.value, answer: { ...planned.value.answer, waitingRuns } });
     }, options);
-    return this.#warmed(undone, options);
+    const changed = plan && { ...plan.value, wanted: plan.value.added };
+    return this.#warmed(
+      undone.ok && changed ? succeed(withIndexes(undone.value, changed)) : undone,
+      options,
+    );
   }
 
   /** Resolves when the Python functions that have changed are warm. JavaScript starts in milliseconds. */
@@ -274,6 +302,10 @@ export class BundleImporter {
     const conflict = this.#conflictOf(body);
     if (conflict !== undefined) return fail(conflict);
     if (!planned.ok) return planned;
+    const declared = { ...drafts, indexes: body.indexes ?? [] };
+    const isStrict = isDeploy === true && options.onlyWarns !== true;
+    const refusal = isStrict ? refusalOfIneffective(declared, planned.value.answer) : undefined;
+    if (refusal !== undefined) return fail(refusal);
     const taken = body.deploy === true && refusalOfTakeOver(planned.value.answer, deployer);
     if (taken) return fail(taken);
     const { changes, kept } = await this.#compareKeys(entries.value, onConflict === 'replace');
@@ -340,7 +372,7 @@ export class BundleImporter {
       packages: packagesOf(drafts.functions),
       partlyLoaded: unlessEmpty([...loaded.value]),
     };
-    const history = await historyOfDeploy(this.#deps, drafts, batch, deployer);
+    const history = await historyOfDeploy(this.#deps, drafts, batch, deployer, body.indexes ?? []);
     return succeed({ ...batch, answer, history });
   }
 

@@ -1,11 +1,21 @@
 /**
  * The indexes of a bundle. They are ready before its functions change, so that none meets an index that is
- * still being built. Neither `prune` nor a rollback deletes one.
+ * still being built. `prune` deletes none, and a rollback only one whose name it needs.
  */
 import type { BundleImported, ConflictChoice } from '@stormglass/contract';
-import { fail, isSameIndex, type NamedIndex, type Result, succeed } from '@stormglass/core';
+import {
+  fail,
+  type Failure,
+  hasBrackets,
+  isSameIndex,
+  type NamedIndex,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { indexesToAdd } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
+import { refusalUnlessSpoken } from '../service/upgrade.ts';
+import type { Deploy } from '../tables/change-records.ts';
 import { unlessEmpty } from './import-plan.ts';
 
 /** Less than a command waits for an answer. */
@@ -17,6 +27,10 @@ export interface IndexPlan {
   readonly wanted: readonly NamedIndex[];
   readonly added: readonly NamedIndex[];
   readonly kept: readonly NamedIndex[];
+  /** The indexes that the space has now. */
+  readonly present: readonly NamedIndex[];
+  /** The names of `added` that another definition has to leave first. */
+  readonly replaced?: readonly string[];
 }
 
 export async function planIndexes(
@@ -32,14 +46,63 @@ export async function planIndexes(
   );
   const wanted = bundled.filter((index) => !kept.includes(index));
   const added = indexesToAdd(cluster.space, present, wanted);
-  return added.ok ? succeed({ wanted, added: added.value, kept }) : added;
+  if (!added.ok) return added;
+  const refusal = refusalOfBrackets(cluster, added.value);
+  return refusal === undefined
+    ? succeed({ wanted, added: added.value, kept, present })
+    : fail(refusal);
+}
+
+export const refusalOfBrackets = (
+  cluster: Pick<ControlCluster, 'machines'>,
+  indexes: readonly NamedIndex[],
+): Failure | undefined =>
+  indexes.some(hasBrackets)
+    ? refusalUnlessSpoken(cluster, 'index-brackets', "Brackets in an index's field")
+    : undefined;
+
+/**
+ * Plans to bring back the indexes of the deploy before the last. One whose name the last deploy has given
+ * another definition is replaced, and one that anybody else has changed is kept.
+ */
+export async function planIndexesBack(
+  { gateway, space }: ControlCluster,
+  { indexes: last = [], indexesBefore = [] }: Deploy,
+): Promise<Result<IndexPlan>> {
+  const present = indexesBefore.length === 0 ? [] : await gateway.indexes.list();
+  const differing = present.filter((one) =>
+    indexesBefore.some((before) => before.name === one.name && !isSameIndex(before, one)),
+  );
+  const isOfLast = (one: NamedIndex): boolean =>
+    last.some((own) => own.name === one.name && isSameIndex(own, one));
+  const replaced = differing.filter(isOfLast);
+  const kept = differing.filter((one) => !isOfLast(one));
+  const wanted = indexesBefore.filter(({ name }) => !kept.some((one) => one.name === name));
+  const added = indexesToAdd(
+    space,
+    present.filter((one) => !replaced.includes(one)),
+    wanted,
+  );
+  return added.ok
+    ? succeed({
+        wanted,
+        added: added.value,
+        kept,
+        present,
+        replaced: replaced.map(({ name }) => name),
+      })
+    : added;
 }
 
 /** Resolves when all are ready. */
 export async function buildIndexes(
   { gateway, ports }: ControlCluster,
-  { wanted }: IndexPlan,
+  { wanted, replaced = [] }: IndexPlan,
 ): Promise<Result<undefined>> {
+  for (const name of replaced) {
+    const deleted = await gateway.indexes.delete(name);
+    if (!deleted.ok) return deleted;
+  }
   const created = await gateway.indexes.create(wanted);
   if (!created.ok) return created;
   for (let waitedMs = 0; ;) {
@@ -62,9 +125,11 @@ const pathsOf = (indexes: readonly NamedIndex[]): string[] =>
 
 export function withIndexes(answer: BundleImported, plan: IndexPlan): BundleImported {
   const same = plan.wanted.filter((index) => !plan.added.includes(index));
+  const isReplaced = ({ name }: NamedIndex): boolean => plan.replaced?.includes(name) === true;
   return {
     ...answer,
-    created: [...pathsOf(plan.added), ...answer.created],
+    created: [...pathsOf(plan.added.filter((one) => !isReplaced(one))), ...answer.created],
+    updated: [...pathsOf(plan.added.filter(isReplaced)), ...answer.updated],
     unchanged: [...pathsOf([...same, ...plan.kept]), ...answer.unchanged],
     kept: unlessEmpty([...pathsOf(plan.kept), ...(answer.kept ?? [])]),
   };

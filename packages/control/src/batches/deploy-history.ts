@@ -170,6 +170,23 @@ function deploysOf(
   });
 }
 
+/** The deploy that a project's next one follows. */
+export async function newestDeployOf(
+  deps: BatchDependencies,
+  projects: Projects,
+  project: string | undefined,
+): Promise<Remembered | undefined> {
+  return deploysOf(deps, await deploysIn(deps.cluster), projects, project).at(-1);
+}
+
+export const entryOfDeploy = (
+  cluster: ControlCluster,
+  { key, deploy }: Remembered,
+): StoreEntry => ({
+  key,
+  bytes: codecIn(cluster).encode(deploy),
+});
+
 /**
  * The newest deploy of a project. `undefined` if there is nothing to go back to.
  * @param project empty for a folder without one, and `undefined` for whichever has deployed last

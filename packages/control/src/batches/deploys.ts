@@ -3,7 +3,14 @@
  */
 import type { BundleImported } from '@stormglass/contract';
 import type { Definition } from '../protocol/program.ts';
-import { fail, type Failure, type Result, succeed } from '@stormglass/core';
+import {
+  canonicalJson,
+  fail,
+  type Failure,
+  type NamedIndex,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { NOUNS } from '../catalog/catalog.ts';
 import { type Definitions, referenceTo } from '../catalog/definitions.ts';
 import type { Deploy } from '../tables/change-records.ts';
@@ -13,9 +20,11 @@ import {
   changeAdding,
   entriesOfExclusive,
   entriesOfProjects,
+  entryOfDeploy,
   type Exclusive,
   exclusiveIn,
   lastDeployIn,
+  newestDeployOf,
   type Projects,
   projectsIn,
 } from './deploy-history.ts';
@@ -161,6 +170,7 @@ export async function historyOfDeploy(
   drafts: Drafts,
   batch: Batch & { readonly answer: BundleImported },
   deployer: Deployer,
+  declared: readonly NamedIndex[],
 ): Promise<HistoryChange | undefined> {
   const { project, projects } = deployer;
   const { catalog, triggers } = deps;
@@ -174,8 +184,22 @@ export async function historyOfDeploy(
     ...entriesOfExclusive(deps, deployer.exclusive, exclusiveAfter(deployer, batch.answer)),
   ];
   const changes = [batch.functions, batch.dags, batch.triggers, ...Object.values(removed ?? {})];
-  if (changes.flat().length === 0)
-    return ofProjects.length === 0 ? undefined : { saved: ofProjects, removed: [] };
+  const last = await newestDeployOf(deps, projects, project);
+  const indexes = declared.map(({ name, prefix, fields }) => ({ name, prefix, fields }));
+  if (changes.flat().length === 0) {
+    const isStale =
+      last !== undefined && canonicalJson(last.deploy.indexes ?? []) !== canonicalJson(indexes);
+    const saved = isStale
+      ? [
+          ...ofProjects,
+          entryOfDeploy(deps.cluster, { ...last, deploy: { ...last.deploy, indexes } }),
+        ]
+      : ofProjects;
+    return saved.length === 0 ? undefined : { saved, removed: [] };
+  }
+  // An earlier release has not noted a deploy's indexes, so it may have had any that exist.
+  const indexesBefore =
+    last && (last.deploy.indexes ?? (await deps.cluster.gateway.indexes.list()));
   const namesIn = (list: keyof Names) => [...namesOf(drafts[list]), ...(removed?.[list] ?? [])];
   const noted = (named: (name: string) => Definition | undefined) => (name: string) => {
     const before = named(name);
@@ -185,6 +209,8 @@ export async function historyOfDeploy(
   const paths = new Set(next.map(([path]) => path));
   const added = await changeAdding(deps.cluster, {
     project,
+    indexes,
+    indexesBefore: indexesBefore?.map(({ name, prefix, fields }) => ({ name, prefix, fields })),
     projectsBefore: new Map(projects.entries().filter(([path]) => paths.has(path))),
     functions: namesIn('functions').map(noted(catalog.functions.named)),
     dags: namesIn('dags').map(noted(catalog.dags.named)),
@@ -261,7 +287,7 @@ async function continuing<Draft extends { readonly name: string }, T extends Def
 export async function planRollback(
   deps: BatchDependencies,
   asked: string | undefined,
-): Promise<Result<Batch & { readonly answer: BundleImported }>> {
+): Promise<Result<Batch & { readonly answer: BundleImported; readonly undone: Deploy }>> {
   const { catalog, triggers } = deps;
   const projects = await projectsIn(deps);
   const exclusive = await exclusiveIn(deps);
@@ -321,6 +347,7 @@ export async function planRollback(
       deploy.triggers.flatMap(({ name, before }) => (before ? [[name, before.id]] : [])),
     ),
     keys: [],
+    undone: last.deploy,
     history: {
       saved: [
         ...entriesOfProjects(deps, projects, [...returned, ...gone]),

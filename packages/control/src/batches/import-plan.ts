@@ -27,9 +27,11 @@ import { refusalOfLimits } from '../catalog/limit-paths.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
 import { invokes, starts } from '../catalog/invoked-names.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
+import { reviewOfTrigger, type Surroundings } from '../triggers/trigger-warnings.ts';
 import { routeOf } from '../triggers/triggers.ts';
 import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
+import { editionChangesIn } from './edition-changes.ts';
 import { freeName } from './free-name.ts';
 
 export interface Drafts {
@@ -165,12 +167,18 @@ export class ImportPlan {
       this.#checkSettings() ??
       (await this.#checkTriggers());
     if (failure !== undefined) return fail(failure);
+    const notes = await this.#triggerNotes();
     return succeed({
       functions: [...this.#functions.changes.values()],
       dags: this.#changedDags(),
       triggers: this.#changedTriggers(),
       removed: this.#removedInOrder(),
-      answer: { ...this.#answer(), dagWarnings: unlessEmpty(await this.#dagWarnings()) },
+      answer: {
+        ...this.#answer(),
+        ...notes,
+        dagWarnings: unlessEmpty(await this.#dagWarnings()),
+        editionChanges: unlessEmpty(this.#editionChanges()),
+      },
     });
   }
 
@@ -405,6 +413,58 @@ export class ImportPlan {
     return saved.flatMap((one) =>
       warningsOfFunction(one, surroundings).map((warning) => ({ function: one.name, ...warning })),
     );
+  }
+
+  /** The space as the bundle leaves it. */
+  #surroundings(): Surroundings {
+    const { catalog } = this.#deps;
+    const { removed } = this.#drafts;
+    const namesIn = (list: 'functions' | 'dags', changed: Iterable<string>): string[] =>
+      [...new Set([...catalog[list].all().map(({ name }) => name), ...changed])].filter(
+        (name) => removed?.[list].includes(name) !== true,
+      );
+    return {
+      function: this.#functionAfter,
+      dag: (name) => {
+        const dag = this.#dagAfter(name);
+        return dag && { version: 0, ...dag };
+      },
+      all: () => [
+        ...namesIn('functions', this.#functions.changes.keys()).flatMap(
+          (name) => this.#functionAfter(name) ?? [],
+        ),
+        ...namesIn('dags', this.#dags.changes.keys()).flatMap((name) => this.#dagAfter(name) ?? []),
+      ],
+    };
+  }
+
+  /** Also of the unchanged triggers, whose targets may have changed. */
+  async #triggerNotes(): Promise<Pick<BundleImported, 'triggerWarnings' | 'closedPorts'>> {
+    const space = this.#surroundings();
+    const reviews = await mapInSlices(
+      this.#deps.cluster.ports.turns,
+      [...this.#changedTriggers(), ...this.#triggers.equal],
+      (body) => ({ trigger: body.name, ...reviewOfTrigger(body, space) }),
+    );
+    const closed = reviews.flatMap((one) =>
+      one.closed.length > 0 ? [[one.trigger, one.closed] as const] : [],
+    );
+    return {
+      triggerWarnings: unlessEmpty(
+        reviews.flatMap(({ trigger, warnings }) => warnings.map((one) => ({ trigger, ...one }))),
+      ),
+      closedPorts: closed.length > 0 ? Object.fromEntries(closed) : undefined,
+    };
+  }
+
+  #editionChanges() {
+    return editionChangesIn({
+      functions: this.#functions.changes.values(),
+      dags: this.#dags.changes.values(),
+      triggers: this.#triggers.changes.values(),
+      hasPortsWithValue: (body) =>
+        reviewOfTrigger({ ...body, open: [] }, this.#surroundings()).closed.length > 0,
+    });
   }
 
   #checkTriggers(): Promise<Failure | undefined> {

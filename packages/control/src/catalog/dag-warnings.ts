@@ -4,16 +4,13 @@
 import type { DagWarning } from '@stormglass/contract';
 import {
   dagsCalledBy,
-  describeCondition,
-  describeDagProblem,
   edgeWarningsOf,
   type FunctionDefinition,
-  mistakesIn,
+  ineffectiveOfDag,
   signaturesOf,
   subDagTraitsOf,
   subDagWarningsOf,
   timeoutWarningsOf,
-  warningOfWhen,
   withSubDags,
 } from '@stormglass/core';
 import type { ControlPorts } from '../ports/ports.ts';
@@ -61,20 +58,14 @@ export async function dagWarningsOf(
       (dag) => [dag.name, subDagTraitsOf(dag, signatureOf, dagOf)] as const,
     ),
   );
-  const ofSettings = (dag: DagDraft): string[] => [
-    ...[warningOfWhen(dag.onFailure) ?? []].flat(),
-    ...(dag.limits === undefined || functionOf(dag.name) !== undefined ? [] : callers)
+  const ofSettings = (dag: DagDraft): string[] =>
+    (dag.limits === undefined || functionOf(dag.name) !== undefined ? [] : callers)
       .filter((one) => invokes(one, dag.name))
-      .flatMap((one) => warningsOfCall(one.name, dag)),
-  ];
+      .flatMap((one) => warningsOfCall(one.name, dag));
   const lists = await mapInSlices(turns, concerned, (dag) => {
-    const mistakes = names.has(dag.name) ? mistakesIn(dag) : [];
     const ofEdges = names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [];
     const found = [
-      ...mistakes.map((one) => ({
-        detail: describeDagProblem(one),
-        plain: describeCondition(dag, one),
-      })),
+      ...(names.has(dag.name) ? ineffectiveOfDag(dag) : []),
       ...ofEdges.map((one) => ({ ...one, isOfEdges: true })),
       ...(names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : []),
       ...(names.has(dag.name) ? ofSettings(dag) : []).map((detail) => ({ detail })),

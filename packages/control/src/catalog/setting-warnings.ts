@@ -1,10 +1,10 @@
 /**
- * The warnings of saving a definition whose `limits` or `onFailure` will not apply. Both belong to a run, and
- * neither a node nor a callee of `cloud.invoke` is a run of its own.
+ * The warnings of saving `limits`, an `onFailure` or a failure trigger that will not apply. All belong to a
+ * run, and neither a node nor a callee of `cloud.invoke` is a run of its own.
  */
-import { calleeOf, type DagNode, warningOfWhen } from '@stormglass/core';
+import { calleeOf, type DagNode } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
-import { invokes, namesInvokedBy } from './invoked-names.ts';
+import { invokes, type Lookup, namesInvokedBy } from './invoked-names.ts';
 
 type Settings = Pick<DagDraft, 'limits' | 'onFailure'>;
 
@@ -32,6 +32,36 @@ export const warningsOfCall = (
         `The limits of ${callee.name} do not apply when ${caller} calls it with cloud.invoke. Begin that work with cloud.start.`,
       ];
 
+const USERS_NAMED_MAX = 10;
+
+/** For a failure trigger that takes the runs of one function or DAG. */
+export function warningsOfWatching(
+  {
+    dag,
+    function: name = dag,
+  }: { readonly dag?: string | undefined; readonly function?: string | undefined },
+  space: Pick<Lookup, 'function'> & { readonly all: () => readonly (DagDraft | FunctionDraft)[] },
+): { readonly detail: string }[] {
+  if (name === undefined) return [];
+  // `cloud.invoke` takes a function before a DAG of its name.
+  const isInvokable = dag === undefined || space.function(name) === undefined;
+  const users = space.all().flatMap((one) => {
+    if ('nodes' in one)
+      return one.nodes.some((node) => (dag === undefined ? node.function : node.dag) === name)
+        ? `the DAG ${one.name}`
+        : [];
+    return isInvokable && one.name !== name && invokes(one, name) ? `the function ${one.name}` : [];
+  });
+  if (users.length === 0) return [];
+  const named =
+    users.slice(0, USERS_NAMED_MAX).join(', ') +
+    (users.length > USERS_NAMED_MAX ? ' and more' : '');
+  const detail =
+    `The trigger takes only ${name}'s own runs, and not those of ${named}, in which ${name} is a node or a callee. ` +
+    'Watch those too, or all runs with "failure": {}.';
+  return [{ detail }];
+}
+
 interface Surroundings {
   /** The definitions that may use the function, apart from those that get warnings of their own. */
   readonly dags: readonly DagDraft[];
@@ -55,6 +85,5 @@ export function warningsOfFunction(
   const ofCallees = namesInvokedBy(saved).flatMap((one) =>
     warningsOfCall(name, one === name ? saved : calleeNamed(one)),
   );
-  const ofWhen = warningOfWhen(onFailure) ?? [];
-  return [ofWhen, ofNodes, ofCallers, ofCallees].flat().map((detail) => ({ detail }));
+  return [ofNodes, ofCallers, ofCallees].flat().map((detail) => ({ detail }));
 }

@@ -173,6 +173,8 @@ export const acceptedInvocation = z.object({
       trace: z.boolean(),
       traceparent: z.string().optional(),
       ...trialFields,
+      /** For the run's log. */
+      warnings: z.array(z.string()).readonly().optional(),
     })
     .optional(),
   waiting: waitingState.optional(),

@@ -196,8 +196,11 @@ function argumentsOf(
 
 /** A retry treats an error response as its endpoint does, also if the run has failed for another reason. */
 function rulesOfRetry({ triggers }: RequestServices, past: PastRun): ResponseRules {
-  const http = past.trigger === undefined ? undefined : triggers.get(past.trigger)?.http;
-  return { ...(http && responseRulesOf(http)), ...(past.isRolledBack && { on5xx: 'roll-back' }) };
+  const trigger = past.trigger === undefined ? undefined : triggers.get(past.trigger);
+  return {
+    ...(trigger?.http && responseRulesOf(trigger)),
+    ...(past.isRolledBack && { on5xx: 'roll-back' }),
+  };
 }
 
 /** The requests that the handler of a retry is to learn of too. */

@@ -2,14 +2,22 @@
  * The settings that an endpoint gives its run, such as the effect of the response's status
  * (docs/reference/endpoints.md#a-response-of-500).
  */
-import type { HttpTrigger } from '@stormglass/contract';
+import { settingOf } from '@stormglass/core';
 import type { BoundRequest } from '../runs/bound-request.ts';
+import type { Trigger } from '../tables/trigger-record.ts';
 
 export type ResponseRules = Pick<BoundRequest, 'on5xx' | 'on4xx' | 'isOfEndpoint'>;
 
 /** Writes under a refusal may be meant, which an explicit `false` says. */
-export const responseRulesOf = ({ rollbackOn5xx, rollbackOn4xx }: HttpTrigger): ResponseRules => ({
-  isOfEndpoint: true,
-  on5xx: rollbackOn5xx === true ? 'roll-back' : 'warn',
-  ...(rollbackOn4xx !== false && { on4xx: rollbackOn4xx === true ? 'roll-back' : 'warn' }),
-});
+export function responseRulesOf({
+  edition,
+  http,
+}: Pick<Trigger, 'edition' | 'http'>): ResponseRules {
+  const stated = { ...http, edition };
+  const rollbackOn4xx = settingOf(stated, 'rollbackOn4xx');
+  return {
+    isOfEndpoint: true,
+    on5xx: settingOf(stated, 'rollbackOn5xx') ? 'roll-back' : 'warn',
+    ...(rollbackOn4xx !== false && { on4xx: rollbackOn4xx === true ? 'roll-back' : 'warn' }),
+  };
+}

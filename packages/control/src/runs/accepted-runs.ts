@@ -301,19 +301,19 @@ export class AcceptedRuns {
     });
   }
 
-  /**
-   * Warns in the log of a run that has no value at the key of a limit.
-   * @param answer that of its first segment, whose worker the warning is shown at
-   */
+  /** Warns in the log of a run that has no value at the key of a limit. */
   warnOfMissingKeys(program: string, sealed: ArgumentMap, answer: InvocationAnswer): void {
+    this.warnInLog(this.limits.missingKeysOf(program, sealed).map(missingKeyText), answer);
+  }
+
+  /** @param answer that of the run's first segment, whose worker the warnings are shown at */
+  warnInLog(texts: readonly string[], answer: InvocationAnswer): void {
     const { cluster } = this.#deps;
     const { invocation, attempts: attempt, workers: [worker] = [], failure } = answer;
     if (worker === undefined || isPlatformFault(failure)) return;
-    for (const key of this.limits.missingKeysOf(program, sealed))
-      cluster.emit({
-        ...{ kind: 'log', space: boundsOf(cluster) && cluster.space, invocation, attempt, worker },
-        ...{ level: 'warn', text: missingKeyText(key) },
-      });
+    const space = boundsOf(cluster) && cluster.space;
+    for (const text of texts)
+      cluster.emit({ kind: 'log', space, invocation, attempt, worker, level: 'warn', text });
   }
 
   /** Lets the runs go on that no hold stops any more, in the order of their acceptance. */
@@ -337,8 +337,10 @@ export class AcceptedRuns {
         return undefined;
       }
       const { request, isDryRun } = sent.run.saved;
-      if (request?.trace === true && isDryRun !== true && reply.invocation === id)
+      if (request?.trace === true && isDryRun !== true && reply.invocation === id) {
         this.warnOfMissingKeys(sent.run.program.id, request.arguments, reply);
+        this.warnInLog(request.warnings ?? [], reply);
+      }
       // The run's place is free before its answer is saved.
       void this.answer(sent.run, reply);
       return true;

@@ -43,6 +43,8 @@ export interface BoundRequest extends Omit<
   readonly consistency: ConsistencyLevel;
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
+  /** Sentences about the request, for the run's log. */
+  readonly warnings?: readonly string[] | undefined;
   readonly note?: InvocationRecord['note'];
   readonly related?: InvocationRecord['related'];
   /** The draft that `definitions` were made from. */

@@ -130,6 +130,8 @@ export class SynchronousCalls {
       const invoked = await cluster.gateway.invokeUnlocked(
         requestOf(this.#deps, id, logged, identity),
       );
+      if (request.warnings !== undefined && invoked.invocation === id)
+        this.#accepted.warnInLog(request.warnings, invoked);
       if (identity !== undefined) {
         const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;
         const { isUnrecorded = false, requestLog: _requestLog, ...reply } = unsaved;

@@ -1,7 +1,13 @@
 /**
  * Reads from a run's arguments the value that the `key` of each limit names.
  */
-import { canonicalJson, copyOfText, type RunLimit } from '@stormglass/core';
+import {
+  canonicalJson,
+  copyOfText,
+  ownMemberOf,
+  type RunLimit,
+  valueAtSteps,
+} from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
 import type { DefinitionKind } from '../protocol/program.ts';
 import { base64Of, sha256Of } from '../service/digests.ts';
@@ -17,38 +23,28 @@ const shortened = (text: string): string =>
     ? text
     : copyOfText(`${text.slice(0, KEY_LENGTH_MAX).toWellFormed()}… ${base64Of(sha256Of(text))}`);
 
-const fieldOf = (value: unknown, name: string): unknown =>
-  typeof value === 'object' && value !== null && Object.hasOwn(value, name)
-    ? Reflect.get(value, name)
-    : undefined;
-
-/** The names in a step such as `items[0]` or `headers["x-user"]`. */
-const namesIn = (step: string): string[] =>
-  step.split(/["']?\]\[["']?|\[["']?|["']?\]$/u).filter(Boolean);
-
-function headerOf(headers: unknown, name: string): unknown {
-  const names = typeof headers === 'object' && headers !== null ? Object.keys(headers) : [];
-  return fieldOf(headers, names.find((one) => one.toLowerCase() === name.toLowerCase()) ?? name);
-}
-
-/** A field with exactly the step's name comes first. @param outer the name that has led to the value */
-function valueAt(value: unknown, outer: string, [step, ...rest]: readonly string[]): unknown {
-  if (step === undefined) return value;
-  const field = fieldOf(value, step) ?? (outer === 'headers' ? headerOf(value, step) : undefined);
-  if (field !== undefined) return valueAt(field, step, rest);
-  const names = namesIn(step);
-  return names.length > 1 ? valueAt(value, outer, [...names, ...rest]) : undefined;
+/** The names of headers have no case. */
+function memberOf(holder: unknown, name: string, outer: string | undefined): unknown {
+  const isOfHeaders = outer === 'headers' && typeof holder === 'object' && holder !== null;
+  const spellings = isOfHeaders ? Object.keys(holder) : [];
+  const spelt = spellings.find((one) => one.toLowerCase() === name.toLowerCase());
+  return ownMemberOf(holder, name) ?? ownMemberOf(holder, spelt ?? name);
 }
 
 function keyAt(path: string, kind: DefinitionKind, args: ArgumentMap): LimitKey {
   const steps = path.split('.');
   // A function's one node has the name that the function had when the run was accepted.
   const ports = kind === 'dag' ? args.get(steps.shift() ?? '') : args.values().next().value;
-  const [port = '', ...inner] = namesIn(steps.shift() ?? '');
+  const [, port = '', inner = ''] = /^([^.[]*)\.?(.*)$/su.exec(steps.join('.')) ?? [];
   const argument = ports?.get(port);
   if (argument === undefined) return undefined;
   if ('ref' in argument) return shortened(argument.ref);
-  const value = valueAt(JSON.parse(argument.value), port, [...inner, ...steps]);
+  const value = valueAtSteps(
+    JSON.parse(argument.value),
+    inner === '' ? [] : inner.split('.'),
+    memberOf,
+    port,
+  );
   if (value === undefined || value === null) return undefined;
   // 7 from a body and "7" from a query are the same customer.
   return shortened(typeof value === 'string' ? value : canonicalJson(value));

@@ -575,6 +575,7 @@ function passCheckpoint(
     // The caller has its 202, so the result is no response.
     on5xx: undefined,
     on4xx: undefined,
+    warnings: undefined,
     requestLog: now.requestLogOf(run, answer),
   };
   const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);

@@ -208,7 +208,15 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const triggers = new Triggers({ cluster, catalog, endpoints });
   const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
   const batches = new BatchWriter({ cluster, catalog, triggers });
-  const schedules = new Schedules({ cluster, catalog, triggers, holds, invocations, timers });
+  const schedules = new Schedules({
+    cluster,
+    catalog,
+    triggers,
+    holds,
+    invocations,
+    timers,
+    endpoints: deps.endpoints,
+  });
   const noteRuns = new NoteRuns({
     cluster,
     catalog,

@@ -13,7 +13,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   14: '7e2e3f01',
   15: '68eaed17',
   16: 'bccd839f',
-  17: '635daa26',
+  17: '07ae9a79',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

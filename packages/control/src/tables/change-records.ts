@@ -74,7 +74,15 @@ const definitions = z.array(
   }),
 );
 
+const indexes = z
+  .array(z.object({ name: z.string(), prefix: z.string(), fields: z.array(z.string()).readonly() }))
+  .readonly();
+
 export const deployRecord = z.object({
+  /** Those that the project has declared last, also in a deploy that changed nothing else. */
+  indexes: indexes.optional(),
+  /** Those that the functions before this deploy had. */
+  indexesBefore: indexes.optional(),
   project: z.string().optional(),
   /** The projects that the deploy's names had before it. */
   projectsBefore: projectsRecord.optional(),

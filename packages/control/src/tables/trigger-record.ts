@@ -16,6 +16,8 @@ export type TargetReference = z.infer<typeof targetReference>;
 const settings = {
   edition: triggerDetail.shape.edition,
   open: triggerDetail.shape.open,
+  publicAddress: triggerDetail.shape.publicAddress,
+  decodeCharset: triggerDetail.shape.decodeCharset,
 } satisfies Record<keyof TriggerSettings, z.ZodType>;
 
 export const triggerRecord = z.object({

@@ -1,7 +1,7 @@
 import type { Dag } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
 import type { Catalog } from '../catalog/catalog.ts';
-import { openPortsOf } from './open-ports.ts';
+import { lookupIn, openPortsOf } from './open-ports.ts';
 
 test('a sub-DAG is searched for handlers once, however many paths lead to it', () => {
   const isHandler = vi.fn<() => boolean>(() => false);
@@ -21,6 +21,6 @@ test('a sub-DAG is searched for handlers once, however many paths lead to it', (
     functions: { named: () => definition },
     dags: { named: (name: string) => dags[Number(name)] },
   } as unknown as Catalog;
-  expect(openPortsOf(catalog, { kind: 'dag', dag: dags[5]! }).ok).toBe(true);
+  expect(openPortsOf(lookupIn(catalog), { kind: 'dag', dag: dags[5]! }).ok).toBe(true);
   expect(isHandler).toHaveBeenCalledTimes(3);
 });

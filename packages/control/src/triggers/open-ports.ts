@@ -23,6 +23,7 @@ import {
 } from '@stormglass/core';
 import type { Argument, ArgumentMap } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
+import type { Lookup } from '../catalog/invoked-names.ts';
 
 export interface Port {
   readonly node: NodeId;
@@ -33,6 +34,8 @@ export interface Port {
   readonly eventOf: FunctionDefinition | undefined;
   /** The trigger's own value, which wins over the caller's. */
   readonly fixed: Argument | undefined;
+  /** It has a value without the endpoint's caller, who may not replace that. */
+  readonly isClosed?: true;
 }
 
 export interface OpenPorts {
@@ -45,15 +48,17 @@ export type PortValues = (port: Port) => string | Argument | undefined;
 
 type FixedArguments = (node: NodeId, parameter: string) => Argument | undefined;
 
-function nodesOf(
-  { functions, dags }: Catalog,
-  target: InvocationTarget,
-): Result<Iterable<PlannedNode>> {
+export const lookupIn = ({ functions, dags }: Catalog): Lookup => ({
+  function: functions.named,
+  dag: dags.named,
+});
+
+function nodesOf(find: Lookup, target: InvocationTarget): Result<Iterable<PlannedNode>> {
   if (target.kind === 'dag') {
-    const plan = planDag(target.dag, functions.named, dags.named);
+    const plan = planDag(target.dag, find.function, find.dag);
     return plan.ok ? succeed(plan.value.values()) : plan;
   }
-  const definition = functions.named(target.name);
+  const definition = find.function(target.name);
   return definition === undefined
     ? fail(notFound('function', target.name))
     : succeed([plannedFunction(definition)]);
@@ -61,11 +66,11 @@ function nodesOf(
 
 /** Fails if a DAG no longer fits its functions. */
 export function openPortsOf(
-  catalog: Catalog,
+  find: Lookup,
   target: InvocationTarget,
   fixedOf?: FixedArguments,
 ): Result<OpenPorts> {
-  const nodes = nodesOf(catalog, target);
+  const nodes = nodesOf(find, target);
   if (!nodes.ok) return nodes;
   const ports: Port[] = [];
   for (const planned of nodes.value) {
@@ -117,12 +122,15 @@ export function fillPorts(
   const args: ArgumentMap = new Map();
   if (target.kind === 'function') args.set(target.name, new Map());
   for (const port of ports) {
-    const { node, name, required, fixed } = port;
-    const value = fixed === undefined ? valueOf(port) : undefined;
+    const { node, name, required, fixed, isClosed = false } = port;
+    const value = fixed === undefined && !isClosed ? valueOf(port) : undefined;
     const argument = typeof value === 'string' ? { value } : (value ?? fixed);
     if (argument !== undefined)
       args.set(node, (args.get(node) ?? new Map<string, Argument>()).set(name, argument));
-    else if (required) {
+    else if (required && isClosed) {
+      const detail = `${node} needs a value for ${name}, and the endpoint has closed that port.`;
+      return fail({ type: 'parameter-bound-twice', detail, node, parameter: name });
+    } else if (required) {
       const detail = `${node} needs a value for ${name}.`;
       return fail({ type: 'missing-argument', detail, node, parameter: name });
     }
@@ -144,7 +152,7 @@ export function bindPorts(
   target: InvocationTarget,
   valueOf: PortValues,
 ): Result<BoundRequest> {
-  const open = openPortsOf(catalog, target);
+  const open = openPortsOf(lookupIn(catalog), target);
   return open.ok ? fillPorts(open.value, valueOf) : open;
 }
 

@@ -7,6 +7,8 @@ interface Due {
   readonly time: string;
   readonly nextTime: string | undefined;
   readonly cron: string | undefined;
+  /** The address of the space's endpoints, if the trigger has `publicAddress`. */
+  readonly siteUrl?: string | undefined;
 }
 
 /**

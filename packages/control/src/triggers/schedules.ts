@@ -17,11 +17,12 @@ import { TABLES } from '../tables/all-tables.ts';
 import type { Mark } from '../tables/records.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
-import { type Failure, type InvocationId, must } from '@stormglass/core';
+import { type Failure, type InvocationId, must, settingOf } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
 import { scheduledEventOf } from './scheduled-event.ts';
+import type { Endpoints } from '../ports/endpoints.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
 
@@ -44,6 +45,7 @@ interface SchedulesDependencies {
   readonly catalog: Catalog;
   readonly triggers: Triggers;
   readonly holds: Holds;
+  readonly endpoints?: Pick<Endpoints, 'urlOf'>;
   readonly invocations: InvocationService;
   /** Wake the schedules; by default those of the ports. */
   readonly timers?: Scope['timers'] | undefined;
@@ -278,9 +280,14 @@ export class Schedules implements ScheduleHooks {
     const { triggers, invocations } = this.#deps;
     const { trigger } = plan;
     const time = isoTimeOf(dueMs);
+    const siteUrl = settingOf(trigger, 'publicAddress')
+      ? this.#deps.endpoints?.urlOf?.({})
+      : undefined;
     const bound = triggers.bind(trigger, ({ name, eventOf }) => {
       if (eventOf !== undefined)
-        return JSON.stringify(scheduledEventOf(eventOf, trigger.name, dueOf(plan, dueMs)));
+        return JSON.stringify(
+          scheduledEventOf(eventOf, trigger.name, { ...dueOf(plan, dueMs), siteUrl }),
+        );
       return name === 'scheduledAt' ? JSON.stringify(time) : undefined;
     });
     if (!bound.ok) {

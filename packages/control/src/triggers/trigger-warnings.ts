@@ -1,9 +1,34 @@
 /**
  * The reasons why a trigger that is saved may not run as meant.
  */
-import { functionForms, hasDefault, type PlannedNode } from '@stormglass/core';
-import type { Trigger } from '../tables/trigger-record.ts';
+import type { TriggerDetail } from '@stormglass/contract';
+import {
+  type DeclarationWarning,
+  functionForms,
+  hasDefault,
+  ineffective,
+  type PlannedNode,
+  settingOf,
+  warningsOfPath,
+  warningsOfPrefix,
+  warningsOfUntil,
+} from '@stormglass/core';
+import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import type { Lookup } from '../catalog/invoked-names.ts';
+import { warningsOfWatching } from '../catalog/setting-warnings.ts';
+import { isAmbiguous, isOfEndpoint, nameOfPort } from './closed-ports.ts';
 import type { OpenPorts } from './open-ports.ts';
+import { parseRequestPath } from './request-path.ts';
+import { fixedArgumentsOf, portsOfTrigger } from './trigger-ports.ts';
+
+type Body = Omit<TriggerDetail, 'name' | 'etag' | 'enabled'>;
+
+/** The definitions of a space, as they are or as a bundle leaves them. */
+export interface Surroundings extends Lookup {
+  readonly all: () => readonly (FunctionDraft | DagDraft)[];
+}
+
+const PORTS_NAMED_MAX = 20;
 
 /** Parameters with these names are most likely those of another platform's signature. */
 const OF_PLATFORMS: ReadonlySet<string> = new Set(['context', 'req', 'callback', 'params']);
@@ -52,15 +77,12 @@ function isSetByDag(planned: PlannedNode, port: string, seen = new Set<PlannedNo
 
 /** For an endpoint that anybody may call: names the values of the DAG that a request can replace. */
 function overrideWarningOf({ ports }: OpenPorts, path: string): string | undefined {
-  const isOfPath = (name: string): boolean =>
-    path.includes(`{${name}}`) || path.includes(`{${name}+}`);
   const open = ports.filter(
-    ({ planned, name, fixed, eventOf }) =>
-      fixed === undefined &&
-      eventOf === undefined &&
-      name !== 'request' &&
-      !isOfPath(name) &&
-      isSetByDag(planned, name),
+    (port) =>
+      port.fixed === undefined &&
+      port.eventOf === undefined &&
+      !isOfEndpoint(port, path) &&
+      isSetByDag(port.planned, port.name),
   );
   const [first] = open;
   if (first === undefined) return undefined;
@@ -70,19 +92,6 @@ function overrideWarningOf({ ports }: OpenPorts, path: string): string | undefin
   return (
     `Any caller can set ${names.join(', ')}${more}, as with ?${first.name}=… in the address. ` +
     `If the caller must not choose a value, fix it in the trigger's "arguments".${ofUntil}`
-  );
-}
-
-/** A glob, a parameter as in Firestore, a regular expression, or SQL's LIKE. */
-const PATTERN = /\.?\*|\{\w+(?:=\*+)?\}|^\^|[$%?]$/u;
-
-function patternWarningOf(prefix: string): string | undefined {
-  const found = PATTERN.exec(prefix);
-  if (found === null) return undefined;
-  const plain = prefix.replace(/^\^/u, '').split(PATTERN)[0];
-  return (
-    `The prefix ${JSON.stringify(prefix)} is no pattern: only keys that begin with these very characters start a run. ` +
-    `To watch all keys that begin with ${JSON.stringify(plain)}, use that as the prefix.`
   );
 }
 
@@ -96,7 +105,10 @@ const FILLED = {
 } as const;
 
 /** @param filled the only port that the trigger has a value for, beside a handler's event */
-function portWarningOf({ ports }: OpenPorts, filled: keyof typeof FILLED): string | undefined {
+function portWarningOf(
+  { ports }: OpenPorts,
+  filled: keyof typeof FILLED,
+): DeclarationWarning | undefined {
   const isChange = filled === 'change';
   const isFilled = ({ name, eventOf }: OpenPorts['ports'][number]): boolean =>
     name === filled || eventOf !== undefined;
@@ -110,28 +122,104 @@ function portWarningOf({ ports }: OpenPorts, filled: keyof typeof FILLED): strin
   if (empty.length === 0) return undefined;
   const names = empty.slice(0, 5).map(({ node, name }) => `${name} of ${node}`);
   const [cause, gets] = FILLED[filled];
-  return (
-    `No ${cause} fills the ${empty.length > 1 ? 'ports' : 'port'} ${names.join(', ')}` +
-    `${empty.some(({ required }) => required) ? ', so each run fails' : ''}. ` +
-    `A port called ${filled} gets ${gets}; others need a default, or the trigger's "arguments".`
-  );
+  const fails = empty.some(({ required }) => required);
+  const finding =
+    `No ${cause} fills the ${empty.length > 1 ? 'ports' : 'port'} ${names.join(', ')}${fails ? ', so each run fails' : ''}. ` +
+    `A port called ${filled} gets ${gets}.`;
+  return fails ? ineffective('unfilled-port', finding) : { detail: finding };
 }
 
-/**
- * A line for each reason.
- * @param open `undefined` if the target no longer fits its functions
- */
-export function warningOf(
-  { http, key, schedule, failure }: Trigger,
-  open: OpenPorts | undefined,
-): string | undefined {
-  const lines = [
-    key && patternWarningOf(key.prefix),
+/** The settings that a trigger of this kind does not read. */
+function misplacedIn({
+  http,
+  schedule,
+  dag,
+  open,
+  publicAddress,
+  decodeCharset,
+}: Body): DeclarationWarning[] {
+  return [
+    open !== undefined &&
+      (http && dag) === undefined &&
+      '"open" is only for the endpoint of a DAG.',
+    publicAddress !== undefined &&
+      (http ?? schedule) === undefined &&
+      '"publicAddress" is only for an endpoint or a schedule.',
+    decodeCharset !== undefined && http === undefined && '"decodeCharset" is only for an endpoint.',
+  ].flatMap((finding) => (finding === false ? [] : ineffective('misplaced-setting', finding)));
+}
+
+function warningsOfIdempotencyKey({
+  idempotencyKey,
+  path,
+}: NonNullable<Body['http']>): DeclarationWarning[] {
+  const [part, name = ''] = parseRequestPath(idempotencyKey ?? '') ?? [];
+  const lacksParameter =
+    part === 'params' && !path.includes(`{${name}}`) && !path.includes(`{${name}+}`);
+  const finding = `"idempotencyKey" names the parameter ${name}, which the path ${path} does not have.`;
+  return lacksParameter
+    ? [ineffective('unknown-port', finding)]
+    : warningsOfPath('"idempotencyKey"', idempotencyKey);
+}
+
+function warningsOfPorts({ ports, target }: OpenPorts, { open, http }: Body): DeclarationWarning[] {
+  const fillable = ports.filter(({ fixed }) => fixed === undefined).map(nameOfPort);
+  const opened = Array.isArray(open) && http !== undefined && target.kind === 'dag' ? open : [];
+  const known = fillable.slice(0, PORTS_NAMED_MAX).join(', ') || 'none';
+  return [
+    ...opened
+      .filter((name) => !fillable.includes(name))
+      .map((name) =>
+        ineffective(
+          'unknown-port',
+          `"open" names ${name}, which is no port that a caller could fill. The endpoint has: ${known}.`,
+        ),
+      ),
+    ...ports
+      .filter(isAmbiguous)
+      .map((port) =>
+        ineffective(
+          'ambiguous-port',
+          `The port ${nameOfPort(port)} is closed, so each request fails: one node of that sub-DAG needs ${port.name}, and the same value would replace that of another.`,
+        ),
+      ),
+    ...ports.flatMap(({ node, planned, name, fixed }) =>
+      planned.node.wait !== undefined && name === 'until' && fixed !== undefined && 'value' in fixed
+        ? warningsOfUntil(node, JSON.parse(fixed.value))
+        : [],
+    ),
+  ];
+}
+
+/** `undefined` if the target no longer fits its functions. */
+function portsIn(body: Body, find: Lookup): OpenPorts | undefined {
+  const target = body.dag === undefined ? find.function(body.function ?? '') : find.dag(body.dag);
+  const fixed = fixedArgumentsOf(body.dag === undefined ? 'function' : 'dag', body.arguments);
+  const ports = target && portsOfTrigger(body, target, fixed, find);
+  return ports?.ok === true ? ports.value : undefined;
+}
+
+/** The trigger's warnings, and its closed ports as `open` would name them. */
+export function reviewOfTrigger(
+  body: Body,
+  space: Surroundings,
+): { readonly warnings: DeclarationWarning[]; readonly closed: string[] } {
+  const { http, key, schedule, failure } = body;
+  const open = portsIn(body, space);
+  const isPublic = open !== undefined && http?.auth === 'none';
+  // Who has written `open` has chosen what callers may set.
+  const opensUnasked = body.open === undefined && settingOf(body, 'open') === '*';
+  const warnings = [
+    key && warningsOfPrefix(key.prefix, 'start a run'),
     open && formWarningOf(open),
     open && (key ?? schedule) && portWarningOf(open, key ? 'change' : 'scheduledAt'),
     open && failure && portWarningOf(open, 'failure'),
-    open && http?.auth === 'none' ? authLevelWarningOf(open) : undefined,
-    open && http?.auth === 'none' ? overrideWarningOf(open, http.path) : undefined,
-  ].filter((line) => line !== undefined);
-  return lines.length > 0 ? lines.join('\n') : undefined;
+    failure && warningsOfWatching(failure, space),
+    isPublic ? authLevelWarningOf(open) : undefined,
+    isPublic && opensUnasked ? overrideWarningOf(open, http.path) : undefined,
+    http && warningsOfIdempotencyKey(http),
+    open && warningsOfPorts(open, body),
+    misplacedIn(body),
+  ].flatMap((found) => (typeof found === 'string' ? { detail: found } : (found ?? [])));
+  return { warnings, closed: open?.ports.filter(({ isClosed }) => isClosed).map(nameOfPort) ?? [] };
 }

@@ -8,7 +8,7 @@ import type { Endpoints } from '../ports/endpoints.ts';
 import type { Definition, DefinitionKind } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import { base64UrlOf, sha256Of } from '../service/digests.ts';
-import { isRecord, isReference } from '../service/json-values.ts';
+import { isRecord } from '../service/json-values.ts';
 import { boundReached, boundsOf } from '../service/space-bounds.ts';
 import { TABLES } from '../tables/all-tables.ts';
 import { Table } from '../tables/table.ts';
@@ -24,15 +24,15 @@ import {
   triggerSettingsOf,
   versionConflict,
 } from '@stormglass/core';
-import type { Argument } from '@stormglass/runtime';
 import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, newId, newNonce } from '../catalog/definitions.ts';
 import { checkTrigger, type NamedBody, type Targets } from './check-trigger.ts';
 import { KeyWatches } from './key-watches.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
-import { fillPorts, type OpenPorts, openPortsOf, type PortValues } from './open-ports.ts';
+import { fillPorts, lookupIn, type OpenPorts, type PortValues } from './open-ports.ts';
 import { refusalOfStream } from './streamed-dags.ts';
-import { warningOf } from './trigger-warnings.ts';
+import { type FixedArguments, fixedArgumentsOf, portsOfTrigger } from './trigger-ports.ts';
+import { reviewOfTrigger } from './trigger-warnings.ts';
 import { refusalOfNewFields } from '../service/upgrade.ts';
 
 interface TriggersDependencies {
@@ -59,7 +59,10 @@ interface PutOptions {
 }
 
 /** The body of a PUT that would make the trigger as it is. */
-type SavedBody = Omit<TriggerDetail, 'name' | 'etag' | 'url' | 'nextRunAt' | 'warning'>;
+type SavedBody = Omit<
+  TriggerDetail,
+  'name' | 'etag' | 'url' | 'nextRunAt' | 'warning' | 'warnings' | 'closed'
+>;
 
 export const triggerNotFound = (name: string): Failure => ({
   type: 'trigger-not-found',
@@ -74,23 +77,6 @@ function argumentsOf({ arguments: text }: Trigger): Readonly<Record<string, unkn
   return isRecord(parsed) ? parsed : undefined;
 }
 
-const membersOf = (value: unknown): [string, unknown][] =>
-  isRecord(value) ? Object.entries(value) : [];
-
-/** By `node parameter`. The node of a function is empty, because a rename would change it. */
-function fixedArgumentsOf(trigger: Trigger): ReadonlyMap<string, Argument> {
-  const args = argumentsOf(trigger);
-  const byNode = trigger.target.kind === 'dag' ? membersOf(args) : [['', args] as const];
-  return new Map(
-    byNode.flatMap(([node, parameters]) =>
-      membersOf(parameters).map(([name, value]): [string, Argument] => [
-        `${node} ${name}`,
-        isReference(value) ? { ref: String(value.$ref) } : { value: JSON.stringify(value) },
-      ]),
-    ),
-  );
-}
-
 export function routeOf({ http }: Pick<NamedBody, 'http'>): string | undefined {
   const parsed = http && parsePath(http.path);
   return parsed?.ok === true ? `${http?.method} ${shapeOf(parsed.segments)}` : undefined;
@@ -102,7 +88,7 @@ export class Triggers {
   readonly #table: Table<Trigger>;
   /** The last known name of each renamed target, which saves a search by its id. */
   readonly #targetNames = new WeakMap<Trigger, string>();
-  readonly #fixed = new WeakMap<Trigger, ReadonlyMap<string, Argument>>();
+  readonly #fixed = new WeakMap<Trigger, FixedArguments>();
   #all: readonly Trigger[] = [];
   #schedules: ScheduleHooks | undefined;
 
@@ -197,29 +183,33 @@ export class Triggers {
   /** @param urlOf gives the address under which the caller reaches the space's endpoints */
   detailOf(trigger: Trigger, urlOf: () => string): TriggerDetail {
     const { name, http, schedule, enabled } = trigger;
-    const open = this.portsOf(trigger);
+    const { catalog } = this.#deps;
+    const body = this.bodyOf(trigger);
+    const { warnings, closed } = reviewOfTrigger(body, {
+      ...lookupIn(catalog),
+      all: () => [...catalog.functions.all(), ...catalog.dags.all()],
+    });
     return {
       name,
       etag: this.#etagOf(trigger),
-      ...this.bodyOf(trigger),
+      ...body,
       url: http && urlOf() + http.path,
       nextRunAt: schedule && enabled ? this.#schedules?.nextRunAt(trigger) : undefined,
-      warning: warningOf(trigger, open.ok ? open.value : undefined),
+      ...(warnings.length > 0 && {
+        warning: warnings.map(({ detail }) => detail).join('\n'),
+        warnings,
+      }),
+      ...(closed.length > 0 && { closed }),
     };
   }
 
-  /** Fixed arguments for parameters that the target no longer has are left out. */
   portsOf(trigger: Trigger): Result<OpenPorts> {
     const definition = this.#targetOf(trigger);
     if (definition === undefined) return fail(notFound(trigger.target.kind, trigger.target.name));
-    const fixed = this.#fixed.get(trigger) ?? fixedArgumentsOf(trigger);
+    const fixed =
+      this.#fixed.get(trigger) ?? fixedArgumentsOf(trigger.target.kind, argumentsOf(trigger));
     this.#fixed.set(trigger, fixed);
-    const isDag = 'nodes' in definition;
-    return openPortsOf(
-      this.#deps.catalog,
-      isDag ? { kind: 'dag', dag: definition } : { kind: 'function', name: definition.name },
-      fixed.size === 0 ? undefined : (node, name) => fixed.get(`${isDag ? node : ''} ${name}`),
-    );
+    return portsOfTrigger(trigger, definition, fixed, lookupIn(this.#deps.catalog));
   }
 
   /** The request for a run of the trigger, to be passed to `InvocationService.submit`. */

@@ -1,7 +1,7 @@
 /**
  * Editions: the defaults that a function, a DAG or a trigger has by its field `edition`
- * (docs/reference/editions.md). Code asks {@link settingOf} for a setting, and never for the edition. The rows
- * of a released edition never change.
+ * (docs/reference/editions.md). Code asks {@link settingOf} for a setting, and never for the edition. The
+ * rows of a released edition never change.
  */
 
 /** Oldest first. */
@@ -24,23 +24,31 @@ interface EditionSettings {
   readonly rollbackOn4xx: boolean | undefined;
   readonly rollbackOn5xx: boolean;
   readonly open: OpenedPorts;
+  /**
+   * A function gets the address at which callers reach the endpoints, and not the header `Host` as it came.
+   */
+  readonly publicAddress: boolean;
+  /** A text body is read in the character set that it states, and `request.bytes` has what was sent. */
+  readonly decodeCharset: boolean;
   /** A `cloud.update` of an expiring value that has neither `ttlMs` nor `keepTtl`. */
   readonly unstatedExpiry: Strictness;
   readonly annotations: AnnotationRule;
   /** A value that JSON would change, and a hash of a secret's placeholder. */
   readonly inexactValues: Strictness;
   /** A deploy of a declaration that can never take effect. */
-  readonly deadDeclarations: Strictness;
+  readonly ineffectiveDeclarations: Strictness;
 }
 
 /** The definitions to which a row applies. One definition is of several kinds. */
 export type DefinitionTrait =
   | 'function'
+  | 'uses-cloud'
   | 'python'
   | 'dag'
   | 'trigger'
   | 'endpoint'
-  | 'dag-endpoint'
+  | 'endpoint-with-defaults'
+  | 'schedule'
   | 'folder';
 
 interface Row<Value> {
@@ -49,8 +57,10 @@ interface Row<Value> {
   readonly before: Value;
   readonly since: Edition;
   readonly value: Value;
-  /** What a definition does with `value`, and with `before`. Each is a sentence. */
+  /** The behaviour with `value`, and with `before`. Each is a sentence. */
   readonly texts: readonly [withValue: string, withBefore: string];
+  /** The setting with which a definition keeps its behaviour, as JSON has it. */
+  readonly otherwise?: string;
 }
 
 const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSettings[Name]> } = {
@@ -60,9 +70,10 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: true,
     texts: [
-      'A response of 400 to 499 commits nothing, unless you set "rollbackOn4xx": false.',
+      'A response of 400 to 499 commits nothing.',
       "A response of 400 to 499 commits the run's writes.",
     ],
+    otherwise: '"rollbackOn4xx": false',
   },
   rollbackOn5xx: {
     of: ['endpoint'],
@@ -70,22 +81,46 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: true,
     texts: [
-      'A response of 500 to 599 fails the run and commits nothing, unless you set "rollbackOn5xx": false.',
+      'A response of 500 to 599 fails the run and commits nothing.',
       "A response of 500 to 599 commits the run's writes.",
     ],
+    otherwise: '"rollbackOn5xx": false',
   },
   open: {
-    of: ['dag-endpoint'],
+    of: ['endpoint-with-defaults'],
     before: '*',
     since: 2027,
     value: [],
     texts: [
-      'The caller fills only the ports that have no value otherwise, and those that "open" names.',
+      'The caller fills only the ports that have no value otherwise.',
       'The caller can fill every port that no edge fills.',
     ],
+    otherwise: '"open": "*"',
+  },
+  publicAddress: {
+    of: ['endpoint', 'schedule'],
+    before: false,
+    since: 2027,
+    value: true,
+    texts: [
+      "A function's address is that of ENDPOINTS_URL, or else of X-Forwarded-Host.",
+      "A function's address is that of the header Host, and localhost on a schedule.",
+    ],
+    otherwise: '"publicAddress": false',
+  },
+  decodeCharset: {
+    of: ['endpoint'],
+    before: false,
+    since: 2027,
+    value: true,
+    texts: [
+      'A text body is read in the charset that it states.',
+      'A text body is read as UTF-8, and is bytes otherwise.',
+    ],
+    otherwise: '"decodeCharset": false',
   },
   unstatedExpiry: {
-    of: ['function'],
+    of: ['uses-cloud'],
     before: 'warn',
     since: 2027,
     value: 'fail',
@@ -100,9 +135,10 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: 'convert',
     texts: [
-      'Every argument gets the type of its annotation, unless you set "annotations": "ignore".',
+      'Every argument gets the type of its annotation.',
       'Annotations convert only numbers and truth values, and only in the runs of an endpoint.',
     ],
+    otherwise: '"annotations": "endpoints"',
   },
   inexactValues: {
     of: ['python'],
@@ -114,7 +150,7 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
       "A Decimal that loses digits, two keys that are one in JSON, and a hash of a secret's placeholder only log a warning.",
     ],
   },
-  deadDeclarations: {
+  ineffectiveDeclarations: {
     of: ['folder'],
     before: 'warn',
     since: 2027,
@@ -126,7 +162,7 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
   },
 };
 
-export type EditionSettingName = keyof EditionSettings;
+type EditionSettingName = keyof EditionSettings;
 
 type Stated = { readonly [Name in EditionSettingName]?: EditionSettings[Name] | undefined };
 
@@ -149,12 +185,39 @@ export function settingOf<Name extends EditionSettingName>(
 
 const isName = (name: string): name is EditionSettingName => Object.hasOwn(editionTable, name);
 
-export const editionSettingNames: readonly EditionSettingName[] =
-  Object.keys(editionTable).filter(isName);
+const editionSettingNames: readonly EditionSettingName[] = Object.keys(editionTable).filter(isName);
 
-export interface EditionChange {
+/** Only a function with ports says whether it takes `cloud`. Every other form may reach it. */
+export const traitsOfFunction = (definition: {
+  readonly language: string;
+  readonly usesCloud: boolean;
+  readonly isHandler?: boolean | undefined;
+  readonly runsAs?: string | undefined;
+}): DefinitionTrait[] => {
+  const { language, usesCloud, isHandler = false, runsAs = 'ports' } = definition;
+  return [
+    'function',
+    ...(usesCloud || isHandler || runsAs !== 'ports' ? (['uses-cloud'] as const) : []),
+    ...(language === 'python' ? (['python'] as const) : []),
+  ];
+};
+
+/** @param hasDefaults it is the endpoint of a DAG that has a port which the edition closes */
+export const traitsOfTrigger = (
+  { http, schedule }: { readonly http?: unknown; readonly schedule?: unknown },
+  hasDefaults: boolean,
+): DefinitionTrait[] => [
+  'trigger',
+  ...(http === undefined ? [] : (['endpoint'] as const)),
+  ...(hasDefaults ? (['endpoint-with-defaults'] as const) : []),
+  ...(schedule === undefined ? [] : (['schedule'] as const)),
+];
+
+interface EditionChange {
   readonly setting: EditionSettingName;
   readonly detail: string;
+  /** For a definition that gets the row: the setting that keeps its behaviour. */
+  readonly otherwise?: string | undefined;
 }
 
 /**
@@ -167,12 +230,15 @@ export function editionChangesOf(
   after: WithEdition,
 ): EditionChange[] {
   return editionSettingNames.flatMap((setting) => {
-    const { of, texts } = editionTable[setting];
+    const { of, texts, otherwise } = editionTable[setting];
     const isChanged =
       of.some((trait) => traits.includes(trait)) &&
       after[setting] === undefined &&
       hasRow(before, setting) !== hasRow(after, setting) &&
       JSON.stringify(settingOf(before, setting)) !== JSON.stringify(settingOf(after, setting));
-    return isChanged ? { setting, detail: texts[hasRow(after, setting) ? 0 : 1] } : [];
+    if (!isChanged) return [];
+    return hasRow(after, setting)
+      ? { setting, detail: texts[0], otherwise }
+      : { setting, detail: texts[1] };
   });
 }

@@ -5,6 +5,7 @@
 import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';
 import { tagOfText } from '../lattice/etag.ts';
+import { valueAtSteps } from '../text/value-path.ts';
 
 /** A list of which at least one item has sent its key. */
 export interface SentList {
@@ -25,15 +26,10 @@ const listOf = (digests: string): string[] =>
     digests.slice(at * DIGEST_LENGTH, (at + 1) * DIGEST_LENGTH),
   );
 
-const memberOf = (holder: unknown, name: string): unknown =>
-  typeof holder === 'object' && holder !== null && Object.hasOwn(holder, name)
-    ? Reflect.get(holder, name)
-    : undefined;
-
 /** `7` and `"7"` are one name, since a service may give an id as either. `undefined` if the item has none. */
 export function itemNameOf(item: EncodedValue, eachKey: string): string | undefined {
   const path = eachKey === '.' ? [] : eachKey.split('.');
-  const value = path.reduce<unknown>(memberOf, JSON.parse(item));
+  const value = valueAtSteps(JSON.parse(item), path);
   const isName =
     typeof value === 'number' ||
     (typeof value === 'string' && value !== '' && value.length <= NAME_LENGTH_MAX);

@@ -49,6 +49,8 @@ export interface FunctionSettings extends DagSettings {
   /** Each machine that can run this Python function keeps so many instances of it loaded. */
   readonly keepWarm?: number | undefined;
   readonly annotations?: AnnotationRule | undefined;
+  /** As in `PythonPackages`. */
+  readonly locked?: boolean | undefined;
 }
 
 export interface TriggerSettings {
@@ -56,6 +58,8 @@ export interface TriggerSettings {
   readonly edition?: number | undefined;
   /** The ports that the caller of a DAG's endpoint may fill although they have a value, as `node.port`. */
   readonly open?: '*' | string[] | undefined;
+  readonly publicAddress?: boolean | undefined;
+  readonly decodeCharset?: boolean | undefined;
 }
 
 export type SettingName = keyof FunctionSettings;
@@ -79,12 +83,15 @@ export const settingTable: Readonly<Record<SettingName, Setting>> = {
   streamFetch: { label: 'stream fetch', since: 21 },
   keepWarm: { label: 'keep warm', since: 21 },
   annotations: { label: 'annotations', since: 22 },
+  locked: { label: 'locked', since: 22 },
 };
 
 export const triggerSettingTable: Readonly<Record<keyof TriggerSettings, Pick<Setting, 'since'>>> =
   {
     edition: { since: 22 },
     open: { since: 22 },
+    publicAddress: { since: 22 },
+    decodeCharset: { since: 22 },
   };
 
 /** The settings that a trigger states. An empty `open` is one of them: it closes ports without an edition. */

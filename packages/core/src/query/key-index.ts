@@ -8,7 +8,25 @@ import { MAIN_SPACE, type SpaceId } from '../base/space.ts';
 export interface KeyIndex {
   readonly prefix: string;
   readonly fields: readonly string[];
+  /**
+   * Without it, brackets in a field are part of a name, as in the positions that release 1.1.0 has stored.
+   */
+  readonly readsBrackets?: true | undefined;
 }
+
+export const hasBrackets = ({ fields }: KeyIndex): boolean =>
+  fields.some((field) => field.includes('['));
+
+/** All that decides an index's positions, and nothing else. */
+export const keyIndexOf = ({ prefix, fields, readsBrackets }: KeyIndex) => ({
+  prefix,
+  fields: [...fields],
+  ...(readsBrackets && { readsBrackets }),
+});
+
+/** The definition as it is read when it is declared now. */
+export const newIndexOf = (index: KeyIndex): KeyIndex =>
+  keyIndexOf({ ...index, readsBrackets: hasBrackets(index) || undefined });
 
 export interface NamedIndex extends KeyIndex {
   readonly name: string;

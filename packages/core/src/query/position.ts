@@ -5,6 +5,7 @@
 import type { EncodedValue, Key } from '../base/ids.ts';
 import { hasValue, valueOf } from '../lattice/capsule-view.ts';
 import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
+import { firstNamesOf, ownMemberOf, valueAtSteps } from '../text/value-path.ts';
 import { type KeyIndex, VALUE_FIELD } from './key-index.ts';
 
 export type Position = string;
@@ -66,22 +67,28 @@ export function encodeField(value: unknown): string {
   return `${TAGS.string}${value.slice(0, INDEXED_LENGTH_MAX).replaceAll(ESCAPED, escaped)}\0`;
 }
 
+/** A list is read without its items where no field names one, so its length must not count. */
+const indexedMemberOf = (holder: unknown, name: string): unknown =>
+  name === 'length' && Array.isArray(holder) ? undefined : ownMemberOf(holder, name);
+
 /** The part of a decoded value that a field of an index names; `null` if it is missing. */
-export function fieldOf(value: unknown, field: string): unknown {
+export function fieldOf(value: unknown, field: string, readsBrackets = true): unknown {
   if (field === VALUE_FIELD) return value;
-  let found = value;
-  for (const name of field.split('.')) {
-    if (typeof found !== 'object' || found === null || !Object.hasOwn(found, name)) return null;
-    if (name === 'length' && Array.isArray(found)) return null;
-    found = Reflect.get(found, name);
-  }
-  return found;
+  const steps = field.split('.');
+  const found = readsBrackets
+    ? valueAtSteps(value, steps, indexedMemberOf)
+    : steps.reduce(indexedMemberOf, value);
+  return found ?? null;
 }
 
 /** @param value decoded */
-function positionOfDecoded({ fields }: KeyIndex, key: Key, value: unknown): Position {
+function positionOfDecoded(
+  { fields, readsBrackets }: KeyIndex,
+  key: Key,
+  value: unknown,
+): Position {
   let encoded = '';
-  for (const field of fields) encoded += encodeField(fieldOf(value, field));
+  for (const field of fields) encoded += encodeField(fieldOf(value, field, readsBrackets === true));
   return `${encoded}:${key}`;
 }
 
@@ -101,11 +108,14 @@ export function positionOfValue(
 function decodedFor(indexes: readonly KeyIndex[], capsule: Capsule): unknown {
   if (capsule.kind !== 'set' && capsule.kind !== 'map')
     return JSON.parse(valueOf(capsule) ?? 'null');
-  const names = indexes.flatMap(({ fields }) => fields.map((field) => field.split('.')[0] ?? ''));
+  const names = indexes.flatMap(({ fields }) => fields.flatMap(firstNamesOf));
   if (capsule.kind === 'set')
     return names.some((name) => /^\d+$/u.test(name)) ? JSON.parse(valueOf(capsule) ?? '[]') : [];
   return Object.fromEntries(
-    names.map((name) => [name, JSON.parse(capsule.fields.get(name)?.value ?? 'null')]),
+    [...new Set(names)].flatMap((name) => {
+      const text = capsule.fields.get(name)?.value;
+      return text === undefined || text === null ? [] : [[name, JSON.parse(text)]];
+    }),
   );
 }
 

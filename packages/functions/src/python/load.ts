@@ -1,7 +1,7 @@
 /**
  * A function as its fork server gets it (stormglass/preparing.py).
  */
-import type { FunctionDefinition } from '@stormglass/core';
+import { type FunctionDefinition, settingOf } from '@stormglass/core';
 import { topLevelOf } from './top-level.ts';
 
 /** Returns JSON text. */
@@ -23,6 +23,8 @@ export function loadOf(
     env: Object.fromEntries(variables),
     form: definition.runsAs ?? 'ports',
     export: definition.entry?.exportName,
+    annotations: settingOf(definition, 'annotations'),
+    inexactValues: settingOf(definition, 'inexactValues'),
     usesCloud: definition.cloudPosition !== undefined,
     leadingImports: topLevelOf(source).leadingImports,
   });

@@ -293,7 +293,7 @@ loop = []
 loop.append(loop)`;
 
   test('become JSON, or are refused with their place', async () => {
-    using f = start(evaluating(head));
+    using f = start(evaluating(head), { edition: 2027 });
     const array = (dtype: string, shape: number[], data: number[]) => ({
       $ndarray: dtype,
       shape,
@@ -361,6 +361,16 @@ loop.append(loop)`;
     ])
       expect((await f.failure({ code })).type, code).toBe('value-too-large');
     expect(f.fate).toBe('keep');
+  });
+
+  test('without an edition a Decimal is rounded, and the later of two keys wins, each with a warning', async () => {
+    using f = start(evaluating(head));
+    const code = '[decimal.Decimal("10.00") / 3, {"7": 1, "8": 2, 7: 3}]';
+    expect(await f.result({ code })).toEqual([10 / 3, { 7: 3, 8: 2 }]);
+    expect(f.lines).toEqual([
+      expect.stringContaining('lost digits'),
+      expect.stringContaining('later entry'),
+    ]);
   });
 
   test('come back as bytes and arrays, small or large, from their text or their decoded form', async () => {

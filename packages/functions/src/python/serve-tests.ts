@@ -11,6 +11,7 @@ import {
   type ConsistencyLevel,
   type FunctionDefinition,
   invocationLevel,
+  settingOf,
   unsignedPlaceholderOf,
 } from '@stormglass/core';
 import type { CloudReply } from '@stormglass/runtime';
@@ -28,6 +29,7 @@ import { mistakeOfIndexes } from '../javascript/testing/memory-queries.ts';
 import { MemoryRun } from '../javascript/testing/memory-run.ts';
 
 interface PythonOptions {
+  readonly edition: number | null;
   readonly secrets: GivenSecrets;
   readonly functions: readonly string[];
   readonly indexes: NonNullable<TestCloudOptions['indexes']>;
@@ -83,6 +85,7 @@ function openCall(path: string, place: Place, name: string, values: object = {})
   const memory = new MemoryCall({
     ...place,
     id,
+    language: 'python',
     // Python makes the `cloud` of a mock, so the mock gets the way to open its call.
     cloudOf:
       (keys, given, part): Callee =>
@@ -130,7 +133,7 @@ const mockNamed =
   (values, open) =>
     typeof open === 'function' ? open(values, name) : undefined;
 
-function openTest(path: string): void {
+function openTest(path: string, ofFolder: number | undefined): void {
   const control = connectTo(path);
   const lists = { started: [], resumed: [], cancelled: [], watched: [] };
   readFrames(control, ([type, sent]) => {
@@ -139,19 +142,31 @@ function openTest(path: string): void {
       new OutgoingFrame().send(control, ...taken);
       return;
     }
-    const { secrets, functions, indexes, consistency, after }: PythonOptions = Object(sent);
+    const {
+      secrets,
+      functions,
+      indexes,
+      consistency,
+      after,
+      edition: stated,
+    }: PythonOptions = Object(sent);
+    const edition = stated ?? ofFolder;
     const mistake = allLevels.includes(consistency)
       ? mistakeOfIndexes(indexes)
       : `consistency is one of ${allLevels.join(', ')}`;
     if (mistake !== undefined) {
-      new OutgoingFrame().send(control, JSON.stringify(`${mistake}.`));
+      new OutgoingFrame().send(control, JSON.stringify(`${mistake}.`), 'null');
       return;
     }
-    new OutgoingFrame().send(control);
+    new OutgoingFrame().send(
+      control,
+      'null',
+      JSON.stringify(settingOf({ edition }, 'inexactValues')),
+    );
     const keys = keysOfTests.get(after ?? path) ?? keysOfTests.get(path) ?? new MemoryKeys();
     keysOfTests.set(path, keys);
     const mocks = Object.fromEntries(functions.map((name) => [name, mockNamed(name)]));
-    const given = { secrets, functions: mocks, indexes, ...lists };
+    const given = { secrets, functions: mocks, indexes, edition, ...lists };
     const run = new MemoryRun(invocationLevel(consistency, undefined));
     lastRun += 1;
     void openCall(
@@ -162,9 +177,12 @@ function openTest(path: string): void {
   });
 }
 
-/** Ends the process with its input, so that it never outlives the tests. */
-export function servePython(): void {
+/**
+ * Ends the process with its input, so that it never outlives the tests.
+ * @param edition that of a test which names none
+ */
+export function servePython(edition?: number): void {
   createInterface(process.stdin)
-    .on('line', openTest)
+    .on('line', (path) => openTest(path, edition))
     .on('close', () => process.exit());
 }

@@ -10,6 +10,7 @@ import {
   isInRange,
   type Key,
   type KeyIndex,
+  keyIndexOf,
   keyOfPosition,
   parseQuery,
   type Position,
@@ -24,7 +25,7 @@ export interface IndexRows extends KeyIndex {
   readonly positions: readonly Position[];
 }
 
-const nameOf = ({ prefix, fields }: KeyIndex): string => JSON.stringify([prefix, fields]);
+const nameOf = (index: KeyIndex): string => JSON.stringify(keyIndexOf(index));
 
 /** A bound may be the very value, as in a page that begins after it. */
 const closed = ({ gt, gte = gt, lt, lte = lt }: Bounds): Bounds => ({

@@ -72,6 +72,14 @@ describe('a play', () => {
     expect(stored(await play(base, ...lines, 'wait 600'))).toEqual({ k: 1 });
   });
 
+  test("follows a function's edition", async () => {
+    const a = `(cloud) => { await cloud.put('l', 2, { ttlMs: 500 }); return cloud.update('l', () => 3) }`;
+    const old = experimentOf({ a });
+    const functions = old.functions.map((one) => ({ ...one, edition: 2027 }));
+    expect(results(await finish(old))).toEqual({ a: 3 });
+    expect((await finish({ ...old, functions })).runs[0]?.error?.detail).toContain('keepTtl');
+  });
+
   test('keeps only the flushed writes of a run that fails', async () => {
     const a = `(cloud) => { await cloud.put('k', 1); await cloud.flush(); await cloud.put('l', 2); throw new Error('no') }`;
     const played = await finish(experimentOf({ a }));

@@ -103,8 +103,9 @@ function definitionOf(source: LabFunction, code: LabCode): FunctionDefinition {
   const defined = code.defineFunction({ ...source, version: source.version ?? 1 });
   if (!defined.ok)
     throw new Error(`The function ${source.name} cannot run: ${defined.failure.detail}`);
-  definedFunctions.set(source, defined.value);
-  return defined.value;
+  const definition = { ...defined.value, edition: source.edition };
+  definedFunctions.set(source, definition);
+  return definition;
 }
 
 /** Throws an error that names the first problem. */
@@ -194,13 +195,22 @@ function cachesOf({ caches, setup, workers }: Experiment): Experiment['caches'] 
   );
 }
 
-const dagOf = ({ name, version = 1, nodes, edges, timeoutMs, onFailure }: LabDag): Dag => ({
+const dagOf = ({
+  name,
+  version = 1,
+  nodes,
+  edges,
+  timeoutMs,
+  onFailure,
+  edition,
+}: LabDag): Dag => ({
   name,
   version,
   nodes,
   edges,
   timeoutMs,
   onFailure,
+  edition,
 });
 
 function checkDag({ name, nodes, edges }: Dag, { functions, dags }: Definitions): void {

@@ -7,6 +7,7 @@ import {
   type EncodedValue,
   KEY_PAGE_SIZE_DEFAULT,
   type NamedIndex,
+  newIndexOf,
   parseQueryText,
   positionOfValue,
   rangeOfQuery,
@@ -28,7 +29,7 @@ export function listOfQuery(
   const parsed = parseQueryText(type, options);
   if (!parsed.ok) return undefined;
   const { index: name, prefix = '', where, order, cursor, limit } = parsed.value;
-  const index = indexes.find((one) => one.name === name) ?? { prefix, fields: [] };
+  const index = newIndexOf(indexes.find((one) => one.name === name) ?? { prefix, fields: [] });
   const whole = rangeOfQuery(index, parsed.value);
   if (!whole.ok) return undefined;
   const isCount = type === 'count';

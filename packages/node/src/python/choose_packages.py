@@ -111,6 +111,8 @@ def own_package(name: str) -> Iterator[metadata.Distribution]:
 
 def dependencies(candidate: Candidate, extras: set[str]) -> Iterator[Any]:
     """A package of the interpreter is used as it is, so only its extras count."""
+    if task["isLocked"]:
+        return
     for requirement in map(Requirement, candidate.requires):
         marker = requirement.marker
         if marker is None or marker.evaluate({"extra": ""}):

@@ -16,6 +16,7 @@ import {
 import type { Interpreter } from './interpreter.ts';
 import {
   invalidRange,
+  isLock,
   type PackageTable,
   type Requirement,
   requirementsOf,
@@ -47,8 +48,8 @@ export interface Locked extends PythonPackages {
   readonly warnings?: readonly FunctionWarning[] | undefined;
 }
 
-const textOf = ({ packages = {}, hashes = {} }: PythonPackages): string =>
-  canonicalJson([packages, hashes]);
+const textOf = ({ packages = {}, hashes = {}, locked = false }: PythonPackages): string =>
+  canonicalJson([packages, hashes, locked]);
 
 const foldersIn = ({ packages }: Provided): readonly string[] =>
   packages.flatMap(({ folder }) => folder ?? []);
@@ -99,7 +100,7 @@ export class PackageResolver {
   ): Promise<Result<Locked>> {
     // So an edit of the source needs neither an index nor the store.
     if (textOf(sent) === textOf(saved))
-      return succeed({ packages: sent.packages, hashes: sent.hashes });
+      return succeed({ packages: sent.packages, hashes: sent.hashes, locked: sent.locked });
     const key = `${textOf(sent)} ${textOf(saved)} ${mayInstall}`;
     const locking =
       this.#locking.get(key) ??
@@ -134,7 +135,7 @@ export class PackageResolver {
     if (wanted.value.length === 0) return succeed({});
     const provided = await this.#provide(wanted.value, pins, { mayInstall, isSaved: false });
     if (!provided.ok) return provided;
-    const locked = lockOf(wanted.value, provided.value);
+    const locked = { ...lockOf(wanted.value, provided.value), locked: sent.locked };
     this.#provided.set(textOf(locked), Promise.resolve(succeed(foldersIn(provided.value))));
     return succeed(locked);
   }
@@ -205,6 +206,7 @@ export class PackageResolver {
     );
     const task = {
       requirements: wanted.map(({ line }) => line),
+      isLocked: isLock(wanted),
       pins,
       wheels,
       takesOthers,

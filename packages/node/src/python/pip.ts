@@ -7,7 +7,7 @@ import { fail, type Result, succeed } from '@stormglass/core';
 import { type ProgramEnd, runProgram } from '../processes/run-program.ts';
 import type { Interpreter } from './interpreter.ts';
 import { refusalOfPip } from './pip-refusal.ts';
-import { normalisedName, type Requirement } from './requirements.ts';
+import { isLock, normalisedName, type Requirement } from './requirements.ts';
 
 /** Wheels can have gigabytes. */
 export const INSTALL_MS_MAX = 30 * 60_000;
@@ -51,6 +51,7 @@ export class Pip {
     const options = ['--dry-run', '--report', '-', '--constraint', file];
     const printed = await this.#ask('install', [
       ...options,
+      ...(isLock(requirements) ? ['--no-deps'] : []),
       '--',
       ...requirements.map(({ line }) => line),
     ]);

@@ -12,7 +12,13 @@ export interface Requirement {
   readonly line: string;
   /** As `sha256:…`. The wheel must have one of them. Only a requirement of one version has any. */
   readonly hashes?: readonly string[] | undefined;
+  /** It is one version of a lock, whose dependencies the lock has decided. */
+  readonly isLocked?: boolean;
 }
+
+/** Whether these are installed as they are. An older client may have put a range among them. */
+export const isLock = (requirements: readonly Requirement[]): boolean =>
+  requirements.every(({ isLocked }) => isLocked === true);
 
 const NAME = /^(?<name>[a-z\d](?:[\w.-]*[a-z\d])?)(?<extras>\[[\w,. -]+\])?$/iu;
 /** Leaves no room for a URL, a path, a marker or an option. */
@@ -33,6 +39,7 @@ export function invalidRange(name: string, range: string): Result<never> {
 export function requirementsOf({
   packages = {},
   hashes = {},
+  locked = false,
 }: PythonPackages): Result<readonly Requirement[]> {
   const byPin = new Map(
     Object.entries(hashes).map(([pin, all]) => [pin.replace(/^[^=]*/u, normalisedName), all]),
@@ -47,7 +54,12 @@ export function requirementsOf({
       return invalidRange(written, text);
     const name = normalisedName(spelt);
     const ofClauses = clauses.map((one) => byPin.get(name + one.replaceAll(/\s/gu, '')));
-    requirements.push({ name, line: name + extras + specifier, hashes: ofClauses.find(Boolean) });
+    requirements.push({
+      name,
+      line: name + extras + specifier,
+      hashes: ofClauses.find(Boolean),
+      ...(locked && /^==[^=*,]+$/u.test(specifier) && { isLocked: true }),
+    });
   }
   return succeed(requirements);
 }

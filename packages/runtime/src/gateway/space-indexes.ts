@@ -8,7 +8,9 @@ import {
   indexesMaxOf,
   indexNotFound,
   isSameIndex,
+  keyIndexOf,
   type NamedIndex,
+  newIndexOf,
   type Result,
   type SpaceId,
   type StorageId,
@@ -73,8 +75,12 @@ export class SpaceIndexes {
         ({ list, building }) => !building.includes(id) && list.indexes.some((one) => one.id === id),
       );
     return newestOf(answers)
-      .indexes.map(({ id, name, prefix, fields }): IndexState => {
-        return { name, prefix, fields, status: isReady(id) ? 'ready' : 'building' };
+      .indexes.map((index): IndexState => {
+        return {
+          name: index.name,
+          ...keyIndexOf(index),
+          status: isReady(index.id) ? 'ready' : 'building',
+        };
       })
       .toSorted((a, b) => compareTexts(a.name, b.name));
   }
@@ -87,11 +93,10 @@ export class SpaceIndexes {
       if (!added.ok) return added;
       if (added.value.length === 0) return succeed(undefined);
       created = added.value;
-      const declared = created.map(({ name, prefix, fields }, at) => ({
+      const declared = created.map((index, at) => ({
         id: `${revision + 1}.${at}`,
-        name,
-        prefix,
-        fields,
+        name: index.name,
+        ...newIndexOf(index),
       }));
       return succeed([...indexes, ...declared]);
     });

@@ -9,6 +9,10 @@ const ADDITIONS = {
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
   },
+  'index-brackets': {
+    protocol: 27,
+    reason: "An older machine takes the brackets in an index's field for part of a name.",
+  },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 
 export type Addition = keyof typeof ADDITIONS;

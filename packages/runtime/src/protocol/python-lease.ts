@@ -11,6 +11,7 @@ export const leaseRequest = z.object({
   holder: z.string(),
   packages: z.record(z.string(), z.string()),
   hashes: z.record(z.string(), z.array(z.string())).optional(),
+  locked: z.boolean().optional(),
   blobs: blobTable.optional(),
   needs: z.array(z.string()),
   memoryMb: z.number().int().positive(),

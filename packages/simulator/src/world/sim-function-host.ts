@@ -65,7 +65,8 @@ const DONE: CloudReply = { status: 'done' };
 
 function keyOf({ id, firstRun, keyPath }: Call): string {
   const { invocation, node } = must(parseCallAddress(id), 'A call has an address');
-  return `${firstRun ?? segmentOfId(invocation).run} ${keyPath ?? node}`;
+  // It begins as a real key does, by which the executor finds it in a request.
+  return `${firstRun ?? segmentOfId(invocation).run}-${'0'.repeat(24)} ${keyPath ?? node}`;
 }
 
 export class SimFunctionHost implements FunctionHost {

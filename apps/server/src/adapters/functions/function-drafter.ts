@@ -15,10 +15,13 @@ import {
 } from '@stormglass/control';
 import {
   canonicalJson,
+  codeTextsOf,
   fail,
   formOf,
   type FunctionDefinition,
+  type FunctionWarning,
   hasOlderAdapter,
+  ineffectiveOfFunction,
   MAIN_SPACE,
   oneAtATime,
   type Result,
@@ -94,7 +97,10 @@ async function build(
   const kept = fits(saved)
     ? { ...withWarnings(draft, ofPackages), packages: saved.packages, artifact: saved.artifact }
     : undefined;
-  if (kept !== undefined && !hasOlderAdapter(kept)) return succeed(kept);
+  // The adapter of an earlier release does not know the address that a schedule of an edition sends.
+  const mayLackAddress =
+    draft.runsAs === 'fetch' && body.edition !== undefined && saved?.edition === undefined;
+  if (kept !== undefined && !hasOlderAdapter(kept) && !mayLackAddress) return succeed(kept);
   const built = await (await loadBuilder()).build(plan, packages, mayInstall);
   // Without its packages, a function goes on with the adapter that it has.
   if (!built.ok) return kept === undefined ? built : succeed(kept);
@@ -142,6 +148,19 @@ async function draftInPython(
   return succeed(withWarnings(withNeeds(drafted.value, body.needs), warnings));
 }
 
+const SETS_ZONE = /\bprocess\.env(?:\.TZ|\[['"]TZ['"]\])\s*=(?!=)/u;
+
+/** The text may be a comment, so no deploy is refused for it. */
+const warningsOfZoneInCode = (draft: FunctionDraft): FunctionWarning[] =>
+  codeTextsOf(draft).some((text) => SETS_ZONE.test(text))
+    ? [
+        {
+          detail:
+            "Setting process.env.TZ has no effect: a function's time zone is UTC. Pass timeZone where a date is formatted.",
+        },
+      ]
+    : [];
+
 const savedFormOf = (saved: FunctionDefinition | undefined) =>
   saved && { form: formOf(saved), ports: saved.parameters.map(({ name }) => name) };
 
@@ -185,11 +204,12 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
   return async (name, body, options) => {
     const drafted = await draftOf(name, body, options);
     if (!drafted.ok) return fail({ ...drafted.failure, function: name });
-    const isIdle = body.keepWarm !== undefined && body.language !== 'python';
-    const detail = '`keepWarm` has no effect on JavaScript, whose instances start in milliseconds.';
     return succeed({
       ...settingsOf(body),
-      ...withWarnings(drafted.value, isIdle ? [{ detail }] : []),
+      ...withWarnings(drafted.value, [
+        ...ineffectiveOfFunction(body),
+        ...warningsOfZoneInCode(drafted.value),
+      ]),
     });
   };
 }

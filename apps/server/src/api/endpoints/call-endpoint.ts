@@ -8,8 +8,15 @@ import {
   type Port,
   type PortValues,
   responseRulesOf,
+  warningsOfIgnored,
 } from '@stormglass/control';
-import { type Failure, type FunctionDefinition, isAdapted, succeed } from '@stormglass/core';
+import {
+  type Failure,
+  type FunctionDefinition,
+  isAdapted,
+  settingOf,
+  succeed,
+} from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
@@ -26,8 +33,10 @@ import {
   isInBody,
   keyHeaderOf,
   maySeeReplay,
+  warningsOfMissingKey,
 } from './endpoint-identity.ts';
 import { answersNull, getsInBase64, refusalOfOlderAction, textTypeOf } from './handler-rules.ts';
+import { setPublicAddress } from './public-headers.ts';
 import { receiveBody } from './receive-body.ts';
 import {
   base64Of,
@@ -38,7 +47,12 @@ import {
   requestText,
   sentHeadersOf,
 } from './request-values.ts';
-import { refusalOfPlaceholder, replaceSecrets, unrecordedOf } from './request-secrecy.ts';
+import {
+  refusalOfPlaceholder,
+  refusalOfTranscoded,
+  replaceSecrets,
+  unrecordedOf,
+} from './request-secrecy.ts';
 import {
   failureOfCall,
   isSuccess,
@@ -56,6 +70,8 @@ export interface CallDependencies {
   readonly codec: BodyCodec;
   /** Whether a text is an API key's secret or the server's token. */
   readonly isCredential: (text: string) => boolean;
+  /** `ENDPOINTS_URL`, if it is set. */
+  readonly statedUrl?: string | undefined;
   readonly nowMs: () => number;
   readonly timers: Pick<Timers, 'after'>;
   readonly watches: Watches;
@@ -67,7 +83,7 @@ const WHOLE_REQUEST = 'request';
 const HEAD_BYTES = 64 * 1024;
 
 function partsOf(
-  { isCredential }: CallDependencies,
+  { isCredential, statedUrl }: CallDependencies,
   { prefix, path, parts, queryText, services }: Address,
   route: Route,
   { req: request }: ServerResponse,
@@ -81,6 +97,7 @@ function partsOf(
     headers: lazily(() => {
       const headers = headersForFunction(request.headers, isCredential);
       replaceSecrets(headers, services.secrets);
+      if (settingOf(route.trigger, 'publicAddress')) setPublicAddress(headers, statedUrl);
       if (prefix !== '')
         headers.set('x-forwarded-prefix', (headers.get('x-forwarded-prefix') ?? '') + prefix);
       return headers;
@@ -90,7 +107,7 @@ function partsOf(
 
 function whatToRead(
   ports: readonly Port[],
-  { idempotencyPath }: Route,
+  { idempotencyPath, trigger }: Route,
   bytes: Uint8Array,
   contentType = '',
 ): ContentToRead {
@@ -108,6 +125,7 @@ function whatToRead(
     fields,
     needsWhole: fields.includes(WHOLE_REQUEST),
     needsRaw,
+    decodeCharset: settingOf(trigger, 'decodeCharset'),
     keyPath: isInBody(idempotencyPath) ? idempotencyPath : undefined,
     jsonBytesMax: ARGUMENTS_BYTES_MAX / Math.max(1, copies) - HEAD_BYTES,
   };
@@ -161,6 +179,7 @@ export async function callEndpoint(
   const body = bytes.ok ? bytes.value : undefined;
   const forged =
     refusalOfPlaceholder(headers, parts, body, address.services.secrets) ??
+    (content.ok ? refusalOfTranscoded(content.value, address.services.secrets) : undefined) ??
     ports.map(({ eventOf }) => refusalOfOlderAction(eventOf, parts.queryText, body)).find(Boolean);
   if (forged !== undefined) {
     refuseRequest(response, forged);
@@ -192,11 +211,20 @@ export async function callEndpoint(
   // A repeated request gets the first response even if it could not run itself.
   const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
   // After a failure or a refusal the sender may try again, and a forged request uses up no key.
+  const keyed = { address, route, request: response.req, parts, content };
+  const isSent = (name: string): boolean =>
+    (content.ok && content.value.fields.has(name)) || parts.query().has(name);
+  const warnings = [...warningsOfIgnored(ports, isSent), ...warningsOfMissingKey(keyed)];
   const request = bound.ok
-    ? succeed({ ...bound.value, usesUpKey: isSuccess, ...responseRulesOf(route.http) })
+    ? succeed({
+        ...bound.value,
+        usesUpKey: isSuccess,
+        ...responseRulesOf(route.trigger),
+        ...(warnings.length > 0 && { warnings }),
+      })
     : bound;
   const submitted = await address.use(async () => {
-    const identity = await identityOf({ address, route, request: response.req, parts, content });
+    const identity = await identityOf(keyed);
     const options = {
       onClose: onCloseOf(response.req),
       onRun: onRunOf(response.req),

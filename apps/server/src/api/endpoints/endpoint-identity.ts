@@ -63,6 +63,19 @@ function sentKeyOf({
   return succeed(content.ok ? content.value.key : undefined);
 }
 
+/**
+ * The warning for a request that lacks the key at which its trigger looks, so that each repeat of it runs.
+ */
+export function warningsOfMissingKey(keyed: KeyedRequest): string[] {
+  const path = keyed.route.http.idempotencyKey;
+  const sent = path === undefined ? undefined : sentKeyOf(keyed);
+  return sent?.ok === true && sent.value === undefined
+    ? [
+        `The request has no value at ${path}, the trigger's "idempotencyKey", so each repeat of it runs again.`,
+      ]
+    : [];
+}
+
 /** Without digests, a request with the same key is the same request, whatever else differs. */
 const identityWith = (key: string): RequestIdentity => ({ key, digests: new Map() });
 

@@ -32,6 +32,7 @@ export interface EndpointsAppOptions {
   readonly token: string | undefined;
   readonly nowMs: () => number;
   readonly timers: Pick<Timers, 'after'>;
+  readonly statedUrl?: CallDependencies['statedUrl'];
   readonly tracing?: CallDependencies['tracing'];
   readonly onBug: (error: unknown) => void;
 }
@@ -95,7 +96,15 @@ export class EndpointsApp {
     const isCredential = (text: string): boolean =>
       isApiKeySecret(text) || (token !== undefined && isSameSecret(text, token));
     this.watches = new Watches(timers);
-    this.#calls = { codec, nowMs, timers, isCredential, watches: this.watches, tracing };
+    this.#calls = {
+      codec,
+      nowMs,
+      timers,
+      isCredential,
+      watches: this.watches,
+      tracing,
+      statedUrl: options.statedUrl,
+    };
   }
 
   readonly route = (request: IncomingMessage, response: ServerResponse): void => {

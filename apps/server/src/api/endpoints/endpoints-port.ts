@@ -61,6 +61,10 @@ export class EndpointsPort implements EndpointsAccess {
     });
   }
 
+  get statedUrl(): string | undefined {
+    return this.#options.publicUrl;
+  }
+
   /** Requests wait until this is called. */
   serve(listener: RequestListener): void {
     this.#listener = listener;

@@ -73,6 +73,10 @@ export class MachinePorts implements EndpointsAccess {
     return this.#own.urlOf(headers, machine?.port);
   };
 
+  get statedUrl(): string | undefined {
+    return this.#own.statedUrl;
+  }
+
   readonly warnOfLink = (): string | undefined => this.#own.warnOfLink();
 
   close(): void {

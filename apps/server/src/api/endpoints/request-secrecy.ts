@@ -6,6 +6,7 @@ import querystring from 'node:querystring';
 import type { Unrecorded } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
 import type { Secrets } from '@stormglass/outbound';
+import type { Content } from '../../http/read-content.ts';
 import { cookiesOf, CREDENTIAL_NAME } from './credentials.ts';
 import type { RequestParts } from './request-values.ts';
 import type { Route } from './route-table.ts';
@@ -65,6 +66,17 @@ export function refusalOfPlaceholder(
   // The function may undo the escapes of JSON and of forms.
   const escaped = [...texts, body?.toString('latin1')].join(' ').replaceAll('\\u00', '%');
   return secrets.hasPlaceholder(querystring.unescape(escaped)) ? PLACEHOLDER_SENT : undefined;
+}
+
+/** The same for a body in another character set, whose bytes do not spell the placeholder. */
+export function refusalOfTranscoded(
+  { isTranscoded, body, fields }: Content,
+  secrets: Secrets,
+): Failure | undefined {
+  if (isTranscoded !== true || secrets.opened().length === 0) return undefined;
+  return secrets.hasPlaceholder([body, ...fields.values()].join(' '))
+    ? PLACEHOLDER_SENT
+    : undefined;
 }
 
 /** `undefined` if the history may keep all of the request's run. */

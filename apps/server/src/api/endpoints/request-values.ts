@@ -26,7 +26,7 @@ export function lazily<T>(make: () => T): () => T {
 export const parseQuery = (text: string): ReadonlyMap<string, unknown> =>
   groupFields(new URLSearchParams(text));
 
-export function requestText(parts: RequestParts, { body = 'null', text }: Content): string {
+export function requestText(parts: RequestParts, { body = 'null', text, bytes }: Content): string {
   const head = JSON.stringify({
     method: parts.method,
     path: parts.path,
@@ -34,7 +34,10 @@ export function requestText(parts: RequestParts, { body = 'null', text }: Conten
     query: Object.fromEntries(parts.query()),
     headers: Object.fromEntries(parts.headers()),
   });
-  return `${head.slice(0, -1)},"body":${body}${text === undefined ? '' : `,"text":${text}`}}`;
+  const members = Object.entries({ body, text, bytes }).flatMap(([name, value]) =>
+    value === undefined ? [] : `,"${name}":${value}`,
+  );
+  return `${head.slice(0, -1)}${members.join('')}}`;
 }
 
 /** The value at a path that `parseRequestPath` gave, unless that leads into the body. */

@@ -35,8 +35,10 @@ import { originalOfDag } from '../../spaces/originals.ts';
 import { scanKeys } from '../../spaces/scan-keys.ts';
 import {
   contractHeader,
+  knowsEditions,
   readableDeploy,
   readableFunctions,
+  readableSettings,
   readsIndexes,
   readsPython,
   withStoredFields,
@@ -86,10 +88,16 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
       const indexes = readsIndexes(headers) ? await indexesOf(context) : [];
       const fields = {
         functions: streamedList(
-          byName(readableFunctions(headers, catalog.functions.all())).map(bundledFunction),
+          byName(readableFunctions(headers, catalog.functions.all())).map((one) =>
+            readableSettings(headers, bundledFunction(one)),
+          ),
         ),
-        dags: streamedList(byName(catalog.dags.all()).map(bundledDag)),
-        triggers: streamedList(triggers.all().map((one) => bundledTrigger(triggers, one))),
+        dags: streamedList(
+          byName(catalog.dags.all()).map((one) => readableSettings(headers, bundledDag(one))),
+        ),
+        triggers: streamedList(
+          triggers.all().map((one) => readableSettings(headers, bundledTrigger(triggers, one))),
+        ),
         indexes:
           indexes.length > 0
             ? indexes.map(({ name, prefix, fields: paths }) => ({ name, prefix, fields: paths }))
@@ -118,9 +126,16 @@ const dagBundleRoute = (context: ServerContext): Endpoint =>
       const { dag, subDags, functions, arguments: args = {} } = found.value;
       const secrets = secretsNamedBy(functions);
       return whole({
-        dag: bundledDag(dag),
-        dags: subDags.length > 0 ? streamedList(byName(subDags).map(bundledDag)) : undefined,
-        functions: streamedList(byName(readableFunctions(headers, functions)).map(bundledFunction)),
+        dag: readableSettings(headers, bundledDag(dag)),
+        dags:
+          subDags.length > 0
+            ? streamedList(byName(subDags).map((one) => readableSettings(headers, bundledDag(one))))
+            : undefined,
+        functions: streamedList(
+          byName(readableFunctions(headers, functions)).map((one) =>
+            readableSettings(headers, bundledFunction(one)),
+          ),
+        ),
         arguments: args,
         secrets: secrets.length > 0 ? secrets : undefined,
       });
@@ -175,6 +190,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
       'parameter-bound-twice',
       'invalid-condition',
       'route-taken',
+      'ineffective-declaration',
       'function-in-use',
       'dag-in-use',
       'version-conflict',
@@ -206,6 +222,7 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
         isDryRun,
         mayInstall,
         keepsPython,
+        onlyWarns: !knowsEditions(headers),
         actor: actorOf(caller),
       });
       return answerResult(taken, (answer) => json(200, readableDeploy(headers, answer)));
@@ -229,7 +246,7 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
     summary: 'Take back the last deploy, all or nothing',
     description:
       'The functions, DAGs and triggers of the last bundle with `deploy` become what they were before it. ' +
-      'Keys stay. `dryRun` answers and changes nothing.',
+      'Their indexes are built again, if they are gone. Keys stay. `dryRun` answers and changes nothing.',
     query: importQuery.extend({
       project: z
         .string()
@@ -240,6 +257,7 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
     answers: { 200: { description: 'What became of each name.', schema: bundleImported } },
     problems: [
       'version-not-found',
+      'index-building',
       'function-in-use',
       'dag-in-use',
       'unknown-function',
@@ -249,10 +267,10 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
       'version-conflict',
       'unavailable',
     ],
-    handle: async ({ caller }, { dryRun, project }) =>
+    handle: async ({ caller, headers }, { dryRun, project }) =>
       answerResult(
         await bundles.rollBack({ isDryRun: dryRun === 'true', actor: actorOf(caller) }, project),
-        (answer) => json(200, answer),
+        (answer) => json(200, readableDeploy(headers, answer)),
       ),
   });
 

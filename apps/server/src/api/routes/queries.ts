@@ -11,8 +11,9 @@ import {
   queryCount,
   queryPage,
 } from '@stormglass/contract';
-import { invalidName, maskLinks } from '@stormglass/control';
+import { invalidName, maskLinks, refusalOfBrackets, warningsOfIndex } from '@stormglass/control';
 import {
+  type DeclarationWarning,
   indexNotFound,
   NAME_PATTERN,
   pageTexts,
@@ -45,9 +46,16 @@ export const indexesOf = async ({
 }: Pick<ServerContext, 'cluster'>): Promise<readonly IndexState[]> =>
   cluster.gateway.indexes.list();
 
-async function describe(context: ServerContext, name: string, status = 200): Promise<HttpAnswer> {
+async function describe(
+  context: ServerContext,
+  name: string,
+  status = 200,
+  warnings: readonly DeclarationWarning[] = [],
+): Promise<HttpAnswer> {
   const index = (await indexesOf(context)).find((one) => one.name === name);
-  return index === undefined ? refuseFailure(indexNotFound(name)) : json(status, index);
+  return index === undefined
+    ? refuseFailure(indexNotFound(name))
+    : json(status, { ...index, ...(warnings.length > 0 && { warnings }) });
 }
 
 async function ask(
@@ -121,9 +129,18 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
       const { cluster } = context;
       const name = param('name');
       if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
-      const created = await cluster.gateway.indexes.create([{ name, prefix, fields }]);
+      const index = { name, prefix, fields };
+      const stored = (await cluster.gateway.indexes.list()).find((one) => one.name === name);
+      const tooEarly = stored === undefined ? refusalOfBrackets(cluster, [index]) : undefined;
+      if (tooEarly !== undefined) return refuseFailure(tooEarly);
+      const created = await cluster.gateway.indexes.create([index]);
       if (!created.ok) return refuseFailure(created.failure);
-      return describe(context, name, created.value.length > 0 ? 201 : 200);
+      return describe(
+        context,
+        name,
+        created.value.length > 0 ? 201 : 200,
+        await warningsOfIndex(cluster, index, stored),
+      );
     },
   }),
   endpoint({

@@ -14,7 +14,14 @@ import {
   withCallees,
   withHandler,
 } from '@stormglass/control';
-import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
+import {
+  type Key,
+  NEWEST_EDITION,
+  type Precondition,
+  type Result,
+  succeed,
+  valueOf,
+} from '@stormglass/core';
 import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../../adapters/functions/function-analyzer.ts';
 import { type ExampleDefinition, isPython } from './example-definition.ts';
@@ -185,7 +192,7 @@ export async function installExample(
     const source = withKeyPrefix(definition, delivered, prefix);
     const made = await draftFrom(functionName, source);
     if (!made.ok) return made;
-    const draft = made.value;
+    const draft = { ...made.value, edition: NEWEST_EDITION };
     const name = await register(functionsIn(destination), draft);
     if (!name.ok) return name;
     names.set(draft.name, name.value);
@@ -199,7 +206,11 @@ export async function installExample(
       function: (one: string) => names.get(one) ?? one,
       dag: (one: string) => dagNames.get(one) ?? one,
     };
-    const draft = draftOf(name, { ...body, nodes: withCallees(body.nodes, rename) });
+    const draft = draftOf(name, {
+      ...body,
+      edition: NEWEST_EDITION,
+      nodes: withCallees(body.nodes, rename),
+    });
     return register(dagsIn(destination), withHandler(draft, rename));
   };
   for (const [name, body] of Object.entries(definition.subDags ?? {})) {

@@ -47,10 +47,7 @@ async function start() {
     `fetch('${service.url}/' + customer.id + '/' + ${key}, { method: 'POST' })`;
   await put('outbound-hosts', { hosts: [service.host] });
   await define('due', "(cloud) => cloud.get('due')");
-  await define(
-    'bill',
-    `async (customer, cloud) => { await ${post('cloud.invocation.key.slice(-12)')} }`,
-  );
+  await define('bill', `async (customer, cloud) => { await ${post('cloud.invocation.key')} }`);
   await define(
     'close',
     "async (cloud) => { if (await cloud.get('broken')) throw new Error('Planned.') }",
@@ -182,9 +179,27 @@ test('a key that is handed down counts as sent, and a list with keys of its own 
   expect((await retry(await fail(billing(), [ANN, BEN]), [BEN, ANN])).error.type).toBe(
     'retry-does-not-fit',
   );
-  await define('bill', `async (customer, cloud) => { await ${post("'may'")} }`);
+  await define(
+    'bill',
+    `async (customer, cloud) => { console.log(cloud.invocation); await ${post("'may'")} }`,
+  );
   expect((await retry(await fail(billing(), [ANN, BEN]), [BEN, ANN])).status).toBe('succeeded');
 });
+
+test.each([0, 1, 2])(
+  'a key counts as sent in a binary body, behind %i more bytes',
+  async (count) => {
+    const { define, post, fail, retry } = await start();
+    const body = `new Uint8Array([255, ...new TextEncoder().encode('x'.repeat(${count}) + cloud.invocation.key)])`;
+    await define(
+      'bill',
+      `async (customer, cloud) => { await ${post("'may'").replace('{ method', `{ body: ${body}, method`)} }`,
+    );
+    expect((await retry(await fail(billing(), [ANN, BEN]), [BEN, ANN])).error.type).toBe(
+      'retry-does-not-fit',
+    );
+  },
+);
 
 test('the retry of a node around the list is held to the same rule', async () => {
   const { put, define, run, sent } = await start();

@@ -1,6 +1,7 @@
 /** The dialog of a DAG's own settings. A change is an edit, saved like any other. */
 import { useState } from 'react';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
+import { EditionField } from '../../author/objective/EditionField.tsx';
 import { HandlerFields } from '../../author/objective/HandlerFields.tsx';
 import { LimitFields } from '../../author/objective/LimitFields.tsx';
 import { ObjectiveFields } from '../../author/objective/ObjectiveFields.tsx';
@@ -33,7 +34,16 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
       <HandlerFields form={form} onChange={setForm} />
       <LimitFields form={form} onChange={setForm} keyExample="node.port.field" />
       <ObjectiveFields form={form} onChange={setForm} />
-      <p>They hold for all callers once you publish the DAG.</p>
+      <EditionField
+        traits={['dag']}
+        settings={form}
+        before={getDocument().edition}
+        onChange={(edition) => setForm({ ...form, edition })}
+      />
+      <p>
+        They hold for all callers once you publish the DAG. Its functions and triggers each have
+        their own edition.
+      </p>
     </ActionDialog>
   );
 }

@@ -18,6 +18,7 @@ import {
 export interface DagForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly level: ConsistencyLevel;
   readonly timeout: string;
+  readonly edition: number | undefined;
 }
 
 export const dagFormOf = ({
@@ -26,7 +27,9 @@ export const dagFormOf = ({
   objective,
   onFailure,
   limits,
+  edition,
 }: DagDocument): DagForm => ({
+  edition,
   ...objectiveFormOf(objective),
   ...handlerFormOf(onFailure),
   ...limitsFormOf(limits),
@@ -53,6 +56,7 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
     objective,
     onFailure,
     limits,
+    ...(form.edition !== document.edition && { edition: form.edition ?? null }),
     ...(isLevelChanged && { consistency: form.level }),
   };
 }

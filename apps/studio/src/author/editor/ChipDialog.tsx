@@ -4,7 +4,7 @@
  */
 import { ifUnchanged, putFunction } from '@stormglass/client';
 import type { FunctionBody, FunctionDetail } from '@stormglass/contract';
-import { functionForms } from '@stormglass/core';
+import { functionForms, traitsOfFunction } from '@stormglass/core';
 import { X } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
@@ -17,6 +17,7 @@ import {
 } from '../../base/document/function-store.ts';
 import { draftUnpublished } from '../library/create-function.ts';
 import { draftOf } from '../saving/function-drafts.ts';
+import { EditionField } from '../objective/EditionField.tsx';
 import { HandlerFields } from '../objective/HandlerFields.tsx';
 import { LimitFields } from '../objective/LimitFields.tsx';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
@@ -252,6 +253,12 @@ function Settings({ saved, onOpen, onClose }: Props) {
           onChange={(callForm) => setForm({ ...form, callForm })}
         />
       </div>
+      <EditionField
+        traits={traitsOfFunction(saved)}
+        settings={{ annotations: saved.annotations, edition: form.edition }}
+        before={saved.edition}
+        onChange={(edition) => setForm({ ...form, edition })}
+      />
       <div className={dialog['pair']}>
         <Button isDisabled={isChanged} onPress={() => onOpen({ kind: 'env' })}>
           Environment variables…

@@ -12,6 +12,7 @@ import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/o
 
 type Settings = Pick<
   FunctionBody,
+  | 'edition'
   | 'timeoutMs'
   | 'memoryMb'
   | 'objective'
@@ -27,6 +28,7 @@ type Settings = Pick<
 export const FOUND_FORM = 'found';
 
 export interface FunctionForm extends ObjectiveForm, HandlerForm, LimitsForm {
+  readonly edition: number | undefined;
   readonly timeout: string;
   readonly memory: string;
   readonly needs: string;
@@ -39,6 +41,7 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
   ...objectiveFormOf(saved.objective),
   ...handlerFormOf(saved.onFailure),
   ...limitsFormOf(saved.limits),
+  edition: saved.edition,
   timeout: String(saved.timeoutMs),
   memory: String(saved.memoryMb),
   needs: saved.needs?.join(', ') ?? '',
@@ -68,6 +71,7 @@ export function settingsOf(
   if (typeof objective === 'string') return objective;
   const needs = form.needs.match(/[^\s,]+/gu) ?? [];
   return {
+    edition: form.edition,
     timeoutMs,
     memoryMb,
     objective: objective ?? undefined,

@@ -1,6 +1,11 @@
 /** Publishes some nodes as a new DAG, since a node runs only a published one. */
 import { importBundle } from '@stormglass/client';
-import { type DagName, type FunctionName, functionsCalledBy } from '@stormglass/core';
+import {
+  type DagName,
+  type FunctionName,
+  functionsCalledBy,
+  NEWEST_EDITION,
+} from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { loadDags } from '../../base/document/callee-store.ts';
 import { type DagDocument, toDagBody } from '../../base/document/document.ts';
@@ -58,7 +63,7 @@ export async function publishPart(
     stormglass: 1,
     onConflict: 'replace',
     functions,
-    dags: [{ ...toDagBody(atOrigin(part)), name }],
+    dags: [{ ...toDagBody(atOrigin(part)), name, edition: NEWEST_EDITION }],
     ifMatch: Object.fromEntries(paths.map((path) => [path, null])),
   });
   if (!saved.ok) return saved.problem.detail;

@@ -9,6 +9,7 @@ import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
+import { ClosedPorts, EditionRow } from './EditionRows.tsx';
 import { Gives } from './Gives.tsx';
 import { LastRuns } from './LastRuns.tsx';
 import { curlLineOf } from './open-ports.ts';
@@ -186,6 +187,8 @@ export function TriggerEditor(props: TriggerEditorProps) {
         {form.kind === 'http' && <AuthField {...fields} />}
         {form.kind === 'http' && <CallerFields {...fields} />}
         <RunFields {...fields} />
+        <ClosedPorts {...fields} ports={ports ?? []} />
+        <EditionRow {...fields} ports={ports ?? []} />
         {mayChange && (
           <div className={styles['foot']} data-unsaved={draft !== undefined}>
             {saving.problem !== undefined && <Notice tone="danger">{saving.problem}</Notice>}

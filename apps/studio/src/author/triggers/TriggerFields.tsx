@@ -1,7 +1,7 @@
 /** The fields of a trigger's form, by kind. */
 import { listDags, listFunctions } from '@stormglass/client';
 import { type TriggerDetail, triggerMethods } from '@stormglass/contract';
-import { type ChangeCause, changeCauses } from '@stormglass/core';
+import { type ChangeCause, changeCauses, settingOf } from '@stormglass/core';
 import { useId } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
@@ -206,16 +206,16 @@ export function CallerFields(props: FieldsProps) {
         <label className={styles['option']}>
           <input
             type="checkbox"
-            checked={form.rollbackOn5xx === true}
+            checked={settingOf(form, 'rollbackOn5xx')}
             disabled={!mayChange}
-            onChange={({ target }) => change({ rollbackOn5xx: target.checked || undefined })}
+            onChange={({ target }) => change({ rollbackOn5xx: target.checked })}
           />
           Roll back on a 5xx response
         </label>
         <label className={styles['option']}>
           <input
             type="checkbox"
-            checked={form.rollbackOn4xx === true}
+            checked={settingOf(form, 'rollbackOn4xx') === true}
             disabled={!mayChange}
             onChange={({ target }) => change({ rollbackOn4xx: target.checked })}
           />

@@ -1,6 +1,13 @@
 /** Where the open ports of a trigger's target get their values, and a call that gives them all. Pure. */
 import type { FunctionSummary, TriggerDetail } from '@stormglass/contract';
-import { type DagEdge, type DagNode, type DagOf, openPorts, signaturesOf } from '@stormglass/core';
+import {
+  type DagEdge,
+  type DagNode,
+  type DagOf,
+  openPorts,
+  settingOf,
+  signaturesOf,
+} from '@stormglass/core';
 import { quoted } from '../../base/run/form/curl-line.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { typedText } from '../../base/run/form/invocation-form.ts';
@@ -18,9 +25,11 @@ export interface OpenPort {
   readonly row: number;
   readonly isRequired: boolean;
   readonly isEvent: boolean;
+  /** It has a value without a caller, so an endpoint may close it. */
+  readonly hasValue?: true;
 }
 
-/** `none`: a trigger without a caller has no value for the port. */
+/** `none`: a trigger without a caller has no value for the port, or an endpoint has closed it. */
 export type PortSource =
   | 'fixed'
   | 'event'
@@ -59,18 +68,24 @@ export function openPortsOf(
     if (row === -1) return [];
     const isEvent =
       row === 0 && node?.function !== undefined && takesEvent(functionOf(node.function));
-    return { node: id, name, row, isRequired: required, isEvent };
+    const hasOwn = node?.wait === undefined ? !required && !isEvent : name === 'until';
+    const hasValue = hasOwn || node?.arguments?.[name] !== undefined;
+    return { node: id, name, row, isRequired: required, isEvent, ...(hasValue && { hasValue }) };
   });
 }
 
-type Sourced = Pick<TriggerDetail, 'dag' | 'arguments' | 'key' | 'failure'> & {
+type Sourced = Pick<TriggerDetail, 'dag' | 'arguments' | 'key' | 'failure' | 'open'> & {
+  readonly edition?: number | null | undefined;
   readonly http?: { readonly path: string } | undefined;
 };
 
 const hasMember = (value: unknown, name: string): boolean =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, name);
 
-export function sourceOf({ node, name, isEvent }: OpenPort, trigger: Sourced): PortSource {
+export function sourceOf(
+  { node, name, isEvent, hasValue }: OpenPort,
+  trigger: Sourced,
+): PortSource {
   const { dag, http, arguments: fixed } = trigger;
   if (hasMember(dag === undefined ? fixed : fixed?.[node], name)) return 'fixed';
   if (trigger.key !== undefined) return isEvent || name === 'change' ? 'change' : 'none';
@@ -78,7 +93,10 @@ export function sourceOf({ node, name, isEvent }: OpenPort, trigger: Sourced): P
   if (http === undefined) return isEvent || name === 'scheduledAt' ? 'time' : 'none';
   if (isEvent) return 'event';
   if (name === 'request') return 'request';
-  return http.path.includes(`{${name}}`) || http.path.includes(`{${name}+}`) ? 'path' : 'caller';
+  if (http.path.includes(`{${name}}`) || http.path.includes(`{${name}+}`)) return 'path';
+  const opened = settingOf({ open: trigger.open, edition: trigger.edition ?? undefined }, 'open');
+  const isOpen = dag === undefined || opened === '*' || opened.includes(`${node}.${name}`);
+  return hasValue === true && !isOpen ? 'none' : 'caller';
 }
 
 /** curl infers GET, and POST from a body. With `-X HEAD` it would wait for a body. */

@@ -10,6 +10,7 @@ const http = { method: 'POST', path: '/orders/{id}', auth: 'api-key' } as const;
 
 test.each<Omit<TriggerDetail, keyof typeof saved>>([
   { function: 'f', http },
+  { dag: 'd', http, edition: 2027, open: ['list.cursor'], decodeCharset: false },
   {
     dag: 'd',
     http: {
@@ -34,8 +35,8 @@ test.each<Omit<TriggerDetail, keyof typeof saved>>([
   expect(bodyOf(form, false)).toEqual({ ...body, enabled: false });
 });
 
-test('a new endpoint rolls back on a server error', () => {
-  expect(bodyOf(newForm('http', undefined, [], now), true).http?.rollbackOn5xx).toBe(true);
+test('a new trigger has the newest edition', () => {
+  expect(bodyOf(newForm('http', undefined, [], now), true).edition).toBe(2027);
 });
 
 test('a new trigger gets a free name, and each field that cannot be sent an error', () => {

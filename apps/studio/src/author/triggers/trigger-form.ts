@@ -9,12 +9,15 @@ import {
   type ChangeCause,
   type ConsistencyLevel,
   NAME_PATTERN,
+  NEWEST_EDITION,
   parseJsonText,
+  type TriggerSettings,
+  triggerSettingsOf,
 } from '@stormglass/core';
 import type { Subject } from '../../base/address/addresses.ts';
 import { kindOf, targetOf, type TriggerKind, watchedOf } from './trigger-texts.ts';
 
-export interface TriggerForm {
+export interface TriggerForm extends TriggerSettings {
   readonly name: string;
   readonly target: Subject | undefined;
   readonly kind: TriggerKind;
@@ -25,8 +28,8 @@ export interface TriggerForm {
   readonly idempotencyKey: string;
   /** No field changes it, and saving keeps it. */
   readonly keepBodies?: boolean | undefined;
-  readonly rollbackOn5xx: boolean | undefined;
-  readonly rollbackOn4xx: boolean | undefined;
+  readonly rollbackOn5xx?: boolean | undefined;
+  readonly rollbackOn4xx?: boolean | undefined;
   readonly async?: boolean | undefined;
   readonly stream?: boolean | undefined;
   readonly timing: 'cron' | 'every' | 'at';
@@ -75,8 +78,7 @@ export function newForm(
     ...{ origins: '', idempotencyKey: '', timing: 'cron', cron: '0 7 * * 1-5', everySeconds: '60' },
     timezone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
     at: nextHour.toISOString().replace('.000', ''),
-    rollbackOn5xx: true,
-    rollbackOn4xx: true,
+    edition: NEWEST_EDITION,
     prefix: '',
     arguments: '',
     consistency: 'default',
@@ -110,6 +112,8 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
     ...key,
     ...(trigger.failure && { watched: watchedOf(trigger) }),
     name,
+    edition: undefined,
+    ...triggerSettingsOf(trigger),
     arguments: trigger.arguments === undefined ? '' : JSON.stringify(trigger.arguments),
     consistency,
   };
@@ -184,5 +188,6 @@ export const bodyOf = (form: TriggerForm, enabled: boolean): TriggerBody => ({
   }),
   arguments: unlessBlank(form.arguments) === undefined ? undefined : fixedArgumentsOf(form),
   consistency: form.consistency === 'default' ? undefined : form.consistency,
+  ...triggerSettingsOf(form),
   enabled,
 });

@@ -229,6 +229,8 @@ export const withCode = (
   ...((saved?.language === 'python') !== (language === 'python') && {
     packages: undefined,
     hashes: undefined,
+    locked: undefined,
+    annotations: undefined,
     blobs: undefined,
     memoryMb: undefined,
     export: undefined,

@@ -3,7 +3,7 @@
  */
 import { type ApiResult, getDag, listDags } from '@stormglass/client';
 import type { DagBody, DagDetail, Problem } from '@stormglass/contract';
-import type { DagName, NodeId, NodePlace } from '@stormglass/core';
+import { type DagName, NEWEST_EDITION, type NodeId, type NodePlace } from '@stormglass/core';
 import type { Backend } from '../backend/backend.ts';
 import {
   type DagDocument,
@@ -161,7 +161,11 @@ export async function openDocument(
 }
 
 /** The weakest level at which a run never sees an effect without its cause. */
-const NEW_DOCUMENT: DagDocument = { ...EMPTY_DOCUMENT, consistency: 'causal' };
+const NEW_DOCUMENT: DagDocument = {
+  ...EMPTY_DOCUMENT,
+  consistency: 'causal',
+  edition: NEWEST_EDITION,
+};
 
 /** Creates a local document, in place of all that this browser has under its name. */
 export function createDocument(name: DagName, document = NEW_DOCUMENT): DagName {

@@ -67,7 +67,7 @@ export function Projects() {
       ))}
       empty={
         <>
-          No projects yet. <code>stormglass init</code> makes one in a folder, and{' '}
+          No projects yet. <code>stormglass new</code> makes one in a folder, and{' '}
           <code>stormglass deploy</code> brings it here.
         </>
       }

@@ -8,7 +8,7 @@ import { addNextMembers, alsoAwaitable } from './next.ts';
 import { type Caller, callerOf } from './own-function.ts';
 import { netlifyCookiesOf } from './request-cookies.ts';
 import { cookiesOfResponse } from './running-call.ts';
-import type { Call, Handler } from './serve.ts';
+import { type Call, type Handler, POSTED } from './serve.ts';
 import { asObject as env } from './variables.ts';
 import { serveWeb, type WorkerContext } from './web-handler.ts';
 
@@ -94,6 +94,6 @@ export function adapt(own: unknown, settings: AdapterSettings): Handler {
   const handler = serveWeb({ fetch }, settings);
   return (event, context) =>
     isNetlify && isFields(event) && dueTimeOf(event) !== undefined
-      ? handler({ next_run: event['nextTime'] ?? null }, context)
+      ? handler({ ...event, [POSTED]: { next_run: event['nextTime'] ?? null } }, context)
       : handler(event, context);
 }

@@ -93,10 +93,17 @@ const isDescribedResponse = (value: unknown): value is Fields & { body: string; 
   typeof value['body'] === 'string' &&
   isFields(value['headers']);
 
+/** The member of a schedule's event that has the body, for a platform that posts one at a due time. */
+export const POSTED = Symbol('posted');
+
 function requestOfValue(value: unknown): Request {
-  const url = 'http://localhost/';
+  const siteUrl = dueTimeOf(value) !== undefined && isFields(value) && value['siteUrl'];
+  const url =
+    typeof siteUrl === 'string' && URL.canParse(siteUrl) ? `${siteUrl}/` : 'http://localhost/';
   const post = (type: unknown, body: string | Uint8Array<ArrayBuffer>): Request =>
     new Request(url, { method: 'POST', headers: { 'content-type': String(type) }, body });
+  if (isFields(value) && POSTED in value)
+    return post('application/json', JSON.stringify(value[POSTED]));
   if (dueTimeOf(value) !== undefined || (isFields(value) && Object.keys(value).length === 0))
     return new Request(url);
   if (typeof value === 'string') return post('text/plain; charset=utf-8', value);

@@ -7,6 +7,7 @@ import {
   hmacData,
   hmacSettings,
   type KeyIndex,
+  settingOf,
 } from '@stormglass/core';
 import {
   type CloudReply,
@@ -14,6 +15,7 @@ import {
   droppedExpiryWarning,
   expiryText,
   NOT_THE_SINK,
+  unstatedExpiry,
 } from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
 import { encode } from '../bridge/encode.ts';
@@ -45,6 +47,8 @@ export interface TestCloudOptions extends Partial<Deferred> {
   readonly secrets?: GivenSecrets;
   readonly consistency?: ConsistencyLevel;
   readonly functions?: Readonly<Record<string, Callee>>;
+  /** `null` or 0 for none. */
+  readonly edition?: number | null | undefined;
   readonly signal?: AbortSignal;
   readonly log?: (level: string, text: string) => void;
 }
@@ -56,6 +60,8 @@ interface MemoryCallOptions {
   readonly keys: MemoryKeys;
   readonly given: TestCloudOptions;
   readonly run: MemoryRun;
+  /** For the spelling of options in a refusal. */
+  readonly language?: 'python';
   /** The calls that wait for this one in `cloud.invoke`. */
   readonly depth: number;
   /** The `cloud` of a callee. `part` continues this call's path, as `/price[0]`. */
@@ -118,8 +124,7 @@ export class MemoryCall {
       case 'count':
         return answerQuery(keys, this.#options.given.indexes, request);
       case 'put':
-        if (isUpdate) this.#warnOfDroppedExpiry(request);
-        return doneOr(keys.write(request));
+        return doneOr((isUpdate ? this.#checkExpiry(request) : undefined) ?? keys.write(request));
       case 'merge':
       case 'delete':
         return doneOr(keys.write(request));
@@ -165,10 +170,15 @@ export class MemoryCall {
     }
   }
 
-  #warnOfDroppedExpiry({ key, ttlMs, keepTtl }: RequestOf<'put'>): void {
-    if ((keepTtl ?? ttlMs) !== undefined || this.#hasDroppedExpiry) return;
-    this.#hasDroppedExpiry = this.#options.keys.expiryOf(key) !== undefined;
-    if (this.#hasDroppedExpiry) this.log('warn', droppedExpiryWarning(key));
+  /** Refuses an update that would drop an expiry unasked, or warns of it once. */
+  #checkExpiry({ key, ttlMs, keepTtl }: RequestOf<'put'>): Failure | undefined {
+    const { keys, given, language } = this.#options;
+    if ((keepTtl ?? ttlMs) !== undefined || keys.expiryOf(key) === undefined) return undefined;
+    if (settingOf({ edition: given.edition ?? undefined }, 'unstatedExpiry') === 'fail')
+      return unstatedExpiry(key, language);
+    if (!this.#hasDroppedExpiry) this.log('warn', droppedExpiryWarning(key));
+    this.#hasDroppedExpiry = true;
+    return undefined;
   }
 
   async #invoke({ name, values }: RequestOf<'invoke'>): Promise<CloudReply> {

@@ -4,6 +4,7 @@ import {
   isPrefix,
   type KeyIndex,
   mistakeOfFields,
+  newIndexOf,
   parseQueryText,
   positionOfValue,
   type Query,
@@ -55,14 +56,15 @@ export function answerQuery(
   const query = parseQueryText(type, options);
   if (!query.ok) return replyOfQueryFailure(type, query.failure);
   const { index: name = '', prefix } = query.value;
-  const index =
+  const declared =
     prefix === undefined
       ? new Map(Object.entries(indexes ?? {})).get(name)
       : { prefix, fields: [] };
-  if (index === undefined) {
+  if (declared === undefined) {
     const detail = `This test has no index ${name}. Pass it as testCloud({ indexes: { ${name} } }), with its prefix and fields.`;
     return replyOfQueryFailure(type, { type: 'index-not-found', detail });
   }
+  const index = newIndexOf(declared);
   const plan = new QueryPlan(type, query.value);
   const positions = positionsIn(keys, index, query.value);
   for (let step = plan.next(); ; step = plan.next()) {

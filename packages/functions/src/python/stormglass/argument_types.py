@@ -3,8 +3,8 @@
 A query has only text, and JSON has no dates and no classes. Only loaded modules can have a type that an
 annotation names, so none is imported here.
 
-A released function may parse a date itself, or index what it annotates as a dataclass. So unless the
-function is `typed`, only numbers and truth values are converted, and only in the run of an endpoint.
+A released function may parse a date itself, or index what it annotates as a dataclass. So under the
+rule `endpoints` only numbers and truth values are converted, and only in the run of an endpoint.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ import types
 import typing
 from typing import Any, Callable
 
-from .declarations import is_typed
+from .declarations import Annotations, is_typed
 from .errors import ArgumentError
 from .output import write_line
 
@@ -379,8 +379,10 @@ def converter_for(
     @functools.cache
     def converter_of(name: str, is_of_endpoint: bool) -> Convert:
         annotation = annotations[name]
-        if is_typed(function):
+        if is_typed(function) or Annotations.rule == "convert":
             return _converter_of(annotation, scope)
+        if Annotations.rule == "ignore":
+            return _unchanged
         if not _is_plain(annotation, scope):
             return _with_warning(name, annotation, scope)
         converter = _converter_of(annotation, scope)

@@ -9,6 +9,12 @@ Function = TypeVar("Function", bound=Callable[..., Any])
 _TYPED = "__stormglass_typed__"
 
 
+class Annotations:
+    """The function's setting `annotations`: `convert`, `endpoints` or `ignore`."""
+
+    rule = "endpoints"
+
+
 def typed(function: Function) -> Function:
     """Gives every argument the type with which its parameter is annotated, also a date or a dataclass."""
     # Ports are read from the innermost function, wherever this stands among the decorators.

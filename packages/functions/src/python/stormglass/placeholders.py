@@ -6,6 +6,8 @@ import binascii
 import re
 from typing import Any, Callable
 
+from .inexact import Inexact
+
 _PLACEHOLDER = rb"secret-((?:[A-Za-z0-9]|-[01]){1,64})--[0-9a-f]{30}"
 # `b64decode` takes a placeholder for base64, and drops its dashes.
 _WITHOUT_DASHES = rb"secret[A-Za-z0-9]{1,128}[0-9a-f]{29}"
@@ -24,7 +26,8 @@ def _secret_in(data: memoryview) -> str | None:
     return found and re.sub("-[01]", lambda escape: "_-"[int(escape[0][1])], found[1].decode())
 
 
-def _check(*materials: Any) -> None:
+def _check(*materials: Any, may_be_meant: bool = False) -> None:
+    """A plain hash `may_be_meant`, as the name of a cache's key: a placeholder never changes."""
     for material in materials:
         if material.__class__ is bytes and len(material) < _BYTES_MIN:
             continue
@@ -32,13 +35,17 @@ def _check(*materials: Any) -> None:
             data = memoryview(material).cast("B")
         except (TypeError, ValueError):
             continue
-        if (name := _secret_in(data)) is not None:
+        if (name := _secret_in(data)) is None:
+            continue
+        cause = f"The function has only the placeholder of the secret {name}"
+        remedy = (
+            f"Use cloud.hmac('{name}', data), or let functions read the value: "
+            f"stormglass secret set {name} --readable."
+        )
+        if Inexact.fails or not may_be_meant:
             # Verifiers of signatures catch a `ValueError`, and would answer that the signature is wrong.
-            raise RuntimeError(
-                f"The function has only the placeholder of the secret {name}, so this result would be wrong. "
-                f"Use cloud.hmac('{name}', data), or let functions read the value: "
-                f"stormglass secret set {name} --readable."
-            )
+            raise RuntimeError(f"{cause}, so this result would be wrong. {remedy}")
+        Inexact.warn(f"{cause}, so this hash is not that of its value. {remedy}")
 
 
 class _Hash:
@@ -48,11 +55,11 @@ class _Hash:
     make: Any = None
 
     def __init__(self, *given: Any, **named: Any) -> None:
-        _check(*given, *named.values())
+        _check(*given, *named.values(), may_be_meant=True)
         self._hash = type(self).make(*given, **named)
 
     def update(self, data: Any, /) -> None:
-        _check(data)
+        _check(data, may_be_meant=True)
         self._hash.update(data)
 
     def digest(self, *length: int, **named: int) -> bytes:
@@ -89,11 +96,12 @@ def _patch_hashlib(hashlib: Any) -> None:
         sizes = {size: getattr(make, size) for size in dir(make) if size.isupper()}
         fields: dict[str, Any] = {"__slots__": (), "__module__": "hashlib", "make": make, **sizes}
         setattr(hashlib, name, type(name, (_Hash,), fields))
-    for name in {"pbkdf2_hmac", "scrypt", "new"} & names:
+    for name in {"pbkdf2_hmac", "scrypt"} & names:
         setattr(hashlib, name, _checking(getattr(hashlib, name)))
     by_name = hashlib.new
 
     def new(*given: Any, **named: Any) -> _Hash:
+        _check(*given, *named.values(), may_be_meant=True)
         return _Hash.around(by_name(*given, **named))
 
     hashlib.new = new

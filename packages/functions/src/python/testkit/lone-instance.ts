@@ -7,7 +7,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { assert, type FunctionDefinition, unsignedPlaceholderOf } from '@stormglass/core';
+import {
+  assert,
+  type FunctionDefinition,
+  settingOf,
+  unsignedPlaceholderOf,
+  type WithEdition,
+} from '@stormglass/core';
 import type { CloudReply, CloudRequest, FunctionCall, Outcome } from '@stormglass/runtime';
 import { PythonCall } from '../python-call.ts';
 import { readPython } from '../read-python.ts';
@@ -23,7 +29,7 @@ load["file"] = os.path.join(load["folder"], "f.py")
 instance.adapt_interpreter()
 instance.serve(own, load)`;
 
-export interface Options {
+export interface Options extends WithEdition {
   readonly files?: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>>;
   /** Without a reply, a map of keys answers. `later` is never answered, unless the test calls `reply`. */
@@ -75,7 +81,17 @@ export class LoneInstance implements Disposable {
     this.#ended = once(socket, 'close').then(() => Promise.reject(new Error('Python has ended.')));
     this.#ended.catch(() => undefined);
     const usesCloud = cloudPosition !== undefined;
-    const load = { name: 'f', source, form, export: exportName, usesCloud, folder, root: folder };
+    const load = {
+      name: 'f',
+      source,
+      form,
+      export: exportName,
+      usesCloud,
+      folder,
+      root: folder,
+      annotations: settingOf(options, 'annotations'),
+      inexactValues: settingOf(options, 'inexactValues'),
+    };
     new OutgoingFrame().send(socket, JSON.stringify(load));
     readFrames(socket, (fields, ...rest) => {
       if (fields[0] !== 'ready') this.#onFrame(fields, ...rest);

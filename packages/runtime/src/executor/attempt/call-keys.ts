@@ -9,6 +9,7 @@ import {
   segmentOfId,
   type SentList,
   tagOfText,
+  toBase64Url,
 } from '@stormglass/core';
 import { parseFamilyKeys, type SentItem } from '../../protocol/values/family-keys.ts';
 import type { FetchRequest } from '../../protocol/values/outbound.ts';
@@ -48,19 +49,30 @@ export const listTagOf = (start: Start, list: CallId): string =>
 const RUN_LENGTH_MAX = 39;
 const HASH = /^[\da-v]{24}/u;
 
+/**
+ * Base64 spells three bytes at a time, so a text has a spelling for each place at which a group may begin.
+ */
+const spellingsInBase64 = (ascii: string): string[] =>
+  [0, 1, 2].map((from) =>
+    toBase64Url(ascii.slice(from, ascii.length - ((ascii.length - from) % 3)))
+      .replaceAll('-', '+')
+      .replaceAll('_', '/'),
+  );
+
 function showsKey(
   { firstRun, session }: Start,
-  { url, headers, body = '' }: FetchRequest,
+  { url, headers, body = '', isBase64Encoded }: FetchRequest,
 ): boolean {
   const prefix = `${(firstRun ?? segmentOfId(session.invocation).run).slice(0, RUN_LENGTH_MAX)}-`;
+  if (isBase64Encoded && spellingsInBase64(prefix).some((one) => body.includes(one))) return true;
   return [url, body, ...headers.map(([, value]) => value)].some((text) =>
     text.split(prefix).some((rest, at) => at > 0 && HASH.test(rest)),
   );
 }
 
 /**
- * The items around a call whose key an unsafe request sends: the call has read its key, or an outer call of
- * the item has handed one down.
+ * The items around a call whose key an unsafe request has in its text: the call has read its key, or an outer
+ * call of the item has handed one down.
  */
 export function sentItemsOf(
   start: Start,
@@ -73,7 +85,7 @@ export function sentItemsOf(
   const { item: own, path } = call;
   if (own === undefined) return undefined;
   const isNested = path !== `${own.list.id.path}[${own.index}]`;
-  if (hasReadKey !== true && !(isNested && showsKey(start, request))) return undefined;
+  if (!(hasReadKey === true || isNested) || !showsKey(start, request)) return undefined;
   const items: SentItem[] = [];
   for (let item: CallId['item'] = own; item !== undefined; item = item.list.id.item) {
     const { id, eachKey, isTold, digests } = item.list;

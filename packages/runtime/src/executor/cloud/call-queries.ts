@@ -6,6 +6,7 @@ import {
   type Capsule,
   type Failure,
   type Key,
+  keyIndexOf,
   levelTraits,
   localName,
   MAIN_SPACE,
@@ -164,9 +165,7 @@ export class CallQueries {
     }
     const { index, prefix, where, order, limit } = plan.query;
     call.traceBudget?.queried({
-      ...(index === undefined
-        ? { prefix }
-        : { index, indexed: { prefix: range.index.prefix, fields: [...range.index.fields] } }),
+      ...(index === undefined ? { prefix } : { index, indexed: keyIndexOf(range.index) }),
       ...{ where, order, limit, cursor: plan.query.cursor, ...facts },
       ...(cursor !== undefined && { hasMore: true }),
       ...(request.type === 'count' && { isCount: true }),

@@ -52,7 +52,7 @@ import { CallStream, listensFromStart } from './call-stream.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
 import { mustTakeTurn, takeTurn } from './in-turn.ts';
-import { expiryText, keptExpiryMs, onReadForUpdate } from './kept-expiry.ts';
+import { expiryText, keptExpiryMs, onReadForUpdate, refusalOfExpiry } from './kept-expiry.ts';
 import { type KeyLister, LISTED_KEYS_TRACED_MAX } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
 import { awaited, type Call, type Callings, type LocalAttempt } from '../attempt/local-attempt.ts';
@@ -171,7 +171,9 @@ export class CloudApi {
 
   #afterPuts(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
     const { pipeline } = call;
-    if (pipeline === undefined) this.#serve(call, request, reply, line);
+    const refusal = refusalOfExpiry(call, request);
+    if (refusal !== undefined) reply(doneOr(refusal));
+    else if (pipeline === undefined) this.#serve(call, request, reply, line);
     else if (request.type === 'put' || request.type === 'delete')
       this.#enqueue(call, pipeline, request, reply, line);
     else {

@@ -2,7 +2,14 @@
  * Carries a value's expiry from the read of an update to its put
  * (docs/reference/cloud.md#values-that-expire).
  */
-import { type EncodedValue, isoTimeOfMs, type Key, localName } from '@stormglass/core';
+import {
+  type EncodedValue,
+  type Failure,
+  isoTimeOfMs,
+  type Key,
+  localName,
+  settingOf,
+} from '@stormglass/core';
 import type { CloudRequest } from '../../ports/function-host.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 
@@ -13,6 +20,29 @@ export const expiryText = (expiresAtMs: number | undefined): EncodedValue | unde
 export const droppedExpiryWarning = (key: Key): string =>
   `cloud.update has dropped the expiry of ${key}, so the new value stays for ever. ` +
   'Pass keepTtl: true to keep the expiry, or keepTtl: false if you mean to drop it.';
+
+const OPTIONS = {
+  javascript: 'keepTtl: true to keep the expiry, keepTtl: false to drop it, or a new ttlMs',
+  python: 'keep_ttl=True to keep the expiry, keep_ttl=False to drop it, or a new ttl_ms',
+};
+
+export const unstatedExpiry = (key: Key, language?: string): Failure => ({
+  type: 'invalid-request',
+  detail:
+    `The value of ${key} expires, and cloud.update does not say what becomes of that. ` +
+    `Pass ${OPTIONS[language === 'python' ? language : 'javascript']}.`,
+  key,
+});
+
+/** The reason to refuse an update's put, since either guess about the value's expiry would lose something. */
+export function refusalOfExpiry(call: Call, request: CloudRequest): Failure | undefined {
+  if (request.type !== 'put' || request.isValidated !== true) return undefined;
+  const isUnstated =
+    (request.keepTtl ?? request.ttlMs) === undefined && call.expiries?.has(request.key) === true;
+  return isUnstated && settingOf(call.definition, 'unstatedExpiry') === 'fail'
+    ? unstatedExpiry(localName(request.key), call.definition.language)
+    : undefined;
+}
 
 export function onReadForUpdate(call: Call, key: Key, expiresAtMs: number | undefined): void {
   if (expiresAtMs === undefined) call.expiries?.delete(key);

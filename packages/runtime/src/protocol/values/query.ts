@@ -5,7 +5,11 @@
 import * as z from 'zod';
 import { vectorClock } from './capsule.ts';
 
-const keyIndex = z.object({ prefix: z.string(), fields: z.array(z.string()).readonly() });
+const keyIndex = z.object({
+  prefix: z.string(),
+  fields: z.array(z.string()).readonly(),
+  readsBrackets: z.literal(true).optional(),
+});
 
 /** `id` tells an index from an earlier one of the same name. */
 const declaredIndex = keyIndex.extend({ name: z.string(), id: z.string() });

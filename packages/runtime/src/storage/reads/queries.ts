@@ -4,6 +4,7 @@
  */
 import {
   type Key,
+  keyIndexOf,
   keyOfPosition,
   mayChangeRange,
   parseQueryText,
@@ -57,7 +58,7 @@ export class Queries {
     const declared =
       prefix === undefined ? stored() : { prefix, fields: [], id: undefined, built: true };
     if (declared === undefined) return NO_POSITIONS;
-    const index = { id: declared.id, prefix: declared.prefix, fields: declared.fields };
+    const index = { id: declared.id, ...keyIndexOf(declared) };
     const asked = rangeOfQuery(index, query.value);
     if (!asked.ok || declared.built !== true) return { ...NO_POSITIONS, index };
     const range = { ...asked.value, space, index };

@@ -15,6 +15,7 @@ export const indexRecord = z.object({
       name: z.string(),
       prefix: z.string(),
       fields: z.array(z.string()).readonly(),
+      readsBrackets: z.literal(true).optional(),
       /** True once every key has its entry; until then the last key that the build has met, or ''. */
       built: z.union([z.literal(true), z.string()]),
     }),

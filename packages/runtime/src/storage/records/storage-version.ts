@@ -93,7 +93,10 @@
  *    record of what tokens have done to it.
  *    A space may have a record of its exclusive projects.
  *    A fact may have the failure `forgotten`. A space may have the record of a forgetting that is under way.
- * 17: a function, a DAG and a trigger may have an `edition`, a function `annotations`, and a trigger `open`.
+ * 17: a function, a DAG and a trigger may have an `edition`, a function `annotations` and `locked`, and a
+ *    trigger `open`, `publicAddress` and `decodeCharset`. A function's warning may have an `id`.
+ *    An index may say `readsBrackets`, and a deploy names its `indexes` and those before it.
+ *    The request of an accepted run may have `warnings`.
  */
 export const STORAGE_VERSION = 17;
 

@@ -3,13 +3,17 @@ import type { DagBody } from '@stormglass/contract';
 import type { ExperimentInput } from '@stormglass/contract/lab';
 import type { Callees } from './load-callees.ts';
 
-const labDagOf = (name: string, { nodes, edges, layout, timeoutMs, onFailure }: DagBody) => ({
+const labDagOf = (
+  name: string,
+  { nodes, edges, layout, timeoutMs, onFailure, edition }: DagBody,
+) => ({
   name,
   nodes,
   edges,
   layout,
   timeoutMs,
   ...(onFailure && { onFailure }),
+  ...(edition && { edition }),
 });
 
 /** The Lab chooses the level of every run, except that of a handler whose DAG has its own. */
@@ -41,6 +45,7 @@ export const programOf = (
       ...(env && { env }),
       ...(artifact && { artifact }),
       ...(how.onFailure && { onFailure: how.onFailure }),
+      ...(how.edition && { edition: how.edition }),
       ...(how.export && { export: how.export }),
       ...(how.form && { form: how.form }),
       ...(how.runsAs === 'ports' && { form: 'ports' as const }),

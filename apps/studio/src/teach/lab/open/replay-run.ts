@@ -47,6 +47,7 @@ export async function loadProgram(
   const graph = dag ?? {
     nodes: [{ id: name, function: name }],
     onFailure: functions[0]?.onFailure,
+    edition: functions[0]?.edition,
   };
   const loaders = {
     function: async (wanted: string) => {

@@ -1,0 +1,175 @@
+// What a deploy says of editions and of declarations without effect, and the indexes of a rollback.
+import { expect, test } from 'vitest';
+import { makeTestApp } from '../../testkit/test-app.ts';
+import { code } from '../../testkit/test-bundle.ts';
+
+const edition = 2027;
+
+async function start() {
+  const server = await makeTestApp();
+  const ask = async (method, path: string, body?: object) =>
+    (await server.send(method, `/api/v1/${path}`, body)).json();
+  const deploy = (lists: object, query = '') =>
+    ask('POST', `bundles${query}`, {
+      stormglass: 1,
+      deploy: true,
+      onConflict: 'replace',
+      enableTriggers: true,
+      project: 'shop',
+      ...lists,
+    });
+  return { ...server, ask, deploy };
+}
+
+const inEdition = (lists: Record<string, object[]>) =>
+  Object.fromEntries(
+    Object.entries(lists).map(([list, all]) => [list, all.map((one) => ({ ...one, edition }))]),
+  );
+
+const work = code('work', '(items = []) => items');
+const flow = (node: object = {}) => ({
+  name: 'flow',
+  nodes: [{ id: 'work', function: 'work', ...node }],
+});
+const http = { method: 'POST', path: '/hook/{id}' };
+const trigger = (fields: object) => ({
+  dags: [flow()],
+  triggers: [{ name: 't', dag: 'flow', ...fields }],
+});
+const index = (prefix: string, field: string) => ({
+  indexes: [{ name: 'i', prefix, fields: [field] }],
+});
+
+test('each declaration that can never take effect is a warning, and in the edition stops the whole deploy', async () => {
+  await using space = await start();
+  const cases: [string, Record<string, object[]>][] = [
+    ['unreadable-path', index('order:', '-at')],
+    ['unreadable-path', { dags: [flow({ each: 'items', eachKey: '$.id' })] }],
+    [
+      'unreadable-path',
+      { functions: [{ ...work, limits: [{ key: 'items[*].id', concurrent: 1 }] }] },
+    ],
+    ['unreadable-path', trigger({ http: { ...http, idempotencyKey: 'request.body.events[-1]' } })],
+    [
+      'invalid-condition',
+      { dags: [flow({ retry: { maxRetries: 1, when: 'error.status == 500' } })] },
+    ],
+    ['pattern-as-prefix', index('order:*', 'at')],
+    ['pattern-as-prefix', trigger({ key: { prefix: 'order:*' } })],
+    [
+      'invalid-until',
+      {
+        dags: [{ name: 'flow', nodes: [{ id: 'w', wait: {}, arguments: { until: 'tomorrow' } }] }],
+      },
+    ],
+    ['ignored-time-zone', { functions: [{ ...work, env: { TZ: 'Europe/Berlin' } }] }],
+    ['misplaced-setting', { functions: [{ ...work, annotations: 'ignore' }] }],
+    ['misplaced-setting', trigger({ schedule: { cron: '@yearly' }, open: '*' })],
+    ['unknown-port', trigger({ http, open: ['work.item'] })],
+    ['unknown-port', trigger({ http: { ...http, idempotencyKey: 'request.params.order' } })],
+    [
+      'unfilled-port',
+      { functions: [code('work', '(items) => items')], ...trigger({ key: { prefix: '' } }) },
+    ],
+  ];
+  for (const [id, own] of cases) {
+    const lists = { functions: [work], ...own };
+    const refused = await space.deploy(inEdition(lists));
+    expect(refused, id).toMatchObject({
+      type: 'ineffective-declaration',
+      detail: expect.stringContaining(`[${id}]`),
+    });
+    // An import loads no function, and so takes milliseconds.
+    const preview = await space.ask('POST', 'bundles?dryRun=true', {
+      stormglass: 1,
+      ...inEdition(lists),
+    });
+    expect(JSON.stringify(preview), id).toMatch(new RegExp(`"created".*"id":"${id}"`, 'u'));
+  }
+  expect(await space.ask('GET', 'bundle')).toEqual({
+    stormglass: 1,
+    functions: [],
+    dags: [],
+    triggers: [],
+    secrets: [],
+  });
+  const old = await space.deploy({ functions: [work], ...trigger({ key: { prefix: '*' } }) });
+  expect(old.triggerWarnings).toMatchObject([{ id: 'pattern-as-prefix' }]);
+  const put = await space.ask('PUT', 'functions/work', {
+    source: work.source,
+    edition,
+    env: { TZ: 'CET' },
+  });
+  expect(put.warnings).toMatchObject([{ id: 'ignored-time-zone' }]);
+});
+
+test('what may still take effect is only a warning', async () => {
+  await using space = await start();
+  await space.ask('PUT', 'keys/order:1', { value: { at: 1 } });
+  const answer = await space.deploy(
+    inEdition({
+      functions: [{ ...work, env: { TZ: 'UTC' } }, code('alarm', '(failure) => failure')],
+      dags: [flow()],
+      triggers: [{ name: 'alarm', function: 'alarm', failure: { function: 'work' } }],
+      ...index('order:', 'time'),
+    }),
+  );
+  expect(answer).toMatchObject({
+    triggerWarnings: [
+      { trigger: 'alarm', detail: expect.stringContaining('not those of the DAG flow') },
+    ],
+    indexWarnings: [
+      { index: 'i', detail: expect.stringContaining('No key under "order:" has a value at time') },
+    ],
+  });
+  expect(answer.warnings).toBeUndefined();
+});
+
+test('a dry run names each definition that the edition changes, and no other', async () => {
+  await using space = await start();
+  const lists = {
+    functions: [work, code('count', `(cloud) => cloud.update('n', () => 1)`)],
+    ...trigger({ http: { ...http, rollbackOn4xx: false } }),
+  };
+  await space.deploy(lists);
+  const { editionChanges, closedPorts } = await space.deploy(inEdition(lists), '?dryRun=true');
+  expect(editionChanges.map(({ name, setting }) => `${name} ${setting}`)).toEqual([
+    'functions/count unstatedExpiry',
+    'triggers/t rollbackOn5xx',
+    'triggers/t open',
+    'triggers/t publicAddress',
+    'triggers/t decodeCharset',
+  ]);
+  expect(closedPorts).toEqual({ t: ['work.items'] });
+  expect(await space.ask('GET', 'triggers/t')).not.toHaveProperty('edition');
+});
+
+test.each(['by-sku', 'by-time'])(
+  'a rollback brings back its index, after %s has taken its place',
+  async (name) => {
+    await using space = await start();
+    await space.ask('PUT', 'keys/order:1', { value: { at: 1, items: [{ sku: 'tea' }] } });
+    await space.ask('PUT', 'keys/order:2', { value: { at: 2, items: [{ sku: 'mug' }] } });
+    const version = (used: string, field: string) => ({
+      functions: [
+        code(
+          'list',
+          `async (cloud) => (await cloud.query({ index: '${used}' })).rows.map(({ key }) => key) // ${field}`,
+        ),
+      ],
+      indexes: [{ name: used, prefix: 'order:', fields: [field] }],
+    });
+    const listed = async () => (await space.ask('POST', 'functions/list/invocations', {})).result;
+    await space.deploy(version('by-time', 'at'));
+    await space.send('DELETE', '/api/v1/indexes/by-time');
+    await space.deploy(version(name, 'items[0].sku'));
+    expect(await listed()).toEqual(['order:2', 'order:1']);
+    const outcome = name === 'by-time' ? 'updated' : 'created';
+    expect((await space.ask('POST', 'bundles/rollback?dryRun=true'))[outcome]).toContain(
+      'indexes/by-time',
+    );
+    expect(await listed()).toEqual(['order:2', 'order:1']);
+    await space.ask('POST', 'bundles/rollback');
+    expect(await listed()).toEqual(['order:1', 'order:2']);
+  },
+);

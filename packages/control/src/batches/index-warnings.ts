@@ -1,0 +1,51 @@
+/**
+ * The warnings of declaring an index: it can never order its keys, or does not order those that exist.
+ */
+import {
+  type DeclarationWarning,
+  fieldOf,
+  hasBrackets,
+  ineffectiveOfIndex,
+  type KeyIndex,
+  mistakeOfPath,
+} from '@stormglass/core';
+import type { ControlCluster } from '../ports/cluster.ts';
+
+/** The number of keys that are read at each end of the prefix. */
+const SAMPLE_SIZE = 50;
+
+async function sampleUnder(
+  { gateway }: Pick<ControlCluster, 'gateway'>,
+  prefix: string,
+): Promise<unknown[]> {
+  const values = new Map<string, string | undefined>();
+  for (const order of ['asc', 'desc'] as const) {
+    const page = await gateway.query('query', { prefix, where: {}, order, limit: SAMPLE_SIZE });
+    for (const { key, value } of page.ok ? page.value.rows : []) values.set(key, value);
+  }
+  return Array.from(values.values(), (text): unknown => JSON.parse(text ?? 'null'));
+}
+
+/** @param stored the space's index of that name, if it has one */
+export async function warningsOfIndex(
+  cluster: Pick<ControlCluster, 'gateway'>,
+  index: KeyIndex,
+  stored: KeyIndex | undefined,
+): Promise<DeclarationWarning[]> {
+  const never = ineffectiveOfIndex(index);
+  if (stored !== undefined) {
+    const detail =
+      'An earlier release has built this index, and takes the brackets in its fields for part of a name. To have them read as a path, delete the index and declare it again.';
+    return hasBrackets(stored) && stored.readsBrackets !== true ? [...never, { detail }] : never;
+  }
+  const values = await sampleUnder(cluster, index.prefix);
+  const keys =
+    values.length < 2 * SAMPLE_SIZE ? 'No key' : `None of the first and last ${SAMPLE_SIZE} keys`;
+  const missing = (values.length === 0 ? [] : index.fields)
+    .filter((field) => mistakeOfPath(field) === undefined)
+    .filter((field) => values.every((value) => fieldOf(value, field) === null))
+    .map((field) => ({
+      detail: `${keys} under ${JSON.stringify(index.prefix)} has a value at ${field}. Without one, rows come in the order of their keys.`,
+    }));
+  return [...never, ...missing];
+}

@@ -1,0 +1,90 @@
+/**
+ * Decides which ports of a DAG the caller of its endpoint may not fill
+ * (docs/reference/endpoints.md#closed-ports).
+ */
+import {
+  eventFunctionOf,
+  hasDefault,
+  type OpenedPorts,
+  parameterOf,
+  type PlannedNode,
+} from '@stormglass/core';
+import type { OpenPorts, Port } from './open-ports.ts';
+
+/** One value goes to all ports of its name in a sub-DAG, so a port there may be both. */
+interface Need {
+  readonly hasValue: boolean;
+  readonly lacksValue: boolean;
+}
+
+const needs = new WeakMap<PlannedNode, Map<string, Need>>();
+
+function findNeed(planned: PlannedNode, port: string): Need {
+  const { node, subDag } = planned;
+  if (hasDefault(node, port)) return { hasValue: true, lacksValue: false };
+  if (subDag !== undefined) {
+    const inner = subDag.ports.flatMap((one) => {
+      const innerNode = one.name === port ? subDag.plan.get(one.node) : undefined;
+      return innerNode === undefined ? [] : needOf(innerNode, port);
+    });
+    return {
+      hasValue: inner.some(({ hasValue }) => hasValue),
+      lacksValue: inner.some(({ lacksValue }) => lacksValue),
+    };
+  }
+  if (node.wait !== undefined) return { hasValue: port === 'until', lacksValue: false };
+  // A handler's event is the request, also where the handler can do without one.
+  const lacksValue =
+    parameterOf(planned, port)?.required === true || eventFunctionOf(planned, port) !== undefined;
+  return { hasValue: !lacksValue, lacksValue };
+}
+
+/** Remembered, since many nodes may run one sub-DAG, and each request asks. */
+function needOf(planned: PlannedNode, port: string): Need {
+  const known = needs.get(planned) ?? new Map<string, Need>();
+  const need = known.get(port) ?? findNeed(planned, port);
+  needs.set(planned, known.set(port, need));
+  return need;
+}
+
+/** As `open` names it. */
+export const nameOfPort = ({ node, name }: Pick<Port, 'node' | 'name'>): string =>
+  `${node}.${name}`;
+
+/** Whether the endpoint itself gives the port its value: the whole request, or a parameter of the path. */
+export const isOfEndpoint = ({ name }: Port, path: string): boolean =>
+  name === 'request' || path.includes(`{${name}}`) || path.includes(`{${name}+}`);
+
+/** Whether a caller's value would replace that of a closed port inside the sub-DAG that needs it. */
+export const isAmbiguous = ({ isClosed, planned, name }: Port): boolean =>
+  isClosed === true && needOf(planned, name).lacksValue;
+
+/** @param path the endpoint's */
+export function withClosedPorts(all: OpenPorts, path: string, opened: OpenedPorts): OpenPorts {
+  if (opened === '*' || all.target.kind !== 'dag') return all;
+  const isClosed = (port: Port): boolean =>
+    port.fixed === undefined &&
+    needOf(port.planned, port.name).hasValue &&
+    !isOfEndpoint(port, path) &&
+    !opened.includes(nameOfPort(port));
+  return {
+    ...all,
+    ports: all.ports.map((port) => (isClosed(port) ? { ...port, isClosed: true } : port)),
+  };
+}
+
+/** The warnings for a request that has fields which only closed ports would take. */
+export function warningsOfIgnored(
+  ports: readonly Port[],
+  isSent: (name: string) => boolean,
+): string[] {
+  const isTaken = (name: string): boolean =>
+    ports.some((one) => one.name === name && one.isClosed !== true && one.fixed === undefined);
+  return ports
+    .filter(({ name, isClosed }) => isClosed === true && isSent(name) && !isTaken(name))
+    .map(
+      (port) =>
+        `The request's field ${port.name} is ignored, since the port ${nameOfPort(port)} is closed. ` +
+        `If callers may choose its value, add "open": ["${nameOfPort(port)}"] to the trigger.`,
+    );
+}

@@ -1,0 +1,160 @@
+/**
+ * The list of declarations that can never take effect (docs/reference/editions.md#ineffective-declarations).
+ * Saving warns of each, and a deploy in an edition refuses it. What may still take effect is no row.
+ */
+import { msOfIsoTime } from '../text/iso-time.ts';
+import { VALUE_FIELD, type KeyIndex } from '../query/key-index.ts';
+import { mistakeOfPath } from '../text/value-path.ts';
+import type { DagShape } from './dag-shape.ts';
+import type { FunctionDefinition } from './dag.ts';
+import { type Edition, settingOf } from './editions.ts';
+import type { DagSettings, FunctionSettings } from './settings.ts';
+import { describeCondition, describeDagProblem, mistakesIn } from './validate-dag.ts';
+import { warningOfWhen } from './on-failure.ts';
+
+interface Row {
+  readonly remedy: string;
+  readonly refusedFrom: Edition;
+}
+
+/** The ids are public. The command line finds the last two, and a test holds its copy to this one. */
+export const ineffectiveDeclarations = {
+  'unreadable-path': {
+    remedy:
+      'Write it as in items[0].sku. A member with an odd name goes into quotes, as in ["-at"].',
+    refusedFrom: 2027,
+  },
+  'pattern-as-prefix': {
+    remedy: 'Use the characters before the pattern as the prefix.',
+    refusedFrom: 2027,
+  },
+  'invalid-condition': { remedy: 'Correct the condition.', refusedFrom: 2027 },
+  'invalid-until': {
+    remedy: 'Write a time such as "2030-01-31T12:00:00Z", or give the wait a "timeoutMs".',
+    refusedFrom: 2027,
+  },
+  'ignored-time-zone': {
+    remedy:
+      "Name the zone where a date is formatted, with timeZone or Python's ZoneInfo, and call the variable TIME_ZONE.",
+    refusedFrom: 2027,
+  },
+  'misplaced-setting': { remedy: 'Remove it.', refusedFrom: 2027 },
+  'unknown-port': { remedy: 'Correct the name, or remove it.', refusedFrom: 2027 },
+  'unfilled-port': {
+    remedy: 'Give it a default, or a value in the trigger\'s "arguments".',
+    refusedFrom: 2027,
+  },
+  'ambiguous-port': {
+    remedy: 'Rename one of the two parameters, or name the port in the trigger\'s "open".',
+    refusedFrom: 2027,
+  },
+  'unusable-packages': { remedy: 'Correct that file.', refusedFrom: 2027 },
+  'misplaced-file': { remedy: 'Rename it, or move it away.', refusedFrom: 2027 },
+} as const satisfies Record<string, Row>;
+
+type DeclarationId = keyof typeof ineffectiveDeclarations;
+
+/** A warning of saving. Only that of an ineffective declaration has an `id`. */
+export interface DeclarationWarning {
+  readonly id?: string | undefined;
+  readonly detail: string;
+}
+
+/** @param finding a sentence, which the row's remedy follows */
+export const ineffective = (id: DeclarationId, finding: string): DeclarationWarning => ({
+  id,
+  detail: `${finding} ${ineffectiveDeclarations[id].remedy}`,
+});
+
+const rows: ReadonlyMap<string | undefined, Row> = new Map(Object.entries(ineffectiveDeclarations));
+
+/** Whether a deploy refuses the definition for this warning. */
+export const isRefusedIn = ({ edition }: DagSettings, { id }: DeclarationWarning): boolean =>
+  settingOf({ edition }, 'ineffectiveDeclarations') === 'fail' &&
+  (edition ?? 0) >= (rows.get(id)?.refusedFrom ?? Infinity);
+
+/** @param what names the field that has the path, and begins a sentence */
+export function warningsOfPath(what: string, path: string | undefined): DeclarationWarning[] {
+  const mistake = path === undefined ? undefined : mistakeOfPath(path);
+  return mistake === undefined
+    ? []
+    : [ineffective('unreadable-path', `${what} is ${JSON.stringify(path)}, but ${mistake}.`)];
+}
+
+/** A glob, a parameter as in Firestore, a regular expression, or SQL's LIKE. */
+const PATTERN = /\.?\*|\{\w+(?:=\*+)?\}|^\^|[$%?]$/u;
+
+/** @param effect what the keys under the prefix do, such as `start a run` */
+export function warningsOfPrefix(prefix: string, effect: string): DeclarationWarning[] {
+  if (!PATTERN.test(prefix)) return [];
+  const plain = prefix.replace(/^\^/u, '').split(PATTERN)[0];
+  const finding = `The prefix ${JSON.stringify(prefix)} is no pattern: only keys that begin with these very characters ${effect}, and not all that begin with ${JSON.stringify(plain)}.`;
+  return [ineffective('pattern-as-prefix', finding)];
+}
+
+export const ineffectiveOfIndex = ({ prefix, fields }: KeyIndex): DeclarationWarning[] => [
+  ...warningsOfPrefix(prefix, 'are in the index'),
+  ...fields.flatMap((field) => (field === VALUE_FIELD ? [] : warningsOfPath('A field', field))),
+];
+
+/** For a value that a definition gives the port `until` of a wait. `null` is no time limit. */
+export function warningsOfUntil(node: string, until: unknown): DeclarationWarning[] {
+  const isReference = typeof until === 'object' && until !== null && '$ref' in until;
+  if (until === undefined || until === null || isReference || msOfIsoTime(until) !== undefined)
+    return [];
+  const finding = `until of ${node} is ${JSON.stringify(until).slice(0, 40)}, which is no time, so the wait fails.`;
+  return [ineffective('invalid-until', finding)];
+}
+
+const warningsOfSettings = ({ limits = [], onFailure }: DagSettings): DeclarationWarning[] => [
+  ...limits.flatMap(({ key }) => warningsOfPath('The key of a limit', key)),
+  ...[warningOfWhen(onFailure) ?? []]
+    .flat()
+    .map((finding) => ineffective('invalid-condition', finding)),
+];
+
+export const ineffectiveOfDag = (
+  dag: DagSettings & DagShape,
+): (DeclarationWarning & { readonly node?: string; readonly plain?: string | undefined })[] => [
+  ...mistakesIn(dag).map((one) => ({
+    ...ineffective('invalid-condition', describeDagProblem(one)),
+    plain: describeCondition(dag, one),
+  })),
+  ...warningsOfSettings(dag),
+  ...dag.nodes.flatMap(({ id, eachKey, wait, arguments: args }) =>
+    [
+      ...(eachKey === '.' ? [] : warningsOfPath(`"eachKey" of ${id}`, eachKey)),
+      ...(wait === undefined ? [] : warningsOfUntil(id, args?.['until'])),
+    ].map((warning) => ({ ...warning, node: id })),
+  ),
+];
+
+const UTC = /^:?(?:Etc\/)?(?:UTC|GMT|Universal|Zulu|Z)?0?$/iu;
+
+const OF_PYTHON = {
+  keepWarm: 'whose instances start in milliseconds',
+  annotations: 'whose types are gone when it runs',
+  locked: 'whose packages are bundled',
+};
+
+export function ineffectiveOfFunction(
+  definition: FunctionSettings &
+    Pick<FunctionDefinition, 'env'> & { readonly language?: string | undefined },
+): DeclarationWarning[] {
+  const { env: { TZ: zone } = {}, language } = definition;
+  const misplaced = Object.entries(language === 'python' ? {} : OF_PYTHON)
+    .filter(([name]) => Reflect.get(definition, name) !== undefined)
+    .map(([name, reason]) => `\`${name}\` has no effect on JavaScript, ${reason}.`);
+  return [
+    ...warningsOfSettings(definition),
+    ...(zone === undefined || (typeof zone === 'string' && UTC.test(zone))
+      ? []
+      : [
+          ineffective(
+            'ignored-time-zone',
+            "The variable TZ has no effect: a function's time zone is UTC.",
+          ),
+        ]),
+    ...misplaced.map((finding) => ineffective('misplaced-setting', finding)),
+  ];
+}
