@@ -162,6 +162,34 @@ tests:
           - { labels: '{alertname="StormglassDiskFillsUp", instance="a"}', value: 1 }
           - { labels: '{alertname="StormglassWorkLate", instance="a"}', value: 1 }
 
+  # A hold refuses calls and is forgotten, a purge finds no stop, and the clock jumps.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x80' }
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="api", status="503"}'
+        values: '0+10x80'
+      - {
+          series: 'stormglass_calls_on_hold_total{job="stormglass", instance="a"}',
+          values: '0+10x80',
+        }
+      - {
+          series: 'stormglass_work_oldest_age_seconds{instance="a", work="holds"}',
+          values: '0+60x80',
+        }
+      - {
+          series: 'stormglass_work_oldest_age_seconds{instance="a", work="purges"}',
+          values: '2588400+60x80',
+        }
+      - { series: 'stormglass_condition{instance="a", type="clock-off"}', values: '0x60 1x20' }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS[59m])', eval_time: 59m, exp_samples: [] }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 79m
+        exp_samples:
+          - { labels: '{alertname="StormglassClockOff"}', value: 1 }
+          - { labels: '{alertname="StormglassHoldOld"}', value: 1 }
+          - { labels: '{alertname="StormglassPurgeOld"}', value: 1 }
+
   # Backups stop, and an upgrade does not end.
   - interval: 5m
     input_series:

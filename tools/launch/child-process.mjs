@@ -14,6 +14,8 @@ const parentPollMs = 500;
 const running = new Map();
 /** @type {NodeJS.Signals | undefined} */
 let endedBy;
+/** @type {WeakSet<import('node:child_process').ChildProcess>} */
+const purging = new WeakSet();
 
 /**
  * Starts a program. When it ends, whatever it left behind in its group is ended too.
@@ -26,6 +28,8 @@ let endedBy;
 export function startProcess(command, args, options, signalTarget = 'group') {
   const child = spawn(command, args, { ...options, detached: true });
   running.set(child, signalTarget);
+  // A server purges for as long as its data is large. It has ended its workers by then.
+  child.on('message', (message) => void (message === 'purging' && purging.add(child)));
   child.once('error', () => running.delete(child));
   child.once('exit', () => {
     running.delete(child);
@@ -64,8 +68,11 @@ export function signalGroup(child, signal) {
 
 /** @param {NodeJS.Signals} signal */
 function endAll(signal) {
-  // Ctrl-C ends a server that waits for its work after a SIGTERM. Any other repetition changes nothing.
-  if (endedBy !== undefined && (signal !== 'SIGINT' || endedBy === 'SIGINT')) return;
+  // Ctrl-C ends a server that purges, or waits for its work after a SIGTERM. Any other repetition changes
+  // nothing.
+  const isPurging = [...running.keys()].some((child) => purging.has(child));
+  if (endedBy !== undefined && (signal !== 'SIGINT' || (endedBy === 'SIGINT' && !isPurging)))
+    return;
   endedBy = signal;
   if (running.size === 0) process.exit(128 + constants.signals[signal]);
   const passedOn = signal === 'SIGHUP' ? 'SIGTERM' : signal;
@@ -73,7 +80,10 @@ function endAll(signal) {
     if (signalTarget === 'group') signalGroup(child, passedOn);
     else child.kill(passedOn);
   }
-  setTimeout(killAll, Math.max(...[...running.values()].map((target) => graceMs[target]))).unref();
+  const killLate = () => {
+    for (const child of running.keys()) if (!purging.has(child)) signalGroup(child, 'SIGKILL');
+  };
+  setTimeout(killLate, Math.max(...[...running.values()].map((target) => graceMs[target]))).unref();
 }
 
 function killAll() {

@@ -75,7 +75,8 @@ resources:
     memory: 2Gi
 
 # Scratch space: the controller's copy of the history (HISTORY_MB), installed packages, and the files of functions.
-scratchSize: 4Gi
+# The kubelet evicts a pod that passes this size, such as 8Gi, and the machine cannot see it. So there is none by default.
+scratchSize: ''
 
 # With `required`, a machine does not start without the jail for its workers. The jail needs the next two values.
 # Python functions are refused without it.

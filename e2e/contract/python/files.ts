@@ -3,7 +3,13 @@ import assert from 'node:assert';
 import { execFile } from 'node:child_process';
 import { hash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -127,6 +133,43 @@ export function fileTests(): void {
     });
     await run(process.execPath, [BACKUP_MAIN, 'restore', backup], { env: { DATA_DIR: exported } });
     expect(readFileSync(join(exported, 'blobs', hash('sha256', first))).equals(first)).toBe(true);
+  });
+
+  test('a damaged file is a condition, stays out of backups, and is mended by the next deploy', async ({
+    server,
+    api,
+  }) => {
+    assert(server instanceof ServerProcess);
+    using temporary = mkdtempDisposableSync(join(tmpdir(), 'stormglass-files-'));
+    const [home, model] = [join(temporary.path, 'home'), randomBytes(100_000)];
+    const source =
+      'import hashlib\ndef main():\n    return hashlib.sha256(open("a.bin", "rb").read()).hexdigest()\n';
+    writeFiles(home, {
+      'stormglass.json': { project: 'damaged' },
+      'functions/files_damaged/main.py': source,
+    });
+    writeFileSync(join(home, 'functions/files_damaged/a.bin'), model);
+    const deploy = () => commandAt(server.url)('deploy', home);
+    await deploy();
+    const { files = [] } = await api.cluster();
+    expect(files.find(({ name }) => name === 'blobs')?.bytes).toBeGreaterThanOrEqual(model.length);
+    const stored = join(server.dataDir, 'blobs', hash('sha256', model));
+    chmodSync(stored, 0o700);
+    writeFileSync(stored, Buffer.from(model).fill(0, 4_096, 8_192));
+
+    const { stderr } = await run(
+      process.execPath,
+      [BACKUP_MAIN, 'backup', join(temporary.path, 'backup')],
+      {
+        env: { DATA_DIR: server.dataDir },
+      },
+    );
+    expect(stderr).toContain('is damaged, and is left out');
+    expect((await api.cluster()).conditions).toMatchObject([{ type: 'damaged-records' }]);
+    await expect(api.invokeFunction('files_damaged')).rejects.toThrow('a.bin is damaged');
+    expect(await deploy()).toMatchObject({ code: 0 });
+    expect((await api.invokeFunction('files_damaged')).result).toBe(hash('sha256', model));
+    expect((await api.cluster()).conditions).toBeUndefined();
   });
 
   test('a blob that is missing, too large or not what its address says is refused', async ({

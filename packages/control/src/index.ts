@@ -5,7 +5,7 @@ export type { Batch } from './batches/batch-writer.ts';
 export { BundleImporter } from './batches/bundle-importer.ts';
 export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
 export { Copies, type Original } from './batches/copies.ts';
-export { blobsOfNewest, neededBlobs } from './batches/needed-blobs.ts';
+export { blobsOfNewest, neededOf } from './batches/needed-blobs.ts';
 export { changeAdding } from './batches/deploy-history.ts';
 export { withinLimits } from './batches/deploy-notes.ts';
 export { bytesOfKeys, type KeyValue, keyValueOf } from './batches/key-values.ts';

@@ -26,6 +26,12 @@ export function systemClock(startedAtNs: bigint, startedAtWallMs?: number): Cloc
   };
 }
 
+/**
+ * Makes a reader of the monotonic clock, in milliseconds, which shows the same in all processes of the
+ * machine.
+ */
+export const machineMonotonicMs = (): (() => number) => systemClock(0n, 0).wallMs;
+
 /** Longer delays would wrap around and fire at once. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
 

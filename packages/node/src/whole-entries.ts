@@ -3,13 +3,26 @@
  * machines may share it, and a kill needs no repair. Wheels, environments and blobs are kept in this way.
  */
 import { constants, existsSync } from 'node:fs';
-import { copyFile, link, mkdir, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
+import {
+  copyFile,
+  link,
+  mkdir,
+  mkdtemp,
+  readdir,
+  rename,
+  rm,
+  stat,
+  utimes,
+} from 'node:fs/promises';
 import { join } from 'node:path';
 
 /** No entry's name begins with a dot. */
 const UNFINISHED = '.installing-';
 /** Longer than any work takes. A younger folder may be another machine's. */
 const ABANDONED_MS = 3 * 60 * 60_000;
+
+/** An entry that nothing needs stays for this long after its last use. */
+export const UNUSED_MS = 60 * 60_000;
 
 export const removeQuietly = (path: string): Promise<void> =>
   rm(path, { recursive: true, force: true }).catch(() => undefined);
@@ -64,6 +77,21 @@ export class WholeEntries {
     await rename(path, this.pathOf(name)).catch((error: unknown) => {
       if (!this.has(name)) throw error;
     });
+  }
+
+  /** `undefined` if the entry is missing. */
+  async usedAtMs(name: string): Promise<number | undefined> {
+    return (await stat(this.pathOf(name)).catch(() => undefined))?.mtimeMs;
+  }
+
+  /** Notes the time of a use in the entry, so that it outlasts a restart. */
+  async touch(name: string, nowMs = Date.now()): Promise<void> {
+    await utimes(this.pathOf(name), new Date(nowMs), new Date(nowMs)).catch(() => undefined);
+  }
+
+  /** It loses its name first, so nobody finds a part of it. */
+  remove(name: string): Promise<void> {
+    return this.withUnfinished((folder) => rename(this.pathOf(name), join(folder, name)));
   }
 
   /** Removes what a killed server has left. */

@@ -58,6 +58,9 @@ export {
   READER_PART,
 } from './idempotency/request-identity.ts';
 export {
+  ANSWER_LIFE_MS,
+  CLOCK_JUMP_WAIT_MS,
+  CLOCK_OFF_MS_MIN,
   ATTEMPT_LEASE_MS,
   BUSY_REPORT_TTL_MS,
   BYTES_PER_TURN_MAX,
@@ -135,7 +138,9 @@ export {
   waitingChance,
 } from './policy/plan-cluster.ts';
 export { CALM_MS, planReplicas, WRITE_COST_MS } from './policy/plan-replicas.ts';
-export type { Clock } from './ports/clock.ts';
+export { type Clock, latestMsOf } from './ports/clock.ts';
+export { ServerClock } from './time/server-clock.ts';
+export { type SavedTime, Timekeeper, WALL_MS_MAX } from './time/timekeeper.ts';
 export type { Codec } from './ports/codec.ts';
 export {
   type Batch,
@@ -200,13 +205,7 @@ export {
   SCHEDULER,
   storageAddress,
 } from './protocol/address.ts';
-export type {
-  EngineTime,
-  LinkFrame,
-  LinkFrameOf,
-  Peer,
-  WorkerStats,
-} from './protocol/link-frame.ts';
+export type { LinkFrame, LinkFrameOf, Peer, WorkerStats } from './protocol/link-frame.ts';
 export {
   type LeaseNotice,
   leaseNotice,

@@ -40,7 +40,7 @@ export const cellsOf = ({ server, cluster }: Size): (readonly [label: string, ce
   ['Cluster: disk of the database', megabytes(cluster.diskMb)],
   ['Cluster: start', seconds(cluster.startSeconds)],
   ['Cluster: a second machine is ready after', seconds(cluster.joinSeconds)],
-  ['Cluster: rows that its join reads', cluster.joinRows.toLocaleString('en')],
+  ['Cluster: rows that its join reads, with empty caches', cluster.joinRows.toLocaleString('en')],
   ['Cluster: longest put during a join', seconds(cluster.joinPutSeconds)],
   ['Cluster: longest put during a take-over after a kill', seconds(cluster.killPutSeconds)],
   ['Cluster: `pg_dump`', seconds(cluster.backupSeconds)],

@@ -11,23 +11,33 @@ export const withoutDetails = (conditions: readonly Condition[]): Condition[] =>
 
 export class Conditions {
   readonly #logger: Logger;
-  readonly #details = new Map<Condition['type'], string>();
+  /** By type, and then by who has set it. */
+  readonly #details = new Map<Condition['type'], Map<string, string>>();
 
   constructor(logger: Logger) {
     this.#logger = logger;
   }
 
-  /** @param detail the fault and its remedy; `undefined` clears the condition */
-  set(type: Condition['type'], detail: string | undefined): void {
+  /**
+   * @param detail the fault and its remedy; `undefined` clears it
+   * @param part tells apart those who set the same type. The condition lasts while any of them has a fault.
+   */
+  set(type: Condition['type'], detail: string | undefined, part = ''): void {
+    const parts = this.#details.get(type) ?? new Map<string, string>();
     if (detail === undefined) {
-      if (this.#details.delete(type)) this.#logger.info({ condition: type }, 'it works again');
+      if (!parts.delete(part) || parts.size > 0) return;
+      this.#details.delete(type);
+      this.#logger.info({ condition: type }, 'it works again');
       return;
     }
-    if (!this.#details.has(type)) this.#logger.error({ condition: type }, detail);
-    this.#details.set(type, detail);
+    if (!parts.has(part)) this.#logger.error({ condition: type }, detail);
+    this.#details.set(type, parts.set(part, detail));
   }
 
   all(): Condition[] {
-    return Array.from(this.#details, ([type, detail]) => ({ type, detail }));
+    return Array.from(this.#details, ([type, parts]) => ({
+      type,
+      detail: [...parts.values()].join(' '),
+    }));
   }
 }

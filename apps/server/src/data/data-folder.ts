@@ -12,6 +12,7 @@ import {
   describeStoreKey,
   ignoreRefusal,
   Journal,
+  type SavedTime,
   type Store,
   type StoreGroup,
   StoreRefusal,
@@ -29,13 +30,14 @@ import {
   openStores,
   replayJournalOf,
 } from './open-stores.ts';
-import { Purge } from './purge.ts';
+import { Purge, removeCopies } from './purge.ts';
 import { finishRestore } from './restore.ts';
 import { ADDRESS_FILE, writeAddress } from './server-address.ts';
 import { Snapshot } from './snapshot.ts';
 import { StoreFailed } from './store-failed.ts';
 import { OWN_STORE, ownStoreOf, renewMarks, type OpenStore } from './store-marks.ts';
-import { latestTime, savingWatermark, watermarkOfFolder } from './time-watermark.ts';
+import { savedTimeOf, savingWatermark, watermarkOfFolder } from './time-watermark.ts';
+import type { Backlog } from '@stormglass/contract';
 
 const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE, ADDRESS_FILE, LAST_BACKUP_FILE];
 const WATCH_INTERVAL_MS = 500;
@@ -59,11 +61,21 @@ const removeBackupCopies = (dataDir: string): void =>
 const closeAll = (opened: readonly OpenStore[]): Promise<unknown> =>
   Promise.all(opened.map(({ store }) => store.close()));
 
-/** Makes up for the purge of a stop that did not get so far. */
+/** A start purges no more than this, which takes about a second. */
+const START_PURGE_BYTES_MAX = 48 * 1024 * 1024;
+
+/** Makes up for the purge of a stop that did not get so far, if little is left. */
 async function openPurged(settings: FolderSettings, logger: Logger): Promise<readonly OpenStore[]> {
   const opened = await openStores(settings, logger);
   const purge = await Purge.load(ownStoreOf(opened));
   if (!purge.isRequested) return opened;
+  if (purge.bytesLeft(settings.dataDir, opened) > START_PURGE_BYTES_MAX) {
+    removeCopies(opened);
+    logger.warn(
+      'Deleted data is still in the files of DATA_DIR. The next stop purges it, if it gets the time.',
+    );
+    return opened;
+  }
   await closeAll(opened);
   await purge.run(settings.dataDir, opened, logger);
   return openStores(settings, logger);
@@ -79,11 +91,13 @@ export class DataFolder {
   readonly #conditions: Conditions;
   readonly #logger: Logger;
   readonly #purge: Purge;
+  /** Called when a stop begins to purge, which takes as long as the data is large. */
+  onPurge: (() => void) | undefined;
   #journal: Journal | undefined;
   #scrubTimer: NodeJS.Timeout | undefined;
   #watchTimer: NodeJS.Timeout | undefined;
   /** No timestamp in the stores is later. */
-  #watermarkMs = 0;
+  #savedTime: SavedTime = { watermarkMs: 0 };
   #missing: Failure | undefined;
 
   private constructor(
@@ -123,7 +137,10 @@ export class DataFolder {
       makeFolderPrivate(dataDir);
       const purge = await Purge.load(ownStoreOf(opened));
       const folder = new DataFolder(dataDir, opened, lock, conditions, { purge, logger });
-      folder.#watermarkMs = await watermarkOfFolder(opened);
+      folder.#savedTime = await savedTimeOf(
+        opened.map(({ store }) => store),
+        await watermarkOfFolder(opened),
+      );
       await renewMarks(opened);
       return folder;
     } catch (error) {
@@ -136,9 +153,8 @@ export class DataFolder {
     }
   }
 
-  /** The wall time to start from: the machine's, or the stored watermark if that is later. */
-  wallMsAt(machineMs: number): number {
-    return latestTime([this.#watermarkMs, machineMs]);
+  get savedTime(): SavedTime {
+    return this.#savedTime;
   }
 
   /** Call once. `group` saves to several of `nodes` atomically. */
@@ -191,12 +207,19 @@ export class DataFolder {
   }
 
   /**
-   * Has all that is deleted by then purged from the files at the next stop, or at the start after a crash.
-   * Call it before deleting personal data. Never rejects.
+   * Has all that is deleted by then purged from the files at the next stop. After a crash, the start does it
+   * for little data. Call it before deleting personal data. Never rejects.
    * @param deletedSpace a space that is durably marked as deleted, whose tombstones go too
    */
   readonly requestPurge = (deletedSpace?: SpaceId): Promise<void> =>
     this.#purge.request(deletedSpace);
+
+  /** The requests for a purge, as pending work. */
+  purges(nowMs: number): Backlog {
+    const { timesMs } = this.#purge;
+    const oldestMs = Math.max(0, ...timesMs.map((ms = nowMs) => nowMs - ms));
+    return { count: timesMs.length, oldestMs };
+  }
 
   /** Starts one incremental scrub of all records, and the periodic refresh of the conditions. */
   watch(): void {
@@ -263,6 +286,7 @@ export class DataFolder {
     // Files that were removed or replaced meanwhile are not this server's.
     if (this.#purge.isRequested && this.#findMissing() === undefined) {
       removeBackupCopies(this.path);
+      this.onPurge?.();
       await this.#purge.run(this.path, this.#opened, this.#logger);
     }
     this.#lock.release();

@@ -3,6 +3,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -79,4 +80,29 @@ test('after a crash the start purges, also if the crash was in the middle of a p
   writeFileSync(join(crashed, 'cluster/purging/data.mdb'), 'half a copy');
   expect(filesWithSecret(crashed)).toEqual(['cluster/data.mdb']);
   await expectPurgedOnceOpen(crashed);
+});
+
+test('a start leaves a large purge to the next stop, which goes on after the files that are done', async () => {
+  const dataDir = newFolder();
+  const { folder, stores } = await open(dataDir);
+  await stores[0].save(
+    Array.from({ length: 50 }, (_, at) => ({ key: `${at}`, bytes: Buffer.alloc(2 ** 20) })),
+  );
+  await folder.close();
+  const first = await withDeleted(dataDir);
+  // The server's own store comes last. Its copy cannot replace a folder.
+  const own = join(dataDir, FILES[0]);
+  first.onPurge = () => {
+    renameSync(own, `${own}.aside`);
+    mkdirSync(own);
+  };
+  await first.close();
+  rmSync(own, { recursive: true });
+  renameSync(`${own}.aside`, own);
+  const done = statSync(join(dataDir, FILES[1])).ino;
+
+  const second = await open(dataDir);
+  expect([filesWithSecret(dataDir), second.folder.purges(0).count]).toEqual([[FILES[0]], 1]);
+  await second.folder.close();
+  expect([filesWithSecret(dataDir), statSync(join(dataDir, FILES[1])).ino]).toEqual([[], done]);
 });

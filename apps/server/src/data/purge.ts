@@ -3,10 +3,11 @@
  * nor the gaps in a page, so the live records are copied into a new file, which takes the old one's place.
  *
  * A request for a purge is a record in the server's own store. That store is copied last and without the
- * requests, so a purge that was interrupted is repeated.
+ * requests, so a purge that was interrupted goes on. A file beside each of the others says for which requests
+ * it is done.
  */
-import { existsSync, renameSync, rmSync, statfsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readFileSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { orUndefined, type SpaceId } from '@stormglass/core';
 import { purgeHistoryFile } from '@stormglass/history';
 import { dataFileOf, type LmdbStore, openLmdbStore } from '@stormglass/node';
@@ -15,6 +16,7 @@ import { isLeftOver, type Store } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { historyFileIn } from './folder-layout.ts';
 import { markFileSize, OWN_STORE, type OpenStore } from './store-marks.ts';
+import { hash, randomUUID } from 'node:crypto';
 
 /** The id of a deleted space follows, or a request for a history, or nothing. */
 const REQUEST_PREFIX = '!purge/';
@@ -31,6 +33,17 @@ export const historyRequestOf = (space: SpaceId): string => OF_HISTORY + space;
 export type KeyTest = (key: string) => boolean;
 
 const isRequest: KeyTest = (key) => key.startsWith(REQUEST_PREFIX);
+
+/** Beside a file that is done, while others are not. No backup takes a name with a dot at its start. */
+const doneFileOf = (file: string): string => join(dirname(file), `.purged-${basename(file)}`);
+
+const timeOf = (request = ''): number | undefined =>
+  Number(/^\d+(?= )/u.exec(request)?.[0]) || undefined;
+
+export function removeCopies(stores: readonly OpenStore[]): void {
+  for (const { file } of stores)
+    orUndefined(() => rmSync(join(dirname(file), COPY_FOLDER), { recursive: true }));
+}
 
 async function withStore(path: string, use: (store: LmdbStore) => Promise<void>): Promise<void> {
   const store = openLmdbStore({ path });
@@ -75,23 +88,27 @@ async function rewrite(file: string, isLeftOut: KeyTest): Promise<void> {
 
 export class Purge {
   readonly #own: Store;
-  /** The space of each request, or `''`; also of those that the disk has refused. */
-  readonly #requests: Set<string>;
+  /**
+   * By the space of each request, or `''`: its first time and a random text. Also those that the disk has
+   * refused.
+   */
+  readonly #requests: Map<string, string>;
 
-  private constructor(own: Store, requests: Set<string>) {
+  private constructor(own: Store, requests: Map<string, string>) {
     this.#own = own;
     this.#requests = requests;
   }
 
   /** @param own the server's own store */
   static async load(own: Store): Promise<Purge> {
-    const requests = new Set<string>();
+    const requests = new Map<string, string>();
     const entries = await own.scan({
       prefix: REQUEST_PREFIX,
       limit: Number.MAX_SAFE_INTEGER,
-      onDamaged: () => void requests.add(''),
+      onDamaged: () => void requests.set('', randomUUID()),
     });
-    for (const { key } of entries) requests.add(key.slice(REQUEST_PREFIX.length));
+    for (const { key, bytes } of entries)
+      requests.set(key.slice(REQUEST_PREFIX.length), Buffer.from(bytes).toString());
     return new Purge(own, requests);
   }
 
@@ -99,17 +116,58 @@ export class Purge {
     return this.#requests.size > 0;
   }
 
+  /** When each request was first made. An earlier release has not noted that. */
+  get timesMs(): readonly (number | undefined)[] {
+    return Array.from(this.#requests.values(), timeOf);
+  }
+
   /** The test for the records that the spaces deleted until now have left on storage nodes. */
   leftovers(): KeyTest {
-    const spaces = new Set(this.#requests);
+    const spaces = new Set(this.#requests.keys());
     return (key) => spaces.size > 0 && isLeftOver(key, spaces);
   }
 
   /** Never rejects: a request that cannot be saved still counts at the stop. */
   async request(deletedSpace: SpaceId = ''): Promise<void> {
-    this.#requests.add(deletedSpace);
-    const entry = { key: REQUEST_PREFIX + deletedSpace, bytes: Uint8Array.of(1) };
+    const text = `${timeOf(this.#requests.get(deletedSpace)) ?? Date.now()} ${randomUUID()}`;
+    this.#requests.set(deletedSpace, text);
+    const entry = { key: REQUEST_PREFIX + deletedSpace, bytes: Buffer.from(text) };
     await this.#own.save([entry]).catch(() => undefined);
+  }
+
+  /** The size of the files that are not done. */
+  bytesLeft(dataDir: string, stores: readonly OpenStore[]): number {
+    const left = this.#stepsOf(dataDir, stores).filter(({ file }) => !this.#isDone(file));
+    return left.reduce((sum, { file }) => sum + sizeOf(file), 0);
+  }
+
+  #stepsOf(dataDir: string, stores: readonly OpenStore[]) {
+    const histories = [...this.#requests.keys()]
+      .filter((one) => one.startsWith(OF_HISTORY))
+      .map((request) => historyFileIn(dataDir, request.slice(OF_HISTORY.length)))
+      .filter((file) => existsSync(file));
+    return [
+      ...histories.map((file) => ({
+        file,
+        purge: async (): Promise<void> => {
+          checkRoom(dirname(file), sizeOf(file) + SPARE_BYTES);
+          purgeHistoryFile(file);
+        },
+      })),
+      ...stores.toReversed().map(({ name, file }) => ({
+        file,
+        purge: () => rewrite(file, name === OWN_STORE ? isRequest : this.leftovers()),
+      })),
+    ];
+  }
+
+  /** Differs after each further request, whose deletions the files that are done have again. */
+  get #mark(): string {
+    return hash('sha256', JSON.stringify([...this.#requests].map(String).toSorted()));
+  }
+
+  #isDone(file: string): boolean {
+    return orUndefined(() => readFileSync(doneFileOf(file), 'utf8')) === this.#mark;
   }
 
   /**
@@ -119,19 +177,17 @@ export class Purge {
   async run(dataDir: string, closed: readonly OpenStore[], logger: Logger): Promise<void> {
     logger.info('purging deleted data from the files');
     try {
-      for (const request of [...this.#requests].filter((one) => one.startsWith(OF_HISTORY))) {
-        const file = historyFileIn(dataDir, request.slice(OF_HISTORY.length));
-        if (!existsSync(file)) continue;
-        checkRoom(dirname(file), sizeOf(file) + SPARE_BYTES);
-        purgeHistoryFile(file);
+      const steps = this.#stepsOf(dataDir, closed);
+      for (const { file, purge } of steps.filter((one) => !this.#isDone(one.file))) {
+        await purge();
+        orUndefined(() => writeFileSync(doneFileOf(file), this.#mark));
       }
-      for (const { name, file } of closed.toReversed())
-        await rewrite(file, name === OWN_STORE ? isRequest : this.leftovers());
+      for (const { file } of steps) rmSync(doneFileOf(file), { force: true });
     } catch (error) {
       logger.warn(
         { err: error },
         'Deleted data is still in the files of DATA_DIR. Purging it needs room for a copy of the ' +
-          'largest store or history, and is tried again at the next stop or start.',
+          'largest store or history, and is tried again at the next stop.',
       );
     }
   }

@@ -26,6 +26,8 @@ export interface HistoryFiles {
   readonly omissions: readonly string[];
 }
 
+type BlobCheck = (sha256: string) => Promise<boolean>;
+
 export class Snapshot {
   readonly #dataDir: string;
   readonly #takenAt = new Date().toISOString();
@@ -44,25 +46,39 @@ export class Snapshot {
     }));
   }
 
-  /** The bytes of the backup. Can be read once. No blob may be removed from the snapshot's moment on. */
-  encode(history: HistoryFiles): AsyncGenerator<Buffer> {
-    return encodeBackup(this.#frames(history));
+  /**
+   * The bytes of the backup. Can be read once. No blob may be removed from the snapshot's moment on.
+   * @param isSound checks a blob; by default nobody else learns of its damage
+   */
+  encode(history: HistoryFiles, isSound?: BlobCheck): AsyncGenerator<Buffer> {
+    return encodeBackup(this.#frames(history, isSound));
   }
 
   release(): void {
     for (const { snapshot } of this.#stores) snapshot.release();
   }
 
-  async *#frames({ files: histories, omissions }: HistoryFiles): AsyncGenerator<Frame> {
+  async *#frames(
+    { files: histories, omissions: ofHistories }: HistoryFiles,
+    isSound?: BlobCheck,
+  ): AsyncGenerator<Frame> {
+    const omissions = [...ofHistories];
     const files = new Map(histories);
     for (const name of [TOKEN_FILE, SECRETS_KEY_FILE]) {
       const path = join(this.#dataDir, name);
       if (existsSync(path)) files.set(name, path);
     }
     const blobs = new BlobFolder(join(this.#dataDir, BLOBS_FOLDER));
-    for (const name of await blobs.names())
-      if (canHoldFile(`${BLOBS_FOLDER}/${name}`))
-        files.set(`${BLOBS_FOLDER}/${name}`, blobs.pathOf(name));
+    for (const name of await blobs.names()) {
+      const path = `${BLOBS_FOLDER}/${name}`;
+      if (!canHoldFile(path)) continue;
+      if (await (isSound?.(name) ?? blobs.check(name).then((state) => state === 'sound')))
+        files.set(path, blobs.pathOf(name));
+      else
+        omissions.push(
+          `The file ${path} is damaged, and is left out. Deploy its function's folder again.`,
+        );
+    }
     const sizes = [...this.#stores.map(({ bytes }) => bytes), ...files.values().map(sizeOf)];
     const totalBytes = sizes.reduce((sum, bytes) => sum + bytes, 1);
     let doneBytes = 0;
@@ -77,7 +93,7 @@ export class Snapshot {
         // So the last release can restore the backup of a folder on which this one has not started yet.
         storageVersion: await formatOf(this.#opened),
         stores: this.#stores.map(({ name }) => name),
-        omissions: [...omissions],
+        omissions,
       },
       body: Buffer.alloc(0),
     };

@@ -5,28 +5,41 @@
  * Each store has a watermark that none of its timestamps exceeds. A start continues from the latest.
  */
 import { statSync } from 'node:fs';
-import { HYBRID_TICKS_PER_MS } from '@stormglass/core';
-import { type Clock, ignoreRefusal, type Store, type StoreEntry } from '@stormglass/runtime';
+import {
+  type Clock,
+  CLOCK_OFF_MS_MIN,
+  ignoreRefusal,
+  type SavedTime,
+  type Store,
+  type StoreEntry,
+  WALL_MS_MAX,
+} from '@stormglass/runtime';
 import type { OpenStore } from './store-marks.ts';
 
 const WATERMARK_KEY = '!time';
+/** Has the last watermark that was saved while a jump of the clock had not lasted. */
+const WAITING_KEY = '!time-waiting';
+/** Is saved only for the watermark that a save brings along. */
+export const JUMP_ENTRY: StoreEntry = { key: '!time-jump', bytes: Uint8Array.of(1) };
 /**
  * The watermark runs this far ahead, so that few saves have to update it. A restart takes longer, so a
  * correct clock has passed the watermark by then.
  */
 const AHEAD_MS = 200;
-/** Later times are ignored: within a month their timestamps would exceed the safe integers. */
-export const WALL_MS_MAX =
-  Number.MAX_SAFE_INTEGER / HYBRID_TICKS_PER_MS - 30 * 24 * 60 * 60 * 1_000;
+export const isWaiting = (clock: Pick<Clock, 'jumpedAheadMs'>): boolean =>
+  (clock.jumpedAheadMs?.() ?? 0) > CLOCK_OFF_MS_MIN;
 
 /** `undefined` if the record is damaged, and in data formats 1 to 3. */
-async function readWatermark(store: Pick<Store, 'load'>): Promise<number | undefined> {
-  const bytes = await store.load(WATERMARK_KEY).catch(ignoreRefusal);
+async function readWatermark(
+  store: Pick<Store, 'load'>,
+  key = WATERMARK_KEY,
+): Promise<number | undefined> {
+  const bytes = await store.load(key).catch(ignoreRefusal);
   return bytes && Number(Buffer.from(bytes).toString());
 }
 
 /** The latest plausible time. */
-export const latestTime = (timesMs: readonly number[]): number =>
+const latestTime = (timesMs: readonly number[]): number =>
   Math.max(0, ...timesMs.filter((timeMs) => timeMs < WALL_MS_MAX));
 
 export const watermarkEntry = (timeMs: number): StoreEntry => ({
@@ -34,9 +47,30 @@ export const watermarkEntry = (timeMs: number): StoreEntry => ({
   bytes: Buffer.from(String(timeMs)),
 });
 
+/** A watermark, and the record that makes the next start wait for a jump as this server does. */
+export function watermarkEntries(
+  timeMs: number,
+  clock: Pick<Clock, 'jumpedAheadMs'>,
+): StoreEntry[] {
+  const entry = watermarkEntry(timeMs);
+  return isWaiting(clock) ? [entry, { ...entry, key: WAITING_KEY }] : [entry];
+}
+
+/** @param watermarkMs that of the same stores */
+export async function savedTimeOf(
+  stores: readonly Pick<Store, 'load'>[],
+  watermarkMs: number,
+): Promise<SavedTime> {
+  const waitingMs = await latestWatermark(stores, WAITING_KEY);
+  return { watermarkMs, wasWaiting: waitingMs > 0 && waitingMs >= watermarkMs };
+}
+
 /** 0 if no store has one. */
-export async function latestWatermark(stores: readonly Pick<Store, 'load'>[]): Promise<number> {
-  const found = await Promise.all(stores.map(readWatermark));
+export async function latestWatermark(
+  stores: readonly Pick<Store, 'load'>[],
+  key = WATERMARK_KEY,
+): Promise<number> {
+  const found = await Promise.all(stores.map((store) => readWatermark(store, key)));
   return latestTime(found.map((timeMs) => timeMs ?? 0));
 }
 
@@ -52,12 +86,14 @@ export async function watermarkOfFolder(opened: readonly OpenStore[]): Promise<n
 /** A `save` that raises the watermark in the same transaction. */
 export function savingWatermark(store: Store, clock: Clock): Store['save'] {
   let watermarkMs = 0;
+  let wasWaiting = false;
   return (entries, removed) => {
     const nowMs = clock.wallMs();
-    if (nowMs < watermarkMs) return store.save(entries, removed);
+    const waits = isWaiting(clock);
+    if (nowMs < watermarkMs && waits === wasWaiting) return store.save(entries, removed);
     const nextMs = Math.ceil(nowMs + AHEAD_MS);
-    return store.save([...entries, watermarkEntry(nextMs)], removed).then(() => {
-      watermarkMs = nextMs;
+    return store.save([...entries, ...watermarkEntries(nextMs, clock)], removed).then(() => {
+      [watermarkMs, wasWaiting] = [nextMs, waits];
     });
   };
 }

@@ -1,9 +1,12 @@
 /**
- * The services that remove unused blobs: from the store on the controller, and from each machine's cache.
+ * The services that remove unused files: blobs from the store on the controller, and blobs, wheels and
+ * environments from each machine's disk.
  */
-import { blobsOfNewest, neededBlobs, type Service, sleep } from '@stormglass/control';
-import { failureOfBlobs } from '@stormglass/node';
+import { blobsOfNewest, neededOf, type Service, sleep } from '@stormglass/control';
+import { failureOfBlobs, pinsOf } from '@stormglass/node';
 import type { SpaceServices } from './space-services.ts';
+import { lastingMsOf } from '../adapters/cluster/cluster.ts';
+import type { ServerSpaces } from './server-spaces.ts';
 
 const SWEEP_MS = 10 * 60_000;
 /** So a server that runs only for minutes frees its disk too. */
@@ -28,7 +31,7 @@ export function storeSweepOf(main: SpaceServices): Service {
   if (blobs === undefined) return {};
   // A damaged record may be that of a function, which a restore brings back.
   const usedAmong = async (all: ReadonlySet<string>) =>
-    disk.damaged().length > 0 ? all : neededBlobs({ cluster, catalog }, all);
+    disk.damaged().length > 0 ? all : neededOf({ cluster, catalog }, all);
   return repeating(main, () => blobs.sweep(usedAmong));
 }
 
@@ -39,4 +42,26 @@ export function cacheTrimOf(main: SpaceServices): Service {
     ...repeating(main, () => blobs.trimCache(blobsOfNewest(main.catalog))),
     stop: () => blobs.uploads.close(),
   };
+}
+
+/**
+ * Only the controller knows the versions of rollbacks and waiting runs. Another machine installs those again.
+ */
+export function packageSweepOf(spaces: ServerSpaces): Service {
+  const main = spaces.main.services;
+  const { cluster, catalog, invocations } = main;
+  const { packages } = cluster;
+  if (packages === undefined) return {};
+  const neededAmong = async (all: ReadonlySet<string>): Promise<ReadonlySet<string>> => {
+    if (cluster.disk.damaged().length > 0) return all;
+    const catalogs = [
+      catalog,
+      ...spaces.known().flatMap((one) => one.openedServices?.catalog ?? []),
+    ];
+    const newest = new Set(catalogs.flatMap(({ functions }) => functions.all().flatMap(pinsOf)));
+    const others = all.difference(newest);
+    if (!invocations.accepted.isLeading || others.size === 0) return newest;
+    return newest.union(await neededOf({ cluster, catalog }, others, pinsOf));
+  };
+  return repeating(main, () => packages.sweep(neededAmong, lastingMsOf(cluster, Date.now())));
 }

@@ -11,6 +11,7 @@ import { HISTORY_FOLDER, NODES_FOLDER } from '../data/folder-layout.ts';
 import { OWN_STORE } from '../data/store-marks.ts';
 import type { ServerSpaces } from './server-spaces.ts';
 import type { SpaceServices } from './space-services.ts';
+import { failureOfBlobs } from '@stormglass/node';
 
 /** A folder that is missing, or whose file system tells no size, has none. */
 async function diskOf(folder: string): Promise<Readings> {
@@ -78,6 +79,12 @@ async function answersOf({ main }: ServerSpaces): Promise<readonly Readings[]> {
   });
 }
 
+/** A disk or an engine that does not answer has a condition of its own. */
+async function blobsOf({ cluster, invocations }: SpaceServices): Promise<Readings> {
+  const files = await cluster.blobs?.bytes(invocations.accepted.isLeading).catch(failureOfBlobs);
+  return files === undefined || 'ok' in files ? {} : { files };
+}
+
 /** @param ofHttp the budgets of the machine's ports */
 export function gaugeSourcesOf(spaces: ServerSpaces, ofHttp: () => Readings): readonly Source[] {
   const { cluster, services: main } = spaces.main;
@@ -108,5 +115,8 @@ export function gaugeSourcesOf(spaces: ServerSpaces, ofHttp: () => Readings): re
     },
     { read: () => Promise.all(opened().map(suspendedOf)), isOnDemand: true },
     { read: () => quotasOfAll(spaces), isOnDemand: true },
+    { read: () => blobsOf(main), isOnDemand: true },
+    { read: async () => ({ files: (await cluster.packages?.bytes()) ?? {} }), isOnDemand: true },
+    { read: () => ({ work: { purges: cluster.folder?.purges(cluster.ports.nowMs()) } }) },
   ];
 }

@@ -110,7 +110,8 @@ export async function takeLiveBackup(
   spaces: ServerSpaces,
 ): Promise<Readable> {
   const copier = new HistoryCopier(folder.path);
-  const releaseBlobs = spaces.main.services.cluster.blobs?.hold();
+  const { blobs } = spaces.main.services.cluster;
+  const releaseBlobs = blobs?.hold();
   let snapshot: Snapshot | undefined;
   const release = (): void => {
     releaseBlobs?.();
@@ -127,7 +128,7 @@ export async function takeLiveBackup(
       // The backup lacks this era, so after its restore the session tokens from now on are refused.
       eras.begin(Date.now()).catch(ignoreRefusal),
     ]);
-    return Readable.from(snapshot.encode(history), { objectMode: false })
+    return Readable.from(snapshot.encode(history, blobs?.isSound), { objectMode: false })
       .once('end', () => noteBackup(folder.path))
       .once('close', release);
   } catch (error) {

@@ -30,7 +30,7 @@ import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.t
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
 import { missingBlobOf } from '../adapters/functions/missing-blob.ts';
 import type { Cipher } from '../adapters/cluster/cipher.ts';
-import type { Cluster } from '../adapters/cluster/cluster.ts';
+import { type Cluster, lastingMsOf } from '../adapters/cluster/cluster.ts';
 import { pythonVersionOf } from '../adapters/cluster/load-python.ts';
 import { type ExampleCatalog, makeExampleCatalog } from './examples/example-catalog.ts';
 import type { Metrics } from '../adapters/metrics/metrics.ts';
@@ -179,6 +179,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       const calls = callsNameOf(idOf(dag), draft && draftIdOf(draft));
       cluster.refusedRequests.add(cluster.space, calls, { type, status }, nowMs());
     },
+    onRefusedByHold: () => metrics.countRefusalByHold(),
     onSettled: (record, isAccepted) => metrics.countInvocation(record, isMain, isAccepted),
   });
   // Without a history, traces come from the log. Other machines do not know this one's credentials.
@@ -232,7 +233,8 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       listening(record),
       ofController,
       forgettingUpkeep({
-        ...{ forgetter, history },
+        forgetter,
+        nowMs: () => lastingMsOf(cluster, history.nowMs()),
         ageMsMax: deps.history?.ageMsMax,
         isMirrored: deps.mirrorsHistory,
         timers: deps.timers ?? cluster.ports.timers,

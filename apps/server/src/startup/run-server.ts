@@ -30,6 +30,8 @@ import { answersWhileStarting, obstaclesIn } from './starting-answers.ts';
 const JOIN_MS_MAX = 10_000;
 /** How long closing may take before the process ends anyway; workers notice that and end, too. */
 const CLOSE_MS_MAX = 8_000;
+/** A purge has no limit. One that takes longer than this says so. */
+const PURGE_TOLD_AFTER_MS = 2_000;
 /** A shorter limit after a bug. Acknowledged writes are on disk already. */
 const CLOSE_AFTER_BUG_MS_MAX = 2_000;
 
@@ -136,7 +138,18 @@ async function close(
       ? Promise.race([server.finish(), whenHurried])
       : server.finish());
   const closeMs = exitCode === 0 ? CLOSE_MS_MAX : CLOSE_AFTER_BUG_MS_MAX;
-  setTimeout(() => process.exit(exitCode), closeMs);
+  const limit = setTimeout(() => process.exit(exitCode), closeMs);
+  const folder = exitCode === 0 ? server?.cluster.folder : undefined;
+  if (folder !== undefined)
+    folder.onPurge = () => {
+      clearTimeout(limit);
+      // Tells the launcher to wait.
+      if (process.connected) process.send?.('purging', () => undefined);
+      setTimeout(() => {
+        say('Purging deleted data from the files. Ctrl-C leaves the rest to the next stop.');
+        process.on('SIGINT', () => process.exit(exitCode));
+      }, PURGE_TOLD_AFTER_MS);
+    };
   await server?.close();
 }
 

@@ -10,8 +10,8 @@ import { EventRouter, type Machines, termStore } from '@stormglass/control';
 import { MemoryWorkers } from '@stormglass/control/memory';
 import { firstNumberOf, MAIN_SPACE } from '@stormglass/core';
 import {
-  EngineClock,
   MachineLinks,
+  machineMonotonicMs,
   nodeTimers,
   ServerHub,
   storedCodec,
@@ -24,6 +24,7 @@ import {
   type MachineOptions,
   memoryEngine,
   type Store,
+  Timekeeper,
 } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
@@ -58,8 +59,6 @@ const SETTINGS = {
   newLinkKey: 'ab'.repeat(32),
   monotonicMs: () => performance.now(),
   codecOf: storedCodec,
-  found: (store, generation) =>
-    foundGeneration(store, generation, { nowMs: Date.now(), watermarkMs: 0 }, logger),
   onChange: nothing,
   onCondition: nothing,
   onEnd: nothing,
@@ -73,7 +72,7 @@ async function joinCluster(engine: Engine) {
   const term = Promise.withResolvers<Store>();
   let held: Store | undefined;
   const links = await MachineLinks.listen({ host: HOST, port: 0, log: logger });
-  const clock = new EngineClock();
+  const clock = new Timekeeper(machineMonotonicMs(), Date.now());
   const { log, images } = createLogWithImages();
   const router = new EventRouter(log);
   const hub = new ServerHub({ clock, log: logger, onEvent: router.append });
@@ -91,7 +90,11 @@ async function joinCluster(engine: Engine) {
     engine,
     network: links,
     address: `${HOST}:${links.port}`,
-    onEngineTime: clock.follow,
+    timekeeper: clock,
+    found: (store, generation) => {
+      clock.goOnFrom({ watermarkMs: 0 });
+      return foundGeneration(store, generation, { nowMs: Date.now(), watermarkMs: 0 }, logger);
+    },
     onController: term.resolve,
     renewWorkers: async () => started.workers?.renew(),
   });

@@ -26,11 +26,30 @@ groups:
           summary: '{{ $labels.instance }} reports {{ $labels.type }}. Its /readyz has the remedy.'
 
       - alert: StormglassDegraded
-        expr: stormglass_condition{type!~"engine-unreachable|storage-full|data-missing|nearly-full|work-late"} == 1
+        expr: stormglass_condition{type!~"engine-unreachable|storage-full|data-missing|nearly-full|work-late|clock-off"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} reports {{ $labels.type }}. Its /readyz has the remedy.'
+
+      # At once: after five minutes the server deletes what has expired by a clock that has jumped ahead.
+      - alert: StormglassClockOff
+        expr: stormglass_condition{type="clock-off"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: 'A clock of {{ $labels.instance }} or of its engine is off. Its /readyz has the remedy.'
+
+      - alert: StormglassHoldOld
+        expr: stormglass_work_oldest_age_seconds{work="holds"} > 3600
+        labels: { severity: warning }
+        annotations:
+          summary: 'A hold has lasted {{ $value | humanizeDuration }}, and its runs wait. `stormglass holds` lists it.'
+
+      - alert: StormglassPurgeOld
+        expr: stormglass_work_oldest_age_seconds{work="purges"} > 30 * 24 * 3600
+        labels: { severity: warning }
+        annotations:
+          summary: 'Forgotten data has been in the files of {{ $labels.instance }} for a month. Restart it, and let its stop finish.'
 
       # The quota of a space is the matter of its people, who see it there.
       - alert: StormglassBudgetNearlyFull
@@ -86,11 +105,13 @@ groups:
 
       # What a function throws is its author's matter, so only the platform's own failures count. A refused
       # call leaves no run, and a run without a caller has no answer, so each has a share of its own.
+      # A hold is meant to refuse.
       - alert: StormglassCallsRefused
         expr: |
           sum without (instance, pod, interface, status) (
             rate(stormglass_http_responses_total{status=~"503|507"}[5m])
             or rate(stormglass_http_responses_total{interface="lambda", status=~"429|500"}[5m])
+            or -rate(stormglass_calls_on_hold_total[5m])
           )
           / sum without (instance, pod, interface, status) (rate(stormglass_http_responses_total[5m])) > 0.01
           or

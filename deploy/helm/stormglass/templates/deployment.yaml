@@ -149,7 +149,11 @@ spec:
             {{- end }}
       volumes:
         - name: scratch
+          {{- if .Values.scratchSize }}
           emptyDir: { sizeLimit: {{ .Values.scratchSize | quote }} }
+          {{- else }}
+          emptyDir: {}
+          {{- end }}
         - name: tmp
           emptyDir: {}
         - name: home

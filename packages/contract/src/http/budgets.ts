@@ -129,6 +129,9 @@ export const WORK = {
   },
   held: { title: 'Runs held by a limit' },
   suspended: { title: 'Suspended runs' },
+  holds: { title: 'Holds' },
+  'on-hold': { title: 'Runs that wait on hold' },
+  purges: { title: 'Purges that wait for a stop' },
   overdue: {
     title: 'Overdue waits and starts',
     late: { afterMs: MINUTE_MS, remedy: 'Make room in the queue, or on the disk.' },
@@ -177,6 +180,13 @@ export const workStatus = z.object({
 });
 export type WorkStatus = z.infer<typeof workStatus>;
 
+export const fileStatus = z.object({
+  /** `blobs`, `blob-cache`, `wheels` or `environments`. Later releases add some. */
+  name: z.string(),
+  machine: z.string().optional(),
+  bytes: z.number(),
+});
+
 export type Usage = Pick<BudgetStatus, 'used' | 'limit' | 'of' | 'keepsMs'>;
 export type Backlog = Pick<WorkStatus, 'count' | 'oldestMs'>;
 
@@ -184,6 +194,10 @@ export type Backlog = Pick<WorkStatus, 'count' | 'oldestMs'>;
 export interface Readings {
   readonly budgets?: Readonly<Partial<Record<BudgetName, Usage | undefined>>>;
   readonly work?: Readonly<Partial<Record<WorkName, Backlog | undefined>>>;
+  /** In bytes. */
+  readonly files?: Readonly<
+    Partial<Record<'blobs' | 'blob-cache' | 'wheels' | 'environments', number>>
+  >;
 }
 
 const budgets: ReadonlyMap<string, Budget> = new Map(Object.entries(BUDGETS));

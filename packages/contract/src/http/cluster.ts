@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';
-import { budgetStatus, workStatus } from './budgets.ts';
+import { budgetStatus, fileStatus, workStatus } from './budgets.ts';
 
 /** A call that has occupied its worker's thread for a while and is still running. */
 export const computingStatus = z.object({
@@ -140,6 +140,7 @@ export const condition = z.object({
     'trigger-loop',
     'nearly-full',
     'work-late',
+    'clock-off',
   ]),
   /** The problem and its remedy. */
   detail: z.string(),
@@ -184,6 +185,8 @@ export const clusterStatus = z.object({
   budgets: z.array(budgetStatus).optional(),
   /** The work that is promised and not done yet, in all spaces. Absent while no controller answers. */
   work: z.array(workStatus).optional(),
+  /** The room that the files and the packages of functions take on each machine. */
+  files: z.array(fileStatus).optional(),
   /** ISO 8601. When the last backup of a single server was complete; absent if there was none. */
   lastBackupAt: z.string().optional(),
   storage: z.array(storageStatus),

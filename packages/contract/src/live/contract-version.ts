@@ -74,6 +74,8 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A function, a DAG and a trigger may have an `edition`, a function `annotations` and `locked`, and a
  *     trigger `open`, `publicAddress` and `decodeCharset`. A warning may have an `id`. An index may say
  *     `readsBrackets`.
+ *     The condition `clock-off`; the cluster's `files`.
+ *     Forgetting takes `own`, and tells what is `gone` and `kept`.
  */
 export const CONTRACT_VERSION = 22;
 

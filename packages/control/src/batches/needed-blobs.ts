@@ -1,5 +1,5 @@
 /**
- * Finds the blobs of the functions' versions that may still run.
+ * Finds the blobs and the packages of the functions' versions that may still run.
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import type { Catalog } from '../catalog/catalog.ts';
@@ -17,17 +17,20 @@ interface Holders {
 
 const PAGE = { limit: 500, bytesMax: 4 * 1024 * 1024 };
 
-const blobsOf = (definition: FunctionDefinition | undefined): readonly string[] =>
-  Object.values(definition?.blobs ?? {}).map(({ sha256 }) => sha256);
+/** The parts of a version that take room on a disk. */
+type Version = Pick<FunctionDefinition, 'blobs' | 'packages'>;
+
+const blobsOf = (definition: Version): readonly string[] =>
+  Object.values(definition.blobs ?? {}).map(({ sha256 }) => sha256);
 
 export const blobsOfNewest = ({ functions }: Catalog): ReadonlySet<string> =>
   new Set(functions.all().flatMap(blobsOf));
 
-/** Those of the archived versions that a rollback restores. */
-async function* blobsOfRollbacks({ cluster, catalog }: Holders): AsyncGenerator<string> {
+/** The archived versions that a rollback restores. */
+async function* ofRollbacks({ cluster, catalog }: Holders): AsyncGenerator<Version> {
   for (const { deploy } of await deploysIn(cluster))
     for (const { before } of deploy.functions)
-      if (before !== undefined) yield* blobsOf(await catalog.functions.version(before));
+      if (before !== undefined) yield (await catalog.functions.version(before)) ?? {};
 }
 
 async function* recordsIn<T>(
@@ -67,8 +70,8 @@ async function* reachedAt(
   }
 }
 
-/** Those in the copies of definitions that runs keep, and in the versions that the others fall back on. */
-async function* blobsOfRuns({ cluster, catalog }: Holders): AsyncGenerator<string> {
+/** The copies of definitions that runs keep, and the versions that the others fall back on. */
+async function* ofRuns({ cluster, catalog }: Holders): AsyncGenerator<Version> {
   const { accepted, suspended, programs } = RECORDS;
   /** By program, when its runs that have fixed no versions were accepted. */
   const unpinned = new Map<string, Set<number>>();
@@ -76,8 +79,7 @@ async function* blobsOfRuns({ cluster, catalog }: Holders): AsyncGenerator<strin
   for (const { prefix } of [accepted, suspended, accepted]) {
     for await (const run of recordsIn(cluster, prefix, (one) => acceptedInvocation.parse(one))) {
       const { request, waiting, program, startedAtMs } = run;
-      for (const copy of [request?.definitions, request?.program])
-        yield* copy?.functions.flatMap(blobsOf) ?? [];
+      for (const copy of [request?.definitions, request?.program]) yield* copy?.functions ?? [];
       if (
         request &&
         program !== undefined &&
@@ -87,20 +89,26 @@ async function* blobsOfRuns({ cluster, catalog }: Holders): AsyncGenerator<strin
     }
   }
   const copies = recordsIn(cluster, programs.prefix, (one) => storedDefinitions.parse(one));
-  for await (const { functions } of copies) yield* functions.flatMap(blobsOf);
+  for await (const { functions } of copies) yield* functions;
   for (const [text, times] of unpinned) {
     const ascending = [...times].toSorted((a, b) => a - b);
-    for await (const one of reachedAt(catalog, parseProgram(text), ascending)) yield* blobsOf(one);
+    yield* reachedAt(catalog, parseProgram(text), ascending);
   }
 }
 
-/** Those of `stored` that the newest versions, a rollback or an accepted run needs. */
-export async function neededBlobs(
+/**
+ * Those of `stored` that the newest versions, a rollback or an accepted run needs. Only the controller may ask.
+ * @param namesOf what a version needs; by default its blobs
+ */
+export async function neededOf(
   holders: Holders,
   stored: ReadonlySet<string>,
+  namesOf: (version: Version) => readonly string[] = blobsOf,
 ): Promise<ReadonlySet<string>> {
-  const others = new Set(stored.difference(blobsOfNewest(holders.catalog)));
-  for (const source of [blobsOfRollbacks, blobsOfRuns])
-    if (others.size > 0) for await (const sha256 of source(holders)) others.delete(sha256);
+  const others = stored.difference(new Set(holders.catalog.functions.all().flatMap(namesOf)));
+  for (const source of [ofRollbacks, ofRuns])
+    if (others.size > 0)
+      for await (const version of source(holders))
+        for (const name of namesOf(version)) others.delete(name);
   return stored.difference(others);
 }

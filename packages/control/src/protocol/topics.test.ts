@@ -17,7 +17,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   23: '505e3c36',
   24: '17f2fd34',
   26: 'a6e880f8',
-  27: '1983dbc7',
+  27: '72ae6345',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

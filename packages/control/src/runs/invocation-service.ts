@@ -80,6 +80,7 @@ interface ServiceDependencies extends AcceptedRunsDependencies {
   readonly refusalOfUnread?: InvocationService['refusalOfUnread'] | undefined;
   /** Told of each call of a DAG that found no room, or that a limit refused. */
   readonly onRefused?: OnRefused | undefined;
+  readonly onRefusedByHold?: (() => void) | undefined;
 }
 
 const FOR_LACK_OF_ROOM = new Set<Failure['type']>([
@@ -350,6 +351,7 @@ export class InvocationService {
         const onHold =
           (knowing && (await knowing)) ??
           holds.refusalOf(() => catalog.programOf(target, definitions));
+        if (onHold?.type === 'on-hold') this.#deps.onRefusedByHold?.();
         if (onHold !== undefined) return this.#counted(bound.value, options, fail(onHold));
       }
       const limited = this.#limitedOf(bound.value);

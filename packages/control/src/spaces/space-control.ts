@@ -73,6 +73,8 @@ export interface SpaceControlDependencies extends Pick<
   /** The address of the space's studio, for the links that failure triggers get. */
   readonly studioUrl?: (() => string) | undefined;
   readonly onRefused?: OnRefused | undefined;
+  /** A hold has refused a synchronous call. */
+  readonly onRefusedByHold?: (() => void) | undefined;
   /** An invocation of this machine's service has ended. */
   readonly onSettled?: (record: InvocationRecord, isAccepted: boolean) => void;
 }
@@ -159,6 +161,7 @@ function makeRunServices(
     refusalBySla: deps.refusalBySla,
     refusalOfUnread: deps.refusalOfUnread,
     onRefused: deps.onRefused,
+    onRefusedByHold: deps.onRefusedByHold,
     onSettled: (record, isAccepted) => {
       deps.onSettled?.(record, isAccepted);
       if (!isAccepted) invocations.accepted.notices.onEnded(record);
@@ -232,7 +235,15 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     await Promise.all([schedules, noteRuns, failureTriggers].map((one) => one.whenStopped()));
   };
   const { accepted } = invocations;
-  const read = { accepted, catalog, runs, schedules, noteRuns, nowMs: () => cluster.ports.nowMs() };
+  const read = {
+    accepted,
+    catalog,
+    holds,
+    runs,
+    schedules,
+    noteRuns,
+    nowMs: () => cluster.ports.nowMs(),
+  };
   const readings: SpaceControl['readings'] = async () => [
     { budgets: { 'history-backlog': placed.unreported?.() } },
     accepted.isLeading ? await readingsOfSpace(read) : {},

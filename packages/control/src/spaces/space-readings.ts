@@ -7,6 +7,7 @@ import type { RunDirectory } from '../directory/run-directory.ts';
 import type { AcceptedRuns } from '../runs/accepted-runs.ts';
 import type { NoteRuns } from '../triggers/note-runs.ts';
 import type { Schedules } from '../triggers/schedules.ts';
+import type { Holds } from '../runs/holds.ts';
 
 /** A timer may take this long without being overdue. */
 const GRACE_MS = 1_000;
@@ -15,6 +16,7 @@ const OVERDUE_COUNTED_MAX = 10_000;
 interface ReadParts {
   readonly accepted: AcceptedRuns;
   readonly catalog: Catalog;
+  readonly holds: Holds;
   readonly runs: RunDirectory;
   readonly schedules: Schedules;
   readonly noteRuns: NoteRuns;
@@ -37,15 +39,15 @@ function longestLineOf({ accepted, catalog }: ReadParts): Usage {
 
 /** Call on the controller only. */
 export async function readingsOfSpace(parts: ReadParts): Promise<Readings> {
-  const { accepted, runs, schedules, noteRuns } = parts;
+  const { accepted, holds, runs, schedules, noteRuns } = parts;
   const nowMs = parts.nowMs();
   const { load, budgets } = accepted.dispatch;
-  const [queued, held]: [number[], number[]] = [[], []];
-  for (const { state, saved } of accepted.table
-    .all()
-    .filter((run) => !accepted.isWaitingOnHold(run))) {
+  const [queued, held, onHold]: [number[], number[], number[]] = [[], [], []];
+  for (const run of accepted.table.all(true)) {
+    const { state, saved } = run;
     const sinceMs = saved.waiting?.segmentAtMs ?? saved.startedAtMs;
-    if (state.status === 'held') held.push(sinceMs);
+    if (accepted.isWaitingOnHold(run)) onHold.push(sinceMs);
+    else if (state.status === 'held') held.push(sinceMs);
     else if (state.status === 'queued' || state.status === 'paused') queued.push(sinceMs);
   }
   return {
@@ -58,6 +60,11 @@ export async function readingsOfSpace(parts: ReadParts): Promise<Readings> {
     work: {
       queued: backlogOf(queued, nowMs),
       held: backlogOf(held, nowMs),
+      holds: backlogOf(
+        holds.all().map(({ sinceMs }) => sinceMs),
+        nowMs,
+      ),
+      'on-hold': backlogOf(onHold, nowMs),
       schedules: backlogOf(schedules.overdueSince(nowMs - GRACE_MS), nowMs),
       notes: backlogOf(noteRuns.undeliveredSince(), nowMs),
       overdue: await accepted.timer.overdue(nowMs - GRACE_MS, OVERDUE_COUNTED_MAX),

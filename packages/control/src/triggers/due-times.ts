@@ -10,6 +10,8 @@ import type * as Croner from 'croner';
 export interface DueTimes {
   /** Set if the schedule is due only once. */
   readonly onlyMs?: number;
+  /** It names no times of day, so it goes on at once when the clock is set back. */
+  readonly isInterval?: boolean;
   /** The first due time after `ms`, if there is one. */
   readonly after: (ms: number) => number | undefined;
   /** The last due time up to and including `ms`, if there is one. */
@@ -37,7 +39,7 @@ function once(at: string): Result<DueTimes> {
 function every(everyMs: number): Result<DueTimes> {
   if (everyMs > TIME_MS_MAX) return invalid('everyMs', 'is so long that it is never due.');
   const upTo = (ms: number): number => Math.floor(ms / everyMs) * everyMs;
-  return succeed({ after: (ms) => upTo(ms) + everyMs, upTo });
+  return succeed({ after: (ms) => upTo(ms) + everyMs, upTo, isInterval: true });
 }
 
 function isTimeZone(timeZone: string): boolean {
@@ -77,7 +79,7 @@ function byCron(pattern: string, timezone = 'UTC'): Result<DueTimes> {
   // The library would take a text with a colon for a single time.
   if (!/^\s*(?:@\w+|[^\s:]+(?:\s+[^\s:]+){4})\s*$/u.test(pattern)) return invalid('cron', wanted);
   const { Cron } = must(croner, 'the schedule has been prepared');
-  const [, , day = '', , weekday = ''] = pattern.trim().split(/\s+/u);
+  const [minute = '', hour = '', day = '', , weekday = ''] = pattern.trim().split(/\s+/u);
   const options = {
     timezone,
     mode: '5-part',
@@ -93,6 +95,7 @@ function byCron(pattern: string, timezone = 'UTC'): Result<DueTimes> {
     if (cron.nextRun(dateAt(0)) === null)
       return invalid('cron', `is never due: no year has the day that ${shown(pattern)} names.`);
     return succeed({
+      isInterval: /[*/]|^@hourly$/iu.test(minute + hour),
       after: (ms) => cron.nextRun(dateAt(ms))?.getTime(),
       upTo: (ms) => cron.previousRuns(1, dateAt(Math.floor(ms) + 1))[0]?.getTime(),
     });

@@ -246,6 +246,15 @@ test('a due time that the disk refuses is tried again', async () => {
   expect(await server.visit(1.2)).toEqual([1]);
 });
 
+test('an interval goes on after a long set-back, and a clock that is put right repeats no more', async () => {
+  const server = await startAt(0.5);
+  await server.put(MINUTELY);
+  await server.visit(1, 2, 3, 4, 5, 6, 7, 8);
+  expect(await server.visit(1.5, 2, 3, ...Array(6).fill(8.5), 9)).toEqual([
+    1, 2, 2, 3, 3, 4, 5, 6, 7, 8, 9,
+  ]);
+});
+
 test('a clock that is set back repeats nothing, and one that was far ahead does not silence the schedule', async () => {
   const server = await startAt(0.5);
   await server.put(MINUTELY);

@@ -18,7 +18,7 @@ import type { Mark } from '../tables/records.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
 import { type Failure, type InvocationId, must, settingOf } from '@stormglass/core';
-import { ignoreRefusal } from '@stormglass/runtime';
+import { CLOCK_OFF_MS_MIN, ignoreRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
 import { scheduledEventOf } from './scheduled-event.ts';
@@ -32,6 +32,10 @@ const LOOK_MS_MAX = 1_000;
 const CATCH_UP_MS_MAX = 5 * 60_000;
 /** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts at once. */
 const SET_BACK_MS_MAX = 3 * 3_600_000;
+/** A schedule with an interval rather pauses for this long than runs a time again. */
+const REPEATS_AFTER_MS = 5 * 60_000;
+/** A run that begins within this time is not caught up on. */
+const ON_TIME_MS = 5_000;
 
 interface Plan {
   readonly trigger: Trigger;
@@ -69,6 +73,10 @@ export class Schedules implements ScheduleHooks {
   readonly #plans = new WeakMap<Trigger, Plan | undefined>();
   /** By the trigger's id, if its last run was longer than its interval. */
   readonly #slowRuns = new Map<string, { readonly skipsUntilMs: number }>();
+  /** By the trigger's id: how far it had come when it last skipped ahead, as it does when the clock jumps. */
+  readonly #leaptFromMs = new Map<string, number>();
+  /** By the trigger's id, after a short set-back: no time up to this one runs again. */
+  readonly #repeatsAfterMs = new Map<string, number>();
   /** The ends of runs that a due time waits for. */
   readonly #awaited = new WeakSet<Promise<unknown>>();
   /** Those of them that were seen to wait in the queue, or for another try. */
@@ -237,8 +245,7 @@ export class Schedules implements ScheduleHooks {
   #serve(plan: Plan, nowMs: number): Promise<void> | undefined {
     const { trigger, times } = plan;
     const isRepeating = times.onlyMs === undefined;
-    if (isRepeating && this.#doneUntilMs(trigger) > nowMs + SET_BACK_MS_MAX)
-      return this.#pass(plan, nowMs);
+    if (isRepeating && this.#isSetBack(plan, nowMs)) return this.#setBack(plan, nowMs);
     if (plan.nextMs > nowMs) return undefined;
     const { invocations } = this.#deps;
     const last = this.#marks.get(trigger.id)?.invocation;
@@ -255,7 +262,40 @@ export class Schedules implements ScheduleHooks {
     if (isRepeating && skipsUntilMs >= plan.nextMs)
       return this.#pass(plan, times.upTo(Math.min(skipsUntilMs, nowMs)) ?? plan.nextMs);
     if (nowMs - plan.nextMs <= CATCH_UP_MS_MAX) return this.#run(plan, plan.nextMs);
+    this.#leaptFromMs.set(trigger.id, this.#doneUntilMs(trigger));
     return this.#run(plan, Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity));
+  }
+
+  /** Less than its own interval only puts off the schedule's next run. */
+  #isSetBack({ trigger, times, nextMs }: Plan, nowMs: number): boolean {
+    const byMs = this.#doneUntilMs(trigger) - nowMs;
+    if (byMs > SET_BACK_MS_MAX) return true;
+    if (byMs <= CLOCK_OFF_MS_MIN || times.isInterval !== true) return false;
+    return byMs > (times.after(nextMs) ?? Infinity) - nextMs;
+  }
+
+  #setBack(plan: Plan, nowMs: number): Promise<void> {
+    const { id } = plan.trigger;
+    const doneMs = [this.#doneUntilMs(plan.trigger), this.#leaptFromMs.get(id) ?? Infinity];
+    this.#repeatsAfterMs.set(
+      id,
+      Math.max(nowMs, ...doneMs.filter((ms) => ms - nowMs <= REPEATS_AFTER_MS)),
+    );
+    this.#slowRuns.delete(id);
+    return this.#pass(plan, nowMs);
+  }
+
+  /**
+   * Only while the clock shows the time. One that is put right again makes no schedule repeat what lies
+   * between.
+   */
+  #mayRunAgain({ trigger, times }: Plan, dueMs: number): boolean {
+    const isOnTime = this.#ports.nowMs() - dueMs < ON_TIME_MS;
+    return (
+      times.isInterval === true &&
+      isOnTime &&
+      dueMs > (this.#repeatsAfterMs.get(trigger.id) ?? -Infinity)
+    );
   }
 
   /** Notes whether the run outlasts its schedule's interval without a fault of the platform. */
@@ -276,7 +316,8 @@ export class Schedules implements ScheduleHooks {
     this.#slowRuns.set(trigger.id, { skipsUntilMs: skips ? nowMs() : -Infinity });
   }
 
-  async #run(plan: Plan, dueMs: number): Promise<void> {
+  /** @param isAgain the time has run before the clock was set back */
+  async #run(plan: Plan, dueMs: number, isAgain = false): Promise<void> {
     const { triggers, invocations } = this.#deps;
     const { trigger } = plan;
     const time = isoTimeOf(dueMs);
@@ -300,7 +341,10 @@ export class Schedules implements ScheduleHooks {
     const id = invocations.newId();
     const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation: id };
     // No header has a line break, so the key is none of the API's.
-    const identity = { key: `schedule\n${trigger.name}\n${time}`, digests: new Map() };
+    const identity = {
+      key: `schedule\n${trigger.name}\n${time}${isAgain ? `\n${id}` : ''}`,
+      digests: new Map(),
+    };
     const staged = this.#marks.stage(trigger.id, mark);
     const options = { id, savedWith: [staged.entry] };
     const submitted = await invocations.submit(bound, identity, true, options);
@@ -313,7 +357,10 @@ export class Schedules implements ScheduleHooks {
     }
     const { value } = submitted;
     const invocation = value.status === 'accepted' ? value.invocation : value.answer.invocation;
-    if (invocation !== id) return this.#pass(plan, dueMs, invocation);
+    if (invocation !== id)
+      return !isAgain && this.#mayRunAgain(plan, dueMs)
+        ? this.#run(plan, dueMs, true)
+        : this.#pass(plan, dueMs, invocation);
     staged.apply();
     this.#advance(plan);
     this.#time(plan, dueMs, id).catch(this.#ports.onBug);
@@ -350,6 +397,7 @@ export class Schedules implements ScheduleHooks {
     const ids = new Set(this.#deps.triggers.all().map(({ id }) => id));
     const deleted = this.#marks.entries().flatMap(([id]) => (ids.has(id) ? [] : id));
     await this.#marks.delete(deleted);
-    for (const id of deleted) this.#slowRuns.delete(id);
+    for (const id of deleted)
+      for (const byId of [this.#slowRuns, this.#leaptFromMs, this.#repeatsAfterMs]) byId.delete(id);
   }
 }

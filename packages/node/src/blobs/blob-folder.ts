@@ -3,21 +3,11 @@
  */
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import {
-  chmod,
-  type FileHandle,
-  mkdir,
-  mkdtemp,
-  open,
-  rm,
-  stat,
-  statfs,
-  utimes,
-} from 'node:fs/promises';
+import { chmod, type FileHandle, mkdir, mkdtemp, open, rm, stat, statfs } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { BlobTable } from '@stormglass/core';
-import { linkFile, removeQuietly, WholeEntries } from '../whole-entries.ts';
+import { linkFile, removeQuietly, systemCodeOf, WholeEntries } from '../whole-entries.ts';
 
 /** Has the unfinished files, and the trees of running jails. */
 const PASSING = '.passing';
@@ -31,6 +21,24 @@ async function flush(folder: string): Promise<void> {
   await using handle = await open(folder, 'r');
   await handle.sync();
 }
+
+export async function hasHash(sha256: string, pieces: AsyncIterable<Uint8Array>): Promise<boolean> {
+  const hash = createHash('sha256');
+  for await (const piece of pieces) hash.update(piece);
+  return hash.digest('hex') === sha256;
+}
+
+/** The errors that are about one file, and not about the process. */
+const UNREADABLE: ReadonlySet<string> = new Set([
+  'EIO',
+  'EACCES',
+  'EISDIR',
+  'ELOOP',
+  'EBADMSG',
+  'EUCLEAN',
+]);
+
+type BlobState = 'sound' | 'damaged' | 'missing';
 
 /** A file that becomes a blob if it turns out to have the blob's hash. */
 export class BlobWriter {
@@ -80,6 +88,8 @@ export interface BlobTree {
 /** The methods reject with the errors of the disk. */
 export class BlobFolder {
   readonly #entries: WholeEntries;
+  /** The blobs that had their hash, each with {@link #markOf} of that time. */
+  readonly #checked = new Map<string, string>();
 
   constructor(folder: string) {
     this.#entries = new WholeEntries(folder);
@@ -106,9 +116,38 @@ export class BlobFolder {
     return found && { bytes: found.size, usedAtMs: found.mtimeMs };
   }
 
+  /**
+   * Compares a blob with its hash, unless this process has done so and nobody has written to the file since.
+   * @param isAgain reads it all the same, since a disk that rots leaves no sign
+   */
+  async check(sha256: string, isAgain = false): Promise<BlobState> {
+    const mark = await this.#markOf(sha256);
+    if (mark !== undefined && mark === this.#checked.get(sha256) && !isAgain) return 'sound';
+    this.#checked.delete(sha256);
+    if (mark === undefined) return 'missing';
+    const isSound = await hasHash(sha256, this.read(sha256)).catch(async (error: unknown) => {
+      const code = systemCodeOf(error);
+      if (!UNREADABLE.has(code)) throw error;
+      // No file could take its place.
+      if (code === 'EISDIR') await removeQuietly(this.pathOf(sha256));
+      return false;
+    });
+    if (isSound) this.#checked.set(sha256, mark);
+    return isSound ? 'sound' : 'damaged';
+  }
+
   /** Notes the time of a use in the file, so that it outlasts a restart. */
   async touch(sha256: string, nowMs: number): Promise<void> {
-    await utimes(this.pathOf(sha256), new Date(nowMs), new Date(nowMs)).catch(() => undefined);
+    const isChecked = (await this.#markOf(sha256)) === (this.#checked.get(sha256) ?? '');
+    await this.#entries.touch(sha256, nowMs);
+    const mark = isChecked ? await this.#markOf(sha256) : undefined;
+    if (mark === undefined) this.#checked.delete(sha256);
+    else this.#checked.set(sha256, mark);
+  }
+
+  async bytes(): Promise<number> {
+    const all = await Promise.all((await this.names()).map((name) => this.find(name)));
+    return all.reduce((sum, found) => sum + (found?.bytes ?? 0), 0);
   }
 
   read(sha256: string): Readable {
@@ -116,6 +155,7 @@ export class BlobFolder {
   }
 
   remove(sha256: string): Promise<void> {
+    this.#checked.delete(sha256);
     return rm(this.pathOf(sha256), { force: true });
   }
 
@@ -162,6 +202,12 @@ export class BlobFolder {
       throw error;
     }
     return { root, folder: join(root, below), remove };
+  }
+
+  /** Changes with each write. `undefined` if the blob is missing. */
+  async #markOf(sha256: string): Promise<string | undefined> {
+    const found = await stat(this.pathOf(sha256)).catch(() => undefined);
+    return found && `${found.ino} ${found.size} ${found.mtimeMs}`;
   }
 
   async #passingFolder(): Promise<string> {

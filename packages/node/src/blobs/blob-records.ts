@@ -46,7 +46,7 @@ export async function* piecesOfBlob(
   const bytes = (await bytesOfBlob(store, sha256)) ?? 0;
   for (let offset = 0; offset < bytes;) {
     const piece = await store.load(pieceKeyOf(sha256, offset));
-    if (piece === undefined) return;
+    if (piece === undefined || piece.length === 0) return;
     yield piece;
     offset += piece.length;
   }
@@ -65,6 +65,11 @@ export async function blobsIn(store: ReadableStore): Promise<ReadonlySet<string>
     }
   }
   return found;
+}
+
+export async function bytesOfBlobs(store: ReadableStore): Promise<number> {
+  const heads = await store.scan({ prefix: HEAD, limit: Number.MAX_SAFE_INTEGER });
+  return heads.reduce((sum, { bytes }) => sum + (Number(Buffer.from(bytes).toString()) || 0), 0);
 }
 
 export async function removeBlob(store: Store, sha256: string): Promise<void> {

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -7,6 +7,7 @@ import { type Store, StoreRefusal } from '@stormglass/runtime';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { openLmdbStore } from '../stores/lmdb-store.ts';
 import { Blobs } from './blobs.ts';
+import { RECORDS } from '@stormglass/control';
 
 const HOUR_MS = 60 * 60_000;
 const CONTENT = Buffer.alloc(2.5 * 2 ** 20, 'model');
@@ -20,10 +21,12 @@ function temporary(): string {
 
 async function machineOn(store: Store | undefined, time = { nowMs: 1e12 }) {
   const path = join(temporary(), 'blobs');
+  const told: { damage?: string } = {};
   const timers = new Set<() => void>();
   const blobs = await Blobs.open(path, {
     engine: store && { store, reader: store },
     nowMs: () => time.nowMs,
+    onDamage: (detail) => (told.damage = detail),
     timers: { after: (_delayMs, wake) => (timers.add(wake), () => void timers.delete(wake)) },
   });
   const send = (
@@ -38,7 +41,7 @@ async function machineOn(store: Store | undefined, time = { nowMs: 1e12 }) {
     readdirSync(path, { recursive: true, withFileTypes: true }).flatMap((one) =>
       one.isFile() ? one.name : [],
     );
-  return { blobs, send, files, time, timers };
+  return { blobs, send, files, time, timers, told, file: join(path, SHA256) };
 }
 
 function engineStore(): Store {
@@ -139,4 +142,58 @@ test('an engine that fills up keeps no piece', async () => {
   const { send, files } = await machineOn({ ...store, save });
   expect(await send(0, Infinity)).toMatchObject(refused('is full'));
   expect([files(), await store.count('')]).toEqual([[], 0]);
+});
+
+const TABLE = { 'model.bin': { sha256: SHA256, bytes: CONTENT.length } };
+const DAMAGES = Object.entries({
+  overwritten: (file) => writeFileSync(file, Buffer.from(CONTENT).fill(0, 9_000, 9_001)),
+  'cut short': (file) => writeFileSync(file, CONTENT.subarray(0, 100)),
+  empty: (file) => writeFileSync(file, ''),
+  'a folder': (file) => mkdirSync(file),
+  gone: () => undefined,
+}).map(([name, replace]) => [name, (file) => (rmSync(file), replace(file))]);
+
+async function contentIn(blobs: Blobs) {
+  const tree = await blobs.treeOf(TABLE);
+  return tree.ok ? hash('sha256', readFileSync(join(tree.value.folder, 'model.bin'))) : tree;
+}
+
+test.each(DAMAGES)(
+  'a file that is %s counts as missing until it is sent again',
+  async (_, damage) => {
+    const { blobs, send, file, told } = await machineOn(undefined);
+    await send(0, Infinity);
+    expect(await contentIn(blobs)).toBe(SHA256);
+    damage(file);
+    await blobs.sweep(async (all) => all);
+    expect(await contentIn(blobs)).toMatchObject(refused('Deploy the function again'));
+    expect([await blobs.use([SHA256]), told.damage]).toEqual([
+      { ok: true, value: new Map() },
+      expect.stringContaining('model.bin'),
+    ]);
+    await send(0, Infinity);
+    expect([await contentIn(blobs), told.damage]).toEqual([SHA256, undefined]);
+  },
+);
+
+test.each(DAMAGES)("a machine's copy that is %s is replaced by the engine's", async (_, damage) => {
+  const { blobs, send, file, told } = await machineOn(engineStore());
+  await send(0, Infinity);
+  damage(file);
+  expect([await contentIn(blobs), told.damage]).toEqual([SHA256, undefined]);
+});
+
+test("the engine's damaged copy counts as missing, and the next upload replaces it", async () => {
+  const store = engineStore();
+  const [controller, other] = [await machineOn(store), await machineOn(store)];
+  await controller.send(0, Infinity);
+  const [piece] = await store.scan({ prefix: RECORDS.blobPieces.prefix, limit: 1 });
+  await store.save([{ key: piece.key, bytes: Buffer.alloc(piece.bytes.length) }]);
+  expect(await contentIn(other.blobs)).toMatchObject(refused('damaged'));
+  expect(await controller.blobs.use([SHA256])).toEqual({ ok: true, value: new Map() });
+  await controller.send(0, Infinity);
+  await other.blobs.trimCache(new Set([SHA256]));
+  expect([controller.told.damage, other.told.damage]).toEqual([undefined, undefined]);
+  expect(await contentIn(other.blobs)).toBe(SHA256);
+  expect(await controller.blobs.bytes(true)).toMatchObject({ blobs: CONTENT.length });
 });

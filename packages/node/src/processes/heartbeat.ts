@@ -6,9 +6,12 @@
  * without a computing call.
  */
 import type { WorkerId } from '@stormglass/core';
-import { type LinkFrameOf, UTILISATION_PERIOD_MS } from '@stormglass/runtime';
-import type { EngineClock } from '../engine-clock.ts';
-import type { ServerClock } from '../server-clock.ts';
+import {
+  type LinkFrameOf,
+  type ServerClock,
+  type Timekeeper,
+  UTILISATION_PERIOD_MS,
+} from '@stormglass/runtime';
 import { nodeTimers } from '../system-ports.ts';
 import type { Connection, SupervisedWorker } from './supervised-worker.ts';
 
@@ -29,7 +32,7 @@ export interface HeartbeatOptions {
   /** How long a watchdog may be silent. Default {@link HEARTBEAT_TIMEOUT_MS}. */
   readonly heartbeatTimeoutMs: number | undefined;
   /** Pings pass its corrections on. */
-  readonly engineClock?: EngineClock | undefined;
+  readonly timekeeper?: Timekeeper | undefined;
   /** Pings pass its jumps on, ahead of the server's later messages. */
   readonly serverClock?: ServerClock | undefined;
   /** Pings pass its result on. */
@@ -55,7 +58,7 @@ export class Heartbeat {
 
   /** Sets a worker's clock and requests its statistics, without waiting for the next beat. */
   pingNow({ socket }: Connection): void {
-    socket.send({ type: 'ping', number: UNAWAITED, jumpedMs: this.#options.serverClock?.jumpedMs });
+    socket.send({ type: 'ping', number: UNAWAITED, engineTime: this.#options.timekeeper?.time });
   }
 
   notePong(worker: SupervisedWorker, { number, stats }: LinkFrameOf<'pong'>): void {
@@ -96,7 +99,7 @@ export class Heartbeat {
     const nowMs = performance.now();
     // Only a reading notices a jump, and a call that is under way may cause none.
     this.#options.serverClock?.wallMs();
-    const engineTime = this.#options.engineClock?.time;
+    const engineTime = this.#options.timekeeper?.time;
     const clusterProtocol = this.#options.clusterProtocol?.();
     for (const worker of workers.values()) {
       const { connection, process } = worker;

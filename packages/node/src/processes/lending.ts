@@ -4,8 +4,7 @@
  */
 import type { Duplex } from 'node:stream';
 import type { MachineId } from '@stormglass/core';
-import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
-import type { EngineClock } from '../engine-clock.ts';
+import { type LinkFrame, SCHEDULER, type Timekeeper } from '@stormglass/runtime';
 import { Link, type LinkListener } from '../links/link.ts';
 import { failureOfRefused } from '../links/refused-message.ts';
 import { hasRoom } from '../links/server-hub.ts';
@@ -19,7 +18,7 @@ const FROM_WORKER: ReadonlySet<LinkFrame['type']> = new Set(['message', 'events'
 
 export interface LendingOptions {
   readonly takeProcess: () => Promise<ReadyProcess>;
-  readonly engineClock: EngineClock;
+  readonly timekeeper: Timekeeper;
   /** With this many lent, only a machine that has none gets another. */
   readonly lentMax: number;
   readonly log: Log;
@@ -100,7 +99,7 @@ export class Lending {
     if (frame.type === 'welcome') process.name({ worker: frame.worker, lentTo: frame.machine });
     // The borrower's setting counts from its own monotonic clock, which the process cannot read.
     const hasTime = frame.type === 'welcome' || frame.type === 'ping';
-    link.send(hasTime ? { ...frame, engineTime: this.#options.engineClock.time } : frame);
+    link.send(hasTime ? { ...frame, engineTime: this.#options.timekeeper.time } : frame);
   }
 
   #lend(ready: ReadyProcess, tunnel: Link, loan: Loan): void {

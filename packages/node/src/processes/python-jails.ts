@@ -210,6 +210,7 @@ export class PythonJails {
     if (!environment.ok) return environment.failure.detail;
     const tree = request.blobs && (await this.#access.treeOf(request.blobs));
     if (tree?.ok === false) return tree.failure.detail;
+    const release = environment.value.hold?.();
     try {
       if (lease.destroyed) return 'It is no longer needed.';
       return await this.#run(
@@ -218,6 +219,7 @@ export class PythonJails {
         account,
       );
     } finally {
+      release?.();
       await tree?.value.remove();
     }
   }

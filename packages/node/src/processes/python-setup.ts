@@ -10,6 +10,8 @@ export interface Environment {
   readonly executable: string;
   /** The folders that it needs besides those of the machine's interpreter. */
   readonly readPaths: readonly string[];
+  /** Keeps it on the disk until the returned function is called. */
+  readonly hold?: () => () => void;
 }
 
 export interface PythonSetup {

@@ -14,19 +14,19 @@ import {
   type Role,
   type RoleMessage,
   SCHEDULER,
+  Timekeeper,
   workerOfAddress,
   type WorkerSetup,
   workerSource,
   type WorkerStats,
 } from '@stormglass/runtime';
-import { EngineClock } from '../engine-clock.ts';
 import { EventOutbox } from '../links/event-outbox.ts';
 import { PeerLinks } from '../links/peer-links.ts';
 import { failureOfRefused } from '../links/refused-message.ts';
 import { listenAt } from '../links/socket-directory.ts';
 import { type LinkListener, Link } from '../links/link.ts';
 import type { Log } from '../log.ts';
-import { nodeTimers, systemClock, systemRandom } from '../system-ports.ts';
+import { machineMonotonicMs, nodeTimers, systemClock, systemRandom } from '../system-ports.ts';
 import { CallGuard } from './call-guard.ts';
 import type { WorkerStart } from './worker-start.ts';
 
@@ -137,9 +137,7 @@ class WelcomedWorker {
   readonly #machine: MachineId | undefined;
   readonly #knowledge: CausalKnowledge;
   readonly #log: Log;
-  readonly #engineClock: EngineClock | undefined;
-  /** See `ServerClock.jumpedMs`. */
-  #jumpedMs = 0;
+  readonly #timekeeper = new Timekeeper(machineMonotonicMs(), Date.now());
   #clusterProtocol: number;
   readonly #inbox = new Inbox({
     nowMs: () => performance.now(),
@@ -152,12 +150,11 @@ class WelcomedWorker {
     const { log, createRoles } = options;
     const { worker, incarnation } = welcome;
     const knowledge = new CausalKnowledge(workerSource(worker, incarnation));
-    if (welcome.engineTime !== undefined) {
-      this.#engineClock = new EngineClock();
-      this.#engineClock.adopt(welcome.engineTime);
-    }
-    const { nowUs, wallMs } = systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
-    const clock = this.#engineClock ?? { nowUs, wallMs: () => wallMs() + this.#jumpedMs };
+    if (welcome.engineTime !== undefined) this.#timekeeper.adopt(welcome.engineTime);
+    const system = systemClock(BigInt(welcome.startedAtNs));
+    const { wallMs, jumpedAheadMs } = this.#timekeeper;
+    const { nowUs } = welcome.machine === undefined ? system : this.#timekeeper;
+    const clock = welcome.engineTime === undefined ? system : { nowUs, wallMs, jumpedAheadMs };
     this.#worker = worker;
     this.#machine = welcome.machine;
     this.#clusterProtocol = welcome.clusterProtocol ?? PROTOCOL_VERSION;
@@ -224,8 +221,7 @@ class WelcomedWorker {
         this.#inbox.receive(frame);
         return true;
       case 'ping':
-        if (frame.engineTime !== undefined) this.#engineClock?.adopt(frame.engineTime);
-        this.#jumpedMs = frame.jumpedMs ?? this.#jumpedMs;
+        if (frame.engineTime !== undefined) this.#timekeeper.adopt(frame.engineTime);
         this.#clusterProtocol = frame.clusterProtocol ?? this.#clusterProtocol;
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;

@@ -7,8 +7,9 @@ import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { fail, oneAtATime, type Result, succeed } from '@stormglass/core';
 import type { Environment } from '../processes/python-setup.ts';
-import { linkFile, systemCodeOf, WholeEntries } from '../whole-entries.ts';
+import { linkFile, systemCodeOf, UNUSED_MS, WholeEntries } from '../whole-entries.ts';
 import type { Interpreter } from './interpreter.ts';
+import { WHEELS_FILE } from './installed-packages.ts';
 
 /** As unpack_wheels.py names them in a wheel's folder. */
 const PREFIX_FOLDER = '.prefix';
@@ -54,7 +55,13 @@ export class Environments {
         detail: `The folder of packages cannot be written (${code}).`,
       });
     const folder = this.#entries.pathOf(name);
-    return succeed({ executable: join(folder, 'bin/python'), readPaths: [folder] });
+    const touch = (): Promise<void> => this.#entries.touch(name);
+    await touch();
+    const hold = (): (() => void) => {
+      const timer = setInterval(() => void touch(), UNUSED_MS / 4).unref();
+      return () => clearInterval(timer);
+    };
+    return succeed({ executable: join(folder, 'bin/python'), readPaths: [folder], hold });
   }
 
   async #make(name: string, wheels: readonly string[]): Promise<void> {
@@ -77,6 +84,7 @@ export class Environments {
       );
       await writeFile(join(sitePackages, 'zz-interpreter.pth'), lines.join(''));
       for (const wheel of wheels) await linkFolder(wheel, sitePackages, folder);
+      await writeFile(join(folder, WHEELS_FILE), wheels.map((wheel) => basename(wheel)).join('\n'));
       await this.#entries.finish(folder, name);
     });
   }

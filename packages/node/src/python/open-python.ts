@@ -21,6 +21,7 @@ import type { Interpreter } from './interpreter.ts';
 import { PackageResolver } from './package-resolver.ts';
 import { runScript } from './scripts.ts';
 import { WheelStore } from './wheel-store.ts';
+import { ENVIRONMENTS_SUFFIX, PYTHON_PREFIX } from './installed-packages.ts';
 
 const MINOR_VERSION_MIN = 9;
 const CHECKS_AT_ONCE = 2;
@@ -73,14 +74,13 @@ function pythonOf(
   parts: Omit<PythonSetup, 'environmentOf'>,
   settings: PythonSettings,
 ): Python {
-  // No npm package has a name with this sign, so they share the folder.
-  const folder = join(settings.packagesFolder, `python+${interpreter.tag}`);
+  const folder = join(settings.packagesFolder, PYTHON_PREFIX + interpreter.tag);
   const resolver = new PackageResolver(
     interpreter,
     new WheelStore(interpreter, folder),
     settings.isOffline,
   );
-  const environments = new Environments(interpreter, `${folder}+environments`);
+  const environments = new Environments(interpreter, folder + ENVIRONMENTS_SUFFIX);
   const environmentIn = async (wheels: Result<readonly string[]>) =>
     wheels.ok ? environments.of(wheels.value) : wheels;
   const setup: PythonSetup = {

@@ -9,6 +9,7 @@ import {
   BACKEND,
   CONFIRM,
   CREATE_SCHEMA,
+  DROP_STATISTICS,
   INSPECT,
   READ_SCHEMA,
   SCHEMA_VERSION,
@@ -153,10 +154,12 @@ async function commitOn(connection: PostgresConnection): Promise<void> {
 }
 
 /** A full disk must not keep a machine from starting, and a later start tries again. */
-const tuneVacuum = (connection: PostgresConnection): Promise<unknown> =>
-  connection.query(TUNE_VACUUM, [], CREATE_DEADLINE_MS).catch((cause: unknown) => {
-    if (postgresErrorOf(cause).code !== '53100') throw cause;
-  });
+const tuneTables = (connection: PostgresConnection): Promise<unknown> =>
+  connection
+    .query(`${TUNE_VACUUM}; ${DROP_STATISTICS}`, [], CREATE_DEADLINE_MS)
+    .catch((cause: unknown) => {
+      if (postgresErrorOf(cause).code !== '53100') throw cause;
+    });
 
 async function probe(
   target: PostgresTarget,
@@ -176,7 +179,7 @@ async function probe(
     await refuseNewer(connection);
     if (isStart) await connection.query(TRY_RIGHTS);
     await commitOn(connection);
-    if (isStart) await tuneVacuum(connection);
+    if (isStart) await tuneTables(connection);
     return { host, connection, inspection };
   } catch (error) {
     connection.close();

@@ -67,6 +67,22 @@ export const TUNE_VACUUM = `
     END LOOP;
   EXCEPTION WHEN insufficient_privilege OR lock_not_available THEN NULL; END $$`;
 
+/**
+ * The planner's statistics hold samples of keys and values, which would outlast their forgetting, and no plan
+ * needs them. Only a change of a column's type removes those that there are. It rewrites nothing.
+ */
+export const DROP_STATISTICS = `
+  DO $$ BEGIN
+    IF EXISTS (SELECT FROM pg_attribute
+      WHERE attrelid = 'sg_records'::regclass AND attname = 'value' AND attstattarget IS DISTINCT FROM 0)
+    THEN
+      ALTER TABLE sg_records ALTER head TYPE bytea, ALTER digest TYPE bytea,
+        ALTER tail TYPE bytea, ALTER value TYPE bytea;
+      ALTER TABLE sg_records ALTER value SET STORAGE EXTERNAL, ALTER head SET STATISTICS 0,
+        ALTER digest SET STATISTICS 0, ALTER tail SET STATISTICS 0, ALTER value SET STATISTICS 0;
+    END IF;
+  EXCEPTION WHEN insufficient_privilege OR lock_not_available OR feature_not_supported THEN NULL; END $$`;
+
 export const BACKEND = 'SELECT pg_backend_pid() AS pid';
 
 export const READ_SCHEMA = 'SELECT schema_version FROM sg_cluster';

@@ -45,8 +45,8 @@ class ClusterMachine implements Machine {
   #state: ClusterState | undefined;
   /** The view after the last beat or change; `undefined` until the machine has its generation. */
   #view: ClusterView | undefined;
-  /** The engine's time by the last beat, and when that was answered. */
-  #engineTime = { nowMs: 0, atMs: 0 };
+  /** When the last beat was answered. */
+  #answeredMs = 0;
   #lastFailure: EngineFailure | undefined;
   /** Set once the host wants storage nodes. Resolves when its share serves, or after a short while. */
   #taking: PromiseWithResolvers<void> | undefined;
@@ -103,7 +103,7 @@ class ClusterMachine implements Machine {
   readonly hasLease = (): boolean => this.#lease.isHeld();
 
   readonly waits = (): MachineWaits => {
-    const unleasedMs = this.hasLease() ? 0 : this.#options.monotonicMs() - this.#engineTime.atMs;
+    const unleasedMs = this.hasLease() ? 0 : this.#options.monotonicMs() - this.#answeredMs;
     const engineMs = Math.max(unleasedMs, this.#roles?.stall()?.lastedMs ?? 0);
     return { engineMs, storageMs: this.#roles?.storageWaitMs() ?? 0 };
   };
@@ -174,10 +174,8 @@ class ClusterMachine implements Machine {
       }),
       onMessage: (from, to, message) => this.#roles?.receive(from, to, message),
       onLink: (machine, isUp) => this.#roles?.onLink(machine, isUp),
-      onEngineTime: (nowMs) => {
-        this.#engineTime = { nowMs, atMs: monotonicMs() };
-        if (this.#view !== undefined) this.#options.onEngineTime(nowMs, this.#view.originMs);
-      },
+      timekeeper: this.#options.timekeeper,
+      onAnswer: () => (this.#answeredMs = monotonicMs()),
       onState: (state, before) => this.#onState(self, state, before),
       onBeat: (sentMs) => this.#onBeat(sentMs),
       onFailure: (failure) => this.#onFailure(failure),
@@ -196,10 +194,7 @@ class ClusterMachine implements Machine {
     // A joining machine may yet end up in a later generation, which has another origin.
     if (isServing(own) || state.founder === own.id) this.#renewView(state);
     const view = this.#view;
-    if (view !== undefined && earlier === undefined) {
-      const { nowMs, atMs } = this.#engineTime;
-      this.#options.onEngineTime(nowMs + this.#options.monotonicMs() - atMs, view.originMs);
-    }
+    if (view !== undefined) this.#options.timekeeper.countFrom(view.originMs);
     this.#roles.follow(state, before);
     const isLast = !state.members.some((member) => member.state === 'ready');
     if (own.state === 'draining' && (isLast || !this.#roles.holdsNodes)) this.#draining?.resolve();

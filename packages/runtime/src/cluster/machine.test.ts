@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { memberlessState, readClusterState, stateText } from '../membership/cluster-state.ts';
 import { CONTROLLER } from '../ports/engine.ts';
 import { MachineStage, type StagedMachine } from '../testkit/machine-stage.ts';
+import { Timekeeper } from '../time/timekeeper.ts';
 
 const CODE = { language: 'javascript', source: '', javascript: '' } as const;
 const FUNCTION = {
@@ -109,14 +110,14 @@ describe('joining', () => {
     const stage = new MachineStage();
     const founder = stage.launch({ found: () => new Promise(() => undefined) });
     await stage.advance(1_000);
-    const origins = new Set<number>();
-    const other = stage.launch({ onEngineTime: (_nowMs, originMs) => origins.add(originMs) });
+    const timekeeper = new Timekeeper(() => stage.nowMs, 0);
+    const other = stage.launch({ timekeeper });
     await stage.advance(10_000);
     expect(other.started).toBeUndefined();
     founder.kill();
     await stage.until(() => other.started !== undefined);
     expect(other.machine.view().generation).toBe(2);
-    expect([...origins]).toEqual([other.machine.view().originMs]);
+    expect(timekeeper.time.originMs).toBe(other.machine.view().originMs);
     expect(other.nodes).toHaveLength(6);
   });
 

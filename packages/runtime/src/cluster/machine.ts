@@ -18,6 +18,7 @@ import type { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNodeOptions } from '../storage/node-parts.ts';
 import type { Compactor } from './compaction.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
+import type { Timekeeper } from '../time/timekeeper.ts';
 
 /** The values that the founder of a generation gives to all machines that join it. */
 export interface Founding {
@@ -69,9 +70,9 @@ export interface MachineOptions extends Pick<
   readonly takesNodesLater?: boolean | undefined;
   /** The pre-shared key for links, as hex; used only if the engine has none yet. */
   readonly newLinkKey: string;
-  /** Receives the engine's time once before any role reads `ports.clock`, and then after each beat. */
-  readonly onEngineTime: (nowMs: number, originMs: number) => void;
-  /** Called if this machine starts a generation: no other is ready, and it holds every store. */
+  /** Gets the engine's time with each beat, and the members'. */
+  readonly timekeeper: Timekeeper;
+  /** Called if this machine starts a generation: no other is ready, and it holds every store. It starts `timekeeper`. */
   readonly found: (controllerStore: Store, generation: number) => Promise<Founding>;
   /** Called for each epoch that the machine sees in its generation, once it has acted on it. */
   readonly onChange: (view: ClusterView, before: ClusterView | undefined) => void;

@@ -39,6 +39,7 @@ import { RegistryCopy } from './registry-copy.ts';
 import type { WriteReply } from './unanswered-writes.ts';
 import { WatchedKeys, type WatchListener } from './watched-keys.ts';
 import type { IndexList } from '../protocol/values/query.ts';
+import { hideExpired } from '../time/hide-expired.ts';
 
 export interface GatewayOptions {
   readonly ports: Ports;
@@ -274,6 +275,11 @@ export class ClusterCalls {
     });
     if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
     return reply.found === 'absent' ? undefined : reply.found;
+  }
+
+  /** Like {@link get}, for a reader who does not write. */
+  async read(key: Key, holder?: StorageId): Promise<Capsule | undefined> {
+    return hideExpired(await this.get(key, holder), this.#ports.clock);
   }
 
   /** See {@link WatchedKeys.watch}. */

@@ -41,7 +41,7 @@ import {
   writeStamper,
 } from '@stormglass/core';
 import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
-import type { Clock } from '../ports/clock.ts';
+import { type Clock, latestMsOf } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
 import { failureOfRepeatedWrite } from '../messaging/repeated-write.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -51,6 +51,7 @@ import type {
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
 import { UnansweredWrites, type WriteReply } from './unanswered-writes.ts';
+import { hideExpired } from '../time/hide-expired.ts';
 
 /** A `null` value deletes the key. */
 export interface KeyWrite {
@@ -212,7 +213,11 @@ export class KeyWriter {
     const held = isDamaged ? undefined : found;
     const conflict =
       precondition &&
-      versionConflict(precondition, etagOfValue(held), `The key ${JSON.stringify(key)}`);
+      versionConflict(
+        precondition,
+        etagOfValue(hideExpired(held, this.#options.clock)),
+        `The key ${JSON.stringify(key)}`,
+      );
     if (conflict !== undefined) return fail({ ...conflict, key });
     const isFree = held === undefined || held.kind === 'register' || isDeleted(held);
     if (value !== null && !isFree) {
@@ -241,7 +246,7 @@ export class KeyWriter {
       value,
       seen: held,
       causalContext: NO_DEPENDENCIES,
-      expiresAtMs: expiresAtMs ?? expiryAfter(this.#options.clock.wallMs(), ttlMs),
+      expiresAtMs: expiresAtMs ?? expiryAfter(latestMsOf(this.#options.clock), ttlMs),
       ...by,
     } as const;
     return succeed(withTombstonesOf(held, registerOf(registerWrite(write))));

@@ -179,7 +179,7 @@ export class SpaceGateway {
   async get(key: Key, replica?: 'any'): Promise<Capsule | undefined> {
     const qualified = this.#qualify(key);
     try {
-      const capsule = await this.#calls.get(qualified, replica && this.ownerOf(key));
+      const capsule = await this.#calls.read(qualified, replica && this.ownerOf(key));
       return qualified === key ? capsule : capsule && withLocalDependencies(capsule);
     } catch (error) {
       throw new StoreRefusal(localFailure(this.#space, failureOfRefusal(error)));

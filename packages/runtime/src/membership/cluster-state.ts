@@ -15,6 +15,7 @@ import {
 import type { MachinePeer } from '../ports/machine-network.ts';
 import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
 import { STORAGE_VERSION } from '../storage/records/storage-version.ts';
+import { timeReport } from '../time/timekeeper.ts';
 
 /** The fields of a state in which no machine of an earlier release may take part any more. */
 export const OF_THIS_RELEASE = {
@@ -207,6 +208,10 @@ const report = z.object({
   hasFoundLoss: z.boolean().optional(),
   /** The newest protocol version that it speaks. The earliest releases leave it out. */
   protocol: z.number().optional(),
+  /** Absent until it has the cluster's time, and before protocol 27. */
+  time: timeReport.optional(),
+  /** The epoch in which it has taken the reading of `time`. */
+  timeEpoch: z.number().optional(),
 });
 /** A member's report about itself, sent with each beat. */
 export type Report = z.infer<typeof report>;

@@ -40,6 +40,8 @@ import {
   withStarting,
 } from './state-changes.ts';
 import { withUpgrade } from './upgrade.ts';
+import { MemberTime } from './member-time.ts';
+import type { Timekeeper } from '../time/timekeeper.ts';
 
 /** The machine's progress and wishes, as far as they change the state. */
 export interface Intent {
@@ -65,8 +67,9 @@ export interface MembershipOptions extends StalledMembersOptions {
   /** A message for another role of this machine has arrived. */
   readonly onMessage: MachineNetworkListener['onMessage'];
   readonly onLink: MachineNetworkListener['onLink'];
+  readonly timekeeper: Timekeeper;
   /** Comes with each answer to a beat, before `onState`. */
-  readonly onEngineTime: (nowMs: number) => void;
+  readonly onAnswer: () => void;
   /** The engine has acknowledged another state. The links to ended members are closed by then. */
   readonly onState: (state: ClusterState, before: ClusterState | undefined) => void;
   /** A beat sent at this time was acknowledged. Comes after `onState`. */
@@ -85,6 +88,7 @@ export class Membership {
   readonly #silence: Silence;
   readonly #brokenLinks = new BrokenLinks();
   readonly #stalledMembers: StalledMembers;
+  readonly #time: MemberTime;
   readonly #linked = new Set<MachineId>();
   /** `undefined` until the first beat is acknowledged. */
   #state: ClusterState | undefined;
@@ -96,11 +100,14 @@ export class Membership {
   /** The engine went back to before this machine joined, and another has its id and incarnation now. */
   #isSupplanted = false;
   #isHurried = false;
+  /** A machine that joins waits for a report with a reading that is later than its own first one. */
+  #owesTime = false;
   #isClosed = false;
 
   constructor(options: MembershipOptions) {
     this.#options = options;
     this.#silence = new Silence(options.self.leaseMs);
+    this.#time = new MemberTime(options.timekeeper, options.self);
     this.#stalledMembers = new StalledMembers(options);
   }
 
@@ -191,11 +198,14 @@ export class Membership {
     const { monotonicMs, self } = this.#options;
     const sentMs = monotonicMs();
     this.#cancelRound = undefined;
-    this.#isHurried = false;
+    this.#isHurried = this.#owesTime;
+    this.#owesTime = false;
     let nextMs = sentMs + beatMsOf(self.leaseMs);
     try {
       const view = await this.#beat(sentMs);
       if (view !== undefined && !this.#isClosed) await this.#change(view);
+      if (this.#time.isWaiting && this.#isLinkedToServing())
+        nextMs = sentMs + beatMsOf(self.leaseMs) / 8;
       const deadlines = this.#others().map((other) => this.#silence.deadlineOf(other));
       nextMs = this.#isHurried ? 0 : Math.min(nextMs, ...deadlines.filter((atMs) => atMs > sentMs));
     } catch (error) {
@@ -208,12 +218,17 @@ export class Membership {
 
   /** Resolves to `undefined` if the machine does not go on. */
   async #beat(sentMs: number): Promise<EngineView | undefined> {
-    const { engine, self, monotonicMs } = this.#options;
+    const { engine, self, monotonicMs, timekeeper } = this.#options;
     const unlinked = this.#others()
       .filter(({ id }) => !this.#linked.has(id))
       .map(memberIdOf);
     const own = { ...this.#options.report(), ...this.#stalledMembers.report() };
-    const report: Report = { ...own, unlinked, protocol: PROTOCOL_VERSION };
+    const report: Report = {
+      ...own,
+      unlinked,
+      protocol: PROTOCOL_VERSION,
+      ...this.#time.report(),
+    };
     const view = await engine.beat(memberIdOf(self), JSON.stringify(report));
     if (this.#isClosed) return undefined;
     const state = view === undefined ? endedAfter(self.leaseMs) : this.#stateIn(view);
@@ -224,7 +239,9 @@ export class Membership {
       this.#brokenLinks.reset();
       this.#stalledMembers.reset();
     }
-    this.#options.onEngineTime(view.nowMs);
+    timekeeper.read(view.nowMs, monotonicMs() - sentMs);
+    this.#time.onBeat(state, this.#reports, nowMs);
+    this.#options.onAnswer();
     this.#adopt(state);
     if (this.#isClosed) return undefined;
     this.#options.onBeat(sentMs);
@@ -246,6 +263,10 @@ export class Membership {
     if (cutOff !== undefined || !isServing(self)) return cutOff;
     const ready = this.#others().filter((other) => other.state === 'ready' && isBeating(other));
     return this.#stalledMembers.judge(ready, reports);
+  }
+
+  #isLinkedToServing(state = this.#state): boolean {
+    return state?.members.filter(isServing).every(({ id }) => this.#linked.has(id)) === true;
   }
 
   #hears({ id }: Member): boolean {
@@ -300,6 +321,8 @@ export class Membership {
         if (this.#isClosed) return;
         if (isUp) this.#linked.add(machine);
         else this.#linked.delete(machine);
+        const peer = this.#state && memberOf(this.#state, machine);
+        this.#owesTime ||= isUp && peer?.state === 'joining';
         if (isUp) this.hurry();
         this.#options.onLink(machine, isUp);
       },
@@ -331,10 +354,10 @@ export class Membership {
     next = withUpgrade(next, { self: this.#options.self, reports: this.#reports, engineMs });
     if (own === 'ready' && isDraining) next = withMemberState(next, id, 'draining');
     if (own === 'joining') {
-      const isLinked = next.members.filter(isServing).every((other) => this.#linked.has(other.id));
+      const mayServe = this.#isLinkedToServing(next) && this.#options.timekeeper.hasStarted;
       if (founding !== undefined) next = withFounded(next, id, founding);
       else if (next.founding === undefined) next = withFounder(next, id, engineMs);
-      else if (isLinked) next = withMemberState(next, id, 'ready');
+      else if (mayServe) next = withMemberState(next, id, 'ready');
     }
     // The founder has every store anyway.
     const isHeldBack = isStarting && founding === undefined && next.founder !== id;

@@ -13,6 +13,11 @@ const ADDITIONS = {
     protocol: 27,
     reason: "An older machine takes the brackets in an index's field for part of a name.",
   },
+  'members-time': {
+    protocol: 27,
+    reason:
+      "An older machine follows each jump of the engine's clock at once, and reports no time.",
+  },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 
 export type Addition = keyof typeof ADDITIONS;

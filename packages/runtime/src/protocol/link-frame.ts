@@ -61,16 +61,18 @@ export const workerStats = z.object({
 });
 export type WorkerStats = z.infer<typeof workerStats>;
 
-/** How the clock of a machine in a cluster reads the engine's time off the machine's monotonic clock. */
+/** The setting of a `Timekeeper`: how it reads the time off the machine's monotonic clock. */
 const engineTime = z.object({
   /** When the generation started, by the engine's clock. */
   originMs: z.number(),
-  /** The engine's clock minus the monotonic one. */
+  /** The clock of the engine, or of a single server's machine, minus the monotonic one. */
   offsetMs: z.number(),
   /** The monotonic time at which `wallMs` and `nowUs` were ahead by the two errors, which then shrink. */
   atMs: z.number(),
   wallErrorMs: z.number(),
   elapsedErrorMs: z.number(),
+  /** Until this monotonic time `wallErrorMs` stays as it is, and may be negative. */
+  followsAtMs: z.number().optional(),
 });
 export type EngineTime = z.infer<typeof engineTime>;
 
@@ -112,10 +114,9 @@ const linkWelcome = z.object({
    * When the cluster started, as a decimal number of nanoseconds of this machine's monotonic clock.
    */
   startedAtNs: z.string().regex(/^\d{1,20}$/u),
-  /** The wall time at `startedAtNs`. If absent, the worker reads the system time. */
-  startedAtWallMs: z.number().optional(),
-  /** Only with an engine. The worker then follows `engineTime`, and ignores the two fields above. */
+  /** Only with an engine. `nowUs` then follows `engineTime` too, and `startedAtNs` is ignored. */
   machine: z.string().optional(),
+  /** If absent, the worker reads the system time. */
   engineTime: engineTime.optional(),
   /** For `Ports.clusterProtocol`. A `ping` tells when it rises. */
   clusterProtocol: z.number().optional(),
@@ -209,8 +210,6 @@ const linkPing = z.object({
   type: z.literal('ping'),
   number: z.number(),
   engineTime: engineTime.optional(),
-  /** Without an engine: by how much the wall time has jumped forward since `startedAtWallMs`. */
-  jumpedMs: z.number().optional(),
   clusterProtocol: z.number().optional(),
 });
 const linkPong = z.object({

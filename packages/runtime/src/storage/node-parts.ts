@@ -191,6 +191,7 @@ export function buildNodeParts(
   const clusterStart = (): number | undefined => values.clusterStart;
   const quotas = new SpaceQuotas({ store, codec, heldOf, clusterStart, failed });
   const admission = new WriteAdmission({
+    clock: ports.clock,
     store,
     codec,
     heldOf,

@@ -14,6 +14,7 @@ import type { Ports } from '../ports/ports.ts';
 import type { Random } from '../ports/random.ts';
 import type { Address, Role } from '../ports/transport.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
+import { Timekeeper } from '../time/timekeeper.ts';
 
 const WALL_MS = 1_767_225_600_000;
 
@@ -90,6 +91,7 @@ export class MachineStage {
   launch(options: Partial<MachineOptions> = {}): StagedMachine {
     const staged = new StagedMachine();
     const count = this.#machines.push(staged);
+    const { timekeeper = new Timekeeper(() => this.nowMs, WALL_MS + this.nowMs) } = options;
     staged.machine = createMachine({
       ports: this.#portsOf(staged),
       roles: {
@@ -105,8 +107,7 @@ export class MachineStage {
       monotonicMs: () => this.nowMs,
       newLinkKey: `0${count}`,
       codecOf: plainDataCodec,
-      found: async () => ({ era: `era${(this.#eras += 1)}`, shared: '' }),
-      onEngineTime: () => undefined,
+      timekeeper,
       onChange: () => undefined,
       onController: (_store, term) => (staged.controllerTerm = term),
       onCondition: (condition, detail) => staged.conditions.set(condition, detail),
@@ -116,6 +117,13 @@ export class MachineStage {
         throw cause;
       },
       ...options,
+      found: (...given) => {
+        timekeeper.goOnFrom({ watermarkMs: 0 });
+        return (
+          options.found?.(...given) ??
+          Promise.resolve({ era: `era${(this.#eras += 1)}`, shared: '' })
+        );
+      },
     });
     void staged.machine.start().then((started) => (staged.started = started));
     return staged;

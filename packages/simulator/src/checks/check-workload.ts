@@ -33,12 +33,16 @@ import { withoutDroppedWrites } from './without-dropped-writes.ts';
 import { checkBills } from './check-bills.ts';
 import { checkDeploys } from './check-deploys.ts';
 import { checkShipments } from './check-shipments.ts';
+import { checkClocks } from './check-clocks.ts';
 
 export function violationsIn(
   whole: SimHistory,
   drawn: Scenario,
   meet: Meet = UNCOUNTED,
 ): readonly Violation[] {
+  // The other rules take a hidden value, which keeps its version, for a wrong read.
+  if (drawn.clockWaitMs !== undefined)
+    return [...checkClocks(whole), ...checkLiveness(whole, drawn)];
   const { violations, shapes } = checkFlows(whole, drawn);
   const { history, scenario } = withNestedSessions(whole, drawn, shapes);
   return [

@@ -61,6 +61,7 @@ const referenceCodecs = (): DiskCodecs => ({
 });
 
 export interface SimEnvironmentOptions {
+  readonly keptClock?: Clock | undefined;
   readonly queue: EventQueue;
   readonly random: Random;
   readonly log: Pick<SimEventLog, 'sinkOf'>;
@@ -86,6 +87,8 @@ export class SimEnvironment {
   readonly steering: Steering;
   readonly network: SimNetwork;
   readonly codecs: DiskCodecs;
+  /** The one clock of a server or a machine and its workers, if the scenario has `clockWaitMs`. */
+  keptClock: Clock | undefined;
   readonly #log: Pick<SimEventLog, 'sinkOf'>;
   /** Wall clocks by machine. A clock keeps its error across restarts. */
   readonly #walls = new Map<string, WallClock>();
@@ -103,6 +106,7 @@ export class SimEnvironment {
     this.network = options.network;
     this.codecs = options.codecs ?? referenceCodecs();
     this.steering = options.steering;
+    this.keptClock = options.keptClock;
     this.#log = options.log;
   }
 
@@ -110,7 +114,8 @@ export class SimEnvironment {
     const { queue, network, steering } = this;
     const { upgradeEndsAtMs = 0 } = this.scenario;
     return {
-      clock: steering.time?.clock ?? simClock(queue, this.wallOf(lifetime.machine)),
+      clock:
+        this.keptClock ?? steering.time?.clock ?? simClock(queue, this.wallOf(lifetime.machine)),
       timers: steering.time?.timersOf(lifetime) ?? simTimers(queue, lifetime),
       stoodStillUs: lifetime.stoodStillUs,
       random: this.random.fork(`${address} from ${queue.nowUs}`),

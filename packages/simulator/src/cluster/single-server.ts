@@ -12,7 +12,9 @@ import {
   NOTE_PREFIX,
   parseStoredCapsule,
   replayJournal,
+  type SavedTime,
   Scheduler,
+  ServerClock,
   type ServerRoles,
   type ServerRolesOptions,
   startEntry,
@@ -32,6 +34,7 @@ import type { SimEnvironment } from './sim-environment.ts';
 import { replayed } from './sim-journal.ts';
 import type { ClientConnection, OnFault, SimServer } from './sim-server.ts';
 import { PROCESS_START_US, type SimWorkers } from './sim-workers.ts';
+import { savedTimeOf } from '../world/sim-clock.ts';
 
 const START_KEY = startEntry(0).key;
 const POLL_MS = 2;
@@ -94,6 +97,7 @@ export class SingleServer implements SimServer {
   #life = new Life();
   #roles: ServerRoles | undefined;
   #incarnation = 0;
+  #savedTime: SavedTime = { watermarkMs: 0 };
   #up = Promise.withResolvers<ClientConnection>();
 
   constructor(options: SingleServerOptions) {
@@ -170,6 +174,7 @@ export class SingleServer implements SimServer {
     // If this server never came up, waiting clients keep their promise for the next one.
     if (life.isUp) this.#up = Promise.withResolvers();
     life.isUp = false;
+    if (deps.keptClock !== undefined) this.#savedTime = savedTimeOf(deps.keptClock);
     life.lifetime.end();
     life.lost.resolve('lost');
     for (const store of life.stores) faults.count('lost save', store.crash());
@@ -188,6 +193,7 @@ export class SingleServer implements SimServer {
     const { deps, workers, codecOf, startServices } = this.#options;
     const { scenario, planted, network, ring, steering } = deps;
     const { lifetime } = life;
+    if (scenario.clockWaitMs !== undefined) deps.keptClock = this.#startClock();
     const bases = new Map(scenario.storages.map((id) => [id, this.#openNodeStore(life, id)]));
     const ownStore = this.#open(life, CONTROL_MACHINE);
     this.onMoment('started');
@@ -237,6 +243,19 @@ export class SingleServer implements SimServer {
     if (!life.lifetime.isAlive) return;
     life.isUp = true;
     this.#up.resolve(connection);
+  }
+
+  #startClock(): ServerClock {
+    const { deps } = this.#options;
+    const wall = deps.wallOf(CONTROL_MACHINE);
+    return new ServerClock({
+      nowUs: () => deps.queue.nowUs,
+      monotonicMs: () => deps.queue.nowUs / 1000,
+      machineMs: () => wall.nowMs(),
+      startedAtMs: wall.nowMs(),
+      saved: this.#savedTime,
+      waitMs: deps.scenario.clockWaitMs,
+    });
   }
 
   #open({ lifetime, stores }: Life, name: string): Store {

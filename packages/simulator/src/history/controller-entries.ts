@@ -146,8 +146,8 @@ interface SecondPhaseEntry {
   readonly changed: Key;
 }
 
-/** The wall clock of a single server with services was set. */
-interface ClockSetEntry {
+/** The clock of a single server or of the engine was set. */
+export interface ClockSetEntry {
   readonly kind: 'clock-set';
   readonly atUs: number;
   readonly byMs: number;

@@ -206,6 +206,7 @@ export type ServiceEntry =
   | ProbeEntry
   | ListedEntry
   | QueriedEntry
+  | OutlastedEntry
   | SentEntry
   | ChunkEntry
   | BilledEntry
@@ -214,3 +215,17 @@ export type ServiceEntry =
   | FetchedEntry
   | SpaceCallEntry
   | SpaceEntry;
+
+/** A client's later look at a write that was answered while clocks were wrong. */
+export interface OutlastedEntry {
+  readonly kind: 'outlasted';
+  readonly atUs: number;
+  readonly key: string;
+  /** When the write was sent, and answered. */
+  readonly sinceUs: number;
+  readonly writtenUs: number;
+  readonly ttlMs?: number | undefined;
+  readonly value?: string | undefined;
+  /** In place of `value`, for a repeat of the write with its idempotency key. */
+  readonly ranAgain?: boolean | undefined;
+}

@@ -62,13 +62,17 @@ export interface SimEngineOptions {
 
 export class SimEngine {
   readonly primary: MemoryEngine;
+  /** The error of its clock. */
+  aheadMs = 0;
   readonly #options: SimEngineOptions;
   readonly #engine: Engine;
   readonly #active = new Map<string, ActiveFault>();
 
   constructor(options: SimEngineOptions) {
     this.#options = options;
-    this.primary = memoryEngine({ nowMs: () => WALL_START_MS + options.queue.nowUs / 1000 });
+    this.primary = memoryEngine({
+      nowMs: () => WALL_START_MS + options.queue.nowUs / 1000 + this.aheadMs,
+    });
     this.#engine = options.wrap?.(this.primary) ?? this.primary;
   }
 

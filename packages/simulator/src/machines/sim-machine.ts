@@ -6,6 +6,7 @@ import type { LogEntry } from '@stormglass/contract';
 import { assert, machineOfWorker, must } from '@stormglass/core';
 import {
   type Address,
+  type Clock,
   type ClusterView,
   createMachine,
   type EventSink,
@@ -18,7 +19,9 @@ import {
   type ReadyMachine,
   type Role,
   type RoleMessage,
+  type SavedTime,
   type Store,
+  Timekeeper,
 } from '@stormglass/runtime';
 import type { Planted } from '../cluster/planted.ts';
 import { SimEnvironment } from '../cluster/sim-environment.ts';
@@ -30,7 +33,14 @@ import { EFFECT_FUNCTION } from '../schedule/service-steps.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
-import { EXACT_CLOCK, simClock, simTimers, WallClock } from '../world/sim-clock.ts';
+import {
+  EXACT_CLOCK,
+  savedTimeOf,
+  simClock,
+  simTimers,
+  WALL_START_MS,
+  WallClock,
+} from '../world/sim-clock.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
 import { simFetchService } from '../world/sim-fetch-service.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
@@ -62,6 +72,8 @@ export interface MachineWorld {
   readonly trace: Tracer | undefined;
   /** The generations that a machine has founded. Compactions have begun the others. */
   readonly founded: Set<number>;
+  /** Stands for the engine's watermark. */
+  readonly saved: { time: SavedTime };
   readonly record: (entry: HistoryEntry) => void;
   /** Collects the events that each machine has given to the joint log. */
   readonly fed?: (readonly [SimMachine, LogEntry])[] | undefined;
@@ -102,6 +114,8 @@ export class SimMachine {
   /** Replaces the launcher's usual delay after this machine's end. */
   relaunchMs: number | undefined;
   readonly #world: MachineWorld;
+  readonly #timekeeper: Timekeeper;
+  readonly #clock: Clock;
   readonly #roles = new Map<Address, Role>();
   readonly #messages: MessageRecorder;
   readonly #lose: (lost: 'lost') => void;
@@ -117,6 +131,12 @@ export class SimMachine {
     this.host = host;
     this.name = `${host}.${life}`;
     this.lifetime = new SimLifetime(host);
+    const { skewMs, driftPpm } = world.plan.clocks?.[Number(host.slice(1)) - 1] ?? EXACT_CLOCK;
+    const monotonicMs = (): number => (queue.nowUs / 1000) * (1 + driftPpm / 1e6);
+    this.#timekeeper = new Timekeeper(monotonicMs, WALL_START_MS + skewMs, scenario.clockWaitMs);
+    const exact = simClock(queue, new WallClock(queue, EXACT_CLOCK));
+    const { wallMs, jumpedAheadMs } = this.#timekeeper;
+    this.#clock = scenario.clockWaitMs === undefined ? exact : { ...exact, wallMs, jumpedAheadMs };
     this.recorder = new MachineRecorder(this.name, world.record);
     this.#messages = new MessageRecorder(this.recorder.record, () => queue.nowUs);
     ({ promise: this.lost, resolve: this.#lose } = Promise.withResolvers<'lost'>());
@@ -201,6 +221,9 @@ export class SimMachine {
 
   /** Workers exit with their server. */
   kill({ isSilent }: { readonly isSilent: boolean }): void {
+    const { saved } = this.#world;
+    const time = savedTimeOf(this.#timekeeper);
+    if (time.watermarkMs > saved.time.watermarkMs) saved.time = time;
     this.lifetime.end();
     const { live = [], lent = [] } = this.workers ?? {};
     for (const worker of [...live, ...lent]) worker.lifetime.end();
@@ -231,7 +254,7 @@ export class SimMachine {
     const network = this.#links;
     return {
       ports: {
-        clock: simClock(queue, new WallClock(queue, EXACT_CLOCK)),
+        clock: this.#clock,
         timers: simTimers(queue, lifetime),
         stoodStillUs: lifetime.stoodStillUs,
         random: random.fork(this.name),
@@ -273,13 +296,14 @@ export class SimMachine {
         answerBudgets: scenario.answerBudgets ?? ALL_ANSWERS_STAY,
       },
       found: async (_store, generation) => {
+        this.#timekeeper.goOnFrom(this.#world.saved.time);
         this.#world.founded.add(generation);
         return { era: `era${generation}`, shared: '' };
       },
       renewWorkers: async () => this.workers?.renew(),
       onEnd: (end) => onEnd(this, end),
       onStoreFailure: (_storage, cause) => queue.throwSoon(cause),
-      onEngineTime: () => undefined,
+      timekeeper: this.#timekeeper,
       onChange: (view, before) => {
         if (before !== undefined)
           for (const listener of this.#viewListeners) listener(view, before);
@@ -307,6 +331,7 @@ export class SimMachine {
       },
       network: this.network,
       codecs: undefined,
+      keptClock: scenario.clockWaitMs === undefined ? undefined : this.#clock,
     });
   }
 

@@ -35,7 +35,15 @@ const START_KEY = startEntry(0).key;
 
 export interface SimMachinesOptions extends Omit<
   MachineWorld,
-  'engine' | 'links' | 'founded' | 'codecOf' | 'onDelivery' | 'onMoment' | 'onEnd' | 'machineOn'
+  | 'engine'
+  | 'links'
+  | 'founded'
+  | 'saved'
+  | 'codecOf'
+  | 'onDelivery'
+  | 'onMoment'
+  | 'onEnd'
+  | 'machineOn'
 > {
   readonly onDelivery: ((to: Address, message: RoleMessage) => void) | undefined;
   readonly onStatement: SimEngineOptions['onStatement'];
@@ -83,6 +91,7 @@ export class SimMachines {
       engine: this.engine,
       links: this.links,
       founded: new Set(),
+      saved: { time: { watermarkMs: 0 } },
       codecOf: messageCodec === undefined ? sharedReferences() : plainDataCodec,
       onDelivery: (host, to, message) => {
         this.#watch(host);

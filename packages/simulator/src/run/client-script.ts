@@ -54,6 +54,8 @@ import type { SimEventLog } from '../world/sim-event-sink.ts';
 import { OpenSteps } from './open-steps.ts';
 import { type QueryAccess, sendQueryStep } from './query-client.ts';
 import { invokeInSpace, readSpace, registerSpace, type SpaceAccess } from './space-client.ts';
+import { outlastClocks } from './clock-client.ts';
+import type { ClockStep } from '../schedule/clock-step.ts';
 
 /** Who asks, and for what. */
 export interface RequestSubject {
@@ -382,6 +384,9 @@ export class ClientScripts {
       case 'query':
         await this.#query(client, step);
         break;
+      case 'outlast-clocks':
+        await this.#outlastClocks(client, step);
+        break;
       case 'watch-key':
         await this.#watch(client, step.key, step.durationMs);
         break;
@@ -410,6 +415,27 @@ export class ClientScripts {
         assert(this.#options.serve !== undefined, 'The cluster has services');
         await this.#options.serve(client, step);
     }
+  }
+
+  #outlastClocks(client: number, step: ClockStep): Promise<void> {
+    const ask = async <Answer>(
+      subject: RequestSubject,
+      send: (role: ClientGateway) => Promise<Answer>,
+    ) => {
+      const answer = await this.#request(subject, send);
+      return isUnanswered(answer) ? undefined : answer;
+    };
+    return outlastClocks(step, {
+      ...this.#options,
+      invoke: ({ invocation, ...one }) =>
+        ask({ client, invocation }, (role) =>
+          invokeAs(role, {
+            invocation,
+            step: { ...one, invocation: one.idempotencyKey ?? invocation },
+          }),
+        ),
+      get: (key) => ask({ client, key }, async (role) => ({ capsule: await role.get(key) })),
+    });
   }
 
   /** Sends a request for keys, and records the moment at which a server gets it. */

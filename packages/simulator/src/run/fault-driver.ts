@@ -115,20 +115,17 @@ export class FaultDriver {
   }
 
   #begin(fault: Exclude<PlannedFault, Crash>): void {
-    const { cluster, server, queue, scenario, record } = this.#options;
+    const { cluster, server, queue } = this.#options;
     const { id, ...measures } = fault;
     this.#trace(`${id} begins: ${JSON.stringify(measures)}`);
     if (!HARMLESS.has(fault.kind))
-      this.#record(id, 'durationMs' in fault ? fault.durationMs : 0, fault.kind);
+      this.#record(id, ('durationMs' in fault && fault.durationMs) || 0, fault.kind);
     switch (fault.kind) {
       case 'partition':
         this.#partition(fault);
         break;
       case 'clock-jump':
-        this.#count('clock jump');
-        cluster.jumpClock(fault.machine, fault.byMs);
-        if (fault.machine === CONTROL_MACHINE && scenario.hasServices === true)
-          record({ kind: 'clock-set', atUs: queue.nowUs, byMs: fault.byMs });
+        this.#jumpClock(fault);
         break;
       case 'slow-node':
         this.#count('slow node');
@@ -172,6 +169,19 @@ export class FaultDriver {
         this.#evictStorage(fault, 0);
         break;
     }
+  }
+
+  #jumpClock({ id, machine, byMs, durationMs }: FaultOf<'clock-jump'>): void {
+    const { cluster, queue, scenario, record } = this.#options;
+    const isJudged = scenario.hasServices === true || scenario.clockWaitMs !== undefined;
+    const set = (ms: number): void => {
+      cluster.jumpClock(machine, ms);
+      if (machine === CONTROL_MACHINE && isJudged)
+        record({ kind: 'clock-set', atUs: queue.nowUs, byMs: ms });
+    };
+    this.#count('clock jump');
+    set(byMs);
+    if (durationMs !== undefined) this.#endAfter({ id, durationMs }, () => set(-byMs));
   }
 
   #partition(fault: FaultOf<'partition'>): void {

@@ -9,18 +9,20 @@ import type { Host, MachineFault, Moment } from '../schedule/machines-plan.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
+import type { ClockSetEntry } from '../history/controller-entries.ts';
 
 export interface MachineFaultDriverOptions {
   readonly queue: EventQueue;
   readonly machines: SimMachines;
   readonly faults: FaultCounter;
   readonly trace: Tracer | undefined;
-  readonly record: (entry: DisturbanceEntry) => void;
+  readonly record: (entry: DisturbanceEntry | ClockSetEntry) => void;
 }
 
 /** Until a process is started again, or the last statement that the fault has hit takes effect. */
 function durationOf(fault: MachineFault): number {
   if ('restartAfterMs' in fault) return fault.restartAfterMs;
+  if (fault.kind === 'engine clock') return 0;
   if (fault.kind !== 'engine') return 'durationMs' in fault ? fault.durationMs : 0;
   return fault.durationMs + (['slow', 'late', 'deposed'].includes(fault.manner) ? fault.lateMs : 0);
 }
@@ -133,6 +135,17 @@ export class MachineFaultDriver {
         machines.links.partition(id, fault.manner, host, fault.peers);
         this.#endAfter(fault, () => machines.links.heal(id));
         break;
+      case 'engine clock': {
+        const { byMs, durationMs } = fault;
+        const set = (ms: number): void => {
+          machines.engine.aheadMs += ms;
+          record({ kind: 'clock-set', atUs: queue.nowUs, byMs: ms });
+        };
+        faults.count('clock jump');
+        set(byMs);
+        if (durationMs !== undefined) this.#endAfter({ id, durationMs }, () => set(-byMs));
+        break;
+      }
       case 'engine': {
         const { engine } = machines;
         const deposed = fault.manner === 'deposed' ? engine.primary.copy() : undefined;

@@ -5,6 +5,7 @@
  * a new machine when that one has ended.
  */
 import type { Key } from '@stormglass/core';
+import type { ClockError } from '../world/sim-clock.ts';
 
 export type Host = string;
 
@@ -66,6 +67,14 @@ export interface EngineFault {
   readonly durationMs: number;
 }
 
+/** The engine's clock jumps; backwards with a negative `byMs`. */
+interface EngineClockJump {
+  readonly kind: 'engine clock';
+  readonly byMs: number;
+  /** It is taken back after this time, if at all. */
+  readonly durationMs?: number | undefined;
+}
+
 interface WorkerCrash {
   readonly kind: 'worker crash';
   /** An index into the scenario's workers. */
@@ -108,7 +117,17 @@ export type MachineFault = {
   readonly afterMessages?: number | undefined;
   /** In place of `afterMessages`. */
   readonly aim?: Aim | undefined;
-} & (Crash | Drain | Join | Pause | Partition | EngineFault | WorkerCrash | Compaction);
+} & (
+  | Crash
+  | Drain
+  | Join
+  | Pause
+  | Partition
+  | EngineFault
+  | EngineClockJump
+  | WorkerCrash
+  | Compaction
+);
 
 export interface MachinesPlan {
   /** The hosts that have a machine from the start. */
@@ -128,6 +147,8 @@ export interface MachinesPlan {
   readonly hasServices?: boolean | undefined;
   /** With the services, the machines also send their events to the controller. */
   readonly hasJointLog?: boolean | undefined;
+  /** The errors of the hosts' own clocks, in their order. The drift is that of the monotonic clock too. */
+  readonly clocks?: readonly ClockError[] | undefined;
   /** The hosts that have a label, and lend workers to the others. */
   readonly labelled?: readonly Host[] | undefined;
 }

@@ -58,6 +58,8 @@ interface ClockJump {
   readonly machine: string;
   readonly atMs: number;
   readonly byMs: number;
+  /** It is taken back after this time, if at all. */
+  readonly durationMs?: number | undefined;
 }
 
 /** Everything that is sent to the machine takes longer. */

@@ -27,6 +27,7 @@ import type { MachineFault, MachinesPlan } from './machines-plan.ts';
 import type { PlannedFault } from './planned-fault.ts';
 import type { QueryStep } from './query-steps.ts';
 import type { ServiceStep } from './service-steps.ts';
+import type { ClockStep } from './clock-step.ts';
 
 export interface ScenarioWorker {
   readonly id: WorkerId;
@@ -100,6 +101,7 @@ export type ClientStep =
   | SpaceStep
   | ServiceStep
   | QueryStep
+  | ClockStep
   | ({ readonly do: 'put'; readonly value: unknown } & WriteStep)
   | ({ readonly do: 'delete' } & WriteStep)
   /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */
@@ -174,6 +176,11 @@ export interface Scenario {
   readonly hotKeyWrites?: number | undefined;
   /** Gives it a limited space. With `roomBytes`, only so much of its quota is left for keys. */
   readonly space?: { readonly roomBytes?: number | undefined } | undefined;
+  /**
+   * How long a jump of the clock has to last. With it, the roles get their time as in production. Without it,
+   * each has the bare wall clock of its machine, which tests the timestamps' own rules.
+   */
+  readonly clockWaitMs?: number | undefined;
   /**
    * Makes it a cluster on an engine. Each machine then has `workers`, they share `storages`, `diskUs` is the
    * time of a statement, and `faults` is empty.

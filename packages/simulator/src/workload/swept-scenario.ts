@@ -26,6 +26,7 @@ import { withServices } from './with-services.ts';
 import { withTransactions } from './with-transactions.ts';
 import { NARROW, WIDE } from './workload-shapes.ts';
 import { drawScenario } from './workload.ts';
+import { drawClockScenario } from './clock-workload.ts';
 
 /** One seed in this many runs several machines. Those take half of a sweep's time. */
 const MACHINES_EVERY = 8;
@@ -60,6 +61,8 @@ const SHARES = {
   queries: [0.12, 0.2],
   /** In place of the other clients. */
   orders: [0.06, 0.06],
+  /** In place of all else. */
+  clocks: [0.04, 0.15],
 } as const;
 
 /**
@@ -93,6 +96,8 @@ function drawWithFeatures(
     const served = drawServerScenario(seed, level);
     return hasCompactions(seed) ? withCompactions(seed, served) : served;
   }
+  if (hasReplicas !== true && has('clocks'))
+    return drawClockScenario(seed, level, isSingle ? 0 : machines);
   let scenario = isSingle
     ? drawScenario(seed, level, has('wide DAGs') ? WIDE : NARROW)
     : drawMachinesScenario(seed, level, machines);

@@ -40,6 +40,7 @@ import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 import { billFunctions } from './changing-lists.ts';
 import { deployFunctions } from './deploys.ts';
 import { shipFunctions } from './shipments.ts';
+import { blindPut } from './clock-workload.ts';
 
 /** The storage nodes of most drawn scenarios. */
 const DRAWN_STORAGES: readonly StorageId[] = ['s1', 's2'];
@@ -77,6 +78,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...signalFunctions,
   ...stageFunctions,
   ...orderFunctions,
+  blindPut,
   ...failingOrderFunctions,
   ...limitedFunctions,
   ...exitFunctions,

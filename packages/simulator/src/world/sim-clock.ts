@@ -2,7 +2,7 @@
  * The Clock and Timers ports over virtual time. Durations are exact; each machine's wall clock has its
  * own error.
  */
-import type { Clock, Timers } from '@stormglass/runtime';
+import { type Clock, CLOCK_OFF_MS_MIN, type SavedTime, type Timers } from '@stormglass/runtime';
 import type { EventQueue } from './event-queue.ts';
 import type { SimLifetime } from './sim-lifetime.ts';
 
@@ -46,6 +46,12 @@ export class WallClock {
 export const simClock = (queue: EventQueue, wall: WallClock): Clock => ({
   nowUs: () => queue.nowUs,
   wallMs: () => wall.nowMs(),
+});
+
+/** The time that the stores of a server have if it ends now. */
+export const savedTimeOf = (clock: Clock): SavedTime => ({
+  watermarkMs: clock.wallMs(),
+  wasWaiting: (clock.jumpedAheadMs?.() ?? 0) > CLOCK_OFF_MS_MIN,
 });
 
 export function simTimers(queue: EventQueue, lifetime: SimLifetime): Timers {

@@ -13,8 +13,8 @@ import {
   type Service,
 } from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
-import type { Blobs, Supervisor } from '@stormglass/node';
-import type { EventSink, ServerRoles } from '@stormglass/runtime';
+import type { Blobs, InstalledPackages, Supervisor } from '@stormglass/node';
+import type { Clock, EventSink, ServerRoles } from '@stormglass/runtime';
 import type { Conditions } from '../../data/conditions.ts';
 import type { DataFolder } from '../../data/data-folder.ts';
 import type { ImageSource } from './cluster-image.ts';
@@ -39,15 +39,22 @@ export const announceIn =
 export const eventOriginMs = ({ startedAtMs, driftMs }: Cluster): number =>
   startedAtMs + (driftMs?.() ?? 0);
 
+/** `nowMs` without a jump ahead that has not lasted yet. What is removed by its age goes by this time. */
+export const lastingMsOf = ({ wallClock }: Pick<Cluster, 'wallClock'>, nowMs: number): number =>
+  Math.min(nowMs, wallClock?.wallMs() ?? nowMs);
+
 export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'compactor'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;
+  /** The clock for what cannot be undone. Absent in tests, whose clock does not jump. */
+  readonly wallClock?: Pick<Clock, 'wallMs' | 'jumpedAheadMs'> | undefined;
   /** The labels of this machine. */
   readonly labels?: readonly string[] | undefined;
   /** Absent where functions run in the server's own process, as in tests. */
   readonly loadPython?: LoadPython | undefined;
   /** Absent there too, and in every space but `main`. */
   readonly blobs?: Blobs | undefined;
+  readonly packages?: InstalledPackages | undefined;
   readonly supervisor: Pick<
     Supervisor,
     | 'workers'
@@ -101,6 +108,11 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
   /** Ends every process of the cluster. Acknowledged writes are durable. */
   readonly close: () => Promise<void>;
 }
+
+export const blobOptionsOf = (clock: Pick<Clock, 'wallMs'>, conditions: Conditions) => ({
+  nowMs: clock.wallMs,
+  onDamage: (detail: string | undefined) => conditions.set('damaged-records', detail, 'blobs'),
+});
 
 /** For a cluster without a data folder. */
 export const WITHOUT_FOLDER: Cluster['disk'] = {

@@ -8,16 +8,18 @@ import { EventRouter, soleMachine } from '@stormglass/control';
 import { MAIN_SPACE, PYTHON_LABEL, type StorageId } from '@stormglass/core';
 import {
   Blobs,
+  machineMonotonicMs,
   monotonicNs,
-  ServerClock,
   type ServerHub,
   startMemoryTrimmer,
   type Supervisor,
   systemClock,
 } from '@stormglass/node';
 import {
+  CLOCK_OFF_MS_MIN,
   createServerRoles,
   lastStartOf,
+  ServerClock,
   type ServerRoles,
   type Store,
   type StoreGroup,
@@ -27,9 +29,8 @@ import type { Config } from '../../config/config.ts';
 import { Conditions } from '../../data/conditions.ts';
 import { DataFolder } from '../../data/data-folder.ts';
 import { BLOBS_FOLDER } from '../../data/folder-layout.ts';
-import { WALL_MS_MAX } from '../../data/time-watermark.ts';
 import { createLogWithImages } from './cluster-image.ts';
-import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
+import { announceIn, blobOptionsOf, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
 import { Incarnations, SERVER_NAME } from './incarnations.ts';
 import { nodePorts } from './node-ports.ts';
@@ -38,40 +39,33 @@ import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
 import { soleController } from './sole-controller.ts';
 import { RefusedRequests } from './refused-requests.ts';
-import { type LoadPython, pythonLoaderOf } from './load-python.ts';
-
-/** Smaller clock errors are not logged. */
-const CLOCK_ERROR_MS_MIN = 5_000;
+import { installedPackagesOf, type LoadPython, pythonLoaderOf } from './load-python.ts';
+import { watchClock } from './watch-clock.ts';
 
 function startClock(folder: DataFolder, machineMs: () => number, logger: Logger) {
   const startedAtNs = monotonicNs();
   const startedAtMs = machineMs();
-  const startedAtWallMs = folder.wallMsAt(startedAtMs);
-  if (Math.abs(startedAtWallMs - startedAtMs) > CLOCK_ERROR_MS_MIN) {
-    const time = new Date(startedAtWallMs).toISOString();
-    logger.warn(
-      `Timestamps go on from ${time}, the time of the last write. Check this machine's clock.`,
-    );
-  }
   const clock = new ServerClock({
-    steady: systemClock(startedAtNs, startedAtWallMs),
+    nowUs: systemClock(startedAtNs).nowUs,
+    monotonicMs: machineMonotonicMs(),
     machineMs,
     startedAtMs,
-    wallMsMax: WALL_MS_MAX,
+    saved: folder.savedTime,
   });
   clock.onJump((byMs) => {
-    if (byMs <= CLOCK_ERROR_MS_MIN) return;
-    const seconds = Math.round(byMs / 1_000).toLocaleString('en');
+    if (Math.abs(byMs) <= CLOCK_OFF_MS_MIN) return;
+    const seconds = Math.round(Math.abs(byMs) / 1_000).toLocaleString('en');
     logger.warn(
-      `This machine has slept for ${seconds} s, or its clock was set ahead. Keys that were due meanwhile expire now.`,
+      byMs > 0
+        ? `This machine has slept for ${seconds} s, or its clock was set ahead.`
+        : `This machine's clock was set back by ${seconds} s.`,
     );
   });
-  return { clock, startedAtNs, startedAtMs, startedAtWallMs };
+  return { clock, startedAtNs, startedAtMs };
 }
 
 interface PartDependencies {
   readonly startedAtNs: bigint;
-  readonly startedAtWallMs: number;
   readonly clock: ServerClock;
   readonly stores: ReadonlyMap<StorageId, Store>;
   readonly storeGroup: StoreGroup;
@@ -99,7 +93,7 @@ async function startParts(
   logger: Logger,
   deps: PartDependencies,
 ): Promise<ClusterParts> {
-  const { startedAtNs, startedAtWallMs, stores, incarnations, boot, era } = deps;
+  const { startedAtNs, stores, incarnations, boot, era } = deps;
   const host = new RoleHost(config, logger, {
     ...deps,
     onEvent: deps.router.append,
@@ -109,7 +103,7 @@ async function startParts(
   const supervisor = await host.openSupervisor({
     storageNodes: [...stores.keys()],
     startedAtNs,
-    startedAtWallMs,
+    timekeeper: deps.clock.keeper,
     serverClock: deps.clock,
     era,
     placeholderKey: deps.placeholderKey,
@@ -135,11 +129,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   const conditions = new Conditions(logger);
   const folder = await DataFolder.open(config, conditions, logger);
   const ports = nodePorts(logger);
-  const { clock, startedAtNs, startedAtMs, startedAtWallMs } = startClock(
-    folder,
-    ports.nowMs,
-    logger,
-  );
+  const { clock, startedAtNs, startedAtMs } = startClock(folder, ports.nowMs, logger);
   const { own: ownStore, nodes: stores, group: storeGroup } = folder.stores(clock);
   const incarnations = new Incarnations(ownStore);
   const boot = await incarnations.next(SERVER_NAME, await lastStartOf(stores.values()));
@@ -151,7 +141,6 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     valueChanges: config.hasPreviews ? new EventEmitter() : undefined,
     router: new EventRouter(log),
     startedAtNs,
-    startedAtWallMs,
     clock,
     stores,
     storeGroup,
@@ -162,13 +151,23 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     placeholderKey: signer.placeholderKey,
     conditions,
     loadPython: pythonLoaderOf(config),
-    blobs: await Blobs.open(join(config.dataDir, BLOBS_FOLDER)),
+    blobs: await Blobs.open(join(config.dataDir, BLOBS_FOLDER), blobOptionsOf(clock, conditions)),
   };
   // Start watching before recovery, so that a commit blocked by a full disk is reported.
   folder.watch();
   const { hub, roles, supervisor, merges } = await startParts(config, logger, deps);
   const joined = addWorkers(supervisor, config.workers);
   const stopTrimming = startMemoryTrimmer(logger);
+  const { keeper } = clock;
+  const { onBug } = ports;
+  const stopWatching = watchClock({
+    clock,
+    keeper,
+    hasEngine: false,
+    conditions,
+    store: () => ownStore,
+    onBug,
+  });
   return {
     client: roles.client,
     ring: roles.ring,
@@ -178,10 +177,12 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     gateway: roles.client,
     startedAtMs,
     driftMs: clock.driftMs,
+    wallClock: clock,
     supervisor,
     labels: config.labels,
     loadPython: deps.loadPython,
     blobs: deps.blobs,
+    packages: installedPackagesOf(config),
     signer,
     eras,
     ownStore,
@@ -199,6 +200,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();
+      stopWatching();
       await supervisor.close();
       for (const role of roles.all) role.close();
       await folder.close();

@@ -18,8 +18,8 @@ import { eventPacker } from '@stormglass/history';
 import {
   Blobs,
   delayedMs,
-  EngineClock,
   Lending,
+  machineMonotonicMs,
   startMemoryTrimmer,
   type Tunnels,
 } from '@stormglass/node';
@@ -28,10 +28,13 @@ import {
   CONTROLLER,
   createMachine,
   type EngineMeter,
+  latestMsOf,
   type Machine,
   type MachineEnd,
   type ReadyMachine,
+  speaks,
   type Store,
+  Timekeeper,
 } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { CannotStart } from '../../config/cannot-start.ts';
@@ -41,7 +44,13 @@ import { BLOBS_FOLDER } from '../../data/folder-layout.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../../data/scratch-folder.ts';
 import { createLogWithImages } from './cluster-image.ts';
 import { watchBacklog } from './backlog.ts';
-import { announceIn, type Cluster, type ValueChanges, WITHOUT_FOLDER } from './cluster.ts';
+import {
+  announceIn,
+  blobOptionsOf,
+  type Cluster,
+  type ValueChanges,
+  WITHOUT_FOLDER,
+} from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
 import { Incarnations } from './incarnations.ts';
@@ -52,9 +61,15 @@ import { logLosses } from './machine-losses.ts';
 import { nodePorts } from './node-ports.ts';
 import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
-import { WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
+import { SKEW_MS, WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
 import { RefusedRequests } from './refused-requests.ts';
-import { type LoadPython, pythonLoaderOf, pythonVersionOf } from './load-python.ts';
+import {
+  installedPackagesOf,
+  type LoadPython,
+  pythonLoaderOf,
+  pythonVersionOf,
+} from './load-python.ts';
+import { watchClock } from './watch-clock.ts';
 
 const LINK_KEY_BYTES = 32;
 /** Time for the answer to a request to kill this machine, which may have to pass two machines. */
@@ -92,7 +107,7 @@ type MembershipChanges = EventEmitter<{ change: [view: ClusterView, before: Clus
 
 interface Parts {
   readonly connections: MachineConnections;
-  readonly clock: EngineClock;
+  readonly clock: Timekeeper;
   readonly conditions: Conditions;
   readonly host: RoleHost;
   readonly python: string | undefined;
@@ -128,11 +143,12 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
     takesNodesLater: true,
     monotonicMs: () => performance.now(),
     newLinkKey: randomBytes(LINK_KEY_BYTES).toString('hex'),
-    onEngineTime: clock.follow,
+    timekeeper: clock,
     found: (store, generation) =>
-      engine.withWatermark([...machine.view().holders.keys()], (watermarkMs) =>
-        foundGeneration(store, generation, { nowMs: clock.wallMs(), watermarkMs }, logger),
-      ),
+      engine.withWatermark([...machine.view().holders.keys()], ({ watermarkMs, wasWaiting }) => {
+        clock.goOnFrom({ watermarkMs: watermarkMs - WATERMARK_AHEAD_MS, wasWaiting });
+        return foundGeneration(store, generation, { nowMs: clock.wallMs(), watermarkMs }, logger);
+      }),
     onChange: (view, before) => {
       parts.jointLog.follow(view);
       if (before !== undefined) changes.emit('change', view, before);
@@ -189,11 +205,13 @@ function openBlobs(
   scratch: string,
   { engine }: MachineConnections,
   whenHeld: Promise<Store>,
+  options: ReturnType<typeof blobOptionsOf>,
 ): Promise<Blobs> {
   let held: Store | undefined;
   void whenHeld.then((store) => (held = store));
   const load = async (key: string) => (await engine.load([{ store: CONTROLLER, key }]))[0]?.bytes;
   return Blobs.open(joinPath(scratch, BLOBS_FOLDER), {
+    ...options,
     engine: { reader: { load }, store: termStore(() => held) },
   });
 }
@@ -205,11 +223,16 @@ async function startOn(
 ): Promise<EngineCluster> {
   const { config, conditions, logger } = options;
   const scratch = makeScratchFolder(config.dataDir);
-  const clock = new EngineClock();
+  const clock = new Timekeeper(machineMonotonicMs(), Date.now());
   const { log, images } = createLogWithImages();
   const router = new EventRouter();
   const controller = Promise.withResolvers<Store>();
-  const blobs = await openBlobs(scratch.path, connections, controller.promise);
+  const blobs = await openBlobs(
+    scratch.path,
+    connections,
+    controller.promise,
+    blobOptionsOf(clock, conditions),
+  );
   const host = new RoleHost(config, logger, {
     clock,
     conditions,
@@ -218,7 +241,7 @@ async function startOn(
     onEvent: (entry) => jointLog.add(router.append(entry), router.isMasking),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
-  const ports = nodePorts(logger, () => Math.floor(clock.wallMs()));
+  const ports = nodePorts(logger, () => Math.floor(latestMsOf(clock)));
   const calls = new Calls(() => connections.links.self.id, connections.links, ports);
   const jointLog: JointLog = new JointLog({
     hub: host.hub,
@@ -252,11 +275,13 @@ async function startOn(
   options.onJoined(id);
   const { generation, originMs } = machine.view();
   const { eras, signer, watermarkMs } = await readFounding(founding, generation);
-  clock.goOnFrom(watermarkMs - WATERMARK_AHEAD_MS);
+  if (!speaks('members-time', machine.view().protocol))
+    clock.leadAsSinceOrigin(watermarkMs - WATERMARK_AHEAD_MS);
+  signer.limitTimesTo(() => clock.wallMs() + SKEW_MS);
   const incarnations = new Incarnations(ownStore);
   const supervisor = await host.openSupervisor({
     machine: id,
-    engineClock: clock,
+    timekeeper: clock,
     clusterProtocol: () => machine.view().protocol,
     storageNodes: ring.nodes,
     era: founding.era,
@@ -267,7 +292,7 @@ async function startOn(
   const joined = addWorkers(supervisor, config.workers);
   const lending = new Lending({
     takeProcess: () => supervisor.takeProcess(),
-    engineClock: clock,
+    timekeeper: clock,
     lentMax: config.workersMax,
     log: logger,
   });
@@ -302,6 +327,16 @@ async function startOn(
     kill: () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), KILL_DELAY_MS),
   };
   const stopWatching = watchBacklog(machines, conditions);
+  let controllerStore: Store | undefined;
+  void controller.promise.then((store) => (controllerStore = store));
+  const stopWatchingClock = watchClock({
+    clock,
+    keeper: clock,
+    hasEngine: true,
+    conditions,
+    store: () => (machines.controller() === id ? controllerStore : undefined),
+    onBug: ports.onBug,
+  });
   const cluster: EngineCluster['cluster'] = {
     eras,
     signer,
@@ -316,7 +351,9 @@ async function startOn(
     labels: config.labels,
     loadPython,
     blobs,
+    packages: installedPackagesOf(config),
     ...controlOf(controller.promise, log, jointLog, config),
+    wallClock: clock,
     disk: WITHOUT_FOLDER,
     machines,
     conditions,
@@ -330,6 +367,7 @@ async function startOn(
     close: async () => {
       stopTrimming();
       stopWatching();
+      stopWatchingClock();
       lending.close();
       await supervisor.close();
       await jointLog.close();

@@ -30,7 +30,7 @@ export interface Source {
   readonly isOnDemand?: true;
 }
 
-type Judged = Pick<ClusterStatus, 'budgets' | 'work'>;
+type Judged = Pick<ClusterStatus, 'budgets' | 'work' | 'files'>;
 
 function isNearlyFull(name: string, { used, limit, keepsMs = 0 }: Usage, was: boolean): boolean {
   const { ample = Infinity, keepsMsMin = Infinity } = budgetNamed(name) ?? {};
@@ -145,9 +145,13 @@ export class Gauges {
     const coming = own.filter(({ name }) => !(isDiskFull && name === 'disk'));
     conditions.set('nearly-full', nearlyFullText(coming));
     conditions.set('work-late', lateText(work));
+    const files = all
+      .flatMap((one) => Object.entries(one.files ?? {}))
+      .map(([name, bytes]) => ({ name, machine: machines.self, bytes }));
     return {
       budgets: budgets.map((one) => ({ ...one, machine: machines.self })),
       ...(work.length > 0 && { work }),
+      ...(files.length > 0 && { files }),
     };
   }
 

@@ -130,6 +130,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     ...(failedStarts !== undefined && { failedStarts }),
     ...(conditions.length > 0 && { conditions }),
     budgets: all.flatMap(({ budgets = [] }) => budgets),
+    files: all.flatMap(({ files = [] }) => files),
     work: all.find(({ work }) => work !== undefined)?.work,
     storage: ring.nodes.map((id) => {
       const { keys = 0, bytes = 0, tombstones, memoryBytes } = usage.get(id) ?? {};

@@ -7,6 +7,7 @@ import type { Result } from '@stormglass/core';
 import type { Python } from '@stormglass/node/python';
 import type { Config } from '../../config/config.ts';
 import { PACKAGES_FOLDER } from '../../data/folder-layout.ts';
+import { InstalledPackages } from '@stormglass/node';
 
 const RUNTIME = new URL('../../../../../packages/functions/src/python', import.meta.url);
 
@@ -31,3 +32,6 @@ export async function pythonVersionOf(load: LoadPython | undefined): Promise<str
   const python = await load?.();
   return python?.ok === true ? python.value.version : undefined;
 }
+
+export const installedPackagesOf = ({ dataDir, arePackagesOffline }: Config): InstalledPackages =>
+  new InstalledPackages(join(dataDir, PACKAGES_FOLDER), arePackagesOffline);

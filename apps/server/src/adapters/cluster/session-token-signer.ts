@@ -43,6 +43,7 @@ export class SessionTokenSigner {
   #last = { text: '', signature: '' };
   /** The engine has a write from this time or later, in milliseconds since 1970. */
   #writtenMs = 0;
+  #timeMsMax = (): number => Infinity;
 
   constructor(secret: Uint8Array, eras: Eras) {
     this.#eras = eras;
@@ -106,13 +107,21 @@ export class SessionTokenSigner {
     return token === UNREADABLE || token === LOST_TOKEN ? unreadableToken(token) : undefined;
   }
 
+  /**
+   * A run that has begun during a jump ahead is later than any watermark, so its token would count as undone.
+   */
+  limitTimesTo(timeMsMax: () => number): void {
+    this.#timeMsMax = timeMsMax;
+  }
+
   /** The signature of a link that resumes a run. No token begins like this text. */
   signLink(text: string): string {
     return this.#signatureOf(`link ${text}`);
   }
 
   #timeOf(startedAtMs: number, isReadOnly: boolean): string {
-    const hasWritten = !isReadOnly && Number.isFinite(startedAtMs);
+    const hasWritten =
+      !isReadOnly && Number.isFinite(startedAtMs) && startedAtMs <= this.#timeMsMax();
     if (hasWritten) this.#writtenMs = Math.max(this.#writtenMs, startedAtMs);
     return (hasWritten ? startedAtMs : this.#writtenMs)
       .toString(TIME_RADIX)

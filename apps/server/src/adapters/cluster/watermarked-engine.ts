@@ -8,20 +8,26 @@ import {
   type Clock,
   type Engine,
   EngineFailure,
+  type SavedTime,
   type StoreName,
 } from '@stormglass/runtime';
-import { latestWatermark, watermarkEntry } from '../../data/time-watermark.ts';
+import {
+  isWaiting,
+  latestWatermark,
+  savedTimeOf,
+  watermarkEntries,
+} from '../../data/time-watermark.ts';
 
 /** A new watermark is this far ahead, so that few statements carry one. */
 export const WATERMARK_AHEAD_MS = 100;
 /** It is renewed this early, because the machine that began a run may be ahead of the one that saves it. */
-const SKEW_MS = 50;
+export const SKEW_MS = 50;
 
 export interface WatermarkedEngine extends Engine {
   /** Gives `use` the stores' latest watermark, which this machine does not raise until `use` has resolved. */
   readonly withWatermark: <T>(
     stores: readonly StoreName[],
-    use: (watermarkMs: number) => Promise<T>,
+    use: (saved: SavedTime) => Promise<T>,
   ) => Promise<T>;
 }
 
@@ -41,21 +47,28 @@ export async function untilAnswered<T>(read: () => Promise<T>): Promise<T> {
   }
 }
 
-export function watermarkedEngine(engine: Engine, clock: Pick<Clock, 'wallMs'>): WatermarkedEngine {
+export function watermarkedEngine(
+  engine: Engine,
+  clock: Pick<Clock, 'wallMs' | 'jumpedAheadMs'>,
+): WatermarkedEngine {
   let savedMs = 0;
+  let wasWaiting = false;
   let isHeld = false;
   const save = async (batches: readonly Batch[]): Promise<readonly boolean[]> => {
     const nowMs = clock.wallMs();
-    if (isHeld || nowMs + SKEW_MS < savedMs) return engine.save(batches);
+    const waits = isWaiting(clock);
+    // `wallMs` is 0 until the clock has started.
+    if (isHeld || nowMs === 0 || (nowMs + SKEW_MS < savedMs && waits === wasWaiting))
+      return engine.save(batches);
     const nextMs = Math.ceil(nowMs + WATERMARK_AHEAD_MS);
-    const entry = watermarkEntry(nextMs);
+    const entries = watermarkEntries(nextMs, clock);
     // In every batch, because any of them may be the only one that counts.
     const counted = await engine.save(
-      batches.map((batch) => ({ ...batch, entries: [...batch.entries, entry] })),
+      batches.map((batch) => ({ ...batch, entries: [...batch.entries, ...entries] })),
     );
     // A machine's own store is not read at the next founding.
     if (batches.some(({ store }, at) => counted[at] === true && !isMachineStore(store)))
-      savedMs = Math.max(savedMs, nextMs);
+      [savedMs, wasWaiting] = [Math.max(savedMs, nextMs), waits];
     return counted;
   };
   const loaderOf = (store: StoreName) => ({
@@ -67,7 +80,8 @@ export function watermarkedEngine(engine: Engine, clock: Pick<Clock, 'wallMs'>):
     save,
     withWatermark: async (stores, use) => {
       isHeld = true;
-      const result = await use(await latestWatermark(stores.map(loaderOf)));
+      const loaders = stores.map(loaderOf);
+      const result = await use(await savedTimeOf(loaders, await latestWatermark(loaders)));
       isHeld = false;
       return result;
     },

@@ -55,6 +55,11 @@ export function budgetMetrics(status: ClusterStatus): string {
       work(({ isLate = false }) => Number(isLate)),
     ),
     gauge(
+      'stormglass_file_bytes',
+      "The room that functions' files and Python's packages take.",
+      byName('kind', status.files)(({ bytes }) => bytes),
+    ),
+    gauge(
       'stormglass_last_backup_timestamp_seconds',
       'When the last backup of the data folder was complete; absent before the first.',
       lastBackupAt === undefined ? [] : Date.parse(lastBackupAt) / 1_000,

@@ -60,6 +60,7 @@ export class Metrics {
   readonly #reads = new Counts('outcome', ['hit', 'miss', 'upstream']);
   #attempts = 0;
   #unhandled = 0;
+  #refusedByHold = 0;
   #crashes = 0;
   #forwarded = 0;
   #watches = { size: 0 };
@@ -67,6 +68,10 @@ export class Metrics {
 
   constructor(answers = new AnswerCounts()) {
     this.#answers = answers;
+  }
+
+  countRefusalByHold(): void {
+    this.#refusedByHold += 1;
   }
 
   /** Only `main` has metrics by name: in other spaces the same name means something else. */
@@ -149,6 +154,11 @@ export class Metrics {
         Object.entries({ ...this.#scaling?.refused, 'run-limit': runs.refused }).map(
           ([reason, count]) => [{ reason }, count],
         ),
+      ),
+      counter(
+        'stormglass_calls_on_hold_total',
+        'Synchronous calls that a hold has refused.',
+        this.#refusedByHold,
       ),
       gauge('stormglass_invocations_held', 'Accepted, and waiting for a run limit.', runs.held),
       this.#named('dag', 'Invocations of a DAG'),

@@ -21,6 +21,8 @@ import {
   queryEndpoint,
 } from '../../http/endpoint.ts';
 import type { ServerContext } from './server-context.ts';
+import { statusOfCluster } from '../../adapters/cluster/joint-status.ts';
+import type { Cluster } from '../../adapters/cluster/cluster.ts';
 
 const tag = 'Functions';
 const path = '/api/v1/blobs/{sha256}';
@@ -123,6 +125,13 @@ async function fetched(blobs: Blobs, name: string): Promise<Result<number>> {
   });
 }
 
+/** A machine may have found damage in a copy that the controller has checked before. */
+async function hasDamageElsewhere(main: Cluster): Promise<boolean> {
+  if (main.machines.isAlone) return false;
+  const { conditions = [] } = await statusOfCluster(main, main);
+  return conditions.some(({ type }) => type === 'damaged-records');
+}
+
 const getBlob = (context: ServerContext): Endpoint =>
   endpoint({
     method: 'GET',
@@ -157,6 +166,7 @@ const lookUpBlobs = (context: ServerContext): Endpoint =>
     problems,
     handle: async (_input, { hashes }) => {
       const blobs = blobsOf(context);
+      if (blobs.ok && (await hasDamageElsewhere(context.cluster))) blobs.value.doubtEngine();
       return answerResult(blobs.ok ? await blobs.value.use(hashes) : blobs, (sizes) =>
         json(200, { missing: [...new Set(hashes).difference(sizes)] }),
       );

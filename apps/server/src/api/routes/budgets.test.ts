@@ -80,6 +80,24 @@ test('time-outs, schedules and notes that cannot be queued are counted, and beco
   expect(await workOf('suspended')).toMatchObject({ count: 0 });
 });
 
+test('a hold is counted with its age, its runs and its refusals', async () => {
+  const { api, send, scrape, advance, workOf } = await start();
+  await api('PUT', 'functions/f', { source: 'export default () => 1' });
+  await api('PUT', 'holds/functions/f');
+  for (const _ of [1, 2]) await api('POST', 'functions/f/invocations', {}, ASYNC);
+  expect((await send('POST', '/api/v1/functions/f/invocations', {})).statusCode).toBe(503);
+  await advance(2 * MINUTE_MS);
+  expect(await workOf('holds')).toMatchObject({
+    count: 1,
+    oldestMs: expect.closeTo(2 * MINUTE_MS, -5),
+  });
+  expect(await workOf('on-hold')).toMatchObject({ count: 2 });
+  expect(await scrape()).toContain('stormglass_calls_on_hold_total 1');
+  await send('DELETE', '/api/v1/holds/functions/f');
+  await advance(1_000);
+  for (const name of ['holds', 'on-hold']) expect(await workOf(name)).toMatchObject({ count: 0 });
+});
+
 test('the age of the oldest suspended run costs a scrape one entry, and is never late', async () => {
   const { api, cluster, scrape, advance, workOf } = await start();
   await api('PUT', 'dags/d', { nodes: [{ id: 'ok', wait: {} }], edges: [] });

@@ -98,6 +98,12 @@ async function copyHistories(dataDir: string, { filling, onPage }: Copying): Pro
 
 async function copyBlobs(blobs: BlobFolder, { filling, onPage }: Copying): Promise<void> {
   for (const sha256 of await blobs.names()) {
+    if ((await blobs.check(sha256)) !== 'sound') {
+      console.error(
+        `The file ${BLOBS_FOLDER}/${sha256} is damaged, and is left out. Deploy its function's folder again.`,
+      );
+      continue;
+    }
     for await (const entry of recordsOfBlob(sha256, blobs.read(sha256))) {
       filling.add(CONTROLLER, entry);
       await onPage(entry.bytes.length);

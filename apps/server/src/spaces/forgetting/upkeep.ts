@@ -2,7 +2,6 @@
  * The controller's service for forgetting: it finishes an interrupted request, and keeps `HISTORY_DAYS`.
  */
 import type { Service } from '@stormglass/control';
-import type { RunHistory } from '@stormglass/history';
 import { ignoreRefusal, type Timers } from '@stormglass/runtime';
 import type { Forgetter } from './forgetter.ts';
 
@@ -14,7 +13,8 @@ const FIRST_MIRRORED_MS = 60_000;
 
 interface UpkeepOptions {
   readonly forgetter: Forgetter;
-  readonly history: RunHistory;
+  /** Must not have a jump of the clock that may be taken back. */
+  readonly nowMs: () => number;
   readonly ageMsMax: number | undefined;
   readonly isMirrored: boolean;
   readonly timers: Pick<Timers, 'after'>;
@@ -23,7 +23,7 @@ interface UpkeepOptions {
 
 export const forgettingUpkeep = ({
   forgetter,
-  history,
+  nowMs,
   ageMsMax,
   isMirrored,
   timers,
@@ -37,7 +37,7 @@ export const forgettingUpkeep = ({
     const intervalMs = Math.min(Math.max(ageMsMax * LATE_SHARE, INTERVAL_MS.min), INTERVAL_MS.max);
     const expire = async (): Promise<void> => {
       await forgetter
-        .expire(history.nowMs() - ageMsMax)
+        .expire(nowMs() - ageMsMax)
         .catch(ignoreRefusal)
         .catch(report);
       if (!term.aborted) cancel = timers.after(intervalMs, () => void expire());

@@ -62,6 +62,7 @@ import { PutPipeline } from '../attempt/put-pipeline.ts';
 import { qualifyRequest } from '../attempt/space-requests.ts';
 import { CallQueries, type QueryRequest } from './call-queries.ts';
 import type { Ownership } from '../../ports/ownership.ts';
+import { hideExpired } from '../../time/hide-expired.ts';
 
 /** Longer than any function may run, and within the range of a timer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
@@ -434,7 +435,7 @@ export class CloudApi {
           { ...request, keys: [request.key], allSiblings: true },
           line,
           reply,
-          ([found]) => siblingValues(found),
+          ([found]) => siblingValues(this.#shown(found)),
         );
         break;
       case 'query':
@@ -543,7 +544,7 @@ export class CloudApi {
     const { keys, isValidated, isOfExpiry } = request;
     if (isValidated === true || isOfExpiry === true) {
       const key = keys[0] ?? '';
-      const expiresAtMs = expiryFor(call.session, key, found[0] ?? 'absent');
+      const expiresAtMs = expiryFor(call.session, key, this.#shown(found[0]));
       if (isOfExpiry === true) return [expiryText(expiresAtMs)];
       onReadForUpdate(call, key, expiresAtMs);
     }
@@ -552,7 +553,11 @@ export class CloudApi {
 
   #valuesFor(session: Session, keys: readonly Key[], found: readonly CapsuleOrAbsent[]): Values {
     const { valueFor } = this.#options.strategies;
-    return found.map((one, index) => valueFor(session, keys[index] ?? '', one));
+    return found.map((one, index) => valueFor(session, keys[index] ?? '', this.#shown(one)));
+  }
+
+  #shown(found: CapsuleOrAbsent = 'absent'): CapsuleOrAbsent {
+    return hideExpired(found, this.#options.ports.clock);
   }
 
   /** Passes on the values of `found`: at once, or after the turns that large sets and maps take. */
@@ -625,7 +630,7 @@ export class CloudApi {
   ): void {
     let expiries: readonly (number | undefined)[] = [];
     const valuesOf: ValuesOf = (found) => {
-      expiries = found.map((one, at) => expiryFor(call.session, keys[at] ?? '', one));
+      expiries = found.map((one, at) => expiryFor(call.session, keys[at] ?? '', this.#shown(one)));
       return this.#valuesFor(call.session, keys, found);
     };
     const onReply: Reply = (reply) =>

@@ -67,6 +67,7 @@ import { judged, openWait } from './wait.ts';
 import { checkKeys, outlineTextOf } from './list-keys.ts';
 import { originOf } from '../attempt/call-events.ts';
 import { TraceBudget } from '../attempt/trace-budget.ts';
+import { latestMsOf } from '../../ports/clock.ts';
 
 /** Calls that end at once begin the next on their stack. Beyond this depth it begins in a later turn. */
 const STACKED_CALLS_MAX = 16;
@@ -272,7 +273,7 @@ export class NestedRunner {
     if (repeat === undefined) return this.#runList(node, step, outer);
     outer.start();
     const { clock } = this.#options.ports;
-    const means = { runRound: this.#nestedCall(node), wallMs: () => clock.wallMs() };
+    const means = { runRound: this.#nestedCall(node), wallMs: () => latestMsOf(clock) };
     return runRounds(step, repeat, means, outer.before, outer.end);
   }
 
@@ -424,7 +425,7 @@ export class NestedRunner {
                 id,
                 node.wait,
                 { question, until },
-                this.#options.ports.clock.wallMs(),
+                latestMsOf(this.#options.ports.clock),
               ),
             );
         if (outcome.status !== 'pending') outer.start();

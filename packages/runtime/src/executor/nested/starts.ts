@@ -19,7 +19,7 @@ import {
 } from '@stormglass/core';
 import { runLimitsOf } from '../../limits.ts';
 import { noteIdOf } from '../../messaging/note-id.ts';
-import type { Clock } from '../../ports/clock.ts';
+import { type Clock, latestMsOf } from '../../ports/clock.ts';
 import type { CloudRequest } from '../../ports/function-host.ts';
 import { misfitOf } from '../attempt/callees.ts';
 import { type Call, controllerMsAt } from '../attempt/local-attempt.ts';
@@ -126,7 +126,7 @@ export class Starts {
 
   #timeOf(at: string): Result<Pick<Start, 'atMs' | 'isAhead'>> {
     const { clock } = this.#options;
-    const nowMs = controllerMsAt(this.#call.local, clock.wallMs());
+    const nowMs = controllerMsAt(this.#call.local, latestMsOf(clock));
     const time = startTimeOf(at, nowMs);
     if (!time.ok) return time;
     const atMs = time.value;

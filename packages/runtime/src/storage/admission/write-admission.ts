@@ -32,6 +32,8 @@ import type { Store } from '../../ports/store.ts';
 import type { WriteCondition } from '../../protocol/to-storage.ts';
 import { partCountOf } from '../../encoding/capsule-size.ts';
 import type { MergeRequest, PrepareRequest } from './storage-requests.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { hideExpired } from '../../time/hide-expired.ts';
 
 const MEGABYTE = 1024 * 1024;
 /** Upper estimates of the disk overhead per record and per part of a value. */
@@ -96,6 +98,7 @@ export const isApplied = (before: Capsule | undefined, incoming: Capsule): boole
   before !== undefined && covers(versionOf(before), versionOf(incoming));
 
 export interface WriteAdmissionOptions {
+  readonly clock: Clock;
   readonly store: Store;
   readonly codec: Codec<Capsule>;
   /** The key's value including pending writes. */
@@ -231,7 +234,12 @@ export class WriteAdmission {
 
   #checkCondition(key: Key, incoming: Capsule, condition: WriteCondition): Failure | undefined {
     const held = this.#options.heldOf(key);
-    return unmetCondition(key, incoming, condition, { held, promised: this.promisedOf(key) });
+    const shown = hideExpired(held, this.#options.clock);
+    return unmetCondition(key, incoming, condition, {
+      held,
+      shown,
+      promised: this.promisedOf(key),
+    });
   }
 
   /** The keys that commits have prepared, each with its writes by the id of their promise. */
@@ -290,6 +298,8 @@ const ETAG_IN_FLUX = '\n';
 
 interface AtOwner {
   readonly held: Capsule | undefined;
+  /** `held` as a reader sees it. */
+  readonly shown: Capsule | undefined;
   /** The writes of the key that other commits have prepared. */
   readonly promised: readonly Capsule[];
 }
@@ -326,11 +336,15 @@ function unmetCondition(
     const detail = `${subject} was merged into between its delete and the commit.`;
     return deletesUnseen(incoming, atOwner) ? { type: 'key-deleted', key, detail } : undefined;
   }
-  const { held, promised } = atOwner;
+  const { held, shown, promised } = atOwner;
   if (holdsWrite(held, incoming)) return undefined;
   // A key that was created and deleted since the write was made would absorb the write.
   const isOvertaken = condition.ifNoneMatch === '*' && isApplied(held, incoming);
   const isInFlux = isOvertaken || promised.length > 0;
-  const conflict = versionConflict(condition, isInFlux ? ETAG_IN_FLUX : etagOfValue(held), subject);
+  const conflict = versionConflict(
+    condition,
+    isInFlux ? ETAG_IN_FLUX : etagOfValue(shown),
+    subject,
+  );
   return conflict && { ...conflict, key };
 }

@@ -13,7 +13,7 @@ import {
 import type { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
 import { factOf, forgottenAnswerOf, isKeyOfOwnRecord } from '../../idempotency/request-identity.ts';
 import { ANSWER_GRACE_MS, ANSWER_LIFE_MS, type AnswerBudgets } from '../../limits.ts';
-import type { Clock } from '../../ports/clock.ts';
+import { type Clock, latestMsOf } from '../../ports/clock.ts';
 import type { Codec } from '../../ports/codec.ts';
 import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '../../ports/store.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
@@ -101,7 +101,7 @@ export class AnswerUpkeep {
   get usage(): Readonly<Record<'bytes' | 'bytesMax' | 'keepsMs', number>> {
     const { tally, budgets, clock } = this.#options;
     const sums = [MAIN_SPACE, ENDPOINTS_BUDGET].map((budget) => tally.sumOf(BUDGET_SUM + budget));
-    const keepsMs = Math.min(clock.wallMs() - this.#droppedAtMs, ANSWER_LIFE_MS);
+    const keepsMs = Math.min(latestMsOf(clock) - this.#droppedAtMs, ANSWER_LIFE_MS);
     return { bytes: Math.max(...sums), bytesMax: budgets.mainBytes, keepsMs };
   }
 
@@ -110,7 +110,7 @@ export class AnswerUpkeep {
     for (const cancel of this.#pauses) cancel();
   }
 
-  /** Call when an indexed record has become durable. */
+  /** Call when an indexed record has become durable. @param keptAtMs without a jump that has not lasted */
   onSaved(keptAtMs: number, { isBudgeted }: AnswerEntry): void {
     const { tally } = this.#options;
     const { graceSinceMs = -Infinity } = tally.marks;

@@ -22,6 +22,7 @@ import type { IdempotencyRecord } from '../records/idempotency-record.ts';
 import { ANSWER_PREFIX } from '../records/store-key.ts';
 import { BYTES, type TalliedEntry } from '../records/tally-record.ts';
 import { AnswerUpkeep, type AnswerUpkeepOptions } from './answer-upkeep.ts';
+import { latestMsOf } from '../../ports/clock.ts';
 
 /** An encoded record that is not durable yet. */
 export interface PendingRecord {
@@ -101,7 +102,7 @@ export class IdempotencyStore {
   encode({ identity, answer, isAwaited }: IdempotentResult): PendingRecord {
     const { codec, clock, budgets } = this.#options;
     const { key } = identity;
-    const keptAtMs = clock.wallMs();
+    const keptAtMs = latestMsOf(clock);
     const name = { key, atMs: Math.floor(keptAtMs) };
     const bytes = codec.encode({ identity, answer, keptAtMs });
     const isOwn = isKeyOfOwnRecord(key);
@@ -116,7 +117,7 @@ export class IdempotencyStore {
         if (isOwn) this.#noteOwn(key);
         if (isOwn || isAwaited === true)
           this.#await({ name, invocation: answer.invocation, entry, isLarge });
-        this.upkeep.onSaved(keptAtMs, entry);
+        this.upkeep.onSaved(Math.min(keptAtMs, clock.wallMs()), entry);
       },
     };
   }

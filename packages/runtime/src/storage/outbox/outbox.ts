@@ -32,6 +32,7 @@ import {
 import type { GroupCommit, Saved } from '../values/group-commit.ts';
 import { type EncodedNote, NOTE_PAGE, NoteFeed, type NoteFeedOptions } from './note-feed.ts';
 import { Watches } from './watches.ts';
+import { latestMsOf } from '../../ports/clock.ts';
 
 /** The characters of both values of a change, so that its note fits into a frame between machines. */
 const CHANGE_LENGTH_MAX = 16 * 1024 * 1024;
@@ -104,7 +105,7 @@ export class Outbox {
     const { invocation, depth = 0, watch, isExpiry = false } = request;
     const by =
       invocation === undefined || isWriteId(invocation) ? undefined : segmentOfId(invocation).run;
-    const nowMs = ports.clock.wallMs();
+    const nowMs = latestMsOf(ports.clock);
     const changes = watches.some(({ on }) => on !== undefined)
       ? valueChangesOf(before, after, { isExpiry, nowMs })
       : [];

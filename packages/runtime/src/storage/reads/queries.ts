@@ -21,6 +21,7 @@ import type { NodeIndexes } from '../indexes/node-indexes.ts';
 import { parseStoreKey } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
 import { expireDue, RangeWalk, type RangeWalkParts } from './range-walk.ts';
+import { isHiding } from '../../time/hide-expired.ts';
 
 interface QueriesParts extends RangeWalkParts {
   readonly ports: Ports;
@@ -66,10 +67,14 @@ export class Queries {
     const due = await dueKeys();
     const isOfRange = (storeKey: string): boolean =>
       mayChangeRange(range, parseStoreKey(storeKey).key);
-    if (due !== undefined && due.size > 0) await expireDue(this.#parts, [...due].filter(isOfRange));
+    const dueInRange = [...(due ?? [])].filter(isOfRange);
+    if (dueInRange.length > 0) await expireDue(this.#parts, dueInRange);
+    // A hidden value is still in the indexes.
+    const readsValues =
+      due === undefined || (dueInRange.length > 0 && isHiding(this.#parts.ports.clock));
     const found = await (scan.method === 'count'
-      ? this.#count(range, scan, due === undefined)
-      : this.#page(range, scan, due === undefined));
+      ? this.#count(range, scan, readsValues)
+      : this.#page(range, scan, readsValues));
     // The entries of an index that was deleted meanwhile are being removed.
     return prefix === undefined && stored()?.id !== index.id
       ? NO_POSITIONS

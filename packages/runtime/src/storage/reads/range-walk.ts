@@ -23,8 +23,11 @@ import type { Move, RangeChanges } from '../indexes/range-changes.ts';
 import { entryPrefixOf, storeKeyOf } from '../records/store-key.ts';
 import type { Expiries } from '../values/expiries.ts';
 import type { NodeValues } from '../values/node-values.ts';
+import type { Ports } from '../../ports/ports.ts';
+import { hideExpired } from '../../time/hide-expired.ts';
 
 export interface RangeWalkParts {
+  readonly ports: Ports;
   readonly store: Store;
   readonly values: NodeValues;
   readonly expiries: Expiries;
@@ -140,8 +143,9 @@ export class RangeWalk {
       names.map((name) => this.#storeKeyOf(name)),
       (storeKey) => {
         const name = storeKey.slice(start);
+        const shown = hideExpired(durable.get(storeKey), this.#parts.ports.clock);
         if (durable.damageOf(storeKey) === undefined)
-          this.#known.set(name, positionOf(this.#range.index, name, durable.get(storeKey)));
+          this.#known.set(name, positionOf(this.#range.index, name, shown));
       },
     );
   }

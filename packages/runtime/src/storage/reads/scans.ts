@@ -14,6 +14,7 @@ import type { NodeValues } from '../values/node-values.ts';
 import { scanNames, scanRange, type ScanRangeOptions } from './scan-range.ts';
 import type { Queries } from './queries.ts';
 import type { KeyRange, ScannedKeys } from '../../messaging/scan-answers.ts';
+import { latestMsOf } from '../../ports/clock.ts';
 
 type Page = Pick<MessageOf<'storage.scan-result'>, 'entries' | 'names' | 'found' | 'complete'>;
 
@@ -61,7 +62,7 @@ export class Scans {
     const { ports, queries } = this.#parts;
     const { isNamesOnly = false, omitsEpochs = false, positions } = message;
     if (positions !== undefined) {
-      const dueKeys = () => this.#dueKeys(ports.clock.wallMs());
+      const dueKeys = () => this.#dueKeys(latestMsOf(ports.clock));
       return {
         entries: [],
         found: await queries.find(spaceOf(message.prefix), positions, dueKeys),
@@ -95,7 +96,7 @@ export class Scans {
     const partial = new Map(replicated.map((key) => [storeKeyOf('user', key), key]));
     return {
       store,
-      nowMs: ports.clock.wallMs(),
+      nowMs: latestMsOf(ports.clock),
       // Prefer memory, because the store may already show a write that is not durable.
       known: (storeKey) => (partial.has(storeKey) ? undefined : values.durable.get(storeKey)),
       leaving: () => values.groupCommit.leaving(),

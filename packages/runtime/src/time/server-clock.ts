@@ -1,11 +1,11 @@
 /**
- * The clock of a single server. Its wall time jumps forward with the machine's clock, as after a sleep, and
- * never goes back (docs/operating/operations.md#the-clock).
+ * The clock of a single server: a {@link Timekeeper} whose source is the machine's clock.
  *
  * Only the server's process reads the machine's clock, and tells its workers. A worker that followed a jump
  * which the others had missed would stay ahead, and its writes would win against their later ones.
  */
-import type { Clock } from '@stormglass/runtime';
+import { type Clock, latestMsOf } from '../ports/clock.ts';
+import { type SavedTime, Timekeeper } from './timekeeper.ts';
 
 /** A smaller change is taken for jitter between two clocks, which must not reorder events. */
 const JUMP_MS_MIN = 250;
@@ -14,54 +14,54 @@ const READING_ERROR_MS_MAX = 10;
 
 interface ServerClockOptions {
   /** Counts on from the start whatever the machine's clock does, and is the same in the workers. */
-  readonly steady: Clock;
+  readonly nowUs: Clock['nowUs'];
+  /** The same in the workers too. */
+  readonly monotonicMs: () => number;
   /** Reads the machine's clock, which the controller follows in both directions. */
   readonly machineMs: () => number;
   /** The machine's time when `nowUs` was 0. */
   readonly startedAtMs: number;
-  /** A jump to this time or a later one is not followed. */
-  readonly wallMsMax: number;
+  readonly saved: SavedTime;
+  /** See {@link Timekeeper}. */
+  readonly waitMs?: number | undefined;
 }
 
 export class ServerClock implements Clock {
   readonly nowUs: Clock['nowUs'];
+  readonly keeper: Timekeeper;
   readonly #options: ServerClockOptions;
   readonly #listeners: ((byMs: number) => void)[] = [];
-  #jumpedMs = 0;
   #driftMs = 0;
 
   constructor(options: ServerClockOptions) {
     this.#options = options;
-    this.nowUs = options.steady.nowUs;
+    this.nowUs = options.nowUs;
+    this.keeper = new Timekeeper(options.monotonicMs, options.startedAtMs, options.waitMs);
+    this.#read();
+    this.keeper.goOnFrom(options.saved);
   }
 
-  /** The sum of all jumps, which a worker adds to the steady clock's wall time. */
-  get jumpedMs(): number {
-    return this.#jumpedMs;
-  }
-
-  /** The listener is called before any reader gets the new time. */
+  /** The listener is called before any reader gets the new time. `byMs` is negative for a jump back. */
   onJump(listener: (byMs: number) => void): void {
     this.#listeners.push(listener);
   }
 
   readonly wallMs = (): number => {
-    // In this order, a pause between the readings does not look like a jump.
-    const machineMs = this.#options.machineMs();
-    const steadyMs = this.#options.steady.wallMs();
-    const byMs = machineMs - steadyMs - this.#jumpedMs;
-    if (byMs > JUMP_MS_MIN && machineMs < this.#options.wallMsMax) {
-      this.#jumpedMs += byMs;
-      for (const listener of this.#listeners) listener(byMs);
-    }
-    return steadyMs + this.#jumpedMs;
+    this.#look();
+    return this.keeper.wallMs();
+  };
+
+  readonly jumpedAheadMs = (): number => {
+    this.#look();
+    return this.keeper.jumpedAheadMs();
   };
 
   /** Each attempt begins with this reading, so its workers learn of a jump before they get its start. */
   readonly controllerAheadMs = (): number | undefined => {
+    this.#look();
     // In this order, a pause between the readings never makes a wait end early.
-    const wallMs = this.wallMs();
-    const aheadMs = Math.round(this.#options.machineMs() - wallMs);
+    const latestMs = latestMsOf(this.keeper);
+    const aheadMs = Math.round(this.#options.machineMs() - latestMs);
     return Math.abs(aheadMs) > READING_ERROR_MS_MAX ? aheadMs : undefined;
   };
 
@@ -74,4 +74,20 @@ export class ServerClock implements Clock {
     if (isExact && Math.abs(driftMs - this.#driftMs) > JUMP_MS_MIN) this.#driftMs = driftMs;
     return this.#driftMs;
   };
+
+  /** A pause between the readings does not look like a jump. */
+  #look(): void {
+    const { sourceMs } = this.keeper;
+    const beforeMs = sourceMs();
+    const machineMs = this.#options.machineMs();
+    if (machineMs >= beforeMs - JUMP_MS_MIN && machineMs <= sourceMs() + JUMP_MS_MIN) return;
+    this.#read();
+    for (const listener of this.#listeners) listener(machineMs - beforeMs);
+  }
+
+  #read(): void {
+    const { machineMs, monotonicMs } = this.#options;
+    const [beforeMs, readMs] = [monotonicMs(), machineMs()];
+    this.keeper.read(readMs, monotonicMs() - beforeMs);
+  }
 }

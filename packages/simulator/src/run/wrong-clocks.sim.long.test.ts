@@ -1,0 +1,94 @@
+// The scenarios with wrong clocks hold, and find the defects that they exist for.
+import { expect, test } from 'vitest';
+import { drawClockScenario } from '../workload/clock-workload.ts';
+import { violationsOf } from './run-schedule.ts';
+
+const SEEDS = Array.from({ length: 12 }, (_, index) => `${index + 1}`);
+const HOUR_MS = 3_600_000;
+
+const sentencesOf = async (seed, scenario, plant?) =>
+  (await violationsOf({ seed, scenario }, { isStrict: false, keepsEvents: false, plant })).map(
+    ({ sentence }) => sentence.replace(/\d+/u, 'N'),
+  );
+
+/** Follows a jump ahead at once, and slows down after a jump back. */
+function neverWaits(keeper) {
+  const read = keeper.read.bind(keeper);
+  keeper.read = (...given) => {
+    read(...given);
+    if (keeper.hasStarted) keeper.followAtOnce();
+  };
+}
+
+/** Takes its time from the engine alone. */
+function ignoresMembers(keeper) {
+  keeper.agreeWith = (reports) =>
+    void (reports.length > 0 && !keeper.hasStarted && keeper.followAtOnce());
+}
+
+const onMachines =
+  (...defects) =>
+  () => ({
+    machine: (options, create) => {
+      for (const defect of defects) defect(options.timekeeper);
+      return create(options);
+    },
+  });
+
+const onServer = (defect) => () => ({
+  server: (options, create) => {
+    defect(options.ports.clock.keeper);
+    return create(options);
+  },
+});
+
+function cluster(jump, ...faults) {
+  const drawn = drawClockScenario('1', 'lww', 2);
+  const all = [{ kind: 'engine clock', id: 'jump', host: 'h1', atMs: 1_000, ...jump }, ...faults];
+  return { ...drawn, machines: { ...drawn.machines, faults: all } };
+}
+const replaced = { kind: 'drain', id: 'replace', host: 'h2', atMs: 5_000, restartAfterMs: 100 };
+
+test.each([
+  [
+    'a machine is replaced after the engine was an hour ahead',
+    cluster({ byMs: HOUR_MS, durationMs: 2_000 }, replaced),
+    onMachines(neverWaits, ignoresMembers),
+    'The last write of twiceN is lost',
+  ],
+  [
+    'a machine joins after the engine was set back',
+    cluster({ byMs: -HOUR_MS }, replaced),
+    onMachines(ignoresMembers),
+    'The last write of twiceN is lost',
+  ],
+  ...['longN has expired early', 'A repeated request has run again'].map((sentence) => [
+    `a server is a year ahead for three seconds (${sentence})`,
+    {
+      ...drawClockScenario('1', 'lww', 0),
+      faults: [
+        {
+          kind: 'clock-jump',
+          id: 'jump',
+          machine: 'control',
+          atMs: 1_000,
+          byMs: 8_760 * HOUR_MS,
+          durationMs: 3_000,
+        },
+      ],
+    },
+    onServer(neverWaits),
+    sentence,
+  ]),
+])('[CLK1] nothing is lost when %s', async (_, scenario, plant, sentence) => {
+  expect(await sentencesOf('1', scenario, plant)).toContain(sentence);
+  expect(await sentencesOf('1', scenario)).toEqual([]);
+});
+
+test.each([0, 3])('[CLK1] drawn jumps lose nothing, with %i machines', async (machines) => {
+  for (const seed of SEEDS)
+    expect([seed, await sentencesOf(seed, drawClockScenario(seed, 'lww', machines))]).toEqual([
+      seed,
+      [],
+    ]);
+});
