@@ -1,7 +1,7 @@
 /**
  * Past runs in SQLite, and the traffic that is counted from them.
  */
-export { linksOf, matcherOf, type RunLinks, Touches } from './forgetting/key-choice.ts';
+export { LATE_KINDS, linksOf, matcherOf, type RunLinks, Touches } from './forgetting/key-choice.ts';
 export type { IndexRows } from './forgetting/query-touches.ts';
 export { keyStateText } from './keys/key-state-text.ts';
 export type { KeyVersions } from './keys/key-versions.ts';

@@ -11,6 +11,7 @@ const OPTIONS = /** @type {const} */ ({
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   'dry-run': { type: 'boolean' },
+  own: { type: 'boolean' },
   python: { type: 'boolean' },
   prune: { type: 'boolean' },
   'take-over': { type: 'boolean' },
@@ -260,13 +261,15 @@ from standard input. A terminal gets the first 50 rows, and a pipe or a file all
     operands: '[KEY…]',
     summary: 'delete keys with their past, and the ended runs that touched them',
     details: `Only the owner may, and it cannot be undone. A run goes with its retries, its handler and the
-runs that it has started. The files are purged when the server next stops.
+runs that it has started. A failed run in To do that has not touched the keys stays. The files
+are purged when the server next stops.
 
   stormglass forget user:ann --prefix cart:ann: --dry-run`,
     options: {
       '--key KEY': 'the same as KEY; may be repeated',
       '--prefix PREFIX': 'all keys that begin with it; may be repeated',
       '--run ID': 'a run; may be repeated',
+      '--own': "keep the runs that only share a starter with the person's",
       '--dry-run': 'count them, but change nothing',
     },
   },

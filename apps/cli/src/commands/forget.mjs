@@ -2,7 +2,13 @@
 import { wrongUsage } from '../base/command-failure.mjs';
 import { print, remark } from '../base/output.mjs';
 
-/** @typedef {{ keys: number, invocations: number, unfinished: string[], warnings?: string[] }} Forgotten */
+/** @typedef {{ reason: string, because: string, name: string, count: number }} Group */
+/** @typedef {Group & { invocations: string[], remedy: string }} KeptGroup */
+/** @typedef {{ gone?: Group[], kept?: KeptGroup[], warnings?: string[] }} Details */
+/** @typedef {{ keys: number, invocations: number, unfinished: string[] } & Details} Forgotten */
+
+/** `--json` has the others. */
+const IDS_SHOWN_MAX = 50;
 
 /**
  * @param {number} count
@@ -10,28 +16,75 @@ import { print, remark } from '../base/output.mjs';
  */
 const counted = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
+/**
+ * @template {Group} One
+ * @param {One[]} groups
+ */
+const byReason = (groups) =>
+  [...new Set(groups.map(({ reason }) => reason))].map((reason) =>
+    groups.filter((one) => one.reason === reason),
+  );
+
+/** @param {Group[]} groups of one reason */
+function lineOf(groups) {
+  const counts = groups.map(({ name, count }) => `${count.toLocaleString('en')} of ${name}`);
+  return `Runs that ${groups[0]?.because}: ${counts.join(', ')}.`;
+}
+
+/** @param {string[]} ids */
+function commandFor(ids) {
+  const shown = ids.slice(0, IDS_SHOWN_MAX).map((id) => `--run ${id}`);
+  const rest = ids.length - shown.length;
+  const more = rest > 0 ? `\n  ${counted(rest, 'more run')}: --json lists all.` : '';
+  return `  stormglass forget ${shown.join(' ')}${more}`;
+}
+
+/**
+ * @param {Forgotten} answer
+ * @param {boolean} isDryRun
+ */
+function detailsOf({ gone = [], kept, unfinished }, isDryRun) {
+  const lines = byReason(gone).map((groups) => `  ${lineOf(groups)}`);
+  if (isDryRun && gone.some(({ reason }) => reason === 'shared-starter'))
+    lines.push('With --own, those that only share a starter stay.');
+  for (const groups of byReason(kept ?? []))
+    lines.push(
+      `${isDryRun ? 'Would keep' : 'Kept'}: ${lineOf(groups).replace('Runs', 'runs')} ${groups[0]?.remedy}`,
+      commandFor(groups.flatMap(({ invocations }) => invocations)),
+    );
+  // An earlier server names only these.
+  if (kept === undefined && unfinished.length > 0)
+    lines.push(
+      'Runs that have not ended stay, with their families. Cancel them or let them end, and then say:',
+      commandFor(unfinished),
+    );
+  return lines;
+}
+
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function forget({ server, operands, options }) {
-  const { key = [], prefix: prefixes = [], run: invocations = [], 'dry-run': dryRun } = options;
+  const {
+    key = [],
+    prefix: prefixes = [],
+    run: invocations = [],
+    'dry-run': dryRun,
+    own,
+  } = options;
   const keys = [...operands, ...key];
   if (keys.length + prefixes.length + invocations.length === 0)
     throw wrongUsage('Name a KEY, a --prefix or a --run.');
   const text = await server.send(
     'POST',
     '/forget',
-    JSON.stringify({ keys, prefixes, invocations, dryRun }),
+    JSON.stringify({ keys, prefixes, invocations, dryRun, own }),
   );
   if (options.json) return print(text);
   /** @type {Forgotten} */
   const answer = JSON.parse(text);
-  const { unfinished, warnings = [] } = answer;
   await print(
     `${dryRun ? 'Would forget' : 'Forgot'} ${counted(answer.keys, 'key')} and ${counted(answer.invocations, 'run')}.`,
   );
-  for (const warning of warnings) await remark(warning);
-  if (unfinished.length === 0) return undefined;
-  const again = unfinished.map((id) => `--run ${id}`).join(' ');
-  return remark(
-    `Runs that have not ended stay, with their families. Cancel them or let them end, and then say:\n  stormglass forget ${again}`,
-  );
+  for (const line of [...detailsOf(answer, dryRun === true), ...(answer.warnings ?? [])])
+    await remark(line);
+  return undefined;
 }

@@ -21,6 +21,8 @@ export const forgetBody = z
       .max(100)
       .optional(),
     invocations: z.array(z.string().min(1).max(100)).max(NAMES_MAX).optional(),
+    /** Keeps the runs that only share a starter with the person's. */
+    own: z.boolean().optional(),
     dryRun: z.boolean().optional(),
   })
   .refine(
@@ -30,12 +32,29 @@ export const forgetBody = z
   );
 export type ForgetBody = z.input<typeof forgetBody>;
 
+/** The runs of one DAG or function that go, or stay, for one reason. */
+const runCount = z.object({
+  /** Later releases add reasons. */
+  reason: z.string(),
+  /** Completes "Runs that …". */
+  because: z.string(),
+  kind: z.enum(['dag', 'function']),
+  name: z.string(),
+  count: z.number(),
+});
+
 export const forgotten = z.object({
   /** The keys that had a value or a past. */
   keys: z.number(),
   invocations: z.number(),
   /** Runs that have not ended. They stay, with their families. */
   unfinished: z.array(z.string()),
+  /** Sums up to `invocations`. The reasons are `named`, `touched`, `family`, `started` and `shared-starter`. */
+  gone: z.array(runCount).optional(),
+  /** Linked runs that stay. The reasons are `unfinished`, `to-do`, `shared-starter`, `starter` and `resumer`. */
+  kept: z
+    .array(runCount.extend({ invocations: z.array(z.string()), remedy: z.string() }))
+    .optional(),
   /** Sentences on what may be missing, such as untraced runs. */
   warnings: z.array(z.string()).optional(),
 });

@@ -3,7 +3,7 @@
  */
 import type { EventRecord } from '@stormglass/contract';
 import { hasRunEnded, hasRunFailed, type RunRecord } from '@stormglass/control';
-import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
+import { copyOfText, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
 import { type IndexRows, QueryTouches } from './query-touches.ts';
 
 export interface KeyChoice {
@@ -23,6 +23,7 @@ export const keyOfEvent = (event: EventRecord): Key | undefined =>
 /** The other runs that a run's record names. */
 export interface RunLinks {
   readonly id: InvocationId;
+  readonly target: Pick<RunRecord['program'], 'kind' | 'name'>;
   readonly hasEnded: boolean;
   readonly hasFailed: boolean;
   /** Its earlier runs, and the run that it handles or that handles it. */
@@ -49,6 +50,7 @@ export function linksOf(run: RunRecord): RunLinks {
   const parent = run.startedBy ?? told;
   return {
     id: copyOfText(run.id),
+    target: { kind: run.program.kind, name: copyOfText(run.program.name) },
     hasEnded: hasRunEnded(run),
     hasFailed: hasRunFailed(run),
     family: [retryOf, firstRun, handles, handledBy].flatMap((id) =>
@@ -59,12 +61,19 @@ export function linksOf(run: RunRecord): RunLinks {
   };
 }
 
+/** The kinds of events that {@link Touches.noteLate} looks at. */
+export const LATE_KINDS = ['keys.queried', 'keys.listed', 'invocation.resumed'] as const;
+
 /** The uses of the chosen keys, as the events tell them. */
 export class Touches {
   /** The runs that have read or written one, or asked an index for its values. */
   readonly runs = new Set<InvocationId>();
   /** Those of the keys that have a past. */
   readonly keys = new Set<Key>();
+  /** The runs that have found any keys by a query or a list. */
+  readonly searchers = new Set<InvocationId>();
+  /** Pairs of any run and one that has resumed it. */
+  readonly resumes: (readonly [InvocationId, InvocationId])[] = [];
   readonly queries: QueryTouches;
   readonly #isChosen: (key: Key) => boolean;
 
@@ -88,7 +97,11 @@ export class Touches {
   }
 
   /** Call it after {@link note} has had all events, since a key may get a value after a query for it. */
-  noteQuery(event: EventRecord): void {
+  noteLate(event: EventRecord): void {
+    if (event.kind === 'invocation.resumed' && event.caller !== undefined)
+      this.resumes.push([segmentOfId(event.invocation).run, event.caller]);
+    if (event.kind !== 'keys.queried' && event.kind !== 'keys.listed') return;
+    if (event.count > 0) this.searchers.add(segmentOfId(event.invocation).run);
     if (event.kind === 'keys.queried' && this.queries.holdsValue(event))
       this.runs.add(event.invocation);
   }

@@ -8,7 +8,14 @@ import { keyTerm } from '../store/block.ts';
 import { findPastValue, NO_KEY, pastValueNames } from '../store/past-values.ts';
 import { eventsWith, parseLine } from '../store/stored-events.ts';
 import { pinnedIds, pinnedRun, pinnedTrace } from '../traces/pins.ts';
-import { type KeyChoice, linksOf, matcherOf, type RunLinks, Touches } from './key-choice.ts';
+import {
+  type KeyChoice,
+  LATE_KINDS,
+  linksOf,
+  matcherOf,
+  type RunLinks,
+  Touches,
+} from './key-choice.ts';
 import type { IndexRows } from './query-touches.ts';
 
 export interface SurveyQuery extends KeyChoice {
@@ -25,6 +32,9 @@ export interface Survey {
   /** Those of the touchers, of the runs asked for, and of every run that has a link or has failed. */
   readonly links: readonly RunLinks[];
   readonly untraced: number;
+  /** See {@link Touches}. */
+  readonly searchers: readonly InvocationId[];
+  readonly resumes: Touches['resumes'];
 }
 
 const KEY_FIELD = /"key":("(?:[^"\\]|\\.)*")/gu;
@@ -52,7 +62,7 @@ export function blocksWithKeys(
 }
 
 /** The events have only the start of a long value, so this also reads the keys' past. */
-function* noteQueries(
+function* noteLate(
   store: BlockStore,
   choice: KeyChoice,
   touches: Touches,
@@ -67,12 +77,12 @@ function* noteQueries(
     yield;
   }
   for (const block of store.filled(store.newest)) {
-    for (const { record } of eventsWith(store, block, ' keys.queried '))
-      touches.noteQuery(record());
+    for (const kind of LATE_KINDS)
+      for (const { record } of eventsWith(store, block, ` ${kind} `)) touches.noteLate(record());
     yield;
   }
   for (const id of pins) {
-    for (const event of pinnedTrace(store, id)?.events ?? []) touches.noteQuery(event);
+    for (const event of pinnedTrace(store, id)?.events ?? []) touches.noteLate(event);
     yield;
   }
 }
@@ -94,8 +104,7 @@ export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefi
     for (const event of pinnedTrace(store, id)?.events ?? []) touches.note(event, false);
     yield;
   }
-  if (query.keys.length + query.prefixes.length > 0)
-    yield* noteQueries(store, query, touches, pins);
+  yield* noteLate(store, query, touches, pins);
   const wanted = new Set([...touches.runs, ...query.runs]);
   const links = new Map<InvocationId, RunLinks>();
   let untraced = 0;
@@ -118,5 +127,7 @@ export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefi
     keys: [...touches.keys],
     links: [...links.values()],
     untraced,
+    searchers: [...touches.searchers],
+    resumes: touches.resumes,
   };
 }

@@ -16,7 +16,8 @@ export const forgetRoute = ({ forgetter }: ServerContext): Endpoint =>
     summary: 'Forget keys with their past, and runs',
     description:
       'It takes every ended run that has read or written one of the keys, with its family, its handler and the ' +
-      'runs that it has started. It cannot be undone, and can be repeated. `dryRun` only counts.',
+      'runs that it has started. A failed run in To do that has not touched the keys stays, and with `own` so does ' +
+      'every run that only shares a starter. `kept` names them. It cannot be undone, and can be repeated. `dryRun` only counts.',
     body: forgetBody,
     answers: { 200: { description: 'No answer and no later backup has them.', schema: forgotten } },
     problems: ['unavailable'],

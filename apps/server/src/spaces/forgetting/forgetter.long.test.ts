@@ -4,6 +4,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Forgotten } from '@stormglass/contract';
 import { StoreRefusal } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
@@ -62,9 +63,11 @@ test.each([true, false])(
       failed: hasHistory ? 1 : expect.anything(),
     });
     const counts = { keys: 1, invocations: 3, unfinished: [] };
-    expect(await json('POST', 'forget', { keys: ['user:ann'], dryRun: true })).toEqual(counts);
+    expect(await json('POST', 'forget', { keys: ['user:ann'], dryRun: true })).toMatchObject(
+      counts,
+    );
     expect(await listed()).toHaveLength(4);
-    expect(await json('POST', 'forget', { keys: ['user:ann'] })).toEqual(counts);
+    expect(await json('POST', 'forget', { keys: ['user:ann'] })).toMatchObject(counts);
     expect(await listed()).toEqual([other]);
     expect(await json('GET', 'invocations/groups')).toMatchObject({ failed: 0, groups: [] });
     expect(await json('GET', 'keys/user:ann/history?limit=5')).toMatchObject({
@@ -152,7 +155,7 @@ test('a key trigger gets the last value, and its runs go too', async () => {
   });
   await json('PUT', 'keys/user:ann', { value: ANN });
   await app.settled();
-  expect(await json('POST', 'forget', { keys: ['user:ann'] })).toEqual({
+  expect(await json('POST', 'forget', { keys: ['user:ann'] })).toMatchObject({
     keys: 1,
     invocations: 2,
     unfinished: [],
@@ -160,6 +163,85 @@ test('a key trigger gets the last value, and its runs go too', async () => {
   expect(await json('GET', 'keys/delete')).toMatchObject({ value: ANN.length });
   expect(await listed()).toEqual([]);
 });
+
+async function billingOf(app: TestApp) {
+  const { json, run, listed } = await shopOf(app);
+  for (const [name, source] of Object.entries({
+    month: `export default async (cloud) => {
+      for (const key of await cloud.list('user:')) await cloud.start('bill', { key, to: await cloud.get(key) });
+    }`,
+    bill: `export default async (key, to, cloud) => {
+      if (key === 'user:bob' && !(await cloud.get('bank'))) throw new Error('The bank is down');
+      await cloud.put('paid:' + key, true);
+      await cloud.start('mail', { to });
+    }`,
+  }))
+    await json('PUT', `functions/${name}`, { source });
+  await json('PUT', 'keys/user:cy', { value: 'cy@example.org' });
+  await run('functions/month', {});
+  await expect.poll(async () => (await listed()).length).toBe(6);
+  await app.settled();
+  const counts = (groups: Forgotten['gone'] = []) =>
+    groups.map(({ reason, name, count }) => `${reason} ${name} ${count}`);
+  return { json, listed, counts };
+}
+
+test.each([
+  [false, ['shared-starter bill 1', 'shared-starter mail 1'], []],
+  [true, [], ['shared-starter bill 1', 'shared-starter mail 1']],
+])("another person's failed run stays, and can be retried (own: %s)", async (own, gone, kept) => {
+  await using app = await makeTestApp({ history: await historyOf() });
+  const { json, listed, counts } = await billingOf(app);
+  const body = { keys: ['user:ann', 'paid:user:ann'], own };
+  const planned = await json('POST', 'forget', { ...body, dryRun: true });
+  expect(counts(planned.gone)).toEqual([
+    'touched bill 1',
+    'touched month 1',
+    'started mail 1',
+    ...gone,
+  ]);
+  expect(counts(planned.kept)).toEqual(['to-do bill 1', ...kept]);
+  expect(await json('POST', 'forget', body)).toEqual(planned);
+  const named = planned.kept.flatMap(({ invocations }) => invocations);
+  expect((await listed()).toSorted()).toEqual(named.toSorted());
+  await json('PUT', 'keys/bank', { value: true });
+  await json('POST', 'functions/bill/invocations', { rerun: { invocation: named[0] } });
+  await app.settled();
+  expect(await json('GET', 'keys/paid:user:bob')).toMatchObject({ value: true });
+});
+
+test('a job that has read her key, and started runs only for others, is shared too', async () => {
+  await using app = await makeTestApp({ history: await historyOf() });
+  const { json, counts } = await billingOf(app);
+  const { gone } = await json('POST', 'forget', { keys: ['user:ann'], own: true });
+  expect(counts(gone)).toEqual(['touched month 1']);
+});
+
+test.each([true, false])(
+  'the runs that started or resumed hers are named (history: %s)',
+  async (hasHistory) => {
+    await using app = await makeTestApp(hasHistory ? { history: await historyOf() } : {});
+    const { json, run, listed } = await shopOf(app);
+    await json('PUT', 'functions/hook', {
+      source: `export default (mail, id, cloud) =>
+      id ? cloud.resume(id, 'wait', mail) : cloud.start('read', { key: 'user:ann' })`,
+    });
+    const waiting = await run('dags/ask', { read: { key: 'user:ann' } });
+    const resumer = await run('functions/hook', { mail: ANN, id: waiting });
+    const starter = await run('functions/hook', { mail: ANN, id: null });
+    await json('GET', `invocations/${waiting}?wait=20000`);
+    await app.settled();
+    expect(await json('POST', 'forget', { keys: ['user:ann'] })).toMatchObject({
+      invocations: 2,
+      kept: [
+        { reason: 'starter', name: 'hook', invocations: [starter] },
+        { reason: 'resumer', name: 'hook', invocations: [resumer] },
+      ],
+    });
+    await json('POST', 'forget', { invocations: [starter, resumer] });
+    expect(await listed()).toEqual([]);
+  },
+);
 
 test('a forgetting that was interrupted is finished at the next start', async () => {
   const history = await historyOf();

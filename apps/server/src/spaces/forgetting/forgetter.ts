@@ -20,12 +20,20 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
-import { type IndexRows, linksOf, matcherOf, type RunHistory, Touches } from '@stormglass/history';
+import {
+  type IndexRows,
+  LATE_KINDS,
+  linksOf,
+  matcherOf,
+  type RunHistory,
+  Touches,
+} from '@stormglass/history';
 import { turns } from '@stormglass/node';
-import { type Codec, failureOfRefusal, StoreRefusal } from '@stormglass/runtime';
+import { CLOCK_OFF_MS_MIN, type Codec, failureOfRefusal, StoreRefusal } from '@stormglass/runtime';
 import { type Cluster, eventOriginMs } from '../../adapters/cluster/cluster.ts';
 import { closureOf } from './run-closure.ts';
 import { historyRequestOf } from '../../data/purge.ts';
+import { countsOf } from './run-counts.ts';
 
 const { prefix: INTENT_KEY, schema } = RECORDS.forgetIntent;
 const KEYS_AT_ONCE = 100;
@@ -55,6 +63,9 @@ const NO_HISTORY = new StoreRefusal({
 
 const TRIGGERED_LATER =
   'A key trigger with "on" has yet to run for a deleted key, and gets its last value. Forget again afterwards.';
+
+const CLOCK_JUMPED =
+  'The clock has jumped ahead, and the values that it hides are missing here. If it is put right, forget again.';
 
 const untracedText = (count: number): string =>
   `${count.toLocaleString('en')} kept ${count === 1 ? 'run is' : 'runs are'} untraced. If such a run has touched ` +
@@ -102,6 +113,7 @@ export class Forgetter {
     keys = [],
     prefixes = [],
     invocations = [],
+    own = false,
     dryRun = false,
   }: ForgetBody): Promise<Forgotten> {
     const { cluster, history, hasHistory } = this.#deps;
@@ -112,8 +124,8 @@ export class Forgetter {
     const sinceMs = Math.floor(cluster.ports.nowMs());
     const { stored, rows } = await this.#deleteKeys(choice, dryRun);
     const areTriggered = dryRun || (await this.#awaitKeyTriggers(stored, sinceMs));
-    const found = await this.#findRuns({ ...choice, rows }, invocations, deletedAtMs);
-    const intent = { ...choice, runs: found.erased, failed: found.failed };
+    const found = await this.#findRuns({ ...choice, rows }, invocations, deletedAtMs, own);
+    const intent = { ...choice, runs: [...found.closure.erased.keys()], failed: found.failed };
     if (!dryRun) {
       await cluster.ownStore.save([{ key: INTENT_KEY, bytes: this.#codec.encode(intent) }]);
       await this.#erase(intent);
@@ -123,6 +135,7 @@ export class Forgetter {
       ...(found.untraced > 0 && keys.length + prefixes.length > 0
         ? [untracedText(found.untraced)]
         : []),
+      ...((cluster.wallClock?.jumpedAheadMs?.() ?? 0) > CLOCK_OFF_MS_MIN ? [CLOCK_JUMPED] : []),
       ...(found.unknown.length > 0
         ? [`No such run is known: ${found.unknown.slice(0, 10).join(', ')}.`]
         : []),
@@ -130,7 +143,8 @@ export class Forgetter {
     return {
       keys: new Set([...stored, ...found.keys]).size,
       invocations: found.recorded,
-      unfinished: [...found.unfinished],
+      unfinished: [...found.closure.unfinished],
+      ...found.counts,
       ...(warnings.length > 0 && { warnings }),
     };
   }
@@ -195,13 +209,18 @@ export class Forgetter {
     return true;
   }
 
-  async #findRuns(choice: ChoiceWithRows, named: readonly InvocationId[], deletedAtMs: number) {
+  async #findRuns(
+    choice: ChoiceWithRows,
+    named: readonly InvocationId[],
+    deletedAtMs: number,
+    isOwnOnly: boolean,
+  ) {
     const { cluster, history, runs } = this.#deps;
     await Promise.all([cluster.whenLogged(), runs.whenReported()]);
     // Taken first, because a run leaves the memory when the history has it.
     const unrecorded = await runs.unrecorded();
     const surveyed = await history.eraser()?.survey({ ...choice, runs: named, deletedAtMs });
-    const { touchers, keys, links, untraced } =
+    const { touchers, keys, links, untraced, searchers, resumes } =
       surveyed ?? (await this.#surveyLog(choice, deletedAtMs));
     // Runs may have begun or ended during the survey.
     const byId = new Map(
@@ -212,18 +231,29 @@ export class Forgetter {
     );
     const isChosen = matcherOf(choice);
     const told = [...byId.values()].filter(({ changedKey }) => isChosen(changedKey ?? ''));
-    const first = [...touchers, ...named, ...told.map(({ id }) => id)];
-    const { erased, unfinished } = closureOf(first, byId);
+    const facts = {
+      touchers: [...touchers, ...told.map(({ id }) => id)],
+      named,
+      links: byId,
+      resumes,
+      searchers: new Set(searchers),
+      toDo: new Set(await runs.groups.ids()),
+      isOwnOnly,
+    };
+    const first = closureOf(facts);
     // The survey has left out the runs that only others name, and a call may run on another machine.
-    const late = await Promise.all(erased.filter((id) => !byId.has(id)).map((id) => runs.find(id)));
+    const lacking = [...first.erased.keys(), ...first.kept.keys()].filter((id) => !byId.has(id));
+    const late = await Promise.all(lacking.map((id) => runs.find(id)));
     const more = late.flatMap((run) => (run === undefined ? [] : linksOf(run)));
     for (const one of more) byId.set(one.id, one);
-    const all = more.length === 0 ? { erased, unfinished } : closureOf(first, byId);
+    const closure = more.length === 0 ? first : closureOf(facts);
+    const erased = [...closure.erased.keys()];
     return {
-      ...all,
+      closure,
+      counts: countsOf(closure, byId),
       keys,
-      recorded: all.erased.filter((id) => byId.has(id)).length,
-      failed: all.erased.filter((id) => byId.get(id)?.hasFailed === true),
+      recorded: erased.filter((id) => byId.has(id)).length,
+      failed: erased.filter((id) => byId.get(id)?.hasFailed === true),
       unknown: named.filter((id) => !byId.has(id)),
       untraced: untraced + unrecorded.filter(({ isTraced }) => !isTraced).length,
     };
@@ -234,7 +264,7 @@ export class Forgetter {
     const { log } = this.#deps.cluster;
     const originMs = eventOriginMs(this.#deps.cluster);
     const touches = new Touches(choice, choice.rows);
-    const queries: EventRecord[] = [];
+    const late: EventRecord[] = [];
     const last = log.newest;
     for (let seq = log.oldest; seq <= last; seq += 1) {
       if (turns.isSliceOver()) await turns.nextTurn();
@@ -242,10 +272,17 @@ export class Forgetter {
       if (entry === undefined) continue;
       const event = recordOf(seq, entry);
       touches.note(event, originMs + entry.at / 1_000 >= deletedAtMs);
-      if (event.kind === 'keys.queried') queries.push(event);
+      if (LATE_KINDS.some((kind) => kind === event.kind)) late.push(event);
     }
-    for (const event of queries) touches.noteQuery(event);
-    return { touchers: [...touches.runs], keys: [...touches.keys], links: [], untraced: 0 };
+    for (const event of late) touches.noteLate(event);
+    return {
+      touchers: [...touches.runs],
+      keys: [...touches.keys],
+      links: [],
+      untraced: 0,
+      searchers: touches.searchers,
+      resumes: touches.resumes,
+    };
   }
 
   async #finishSaved(): Promise<void> {

@@ -1,43 +1,103 @@
 /**
- * Finds the runs that go with some runs: their families and handlers, and the runs that they have started.
+ * Decides which runs go with a person's runs, and which stay although they are linked to hers
+ * (docs/operating/forgetting.md#other-peoples-runs).
  */
 import type { InvocationId } from '@stormglass/core';
 import type { RunLinks } from '@stormglass/history';
 
-interface Closure {
+export type WhyGone = 'named' | 'touched' | 'family' | 'started' | 'shared-starter';
+export type WhyKept = 'unfinished' | 'to-do' | 'shared-starter' | 'starter' | 'resumer';
+
+interface ClosureFacts {
+  readonly touchers: readonly InvocationId[];
+  readonly named: readonly InvocationId[];
+  readonly links: ReadonlyMap<InvocationId, RunLinks>;
+  /** Pairs of a run and one that has resumed it. */
+  readonly resumes: readonly (readonly [InvocationId, InvocationId])[];
+  /** The runs that have found keys by a query or a list. */
+  readonly searchers: ReadonlySet<InvocationId>;
+  /** The runs in *To do*. */
+  readonly toDo: ReadonlySet<InvocationId>;
+  /** The runs that only share a starter stay. */
+  readonly isOwnOnly: boolean;
+}
+
+export interface Closure {
   /** With the ids that have no record, whose events may still exist. */
-  readonly erased: readonly InvocationId[];
-  /** Each keeps its family. */
+  readonly erased: ReadonlyMap<InvocationId, WhyGone>;
+  /** Each keeps its family, which is not listed. */
+  readonly kept: ReadonlyMap<InvocationId, WhyKept>;
+  /** Those that would go if they had ended. */
   readonly unfinished: readonly InvocationId[];
 }
 
-function addTo(map: Map<InvocationId, InvocationId[]>, from: InvocationId, to: InvocationId): void {
-  const known = map.get(from);
-  if (known === undefined) map.set(from, [to]);
-  else known.push(to);
+type Way = (id: InvocationId) => readonly InvocationId[];
+
+function wayOver(pairs: Iterable<readonly [InvocationId, InvocationId]>): Way {
+  const byFirst = Map.groupBy(pairs, ([from]) => from);
+  return (id) => byFirst.get(id)?.map(([, to]) => to) ?? [];
 }
 
-export function closureOf(
-  first: Iterable<InvocationId>,
-  links: ReadonlyMap<InvocationId, RunLinks>,
-): Closure {
-  const relatives = new Map<InvocationId, InvocationId[]>();
-  const children = new Map<InvocationId, InvocationId[]>();
-  for (const { id, family, parent } of links.values()) {
-    for (const other of family) {
-      addTo(relatives, id, other);
-      addTo(relatives, other, id);
-    }
-    if (parent !== undefined) addTo(children, parent, id);
-  }
-  const reach = (start: Iterable<InvocationId>, ways: readonly (typeof relatives)[]) => {
-    const reached = new Set(start);
-    // A set's iteration takes what is added meanwhile.
-    for (const id of reached)
-      for (const way of ways) for (const next of way.get(id) ?? []) reached.add(next);
-    return reached;
+function reach(start: Iterable<InvocationId>, ...ways: readonly Way[]): Set<InvocationId> {
+  const reached = new Set(start);
+  // A set's iteration takes what is added meanwhile.
+  for (const id of reached) for (const way of ways) for (const next of way(id)) reached.add(next);
+  return reached;
+}
+
+function waysOf({ links, resumes }: ClosureFacts) {
+  const all = [...links.values()];
+  const family = all.flatMap(({ id, family: others }) => others.map((one) => [id, one] as const));
+  const started = all.flatMap(({ id, parent }) => (parent ? [[parent, id] as const] : []));
+  return {
+    relatives: wayOver([...family, ...family.map(([id, other]) => [other, id] as const)]),
+    children: wayOver(started),
+    starters: wayOver(started.map(([parent, id]) => [id, parent])),
+    resumers: wayOver(resumes),
   };
-  const all = reach(first, [relatives, children]);
-  const unfinished = [...all].filter((id) => links.get(id)?.hasEnded === false);
-  return { erased: [...all.difference(reach(unfinished, [relatives]))], unfinished };
+}
+
+export function closureOf(facts: ClosureFacts): Closure {
+  const { links, searchers, toDo, isOwnOnly } = facts;
+  const { relatives, children, starters, resumers } = waysOf(facts);
+  const [named, touchers] = [new Set(facts.named), new Set(facts.touchers)];
+  const direct = reach(named.union(touchers), relatives);
+  const leadingToHers = reach(direct, relatives, starters);
+  // A run that starts one run for her, or several for the keys that it has found, works for others too.
+  const unsharedChildren: Way = (id) => {
+    const all = children(id);
+    const isShared =
+      all.some((one) => leadingToHers.has(one)) || (searchers.has(id) && all.length > 1);
+    return isShared ? [] : all;
+  };
+  const hers = reach(direct, relatives, unsharedChildren);
+  const linked = reach(hers, relatives, children);
+  const chosen = isOwnOnly ? hers : linked;
+  const unfinished = [...chosen].filter((id) => links.get(id)?.hasEnded === false);
+  const failed = [...linked].filter(
+    (id) => toDo.has(id) && links.get(id)?.hasFailed === true && !direct.has(id),
+  );
+  const gone = chosen.difference(reach([...unfinished, ...failed], relatives));
+  const whyGone = (id: InvocationId): WhyGone => {
+    if (named.has(id)) return 'named';
+    if (touchers.has(id)) return 'touched';
+    if (direct.has(id)) return 'family';
+    return hers.has(id) ? 'started' : 'shared-starter';
+  };
+  const before = reach(hers, relatives, starters, resumers);
+  const starting = reach(hers, relatives, starters);
+  // A later reason replaces an earlier one.
+  const reasons: readonly (readonly [WhyKept, Iterable<InvocationId>])[] = [
+    ['shared-starter', isOwnOnly ? linked.difference(hers) : unfinished],
+    ['resumer', before.difference(hers)],
+    ['starter', starting.difference(hers)],
+    ['to-do', failed],
+    ['unfinished', unfinished.filter((id) => hers.has(id))],
+  ];
+  const kept = reasons.flatMap(([why, ids]) => Array.from(ids, (id) => [id, why] as const));
+  return {
+    erased: new Map(Array.from(gone, (id) => [id, whyGone(id)])),
+    kept: new Map(kept.filter(([id]) => !gone.has(id))),
+    unfinished,
+  };
 }

@@ -9,11 +9,35 @@ import { countText } from '../text/format-amount.ts';
 import { ActionDialog } from '../ui/ActionDialog.tsx';
 import { Button } from '../ui/Button.tsx';
 import { Notice } from '../ui/Notice.tsx';
+import styles from './Forget.module.css';
 
-const UNFINISHED_NAMED_MAX = 5;
+const NAMED_MAX = 5;
+
+type Group = NonNullable<Forgotten['gone']>[number];
+
+const byReason = <One extends Group>(groups: readonly One[] = []) => [
+  ...Map.groupBy(groups, ({ reason }) => reason),
+];
+
+const sentenceOf = (groups: readonly Group[]): string =>
+  `${groups[0]?.because}: ${groups.map(({ name, count }) => `${count.toLocaleString('en')} of ${name}`).join(', ')}.`;
+
+function Kept({ groups }: { readonly groups: NonNullable<Forgotten['kept']> }) {
+  const ids = groups.flatMap(({ invocations }) => invocations);
+  return (
+    <Notice tone="warning">
+      <strong>{countText(ids.length, 'run stays', 'runs stay')}.</strong> Runs that{' '}
+      {sentenceOf(groups)} {groups[0]?.remedy}
+      <span className={styles['ids']}>
+        {ids.slice(0, NAMED_MAX).join(', ')}
+        {ids.length > NAMED_MAX && ', …'}
+      </span>
+    </Notice>
+  );
+}
 
 function Counts({
-  counted: { keys, invocations, unfinished, warnings = [] },
+  counted: { keys, invocations, gone, kept, warnings = [] },
 }: {
   readonly counted: Forgotten;
 }) {
@@ -25,13 +49,16 @@ function Counts({
         </strong>{' '}
         leave the store, the history and all later backups. This cannot be undone.
       </p>
-      {unfinished.length > 0 && (
-        <Notice tone="warning">
-          {countText(unfinished.length, 'run has', 'runs have')} not ended, and will stay:{' '}
-          {unfinished.slice(0, UNFINISHED_NAMED_MAX).join(', ')}
-          {unfinished.length > UNFINISHED_NAMED_MAX && ', …'}. Cancel or finish such runs first.
-        </Notice>
+      {gone !== undefined && (
+        <ul className={styles['gone']}>
+          {byReason(gone).map(([reason, groups]) => (
+            <li key={reason}>Runs that {sentenceOf(groups)}</li>
+          ))}
+        </ul>
       )}
+      {byReason(kept).map(([reason, groups]) => (
+        <Kept key={reason} groups={groups} />
+      ))}
       {warnings.map((warning) => (
         <Notice key={warning} tone="warning">
           {warning}
@@ -51,7 +78,7 @@ interface ForgetDialogProps {
 
 export function ForgetDialog({ what, body: given, onClose }: ForgetDialogProps) {
   const backend = useBackend();
-  const [body] = useState(given);
+  const [body, setBody] = useState(given);
   const [counted, setCounted] = useState<Forgotten | string>();
   // Not a query, which would be repeated: counting reads the whole history.
   useEffect(() => {
@@ -59,6 +86,8 @@ export function ForgetDialog({ what, body: given, onClose }: ForgetDialogProps) 
       setCounted(response.ok ? response.value : response.problem.detail),
     );
   }, [backend, body]);
+  const hasShared =
+    typeof counted === 'object' && counted.gone?.some(({ reason }) => reason === 'shared-starter');
   async function perform() {
     if (counted === undefined) return 'Wait until the keys and runs are counted.';
     const response = await forget(backend, body);
@@ -77,6 +106,20 @@ export function ForgetDialog({ what, body: given, onClose }: ForgetDialogProps) 
         A key goes with its past and the runs that touched it. A run goes with its retries, its
         handler and the runs that it has started.
       </p>
+      {(hasShared === true || body.own !== undefined) && (
+        <label className={styles['option']}>
+          <input
+            type="checkbox"
+            checked={body.own === true}
+            disabled={counted === undefined}
+            onChange={({ target }) => {
+              setCounted(undefined);
+              setBody({ ...body, own: target.checked });
+            }}
+          />
+          Keep the runs that only share a starter
+        </label>
+      )}
       {counted === undefined && <p role="status">Counting…</p>}
       {typeof counted === 'string' && <Notice tone="danger">{counted}</Notice>}
       {typeof counted === 'object' && <Counts counted={counted} />}
