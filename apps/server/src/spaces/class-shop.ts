@@ -13,7 +13,7 @@ import {
   valueOf,
 } from '@stormglass/core';
 import { failureOfRefusal, ignoreRefusal } from '@stormglass/runtime';
-import { numberIn } from '../class/rounds/round.ts';
+import { numberIn, stockAccessesIn } from '../class/rounds/round.ts';
 import type { Order, Receipt, Shop } from '../class/rounds/shop.ts';
 import { keyPrefixOf } from './examples/example-sources.ts';
 import { shop as example } from './examples/shop/shop.ts';
@@ -54,10 +54,42 @@ async function eventsOf({ runs }: SpaceServices, id: string): Promise<readonly E
   return run === undefined ? [] : JSON.parse((await runs.trace(run, false)).events.join(''));
 }
 
-async function place(services: SpaceServices, round: Round, order: Order): Promise<Receipt> {
+/** The wall has room for no more of a line. */
+const LINE_LENGTH_MAX = 200;
+
+function codeIn(
+  { catalog }: SpaceServices,
+  round: Round,
+  events: readonly EventRecord[],
+): Round['code'] {
+  const { read, write } = stockAccessesIn(events, round.key);
+  const call = events
+    .filter((one) => one.kind === 'function.started')
+    .findLast(({ node }) => node === write?.node);
+  const source = call && catalog.lookup(round.definitions).function(call.function)?.source;
+  if (write?.node === undefined || source === undefined) return undefined;
+  const texts = source.split(/\r\n?|\n/u);
+  const numbers = new Set([read?.node === write.node ? read.line : undefined, write.line]);
+  const lines = [...numbers]
+    .filter((line) => line !== undefined)
+    .map((line) => ({
+      line,
+      text: (texts[line - 1] ?? '').trim().slice(0, LINE_LENGTH_MAX),
+      writes: line === write.line,
+    }));
+  return { node: write.node, lines };
+}
+
+async function place(
+  services: SpaceServices,
+  round: Round,
+  order: Order & { readonly id: string },
+  startedWith: readonly string[],
+): Promise<Receipt> {
   const identity = { key: order.idempotencyKey, digests: new Map<string, string>() };
-  const request = bind(services, round, order.index);
-  const submitted = await services.invocations.submit(request, identity, false);
+  const bound = bind(services, round, order.index);
+  const request = bound.ok ? succeed({ ...bound.value, startedWith }) : bound;
+  const submitted = await services.invocations.submit(request, identity, false, { id: order.id });
   if (!submitted.ok) return { failure: submitted.failure, events: [] };
   if (submitted.value.status === 'accepted')
     return { invocation: submitted.value.invocation, events: [] };
@@ -65,7 +97,19 @@ async function place(services: SpaceServices, round: Round, order: Order): Promi
   // A replayed run may be from before a restart, and its events have no order among today's.
   const isTraced = failure === undefined && submitted.value.status === 'ended';
   const events = isTraced ? await eventsOf(services, invocation).catch(ignoreRefusal) : undefined;
-  return { invocation, attempts, failure, events: events ?? [] };
+  return {
+    invocation,
+    attempts,
+    failure,
+    events: events ?? [],
+    code: codeIn(services, round, events ?? []),
+  };
+}
+
+function placeTogether(services: SpaceServices, round: Round, orders: readonly Order[]) {
+  const named = orders.map((order) => ({ ...order, id: services.invocations.newId(true) }));
+  const ids = named.map(({ id }) => id);
+  return Promise.all(named.map((order) => place(services, round, order, ids).catch(refused)));
 }
 
 interface InstalledShop {
@@ -105,9 +149,9 @@ export const inClassSpace = <T>(
 
 export const classShop = (spaces: ServerSpaces): Shop => ({
   order: (round, orders) =>
-    inClassSpace(spaces, (services) =>
-      Promise.all(orders.map((order) => place(services, round, order).catch(refused))),
-    ).catch((error: unknown) => orders.map(() => refused(error))),
+    inClassSpace(spaces, (services) => placeTogether(services, round, orders)).catch(
+      (error: unknown) => orders.map(() => refused(error)),
+    ),
   stockOf: async (key) => {
     const read = inClassSpace(spaces, ({ cluster }) => cluster.gateway.get(key));
     const capsule = await read.catch(ignoreRefusal);

@@ -27,6 +27,13 @@ export const tap = z.object({
   /** The versions of that read and of that put. */
   readVersion: versionVector.optional(),
   version: versionVector.optional(),
+  /** The worker that made the put, and whether its cache had the stock. */
+  worker: z.string().optional(),
+  isHit: z.boolean().optional(),
+  /** How often the store refused the run's commit, because another run had the stock. */
+  conflicts: z.number().optional(),
+  /** No other tap came in time, so the run started by itself. */
+  isAlone: z.boolean().optional(),
 });
 export type Tap = z.infer<typeof tap>;
 
@@ -50,6 +57,13 @@ export const roundState = z.object({
   others: z.array(tap).optional(),
   /** For Present: all taps, in the order of their arrival. */
   taps: z.array(tap).optional(),
+  /** For Present: the node that put the stock, and the lines at which its function read and wrote it. */
+  code: z
+    .object({
+      node: z.string(),
+      lines: z.array(z.object({ line: z.number(), text: z.string(), writes: z.boolean() })),
+    })
+    .optional(),
 });
 export type RoundState = z.infer<typeof roundState>;
 

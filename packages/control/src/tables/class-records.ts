@@ -83,6 +83,10 @@ const tapRecord = z.object({
   wrote: z.number().optional(),
   readVersion: storedVector.optional(),
   version: storedVector.optional(),
+  worker: z.string().optional(),
+  isHit: z.boolean().optional(),
+  conflicts: z.number().optional(),
+  isAlone: z.boolean().optional(),
 });
 export type TapRecord = z.infer<typeof tapRecord>;
 
@@ -101,6 +105,12 @@ export const roundRecord = z.object({
   stockBefore: z.number(),
   stock: z.number().optional(),
   taps: z.array(tapRecord),
+  code: z
+    .object({
+      node: z.string(),
+      lines: z.array(z.object({ line: z.number(), text: z.string(), writes: z.boolean() })),
+    })
+    .optional(),
 });
 export type Round = z.infer<typeof roundRecord>;
 

@@ -3,6 +3,7 @@
  */
 import {
   type CommittedWrite,
+  type EventRecord,
   hasRole,
   isUpdate,
   judgeUpdates,
@@ -33,10 +34,16 @@ export function roundFor(
   const mine = round.taps.find(({ person }) => person === viewer.person);
   const others = (mine?.read === undefined ? [] : round.taps)
     .filter((tap) => tap !== mine && tap.read === mine?.read)
-    .toSorted((a, b) => Number(b.status === 'counted') - Number(a.status === 'counted'));
+    .toSorted(
+      (a, b) =>
+        Number(b.status === 'counted') - Number(a.status === 'counted') ||
+        // Two caches show a race better than one.
+        Number(a.worker === mine?.worker) - Number(b.worker === mine?.worker),
+    );
   return {
     ...summaryOf(round),
     mine: mine && anonymous(mine),
+    code: hasRole(viewer, 'present') ? round.code : undefined,
     otherCount: others.length,
     others: others.slice(0, OTHERS_MAX).map(anonymous),
     taps: hasRole(viewer, 'present')
@@ -49,6 +56,21 @@ export const exportRound = (round: Round) => ({
   ...summaryOf(round),
   taps: round.taps.map((tap) => ({ person: tap.person, ...anonymous(tap) })),
 });
+
+/** The last read and the last write of the stock in a run's trace. */
+export function stockAccessesIn(events: readonly EventRecord[], key: string) {
+  return {
+    read: events.filter((one) => one.kind === 'cache.read').findLast((one) => one.key === key),
+    write: events.filter((one) => one.kind === 'cache.write').findLast((one) => one.key === key),
+  };
+}
+
+/** The way that a run took to the stock. */
+export function wayOf(events: readonly EventRecord[], key: string): Partial<TapRecord> {
+  const { read, write } = stockAccessesIn(events, key);
+  const { length } = events.filter(({ kind }) => kind === 'commit.refused');
+  return { worker: write?.worker, isHit: read && read.outcome === 'hit', conflicts: length };
+}
 
 /** `undefined` for any other JSON text, such as that of an object. */
 export function numberIn(text: string | undefined): number | undefined {

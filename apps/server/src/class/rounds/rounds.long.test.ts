@@ -104,6 +104,37 @@ test('200 phones lose updates for real, and none after either repair', async () 
   }
 });
 
+test('three phones lose an update in every round, also where the shop never waits, and none after a repair', async () => {
+  await using room = await classOf(3);
+  const [ann, ...others] = room.phones;
+  const quick = { draft: { functions: [QUICK_CHARGE] } };
+  for (const consistency of ['causal', 'lww', 'causal-cut', 'causal', 'causal']) {
+    const round = await play(room, room.phones, { ...quick, consistency });
+    expect(round.counts).toMatchObject({ counted: 1, lost: 2 });
+    expect(round.code?.lines.map(({ text }) => /cloud\.\w+/u.exec(text)?.[0])).toEqual([
+      'cloud.get',
+      'cloud.put',
+    ]);
+    await expectAgreement(room, round);
+  }
+
+  // A first tap is still waiting when its second of gathering is long over.
+  const { round } = await open(room, quick);
+  await tap(ann!, round);
+  const tappedMs = performance.now();
+  await expect.poll(() => performance.now() - tappedMs).toBeGreaterThan(1_500);
+  await Promise.all(others.map((phone) => tap(phone, round)));
+  expect((await close(room, round)).counts).toMatchObject({ counted: 1, lost: 2 });
+
+  for (const draft of Object.values(await draftsIn(room))) {
+    const repaired = await play(room, room.phones, { draft });
+    expect(repaired.counts).toMatchObject({ counted: 3, lost: 0 });
+    expect(repaired.taps?.some(({ conflicts = 0 }) => conflicts > 0)).toBe(true);
+    await expectAgreement(room, repaired);
+  }
+  expect((await play(room, [ann!])).taps).toMatchObject([{ status: 'counted', isAlone: true }]);
+});
+
 test('a follower taps once, chooses nothing, and finds the tap again after a reload', async () => {
   await using room = await classOf(3);
   const [ann, ben, cleo] = room.phones;

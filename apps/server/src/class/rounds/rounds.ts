@@ -2,7 +2,6 @@
  * The rounds in which a class buys: takes the taps, starts their runs in batches, and records what became of
  * each. Only the newest round takes taps.
  */
-import { setTimeout as delay } from 'node:timers/promises';
 import {
   type CommittedWrite,
   committedWritesOf,
@@ -16,12 +15,14 @@ import { isPlatformFault } from '@stormglass/runtime';
 import { newId } from '../access/secrets.ts';
 import type { SignIns } from '../access/sign-ins.ts';
 import { Throttle } from '../throttle.ts';
-import { judgeTaps, roundFor } from './round.ts';
+import { judgeTaps, roundFor, wayOf } from './round.ts';
 import type { Receipt, Shop } from './shop.ts';
 
 /** The stock at the start of a round, and so the most taps that it takes. */
 export const STOCK = 500;
-/** Taps rarely overlap by themselves, so a tap waits this long for others. */
+/** Taps rarely overlap by themselves. A lone tap waits this long for a second one, */
+const ALONE_MS = 10_000;
+/** and two wait this long for more. */
 const GATHER_MS = 1_000;
 /** A space has room for one more run. Each concurrent write also adds an entry to the stock's vector. */
 export const BATCH_MAX = SPACE_LIMITS.waitingRuns;
@@ -44,8 +45,7 @@ type RoundPlan = Pick<Round, 'dag' | 'key' | 'consistency' | 'repair' | 'definit
 
 interface QueuedTap {
   readonly tap: TapRecord;
-  /** When its batch starts at the latest, unless an earlier one still runs. */
-  readonly dueMs: number;
+  readonly queuedMs: number;
   readonly tries: number;
 }
 
@@ -66,6 +66,8 @@ export class Rounds {
   #writes: CommittedWrite[] = [];
   /** Resolves when the queue is empty and its runs have ended. */
   #draining: Promise<void> | undefined;
+  /** Ends the wait for a batch, so that its start is decided anew. */
+  #wake: () => void = () => undefined;
   #isStopped = false;
 
   constructor(deps: RoundDependencies) {
@@ -140,6 +142,7 @@ export class Rounds {
   /** Resolves when the taps that the round has taken have run. */
   async close(round: Round): Promise<void> {
     round.status = 'closed';
+    this.#wake();
     await this.#save(round);
     await this.#draining;
   }
@@ -172,8 +175,10 @@ export class Rounds {
   /** Deletes all rounds. Their waiting taps start no runs. */
   clear(): Promise<void> {
     this.#queue = [];
+    this.#wake();
     return this.#inTurn(async () => {
       this.#queue = [];
+      this.#wake();
       await this.#draining;
       this.republish();
       await this.#records.delete(this.all().map(({ round }) => String(round)));
@@ -183,6 +188,7 @@ export class Rounds {
   /** Waits for the running batch and the disk. The other taps run after the next start. */
   async shutDown(): Promise<void> {
     this.#isStopped = true;
+    this.#wake();
     await this.#draining;
     this.#publishing.cancel();
     await this.#records.flush();
@@ -194,15 +200,34 @@ export class Rounds {
   }
 
   #enqueue(round: Round, tap: TapRecord, tries: number): void {
-    this.#queue.push({ tap, tries, dueMs: performance.now() + GATHER_MS });
+    this.#queue.push({ tap, tries, queuedMs: performance.now() });
+    this.#wake();
     this.#draining ??= this.#drain(round);
+  }
+
+  /** The time until the next batch starts. Nobody can join a lone tap of a closed round. */
+  #waitMs({ status }: Round): number {
+    const [first, second] = this.#queue;
+    if (first === undefined || this.#isStopped) return 0;
+    const mayGetCompany = second === undefined && first.tries === 0 && status === 'open';
+    return (second ?? first).queuedMs + (mayGetCompany ? ALONE_MS : GATHER_MS) - performance.now();
+  }
+
+  async #gather(round: Round): Promise<void> {
+    for (let waitMs = this.#waitMs(round); waitMs > 0; waitMs = this.#waitMs(round)) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const timer = setTimeout(resolve, waitMs);
+      this.#wake = resolve;
+      await promise;
+      clearTimeout(timer);
+    }
   }
 
   /** One batch at a time, so that the store is read while none of the round's runs is under way. */
   async #drain(round: Round): Promise<void> {
     try {
       do {
-        await delay(Math.max(0, (this.#queue[0]?.dueMs ?? 0) - performance.now()));
+        await this.#gather(round);
         if (!this.#isStopped) await this.#run(round, this.#queue.splice(0, BATCH_MAX));
       } while (this.#queue.length > 0 && !this.#isStopped);
     } catch (error) {
@@ -223,7 +248,11 @@ export class Rounds {
     });
     const receipts = await shop.order(round, orders);
     round.stock = await shop.stockOf(round.key);
-    for (const [index, queued] of batch.entries()) this.#settle(round, queued, receipts[index]);
+    round.code = receipts.find(({ code }) => code !== undefined)?.code ?? round.code;
+    for (const [index, queued] of batch.entries()) {
+      queued.tap.isAlone = batch.length === 1;
+      this.#settle(round, queued, receipts[index]);
+    }
     const events = receipts.flatMap((receipt) => receipt.events).toSorted((a, b) => a.seq - b.seq);
     this.#writes.push(...(committedWritesOf(events).get(round.key) ?? []));
     judgeTaps(round.taps, this.#writes);
@@ -238,7 +267,11 @@ export class Rounds {
       this.#enqueue(round, tap, tries + 1);
       return;
     }
-    Object.assign(tap, { invocation, attempts, detail: failure?.detail });
+    Object.assign(
+      tap,
+      { invocation, attempts, detail: failure?.detail },
+      wayOf(receipt.events, round.key),
+    );
     tap.status = failure === undefined ? 'unjudged' : 'failed';
     // After a fault of the platform the run may have committed, which only its own key finds out.
     if (failure !== undefined && !mayPass) tap.failures += 1;

@@ -19,10 +19,15 @@ export interface Receipt {
   readonly failure?: Failure | undefined;
   /** The trace of a run that has just succeeded, as far as it is known. */
   readonly events: readonly EventRecord[];
+  /** The code that this trace shows at the stock. */
+  readonly code?: Round['code'];
 }
 
 export interface Shop {
-  /** Starts the runs together, and resolves with their receipts when all have ended. Never rejects. */
+  /**
+   * Starts the runs together: each commits only when the others have done their work. Resolves with their
+   * receipts when all have ended. Never rejects.
+   */
   readonly order: (round: Round, orders: readonly Order[]) => Promise<readonly Receipt[]>;
   /** Reads the store. `undefined` if that fails, or the key holds no number. */
   readonly stockOf: (key: string) => Promise<number | undefined>;
