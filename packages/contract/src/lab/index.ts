@@ -27,6 +27,7 @@ export {
   isKeptAttempt,
   type LabAccess,
   type LabChoice,
+  type LabCopy,
   type LabKey,
   type LabList,
   type LabRunState,

@@ -21,6 +21,17 @@ export const playOptions = z.object({
 });
 export type PlayOptions = z.infer<typeof playOptions>;
 
+/** A key as a cache or a replica has it. */
+const labCopy = z.object({
+  place: z.string(),
+  key: z.string(),
+  version: versionVector,
+  /** 0 if the copy says that the key is absent. */
+  siblings: z.number(),
+  preview: z.string().optional(),
+});
+export type LabCopy = z.infer<typeof labCopy>;
+
 /** A step that can come next. To take it, append `line` to the schedule. */
 export const labChoice = z.object({
   line: z.string(),
@@ -32,6 +43,10 @@ export const labChoice = z.object({
   sentAtStep: z.number().optional(),
   /** For a read: the nearest place that has its keys now. The level may still demand a newer version. */
   source: z.enum(['own-writes', 'cache', 'store']).optional(),
+  /** For an access: its line in the function's source, if that is known. */
+  sourceLine: z.number().optional(),
+  /** For an update: what it brings. */
+  cargo: z.array(labCopy).optional(),
 });
 export type LabChoice = z.infer<typeof labChoice>;
 
@@ -100,6 +115,8 @@ export const labStep = labChoice.extend({
   status: z.enum(['played', 'changed', 'skipped']),
   /** Unless it was played, the reason as a sentence: "dan cannot come before laptop." */
   reason: z.string().optional(),
+  /** For a whole call: the lines that would do the same, an access at a time. */
+  parts: z.array(z.string()).optional(),
   /** The step's events are `records.slice(recordsFrom, recordsTo)`. */
   recordsFrom: z.number(),
   recordsTo: z.number(),
@@ -179,6 +196,8 @@ export const playResult = observation.extend({
   choices: z.array(labChoice),
   /** The messages that are held back. `release <line>` makes one a choice again; `<line>` delivers it. */
   held: z.array(labChoice),
+  /** The copies in caches and on replicas after the last step. */
+  copies: z.array(labCopy),
   /** The line that the seed takes next; absent if there is no choice. */
   nextLine: z.string().optional(),
   /** The versions in caches and storage nodes before the first step. */

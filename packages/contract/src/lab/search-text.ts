@@ -34,11 +34,11 @@ export function oddsText({ broken, ways, isExact }: Odds): string {
 
 export function triedText({ status, tried, ways, smallest, isConcurrent }: SearchResult): string {
   const from = smallest?.setup === undefined ? '' : ' from this setup';
-  if (status === 'complete' && tried > 1) return `All ${tried} ways${from} tried`;
+  if (status === 'complete' && tried > 1) return `All ${tried} orders${from} tried`;
   if (status === 'complete')
-    return isConcurrent ? `The only way${from} tried` : 'Nothing runs beside it';
-  if (smallest !== undefined) return `${tried} of ${estimateText(ways)} ways${from} tried`;
-  return `${tried} ${tried === 1 ? 'way' : 'ways'} tried${status === 'sampled' ? ', not all' : ''}`;
+    return isConcurrent ? `The only order${from} tried` : 'Nothing runs beside it';
+  if (smallest !== undefined) return `${tried} of ${estimateText(ways)} orders${from} tried`;
+  return `${tried} ${tried === 1 ? 'order' : 'orders'} tried${status === 'sampled' ? ', not all' : ''}`;
 }
 
 const momentText = (step: number): string =>
@@ -67,13 +67,13 @@ export function searchText(result: SearchResult): string {
   if (status === 'searching')
     return `${triedText(result)}. ${broken === 0 ? 'None' : broken} ${broken > 1 ? 'break' : 'breaks'} it so far.`;
   if (smallest !== undefined) return foundText(smallest);
-  if (unjudged === tried) return 'The rule could not be judged: no way got far enough.';
+  if (unjudged === tried) return 'The rule could not be judged: no order got far enough.';
   if (status === 'sampled')
-    return `There are too many ways to try all. None of a sample of ${tried} broke the rule.`;
+    return `There are too many orders to try all. None of a sample of ${tried} broke the rule.`;
   if (unjudged > 0)
-    return `Only ${tried - unjudged} of ${tried} ways could be judged. None of them broke it.`;
+    return `Only ${tried - unjudged} of ${tried} orders could be judged. None of them broke it.`;
   if (!result.isConcurrent) return 'No verdict: nothing ran side by side.';
-  return `No way breaks the rule. ${tried === 1 ? 'All orders come to the same.' : `All ${tried} were tried.`}`;
+  return `No order breaks the rule. ${tried === 1 ? 'They all come to the same.' : `All ${tried} were tried.`}`;
 }
 
 /** The short form for a list of levels. Only a complete search says that the rule holds. */
@@ -92,7 +92,7 @@ export function levelText(result: SearchResult): string {
   if (missingKey !== undefined) return `holds, but no key ${missingKey} exists`;
   if (result.blindSpots !== undefined) return 'holds, but not all was judged';
   if (retried === 0) return 'holds';
-  return `holds; a run restarts in ${retried} ${retried === 1 ? 'way' : 'ways'}`;
+  return `holds; a run restarts in ${retried} ${retried === 1 ? 'order' : 'orders'}`;
 }
 
 const KEYS_NAMED_MAX = 12;
@@ -103,7 +103,7 @@ function missingKeysText({ missingKeys, keys }: SearchResult): string {
     keys.length === 0
       ? 'The store stayed empty.'
       : `The store had ${keys.slice(0, KEYS_NAMED_MAX).join(', ')}${more}.`;
-  return `No way ever had a key ${missingKeys.join(' or ')}. ${known}`;
+  return `No order ever had a key ${missingKeys.join(' or ')}. ${known}`;
 }
 
 const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
@@ -128,11 +128,11 @@ export function searchCaveats(result: SearchResult): string[] {
       'A race needs a second run, a parallel branch or a write from outside.',
     result.blindSpots !== undefined && result.broken === 0 && blindSpotsText(result.blindSpots),
     result.missingKeys.length > 0 && missingKeysText(result),
-    missing.length > 0 && `No way had ${missing.join(' or ')}. Check the spelling.`,
+    missing.length > 0 && `No order had ${missing.join(' or ')}. Check the spelling.`,
     unfinished > 0 &&
-      `A run did not succeed in ${unfinished} of ${tried} ways: ${unfinishedReason}`,
+      `A run did not succeed in ${unfinished} of ${tried} orders: ${unfinishedReason}`,
     unjudged > 0 &&
       unjudged < tried &&
-      `${unjudged} of ${tried} ways did not get far enough to be judged.`,
+      `${unjudged} of ${tried} orders did not get far enough to be judged.`,
   ].filter((text) => text !== false);
 }

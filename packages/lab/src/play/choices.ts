@@ -122,6 +122,7 @@ export function openChoices(stage: Stage): LabChoice[] {
     if (move === undefined) return [];
     return {
       ...choiceOf(move),
+      sourceLine: call.next?.sourceLine,
       source: isRead(move.operation) ? sourceOf(stage, call, move.keys) : undefined,
     };
   });

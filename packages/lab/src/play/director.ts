@@ -15,6 +15,7 @@ import {
 } from '@stormglass/contract/lab';
 import { type Capsule, type Key, versionOf } from '@stormglass/core';
 import { choiceOf, openChoices, seededLine } from './choices.ts';
+import { copiesOf, withCargo } from './copies.ts';
 import { followCues } from './follow-cues.ts';
 import type { LabSession } from './lab-session.ts';
 import { playMove } from './play-move.ts';
@@ -94,8 +95,9 @@ export class Director implements LabSession {
       ...this.observe(),
       steps: [...this.#steps],
       records: [...stage.recorder.records],
-      choices: openChoices(stage),
-      held: stage.gate.choices(true),
+      choices: openChoices(stage).map((choice) => withCargo(stage, choice, false)),
+      held: stage.gate.choices(true).map((choice) => withCargo(stage, choice, true)),
+      copies: copiesOf(stage),
       nextLine: this.nextLine(),
       initial: initialVersions(stage.program),
       signatures: signaturesOf(stage.program),

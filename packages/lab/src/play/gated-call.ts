@@ -41,6 +41,8 @@ interface Pending {
   readonly actions: (() => void)[];
   /** When a sleep ends; 0 for anything else. */
   readonly dueUs: number;
+  /** The line of its request in the function's source. */
+  sourceLine?: number | undefined;
 }
 
 /** Sees each reply of the executor before the function does. */
@@ -138,7 +140,7 @@ export class GatedCall {
     host.start(call, {
       log: listener.log,
       finished: (outcome) => this.#onFinished(outcome, listener),
-      request: (request, reply) => {
+      request: (request, reply, line) => {
         const answer = (answered: CloudReply): void => {
           this.unanswered.delete(request);
           if (this.isOver) return;
@@ -148,7 +150,7 @@ export class GatedCall {
         };
         if (request.type === 'sleep')
           this.#onSleep(request.delayMs, answer, () => this.#timeOut(call, listener));
-        else this.#onRequest(request, () => listener.request(request, answer));
+        else this.#onRequest(request, line, () => listener.request(request, answer, line));
       },
     });
   }
@@ -169,7 +171,7 @@ export class GatedCall {
     this.#stopCode();
   }
 
-  #onRequest(request: CloudRequest, send: () => void): void {
+  #onRequest(request: CloudRequest, line: number | undefined, send: () => void): void {
     // Nothing streams in the Lab.
     if (request.type === 'chunk' || request.type === 'read') {
       send();
@@ -194,6 +196,7 @@ export class GatedCall {
     } else if (isRead(operation) && keys.length === 0) action();
     else {
       const pending = this.#add(operation, keys, action);
+      pending.sourceLine = line;
       if (request.type === 'fetch') this.#fetches.set(request.id, pending);
     }
   }

@@ -27,7 +27,11 @@ export interface LabCode {
 
 /** The user code of one session. */
 export interface SessionFunctions {
-  createHost(ports: { readonly clock: Clock; readonly random: Random }): FunctionHost;
+  createHost(ports: {
+    readonly clock: Clock;
+    readonly random: Random;
+    readonly tellsLines: boolean;
+  }): FunctionHost;
   /** Runs user code until every call has finished or waits. */
   untilQuiet(): Promise<void>;
   close(): void;

@@ -102,11 +102,11 @@ export class MessageGate {
     this.#network.drop(gated.envelope);
   }
 
-  /** Delivers the matching messages that are not held. Returns whether there were any. */
-  deliverAll(matches: (gated: GatedMessage) => boolean): boolean {
+  /** Delivers the matching messages that are not held. Returns their moves. */
+  deliverAll(matches: (gated: GatedMessage) => boolean): MessageMove[] {
     const passing = [...this.waiting].filter((gated) => !gated.isHeld && matches(gated));
     for (const gated of passing) this.deliver(gated);
-    return passing.length > 0;
+    return passing.map(({ choice }) => choice.move);
   }
 
   dropAll(matches: (envelope: Envelope) => boolean): void {

@@ -3,7 +3,10 @@
  */
 import type { LabStep } from '@stormglass/contract/lab';
 
-export type MoveOutcome = Pick<LabStep, 'status' | 'reason' | 'worker' | 'from' | 'sentAtStep'> &
+export type MoveOutcome = Pick<
+  LabStep,
+  'status' | 'reason' | 'worker' | 'from' | 'sentAtStep' | 'parts'
+> &
   Partial<Pick<LabStep, 'move'>>;
 
 export const PLAYED: MoveOutcome = { status: 'played' };

@@ -46,8 +46,8 @@ export async function playNodeMove(
   if (call?.next === undefined) return skipped(whyNotReady(stage, run, move.node));
   const { worker } = call;
   if (move.operation !== 'call') return { ...(await playAccess(stage, call, move, later)), worker };
-  await playCall(stage, call);
-  return { status: 'played', move: { ...move, worker }, worker };
+  const parts = await playCall(stage, call);
+  return { status: 'played', move: { ...move, worker }, worker, parts: parts.map(formatMove) };
 }
 
 /** Plays the start, returns and messages that a node waits for, if the schedule leaves them out. */
@@ -101,17 +101,22 @@ function whyNotReady(stage: Stage, run: Run, node: NodeId): string {
   return run.attempt > 1 ? `The run has restarted, and ${order}` : order;
 }
 
-async function playCall(stage: Stage, call: GatedCall): Promise<void> {
+/** Resolves to the moves that it has made. */
+async function playCall(stage: Stage, call: GatedCall): Promise<Move[]> {
   const { run, node } = call;
+  const parts: Move[] = [];
   do {
+    if (call.move !== undefined) parts.push(call.move);
     await stage.advance(call);
-    const hasSent = stage.gate.deliverAll(({ choice: { move } }) =>
+    const sent = stage.gate.deliverAll(({ choice: { move } }) =>
       move.kind === 'mail'
         ? move.from === `${run.name}.${node}`
         : move.kind === 'trigger' && move.run === run.name && move.from === topNodeOf(node),
     );
-    if (hasSent) await stage.time.settle();
+    parts.push(...sent);
+    if (sent.length > 0) await stage.time.settle();
   } while (call.next !== undefined && call.next.operation !== 'sleep');
+  return parts;
 }
 
 async function playAccess(

@@ -180,12 +180,12 @@ export class Stage {
         message.type === 'executor.trigger' &&
         this.run(message.invocation)?.isRunning(message.attempt, message.invocation) !== true,
     );
-    const hasDelivered = this.gate.deliverAll(
+    const delivered = this.gate.deliverAll(
       ({ choice, envelope: { toMachine: to, message } }) =>
         choice.move.kind === 'push' &&
         updatesIn(message).every(([key, capsule]) => this.outside.isCached(to, key, capsule)),
     );
-    if (hasDelivered) await this.time.settle();
+    if (delivered.length > 0) await this.time.settle();
     if (this.program.replicas.size === 0) return;
     // A recall has collected what this gossip was about.
     this.gate.dropAll(
@@ -249,7 +249,7 @@ export class Stage {
   #gatedHost(lifetime: SimLifetime): FunctionHost {
     const { clock } = this.time;
     const random = seededRandom(`${this.program.seed}/${lifetime.machine} from ${clock.nowUs()}`);
-    const host = this.#functions.createHost({ clock, random });
+    const host = this.#functions.createHost({ clock, random, tellsLines: true });
     const timers = this.time.timersOf(lifetime);
     return {
       start: (call, listener) => {

@@ -75,7 +75,7 @@ test('Timeline breaks in 96 of 210 ways, and its smallest way replays to the sam
 
 test('Timeline fixes its setup, so a level that holds counts the same 210 ways', async () => {
   const result = await search(await loadTimeline(), { level: 'repeatable-read' });
-  expect([result.tried, levelText(result)]).toEqual([210, 'holds; a run restarts in 96 ways']);
+  expect([result.tried, levelText(result)]).toEqual([210, 'holds; a run restarts in 96 orders']);
 });
 
 describe('the offered rules', () => {
@@ -133,7 +133,9 @@ describe('a rule of one’s own', () => {
 
   test('a misspelt key is pointed out', async () => {
     const result = await search(chain, { ...bystander, rule: ruleOf('same(read.a.x, read.b.x)') });
-    expect(searchCaveats(result)).toEqual(['No way had read.a.x or read.b.x. Check the spelling.']);
+    expect(searchCaveats(result)).toEqual([
+      'No order had read.a.x or read.b.x. Check the spelling.',
+    ]);
   });
 
   test('an invariant of the store breaks even if a later step repairs it', async () => {
@@ -290,7 +292,7 @@ test.each([
 
 test('a key that the store never had is named beside those it had', async () => {
   const result = await search(increments, { rule: ruleOf('keys.k !== 2 || !(keys.acount < 0)') });
-  expect(searchCaveats(result)).toEqual(['No way ever had a key acount. The store had k.']);
+  expect(searchCaveats(result)).toEqual(['No order ever had a key acount. The store had k.']);
   expect(levelText(result)).toBe('holds, but no key acount exists');
 });
 

@@ -15,17 +15,11 @@ export interface LessonFile {
 
 const folder = fileURLToPath(new URL('../../../../lessons/', import.meta.url));
 
-/**
- * The lesson on vectors is taken after lesson 5, before those on causality. It keeps its number and its file,
- * because commands and teachers' notes name lessons by those.
- */
-const placeOf = (name: string): string => name.replace(/^14-/u, '05~');
-
-/** In the order of the course. */
+/** In the order of their numbers. */
 export const builtInPaths = (): readonly string[] =>
   readdirSync(folder)
     .filter((name) => name.endsWith('.md'))
-    .toSorted((a, b) => compareTexts(placeOf(a), placeOf(b)))
+    .toSorted((a, b) => compareTexts(a, b))
     .map((name) => folder + name);
 
 /** Leaves out a draft that does not parse; `lesson check` reports it. */

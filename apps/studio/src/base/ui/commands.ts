@@ -110,10 +110,10 @@ export const commands = {
   question: { title: 'Presenting: question', scope: 'step', keys: ['q'] },
   'second-vote': { title: 'Presenting: second vote', scope: 'step', keys: ['t'] },
   'lab-play': { title: 'Choose what comes next', scope: 'lab', keys: ['Alt+1'] },
-  'lab-compare': { title: 'Compare levels', scope: 'lab', keys: ['Alt+2'] },
+  'lab-compare': { title: 'Two levels', scope: 'lab', keys: ['Alt+2'] },
   'lab-search': { title: 'Break a rule', scope: 'lab', keys: ['Alt+3'] },
-  'lab-races': { title: 'Find races', scope: 'lab', keys: ['Alt+4'] },
-  'lab-concurrent': { title: 'Concurrent runs', scope: 'lab', keys: ['Alt+5'] },
+  'lab-races': { title: 'Look for any anomaly', scope: 'lab', keys: ['Alt+4'] },
+  'lab-concurrent': { title: 'Many at once', scope: 'lab', keys: ['Alt+5'] },
   'first-choice': { title: 'First choice', scope: 'lab', keys: ['Enter'] },
   choose: {
     title: 'Choice 1 to 9',

@@ -1,17 +1,15 @@
 /** The current step as one sentence, above the line that says where in the run it is. */
 import type { InvocationTrace } from '@stormglass/contract';
-import { type CSSProperties, type ReactNode, useEffect } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import { isOpen } from '../../base/backend/run-store.ts';
 import { announce } from '../../base/class/announce.ts';
 import { isWithPresenter, useClass } from '../../base/class/class-store.ts';
 import { levelWords } from '../../base/text/levels.ts';
-import { Spoken } from './HeadlineBand.tsx';
+import { HeadlineBand, headlineText } from './HeadlineBand.tsx';
 import type { LetterSentence } from './two-runs.ts';
 import type { Position } from './use-position.ts';
-import { RunLetter } from './views.tsx';
-import styles from './Step.module.css';
 
 interface HeadlineProps {
   readonly sentence: LetterSentence;
@@ -37,47 +35,36 @@ export function Headline(props: HeadlineProps) {
   } = props;
   const isLost = useStore(useBackend().connection, (now) => now.status === 'reconnecting');
   const isLive = isOpen(trace.status) && position.t === 'live' && !isLost;
-  const text = sentence
-    .map((part) => (typeof part === 'string' ? part : 'key' in part ? part.key : part.letter))
-    .join('');
+  const text = headlineText(sentence);
   const presenter = useClass((state) => (isWithPresenter(state) ? state.lead?.by : undefined));
   const spoken = presenter && `${presenter} goes to step ${number}. ${text}`;
   useEffect(() => {
     if (spoken !== undefined) announce(spoken);
   }, [spoken]);
-  const fitted: CSSProperties & { '--length': number } = { '--length': text.length };
-  const Heading = position.isPresenting ? 'h1' : 'h2';
   return (
-    <div className={styles['head']}>
-      <div className={styles['fitted']} style={fitted}>
-        <Heading className={styles['sentence']} title={text} data-testid="step-sentence">
-          {sentence.map((part, at) => {
-            if (typeof part === 'string') return part;
-            return 'key' in part ? (
-              <code key={at}>{part.key}</code>
-            ) : (
-              <RunLetter key={at} {...part} />
-            );
-          })}
-        </Heading>
-      </div>
-      {spoken === undefined && <Spoken text={text} isChanging={props.isPlaying || isLive} />}
-      <div className={styles['facts']}>
-        <span>
-          <span title={props.time} data-testid="step-number">
-            {isLive ? `Step ${number}, the newest` : `Step ${number} of ${count}`}
+    <HeadlineBand
+      sentence={sentence}
+      isPresenting={position.isPresenting}
+      speech={spoken === undefined ? (props.isPlaying || isLive ? 'sampled' : undefined) : 'off'}
+      facts={
+        <>
+          <span>
+            <span title={props.time} data-testid="step-number">
+              {isLive ? `Step ${number}, the newest` : `Step ${number} of ${count}`}
+            </span>
+            {followed}
           </span>
-          {followed}
-        </span>
-        <span data-lost={isLost || undefined}>
-          <span data-testid="step-provenance">
-            {isLost ? 'last known state' : isLive ? 'live' : 'recorded'}
-          </span>{' '}
-          at {levelWords(trace.consistency)}
-        </span>
-        {props.links}
-      </div>
-      <div className={styles['actions']}>{props.children}</div>
-    </div>
+          <span data-lost={isLost || undefined}>
+            <span data-testid="step-provenance">
+              {isLost ? 'last known state' : isLive ? 'live' : 'recorded'}
+            </span>{' '}
+            at {levelWords(trace.consistency)}
+          </span>
+          {props.links}
+        </>
+      }
+    >
+      {props.children}
+    </HeadlineBand>
   );
 }

@@ -1,65 +1,68 @@
-/** The band at the top of the Lab: provenance, one large sentence, and two lines at its end. */
-import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import { type Sentence, sentenceText } from '../../base/text/event-sentence.ts';
-import { SentenceView } from './SentenceView.tsx';
+/** The top of Step and of the Lab: one large sentence, a line of facts, and the buttons at their end. */
+import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { RunBadge } from '../../base/step-picture/Tags.tsx';
 import styles from './Step.module.css';
 
 const SPEAK_INTERVAL_MS = 2_000;
-/** Longer sentences get smaller type and a second line. */
-const ONE_LINE_LENGTH_MAX = 72;
 
-export interface HeadlineBandProps {
-  readonly sentence: Sentence;
-  /** The bold line at the end, such as "Step 3 of 12", and the line below it. */
-  readonly position?: ReactNode;
-  readonly detail?: ReactNode;
-  /** The sentence changes by itself, so screen readers get only samples of it. */
-  readonly isChanging?: boolean;
-  readonly isPresenting?: boolean;
-  /** Controls, shown after the sentence. */
+export type HeadlineSentence = readonly (
+  | string
+  | { readonly key: string }
+  /** A run. `index` gives it its look, and follows from the alphabet by default. */
+  | { readonly letter: string; readonly index?: number }
+)[];
+
+export const headlineText = (sentence: HeadlineSentence): string =>
+  sentence
+    .map((part) => (typeof part === 'string' ? part : 'key' in part ? part.key : part.letter))
+    .join('');
+
+interface HeadlineBandProps {
+  readonly sentence: HeadlineSentence;
+  /** `sampled` for a sentence that changes by itself, and `off` if something else speaks it. */
+  readonly speech?: 'sampled' | 'off' | undefined;
+  readonly isPresenting: boolean;
+  readonly facts?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function HeadlineBand(props: HeadlineBandProps) {
-  const { sentence, isChanging = false, isPresenting = false } = props;
-  const text = sentenceText(sentence);
+export function HeadlineBand({
+  sentence,
+  speech,
+  isPresenting,
+  facts,
+  children,
+}: HeadlineBandProps) {
+  const text = headlineText(sentence);
+  const fitted: CSSProperties & { '--length': number } = { '--length': text.length };
   const Heading = isPresenting ? 'h1' : 'h2';
   return (
-    <div className={styles['headline']}>
-      <span className={styles['provenance']} data-kind="SIMULATION" data-testid="step-provenance">
-        SIMULATION
-      </span>
-      <div className={styles['words']}>
-        <Heading
-          className={styles['sentence']}
-          title={text}
-          data-long={text.length > ONE_LINE_LENGTH_MAX || undefined}
-          data-testid="step-sentence"
-        >
-          <SentenceView sentence={sentence} />
+    <div className={styles['head']}>
+      <div className={styles['fitted']} style={fitted}>
+        <Heading className={styles['sentence']} title={text} data-testid="step-sentence">
+          {sentence.map((part, at) => {
+            if (typeof part === 'string') return part;
+            if ('key' in part) return <code key={at}>{part.key}</code>;
+            return (
+              <RunBadge
+                key={at}
+                name={part.letter}
+                index={part.index ?? Number(part.letter === 'B')}
+              />
+            );
+          })}
         </Heading>
       </div>
-      <Spoken text={text} isChanging={isChanging} />
-      {props.children}
-      <p className={styles['where']}>
-        <b data-testid="step-number">{props.position}</b>
-        <span>{props.detail}</span>
-      </p>
+      {speech !== 'off' && (
+        <span className="visually-hidden" aria-live="polite" aria-atomic>
+          {speech === 'sampled' ? <Sampled text={text} /> : text}
+        </span>
+      )}
+      <div className={styles['facts']}>{facts}</div>
+      <div className={styles['actions']}>{children}</div>
     </div>
   );
 }
-
-export const Spoken = ({
-  text,
-  isChanging,
-}: {
-  readonly text: string;
-  readonly isChanging: boolean;
-}) => (
-  <span className="visually-hidden" aria-live="polite" aria-atomic>
-    {isChanging ? <Sampled text={text} /> : text}
-  </span>
-);
 
 /** Samples the text, because playback and live steps change faster than a screen reader speaks. */
 function Sampled({ text }: { readonly text: string }) {

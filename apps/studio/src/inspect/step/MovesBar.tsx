@@ -21,7 +21,7 @@ import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { Tooltip } from '../../base/ui/Tooltip.tsx';
 import { Mark } from '../../base/run/marks/Mark.tsx';
 import { jumpKinds, type Landmarks } from './moves.ts';
-import { Picker, type PickerProps } from './Picker.tsx';
+import { Picker } from './Picker.tsx';
 import styles from './MovesBar.module.css';
 
 /** A click leaves the focus where it was, so that Space still plays. */
@@ -70,14 +70,13 @@ interface MovesBarProps {
   readonly speeds: readonly string[];
   readonly speed: string;
   readonly onSpeed: (speed: string) => void;
-  /** The picker of the followed key, unless the headline has it. */
-  readonly follow?: Omit<PickerProps, 'label'> | undefined;
+
   readonly hasTable: boolean;
   readonly isPresenting: boolean;
 }
 
 function MovesBarView(props: MovesBarProps) {
-  const { isPlaying, follow } = props;
+  const { isPlaying } = props;
   const [isPickingSpeed, setPickingSpeed] = useState(false);
   const PlayIcon = isPlaying ? Pause : Play;
   return (
@@ -105,12 +104,6 @@ function MovesBarView(props: MovesBarProps) {
         <span className={styles['word']}>Next</span>
         <Jumps landmarks={props.landmarks} />
       </span>
-      {follow !== undefined && (
-        <span className={styles['follow']}>
-          <span className={styles['word']}>Follow</span>
-          <Picker label="Follow" {...follow} />
-        </span>
-      )}
       <CommandButton id="toggle-table" icon={props.hasTable ? Rows3 : Table2} />
       <CommandButton id="present" icon={props.isPresenting ? Minimize2 : Presentation} />
     </div>

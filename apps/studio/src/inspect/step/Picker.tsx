@@ -21,7 +21,7 @@ import styles from './MovesBar.module.css';
 const LISTED_MAX = 50;
 const WITHOUT_SEARCH_MAX = 5;
 
-export interface PickerProps {
+interface PickerProps {
   readonly label: string;
   /** It stands in a sentence. */
   readonly isLink?: boolean;

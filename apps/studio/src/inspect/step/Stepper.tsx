@@ -211,13 +211,8 @@ export function Stepper(props: StepperProps) {
       </Headline>
       <TraceNotices run={run} isOtherMissing={isMissing} />
       {ledPlace?.caption && <p className={styles['caption']}>{ledPlace.caption}</p>}
-      <div className={styles['middle']} data-region>
-        <StepPicture
-          timeline={timeline}
-          floors={floors}
-          worker={'worker' in head.record ? head.record.worker : undefined}
-          isLow={below !== 'tracks'}
-        >
+      <div className={styles['middle']} data-low={below !== 'tracks' || undefined} data-region>
+        <StepPicture timeline={timeline} floors={floors} head={head} isLow={below !== 'tracks'}>
           {two && hasCode ? (
             two.sides.map((side) => (
               <PaneOfSide

@@ -9,13 +9,14 @@ import {
 } from '@stormglass/contract';
 import { isTagged } from '../../base/clock-glyph/version-graph.ts';
 import type { MarkKind } from '../../base/run/marks/mark-shapes.ts';
+import type { Contrast as ContrastOf } from '../../base/step-picture/verdict.ts';
 import { showsReturned } from './code/deeds.ts';
 import { previewOf, shownValuesOf } from './panel/shown-values.ts';
 import { actorOf } from './step-sentence.ts';
 import { hasMissed, lastOf, type Side, type Stop } from './two-runs.ts';
 
 /** A longer name would push the state of its write out of a cache's card. */
-export const NAME_LENGTH_MAX = 16;
+const NAME_LENGTH_MAX = 16;
 
 export interface Held {
   /** Who wrote or holds it, as in `A is ahead in w1`. */
@@ -27,11 +28,7 @@ export interface Held {
   readonly version: VersionVector;
 }
 
-export interface Contrast {
-  readonly kind: 'concurrent' | 'timestamps' | 'stale';
-  /** For a stale read, the older version comes first. */
-  readonly pair: readonly [Held, Held];
-}
+type Contrast = ContrastOf<Held>;
 
 export interface Floors {
   readonly key: string;

@@ -1,37 +1,40 @@
 /** The two forms of Step: one run with its DAG beside its code, and two runs side by side. */
-import { isScan, type Moment, type NodeRun } from '@stormglass/contract';
-import { must, topNodeOf } from '@stormglass/core';
+import { type FunctionDetail, isScan, type Moment, type NodeRun } from '@stormglass/contract';
+import { topNodeOf } from '@stormglass/core';
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
+import { RunBadge } from '../../base/step-picture/Tags.tsx';
+import { Tracks } from '../../base/step-picture/Tracks.tsx';
 import { sentenceText } from '../../base/text/event-sentence.ts';
 import { shortId } from '../../base/text/run-texts.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
 import type { Branches } from './branches.ts';
 import { type CallView, callViewOf, nodeAt } from './code/call-view.ts';
-import { CodePane } from './code/CodePane.tsx';
+import { CallPane } from './code/CallPane.tsx';
 import { deedOf } from './code/deeds.ts';
 import { Outline } from './code/Outline.tsx';
 import type { Moves } from './moves.ts';
 import { NodesAtStep } from './NodesAtStep.tsx';
 import { isConflict, markOf, type Scene } from './scene.ts';
 import { stepSentence } from './step-sentence.ts';
-import { Tracks } from './Tracks.tsx';
 import { type Letter, type Side, type Stop, stopText, timeOf } from './two-runs.ts';
 import type { Graph, SteppedRun } from './use-stepped-run.ts';
-import styles from './Step.module.css';
 
 export const RunLetter = ({ letter }: { readonly letter: Letter }) => (
-  <span className={styles['letter']} data-letter={letter}>
-    {letter}
-  </span>
+  <RunBadge index={Number(letter === 'B')} name={letter} />
 );
 
 function functionOf({ nodes, functions }: Graph, call: CallView) {
   const name = nodes.find(({ id }) => id === call.node)?.function ?? call.function;
   return functions.find((one) => one.name === name);
 }
+
+const versionText = (ran: FunctionDetail | undefined): string | undefined =>
+  ran && `${ran.name} ${ran.version === 0 ? 'draft' : `v${ran.version}`}`;
+
+const whereText = ({ worker }: CallView): string => (worker === undefined ? '' : `on ${worker}`);
 
 interface OneRunProps {
   readonly graph: Graph;
@@ -49,12 +52,22 @@ export function PanesOfOne(
   const { timeline, head } = scene;
   const node = hasCode ? nodeAt(timeline, head) : undefined;
   const call = node && callViewOf(timeline, node, ({ step }) => step <= head.step, head);
+  const ran = call ? functionOf(graph, call) : undefined;
   return (
     <>
       {(graph.nodes.length > 1 || !call) && (
         <NodesAtStep dag={graph} {...{ scene, moves, earlier }} />
       )}
-      {call && <CodePane call={call} ran={functionOf(graph, call)} head={head} isCurrent />}
+      {call && (
+        <CallPane
+          anchor="current"
+          call={call}
+          ran={ran}
+          head={head}
+          isCurrent
+          detail={`${versionText(ran) ?? ''} ${whereText(call)}`.trim()}
+        />
+      )}
     </>
   );
 }
@@ -75,25 +88,27 @@ export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }
       text: isNamed ? (isCommit ? 'commits' : deedOf(moment)) : undefined,
       title: sentenceText(stepSentence(timeline, moment, followed, graph.edges)),
       mark: markOnTrack(moment),
-      isBad,
+      tone: isBad ? ('bad' as const) : undefined,
     };
   };
   return (
     <Tracks
-      labels={branches.names.map((name) => (
-        <span key={name} className="ellipsis" title={name}>
-          {name}
-        </span>
-      ))}
+      tracks={branches.names.map((name) => ({
+        label: (
+          <span className="ellipsis" title={name}>
+            {name}
+          </span>
+        ),
+      }))}
       count={timeline.steps.length}
-      stopAt={stopAt}
+      stopsAt={(index) => [stopAt(index)]}
       current={head.step}
       onSelect={(index, isShifted) => moves.select(moves.leadAt(index), isShifted)}
     />
   );
 }
 
-function markOnTrack(moment: Moment) {
+export function markOnTrack(moment: Moment) {
   const { kind } = moment.record;
   if (kind === 'storage.merged') return 'write';
   return kind === 'cache.write' ? 'uncommitted' : markOf(moment);
@@ -119,13 +134,19 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
   const name = `run ${shortId(side.trace.invocation)}`;
   const link: ReactNode = status ? <Link href={listedRunAddress(status)}>{name}</Link> : name;
   return (
-    <CodePane
+    <CallPane
+      anchor={side === now.side ? 'current' : undefined}
       call={call}
       ran={functionOf(graph, call)}
       head={now.moment}
       isCurrent={side === now.side}
-      letter={<RunLetter letter={side.letter} />}
-      run={<> · {link}</>}
+      badge={<RunLetter letter={side.letter} />}
+      detail={
+        <>
+          {whereText(call)} · {link}
+        </>
+      }
+      detailTitle={`${versionText(functionOf(graph, call)) ?? ''} ${whereText(call)}`}
     >
       <Outline dag={graph} node={call.node} />
       {side.letter === 'A' && (
@@ -133,7 +154,7 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
           <X size={15} aria-hidden />
         </IconButton>
       )}
-    </CodePane>
+    </CallPane>
   );
 }
 
@@ -153,14 +174,14 @@ export function TracksOfTwo({ stops, current, lost, onSelect }: TracksOfTwoProps
       text,
       title: `${stop.side.letter} ${text} ${stop.moment.key ?? ''}`,
       mark: stop === lost ? ('lost' as const) : markOnTrack(stop.moment),
-      isBad: stop === lost,
+      tone: stop === lost ? ('bad' as const) : undefined,
     };
   });
   return (
     <Tracks
-      labels={[<RunLetter key="A" letter="A" />, <RunLetter key="B" letter="B" />]}
+      tracks={[{ label: <RunLetter letter="A" /> }, { label: <RunLetter letter="B" /> }]}
       count={stops.length}
-      stopAt={(index) => must(drawn[index], 'a stop')}
+      stopsAt={(index) => drawn.slice(index, index + 1)}
       current={current}
       onSelect={onSelect}
     />

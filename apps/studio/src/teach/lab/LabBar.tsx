@@ -1,25 +1,13 @@
-/** The Lab's top bar: the three modes, the way back to where the experiment came from, and its link. */
-import { memo, use } from 'react';
-import { Button } from 'react-aria-components';
-import { useStore } from 'zustand';
+/** The Lab's top bar: the experiment's name, the way back to where it came from, its code, and its link. */
+import { use } from 'react';
 import { BackendContext } from '../../base/backend/backend.ts';
 import { BackLink, TopBar } from '../../base/page/TopBar.tsx';
-import { barTabs } from '../../base/bar/Bar.tsx';
-import { commands, useCommandKeys } from '../../base/ui/commands.ts';
-import { Tooltip } from '../../base/ui/Tooltip.tsx';
-import { keepFocus } from './keep-focus.ts';
-import { changeView, type LabMode, labStore, type OpenLab } from './lab-store.ts';
-import { OpenFile } from './link/OpenFile.tsx';
+import type { OpenLab } from './lab-store.ts';
+import { MoreMenu } from './link/MoreMenu.tsx';
 import { ShareButtons } from './link/ShareButtons.tsx';
-import badgeStyles from '../../base/page/ConnectionBadge.module.css';
-
-const modes = [
-  ['play', 'Play'],
-  ['compare', 'Compare'],
-  ['search', 'Search'],
-  ['races', 'Races'],
-  ['concurrent', 'Concurrent'],
-] as const;
+import { SetupButton } from './setup/SetupButton.tsx';
+import { ExampleMenu } from './start/ExampleMenu.tsx';
+import styles from './Lab.module.css';
 
 /** A replay comes from its run's page. */
 const waysBack = (origin: OpenLab['origin'] | undefined) =>
@@ -29,61 +17,19 @@ const waysBack = (origin: OpenLab['origin'] | undefined) =>
     ['stepHref', 'Step'],
   ] as const;
 
-function Modes({ current }: { readonly current: LabMode }) {
-  useCommandKeys({
-    'lab-play': () => changeView({ mode: 'play' }),
-    'lab-compare': () => changeView({ mode: 'compare' }),
-    'lab-search': () => changeView({ mode: 'search' }),
-    'lab-races': () => changeView({ mode: 'races' }),
-    'lab-concurrent': () => changeView({ mode: 'concurrent' }),
-  });
-  return (
-    <div role="group" aria-label="Mode" onMouseDownCapture={keepFocus} className={barTabs}>
-      {modes.map(([mode, title]) => (
-        <Tooltip
-          key={mode}
-          text={commands[`lab-${mode}`].title}
-          shortcut={commands[`lab-${mode}`].keys[0]}
-        >
-          <Button
-            preventFocusOnPress
-            aria-pressed={mode === current}
-            onPress={() => changeView({ mode })}
-          >
-            {title}
-          </Button>
-        </Tooltip>
-      ))}
-    </div>
-  );
-}
-
-function Share() {
-  const experiment = useStore(labStore, ({ open }) => open?.experiment);
-  return experiment && <ShareButtons experiment={experiment} />;
-}
-
-interface LabBarProps {
-  /** Absent on the start page. */
-  readonly title: string | undefined;
-  /** Absent until an experiment may run. */
-  readonly mode: LabMode | undefined;
-  readonly origin: OpenLab['origin'] | undefined;
-}
-
-function LabBarView({ title, mode, origin }: LabBarProps) {
+export function LabBar({ open }: { readonly open: OpenLab | undefined }) {
   const hasServer = use(BackendContext) !== undefined;
+  const { experiment, origin, isTrusted } = open ?? {};
   return (
     <TopBar
       section="Lab"
-      title={title}
-      tabs={mode !== undefined && <Modes current={mode} />}
-      badge={
-        <span className={badgeStyles['badge']} title="in this page, no server">
-          <span className={badgeStyles['lamp']} />
-          <span className={badgeStyles['optional']}>in this page, no server</span>
-        </span>
+      title={experiment && <ExampleMenu name={experiment.dag.name} />}
+      tabs={
+        <p className={styles['provenance']}>
+          <b>Lab</b> <span>A simulation in this page. It changes no data.</span>
+        </p>
       }
+      badge={false}
     >
       {hasServer &&
         waysBack(origin).map(
@@ -92,11 +38,10 @@ function LabBarView({ title, mode, origin }: LabBarProps) {
               <BackLink key={field} href={origin[field]} to={words} />
             ),
         )}
-      {title === undefined && <h1 className="visually-hidden">Lab</h1>}
-      <Share />
-      <OpenFile isLabelShown={origin === undefined} />
+      {experiment === undefined && <h1 className="visually-hidden">Lab</h1>}
+      {isTrusted && <SetupButton isInBar />}
+      {experiment && <ShareButtons experiment={experiment} />}
+      <MoreMenu experiment={experiment} />
     </TopBar>
   );
 }
-
-export const LabBar = memo(LabBarView);

@@ -1,9 +1,9 @@
 /**
  * The open experiment, with every way that was played in it. `experiment.schedule` is the current way, and
- * `experiment.view.step` the number of its steps that Play shows: all of them by default.
+ * `experiment.view.step` the number of its steps that the picture shows: all of them by default.
  */
 import { type Experiment, scheduleLines } from '@stormglass/contract/lab';
-import { canonicalJson } from '@stormglass/core';
+import { canonicalJson, type ConsistencyLevel } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 import type { ReplayReport } from './replay-report.ts';
 
@@ -19,7 +19,30 @@ interface Origin {
 }
 
 /** A schedule means something only with the setup from which it starts. */
-type Way = Pick<Experiment, 'schedule' | 'setup'>;
+interface Way extends Pick<Experiment, 'schedule' | 'setup'> {
+  /** Only if a find has brought other runs or data than this way's. */
+  readonly program?: Program | undefined;
+}
+
+/** The code, the runs and the data of an experiment. */
+type Program = Omit<Experiment, 'schedule' | 'setup' | 'view' | 'level' | 'rule'>;
+
+const programOf = ({
+  schedule: _schedule,
+  setup: _setup,
+  view: _view,
+  level: _level,
+  rule: _rule,
+  ...program
+}: Experiment): Program => program;
+
+export function hasSameProgram(one: Experiment, other: Experiment): boolean {
+  const [a, b] = [
+    new Map(Object.entries(programOf(one))),
+    new Map(Object.entries(programOf(other))),
+  ];
+  return [...a.keys(), ...b.keys()].every((field) => a.get(field) === b.get(field));
+}
 
 const wayOf = ({ schedule, setup }: Way): Way => ({ schedule, setup });
 
@@ -62,23 +85,34 @@ interface Opening {
 }
 
 export function openExperiment(
-  experiment: Experiment,
+  given: Experiment,
   { isTrusted, origin = {}, id = Math.random() }: Opening,
 ): void {
+  const { mode, comparedStep, step } = given.view;
+  const isElsewhere = mode === 'compare' && comparedStep !== undefined && comparedStep !== step;
+  const experiment = isElsewhere
+    ? { ...given, view: { ...given.view, step: comparedStep } }
+    : given;
   labStore.setState({
-    open: {
-      id,
-      experiment,
-      ways: [wayOf(experiment)],
-      wayIndex: 0,
-      isTrusted,
-      origin,
-    },
+    open: { id, experiment, ways: [wayOf(experiment)], wayIndex: 0, isTrusted, origin },
   });
 }
 
+/** A link at two levels opens at its `comparedStep`, so that follows the shown step. */
+function withComparedStep(open: OpenLab): OpenLab {
+  const { experiment } = open;
+  const { mode, comparedStep, step = scheduleLines(experiment.schedule).length } = experiment.view;
+  if (mode !== 'compare' || comparedStep === undefined || comparedStep === step) return open;
+  return {
+    ...open,
+    experiment: { ...experiment, view: { ...experiment.view, comparedStep: step } },
+  };
+}
+
 function update(change: (open: OpenLab) => Partial<OpenLab>): void {
-  labStore.setState(({ open }) => ({ open: open && { ...open, ...change(open) } }));
+  labStore.setState(({ open }) => ({
+    open: open && withComparedStep({ ...open, ...change(open) }),
+  }));
 }
 
 export const dismissReport = (): void =>
@@ -88,15 +122,56 @@ export const trustExperiment = (): void => update(() => ({ isTrusted: true }));
 
 /** A new `schedule` overwrites the current way. {@link openWay} keeps it. */
 export function changeExperiment(change: Partial<Experiment>): void {
-  update(({ experiment, ways, wayIndex, origin }) => ({
-    origin: { ...origin, report: undefined },
-    experiment: { ...experiment, ...change },
-    ways: ways.with(wayIndex, wayOf({ ...experiment, ...change })),
+  update(({ experiment: before, ways, wayIndex, origin }) => {
+    const experiment = { ...before, ...change };
+    // An edit of the code or the data is meant for all ways.
+    const kept = hasSameProgram(before, experiment) ? ways : ways.map(wayOf);
+    return {
+      origin: { ...origin, report: undefined },
+      experiment,
+      ways: kept.with(wayIndex, wayOf(experiment)),
+    };
+  });
+}
+
+/** Sets both sides of *Two levels*, which then opens at their difference again. */
+export function changeLevels([otherLevel, level]: readonly [
+  ConsistencyLevel,
+  ConsistencyLevel,
+]): void {
+  update(({ experiment }) => ({
+    experiment: {
+      ...experiment,
+      level,
+      view: { ...experiment.view, otherLevel, comparedStep: undefined },
+    },
   }));
 }
 
+/** Takes over the runs, the data and the level of a find. The ways so far keep their own. */
+export function recast(found: Experiment): void {
+  update(({ experiment, ways }) => {
+    const { level } = found;
+    if (hasSameProgram(experiment, found)) return { experiment: { ...experiment, level } };
+    const program = programOf(experiment);
+    const kept = ways.filter(({ schedule }) => schedule !== '').map((way) => ({ program, ...way }));
+    const start = { schedule: '', setup: undefined };
+    return {
+      experiment: {
+        ...programOf(found),
+        ...start,
+        level,
+        rule: experiment.rule,
+        view: experiment.view,
+      },
+      ways: [...kept, start],
+      wayIndex: kept.length,
+    };
+  });
+}
+
 export function changeView(change: Experiment['view']): void {
-  // Compare opens at its first difference again, because another mode may change the schedule.
+  // Two levels open at their main difference again, because the schedule may have changed meanwhile.
   const reset = change.mode === undefined ? {} : { comparedStep: undefined };
   update(({ experiment }) => ({
     experiment: { ...experiment, view: { ...experiment.view, ...reset, ...change } },
@@ -122,7 +197,8 @@ export function openWay(
     const known = ways.map(({ schedule }) => scheduleLines(schedule));
     const fits = (index: number, way: readonly string[] = known[index] ?? []) =>
       way.length === 0 ||
-      (canonicalJson([ways[index]?.setup]) === canonicalJson([setup]) &&
+      (ways[index]?.program === undefined &&
+        canonicalJson([ways[index]?.setup]) === canonicalJson([setup]) &&
         (startsWith(way, lines) || startsWith(lines, way)));
     const wayIndex = [current, ...known.keys()].find((index) => fits(index)) ?? ways.length;
     const way = known[wayIndex] ?? [];
@@ -140,20 +216,24 @@ export function openWay(
   });
 }
 
-/** Continues on a copy of the current way. */
-export const copyWay = (): void =>
-  update(({ experiment, ways }) => ({
-    ways: [...ways, wayOf(experiment)],
-    wayIndex: ways.length,
-  }));
-
 export function selectWay(wayIndex: number): void {
-  update(({ experiment, ways }) => ({
-    wayIndex,
-    experiment: {
-      ...experiment,
-      ...wayOf(ways[wayIndex] ?? { schedule: '' }),
-      view: { ...experiment.view, step: undefined },
-    },
-  }));
+  update(({ experiment, ways }) => {
+    const { program, ...way } = ways[wayIndex] ?? { schedule: '' };
+    const { level, rule, view } = experiment;
+    const own = programOf(experiment);
+    return {
+      wayIndex,
+      ways:
+        program === undefined
+          ? ways
+          : ways.map((one) => (one.program === program ? wayOf(one) : { program: own, ...one })),
+      experiment: {
+        ...(program ?? own),
+        ...wayOf(way),
+        level,
+        rule,
+        view: { ...view, step: undefined },
+      },
+    };
+  });
 }

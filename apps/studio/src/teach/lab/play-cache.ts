@@ -4,7 +4,7 @@ import type { Result } from '@stormglass/core';
 import { shallow } from 'zustand/shallow';
 import { simulator } from '../../base/backend/simulator/simulator.ts';
 
-const PLAYS_MAX = 24;
+const PLAYS_MAX = 32;
 
 const plays = new Map<string, Promise<Result<PlayResult>>>();
 let cachedSetup: object | undefined;
@@ -18,11 +18,11 @@ export function playLines(
   lines: readonly string[],
   furtherSteps = 0,
 ): Promise<Result<PlayResult>> {
-  const setup = { ...experiment, schedule: undefined, view: undefined };
+  const setup = { ...experiment, schedule: undefined, view: undefined, level: undefined };
   if (!shallow(setup, cachedSetup)) plays.clear();
   cachedSetup = setup;
   const schedule = lines.join('\n');
-  const id = `${furtherSteps} ${schedule}`;
+  const id = `${experiment.level} ${furtherSteps} ${schedule}`;
   const play =
     plays.get(id) ??
     simulator.play({ ...experiment, schedule }, { furtherSteps }).then((result) => {

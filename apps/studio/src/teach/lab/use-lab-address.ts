@@ -9,6 +9,7 @@ import { simulator } from '../../base/backend/simulator/simulator.ts';
 import { labStore, openExperiment, type OpenLab } from './lab-store.ts';
 import { decodeLink, isLabLink } from './link/decode-link.ts';
 import { encodeLink } from './link/encode-link.ts';
+import { deposit } from './start/deposit.ts';
 
 type AddressState =
   | { readonly status: 'reading' | 'read' }
@@ -37,7 +38,13 @@ function lessonOrigin(): OpenLab['origin'] {
   return lesson === undefined ? {} : { lessonHref: lessonAddress(lesson, step) };
 }
 
-function followAddress(onState: (state: AddressState) => void): () => void {
+/** Whether the address names a DAG, a function or a run on the server. */
+const namesSubject = (): boolean =>
+  ['dag', 'function', 'run'].some((name) => new URLSearchParams(location.search).has(name));
+
+const openDeposit = (): void => openExperiment(deposit, { isTrusted: true });
+
+function followAddress(hasServer: boolean, onState: (state: AddressState) => void): () => void {
   const { pathname } = location;
   const stopped = new AbortController();
   let navigations = 0;
@@ -53,10 +60,12 @@ function followAddress(onState: (state: AddressState) => void): () => void {
     const hasLink = saved === undefined && isLabLink(location.hash);
     labStore.setState({ open: saved });
     onState({ status: hasLink ? 'reading' : 'read' });
+    if (saved === undefined && !hasLink && !(hasServer && namesSubject())) openDeposit();
     if (!hasLink) return;
     const decoded = await decodeLink(location.hash);
     if (!isCurrent(navigation)) return;
     if (decoded.ok) openExperiment(decoded.value, { isTrusted: false, origin: lessonOrigin() });
+    else openDeposit();
     onState(decoded.ok ? { status: 'read' } : { status: 'failed', detail: decoded.reason });
   }
 
@@ -65,14 +74,15 @@ function followAddress(onState: (state: AddressState) => void): () => void {
     writtenAtMs = performance.now();
     const navigation = navigations;
     const { open: lab } = labStore.getState();
-    if (lab === undefined) return;
+    // The plain address stands for the first example, until the user changes that.
+    if (lab === undefined || lab.experiment === deposit) return;
     const link = await encodeLink(lab.experiment);
     const hash = link.ok ? link.hash : '';
     if (!isCurrent(navigation)) return;
     const query = new URLSearchParams(location.search);
     const address = `${pathname}${query.get('present') === '1' ? '?present=1' : ''}${hash}`;
     query.delete('present');
-    // The start page and each experiment keep their own entry, so that Back returns to them.
+    // The first example and each other experiment keep their own entry, so that Back returns to them.
     const isAtStart = query.size === 0 && location.hash === '' && history.state === null;
     const isAnother = (savedLab() ?? lab).id !== lab.id;
     history[isAtStart || isAnother ? 'pushState' : 'replaceState']({ lab, hash }, '', address);
@@ -98,8 +108,8 @@ function followAddress(onState: (state: AddressState) => void): () => void {
   };
 }
 
-export function useLabAddress(): AddressState {
+export function useLabAddress(hasServer: boolean): AddressState {
   const [state, setState] = useState<AddressState>({ status: 'reading' });
-  useLayoutEffect(() => followAddress(setState), []);
+  useLayoutEffect(() => followAddress(hasServer, setState), [hasServer]);
   return state;
 }

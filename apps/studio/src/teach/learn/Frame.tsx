@@ -40,6 +40,8 @@ interface FrameProps {
   readonly step?: number;
   /** For a page without a lesson. */
   readonly title?: string;
+  /** The buttons of the step. */
+  readonly actions?: ReactNode;
   readonly children: ReactNode;
 }
 
@@ -48,7 +50,7 @@ function catchUp(): void {
   goTo({ step: 1 });
 }
 
-export function Frame({ lesson, step = 1, title, children }: FrameProps) {
+export function Frame({ lesson, step = 1, title, actions, children }: FrameProps) {
   usePageTitle(lesson?.title ?? title ?? 'Lessons');
   const notice = useStore(noticeStore).text;
   const isSignedOut = useClass((state) => state.me === undefined && !isSeekingClass(state));
@@ -75,7 +77,10 @@ export function Frame({ lesson, step = 1, title, children }: FrameProps) {
           )
         }
         actions={
-          <span className={styles['tools']}>{lesson && <LessonTools lesson={lesson} />}</span>
+          <span className={styles['tools']}>
+            {actions}
+            {lesson && <LessonTools lesson={lesson} />}
+          </span>
         }
       >
         {lesson && <StepMarks step={step} count={lesson.steps.length} />}

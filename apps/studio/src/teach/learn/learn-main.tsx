@@ -8,6 +8,7 @@ import { setAside } from '../../base/class/aside.ts';
 import { endClassLink, startClassLink } from '../../base/class/class-link.ts';
 import { applyTheme } from '../../base/design/theme.ts';
 import { isPacked } from './page-parts.ts';
+import { loadFonts } from './load-fonts.ts';
 import { LearnApp } from './LearnApp.tsx';
 import { routeStore, startRouting } from './state/route.ts';
 
@@ -17,6 +18,7 @@ options.requestAnimationFrame = (runEffects) => queueMicrotask(runEffects);
 if (!('popover' in HTMLElement.prototype)) void import('@oddbird/popover-polyfill');
 
 applyTheme();
+if (!isPacked) loadFonts();
 startRouting();
 // A link to a solution or a hand-out wins over the presenter's place.
 const { solution, view } = routeStore.getState();

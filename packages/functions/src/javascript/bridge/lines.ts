@@ -39,6 +39,9 @@ export function noteCloud(cloud: Readonly<Record<string, unknown>>): void {
   currentCloud = cloud;
 }
 
+/** In a page calls take turns, so each notes its own `cloud` again when it goes on. */
+export const notedCloud = (): typeof currentCloud => currentCloud;
+
 /** Runs no getter. */
 const ownCloudOf = (owner: unknown): unknown =>
   typeof owner === 'object' && owner !== null
@@ -48,7 +51,13 @@ const ownCloudOf = (owner: unknown): unknown =>
 /**
  * @param subject the called function; with `method` its receiver; with `isOwner` the `x` of `x.cloud.get()`
  */
-function mark(argument: unknown, line: number, subject: unknown, method = '', isOwner = false) {
+export function mark(
+  argument: unknown,
+  line: number,
+  subject: unknown,
+  method = '',
+  isOwner = false,
+) {
   if (method === '') callee = subject;
   else if ((isOwner ? ownCloudOf(subject) : subject) === currentCloud)
     callee = currentCloud?.[method];

@@ -4,10 +4,12 @@
  */
 import { fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
 import type { Program } from 'acorn';
+import { mark } from '../bridge/lines.ts';
 import { entryOf, globalsOf } from '../bridge/module-forms.ts';
 import { ARTIFACT_FILE } from '../calls/author-places.ts';
-import { formSettingsOf, SCRIPT_PARAMETERS } from '../calls/form-settings.ts';
+import { codeOf, formSettingsOf, SCRIPT_PARAMETERS } from '../calls/form-settings.ts';
 import { fileNameOf } from '../calls/thrown-error.ts';
+import { MARKER, markedCodeOf } from '../host/marked-code.ts';
 import { ModuleExports } from '../source/module-exports.ts';
 import { isFunctionNode, nodesOf, parseModule, placeOf } from '../source/parse-module.ts';
 import { blank, type SourceModule } from '../source/source-module.ts';
@@ -87,10 +89,10 @@ function parse(javascript: string): Result<SourceModule> {
 
 const memo = createMemo<Result<Evaluate>>();
 
-function compile(definition: FunctionDefinition): Result<Evaluate> {
-  const { javascript, artifact, entry } = definition;
+function compile(definition: FunctionDefinition, javascript: string): Result<Evaluate> {
+  const { artifact, entry } = definition;
   if (artifact !== undefined)
-    return succeed(evaluatorOf(asFunction(artifact.code), ARTIFACT_FILE, 'sloppy'));
+    return succeed(evaluatorOf(asFunction(javascript), ARTIFACT_FILE, 'sloppy'));
   const fileName = fileNameOf(definition);
   return memo(`${fileName}\n${javascript}`, () => {
     const module = parse(javascript);
@@ -103,15 +105,23 @@ function compile(definition: FunctionDefinition): Result<Evaluate> {
   });
 }
 
-/** Fails with `syntax-error` or `unsupported-module`. */
+/**
+ * Fails with `syntax-error` or `unsupported-module`.
+ * @param tellsLines requests then have their lines, at the price of shifted columns in errors
+ */
 export function compileFunction(
   definition: FunctionDefinition,
+  tellsLines = false,
 ): Result<(globals: object) => LoadedFunction> {
-  const compiled = compile(definition);
+  const compiled = compile(
+    definition,
+    tellsLines ? markedCodeOf(definition).code : codeOf(definition),
+  );
   if (!compiled.ok) return compiled;
   const settings = formSettingsOf(definition);
   return succeed((globals) => {
     Object.assign(globals, globalsOf(settings, Reflect.get(globals, 'globalThis')));
+    if (tellsLines) Object.defineProperty(globals, MARKER, { value: mark, configurable: true });
     return entryOf(compiled.value(globals), settings);
   });
 }

@@ -13,6 +13,7 @@ import {
   type HostCalls,
   type Operation,
 } from '../bridge/host.ts';
+import { noteCloud, notedCloud } from '../bridge/lines.ts';
 import { announceCall } from '../bridge/module-forms.ts';
 import { refusalType } from '../bridge/refusal.ts';
 import { thrownText } from '../bridge/thrown.ts';
@@ -31,9 +32,9 @@ let lastSlot = 0;
 let lastTicket = 0;
 
 const hostCalls: HostCalls = {
-  request: (slot, operation, _line, ...values) =>
+  request: (slot, operation, line, ...values) =>
     bySlot.has(slot)
-      ? bySlot.get(slot)?.request(operation, values)
+      ? bySlot.get(slot)?.request(operation, values, line)
       : ['refused', 'cancelled', 'This call has ended.'],
   log: (slot, level, text) => bySlot.get(slot)?.log(level, text) ?? false,
   placeholder: (name) =>
@@ -59,6 +60,7 @@ export class PageCall {
   readonly #tickets = new Set<number>();
   #refusals: Refusals | undefined;
   #logLines = 0;
+  #cloud: ReturnType<typeof notedCloud>;
   /** An exception that a role threw while handling a request. User code must not catch it. */
   #bug: { readonly error: unknown } | undefined;
 
@@ -85,6 +87,7 @@ export class PageCall {
     install(...load());
     announceCall(runIdOf(id), definition.timeoutMs, this.#timers.nowMs);
     const result = start(this.#slot, id, keyOriginOf(this.call), ...texts);
+    this.#cloud = notedCloud();
     if (result !== undefined) this.settle('returned', result === true ? [] : [result]);
   }
 
@@ -106,17 +109,21 @@ export class PageCall {
     this.#listener.finished(this.outcome);
   }
 
-  request(operation: Operation, values: readonly unknown[]): DirectReply {
+  request(operation: Operation, values: readonly unknown[], line: number): DirectReply {
     lastTicket += 1;
     const ticket = lastTicket;
     let answer: CloudReply | undefined;
     try {
-      this.#listener.request(parseRequest(operation, values), (reply) => {
-        if (this.isOver) return;
-        if (reply.status === 'refused') (this.#refusals ??= new Refusals()).add(reply.failure);
-        if (this.#tickets.has(ticket)) this.#enqueue(this, () => this.#deliver(ticket, reply));
-        else answer = reply;
-      });
+      this.#listener.request(
+        parseRequest(operation, values),
+        (reply) => {
+          if (this.isOver) return;
+          if (reply.status === 'refused') (this.#refusals ??= new Refusals()).add(reply.failure);
+          if (this.#tickets.has(ticket)) this.#enqueue(this, () => this.#deliver(ticket, reply));
+          else answer = reply;
+        },
+        line === 0 ? undefined : line,
+      );
     } catch (error) {
       this.#bug ??= { error };
       return ['refused', 'internal', 'Stormglass failed.'];
@@ -158,5 +165,6 @@ export class PageCall {
   #resume(): void {
     resumeConsole(this.#console);
     resumeTimers(this.#timers);
+    if (this.#cloud !== undefined) noteCloud(this.#cloud);
   }
 }

@@ -19,6 +19,8 @@ export interface PageHostOptions {
   /** Must advance by the delay of a `sleep` request before that is answered, or no timer becomes due. */
   readonly clock: Pick<Clock, 'wallMs'>;
   readonly random: Random;
+  /** Whether each request names its line in the source. */
+  readonly tellsLines?: boolean;
 }
 
 interface Instances {
@@ -51,7 +53,7 @@ export class PageHost implements FunctionHost {
     const active = new PageCall(
       call,
       {
-        request: (request, reply) => listener.request(request, reply),
+        request: (request, reply, line) => listener.request(request, reply, line),
         log: (level, text) => listener.log(level, text),
         finished,
       },
@@ -85,7 +87,7 @@ export class PageHost implements FunctionHost {
   }
 
   #open(definition: FunctionDefinition, instances: Instances): LoadedFunction {
-    const compiled = compileFunction(definition);
+    const compiled = compileFunction(definition, this.#options.tellsLines);
     if (!compiled.ok) throw new SyntaxError(compiled.failure.detail);
     instances.opened += 1;
     const random = this.#options.random.fork(`${definition.name} ${instances.opened}`);

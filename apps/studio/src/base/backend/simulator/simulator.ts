@@ -1,6 +1,6 @@
 /**
- * The studio's client of the simulator. Plays and searches have a worker each, so a search never delays
- * a play. No promise here rejects: a failure's `detail` is a sentence for the user.
+ * The studio's client of the simulator. Plays, searches and verdicts have a worker each, so none delays
+ * another. No promise here rejects: a failure's `detail` is a sentence for the user.
  */
 import {
   type Experiment,
@@ -20,6 +20,7 @@ import { startClosedWorker } from './closed-frame.ts';
 
 const plays = new WorkerQueue(startClosedWorker);
 const searches = new WorkerQueue(startClosedWorker);
+const replays = new WorkerQueue(startClosedWorker);
 
 export const simulator = {
   /** Loads the frame and its workers ahead of the first request. Runs no user code. */
@@ -35,7 +36,12 @@ export const simulator = {
 
   /** The verdict of the experiment's rule on its schedule. A slow rule does not delay plays. */
   judge(experiment: Experiment): Promise<Result<Verdict>> {
-    return askWorker(searches, { type: 'judge', experiment }, verdict);
+    return askWorker(replays, { type: 'judge', experiment }, verdict);
+  },
+
+  /** A play that nobody waits for, so it does not delay the others. */
+  replay(experiment: Experiment, options: PlayOptions): Promise<Result<PlayResult>> {
+    return askWorker(replays, { type: 'play', experiment, options }, playResult);
   },
 
   /** Searches take turns. Progress comes at the first find, and otherwise four times a second. */
@@ -51,5 +57,6 @@ export const simulator = {
   close(): void {
     plays.close();
     searches.close();
+    replays.close();
   },
 };

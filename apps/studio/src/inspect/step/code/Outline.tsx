@@ -1,6 +1,6 @@
 /** A DAG the size of a stamp, which tells where in it a node stands. */
 import { type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
-import styles from './CodePane.module.css';
+import styles from './Outline.module.css';
 
 const [WIDTH, HEIGHT] = [112, 32];
 /** More layers, or more nodes in one, cannot be told apart. */

@@ -26,10 +26,16 @@ export interface Comparison {
 /** Bounds a program that never ends. */
 const FURTHER_STEPS_MAX = 500;
 
-const levelsOf = ({ level, view }: Experiment): Both<ConsistencyLevel> => [
+export const levelsOf = ({ level, view }: Experiment): Both<ConsistencyLevel> => [
   view.otherLevel ?? (level === 'lww' ? 'causal' : 'lww'),
   level,
 ];
+
+export const sideOf = (level: ConsistencyLevel, play: PlayResult): Side => ({
+  level,
+  play,
+  steps: factsOf(play),
+});
 
 async function playSide(
   experiment: Experiment,
@@ -38,10 +44,10 @@ async function playSide(
 ): Promise<Side> {
   const played = await simulator.play({ ...experiment, level }, options);
   if (!played.ok) throw new Error(played.failure.detail);
-  return { level, play: played.value, steps: factsOf(played.value) };
+  return sideOf(level, played.value);
 }
 
-const comparisonOf = (experiment: Experiment, sides: Both<Side>): Comparison => ({
+export const comparisonOf = (experiment: Experiment, sides: Both<Side>): Comparison => ({
   experiment,
   sides,
   differences: differencesOf(mapBoth(sides, ({ steps }) => steps)),

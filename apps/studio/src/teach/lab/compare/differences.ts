@@ -8,7 +8,7 @@ import {
   type PlayResult,
 } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
-import { isRead } from '../schedule-grid/cells.ts';
+import { isRead } from '../play/cells.ts';
 
 export type Both<T> = readonly [left: T, right: T];
 

@@ -6,7 +6,7 @@ import { type SmallVectors, smallText } from '../../../base/clock-glyph/small-ve
 import { namesText } from '../../../base/text/phrases.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
-import { cellOfMove, isRead, leadAccess, nodeName } from '../schedule-grid/cells.ts';
+import { cellOfMove, isRead, leadAccess, nodeName } from '../play/cells.ts';
 import type { Comparison, Side } from './comparison.ts';
 import {
   type Both,

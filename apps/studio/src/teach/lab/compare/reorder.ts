@@ -1,6 +1,6 @@
 /** Moves a step of the schedule, unless that puts a step before one that it needs. */
 import type { Move } from '@stormglass/contract/lab';
-import { nodeName } from '../schedule-grid/cells.ts';
+import { nodeName } from '../play/cells.ts';
 import { compare, type Comparison } from './comparison.ts';
 
 const nodeOf = (move: Move | undefined) => (move?.kind === 'node' ? nodeName(move) : undefined);

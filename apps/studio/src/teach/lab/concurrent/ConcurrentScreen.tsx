@@ -1,12 +1,19 @@
-/** Concurrent runs: many runs of the DAG at once, from the same data, at two levels side by side. */
+/** *Many at once*: up to 40 runs of the DAG from the same data, at one level or at two. */
 import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
 import { type ConsistencyLevel, levelTraits, type Result } from '@stormglass/core';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
 import { Select } from '../../../base/ui/Select.tsx';
-import { changeExperiment, changeView } from '../lab-store.ts';
-import { LabHeadline } from '../LabHeadline.tsx';
-import { SetupButton } from '../setup/SetupButton.tsx';
+import { useAddressQuery } from '../../../base/address/use-address-query.ts';
+import { countText } from '../../../base/text/format-amount.ts';
+import { levelWords } from '../../../base/text/levels.ts';
+import { Button } from '../../../base/ui/Button.tsx';
+import { HeadlineBand } from '../../../inspect/step/HeadlineBand.tsx';
+import { mapBoth } from '../compare/differences.ts';
+import { SideLevel, TwoLevels } from '../compare/TwoLevels.tsx';
+import { changeView } from '../lab-store.ts';
+import { StripRow } from '../strip/StripRow.tsx';
+import { useIsNarrow } from '../use-is-narrow.ts';
 import {
   type Crowd,
   crowdExperiment,
@@ -14,9 +21,10 @@ import {
   inputsOf,
   summaryOf,
 } from './concurrent-runs.ts';
-import { crowdHeadline } from './concurrent-text.ts';
-import { CrowdPane, resultsWithLooks } from './CrowdPane.tsx';
-import styles from './Concurrent.module.css';
+import { crowdHeadline, crowdOutcome } from './concurrent-text.ts';
+import { CrowdPicture } from './CrowdPicture.tsx';
+import stepStyles from '../../../inspect/step/Step.module.css';
+import styles from '../Lab.module.css';
 
 const COUNTS = ['2', '5', '10', '20', '40'].map((id) => ({ id, label: id }));
 const SAME = 'same';
@@ -46,38 +54,55 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
   const { level, view } = experiment;
   const other =
     view.otherLevel ?? (levelTraits[level].validatesAll ? 'causal-cut' : 'serializable');
-  const [left, right] = [
-    useOutcome(experiment, crowd, level),
+  const [hasTwo, setTwo] = useState(true);
+  const isNarrow = useIsNarrow();
+  const both = [other, level] as const;
+  const outcomes = [
     useOutcome(experiment, crowd, other),
-  ];
-  const results = resultsWithLooks([left, right].flatMap((one) => (one?.ok ? [one.value] : [])));
+    useOutcome(experiment, crowd, level),
+  ] as const;
+  const [left, right] = outcomes;
+  const head = `${count} runs of ${experiment.dag.name} at once`;
   const sentence =
-    left?.ok && right?.ok
+    hasTwo && left?.ok && right?.ok
       ? crowdHeadline(
           crowd.count,
-          { level, summary: left.value },
-          { level: other, summary: right.value },
+          { level, summary: right.value },
+          { level: other, summary: left.value },
         )
-      : [`${count} runs of ${experiment.dag.name} at once${left && right ? '.' : '…'}`];
+      : [
+          right?.ok && !hasTwo
+            ? `${head}: ${countText(right.value.lostUpdates, 'lost update')}.`
+            : `${head}${left && right ? '.' : '…'}`,
+        ];
+  const pictures = mapBoth(both, (one, at) => (
+    <CrowdPicture
+      key={at}
+      experiment={experiment}
+      level={one}
+      outcome={outcomes[at]}
+      isCompact={hasTwo}
+      title={hasTwo ? <SideLevel both={both} side={at} /> : <b>{levelWords(one)}</b>}
+    />
+  ));
   return (
-    <main className={styles['screen']}>
-      <LabHeadline sentence={sentence} isChanging={left === undefined || right === undefined} />
-      <div className={styles['body']}>
-        <CrowdPane
-          level={level}
-          outcome={left}
-          results={results}
-          onLevel={(chosen) =>
-            changeExperiment({ level: chosen, view: { ...view, otherLevel: other } })
-          }
-        />
-        <CrowdPane
-          level={other}
-          outcome={right}
-          results={results}
-          onLevel={(otherLevel) => changeView({ otherLevel })}
-        />
-        <aside className={styles['side']} aria-label="The runs">
+    <main className={`${stepStyles['step']} ${styles['lab']}`}>
+      <HeadlineBand
+        sentence={sentence}
+        speech={left && right ? undefined : 'sampled'}
+        isPresenting={useAddressQuery()['present'] === '1'}
+        facts={
+          <>
+            <span>One order of events, from the experiment’s data</span>
+            <span>
+              <Button variant="link" onPress={() => changeView({ mode: 'play' })}>
+                Back to one step at a time
+              </Button>
+            </span>
+          </>
+        }
+      >
+        <div className={styles['counts']}>
           <Select label="Runs at once" choices={COUNTS} value={count} onChange={setCount} />
           <Select
             label="Inputs"
@@ -88,21 +113,25 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
             value={numbered}
             onChange={setNumbered}
           />
-          <div>
-            <SetupButton />
-          </div>
-          <p className={styles['quiet']}>
-            Both sides begin with the experiment’s data, in which any other key is absent. Each
-            shows one order of events.
-          </p>
-          <p>
-            <b>Take Serializable where only one can win:</b> the last item, a user name, a seat, a
-            transfer. Runs that compete wait for each other. For a single key,{' '}
-            <code>cloud.update</code> does the same at any level. To count, merge a counter: it
-            never waits.
-          </p>
-        </aside>
+        </div>
+      </HeadlineBand>
+      <StripRow
+        subject="These runs"
+        level={level}
+        other={hasTwo ? other : undefined}
+        outcomes={Object.fromEntries(
+          mapBoth(outcomes, (one, at) => [both[at], one?.ok ? crowdOutcome(one.value) : undefined]),
+        )}
+        onToggle={() => setTwo(!hasTwo)}
+      />
+      <div className={stepStyles['middle']} data-region>
+        {hasTwo ? <TwoLevels both={both} isNarrow={isNarrow} pictures={pictures} /> : pictures[1]}
       </div>
+      <p className={styles['advice']}>
+        <b>Take Serializable where only one can win:</b> the last item, a user name, a seat. For a
+        single key, <code>cloud.update</code> does the same at any level. To count, merge a counter:
+        it never waits.
+      </p>
     </main>
   );
 }

@@ -8,7 +8,7 @@ import {
   type LabKey,
   type LabRun,
   type LabRunState,
-  type Observation,
+  type PlayResult,
 } from '@stormglass/contract/lab';
 import { canonicalJson, type ConsistencyLevel } from '@stormglass/core';
 
@@ -66,6 +66,12 @@ export interface CrowdSummary {
   readonly clash:
     | { readonly key: string; readonly value: unknown; readonly runs: number }
     | undefined;
+  /** Those of that key, or else of the most updated one. */
+  readonly updates: readonly CrowdUpdate[];
+  /** The function that makes the first of them, and the line of its put. */
+  readonly writer:
+    | { readonly function: string | undefined; readonly line: number | undefined }
+    | undefined;
   readonly lostUpdates: number;
   readonly restarted: number;
   readonly attemptsMax: number;
@@ -78,6 +84,12 @@ const byLength = <Item>(groups: Iterable<Item[]>): Item[][] =>
 interface Update {
   readonly read: LabAccess;
   readonly put: LabAccess;
+}
+
+export interface CrowdUpdate extends Update {
+  /** That of its run, from 1. */
+  readonly number: number;
+  readonly isLost: boolean;
 }
 
 function updatesIn(accesses: readonly LabAccess[]): Update[] {
@@ -113,7 +125,7 @@ function endingText({ status, results, error }: LabRunState, sinks: readonly str
 
 export function summaryOf(
   { dag: { nodes, edges } }: Experiment,
-  { runs, accesses, keys }: Observation,
+  { runs, accesses, keys, records }: PlayResult,
 ): CrowdSummary {
   const committed = new Map(
     runs.filter(({ status }) => status === 'succeeded').map((run) => [run.name, run]),
@@ -148,6 +160,10 @@ export function summaryOf(
   );
   const [clashing = []] = clashes;
   const [read] = clashing;
+  const [busiest = []] = byLength(Map.groupBy(updates, ({ put }) => put.key).values());
+  const shown = read === undefined ? busiest : updates.filter(({ put }) => put.key === read.key);
+  const first = shown[0]?.put ?? writes[0];
+  const written = records[(first?.seq ?? 0) - 1];
   return {
     endings: endings.flatMap((same) =>
       same.slice(0, 1).map(({ status, text }) => ({
@@ -160,6 +176,17 @@ export function summaryOf(
     ),
     keys: shared.flatMap(([first]) => keys.filter(({ key }) => key === first?.key)),
     clash: read && { key: read.key, value: read.value, runs: clashing.length },
+    updates: shown.map((one) => ({
+      ...one,
+      number: runs.findIndex(({ name }) => name === one.put.run) + 1,
+      isLost: lost.has(one.put.run),
+    })),
+    writer: first && {
+      function: records
+        .filter((one) => one.kind === 'function.started')
+        .find(({ node }) => node === first.node)?.function,
+      line: written?.kind === 'cache.write' ? written.line : undefined,
+    },
     lostUpdates: lost.size,
     restarted: runs.filter(({ attempts }) => attempts > 1).length,
     attemptsMax: Math.max(...runs.map(({ attempts }) => attempts)),

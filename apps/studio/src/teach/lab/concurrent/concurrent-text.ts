@@ -1,5 +1,6 @@
 /** The sentences of Concurrent runs. Pure. */
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
+import type { LevelOutcome } from '../../../base/step-picture/LevelStrip.tsx';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -11,6 +12,13 @@ export const valueText = (value: unknown): string => shortValue(JSON.stringify(v
 interface Side {
   readonly level: ConsistencyLevel;
   readonly summary: CrowdSummary;
+}
+
+/** For the strip. */
+export function crowdOutcome({ lostUpdates, restarted, endings }: CrowdSummary): LevelOutcome {
+  if (lostUpdates > 0) return { text: `${lostUpdates} lost`, tone: 'bad' };
+  if (endings.some(({ status }) => status !== 'succeeded')) return { text: 'not all succeed' };
+  return { text: restarted > 0 ? `${restarted} start again` : 'none lost', tone: 'good' };
 }
 
 /** Names the first shared key that ends differently, or else counts the lost updates. */

@@ -1,8 +1,9 @@
-/** Copy link and Save a file. If there can be no link, a dialog says why and offers the file. */
+/** Copy link. If there can be no link, a dialog says why and offers the file. */
 import type { Experiment } from '@stormglass/contract/lab';
-import { Check, Download, Link } from 'lucide-react';
+import { Check, Link } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { Button, IconButton } from '../../../base/ui/Button.tsx';
+import { LongLabel } from '../../../base/page/TopBar.tsx';
+import { Button } from '../../../base/ui/Button.tsx';
 import { writeClipboard } from '../../../base/ui/clipboard.ts';
 import { Dialog } from '../../../base/ui/Dialog.tsx';
 import { saveExperimentFile } from './experiment-file.ts';
@@ -37,11 +38,9 @@ export function ShareButtons({ experiment }: { readonly experiment: Experiment }
         onPress={() => void copy().catch(() => setRefusal('The browser refused to copy.'))}
       >
         <Icon size={14} aria-hidden />
-        {isCopied ? 'Copied' : 'Copy link'}
+        <LongLabel>{isCopied ? 'Copied' : 'Copy link'}</LongLabel>
       </Button>
-      <IconButton label="Save a file" onPress={save}>
-        <Download size={16} aria-hidden />
-      </IconButton>
+
       <Dialog
         title={refusal ?? ''}
         isOpen={refusal !== undefined}

@@ -16,7 +16,7 @@ import {
 } from '@stormglass/contract/lab';
 import type { InvocationId, Key } from '@stormglass/core';
 import { unusedRunName } from '../run-dag.ts';
-import { isRead } from '../schedule-grid/cells.ts';
+import { isRead } from '../play/cells.ts';
 import { isSameVersion, keyPastsOf, type TracedState } from './key-past.ts';
 import { loadResponses } from './recorded-responses.ts';
 import { loadProgram, type Replay } from './replay-run.ts';

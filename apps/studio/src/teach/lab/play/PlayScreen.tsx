@@ -1,9 +1,9 @@
-/** Play, with its states before the first outcome and after a failure. */
+/** The Lab's screen, with its states before the first outcome and after a failure. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { Button } from '../../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../../base/ui/commands.ts';
+import { HeadlineBand } from '../../../inspect/step/HeadlineBand.tsx';
 import { changeView } from '../lab-store.ts';
-import { LabHeadline } from '../LabHeadline.tsx';
 import { SetupButton } from '../setup/SetupButton.tsx';
 import { goToStart, takeBack } from './play-actions.ts';
 import { forgetPlays, shownLines } from '../play-cache.ts';
@@ -16,8 +16,8 @@ export function PlayScreen({ experiment }: { readonly experiment: Experiment }) 
   const played = usePlayed();
   if (played === undefined) {
     return (
-      <main className={stepStyles['stepper']} aria-busy>
-        <LabHeadline sentence={['The cluster starts…']} />
+      <main className={stepStyles['step']} aria-busy>
+        <HeadlineBand sentence={['The cluster starts…']} isPresenting={false} />
       </main>
     );
   }

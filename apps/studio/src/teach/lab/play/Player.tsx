@@ -1,19 +1,36 @@
-/** The regions of Play around one outcome, and the keys that change it. */
+/** The Lab's one screen around a played order, and the keys that change it. */
+import { verdictText } from '@stormglass/contract/lab';
 import { must } from '@stormglass/core';
+import { ChevronDown, ChevronUp } from 'lucide-react';
 import { memo, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { useShallow } from 'zustand/shallow';
 import { changeQuery, useAddressQuery } from '../../../base/address/use-address-query.ts';
-import { NodesAtStep } from '../../../inspect/step/NodesAtStep.tsx';
-import { focusReason, moveCommands } from '../../../inspect/step/move-commands.ts';
-import { MovesBar } from '../../../inspect/step/MovesBar.tsx';
-import { StepEvents } from '../../../inspect/step/StepEvents.tsx';
-import { useStable } from '../../../inspect/step/use-stable.ts';
+import { Button } from '../../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../../base/ui/commands.ts';
 import { Notice } from '../../../base/ui/Notice.tsx';
-import { openWay } from '../lab-store.ts';
+import { gotText } from '../../../inspect/step/code/deeds.ts';
+import { HeadlineBand } from '../../../inspect/step/HeadlineBand.tsx';
+import { focusReason, moveCommands } from '../../../inspect/step/move-commands.ts';
+import { MovesBar } from '../../../inspect/step/MovesBar.tsx';
+import { Picker } from '../../../inspect/step/Picker.tsx';
+import { timeText } from '../../../inspect/step/step-sentence.ts';
+import { StepEvents } from '../../../inspect/step/StepEvents.tsx';
+import { Transport } from '../../../inspect/step/Transport.tsx';
+import { useStable } from '../../../inspect/step/use-stable.ts';
+import { differenceSentence } from '../compare/difference-words.ts';
+import { useComparison } from '../compare/use-comparison.ts';
+import { changeView, openWay } from '../lab-store.ts';
 import { ReplayNotice } from '../open/ReplayNotice.tsx';
+import { LabTracks } from '../picture/LabTracks.tsx';
+import { focusedLine } from '../picture/Messages.tsx';
+import { Pictures } from '../picture/Pictures.tsx';
+import { headlineOf } from '../picture/step-words.ts';
+import { useBreaking } from '../search/use-breaking.tsx';
 import { AnotherRun } from '../setup/AnotherRun.tsx';
+import { outcomesOf, useReplays } from '../strip/replay-levels.ts';
+import { StripRow } from '../strip/StripRow.tsx';
+import { AddRunMenu, OrderMenu } from './Menus.tsx';
+import { Panel, Reason } from './Panel.tsx';
 import {
   goOn,
   goToEnd,
@@ -27,69 +44,80 @@ import {
 import { playMovesOf } from './play-moves.ts';
 import { playSceneOf, type Selection } from './play-scene.ts';
 import { defaultRun } from './play-timeline.ts';
-import { PlayHeadline } from './PlayHeadline.tsx';
 import { PlayLanes } from './PlayLanes.tsx';
-import { PlayPanel } from './PlayPanel.tsx';
-import { RunSwitch, WaySwitch } from './Switches.tsx';
-import { focusedLine, Tray } from './Tray.tsx';
 import { useAutoPlay } from './use-auto-play.ts';
 import type { Played } from './use-played.ts';
 import { usePrefetch } from './use-prefetch.ts';
-import { useRunGraph } from './use-run-graph.ts';
 import stepStyles from '../../../inspect/step/Step.module.css';
-import styles from './Play.module.css';
+import styles from '../Lab.module.css';
 
-/** The scene and the moves. A selection or a note lasts until another step is shown. */
+/** The scene and the moves. A selection, a picked key or a note lasts until another step is shown. */
 function usePlayScene(played: Played) {
   const { play } = played;
-  const [chosenRun, chooseRun] = useState<string>();
+  const [keptRun, keepRun] = useState<string>();
   const [picked, setPicked] = useState<{ step: number; selection: Selection }>();
+  const [pickedKey, pickKey] = useState<string>();
   const [note, onNote] = useState<string>();
   const [previous, setPrevious] = useState(play);
   const isPicked = picked?.step === play.steps.length;
   if (previous !== play) {
     setPrevious(play);
     onNote(undefined);
-    // The canvas follows the step, unless two events are being compared.
-    chooseRun(
-      isPicked && picked.selection.a !== undefined
-        ? (chosenRun ?? defaultRun(previous))
-        : undefined,
+    pickKey(undefined);
+    // The lanes follow the step, unless two events are being compared.
+    keepRun(
+      isPicked && picked.selection.a !== undefined ? (keptRun ?? defaultRun(previous)) : undefined,
     );
     if (!isPicked || previous.steps.length === play.steps.length) setPicked(undefined);
   }
   const shown = must(
-    playSceneOf(played, chosenRun, isPicked ? picked.selection : {}),
+    playSceneOf(played, keptRun, isPicked ? picked.selection : {}, pickedKey),
     'the start of the run',
   );
   const moves = playMovesOf(played, shown, {
     onNote,
     onSelect: (step, selection) => setPicked({ step, selection }),
   });
-  return { shown, moves, chooseRun, onNote, note: note ?? play.steps.at(-1)?.reason };
+  const follow = (key: string) => {
+    pickKey(key);
+    moves.follow(key);
+  };
+  return { shown, moves: { ...moves, follow }, onNote, note: note ?? play.steps.at(-1)?.reason };
 }
 
 function PlayerView({ played }: { readonly played: Played }) {
-  const { experiment, play } = played;
-  const { shown, moves, chooseRun, note, onNote } = usePlayScene(played);
-  const { scene, leadScene, run } = shown;
-  const graph = useRunGraph(experiment, run);
+  const { experiment, play, way, other } = played;
+  const { shown, moves, note, onNote } = usePlayScene(played);
+  const { scene, leadScene } = shown;
+  const { followed } = scene;
   const player = useAutoPlay(played);
+  const breaking = useBreaking(experiment, useStable(player.replay));
+  const { comparison, move, nextDifference } = useComparison(played, onNote);
+  const replays = useReplays(played);
   usePrefetch(played);
   const isPresenting = useAddressQuery()['present'] === '1';
-  const [hasPanel, setHasPanel] = useState(true);
-  const [hasTable, setHasTable] = useState(false);
+  const [panel, setPanel] = useState<'reason' | 'search'>();
+  const [below, setBelow] = useState<'tracks' | 'lanes' | 'events'>('tracks');
+  const [wantsGraph, setWantsGraph] = useState(false);
   const [isPickingKey, setPickingKey] = useState(false);
   const [isAddingRun, setAddingRun] = useState(false);
-  const keys = useShallow((all: readonly string[]) => all.toSorted())(shown.keys);
-  const follow = useStable(moves.follow);
   const togglePlay = useStable(player.toggle);
-  const take = useStable((line: string) => openWay([...linesOf(play), line]));
   const pausing = (action: () => void) => () => {
     player.pause();
     action();
   };
-  const addRun = useStable(pausing(() => setAddingRun(true)));
+  const take = useStable((line: string) => pausing(() => openWay([...linesOf(play), line]))());
+  const addRun = pausing(() => setAddingRun(true));
+  const shownPanel =
+    scene.anchor === undefined
+      ? panel === 'search' && !breaking.panel
+        ? undefined
+        : panel
+      : 'reason';
+  const closePanel = () =>
+    scene.anchor === undefined ? setPanel(undefined) : moves.stopComparing();
+  const togglePanel = (which: typeof panel) =>
+    shownPanel === which ? closePanel() : setPanel(which);
 
   useCommandKeys({
     ...moveCommands(moves),
@@ -104,72 +132,193 @@ function PlayerView({ played }: { readonly played: Played }) {
     play: () => (isPresenting && !player.isPlaying ? goOn() : player.toggle()),
     faster: () => (isPresenting ? goOn() : player.changeSpeed(1)),
     slower: () => player.changeSpeed(-1),
-    follow: () => setPickingKey(keys.length > 0),
+    follow: () => setPickingKey(shown.keys.length > 0),
     why: () => {
-      flushSync(() => setHasPanel(true));
+      flushSync(() => setPanel('reason'));
       focusReason();
     },
     leave: () =>
-      scene.anchor === undefined && isPresenting
-        ? changeQuery({ present: undefined })
-        : moves.stopComparing(),
-    'toggle-table': () => setHasTable(!hasTable),
-    'toggle-panel': () => setHasPanel(!hasPanel),
+      shownPanel === undefined && isPresenting ? changeQuery({ present: undefined }) : closePanel(),
+    'toggle-table': () => setBelow(below === 'events' ? 'lanes' : 'events'),
+    'toggle-panel': () => togglePanel('reason'),
+    'toggle-code': () => setWantsGraph(!wantsGraph),
+    'move-earlier': pausing(() => move(-1)),
+    'move-later': pausing(() => move(1)),
+    ...(comparison && { 'next-difference': nextDifference }),
   });
 
+  const [step, count] = [play.steps.length, way.steps.length];
+  const replay = replays[experiment.level];
+  const verdict = replay?.ok ? replay.value.verdict : undefined;
+  const isDue =
+    verdict !== undefined && (play.isOver || (verdict.status === 'broken' && verdict.step <= step));
+  const sentence =
+    (breaking.headline && [breaking.headline]) ||
+    (scene.pair === undefined
+      ? ((comparison && differenceSentence(comparison, step)) ??
+        headlineOf(experiment, play, followed, shown.sentence, verdict))
+      : shown.sentence);
+  const record = leadScene?.head.record;
+  const question =
+    record?.kind === 'cache.read'
+      ? `Why did it get ${gotText(record)?.replace(/^an? /u, 'this ') ?? 'this'}?`
+      : play.isOver
+        ? 'Results'
+        : 'Details';
+  const link = (which: typeof panel, text: string) => (
+    <span>
+      <Button
+        variant="link"
+        aria-expanded={shownPanel === which}
+        preventFocusOnPress
+        data-testid={which === 'reason' ? 'step-why' : 'search-link'}
+        onPress={() => togglePanel(which)}
+      >
+        {text}
+      </Button>
+    </span>
+  );
+  const Chevron = below === 'tracks' ? ChevronUp : ChevronDown;
   return (
-    <main className={stepStyles['stepper']}>
-      <PlayHeadline played={played} shown={shown} isPlaying={player.isPlaying} />
-      <div className={stepStyles['stage']}>
-        <ReplayNotice />
-        <RunSwitch runs={play.runs} shown={run} onShow={chooseRun} />
-        <NodesAtStep
-          key={run}
-          dag={graph}
-          lead={leadScene?.timeline === scene.timeline ? leadScene.head : undefined}
-          scene={scene}
+    <main
+      className={`${stepStyles['step']} ${styles['lab']}`}
+      data-searching={breaking.isSearching || undefined}
+    >
+      <HeadlineBand
+        sentence={sentence}
+        speech={
+          player.isPlaying || (breaking.isSearching && breaking.headline !== undefined)
+            ? 'sampled'
+            : undefined
+        }
+        isPresenting={isPresenting}
+        facts={
+          <>
+            <span>
+              <span title={timeText(leadScene?.head ?? scene.head)} data-testid="step-number">
+                {step < count ? `Step ${step} of ${count}` : `Step ${step}`}
+              </span>
+              {followed !== undefined && (
+                <>
+                  {' for '}
+                  <Picker
+                    label="Follow"
+                    isLink
+                    choices={shown.keys.toSorted()}
+                    value={followed}
+                    onChange={moves.follow}
+                    isOpen={isPickingKey}
+                    onOpenChange={setPickingKey}
+                  />
+                </>
+              )}
+            </span>
+            {breaking.link !== undefined && link('search', breaking.link)}
+            {link('reason', question)}
+            {comparison?.differences.some((one) => one.step !== step) && (
+              <span>
+                <Button variant="link" preventFocusOnPress onPress={nextDifference}>
+                  Next difference
+                </Button>
+              </span>
+            )}
+            {isDue && experiment.rule && (
+              <span className="ellipsis" title={verdictText(verdict)} data-testid="verdict">
+                {verdictText(verdict)}
+              </span>
+            )}
+            {breaking.warning}
+          </>
+        }
+      >
+        {breaking.buttons}
+      </HeadlineBand>
+      <ReplayNotice />
+      <StripRow
+        subject="This order"
+        level={experiment.level}
+        other={other?.level}
+        outcomes={outcomesOf(experiment, replays, breaking.search)}
+        onToggle={() => changeView({ mode: other ? 'play' : 'compare' })}
+      />
+      <div className={stepStyles['middle']} data-low={below !== 'tracks' || undefined} data-region>
+        <Pictures
+          played={played}
+          comparison={below === 'tracks' ? comparison : undefined}
+          shown={shown}
           moves={moves}
-        />
-        <div className={styles['note']}>
-          {note !== undefined && <Notice tone="info">{note}</Notice>}
-        </div>
-        <MovesBar
-          isPlaying={player.isPlaying}
-          speeds={player.speeds}
-          speed={player.speed}
-          onSpeed={player.setSpeed}
-          follow={
-            scene.followed === undefined
-              ? undefined
-              : {
-                  choices: keys,
-                  value: scene.followed,
-                  onChange: follow,
-                  isOpen: isPickingKey,
-                  onOpenChange: setPickingKey,
-                }
-          }
-          onPlay={togglePlay}
-          hasTable={hasTable}
-          isPresenting={isPresenting}
-        />
-        {hasTable ? (
-          <StepEvents scene={scene} moves={moves} />
+          isLow={below !== 'tracks'}
+          wantsGraph={wantsGraph}
+          onTake={take}
+        >
+          <AddRunMenu experiment={experiment} onAdd={addRun} />
+        </Pictures>
+        {note !== undefined && (
+          <div className={styles['note']}>
+            <Notice tone="info">{note}</Notice>
+          </div>
+        )}
+        {shownPanel === 'search' && (
+          <Panel label="About the search" onClose={closePanel}>
+            {breaking.panel}
+          </Panel>
+        )}
+        {shownPanel === 'reason' && (
+          <Panel label="About this step" onClose={closePanel}>
+            <Reason
+              played={played}
+              shown={shown}
+              moves={moves}
+              verdict={isDue ? verdict : undefined}
+            />
+          </Panel>
+        )}
+      </div>
+      <div className={stepStyles['foot']} data-below={below} data-region>
+        {below === 'tracks' ? (
+          <>
+            <Transport isPlaying={player.isPlaying} onPlay={togglePlay} />
+            <LabTracks
+              played={played}
+              comparison={comparison}
+              followed={followed}
+              verdict={verdict}
+              onMove={(from, to) => move(to - from, from)}
+            />
+          </>
         ) : (
-          <PlayLanes
-            played={played}
-            shown={shown}
-            moves={moves}
+          <MovesBar
+            isPlaying={player.isPlaying}
+            speeds={player.speeds}
+            speed={player.speed}
+            onSpeed={player.setSpeed}
+            onPlay={togglePlay}
+            hasTable={below === 'events'}
             isPresenting={isPresenting}
-            onTake={take}
           />
         )}
-        <WaySwitch />
+        <div className={styles['menus']}>
+          <OrderMenu search={breaking.search} onFind={breaking.open} />
+          <Button
+            variant="plain"
+            aria-expanded={below !== 'tracks'}
+            preventFocusOnPress
+            onPress={() => setBelow(below === 'tracks' ? 'lanes' : 'tracks')}
+          >
+            Lanes
+            <Chevron size={15} aria-hidden />
+          </Button>
+        </div>
       </div>
-      {hasPanel && (
-        <PlayPanel played={played} shown={shown} moves={moves}>
-          <Tray played={played} onTake={take} onAnotherRun={addRun} />
-        </PlayPanel>
+      {below === 'events' && <StepEvents scene={scene} moves={moves} />}
+      {below === 'lanes' && (
+        <PlayLanes
+          played={played}
+          shown={shown}
+          moves={moves}
+          isPresenting={isPresenting}
+          onTake={take}
+        />
       )}
       {isAddingRun && (
         <AnotherRun experiment={experiment} onTake={take} onClose={() => setAddingRun(false)} />

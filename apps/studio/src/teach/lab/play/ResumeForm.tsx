@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { Button } from '../../../base/ui/Button.tsx';
 import { Field } from '../../../base/ui/Field.tsx';
 import { changeExperiment, openWay } from '../lab-store.ts';
-import { nodeName, valueText } from '../schedule-grid/cells.ts';
+import { nodeName, valueText } from './cells.ts';
 import { typedValue } from '../setup/typed-value.ts';
 import styles from './Play.module.css';
 
@@ -45,7 +45,7 @@ export function ResumeForm({ run, wait, lines, resumes }: ResumeFormProps) {
           label={`Value for ${name}`}
           isLabelHidden
           isMono
-          hint="JSON or text. Empty, it times out. Search resumes with it too."
+          hint="JSON or text. Empty, it times out. A search resumes with it too."
           value={text}
           error={error}
           onChange={setText}

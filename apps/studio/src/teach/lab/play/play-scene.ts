@@ -1,6 +1,6 @@
-/** Resolves a play to the scenes and the sentence that Play shows. Pure. */
+/** Resolves a play to the scenes and the sentence that the Lab shows. Pure. */
 import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
-import { MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
+import { type LabStep, MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
 import { leadOf, momentAt, pairOf, rankedKeys, type Scene } from '../../../inspect/step/scene.ts';
 import { pairSentence, stepSentence } from '../../../inspect/step/step-sentence.ts';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
@@ -33,6 +33,27 @@ function keysOf({ experiment, play, way }: Played): string[] {
   ];
 }
 
+/** The picture goes with the steps: it shows the preferred key, unless the last step that had keys had others. */
+function keyOfLastStep(
+  { steps, accesses, records }: PlayResult,
+  preferred: string | undefined,
+): string | undefined {
+  const keysOfStep = (
+    { move: made, recordsFrom, recordsTo }: LabStep,
+    at: number,
+  ): readonly string[] => {
+    const move = 'message' in made ? made.message : made;
+    if (move.kind !== 'node') return 'keys' in move ? move.keys : 'key' in move ? [move.key] : [];
+    const merged = records
+      .slice(recordsFrom, recordsTo)
+      .filter((one) => one.kind === 'storage.merged');
+    return [...accesses.filter(({ step }) => step === at + 1), ...merged].map(({ key }) => key);
+  };
+  const at = steps.findLastIndex((step, index) => keysOfStep(step, index).length > 0);
+  const keys = steps[at] ? keysOfStep(steps[at], at) : [];
+  return keys.find((key) => key === preferred) ?? keys[0] ?? preferred;
+}
+
 function lastStepSentence({ steps }: PlayResult, described: Sentence | undefined): Sentence {
   const last = steps.at(-1);
   if (last === undefined) return described ?? [];
@@ -47,7 +68,12 @@ function lastStepSentence({ steps }: PlayResult, described: Sentence | undefined
 }
 
 /** `undefined` if the run has no event. */
-export function playSceneOf(played: Played, chosenRun: string | undefined, selection: Selection) {
+export function playSceneOf(
+  played: Played,
+  chosenRun: string | undefined,
+  selection: Selection,
+  pickedKey: string | undefined,
+) {
   const { experiment, play } = played;
   const run =
     play.runs.find(({ name, status }) => name === chosenRun && status !== 'planned')?.name ??
@@ -56,7 +82,7 @@ export function playSceneOf(played: Played, chosenRun: string | undefined, selec
   const last = timeline.steps.at(-1);
   if (last === undefined) return undefined;
   const keys = keysOf(played);
-  const followed = experiment.view.key ?? keys[0];
+  const followed = pickedKey ?? keyOfLastStep(play, experiment.view.key) ?? keys[0];
   const picked = momentAt(timeline, selection.t);
   const anchor = momentAt(timeline, selection.a);
   const pair = pairOf(timeline, anchor, momentAt(timeline, selection.b));
@@ -74,10 +100,7 @@ export function playSceneOf(played: Played, chosenRun: string | undefined, selec
   const actorTimeline = timelineOfRun(play, actor);
   const lead =
     momentAt(actorTimeline, selection.t) ?? leadOfLastStep(play, actorTimeline, followed);
-  const described = lead && [
-    ...(actor === MAIN_RUN || !lead.isOwn ? [] : [`${actor} · `]),
-    ...stepSentence(actorTimeline, lead, followed),
-  ];
+  const described = lead && stepSentence(actorTimeline, lead, followed);
   return {
     run,
     keys,

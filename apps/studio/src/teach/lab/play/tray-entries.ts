@@ -8,7 +8,7 @@ import {
   type PlayResult,
 } from '@stormglass/contract/lab';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
-import { cellOfMove } from '../schedule-grid/cells.ts';
+import { cellOfMove } from './cells.ts';
 
 export const DIGIT_MAX = 9;
 

@@ -1,8 +1,9 @@
 /** Plays the open experiment whenever it changes. The previous outcome stays until the next one is there. */
 import { type Experiment, type PlayResult, scheduleLines } from '@stormglass/contract/lab';
-import { type Result, succeed } from '@stormglass/core';
+import { type ConsistencyLevel, type Result, succeed } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { whileBusy } from '../../../base/ui/busy.ts';
+import { levelsOf } from '../compare/comparison.ts';
 import { labStore } from '../lab-store.ts';
 import { playLines, shownLines } from '../play-cache.ts';
 
@@ -12,13 +13,26 @@ export interface Played {
   readonly play: PlayResult;
   /** The play of the whole way, including the steps that were taken back. */
   readonly way: PlayResult;
+  /** Both at the second level, while there are two. */
+  readonly other?: Plays & { readonly level: ConsistencyLevel };
 }
 
-async function playedOf(experiment: Experiment): Promise<Result<Played>> {
+type Plays = Pick<Played, 'play' | 'way'>;
+
+async function playsOf(experiment: Experiment): Promise<Result<Plays>> {
   const play = await playLines(experiment, shownLines(experiment));
   if (!play.ok) return play;
   const way = await playLines(experiment, scheduleLines(experiment.schedule));
-  return succeed({ experiment, play: play.value, way: way.ok ? way.value : play.value });
+  return succeed({ play: play.value, way: way.ok ? way.value : play.value });
+}
+
+async function playedOf(experiment: Experiment): Promise<Result<Played>> {
+  const own = await playsOf(experiment);
+  if (!own.ok) return own;
+  if (experiment.view.mode !== 'compare') return succeed({ experiment, ...own.value });
+  const [level] = levelsOf(experiment);
+  const other = await playsOf({ ...experiment, level });
+  return other.ok ? succeed({ experiment, ...own.value, other: { level, ...other.value } }) : other;
 }
 
 export function usePlayed(): Result<Played> | undefined {

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { namesText } from '../../../base/text/phrases.ts';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { playLines } from '../play-cache.ts';
-import { isRead } from '../schedule-grid/cells.ts';
+import { isRead } from '../play/cells.ts';
 
 const STEPS_MAX = 500;
 

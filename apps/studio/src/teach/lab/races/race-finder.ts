@@ -72,6 +72,9 @@ const ruleAgainstAll = (anomalies: readonly AnomalyName[]) => ({
   source: `export default (way) => ${[...anomalies.map((name) => `!way.${name}`), 'true'].join(' && ')}`,
 });
 
+/** The Lab's rule unless the experiment has one. */
+export const NO_ANOMALY = ruleAgainstAll(ANOMALIES);
+
 /**
  * A write skew on one key also loses a write where the last writer wins, and a DAG that races with its copy
  * mostly does so with other inputs too. Each is one race, not two.

@@ -15,7 +15,7 @@ import { canonicalJson } from '@stormglass/core';
 import { countText } from '../../../base/text/format-amount.ts';
 import { whereText } from '../../../base/text/query-text.ts';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
-import { valueText } from '../schedule-grid/cells.ts';
+import { valueText } from '../play/cells.ts';
 import { dagOfRun, playedRuns, targetName } from '../run-dag.ts';
 import { withTellingParts } from './telling-parts.ts';
 

@@ -17,7 +17,7 @@ test.each([
     { serializable: { ...holds, tried: 6, unjudged: 6, unfinished: 6 } },
     'No level prevents it. At Serializable, its runs fail.',
   ],
-  [{ causal: sampled }, 'A sample of ways did not show it at Causal.'],
+  [{ causal: sampled }, 'A sample of orders did not show it at Causal.'],
   [{ causal: undefined }, 'Some levels have no verdict.'],
 ])('only a complete search says that a level prevents a race: %#', (others, text) => {
   expect(preventionText(levelsWith(others), false)).toBe(text);

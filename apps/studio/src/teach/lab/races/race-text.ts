@@ -70,7 +70,7 @@ export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: bo
     all.format(some.map((one) => levelWords(one)));
   return [
     holding.length > 0 && `${names(holding)} ${holding.length === 1 ? 'prevents' : 'prevent'} it.`,
-    sampled.length > 0 && `A sample of ways did not show it at ${names(sampled)}.`,
+    sampled.length > 0 && `A sample of orders did not show it at ${names(sampled)}.`,
     isOpen && (isSearching ? 'Trying the other levels…' : 'Some levels have no verdict.'),
   ]
     .filter((text) => text !== false)
@@ -92,11 +92,11 @@ export function racesHeadline(report: RaceReport): string {
     return 'No verdict: nothing ran side by side.';
   const isSure = (one: Conclusion | undefined) => one === 'holds' || one === 'nothing-concurrent';
   if (!conclusions.every((one) => isSure(one) || one === 'not-found'))
-    return 'No verdict: some ways could not be judged.';
+    return 'No verdict: some orders could not be judged.';
   if (trials.some(({ result }) => result !== undefined && result.unfinished > 0))
     return 'No race found, but runs failed.';
   if (blindSpotsOf(report).length > 0) return 'No race found, but not all was judged.';
   return conclusions.every((one) => isSure(one)) && omissions.length === 0
     ? 'No race with these rivals, inputs and data.'
-    : 'No race in the ways that were tried.';
+    : 'No race in the orders that were tried.';
 }

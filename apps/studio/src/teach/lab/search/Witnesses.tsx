@@ -27,7 +27,7 @@ export function Witnesses({ verdict: { witnesses, missing } }: { readonly verdic
   return (
     <section aria-label="Values in this order">
       <div className={styles['row']}>
-        <h3>Values in this order</h3>
+        <h2>Values in this order</h2>
         {keys.length === 1 && (
           <small className={styles['key']}>
             <code>{keys[0]}</code>

@@ -2,10 +2,8 @@
 import { type Experiment, formatMove } from '@stormglass/contract/lab';
 import { useEffect, useState } from 'react';
 import { ActionDialog } from '../../../base/ui/ActionDialog.tsx';
-import { Button } from '../../../base/ui/Button.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { Select } from '../../../base/ui/Select.tsx';
-import { labStore } from '../lab-store.ts';
 import { messageOf } from '../open/sources.ts';
 import { useSpace } from '../open/use-space.ts';
 import { applyChange } from './apply-change.ts';
@@ -56,8 +54,8 @@ function useOffers(experiment: Experiment) {
 
 interface AnotherRunProps {
   readonly experiment: Experiment;
-  /** Takes the step that starts the run. Without it, the run is only planned. */
-  readonly onTake?: (line: string) => void;
+  /** Takes the step that starts the run. */
+  readonly onTake: (line: string) => void;
   readonly onClose: () => void;
 }
 
@@ -84,16 +82,11 @@ export function AnotherRun({ experiment: current, onTake, onClose }: AnotherRunP
     ];
     const { dags, functions } = prepared.experiment;
     const refusal = form.error ?? (await applyChange(experiment, { dags, functions, runs }, space));
-    if (refusal === undefined) onTake?.(formatMove({ kind: 'start', run: name }));
+    if (refusal === undefined) onTake(formatMove({ kind: 'start', run: name }));
     return refusal;
   }
   return (
-    <ActionDialog
-      title={onTake ? 'Another run starts' : 'Add a run'}
-      action={onTake ? 'Start' : 'Add'}
-      perform={add}
-      onClose={onClose}
-    >
+    <ActionDialog title="Another run starts" action="Start" perform={add} onClose={onClose}>
       <div className={styles['fields']}>
         <Select
           label="Run"
@@ -118,17 +111,5 @@ export function AnotherRun({ experiment: current, onTake, onClose }: AnotherRunP
         problem === undefined && <p role="status">Loading…</p>
       )}
     </ActionDialog>
-  );
-}
-
-export function AddRunButton() {
-  const [experiment, setExperiment] = useState<Experiment>();
-  return (
-    <>
-      <Button onPress={() => setExperiment(labStore.getState().open?.experiment)}>Add a run</Button>
-      {experiment && (
-        <AnotherRun experiment={experiment} onClose={() => setExperiment(undefined)} />
-      )}
-    </>
   );
 }

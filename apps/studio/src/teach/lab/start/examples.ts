@@ -1,24 +1,27 @@
-/** The examples of the Lab's start page. Each is loaded when it is chosen. */
-import { type Experiment, experiment } from '@stormglass/contract/lab';
-import { type LabMode, openExperiment } from '../lab-store.ts';
+/** The Lab's examples. Each is loaded when it is chosen. */
+import { experiment } from '@stormglass/contract/lab';
+import { openExperiment } from '../lab-store.ts';
+import { deposit } from './deposit.ts';
 
 export interface LabExample {
   readonly title: string;
   readonly summary: string;
   readonly load: () => Promise<{ readonly experiment: unknown }>;
-  /** The most telling mode comes first. */
-  readonly modes: readonly Exclude<LabMode, 'races' | 'concurrent'>[];
-  /** The schedule with which Compare opens. */
+  /** A schedule with which it opens at two levels. */
   readonly compared?: readonly string[];
 }
 
-export const labExamples: readonly LabExample[] = [
+const examples: readonly LabExample[] = [
+  {
+    title: 'Deposit',
+    summary: 'Two runs each add to the balance that they have read. Can you make money vanish?',
+    load: () => Promise.resolve({ experiment: deposit }),
+  },
   {
     title: 'Timeline',
     summary:
       'Ann posts from two devices while Ben posts too. Do Cleo and Dan see the same, and is a post lost?',
     load: () => import('virtual:lab-example/timeline'),
-    modes: ['search', 'compare', 'play'],
     compared: [
       'write posts:ben',
       'main.phone@w1 all posts:ann',
@@ -37,7 +40,6 @@ export const labExamples: readonly LabExample[] = [
     summary:
       'Ann asks and Ben answers. A reader sees the answer, then looks for its question on another worker.',
     load: () => import('./missing-question.ts'),
-    modes: ['search', 'compare', 'play'],
     compared: ['chat.ann@w1 call', 'chat.ben@w1 call', 'main.inbox@w1 call', 'main.thread@w2 call'],
   },
   {
@@ -45,35 +47,39 @@ export const labExamples: readonly LabExample[] = [
     summary:
       'Three likes land on three replicas of one counter. Deliver, hold or drop their gossip: can you lose a like?',
     load: () => import('virtual:lab-example/likes'),
-    modes: ['play', 'search'],
   },
   {
     title: 'Weather',
     summary:
       'Six functions rank four years of Seattle’s weather. Crash a worker halfway and watch the run recover.',
     load: () => import('virtual:lab-example/weather'),
-    modes: ['play'],
   },
   {
     title: 'Composition',
     summary: 'Increment, then square: the smallest DAG there is, one step at a time.',
     load: () => import('virtual:lab-example/composition'),
-    modes: ['play'],
   },
 ];
 
-export function openExample(
-  example: Experiment,
-  mode: LabMode,
-  lines: readonly string[] = [],
-): void {
+export const labExamples = examples.flatMap(({ compared, ...example }): LabExample[] =>
+  compared === undefined
+    ? [example]
+    : [
+        example,
+        {
+          ...example,
+          title: `${example.title}, at two levels`,
+          summary: 'An order in which they differ.',
+          compared,
+        },
+      ],
+);
+
+export async function loadExample({ load, compared }: LabExample): Promise<void> {
+  const loaded = experiment.parse((await load()).experiment);
+  const view = { ...loaded.view, mode: compared ? 'compare' : 'play' } as const;
   openExperiment(
-    { ...example, schedule: lines.join('\n'), view: { ...example.view, mode } },
+    { ...loaded, schedule: compared?.join('\n') ?? loaded.schedule, view },
     { isTrusted: true },
   );
-}
-
-export async function loadExample({ load, compared }: LabExample, mode: LabMode): Promise<void> {
-  const loaded = await load();
-  openExample(experiment.parse(loaded.experiment), mode, mode === 'compare' ? compared : []);
 }

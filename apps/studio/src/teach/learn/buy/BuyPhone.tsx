@@ -8,8 +8,8 @@ import {
   useClass,
 } from '../../../base/class/class-store.ts';
 import { Frame } from '../Frame.tsx';
-import { outcomeOf, TITLE } from './round-words.ts';
-import { TapVersions } from './TapVersions.tsx';
+import { headlineOf, outcomeOf, TITLE } from './round-words.ts';
+import { TapPicture } from './TapPicture.tsx';
 import styles from './Buy.module.css';
 
 const mayBuyIn = (round: RoundState): boolean =>
@@ -62,21 +62,20 @@ export function BuyPhone() {
   );
 }
 
-const labelsFor = (mine: Tap) => (one: Tap) => (one === mine ? <b>You</b> : 'Another');
-
 function Outcome({ round, mine }: { readonly round: RoundState; readonly mine: Tap }) {
   const { title, detail } = outcomeOf(mine, round);
-  const [first, ...rest] = round.others ?? [];
-  const versions = {
-    taps: first === undefined ? [mine] : [first, mine, ...rest],
-    labelOf: labelsFor(mine),
-  };
+  const { text, verdict } = headlineOf(round, undefined);
   return (
     <section className={styles['outcome']} data-status={mine.status}>
       <small>Round {round.round}</small>
       <h1>{title}</h1>
       <p>{detail}</p>
-      <TapVersions {...versions} />
+      <TapPicture round={round} mine={mine} />
+      {verdict !== undefined && (
+        <small>
+          {text} {verdict}
+        </small>
+      )}
     </section>
   );
 }

@@ -1,7 +1,8 @@
 /** A round on the projector: whose update was lost, and why. The followers' phones show Buy meanwhile. */
 import type { RoundState, ShopRepairs } from '@stormglass/contract';
 import { QrCode, X } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { withBase } from '../../../base/address/base-path.ts';
 import { lead, stopLeading } from '../../../base/class/class-actions.ts';
 import {
   isInClass,
@@ -17,8 +18,9 @@ import { usePageTitle } from '../../../base/ui/use-page-title.ts';
 import { useKeys } from '../present/use-keys.ts';
 import { Repairs } from './Repairs.tsx';
 import { type Headline, headlineOf, remarksOn, TITLE } from './round-words.ts';
-import { comparedIn, layoutOf, stacksOf } from './stack-layout.ts';
-import { Explanation, Stacks } from './Stacks.tsx';
+import { RoundPicture } from './RoundPicture.tsx';
+import { comparedIn, stacksOf } from './stack-layout.ts';
+import { useReplay } from './use-replay.ts';
 import { useRoundActions } from './use-round-actions.ts';
 import frame from '../present/Presenter.module.css';
 import styles from './Buy.module.css';
@@ -70,7 +72,16 @@ export function BuyWall({ onLeave }: { readonly onLeave: () => void }) {
       </header>
       {current === undefined ? (
         <main>
-          <Head headline={BEFORE_ROUNDS} remarks="" />
+          <Head headline={BEFORE_ROUNDS} />
+          <RoundPicture
+            round={undefined}
+            shown={undefined}
+            moving={[]}
+            stacks={[]}
+            chosen={undefined}
+            pair={[]}
+            onChoose={() => undefined}
+          />
         </main>
       ) : (
         <Round key={current.round} round={current} before={before} />
@@ -91,7 +102,13 @@ export function BuyWall({ onLeave }: { readonly onLeave: () => void }) {
   );
 }
 
-function Head({ headline, remarks }: { readonly headline: Headline; readonly remarks: string }) {
+function Head({
+  headline,
+  children,
+}: {
+  readonly headline: Headline;
+  readonly children?: ReactNode;
+}) {
   const { text, verdict, tone, detail } = headline;
   return (
     <div role="status">
@@ -99,7 +116,7 @@ function Head({ headline, remarks }: { readonly headline: Headline; readonly rem
         {text} <span data-tone={tone}>{verdict}</span>
       </h1>
       <p>
-        {detail} <b>{remarks}</b>
+        {detail} {children}
       </p>
     </div>
   );
@@ -112,30 +129,48 @@ interface RoundProps {
 
 function Round({ round, before }: RoundProps) {
   const [chosenId, choose] = useState<string>();
-  const all = stacksOf(round.taps ?? []);
-  const layout = layoutOf(all);
-  const shown = layout.stacks;
-  const sizeMax = Math.max(...shown.map(({ taps }) => taps.length));
+  const { shown, moving } = useReplay(round);
+  const stacks = stacksOf(shown.taps ?? []);
   const chosen =
-    shown.find(({ id }) => id === chosenId) ??
-    shown.findLast(({ taps }) => taps.length === sizeMax);
+    stacks.find(({ id }) => id === chosenId) ??
+    stacks.findLast(({ kind }) => kind === 'read') ??
+    stacks[0];
   useKeys(undefined, (key) => {
-    const next = shown[shown.findIndex((stack) => stack === chosen) + (MOVES.get(key) ?? Infinity)];
+    const next =
+      stacks[stacks.findIndex((stack) => stack === chosen) + (MOVES.get(key) ?? Infinity)];
     if (next !== undefined) choose(next.id);
   });
-  const left =
-    shown.length < all.length
-      ? ` Here are the ${shown.length} largest of ${all.length} stacks.`
-      : '';
+  const pair = chosen === undefined ? [] : comparedIn(stacks, chosen);
+  const [run, other] = (pair.length > 0 ? pair.toReversed() : (chosen?.taps.slice(0, 1) ?? [])).map(
+    ({ invocation }) => invocation,
+  );
+  const query =
+    other === undefined
+      ? ''
+      : `?${new URLSearchParams({ t: 'live', key: round.key, with: other })}`;
   return (
     <main>
-      <Head headline={headlineOf(round, before)} remarks={remarksOn(round) + left} />
-      {chosen !== undefined && (
-        <>
-          <Stacks layout={layout} chosen={chosen} onChoose={choose} />
-          <Explanation round={round} stack={chosen} taps={comparedIn(all, chosen)} />
-        </>
-      )}
+      <Head headline={headlineOf(shown, before)}>
+        {remarksOn(shown)}{' '}
+        {run !== undefined && (
+          <a
+            href={withBase(`/s/class/d/${encodeURIComponent(round.dag)}/r/${run}${query}`)}
+            target="_blank"
+            rel="noreferrer"
+          >
+            Why?
+          </a>
+        )}
+      </Head>
+      <RoundPicture
+        round={round}
+        shown={shown}
+        moving={moving}
+        stacks={stacks}
+        chosen={chosen}
+        pair={pair}
+        onChoose={choose}
+      />
     </main>
   );
 }
@@ -146,8 +181,10 @@ function Controls({ round }: { readonly round: RoundState | undefined }) {
   const needsRepair = (round?.counts.lost ?? 0) > 0;
   return (
     <footer>
-      <strong>Real runs</strong>
-      <p>{round && `Round ${round.round} · `}Taps of one second start together, up to 16</p>
+      <p>
+        {round && `Round ${round.round} · `}Real runs. Only their timing is arranged: those that
+        start together wait for each other before they commit.
+      </p>
       {round && (
         <span>
           Level <b>{levelWords(round.consistency)}</b>

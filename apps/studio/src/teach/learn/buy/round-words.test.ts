@@ -1,7 +1,8 @@
 import type { RoundState, Tap } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { headlineOf, orderOf, outcomeOf, remarksOn } from './round-words.ts';
-import { comparedIn, layoutOf, stacksOf } from './stack-layout.ts';
+import { headlineOf, outcomeOf, remarksOn } from './round-words.ts';
+import { withoutTaps } from './use-replay.ts';
+import { comparedIn, fittingOf, stacksOf } from './stack-layout.ts';
 
 /** One stack for each size, whose last tap counts. */
 const tapsOf = (sizes: readonly number[], attempts = 1): Tap[] =>
@@ -11,6 +12,7 @@ const tapsOf = (sizes: readonly number[], attempts = 1): Tap[] =>
       read: 500 - index,
       wrote: 499 - index,
       attempts,
+      conflicts: attempts - 1,
     })),
   );
 
@@ -22,9 +24,11 @@ function roundOf(taps: Tap[], stock: number | undefined): RoundState {
 }
 
 test.each([
-  [tapsOf([1, 3]), 498, 'bad', 'read the same stock'],
+  [tapsOf([1, 3]), 498, 'bad', '2 updates were lost at Causal'],
   [tapsOf([1, 1], 2), 498, 'good', '2 runs had to start again'],
-  [tapsOf([1, 1]), 498, undefined, 'no two runs overlapped'],
+  [tapsOf([1, 1]), 498, undefined, 'read what the one before'],
+  [tapsOf([1, 1]).map((tap) => ({ ...tap, isAlone: true })), 498, undefined, 'each run was alone'],
+  [tapsOf([1, 1], 2).map((tap) => ({ ...tap, conflicts: 0 })), 498, undefined, 'after a fault'],
   [[...tapsOf([1, 1], 2), { status: 'failed' }], 498, undefined, 'No update was lost'],
   [[...tapsOf([1, 1], 2), { status: 'unjudged' }], 497, undefined, ''],
   [tapsOf([1, 1], 2), 490, undefined, 'something else has changed the stock'],
@@ -47,25 +51,31 @@ test('a failed or waiting tap is no sale, and the wall says so', () => {
   ]);
 });
 
-test('the wall has every name of 40 people, and beyond that the largest stacks', () => {
-  const sizesShown = (sizes: number[]) =>
-    layoutOf(stacksOf(tapsOf(sizes))).stacks.map(({ taps }) => taps.length);
-  const alone = Array.from({ length: 40 }, () => 1);
-  expect(sizesShown(alone)).toEqual(alone);
-  expect(sizesShown([1, 16, 3, 16, 15, 2, 14, 13])).toEqual([16, 16, 15, 14]);
-  expect(sizesShown([1, 200])).toEqual([200]);
+test('the wall has the newest stacks that fit, and always the chosen one', () => {
+  const shown = (sizes: number[], chosen?: number) => {
+    const stacks = stacksOf(tapsOf(sizes));
+    return fittingOf(stacks, stacks[chosen ?? -1]).map(({ taps }) => taps.length);
+  };
+  expect(shown([16, 14])).toEqual([16, 14]);
+  expect(shown([3, 16, 16, 15])).toEqual([16, 15]);
+  expect(shown([3, 16, 16, 15], 0)).toEqual([3, 15]);
+  expect(shown([1, 200])).toEqual([200]);
 });
 
-test('lone taps are compared with those before them, and only vectors have an order', () => {
-  const stacks = stacksOf(tapsOf([1, 4, 1, 1]));
-  expect(comparedIn(stacks, stacks[1]!)).toHaveLength(3);
-  expect(comparedIn(stacks, stacks[3]!).map(({ read }) => read)).toEqual([498, 497]);
-  const order = (...versions: Record<string, number>[]) =>
-    orderOf(versions.map((version) => ({ status: 'lost', version })));
-  expect(order({ a: 1 }, { b: 1 })).toBe('concurrent');
-  expect(order({ a: 1 }, { a: 1, b: 1 })).toBe('ordered');
-  expect(order({ a: 1 }, { b: 1 }, { b: 2 })).toBe('mixed');
-  expect(order({ lww: 1 }, { lww: 2 })).toBe('timestamps');
+test('a counted write stands beside a lost one of another worker, and a lone one after the one before', () => {
+  const taps = tapsOf([4, 1]).map((tap, at) => ({ ...tap, worker: at === 1 ? 'w2' : 'w1' }));
+  const stacks = stacksOf(taps);
+  expect(comparedIn(stacks, stacks[0]!)).toEqual([taps[3], taps[1]]);
+  expect(comparedIn(stacks, stacks[1]!)).toEqual([taps[3], taps[4]]);
+});
+
+test('a tap whose mark still travels is under way, and has not changed the stock', () => {
+  const shown = withoutTaps(roundOf(tapsOf([2, 2]), 498), [2, 3]);
+  expect(headlineOf(shown, undefined)).toMatchObject({
+    text: '2 bought a tea.',
+    verdict: 'The stock fell by 1.',
+  });
+  expect(remarksOn(shown)).toBe('2 orders are under way.');
 });
 
 test('a phone says who else read its stock', () => {

@@ -1,6 +1,6 @@
 /** The sentences of the wall and of a phone about a round. Pure. */
 import type { RoundState, Tap } from '@stormglass/contract';
-import { compareClocks, LWW_WRITER } from '@stormglass/core';
+import { levelWords } from '../../../base/text/levels.ts';
 
 export const TITLE = 'Everybody buys a tea';
 
@@ -17,7 +17,15 @@ export interface Headline {
   readonly detail: string;
 }
 
-const LOST_DETAIL = 'Those in one stack read the same stock, so their sales count as one.';
+/** Why nothing was lost in a round in which no run had a conflict. */
+function unlostText({ taps = [] }: RoundState): string {
+  const bought = taps.filter(({ status }) => status === 'counted');
+  if (bought.every(({ isAlone }) => isAlone === true))
+    return 'No update was lost, because each run was alone. Tap within ten seconds of each other.';
+  return bought.some(({ attempts = 1 }) => attempts > 1)
+    ? 'No update was lost, but no conflict shows why: runs started again after a fault.'
+    : 'No update was lost, because each run read what the one before it had written.';
+}
 
 /** The fall is the store's, so it also shows what the verdicts cannot explain. */
 export function headlineOf(round: RoundState, before: RoundState | undefined): Headline {
@@ -35,15 +43,16 @@ export function headlineOf(round: RoundState, before: RoundState | undefined): H
     const detail = `${some(counts.counted, 'sale', 'sales')} counted, so something else has changed the stock too.`;
     return { text, verdict, detail };
   }
-  if (counts.lost > 0) return { text, verdict, tone: 'bad', detail: LOST_DETAIL };
+  if (counts.lost > 0) {
+    const detail = `${some(counts.lost, 'update was', 'updates were')} lost at ${levelWords(round.consistency)}.`;
+    return { text, verdict, tone: 'bad', detail };
+  }
   if (counts.unjudged > 0) return { text, verdict, detail: '' };
-  const restarts = taps.filter(({ status, attempts = 1 }) => status === 'counted' && attempts > 1);
+  const restarts = taps.filter(
+    ({ status, conflicts = 0 }) => status === 'counted' && conflicts > 0,
+  );
   if (restarts.length === 0)
-    return {
-      text,
-      verdict,
-      detail: 'No update was lost, but no two runs overlapped. Tap together.',
-    };
+    return { text, verdict, detail: counts.waiting > 0 ? '' : unlostText(round) };
   const earlier =
     before !== undefined && before.counts.lost > 0
       ? ` Round ${before.round} lost ${before.counts.lost} of ${boughtIn(before)}.`
@@ -63,41 +72,6 @@ export function remarksOn({ counts: { waiting, failed, unjudged } }: RoundState)
     .join(' ');
 }
 
-export type Order = 'concurrent' | 'ordered' | 'mixed' | 'timestamps' | 'alone';
-
-/** How the versions of these taps stand to each other. */
-export function orderOf(taps: readonly Tap[]): Order {
-  const clocks = taps.map(({ version = {} }) => new Map(Object.entries(version)));
-  if (clocks.length < 2) return 'alone';
-  if (clocks.every((clock) => clock.size === 1 && clock.has(LWW_WRITER))) return 'timestamps';
-  const pairs = clocks.flatMap((a, at) => clocks.slice(at + 1).map((b) => compareClocks(a, b)));
-  if (pairs.every((order) => order === 'concurrent')) return 'concurrent';
-  return pairs.every((order) => order === 'before') ? 'ordered' : 'mixed';
-}
-
-export const ORDER_WORDS: Readonly<Record<Order, readonly [claim: string, reason: string]>> = {
-  concurrent: [
-    'These writes are concurrent.',
-    'Each is ahead in its own column, so none of them had seen the others.',
-  ],
-  ordered: [
-    'These writes come one after another.',
-    'No row is behind the one above it in any column, so each had seen that one.',
-  ],
-  mixed: [
-    'Compare these writes column by column.',
-    'Two are concurrent if each is ahead of the other somewhere.',
-  ],
-  timestamps: [
-    'At this level a write has a timestamp, and no vector.',
-    'The latest one, with the largest number, replaces the others, whatever it had seen.',
-  ],
-  alone: [
-    'Nobody else read this stock.',
-    'A write copies the vector that it read, and raises its own entry.',
-  ],
-};
-
 export interface Outcome {
   readonly title: string;
   readonly detail: string;
@@ -114,7 +88,10 @@ function readSentence({ read, wrote }: Tap, others: readonly Tap[], otherCount: 
 export function outcomeOf(mine: Tap, { others = [], otherCount = 0 }: RoundState): Outcome {
   const read = readSentence(mine, others, otherCount);
   if (mine.status === 'waiting')
-    return { title: 'Your order is under way.', detail: 'Taps of one second start together.' };
+    return {
+      title: 'Your order is under way.',
+      detail: 'It waits up to ten seconds for a classmate’s, so that they run together.',
+    };
   if (mine.status === 'failed') return { title: 'Your order failed.', detail: mine.detail ?? '' };
   if (mine.status === 'unjudged')
     return { title: 'You bought a tea.', detail: 'No trace shows whether your update counted.' };
@@ -124,5 +101,6 @@ export function outcomeOf(mine: Tap, { others = [], otherCount = 0 }: RoundState
   }
   const beside = otherCount > 0 ? ' The stock went on from your write alone.' : '';
   const again = (mine.attempts ?? 1) > 1 ? ' Your run had to start again.' : '';
-  return { title: 'Your update counted.', detail: read + beside + again };
+  const alone = mine.isAlone === true ? ' Nobody else tapped in time, so it ran alone.' : '';
+  return { title: 'Your update counted.', detail: read + beside + again + alone };
 }

@@ -29,9 +29,9 @@ export function LessonList() {
         </p>
         <BuyCard />
         <ol className={styles['cards']} aria-label="Lessons">
-          {list.map((lesson, index) => (
+          {list.map((lesson) => (
             <li key={lesson.id}>
-              <Card lesson={lesson} next={list[index + 1]} />
+              <Card lesson={lesson} />
               {isTeacher && !lesson.isBuiltIn && <RemoveLesson lesson={lesson} />}
             </li>
           ))}
@@ -67,14 +67,13 @@ function BuyCard() {
 
 interface CardProps {
   readonly lesson: ListedLesson;
-  readonly next: ListedLesson | undefined;
 }
 
-function Card({ lesson, next }: CardProps) {
+function Card({ lesson }: CardProps) {
   const { id, digest, number, title, minutes, isBuiltIn } = lesson;
   const { step } = progressOf(id, digest);
   const isDone = isDoneWith(lesson);
-  const isEarly = isBuiltIn && next?.isBuiltIn === true && (next.number ?? 0) < (number ?? 0);
+
   const loaded = useStore(libraryStore).loaded.get(id);
   return (
     <RouteLink
@@ -90,7 +89,6 @@ function Card({ lesson, next }: CardProps) {
       </span>
       <span className={styles['note']}>
         {minutes} min{!isBuiltIn && ' · added for this class'}
-        {isEarly && ` · take it before lesson ${next.number}`}
         {isDone ? (
           <strong>
             <Check size={16} /> Done

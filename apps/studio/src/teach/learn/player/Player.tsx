@@ -12,7 +12,7 @@ import { isPacked } from '../page-parts.ts';
 import { Frame, LessonTools, useMayPresent } from '../Frame.tsx';
 import { Phrase, Prose } from '../prose/Prose.tsx';
 import { questionOf } from '../prose/question-of.ts';
-import { Stage } from '../stage/Stage.tsx';
+import { Stage, StageButtons, StageReasons } from '../stage/Stage.tsx';
 import { libraryStore } from '../state/library.ts';
 import { type Place, usePlace } from '../state/place-store.ts';
 import { changeProgress, useProgress } from '../state/progress.ts';
@@ -105,24 +105,31 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
     return () => reportStep(undefined);
   }, [lesson, number]);
 
+  const staged = { lesson, place: { ...place, step: number }, isAnswerHidden, onPlace: move };
+  const hasStory = step !== undefined && !isTask;
   const stage =
     step === undefined ? (
       <Conclusion lesson={lesson} />
     ) : isTask ? (
       <TaskStage lesson={lesson} task={task} />
     ) : (
-      <Stage
-        lesson={lesson}
-        place={{ ...place, step: number }}
-        isAnswerHidden={isAnswerHidden}
-        onPlace={move}
-      />
+      <Stage {...staged} />
     );
   const isNoteInFooter = question === undefined || question.view.status === 'alone';
   return (
-    <Frame lesson={lesson} step={number}>
+    <Frame
+      lesson={lesson}
+      step={number}
+      actions={hasStory && !isNarrow && <StageButtons {...staged} />}
+    >
       <main className={styles['player']}>
         <div className={styles['text']} tabIndex={0} role="region" aria-label="Lesson">
+          {!isNarrow && step && (
+            <p className={styles['place']}>
+              {lesson.number !== undefined && `Lesson ${lesson.number} · `}Step {number} of{' '}
+              {steps.length}
+            </p>
+          )}
           <h1 ref={heading} tabIndex={-1} lang={step && lesson.language}>
             <Phrase prose={step?.title ?? 'Why it holds'} />
           </h1>
@@ -148,7 +155,9 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
           {!isNarrow && !question && number < lesson.task.step && (
             <EarlierQuestion lesson={lesson} step={number} />
           )}
+          {hasStory && isNarrow && <StageButtons {...staged} />}
           {number === 1 && <About lesson={lesson} />}
+          {hasStory && number > 1 && <StageReasons {...staged} />}
           {isNarrow && (number === 1 || step === undefined) && (
             <div className={styles['row']}>
               <LessonTools lesson={lesson} />

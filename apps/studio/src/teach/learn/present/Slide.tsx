@@ -66,6 +66,7 @@ export function Slide({ lesson, place, script, vote, isCounting, onPress }: Slid
               step={step}
               scene={scene}
               showsCut={showsCut}
+              anomalies={lesson.where.map(({ claim }) => claim)}
               isNarrow={answers !== undefined}
             />
           )}

@@ -1,69 +1,66 @@
 /** The picture of a step's story, and the words below it. */
-import type { Step } from '@stormglass/lessons';
+import type { Claim, Step } from '@stormglass/lessons';
 import { levelWords } from '../../../base/text/levels.ts';
 import { Phrase } from '../prose/Prose.tsx';
-import { cutOf } from '../stage/cut.ts';
-import { CutPicture } from '../stage/CutPicture.tsx';
 import { EventTable } from '../stage/EventTable.tsx';
-import { eventsOf, isDifferent, reasonOf } from '../stage/rows.ts';
+import { isDifferent, reasonOf } from '../stage/rows.ts';
+import { StoryPicture } from '../stage/StoryPicture.tsx';
 import type { Scene } from '../stage/use-scene.ts';
-import { versionsViewOf } from '../stage/versions-view.ts';
-import { Versions } from '../stage/Versions.tsx';
-import { Lanes } from './Lanes.tsx';
-import { mainRows } from '../stage/main-rows.ts';
 import styles from './Presenter.module.css';
 
-const TABLE_ROWS = 6;
-
-interface StorySlideProps {
-  readonly step: Step;
+interface SlidePicturesProps {
   readonly scene: Scene;
-  readonly showsCut: boolean;
-  /** Whether the answers take a part of the width. */
+  readonly anomalies?: readonly Claim[];
+  readonly showsCut?: boolean;
+  /** Whether something else takes a part of the width. */
   readonly isNarrow: boolean;
 }
 
-export function StorySlide({ step, scene, showsCut, isNarrow }: StorySlideProps) {
-  const { stories, rows, event } = scene;
-  const cuts = stories.flatMap((story, side) => {
-    const cut = showsCut ? cutOf(story, eventsOf(rows.slice(0, event), side)) : undefined;
-    return cut === undefined ? [] : { level: story.level, cut };
-  });
-  if (cuts.length > 0) {
-    return (
-      <div className={styles['cuts']}>
-        {cuts.map(({ level, cut }) => (
-          <figure key={level}>
-            {cuts.length > 1 && <h2>{levelWords(level)}</h2>}
-            <div>
-              <CutPicture cut={cut} />
-            </div>
-            <figcaption className={styles['sentence']}>{cut.sentence}</figcaption>
-          </figure>
-        ))}
+export function SlidePictures({
+  scene,
+  anomalies = [],
+  showsCut = false,
+  isNarrow,
+}: SlidePicturesProps) {
+  const isCompared = scene.stories.length > 1;
+  const isSmall = isNarrow || isCompared;
+  const room = {
+    panes: isSmall ? 1 : 2,
+    lines: 2,
+    caches: isSmall ? 2 : 3,
+    keys: 2,
+    isSlide: true,
+  };
+  return (
+    <div className={styles['picture']} data-compared={isCompared || undefined}>
+      {scene.stories.map((story, side) => (
+        <StoryPicture
+          key={side}
+          scene={scene}
+          story={story}
+          side={side}
+          anomalies={anomalies}
+          showsCut={showsCut}
+          room={room}
+        />
+      ))}
+      <div className="visually-hidden">
+        <EventTable scene={scene} variant="plain" />
       </div>
-    );
-  }
-  const [story, other] = stories;
-  const versions = other === undefined ? versionsViewOf(scene, 0) : undefined;
+    </div>
+  );
+}
+
+export function StorySlide({ step, ...pictures }: SlidePicturesProps & { readonly step: Step }) {
   return (
     <>
-      <div className={styles['picture']} data-versions={versions?.kind}>
-        {versions ? (
-          <Versions view={versions} />
-        ) : story !== undefined && other === undefined ? (
-          <Lanes
-            scene={scene}
-            story={story}
-            width={isNarrow ? 760 : rows.length < 6 ? 1_080 : 1_220}
-          />
-        ) : (
-          <EventTable scene={scene} variant="slide" rows={mainRows(rows, TABLE_ROWS, event)} />
-        )}
-      </div>
-      <div className={styles['sentence']}>
-        <Words step={step} scene={scene} />
-      </div>
+      <SlidePictures {...pictures} />
+      {/* The cut has its own sentence. */}
+      {pictures.showsCut !== true && (
+        <div className={styles['sentence']}>
+          <Words step={step} scene={pictures.scene} />
+        </div>
+      )}
     </>
   );
 }
@@ -72,7 +69,10 @@ export function StorySlide({ step, scene, showsCut, isNarrow }: StorySlideProps)
 function Words({
   step,
   scene: { rows, event, stories, script },
-}: Pick<StorySlideProps, 'step' | 'scene'>) {
+}: {
+  readonly step: Step;
+  readonly scene: Scene;
+}) {
   const head = rows[event - 1]?.head;
   if (head !== undefined && event < rows.length) {
     return (
@@ -91,7 +91,7 @@ function Words({
   if (row === undefined) return `No difference at ${levelWords(against)}.`;
   return (
     <>
-      <b>First difference: event {row.number}.</b> {reasonOf(row.cells[1])}
+      <b>First difference: {row.head.text}.</b> {reasonOf(row.cells[1])}
     </>
   );
 }

@@ -2,19 +2,17 @@
 import type { Lesson } from '@stormglass/lessons';
 import { useEffect, useState } from 'react';
 import { Phrase } from '../prose/Prose.tsx';
-import { EventTable } from '../stage/EventTable.tsx';
 import { type StoryProps, useWholeScript } from '../stage/Story.tsx';
 import { useScene } from '../stage/use-scene.ts';
 import { Remarks } from '../task/Remarks.tsx';
 import { RuleResult } from '../task/RuleResult.tsx';
 import type { Search } from '../task/search.ts';
 import { failedRuleOf, ruleWords, searchWords } from '../task/task-words.ts';
-import { mainRows } from '../stage/main-rows.ts';
+import { SlidePictures } from './StorySlide.tsx';
 import type { WallRow } from './wall-rows.ts';
 import styles from './Wall.module.css';
 
-const EVENT_MS = 600;
-const STORY_ROWS = 8;
+const EVENT_MS = 900;
 
 interface WallStoryProps {
   readonly lesson: Lesson;
@@ -65,7 +63,8 @@ function Playing(props: StoryProps) {
   const [index, setIndex] = useState(() =>
     matchMedia('(prefers-reduced-motion: reduce)').matches ? Infinity : 0,
   );
-  const rows = mainRows(scene?.rows ?? [], STORY_ROWS);
+  const rows =
+    scene?.rows.filter(({ head }) => head.run !== undefined || head.mark !== undefined) ?? [];
   const { length } = rows;
   useEffect(() => {
     const timer = index < length ? setTimeout(() => setIndex(index + 1), EVENT_MS) : undefined;
@@ -73,6 +72,12 @@ function Playing(props: StoryProps) {
   }, [index, length]);
   if (scene === undefined) return failure;
   const event = rows[index]?.number ?? scene.event;
-  const playFrom = (number: number) => setIndex(rows.findIndex((row) => row.number === number));
-  return <EventTable scene={{ ...scene, event }} variant="slide" rows={rows} onEvent={playFrom} />;
+  return (
+    <>
+      <SlidePictures scene={{ ...scene, event }} isNarrow />
+      <button type="button" className={styles['again']} onClick={() => setIndex(0)}>
+        Play again
+      </button>
+    </>
+  );
 }

@@ -1,14 +1,13 @@
-/** A cut: a row of versions for each key, and a dotted line behind those that were read. */
-import { StateMark } from '../../../base/run/marks/StateMark.tsx';
+/** A cut on the store's floor: a row of versions for each key, and a dotted line behind those that were read. */
 import { Arrow, type Point } from './Arrow.tsx';
 import type { Cut, CutArrow, CutVersion } from './cut.ts';
 import styles from './CutPicture.module.css';
 
 // Sizes are in the units of the view box, in which the text is 22 high.
 const LETTER_WIDTH = 13.3;
-const BOX_HEIGHT = 48;
+const BOX_HEIGHT = 46;
 const GAP = 64;
-const ROW_HEIGHT = 116;
+const ROW_HEIGHT = 100;
 
 const widthOf = (texts: readonly string[]): number =>
   Math.max(6, ...texts.map(({ length }) => length)) * LETTER_WIDTH + 36;
@@ -50,29 +49,25 @@ function Dependency({ arrow: { from, to, kind }, geometry }: DependencyProps) {
   return (
     <g data-kind={kind}>
       <Arrow points={[start, [toX - dx, toY - dy]]} />
-      {kind === 'crosses' && (
-        <g transform={`translate(${(fromX + toX) / 2 - 15} ${(fromY + toY) / 2 - 15})`}>
-          <circle cx={15} cy={15} r={13} />
-          <StateMark status="failed" size={30} />
-          <text x={38} y={toY > fromY ? -1 : 31}>
-            because
-          </text>
-        </g>
+      {kind !== 'replaces' && (kind === 'crosses' || dx === 0) && (
+        <text x={(fromX + toX) / 2 + 16} y={(fromY + toY) / 2 + (toY > fromY ? -14 : 14)}>
+          because
+        </text>
       )}
     </g>
   );
 }
 
-/** Hidden from screen readers: the cut's sentence stands beside it. */
-export function CutPicture({ cut }: { readonly cut: Cut }) {
+/** Hidden from screen readers: the cut's sentence stands below it. */
+function Drawing({ cut }: { readonly cut: Cut }) {
   const geometry = geometryOf(cut);
   const { width, height, line, boxWidth } = geometry;
   return (
     <svg
       className={styles['cut']}
       viewBox={`0 0 ${width} ${height}`}
-      preserveAspectRatio="xMinYMid"
-      style={{ width: `${width / 22}em` }}
+
+      style={{ width: `calc(${width / 22} * var(--cut-text, 1.05rem))` }}
       aria-hidden
     >
       <polygon points={`0,0 ${line} 0,${height}`} />
@@ -89,6 +84,9 @@ export function CutPicture({ cut }: { readonly cut: Cut }) {
         <g
           key={version.id}
           data-read={version.isRead}
+          data-missed={
+            cut.arrows.some(({ from, kind }) => kind === 'crosses' && from === version) || undefined
+          }
           transform={`translate(${geometry.centreOf(version).join(' ')})`}
         >
           <rect
@@ -102,5 +100,20 @@ export function CutPicture({ cut }: { readonly cut: Cut }) {
         </g>
       ))}
     </svg>
+  );
+}
+
+export function CutPicture({ cut }: { readonly cut: Cut }) {
+  return (
+    <figure
+      className={styles['figure']}
+      data-anchor="store"
+      data-broken={!cut.isCausal || undefined}
+    >
+      <Drawing cut={cut} />
+      <figcaption>
+        <b>{cut.isCausal ? 'A causal cut.' : 'No causal cut.'}</b> {cut.sentence}
+      </figcaption>
+    </figure>
   );
 }

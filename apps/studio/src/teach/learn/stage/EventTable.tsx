@@ -9,12 +9,8 @@ import styles from './EventTable.module.css';
 
 interface EventTableProps {
   readonly scene: Scene;
-  /** `plain`: only events and values. `slide`: with numbers and levels. `full`: with reasons too. */
-  readonly variant: 'plain' | 'slide' | 'full';
-  /** The rows to show, if not all. */
-  readonly rows?: readonly Row[];
-  /** The rows that only screen readers get. */
-  readonly folded?: readonly Row[];
+  /** `plain`: only events and values. `full`: with numbers, levels and reasons. */
+  readonly variant: 'plain' | 'full';
   readonly onEvent?: (event: number) => void;
 }
 
@@ -32,13 +28,8 @@ function scrollToCurrent(box: HTMLElement) {
   box.scrollTop = Math.min(Math.max(box.scrollTop, least), row.offsetTop - row.offsetHeight);
 }
 
-export function EventTable({
-  scene,
-  variant,
-  rows = scene.rows,
-  folded,
-  onEvent,
-}: EventTableProps) {
+export function EventTable({ scene, variant, onEvent }: EventTableProps) {
+  const { rows } = scene;
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = box.current;
@@ -72,13 +63,12 @@ export function EventTable({
           {rows.map((row) => (
             <Fragment key={row.head.id}>
               <tr
-                className={folded?.includes(row) ? 'visually-hidden' : undefined}
                 aria-current={row.number === scene.event ? 'step' : undefined}
                 data-later={row.number > scene.event}
                 data-differs={isDifferent(row)}
               >
                 <th scope="row">
-                  {onEvent === undefined || folded?.includes(row) ? (
+                  {onEvent === undefined ? (
                     <div>
                       <EventName row={row} />
                     </div>
@@ -122,7 +112,7 @@ function EventName({ row: { number, head, cells } }: Pick<RowProps, 'row'>) {
   );
 }
 
-/** A phone has no room for the cards of the replicas, so the rows that change one list them all. */
+/** The rows that change a replica list them all. */
 function ReplicaValues({ event }: { readonly event: StoryEvent }) {
   const copies = event.replicas.filter(({ key }) => key === event.key);
   if (copies.length === 0 || event.kind === 'read') return null;

@@ -1,132 +1,200 @@
-/** A playable story: the panes of its levels, the table of events and the slider. */
+/** A playable story: the strip of levels, its picture at one or two of them, and its tracks. */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Claim } from '@stormglass/lessons';
-import { isConsistencyLevel, levels, levelWords } from '../../../base/text/levels.ts';
+import {
+  ArrowLeft,
+  ArrowRight,
+  ChevronDown,
+  ChevronUp,
+  Columns2,
+  Pause,
+  Play,
+  Spline,
+} from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { levelWords } from '../../../base/text/levels.ts';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';
-import { TouchSelect } from '../../../base/ui/TouchSelect.tsx';
-import { EventSlider } from './EventSlider.tsx';
-import { FoldedTable } from './FoldedTable.tsx';
-import { Pane } from './Pane.tsx';
-import { eventsOf, isDifferent } from './rows.ts';
-import type { Script } from './script.ts';
-import { type Scene, useScene, type View } from './use-scene.ts';
+import { useIsNarrow } from '../use-is-narrow.ts';
+import { EventTable } from './EventTable.tsx';
+import { isReadLine, type Script } from './script.ts';
+import { StoryPicture } from './StoryPicture.tsx';
+import { StoryStrip } from './StoryStrip.tsx';
+import { StoryTracks } from './StoryTracks.tsx';
+import { levelsOf, type Scene, useScene, type View } from './use-scene.ts';
 import styles from './Stage.module.css';
 
-interface ScriptStageProps {
+const EVENT_MS = 1_200;
+
+export interface StageControls {
   readonly script: Script;
   readonly view: View;
-  readonly anomalies: readonly Claim[];
   readonly onChange: (change: View) => void;
+}
+
+interface StageToolsProps extends StageControls {
   /** Absent if the story cannot be opened in the Lab. */
   readonly onLab?: ((level: ConsistencyLevel) => void) | undefined;
 }
 
-export function ScriptStage({ script, view, anomalies, onChange, onLab }: ScriptStageProps) {
-  const { scene, failure } = useScene(script, view);
-  if (failure !== undefined) return <p role="alert">This story cannot be played. {failure}</p>;
-  if (scene === undefined || scene.rows.length === 0) return null;
-  const isMasked = scene.script.maskIndex !== undefined;
-  const showsCut = !isMasked && view.show === 'cut';
-  const onEvent = (event: number) => onChange({ event });
-  const onLevel = (side: number, level: ConsistencyLevel) =>
-    onChange({
-      event: undefined,
-      ...(side === 1 ? { against: level } : { level, against: scene.stories[1]?.level ?? level }),
-    });
-  return (
-    <div
-      className={styles['stage']}
-      data-question={scene.script.hasQuestion}
-      data-levels={scene.stories.length}
-      data-cut={showsCut}
-      data-versions={scene.script.versions !== undefined}
-    >
-      <Band scene={scene} showsCut={showsCut} onChange={onChange} onLab={onLab} />
-      <div className={styles['panes']}>
-        {scene.stories.map((story, side) => (
-          <Pane
-            key={side === 0 ? 'first' : 'second'}
-            {...{ scene, story, side, anomalies, showsCut }}
-          >
-            {isMasked ? (
-              <b>{levelWords(story.level)}</b>
-            ) : (
-              <TouchSelect
-                aria-label={side === 0 ? 'Level' : 'Second level'}
-                value={story.level}
-                onChange={({ currentTarget: { value } }) =>
-                  isConsistencyLevel(value) && onLevel(side, value)
-                }
-              >
-                {levels.map(({ level, words }) => (
-                  <option
-                    key={level}
-                    value={level}
-                    disabled={level === scene.stories[1 - side]?.level}
-                  >
-                    {words}
-                  </option>
-                ))}
-              </TouchSelect>
-            )}
-          </Pane>
-        ))}
-      </div>
-      <FoldedTable scene={scene} onEvent={onEvent} />
-      <EventSlider scene={scene} onEvent={onEvent} />
-    </div>
-  );
-}
-
-interface BandProps extends Pick<ScriptStageProps, 'onChange' | 'onLab'> {
-  readonly scene: Scene;
-  readonly showsCut: boolean;
-}
-
-function Band({ scene: { script, stories, rows }, showsCut, onChange, onLab }: BandProps) {
-  const level = stories[0]?.level;
-  const isCompared = stories.length > 1;
+export function StageTools({ script, view, onChange, onLab }: StageToolsProps) {
+  if (script.maskIndex !== undefined || !script.lines.slice(0, script.endIndex).some(isReadLine))
+    return null;
+  const [level, against] = levelsOf(script, view);
   const other = ([script.against, 'causal-cut', 'lww'] as const).find(
     (each) => each !== undefined && each !== level,
   );
-  const difference = rows.find(isDifferent)?.number;
-  const hasReads = eventsOf(rows, 0).some(({ kind }) => kind === 'read');
+  const showsCut = view.show === 'cut';
   return (
-    <div className={styles['band']}>
-      <p>
-        <strong>Simulation</strong>{' '}
-        {isCompared && (
-          <>
-            <span className={styles['optional']}>the same story at two levels</span>{' '}
-            {difference === undefined ? (
-              <b>no difference</b>
-            ) : (
-              <span>
-                first difference: <b>event {difference}</b>
-              </span>
-            )}
-          </>
-        )}
-      </p>
-      {script.maskIndex === undefined && hasReads && (
-        <>
-          <TouchButton
-            aria-pressed={isCompared}
-            onClick={() => onChange({ event: undefined, against: isCompared ? level : other })}
-          >
-            Two levels
-          </TouchButton>
-          <TouchButton
-            aria-pressed={showsCut}
-            onClick={() => onChange({ show: showsCut ? 'caches' : 'cut' })}
-          >
-            Draw the cut
-          </TouchButton>
-          {onLab && level && (
-            <TouchButton onClick={() => onLab(level)}>Open in the Lab</TouchButton>
-          )}
-        </>
+    <span className={styles['tools']}>
+      <TouchButton
+        variant="plain"
+        aria-pressed={against !== level}
+        onClick={() => onChange({ event: undefined, against: against === level ? other : level })}
+      >
+        <Columns2 size={15} aria-hidden />
+        Two levels
+      </TouchButton>
+      <TouchButton
+        variant="plain"
+        aria-pressed={showsCut}
+        onClick={() => onChange({ show: showsCut ? 'caches' : 'cut' })}
+      >
+        <Spline size={15} aria-hidden />
+        Draw the cut
+      </TouchButton>
+      {onLab && (
+        <TouchButton variant="plain" onClick={() => onLab(level)}>
+          Open in the Lab
+        </TouchButton>
       )}
+    </span>
+  );
+}
+
+interface TransportProps {
+  readonly scene: Scene;
+  readonly onEvent: (event: number) => void;
+}
+
+function Transport({ scene: { event, rows, script }, onEvent }: TransportProps) {
+  const [playing, setPlaying] = useState<Script>();
+  const isPlaying = playing === script && event < rows.length;
+  useEffect(() => {
+    if (!isPlaying) return undefined;
+    const timer = setTimeout(() => {
+      if (event + 1 === rows.length) setPlaying(undefined);
+      onEvent(event + 1);
+    }, EVENT_MS);
+    return () => clearTimeout(timer);
+  }, [isPlaying, event, rows.length, onEvent]);
+  const go = (to: number, isPlayed = false) => {
+    setPlaying(isPlayed ? script : undefined);
+    onEvent(Math.max(1, Math.min(rows.length, to)));
+  };
+  return (
+    <>
+      <TouchButton aria-label="Previous event" onClick={() => go(event - 1)}>
+        <ArrowLeft size={16} aria-hidden />
+      </TouchButton>
+      <TouchButton
+        aria-label={isPlaying ? 'Pause' : 'Play the story'}
+        onClick={() => go(event === rows.length ? 1 : event, !isPlaying)}
+      >
+        {isPlaying ? <Pause size={15} aria-hidden /> : <Play size={15} aria-hidden />}
+      </TouchButton>
+      <TouchButton aria-label="Next event" onClick={() => go(event + 1)}>
+        <ArrowRight size={16} aria-hidden />
+      </TouchButton>
+    </>
+  );
+}
+
+interface ScriptStageProps extends StageControls {
+  readonly anomalies: readonly Claim[];
+  /** Stands below the tracks. */
+  readonly children?: ReactNode;
+}
+
+export function ScriptStage({ script, view, anomalies, onChange, children }: ScriptStageProps) {
+  const { scene, failure } = useScene(script, view);
+  const isNarrow = useIsNarrow();
+  const [hasTable, setTable] = useState(false);
+  const [narrowSide, setNarrowSide] = useState(1);
+  if (failure !== undefined) return <p role="alert">This story cannot be played. {failure}</p>;
+  if (scene === undefined || scene.rows.length === 0) return null;
+  const { stories } = scene;
+  const isMasked = scene.script.maskIndex !== undefined;
+  const isCompared = stories.length > 1;
+  const showsCut = !isMasked && view.show === 'cut';
+  const onEvent = (event: number) => onChange({ event });
+  // At two levels the strip changes the second. A click on one of the two leaves that alone.
+  const choose = (level: ConsistencyLevel) =>
+    onChange({
+      event: undefined,
+      against: level,
+      ...((!isCompared || stories.some((one) => one.level === level)) && { level }),
+    });
+  const isSmall = isNarrow || isCompared;
+  const room = { panes: isSmall ? 1 : 2, lines: 4, caches: isSmall ? 2 : 3, keys: 3 };
+  const Chevron = hasTable ? ChevronDown : ChevronUp;
+  return (
+    <div
+      className={styles['stage']}
+      data-cut={showsCut || undefined}
+      data-question={isMasked || undefined}
+    >
+      {!isMasked && (
+        <div>
+          <StoryStrip scene={scene} anomalies={anomalies} onChoose={choose} />
+        </div>
+      )}
+      {isNarrow && isCompared && (
+        <div className={styles['switch']} role="group" aria-label="Shown level">
+          {stories.map(({ level }, side) => (
+            <TouchButton
+              key={level}
+              aria-pressed={side === narrowSide}
+              onClick={() => setNarrowSide(side)}
+            >
+              {levelWords(level)}
+            </TouchButton>
+          ))}
+        </div>
+      )}
+      <div className={styles['pictures']}>
+        {stories.map(
+          (story, side) =>
+            (!isNarrow || !isCompared || side === narrowSide) && (
+              <StoryPicture
+                key={side}
+                scene={scene}
+                story={story}
+                side={side}
+                anomalies={anomalies}
+                showsCut={showsCut}
+                room={room}
+              />
+            ),
+        )}
+      </div>
+      <div className={styles['foot']}>
+        <StoryTracks scene={scene} onEvent={onEvent} />
+        <div>
+          <Transport scene={scene} onEvent={onEvent} />
+          <TouchButton variant="plain" aria-expanded={hasTable} onClick={() => setTable(!hasTable)}>
+            Events
+            <Chevron size={15} aria-hidden />
+          </TouchButton>
+        </div>
+        {/* A screen reader always gets the table, which tells the story in its order. */}
+        <div className={hasTable ? styles['table'] : 'visually-hidden'}>
+          <EventTable
+            scene={scene}
+            {...(hasTable ? { variant: 'full', onEvent } : { variant: 'plain' })}
+          />
+        </div>
+      </div>
+      {children}
     </div>
   );
 }

@@ -6,8 +6,9 @@ import { goAside } from '../../../base/class/aside.ts';
 import { isPacked } from '../page-parts.ts';
 import { showNotice } from '../state/notice.ts';
 import { scriptOf } from './script.ts';
-import { ScriptStage } from './ScriptStage.tsx';
-import type { View } from './use-scene.ts';
+import { Reasons } from './Reasons.tsx';
+import { ScriptStage, type StageControls, StageTools } from './ScriptStage.tsx';
+import { useScene, type View } from './use-scene.ts';
 
 export interface StagePlace extends View {
   /** Counts from 1. */
@@ -32,27 +33,43 @@ const introducesCut = ({ prose }: Step): boolean =>
         plainText([{ kind: 'paragraph', children: [part] }]) === 'causal cut',
     );
 
-export function Stage({ lesson, place, isAnswerHidden, onPlace }: StageProps) {
+function useControls({ lesson, place, isAnswerHidden, onPlace }: StageProps): StageControls {
   const { step } = place;
   const script = useMemo(
     () => scriptOf(lesson, step, isAnswerHidden),
     [lesson, step, isAnswerHidden],
   );
   const show = place.show ?? (lesson.steps.slice(0, step).some(introducesCut) ? 'cut' : undefined);
+  return {
+    script,
+    view: { ...place, show },
+    onChange: (change) => onPlace({ ...place, ...change }),
+  };
+}
+
+export function Stage(props: StageProps) {
+  return (
+    <ScriptStage {...useControls(props)} anomalies={props.lesson.where.map(({ claim }) => claim)} />
+  );
+}
+
+/** For the top bar, and on a phone below the picture. */
+export function StageButtons(props: StageProps) {
+  const controls = useControls(props);
+  const { lines } = controls.script;
   const openLab = (level: ConsistencyLevel) => {
     goAside();
     void import('./open-in-lab.ts').then(
-      ({ openInLab }) => openInLab(lesson, step, script.lines, level),
+      ({ openInLab }) => openInLab(props.lesson, props.place.step, lines, level),
       () => showNotice('The Lab needs the network. Connect, reload and try again.'),
     );
   };
-  return (
-    <ScriptStage
-      script={script}
-      view={{ ...place, show }}
-      anomalies={lesson.where.map(({ claim }) => claim)}
-      onChange={(change) => onPlace({ ...place, ...change })}
-      onLab={!isPacked && fitsTheLab(script.lines) ? openLab : undefined}
-    />
-  );
+  return <StageTools {...controls} onLab={!isPacked && fitsTheLab(lines) ? openLab : undefined} />;
+}
+
+/** For the column of the text. */
+export function StageReasons(props: StageProps) {
+  const { script, view } = useControls(props);
+  const { scene } = useScene(script, view);
+  return scene?.script === script && script.maskIndex === undefined && <Reasons scene={scene} />;
 }

@@ -24,6 +24,8 @@ export interface Cut {
   readonly versions: readonly CutVersion[];
   readonly arrows: readonly CutArrow[];
   readonly sentence: string;
+  /** Whether the reads fit together. */
+  readonly isCausal: boolean;
 }
 
 function reachable(story: PlayedStory, ids: readonly number[], link: 'replaces' | 'dependsOn') {
@@ -50,13 +52,15 @@ function arrowsInto(story: PlayedStory, to: CutVersion, versions: readonly CutVe
 const named = (items: readonly Pick<StoryEvent, 'key' | 'value'>[]): string =>
   [...new Set(items.map(({ key = '', value }) => `the ${key} ${valueText(value)}`))].join(' and ');
 
+const UNCROSSED = 'No arrow comes in.';
+
 function verdictOf(versions: readonly CutVersion[], arrows: readonly CutArrow[]): string {
   const causes = arrows.filter(({ kind }) => kind === 'crosses').map(({ from }) => from);
   if (causes.length > 0) return `An arrow comes in from ${named(causes)}.`;
   const read = versions.filter(({ isRead }) => isRead);
   return read.some(({ id }) => read.some(({ replaces }) => replaces.includes(id)))
     ? 'A cut has only one version of a key.'
-    : 'No arrow comes in.';
+    : UNCROSSED;
 }
 
 /** The cut of the run that read last in `events`, which begin the story; `undefined` if none has read. */
@@ -83,6 +87,7 @@ export function cutOf(story: PlayedStory, events: readonly StoryEvent[]): Cut | 
       .map((version, column) => ({ ...version, row, column })),
   );
   const arrows = versions.flatMap((to) => arrowsInto(story, to, versions));
-  const sentence = `The line holds ${named(reads)}. ${verdictOf(versions, arrows)}`;
-  return { keys, versions, arrows, sentence };
+  const verdict = verdictOf(versions, arrows);
+  const sentence = `The line holds ${named(reads)}. ${verdict}`;
+  return { keys, versions, arrows, sentence, isCausal: verdict === UNCROSSED };
 }

@@ -6,7 +6,9 @@ import {
   type ReadEvent,
   type StoryEvent,
 } from '@stormglass/lessons';
-import { personOf, valueText } from './rows.ts';
+import type { LevelOutcome } from '../../../base/step-picture/LevelStrip.tsx';
+import { eventsOf, personOf, valueText } from './rows.ts';
+import type { Scene } from './use-scene.ts';
 
 /** The reads of the run that read last, in that attempt. */
 export function lastReadsOf(events: readonly StoryEvent[]): ReadEvent[] {
@@ -36,4 +38,27 @@ export function showsAnomaly(
       .flat()
       .some((each) => ('run' in each ? each.run === reader && !readsOn : later.length === 0));
   return anomalies.some((claim) => isSettled(claim) && isTrue(claim, story.facts));
+}
+
+/** For the strip, from a scene at each level. It says nothing until the anomaly has happened at one of them. */
+export function outcomesOf(
+  scenes: readonly Scene[],
+  anomalies: readonly Claim[],
+): Record<string, LevelOutcome> {
+  const played = scenes.flatMap(({ stories: [story], rows }) => {
+    const events = eventsOf(rows, 0);
+    return story
+      ? { level: story.level, events, isWrong: showsAnomaly(story, events, anomalies) }
+      : [];
+  });
+  const outcomeOf = ({ events, isWrong }: (typeof played)[number]): LevelOutcome => {
+    if (isWrong) return { text: 'happens', tone: 'bad' };
+    if (events.some(({ kind }) => kind === 'refused')) return { text: 'refused' };
+    if (lastReadsOf(events).some(({ value }) => value?.includes('|'))) return { text: 'both kept' };
+    const hasRestart = events.some((event) => event.kind !== 'stage' && event.attempt > 1);
+    return { text: hasRestart ? 'starts again' : 'not here', tone: 'good' };
+  };
+  return played.some(({ isWrong }) => isWrong)
+    ? Object.fromEntries(played.map((one) => [one.level, outcomeOf(one)]))
+    : {};
 }

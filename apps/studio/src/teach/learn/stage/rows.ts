@@ -8,6 +8,7 @@ import { isReadLine, type Script } from './script.ts';
 /** One event at one level. */
 export interface Cell {
   readonly id: string;
+  readonly lineIndex: number;
   readonly turnIndex: number;
   readonly text: string;
   readonly run: string | undefined;
@@ -41,9 +42,19 @@ export const personOf = (story: PlayedStory, run: string | undefined): string =>
 export const valueText = (value = ''): string => value.replaceAll('|', ' | ');
 
 function placeOf(event: StoryEvent) {
-  const { id, turnIndex, text, machine, replica, key } = event;
+  const { id, lineIndex, turnIndex, text, machine, replica, key } = event;
   const inRun = event.kind === 'stage' ? undefined : event;
-  return { id, turnIndex, text, machine, replica, key, run: inRun?.run, node: inRun?.node };
+  return {
+    id,
+    lineIndex,
+    turnIndex,
+    text,
+    machine,
+    replica,
+    key,
+    run: inRun?.run,
+    node: inRun?.node,
+  };
 }
 
 const markByVerb: Readonly<Partial<Record<string, MarkKind>>> = {

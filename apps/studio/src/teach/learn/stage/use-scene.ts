@@ -23,7 +23,7 @@ export interface Scene {
   readonly event: number;
 }
 
-function levelsOf(script: Script, view: View): [ConsistencyLevel, ConsistencyLevel] {
+export function levelsOf(script: Script, view: View): [ConsistencyLevel, ConsistencyLevel] {
   // Another level could answer the question.
   if (script.maskIndex !== undefined) return [script.level, script.level];
   const level = view.level ?? script.level;

@@ -127,7 +127,7 @@ export function ProgramEditor({ lesson, shared, field, onSearch }: ProgramEditor
       </div>
       <div className={layout['row']}>
         <TouchButton variant="primary" title="Ctrl+Enter" onClick={() => onSearch(text)}>
-          Search all ways
+          Search all orders
         </TouchButton>
         <TouchButton variant="plain" onClick={() => change(textOf(''))}>
           Reset

@@ -7,7 +7,7 @@ import { writeClipboard } from '../../../base/ui/clipboard.ts';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';
 import { useIsNarrow } from '../use-is-narrow.ts';
 import { Phrase } from '../prose/Prose.tsx';
-import { StoryStage, StoryTable } from '../stage/Story.tsx';
+import { StoryStage } from '../stage/Story.tsx';
 import { addressOf } from '../state/route.ts';
 import { Remarks } from './Remarks.tsx';
 import { RuleResult } from './RuleResult.tsx';
@@ -75,7 +75,7 @@ export function SolutionCard({
         {look === 'broken' && <OctagonAlert size={22} />}
       </button>
       {progress && (
-        <progress aria-label="Ways tried" value={progress.ways} max={progress.waysTotal} />
+        <progress aria-label="Orders tried" value={progress.ways} max={progress.waysTotal} />
       )}
       {isOpen && search?.status === 'failed' && <p className={cards['details']}>{search.reason}</p>}
       {isOpen && grade && (
@@ -96,20 +96,14 @@ export function SolutionCard({
 
 function Evidence({ lesson, grade }: { readonly lesson: Lesson; readonly grade: Grade }) {
   const isNarrow = useIsNarrow();
-  const [isPlaying, setPlaying] = useState(false);
-  const Story = isPlaying ? StoryStage : StoryTable;
+
   if ('reason' in grade) return <p>{grade.reason}</p>;
   if (grade.verdict === 'holds') return <Remarks grade={grade} />;
   const rule = failedRuleOf(lesson.task, grade);
   return (
     <>
       {isNarrow && grade.verdict === 'broken' && (
-        <>
-          <Story lines={grade.schedule} level={grade.level} />
-          <TouchButton aria-expanded={isPlaying} onClick={() => setPlaying(!isPlaying)}>
-            {isPlaying ? 'Show it in short' : 'Play it event by event'}
-          </TouchButton>
-        </>
+        <StoryStage lines={grade.schedule} level={grade.level} />
       )}
       {rule && (
         <p>

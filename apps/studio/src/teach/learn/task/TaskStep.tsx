@@ -36,7 +36,7 @@ export function TaskText({ lesson, task }: TaskProps) {
   return (
     <>
       <p className={layout['soft']}>
-        Which change holds in <strong>every</strong> order of events? Each order is called a way.
+        Which change holds in <strong>every</strong> order of events?
       </p>
       <ul className={cards['cards']} aria-label="Tries">
         {offered.map((each) => {

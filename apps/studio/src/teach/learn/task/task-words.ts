@@ -83,7 +83,7 @@ export function searchWords(search: Search): string {
     const { progress } = search;
     return progress === undefined
       ? 'Searching…'
-      : `Tried ${progress.ways} of ${progress.waysTotal} ways.`;
+      : `Tried ${progress.ways} of ${progress.waysTotal} orders.`;
   }
   const { grade } = search;
   if ('variant' in grade) return `Fails in a variant: ${grade.variant}`;
@@ -92,7 +92,7 @@ export function searchWords(search: Search): string {
       if (grade.remarks !== undefined) return 'Keeps the rules, perhaps by a trick';
       return grade.ways === 1
         ? 'Holds in the one possible order'
-        : `Holds in all ${grade.ways} ways`;
+        : `Holds in all ${grade.ways} orders`;
     case 'broken':
       return 'Fails in some order';
     case 'never-happens':

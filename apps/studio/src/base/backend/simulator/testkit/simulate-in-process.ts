@@ -1,5 +1,5 @@
 /** Lets the real simulator answer in the test's process, where a page has its closed frame. */
-import { playResult, searchResult } from '@stormglass/contract/lab';
+import { playResult, searchResult, verdict } from '@stormglass/contract/lab';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { afterAll, beforeAll, vi } from 'vitest';
 import type * as z from 'zod';
@@ -30,6 +30,12 @@ export function simulateInProcess(): void {
     vi.spyOn(simulator, 'prepare').mockReturnValue();
     vi.spyOn(simulator, 'play').mockImplementation((experiment, options = {}) =>
       answer({ type: 'play', experiment, options }, playResult),
+    );
+    vi.spyOn(simulator, 'replay').mockImplementation((experiment, options) =>
+      simulator.play(experiment, options),
+    );
+    vi.spyOn(simulator, 'judge').mockImplementation((experiment) =>
+      answer({ type: 'judge', experiment }, verdict),
     );
     vi.spyOn(simulator, 'search').mockImplementation((experiment, options = {}, controls) =>
       answer({ type: 'search', experiment, options }, searchResult, controls),

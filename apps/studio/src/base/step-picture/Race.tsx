@@ -1,0 +1,154 @@
+/** Many runs that each read a key and put it: stacks of those that read the same, and two of them compared. */
+import type { VersionVector } from '@stormglass/contract';
+import { compareClocks, writerAfter } from '@stormglass/core';
+import { Fragment, type ReactNode } from 'react';
+import { smallVectorsOf } from '../clock-glyph/small-vectors.ts';
+import { VectorChips } from '../clock-glyph/VectorChips.tsx';
+import { isTagged } from '../clock-glyph/version-graph.ts';
+import { Mark } from '../run/marks/Mark.tsx';
+import { CacheCard, Verdict } from './Cards.tsx';
+import { staleVerdict, verdictOf, type VerdictWords } from './verdict.ts';
+import styles from './Race.module.css';
+
+/** A run's read of a key, and its put. */
+export interface Update {
+  readonly name: string;
+  readonly worker: string | undefined;
+  readonly read: string;
+  readonly wrote: string;
+  readonly readVersion: VersionVector;
+  readonly version: VersionVector;
+}
+
+const clockOf = (version: VersionVector) => new Map(Object.entries(version));
+const writeOf = ({ version, readVersion }: Update) => ({
+  version,
+  writer: writerAfter(version, [readVersion]),
+});
+
+/** The numbers of these updates' versions, and their chips. */
+export function chipsOf(updates: readonly Update[]) {
+  const vectors = smallVectorsOf(
+    updates.flatMap((one) => [{ version: one.readVersion }, writeOf(one)]),
+  );
+  return {
+    vectors,
+    ofRead: ({ readVersion }: Update) => <VectorChips version={readVersion} vectors={vectors} />,
+    ofWrite: (one: Update) => <VectorChips {...writeOf(one)} vectors={vectors} />,
+  };
+}
+
+function verdictOn(
+  one: Update,
+  other: Update,
+  vectors: ReturnType<typeof smallVectorsOf>,
+): VerdictWords {
+  const hasSeen = (reader: Update, writer: Update) =>
+    ['before', 'same'].includes(
+      compareClocks(clockOf(writer.version), clockOf(reader.readVersion)),
+    );
+  const [first, second] = hasSeen(one, other) ? [other, one] : [one, other];
+  if (hasSeen(second, first))
+    return {
+      tone: 'good',
+      title: 'In order',
+      sentences: [`${second.name} saw the put of ${first.name}.`],
+    };
+  if (isTagged(one.version)) return verdictOf({ kind: 'timestamps', pair: [one, other] }, vectors);
+  const order = compareClocks(clockOf(one.version), clockOf(other.version));
+  if (order === 'concurrent') return verdictOf({ kind: order, pair: [one, other] }, vectors);
+  return order === 'before'
+    ? staleVerdict(other.name, one.name)
+    : staleVerdict(one.name, other.name);
+}
+
+interface UpdateCardsProps {
+  /** One or two. */
+  readonly updates: readonly Update[];
+  readonly badgeOf?: ((update: Update, index: number) => ReactNode) | undefined;
+  readonly hidesReads?: boolean | undefined;
+}
+
+/** For the caches' floor. The cards' anchors are `cache-0` and `cache-1`. */
+export function UpdateCards({ updates, badgeOf, hidesReads }: UpdateCardsProps) {
+  const { vectors, ofRead, ofWrite } = chipsOf(updates);
+  return updates.map((one, at) => (
+    <Fragment key={at}>
+      {at === 1 && <Verdict words={verdictOn(updates[0] ?? one, one, vectors)} />}
+      <CacheCard
+        worker={one.worker ?? 'a worker'}
+        anchor={`${at}`}
+        rows={[
+          { label: 'put', value: one.wrote, vector: ofWrite(one) },
+          ...(hidesReads ? [] : [{ label: 'got', value: one.read, vector: ofRead(one) }]),
+        ]}
+      >
+        {badgeOf?.(one, at)}
+      </CacheCard>
+    </Fragment>
+  ));
+}
+
+export interface Stack {
+  readonly id: string;
+  /** The value that its runs read, and the one that the first of them put. Else `to` names the stack. */
+  readonly from?: string | undefined;
+  readonly to: string;
+  readonly members: readonly { readonly name: string; readonly status: string }[];
+}
+
+interface StacksProps {
+  readonly stacks: readonly Stack[];
+  readonly chosen: string | undefined;
+  readonly onChoose: (id: string) => void;
+  /** Says what had no room. */
+  readonly rest?: string | undefined;
+}
+
+/** The names of a column. A larger stack gets wider. */
+const COLUMN_NAMES = 3;
+
+/** For the store's floor. A stack's anchor is `stack-<id>`. */
+export function Stacks({ stacks, chosen, onChoose, rest }: StacksProps) {
+  const isLow = stacks.length > 6 && stacks.every(({ members }) => members.length === 1);
+  return (
+    <ol aria-label="Stacks" className={styles['stacks']} data-low={isLow || undefined}>
+      {stacks.map(({ id, from, to, members }) => {
+        const columns = Math.max(1, Math.ceil((members.length - 1) / COLUMN_NAMES));
+        return (
+          <li
+            key={id}
+            style={{ flexGrow: columns }}
+            data-anchor={`stack-${id}`}
+            data-lost={members.some(({ status }) => status === 'lost') || undefined}
+          >
+            <button
+              type="button"
+              aria-pressed={id === chosen}
+              title={from && `${from} → ${to}`}
+              onClick={() => onChoose(id)}
+            >
+              {from !== undefined && `${from} → `}
+              <b>{to}</b>
+            </button>
+            <ul style={{ gridTemplateColumns: `repeat(${columns}, auto)` }}>
+              {members.map(({ name, status }, at) => (
+                <li key={at} data-status={status}>
+                  {status === 'counted' && <Mark kind="write" />}
+                  {status === 'lost' && <Mark kind="lost" />}
+                  <span className="ellipsis" title={name}>
+                    {name}
+                  </span>{' '}
+                  <small className={status === 'counted' && !isLow ? undefined : 'visually-hidden'}>
+                    {status}
+                  </small>
+                </li>
+              ))}
+            </ul>
+          </li>
+        );
+      })}
+      {rest !== undefined && <li data-rest>{rest}</li>}
+    </ol>
+  );
+}

@@ -1,0 +1,50 @@
+/** The small labels of the picture: a run's badge, a deed, and a state. */
+import type { ReactNode } from 'react';
+import { Mark } from '../run/marks/Mark.tsx';
+import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import styles from './CodePane.module.css';
+
+const LOOKS = 4;
+
+/** A letter or a person's name. Neighbours differ in shape, and not only in colour. */
+export const RunBadge = ({ index, name }: { readonly index: number; readonly name: string }) => (
+  <span className={styles['badge']} data-look={index % LOOKS} title={name}>
+    {name}
+  </span>
+);
+
+export interface Deed {
+  readonly text: string;
+  readonly mark?: MarkKind | undefined;
+  readonly title?: string | undefined;
+  /** `next`: it is still to come. `differs`: the other level has something else here. */
+  readonly tone?: 'next' | 'differs' | undefined;
+  /** What a discarded attempt had in its place. */
+  readonly was?: string | undefined;
+}
+
+export const DeedTag = ({ text, mark, title, tone, was }: Deed) => (
+  <>
+    {was !== undefined && <del className={styles['was']}>{was}</del>}
+    <span className={styles['deed']} title={title} data-tone={tone}>
+      {mark !== undefined && <Mark kind={mark} size={14} />}
+      {text}
+      {tone === 'differs' && (
+        <b role="img" aria-label="differs">
+          ≠
+        </b>
+      )}
+    </span>
+  </>
+);
+
+export interface State {
+  readonly text: ReactNode;
+  readonly tone?: 'now' | 'warn' | 'bad' | undefined;
+}
+
+export const StateTag = ({ text, tone }: State) => (
+  <span className={styles['state']} data-tone={tone}>
+    {text}
+  </span>
+);

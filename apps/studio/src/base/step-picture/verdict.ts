@@ -1,0 +1,56 @@
+/** The words for how two versions of a key stand to each other. Pure. */
+import type { VersionVector } from '@stormglass/contract';
+import { LWW_WRITER } from '@stormglass/core';
+import type { SmallVectors } from '../clock-glyph/small-vectors.ts';
+import { capital, namesText } from '../text/phrases.ts';
+
+export interface VerdictWords {
+  readonly tone: 'bad' | 'warn' | 'good';
+  readonly title: string;
+  readonly sentences: readonly string[];
+}
+
+export interface NamedVersion {
+  /** Who wrote or holds it, as in `A is ahead in w1`. */
+  readonly name: string;
+  readonly version: VersionVector;
+}
+
+export interface Contrast<Named = NamedVersion> {
+  readonly kind: 'concurrent' | 'timestamps' | 'stale';
+  /** For a stale read, the older version comes first. */
+  readonly pair: readonly [Named, Named];
+}
+
+export const staleVerdict = (behind: string, ahead: string): VerdictWords => ({
+  tone: 'warn',
+  title: 'Stale',
+  sentences: [
+    `${ahead.includes(' ') ? capital(ahead) : ahead} has a newer version.`,
+    `${behind} has not seen it.`,
+  ],
+});
+
+const timeOf = ({ version }: NamedVersion): number => version[LWW_WRITER] ?? 0;
+
+export function verdictOf(
+  { kind, pair: [one, other] }: Contrast,
+  { columns, countsOf }: SmallVectors,
+): VerdictWords {
+  if (kind === 'stale') return staleVerdict(one.name, other.name);
+  const unseen = 'Neither saw the other.';
+  if (kind === 'timestamps') {
+    const { name } = timeOf(one) > timeOf(other) ? one : other;
+    const winner =
+      timeOf(one) === timeOf(other)
+        ? 'Their times are equal, and one wins.'
+        : `The later time, ${name === 'You' ? 'yours' : `${name}’s`}, wins.`;
+    return { tone: 'bad', title: 'Last writer wins', sentences: [unseen, winner] };
+  }
+  const [own = [], others = []] = [countsOf(one.version), countsOf(other.version)];
+  const aheadIn = (a: readonly number[], b: readonly number[]) =>
+    namesText(columns.filter((_, at) => (a[at] ?? 0) > (b[at] ?? 0)).map(({ name }) => name));
+  const [first, second] = one.name === other.name ? ['One', 'the other'] : [one.name, other.name];
+  const ahead = `${first} ${first === 'You' ? 'are' : 'is'} ahead in ${aheadIn(own, others)}, ${second} in ${aheadIn(others, own)}.`;
+  return { tone: 'bad', title: 'Concurrent', sentences: [ahead, unseen] };
+}

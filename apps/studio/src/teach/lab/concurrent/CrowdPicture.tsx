@@ -1,0 +1,188 @@
+/** Many runs at one level: their code and results, over two of their writes, over the stacks of those that read the same. */
+import type { Experiment } from '@stormglass/contract/lab';
+import { type ConsistencyLevel, canonicalJson, type Result } from '@stormglass/core';
+import { type ReactNode, useState } from 'react';
+import { StoreTile } from '../../../base/step-picture/Cards.tsx';
+import { CodePane } from '../../../base/step-picture/CodePane.tsx';
+import { Ending, Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
+import { type Stack, Stacks, UpdateCards } from '../../../base/step-picture/Race.tsx';
+import { RunBadge } from '../../../base/step-picture/Tags.tsx';
+import { countText } from '../../../base/text/format-amount.ts';
+import { levelWords } from '../../../base/text/levels.ts';
+import { shortValue } from '../../../base/text/short-value.ts';
+import { Notice } from '../../../base/ui/Notice.tsx';
+import { useLines } from '../../../inspect/step/code/CallPane.tsx';
+import { SentenceView } from '../../../inspect/step/SentenceView.tsx';
+import type { CrowdSummary, CrowdUpdate } from './concurrent-runs.ts';
+import { crowdStory, valueText } from './concurrent-text.ts';
+import styles from '../Lab.module.css';
+
+const RESULTS_MAX = 4;
+/** With room for their names. */
+const STACKS_MAX = 12;
+
+function Results({ endings }: Pick<CrowdSummary, 'endings'>) {
+  const others = endings.slice(RESULTS_MAX);
+  return (
+    <ul className={styles['results']} aria-label="Results">
+      {endings.slice(0, RESULTS_MAX).map(({ status, text, runs }) => (
+        <li key={status + text} title={text}>
+          <b>{runs.length}</b> {status === 'succeeded' ? <code>{shortValue(text)}</code> : text}
+        </li>
+      ))}
+      {others.length > 0 && <li>and {countText(others.length, 'other result')}</li>}
+    </ul>
+  );
+}
+
+/** The runs that read one version, a counted one first. */
+const groupsOf = (updates: readonly CrowdUpdate[]): CrowdUpdate[][] =>
+  [
+    ...Map.groupBy(updates, ({ read }) =>
+      canonicalJson([read.version, read.value ?? null]),
+    ).values(),
+  ].map((same) => same.toSorted((a, b) => Number(a.isLost) - Number(b.isLost)));
+
+interface CrowdPictureProps {
+  readonly experiment: Experiment;
+  readonly level: ConsistencyLevel;
+  /** Absent while the runs are played. */
+  readonly outcome: Result<CrowdSummary> | undefined;
+  /** The choice of the level, where two stand side by side. */
+  readonly title: ReactNode;
+  readonly isCompact: boolean;
+}
+
+export function CrowdPicture({ experiment, level, outcome, title, isCompact }: CrowdPictureProps) {
+  const summary = outcome?.ok ? outcome.value : undefined;
+  const {
+    updates = [],
+    keys = [],
+    lostUpdates = 0,
+    restarted = 0,
+    attemptsMax = 1,
+    writer,
+  } = summary ?? {};
+  const [chosenId, choose] = useState<string>();
+  const name = writer?.function ?? experiment.dag.nodes[0]?.function;
+  const { lines, entry } = useLines(experiment.functions.find((one) => one.name === name));
+  const groups = groupsOf(updates);
+  const largest = groups.toSorted((a, b) => b.length - a.length).slice(0, STACKS_MAX);
+  const stacks = groups.flatMap((group, at): Stack[] => {
+    const members = group.map(({ number, isLost }) => ({
+      name: `#${number}`,
+      status: isLost ? 'lost' : 'counted',
+    }));
+    return largest.includes(group)
+      ? [
+          {
+            id: `${at}`,
+            from: valueText(group[0]?.read.value),
+            to: valueText(group[0]?.put.value),
+            members,
+          },
+        ]
+      : [];
+  });
+  const chosen =
+    stacks.find(({ id }) => id === chosenId) ??
+    stacks.find(({ id }) => groups[Number(id)] === largest[0]);
+  const [first, ...rest] = groups[Number(chosen?.id)] ?? [];
+  const second =
+    rest.find(({ put }) => put.worker !== first?.put.worker) ??
+    rest[0] ??
+    groups[Number(chosen?.id) + 1]?.[0];
+  const pair = [first, second].flatMap((one) =>
+    one
+      ? {
+          name: `#${one.number}`,
+          worker: one.put.worker,
+          read: valueText(one.read.value),
+          wrote: valueText(one.put.value),
+          readVersion: one.read.version,
+          version: one.put.version,
+        }
+      : [],
+  );
+  const again = `${countText(restarted, 'run')} started again, with up to ${attemptsMax} attempts`;
+  return (
+    <Floors
+      className={styles['crowd']}
+      form={isCompact ? 'compact' : 'wide'}
+      label={`At ${levelWords(level)}`}
+      heading={
+        <>
+          {title}
+          {summary && (
+            <Ending tone={lostUpdates > 0 ? 'bad' : undefined}>
+              {lostUpdates > 0
+                ? countText(lostUpdates, 'lost update')
+                : restarted > 0
+                  ? again
+                  : 'no lost update'}
+            </Ending>
+          )}
+          <p className={styles['why']} aria-busy={outcome === undefined}>
+            {summary ? (
+              <SentenceView sentence={crowdStory({ level, summary })} />
+            ) : (
+              !outcome && 'Playing the runs…'
+            )}
+          </p>
+        </>
+      }
+      pipes={pair.flatMap((_, at) => [
+        { from: 'code', to: `cache-${at}` },
+        { from: `cache-${at}`, to: `stack-${chosen?.id}` },
+      ])}
+      caches={
+        pair.length > 0 ? (
+          <UpdateCards
+            updates={pair}
+            hidesReads={isCompact}
+            badgeOf={(one, at) => <RunBadge index={at} name={one.name} />}
+          />
+        ) : (
+          <Nothing>{summary && 'No run read a key and then put it.'}</Nothing>
+        )
+      }
+      store={
+        <div className={styles['stored']}>
+          <div>
+            {keys.slice(0, stacks.length > 0 ? 2 : 3).map(({ key, value, siblings }) => (
+              <StoreTile
+                key={key}
+                name={key}
+                note={siblings.length > 1 && `${siblings.length} concurrent values`}
+                tone={siblings.length > 1 ? 'bad' : undefined}
+                values={[{ value: valueText(value) }]}
+              />
+            ))}
+            {summary && keys.length + stacks.length === 0 && (
+              <Nothing>No two runs wrote the same key.</Nothing>
+            )}
+          </div>
+          {stacks.length > 0 && (
+            <Stacks
+              stacks={stacks}
+              chosen={chosen?.id}
+              onChoose={choose}
+              rest={
+                groups.length > stacks.length ? `${groups.length - stacks.length} more` : undefined
+              }
+            />
+          )}
+        </div>
+      }
+    >
+      {outcome?.ok === false && <Notice tone="danger">{outcome.failure.detail}</Notice>}
+      <CodePane
+        anchor="code"
+        name={name ?? experiment.dag.name}
+        lines={lines.map((pieces, at) => ({ gutter: at + 1, pieces }))}
+        view={{ shown: writer?.line ?? entry?.[0] ?? 1, start: entry?.[0] }}
+      />
+      {summary && <Results endings={summary.endings} />}
+    </Floors>
+  );
+}

@@ -1,0 +1,128 @@
+/** The buttons with which the user schedules. The filled one is the step that *Next* takes. */
+import type { Experiment, LabChoice, PlayResult } from '@stormglass/contract/lab';
+import { MessageSquare, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Button, Dialog, DialogTrigger, Popover } from 'react-aria-components';
+import { keepFocus } from '../keep-focus.ts';
+import { AnswerForm } from '../play/AnswerForm.tsx';
+import { linesOf } from '../play/play-actions.ts';
+import { ResponseForm } from '../play/ResponseForm.tsx';
+import { ResumeForm } from '../play/ResumeForm.tsx';
+import { DIGIT_MAX } from '../play/tray-entries.ts';
+import { valueText } from '../play/cells.ts';
+import { type Actor, goLabel, isAsked } from './actors.ts';
+import menuStyles from '../../../base/ui/Menu.module.css';
+import styles from './Picture.module.css';
+
+/** A play, with the way to go on from it. */
+export interface Controls {
+  readonly experiment: Experiment;
+  readonly play: PlayResult;
+  readonly next: LabChoice | undefined;
+  /** The digits are those of the experiment's own level. */
+  readonly hasDigits: boolean;
+  readonly onTake: (line: string) => void;
+}
+
+interface GoProps {
+  readonly controls: Controls;
+  readonly choice: LabChoice;
+  /** Says more than the words on the button. */
+  readonly label?: string;
+  readonly children: string;
+}
+
+export function Go({
+  controls: { play, next, hasDigits, onTake },
+  choice,
+  label,
+  children,
+}: GoProps) {
+  const digit = play.choices.indexOf(choice) + 1;
+  const hasDigit = hasDigits && digit >= 1 && digit <= DIGIT_MAX;
+  return (
+    <button
+      type="button"
+      className={styles['go']}
+      aria-label={label ?? children}
+      aria-keyshortcuts={hasDigit ? `${digit}` : undefined}
+      data-next={choice === next || undefined}
+      onMouseDown={keepFocus}
+      onClick={() => onTake(choice.line)}
+    >
+      <Play size={12} fill="currentColor" aria-hidden />
+      <span className="ellipsis" title={children}>
+        {children}
+      </span>
+      {hasDigit && <kbd aria-hidden>{digit}</kbd>}
+    </button>
+  );
+}
+
+function Ask({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  return (
+    <DialogTrigger>
+      <Button className={styles['go'] ?? ''} data-next>
+        <MessageSquare size={14} aria-hidden />
+        <span className="ellipsis" title={title}>
+          {title}
+        </span>
+      </Button>
+      <Popover offset={8} className={menuStyles['popover'] ?? ''}>
+        <Dialog aria-label={title} className={styles['form'] ?? ''}>
+          {children}
+        </Dialog>
+      </Popover>
+    </DialogTrigger>
+  );
+}
+
+/** Lets a call go on, or asks for what it waits for. */
+export function ActorButton({
+  controls,
+  actor,
+}: {
+  readonly controls: Controls;
+  readonly actor: Actor;
+}) {
+  const { experiment, play } = controls;
+  const { choice, lacks, wait, node, run } = actor;
+  const request = play.unanswered.find((one) => one.node === node);
+  if (lacks === 'answer')
+    return (
+      <Ask title={`Answer for ${node}…`}>
+        <AnswerForm name={actor.function ?? node} answers={experiment.answers} />
+      </Ask>
+    );
+  if (lacks === 'response' && request !== undefined)
+    return (
+      <Ask title={`Respond to ${node}…`}>
+        <ResponseForm key={request.url} request={request} responses={experiment.responses} />
+      </Ask>
+    );
+  if (wait !== undefined && isAsked(actor))
+    return (
+      <Ask title={`Answer ${node}…`}>
+        <ResumeForm run={run.name} wait={wait} lines={linesOf(play)} resumes={experiment.resumes} />
+        {play.choices.map(
+          (one) =>
+            one.move.kind === 'resume' &&
+            one.move.run === run.name &&
+            one.move.node === node && (
+              <Go key={one.line} controls={controls} choice={one}>
+                {one.move.value === null
+                  ? 'Let it time out'
+                  : `Answer ${valueText(one.move.value)}`}
+              </Go>
+            ),
+        )}
+      </Ask>
+    );
+  return (
+    choice && (
+      <Go controls={controls} choice={choice}>
+        {goLabel(experiment, play, actor)}
+      </Go>
+    )
+  );
+}

@@ -1,0 +1,226 @@
+/** One play in the shared picture, with a button for everything that can come next. */
+import type { Moment } from '@stormglass/contract';
+import { formatMove, type PlayResult } from '@stormglass/contract/lab';
+import { Ellipsis } from 'lucide-react';
+import { Fragment, type ReactNode, useMemo, useState } from 'react';
+import { VectorChips } from '../../../base/clock-glyph/VectorChips.tsx';
+import { CacheCard, StoreTile, Verdict } from '../../../base/step-picture/Cards.tsx';
+import { excerptOf } from '../../../base/step-picture/excerpt.ts';
+import { Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
+import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
+import { StateTag } from '../../../base/step-picture/Tags.tsx';
+import { IconButton } from '../../../base/ui/Button.tsx';
+import { Menu } from '../../../base/ui/Menu.tsx';
+import { type Actor, actorsOf, unfoldedOf } from './actors.ts';
+import type { Controls } from './Go.tsx';
+import { floorsOf, type Held, type KeyFloors } from './lab-floors.ts';
+import { MessageCard, messagesOf, MoreSteps } from './Messages.tsx';
+import { ActorPane, FoldedRuns } from './Runs.tsx';
+import styles from './Picture.module.css';
+
+interface LabPictureProps {
+  readonly controls: Controls;
+  /** The whole order at this level. */
+  readonly way: PlayResult;
+  readonly followed: string | undefined;
+  readonly head: Moment | undefined;
+  readonly form: 'wide' | 'compact' | 'strips';
+  /** It has room for one pane and two caches. */
+  readonly isSmall: boolean;
+  readonly label?: string;
+  readonly heading?: ReactNode;
+  /** The DAG, which takes the place of a second pane that there is not, or that the user has given up. */
+  readonly graph?: ReactNode;
+  readonly wantsGraph?: boolean;
+  /** Stands below the folded runs. */
+  readonly children?: ReactNode;
+}
+
+function CacheMenu({
+  controls,
+  worker,
+  evictable,
+}: {
+  readonly controls: Controls;
+  readonly worker: string;
+  readonly evictable: string | undefined;
+}) {
+  const items = [
+    { id: formatMove({ kind: 'crash', worker }), title: `Crash ${worker}` },
+    ...(evictable === undefined
+      ? []
+      : [
+          {
+            id: formatMove({ kind: 'evict', worker, keys: [evictable] }),
+            title: `Evict ${evictable}`,
+          },
+        ]),
+  ];
+  return (
+    <Menu label={`Faults of ${worker}`} items={items} onChoose={controls.onTake}>
+      <IconButton label={`Faults of ${worker}`}>
+        <Ellipsis size={15} aria-hidden />
+      </IconButton>
+    </Menu>
+  );
+}
+
+/** Those of the verdict and of the unfolded calls come first. */
+function shownCaches({ caches, verdict }: KeyFloors, unfolded: readonly Actor[], count: number) {
+  const wanted = [
+    ...(verdict?.workers ?? []),
+    ...unfolded.map(({ worker }) => worker),
+    ...caches.map(({ worker }) => worker),
+  ];
+  const kept = [...new Set(wanted)]
+    .filter((name) => caches.some(({ worker }) => worker === name))
+    .slice(0, verdict ? 2 : count);
+  return caches.filter(({ worker }) => kept.includes(worker));
+}
+
+export function LabPicture(props: LabPictureProps) {
+  const { controls, way, followed, head, form, isSmall, graph, wantsGraph } = props;
+  const { experiment, play, next } = controls;
+  const step = play.steps.length;
+  const [pick, setPick] = useState<{ readonly id: string; readonly step: number }>();
+  const actors = useMemo(() => actorsOf(experiment, play), [experiment, play]);
+  const floors = useMemo(
+    () => floorsOf(experiment, play, way, followed ?? ''),
+    [experiment, play, way, followed],
+  );
+  const hasGraph = !isSmall && graph !== undefined && (wantsGraph === true || actors.length === 1);
+  const unfolded = unfoldedOf(actors, isSmall || hasGraph ? 1 : 2, {
+    picked: pick?.step === step ? pick.id : undefined,
+    next,
+    step,
+  });
+  const caches = shownCaches(floors, unfolded, isSmall ? 2 : 4);
+  const { tiles, verdict, vectors } = floors;
+  const messages = messagesOf(play, next, followed, isSmall ? 1 : 2);
+  const previews = [
+    ...caches.flatMap(({ rows }) => rows),
+    ...tiles.flatMap(({ values }) => values),
+  ].map(({ preview }) => preview);
+  const shownOf = ({ preview, shown }: Held) => ({
+    value: excerptOf(
+      preview,
+      previews.find((other) => other !== preview && other[0] === preview[0]),
+    ),
+    whole: preview,
+    vector: shown && <VectorChips {...shown} vectors={vectors} />,
+  });
+  const last = play.accesses.findLast((one) => one.step === step && one.key === followed);
+  const hasReplicas = tiles.length > 1;
+  const pipes: Pipe[] = [
+    ...caches.flatMap(({ worker }) =>
+      hasReplicas ||
+      messages.shown.some(({ move }) => move.kind === 'push' && move.worker === worker)
+        ? []
+        : { from: `cache-${worker}`, to: 'store' },
+    ),
+    ...unfolded.flatMap(({ id, worker, choice }): Pipe[] => {
+      const ends = { from: `call-${id}`, to: `cache-${worker}` };
+      if (last !== undefined && id === `${last.run}.${last.node}`)
+        return [{ ...ends, kind: 'now' }];
+      return choice?.move.kind === 'node' && choice.move.keys.length > 0
+        ? [{ ...ends, kind: 'ahead' }]
+        : [];
+    }),
+    ...messages.shown.flatMap(({ move }, at): Pipe[] => {
+      const card = `message-${at}`;
+      if (move.kind === 'gossip') return [{ from: `store-${move.to}`, to: card, kind: 'ahead' }];
+      return move.kind === 'push'
+        ? [
+            { from: 'store', to: card },
+            { from: card, to: `cache-${move.worker}`, kind: 'ahead' },
+          ]
+        : [];
+    }),
+  ];
+  const hasMore = messages.hidden > 0 || caches.length < floors.caches.length;
+  const folded = actors.filter((actor) => !unfolded.includes(actor));
+  return (
+    <Floors
+      className={styles['picture']}
+      form={form}
+      label={props.label}
+      heading={props.heading}
+      pipes={pipes}
+      storeNote={hasMore ? <MoreSteps controls={controls} shown={messages.shown} /> : undefined}
+      caches={caches.map(({ worker, rows, isStale }, at) => (
+        <Fragment key={worker}>
+          <CacheCard
+            worker={worker}
+            isCurrent={last?.worker === worker}
+            empty={followed === undefined ? 'no key yet' : 'no copy'}
+            rows={rows
+              .slice(0, 2)
+              .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
+          >
+            <span className={styles['tools']}>
+              {isStale && (form === 'compact' || verdict?.title !== 'Stale') && (
+                <StateTag text="stale" tone="warn" />
+              )}
+              <CacheMenu
+                controls={controls}
+                worker={worker}
+                evictable={rows.length > 0 ? followed : undefined}
+              />
+            </span>
+          </CacheCard>
+          {at === 0 && verdict && form !== 'compact' && <Verdict words={verdict} />}
+        </Fragment>
+      ))}
+      store={
+        <div
+          className={styles['store']}
+          data-replicas={hasReplicas || undefined}
+          data-messages={messages.shown.length}
+        >
+          <div>
+            {followed === undefined ? (
+              <Nothing>No run has touched a key yet.</Nothing>
+            ) : (
+              tiles.map(({ replica, note, isSplit, values }) => (
+                <StoreTile
+                  key={replica ?? ''}
+                  name={replica ?? followed}
+                  title={replica && `Replica ${replica}`}
+                  note={note}
+                  tone={isSplit ? 'bad' : undefined}
+                  values={values.map(shownOf)}
+                />
+              ))
+            )}
+          </div>
+          {messages.shown.map((choice, at) => (
+            <MessageCard
+              key={at}
+              controls={controls}
+              choice={choice}
+              followed={followed}
+              anchor={`message-${at}`}
+            />
+          ))}
+        </div>
+      }
+    >
+      {(folded.length > 0 || props.children !== undefined) && (
+        <div className={styles['folded']}>
+          <div>
+            <FoldedRuns
+              controls={controls}
+              actors={folded}
+              onUnfold={(id) => setPick({ id, step })}
+            />
+            {props.children}
+          </div>
+        </div>
+      )}
+      {hasGraph && graph}
+      {unfolded.map((actor) => (
+        <ActorPane key={actor.id} controls={controls} actor={actor} head={head} />
+      ))}
+    </Floors>
+  );
+}

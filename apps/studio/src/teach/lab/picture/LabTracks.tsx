@@ -1,0 +1,90 @@
+/** The order on a track for each run, or for each branch of a lone run. At two levels a track forks where they differ. */
+import { MAIN_RUN, type Move, type Verdict } from '@stormglass/contract/lab';
+import { topNodeOf } from '@stormglass/core';
+import { type Track, Tracks } from '../../../base/step-picture/Tracks.tsx';
+import { levelWords } from '../../../base/text/levels.ts';
+import { branchesOf } from '../../../inspect/step/branches.ts';
+import type { Comparison } from '../compare/comparison.ts';
+import { changeView } from '../lab-store.ts';
+import { timelineOfRun } from '../play/play-timeline.ts';
+import type { Played } from '../play/use-played.ts';
+import { Letter } from './Runs.tsx';
+import { runOfMove, stopOf } from './step-words.ts';
+import { useStopDrag } from './use-stop-drag.ts';
+
+interface LabTracksProps {
+  readonly played: Played;
+  readonly comparison: Comparison | undefined;
+  readonly followed: string | undefined;
+  readonly verdict: Verdict | undefined;
+  readonly onMove: (from: number, to: number) => void;
+}
+
+/** The labels of the tracks, and the track of a move. The last track is that of messages and faults. */
+function lanesOf({ experiment, way }: Played) {
+  const runs = way.runs.filter(
+    ({ handles, status }) => handles === undefined || status !== 'planned',
+  );
+  const branches =
+    runs.length === 1 ? branchesOf(timelineOfRun(way, MAIN_RUN), experiment.dag.edges) : undefined;
+  const labels =
+    branches !== undefined && branches.names.length > 1
+      ? branches.names.map((name) => (
+          <span key={name} className="ellipsis" title={name}>
+            {name}
+          </span>
+        ))
+      : runs.map(({ name }) => <Letter key={name} play={way} run={name} />);
+  const laneOf = (move: Move): number => {
+    const at = runs.findIndex(({ name }) => name === runOfMove(move));
+    if (at === -1) return labels.length;
+    return (
+      branches?.trackOf.get(
+        topNodeOf('node' in move ? move.node : 'from' in move ? move.from : ''),
+      ) ?? at
+    );
+  };
+  const hasOthers = way.steps.some(({ move }) => laneOf(move) === labels.length);
+  return { labels: hasOthers ? [...labels, 'cluster'] : labels, laneOf };
+}
+
+export function LabTracks({ played, comparison, followed, verdict, onMove }: LabTracksProps) {
+  const { experiment, play, way } = played;
+  const handlersOf = useStopDrag(onMove);
+  const { labels, laneOf } = lanesOf(played);
+  const lanes = way.steps.map(({ move }) => laneOf(move));
+  const other = comparison?.sides[0];
+  const forks = labels.map((_, lane) => {
+    const step = comparison?.differences.find((one) => lanes[one.step - 1] === lane)?.step;
+    return step && step - 1;
+  });
+  const tracks = labels.flatMap((label, lane): Track[] =>
+    other === undefined || forks[lane] === undefined
+      ? [{ label }]
+      : [
+          { label, note: `at ${levelWords(other.level)}` },
+          { forksAt: forks[lane], note: `at ${levelWords(experiment.level)}` },
+        ],
+  );
+  const stopsAt = (index: number) => {
+    const lane = lanes[index] ?? 0;
+    const track = lane + forks.slice(0, lane).filter((fork) => fork !== undefined).length;
+    const own = stopOf(way, index, followed, verdict);
+    if (other === undefined || index < (forks[lane] ?? Infinity)) return [{ ...own, track }];
+    return [
+      { ...stopOf(other.play, index, followed), track },
+      { ...own, track: track + 1 },
+    ];
+  };
+  return (
+    <Tracks
+      tracks={tracks}
+      count={way.steps.length}
+      stopsAt={stopsAt}
+      current={play.steps.length - 1}
+      isOpenEnded
+      onSelect={(index) => changeView({ step: index + 1 })}
+      handlersOf={handlersOf}
+    />
+  );
+}

@@ -1,0 +1,116 @@
+/** The shown step at its level, or at two levels with what each makes of it. */
+import type { PlayResult } from '@stormglass/contract/lab';
+import type { ReactNode } from 'react';
+import { Ending } from '../../../base/step-picture/Floors.tsx';
+import { bytesText, countText } from '../../../base/text/format-amount.ts';
+import { levelWords } from '../../../base/text/levels.ts';
+import type { Moves } from '../../../inspect/step/moves.ts';
+import { NodesAtStep } from '../../../inspect/step/NodesAtStep.tsx';
+import type { Comparison } from '../compare/comparison.ts';
+import { mapBoth } from '../compare/differences.ts';
+import { paneContents } from '../compare/pane-content.ts';
+import { SideLevel, TwoLevels } from '../compare/TwoLevels.tsx';
+import type { PlayScene } from '../play/play-scene.ts';
+import { actingRun, leadOfLastStep, timelineOfRun } from '../play/play-timeline.ts';
+import type { Played } from '../play/use-played.ts';
+import { useRunGraph } from '../play/use-run-graph.ts';
+import { useIsNarrow } from '../use-is-narrow.ts';
+import { choiceOfStep } from './actors.ts';
+import type { Controls } from './Go.tsx';
+import { LabPicture } from './LabPicture.tsx';
+import styles from '../Lab.module.css';
+
+interface PicturesProps {
+  readonly played: Played;
+  readonly comparison: Comparison | undefined;
+  readonly shown: PlayScene;
+  readonly moves: Moves;
+  readonly isLow: boolean;
+  readonly wantsGraph: boolean;
+  readonly onTake: (line: string) => void;
+  /** The button that adds a run. */
+  readonly children: ReactNode;
+}
+
+export function Pictures({
+  played,
+  comparison,
+  shown,
+  moves,
+  isLow,
+  wantsGraph,
+  onTake,
+  children,
+}: PicturesProps) {
+  const { experiment, play, way, other } = played;
+  const { scene, leadScene, run } = shown;
+  const { followed } = scene;
+  const isNarrow = useIsNarrow();
+  const dag = useRunGraph(experiment, run);
+  const step = play.steps.length;
+  const coming = way.steps[step] ?? { line: play.nextLine ?? other?.play.nextLine ?? '' };
+  const controlsOf = (one: PlayResult): Controls => ({
+    experiment,
+    play: one,
+    next: choiceOfStep(one, coming),
+    hasDigits: one === play,
+    onTake,
+  });
+  if (comparison === undefined || other === undefined) {
+    const lead = leadScene?.timeline === scene.timeline ? leadScene.head : undefined;
+    return (
+      <LabPicture
+        controls={controlsOf(play)}
+        way={way}
+        followed={followed}
+        head={leadScene?.head}
+        form={isLow ? 'strips' : 'wide'}
+        isSmall={isNarrow}
+        graph={
+          dag.nodes.length > 1 ? (
+            <NodesAtStep key={run} dag={dag} lead={lead} scene={scene} moves={moves} />
+          ) : undefined
+        }
+        wantsGraph={wantsGraph}
+      >
+        {children}
+      </LabPicture>
+    );
+  }
+  const both = [other.level, experiment.level] as const;
+  const contents = paneContents(comparison, step, followed);
+  const isDifferent = comparison.differences.some((one) => one.step === step);
+  const pictures = mapBoth([other, played], (side, at) => {
+    const { messages, carriedBytes } = side.play.costs;
+    const actor = actingRun(side.play);
+    return (
+      <LabPicture
+        key={at}
+        controls={controlsOf(side.play)}
+        way={side.way}
+        followed={followed}
+        head={
+          actor === undefined
+            ? undefined
+            : leadOfLastStep(side.play, timelineOfRun(side.play, actor), followed)
+        }
+        form="compact"
+        isSmall
+        label={`At ${levelWords(both[at])}`}
+        heading={
+          <>
+            <SideLevel both={both} side={at} />
+            <small className={styles['costs']}>
+              {countText(messages, 'message')} · {bytesText(carriedBytes)} of metadata
+            </small>
+            <div className={styles['why']}>
+              {isDifferent && <Ending>{contents[at].figure}</Ending>}
+              {isDifferent && <p>{contents[at].sentence}</p>}
+            </div>
+          </>
+        }
+      />
+    );
+  });
+  return <TwoLevels both={both} isNarrow={isNarrow} pictures={pictures} />;
+}

@@ -1,0 +1,150 @@
+/** A step of the Lab as a stop on a track, and as the headline. Pure. */
+import type { Moment } from '@stormglass/contract';
+import type { Experiment, LabStep, Move, PlayResult, Verdict } from '@stormglass/contract/lab';
+import type { TrackStop } from '../../../base/step-picture/Tracks.tsx';
+import { sentenceText } from '../../../base/text/event-sentence.ts';
+import { namesText } from '../../../base/text/phrases.ts';
+import { deedOf } from '../../../inspect/step/code/deeds.ts';
+import type { HeadlineSentence } from '../../../inspect/step/HeadlineBand.tsx';
+import { markOnTrack } from '../../../inspect/step/views.tsx';
+import { valueText } from '../play/cells.ts';
+import { timelineOfRun } from '../play/play-timeline.ts';
+import { moveSentence } from '../play/tray-entries.ts';
+import { breachOf } from '../strip/level-outcomes.ts';
+import { indexOfRun, letterOf, nameOfCall } from './actors.ts';
+
+/** The run on whose track a step lies. Updates and faults belong to none. */
+export const runOfMove = (move: Move): string | undefined =>
+  move.kind !== 'notice' && 'run' in move ? move.run : undefined;
+
+function factsOf(
+  play: PlayResult,
+  { move, recordsFrom, recordsTo }: LabStep,
+  key: string | undefined,
+) {
+  const run = runOfMove(move);
+  const records = play.records
+    .slice(recordsFrom, recordsTo)
+    .filter((one) => 'invocation' in one && one.invocation === run);
+  const moments =
+    run === undefined
+      ? []
+      : records.flatMap(({ seq }) => timelineOfRun(play, run).bySeq.get(seq) ?? []);
+  const accesses = moments.filter(
+    ({ record: { kind } }) => kind === 'cache.read' || kind === 'cache.write',
+  );
+  const isOther = ({ record: { kind } }: Moment) => kind !== 'function.finished';
+  return {
+    deed:
+      accesses.findLast((one) => one.key === key) ??
+      accesses.at(-1) ??
+      moments.filter(isOther).find((one) => deedOf(one)),
+    isCommit: records.some(({ kind }) => kind === 'storage.merged'),
+    isRestart: records.some((one) => one.kind === 'invocation.started' && one.attempt > 1),
+    hasFailed: records.some((one) => one.kind === 'invocation.finished' && one.error !== undefined),
+    isSuspended: records.some(({ kind }) => kind === 'invocation.suspended'),
+  };
+}
+
+const FATES = { hold: 'held', release: 'let go', drop: 'dropped' };
+
+function outsideText(move: Move): string | undefined {
+  if ('message' in move) return FATES[move.kind];
+  if (move.kind === 'push') return `update to ${move.worker}`;
+  if (move.kind === 'gossip') return `${move.from} tells ${move.to}`;
+  if (move.kind === 'crash') return `${move.worker} crashes`;
+  if (move.kind === 'write' || move.kind === 'erase') return 'a client writes';
+  if (move.kind === 'resume') return 'is resumed';
+  return move.kind === 'wait' ? 'time passes' : undefined;
+}
+
+/** @param index counts from 0 */
+export function stopOf(
+  play: PlayResult,
+  index: number,
+  key: string | undefined,
+  verdict?: Verdict,
+): Omit<TrackStop, 'track'> {
+  const step = play.steps[index];
+  if (step === undefined) return { text: undefined, title: '', mark: undefined };
+  const title = `Step ${index + 1}, ${sentenceText(moveSentence(step.move))}`;
+  if (step.status === 'skipped')
+    return { text: undefined, title: `${title}: does not happen`, mark: 'left' };
+  const { deed, isCommit, isRestart, hasFailed, isSuspended } = factsOf(play, step, key);
+  if (isRestart) return { text: 'starts again', title, mark: 'refused', tone: 'warn' };
+  if (hasFailed) return { text: 'fails', title, mark: 'left', tone: 'bad' };
+  const ending = isSuspended ? 'waits' : isCommit ? 'commits' : undefined;
+  const text = [deed && deedOf(deed), ending].filter(Boolean).join(', ') || outsideText(step.move);
+  if (verdict?.status === 'broken' && verdict.step === index + 1)
+    return {
+      text: `${text ?? 'returns'}: ${breachOf(verdict)[1]}`,
+      title,
+      mark: 'lost',
+      tone: 'bad',
+    };
+  const isUpdate = step.move.kind === 'push' || step.move.kind === 'gossip';
+  return {
+    text,
+    title,
+    mark: deed ? markOnTrack(deed) : isCommit ? 'write' : isUpdate ? 'update' : undefined,
+  };
+}
+
+/** The last step of the play. `described` is Step's sentence for its event. */
+export function headlineOf(
+  experiment: Experiment,
+  play: PlayResult,
+  key: string | undefined,
+  described: HeadlineSentence,
+  verdict: Verdict | undefined,
+): HeadlineSentence {
+  const step = play.steps.at(-1);
+  const hasBegun = play.steps.some(({ move }) => move.kind !== 'start');
+  if (step === undefined || (!hasBegun && play.runs.every(({ status }) => status !== 'planned')))
+    return ['You choose who goes next.'];
+  const run = runOfMove(step.move);
+  if (run === undefined || step.status === 'skipped' || indexOfRun(play, run) === -1)
+    return described;
+  const letter = { letter: letterOf(play, run), index: indexOfRun(play, run) };
+  if (step.move.kind === 'start') return [letter, ' starts.'];
+  const { deed, isCommit, isRestart, hasFailed, isSuspended } = factsOf(play, step, key);
+  const other = play.runs.length > 1 ? [letter, ' ', ...described] : described;
+  if (step.move.kind !== 'node' || isRestart || hasFailed || isSuspended) return other;
+  const name = nameOfCall(experiment, play, run, step.move.node);
+  const who =
+    name.startsWith(letter.letter) && name !== step.move.node
+      ? [letter, name.slice(letter.letter.length)]
+      : [name];
+  const isBroken = verdict?.status === 'broken' && verdict.step === play.steps.length;
+  const breach = isBroken
+    ? ` This order ${breachOf(verdict)[0].replace(/^(?:a key|two reads)/u, 'is one in which $&')}.`
+    : undefined;
+  if (isCommit && deed === undefined) {
+    const waiting = play.choices.flatMap(({ move, sentAtStep }) =>
+      move.kind === 'push' && sentAtStep === play.steps.length ? move.worker : [],
+    );
+    return [
+      letter,
+      ' commits.',
+      breach ??
+        (waiting.length > 0
+          ? ` The update has yet to reach ${namesText([...new Set(waiting)])}.`
+          : ''),
+    ];
+  }
+  if (deed?.key === undefined) return [...other, ...(breach ? ['.', breach] : [])];
+  const isRead = deed.record.kind === 'cache.read';
+  const where = play.accesses.some((one) => one.key !== deed.key)
+    ? [isRead ? ' from ' : ' in ', { key: deed.key }]
+    : [];
+  const stored = play.keys.find((one) => one.key === deed.key);
+  const stale = deed.isStale ? `, which is stale. The store has ${valueText(stored?.value)}.` : '.';
+  return [
+    ...who,
+    ` ${deedOf(deed)}`,
+    ...where,
+    isCommit ? ' and commits' : '',
+    stale,
+    breach ?? '',
+  ];
+}

@@ -1,0 +1,82 @@
+/** Replays a finished order at all seven levels. */
+import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
+import { allLevels, type ConsistencyLevel, type Result, succeed } from '@stormglass/core';
+import { useEffect, useEffectEvent, useState } from 'react';
+import { simulator } from '../../../base/backend/simulator/simulator.ts';
+import type { LevelStrip } from '../../../base/step-picture/LevelStrip.tsx';
+import { whileBusy } from '../../../base/ui/busy.ts';
+import { hasSameProgram } from '../lab-store.ts';
+import type { Played } from '../play/use-played.ts';
+import { NO_ANOMALY } from '../races/race-finder.ts';
+import { findsOf, type LabSearch } from '../search/lab-search.ts';
+import { anomalyOf, outcomeOf, type Replay } from './level-outcomes.ts';
+
+export type Replays = Partial<Record<ConsistencyLevel, Result<Replay>>>;
+
+/** Where a level restarts a run, the order runs out, and the seed finishes it. */
+export async function replayAt(
+  experiment: Experiment,
+  level: ConsistencyLevel,
+): Promise<Result<Replay>> {
+  const atLevel = { ...experiment, level, rule: experiment.rule ?? NO_ANOMALY };
+  const verdict = await simulator.judge(atLevel);
+  if (!verdict.ok) return verdict;
+  const play = await simulator.replay(atLevel, { furtherSteps: LAB_STEPS_MAX });
+  return play.ok ? succeed({ play: play.value, verdict: verdict.value }) : play;
+}
+
+const isSameOrder = (one: Experiment, other: Experiment): boolean =>
+  hasSameProgram(one, other) &&
+  one.rule === other.rule &&
+  one.schedule === other.schedule &&
+  one.setup === other.setup;
+
+/** Empty until the order is finished. It counts as finished at every level once it is at one. */
+export function useReplays({ experiment, way }: Played): Replays {
+  const [order, setOrder] = useState<Experiment>();
+  const [known, setKnown] = useState<{ readonly order: Experiment; readonly replays: Replays }>();
+  const isKept = order !== undefined && isSameOrder(order, experiment);
+  if (!isKept && (way.isOver || order !== undefined)) setOrder(way.isOver ? experiment : undefined);
+  const replay = useEffectEvent(async (wanted: Experiment, signal: AbortSignal) => {
+    let replays: Replays = {};
+    for (const level of new Set([experiment.level, ...allLevels])) {
+      replays = { ...replays, [level]: await replayAt(wanted, level) };
+      if (signal.aborted) return;
+      setKnown({ order: wanted, replays });
+    }
+  });
+  useEffect(() => {
+    const left = new AbortController();
+    if (order !== undefined) void whileBusy(replay(order, left.signal));
+    return () => left.abort();
+  }, [order]);
+  return isKept && known?.order === order ? known.replays : {};
+}
+
+export function outcomesOf(
+  experiment: Experiment,
+  replays: Replays,
+  search: LabSearch | undefined,
+): Parameters<typeof LevelStrip>[0]['outcomes'] {
+  const broken = Object.values(replays).flatMap((one) =>
+    one.ok && one.value.verdict.status === 'broken' ? [anomalyOf(one.value.verdict)] : [],
+  );
+  const race = findsOf(search).find(
+    (find) =>
+      broken.includes(find.race?.anomaly ?? '') && hasSameProgram(find.experiment, experiment),
+  );
+  const searched = race?.levels ?? (broken.length > 0 ? search?.levels : undefined);
+  return Object.fromEntries(
+    allLevels.map((level) => {
+      const replay = replays[level];
+      const failure =
+        replay?.ok === false ? { text: 'not judged', title: replay.failure.detail } : undefined;
+      return [
+        level,
+        replay?.ok
+          ? outcomeOf(replay.value, experiment.rule !== undefined, searched?.[level])
+          : failure,
+      ];
+    }),
+  );
+}

@@ -1,0 +1,64 @@
+/** On a phone: the own write beside the one that it raced with. Nothing moves, and no classmate is named. */
+import type { RoundState, Tap } from '@stormglass/contract';
+import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { StoreTile } from '../../../base/step-picture/Cards.tsx';
+import { Floors } from '../../../base/step-picture/Floors.tsx';
+import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
+import { chipsOf, UpdateCards } from '../../../base/step-picture/Race.tsx';
+import { DeedTag, RunBadge } from '../../../base/step-picture/Tags.tsx';
+import { updateOf } from './updates.ts';
+import styles from './Buy.module.css';
+
+export function TapPicture({
+  round: { others = [] },
+  mine,
+}: {
+  readonly round: RoundState;
+  readonly mine: Tap;
+}) {
+  const taps = [mine, ...others.slice(0, 1)];
+  const updates = taps.map((tap, at) => updateOf(tap, at === 0 ? 'You' : 'your classmate'));
+  const { ofRead, ofWrite } = chipsOf(updates);
+  const [own] = updates;
+  const counted = updates[taps.findIndex(({ status }) => status === 'counted')];
+  if (own === undefined || mine.version === undefined) return null;
+  const pipes = taps.flatMap(({ status }, at): Pipe[] => [
+    { from: 'read', to: `buyer-${at}` },
+    { from: `buyer-${at}`, to: `cache-${at}` },
+    { from: `cache-${at}`, to: 'store', kind: status === 'lost' ? 'lost' : undefined },
+  ]);
+  return (
+    <Floors
+      className={styles['tap']}
+      label="Your write"
+      pipes={pipes}
+      caches={<UpdateCards updates={updates} hidesReads />}
+      store={
+        <StoreTile
+          name="stock"
+          title={
+            counted === undefined ? 'A later write' : counted === own ? 'Yours' : 'Your classmate’s'
+          }
+          note="counted"
+          values={counted ? [{ value: counted.wrote, vector: ofWrite(counted) }] : []}
+        />
+      }
+    >
+      <p data-anchor="read">
+        <Mark kind={mine.isHit === false ? 'miss' : 'hit'} size={14} />{' '}
+        {taps.length > 1 ? 'Both got' : 'You got'} <b>{own.read}</b> {ofRead(own)}
+      </p>
+      <ul>
+        {taps.map(({ status, wrote }, at) => (
+          <li key={at} data-anchor={`buyer-${at}`}>
+            <RunBadge index={at} name={at === 0 ? 'You' : 'A classmate'} />{' '}
+            <DeedTag
+              text={`put ${wrote}${status === 'lost' ? ', lost' : ''}`}
+              mark={status === 'lost' ? 'lost' : 'write'}
+            />
+          </li>
+        ))}
+      </ul>
+    </Floors>
+  );
+}
