@@ -108,8 +108,14 @@ async function takeAll(studio: StudioDriver, api: ApiDriver): Promise<void> {
   await takeInBothSchemes(page, 'start');
 
   await page.goto('/learn/a-causal-cut?step=7');
-  await page.getByText('first difference').first().waitFor();
+  await page.getByRole('button', { name: 'Serializable starts again' }).waitFor();
   await takeInBothSchemes(page, 'lesson');
+
+  await page.goto('/lab');
+  for (const verb of ['get', 'put', 'commit'])
+    await page.getByRole('button', { name: `Let A ${verb}` }).click();
+  await page.getByTestId('step-verdict').waitFor();
+  await take(page, 'lab-light');
 }
 
 async function takeReadme(browser: Browser, baseURL: string): Promise<void> {

@@ -4,6 +4,7 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { ApiDriver } from './drivers/api-driver.ts';
+import { openLabExample } from './drivers/play-driver.ts';
 import { launchChromium } from './drivers/launch-chromium.ts';
 import { ServerProcess } from './drivers/server-process.ts';
 
@@ -193,28 +194,17 @@ async function useTheLab(page: Page): Promise<void> {
   const button = (name: string | RegExp) => page.getByRole('button', { name }).first();
   const think = () => page.waitForTimeout(THINK_MS);
   await page.goto('/lab');
-  await button('Ann reads').waitFor();
+  await openLabExample(page, 'Timeline');
+  await button('Let phone get').waitFor();
   await think();
-  const find = '[1-9]\\d* breaks? it\\.';
-  console.log(
-    `first find from the start page: ${await clickUntil(button('Break it: Timeline'), find)} ms`,
-  );
+  console.log(`first find: ${await clickUntil(button('Try to break it'), 'The search found')} ms`);
   await measure(page, 'while the Lab searches');
-  await button('Causal cut holds').waitFor();
-  for (const level of await page
-    .getByRole('button', { name: /of 210 break it$|restarts in \d+ ways$/u })
-    .all()) {
-    await level.click();
-    console.log(await page.getByText(/s in this page/u).innerText());
-  }
-  await page.goto('/lab');
-  await button('Play: Timeline').click();
+  await button('Try to break it').waitFor();
+  await openLabExample(page, 'Timeline');
   const choicesMs: number[] = [];
   for (let step = 1; step <= CHOICES; step += 1) {
     await think();
-    choicesMs.push(
-      await clickUntil(page.getByTestId('step-panel').getByRole('button').first(), `Step ${step}`),
-    );
+    choicesMs.push(await clickUntil(button(/^Let /u), `Step ${step}`));
   }
   console.log(`choice to picture: ${choicesMs.join(', ')} ms`);
 }

@@ -20,7 +20,7 @@ export const lessonText = (number: number): string =>
   );
 
 /** In the order of the course. */
-export const lessonTexts = [1, 2, 3, 4, 5, 14, 6, 7, 8, 9, 10, 11, 12, 13].map(lessonText);
+export const lessonTexts = Array.from({ length: 14 }, (_, at) => lessonText(at + 1));
 
 const plain = (markdown: string): string => markdown.replaceAll(/[*`]/gu, '');
 const first = (pattern: RegExp, text: string): string => plain(pattern.exec(text)![1]!);

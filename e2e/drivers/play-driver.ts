@@ -42,8 +42,27 @@ export async function writeRule(page: Page, source: string): Promise<void> {
   await page.keyboard.insertText(source);
 }
 
-/** On the Lab's start page. @param offer such as `Compare: Timeline` */
-export async function openLabExample(page: Page, offer: string): Promise<void> {
-  await button(page, 'More to break').click();
-  await page.getByRole('menuitem', { name: offer }).click();
+/** @param title such as `Timeline, at two levels` */
+export async function openLabExample(page: Page, title: string): Promise<void> {
+  await page.getByRole('button', { name: 'open an example' }).click();
+  await page.getByRole('menuitem', { name: title }).first().click();
+}
+
+export async function chooseRule(page: Page, title: string | RegExp): Promise<void> {
+  await page.getByRole('button', { name: /^Rule /u }).click();
+  await page.getByRole('menuitemradio', { name: title }).click();
+}
+
+/** The cells of the strip. */
+export const levelCells = (page: Page) =>
+  page.getByRole('group', { name: 'Levels' }).getByRole('button');
+
+/** Opens the panel of the step, unless it is open. */
+export async function expectResults(
+  page: Page,
+  results: readonly (string | RegExp)[],
+): Promise<void> {
+  const link = page.getByTestId('step-why');
+  if ((await link.getAttribute('aria-expanded')) === 'false') await link.click();
+  await expect(page.getByTestId('step-panel').locator('pre')).toHaveText([...results]);
 }

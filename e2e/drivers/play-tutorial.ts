@@ -3,10 +3,9 @@
  * the page, and a label that is pressed must be one that the page names.
  */
 import { must } from '@stormglass/core';
-import { idle } from './idle.ts';
 import { sectionOf } from './manual-page.ts';
 import { expect } from './patient-expect.ts';
-import { writeRule } from './play-driver.ts';
+import { chooseRule, levelCells, writeRule } from './play-driver.ts';
 import type { StudioDriver } from './studio-driver.ts';
 import { switchTo } from './switch-to.ts';
 
@@ -120,42 +119,39 @@ async function step({ page }: StudioDriver, onPicture: OnPicture): Promise<void>
   }
 }
 
-async function loseAnUpdate(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
+async function countWithoutGap(studio: StudioDriver): Promise<void> {
   const { page } = studio;
-  const { nextBlock, label } = read('Lose an update');
+  const { nextBlock, label, typed } = read('Count without a gap');
   await page.getByRole('link', { name: label('Edit'), exact: true }).click();
-  await studio.fromRunMenu(label('Open in the Lab'));
-  const race = page.getByRole('article');
-  await expect(race.getByRole('heading', { level: 3 })).toHaveText(nextBlock());
-  await expect(race.getByRole('heading', { level: 4 })).toHaveText(nextBlock());
-  await expect(page.getByTestId('step-sentence')).toHaveText('1 race found.');
-  await onPicture('lab');
-  await race.getByRole('button', { name: label('Play it') }).click();
-  const result = JSON.stringify(nextBlock());
-  await expect(page.getByTestId('step-panel').locator('pre')).toHaveText([result, result]);
+  await studio.selectNode(typed('count'));
+  await page.keyboard.press('Enter');
+  await studio.typeSource(nextBlock());
 }
 
-async function repair({ page }: StudioDriver): Promise<void> {
-  const { nextBlock, label } = read('Repair it');
-  const press = (name: string) => page.getByRole('button', { name: label(name) }).click();
-  await press('Code and data');
-  await page.getByRole('textbox', { name: 'Code of count' }).fill(nextBlock());
-  await press('Apply');
-  await expect(page.getByRole('dialog')).toBeHidden();
-  await page.getByRole('banner').getByText(label('Races'), { exact: true }).click();
-  await expect(page.getByTestId('step-sentence')).toHaveText(nextBlock());
-  await page.getByRole('banner').getByText(label('Search'), { exact: true }).click();
-  // The search that has begun by itself may still choose another rule.
-  await idle(page);
+async function tryToBreakIt(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
+  const { page } = studio;
+  const { nextBlock, label } = read('Try to break it');
+  const press = (name: string) =>
+    page.getByRole('button', { name: label(name), exact: true }).click();
+  const sentence = page.getByTestId('step-sentence');
+  await studio.fromRunMenu(label('Open in the Lab'));
+  await expect(sentence).toHaveText(nextBlock(), { timeout: 60_000 });
+  for (const name of ['Let B start', 'Let A’s count merge', 'Let B’s count merge'])
+    await press(name);
+  await expect(sentence).toContainText('B’s count merges');
+  await onPicture('lab');
+  await page.keyboard.press('End');
+  await expect(page.getByTestId('stored-visitors:home')).toContainText('2');
+  await expect(levelCells(page).first()).toContainText('no anomaly');
+  await chooseRule(page, label('Write a rule…'));
   await writeRule(page, nextBlock());
   await press('Search now');
-  await expect(page.getByText('not searched yet')).toBeHidden();
-  await expect(page.getByTestId('step-sentence')).toContainText(nextBlock());
+  await expect(sentence).toContainText(nextBlock(), { timeout: 60_000 });
 }
 
 async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
   const { page } = studio;
-  const { nextBlock, label, typed } = read('under real traffic');
+  const { label, typed } = read('Send real traffic');
   await page.getByRole('link', { name: label('Back to Edit') }).click();
   await page.getByRole('button', { name: label('Publish…'), exact: true }).click();
   await page.getByLabel('Name of the DAG').fill(typed('welcome'));
@@ -167,17 +163,9 @@ async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<
     .getByRole('dialog')
     .getByRole('button', { name: label('Start') })
     .click();
-  const headline = page.getByTestId('live-headline');
-  await expect(headline).toContainText(nextBlock().replace('…', ''), { timeout: 30_000 });
   await expect(page.getByTestId('live-totals')).toContainText('none failed');
+  await expect(page.getByTestId('live-headline')).not.toContainText('lost');
   await onPicture('live');
-  const panel = page.getByRole('region', { name: 'Repair' });
-  await panel.getByRole('button', { name: label('Use cloud.update') }).click();
-  await panel.getByRole('button', { name: label('Send traffic') }).click();
-  await expect(headline).toHaveText(new RegExp(nextBlock().replace('…', '.+'), 'u'), {
-    timeout: 30_000,
-  });
-  await onPicture('repaired');
   await page.getByRole('button', { name: label('Stop') }).click();
   await expect(page.getByRole('group', { name: 'Sent traffic' })).toBeHidden();
 }
@@ -188,7 +176,7 @@ export async function playTutorial(studio: StudioDriver, onPicture: OnPicture): 
   await connect(studio, onPicture);
   await runTwice(studio, onPicture);
   await step(studio, onPicture);
-  await loseAnUpdate(studio, onPicture);
-  await repair(studio);
+  await countWithoutGap(studio);
+  await tryToBreakIt(studio, onPicture);
   await sendTraffic(studio, onPicture);
 }

@@ -1,12 +1,12 @@
 /**
- * Story: state a rule in the Lab, find the way that breaks it, and keep that way as a test.
+ * Story: state a rule in the Lab, find the order that breaks it, and keep that order as a test.
  */
 import { readFile } from 'node:fs/promises';
 import { deflateSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
-import { writeRule } from '../drivers/play-driver.ts';
+import { chooseRule, levelCells, writeRule } from '../drivers/play-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 const source = `export default async (cloud) => cloud.put('n', (await cloud.get('n')) + 1)`;
@@ -24,27 +24,34 @@ async function openCounter(page: Page, otherRuns: readonly string[], grain: stri
     caches: { w1: [] },
     level: 'lww',
     grain,
-    view: { mode: 'search' },
   };
   await switchTo(page, `/lab#x=${deflateSync(JSON.stringify(experiment)).toString('base64url')}`);
   await button(page, 'Start').press('Enter');
 }
 
 async function searchFor(page: Page, rule: string): Promise<void> {
+  await chooseRule(page, /(?:Write a|Edit the) rule/u);
   await writeRule(page, `export default ${rule}`);
   await page.keyboard.press('ControlOrMeta+Enter');
+}
+
+async function breakBy(page: Page, title: string): Promise<void> {
+  await chooseRule(page, title);
+  await button(page, 'Try to break it').click();
 }
 
 test('a rule is searched, and the verdict says what it covers', async ({ page }) => {
   await test.step('a lost update hides among whole calls, and is found among accesses', async () => {
     const sentence = page.getByTestId('step-sentence');
     await openCounter(page, ['other'], 'call');
-    await button(page, 'No write is lost').press('Enter');
-    await expect(sentence).toHaveText('No way breaks the rule. All 2 were tried.');
+    await breakBy(page, 'No write is lost');
+    await expect(sentence).toHaveText('No order breaks the rule. All 2 were tried.');
+    await button(page, 'No order found').click();
     await expect(page.getByTestId('scope')).toContainText('Not varied: races inside a call');
     await button(page, 'Try each access').press('Enter');
-    await expect(sentence).toContainText('nothing could save it');
-    await expect(button(page, 'Causal cut holds')).toBeVisible({ timeout: 60_000 });
+    await expect(sentence).toContainText('This order loses a write.');
+    await expect(page.getByTestId('step-panel')).toContainText('nothing could save it');
+    await expect(levelCells(page).nth(5)).toHaveText('Causal cut prevents it', { timeout: 60_000 });
     await expectAccessible(page, 'a find');
 
     const download = page.waitForEvent('download');
@@ -53,15 +60,18 @@ test('a rule is searched, and the verdict says what it covers', async ({ page })
       rule: { title: 'No write is lost' },
       schedule: expect.stringContaining('put n'),
     });
-    await button(page, 'Play it').press('Enter');
+
     await expect(page.getByTestId('step-number')).toContainText('7');
   });
 
   await test.step('a run alone gets no verdict, and a misspelt key no tick', async () => {
     const sentence = page.getByTestId('step-sentence');
     await openCounter(page, [], 'access');
-    await button(page, 'No write is lost').press('Enter');
-    await expect(button(page, 'Causal cut no verdict')).toBeVisible();
+    await breakBy(page, 'No write is lost');
+    await button(page, 'No order found').click();
+    await expect(page.getByRole('region', { name: 'Where it holds' })).toContainText(
+      'Causal cut no verdict',
+    );
     await expect(sentence).toHaveText('No verdict: nothing ran side by side.');
     await expect(page.getByTestId('tick')).toHaveCount(0);
 
@@ -71,10 +81,13 @@ test('a rule is searched, and the verdict says what it covers', async ({ page })
     await page.getByLabel('Key', { exact: true }).fill('n');
     await page.getByLabel('Value', { exact: true }).fill('7');
     await button(page, 'Apply').click();
-    await expect(page.getByRole('region', { name: 'Schedule' })).toContainText('n → 0');
+    await button(page, 'Try to break it').click();
+    await expect(page.getByTestId('step-tracks')).toContainText('gets 0');
 
     await searchFor(page, `({ keys }) => !(keys['m'] < 0)`);
-    await expect(page.getByText('No way ever had a key m. The store had n.')).toBeVisible();
+    await expect(
+      page.getByText('No order ever had a key m. The store had n.').first(),
+    ).toBeVisible();
     await expect(page.getByTestId('tick')).toHaveCount(0);
   });
 
@@ -82,12 +95,12 @@ test('a rule is searched, and the verdict says what it covers', async ({ page })
     const sentence = page.getByTestId('step-sentence');
     await openCounter(page, ['b', 'c', 'd'], 'access');
     await searchFor(page, '({ read }) => read.dan.n === 0');
-    await expect(sentence).toContainText('read.dan is undefined.');
+    await expect(page.getByRole('main')).toContainText('read.dan is undefined.');
     await searchFor(page, '() => 1 +');
     await expect(page.getByRole('alert')).toContainText('The rule cannot be read');
     await searchFor(page, '({ keys }) => keys.n >= 0');
     await expect(sentence).toContainText('None breaks it so far.');
     await button(page, 'Stop').press('Enter');
-    await expect(sentence).toHaveText(/^Stopped\. \d+ ways? tried/u);
+    await expect(sentence).toHaveText(/^Stopped\. \d+ orders? tried/u);
   });
 });

@@ -1,16 +1,18 @@
 /**
- * A newcomer loses an update on the Lab's start page, compares levels, and passes an experiment on.
+ * A newcomer loses an update in the Lab, compares levels, and passes an experiment on.
  */
-import { openLabExample } from '../drivers/play-driver.ts';
+import { chooseRule, levelCells, openLabExample } from '../drivers/play-driver.ts';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
+import { expectLegible } from '../drivers/legibility.ts';
 import { expectShown, recordTexts } from '../drivers/brief-texts.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const pane = (page: Page, side: 'Left' | 'Right') => page.getByRole('region', { name: `${side}:` });
-const cell = (page: Page, step: number) => page.getByRole('button', { name: `Step ${step},` });
+const pane = (page: Page, side: 'Left' | 'Right') =>
+  page.getByTestId('picture').nth(Number(side === 'Right'));
+const cell = (page: Page, step: number) => page.locator(`[data-step='${step}']`).last();
 const headline = (page: Page) => page.getByTestId('step-sentence');
 
 async function press(page: Page, ...names: string[]): Promise<void> {
@@ -22,40 +24,47 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
   await test.step('a newcomer loses an update, and sees a level that keeps it', async () => {
     await page.goto('/');
     await page.getByRole('link', { name: 'Lab', exact: true }).click();
-    await press(page, 'Ann reads', 'Ann writes', 'Ben reads', 'Ben writes');
-    await expect(page.getByText('Nothing is lost this way.')).toBeVisible();
-    await press(page, 'Start again', 'Ann reads', 'Ben reads', 'Ann writes', 'Ben writes');
-    await expect(page.getByText('You broke it: 120 instead of 130.')).toBeVisible();
-    await expectAccessible(page, 'start page');
+    await press(page, 'Let A get', 'Let A put', 'Let A commit');
+    await expect(page.getByTestId('step-verdict')).toContainText('Stale');
+    await expect(levelCells(page).first()).toHaveText('Last writer wins');
+    await expectLegible(page, 'an update on its way');
+    await press(page, 'Let B get');
+    await expect(headline(page)).toHaveText('B gets 100, which is stale. The store has 110.');
+    await press(page, 'Let B put', 'Let B commit');
+    await expect(levelCells(page)).toContainText([
+      ...Array.from({ length: 6 }, () => 'loses an update'),
+      'B starts again',
+    ]);
+    await expectAccessible(page, 'a lost update');
+    await expectLegible(page, 'a lost update');
+    await press(page, 'Try to break it');
+    await expect(levelCells(page).last()).toContainText('prevents it');
 
-    await press(page, 'See a level that keeps both');
-    await expect(headline(page)).toHaveText('First difference: step 4, the commit of balance');
-    await expect(page.getByRole('deletion')).toHaveText('110');
-    await cell(page, 3).dragTo(cell(page, 2));
-    await expect(headline(page)).toHaveText('All 4 steps give the same at both levels.');
-    await expect(cell(page, 2)).toHaveAttribute('aria-current', 'step');
-    await page.keyboard.press('Alt+ArrowLeft');
-    await expect(page.getByText('The steps of ann keep the order of its code.')).toBeVisible();
-    await press(page, 'Find a way that differs');
-    await expect(headline(page)).toContainText('First difference');
+    await press(page, 'Two levels');
+    await expect(headline(page)).toHaveText('First difference: the commit of balance.');
+    await expect(pane(page, 'Left')).toContainText('Nobody was told.');
+    await cell(page, 5).dragTo(cell(page, 3));
+    await expect(cell(page, 3)).toHaveAttribute('title', /B.deposit reads/u);
+    await expect(cell(page, 3)).toHaveAttribute('aria-current', 'step');
+    await cell(page, 4).click();
+    await expect(cell(page, 4)).toHaveAttribute('aria-current', 'step');
+    await page.keyboard.press('Alt+ArrowRight');
+    await expect(page.getByText('The steps of deposit keep the order of its code.')).toBeVisible();
   });
 
   await test.step('Timeline loses a post at one level, and restarts at another', async () => {
     await switchTo(page, '/lab');
-    await openLabExample(page, 'Compare: Timeline');
-    await expect(headline(page)).toHaveText('First difference: step 10, compare reads posts:ann');
-    await expect(pane(page, 'Left').getByRole('deletion')).toHaveText(
-      '+ ann-2-pictures-of-the-storm',
-    );
+    await openLabExample(page, 'Timeline, at two levels');
+    await expect(headline(page)).toHaveText('First difference: compare reads posts:ann.');
+    await expect(pane(page, 'Left')).toContainText('its value replaced laptop’s');
     await expect(pane(page, 'Right')).toContainText('2 values');
-    await expectAccessible(page, 'Compare');
+    await expectAccessible(page, 'two levels');
     await page.keyboard.press('Alt+ArrowLeft');
     await expect(page.getByText('compare cannot come before cleo.')).toBeVisible();
-    await page.keyboard.press('1');
-    await expect(cell(page, 11)).toHaveAccessibleName(/compare returns/u);
+    await expect(cell(page, 11)).toHaveAttribute('title', /compare returns/u);
 
     await page.getByRole('button', { name: 'Left level' }).click();
-    await page.getByRole('option', { name: 'Repeatable read' }).click();
+    await page.getByRole('menuitemradio', { name: 'Repeatable read' }).click();
     await expect(pane(page, 'Left')).toContainText('restarts');
     await page.keyboard.press('n');
     await expect(pane(page, 'Left')).toContainText('does not happen at Repeatable read');
@@ -64,8 +73,8 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
   await test.step('a link opens at the same step, and a large experiment travels as a file', async () => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await switchTo(page, '/lab');
-    await openLabExample(page, 'Compare: Missing question');
-    await expect(headline(page)).toHaveText('First difference: step 4, thread reads questions');
+    await openLabExample(page, 'Missing question, at two levels');
+    await expect(headline(page)).toHaveText('First difference: A’s thread reads questions.');
     await cell(page, 3).click();
     await press(page, 'Copy link');
     await expectShown(page, 'button', /^Copied$/u);
@@ -73,14 +82,14 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
     const other = await context.newPage();
     await other.goto(link);
     await press(other, 'Start');
-    await expect(headline(other)).toContainText('step 3, inbox reads answers');
-    await other.keyboard.press('Backspace');
-    await press(other, 'Find a way that differs');
+    await expect(headline(other)).toContainText('inbox gets');
+    await chooseRule(other, 'Both levels agree');
+    await press(other, 'Try to break it');
     await expect(headline(other)).toContainText('thread reads questions');
 
     await other.goto(link.slice(0, -20));
     await expect(other.getByText('This link is cut off')).toBeVisible();
-    await openLabExample(other, 'Play: Weather');
+    await openLabExample(other, 'Weather');
     await press(other, 'Copy link');
     const saving = other.waitForEvent('download');
     await other

@@ -4,6 +4,7 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expectLegible } from '../drivers/legibility.ts';
+import { levelCells } from '../drivers/play-driver.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
@@ -29,24 +30,23 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
     await page.getByLabel('book.flight').fill('LH42');
     await page.keyboard.press('Enter');
 
-    const race = page.getByRole('article', { name: 'Lost update against a second run of itself' });
-    await expect(race).toContainText('Two runs of booking both read seats:LH42 = 1');
-    await expect(race.getByRole('cell', { name: 'returns "booked"' })).toHaveCount(2);
-    await expect(race).toContainText('Serializable prevents it.');
-    await expect(race).toContainText('cloud.update');
-    await expectAccessible(page, 'a race');
+    await expect(page.getByTestId('step-sentence')).toHaveText(
+      'B commits. This order loses an update.',
+    );
+    await expect(page.getByTestId('step-code')).toContainText([/got 1.*put 0/u, /got 1.*put 0/u]);
+    await expect(page.getByTestId('step-tracks')).toContainText('commits: lost update');
+    await expect(levelCells(page).last()).toHaveText('Serializable prevents it');
     await expectLegible(page, 'a race');
 
-    await button(page, 'Play it').click();
-    await expect(page.getByTestId('verdict')).toContainText('The rule is broken');
-    await expect(page.getByTestId('step-lanes')).toContainText('run2.book');
-    const shownRun = page
-      .getByRole('group', { name: 'Shown run' })
-      .getByRole('button', { pressed: true });
-    await page.keyboard.press('Home');
-    await expect(shownRun).toHaveText('main');
-    await page.keyboard.press('ArrowRight');
-    await expect(shownRun).toHaveText('run2');
+    await button(page, 'The search found this order.').click();
+    const race = page.getByTestId('step-panel');
+    await expect(race).toContainText('Lost update against a second run of itself');
+    await expect(race).toContainText('Two runs of booking both read seats:LH42 = 1');
+    await expect(race).toContainText('cloud.update');
+    await expectAccessible(page, 'a race');
+    await page.keyboard.press('Escape');
+    await button(page, 'Lanes').click();
+    await expect(page.getByTestId('step-lanes')).toContainText('B.book');
   });
 
   await test.step('of twenty concurrent runs, only one books the last seat at Serializable', async () => {
@@ -54,11 +54,12 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
     await studio.fromRunMenu('Input and options…');
     await studio.answer('Options…');
     await page.getByRole('link', { name: 'Concurrent runs' }).click();
-    await expect(page.getByRole('region', { name: 'At Causal' })).toContainText(
-      'lost updates among them',
-    );
-    const results = page.getByRole('region', { name: 'At Serializable' }).getByRole('listitem');
-    await expect(results).toHaveText(['1 "booked"', '19 "sold out"']);
+    await expect(page.getByRole('group', { name: 'At Causal' })).toContainText('lost updates');
+    const results = page
+      .getByRole('group', { name: 'At Serializable' })
+      .getByLabel('Results')
+      .getByRole('listitem');
+    await expect(results).toHaveText(['19 return "sold out"', '1 returns "booked"']);
     await expectAccessible(page, 'concurrent runs');
   });
 
@@ -82,9 +83,10 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
     await expect(page.getByTestId('tick')).toHaveCount(0);
 
     await button(page, 'Add a run').click();
+    await page.getByRole('menuitem', { name: 'Another run' }).click();
     await expect(page.getByLabel('setPlan.tier')).toHaveValue('gold');
     await page.getByLabel('setPlan.tier').fill('none');
-    await button(page, 'Add').click();
+    await button(page, 'Start').click();
     await expect
       .poll(() => page.evaluate('history.state?.lab?.experiment'))
       .toMatchObject({

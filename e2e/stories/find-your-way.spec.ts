@@ -133,7 +133,8 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
   await api.putDag(name, { nodes: [{ id: 'count', function: name }] });
   await studio.openDag(name);
   await studio.fromRunMenu('Open in the Lab');
-  await link(page, 'The lost passenger').first().waitFor();
+  const found = page.getByRole('button', { name: 'The search found this order.' });
+  await found.click();
   await expect(link(page, 'Back to Edit')).toHaveAttribute('href', `/d/${name}`);
   await link(page, 'The lost passenger').first().click();
   await expect(page.getByRole('heading', { name: 'Two gangways' })).toBeVisible();
@@ -154,9 +155,8 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
     await studio.expectFunctionSaved();
     await expectAccessible(page, 'function');
     await link(page, 'Open in the Lab').click();
-    // The race against the DAG may have been found by now too.
-    const race = page.getByRole('article', { name: 'Lost update against a second run of itself' });
-    await expect(race).toContainText(`both write ${name} = 16`);
+    await found.click();
+    await expect(page.getByTestId('step-panel')).toContainText(`both write ${name} = 16`);
     await expect(link(page, 'Back to Edit')).toHaveAttribute('href', `/f/${name}`);
   });
 });

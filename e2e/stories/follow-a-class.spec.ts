@@ -6,7 +6,6 @@ import jsQR from 'jsqr';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { startBadWifi } from '../drivers/bad-wifi.ts';
 import { expectLegible } from '../drivers/legibility.ts';
-import { putTogether, startPayments } from '../fixtures/overlapping-orders.ts';
 import { callAs, joinClass, test } from '../fixtures/room-fixture.ts';
 import { expect } from '../fixtures/studio-fixture.ts';
 import { expectWithinBudget } from '../fixtures/byte-budgets.ts';
@@ -197,7 +196,7 @@ test('a phone follows from a lesson through a run of three versions ago', async 
       await expect(phone.getByTestId(part)).toHaveText(
         (await eva.getByTestId(part).textContent())!,
       );
-    for (const part of ['h3', '[data-line]'])
+    for (const part of ['h2', '[data-line]'])
       await expect(phone.getByTestId('step-code').locator(part)).toHaveText(
         await eva.getByTestId('step-code').locator(part).allTextContents(),
       );
@@ -292,9 +291,8 @@ test('a class sees a conflict whole, and follows into the Lab', async ({ eva, ne
   // The address bar leaves no chance to pause the lead.
   await eva.goto('/lab');
   await expect(pill(phone)).toHaveText('Eva is away', { timeout: 30_000 });
-  await openLabExample(eva, 'Compare: Timeline');
-  await button(eva, 'Play').click();
-  await button(eva, 'First step').click();
+  await openLabExample(eva, 'Timeline');
+  await expect(button(eva, 'Let phone get')).toBeVisible();
   await eva.keyboard.press('Shift+P');
   await expect(phone.getByText('This Lab brings somebody else’s code.')).toBeVisible();
   await expect(pill(phone)).toHaveText('With Eva');
@@ -404,25 +402,25 @@ test('codes are typed late or again, and an uploaded lesson opens', async ({ eva
   });
 });
 
-/** When the phone taps, Eva does too. Both taps reach the server together, and so run in one batch. */
-async function buyTwice(eva: Page, phone: Page, port: number): Promise<void> {
-  await phone.route('**/rounds/*/mine', async (route) => {
-    await putTogether(port, new URL(route.request().url()).pathname, [phone, eva]);
-    await route.continue();
-  });
-  using payments = await startPayments(eva);
-  payments.holdUntilThereAre(2);
+/** The phone's tap waits for Eva's, and both run in one batch. */
+async function buyTwice(eva: Page, phone: Page): Promise<void> {
+  const buy = async (round: number) => {
+    await button(phone, 'Buy').click();
+    await expect(eva.getByRole('list', { name: 'Under way' }).getByRole('listitem')).toHaveCount(1);
+    await callAs(eva, 'PUT', `/class/rounds/${round}/mine`);
+  };
   const stock = () => callAs(eva, 'GET', '/spaces/class/keys/shop:stock:tea');
   const headline = eva.getByRole('heading', { level: 1 });
   await eva.getByRole('link', { name: 'Everybody buys a tea' }).click();
   await button(eva, 'Open a round').click();
-  await button(phone, 'Buy').click();
+  await buy(1);
   await expect(headline).toHaveText('2 bought a tea. The stock fell by 1.');
   expect(await stock()).toMatchObject({ value: 499 });
-  await expect(eva.getByRole('region', { name: 'Why' })).toContainText('are concurrent');
+  await expect(eva.getByTestId('step-verdict')).toContainText('Concurrent');
   await expect(eva.getByRole('list', { name: 'Stacks' })).toContainText('Eva');
   await phone.reload();
   await expect(phone.getByRole('main')).toContainText('read 500, and both wrote 499.');
+  await expect(phone.getByTestId('step-verdict')).toContainText('You are ahead in');
   await expect(phone.getByRole('main')).not.toContainText('Eva');
   await expect(button(phone, 'Buy')).toBeDisabled();
   for (const page of [eva, phone]) {
@@ -435,7 +433,7 @@ async function buyTwice(eva: Page, phone: Page, port: number): Promise<void> {
     .getByRole('region', { name: 'cloud.update' })
     .getByRole('button', { name: 'Open round 2' })
     .click();
-  await button(phone, 'Buy').click();
+  await buy(2);
   await expect(headline).toHaveText('2 bought a tea. The stock fell by 2.');
   expect(await stock()).toMatchObject({ value: 498 });
   await expect(phone.getByRole('main')).toContainText(/Round 2\s*Your update counted/u);
@@ -464,7 +462,7 @@ test('a phone without WebSockets follows, votes and buys, gets more time, and co
   await expect(button(eva, 'Invite')).toContainText('1 here');
   await callAs(eva, 'PATCH', `/questions/${id}`, { status: 'shown' });
   await test.step('the class buys, and loses an update until the shop is repaired', async () => {
-    await buyTwice(eva, phone, room.port);
+    await buyTwice(eva, phone);
     await eva.keyboard.press('Escape');
   });
   await leadTo(eva, 1);

@@ -123,7 +123,7 @@ test('a solution that writes the expected total fails, and a remark is not green
   await phone
     .getByLabel('Your solution may change')
     .fill('ann.count@A put aboard=2\nben.count@B put aboard=2');
-  await phone.getByRole('button', { name: 'Search all ways' }).click();
+  await phone.getByRole('button', { name: 'Search all orders' }).click();
   const failure = "Fails in a variant: Nobody comes over Ben's gangway";
   await expect(phone.getByRole('main')).toContainText(failure);
   await eva.keyboard.press('w');
@@ -136,7 +136,7 @@ test('a solution that writes the expected total fails, and a remark is not green
   await phone
     .getByLabel('Your solution may change')
     .fill('cleo.pay@A put books=0-and-0\ndan.check@D get books');
-  await phone.getByRole('button', { name: 'Search all ways' }).click();
+  await phone.getByRole('button', { name: 'Search all orders' }).click();
   await expect(phone.locator('[data-look=doubtful]')).toContainText(
     `${doubt} Cleo writes books=0-and-0`,
   );
@@ -159,7 +159,7 @@ test('Esc releases the class, and the tab that led never pulls it back', async (
   await eva.goto(`http://classroom.test:${wifi.port}/join`);
   await callAs(eva, 'POST', '/sign-in', { secret: link.split('#')[1], name: 'Ada' });
   await eva.goto(`http://classroom.test:${wifi.port}/learn/a-cache-hit?step=5&present=1`);
-  await expect(eva.getByRole('img', { name: 'Cleo reads ferry: ?' })).toBeVisible();
+  await expect(eva.getByRole('row', { name: /Cleo reads ferry.*not revealed/u })).toBeVisible();
   await expect(phone.getByRole('main')).toContainText('You can answer when Ada opens');
   await eva.keyboard.press('Escape');
   await phone.getByRole('radio').first().click();
@@ -212,7 +212,7 @@ test('pages whose first requests fail still find the class', async ({ eva, newPh
   await test.step('a presenter whose first requests fail still finds the class, and opens the vote', async () => {
     await eva.route('**/me', (route) => route.abort());
     await eva.goto('/learn/a-cache-hit?step=5&present=1');
-    await expect(eva.getByRole('img', { name: 'Cleo reads ferry: ?' })).toBeVisible();
+    await expect(eva.getByRole('row', { name: /Cleo reads ferry.*not revealed/u })).toBeVisible();
     await eva.keyboard.press('q');
     await eva.unrouteAll();
     await expect(phone.getByRole('main')).toContainText('0 of 1 answers');

@@ -1,6 +1,7 @@
 /** The Lab opens with the DAG that is being edited, or replays a recorded run. */
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/studio-fixture.ts';
+import { chooseRule } from '../drivers/play-driver.ts';
 import { openReason } from '../drivers/step-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
@@ -68,8 +69,6 @@ test('a recorded run opens in the Lab, which says whether it went the same way',
 });
 
 test('a DAG goes from Edit to the Lab and back', async ({ api, page, studio }) => {
-  const showPlay = () =>
-    page.getByRole('group', { name: 'Mode' }).getByRole('button', { name: 'Play' }).click();
   await api.putKey('shelf', ['tea']);
   await api.putKey(
     'warehouse',
@@ -99,20 +98,19 @@ test('a DAG goes from Edit to the Lab and back', async ({ api, page, studio }) =
   });
 
   await test.step('a link to it fetches no keys', async () => {
-    await showPlay();
+    await expect(page.getByTestId('search-link')).toBeVisible();
     await expect.poll(() => openedExperiment(page)).not.toMatchObject({ view: { mode: 'races' } });
     await using other = await page.context().newPage();
     const requests: string[] = [];
     other.on('request', (request) => requests.push(request.url()));
     await other.goto(`/lab?dag=stocktaking${new URL(page.url()).hash}`);
     await other.getByRole('button', { name: 'Start' }).press('Enter');
-    await expect(other.getByRole('button', { name: /count reads shelf/u }).first()).toBeVisible();
+    await expect(other.getByRole('button', { name: 'Let A get' }).first()).toBeVisible();
     expect(requests.filter((url) => url.includes('/api/v1/key'))).toEqual([]);
   });
 
   await test.step('a rule survives a visit to Edit', async () => {
-    await page.getByRole('button', { name: 'Break a rule' }).click();
-    await page.getByRole('button', { name: 'No write is lost' }).click();
+    await chooseRule(page, 'No write is lost');
     await link(page, 'Back to Edit').click();
     await expect(page.getByTestId('node-count')).toBeVisible();
     await studio.fromRunMenu('Open in the Lab');

@@ -1,20 +1,28 @@
 /**
- * Play: choosing what comes next, taking it back, and changing the experiment.
+ * The Lab: choosing what comes next, taking it back, and changing the experiment.
  */
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
-import { button, expectAfter, open, openLabExample, shop } from '../drivers/play-driver.ts';
+import {
+  button,
+  expectAfter,
+  expectResults,
+  open,
+  openLabExample,
+  shop,
+} from '../drivers/play-driver.ts';
 import { panel } from '../drivers/step-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 test('an experiment is played with faults, other data and other code', async ({ page }) => {
   await test.step('a crash empties the cache that a dropped update left stale', async () => {
     await open(page, shop);
-    await page.getByTestId('choice-disc').filter({ hasText: 'another run writes' }).click();
+    await page.getByRole('button', { name: 'Let it write' }).click();
     await expectAfter(page, 'd', 'The update of price for w1 is lost');
     await expectAfter(page, '2', 'w1 crashes, with quote on it');
-    await expectAfter(page, 'r', 'quote reads price from the store');
+    await expectAfter(page, 'r', 'A gets 150.');
     await expectAfter(page, 'End', 'The client has the answer');
+    await expectResults(page, ['300']);
     await expect(panel(page)).toContainText('Result, after 2 attempts');
   });
 
@@ -31,12 +39,12 @@ test('an experiment is played with faults, other data and other code', async ({ 
     await page.getByLabel('price', { exact: true }).fill('7');
     await expectAccessible(page, 'the data of an experiment');
     await page.keyboard.press('Enter');
-    await expect(panel(page).locator('pre')).toHaveText('21');
+    await expectResults(page, ['21']);
 
     await page.keyboard.press('1');
     await page.getByLabel('quote.count').fill('5');
-    await expectAfter(page, 'Enter', 'run2 · The run starts');
-    await expectAfter(page, 'End', 'run2 · The client has the answer');
+    await expectAfter(page, 'Enter', 'B starts.');
+    await expectAfter(page, 'End', 'B · The client has the answer');
     await expect(panel(page).locator('pre')).toHaveText(['21', '35']);
 
     await button(page, 'Code and data').click();
@@ -46,10 +54,10 @@ test('an experiment is played with faults, other data and other code', async ({ 
     await page.getByLabel('Node', { exact: true }).fill('offer');
     await expectAccessible(page, 'the graph of an experiment');
     await button(page, 'Apply').click();
-    await expect(page.getByTestId('step-node-offer')).toBeVisible();
+    await expect(page.getByTestId('step-code').first()).toContainText('offer');
     await expectAfter(page, 'End', 'The client has the answer');
     await expect(panel(page).locator('pre')).toHaveText(['21', '35']);
-    await expect(panel(page)).toContainText('ben');
+    await expect(panel(page)).toContainText('Result of B');
   });
 
   await test.step('each link asks for consent, and a function that waits gets an answer', async () => {
@@ -60,31 +68,60 @@ test('an experiment is played with faults, other data and other code', async ({ 
     });
     await open(page, withCode('{ throw new Error("sold out"); }'));
     await expectAfter(page, 'End', 'The run fails');
-    await expect(panel(page).locator('pre')).toContainText('sold out');
+    await expectResults(page, [/sold out/u]);
 
     await open(page, withCode('new Promise(() => {})'));
+    await button(page, 'Answer for quote…').click();
     await page.getByLabel('Answer of quote').fill('42');
     await page.keyboard.press('Enter');
-    await button(page, '1, quote returns on w1').click();
-    await expect(panel(page).locator('pre')).toHaveText('42');
+    await button(page, 'Let A return').click();
+    await expectResults(page, ['42']);
   });
 
   await test.step('dropped gossip leaves a replica behind until it is sent again', async () => {
-    const take = (line: string) =>
-      page.locator(`li[data-line^="${line}"]`).getByRole('button').first().click();
-    const lanes = page.getByTestId('replica-lane');
+    const press = (name: string) => page.getByRole('button', { name }).first().click();
+    const replicas = page.getByTestId(/^stored-s/u);
     await switchTo(page, '/lab');
-    await openLabExample(page, 'Play: Likes');
-    for (const line of [
-      'start ben',
-      'ben.addLike@w2 merge',
-      'ben.addLike@w2 return',
-      'gossip likes:storm from s2 to s1',
-    ])
-      await take(line);
-    await expect(lanes).toHaveText(['s1 owner 11', 's2 replica 11', 's3 replica 10']);
-    await page.getByRole('button', { name: 'Drop: s2 tells s3' }).click();
-    for (const line of ['wait', 'gossip likes:storm from s2 to s3']) await take(line);
-    await expect(lanes.last()).toHaveText('s3 replica 11');
+    await openLabExample(page, 'Likes');
+    for (const name of ['Let B start', 'Let B merge', 'Let B commit', 'Deliver: s2 tells s1'])
+      await press(name);
+    await expect(replicas).toHaveText([/s1 owner 11/u, /s2 up to date 11/u, /s3 behind 10/u]);
+    await expectAccessible(page, 'replicas');
+    await press('More: s2 tells s3');
+    await page.getByRole('menuitem', { name: 'Drop it' }).click();
+    await expect(page.getByTestId('step-sentence')).toContainText('is lost');
+    for (const name of ['Let it pass', 'Deliver: s2 tells s3']) await press(name);
+    await expect(replicas.last()).toHaveText(/up to date 11/u);
+  });
+
+  await test.step('a wait and a request are answered at their nodes', async () => {
+    await open(page, {
+      stormglass: 1,
+      dag: {
+        name: 'refund',
+        nodes: [
+          { id: 'approve', wait: { prompt: 'Refund this order?' } },
+          { id: 'pay', function: 'pay' },
+        ],
+        edges: [{ from: 'approve', to: 'pay', parameter: 'amount' }],
+      },
+      functions: [
+        {
+          name: 'pay',
+          source:
+            'export default async (amount) =>\n  amount + (await fetch("https://bank.test/pay")).status',
+        },
+      ],
+    });
+    await expect(page.getByTestId('step-code')).toContainText('Refund this order?');
+    await button(page, 'Answer approve…').click();
+    await page.getByLabel('Value for approve').fill('7');
+    await expectAccessible(page, 'a wait');
+    await page.keyboard.press('Enter');
+    await button(page, 'Let pay fetch').click();
+    await button(page, 'Respond to pay…').click();
+    await button(page, 'Respond').click();
+    await button(page, 'Let pay return').click();
+    await expectResults(page, ['207']);
   });
 });

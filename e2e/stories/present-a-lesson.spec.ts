@@ -28,7 +28,8 @@ const lastRead = (page: Page) => page.getByRole('row', { name: 'Cleo reads photo
 const unreadable = (page: Page) =>
   page.locator('#root *').evaluateAll((elements) =>
     elements.flatMap((element) => {
-      if (element.getBoundingClientRect().width <= 1) return [];
+      if (element.getBoundingClientRect().width <= 1 || element.closest('.visually-hidden'))
+        return [];
       const style = element.ownerDocument.defaultView!.getComputedStyle(element);
       const scale =
         'getScreenCTM' in element ? (element as SVGGraphicsElement).getScreenCTM()!.a : 1;
@@ -68,7 +69,7 @@ inRoom(
     await expect(footer(eva)).toContainText('1 of 2');
     await press(eva, '6 l w');
     await expect(footer(eva).getByRole('button')).toHaveText(['Close', 'Reveal']);
-    await expect(eva.getByRole('img', { name: 'Cleo reads photo: ?' })).toBeVisible();
+    await expect(eva.getByRole('row', { name: /Cleo reads photo.*not revealed/u })).toBeVisible();
     await expect(eva.getByRole('img', { name: 'QR code' })).toBeVisible();
     await expect(lastRead(tern)).not.toContainText(/baby|miss/u);
     await expectReadable(eva);
@@ -172,7 +173,7 @@ inRoom(
 
 async function countHands(page: Page): Promise<void> {
   await page.goto('/learn/the-lost-passenger?step=3&present=1');
-  await expect(page.getByRole('img', { name: 'Cleo reads aboard: ?' })).toBeVisible();
+  await expect(page.getByRole('row', { name: /Cleo reads aboard.*not revealed/u })).toBeVisible();
   await page.context().setOffline(true);
   await press(page, 'ArrowRight h a a b c Backspace d Escape t h b b a r');
   await expect(answers(page)).toContainText(['1 was 2', '2 was 1', '0 was 0']);

@@ -1,6 +1,7 @@
 /** A DAG with long names can be read on every screen, on a desktop, a small laptop and a phone. */
 import type { Page } from '@playwright/test';
 import type { ApiDriver } from '../drivers/api-driver.ts';
+import { levelCells } from '../drivers/play-driver.ts';
 import { expectLegible, illegibleTexts } from '../drivers/legibility.ts';
 import { switchToRun } from '../drivers/run-page-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
@@ -111,23 +112,18 @@ coldTest('long names can be read from Edit to the Lab', async ({ page, studio, a
   await inspect(page, 'the key');
 
   await page.goto(`/lab?dag=${DAG}`);
-  await expect(page.getByTestId(`step-node-${CONFIRM}`)).toBeVisible();
-  await inspect(page, 'Play at its start');
+  await expect(page.getByTestId('step-code').first()).toBeVisible();
+  await inspect(page, 'the Lab at its start');
   await page.keyboard.press('End');
-  await expect(page.getByTestId(`step-node-${CONFIRM}`)).toContainText('done');
-  await inspect(page, 'Play at its end');
-  await button(page, 'Compare').click();
-  await expect(page.getByRole('region', { name: 'Right:' })).toContainText(CONFIRM);
-  await inspect(page, 'Compare');
-  await button(page, 'Search').click();
-  await button(page, 'No write is lost').click();
-  await expect(page.getByRole('region', { name: 'Values in this order' })).toBeVisible({
-    timeout: 60_000,
-  });
-  await inspect(page, 'Search');
-  await button(page, 'Races').click();
-  await expect(page.getByRole('article').first()).toBeVisible({ timeout: 60_000 });
-  await inspect(page, 'Races');
+  await expect(levelCells(page).last()).not.toHaveText('Serializable');
+  await inspect(page, 'the Lab at its end');
+  await button(page, 'Two levels').click();
+  await expect(page.getByTestId('picture')).toHaveCount(2);
+  await inspect(page, 'two levels');
+  await button(page, 'Two levels').click();
+  await button(page, 'Try to break it').click();
+  await expect(button(page, 'The search found this order.')).toBeVisible({ timeout: 60_000 });
+  await inspect(page, 'a find');
 
   const { nodes, edges } = BOOKING;
   await api.putDag(DAG, { nodes: nodes.slice(0, 3), edges: edges.slice(0, 2) });
@@ -138,13 +134,16 @@ coldTest('long names can be read from Edit to the Lab', async ({ page, studio, a
 
 test('the start of the Lab and a lesson can be read', async ({ page }) => {
   await page.goto('/lab');
-  for (const name of ['Ann reads', 'Ben reads', 'Ann writes', 'Ben writes'])
-    await button(page, name).click();
-  await expect(page.getByText('You broke it')).toBeVisible();
+  for (const name of ['A get', 'B get', 'A put', 'B put', 'A commit', 'B commit'])
+    await button(page, `Let ${name}`).click();
+  await expect(page.getByText('This order loses an update.')).toBeVisible();
   await inspect(page, 'the start of the Lab');
 
   await page.goto('/learn/an-answer-without-a-question?step=3');
-  const asked = page.getByRole('row').filter({ hasText: '?' });
+  const asked = page
+    .getByTestId('picture')
+    .getByText('gets ?')
+    .or(page.getByTestId('picture').getByText('got ?'));
   await expect(asked).toHaveCount(2);
   await inspect(page, 'a question');
   await page.setViewportSize(SIZES[2]!);

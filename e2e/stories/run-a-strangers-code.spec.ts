@@ -176,21 +176,23 @@ test('the static build keeps linked code in its frame, and needs no network', as
     const start = pathToFileURL(join(folder, 'index.html')).href;
     await page.context().setOffline(true);
     await page.goto(start);
-    await openLabExample(page, 'Break it: Missing question');
-    await expect(page.getByText(/^Broken in \d+ steps/u).first()).toBeVisible();
+    await openLabExample(page, 'Missing question');
     await expect(page).toHaveURL(/#x=/u);
+    const unsearched = page.url();
+    await page.getByRole('button', { name: 'Try to break it' }).click();
+    await expect(page.getByTestId('verdict')).toContainText('The rule is broken');
+    await expect(page).not.toHaveURL(unsearched);
     const link = page.url();
     await page.getByRole('button', { name: 'Stormglass menu' }).click();
     await expect(page.getByRole('link')).toHaveText(['Lab']);
     await page.getByRole('link', { name: 'Lab' }).click();
-    await expect(page.getByRole('button', { name: 'More to break' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Let A get' })).toBeVisible();
     await expect(page).toHaveURL(start);
 
     await using profile = await browser.newContext({ offline: true });
     const other = await profile.newPage();
     await other.goto(link);
     await other.getByRole('button', { name: 'Start', exact: true }).click();
-    await other.getByRole('button', { name: 'Play', exact: true }).click();
-    await expect(other.getByText('What comes next').first()).toBeVisible();
+    await expect(other.getByTestId('step-code').first()).toBeVisible();
   });
 });

@@ -30,7 +30,7 @@ test('a learner writes solutions, takes a hint, shares, gives up and goes to the
   await press(page, 'Hint 1 of 3');
   await expect(page.getByRole('list', { name: 'Hints' }).getByRole('listitem')).toHaveCount(1);
   await search('level causal', 'Fails in some order');
-  await expect(page.getByRole('slider')).toBeVisible();
+  await expect(page.getByTestId('step-tracks')).toBeVisible();
   await press(page, 'Share');
   const link = await page.getByLabel('Link to this solution').inputValue();
   await expectAccessible(page, 'own solution');

@@ -30,7 +30,9 @@ const cutOffTexts = (page: Page) =>
   page.locator('#root').evaluate((root) =>
     [...root.querySelectorAll('*')]
       .filter(
-        (node) => !node.closest('svg, thead, select, .visually-hidden') && node.clientWidth > 1,
+        (node) =>
+          !node.closest('svg, thead, select, .visually-hidden, [data-testid=step-tracks]') &&
+          node.clientWidth > 1,
       )
       .filter(
         (node) =>
@@ -52,14 +54,13 @@ test('lessons work on a phone, by keyboard and with the network off', async ({ p
   await engine;
   await context.setOffline(true);
   // The stories below take lessons 4 and 12, and `shipped-stories.test.ts` has the tables of all.
-  await pressByKeyboard(page.getByRole('link', { name: titleOf(lessonText(14)) }));
-  await takeLesson(page, lessonText(14));
-  await pressByKeyboard(page.getByRole('button', { name: 'Next lesson' }));
+  await pressByKeyboard(page.getByRole('link', { name: titleOf(lessonText(6)) }));
   await takeLesson(page, lessonText(6));
-  await page.goBack();
   await page.goBack();
   await pressByKeyboard(page.getByRole('link', { name: titleOf(lessonText(13)) }));
   await takeLesson(page, lessonText(13));
+  await pressByKeyboard(page.getByRole('button', { name: 'Next lesson' }));
+  await takeLesson(page, lessonText(14));
   await pressByKeyboard(page.getByRole('button', { name: 'All lessons' }));
   await context.setOffline(false);
   await page.reload();
@@ -99,6 +100,12 @@ test('kept siblings get no tick, unlike a level that repairs the story, which op
   await expect(causal).not.toContainText('Goes well');
   await page.goto('/learn/a-causal-cut?step=7');
   await expect(page.getByRole('group', { name: 'At Causal cut' })).toContainText('Goes well');
+  await expect(page.getByRole('group', { name: 'Levels' }).getByRole('button')).toContainText([
+    ...Array.from({ length: 5 }, () => 'happens'),
+    'starts again',
+    'starts again',
+  ]);
+  await expectAccessible(page, 'two levels with the cut');
 
   await page.goto('/learn/the-lost-passenger?step=2');
   await press(page, 'Open in the Lab');
@@ -130,7 +137,7 @@ test('a search is limited in ways, not in time, and can go on', async ({ page })
   await page.evaluate('release()');
   await expect(page.getByRole('button', { name: 'tried, holds' })).toBeVisible();
   await press(page, 'Write it yourself');
-  await press(page, 'Search all ways');
+  await press(page, 'Search all orders');
   await expect.poll(() => page.evaluate('searches')).toBe(2);
   await page.evaluate('release({ waysMax: 2 })');
   await expect(page.getByRole('main')).toContainText(/The first 2 of \d+ ways break no rule/u);

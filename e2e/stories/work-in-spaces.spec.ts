@@ -187,7 +187,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await open('Step', 'Copy link');
     await open('View', 'Read-only.');
     await open('Open the run', 'Step through');
-    await open('Open in the Lab', 'Compare');
+    await open('Open in the Lab', 'Two levels');
     expect(refused).toEqual([]);
     await page.goto('/s/main/d/trip');
     await expect(

@@ -113,7 +113,7 @@ export function RunButton() {
           <MenuCommand
             Icon={FlaskConical}
             title="Open in the Lab"
-            hint="Find races and compare levels, simulated"
+            hint="Choose the order of events, and try to break it"
             onChoose={() => navigate(racesAddress({ kind: 'dag', name: dag.name }))}
           />
         )}

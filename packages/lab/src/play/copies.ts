@@ -25,9 +25,10 @@ export function copiesOf({ cluster, program, recorder }: Stage): LabCopy[] {
       },
     ),
   );
-  const replicas = [...program.replicas.keys()].flatMap((key) =>
-    Array.from(cluster.replicated(key), ([node, capsule]) => copyOf(node, key, capsule)),
-  );
+  const replicas = [...program.replicas.keys()].flatMap((key) => [
+    copyOf(program.ring.ownerOf('user', key), key, cluster.owned(key) ?? 'absent'),
+    ...Array.from(cluster.replicated(key), ([node, capsule]) => copyOf(node, key, capsule)),
+  ]);
   return [...cached, ...replicas];
 }
 

@@ -91,6 +91,11 @@ export class LabCluster extends SimCluster {
     return this.#stored;
   }
 
+  /** The value at the key's owner, without what its replicas have yet to tell it. */
+  owned(key: Key): Capsule | undefined {
+    return super.stored().get(key);
+  }
+
   /** The replacement joins after the scheduler has dealt with the loss. */
   async crash(id: WorkerId): Promise<void> {
     const { events, time } = this.#options;

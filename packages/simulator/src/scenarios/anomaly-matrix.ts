@@ -80,7 +80,7 @@ again. **both kept**: nothing is lost, the values stand side by side. **UNAV**: 
 Each row judges one schedule. Another order of events, or another placement, may still show the anomaly
 at a level that is ok here. For example, multi-key-causal prevents S4a, S5, S6 and S13 only because both
 reads are on one worker. And if the commit falls between the two reads of S6b, only causal-cut and
-serializable prevent the fractured read. To try all orders of your own DAG, use Find races in the Lab.
+serializable prevent the fractured read. To try all orders of your own DAG, use *Try to break it* in the Lab.
 `;
 
 const BETWEEN = `

@@ -146,9 +146,11 @@ export function StoreTile({ name, title, note, tone, values }: StoreTileProps) {
         </span>{' '}
         {Boolean(note) && <span>{note}</span>}
       </p>{' '}
-      {values.map((shown, at) => (
-        <Value key={at} {...shown} />
-      ))}
+      <div>
+        {values.map((shown, at) => (
+          <Value key={at} {...shown} />
+        ))}
+      </div>
     </div>
   );
 }

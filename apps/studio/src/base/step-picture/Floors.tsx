@@ -45,7 +45,13 @@ export function Floors(props: FloorsProps) {
           <div className={styles['row']}>{caches}</div>
         </div>
       )}
-      <div className={styles['store']} role="group" aria-label="Store" data-deep>
+      <div
+        className={styles['store']}
+        role="group"
+        aria-label="Store"
+        data-anchor="floor"
+        data-deep
+      >
         <p className={styles['name']} data-noted={storeNote !== undefined || undefined}>
           <b>Store</b> <span>{storeNote}</span>
         </p>

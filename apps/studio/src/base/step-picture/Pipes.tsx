@@ -44,7 +44,9 @@ function wayBetween(one: Edges, other: Edges) {
     const y = (low.top + Math.min(high.bottom, low.bottom)) / 2;
     return { path: `M${from} ${y}H${to}`, x: (from + to) / 2, y };
   }
-  const [x, y] = [(from + to) / 2, (high.bottom + low.top) / 2];
+  const middle = (high.left + high.right) / 2;
+  const x = middle > from + CORNER && middle < to - CORNER ? middle : (from + to) / 2;
+  const y = (high.bottom + low.top) / 2;
   const within = ({ left, right }: Edges) =>
     to - from > CORNER ? x : Math.max(left + 2 * CORNER, Math.min(right - 2 * CORNER, x));
   const [a, b] = [within(high), within(low)];

@@ -79,7 +79,12 @@ export function CallPane({ call, ran, head, nextLine, noCode, state, ...pane }: 
   const hasReturned = last?.record.kind === 'function.finished' && status !== 'failed';
   const endLine = hasLines ? entry?.[1] : undefined;
   const here = hasReturned ? endLine : call.line;
-  const shown = here ?? nextLine ?? [...byLine.keys()].at(-1) ?? call.firstLine ?? entry?.[0] ?? 1;
+  const shown =
+    (pane.isCurrent ? (here ?? nextLine) : (nextLine ?? here)) ??
+    [...byLine.keys()].at(-1) ??
+    call.firstLine ??
+    entry?.[0] ??
+    1;
   const tag = (deed: Moment) => tagOf(deed, deed === head, status === 'committed');
   const lineOf = (pieces: CodeLine['pieces'], at: number): CodeLine => {
     const number = at + 1;

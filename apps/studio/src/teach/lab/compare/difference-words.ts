@@ -2,7 +2,7 @@
 import { verbOf } from '@stormglass/contract/lab';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
 import { countText } from '../../../base/text/format-amount.ts';
-import { nameOfCall } from '../picture/actors.ts';
+import { nameOfCall, withLetter } from '../picture/actors.ts';
 import { cellOfMove } from '../play/cells.ts';
 import type { Comparison } from './comparison.ts';
 import { type Difference, mainDifference } from './differences.ts';
@@ -45,7 +45,11 @@ export function differenceSentence(comparison: Comparison, step: number): Senten
         : 'Another';
   return [
     `${title} difference: `,
-    ...subjectOf(comparison, difference, cellOfMove(move).label),
+    ...subjectOf(
+      comparison,
+      difference,
+      cellOfMove(withLetter(comparison.sides[1].play, move)).label,
+    ),
     '.',
   ];
 }

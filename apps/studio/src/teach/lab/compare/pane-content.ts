@@ -60,7 +60,7 @@ function accessSentence(
   vectors: SmallVectors,
 ): string {
   const read = readRecordOf(facts, access);
-  if (read === undefined) return `${nodeName(access)} ${verbOf(access.operation)} ${access.key}.`;
+  if (read === undefined) return `It ${verbOf(access.operation)} ${access.key}.`;
   const isStale = play.records
     .slice(0, read.seq)
     .some(

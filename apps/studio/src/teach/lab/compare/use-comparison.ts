@@ -27,7 +27,8 @@ export function useComparison({ experiment, way, other }: Played, onNote: (text:
   // Two levels open at their main difference, of an order that the seed finishes if need be.
   const isOpening = other !== undefined && experiment.view.comparedStep === undefined;
   const open = useEffectEvent(async () => {
-    const found = await compareToEnd(experiment).catch(report);
+    const found =
+      way.isOver && other?.way.isOver ? comparison : await compareToEnd(experiment).catch(report);
     if (found === undefined || !isCurrent(experiment)) return;
     const lines = scheduleLines(found.experiment.schedule);
     const step = mainDifference(found.differences)?.step ?? lines.length;

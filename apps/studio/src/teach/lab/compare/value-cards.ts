@@ -4,7 +4,8 @@ import type { Experiment, LabKey } from '@stormglass/contract/lab';
 import { canonicalJson, LWW_WRITER } from '@stormglass/core';
 import { type SmallVectors, smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
-import { isRead, nodeName } from '../play/cells.ts';
+import { nameOfCall } from '../picture/actors.ts';
+import { isRead } from '../play/cells.ts';
 import type { Side } from './comparison.ts';
 
 export interface ValueCard {
@@ -20,12 +21,12 @@ export interface ValueCard {
 
 /** The writes of a key up to a step, by nodes and from outside. */
 export function writesOf(
-  { writes }: Experiment,
-  { steps }: Side,
+  experiment: Experiment,
+  { steps, play }: Side,
   key: string,
   untilStep: number,
 ): ValueCard[] {
-  const planned = writes.filter((write) => write.key === key);
+  const planned = experiment.writes.filter((write) => write.key === key);
   return steps.slice(0, untilStep).flatMap(({ move, accesses, records }, at) => {
     const step = at + 1;
     if (move.kind === 'write' && move.key === key) {
@@ -38,7 +39,7 @@ export function writesOf(
     return accesses
       .filter((one) => one.key === key && !isRead(one))
       .map((one) => ({
-        writer: nodeName(one),
+        writer: nameOfCall(experiment, play, one.run, one.node),
         step,
         value: one.value,
         version: one.version,

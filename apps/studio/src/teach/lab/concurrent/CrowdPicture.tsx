@@ -19,7 +19,7 @@ import styles from '../Lab.module.css';
 
 const RESULTS_MAX = 4;
 /** With room for their names. */
-const STACKS_MAX = 12;
+const STACKS_MAX = { wide: 14, compact: 7 };
 
 function Results({ endings }: Pick<CrowdSummary, 'endings'>) {
   const others = endings.slice(RESULTS_MAX);
@@ -27,7 +27,15 @@ function Results({ endings }: Pick<CrowdSummary, 'endings'>) {
     <ul className={styles['results']} aria-label="Results">
       {endings.slice(0, RESULTS_MAX).map(({ status, text, runs }) => (
         <li key={status + text} title={text}>
-          <b>{runs.length}</b> {status === 'succeeded' ? <code>{shortValue(text)}</code> : text}
+          <b>{runs.length}</b>{' '}
+          {status === 'succeeded' ? (
+            <>
+              {runs.length === 1 ? 'returns' : 'return'}{' '}
+              <code>{shortValue(text) || 'nothing'}</code>
+            </>
+          ) : (
+            text
+          )}
         </li>
       ))}
       {others.length > 0 && <li>and {countText(others.length, 'other result')}</li>}
@@ -35,13 +43,11 @@ function Results({ endings }: Pick<CrowdSummary, 'endings'>) {
   );
 }
 
-/** The runs that read one version, a counted one first. */
+/** The runs that read one value, a counted one first. */
 const groupsOf = (updates: readonly CrowdUpdate[]): CrowdUpdate[][] =>
-  [
-    ...Map.groupBy(updates, ({ read }) =>
-      canonicalJson([read.version, read.value ?? null]),
-    ).values(),
-  ].map((same) => same.toSorted((a, b) => Number(a.isLost) - Number(b.isLost)));
+  [...Map.groupBy(updates, ({ read }) => canonicalJson([read.value ?? null])).values()].map(
+    (same) => same.toSorted((a, b) => Number(a.isLost) - Number(b.isLost)),
+  );
 
 interface CrowdPictureProps {
   readonly experiment: Experiment;
@@ -67,7 +73,9 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
   const name = writer?.function ?? experiment.dag.nodes[0]?.function;
   const { lines, entry } = useLines(experiment.functions.find((one) => one.name === name));
   const groups = groupsOf(updates);
-  const largest = groups.toSorted((a, b) => b.length - a.length).slice(0, STACKS_MAX);
+  const largest = groups
+    .toSorted((a, b) => b.length - a.length)
+    .slice(0, STACKS_MAX[isCompact ? 'compact' : 'wide']);
   const stacks = groups.flatMap((group, at): Stack[] => {
     const members = group.map(({ number, isLost }) => ({
       name: `#${number}`,

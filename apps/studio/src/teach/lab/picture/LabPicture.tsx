@@ -11,7 +11,7 @@ import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
 import { StateTag } from '../../../base/step-picture/Tags.tsx';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
-import { type Actor, actorsOf, unfoldedOf } from './actors.ts';
+import { type Actor, actorsOf, isWaiting, unfoldedOf } from './actors.ts';
 import type { Controls } from './Go.tsx';
 import { floorsOf, type Held, type KeyFloors } from './lab-floors.ts';
 import { MessageCard, messagesOf, MoreSteps } from './Messages.tsx';
@@ -131,14 +131,18 @@ export function LabPicture(props: LabPictureProps) {
       if (move.kind === 'gossip') return [{ from: `store-${move.to}`, to: card, kind: 'ahead' }];
       return move.kind === 'push'
         ? [
-            { from: 'store', to: card },
+            ...(at === 0 ? [{ from: 'store', to: card }] : []),
             { from: card, to: `cache-${move.worker}`, kind: 'ahead' },
           ]
         : [];
     }),
   ];
-  const hasMore = messages.hidden > 0 || caches.length < floors.caches.length;
-  const folded = actors.filter((actor) => !unfolded.includes(actor));
+  // Two levels keep their floors at one height.
+  const hasMore = form === 'compact' || messages.hidden > 0 || caches.length < floors.caches.length;
+  // A small picture has no room for the calls that have ended beside an unfolded one of their run.
+  const isSpare = (actor: Actor) =>
+    isSmall && !isWaiting(actor) && unfolded.some(({ run }) => run === actor.run);
+  const folded = actors.filter((actor) => !unfolded.includes(actor) && !isSpare(actor));
   return (
     <Floors
       className={styles['picture']}
@@ -154,7 +158,7 @@ export function LabPicture(props: LabPictureProps) {
             isCurrent={last?.worker === worker}
             empty={followed === undefined ? 'no key yet' : 'no copy'}
             rows={rows
-              .slice(0, 2)
+              .slice(0, form === 'compact' ? 1 : 2)
               .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
           >
             <span className={styles['tools']}>
@@ -200,6 +204,7 @@ export function LabPicture(props: LabPictureProps) {
               choice={choice}
               followed={followed}
               anchor={`message-${at}`}
+              isTight={isSmall || (messages.shown.length > 1 && !hasReplicas)}
             />
           ))}
         </div>

@@ -1,6 +1,6 @@
 /** The steps that belong to no call, as cards on the store's floor: messages, outside writes, passing time. */
 import { isMessageMove, type LabChoice, type PlayResult } from '@stormglass/contract/lab';
-import { ChevronDown, Ellipsis, Pause } from 'lucide-react';
+import { ChevronDown, Ellipsis, Pause, Undo2 } from 'lucide-react';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
 import { capital } from '../../../base/text/phrases.ts';
@@ -9,6 +9,7 @@ import { Button, IconButton } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
 import { cellOfMove } from '../play/cells.ts';
 import { choiceDetail, moveSentence, trayEntries } from '../play/tray-entries.ts';
+import { withLetter } from './actors.ts';
 import { type Controls, Go } from './Go.tsx';
 import { previewOfCopy } from './lab-floors.ts';
 import styles from './Picture.module.css';
@@ -31,15 +32,21 @@ export function messagesOf(
     'keys' in move ? move.keys.includes(key ?? '') : 'key' in move && move.key === key;
   const rankOf = (one: LabChoice) => (one === next ? 0 : isOfKey(one) ? 1 : 2);
   const kept = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, count);
-  return { shown: all.filter((one) => kept.includes(one)), hidden: all.length - kept.length };
+  return {
+    shown: all
+      .filter((one) => kept.includes(one))
+      .toSorted((a, b) => (a.worker ?? '~').localeCompare(b.worker ?? '~')),
+    hidden: all.length - kept.length,
+  };
 }
 
 function wordsOf(
   { move, cargo = [], worker }: LabChoice,
   key: string | undefined,
   isHeld: boolean,
+  isTight: boolean,
 ): readonly [subject: string, detail: string, verb: string] {
-  const way = `${isHeld ? 'held on' : 'on'} its way to ${worker}`;
+  const way = `${isHeld ? 'held, for' : isTight ? 'to' : 'on its way to'} ${worker}`;
   const followed = cargo.find((one) => one.key === key);
   if (move.kind === 'push')
     return [
@@ -60,13 +67,16 @@ interface MessageCardProps {
   readonly choice: LabChoice;
   readonly followed: string | undefined;
   readonly anchor: string;
+  /** It shares its room, and so has fewer words. */
+  readonly isTight: boolean;
 }
 
-export function MessageCard({ controls, choice, followed, anchor }: MessageCardProps) {
+export function MessageCard({ controls, choice, followed, anchor, isTight }: MessageCardProps) {
   const { line, move } = choice;
   const isHeld = controls.play.held.includes(choice);
-  const [subject, detail, verb] = wordsOf(choice, followed, isHeld);
-  const sentence = sentenceText(moveSentence(move));
+  const lettered = withLetter(controls.play, move);
+  const sentence = sentenceText(moveSentence(lettered));
+  const [subject, detail, verb] = wordsOf({ ...choice, move: lettered }, followed, isHeld, isTight);
   const [action, title] = isHeld ? ['release', 'Let it go'] : ['hold', 'Hold'];
   return (
     <div
@@ -78,7 +88,7 @@ export function MessageCard({ controls, choice, followed, anchor }: MessageCardP
       data-choice={line}
       data-held={isHeld || undefined}
     >
-      {move.kind !== 'wait' && (
+      {move.kind !== 'wait' && !isTight && (
         <Mark kind={move.kind === 'push' || move.kind === 'write' ? 'write' : 'update'} size={14} />
       )}
       <p>
@@ -99,8 +109,8 @@ export function MessageCard({ controls, choice, followed, anchor }: MessageCardP
             aria-label={`${title}: ${sentence}`}
             onPress={() => controls.onTake(`${action} ${line}`)}
           >
-            {!isHeld && <Pause size={13} aria-hidden />}
-            {title}
+            {isHeld ? isTight && <Undo2 size={14} aria-hidden /> : <Pause size={13} aria-hidden />}
+            {!isTight && title}
           </Button>
           <Menu
             label={sentence}
@@ -127,7 +137,7 @@ export function MoreSteps({
 }) {
   const items = [...trayEntries(experiment, play), ...play.held].flatMap((choice) => {
     const isHeld = play.held.includes(choice);
-    const title = sentenceText(moveSentence(choice.move));
+    const title = sentenceText(moveSentence(withLetter(play, choice.move)));
     const fates =
       isMessageMove(choice.move) && !shown.includes(choice)
         ? [isHeld ? 'release' : 'hold', 'drop']

@@ -6,23 +6,40 @@ import {
   type LabChoice,
   type LabDag,
   type LabRunState,
+  type Move,
   type PlayResult,
 } from '@stormglass/contract/lab';
 import { PAUSE } from '@stormglass/core';
 import { isRead, valueText } from '../play/cells.ts';
 import { dagOfRun, playedRuns } from '../run-dag.ts';
 
+/** The runs in the order of their letters. */
+export interface Cast {
+  readonly runs: readonly { readonly name: string }[];
+}
+
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-export const indexOfRun = ({ runs }: Pick<PlayResult, 'runs'>, run: string): number =>
+export const indexOfRun = ({ runs }: Cast, run: string): number =>
   runs.findIndex(({ name }) => name === run);
 
-export function letterOf(play: Pick<PlayResult, 'runs'>, run: string): string {
+export function letterOf(play: Cast, run: string): string {
   const index = indexOfRun(play, run);
   return `${LETTERS[index % LETTERS.length]}${index < LETTERS.length ? '' : Math.floor(index / LETTERS.length) + 1}`;
 }
 
-export const dagOfPlayed = (experiment: Experiment, run: string): LabDag =>
+/** The move with its run's letter in place of the name, for its words. A lone run needs neither. */
+export function withLetter(play: Cast, move: Move): Move {
+  if ('message' in move) return { ...move, message: withLetterOf(play, move.message) };
+  return withLetterOf(play, move);
+}
+
+const withLetterOf = <Made extends Move>(play: Cast, move: Made): Made =>
+  'run' in move && play.runs.length > 1 && indexOfRun(play, move.run) !== -1
+    ? { ...move, run: letterOf(play, move.run) }
+    : move;
+
+const dagOfPlayed = (experiment: Experiment, run: string): LabDag =>
   dagOfRun(
     experiment,
     playedRuns(experiment).find(({ name }) => name === run),
@@ -177,12 +194,7 @@ function verbOf(play: PlayResult, { run, dag, node, choice }: Actor): string {
 }
 
 /** `B`, `dan`, or `B’s dan`: as little as tells it from the others. */
-export function nameOfCall(
-  experiment: Experiment,
-  play: PlayResult,
-  run: string,
-  node: string,
-): string {
+export function nameOfCall(experiment: Experiment, play: Cast, run: string, node: string): string {
   const { nodes } = dagOfPlayed(experiment, run);
   const letter = letterOf(play, run);
   if (nodes.length === 1 && nodes[0]?.id === node) return letter;

@@ -5,13 +5,13 @@ import type { TrackStop } from '../../../base/step-picture/Tracks.tsx';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 import { deedOf } from '../../../inspect/step/code/deeds.ts';
-import type { HeadlineSentence } from '../../../inspect/step/HeadlineBand.tsx';
+import { type HeadlineSentence, headlineText } from '../../../inspect/step/HeadlineBand.tsx';
 import { markOnTrack } from '../../../inspect/step/views.tsx';
 import { valueText } from '../play/cells.ts';
 import { timelineOfRun } from '../play/play-timeline.ts';
 import { moveSentence } from '../play/tray-entries.ts';
 import { breachOf } from '../strip/level-outcomes.ts';
-import { indexOfRun, letterOf, nameOfCall } from './actors.ts';
+import { indexOfRun, letterOf, nameOfCall, withLetter } from './actors.ts';
 
 /** The run on whose track a step lies. Updates and faults belong to none. */
 export const runOfMove = (move: Move): string | undefined =>
@@ -67,7 +67,7 @@ export function stopOf(
 ): Omit<TrackStop, 'track'> {
   const step = play.steps[index];
   if (step === undefined) return { text: undefined, title: '', mark: undefined };
-  const title = `Step ${index + 1}, ${sentenceText(moveSentence(step.move))}`;
+  const title = `Step ${index + 1}, ${sentenceText(moveSentence(withLetter(play, step.move)))}`;
   if (step.status === 'skipped')
     return { text: undefined, title: `${title}: does not happen`, mark: 'left' };
   const { deed, isCommit, isRestart, hasFailed, isSuspended } = factsOf(play, step, key);
@@ -108,7 +108,8 @@ export function headlineOf(
   const letter = { letter: letterOf(play, run), index: indexOfRun(play, run) };
   if (step.move.kind === 'start') return [letter, ' starts.'];
   const { deed, isCommit, isRestart, hasFailed, isSuspended } = factsOf(play, step, key);
-  const other = play.runs.length > 1 ? [letter, ' ', ...described] : described;
+  const isOfNode = 'node' in step.move && headlineText(described).startsWith(`${step.move.node} `);
+  const other = play.runs.length > 1 ? [letter, isOfNode ? '’s ' : ' · ', ...described] : described;
   if (step.move.kind !== 'node' || isRestart || hasFailed || isSuspended) return other;
   const name = nameOfCall(experiment, play, run, step.move.node);
   const who =
@@ -134,17 +135,16 @@ export function headlineOf(
   }
   if (deed?.key === undefined) return [...other, ...(breach ? ['.', breach] : [])];
   const isRead = deed.record.kind === 'cache.read';
-  const where = play.accesses.some((one) => one.key !== deed.key)
+  const access = play.accesses.find(({ seq }) => seq === deed.record.seq);
+  // A track has room for `a list`, and the headline for the list.
+  const said =
+    typeof access?.value === 'object' && access.siblings.length < 2 && access.operation !== 'merge'
+      ? `${isRead ? 'gets' : 'puts'} ${valueText(access.value)}`
+      : deedOf(deed);
+  const where = [...play.accesses, ...play.keys].some((one) => one.key !== deed.key)
     ? [isRead ? ' from ' : ' in ', { key: deed.key }]
     : [];
   const stored = play.keys.find((one) => one.key === deed.key);
   const stale = deed.isStale ? `, which is stale. The store has ${valueText(stored?.value)}.` : '.';
-  return [
-    ...who,
-    ` ${deedOf(deed)}`,
-    ...where,
-    isCommit ? ' and commits' : '',
-    stale,
-    breach ?? '',
-  ];
+  return [...who, ` ${said}`, ...where, isCommit ? ' and commits' : '', stale, breach ?? ''];
 }

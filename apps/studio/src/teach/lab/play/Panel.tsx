@@ -59,7 +59,7 @@ export function Reason({ played, shown: { scene, leadScene }, moves, verdict }: 
         <>
           {hasWhy && <Why scene={leadScene} moves={moves} />}
           <RunOutcomes played={played} />
-          {verdict && <Witnesses verdict={verdict} />}
+          {verdict && <Witnesses verdict={verdict} experiment={played.experiment} />}
           {!hasWhy && scene.followed !== undefined && (
             <Section
               title={

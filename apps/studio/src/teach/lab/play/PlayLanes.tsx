@@ -6,6 +6,7 @@ import { type Drawing, MarkAt } from '../../../inspect/step/lanes/Marks.tsx';
 import { bend } from '../../../inspect/step/lanes/viewport.ts';
 import { landmarksOf, type Moves } from '../../../inspect/step/moves.ts';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
+import { withLetter } from '../picture/actors.ts';
 import type { PlayScene } from './play-scene.ts';
 import { callsOfAllRuns, timelineOfRun } from './play-timeline.ts';
 import { DIGIT_MAX, moveSentence } from './tray-entries.ts';
@@ -149,7 +150,7 @@ function Choices({ scene: { timeline }, layout, view, play, onTake }: ChoicesPro
             onTake(choice.line);
           }}
         >
-          <title>{sentenceText(moveSentence(choice.move))}</title>
+          <title>{sentenceText(moveSentence(withLetter(play, choice.move)))}</title>
           <circle r={11} />
           <text y={4.5}>{digit}</text>
         </g>

@@ -12,6 +12,7 @@ import {
   stepOfSeq,
   timelineOfRun,
 } from './play-timeline.ts';
+import { withLetter } from '../picture/actors.ts';
 import { moveSentence } from './tray-entries.ts';
 import type { Played } from './use-played.ts';
 
@@ -54,10 +55,11 @@ function keyOfLastStep(
   return keys.find((key) => key === preferred) ?? keys[0] ?? preferred;
 }
 
-function lastStepSentence({ steps }: PlayResult, described: Sentence | undefined): Sentence {
-  const last = steps.at(-1);
+function lastStepSentence(play: PlayResult, described: Sentence | undefined): Sentence {
+  const last = play.steps.at(-1);
   if (last === undefined) return described ?? [];
-  const { move, status, reason } = last;
+  const { status, reason } = last;
+  const move = withLetter(play, last.move);
   if (status === 'skipped') return ['Does not happen: ', ...moveSentence(move)];
   if (move.kind === 'signal') return [...moveSentence(move), ...(reason ? [`. ${reason}`] : [])];
   const isOutside = move.kind === 'write' || move.kind === 'erase';

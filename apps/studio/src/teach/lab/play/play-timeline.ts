@@ -11,7 +11,7 @@ import {
 } from '@stormglass/contract';
 import { type LabStep, MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
 import { isConflict, isCrash } from '../../../inspect/step/scene.ts';
-import { nodeName } from './cells.ts';
+import { letterOf } from '../picture/actors.ts';
 
 const timelines = new WeakMap<PlayResult, Map<string, Timeline>>();
 /** The events that are shown of every run. */
@@ -48,7 +48,7 @@ export function timelineOfRun(play: PlayResult, run: string): Timeline {
   return timeline;
 }
 
-/** The calls of all runs, placed in the timeline of one and named as their cells are. */
+/** The calls of all runs, placed in the timeline of one and named after their runs' letters. */
 export function callsOfAllRuns(play: PlayResult, shown: Timeline): Call[] {
   const within = (moment: Moment | undefined) => moment && shown.bySeq.get(moment.record.seq);
   return play.runs
@@ -58,7 +58,7 @@ export function callsOfAllRuns(play: PlayResult, shown: Timeline): Call[] {
         if (first === undefined || first.step < 0) return [];
         const end = within(call.end) ?? (call.end && (rest.at(-1) ?? first));
         return [
-          { ...call, node: nodeName({ run, node: call.node }), moments: [first, ...rest], end },
+          { ...call, node: `${letterOf(play, run)}.${call.node}`, moments: [first, ...rest], end },
         ];
       }),
     )

@@ -1,12 +1,13 @@
 /** After each step of a find, the share of orders that break the rule, and what else could have come. */
 import { type FoundWay, type Odds as Share, oddsText, parseMove } from '@stormglass/contract/lab';
 import { Button } from '../../../base/ui/Button.tsx';
+import { type Cast, withLetter } from '../picture/actors.ts';
 import { cellOfMove } from '../play/cells.ts';
 import styles from './Search.module.css';
 
-const labelOf = (line: string): string => {
+const labelOf = (cast: Cast, line: string): string => {
   const move = parseMove(line);
-  return move === undefined ? line : cellOfMove(move).label;
+  return move === undefined ? line : cellOfMove(withLetter(cast, move)).label;
 };
 
 const decidedText = ({ isExact, ways }: Share): string =>
@@ -14,10 +15,11 @@ const decidedText = ({ isExact, ways }: Share): string =>
 
 interface OddsProps {
   readonly way: FoundWay;
+  readonly cast: Cast;
   readonly onPlay: (lines: readonly string[]) => void;
 }
 
-export function Odds({ way: { lines, stair, choices, decidedStep }, onPlay }: OddsProps) {
+export function Odds({ way: { lines, stair, choices, decidedStep }, cast, onPlay }: OddsProps) {
   if (stair.length === 0) return null;
   return (
     <section aria-label="Odds">
@@ -26,7 +28,7 @@ export function Odds({ way: { lines, stair, choices, decidedStep }, onPlay }: Od
         {stair.map((odds, step) => (
           <li key={step}>
             <span>
-              {step === 0 ? 'At the start' : labelOf(lines[step - 1] ?? '')}{' '}
+              {step === 0 ? 'At the start' : labelOf(cast, lines[step - 1] ?? '')}{' '}
               {step === decidedStep && <b>{decidedText(odds)}</b>}
             </span>
             <i>
@@ -41,7 +43,7 @@ export function Odds({ way: { lines, stair, choices, decidedStep }, onPlay }: Od
                   variant="link"
                   onPress={() => onPlay([...lines.slice(0, step - 1), other.line])}
                 >
-                  or {labelOf(other.line)}: {oddsText(other.odds)}
+                  or {labelOf(cast, other.line)}: {oddsText(other.odds)}
                 </Button>
               ))}
           </li>

@@ -19,6 +19,7 @@ import { saveExperimentFile } from '../link/experiment-file.ts';
 import { AbsentKeys } from '../races/AbsentKeys.tsx';
 import type { RaceReport } from '../races/race-finder.ts';
 import { preventionText, remedyText } from '../races/race-text.ts';
+import { playedRuns } from '../run-dag.ts';
 import { ConclusionMark } from './ConclusionMark.tsx';
 import type { Find, LabSearch } from './lab-search.ts';
 import { LessonLink } from './LessonLink.tsx';
@@ -68,6 +69,10 @@ function Story({
   );
 }
 
+/** A search that has stopped at its first find has no odds. */
+const resultText = (result: SearchResult): string =>
+  result.status === 'searching' && result.broken > 0 ? 'happens' : levelText(result);
+
 function Levels({
   results,
   untried,
@@ -82,7 +87,7 @@ function Levels({
         {levels.map(({ level, words }) => (
           <li key={level}>
             <ConclusionMark result={results[level]} /> {words}{' '}
-            <span>{results[level] ? levelText(results[level]) : untried}</span>
+            <span>{results[level] ? resultText(results[level]) : untried}</span>
           </li>
         ))}
       </ul>
@@ -163,6 +168,14 @@ export function SearchPanel({ search, find, onSearch }: SearchPanelProps) {
               Save as a test
             </Button>
           )}
+          {find?.race && (
+            <Button
+              size="small"
+              onPress={() => searchWith({ rule: find.race && ruleAgainst(find.race.anomaly) })}
+            >
+              Count the odds
+            </Button>
+          )}
           {isFruitless &&
             gapsOf(experiment, result).map(([title, change]) => (
               <Button key={title} size="small" onPress={() => searchWith(change)}>
@@ -171,11 +184,14 @@ export function SearchPanel({ search, find, onSearch }: SearchPanelProps) {
             ))}
         </div>
       </section>
-      {find && <Witnesses verdict={find.way.verdict} />}
+      {find && <Witnesses verdict={find.way.verdict} experiment={find.experiment} />}
       {Object.keys(results).length > 0 && (
         <Levels results={results} untried={status === 'searching' ? 'waits' : 'not tried'} />
       )}
-      {find && <Odds way={find.way} onPlay={play} />}
+      {find &&
+        (find.race === undefined || find.levels[find.experiment.level]?.status !== 'searching') && (
+          <Odds way={find.way} cast={{ runs: playedRuns(find.experiment) }} onPlay={play} />
+        )}
       {report && <Rivals report={report} />}
       {result && (
         <section aria-label="Scope">

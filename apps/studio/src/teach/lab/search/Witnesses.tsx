@@ -1,6 +1,8 @@
 /** The values that the rule looked at. Lines that not all of them share are bold. */
-import type { Verdict } from '@stormglass/contract/lab';
+import type { Experiment, Verdict, Witness } from '@stormglass/contract/lab';
 import { Fragment } from 'react';
+import { indexOfRun, nameOfCall } from '../picture/actors.ts';
+import { playedRuns } from '../run-dag.ts';
 import styles from './Search.module.css';
 
 const LINES_MAX = 5;
@@ -20,9 +22,25 @@ function linesOf(value: unknown): string[] {
     : Object.entries(value).map(([name, field]) => `${name}: ${textOf(field)}`);
 }
 
-export function Witnesses({ verdict: { witnesses, missing } }: { readonly verdict: Verdict }) {
+interface WitnessesProps {
+  readonly verdict: Verdict;
+  readonly experiment: Experiment;
+}
+
+export function Witnesses({ verdict: { witnesses, missing }, experiment }: WitnessesProps) {
   if (witnesses.length + missing.length === 0) return null;
-  const rows = witnesses.map((one, id) => ({ ...one, id, lines: linesOf(one.value) }));
+  const cast = { runs: playedRuns(experiment) };
+  // The picture calls a run by its letter.
+  const labelOf = ({ label, access }: Witness) =>
+    access && indexOfRun(cast, access.run) !== -1
+      ? label.replace(/^\S+/u, () => nameOfCall(experiment, cast, access.run, access.node))
+      : label;
+  const rows = witnesses.map((one, id) => ({
+    ...one,
+    id,
+    label: labelOf(one),
+    lines: linesOf(one.value),
+  }));
   const keys = [...new Set(witnesses.map(({ key }) => key))];
   return (
     <section aria-label="Values in this order">

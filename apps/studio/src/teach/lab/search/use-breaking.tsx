@@ -4,7 +4,7 @@ import { Search, Square, TriangleAlert } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../../base/ui/Button.tsx';
-import { changeExperiment, changeView, labStore } from '../lab-store.ts';
+import { changeView, labStore } from '../lab-store.ts';
 import { useSpace } from '../open/use-space.ts';
 import {
   type Find,
@@ -35,9 +35,9 @@ export function useBreaking(experiment: Experiment, onOpened: () => void) {
   };
   const serveRequest = useEffectEvent(() => {
     const mode = takeRequestedSearch();
-    if (mode === 'races' && experiment.rule !== undefined) changeExperiment({ rule: undefined });
     if (mode === 'search' && experiment.rule === undefined) setWriting(true);
-    else if (mode !== undefined) start();
+    else if (mode !== undefined)
+      void startSearch(mode === 'races' ? mode : 'rule', { space, onOpened });
   });
   useEffect(() => serveRequest(), [experiment.view.mode]);
 

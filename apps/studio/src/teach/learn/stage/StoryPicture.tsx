@@ -124,10 +124,17 @@ export function StoryPicture(props: StoryPictureProps) {
     const newest = stored.find(({ key }) => key === copy.key)?.value ?? copy.value;
     return !isHidden(copy) && copy.value !== newest && !newest.split('|').includes(copy.value);
   };
+  // Beside another level a cache shows only what the lines above it have asked for.
+  const keysAt = (machine: string) => {
+    const asked = unfolded
+      .flatMap(linesOf)
+      .flatMap((line) => (line.machine === machine ? (line.key ?? []) : []));
+    return isCompared && asked.length > 0 ? keys.filter((key) => asked.includes(key)) : keys;
+  };
   const heldAt = (machine: string) =>
     isMasked
       ? keys.map((key) => ({ machine, key, value: '' }))
-      : keys.flatMap(
+      : keysAt(machine).flatMap(
           (key) => copies.find((one) => one.machine === machine && one.key === key) ?? [],
         );
   const stale = machines.flatMap(heldAt).find((copy) => copy.key === now?.key && isStale(copy));
@@ -142,7 +149,10 @@ export function StoryPicture(props: StoryPictureProps) {
     ...replicated,
   ];
   const pipes: Pipe[] = [
-    ...machines.map((machine) => ({ from: `cache-${machine}`, to: 'store' })),
+    ...machines.map((machine) => ({
+      from: `cache-${machine}`,
+      to: hasHistory || tiles.length > 1 ? 'floor' : 'store',
+    })),
     ...unfolded.flatMap((person) =>
       [...new Set(linesOf(person).map(({ machine }) => machine))].map((machine): Pipe => {
         const isNow = person.lastAt === past.length - 1 && machine === now?.machine;

@@ -12,7 +12,10 @@ export interface Person {
   readonly index: number;
   /** `ask on C, then show on D`. */
   readonly route: string;
-  readonly lines: readonly (CodeLine & { readonly machine: string })[];
+  readonly lines: readonly (CodeLine & {
+    readonly machine: string;
+    readonly key: string | undefined;
+  })[];
   readonly state: State;
   /** The writes so far, or the reads of somebody who has written nothing. */
   readonly deeds: readonly Deed[];
@@ -103,6 +106,7 @@ export function peopleOf(scene: Scene, story: PlayedStory, side: number): Person
       const machine = cell?.machine ?? node.machine;
       return {
         machine,
+        key: cell?.key,
         gutter: machine,
         pieces: piecesOf(story.lines[lineIndex] ?? ''),
         place:
@@ -132,7 +136,7 @@ export function peopleOf(scene: Scene, story: PlayedStory, side: number): Person
     return {
       name,
       index,
-      route: nodes.join(', ') + session,
+      route: [...new Set(nodes)].join(', ') + session,
       lines,
       state: stateOf(own, past, endings),
       deeds: (writes.length > 0 ? writes : kept).slice(-2).map(tagOf),
