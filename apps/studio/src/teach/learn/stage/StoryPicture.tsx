@@ -128,7 +128,7 @@ export function StoryPicture(props: StoryPictureProps) {
   const keysAt = (machine: string) => {
     const asked = unfolded
       .flatMap(linesOf)
-      .flatMap((line) => (line.machine === machine ? (line.key ?? []) : []));
+      .flatMap((line) => (line.machine === machine ? (line.asked ?? []) : []));
     return isCompared && asked.length > 0 ? keys.filter((key) => asked.includes(key)) : keys;
   };
   const heldAt = (machine: string) =>

@@ -14,7 +14,7 @@ export interface Person {
   readonly route: string;
   readonly lines: readonly (CodeLine & {
     readonly machine: string;
-    readonly key: string | undefined;
+    readonly asked: string | undefined;
   })[];
   readonly state: State;
   /** The writes so far, or the reads of somebody who has written nothing. */
@@ -106,7 +106,7 @@ export function peopleOf(scene: Scene, story: PlayedStory, side: number): Person
       const machine = cell?.machine ?? node.machine;
       return {
         machine,
-        key: cell?.key,
+        asked: cell?.key,
         gutter: machine,
         pieces: piecesOf(story.lines[lineIndex] ?? ''),
         place:
