@@ -64,7 +64,7 @@ export function Pictures({
         way={way}
         followed={followed}
         head={leadScene?.head}
-        form={isLow ? 'strips' : 'wide'}
+        form={isLow && !isNarrow ? 'strips' : 'wide'}
         isSmall={isNarrow}
         graph={
           dag.nodes.length > 1 ? (

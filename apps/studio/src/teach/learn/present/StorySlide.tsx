@@ -24,11 +24,12 @@ export function SlidePictures({
 }: SlidePicturesProps) {
   const isCompared = scene.stories.length > 1;
   const isSmall = isNarrow || isCompared;
+  const isTiny = isNarrow && isCompared;
   const room = {
     panes: isSmall ? 1 : 2,
-    lines: 2,
-    caches: isSmall ? 2 : 3,
-    keys: 2,
+    lines: isTiny ? 1 : 2,
+    caches: isTiny ? 1 : isSmall ? 2 : 3,
+    keys: isTiny ? 1 : 2,
     isSlide: true,
   };
   return (

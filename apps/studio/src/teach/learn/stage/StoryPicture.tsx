@@ -39,7 +39,7 @@ interface StoryPictureProps {
   readonly room: Room;
 }
 
-function Outcome({ scene, story, side, anomalies }: StoryPictureProps) {
+function Outcome({ scene, story, side, anomalies, room }: StoryPictureProps) {
   const past = scene.rows.slice(0, scene.event);
   const wrong = scene.stories.map((each, at) => showsAnomaly(each, eventsOf(past, at), anomalies));
   // Siblings lose no write but settle nothing either, so a tick would pass them off as the repair.
@@ -54,7 +54,10 @@ function Outcome({ scene, story, side, anomalies }: StoryPictureProps) {
           <span className="visually-hidden">{tone === 'bad' ? 'Goes wrong: ' : 'Goes well: '}</span>
         </>
       )}
-      {outcomeText(story, eventsOf(past, side))}
+      {/* A slide has one line for the heading, and the tags below it hold the same values. */}
+      <span className={room.isSlide ? 'visually-hidden' : undefined}>
+        {outcomeText(story, eventsOf(past, side))}
+      </span>
     </Ending>
   );
 }
