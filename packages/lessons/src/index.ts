@@ -29,7 +29,13 @@ export {
 } from './solution/apply-solution.ts';
 export { formatSolutionList } from './solution/solution-list.ts';
 export { copyAt, isCounter, STORE, writesOf } from './story/key-states.ts';
-export type { PlayedStory, ReadEvent, StoryEvent, StoryVersion } from './story/played-story.ts';
+export type {
+  PlayedStory,
+  ReadEvent,
+  StoryCopy,
+  StoryEvent,
+  StoryVersion,
+} from './story/played-story.ts';
 export { type SearchProgress, WAYS_MAX } from './story/search-result.ts';
 export { type Grade, isSolved } from './solution/grade.ts';
 export { fitsTheLab } from './format/fits-the-lab.ts';

@@ -167,5 +167,5 @@ export function recordingOf(traces: readonly InvocationTrace[]): Recording {
   });
   const none = { choices: [], held: [], initial: [], signatures: [], stuck: [], unanswered: [] };
   const costs = { messages: 0, carriedBytes: 0 };
-  return { experiment, way, play: { ...way.end, ...none, costs, steps, records } };
+  return { experiment, way, play: { ...way.end, ...none, copies: [], costs, steps, records } };
 }

@@ -11,7 +11,7 @@ import { listedRunAddress } from '../../base/address/addresses.ts';
 import { inputsOfRun } from '../lab/open/run-inputs.ts';
 import { raceStory, type RaceStory } from '../lab/races/race-story.ts';
 import { anomalyTitle, remedyText } from '../lab/races/race-text.ts';
-import { valueText } from '../lab/schedule-grid/cells.ts';
+import { valueText } from '../lab/play/cells.ts';
 import type { Sentence } from '../../base/text/event-sentence.ts';
 
 export interface TracedRun {

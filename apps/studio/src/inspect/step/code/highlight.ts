@@ -22,7 +22,9 @@ const kinds = tagHighlighter([
 
 const FUNCTIONS = new Set(['FunctionDeclaration', 'FunctionExpression', 'ArrowFunction']);
 
-type Code = Pick<FunctionDetail, 'language' | 'export' | 'form' | 'files'>;
+type Code = Pick<FunctionDetail, 'export' | 'form' | 'files'> & {
+  readonly language?: FunctionDetail['language'] | undefined;
+};
 type SyntaxNode = ReturnType<typeof pythonLanguage.parser.parse>['topNode'];
 
 /** The offsets of a function's start and end. */

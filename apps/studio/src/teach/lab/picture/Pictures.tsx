@@ -80,7 +80,7 @@ export function Pictures({
   const both = [other.level, experiment.level] as const;
   const contents = paneContents(comparison, step, followed);
   const isDifferent = comparison.differences.some((one) => one.step === step);
-  const pictures = mapBoth([other, played], (side, at) => {
+  const pictures = mapBoth<Pick<Played, 'play' | 'way'>, ReactNode>([other, played], (side, at) => {
     const { messages, carriedBytes } = side.play.costs;
     const actor = actingRun(side.play);
     return (
