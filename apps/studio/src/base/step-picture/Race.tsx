@@ -1,13 +1,14 @@
 /** Many runs that each read a key and put it: stacks of those that read the same, and two of them compared. */
 import type { VersionVector } from '@stormglass/contract';
 import { compareClocks, writerAfter } from '@stormglass/core';
-import { Fragment, type ReactNode } from 'react';
+import { Fragment } from 'react';
 import { smallVectorsOf } from '../clock-glyph/small-vectors.ts';
 import { VectorChips } from '../clock-glyph/VectorChips.tsx';
 import { isTagged } from '../clock-glyph/version-graph.ts';
 import { Mark } from '../run/marks/Mark.tsx';
 import { CacheCard, Verdict } from './Cards.tsx';
 import { staleVerdict, verdictOf, type VerdictWords } from './verdict.ts';
+import { RunBadge } from './Tags.tsx';
 import styles from './Race.module.css';
 
 /** A run's read of a key, and its put. */
@@ -65,12 +66,12 @@ function verdictOn(
 interface UpdateCardsProps {
   /** One or two. */
   readonly updates: readonly Update[];
-  readonly badgeOf?: ((update: Update, index: number) => ReactNode) | undefined;
+  readonly hasBadges?: boolean;
   readonly hidesReads?: boolean | undefined;
 }
 
 /** For the caches' floor. The cards' anchors are `cache-0` and `cache-1`. */
-export function UpdateCards({ updates, badgeOf, hidesReads }: UpdateCardsProps) {
+export function UpdateCards({ updates, hasBadges, hidesReads }: UpdateCardsProps) {
   const { vectors, ofRead, ofWrite } = chipsOf(updates);
   return updates.map((one, at) => (
     <Fragment key={at}>
@@ -83,7 +84,7 @@ export function UpdateCards({ updates, badgeOf, hidesReads }: UpdateCardsProps) 
           ...(hidesReads ? [] : [{ label: 'got', value: one.read, vector: ofRead(one) }]),
         ]}
       >
-        {badgeOf?.(one, at)}
+        {hasBadges && <RunBadge index={at} name={one.name} />}
       </CacheCard>
     </Fragment>
   ));

@@ -1,7 +1,5 @@
 /** The studio's fonts, for screens that are no phones. */
-// oxlint-disable-next-line import/default -- Vite answers this import with the address of the file
 import text from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
-// oxlint-disable-next-line import/default -- as above
 import mono from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
 import { withBase } from '../../base/address/base-path.ts';
 

@@ -6,7 +6,6 @@ import { StoreTile } from '../../../base/step-picture/Cards.tsx';
 import { CodePane } from '../../../base/step-picture/CodePane.tsx';
 import { Ending, Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
 import { type Stack, Stacks, UpdateCards } from '../../../base/step-picture/Race.tsx';
-import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
@@ -145,11 +144,7 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
       ])}
       caches={
         pair.length > 0 ? (
-          <UpdateCards
-            updates={pair}
-            hidesReads={isCompact}
-            badgeOf={(one, at) => <RunBadge index={at} name={one.name} />}
-          />
+          <UpdateCards updates={pair} hidesReads={isCompact} hasBadges />
         ) : (
           <Nothing>{summary && 'No run read a key and then put it.'}</Nothing>
         )

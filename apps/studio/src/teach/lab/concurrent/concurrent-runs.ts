@@ -174,7 +174,7 @@ export function summaryOf(
           .toSorted((a, b) => Number(a.isLost) - Number(b.isLost)),
       })),
     ),
-    keys: shared.flatMap(([first]) => keys.filter(({ key }) => key === first?.key)),
+    keys: shared.flatMap(([one]) => keys.filter(({ key }) => key === one?.key)),
     clash: read && { key: read.key, value: read.value, runs: clashing.length },
     updates: shown.map((one) => ({
       ...one,

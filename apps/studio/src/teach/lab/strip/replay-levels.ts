@@ -1,7 +1,7 @@
 /** Replays a finished order at all seven levels. */
 import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, type Result, succeed } from '@stormglass/core';
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
 import type { LevelStrip } from '../../../base/step-picture/LevelStrip.tsx';
 import { whileBusy } from '../../../base/ui/busy.ts';
@@ -25,6 +25,20 @@ export async function replayAt(
   return play.ok ? succeed({ play: play.value, verdict: verdict.value }) : play;
 }
 
+/** Begins with the order's own level, and reports after each. */
+async function replayAll(
+  order: Experiment,
+  signal: AbortSignal,
+  report: (replays: Replays) => void,
+): Promise<void> {
+  let replays: Replays = {};
+  for (const level of new Set([order.level, ...allLevels])) {
+    replays = { ...replays, [level]: await replayAt(order, level) };
+    if (signal.aborted) return;
+    report(replays);
+  }
+}
+
 const isSameOrder = (one: Experiment, other: Experiment): boolean =>
   hasSameProgram(one, other) &&
   one.rule === other.rule &&
@@ -37,17 +51,10 @@ export function useReplays({ experiment, way }: Played): Replays {
   const [known, setKnown] = useState<{ readonly order: Experiment; readonly replays: Replays }>();
   const isKept = order !== undefined && isSameOrder(order, experiment);
   if (!isKept && (way.isOver || order !== undefined)) setOrder(way.isOver ? experiment : undefined);
-  const replay = useEffectEvent(async (wanted: Experiment, signal: AbortSignal) => {
-    let replays: Replays = {};
-    for (const level of new Set([experiment.level, ...allLevels])) {
-      replays = { ...replays, [level]: await replayAt(wanted, level) };
-      if (signal.aborted) return;
-      setKnown({ order: wanted, replays });
-    }
-  });
   useEffect(() => {
+    if (order === undefined) return undefined;
     const left = new AbortController();
-    if (order !== undefined) void whileBusy(replay(order, left.signal));
+    void whileBusy(replayAll(order, left.signal, (replays) => setKnown({ order, replays })));
     return () => left.abort();
   }, [order]);
   return isKept && known?.order === order ? known.replays : {};

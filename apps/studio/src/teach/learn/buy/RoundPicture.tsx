@@ -5,7 +5,6 @@ import { CacheCard } from '../../../base/step-picture/Cards.tsx';
 import { CodePane } from '../../../base/step-picture/CodePane.tsx';
 import { Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
 import { Stacks, UpdateCards } from '../../../base/step-picture/Race.tsx';
-import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { fittingOf, type Stack } from './stack-layout.ts';
 import { Traveller } from './Traveller.tsx';
 import { nameOf, piecesOf, updateOf } from './updates.ts';
@@ -68,10 +67,7 @@ export function RoundPicture({
         caches={
           <div className={styles['caches']} data-anchor="caches">
             {pair.length > 0 ? (
-              <UpdateCards
-                updates={pair.map((tap) => updateOf(tap, nameOf(tap)))}
-                badgeOf={({ name }, at) => <RunBadge index={at} name={name} />}
-              />
+              <UpdateCards updates={pair.map((tap) => updateOf(tap, nameOf(tap)))} hasBadges />
             ) : chosen === undefined && workers.length > 0 ? (
               workers.map((worker) => <CacheCard key={worker} worker={worker} rows={[]} />)
             ) : (
