@@ -20,9 +20,9 @@ import type { Receipt, Shop } from './shop.ts';
 
 /** The stock at the start of a round, and so the most taps that it takes. */
 export const STOCK = 500;
-/** Taps rarely overlap by themselves. A lone tap waits this long for a second one, */
+/** Taps rarely overlap by themselves. A lone tap waits this long for a second one. */
 const ALONE_MS = 10_000;
-/** and two wait this long for more. */
+/** Two taps wait this long for more. */
 const GATHER_MS = 1_000;
 /** A space has room for one more run. Each concurrent write also adds an entry to the stock's vector. */
 export const BATCH_MAX = SPACE_LIMITS.waitingRuns;

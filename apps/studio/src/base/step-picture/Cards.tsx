@@ -1,4 +1,4 @@
-/** What stands on the lower floors: a cache's card, the verdict between two of them, and a tile of the store. */
+/** The cards of the lower floors: a cache, the verdict between two of them, and a tile of the store. */
 import { Fragment, type ReactNode } from 'react';
 import { withPrimes } from '../clock-glyph/Version.tsx';
 import { Mark } from '../run/marks/Mark.tsx';

@@ -1,4 +1,4 @@
-/** The seven levels, each with what becomes of one order of events there. Narrow, they are marks and a menu. */
+/** The seven levels, each with what becomes of one order there. Narrow, they are marks and a menu. */
 import type { ConsistencyLevel } from '@stormglass/core';
 import { Check, CircleDashed } from 'lucide-react';
 import { Mark } from '../run/marks/Mark.tsx';

@@ -1,4 +1,4 @@
-/** Many runs that each read a key and put it: stacks of those that read the same, and two of them compared. */
+/** Runs that each read a key and put it: stacks of those that read the same, and two compared. */
 import type { VersionVector } from '@stormglass/contract';
 import { compareClocks, writerAfter } from '@stormglass/core';
 import { Fragment } from 'react';

@@ -19,7 +19,7 @@ export interface Deed {
   readonly title?: string | undefined;
   /** `next`: it is still to come. `differs`: the other level has something else here. */
   readonly tone?: 'next' | 'differs' | undefined;
-  /** What a discarded attempt had in its place. */
+  /** The value that a discarded attempt had in its place. */
   readonly was?: string | undefined;
 }
 

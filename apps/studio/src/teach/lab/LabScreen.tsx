@@ -14,7 +14,7 @@ import { Consent } from './Consent.tsx';
 import { changeView, type LabMode, labStore, type OpenLab } from './lab-store.ts';
 import { LabBar } from './LabBar.tsx';
 import { FromServer } from './FromServer.tsx';
-import { PlayScreen } from './play/PlayScreen.tsx';
+import { PlayScreen } from './player/PlayScreen.tsx';
 import { deposit } from './start/deposit.ts';
 import { useLabAddress } from './use-lab-address.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';

@@ -2,6 +2,7 @@
 import type { Experiment, PlayOptions, PlayResult } from '@stormglass/contract/lab';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
+import { otherLevelOf } from '../play/use-played.ts';
 import {
   type Both,
   type Difference,
@@ -26,9 +27,9 @@ export interface Comparison {
 /** Bounds a program that never ends. */
 const FURTHER_STEPS_MAX = 500;
 
-export const levelsOf = ({ level, view }: Experiment): Both<ConsistencyLevel> => [
-  view.otherLevel ?? (level === 'lww' ? 'causal' : 'lww'),
-  level,
+const levelsOf = (experiment: Experiment): Both<ConsistencyLevel> => [
+  otherLevelOf(experiment),
+  experiment.level,
 ];
 
 export const sideOf = (level: ConsistencyLevel, play: PlayResult): Side => ({

@@ -2,7 +2,7 @@
 import { verbOf } from '@stormglass/contract/lab';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
 import { countText } from '../../../base/text/format-amount.ts';
-import { nameOfCall, withLetter } from '../picture/actors.ts';
+import { nameOfCall, withLetter } from '../play/actors.ts';
 import { cellOfMove } from '../play/cells.ts';
 import type { Comparison } from './comparison.ts';
 import { type Difference, mainDifference } from './differences.ts';

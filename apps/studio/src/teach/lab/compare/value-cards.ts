@@ -4,7 +4,7 @@ import type { Experiment, LabKey } from '@stormglass/contract/lab';
 import { canonicalJson, LWW_WRITER } from '@stormglass/core';
 import { type SmallVectors, smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
-import { nameOfCall } from '../picture/actors.ts';
+import { nameOfCall } from '../play/actors.ts';
 import { isRead } from '../play/cells.ts';
 import type { Side } from './comparison.ts';
 

@@ -1,4 +1,4 @@
-/** Many runs at one level: their code and results, over two of their writes, over the stacks of those that read the same. */
+/** Many runs at one level: their code and results, two of their writes, and their stacks. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { type ConsistencyLevel, canonicalJson, type Result } from '@stormglass/core';
 import { type ReactNode, useState } from 'react';

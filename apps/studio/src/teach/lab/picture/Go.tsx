@@ -4,13 +4,13 @@ import { MessageSquare, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button, Dialog, DialogTrigger, Popover } from 'react-aria-components';
 import { keepFocus } from '../keep-focus.ts';
-import { AnswerForm } from '../play/AnswerForm.tsx';
+import { AnswerForm } from './AnswerForm.tsx';
 import { linesOf } from '../play/play-actions.ts';
-import { ResponseForm } from '../play/ResponseForm.tsx';
-import { ResumeForm } from '../play/ResumeForm.tsx';
+import { ResponseForm } from './ResponseForm.tsx';
+import { ResumeForm } from './ResumeForm.tsx';
 import { DIGIT_MAX } from '../play/tray-entries.ts';
 import { valueText } from '../play/cells.ts';
-import { type Actor, goLabel, isAsked } from './actors.ts';
+import { type Actor, goLabel, isAsked } from '../play/actors.ts';
 import menuStyles from '../../../base/ui/Menu.module.css';
 import styles from './Picture.module.css';
 

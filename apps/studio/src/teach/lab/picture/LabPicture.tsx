@@ -11,7 +11,7 @@ import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
 import { StateTag } from '../../../base/step-picture/Tags.tsx';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
-import { type Actor, actorsOf, isWaiting, unfoldedOf } from './actors.ts';
+import { type Actor, actorsOf, isWaiting, unfoldedOf } from '../play/actors.ts';
 import type { Controls } from './Go.tsx';
 import { floorsOf, type Held, type KeyFloors } from './lab-floors.ts';
 import { MessageCard, messagesOf, MoreSteps } from './Messages.tsx';

@@ -1,4 +1,4 @@
-/** The order on a track for each run, or for each branch of a lone run. At two levels a track forks where they differ. */
+/** The order on a track for each run, or each branch of a lone run. Two levels fork a track. */
 import { MAIN_RUN, type Move, type Verdict } from '@stormglass/contract/lab';
 import { topNodeOf } from '@stormglass/core';
 import { type Track, Tracks } from '../../../base/step-picture/Tracks.tsx';

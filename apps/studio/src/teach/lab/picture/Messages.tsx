@@ -1,4 +1,4 @@
-/** The steps that belong to no call, as cards on the store's floor: messages, outside writes, passing time. */
+/** The steps that belong to no call, on the store's floor: messages, outside writes, passing time. */
 import { isMessageMove, type LabChoice, type PlayResult } from '@stormglass/contract/lab';
 import { ChevronDown, Ellipsis, Pause, Undo2 } from 'lucide-react';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
@@ -9,7 +9,7 @@ import { Button, IconButton } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
 import { cellOfMove } from '../play/cells.ts';
 import { choiceDetail, moveSentence, trayEntries } from '../play/tray-entries.ts';
-import { withLetter } from './actors.ts';
+import { withLetter } from '../play/actors.ts';
 import { type Controls, Go } from './Go.tsx';
 import { previewOfCopy } from './lab-floors.ts';
 import styles from './Picture.module.css';

@@ -15,7 +15,7 @@ import { actingRun, leadOfLastStep, timelineOfRun } from '../play/play-timeline.
 import type { Played } from '../play/use-played.ts';
 import { useRunGraph } from '../play/use-run-graph.ts';
 import { useIsNarrow } from '../use-is-narrow.ts';
-import { choiceOfStep } from './actors.ts';
+import { choiceOfStep } from '../play/actors.ts';
 import type { Controls } from './Go.tsx';
 import { LabPicture } from './LabPicture.tsx';
 import styles from '../Lab.module.css';

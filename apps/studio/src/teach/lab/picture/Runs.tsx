@@ -9,7 +9,7 @@ import { CallPane, tagOf } from '../../../inspect/step/code/CallPane.tsx';
 import { Outline } from '../../../inspect/step/code/Outline.tsx';
 import { isRead, valueText } from '../play/cells.ts';
 import { timelineOfRun } from '../play/play-timeline.ts';
-import { type Actor, indexOfRun, isAsked, isWaiting, letterOf } from './actors.ts';
+import { type Actor, indexOfRun, isAsked, isWaiting, letterOf } from '../play/actors.ts';
 import { ActorButton, type Controls } from './Go.tsx';
 import styles from './Picture.module.css';
 

@@ -15,7 +15,7 @@ import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
 import { staleVerdict, verdictOf, type VerdictWords } from '../../../base/step-picture/verdict.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 import { isRead } from '../play/cells.ts';
-import { letterOf } from './actors.ts';
+import { letterOf } from '../play/actors.ts';
 
 export interface Held {
   readonly label: string;

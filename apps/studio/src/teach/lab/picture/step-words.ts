@@ -11,7 +11,7 @@ import { valueText } from '../play/cells.ts';
 import { timelineOfRun } from '../play/play-timeline.ts';
 import { moveSentence } from '../play/tray-entries.ts';
 import { breachOf } from '../strip/level-outcomes.ts';
-import { indexOfRun, letterOf, nameOfCall, withLetter } from './actors.ts';
+import { indexOfRun, letterOf, nameOfCall, withLetter } from '../play/actors.ts';
 
 /** The run on whose track a step lies. Updates and faults belong to none. */
 export const runOfMove = (move: Move): string | undefined =>

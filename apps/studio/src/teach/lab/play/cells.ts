@@ -13,7 +13,7 @@ import { markOfRead } from '../../../base/run/marks/read-outcome.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
 
-export const OUTSIDE_LANE = 'outside';
+const OUTSIDE_LANE = 'outside';
 
 /** A cell has room for so many reads and writes. */
 const VALUES_MAX = 2;

@@ -12,7 +12,7 @@ import {
   stepOfSeq,
   timelineOfRun,
 } from './play-timeline.ts';
-import { withLetter } from '../picture/actors.ts';
+import { withLetter } from './actors.ts';
 import { moveSentence } from './tray-entries.ts';
 import type { Played } from './use-played.ts';
 
@@ -34,7 +34,7 @@ function keysOf({ experiment, play, way }: Played): string[] {
   ];
 }
 
-/** The picture goes with the steps: it shows the preferred key, unless the last step that had keys had others. */
+/** The picture shows the preferred key, unless the last step that had keys had others. */
 function keyOfLastStep(
   { steps, accesses, records }: PlayResult,
   preferred: string | undefined,

@@ -11,7 +11,7 @@ import {
 } from '@stormglass/contract';
 import { type LabStep, MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
 import { isConflict, isCrash } from '../../../inspect/step/scene.ts';
-import { letterOf } from '../picture/actors.ts';
+import { letterOf } from './actors.ts';
 
 const timelines = new WeakMap<PlayResult, Map<string, Timeline>>();
 /** The events that are shown of every run. */

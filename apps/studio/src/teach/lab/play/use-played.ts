@@ -3,7 +3,6 @@ import { type Experiment, type PlayResult, scheduleLines } from '@stormglass/con
 import { type ConsistencyLevel, type Result, succeed } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { whileBusy } from '../../../base/ui/busy.ts';
-import { levelsOf } from '../compare/comparison.ts';
 import { labStore } from '../lab-store.ts';
 import { playLines, shownLines } from '../play-cache.ts';
 
@@ -19,6 +18,9 @@ export interface Played {
 
 type Plays = Pick<Played, 'play' | 'way'>;
 
+export const otherLevelOf = ({ level, view }: Experiment): ConsistencyLevel =>
+  view.otherLevel ?? (level === 'lww' ? 'causal' : 'lww');
+
 async function playsOf(experiment: Experiment): Promise<Result<Plays>> {
   const play = await playLines(experiment, shownLines(experiment));
   if (!play.ok) return play;
@@ -30,7 +32,7 @@ async function playedOf(experiment: Experiment): Promise<Result<Played>> {
   const own = await playsOf(experiment);
   if (!own.ok) return own;
   if (experiment.view.mode !== 'compare') return succeed({ experiment, ...own.value });
-  const [level] = levelsOf(experiment);
+  const level = otherLevelOf(experiment);
   const other = await playsOf({ ...experiment, level });
   return other.ok ? succeed({ experiment, ...own.value, other: { level, ...other.value } }) : other;
 }

@@ -9,7 +9,7 @@ import {
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords, lostUpdateRemedy } from '../../../base/text/levels.ts';
-import { isLostUpdate } from '../search/related-lesson.ts';
+import { isLostUpdate } from './related-lesson.ts';
 import type { Race, RaceReport } from './race-finder.ts';
 
 const all = new Intl.ListFormat('en-GB');

@@ -5,7 +5,7 @@ import { use } from 'react';
 import { lessonAddress } from '../../../base/address/addresses.ts';
 import { BackendContext } from '../../../base/backend/backend.ts';
 import { StudioLink } from '../../../base/page/TopBar.tsx';
-import { lessonOnAnomaly, lessonOnRemedy, lessonTitles } from './related-lesson.ts';
+import { lessonOnAnomaly, lessonOnRemedy, lessonTitles } from '../races/related-lesson.ts';
 
 interface LessonLinkProps {
   readonly verdict: Verdict;

@@ -1,7 +1,7 @@
 /** After each step of a find, the share of orders that break the rule, and what else could have come. */
 import { type FoundWay, type Odds as Share, oddsText, parseMove } from '@stormglass/contract/lab';
 import { Button } from '../../../base/ui/Button.tsx';
-import { type Cast, withLetter } from '../picture/actors.ts';
+import { type Cast, withLetter } from '../play/actors.ts';
 import { cellOfMove } from '../play/cells.ts';
 import styles from './Search.module.css';
 

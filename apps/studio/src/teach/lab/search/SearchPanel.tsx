@@ -1,4 +1,4 @@
-/** All about a search beyond its headline: the find with its odds, the levels, the scope, and the warnings. */
+/** A search beyond its headline: the find with its odds, the levels, the scope, and the warnings. */
 import {
   conclusionOf,
   type Experiment,
@@ -115,7 +115,7 @@ function Rivals({ report: { trials } }: { readonly report: RaceReport }) {
   );
 }
 
-/** What a search without a find has left out, each with the change that takes it in. */
+/** The gaps of a search without a find, each with the change that closes it. */
 function gapsOf(
   { mayCrash, caches }: Experiment,
   { grain }: SearchResult,

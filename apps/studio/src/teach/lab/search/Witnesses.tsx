@@ -1,7 +1,7 @@
 /** The values that the rule looked at. Lines that not all of them share are bold. */
 import type { Experiment, Verdict, Witness } from '@stormglass/contract/lab';
 import { Fragment } from 'react';
-import { indexOfRun, nameOfCall } from '../picture/actors.ts';
+import { indexOfRun, nameOfCall } from '../play/actors.ts';
 import { playedRuns } from '../run-dag.ts';
 import styles from './Search.module.css';
 

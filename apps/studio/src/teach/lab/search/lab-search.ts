@@ -85,7 +85,7 @@ export function findsOf(search: LabSearch | undefined): Find[] {
   return [...races, ...ofRule];
 }
 
-/** A search may take a whole call as one step. The picture plays it an access at a time, if that ends alike. */
+/** A search may take a call as one step. The picture plays it by accesses, if that ends alike. */
 async function inSingleAccesses({ experiment, way, race }: Find) {
   const found = {
     ...withWay(experiment, way),
@@ -101,7 +101,7 @@ async function inSingleAccesses({ experiment, way, race }: Find) {
     : way;
 }
 
-/** Makes the find the current order, at the step that breaks the rule. Resolves to false if it came too late. */
+/** Makes the find the current order, at the step that breaks the rule. False if it came too late. */
 export async function openFind(find: Find): Promise<boolean> {
   const { lines, verdict } = await inSingleAccesses(find);
   const { search } = searchStore.getState();

@@ -39,7 +39,7 @@ export function useBreaking(experiment: Experiment, onOpened: () => void) {
     else if (mode !== undefined)
       void startSearch(mode === 'races' ? mode : 'rule', { space, onOpened });
   });
-  // oxlint-disable-next-line react/set-state-in-effect -- the request comes from outside React, and is taken once
+  // oxlint-disable-next-line react/set-state-in-effect -- the request comes from outside React
   useEffect(() => serveRequest(), [experiment.view.mode]);
 
   const finds = findsOf(search);

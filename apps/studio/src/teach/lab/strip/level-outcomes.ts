@@ -1,4 +1,4 @@
-/** What one finished order does at a level, in the few words of the strip. Pure. */
+/** The outcome of one finished order at a level, in the few words of the strip. Pure. */
 import {
   conclusionOf,
   isKeptAttempt,
@@ -8,16 +8,16 @@ import {
   verdictText,
 } from '@stormglass/contract/lab';
 import type { LevelOutcome } from '../../../base/step-picture/LevelStrip.tsx';
-import { letterOf } from '../picture/actors.ts';
+import { letterOf } from '../play/actors.ts';
 import { timelineOfRun } from '../play/play-timeline.ts';
-import { isLostUpdate } from '../search/related-lesson.ts';
+import { isLostUpdate } from '../races/related-lesson.ts';
 
 export interface Replay {
   readonly play: PlayResult;
   readonly verdict: Verdict;
 }
 
-/** What happens, and its name on a track. */
+/** An anomaly's words in the strip, and its name on a track. */
 const anomalyWords: Readonly<Record<string, readonly [string, string]>> = {
   lostUpdate: ['loses an update', 'lost update'],
   writeSkew: ['has write skew', 'write skew'],
@@ -38,7 +38,7 @@ export function breachOf(verdict: Verdict): readonly [outcome: string, name: str
   return anomalyWords[name ?? ''] ?? ['breaks the rule', 'rule broken'];
 }
 
-/** Only a search of every order of single accesses, with all of it judged, shows that a level prevents something. */
+/** Only a judged search of every order of single accesses shows that a level prevents something. */
 const isProof = (result: SearchResult | undefined): result is SearchResult =>
   result !== undefined &&
   conclusionOf(result) === 'holds' &&

@@ -1,4 +1,4 @@
-/** A round in the shared picture: the shop's two lines, over two writes of the chosen stack, over all stacks. */
+/** A round in the shared picture: the shop's lines, two writes of the chosen stack, and all stacks. */
 import type { RoundState, Tap } from '@stormglass/contract';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { CacheCard } from '../../../base/step-picture/Cards.tsx';

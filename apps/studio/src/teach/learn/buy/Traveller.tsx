@@ -1,4 +1,4 @@
-/** One purchase as a named mark: to the function, to its cache, and into the stack of the stock that it read. */
+/** One purchase as a named mark: to the function, to its cache, and into its stack. */
 import type { Tap } from '@stormglass/contract';
 import { useEffect, useRef, useState } from 'react';
 import { Mark } from '../../../base/run/marks/Mark.tsx';

@@ -56,7 +56,7 @@ export function fittingOf(stacks: readonly Stack[], chosen: Stack | undefined): 
   return stacks.filter((stack) => kept.has(stack));
 }
 
-/** The stack's counted tap and a lost one, from another worker if there is one. A lone tap follows the lone one before it. */
+/** The counted tap and a lost one, of another worker if possible. A lone tap follows the one before. */
 export function comparedIn(stacks: readonly Stack[], stack: Stack): readonly Tap[] {
   const [first, ...rest] = stack.kind === 'read' ? stack.taps : [];
   if (first === undefined) return [];

@@ -1,6 +1,6 @@
 /**
- * Replays each batch from its taps once it has ended. A tap counts on the wall when its mark has arrived, and the
- * stock is the store's again as soon as all have.
+ * Replays each batch from its taps once it has ended. A tap counts on the wall when its mark has arrived,
+ * and the stock is the store's again as soon as all have.
  */
 import type { RoundState, Tap } from '@stormglass/contract';
 import { useEffect, useState } from 'react';

@@ -1,4 +1,4 @@
-/** A cut on the store's floor: a row of versions for each key, and a dotted line behind those that were read. */
+/** A cut in the store: a row of versions for each key, and a dotted line behind those that were read. */
 import { Arrow, type Point } from './Arrow.tsx';
 import type { Cut, CutArrow, CutVersion } from './cut.ts';
 import styles from './CutPicture.module.css';

@@ -40,7 +40,7 @@ export function showsAnomaly(
   return anomalies.some((claim) => isSettled(claim) && isTrue(claim, story.facts));
 }
 
-/** For the strip, from a scene at each level. It says nothing until the anomaly has happened at one of them. */
+/** For the strip, from a scene at each level. Empty until the anomaly has happened at one of them. */
 export function outcomesOf(
   scenes: readonly Scene[],
   anomalies: readonly Claim[],

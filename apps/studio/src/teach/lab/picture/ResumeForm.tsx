@@ -5,9 +5,9 @@ import { useState } from 'react';
 import { Button } from '../../../base/ui/Button.tsx';
 import { Field } from '../../../base/ui/Field.tsx';
 import { changeExperiment, openWay } from '../lab-store.ts';
-import { nodeName, valueText } from './cells.ts';
+import { nodeName, valueText } from '../play/cells.ts';
 import { typedValue } from '../setup/typed-value.ts';
-import styles from './Play.module.css';
+import styles from '../play/Play.module.css';
 
 interface ResumeFormProps {
   readonly run: string;

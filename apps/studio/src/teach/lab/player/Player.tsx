@@ -40,14 +40,14 @@ import {
   takeBack,
   takeDigit,
   takeFirst,
-} from './play-actions.ts';
-import { playMovesOf } from './play-moves.ts';
-import { playSceneOf, type Selection } from './play-scene.ts';
-import { defaultRun } from './play-timeline.ts';
+} from '../play/play-actions.ts';
+import { playMovesOf } from '../play/play-moves.ts';
+import { playSceneOf, type Selection } from '../play/play-scene.ts';
+import { defaultRun } from '../play/play-timeline.ts';
 import { PlayLanes } from './PlayLanes.tsx';
-import { useAutoPlay } from './use-auto-play.ts';
-import type { Played } from './use-played.ts';
-import { usePrefetch } from './use-prefetch.ts';
+import { useAutoPlay } from '../play/use-auto-play.ts';
+import type { Played } from '../play/use-played.ts';
+import { usePrefetch } from '../play/use-prefetch.ts';
 import stepStyles from '../../../inspect/step/Step.module.css';
 import styles from '../Lab.module.css';
 

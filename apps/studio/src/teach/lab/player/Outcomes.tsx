@@ -2,9 +2,9 @@
 import { blindSpotsText } from '@stormglass/contract/lab';
 import { Texts } from '../../../inspect/step/panel/Section.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
-import { letterOf } from '../picture/actors.ts';
+import { letterOf } from '../play/actors.ts';
 import { dagOfRun, playedRuns } from '../run-dag.ts';
-import type { Played } from './use-played.ts';
+import type { Played } from '../play/use-played.ts';
 
 export function RunOutcomes({ played: { experiment, play } }: { readonly played: Played }) {
   const outcomes = play.runs.map(({ name, status, results, error, attempts }) => {

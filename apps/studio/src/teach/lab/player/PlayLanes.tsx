@@ -6,12 +6,12 @@ import { type Drawing, MarkAt } from '../../../inspect/step/lanes/Marks.tsx';
 import { bend } from '../../../inspect/step/lanes/viewport.ts';
 import { landmarksOf, type Moves } from '../../../inspect/step/moves.ts';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
-import { withLetter } from '../picture/actors.ts';
-import type { PlayScene } from './play-scene.ts';
-import { callsOfAllRuns, timelineOfRun } from './play-timeline.ts';
-import { DIGIT_MAX, moveSentence } from './tray-entries.ts';
-import type { Played } from './use-played.ts';
-import styles from './Play.module.css';
+import { withLetter } from '../play/actors.ts';
+import type { PlayScene } from '../play/play-scene.ts';
+import { callsOfAllRuns, timelineOfRun } from '../play/play-timeline.ts';
+import { DIGIT_MAX, moveSentence } from '../play/tray-entries.ts';
+import type { Played } from '../play/use-played.ts';
+import styles from '../play/Play.module.css';
 
 /** The lanes grow by this many columns at once, so that most steps leave the picture where it is. */
 const COLUMNS_PER_GROWTH = 12;

@@ -1,4 +1,4 @@
-/** The calls of a play as the top floor shows them: each with its run's letter, and with what it waits for. Pure. */
+/** The calls of a play, each with its run's letter and with what it waits for. Pure. */
 import type { OpenWait } from '@stormglass/contract';
 import {
   type Experiment,
@@ -10,7 +10,7 @@ import {
   type PlayResult,
 } from '@stormglass/contract/lab';
 import { PAUSE } from '@stormglass/core';
-import { isRead, valueText } from '../play/cells.ts';
+import { isRead, valueText } from './cells.ts';
 import { dagOfRun, playedRuns } from '../run-dag.ts';
 
 /** The runs in the order of their letters. */
@@ -125,7 +125,7 @@ export const isAsked = ({ wait }: Actor): boolean =>
 export const isWaiting = (actor: Actor): boolean =>
   (actor.choice ?? actor.lacks) !== undefined || isAsked(actor);
 
-/** Those that show their code, in their own order: the picked one, the one that has just acted, then waiting ones. */
+/** Those that show their code: the picked one, the one that has just acted, then waiting ones. */
 export function unfoldedOf(
   actors: readonly Actor[],
   count: number,

@@ -5,7 +5,7 @@ import { Button } from '../../../base/ui/Button.tsx';
 import { Field } from '../../../base/ui/Field.tsx';
 import { changeExperiment } from '../lab-store.ts';
 import { typedValue } from '../setup/typed-value.ts';
-import styles from './Play.module.css';
+import styles from '../play/Play.module.css';
 
 export function AnswerForm({
   name,

@@ -5,10 +5,10 @@ import { useCommandKeys } from '../../../base/ui/commands.ts';
 import { HeadlineBand } from '../../../inspect/step/HeadlineBand.tsx';
 import { changeView } from '../lab-store.ts';
 import { SetupButton } from '../setup/SetupButton.tsx';
-import { goToStart, takeBack } from './play-actions.ts';
+import { goToStart, takeBack } from '../play/play-actions.ts';
 import { forgetPlays, shownLines } from '../play-cache.ts';
 import { Player } from './Player.tsx';
-import { usePlayed } from './use-played.ts';
+import { usePlayed } from '../play/use-played.ts';
 import stepStyles from '../../../inspect/step/Step.module.css';
 import messageStyles from '../../../base/ui/Message.module.css';
 

@@ -12,10 +12,10 @@ import { Why } from '../../../inspect/step/panel/Why.tsx';
 import { openWay } from '../lab-store.ts';
 import { Witnesses } from '../search/Witnesses.tsx';
 import { RunOutcomes } from './Outcomes.tsx';
-import type { PlayScene } from './play-scene.ts';
-import type { Played } from './use-played.ts';
+import type { PlayScene } from '../play/play-scene.ts';
+import type { Played } from '../play/use-played.ts';
 import panelStyles from '../../../inspect/step/panel/Panel.module.css';
-import styles from './Play.module.css';
+import styles from '../play/Play.module.css';
 
 interface PanelProps {
   readonly label: string;
