@@ -1,7 +1,7 @@
 /**
  * Tells on which line of its source a function calls `cloud` or `fetch`, without a stack trace.
  *
- * The host wraps the last argument of each such call in a marker (host/marked-code.ts), which so runs just
+ * The host wraps the last argument of each such call in a marker (source/marked-code.ts), which so runs just
  * before the call. The marker notes the function that is about to be called, and only that function takes the
  * line. So a `get` of anything else lends its line to no later call.
  */
@@ -21,7 +21,7 @@ import {
 // oxlint-disable-next-line no-unused-vars -- only marked code reads it
 declare let $line$: typeof mark;
 
-/** Must equal those of host/marked-code.ts. */
+/** Must equal those of source/marked-code.ts. */
 const INSERTION_START = '/*$line$*/';
 const INSERTION_END = '/**/';
 

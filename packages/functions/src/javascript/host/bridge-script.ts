@@ -5,7 +5,7 @@
 import { must } from '@stormglass/core';
 import type ivm from 'isolated-vm';
 import { loadBridge } from './bridge-source.ts';
-import { MARKER } from './marked-code.ts';
+import { MARKER } from '../source/marked-code.ts';
 
 /** The script's value. It runs a module and its imports, each at most once, and returns its exports. */
 export type LoadModule = (specifier: string) => unknown;

@@ -5,7 +5,7 @@ import { bundle } from '../build/bundle.ts';
 import { CODE_PATHS } from '../build/testkit/code-paths.ts';
 import { type FunctionSource, planFunction } from './analyze-function.ts';
 import { createIsolateHost } from './isolate-host.ts';
-import { MARKER } from './marked-code.ts';
+import { MARKER } from '../source/marked-code.ts';
 
 const host = createIsolateHost();
 afterAll(() => host.close());

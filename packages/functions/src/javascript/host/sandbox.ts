@@ -41,7 +41,7 @@ import { fileNameOf } from '../calls/thrown-error.ts';
 import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
 import { compileBridge, type LoadModule } from './bridge-script.ts';
 import { LEAF_MARK } from './bytes-outline.ts';
-import { markedCodeOf } from './marked-code.ts';
+import { markedCodeOf } from '../source/marked-code.ts';
 import { keyOriginOf } from '../bridge/call-key.ts';
 
 const ENTRIES = './entries.ts';

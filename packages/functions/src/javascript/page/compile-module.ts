@@ -9,7 +9,7 @@ import { entryOf, globalsOf } from '../bridge/module-forms.ts';
 import { ARTIFACT_FILE } from '../calls/author-places.ts';
 import { codeOf, formSettingsOf, SCRIPT_PARAMETERS } from '../calls/form-settings.ts';
 import { fileNameOf } from '../calls/thrown-error.ts';
-import { MARKER, markedCodeOf } from '../host/marked-code.ts';
+import { MARKER, markedCodeOf } from '../source/marked-code.ts';
 import { ModuleExports } from '../source/module-exports.ts';
 import { isFunctionNode, nodesOf, parseModule, placeOf } from '../source/parse-module.ts';
 import { blank, type SourceModule } from '../source/source-module.ts';

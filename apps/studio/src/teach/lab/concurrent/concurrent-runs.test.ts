@@ -42,6 +42,7 @@ function summarize(stock: number, ...runs: number[][]) {
       }),
     ),
     keys: [{ key: 'stock', value: stock, siblings: [stock], version: { w: 9 } }],
+    records: [],
   });
 }
 

@@ -25,10 +25,10 @@ test.each([
 
 test.each([
   [[holds, holds], 'No race with these rivals, inputs and data.'],
-  [[holds, sampled], 'No race in the ways that were tried.'],
+  [[holds, sampled], 'No race in the orders that were tried.'],
   [[{ ...holds, isConcurrent: false }], 'No verdict: nothing ran side by side.'],
-  [[holds, { ...holds, unjudged: 1 }], 'No verdict: some ways could not be judged.'],
-  [[holds, undefined], 'No verdict: some ways could not be judged.'],
+  [[holds, { ...holds, unjudged: 1 }], 'No verdict: some orders could not be judged.'],
+  [[holds, undefined], 'No verdict: some orders could not be judged.'],
   [[holds, { ...holds, blindSpots: ['fetch'] }], 'No race found, but not all was judged.'],
   [[{ ...holds, unfinished: 2 }], 'No race found, but runs failed.'],
 ])('without a find, the headline claims no more than was shown: %#', (results, text) => {

@@ -4,7 +4,7 @@
  */
 import type { Artifact, FunctionDefinition } from '@stormglass/core';
 import { codeOf } from '../calls/form-settings.ts';
-import { type CallSite, callSitesOf } from '../source/call-sites.ts';
+import { type CallSite, callSitesOf } from './call-sites.ts';
 
 export const MARKER = '$line$';
 /** A worker parses a source at its first call, so a longer one has no lines. */
