@@ -155,7 +155,7 @@ describe('a rule of one’s own', () => {
     const change = { rule: ruleOf('read.a.k === read.b.k'), grain: 'call' } as const;
     const { broken } = await search(readers([]), change);
     expect(levelText(await search(readers([]), { ...change, level: 'repeatable-read' }))).toBe(
-      `holds; a run restarts in ${broken} ${broken === 1 ? 'way' : 'ways'}`,
+      `holds; a run restarts in ${broken} ${broken === 1 ? 'order' : 'orders'}`,
     );
   });
 });
