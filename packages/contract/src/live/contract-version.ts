@@ -76,6 +76,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `readsBrackets`.
  *     The condition `clock-off`; the cluster's `files`.
  *     Forgetting takes `own`, and tells what is `gone` and `kept`.
+ *     A round has `code`, and its taps `worker`, `isHit`, `conflicts` and `isAlone`.
  */
 export const CONTRACT_VERSION = 22;
 
