@@ -54,7 +54,7 @@ export function Go({
       <span className="ellipsis" title={children}>
         {children}
       </span>
-      {hasDigit && <kbd aria-hidden>{digit}</kbd>}
+      {hasDigit && <kbd aria-hidden data-digit={digit} />}
     </button>
   );
 }
