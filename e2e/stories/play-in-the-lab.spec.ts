@@ -90,7 +90,9 @@ test('an experiment is played with faults, other data and other code', async ({ 
     await press('More: s2 tells s3');
     await page.getByRole('menuitem', { name: 'Drop it' }).click();
     await expect(page.getByTestId('step-sentence')).toContainText('is lost');
-    for (const name of ['Let it pass', 'Deliver: s2 tells s3']) await press(name);
+    await press('More steps');
+    await page.getByRole('menuitem', { name: 'until a retry' }).click();
+    await press('Deliver: s2 tells s3');
     await expect(replicas.last()).toHaveText(/up to date 11/u);
   });
 
