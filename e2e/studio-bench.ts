@@ -1,6 +1,6 @@
 /**
- * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|drag|live|lab]`, after the studio is built.
- * The page's CPU time depends less on the machine's load than the frame rate does.
+ * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|drag|live|lab]`, after the studio
+ * is built. The page's CPU time depends less on the machine's load than the frame rate does.
  */
 import type { Locator, Page } from '@playwright/test';
 import { ApiDriver } from './drivers/api-driver.ts';

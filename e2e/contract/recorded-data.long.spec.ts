@@ -218,8 +218,8 @@ test('format 6: they also go on from a backup', () =>
     await goOnFromFormat6(api, server);
   }));
 
-// Exported from a cluster of two machines after both were killed. `issued.json` has a token, a tag and a pinned
-// run from that cluster.
+// Exported from a cluster of two machines after both were killed. `issued.json` has a token, a tag and a
+// pinned run from that cluster.
 testRecorded("format 7: a cluster's token, tag and history go on", 7, async (api, { dataDir }) => {
   const { session, tag, pinned } = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
   expect((await api.key('plain')).etag).toBe(tag);
@@ -289,8 +289,8 @@ testRecordedFolder(
   },
 );
 
-// The run waits at `first`, for a year, and has the value of `second`. `ship` has been replaced since it began.
-// A started run was suspended for another half minute.
+// The run waits at `first`, for a year, and has the value of `second`. `ship` has been replaced since it
+// began. A started run was suspended for another half minute.
 const goesOn = (invocation: string) => async (api: ApiDriver) => {
   await api.http.send('POST', `/api/v1/invocations/${invocation}/resume`, { node: 'first' });
   expect(await api.awaitInvocation(invocation)).toMatchObject({ result: 'tea: early' });
@@ -324,9 +324,9 @@ testRecordedEngine(
   hasReadsAndCommit('imy8jdig0iv3xx-m2'),
 );
 
-// The last release was killed just after a commit that put `journal` into the keys `put`, `deleted`, `kept` and
-// `new`, and raised `count` a second time. The release before it, which knows no journal, then showed a part of
-// that commit. There `later` was put into all keys `put`, and all keys `deleted` were deleted.
+// The last release was killed just after a commit that put `journal` into the keys `put`, `deleted`, `kept`
+// and `new`, and raised `count` a second time. The release before it, which knows no journal, then showed a
+// part of that commit. There `later` was put into all keys `put`, and all keys `deleted` were deleted.
 testRecordedFolder(
   'format 12: a journal is completed, and undoes nothing that an older release has written since',
   '12-gone-back',

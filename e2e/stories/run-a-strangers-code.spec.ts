@@ -56,7 +56,9 @@ const answerFilesOf =
     );
   };
 
-/** The source of an object of attempts. `Function` reaches the real globals and hides `import` from analysis. */
+/**
+ * The source of an object of attempts. `Function` reaches the real globals and hides `import` from analysis.
+ */
 const attemptsAt = (url: string, apiUrl: string): string =>
   `Function(${JSON.stringify(`
   const event = (target, type) => new Promise((yes, no) => { target['on' + type] = yes; target.onerror = no });

@@ -135,7 +135,10 @@ interface WithConditions {
   readonly conditions?: readonly { readonly type: string }[] | undefined;
 }
 
-/** Moves the conditions that the client would refuse to `newerConditions`, where a person with curl still sees them. */
+/**
+ * Moves the conditions that the client would refuse to `newerConditions`, where a person with curl still sees
+ * them.
+ */
 export function withReadableConditions<Status extends WithConditions>(
   headers: IncomingHttpHeaders,
   status: Status,

@@ -35,7 +35,9 @@ const PURGE_TOLD_AFTER_MS = 2_000;
 /** A shorter limit after a bug. Acknowledged writes are on disk already. */
 const CLOSE_AFTER_BUG_MS_MAX = 2_000;
 
-/** `tools/launch` restarts the server after `EXIT_BUG` and `EXIT_ENDED`, but not after `EXIT_CANNOT_START`. */
+/**
+ * `tools/launch` restarts the server after `EXIT_BUG` and `EXIT_ENDED`, but not after `EXIT_CANNOT_START`.
+ */
 const EXIT_CANNOT_START = 1;
 const EXIT_BUG = 70;
 /** The machine is no member of its cluster any more. */

@@ -49,9 +49,13 @@ export const forgotten = z.object({
   invocations: z.number(),
   /** Runs that have not ended. They stay, with their families. */
   unfinished: z.array(z.string()),
-  /** Sums up to `invocations`. The reasons are `named`, `touched`, `family`, `started` and `shared-starter`. */
+  /**
+   * Sums up to `invocations`. The reasons are `named`, `touched`, `family`, `started` and `shared-starter`.
+   */
   gone: z.array(runCount).optional(),
-  /** Linked runs that stay. The reasons are `unfinished`, `to-do`, `shared-starter`, `starter` and `resumer`. */
+  /**
+   * Linked runs that stay. The reasons are `unfinished`, `to-do`, `shared-starter`, `starter` and `resumer`.
+   */
   kept: z
     .array(runCount.extend({ invocations: z.array(z.string()), remedy: z.string() }))
     .optional(),

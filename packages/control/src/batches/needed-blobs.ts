@@ -97,7 +97,8 @@ async function* ofRuns({ cluster, catalog }: Holders): AsyncGenerator<Version> {
 }
 
 /**
- * Those of `stored` that the newest versions, a rollback or an accepted run needs. Only the controller may ask.
+ * Those of `stored` that the newest versions, a rollback or an accepted run needs. Only the controller may
+ * ask.
  * @param namesOf what a version needs; by default its blobs
  */
 export async function neededOf(

@@ -115,7 +115,9 @@ export function changesOfList(
   return succeed(changed.filter((at) => at < now.length));
 }
 
-/** A list as a checkpoint remembers it: the digests of its items in a row, or with `eachKey` of their names. */
+/**
+ * A list as a checkpoint remembers it: the digests of its items in a row, or with `eachKey` of their names.
+ */
 export type ListOutline = Pick<SentList, 'eachKey' | 'digests'>;
 
 export const outlineOf = (

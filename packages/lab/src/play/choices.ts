@@ -59,7 +59,10 @@ export const writeChoices = ({ writes }: Stage): LabChoice[] =>
 
 export const isPause = (path: string): boolean => path.endsWith(PAUSE);
 
-/** A wait's `answer`, and whether a time-out is more to it than the value `null`. A step's `null` then times it out. */
+/**
+ * A wait's `answer`, and whether a time-out is more to it than the value `null`. A step's `null` then times
+ * it out.
+ */
 export function waitOf({ program }: Pick<Stage, 'program'>, { plan }: Run, path: string) {
   const dagOf = (name: string) => program.dags.get(name);
   const { id, wait } = nodeAtPath(plan.dag, path, dagOf)?.node ?? {};

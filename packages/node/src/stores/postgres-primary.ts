@@ -81,8 +81,8 @@ function refuseUnsafe(
 }
 
 /**
- * Behind a pooler in transaction mode, `synchronous_commit` would be set on another connection than the one that
- * saves. Such a pooler either serves two connections by one backend, or one connection by several.
+ * Behind a pooler in transaction mode, `synchronous_commit` would be set on another connection than the one
+ * that saves. Such a pooler either serves two connections by one backend, or one connection by several.
  */
 async function refusePooler(
   target: PostgresTarget,

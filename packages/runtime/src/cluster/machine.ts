@@ -72,7 +72,10 @@ export interface MachineOptions extends Pick<
   readonly newLinkKey: string;
   /** Gets the engine's time with each beat, and the members'. */
   readonly timekeeper: Timekeeper;
-  /** Called if this machine starts a generation: no other is ready, and it holds every store. It starts `timekeeper`. */
+  /**
+   * Called if this machine starts a generation: no other is ready, and it holds every store. It starts
+   * `timekeeper`.
+   */
   readonly found: (controllerStore: Store, generation: number) => Promise<Founding>;
   /** Called for each epoch that the machine sees in its generation, once it has acted on it. */
   readonly onChange: (view: ClusterView, before: ClusterView | undefined) => void;

@@ -26,7 +26,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   24: '09f9b15b',
   25: '3f360a61',
   26: '5891e878',
-  27: '7edc7b98',
+  27: 'c1b570c3',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

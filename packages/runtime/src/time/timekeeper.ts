@@ -4,7 +4,8 @@
  *
  * The *source* is the clock that may be wrong: the system's, or the engine's. While it runs evenly, `wallMs`
  * shows it. When it jumps, `wallMs` goes on by the monotonic clock, so a jump that is taken back leaves no
- * trace. Once a jump has lasted, `wallMs` steps ahead to the source, or slows down until the source has caught up.
+ * trace. Once a jump has lasted, `wallMs` steps ahead to the source, or slows down until the source has
+ * caught up.
  *
  * Machines notice a jump at different moments. So each reports its lead over the source and the end of its
  * wait. All then step or slow down together, and one that joins takes the members' time.

@@ -1,6 +1,6 @@
 /**
- * The server that `npm start` runs, from one start to the next: the roles of `createServerRoles` in one process,
- * which saves through the journal.
+ * The server that `npm start` runs, from one start to the next: the roles of `createServerRoles` in one
+ * process, which saves through the journal.
  */
 import { type Capsule, type Failure, type Key, must, type StorageId } from '@stormglass/core';
 import {

@@ -11,7 +11,9 @@ export interface RequestedEntry {
   readonly atUs: number;
   /** When the client began to look for a controller. */
   readonly sinceUs: number;
-  /** The `do` of its step, `twin` for the synchronous call beside an accepted one, or a request about a run. */
+  /**
+   * The `do` of its step, `twin` for the synchronous call beside an accepted one, or a request about a run.
+   */
   readonly what:
     | 'accept'
     | 'twin'

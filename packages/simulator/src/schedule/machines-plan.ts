@@ -1,8 +1,8 @@
 /**
  * The machines of a scenario that runs on an engine, and their faults, as plain data.
  *
- * A host (`h1`, `h2`, …) runs one machine at a time: a server with the scenario's workers. Its launcher starts
- * a new machine when that one has ended.
+ * A host (`h1`, `h2`, …) runs one machine at a time: a server with the scenario's workers. Its launcher
+ * starts a new machine when that one has ended.
  */
 import type { Key } from '@stormglass/core';
 import type { ClockError } from '../world/sim-clock.ts';

@@ -2,8 +2,8 @@
  * The faults of a scenario, as plain data. Each is drawn from a fork named by its `id`, so it can be
  * removed or changed alone.
  *
- * A machine is a worker, a storage node, or `control` (scheduler and gateway). In a single server, a fault of a
- * storage node or of `control` hits the whole process, which a crash may also name as `server`.
+ * A machine is a worker, a storage node, or `control` (scheduler and gateway). In a single server, a fault of
+ * a storage node or of `control` hits the whole process, which a crash may also name as `server`.
  */
 import type { Key, StorageId, WorkerId } from '@stormglass/core';
 import type { Moment } from './machines-plan.ts';

@@ -162,8 +162,8 @@ export interface Scenario {
    */
   readonly answerBudgets?: AnswerBudgets | undefined;
   /**
-   * Makes it {@link isSingleServer a single server}. With `true` its storage nodes commit in one batch, and with
-   * `false` in two phases, as on a nearly full disk.
+   * Makes it {@link isSingleServer a single server}. With `true` its storage nodes commit in one batch, and
+   * with `false` in two phases, as on a nearly full disk.
    */
   readonly sharesMachine?: boolean | undefined;
   /** Makes it a single server that starts the services of `packages/control`, which service steps need. */

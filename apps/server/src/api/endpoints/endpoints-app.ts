@@ -79,7 +79,9 @@ function refuseMethod(paths: readonly Routes[], response: ServerResponse): void 
   refuse(response, 'method-not-allowed', detail, { allow });
 }
 
-/** The route with `cors` that answers a preflight. A browser then refuses a method that is not the route's. */
+/**
+ * The route with `cors` that answers a preflight. A browser then refuses a method that is not the route's.
+ */
 function preflightRoute(paths: readonly Routes[], method: string): Route | undefined {
   const route = routeFor(paths, method) ?? enabledRoutesOf(paths).find(({ origins }) => origins);
   return route?.origins === undefined ? undefined : route;

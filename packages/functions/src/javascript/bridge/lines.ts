@@ -66,7 +66,10 @@ export function mark(
   return argument;
 }
 
-/** The line on which `own` is being called, or 0 if that is unknown. It must be the first thing that `own` does. */
+/**
+ * The line on which `own` is being called, or 0 if that is unknown. It must be the first thing that `own`
+ * does.
+ */
 export function takeLine(own: unknown): number {
   if (callee !== own) return 0;
   callee = undefined;

@@ -9,7 +9,7 @@ export interface RestartRule {
   /** Whether the attempt counts towards the run's limit of attempts. */
   readonly isCounted: boolean;
   /**
-   * What becomes of the attempt's time.
+   * The booking of the attempt's time.
    * - `spent`: the run's time-out counts it.
    * - `lost`: an accepted run gets it back. For any other it is spent, and noted as the platform's.
    * - `excused`: the run gets it back, and has used one of its excuses.
@@ -44,8 +44,8 @@ export interface Restart {
   readonly reason: RestartReason;
   /** The caches that may hold state of the attempt, beside those of its workers. */
   readonly participants?: readonly CacheId[] | undefined;
-  /** Of a move: the attempt has exceeded its time slice. */
+  /** The moved attempt has exceeded its time slice. */
   readonly isCutOff?: boolean | undefined;
-  /** Of a lost validation: the run keeps its locks, so that its keys stay and it makes the same requests. */
+  /** The run keeps its locks after a lost validation, so that it makes the same requests again. */
   readonly keepsLocks?: boolean;
 }

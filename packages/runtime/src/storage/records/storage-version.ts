@@ -97,6 +97,8 @@
  *    trigger `open`, `publicAddress` and `decodeCharset`. A function's warning may have an `id`.
  *    An index may say `readsBrackets`, and a deploy names its `indexes` and those before it.
  *    The request of an accepted run may have `warnings`.
+ *    A tap of a class may have `worker`, `isHit`, `conflicts` and `isAlone`, and a round its `code`.
+ *    A store may note a jump of the clock that has not lasted yet.
  */
 export const STORAGE_VERSION = 17;
 

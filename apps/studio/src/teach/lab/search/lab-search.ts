@@ -215,7 +215,9 @@ export function stopSearch(): void {
   simulator.prepare();
 }
 
-/** The modes `search` and `races` of a link or a key ask for a search, and then give way to the one screen. */
+/**
+ * The modes `search` and `races` of a link or a key ask for a search, and then give way to the one screen.
+ */
 export function takeRequestedSearch(): 'search' | 'races' | undefined {
   const mode = labStore.getState().open?.experiment.view.mode;
   if (mode !== 'search' && mode !== 'races') return undefined;
