@@ -10,11 +10,7 @@ export { changeAdding } from './batches/deploy-history.ts';
 export { withinLimits } from './batches/deploy-notes.ts';
 export { bytesOfKeys, type KeyValue, keyValueOf } from './batches/key-values.ts';
 export { secretsNamedBy } from './batches/secret-names.ts';
-export {
-  bindDagArguments,
-  bindFunctionArguments,
-  withActionParameters,
-} from './catalog/bind-arguments.ts';
+export { bindDagArguments } from './catalog/bind-arguments.ts';
 export { Catalog, emptyDag, invalidName, notFound, NOUNS } from './catalog/catalog.ts';
 export { Definitions, etagOfDefinition, idOf, referenceTo } from './catalog/definitions.ts';
 export {
@@ -119,12 +115,11 @@ export {
   LISTED_LENGTH_MAX,
   parseRuns,
   RECORD_SEPARATOR,
-  type RecordedDraft,
   runPieces,
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
-export { FIND_PAST_RUN, type PastRun, type RetryAnswer } from './protocol/run-topics.ts';
+export type { RetryAnswer } from './protocol/run-topics.ts';
 export type { Verdict } from './protocol/scaling-topics.ts';
 export {
   CHANGE_TOPICS,
@@ -144,9 +139,8 @@ export {
   statusOf,
 } from './runs/invocation-record.ts';
 export { InvocationService } from './runs/invocation-service.ts';
-export { forgottenRetry, NO_CONTROLLER } from './directory/retries.ts';
 export { isUnsettled } from './directory/cancel-failed.ts';
-export { givenOfRerun, mocked } from './directory/rerun.ts';
+export { givenOfRerun } from './directory/rerun.ts';
 export { effectsOf } from './effects/effects.ts';
 export { parseArchived } from './responses/kept-responses.ts';
 export {
@@ -171,7 +165,6 @@ export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { termStore } from './service/term-store.ts';
 export { namesInvokedBy } from './catalog/invoked-names.ts';
-export { refusalOfMovedItems } from './directory/moved-items.ts';
 export { fitRetry } from './directory/renamed-nodes.ts';
 export { dagWarningsOf } from './catalog/dag-warnings.ts';
 export { warningsOfFunction } from './catalog/setting-warnings.ts';

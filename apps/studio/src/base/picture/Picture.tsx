@@ -3,7 +3,7 @@
  * asks for, and the lower floors shrink for it.
  */
 import { ChevronDown, ChevronUp } from 'lucide-react';
-import { createContext, Fragment, type ReactNode, useMemo, useState } from 'react';
+import { createContext, type ReactNode, useMemo, useState } from 'react';
 import { IconButton } from '../ui/Button.tsx';
 import { useBox } from '../ui/use-box.ts';
 import { type CacheCard, sharedCardsOf, type StoreTile } from './floors.ts';
@@ -23,8 +23,6 @@ interface PictureProps {
   readonly className?: string | undefined;
   readonly caches: readonly CacheCard[];
   readonly store: readonly StoreTile[];
-  /** Stands after the first card of the caches. */
-  readonly between?: ReactNode;
   /** Keeps the lower floors small, until the reader opens them. */
   readonly floors?: 'strips' | undefined;
   /** It takes the height that its top floor asks for, up to two thirds of the window. */
@@ -61,7 +59,7 @@ function tilesInStrip(store: readonly StoreTile[], room: number): number {
 }
 
 export function Picture(props: PictureProps) {
-  const { className = '', caches, store, between, floors, title, corner, grows, children } = props;
+  const { className = '', caches, store, floors, title, corner, grows, children } = props;
   const [{ width, height }, ref] = useBox();
   const [wanted, askFor] = useState(260);
   const [isOpened, setOpened] = useState(false);
@@ -112,11 +110,13 @@ export function Picture(props: PictureProps) {
           <p className={styles['empty']}>{props.noCaches}</p>
         ) : (
           <ul>
-            {cards.map((card, at) => (
-              <Fragment key={card[0]?.worker}>
-                <Cache caches={card} rows={FORMS[form].rows} noKeys={props.noCaches} />
-                {at === 0 && Boolean(between) && <li className={styles['between']}>{between}</li>}
-              </Fragment>
+            {cards.map((card) => (
+              <Cache
+                key={card[0]?.worker}
+                caches={card}
+                rows={FORMS[form].rows}
+                noKeys={props.noCaches}
+              />
             ))}
           </ul>
         )}

@@ -22,7 +22,7 @@ import { stepSentence } from './step-sentence.ts';
 import { type Letter, type Side, type Stop, stopText, timeOf } from './two-runs.ts';
 import type { Graph, SteppedRun } from './use-stepped-run.ts';
 
-export const RunLetter = ({ letter }: { readonly letter: Letter }) => (
+const RunLetter = ({ letter }: { readonly letter: Letter }) => (
   <RunBadge index={Number(letter === 'B')} name={letter} />
 );
 

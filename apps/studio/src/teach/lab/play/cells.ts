@@ -145,7 +145,7 @@ export function cellOfMove(move: Move, worker?: string): Cell {
   }
 }
 
-export function markOfAccess({ records }: PlayResult, access: LabAccess): MarkKind {
+function markOfAccess({ records }: PlayResult, access: LabAccess): MarkKind {
   if (!isRead(access)) return access.operation === 'merge' ? 'merge' : 'write';
   if (access.siblings.length > 1) return 'siblings';
   const record = records[(access.seq ?? 0) - 1];
