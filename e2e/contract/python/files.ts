@@ -151,6 +151,7 @@ export function fileTests(): void {
     writeFileSync(join(home, 'functions/files_damaged/a.bin'), model);
     const deploy = () => commandAt(server.url)('deploy', home);
     await deploy();
+    await api.invokeFunction('files_damaged');
     const { files = [] } = await api.cluster();
     expect(files.find(({ name }) => name === 'blobs')?.bytes).toBeGreaterThanOrEqual(model.length);
     const stored = join(server.dataDir, 'blobs', hash('sha256', model));
@@ -166,7 +167,7 @@ export function fileTests(): void {
     );
     expect(stderr).toContain('is damaged, and is left out');
     expect((await api.cluster()).conditions).toMatchObject([{ type: 'damaged-records' }]);
-    await expect(api.invokeFunction('files_damaged')).rejects.toThrow('a.bin is damaged');
+    await expect(api.invokeFunction('files_damaged')).rejects.toThrow('is damaged');
     expect(await deploy()).toMatchObject({ code: 0 });
     expect((await api.invokeFunction('files_damaged')).result).toBe(hash('sha256', model));
     expect((await api.cluster()).conditions).toBeUndefined();

@@ -52,7 +52,7 @@ export { ReplacedBudget } from './log/replaced-budget.ts';
 export type { RunSummary } from './log/run-summaries.ts';
 export { SharedLog } from './log/shared-log.ts';
 export { Calls } from './ports/calls.ts';
-export { type ControlCluster, type Disk, NO_DISK } from './ports/cluster.ts';
+export { type ControlCluster, type Disk, lastingMsOf, NO_DISK } from './ports/cluster.ts';
 export type { Endpoints } from './ports/endpoints.ts';
 export { type EngineStatus, MachineEnded, type Machines } from './ports/machines.ts';
 export { soleMachine } from './ports/sole-machine.ts';

@@ -2,21 +2,25 @@
  * The services that remove unused files: blobs from the store on the controller, and blobs, wheels and
  * environments from each machine's disk.
  */
-import { blobsOfNewest, neededOf, type Service, sleep } from '@stormglass/control';
+import { blobsOfNewest, lastingMsOf, neededOf, type Service, sleep } from '@stormglass/control';
 import { failureOfBlobs, pinsOf } from '@stormglass/node';
 import type { SpaceServices } from './space-services.ts';
-import { lastingMsOf } from '../adapters/cluster/cluster.ts';
 import type { ServerSpaces } from './server-spaces.ts';
 
 const SWEEP_MS = 10 * 60_000;
 /** So a server that runs only for minutes frees its disk too. */
 const FIRST_SWEEP_MS = 10_000;
+const LINKED_CHECK_MS = 5_000;
 
 /** A sweep that the disk or the engine refuses is left to the next one. */
-const repeating = ({ cluster: { ports } }: SpaceServices, sweep: () => Promise<void>): Service => ({
+const repeating = (
+  { cluster: { ports } }: SpaceServices,
+  sweep: () => Promise<void>,
+  everyMs = SWEEP_MS,
+): Service => ({
   start: (signal) => {
     const run = async (): Promise<void> => {
-      for (let waitMs = FIRST_SWEEP_MS; !signal.aborted; waitMs = SWEEP_MS) {
+      for (let waitMs = FIRST_SWEEP_MS; !signal.aborted; waitMs = everyMs) {
         await sleep({ timers: ports.timers, signal }, waitMs);
         if (!signal.aborted) await sweep().catch(failureOfBlobs).catch(ports.onBug);
       }
@@ -33,6 +37,11 @@ export function storeSweepOf(main: SpaceServices): Service {
   const usedAmong = async (all: ReadonlySet<string>) =>
     disk.damaged().length > 0 ? all : neededOf({ cluster, catalog }, all);
   return repeating(main, () => blobs.sweep(usedAmong));
+}
+
+export function linkedCheckOf(main: SpaceServices): Service {
+  const { blobs } = main.cluster;
+  return blobs === undefined ? {} : repeating(main, () => blobs.checkLinked(), LINKED_CHECK_MS);
 }
 
 export function cacheTrimOf(main: SpaceServices): Service {

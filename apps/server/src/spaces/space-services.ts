@@ -8,13 +8,14 @@ import {
   Copies,
   type FunctionDrafter,
   type FunctionLoader,
+  idOf,
+  lastingMsOf,
   listening,
   type MachineScaling,
   makeSpaceControl,
   type ManagedServices,
   ServiceList,
   type SpaceControl,
-  idOf,
 } from '@stormglass/control';
 import { type FunctionDefinition, hasAllLabels, MAIN_SPACE, START_LIMITS } from '@stormglass/core';
 import { draftIdOf, problemOf } from '@stormglass/contract';
@@ -30,7 +31,7 @@ import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.t
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
 import { missingBlobOf } from '../adapters/functions/missing-blob.ts';
 import type { Cipher } from '../adapters/cluster/cipher.ts';
-import { type Cluster, lastingMsOf } from '../adapters/cluster/cluster.ts';
+import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { pythonVersionOf } from '../adapters/cluster/load-python.ts';
 import { type ExampleCatalog, makeExampleCatalog } from './examples/example-catalog.ts';
 import type { Metrics } from '../adapters/metrics/metrics.ts';

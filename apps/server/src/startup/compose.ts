@@ -97,7 +97,7 @@ import { trafficOverviewRoute, trafficRoute } from '../api/routes/traffic.ts';
 import { triggerRoutes } from '../api/routes/triggers.ts';
 import { usageRoute } from '../api/routes/usage.ts';
 import { deletedRoute } from '../api/routes/versions.ts';
-import { cacheTrimOf, packageSweepOf, storeSweepOf } from '../spaces/blob-sweeps.ts';
+import { cacheTrimOf, linkedCheckOf, packageSweepOf, storeSweepOf } from '../spaces/blob-sweeps.ts';
 import { classShop } from '../spaces/class-shop.ts';
 import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import { gaugeSourcesOf } from '../spaces/gauge-sources.ts';
@@ -444,6 +444,7 @@ const servicesOfMachine = (
   following(cluster, [cipher, signIns.tokens]),
   spaces.main.ofMachine,
   cacheTrimOf(spaces.main.services),
+  linkedCheckOf(spaces.main.services),
   packageSweepOf(spaces),
   warmingOf(spaces.main.services),
 ];

@@ -2,7 +2,7 @@
  * The part of a running cluster that the services of one space may see.
  */
 import type { Failure, SpaceId } from '@stormglass/core';
-import type { EventSink, ServerRoles, SpaceGateway, Store } from '@stormglass/runtime';
+import type { Clock, EventSink, ServerRoles, SpaceGateway, Store } from '@stormglass/runtime';
 import type { Machines } from './machines.ts';
 import type { ControlPorts } from './ports.ts';
 
@@ -44,6 +44,8 @@ export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly ports: ControlPorts;
   /** Only on a single server: by how many milliseconds `ports.nowMs` has run ahead of the events' `at`. */
   readonly driftMs?: (() => number) | undefined;
+  /** The clock for what cannot be undone. Absent in tests, whose clock does not jump. */
+  readonly wallClock?: Pick<Clock, 'wallMs' | 'jumpedAheadMs'> | undefined;
   /** The space to which `gateway` and `ownStore` belong. */
   readonly space: SpaceId;
   readonly gateway: SpaceGateway;
@@ -55,3 +57,9 @@ export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly disk: Disk;
   readonly machines: Machines;
 }
+
+/** `nowMs` without a jump ahead that has not lasted yet. What is removed by its age goes by this time. */
+export const lastingMsOf = (
+  { wallClock }: Pick<ControlCluster, 'wallClock'>,
+  nowMs: number,
+): number => Math.min(nowMs, wallClock?.wallMs() ?? nowMs);

@@ -4,7 +4,7 @@
  */
 import type { InvocationId } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
-import type { ControlCluster } from '../ports/cluster.ts';
+import { type ControlCluster, lastingMsOf } from '../ports/cluster.ts';
 import {
   type AcceptedInvocation,
   UNUSED_VALUES,
@@ -45,9 +45,9 @@ export class WaitEnds {
   ): readonly StoreEntry[] {
     if (ends.length === 0) return [];
     const day = this.#today();
-    if (day !== this.#sweptDay) {
-      this.#sweptDay = day;
-      this.#sweep(day).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
+    if (this.#lastingDay() !== this.#sweptDay) {
+      this.#sweptDay = this.#lastingDay();
+      this.#sweep(this.#sweptDay).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
     }
     return ends.flatMap((end) =>
       allPathsOf(request?.family, end.node).map((path) => ({
@@ -72,7 +72,7 @@ export class WaitEnds {
 
   /** Removes those values, the only ones that an end of a wait has. Earlier days go as a whole. */
   async forgetValuesOf(run: InvocationId): Promise<void> {
-    await this.#sweep(this.#today());
+    await this.#sweep(this.#lastingDay());
     const keys = (await this.#entriesAt(run, UNUSED_VALUES, KEPT_DAYS)).map(({ key }) => key);
     if (keys.length > 0) await this.#cluster.ownStore.remove(keys);
   }
@@ -88,6 +88,11 @@ export class WaitEnds {
 
   #today(): number {
     return Math.floor(this.#nowMs() / DAY_MS);
+  }
+
+  /** Today, without a jump of the clock that may be taken back. */
+  #lastingDay(): number {
+    return Math.floor(lastingMsOf(this.#cluster, this.#nowMs()) / DAY_MS);
   }
 
   async #sweep(today: number): Promise<void> {

@@ -255,6 +255,17 @@ test('an interval goes on after a long set-back, and a clock that is put right r
   ]);
 });
 
+test('a brief jump neither repeats nor loses the time of a daily schedule', async () => {
+  const server = await startAt(0.5);
+  await server.put({ cron: '3 0 * * *' });
+  await server.visit(3, DAY + 3, -400 * DAY);
+  // An idempotency record would hide the repeat, but only for a day.
+  expect(server.detail()).toMatchObject({ nextRunAt: iso(2 * DAY + 3) });
+  const again = await startAt(2 * DAY + 2, { restarts: server });
+  const times = await again.visit(400 * DAY + 60, 2 * DAY + 4, 2 * DAY + 4);
+  expect(times).toEqual([3, DAY + 3, 2 * DAY + 3, 400 * DAY + 3]);
+});
+
 test('a clock that is set back repeats nothing, and one that was far ahead does not silence the schedule', async () => {
   const server = await startAt(0.5);
   await server.put(MINUTELY);

@@ -18,7 +18,7 @@ import type { Mark } from '../tables/records.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
 import { type Failure, type InvocationId, must, settingOf } from '@stormglass/core';
-import { CLOCK_OFF_MS_MIN, ignoreRefusal } from '@stormglass/runtime';
+import { CLOCK_JUMP_WAIT_MS, CLOCK_OFF_MS_MIN, ignoreRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
 import { scheduledEventOf } from './scheduled-event.ts';
@@ -42,7 +42,19 @@ interface Plan {
   readonly times: DueTimes;
   /** The first due time that has neither run nor been skipped; `Infinity` if there is none. */
   nextMs: number;
+  /** Since when the clock has been behind its mark. */
+  setBackSinceUs?: number | undefined;
 }
+
+/** A schedule has skipped ahead, as it does when the clock jumps. */
+interface Leap {
+  /** How far it had come before. */
+  readonly fromMs: number;
+  readonly atUs: number;
+}
+
+const intervalAt = ({ after }: DueTimes, dueMs: number): number =>
+  (after(dueMs) ?? Infinity) - dueMs;
 
 interface SchedulesDependencies {
   readonly cluster: ControlCluster;
@@ -73,8 +85,8 @@ export class Schedules implements ScheduleHooks {
   readonly #plans = new WeakMap<Trigger, Plan | undefined>();
   /** By the trigger's id, if its last run was longer than its interval. */
   readonly #slowRuns = new Map<string, { readonly skipsUntilMs: number }>();
-  /** By the trigger's id: how far it had come when it last skipped ahead, as it does when the clock jumps. */
-  readonly #leaptFromMs = new Map<string, number>();
+  /** By the trigger's id. */
+  readonly #leaps = new Map<string, Leap>();
   /** By the trigger's id, after a short set-back: no time up to this one runs again. */
   readonly #repeatsAfterMs = new Map<string, number>();
   /** The ends of runs that a due time waits for. */
@@ -246,6 +258,7 @@ export class Schedules implements ScheduleHooks {
     const { trigger, times } = plan;
     const isRepeating = times.onlyMs === undefined;
     if (isRepeating && this.#isSetBack(plan, nowMs)) return this.#setBack(plan, nowMs);
+    plan.setBackSinceUs = undefined;
     if (plan.nextMs > nowMs) return undefined;
     const { invocations } = this.#deps;
     const last = this.#marks.get(trigger.id)?.invocation;
@@ -262,7 +275,8 @@ export class Schedules implements ScheduleHooks {
     if (isRepeating && skipsUntilMs >= plan.nextMs)
       return this.#pass(plan, times.upTo(Math.min(skipsUntilMs, nowMs)) ?? plan.nextMs);
     if (nowMs - plan.nextMs <= CATCH_UP_MS_MAX) return this.#run(plan, plan.nextMs);
-    this.#leaptFromMs.set(trigger.id, this.#doneUntilMs(trigger));
+    const leap = { fromMs: this.#doneUntilMs(trigger), atUs: this.#ports.clock.nowUs() };
+    this.#leaps.set(trigger.id, this.#recentLeapOf(trigger.id) ?? leap);
     return this.#run(plan, Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity));
   }
 
@@ -271,18 +285,34 @@ export class Schedules implements ScheduleHooks {
     const byMs = this.#doneUntilMs(trigger) - nowMs;
     if (byMs > SET_BACK_MS_MAX) return true;
     if (byMs <= CLOCK_OFF_MS_MIN || times.isInterval !== true) return false;
-    return byMs > (times.after(nextMs) ?? Infinity) - nextMs;
+    return byMs > intervalAt(times, nextMs);
   }
 
-  #setBack(plan: Plan, nowMs: number): Promise<void> {
+  /** A rare schedule waits until the set-back has lasted, or it would repeat its last time afterwards. */
+  #setBack(plan: Plan, nowMs: number): Promise<void> | undefined {
     const { id } = plan.trigger;
-    const doneMs = [this.#doneUntilMs(plan.trigger), this.#leaptFromMs.get(id) ?? Infinity];
+    const nowUs = this.#ports.clock.nowUs();
+    const leaptFromMs = this.#recentLeapOf(id)?.fromMs ?? Infinity;
+    const isTakenBack = leaptFromMs - nowMs <= REPEATS_AFTER_MS;
+    const isRare = intervalAt(plan.times, plan.nextMs) > REPEATS_AFTER_MS;
+    plan.setBackSinceUs ??= nowUs;
+    if (isRare && !isTakenBack && nowUs - plan.setBackSinceUs < CLOCK_JUMP_WAIT_MS * 1_000)
+      return undefined;
+    const doneMs = [this.#doneUntilMs(plan.trigger), leaptFromMs];
     this.#repeatsAfterMs.set(
       id,
       Math.max(nowMs, ...doneMs.filter((ms) => ms - nowMs <= REPEATS_AFTER_MS)),
     );
     this.#slowRuns.delete(id);
-    return this.#pass(plan, nowMs);
+    this.#leaps.delete(id);
+    // It catches up on a time that has come during the jump.
+    return this.#pass(plan, isRare && isTakenBack ? leaptFromMs : nowMs);
+  }
+
+  #recentLeapOf(id: string): Leap | undefined {
+    const leap = this.#leaps.get(id);
+    const ageUs = this.#ports.clock.nowUs() - (leap?.atUs ?? -Infinity);
+    return ageUs <= CLOCK_JUMP_WAIT_MS * 1_000 ? leap : undefined;
   }
 
   /**
@@ -398,6 +428,6 @@ export class Schedules implements ScheduleHooks {
     const deleted = this.#marks.entries().flatMap(([id]) => (ids.has(id) ? [] : id));
     await this.#marks.delete(deleted);
     for (const id of deleted)
-      for (const byId of [this.#slowRuns, this.#leaptFromMs, this.#repeatsAfterMs]) byId.delete(id);
+      for (const byId of [this.#slowRuns, this.#leaps, this.#repeatsAfterMs]) byId.delete(id);
   }
 }

@@ -62,7 +62,7 @@ export function linksOf(run: RunRecord): RunLinks {
 }
 
 /** The kinds of events that {@link Touches.noteLate} looks at. */
-export const LATE_KINDS = ['keys.queried', 'keys.listed', 'invocation.resumed'] as const;
+export const LATE_KINDS = ['keys.queried', 'invocation.resumed'] as const;
 
 /** The uses of the chosen keys, as the events tell them. */
 export class Touches {
@@ -70,8 +70,6 @@ export class Touches {
   readonly runs = new Set<InvocationId>();
   /** Those of the keys that have a past. */
   readonly keys = new Set<Key>();
-  /** The runs that have found any keys by a query or a list. */
-  readonly searchers = new Set<InvocationId>();
   /** Pairs of any run and one that has resumed it. */
   readonly resumes: (readonly [InvocationId, InvocationId])[] = [];
   readonly queries: QueryTouches;
@@ -100,8 +98,6 @@ export class Touches {
   noteLate(event: EventRecord): void {
     if (event.kind === 'invocation.resumed' && event.caller !== undefined)
       this.resumes.push([segmentOfId(event.invocation).run, event.caller]);
-    if (event.kind !== 'keys.queried' && event.kind !== 'keys.listed') return;
-    if (event.count > 0) this.searchers.add(segmentOfId(event.invocation).run);
     if (event.kind === 'keys.queried' && this.queries.holdsValue(event))
       this.runs.add(event.invocation);
   }

@@ -33,7 +33,6 @@ export interface Survey {
   readonly links: readonly RunLinks[];
   readonly untraced: number;
   /** See {@link Touches}. */
-  readonly searchers: readonly InvocationId[];
   readonly resumes: Touches['resumes'];
 }
 
@@ -127,7 +126,6 @@ export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefi
     keys: [...touches.keys],
     links: [...links.values()],
     untraced,
-    searchers: [...touches.searchers],
     resumes: touches.resumes,
   };
 }

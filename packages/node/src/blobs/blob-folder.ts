@@ -83,6 +83,8 @@ export interface BlobTree {
   /** The folder from which the paths count. `../lib/model.bin` is below `root` too. */
   readonly folder: string;
   readonly remove: () => Promise<void>;
+  /** Resolves if one of its files is found damaged. Mending the blob leaves this tree as it is. */
+  readonly whenDamaged: Promise<void>;
 }
 
 /** The methods reject with the errors of the disk. */
@@ -90,6 +92,8 @@ export class BlobFolder {
   readonly #entries: WholeEntries;
   /** The blobs that had their hash, each with {@link #markOf} of that time. */
   readonly #checked = new Map<string, string>();
+  /** The trees that exist, each with the function that resolves its `whenDamaged`. */
+  readonly #trees = new Map<() => void, ReadonlySet<string>>();
 
   constructor(folder: string) {
     this.#entries = new WholeEntries(folder);
@@ -133,6 +137,7 @@ export class BlobFolder {
       return false;
     });
     if (isSound) this.#checked.set(sha256, mark);
+    else for (const [onDamaged, hashes] of this.#trees) if (hashes.has(sha256)) onDamaged();
     return isSound ? 'sound' : 'damaged';
   }
 
@@ -143,6 +148,11 @@ export class BlobFolder {
     const mark = isChecked ? await this.#markOf(sha256) : undefined;
     if (mark === undefined) this.#checked.delete(sha256);
     else this.#checked.set(sha256, mark);
+  }
+
+  /** The blobs that running jails have. */
+  linked(): ReadonlySet<string> {
+    return new Set(this.#trees.values().flatMap((hashes) => hashes));
   }
 
   async bytes(): Promise<number> {
@@ -185,7 +195,12 @@ export class BlobFolder {
   /** The folder must have all the blobs. */
   async treeOf(blobs: BlobTable): Promise<BlobTree> {
     const root = await this.#passingFolder();
-    const remove = () => removeQuietly(root);
+    const { promise: whenDamaged, resolve } = Promise.withResolvers<void>();
+    this.#trees.set(resolve, new Set(Object.values(blobs).map(({ sha256 }) => sha256)));
+    const remove = (): Promise<void> => {
+      this.#trees.delete(resolve);
+      return removeQuietly(root);
+    };
     const depth = Math.max(0, ...Object.keys(blobs).map((path) => path.split('../').length - 1));
     const below = '/function'.repeat(depth);
     try {
@@ -201,7 +216,7 @@ export class BlobFolder {
       await remove();
       throw error;
     }
-    return { root, folder: join(root, below), remove };
+    return { root, folder: join(root, below), remove, whenDamaged };
   }
 
   /** Changes with each write. `undefined` if the blob is missing. */

@@ -117,6 +117,14 @@ export class Blobs {
   readonly isSound = (sha256: string): Promise<boolean> =>
     this.#inTurn(sha256, () => this.#checkHere(sha256, true));
 
+  /** Finds a write to a blob that a running jail has. It reads only those that were written to. */
+  async checkLinked(): Promise<void> {
+    for (const sha256 of this.folder.linked()) {
+      const state = await this.#inTurn(sha256, () => this.folder.check(sha256));
+      if (state === 'damaged') await this.fetch(sha256);
+    }
+  }
+
   /** The next lookups read the engine's copies again. Call when another machine has found damage. */
   doubtEngine(): void {
     this.#soundInEngine.clear();

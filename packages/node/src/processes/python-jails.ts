@@ -133,8 +133,14 @@ async function runJail(launch: Launch, lease: Socket, { tell }: JailAccount): Pr
   };
   if (lease.destroyed) stop();
   else lease.once('close', stop);
+  let isDamaged = false;
+  void launch.tree?.whenDamaged.then(() => {
+    isDamaged = true;
+    kill();
+  });
   tell({ type: 'started', path: launch.path });
   await once(child, 'close');
+  if (isDamaged) return "The server's copy of one of its files is damaged.";
   const how = child.signalCode ?? `code ${child.exitCode}`;
   return errors.trim().split('\n').at(-1) || `It exited with ${how}.`;
 }

@@ -39,15 +39,9 @@ export const announceIn =
 export const eventOriginMs = ({ startedAtMs, driftMs }: Cluster): number =>
   startedAtMs + (driftMs?.() ?? 0);
 
-/** `nowMs` without a jump ahead that has not lasted yet. What is removed by its age goes by this time. */
-export const lastingMsOf = ({ wallClock }: Pick<Cluster, 'wallClock'>, nowMs: number): number =>
-  Math.min(nowMs, wallClock?.wallMs() ?? nowMs);
-
 export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'compactor'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;
-  /** The clock for what cannot be undone. Absent in tests, whose clock does not jump. */
-  readonly wallClock?: Pick<Clock, 'wallMs' | 'jumpedAheadMs'> | undefined;
   /** The labels of this machine. */
   readonly labels?: readonly string[] | undefined;
   /** Absent where functions run in the server's own process, as in tests. */

@@ -181,8 +181,8 @@ async function copyBlobs(controller: ReadableStore, folder: BlobFolder): Promise
   for (const sha256 of await blobsIn(controller)) {
     if ((await bytesOfBlob(controller, sha256)) === undefined) continue;
     if (!(await folder.write(sha256, piecesOfBlob(controller, sha256))))
-      throw new CommandFailed(
-        `The engine's blob ${sha256} is damaged. Restore the database from a backup.`,
+      console.error(
+        `The file ${BLOBS_FOLDER}/${sha256} is damaged, and is left out. Deploy its function's folder again.`,
       );
   }
 }

@@ -62,7 +62,8 @@ test.each([true, false])(
     expect(await json('GET', 'invocations/groups')).toMatchObject({
       failed: hasHistory ? 1 : expect.anything(),
     });
-    const counts = { keys: 1, invocations: 3, unfinished: [] };
+    const warnings = [expect.stringContaining('cannot be retried')];
+    const counts = { keys: 1, invocations: 3, unfinished: [], ...(hasHistory && { warnings }) };
     expect(await json('POST', 'forget', { keys: ['user:ann'], dryRun: true })).toMatchObject(
       counts,
     );

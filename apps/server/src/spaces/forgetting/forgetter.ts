@@ -71,6 +71,10 @@ const untracedText = (count: number): string =>
   `${count.toLocaleString('en')} kept ${count === 1 ? 'run is' : 'runs are'} untraced. If such a run has touched ` +
   'these keys, it is missing here. Find it by its arguments, and forget it by its id.';
 
+const openText = (ids: readonly InvocationId[]): string =>
+  `These runs in To do have touched the keys, so they go, and cannot be retried: ${ids.slice(0, 10).join(', ')}` +
+  `${ids.length > 10 ? ' and more' : ''}. If one has work for others too, that is not done.`;
+
 function* inParts<T>(items: readonly T[], size: number): Generator<readonly T[]> {
   for (let at = 0; at < items.length; at += size) yield items.slice(at, at + size);
 }
@@ -136,6 +140,7 @@ export class Forgetter {
         ? [untracedText(found.untraced)]
         : []),
       ...((cluster.wallClock?.jumpedAheadMs?.() ?? 0) > CLOCK_OFF_MS_MIN ? [CLOCK_JUMPED] : []),
+      ...(found.open.length > 0 ? [openText(found.open)] : []),
       ...(found.unknown.length > 0
         ? [`No such run is known: ${found.unknown.slice(0, 10).join(', ')}.`]
         : []),
@@ -220,7 +225,7 @@ export class Forgetter {
     // Taken first, because a run leaves the memory when the history has it.
     const unrecorded = await runs.unrecorded();
     const surveyed = await history.eraser()?.survey({ ...choice, runs: named, deletedAtMs });
-    const { touchers, keys, links, untraced, searchers, resumes } =
+    const { touchers, keys, links, untraced, resumes } =
       surveyed ?? (await this.#surveyLog(choice, deletedAtMs));
     // Runs may have begun or ended during the survey.
     const byId = new Map(
@@ -236,7 +241,6 @@ export class Forgetter {
       named,
       links: byId,
       resumes,
-      searchers: new Set(searchers),
       toDo: new Set(await runs.groups.ids()),
       isOwnOnly,
     };
@@ -251,6 +255,7 @@ export class Forgetter {
     return {
       closure,
       counts: countsOf(closure, byId),
+      open: erased.filter((id) => facts.toDo.has(id) && !named.includes(id)),
       keys,
       recorded: erased.filter((id) => byId.has(id)).length,
       failed: erased.filter((id) => byId.get(id)?.hasFailed === true),
@@ -280,7 +285,6 @@ export class Forgetter {
       keys: [...touches.keys],
       links: [],
       untraced: 0,
-      searchers: touches.searchers,
       resumes: touches.resumes,
     };
   }

@@ -14,8 +14,6 @@ interface ClosureFacts {
   readonly links: ReadonlyMap<InvocationId, RunLinks>;
   /** Pairs of a run and one that has resumed it. */
   readonly resumes: readonly (readonly [InvocationId, InvocationId])[];
-  /** The runs that have found keys by a query or a list. */
-  readonly searchers: ReadonlySet<InvocationId>;
   /** The runs in *To do*. */
   readonly toDo: ReadonlySet<InvocationId>;
   /** The runs that only share a starter stay. */
@@ -58,16 +56,16 @@ function waysOf({ links, resumes }: ClosureFacts) {
 }
 
 export function closureOf(facts: ClosureFacts): Closure {
-  const { links, searchers, toDo, isOwnOnly } = facts;
+  const { links, toDo, isOwnOnly } = facts;
   const { relatives, children, starters, resumers } = waysOf(facts);
   const [named, touchers] = [new Set(facts.named), new Set(facts.touchers)];
   const direct = reach(named.union(touchers), relatives);
   const leadingToHers = reach(direct, relatives, starters);
-  // A run that starts one run for her, or several for the keys that it has found, works for others too.
+  // A run that starts one run for her, or the same DAG or function several times, works for others too.
   const unsharedChildren: Way = (id) => {
     const all = children(id);
-    const isShared =
-      all.some((one) => leadingToHers.has(one)) || (searchers.has(id) && all.length > 1);
+    const targets = new Set(all.map((one) => JSON.stringify(links.get(one)?.target)));
+    const isShared = all.some((one) => leadingToHers.has(one)) || targets.size < all.length;
     return isShared ? [] : all;
   };
   const hers = reach(direct, relatives, unsharedChildren);
