@@ -2,7 +2,7 @@
  * Reads the body of a request to an HTTP endpoint, of any content type. Only the parts that are asked for
  * come out, as JSON text. For large bodies this runs on a separate thread (body-codec-main.ts).
  */
-import { isUtf8 } from 'node:buffer';
+import { isAscii, isUtf8 } from 'node:buffer';
 import {
   fail,
   ownMemberOf,
@@ -209,7 +209,9 @@ export function readContent(toRead: ContentToRead): Result<Content> {
   if (!decodeCharset) return readAsUtf8(toRead);
   // A form has the character set of its fields, and a handler decodes its body itself.
   const isText = isParsed && TEXT_TYPE.test(contentType) && !FORM_TYPE.test(contentType);
-  const text = isText ? transcoded(bytes, contentType) : undefined;
+  // Some clients label all that they send as Latin-1, and such a text is hardly ever UTF-8 by chance.
+  const isJsonInUtf8 = JSON_TYPE.test(contentType) && !isAscii(bytes) && isUtf8(bytes);
+  const text = isText && !isJsonInUtf8 ? transcoded(bytes, contentType) : undefined;
   if (text?.ok === false) return text;
   const inUtf8 = text && Buffer.from(text.value);
   if (inUtf8 === undefined || inUtf8.equals(bytes)) {

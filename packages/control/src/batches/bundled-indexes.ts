@@ -66,9 +66,10 @@ export const refusalOfBrackets = (
  * another definition is replaced, and one that anybody else has changed is kept.
  */
 export async function planIndexesBack(
-  { gateway, space }: ControlCluster,
+  cluster: ControlCluster,
   { indexes: last = [], indexesBefore = [] }: Deploy,
 ): Promise<Result<IndexPlan>> {
+  const { gateway, space } = cluster;
   const present = indexesBefore.length === 0 ? [] : await gateway.indexes.list();
   const differing = present.filter((one) =>
     indexesBefore.some((before) => before.name === one.name && !isSameIndex(before, one)),
@@ -83,7 +84,9 @@ export async function planIndexesBack(
     present.filter((one) => !replaced.includes(one)),
     wanted,
   );
-  return added.ok
+  if (!added.ok) return added;
+  const refusal = refusalOfBrackets(cluster, added.value);
+  return refusal === undefined
     ? succeed({
         wanted,
         added: added.value,
@@ -91,7 +94,7 @@ export async function planIndexesBack(
         present,
         replaced: replaced.map(({ name }) => name),
       })
-    : added;
+    : fail(refusal);
 }
 
 /** Resolves when all are ready. */

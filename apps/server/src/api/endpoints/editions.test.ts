@@ -173,10 +173,10 @@ test('a text is read in the charset that it states, and its bytes can be signed'
     body: 'Käse',
   });
   expect(await post('new', 'text/csv; charset=none', latin)).toMatchObject({ status: 400 });
-  const json = Buffer.from('{"a":"ä"}', 'latin1');
-  expect(await post('new', 'application/json; charset=ISO-8859-1', json)).toMatchObject({
-    body: { a: 'ä' },
-  });
+  for (const json of [Buffer.from('{"a":"ä"}', 'latin1'), Buffer.from('{"a":"ä"}')])
+    expect(await post('new', 'application/json; charset=ISO-8859-1', json)).toMatchObject({
+      body: { a: 'ä' },
+    });
   const form = Buffer.from('a=ä', 'latin1');
   expect(await post('new', 'application/x-www-form-urlencoded', form)).toEqual({
     body: { a: 'ä' },
