@@ -125,3 +125,15 @@ test('fields become chips, and all of one node come by one line', () => {
   expect(tagOf(drawn, 'post', 'body')).toBe('[id][total]');
   expect(drawn.edges).toEqual([{ from: 'cart', to: 'post', parameter: 'fields' }]);
 });
+
+test('a line into a port removes its template, which the line’s value could ask for', () => {
+  const chips = withField(withField(document, 'post', 'body', 'id'), 'post', 'url', 'id');
+  const line = linesOf(chips, { node: 'get' }, { node: 'post', parameter: 'body' });
+  const { arguments: fixed } =
+    edited(chips, drawCommands(line)).nodes.find(({ id }) => id === 'post') ?? {};
+  expect(fixed).toEqual({
+    method: 'POST',
+    url: { $template: true },
+    templates: { url: expect.anything() },
+  });
+});

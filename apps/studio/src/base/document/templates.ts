@@ -4,7 +4,9 @@
  */
 import type { DagNode } from '@stormglass/core';
 import * as z from 'zod';
-import { isRecord } from './stored-document.ts';
+
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Each gets the whole result of one node whose fields are used. */
 export const FIELD_PORTS = ['fields', 'fields2', 'fields3', 'fields4'] as const;
@@ -67,6 +69,17 @@ export function templatesOf({
       return isAsked && data !== undefined ? [[port, data] as const] : [];
     }),
   );
+}
+
+/** A value that a line brings could ask for the port's template, so a port has only one of the two. */
+export function withoutTemplate(node: DagNode, port: string): DagNode {
+  const templates = new Map(templatesOf(node));
+  if (!templates.delete(port)) return node;
+  const others = Object.entries(node.arguments ?? {}).filter(
+    ([name]) => name !== port && name !== TEMPLATES_PORT,
+  );
+  const kept = templates.size > 0 && { [TEMPLATES_PORT]: Object.fromEntries(templates) };
+  return { ...node, arguments: { ...Object.fromEntries(others), ...kept } };
 }
 
 export function chipsIn(template: Template): Chip[] {
