@@ -1,7 +1,14 @@
 /**
  * Story: the tutorial's second half. A webhook is drawn and published without code, and held to a ledger.
  */
-import { getKey, listTriggers, resumeInvocation, unwrap } from '@stormglass/client';
+import {
+  getKey,
+  listTriggers,
+  putOutboundHosts,
+  putTrigger,
+  resumeInvocation,
+  unwrap,
+} from '@stormglass/client';
 import { must } from '@stormglass/core';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expectLegible } from '../drivers/legibility.ts';
@@ -35,6 +42,17 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
   const odd = 'a"/\nb';
   expect((await order({ id: odd, total: 40 })).status).toBe(200);
   expect((await order({ total: 40 })).status).toBe(500);
+  // The endpoint has the edition, so these ports of the blocks are closed.
+  const ports = {
+    url: `http://${bank.host}/refund`,
+    key: 'other',
+    templates: { key: { text: ['other'] }, body: { text: [{ secret: 'API_TOKEN' }] } },
+    fields: { id: 'other', total: 1 },
+  };
+  expect((await order({ ...ports, id: 'closed', total: 5 })).status).toBe(200);
+  expect(await getKey(api.client, 'other')).toMatchObject({ ok: false });
+  expect(await getKey(api.client, 'order:closed')).toMatchObject({ ok: true });
+  expect(bank.entriesOf('/refund')).toEqual([]);
   for (const [id, ok] of [
     ['yes', true],
     ['no', false],
@@ -47,6 +65,7 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
   }
   expect(bank.ledger.map(({ body }) => body)).toEqual([
     { currency: 'EUR', id: odd, total: 40 },
+    { currency: 'EUR', id: 'closed', total: 5 },
     { currency: 'EUR', id: 'yes', total: 700 },
   ]);
   expect(bank.authorizations).toEqual(new Set(['Bearer made-up-token']));
@@ -56,6 +75,84 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
   expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(
     'made-up-token',
   );
+});
+
+test('a pasted curl command becomes a request, behind an older endpoint', async ({
+  api,
+  context,
+  page,
+  studio,
+}) => {
+  using bank = await MockBank.start();
+  await unwrap(putOutboundHosts(api.client, [bank.host]));
+  await api.putFunction('one', 'export default () => 1');
+  await api.putDag('older', { nodes: [{ id: 'one', function: 'one' }] });
+  const http = { method: 'POST', path: '/older', auth: 'none' } as const;
+  await unwrap(putTrigger(api.client, 'hook', { dag: 'older', http }));
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const paste = async (command: string) => {
+    await page.evaluate((text) => navigator.clipboard.writeText(text), command);
+    await studio.press('ControlOrMeta+v');
+  };
+  const form = page.getByRole('dialog');
+  const address = form.getByRole('textbox', { name: 'url', exact: true });
+
+  await studio.openDag('older');
+  await studio.selectNode('one');
+  await paste(`curl ${bank.host}/hold -d '{"amount": 1}'`);
+  await expect(address).toHaveValue(`http://${bank.host}/hold`);
+  await address.click();
+  await paste(`curl ${bank.host}/charge -d "amount=$AMOUNT"`);
+  await expect(form).toContainText('The command was not taken. It has a variable');
+  await paste(
+    `curl ${bank.host}/charge \\\n -H 'Authorization: Bearer made-up-token' -d '{"amount": 2}'`,
+  );
+  await expect(address).toHaveValue(`http://${bank.host}/charge`);
+  await expect(form.getByTestId('token-offer').getByRole('checkbox')).toBeChecked();
+  await studio.answer('Keep');
+  await studio.expectNodes('one', 'post-charge');
+
+  await studio.pressPublish();
+  await expect(page.getByTestId('exposing-endpoints')).toContainText('Callers of hook can set');
+  await studio.answer('Not yet');
+  const pill = page.getByTitle('POST /older', { exact: true });
+  await pill.click();
+  await form.getByText('More settings').click();
+  await form.getByLabel('Safer defaults of the edition').check();
+  await expect(form.getByLabel('post-charge.url')).toBeChecked();
+  await studio.answer('Keep');
+  await studio.pressPublish();
+  await expect(page.getByTestId('confirm-publish')).toBeVisible();
+  await expect(page.getByTestId('exposing-endpoints')).toBeHidden();
+  await studio.confirmPublish();
+  await studio.expectSaved();
+
+  const [{ url = '' } = {}] = await unwrap(listTriggers(api.client));
+  const response = await fetch(url, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ url: `http://${bank.host}/refund`, templates: {} }),
+  });
+  expect(response.status).toBe(200);
+  expect(bank.ledger).toMatchObject([{ path: '/charge', body: { amount: 2 } }]);
+  expect(bank.authorizations).toEqual(new Set(['Bearer made-up-token']));
+
+  await test.step('an endpoint is deleted and drawn again in one draft', async () => {
+    await pill.click();
+    await studio.answer('Delete');
+    await page
+      .getByRole('navigation', { name: 'Library' })
+      .getByRole('button', { name: 'Endpoint', exact: true })
+      .click();
+    await form.getByLabel('Path').fill('/older');
+    await studio.answer('Add');
+    await studio.pressPublish();
+    await studio.confirmPublish();
+    await studio.expectSaved();
+    expect(await unwrap(listTriggers(api.client))).toMatchObject([
+      { http: { path: '/older', auth: 'api-key' } },
+    ]);
+  });
 });
 
 test('no point of a node gives a value that the hint has not named', async ({

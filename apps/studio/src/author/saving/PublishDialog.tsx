@@ -112,7 +112,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
     }
     choose('confirm');
   }
-  const { signatures, breaks, warnings, dagWarnings } = question;
+  const { signatures, breaks, warnings, dagWarnings, exposing = [] } = question;
   const isHarmful = breaks.length > 0;
   return (
     <Dialog
@@ -182,6 +182,13 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
           changes={question.changes}
           onLeave={() => choose('cancel')}
         />
+        {exposing.length > 0 && (
+          <Notice tone="warning" data-testid="exposing-endpoints">
+            Callers of <strong>{exposing.join(', ')}</strong> can set the URLs and keys of this
+            DAG’s blocks, and name any secret. To close those ports, click the endpoint, and choose
+            the edition under More settings.
+          </Notice>
+        )}
         {isHarmful && (
           <Notice tone="warning">
             The new parameters do not fit <strong>{breaks.join(', ')}</strong>, or its callers must

@@ -1,7 +1,15 @@
 /** The effects of publishing: the definitions that change, and the DAGs and triggers that use them. Pure. */
 import type { BundleImported, DagDetail, TriggerDetail } from '@stormglass/contract';
-import { type DagName, functionsCalledBy, withSubDags } from '@stormglass/core';
+import {
+  type DagName,
+  type DagNode,
+  functionsCalledBy,
+  settingOf,
+  withSubDags,
+} from '@stormglass/core';
 import type { TriggerChange } from '../../base/document/document.ts';
+import { templatesOf } from '../../base/document/templates.ts';
+import { blockOf } from '../../base/picture/block-look.ts';
 
 export interface Change {
   readonly kind: 'dag' | 'function' | 'trigger';
@@ -29,6 +37,8 @@ export interface Publication {
   readonly breaks: readonly DagName[];
   /** The open DAG, if it is among `changes`, with the lines that say how it changes. */
   readonly open?: { readonly name: DagName; readonly lines: readonly string[] } | undefined;
+  /** The endpoints whose callers can set the texts of the open DAG's blocks. */
+  readonly exposing?: readonly string[];
   readonly warnings?: BundleImported['warnings'];
   readonly dagWarnings?: BundleImported['dagWarnings'];
 }
@@ -77,4 +87,19 @@ export function reachOf(
     warnings,
     dagWarnings,
   };
+}
+
+/** A caller who can fill a block's `templates` can name any secret, so these are worth a warning. */
+export function exposingEndpointsOf(
+  nodes: readonly DagNode[],
+  { changes, triggers }: Pick<Publication, 'changes' | 'triggers'>,
+): string[] {
+  if (nodes.every((node) => blockOf(node) !== 'request' && templatesOf(node).size === 0)) return [];
+  const changed = changes.flatMap(({ name, body }) => (body ? { ...body, name } : []));
+  return [...changed, ...triggers]
+    .filter(({ dag, http }) => dag !== undefined && http !== undefined)
+    .filter(
+      ({ open, edition }) => settingOf({ open, edition: edition ?? undefined }, 'open') === '*',
+    )
+    .map(({ name }) => name);
 }

@@ -39,7 +39,7 @@ import { changeLinesOf } from './change-lines.ts';
 import { hasEditorDraft } from './editor-draft.ts';
 import { followInFields, inGraph, isAffected } from './follow-parameters.ts';
 import { type CheckedDraft, checkDrafts, draftOf, mayReplace } from './function-drafts.ts';
-import { reachOf } from './publication.ts';
+import { exposingEndpointsOf, reachOf } from './publication.ts';
 import { promptUser } from './question-store.ts';
 import { unlessAsking } from './serialize.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
@@ -139,11 +139,15 @@ async function notePublished(backend: Backend, { functions, dag, followers }: Pa
   if (current.ok) compareWithServer(current.value);
 }
 
-async function noteTriggersPublished(backend: Backend, dag: DagName | undefined): Promise<void> {
+async function noteTriggersPublished(
+  backend: Backend,
+  dag: DagName | undefined,
+  refusals: ReadonlyMap<string, Problem>,
+): Promise<void> {
   await reloadQueries(backend);
   const { name, history } = documentStore.getState();
   if (name !== dag) return;
-  documentStore.setState({ history: withoutTriggerChanges(history) });
+  documentStore.setState({ history: withoutTriggerChanges(history, (one) => refusals.has(one)) });
   persistDocument(documentStore.getState());
 }
 
@@ -178,7 +182,8 @@ async function confirmAndSend(
     name: dag.name,
     lines: changeLinesOf(before, toDagDetail(dag.document, dag.name, 0)),
   };
-  const question = { kind: 'publish', ...reach, signatures, followers, open } as const;
+  const exposing = exposingEndpointsOf(dag?.document.nodes ?? [], reach);
+  const question = { kind: 'publish', ...reach, signatures, followers, open, exposing } as const;
   if (reach.changes.length > 0 && (await promptUser(question)) !== 'confirm') return 'ended';
   // The dialog gives a new DAG its name.
   const isNew = dag !== undefined && dag.etag === undefined;
@@ -190,10 +195,10 @@ async function confirmAndSend(
   }
   const response = await importBundle(backend, bundleOf(named));
   if (!response.ok) return isConflict(response) ? 'changed-meanwhile' : response.problem;
-  const refusal = await deleteTriggers(backend, changed);
-  if (changed.length > 0) await noteTriggersPublished(backend, named.dag?.name);
+  const refusals = await deleteTriggers(backend, changed);
+  if (changed.length > 0) await noteTriggersPublished(backend, named.dag?.name, refusals);
   await notePublished(backend, named);
-  return refusal ?? 'ended';
+  return [...refusals.values()][0] ?? 'ended';
 }
 
 async function attempt(backend: Backend, only: FunctionName | undefined): Promise<Outcome> {

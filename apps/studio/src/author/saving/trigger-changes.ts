@@ -39,14 +39,16 @@ export async function unseenChangeOf(
   );
 }
 
-/** A bundle deletes nothing, so this follows it. Resolves to the first refusal. */
+/** A bundle deletes nothing, so this follows it. Resolves to the refusals, by trigger. */
 export async function deleteTriggers(
   backend: Backend,
   changes: readonly TriggerChange[],
-): Promise<Problem | undefined> {
+): Promise<ReadonlyMap<string, Problem>> {
   const gone = changes.filter(({ body }) => body === undefined);
   const responses = await Promise.all(
-    gone.map(({ name }) => deleteTrigger(backend, name).then(orAbsent)),
+    gone.map(async ({ name }) => [name, orAbsent(await deleteTrigger(backend, name))] as const),
   );
-  return responses.find((response) => !response.ok)?.problem;
+  return new Map(
+    responses.flatMap(([name, one]) => (one.ok ? [] : [[name, one.problem] as const])),
+  );
 }

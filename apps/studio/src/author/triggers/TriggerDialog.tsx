@@ -18,6 +18,7 @@ import { COLUMN, onGrid } from '../canvas/placement.ts';
 import { keepFitted } from '../canvas/viewport.ts';
 import { receiverIn, withExample } from '../fields/example-request.ts';
 import { calleeOfBlock } from '../library/code-blocks.ts';
+import { ClosedPorts, EditionRow } from './EditionRows.tsx';
 import { Gives } from './Gives.tsx';
 import { Row } from './Row.tsx';
 import { bodyOf, errorsOf, formOf, newForm, type TriggerForm, unusedName } from './trigger-form.ts';
@@ -110,11 +111,20 @@ export function TriggerDialog({ about }: { readonly about: AboutTrigger }) {
     if (parsed?.ok === false) return `The example ${parsed.reason}`;
     const receiver = parsed && (await receiverFor(backend, adding?.place));
     if (typeof receiver === 'string') return receiver;
-    const name = trigger?.name ?? nameOf(form, taken);
+    // Deletions are published last, so a deleted endpoint would still have its route.
+    const replaced = drawn.find(
+      ({ state: its, trigger: { http } }) =>
+        adding &&
+        isHttp &&
+        its === 'deleted' &&
+        http?.method === form.method &&
+        http.path === form.path.trim(),
+    )?.published;
+    const name = (trigger ?? replaced)?.name ?? nameOf(form, taken);
     const isSame = state === 'published' && form === first && enabled === trigger?.enabled;
     const change: Command[] = isSame
       ? []
-      : [{ type: 'set-trigger', name, body, etag: published?.etag }];
+      : [{ type: 'set-trigger', name, body, etag: (published ?? replaced)?.etag }];
     performGesture(
       `${adding ? 'Add' : 'Change'} the trigger ${name}`,
       ...(receiver?.commands ?? []),
@@ -193,6 +203,8 @@ export function TriggerDialog({ about }: { readonly about: AboutTrigger }) {
           <div className={styles['drawn']}>
             {isHttp && <CallerFields {...fields} />}
             <RunFields {...fields} />
+            <ClosedPorts {...fields} ports={ports} />
+            <EditionRow {...fields} ports={ports} />
           </div>
         </details>
         {!adding && (

@@ -62,13 +62,16 @@ export function rewriteHistory(
   return restoreHistory(base, gestures, history.done);
 }
 
-/** The history without its changes of triggers, once the server has them. */
-export function withoutTriggerChanges({ base, gestures, done }: UndoHistory): UndoHistory {
+/** The history without its changes of triggers, once the server has them. Pending ones stay. */
+export function withoutTriggerChanges(
+  { base, gestures, done }: UndoHistory,
+  isPending: (trigger: string) => boolean,
+): UndoHistory {
   const rest = (some: readonly Gesture[]) =>
     some
       .map(({ label, commands }) => ({
         label,
-        commands: commands.filter(({ type }) => type !== 'set-trigger'),
+        commands: commands.filter((one) => one.type !== 'set-trigger' || isPending(one.name)),
       }))
       .filter(({ commands }) => commands.length > 0);
   return restoreHistory(
