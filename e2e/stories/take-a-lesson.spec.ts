@@ -140,7 +140,7 @@ test('a search is limited in ways, not in time, and can go on', async ({ page })
   await press(page, 'Search all orders');
   await expect.poll(() => page.evaluate('searches')).toBe(2);
   await page.evaluate('release({ waysMax: 2 })');
-  await expect(page.getByRole('main')).toContainText(/The first 2 of \d+ ways break no rule/u);
+  await expect(page.getByRole('main')).toContainText(/The first 2 of \d+ orders break no rule/u);
   await press(page, 'Go on');
   await expect.poll(() => page.evaluate('searches')).toBe(3);
   await page.evaluate('release()');

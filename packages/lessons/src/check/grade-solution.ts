@@ -17,8 +17,8 @@ export const UNATTENDED_WAYS_MAX = 20_000;
 export function overBudgetWords({ ways, waysTotal }: SearchProgress): string {
   const [played, total] = [ways, waysTotal].map((count) => count.toLocaleString('en'));
   return ways < waysTotal
-    ? `The first ${played} of ${total} ways break no rule. The others were not tried.`
-    : `This has too many ways to list. The first ${played} break no rule. Use fewer lines.`;
+    ? `The first ${played} of ${total} orders break no rule. The others were not tried.`
+    : `This has too many orders to list. The first ${played} break no rule. Use fewer lines.`;
 }
 
 /** A solution that exceeds the search's limit is `unreadable`. */

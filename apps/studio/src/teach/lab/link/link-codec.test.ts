@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { lostUpdate } from '../start/lost-update.ts';
+import { deposit } from '../start/deposit.ts';
 import { readExperimentFile } from './experiment-file.ts';
 import { decodeLink } from './decode-link.ts';
 import { encodeLink } from './encode-link.ts';
 
-const experiment = { ...lostUpdate, title: 'Grüße 🌩' };
+const experiment = { ...deposit, title: 'Grüße 🌩' };
 const json = JSON.stringify(experiment);
 const refusal = (reason: string) => ({ ok: false, reason: expect.stringContaining(reason) });
 

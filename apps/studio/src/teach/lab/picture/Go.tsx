@@ -59,10 +59,17 @@ export function Go({
   );
 }
 
-function Ask({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+interface AskProps {
+  readonly title: string;
+  /** Whether no other step is the next one. */
+  readonly isNext: boolean;
+  readonly children: ReactNode;
+}
+
+function Ask({ title, isNext, children }: AskProps) {
   return (
     <DialogTrigger>
-      <Button className={styles['go'] ?? ''} data-next>
+      <Button className={styles['go'] ?? ''} data-next={isNext || undefined}>
         <MessageSquare size={14} aria-hidden />
         <span className="ellipsis" title={title}>
           {title}
@@ -87,22 +94,23 @@ export function ActorButton({
 }) {
   const { experiment, play } = controls;
   const { choice, lacks, wait, node, run } = actor;
+  const isNext = controls.next === undefined;
   const request = play.unanswered.find((one) => one.node === node);
   if (lacks === 'answer')
     return (
-      <Ask title={`Answer for ${node}…`}>
+      <Ask title={`Answer for ${node}…`} isNext={isNext}>
         <AnswerForm name={actor.function ?? node} answers={experiment.answers} />
       </Ask>
     );
   if (lacks === 'response' && request !== undefined)
     return (
-      <Ask title={`Respond to ${node}…`}>
+      <Ask title={`Respond to ${node}…`} isNext={isNext}>
         <ResponseForm key={request.url} request={request} responses={experiment.responses} />
       </Ask>
     );
   if (wait !== undefined && isAsked(actor))
     return (
-      <Ask title={`Answer ${node}…`}>
+      <Ask title={`Answer ${node}…`} isNext={isNext}>
         <ResumeForm run={run.name} wait={wait} lines={linesOf(play)} resumes={experiment.resumes} />
         {play.choices.map(
           (one) =>

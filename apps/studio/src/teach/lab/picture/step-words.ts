@@ -145,6 +145,8 @@ export function headlineOf(
     ? [isRead ? ' from ' : ' in ', { key: deed.key }]
     : [];
   const stored = play.keys.find((one) => one.key === deed.key);
-  const stale = deed.isStale ? `, which is stale. The store has ${valueText(stored?.value)}.` : '.';
+  const stale = deed.isStale
+    ? `, which is stale. The store has ${valueText(stored?.value)}.`.replace(/…\.$/u, '…')
+    : '.';
   return [...who, ` ${said}`, ...where, isCommit ? ' and commits' : '', stale, breach ?? ''];
 }

@@ -27,7 +27,7 @@ import { Pictures } from '../picture/Pictures.tsx';
 import { headlineOf } from '../picture/step-words.ts';
 import { useBreaking } from '../search/use-breaking.tsx';
 import { AnotherRun } from '../setup/AnotherRun.tsx';
-import { outcomesOf, useReplays } from '../strip/replay-levels.ts';
+import { outcomesOf, useEarlyBreach, useReplays } from '../strip/replay-levels.ts';
 import { StripRow } from '../strip/StripRow.tsx';
 import { AddRunMenu, OrderMenu } from './Menus.tsx';
 import { Panel, Reason } from './Panel.tsx';
@@ -94,6 +94,7 @@ function PlayerView({ played }: { readonly played: Played }) {
   const breaking = useBreaking(experiment, useStable(player.replay));
   const { comparison, move, nextDifference } = useComparison(played, onNote);
   const replays = useReplays(played);
+  const earlyBreach = useEarlyBreach(played);
   usePrefetch(played);
   const isPresenting = useAddressQuery()['present'] === '1';
   const [panel, setPanel] = useState<'reason' | 'search'>();
@@ -149,7 +150,7 @@ function PlayerView({ played }: { readonly played: Played }) {
 
   const [step, count] = [play.steps.length, way.steps.length];
   const replay = replays[experiment.level];
-  const verdict = replay?.ok ? replay.value.verdict : undefined;
+  const verdict = replay?.ok ? replay.value.verdict : earlyBreach;
   const isDue =
     verdict !== undefined && (play.isOver || (verdict.status === 'broken' && verdict.step <= step));
   const sentence =

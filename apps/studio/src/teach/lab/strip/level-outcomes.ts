@@ -81,7 +81,9 @@ export function outcomeOf(
       title: `${restart ? `${restart}. ` : ''}The search has tried every order at this level.`,
     };
   if (verdict.blindSpots !== undefined) return { text: restart ?? 'not all judged', title };
-  if (restart !== undefined) return { text: restart, tone: 'good', title };
+  // After a crash the second attempt is no merit of the level.
+  const hasCrash = play.steps.some(({ move }) => move.kind === 'crash');
+  if (restart !== undefined && !hasCrash) return { text: restart, tone: 'good', title };
   if (hasRule)
     return {
       text: 'the rule holds',

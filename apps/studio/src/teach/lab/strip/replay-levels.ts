@@ -1,11 +1,17 @@
 /** Replays a finished order at all seven levels. */
-import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
+import {
+  type Experiment,
+  LAB_STEPS_MAX,
+  type PlayResult,
+  type Verdict,
+} from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, type Result, succeed } from '@stormglass/core';
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
 import type { LevelStrip } from '../../../base/step-picture/LevelStrip.tsx';
 import { whileBusy } from '../../../base/ui/busy.ts';
 import { hasSameProgram } from '../lab-store.ts';
+import { linesOf } from '../play/play-actions.ts';
 import type { Played } from '../play/use-played.ts';
 import { NO_ANOMALY } from '../races/race-finder.ts';
 import { findsOf, type LabSearch } from '../search/lab-search.ts';
@@ -60,6 +66,32 @@ export function useReplays({ experiment, way }: Played): Replays {
   return isKept && known?.order === order ? known.replays : {};
 }
 
+/** The breach of the rule in an order that is not finished, and so has no replays yet. */
+export function useEarlyBreach({ experiment, way }: Played): Verdict | undefined {
+  const [judged, setJudged] = useState<{ readonly way: PlayResult; readonly verdict: Verdict }>();
+  const judge = useEffectEvent((schedule: string) =>
+    experiment.rule === undefined ? undefined : simulator.judge({ ...experiment, schedule }),
+  );
+  useEffect(() => {
+    if (way.isOver || way.steps.length === 0) return undefined;
+    let isLeft = false;
+    void judge(linesOf(way).join('\n'))?.then((verdict) => {
+      if (!isLeft && verdict.ok) setJudged({ way, verdict: verdict.value });
+    });
+    return () => {
+      isLeft = true;
+    };
+  }, [way]);
+  const verdict = judged?.way === way ? judged.verdict : undefined;
+  // The judge finishes the order by the seed, which may break the rule in steps that nobody has taken.
+  return verdict?.status === 'broken' && verdict.step <= way.steps.length ? verdict : undefined;
+}
+
+/** A search drops no message, and tries one crash at most. */
+const hasUnsearchedFault = ({ mayCrash }: Experiment, { steps }: PlayResult): boolean =>
+  steps.some(({ move }) => move.kind === 'drop') ||
+  steps.filter(({ move }) => move.kind === 'crash').length > (mayCrash === true ? 1 : 0);
+
 export function outcomesOf(
   experiment: Experiment,
   replays: Replays,
@@ -72,7 +104,16 @@ export function outcomesOf(
     (find) =>
       broken.includes(find.race?.anomaly ?? '') && hasSameProgram(find.experiment, experiment),
   );
-  const searched = race?.levels ?? (broken.length > 0 ? search?.levels : undefined);
+  // A search that has missed the breach at every level says nothing about it.
+  const isFound = Object.values(search?.levels ?? {}).some(
+    ({ smallest }) => smallest !== undefined,
+  );
+  const hasOtherFaults = Object.values(replays).some(
+    (one) => one.ok && hasUnsearchedFault(experiment, one.value.play),
+  );
+  const searched = hasOtherFaults
+    ? undefined
+    : (race?.levels ?? (broken.length > 0 && isFound ? search?.levels : undefined));
   return Object.fromEntries(
     allLevels.map((level) => {
       const replay = replays[level];

@@ -94,6 +94,9 @@ test('a level prevents an anomaly only after a complete search, whose find is pl
     expect((await stripOf(found, { ...search, report })).at(-1)).toMatch(/starts again/u);
   }
 
+  const crashed = { ...found, schedule: `${found.schedule}\ncrash w1` };
+  expect(await stripOf(crashed)).not.toContain('prevents it');
+
   selectWay(0);
   expect(labStore.getState().open?.experiment).toMatchObject({
     runs: [],
