@@ -186,6 +186,22 @@ test('a key that is handed down counts as sent, and a list with keys of its own 
   expect((await retry(await fail(billing(), [ANN, BEN]), [BEN, ANN])).status).toBe('succeeded');
 });
 
+test('a retry warns once of items that may send a part of their key', async () => {
+  const { send, define, post, fail, retry } = await start();
+  await define(
+    'bill',
+    `async (customer, cloud) => { await ${post('cloud.invocation.key.slice(-12)')} }`,
+  );
+  const warningsOf = async (id: string) =>
+    (await send('GET', `invocations/${id}/trace`)).events.filter(({ level }) => level === 'warn');
+  const failed = await fail(billing(), [ANN, BEN]);
+  const { invocation, status } = await retry(failed, [BEN, ANN]);
+  expect([status, await warningsOf(failed)]).toEqual(['succeeded', []]);
+  expect(await warningsOf(invocation)).toMatchObject([
+    { text: expect.stringContaining('Give the node an eachKey.') },
+  ]);
+});
+
 test.each([0, 1, 2])(
   'a key counts as sent in a binary body, behind %i more bytes',
   async (count) => {

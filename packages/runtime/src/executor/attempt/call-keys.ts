@@ -100,6 +100,26 @@ export function sentItemsOf(
   return items;
 }
 
+const warnedLists = new WeakSet<object>();
+
+/**
+ * For a call that has read its key, and sends an unsafe request without its text. That may have a hash of
+ * the key. Each list warns once, and only in a retry.
+ */
+export function warningOfHiddenKey({ firstRun }: Start, { item: own }: CallId): string | undefined {
+  if (firstRun === undefined) return undefined;
+  for (let item = own; item !== undefined; item = item.list.id.item) {
+    const { list } = item;
+    if (list.eachKey !== undefined || warnedLists.has(list)) continue;
+    warnedLists.add(list);
+    return (
+      `An item of ${list.id.path} has read cloud.invocation.key, and sends a request without its text. If that ` +
+      "has a part or a hash of it, an item that has moved since the failed run sends another's key. Give the node an eachKey."
+    );
+  }
+  return undefined;
+}
+
 /** Call when the gateway has answered a request with the items of this call. */
 export function noteTold({ item: own }: CallId): void {
   for (let item = own; item !== undefined; item = item.list.id.item) item.list.isTold = true;

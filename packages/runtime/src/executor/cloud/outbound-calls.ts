@@ -29,7 +29,7 @@ import {
 } from '../../protocol/values/outbound.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 import { RequestBases } from '../attempt/request-basis.ts';
-import { noteTold, sentItemsOf } from '../attempt/call-keys.ts';
+import { noteTold, sentItemsOf, warningOfHiddenKey } from '../attempt/call-keys.ts';
 
 type Answer = MessageOf<
   | 'executor.fetched'
@@ -303,6 +303,9 @@ export class OutboundCalls {
     const { request, streams } = fetch;
     if (!isSafeRequest(request)) call.hasSent = true;
     const items = isSafeRequest(request) ? undefined : sentItemsOf(call.local.start, call, fetch);
+    const mayHideKey = items === undefined && fetch.hasReadKey === true && !isSafeRequest(request);
+    const warning = mayHideKey ? warningOfHiddenKey(call.local.start, call) : undefined;
+    if (warning !== undefined) call.traceBudget?.log('warn', warning);
     const ask = {
       type: 'fetch',
       fetch: request,
