@@ -43,7 +43,10 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
   const isAboutKey = subject?.preposition === 'of';
   const notes = [
     tone === 'success' || of !== undefined ? undefined : noneLostText(traffic, loss),
-    lostBefore !== undefined && 'Runs before the last change lost updates, and are left out.',
+    lostBefore !== undefined &&
+      (of === 'newest'
+        ? 'Runs before the last change lost updates, and are left out.'
+        : `Earlier, at least ${countText(lostBefore, 'update was', 'updates were')} lost.`),
     note,
     held !== undefined && `${countText(held, 'run waits', 'runs wait')} for a limit.`,
     !mayChange && isAboutKey && tone === 'danger' && lostUpdateRemedy,

@@ -60,6 +60,18 @@ const shapeOf = ({ traffic, problem }: Watched): string =>
 const lastRunAt = (traffic: DagTraffic | undefined): string =>
   traffic?.series.findLast(({ runs }) => runs > 0)?.at ?? '';
 
+/**
+ * The most updates that the DAG's present code was seen to lose. One later run, as of a schedule, moves the
+ * window past them.
+ */
+function useLostMost(dag: string, { traffic }: Watched): number | undefined {
+  const [seen, setSeen] = useState({ dag, count: 0 });
+  const isSameCode = seen.dag === dag && traffic?.outdated === undefined;
+  const count = isSameCode ? Math.max(seen.count, worstLossOf(traffic)?.count ?? 0) : 0;
+  if (seen.dag !== dag || seen.count !== count) setSeen({ dag, count });
+  return count === 0 ? undefined : count;
+}
+
 export interface Figures extends Watched {
   readonly traffic?: Counted | undefined;
   /** The loss that a repair would be about. */
@@ -75,6 +87,7 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
   const backend = useBackend();
   const all = useWatched(dag, { seconds });
   const lossOfAll = worstLossOf(all.traffic);
+  const lostMost = useLostMost(dag, all);
   const mayBeRepaired = lossOfAll !== undefined && all.traffic?.outdated !== undefined;
   const { traffic: newest } = useWatched(dag, (isDraft || mayBeRepaired) && NEWEST);
   const drafted = useWatched(dag, draftId !== undefined && { ...LONGEST, draft: draftId });
@@ -98,7 +111,10 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
   const trial = isTried ? { published: newest, draft: tried } : undefined;
   if (isTried && tried && (chosen === undefined ? isLater : chosen === 'draft'))
     return { problem: drafted.problem, traffic: { ...tried, of: 'draft' }, ...losses, trial };
-  if (newest === undefined || !(isTried || mayBeRepaired)) return { ...all, ...losses, trial };
+  if (newest === undefined || !(isTried || mayBeRepaired)) {
+    const lostBefore = lossOfAll === undefined ? lostMost : undefined;
+    return { ...all, traffic: all.traffic && { ...all.traffic, lostBefore }, ...losses, trial };
+  }
   const lostBefore = mayBeRepaired && loss === undefined ? lossOfAll.count : undefined;
   // The charts keep to the time that was chosen.
   const span = isTried ? {} : { seconds, series: newest.series.slice(-seconds) };
