@@ -8,12 +8,13 @@ import { listExamples, putTrigger, unwrap } from '@stormglass/client';
 import { mkdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { ApiDriver } from './drivers/api-driver.ts';
+import { recordTexts } from './drivers/brief-texts.ts';
 import { launchChromium } from './drivers/launch-chromium.ts';
 import { playTutorial } from './drivers/play-tutorial.ts';
 import { drawWebhook } from './drivers/play-webhook.ts';
 import { switchToRun } from './drivers/run-page-driver.ts';
 import { ServerProcess } from './drivers/server-process.ts';
-import { StudioDriver } from './drivers/studio-driver.ts';
+import { CANVAS_NOTE, StudioDriver } from './drivers/studio-driver.ts';
 
 const IMAGES = fileURLToPath(new URL('../docs/images/', import.meta.url));
 const SIZE = { width: 1440, height: 900 };
@@ -137,6 +138,7 @@ async function fillCharts(page: Page): Promise<void> {
 
 async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
   const page = await browser.newPage({ viewport: TUTORIAL_SIZE, reducedMotion: 'reduce', baseURL });
+  await recordTexts(page, CANVAS_NOTE);
   await playTutorial(new StudioDriver(page), async (name) => {
     if (name === 'connect' || name === 'hit')
       await page.getByRole('button', { name: 'Fit everything in view' }).click();
