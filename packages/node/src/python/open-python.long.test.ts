@@ -113,7 +113,7 @@ describe.skipIf(withoutPython[0])('with Python', () => {
       expect(await online.lock(pins, {}, false)).toMatchObject(refused('role-needed', 'Owner'));
       const [first, second] = await Promise.all([1, 2].map(() => online.environmentOf(pins)));
       expect(first).toMatchObject({ ok: true });
-      expect(second).toEqual(first);
+      expect(JSON.stringify(second)).toBe(JSON.stringify(first));
 
       expect(await offline.lock({ packages: { greet: '*' } }, {}, true)).toMatchObject({
         value: { packages: { greet: '1.0', words: '1.0' } },
