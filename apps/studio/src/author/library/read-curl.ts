@@ -19,7 +19,17 @@ export interface CurlRequest {
 export const isCurl = (text: string): boolean => /^\s*(?:\$\s+)?curl(?:\.exe)?\s/u.test(text);
 
 const PIECE =
-  /(?<space>\s+|\\(?:\r?\n|\s|$))|'(?<single>[^']*)'|\$'(?<ansi>(?:[^'\\]|\\.)*)'|"(?<double>(?:[^"\\]|\\.)*)"|\\(?<escaped>.)|(?<end>[|;>]|&&)|(?<bare>[^\s'"\\])/suy;
+  /(?<space>\s+|\\(?:\r?\n|\s|$))|'(?<single>[^']*)'|\$'(?<ansi>(?:[^'\\]|\\.)*)'|"(?<double>(?:[^"\\]|\\.)*)"|\\(?<escaped>.)|(?<end>[|;>#]|&&)|(?<bare>\$[\w{(]|[^\s'"\\])/suy;
+
+/** Stands in a word for a `$` or a backtick that the shell would expand. No command can have it. */
+const EXPANSION = '\0';
+const VARIABLE = /\0(?:\{([A-Za-z]\w*)\}|([A-Za-z]\w*))/u;
+
+/** @param text outside quotes, or in double quotes */
+const expanding = (text: string): string =>
+  text.replaceAll(/\\\n|\\(["\\$`])|(\$(?=[\w{(])|`)/gu, (_, sign = '', start?: string) =>
+    start === undefined ? String(sign) : EXPANSION + (start === '`' ? start : ''),
+  );
 
 const ESCAPES = new Map([
   ['n', '\n'],
@@ -47,9 +57,9 @@ function wordsOf(command: string): string[] | undefined {
       word = undefined;
       continue;
     }
-    const quoted =
-      ansi === undefined ? double?.replaceAll(/\\\n|\\(["\\$`])/gu, '$1') : unescaped(ansi);
-    const piece = single ?? quoted ?? escaped ?? end ?? bare;
+    const open = double ?? bare;
+    const quoted = ansi === undefined ? single : unescaped(ansi);
+    const piece = open === undefined ? (quoted ?? escaped ?? end) : expanding(open);
     if (piece === undefined) return undefined;
     word = (word ?? '') + piece;
   }
@@ -141,8 +151,22 @@ export function urlOf(text: string): string {
 /** A variable of the shell stands for a secret of its name. */
 const headerParts = (value: string): Part[] =>
   value
-    .split(/\$\{?([A-Z_][A-Z\d_]*)\}?/u)
-    .map((piece, at) => (at % 2 === 0 ? piece : { secret: piece }));
+    .split(VARIABLE)
+    .flatMap((piece: string | undefined, at): Part[] =>
+      piece === undefined ? [] : [at % 3 === 0 ? piece : { secret: piece }],
+    );
+
+/** Only the shell knows the value, and its text would be sent, or stored as a token. */
+function hasExpansion([name, value]: Option): boolean {
+  const [header, text] = name === 'user' ? [] : headerOf([name, value]);
+  const literals = text === undefined ? [value] : [header, ...headerParts(text)];
+  return literals.some((part) => typeof part === 'string' && part.includes(EXPANSION));
+}
+
+const readsFile = ([name, value]: Option): boolean =>
+  name === 'data-urlencode'
+    ? /^[^=]*@/u.test(value)
+    : (name === 'header' || (DATA.has(name) && name !== 'data-raw')) && value.startsWith('@');
 
 const basic = (user: string): string =>
   `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(user)))}`;
@@ -169,7 +193,7 @@ function bodyOf(
   named: string | undefined,
 ): { body: Template; type?: string } | string {
   const parsed = parseJsonText(data);
-  const isJson = named?.includes('json') ?? (parsed.ok && typeof parsed.value === 'object');
+  const isJson = named?.includes('json') ?? /^\s*[[{]/u.test(data);
   if (isJson) return parsed.ok ? { body: templateOf(parsed.value) } : `The body ${parsed.reason}`;
   const pairs = [...new URLSearchParams(data)];
   const isDistinct = new Map(pairs).size === pairs.length && data.includes('=');
@@ -186,14 +210,14 @@ export function readCurl(command: string): CurlRequest | string {
   const words = wordsOf(command.replace(/^\s*(?:\$\s+)?\S+/u, ''));
   const options = words === undefined ? 'A quote of the command is not closed.' : optionsOf(words);
   if (typeof options === 'string') return options;
+  if (options.some((one) => hasExpansion(one)))
+    return 'It has a variable or a command of the shell. Put the value in its place. Only in a header, $NAME names a secret.';
   const last = new Map(options);
   const urls = options.filter(([name]) => name === 'url');
   if (urls.length !== 1) return `The command must have one URL, and has ${urls.length}.`;
   const sent = options.filter(([name]) => DATA.has(name));
-  if (sent.some(([name, value]) => name !== 'data-raw' && value.startsWith('@')))
-    return 'The command reads its body from a file. Put the file’s text in its place.';
-  if (last.get('user')?.includes('$') === true)
-    return 'The user and the password are encoded together. Put the value in place of the variable.';
+  if (options.some((one) => readsFile(one)))
+    return 'The command reads from a file. Put the file’s text in its place.';
   const data = sent.map((one) => dataOf(one)).join('&');
   const all = options.map((one) => headerOf(one)).filter((one) => one.length === 2);
   const named = (wanted: string) => all.find(([name]) => name.toLowerCase() === wanted)?.[1];
