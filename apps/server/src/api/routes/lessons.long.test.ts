@@ -38,7 +38,7 @@ test('a true lesson is stored, and deleting it brings back what it replaced', as
     ways: 4,
   });
   expect(await json('GET', '/lessons')).toMatchObject({
-    12: { ways: 30, isBuiltIn: true },
+    11: { ways: 30, isBuiltIn: true },
     14: added.json<object>(),
   });
   await send('PUT', '/lessons/own/mine', { ...work, isDone: true });
