@@ -137,7 +137,7 @@ const trafficKey = z.object({
   silentStore: z.boolean().optional(),
   /** The caches that have the key. `behind` counts the stored versions that a cache has not got yet. */
   caches: z.array(heldVersion.extend({ worker: z.string(), behind: z.number().optional() })),
-  /** The writes of `lostUpdateRun`'s race or a later one, all held versions, and the newest writes. */
+  /** A race that lost an update, all versions that are held, and the newest writes. Oldest first. */
   versions: z.array(trafficVersion).optional(),
 });
 export type TrafficKey = z.infer<typeof trafficKey>;
