@@ -17,7 +17,7 @@ import {
   racesHeadline,
   remedyText,
 } from './race-text.ts';
-import { startFinding } from './use-races.ts';
+import { startFinding } from './start-finding.ts';
 
 const { api } = await startRealServer();
 const backend = fakeBackend(api.client);
