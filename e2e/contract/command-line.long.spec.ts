@@ -21,7 +21,11 @@ export default (euros: number) => { console.log('price', euros); return cents(eu
     ],
     edges: [{ from: 'p', to: 'l', parameter: 'cents' }],
   },
-  'triggers/yearly.json': { function: 'label', schedule: { cron: '@yearly' } },
+  'triggers/yearly.json': {
+    function: 'label',
+    schedule: { cron: '@yearly' },
+    arguments: { cents: 1 },
+  },
   'stormglass.json': { functions: { label: { env: { UNIT: ' ct' } } } },
 };
 

@@ -28,7 +28,8 @@ test('an order is shipped, refused or released, and failed calls leave nothing',
     await api.putFunction(names.get(name)!, `export default ${source}`);
   const [name, shipping, key] = [unique('order'), unique('shipping'), unique('charges')];
   await api.putDag(shipping, { nodes: [{ id: 'label', function: names.get('label')! }] });
-  const shown: DagBody = JSON.parse(sectionOf('guides/flows', 'A whole example').blocks[0]!.code);
+  const { blocks } = sectionOf('guides/flows', 'A whole example');
+  const shown: DagBody = JSON.parse(blocks.find(({ code }) => code.includes('"nodes"'))!.code);
   const nodes = shown.nodes.map((node) =>
     node.dag === undefined
       ? { ...node, function: names.get(node.function)! }

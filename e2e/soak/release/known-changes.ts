@@ -10,4 +10,12 @@ interface KnownChange extends Replacement {
   readonly documented: string;
 }
 
-export const KNOWN_CHANGES: readonly KnownChange[] = [];
+export const KNOWN_CHANGES: readonly KnownChange[] = [
+  {
+    // The release's schedule leaves a port empty, so each of its runs would fail.
+    file: 'e2e/contract/command-line.long.spec.ts',
+    was: "{ function: 'label', schedule: { cron: '@yearly' } }",
+    now: "{ function: 'label', schedule: { cron: '@yearly' }, arguments: { cents: 1 } }",
+    documented: 'Saving and `deploy` warn of it',
+  },
+];
