@@ -16,8 +16,7 @@ const RUN_ID = /^(?:i[\da-z]{6,}(?:-\w+)?|s[\da-z]{18})$/u;
  * @typedef {import('../base/server.mjs').Server} Server
  * @typedef {{ invocation: string, startedAt: string }} Run
  * @typedef {{ invocations: Run[], cursor?: string }} RunPage
- * @typedef {{ function?: string, dag?: string, run?: string }} Target a run, or the function and the DAG of
- *   one name
+ * @typedef {{ kind: string, name: string }} Target a function, a DAG or a run
  * @typedef {{ time: string, invocation: string, node: string, level: string, text: string }} Line
  * @typedef {{ node?: string, function?: string }} OfCall
  * @typedef {OfCall & { kind: string, seq: number, at: number, level: string, text: string }} Event
@@ -147,14 +146,14 @@ class LogReader {
     const newest = shown.at(-1);
     if (newest !== undefined) this.#since = `&from=${newest.startedAt}`;
     const only =
-      this.#target?.run === undefined ? [] : [{ invocation: this.#target.run, startedAt: '' }];
+      this.#target?.kind === 'run' ? [{ invocation: this.#target.name, startedAt: '' }] : [];
     this.#add([...only, ...running, ...shown]);
     await this.#showOpen();
   }
 
   /** Whether the one run that is read has ended, and all of it is shown. */
   get isDone() {
-    return this.#target?.run !== undefined && this.#open.size === 0;
+    return this.#target?.kind === 'run' && this.#open.size === 0;
   }
 
   async showNew() {
@@ -167,16 +166,15 @@ class LogReader {
   /** A function also runs in the DAGs that use it, at any depth, and each of those has a list of its own. */
   async #addLists() {
     const target = this.#target;
-    if (target?.run !== undefined) return [];
-    const filters =
-      target === undefined ? [''] : Object.entries(target).map((one) => one.join('='));
-    if (target?.function !== undefined) {
+    if (target?.kind === 'run') return [];
+    const filters = [target === undefined ? '' : `${target.kind}=${target.name}`];
+    if (target?.kind === 'function') {
       /** @type {{ dags: { name: string, nodes: Trace['nodes'] }[] }} */
       const { dags } = await this.#server.get('/dags');
       /** @param {(node: Trace['nodes'][number]) => boolean} uses */
       const namesOf = (uses) =>
         dags.filter(({ nodes }) => nodes.some(uses)).map(({ name }) => name);
-      const users = new Set(namesOf((node) => node.function === target.function));
+      const users = new Set(namesOf((node) => node.function === target.name));
       for (const inner of users)
         for (const outer of namesOf(({ dag }) => dag === inner)) users.add(outer);
       filters.push(...[...users].map((name) => `dag=${name}`));
@@ -237,8 +235,7 @@ class LogReader {
    * @param {Set<string>} shown
    */
   async #showLines(invocation, { status, dag, nodes, events, clusterStartedAt = '' }, shown) {
-    const only =
-      dag !== undefined && dag !== this.#target?.dag && (this.#target?.function ?? false);
+    const only = dag !== undefined && this.#target?.kind === 'function' && this.#target.name;
     // A nested call is no node of the DAG, so only its start names its function.
     const started = events.filter(({ kind }) => kind === 'function.started');
     const calls = [...nodes, ...started.map((event) => ({ ...event, id: event.node }))];
@@ -272,11 +269,12 @@ class LogReader {
  */
 async function findTarget(server, argument) {
   try {
-    const found = await withTargets(argument, async ({ kind, path }) => [
-      kind,
-      JSON.parse(await server.send('GET', path)).name,
-    ]);
-    return Object.fromEntries(found);
+    const [target] = await withTargets(
+      argument,
+      async ({ kind, path }) => ({ kind, name: JSON.parse(await server.send('GET', path)).name }),
+      1,
+    );
+    return target;
   } catch (error) {
     if (!RUN_ID.test(argument) || failureOf(error).problem.type !== 'dag-not-found') throw error;
     await server.get(`/invocations/${argument}`).catch((ofRun) => {
@@ -286,7 +284,7 @@ async function findTarget(server, argument) {
       // A word such as `invoices` has the form of an id too.
       throw /\d/u.test(argument) ? refused({ ...problem, detail }) : error;
     });
-    return { run: argument };
+    return { kind: 'run', name: argument };
   }
 }
 
@@ -306,7 +304,7 @@ export async function logs({ server, operands: [name], options }) {
   });
   await reader.showLast(follows);
   if (!follows || reader.isDone) {
-    const subject = target?.run === undefined ? 'The last runs have' : 'The run has';
+    const subject = target?.kind === 'run' ? 'The run has' : 'The last runs have';
     if (lines === 0) await remark(`${subject} logged nothing.`);
     return;
   }
