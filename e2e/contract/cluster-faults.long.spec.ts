@@ -14,7 +14,7 @@ import type { TestCluster } from '../cluster/test-cluster.ts';
 import { historyOf } from '../soak/faults/history-of.ts';
 import { recordDuring } from '../soak/faults/record-run.ts';
 import { keyPath, RawHttp } from '../drivers/raw-http.ts';
-import { ServerProcess } from '../drivers/server-process.ts';
+import { ServerProcess, signalAll } from '../drivers/server-process.ts';
 
 /** As long as Patroni takes, and longer than every request waits. */
 const FAILOVER_MS = 25_000;
@@ -88,7 +88,7 @@ test('C2: a machine that was paused past its lease answers nothing old, saves no
   const load = await CountingLoad.start(cluster.roaming());
 
   const pids = paused.processes();
-  for (const pid of pids) process.kill(pid, 'SIGSTOP');
+  signalAll(pids, 'SIGSTOP');
   const startedMs = performance.now();
   const sendLate = () =>
     Promise.allSettled(
@@ -103,7 +103,7 @@ test('C2: a machine that was paused past its lease answers nothing old, saves no
   reportWait('longest wait', performance.now() - startedMs);
   const late = sendLate();
   await elsewhere.cluster();
-  for (const pid of pids.toReversed()) process.kill(pid, 'SIGCONT');
+  signalAll(pids.toReversed(), 'SIGCONT');
 
   const answers = [...(await early), ...(await late)];
   expect(answers.filter((one) => one.status === 'fulfilled' && one.value.status !== 503)).toEqual(

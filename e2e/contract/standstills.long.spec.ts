@@ -9,7 +9,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { InvocationStatus } from '@stormglass/client';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
-import { USUAL_PROBES } from '../drivers/server-process.ts';
+import { signalAll, USUAL_PROBES } from '../drivers/server-process.ts';
 
 const TIMEOUT_MS = 3_000;
 /** Longer than a request of the function may take, too. */
@@ -77,10 +77,10 @@ test('[STILL1] [STILL2] [STILL3] [STILL4] runs without a caller outlast a stop o
         })
         .toBe(true);
       const pids = pidsOf();
-      for (const pid of pids) process.kill(pid, 'SIGSTOP');
+      signalAll(pids, 'SIGSTOP');
       response.end();
       await delay(STOP_MS);
-      for (const pid of pids) process.kill(pid, 'SIGCONT');
+      signalAll(pids, 'SIGCONT');
       expect(await Promise.all(ids.map(endOf)), round).toEqual([
         'succeeded',
         'timeout',

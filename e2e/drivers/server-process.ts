@@ -9,7 +9,7 @@ import { V8_FLAGS } from '../../tools/launch/v8-flags.mjs';
 import { reservePort } from './reserve-port.ts';
 
 export { waitUntil } from '../../tools/bench/harness/child-server.ts';
-export { descendantsOf, isAlive } from '../../tools/bench/harness/process-tree.ts';
+export { descendantsOf, isAlive, signalAll } from '../../tools/bench/harness/process-tree.ts';
 export { freePort } from '../../packages/node/src/free-port.ts';
 
 const PROJECT = fileURLToPath(new URL('../..', import.meta.url));

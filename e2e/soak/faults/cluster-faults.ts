@@ -7,7 +7,7 @@ import { TestCluster } from '../../cluster/test-cluster.ts';
 import { TestEngine } from '../../cluster/test-engine.ts';
 import { type Place, TestNetwork } from '../../cluster/test-network.ts';
 import type { Dice } from '../fuzz/dice.ts';
-import { isAlive, type ServerProcess } from '../../drivers/server-process.ts';
+import { type ServerProcess, signalAll } from '../../drivers/server-process.ts';
 
 const MACHINES = [0, 1, 2];
 const STANDBYS = 2;
@@ -45,16 +45,6 @@ export const drawClusterFault = (
   hitsController: dice.chance(40),
   lastsMs: (leaseMs * (1 + dice.below(10))) / 4,
 });
-
-function signalAll(pids: readonly number[], signal: NodeJS.Signals): void {
-  for (const pid of pids) {
-    try {
-      process.kill(pid, signal);
-    } catch (error) {
-      if (isAlive(pid)) throw error;
-    }
-  }
-}
 
 export class FaultyCluster {
   readonly cluster: TestCluster;

@@ -6,7 +6,7 @@ import type { InvocationResult, KeyDetail, Problem } from '@stormglass/client';
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import { ApiDriver } from '../../drivers/api-driver.ts';
 import { keyPath, type RawHttp } from '../../drivers/raw-http.ts';
-import { waitUntil, type ServerProcess } from '../../drivers/server-process.ts';
+import { signalAll, waitUntil, type ServerProcess } from '../../drivers/server-process.ts';
 import { Dice } from '../fuzz/dice.ts';
 import { SEED } from '../seed.ts';
 import { counterOf, drawPlan, registersOf } from './draw.ts';
@@ -179,9 +179,9 @@ async function injectFault(
   if (running.length === 0) return false;
   const worker = dice.oneOf(running);
   if (fault === 'worker paused') {
-    process.kill(worker.pid, 'SIGSTOP');
+    signalAll([worker.pid], 'SIGSTOP');
     await delay(PAUSE_MS);
-    process.kill(worker.pid, 'SIGCONT');
+    signalAll([worker.pid], 'SIGCONT');
   } else await api.http.send('POST', `/api/v1/cluster/workers/${worker.id}/kill`);
   return true;
 }

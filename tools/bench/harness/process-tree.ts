@@ -28,10 +28,20 @@ export function isAlive(pid: number): boolean {
 
 /** Ignores a process that has already exited. */
 export function kill(pid: number): void {
-  try {
-    process.kill(pid, 'SIGKILL');
-  } catch (error) {
-    if (isAlive(pid)) throw error;
+  signalAll([pid], 'SIGKILL');
+}
+
+/**
+ * Ignores a process that has already exited. A list of a server's processes may have a short-lived one,
+ * which even a stopped parent keeps only until it goes on.
+ */
+export function signalAll(pids: readonly number[], signal: NodeJS.Signals): void {
+  for (const pid of pids) {
+    try {
+      process.kill(pid, signal);
+    } catch (error) {
+      if (isAlive(pid)) throw error;
+    }
   }
 }
 
