@@ -1,5 +1,6 @@
 /**
- * Reads the examples of a guide as the steps that its reader takes. CONTRIBUTING.md has the convention.
+ * Reads the examples of a guide as the steps that its reader takes.
+ * docs/internals/recipes.md has the convention.
  */
 import { isDeepStrictEqual } from 'node:util';
 

@@ -36,6 +36,7 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   }
   await test.step('the manual follows its links, and has its pictures', async () => {
     await link(page, 'Manual').click();
+    await page.getByRole('article').getByRole('link', { name: 'find your task' }).click();
     await page.getByRole('article').getByRole('link', { name: 'Named tokens' }).first().click();
     await expect(page).toHaveURL('/manual/operating/access#named-tokens');
     await expect(page.getByRole('heading', { name: 'Named tokens' })).toBeInViewport();

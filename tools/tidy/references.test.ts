@@ -16,13 +16,14 @@ test('every reference has a target', () => {
   expect(files.flatMap(({ path, text }) => problemsOf(path, text))).toEqual([]);
 });
 
-test('the README links to the contents, and they link to every page under docs', () => {
+test('the README links to the manual, that to its index, and that to every page under docs', () => {
   expect(fileText('README.md')).toContain('(docs/README.md)');
+  expect(fileText('docs/README.md')).toContain('(tasks.md)');
   const manual = [...pages.keys()].flatMap(
     (path) => /(?<=^docs\/)(?:[^/]+\/)?[^/]+$/u.exec(path) ?? [],
   );
-  const unlisted = manual.filter((name) => !fileText('docs/README.md').includes(`(${name})`));
-  expect(unlisted).toEqual(['README.md', 'upgrading.md']);
+  const unlisted = manual.filter((name) => !fileText('docs/tasks.md').includes(`(${name})`));
+  expect(unlisted).toEqual(['README.md', 'tasks.md', 'upgrading.md']);
 });
 
 test.each([

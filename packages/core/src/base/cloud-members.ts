@@ -1,7 +1,7 @@
 /**
  * The members of `cloud`, the API of functions, with one row for each. The bridge, the executor, the Lab
  * and the editor derive their names and types from the rows, and a test holds docs/reference/cloud.md to
- * them. CONTRIBUTING.md has the recipe for a new method.
+ * them. docs/internals/recipes.md has the recipe for a new method.
  */
 
 export interface CloudMember {

@@ -7,7 +7,7 @@ import { withBase } from '../../base/address/base-path.ts';
 import { ALL_PAGES } from './AllPages.tsx';
 import type { ListedPage } from './folders.ts';
 import { folders, release } from './manual-files.ts';
-import { CONTENTS_PAGE, folderOf } from './parse-page.ts';
+import { CONTENTS_PAGE, FRONT_PAGE, folderOf } from './parse-page.ts';
 import type { RenderedPage } from './render-page.ts';
 import styles from './Contents.module.css';
 
@@ -38,7 +38,7 @@ export function Contents({ shown, sections }: ContentsProps) {
       >
         {title}
       </Link>
-      {page === shown && page !== CONTENTS_PAGE && sections.length > 0 && (
+      {page === shown && sections.length > 0 && (
         <ul aria-label="On this page" className={styles['sections']}>
           {sections.map((section) => (
             <li key={section.id}>
@@ -63,6 +63,7 @@ export function Contents({ shown, sections }: ContentsProps) {
         {present && <span>{present.title}</span>}
       </button>
       <ul className={styles['entries']}>
+        {entryOf({ page: FRONT_PAGE, title: 'Where to begin' })}
         {entryOf({ page: CONTENTS_PAGE, title: 'Find your task' })}
         {folders.map((folder) => (
           <li key={folder.name}>

@@ -35,11 +35,11 @@ export const pagesMatching = (texts: ReadonlyMap<string, string>, pattern: RegEx
       title: plainText(parsePage(/^# .*/mu.exec(text)?.[0] ?? file)[1]),
     }));
 
-/** A page that the list does not name yet is the last of its folder. */
+/** Reads the last section of the contents. A page that it does not name yet is the last of its folder. */
 export function foldersOf(texts: ReadonlyMap<string, string>): Folder[] {
   const file = fileOfPage(CONTENTS_PAGE);
-  const [head] = sectionsOf(file, texts.get(file) ?? '');
-  return (head?.passages ?? []).flatMap(({ text, links }) => {
+  const last = sectionsOf(file, texts.get(file) ?? '').at(-1);
+  return (last?.passages ?? []).flatMap(({ text, links }) => {
     const { title, reader } = FOLDER_LINE.exec(text)?.groups ?? {};
     if (title === undefined || reader === undefined) return [];
     const name = folderOf(links[0]?.address ?? '');

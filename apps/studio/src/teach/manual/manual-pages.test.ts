@@ -33,7 +33,7 @@ test('headings get the anchors that the pages link to', () => {
 
 describe('the search', () => {
   const pages = {
-    README: `# Manual\n## Tasks\n\n| I want to | Read |\n|---|---|\n| keep staging apart | [Ships](/${fileOfPage('ships')}#harbours) |`,
+    tasks: `# Manual\n## Tasks\n\n| I want to | Read |\n|---|---|\n| keep staging apart | [Ships](/${fileOfPage('ships')}#harbours) |`,
     ships: `# Ships
 Ships put cargo under a cloud. Many runs are too slow. Their data is in a dir.
 ## Harbours

@@ -1,8 +1,11 @@
 /** Reads the Markdown of a page of the manual, and names its headings and the targets of its links. Pure. */
 import MarkdownIt, { type Token } from 'markdown-it';
 
-/** The page that lists the tasks. */
-export const CONTENTS_PAGE = 'README';
+/** The page at `/manual`, with a way in for each reader. */
+export const FRONT_PAGE = 'README';
+
+/** The page that lists the tasks, and the pages of each folder. */
+export const CONTENTS_PAGE = 'tasks';
 
 /** The files of the pages that are not below `docs`. */
 const OUTSIDE = new Map([

@@ -2,7 +2,7 @@
  * Collects what the manual says about its own sections, in the words that readers ask with: the tasks of the
  * contents, the texts of links, and the glossary's other words. Pure.
  */
-import { CONTENTS_PAGE } from './parse-page.ts';
+import { CONTENTS_PAGE, FRONT_PAGE } from './parse-page.ts';
 import { phraseOf, termOf, wordsOf } from './search-terms.ts';
 import type { Passage, Section } from './sections.ts';
 
@@ -22,7 +22,7 @@ export interface ReaderWords {
 
 /** Whether a section only leads to others, and so is no answer itself. */
 export const isSignpost = ({ page, address }: Section): boolean =>
-  page === CONTENTS_PAGE || address === OTHER_WORDS;
+  page === FRONT_PAGE || page === CONTENTS_PAGE || address === OTHER_WORDS;
 
 function listsOf(pairs: readonly (readonly [key: string, value: string])[]): Lists {
   const lists = new Map<string, string[]>();
@@ -37,8 +37,7 @@ const rowsOf = (sections: readonly Section[]): Passage[] =>
   sections.flatMap(({ passages }) => passages).filter(({ kind }) => kind === 'row');
 
 export function readerWordsOf(sections: readonly Section[]): ReaderWords {
-  // The first section of the contents has the folders.
-  const tasks = rowsOf(sections.filter(({ page }) => page === CONTENTS_PAGE).slice(1)).flatMap(
+  const tasks = rowsOf(sections.filter(({ page }) => page === CONTENTS_PAGE)).flatMap(
     ({ cells: [task = ''], links }) =>
       links.map(({ address, text }) => [address, `${task} · ${text}`] as const),
   );

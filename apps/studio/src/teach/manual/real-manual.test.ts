@@ -25,7 +25,7 @@ test('the eight folders have every page once', () => {
     'start guides studio operating teaching reference results internals',
   );
   const listed = folders.flatMap(({ pages }) => pages.map(({ page }) => page));
-  const all = [...htmlOfPage.keys()].filter((page) => !/^README$|\/adr\/\d/u.test(page));
+  const all = [...htmlOfPage.keys()].filter((page) => !/^(?:README|tasks)$|\/adr\/\d/u.test(page));
   expect(listed.toSorted()).toEqual(all.toSorted());
 });
 
