@@ -535,6 +535,7 @@ export {
   type InvocationEffects,
   isRiskyToRepeat,
   type RequestEffect,
+  type RequestMismatch,
   retryAsksFirst,
   type WriteEffect,
 } from './http/effects.ts';

@@ -37,6 +37,19 @@ export {
 } from './protocol/values/family-keys.ts';
 export { SentLists } from './gateway/sent-lists.ts';
 export { SentRequests } from './gateway/sent-requests.ts';
+export { KeyedRequests } from './gateway/judge/keyed-requests.ts';
+export { linesOfFindings } from './gateway/judge/mismatch-texts.ts';
+export {
+  attemptTagOf,
+  keyedRequest,
+  maskKeyedRequests,
+  NO_KEYED_REQUESTS,
+  parseKeyedRequests,
+  requestClaim,
+  tryNumberOf,
+  UNKNOWN_KEYED_REQUESTS,
+  withDryRunRequests,
+} from './protocol/values/keyed-requests.ts';
 export {
   EMPTY_REQUEST_LOG,
   keptRequestLog,

@@ -1,6 +1,7 @@
 // `stormglass retry` and `stormglass cancel`: for the runs that are named, or for all that match a filter.
 import { EXIT_CODES, failureOf, refused, wrongUsage } from '../base/command-failure.mjs';
 import { print, remark } from '../base/output.mjs';
+import { mismatchOf, tableOf } from './mismatch.mjs';
 import { renamedOf } from './move.mjs';
 import { findRuns, pathOfRun, relativesOf, statusesOf } from './run-list.mjs';
 import { counted, DRY_RUN } from './send-bundle.mjs';
@@ -15,6 +16,7 @@ import { counted, DRY_RUN } from './send-bundle.mjs';
  * @property {string} [retriedBy]
  * @property {string} [status] of the retry, or else of the run
  * @property {Problem | undefined} [error] makes the command fail
+ * @property {import('./mismatch.mjs').Mismatch | undefined} [mismatch] at which the retry has stopped
  * @typedef {object} Action
  * @property {'retried' | 'cancelled'} done
  * @property {readonly string[]} statuses those that `--status` may have
@@ -113,7 +115,8 @@ async function retryOne(call, run) {
   const [collection, name = ''] =
     run.dag === undefined ? ['functions', run.function] : ['dags', run.dag];
   const path = `/${collection}/${encodeURIComponent(name)}/invocations`;
-  const body = JSON.stringify({ rerun: { invocation: run.invocation, renamed } });
+  const onMismatch = options.send ? 'send' : undefined;
+  const body = JSON.stringify({ rerun: { invocation: run.invocation, renamed }, onMismatch });
   // Accepted, so that the retry goes on if this command ends.
   const answer = await server.send('POST', path, body, { prefer: 'respond-async' });
   /** @type {{ invocation: string }} */
@@ -121,7 +124,15 @@ async function retryOne(call, run) {
   if (options.async) return { outcome: 'retried', retriedBy, detail: `Its retry is ${retriedBy}.` };
   const next = await followWhile(call, retriedBy, (one) => one.status === 'running');
   const detail = `Its retry ${retriedBy} ${stateOf(next)}${next.error ? `: ${next.error.detail}` : '.'}`;
-  return { outcome: 'retried', retriedBy, status: next.status, detail, error: next.error };
+  const mismatch = await mismatchOf(server, next);
+  return {
+    outcome: 'retried',
+    retriedBy,
+    status: next.status,
+    detail,
+    error: next.error,
+    mismatch,
+  };
 }
 
 /**
@@ -249,6 +260,7 @@ async function changeRuns(call, action) {
       await print(
         json ? JSON.stringify({ ...told, isDryRun }) : text.replaceAll(/\s*\n\s*/gu, ' ').trimEnd(),
       );
+      if (!json && told.mismatch?.earlier !== undefined) await remark(tableOf(told.mismatch));
       if (stops.length > 0) return;
     }
   };

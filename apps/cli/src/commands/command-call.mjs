@@ -165,6 +165,7 @@ earlier retry goes on or has succeeded. The command waits until each retry has e
       '--functions': 'with --all: also the accepted runs of single functions',
       '--renamed OLD=NEW': 'a node has another id now; OLD= says that it is gone',
       '--async': 'do not wait for the retries',
+      '--send': 'let requests leave that do not fit those of the failed run',
       '--dry-run': 'count the runs, but change nothing',
     },
   },

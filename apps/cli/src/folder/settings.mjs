@@ -19,6 +19,7 @@ export const SETTING_NAMES = [
   'objective',
   'onFailure',
   'limits',
+  'onMismatch',
   'needs',
   'streamFetch',
   'keepWarm',

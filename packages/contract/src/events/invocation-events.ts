@@ -100,4 +100,6 @@ export const invocationFinished = z.object({
   family: z.string().optional(),
   /** For a handler with the port `requests`, as JSON text of no public format. Empty if it is not kept. */
   requestLog: z.string().optional(),
+  /** For a retry: the keyed requests that it may repeat, as JSON text of no public format. */
+  keyedRequests: z.string().optional(),
 });

@@ -53,6 +53,28 @@ const requestEffect = z.object({
 });
 export type RequestEffect = z.infer<typeof requestEffect>;
 
+/** A request with an idempotency key. Its texts are cut after 2,000 characters. */
+const keyedRequest = z.object({
+  node: z.string(),
+  method: z.string(),
+  url: z.string(),
+  idempotencyKey: z.string(),
+  /** Absent if it is no text, or was not kept. */
+  body: z.string().optional(),
+  /** That of its response. */
+  status: z.number().optional(),
+});
+
+/** The request at which a run has stopped with `retry-does-not-fit`, beside the one that it does not fit. */
+const requestMismatch = z.object({
+  /** `moved`: the same content under another key. `reused-key`: the reverse. `unknown`: there is no `earlier`. */
+  kind: z.string(),
+  earlier: keyedRequest.optional(),
+  stopped: keyedRequest,
+  remedy: z.string(),
+});
+export type RequestMismatch = z.infer<typeof requestMismatch>;
+
 export const invocationEffects = z.object({
   invocation: z.string(),
   /** The run's family, oldest first, as far as the history has it. */
@@ -71,6 +93,7 @@ export const invocationEffects = z.object({
   dropped: z.array(writeEffect),
   /** The requests of the whole family. Those for which a retry asks come first. */
   requests: z.array(requestEffect),
+  mismatch: requestMismatch.optional(),
   /** The entries beyond the first 200 of each list. */
   omitted: z.object({ committed: z.number(), dropped: z.number(), requests: z.number() }),
   /** One sentence each: why there may be more writes, or more requests, than the lists have. */

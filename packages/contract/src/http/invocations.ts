@@ -12,6 +12,7 @@ import { functionDetail } from './functions.ts';
 import { problem } from './problem.ts';
 import { mockResponse } from './recorded-response.ts';
 import { heldBy } from './run-limits.ts';
+import { onMismatch } from './settings.ts';
 
 const CONCURRENT_RUNS_MAX = 8;
 const MOCK_RESPONSES_MAX = 200;
@@ -27,6 +28,8 @@ const options = {
   trace: z.enum(['full', 'off']).optional(),
   /** The trace has up to 256 KB of each node's arguments and result, in place of 2,000 characters. */
   keepResults: z.boolean().optional(),
+  /** In place of the setting of the function or the DAG. */
+  onMismatch,
 };
 
 /** Definitions that only this run uses, in place of the published ones of their names. */

@@ -9,6 +9,7 @@ import {
   editions,
   type FunctionSettings,
   LABEL_PATTERN,
+  mismatchRules,
   type TriggerSettings,
 } from '@stormglass/core';
 import { onFailure, shownOnFailure } from './on-failure.ts';
@@ -37,6 +38,11 @@ export const edition = z
   .optional()
   .describe('Chooses better defaults than those of earlier releases.');
 
+export const onMismatch = z
+  .enum(mismatchRules)
+  .optional()
+  .describe('Whether a keyed request leaves that does not fit an earlier attempt of its run.');
+
 /** A warning of saving. That of a declaration which can never take effect has an `id`. */
 export const declarationWarning = z.object({ id: z.string().optional(), detail: z.string() });
 
@@ -45,6 +51,7 @@ export const dagSettings = {
   objective: objective.optional(),
   onFailure: onFailure.optional(),
   limits: runLimits.optional(),
+  onMismatch,
 } satisfies ShapeOf<DagSettings>;
 
 export const functionSettings = {
@@ -102,6 +109,7 @@ export const shownDagSettings = {
   objective: shownObjective.optional(),
   onFailure: shownOnFailure.optional(),
   limits: shownLimits.optional(),
+  onMismatch: z.enum(mismatchRules).optional(),
 } satisfies ShapeOf<DagSettings>;
 
 export const shownFunctionSettings = {

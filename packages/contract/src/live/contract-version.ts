@@ -70,13 +70,14 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     Exclusive projects, the list of projects, the usage of a prefix, and forgetting.
  * 22: the release 1.2.0.
  *     A watch of traffic may ask for the `lastTraffic`, and then learns when that `stoppedAt`.
- *     A function, a DAG and a trigger may have an `edition`, a function `annotations`, and a trigger `open`.
  *     A function, a DAG and a trigger may have an `edition`, a function `annotations` and `locked`, and a
  *     trigger `open`, `publicAddress` and `decodeCharset`. A warning may have an `id`. An index may say
  *     `readsBrackets`.
  *     The condition `clock-off`; the cluster's `files`.
  *     Forgetting takes `own`, and tells what is `gone` and `kept`.
  *     A round has `code`, and its taps `worker`, `isHit`, `conflicts` and `isAlone`.
+ *     A function, a DAG and a request to run may have `onMismatch`. The end of a failed run has its
+ *     `keyedRequests`, and its effects the `mismatch` at which it has stopped.
  */
 export const CONTRACT_VERSION = 22;
 

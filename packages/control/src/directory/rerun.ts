@@ -20,6 +20,8 @@ import {
   type GivenOutcomes,
   isSafeRequest,
   parseKeptGiven,
+  UNKNOWN_KEYED_REQUESTS,
+  withDryRunRequests,
   withSegmentRequests,
 } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -140,14 +142,28 @@ export function withSentBy(
   dryRun: RunRecord,
   events: readonly EventRecord[],
 ): PastRun {
-  const { senders = [], requestLog } = past;
+  const { senders = [], requestLog, keyedRequests } = past;
+  const { keyedRequests: own } = events.findLast((one) => one.kind === 'invocation.finished') ?? {};
   // A retry has begun with the log of the run before it.
   const isToAdd = requestLog?.includes(`"invocation":"${dryRun.id}"`) === false;
   return {
     ...past,
     senders: [...new Set([...senders, ...sendersIn(events)])],
     requestLog: isToAdd ? requestLogOf(dryRun, events, requestLog) : requestLog,
+    keyedRequests:
+      own === undefined ? keyedRequests : withDryRunRequests(keyedRequests, dryRun.id, own),
   };
+}
+
+/** A run of an earlier release has kept none, and the trace of any run may be off or lost. */
+function keyedRequestsOf(
+  { attempts }: RunRecord,
+  events: readonly EventRecord[],
+): string | undefined {
+  const end = events.findLast((event) => event.kind === 'invocation.finished');
+  if (end === undefined) return attempts > 0 ? UNKNOWN_KEYED_REQUESTS : undefined;
+  const last = events.filter((one) => one.kind === 'fetch.finished' && one.segment === end.segment);
+  return end.keyedRequests ?? (sendersIn(last).length > 0 ? UNKNOWN_KEYED_REQUESTS : undefined);
 }
 
 /** Only the last attempt of each segment counts. */
@@ -187,6 +203,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     family: end?.family,
     senders: sendersIn(events),
     requestLog: end && hasRunFailed(run) ? end.requestLog || requestLogOf(run, events) : undefined,
+    keyedRequests: hasRunFailed(run) ? keyedRequestsOf(run, events) : undefined,
     isRolledBack: end?.error?.type === 'rolled-back',
     ...(run.outputField === 'error' &&
       afterCommit.safeParse(jsonOrNothing(run.output.join(''))).success && { hasCommitted: true }),

@@ -517,9 +517,9 @@ export class RunDirectory {
       return isKnown ? { given: new Map(), requestLog: EMPTY_REQUEST_LOG } : {};
     }
     // The paths in all of these are those of the run before.
-    const { given, family, senders, dags, requestLog } =
+    const { given, family, senders, dags, requestLog, keyedRequests } =
       (await this.findPast(related.retryOf)) ?? {};
-    return { given, family, senders, dags, requestLog };
+    return { given, family, senders, dags, requestLog, keyedRequests };
   }
 
   #withEarlyPin(run: RunRecord): RunRecord {

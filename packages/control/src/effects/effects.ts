@@ -1,12 +1,18 @@
 /**
  * The effects of a run and its family, read from their traces. Where those have gaps, it says so.
  */
-import { type InvocationEffects, invocationEffects, isRiskyToRepeat } from '@stormglass/contract';
+import {
+  type InvocationEffects,
+  type RequestMismatch,
+  invocationEffects,
+  isRiskyToRepeat,
+} from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import * as z from 'zod';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { isoTimeOf } from '../service/calendar.ts';
 import { requestsOf, whyRequestsUnknown } from './requests.ts';
+import { parseKeyedRequests } from '@stormglass/runtime';
 import { type Family, jsonOrNothing, type TracedRun } from './traced-run.ts';
 import { writesOf } from './writes.ts';
 
@@ -35,6 +41,16 @@ function whyWritesUnknown(traced: TracedRun): string | undefined {
     (one) => one.kind === 'events.omitted' && one.writes + (one.calls ?? 0) > 0,
   );
   return missing ?? (isCut ? 'Its trace leaves out some calls or writes.' : undefined);
+}
+
+function mismatchOf(traced: TracedRun | undefined): RequestMismatch | undefined {
+  const end = traced?.events.findLast((event) => event.kind === 'invocation.finished');
+  const { stopped } =
+    end?.error?.type === 'retry-does-not-fit' ? parseKeyedRequests(end.keyedRequests) : {};
+  if (stopped === undefined) return undefined;
+  const { kind, earlier, request, remedy } = stopped;
+  const shown = ({ call: node, ...parts }: NonNullable<typeof earlier>) => ({ node, ...parts });
+  return { kind, earlier: earlier && shown(earlier), stopped: shown(request), remedy };
 }
 
 export function effectsOf(invocation: InvocationId, family: Family): InvocationEffects {
@@ -71,6 +87,7 @@ export function effectsOf(invocation: InvocationId, family: Family): InvocationE
     committed: committed.slice(0, LISTED_MAX),
     dropped: dropped.slice(0, LISTED_MAX),
     requests: requests.slice(0, LISTED_MAX),
+    mismatch: mismatchOf(soFar.at(-1)),
     omitted: { committed: beyond(committed), dropped: beyond(dropped), requests: beyond(requests) },
     unknown: {
       writes: lacksEarlier ? FORGOTTEN : firstReason(soFar, whyWritesUnknown),

@@ -2,11 +2,17 @@
  * The facts in the records of a segment, for a run that goes on or ends while no scheduler has it.
  */
 import type { InvocationId } from '@stormglass/core';
-import type { SegmentRequests, SentKeys } from '@stormglass/runtime';
+import type { ResponseRecord, SegmentRequests, SentKeys } from '@stormglass/runtime';
 
 export interface SegmentFacts {
   readonly sentBy: (segment: InvocationId) => SentKeys | undefined;
   readonly requestsOf: (segment: InvocationId) => SegmentRequests | undefined;
+  /** The records of its keyed requests, and the number of its next try if it has any. */
+  readonly keyedOf: (
+    segment: InvocationId,
+  ) =>
+    | { readonly all: readonly ResponseRecord[]; readonly nextTry: number | undefined }
+    | undefined;
   /** The path of a shielded node that the segment has begun. */
   readonly shieldOf: (segment: InvocationId) => string | undefined;
 }

@@ -1,9 +1,11 @@
 /**
  * The stored records of an accepted invocation: its request or answer, and the responses to its `fetch`.
  */
-import { allLevels } from '@stormglass/core';
+import { allLevels, mismatchRules } from '@stormglass/core';
 import {
   hold,
+  keyedRequest,
+  requestClaim,
   type ResponseRecord,
   storedAnswer,
   storedDag,
@@ -37,6 +39,8 @@ export const trialFields = {
   firstRun: z.string().optional(),
   family: z.string().optional(),
   requestLog: z.string().optional(),
+  keyedRequests: z.string().optional(),
+  onMismatch: z.enum(mismatchRules).optional(),
   depth: z.number().optional(),
   on5xx: z.enum(['roll-back', 'warn']).optional(),
   on4xx: z.enum(['roll-back', 'warn']).optional(),
@@ -266,8 +270,11 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
         )
         .readonly()
         .optional(),
+      keyed: z.object({ attempt: z.string(), request: keyedRequest }).optional(),
     })
     .optional(),
+  claim: requestClaim.optional(),
+  isUnheard: z.boolean().optional(),
   shield: z.string().optional(),
   returned: z.object({ node: z.string(), value: z.string() }).optional(),
   outcome: z.discriminatedUnion('type', [

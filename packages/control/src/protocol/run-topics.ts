@@ -131,6 +131,8 @@ const pastRun = z.object({
   senders: z.array(z.string()).optional(),
   /** For a failed run: the log of its requests; absent if the history lacks some of them. */
   requestLog: z.string().optional(),
+  /** For a failed run: the keyed requests that its retry may repeat. */
+  keyedRequests: z.string().optional(),
   /** The trigger that has started the first run of its family. */
   trigger: z.string().optional(),
   /** The newest run of its family, if it has been retried. */
@@ -288,6 +290,7 @@ const assignment = z.object({
   isCancelled: z.boolean(),
   /** The controller has responses to requests that it sent before. */
   hasResponses: z.boolean().optional(),
+  tryNumber: z.number().optional(),
   shield: z.string().optional(),
 });
 export type Assignment = z.infer<typeof assignment>;

@@ -49,6 +49,7 @@ export interface BoundGiven {
   readonly firstRun: string | undefined;
   readonly family: BoundRequest['family'];
   readonly requestLog: BoundRequest['requestLog'];
+  readonly keyedRequests: BoundRequest['keyedRequests'];
   /** Set if the new run joins that family. */
   readonly related: BoundRequest['related'];
   readonly responseRules: ResponseRules | undefined;
@@ -350,6 +351,7 @@ function bindEarlier(
     firstRun,
     family: fitted?.value.family,
     requestLog: retried && requestLogOf(context, dag, retried),
+    keyedRequests: retried?.keyedRequests,
     related: isInFamily
       ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
       : undefined,

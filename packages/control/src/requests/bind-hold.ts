@@ -120,9 +120,13 @@ export async function bindHold(
   const first = lender ? await runs.find(lender) : undefined;
   const family = first === undefined ? own : await traces.familyOf(first);
   const traced = own.runs.find(({ run }) => run.id === invocation);
+  const newest = send === undefined ? undefined : family.runs.at(-1)?.run;
+  const past = newest && (await runs.findPast(newest.id));
   return succeed({
     ...request,
     ...(traced && keysOf(request, traced, options)),
+    // Only the one request that leaves is judged.
+    keyedRequests: past?.keyedRequests,
     hold: { mocks, recorded: await recordedIn(traces, family), send },
   });
 }

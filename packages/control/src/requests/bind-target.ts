@@ -5,6 +5,7 @@ import {
   type ConsistencyLevel,
   fail,
   invocationLevel,
+  type MismatchRule,
   type Result,
   succeed,
 } from '@stormglass/core';
@@ -26,6 +27,7 @@ export interface RunOptions {
   readonly timeoutMs?: number | undefined;
   readonly trace?: 'full' | 'off' | undefined;
   readonly keepResults?: boolean | undefined;
+  readonly onMismatch?: MismatchRule | undefined;
 }
 
 type Bind = (
@@ -58,6 +60,7 @@ const requestOf = (
   timeoutMs: options.timeoutMs ?? (target.kind === 'dag' ? target.dag.timeoutMs : undefined),
   trace: options.trace !== 'off',
   keepsResults: options.keepResults,
+  ...(options.onMismatch && { onMismatch: options.onMismatch }),
 });
 
 const withEarlierRun = (
@@ -70,6 +73,7 @@ const withEarlierRun = (
   firstRun: given.firstRun,
   family: given.family,
   requestLog: given.requestLog,
+  keyedRequests: given.keyedRequests,
   related: given.related,
   ...given.responseRules,
 });

@@ -27,9 +27,23 @@ import {
 import { ReplacedBudget } from '../log/replaced-budget.ts';
 import { BUG } from '../runs/invocation-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import { KeyedRecords } from './keyed-records.ts';
 
 const PREFIX = RECORDS.responses.prefix;
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
+
+type Keyed = NonNullable<NonNullable<ResponseRecord['intent']>['keyed']>;
+
+const changeKeyed = ({ attempt, request }: Keyed, change: (text: string) => string): Keyed => ({
+  attempt,
+  request: {
+    ...request,
+    url: change(request.url),
+    host: change(request.host),
+    idempotencyKey: change(request.idempotencyKey),
+    body: request.body && change(request.body),
+  },
+});
 
 function changeTexts(given: ResponseRecord, change: (text: string) => string): ResponseRecord {
   const { outcome, unsafe, intent, returned } = given;
@@ -38,7 +52,12 @@ function changeTexts(given: ResponseRecord, change: (text: string) => string): R
     ...(unsafe && { unsafe: { ...unsafe, host: change(unsafe.host) } }),
     ...(returned && { returned: { ...returned, value: change(returned.value) } }),
     ...(intent && {
-      intent: { ...intent, url: change(intent.url), idempotencyKey: change(intent.idempotencyKey) },
+      intent: {
+        ...intent,
+        url: change(intent.url),
+        idempotencyKey: change(intent.idempotencyKey),
+        ...(intent.keyed && { keyed: changeKeyed(intent.keyed, change) }),
+      },
     }),
   };
   if (outcome.type === 'error')
@@ -105,6 +124,7 @@ interface KeptResponsesDependencies {
 interface Facts {
   readonly lists: SentLists;
   readonly requests: SentRequests;
+  readonly keyed: KeyedRecords;
   shield?: string | undefined;
 }
 
@@ -144,6 +164,10 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
 
   requestsOf(id: InvocationId): SegmentRequests | undefined {
     return this.#facts.get(id)?.requests.all();
+  }
+
+  keyedOf(id: InvocationId): KeyedRecords | undefined {
+    return this.#facts.get(id)?.keyed;
   }
 
   shieldOf(id: InvocationId): string | undefined {
@@ -217,10 +241,15 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   }
 
   #noteFacts(id: InvocationId, records: readonly ResponseRecord[]): void {
-    const facts = this.#facts.get(id) ?? { lists: new SentLists(), requests: new SentRequests() };
+    const facts = this.#facts.get(id) ?? {
+      lists: new SentLists(),
+      requests: new SentRequests(),
+      keyed: new KeyedRecords(),
+    };
     this.#facts.set(id, facts);
     facts.lists.noteSaved(records);
     facts.requests.note(records);
+    facts.keyed.note(records);
     facts.shield ??= records.find(({ shield }) => shield !== undefined)?.shield;
   }
 

@@ -16,6 +16,7 @@ import {
   keptRequestLog,
   type LoadedParts,
   type MachinePeer,
+  NO_KEYED_REQUESTS,
   PARTS_UNAVAILABLE,
   type StoreEntry,
 } from '@stormglass/runtime';
@@ -26,6 +27,7 @@ import type { RunRecorder } from '../ports/run-history.ts';
 import type { SegmentFacts } from '../ports/segment-facts.ts';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
+import { accountOf } from '../responses/keyed-records.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Schedulers } from './assigner.ts';
@@ -138,6 +140,10 @@ export class AcceptedRuns {
       const log = this.handlers.requestLogAfter(run, answer);
       return log && masking.seal(log);
     };
+    const keyedRequestsOf: Circumstances['keyedRequestsOf'] = (run, answer) => {
+      const text = this.#accountOf(run, answer)?.text();
+      return text && masking.seal(text);
+    };
     this.notices = new FailureNotices(cluster);
     const noticeOf: Circumstances['noticeOf'] = (run, last) =>
       this.notices.ofAccepted(run, () => ({
@@ -153,6 +159,7 @@ export class AcceptedRuns {
       isShielded,
       handlerOf,
       requestLogOf,
+      keyedRequestsOf,
       noticeOf,
     };
     this.table = new RunTable({
@@ -294,6 +301,7 @@ export class AcceptedRuns {
       isLater ? waiting.segmentAtMs : undefined,
       startedAtMs,
     );
+    if (type === 'recalled') this.#markRecalled(run, answer);
     const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
     return this.table.send(id, {
       type,
@@ -385,6 +393,7 @@ export class AcceptedRuns {
         ...segmentRequestOf(this.#deps, run, program),
         requestLog: this.handlers.requestLogBefore(run),
         shield: this.#deps.facts?.shieldOf(segmentIdOfRun(run)),
+        tryNumber: this.#deps.facts?.keyedOf(segmentIdOfRun(run))?.nextTry,
       };
       const sent = this.limits.takesTurns(run) ? withFreshSession(request) : request;
       return { run, reply: schedulers.send(machine, sent, segment) };
@@ -467,16 +476,16 @@ export class AcceptedRuns {
         return undefined;
       case 'end': {
         const { answer, first, isUntold } = effect;
-        const given = answer.failure && this.#givenForRetry(before, effect.checkpoint);
+        const { checkpoint } = effect.committed ?? {};
+        const given = answer.failure && this.#givenForRetry(before, checkpoint);
         if (isUntold)
           emit({
             ...finishedEvent(segment, cluster.space, answer),
             ...given,
             ...(answer.failure && keptFamily(request?.family, this.#deps.facts?.sentBy(segment))),
+            ...(answer.failure && this.#keyedForRetry(before, effect)),
             ...(answer.failure &&
-              keptRequestLog(
-                this.handlers.requestLogAfter(before, { ...answer, checkpoint: effect.checkpoint }),
-              )),
+              keptRequestLog(this.handlers.requestLogAfter(before, { ...answer, checkpoint }))),
           });
         const { related, times } = after.saved;
         const started = { ...recordOf(masking, before), related, times };
@@ -505,6 +514,35 @@ export class AcceptedRuns {
     }
     masking.endRun(id);
     onSegmentEnded?.(segment);
+  }
+
+  #accountOf(run: Run, end: Parameters<typeof accountOf>[2]): ReturnType<typeof accountOf> {
+    const { masking, facts } = this.#deps;
+    const { keyedRequests: earlier } = run.saved.request ?? {};
+    return accountOf(
+      earlier && masking.unseal(earlier),
+      facts?.keyedOf(segmentIdOfRun(run))?.all,
+      end,
+    );
+  }
+
+  /** The scheduler that has committed this answer may not have lived to mark its run. */
+  #markRecalled(run: Run, answer: InvocationAnswer): void {
+    const { cluster } = this.#deps;
+    const { invocation, attempts: attempt, workers: [worker = ''] = [] } = answer;
+    const { request, isDryRun } = run.saved;
+    if (request?.trace !== true || isDryRun === true || invocation !== segmentIdOfRun(run)) return;
+    const space = boundsOf(cluster) && cluster.space;
+    for (const line of this.#accountOf(run, answer)?.warnings() ?? [])
+      cluster.emit({ kind: 'log', space, invocation, attempt, worker, level: 'warn', ...line });
+  }
+
+  /** The field `keyedRequests` for the end of a failed run. */
+  #keyedForRetry(run: Run, { answer, committed }: Extract<Effect, { type: 'end' }>) {
+    const text = this.#accountOf(run, committed ?? answer)?.text();
+    return (
+      (text !== undefined || this.hasSent(run)) && { keyedRequests: text ?? NO_KEYED_REQUESTS }
+    );
   }
 
   /** A retry must not go on with a mark in place of a secret's value. */

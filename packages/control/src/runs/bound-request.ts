@@ -35,6 +35,7 @@ export interface BoundRequest extends Omit<
   | 'identity'
   | 'earlier'
   | 'hasResponses'
+  | 'tryNumber'
   | 'shield'
   | 'recordsOnlyWrites'
   | 'secrets'
@@ -93,6 +94,7 @@ export function savedOf(
     identity,
     ...(given && { given }),
     ...(requestLog && { requestLog }),
+    ...(options.keyedRequests && { keyedRequests: seal(options.keyedRequests) }),
   };
   return {
     id,
@@ -178,6 +180,7 @@ export function segmentRequestOf(
     ...requestOf(surroundings, segmentIdOfRun(run), bound, request.identity),
     program,
     isAccepted: true,
+    keyedRequests: request.keyedRequests && surroundings.masking.unseal(request.keyedRequests),
     earlier:
       failure && attempts > 0 ? { attempts, cause: failure.detail, lostValidations } : undefined,
   };
@@ -217,7 +220,7 @@ export function forClient(
   acceptedAtMs = Infinity,
 ): CallAnswer {
   const { invocation, consistency, attempts, durationUs, failure, workers, checkpoint } = answer;
-  const { lostValidations, watched } = answer;
+  const { lostValidations, tryNumber, watched } = answer;
   const results: InvocationAnswer['results'] = new Map();
   let sessionToken = '';
   // The result of a run that is rolled back is still the response of its endpoint.
@@ -237,6 +240,7 @@ export function forClient(
     ...(answer.hasOtherSinks === true && { hasOtherSinks: true }),
     ...(checkpoint && { checkpoint }),
     ...(lostValidations !== undefined && { lostValidations }),
+    ...(tryNumber !== undefined && { tryNumber }),
     ...(watched && { watched }),
     sessionToken,
     failure,

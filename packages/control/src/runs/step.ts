@@ -156,8 +156,8 @@ export type Effect =
       readonly first: InvocationAnswer | undefined;
       /** No scheduler has told the trace of this end. */
       readonly isUntold: boolean;
-      /** The checkpoint that a cancelled segment has committed. A retry goes on from there. */
-      readonly checkpoint?: GivenOutcomes | undefined;
+      /** The answer of a cancelled segment that has committed a checkpoint. A retry goes on from there. */
+      readonly committed?: InvocationAnswer | undefined;
     }
   /** No stored record leads to the segment any more, so storage may drop its answer. */
   | { readonly type: 'discard' };
@@ -188,6 +188,8 @@ export interface Circumstances {
   readonly isShielded: (run: Run) => boolean;
   /** The sealed log of the run's requests after this checkpoint, if its handler takes them. */
   readonly requestLogOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
+  /** The sealed text of the keyed requests that this checkpoint leaves to the next segment, if any. */
+  readonly keyedRequestsOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
   /** The notice for the failure triggers, if one of them takes this end of the run. */
   readonly noticeOf: (run: Run, last: InvocationAnswer) => SavedNotice | undefined;
   /**
@@ -521,7 +523,13 @@ function conclude(
     effects: [
       ...(handler ? [{ type: 'handle', handler } as const] : []),
       ...(told?.effects ?? []),
-      { type: 'end', answer: last, first, isUntold, checkpoint: isOwn ? checkpoint : undefined },
+      {
+        type: 'end',
+        answer: last,
+        first,
+        isUntold,
+        committed: isOwn ? checkpoint && answer : undefined,
+      },
     ],
   };
   const ends = last.failure && !handler ? unusedValuesOf(run, now) : undefined;
@@ -577,6 +585,7 @@ function passCheckpoint(
     on4xx: undefined,
     warnings: undefined,
     requestLog: now.requestLogOf(run, answer),
+    keyedRequests: now.keyedRequestsOf(run, answer),
   };
   const { given, kept } = atCheckpoint(progressOf(saved), checkpoint);
   const { parts, left } = spillResults(given, segment);

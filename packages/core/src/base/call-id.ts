@@ -14,6 +14,8 @@ export interface CallId {
   readonly name: string;
   /** The innermost item of a list that the call is, or lies in. */
   readonly item?: ListItem | undefined;
+  /** The path of the outermost call that has a `retry`, if it is such a call or lies in one. */
+  readonly retriedIn?: string | undefined;
 }
 
 export interface ListItem {
@@ -39,6 +41,7 @@ export const callIdOf = (node: NodeId): CallId => ({
   retry: 0,
   name: node,
   item: undefined,
+  retriedIn: undefined,
 });
 
 /**
@@ -51,11 +54,16 @@ export const nestedCallId = (outer: CallId, part: string, item = outer.item): Ca
   retry: 0,
   name: outer.name + part,
   item,
+  retriedIn: outer.retriedIn,
 });
 
 /** @param first the call before any retry */
-export const retriedCallId = (first: CallId, retry: number): CallId =>
-  retry === 0 ? first : { ...first, retry, name: `${first.name}~${retry}` };
+export const retriedCallId = (first: CallId, retry: number): CallId => ({
+  ...first,
+  retry,
+  name: retry === 0 ? first.name : `${first.name}~${retry}`,
+  retriedIn: first.retriedIn ?? first.path,
+});
 
 export const pathOfCallName = (name: string): string => name.replaceAll(/~\d+/gu, '');
 

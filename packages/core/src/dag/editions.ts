@@ -16,6 +16,10 @@ export type OpenedPorts = '*' | readonly string[];
 export const annotationRules = ['convert', 'endpoints', 'ignore'] as const;
 export type AnnotationRule = (typeof annotationRules)[number];
 
+/** The fate of a keyed request that does not fit an earlier one of its run: it stays back, or it leaves. */
+export const mismatchRules = ['stop', 'send'] as const;
+export type MismatchRule = (typeof mismatchRules)[number];
+
 type Strictness = 'warn' | 'fail';
 
 /** The settings whose default depends on the edition. */
@@ -35,6 +39,7 @@ interface EditionSettings {
   readonly annotations: AnnotationRule;
   /** A value that JSON would change, and a hash of a secret's placeholder. */
   readonly inexactValues: Strictness;
+  readonly onMismatch: MismatchRule;
   /** A deploy of a declaration that can never take effect. */
   readonly ineffectiveDeclarations: Strictness;
 }
@@ -149,6 +154,17 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
       "A Decimal that would lose digits, two keys that are one in JSON, and a hash of a secret's placeholder raise an error.",
       "A Decimal that loses digits, two keys that are one in JSON, and a hash of a secret's placeholder only log a warning.",
     ],
+  },
+  onMismatch: {
+    of: ['function', 'dag'],
+    before: 'send',
+    since: 2027,
+    value: 'stop',
+    texts: [
+      'A request that does not fit an earlier attempt of its run does not leave.',
+      'A request that does not fit an earlier attempt of its run leaves, and the run is marked.',
+    ],
+    otherwise: '"onMismatch": "send"',
   },
   ineffectiveDeclarations: {
     of: ['folder'],

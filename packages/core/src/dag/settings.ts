@@ -5,7 +5,7 @@
 import type { DagName, FunctionName } from '../base/ids.ts';
 import { canonicalJson } from '../text/canonical-json.ts';
 import { compareTexts } from '../text/text-order.ts';
-import type { AnnotationRule } from './editions.ts';
+import type { AnnotationRule, MismatchRule } from './editions.ts';
 
 /** A limit for one percentile of the latency. With a `rate`, in calls a second, it is an SLA. */
 export interface Objective {
@@ -39,6 +39,8 @@ export interface DagSettings {
   readonly objective?: Objective | undefined;
   readonly onFailure?: OnFailure | undefined;
   readonly limits?: RunLimit[] | undefined;
+  /** Holds for the runs whose target it is. */
+  readonly onMismatch?: MismatchRule | undefined;
 }
 
 export interface FunctionSettings extends DagSettings {
@@ -79,6 +81,7 @@ export const settingTable: Readonly<Record<SettingName, Setting>> = {
   objective: { label: 'objective', since: 15 },
   onFailure: { label: 'on failure', since: 20 },
   limits: { label: 'limit', since: 20 },
+  onMismatch: { label: 'on mismatch', since: 22 },
   needs: { label: 'needs', since: 15, isUnordered: true },
   streamFetch: { label: 'stream fetch', since: 21 },
   keepWarm: { label: 'keep warm', since: 21 },

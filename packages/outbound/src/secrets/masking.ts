@@ -26,7 +26,12 @@ import {
   spellingsOf,
   tracesOf,
 } from '@stormglass/core';
-import type { ArgumentMap, InvocationAnswer, ReadableSecrets } from '@stormglass/runtime';
+import {
+  type ArgumentMap,
+  type InvocationAnswer,
+  maskKeyedRequests,
+  type ReadableSecrets,
+} from '@stormglass/runtime';
 import type { OpenSecret, Secrets } from './secrets.ts';
 
 type SecretsToMask = Pick<Secrets, 'opened' | 'placeholderOf' | 'isCurrent' | 'whenCurrent'>;
@@ -98,9 +103,10 @@ function maskFields(
     // A retry must not go on with masked values.
     if (field === 'given' || field === 'requestLog') return '';
     if (JSON_FIELDS.has(field)) return masks.reduce((json, mask) => mask.inJson(json), value);
-    return TEXT_FIELDS.has(field)
-      ? masks.reduce((text, mask) => mask.inText(text, true), value)
-      : value;
+    const hide = (whole: string): string =>
+      masks.reduce((text, mask) => mask.inText(text, true), whole);
+    if (field === 'keyedRequests') return maskKeyedRequests(value, hide, !bodies);
+    return TEXT_FIELDS.has(field) ? hide(value) : value;
   }
   if (Array.isArray(value)) return value.map((item) => maskFields(item, field, masks, bodies));
   if (typeof value !== 'object' || value === null) return value;

@@ -137,6 +137,9 @@ interface CallInput {
   readonly decoded?: DecodedValues | undefined;
 }
 
+/** The failures of a request that has not left, and that has no answer. */
+const UNSENT: ReadonlySet<Failure['type']> = new Set(['request-held', 'retry-does-not-fit']);
+
 export class CallRunner {
   readonly #options: CallRunnerOptions;
   readonly #cloud: CloudApi;
@@ -453,7 +456,7 @@ export class CallRunner {
         if (isAwaited) call.timer.end(waitOf(request));
         if (call.onSettled !== undefined) return;
         // A `catch` or an error edge would take it for the service's answer.
-        if (answer.status === 'refused' && answer.failure.type === 'request-held')
+        if (answer.status === 'refused' && UNSENT.has(answer.failure.type))
           this.failRun(call, this.#failed(run, answer.failure).failure);
         else reply(answer);
       },

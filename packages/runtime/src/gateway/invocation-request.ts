@@ -25,6 +25,7 @@ export type RunOptions = Omit<
   | 'isAccepted'
   | 'earlier'
   | 'hasResponses'
+  | 'tryNumber'
   | 'shield'
 >;
 
@@ -53,6 +54,8 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     firstRun: request.firstRun,
     family: request.family,
     requestLog: request.requestLog,
+    keyedRequests: request.keyedRequests,
+    onMismatch: request.onMismatch,
     sharesTurn: request.sharesTurn,
     startedWith: request.startedWith,
   }) satisfies Record<keyof RunOptions, unknown>;

@@ -122,14 +122,16 @@ export class OutboundRequests {
       run?.abandonedBy(attempt) ?? [],
       run?.sent(),
       end.wantsRequests ? run?.requests() : undefined,
+      end.judged && run?.judgeEnd(end.judged, attempt),
     ]);
-    void told.then(([abandoned, sent, requests]) =>
+    void told.then(([abandoned, sent, requests, judged]) =>
       this.#ports.transport.send(SCHEDULER, {
         type: 'scheduler.outbound-ended',
         invocation,
         abandoned,
         ...(end.wantsSent && { sent: sent?.all() }),
         ...(requests && { requests }),
+        ...judged,
       }),
     );
   }
@@ -184,6 +186,15 @@ export class OutboundRequests {
         service,
         keeper: this.#keepers.get(space),
         tellOfSave: (saved, asker) => this.#tellOfSave(saved, asker),
+        timers: this.#ports.timers,
+        tellKeptBack: ({ from, request }, isKeptBack) =>
+          this.#ports.transport.send(from, { type: 'executor.kept-back', request, isKeptBack }),
+        onTaken: (attempt) =>
+          this.#ports.transport.send(SCHEDULER, {
+            type: 'scheduler.outbound-taken',
+            invocation,
+            attempt,
+          }),
         onRefused: (failure) =>
           this.#ports.transport.send(SCHEDULER, {
             type: 'scheduler.outbound-refused',

@@ -6,21 +6,25 @@
  * in its attempt. Its position among all requests would not do, since concurrent ones change their order.
  * The content of an unsafe request lacks its headers, where libraries put random keys, dates and signatures.
  */
-import { copyOfText, type Failure, MAIN_SPACE, must } from '@stormglass/core';
+import { type Failure, MAIN_SPACE, must } from '@stormglass/core';
 import { RECORDED_BYTES_MAX, type RunLimits, SAVED_RESPONSE_BYTES_MAX } from '../limits.ts';
 import type {
   FetchOrigin,
   FetchService,
+  Intent,
   OpenResponse,
   ResponseKeeper,
   ResponseRecord,
   SentRequest,
 } from '../ports/fetch-service.ts';
+import type { Timers } from '../ports/timers.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import type { JudgeTerms, KeyedRequest, RequestClaim } from '../protocol/values/keyed-requests.ts';
 import {
   fetchFailed,
   type FetchOutcome,
   type FetchRequest,
+  hostOfUrl,
   type InterruptedRequest,
   isSafeRequest,
   tracedPartsOf,
@@ -28,6 +32,8 @@ import {
 } from '../protocol/values/outbound.ts';
 import { answerInPlace } from './held-requests.ts';
 import { Intents } from './intents.ts';
+import { Questions } from './judge/questions.ts';
+import { recordOfClaim, RequestJudge, type Ruling } from './judge/request-judge.ts';
 import { StreamedBodies } from './streamed-bodies.ts';
 import { SentLists } from './sent-lists.ts';
 import { SentRequests } from './sent-requests.ts';
@@ -53,6 +59,10 @@ interface Entry {
   hasOutcome?: true;
   /** It has not been sent, or a fault has cut its stream. So nothing is recorded or answered. */
   isDropped?: true;
+  /** The call of a keyed request has ended before the outcome came. */
+  isUnheard?: true;
+  /** The outcome is recorded as it came. */
+  readonly isWhole?: boolean;
   readonly unsafe: UnsafeRequest | undefined;
 }
 
@@ -65,10 +75,14 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly onRefused: (failure: Failure) => void;
   /** Keeps telling `asker` that it waits for a save. A new attempt may take its place meanwhile. */
   readonly tellOfSave: (saved: Promise<unknown>, asker: () => Asker | undefined) => void;
+  readonly timers: Timers;
+  /** Tells a call that its request has not left so far, since it does not fit, or that it goes on. */
+  readonly tellKeptBack: (asker: Asker, isKeptBack: boolean) => void;
+  /** The attempt has to restart, since one of its calls has taken the response to another. */
+  readonly onTaken: (attempt: number) => void;
 }
 
 const RECORD_OVERHEAD_BYTES = 256;
-const HOST_LENGTH_MAX = 260;
 
 function sizeOf(outcome: FetchOutcome): number {
   if (outcome.type === 'error') return RECORD_OVERHEAD_BYTES + outcome.message.length;
@@ -87,10 +101,6 @@ const BOUNDARY = /^\s*multipart\/.*;\s*boundary="?([^";]+)/iu;
 const boundaryOf = ({ headers }: FetchRequest): string | undefined =>
   BOUNDARY.exec(headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '')?.[1];
 
-/** A URL may be a secret's placeholder as a whole, and then stands for its host. */
-const hostOf = ({ url }: FetchRequest): string =>
-  copyOfText((/^[^/]*\/\/(?:[^/?#]*@)?([^/?#]*)/u.exec(url)?.[1] ?? url).slice(0, HOST_LENGTH_MAX));
-
 /** These codes mean that the server has sent nothing, at least to the last host of a redirect. */
 const isRefused = (outcome: FetchOutcome | undefined): boolean =>
   outcome?.type === 'error' && outcome.code !== 'fetch-failed';
@@ -98,7 +108,10 @@ const isRefused = (outcome: FetchOutcome | undefined): boolean =>
 const isWhole = (outcome: FetchOutcome | undefined): outcome is FetchOutcome =>
   outcome !== undefined && (outcome.type === 'error' || outcome.isStreamed === undefined);
 
-/** Takes apart what `#nextKey` has joined. */
+const isAnswer = (outcome: FetchOutcome): boolean =>
+  outcome.type === 'response' && outcome.status < 500;
+
+/** Takes apart what `#keyOf` has joined. */
 function partsOfKey(key: string): { readonly earlier: number; readonly digest: string } {
   const [count, , ...digest] = key.split(' ');
   return { earlier: Number(count) - 1, digest: digest.join(' ') };
@@ -107,6 +120,11 @@ function partsOfKey(key: string): { readonly earlier: number; readonly digest: s
 const TOO_LARGE = 'its response was too large to record';
 const ABORTED = 'aborted it';
 const UNKNOWN = fetchFailed('The outcome of the request is unknown.');
+const UNSENT: FetchOutcome = {
+  type: 'error',
+  code: 'unsent',
+  message: 'The request has not left.',
+};
 
 export class RunRequests {
   readonly #options: RunRequestsOptions;
@@ -125,6 +143,13 @@ export class RunRequests {
   readonly #sent = new SentLists();
   readonly #requests = new SentRequests();
   #savedShield: Promise<boolean> | undefined;
+  /** The records from before, until the judge has them. */
+  #saved: readonly ResponseRecord[] = [];
+  /** Only a run with keyed requests has one. */
+  #judge: RequestJudge | undefined;
+  #questions = new Questions();
+  /** The fetches that wait for the judge, like `#unanswered`. */
+  readonly #keptBack = new Set<string>();
   /** By call, the last attempt that has been told of its interrupted requests. */
   readonly #toldIn = new Map<string, number>();
   #attempt = 0;
@@ -150,11 +175,15 @@ export class RunRequests {
     await this.#loaded;
     // The keeper may have given up on the records.
     if (this.#isCutShort) return undefined;
-    const { limits } = this.#options;
     if (asked.attempt > this.#attempt) this.#beginAttempt(asked.attempt);
-    const keys = this.#digestsOf(fetch.fetch).map((digest) => this.#nextKey(asked, digest));
-    const key = keys.find((one) => this.#entries.has(one)) ?? must(keys[0], 'a request has a key');
+    const digests = this.#digestsOf(fetch.fetch);
+    const keyed = this.#keyedOf(asked, fetch);
+    const settling = keyed && this.#keepBack(asked, keyed, digests);
+    if (settling !== undefined && !(await settling)) return undefined;
+    const key = this.#keyOf(asked, digests);
+    for (const digest of digests) this.#count(asked, digest);
     const known = this.#entries.get(key);
+    const { limits } = this.#options;
     if (known === undefined && this.#lastOrdinal >= limits.requests) {
       const message = `A run in this space may send ${limits.requests} requests.`;
       return { outcome: fetchFailed(message), isReplayed: false };
@@ -166,9 +195,17 @@ export class RunRequests {
     const named = asked.hold !== undefined && isUnsafe && { sendAs: key };
     const inPlace = known === undefined ? this.#answerInPlace(asked, fetch, key) : undefined;
     if (inPlace !== undefined) return { ...inPlace, ...named };
+    const ruling = isUnsafe ? this.#ruleOn(asked, fetch, keyed, known) : undefined;
+    if (ruling?.type === 'stop' || ruling?.type === 'restart' || ruling?.type === 'lend') {
+      const answer = await this.#answerByRuling(asked, key, ruling);
+      return answer && { ...answer, ...named };
+    }
     this.#hasSent ||= isUnsafe;
     if (isUnsafe) this.#sent.note(asked.node, fetch.items);
-    const entry = known ?? this.#send(key, asked, fetch);
+    const entry =
+      known ?? this.#send(key, asked, fetch, ruling?.type === 'send' ? ruling.keyed : undefined);
+    const claiming = ruling?.type === 'replay' ? this.#saveClaims(key, [ruling.claim]) : undefined;
+    this.#judge?.lookAgain();
     const { ordinal, outcome, opened } = entry;
     this.#unanswered.set(idOf(asked), key);
     const first = await (opened === undefined ? outcome : Promise.race([opened, outcome]));
@@ -176,11 +213,124 @@ export class RunRequests {
       const onRead = (): void => void (entry.isRead = true);
       this.#streamed.add(idOf(asked), { ordinal, open: first, outcome, onRead });
     } else this.#unanswered.delete(idOf(asked));
+    const isNews =
+      !isUnsafe && known === undefined && isAnswer('head' in first ? first.head : first);
+    const saving = isNews
+      ? this.#saveClaims(key, this.#judge?.onAsked(fetch.fetch.url, attempt))
+      : claiming;
+    if (saving !== undefined && !(await saving)) return undefined;
     if (this.#isCutShort || entry.isDropped === true) return undefined;
     if (entry.unsafe === undefined) this.#intents.noteSafe(asked.node, key);
+    if (!isUnsafe) this.#questions.note(asked.node, fetch.fetch.url);
     const interrupted = this.#untoldTo(asked);
     const answer = { ordinal, outcome: 'head' in first ? first.head : first, ...named };
     return { ...answer, isReplayed: known !== undefined, ...(interrupted && { interrupted }) };
+  }
+
+  #judgeBy(terms: JudgeTerms): RequestJudge {
+    this.#judge ??= new RequestJudge(terms, this.#saved, this.#options.timers);
+    this.#saved = [];
+    return this.#judge;
+  }
+
+  #keyedOf(
+    { judge: terms, node }: Asked,
+    { fetch: request, key }: Fetch,
+  ): KeyedRequest | undefined {
+    const judge = terms && this.#judgeBy(terms);
+    if (judge === undefined || key === undefined) return undefined;
+    const host = hostOfUrl(request.url);
+    const question = this.#questions.before(node, host);
+    const digestOf = (one: FetchRequest): string => this.#bareDigestOf(one);
+    return judge.describe({ request, key, host, question, digestOf });
+  }
+
+  /** Resolves with whether the request is still wanted. `undefined` if it need not wait for the judge. */
+  #keepBack(
+    asked: Asked,
+    keyed: KeyedRequest,
+    digests: readonly string[],
+  ): Promise<boolean> | undefined {
+    if (asked.hold !== undefined || this.#entries.has(this.#keyOf(asked, digests)))
+      return undefined;
+    const { tellKeptBack } = this.#options;
+    const id = idOf(asked);
+    const isGone = (): boolean =>
+      !this.#keptBack.has(id) || this.#hasEnded || asked.attempt < this.#attempt;
+    const settling = this.#judge?.whenSettled(keyed, asked.attempt, isGone);
+    if (settling === undefined) return undefined;
+    this.#keptBack.add(id);
+    tellKeptBack(asked, true);
+    return settling.then(() => {
+      const isWanted = !isGone();
+      this.#keptBack.delete(id);
+      if (isWanted && !this.#judge?.wouldStop(keyed, asked.attempt)) tellKeptBack(asked, false);
+      return isWanted;
+    });
+  }
+
+  #ruleOn(
+    { attempt, node }: Asked,
+    { key }: Fetch,
+    keyed: KeyedRequest | undefined,
+    known: Entry | undefined,
+  ): Ruling | undefined {
+    if (known === undefined) return keyed && this.#judge?.rule(keyed, attempt);
+    return this.#judge?.ruleOnReplay(known.ordinal, key ?? { call: node }, attempt);
+  }
+
+  /** The answer to a request that does not leave, and has no outcome of its own. */
+  async #answerByRuling(
+    asked: Asked,
+    key: string,
+    ruling: Exclude<Ruling, { type: 'send' | 'replay' }>,
+  ): Promise<Answer | undefined> {
+    if (ruling.type === 'restart') {
+      this.#options.tellKeptBack(asked, true);
+      this.#options.onTaken(asked.attempt);
+      return undefined;
+    }
+    if (ruling.type === 'stop') {
+      const { failure } = ruling;
+      const outcome = { type: 'error', code: failure.type, message: failure.detail } as const;
+      return { outcome, isReplayed: false, notSent: 'held', failure };
+    }
+    this.#sent.note(asked.node);
+    this.#judge?.lookAgain();
+    if ((await this.#saveClaims(key, [ruling.claim])) === false || this.#isCutShort)
+      return undefined;
+    return { outcome: ruling.response, isReplayed: false, notSent: 'recorded' };
+  }
+
+  /** Like `#saveFirst`. The controller tells by these records which requests a checkpoint has committed. */
+  #saveClaims(
+    key: string,
+    claims: readonly (RequestClaim | undefined)[] = [],
+  ): Promise<boolean> | undefined {
+    const saves = claims.flatMap(
+      (claim) => (claim && this.#saveFirst({ ...recordOfClaim(claim), outcome: UNKNOWN })) ?? [],
+    );
+    if (saves.length === 0) return undefined;
+    const saving = Promise.all(saves).then((all) => all.every(Boolean));
+    this.#tellOfSave(key, saving);
+    return saving;
+  }
+
+  /** The marks that the segment's end gives its run, and the keyed requests that a retry has to know. */
+  async judgeEnd(
+    { terms, isDryRun, ...end }: NonNullable<MessageOf<'outbound-end'>['judged']>,
+    attempt: number,
+  ): Promise<Pick<MessageOf<'scheduler.outbound-ended'>, 'findings' | 'keyedRequests'>> {
+    await this.#loaded;
+    const judge = this.#judgeBy(terms);
+    const { requests } = judge;
+    const stopped = judge.stoppedIn(attempt);
+    // A dry run makes only a part of the requests, and commits none.
+    const findings = requests.findingsAt(isDryRun ? { ...end, hasFailed: true } : end);
+    if (isDryRun) return { findings, keyedRequests: requests.textOfSent({ stopped }) };
+    return end.hasFailed
+      ? { findings, keyedRequests: requests.textAfter(end, { stopped }) }
+      : { findings };
   }
 
   /** Nothing is recorded for a new attempt, which comes to the same answer. */
@@ -234,6 +384,7 @@ export class RunRequests {
 
   async abort(asked: Asked): Promise<void> {
     await this.#loaded;
+    if (this.#keptBack.delete(idOf(asked))) this.#judge?.lookAgain();
     const key = this.#unanswered.get(idOf(asked)) ?? '';
     if (asked.ask.type === 'abort' && asked.ask.ifUnsent === true)
       this.#withdraw(asked.attempt, key);
@@ -246,7 +397,11 @@ export class RunRequests {
   /** Forgets a request that has not left. The call's next try takes its place among the equal ones. */
   #withdraw(attempt: number, key: string): void {
     const entry = this.#entries.get(key);
-    if (entry?.isHeld !== true) return;
+    if (entry === undefined) return;
+    if (entry.isHeld !== true) {
+      if (this.#judge?.requests.noteUnheard(entry.ordinal) === true) entry.isUnheard = true;
+      return;
+    }
     entry.isDropped = true;
     entry.abort?.();
     this.#entries.delete(key);
@@ -262,6 +417,7 @@ export class RunRequests {
     this.#hasEnded = true;
     this.#isCutShort = isCutShort;
     this.#isPaused = isPaused;
+    this.#judge?.lookAgain();
     for (const { abort, opened, isRead } of this.#entries.values()) {
       if (isCutShort || isRead === true) abort?.();
       else void opened?.then(({ drain }) => drain());
@@ -274,7 +430,8 @@ export class RunRequests {
     const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) =>
       unsafe === undefined ||
       this.#askers.get(key)?.attempt === attempt ||
-      this.#intents.isNeedless(ordinal)
+      this.#intents.isNeedless(ordinal) ||
+      this.#judge?.requests.isLent(ordinal, this.#judge.tagOf(attempt)) === true
         ? []
         : [unsafe],
     );
@@ -295,6 +452,8 @@ export class RunRequests {
       this.#forgetBefore(entry.ordinal);
     }
     this.#intents.beginAttempt();
+    this.#questions = new Questions();
+    this.#judge?.lookAgain();
   }
 
   /** Call for an unsafe request whose outcome is unknown. A response that came after it stays. */
@@ -318,24 +477,35 @@ export class RunRequests {
   #digestsOf(request: FetchRequest): readonly string[] {
     const { service } = this.#options;
     if (isSafeRequest(request)) return [service.digest(request)];
-    const bare = service.digest(
-      { ...request, headers: [], redirect: 'follow' },
-      boundaryOf(request),
-    );
+    const bare = this.#bareDigestOf(request);
     // Up to format 12, a request was recorded with its headers.
     return this.#hasLoaded ? [...new Set([bare, service.digest(request)])] : [bare];
   }
 
-  #nextKey({ attempt, node }: Asked, digest: string): string {
-    const count = (this.#counts.get(`${attempt} ${node} ${digest}`) ?? 0) + 1;
-    this.#counts.set(`${attempt} ${node} ${digest}`, count);
-    return `${count} ${node} ${digest}`;
+  #bareDigestOf(request: FetchRequest): string {
+    const bare = { ...request, headers: [], redirect: 'follow' as const };
+    return this.#options.service.digest(bare, boundaryOf(request));
+  }
+
+  /** The key that the call's next request with these digests has. */
+  #keyOf({ attempt, node }: Asked, digests: readonly string[]): string {
+    const keys = digests.map(
+      (digest) =>
+        `${(this.#counts.get(`${attempt} ${node} ${digest}`) ?? 0) + 1} ${node} ${digest}`,
+    );
+    return keys.find((one) => this.#entries.has(one)) ?? must(keys[0], 'a request has a key');
+  }
+
+  #count({ attempt, node }: Asked, digest: string): void {
+    const equals = `${attempt} ${node} ${digest}`;
+    this.#counts.set(equals, (this.#counts.get(equals) ?? 0) + 1);
   }
 
   async #load(): Promise<void> {
     const { keeper, invocation, trace } = this.#options;
     const records = (await keeper?.load(invocation)) ?? [];
     const answered = new Set<number>();
+    this.#saved = records;
     this.#sent.noteSaved(records);
     this.#requests.note(records);
     for (const { key, ordinal, outcome, unsafe, intent } of records) {
@@ -363,6 +533,7 @@ export class RunRequests {
     key: string,
     asked: Asked,
     { fetch, timeoutMs, streams, streamsAnyType, items }: Fetch,
+    keyed: Intent['keyed'],
   ): Entry {
     const { space, invocation, trace, limits, service, keeper } = this.#options;
     const { node } = asked;
@@ -370,7 +541,7 @@ export class RunRequests {
     const ordinal = this.#lastOrdinal;
     const unsafe = isSafeRequest(fetch)
       ? undefined
-      : { node, method: fetch.method, host: hostOf(fetch) };
+      : { node, method: fetch.method, host: hostOfUrl(fetch.url) };
     const aborted = Promise.withResolvers<undefined>();
     const opened = Promise.withResolvers<OpenResponse>();
     let sent: SentRequest | undefined;
@@ -385,7 +556,10 @@ export class RunRequests {
       void sent.opened?.then(opened.resolve);
       return sent.outcome;
     };
-    const saving = unsafe && this.#saveIntent({ key, ordinal, unsafe }, asked, fetch, items);
+    if (keyed !== undefined)
+      this.#judge?.requests.noteSending(ordinal, keyed.attempt, keyed.request);
+    const saving =
+      unsafe && this.#saveIntent({ key, ordinal, unsafe }, asked, fetch, { items, keyed });
     this.#tellOfSave(key, saving);
     const sending =
       saving?.then((isSaved) => {
@@ -396,13 +570,16 @@ export class RunRequests {
       }) ?? send();
     const outcome = Promise.race([aborted.promise, sending]).then(async (received) => {
       entry.hasOutcome = true;
+      const { isUnheard } = entry;
+      const hasLeft = sent !== undefined && !isRefused(received);
       if (!this.#hasEnded && entry.isDropped !== true) {
-        const hasLeft = sent !== undefined && !isRefused(received);
         const digest = hasLeft ? unsafe && partsOfKey(key).digest : undefined;
         if (trace && isWhole(received)) keeper?.archive(invocation, ordinal, received, digest);
-        await this.#record({ key, ordinal, unsafe: hasLeft ? unsafe : undefined }, fetch, received);
+        const record = { key, ordinal, unsafe: hasLeft ? unsafe : undefined };
+        await this.#record({ ...record, ...(isUnheard && { isUnheard }) }, fetch, received);
         this.#intents.noteAnswered(ordinal);
       }
+      if (keyed !== undefined) this.#noteKeyedOutcome(key, entry, hasLeft ? received : UNSENT);
       return received ?? fetchFailed('The request was aborted.');
     });
     const abort = (): void => {
@@ -423,6 +600,14 @@ export class RunRequests {
     return entry;
   }
 
+  /** The judge may lend only a response that is recorded, and so within the run's budget. */
+  #noteKeyedOutcome(key: string, entry: Entry, received: FetchOutcome = UNKNOWN): void {
+    const isKept = received.type === 'error' || this.#entries.get(key)?.isWhole === true;
+    const outcome = isKept ? received : ({ ...received, isStreamed: true } as const);
+    this.#judge?.requests.noteOutcome(entry.ordinal, outcome, entry.isUnheard);
+    this.#judge?.lookAgain();
+  }
+
   /** Resolves with whether the request may leave. `undefined` if nothing has to be saved first. */
   #saveIntent(
     {
@@ -432,7 +617,7 @@ export class RunRequests {
     }: Pick<ResponseRecord, 'key' | 'ordinal'> & { readonly unsafe: UnsafeRequest },
     { node, before }: Asked,
     request: FetchRequest,
-    items: Fetch['items'],
+    { items, keyed }: Pick<Fetch, 'items'> & Pick<Intent, 'keyed'>,
   ): Promise<boolean> | undefined {
     if (before === undefined) return undefined;
     const { url, idempotencyKey } = tracedPartsOf(request);
@@ -448,7 +633,11 @@ export class RunRequests {
       ordinal,
       unsafe,
       outcome: UNKNOWN,
-      intent: { ...intent, ...(items && { items: this.#sent.toSave(items) }) },
+      intent: {
+        ...intent,
+        ...(items && { items: this.#sent.toSave(items) }),
+        ...(keyed && { keyed }),
+      },
     };
     this.#requests.note([record]);
     return this.#saveFirst(record, () => {
@@ -474,11 +663,12 @@ export class RunRequests {
 
   /** @param received `undefined` if the function has aborted the request */
   async #record(
-    { key, ordinal, unsafe }: Omit<ResponseRecord, 'outcome'>,
+    record: Omit<ResponseRecord, 'outcome'>,
     request: FetchRequest,
     received: FetchOutcome | undefined,
   ): Promise<void> {
     const { keeper, invocation } = this.#options;
+    const { key, ordinal, unsafe } = record;
     const bytes = isWhole(received) ? sizeOf(received) : Infinity;
     const fits = this.#bytes + bytes <= RECORDED_BYTES_MAX;
     if (fits) this.#bytes += bytes;
@@ -488,12 +678,12 @@ export class RunRequests {
     this.#requests.note([{ key, ordinal, outcome: received ?? UNKNOWN }]);
     // Until then a new attempt waits like the first, so that no function acts on what a crash would forget.
     if (saved !== undefined) {
-      const saving = keeper?.save(invocation, { key, ordinal, unsafe, outcome: saved });
+      const saving = keeper?.save(invocation, { ...record, outcome: saved });
       this.#tellOfSave(key, saving);
       await saving;
     }
     if (kept === undefined) this.#entries.delete(key);
-    else this.#entries.set(key, { ordinal, outcome: Promise.resolve(kept), unsafe });
+    else this.#entries.set(key, { ordinal, outcome: Promise.resolve(kept), unsafe, isWhole: fits });
   }
 }
 

@@ -15,6 +15,7 @@ import type {
 } from '../protocol/values/outbound.ts';
 import type { OutboundLimits } from './outbound.ts';
 import type { SentItem } from '../protocol/values/family-keys.ts';
+import type { KeyedRequest, RequestClaim } from '../protocol/values/keyed-requests.ts';
 
 export interface FetchOrigin {
   readonly space: SpaceId;
@@ -89,6 +90,10 @@ export interface ResponseRecord {
   readonly shield?: string | undefined;
   /** Likewise: a call that has made an unsafe request has returned this JSON text. */
   readonly returned?: { readonly node: string; readonly value: string } | undefined;
+  /** Likewise: an attempt has dealt with an earlier keyed request without sending it. */
+  readonly claim?: RequestClaim | undefined;
+  /** The call of a keyed request has ended before this response came. */
+  readonly isUnheard?: boolean | undefined;
 }
 
 export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey'> {
@@ -98,6 +103,8 @@ export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey
   readonly after: readonly string[];
   /** The items whose key it sends. */
   readonly items?: readonly SentItem[] | undefined;
+  /** Set if it has an idempotency key. `attempt` is from `attemptTagOf`. */
+  readonly keyed?: { readonly attempt: string; readonly request: KeyedRequest } | undefined;
 }
 
 /** Keeps the responses of one space's runs beyond this process. */

@@ -99,6 +99,8 @@ const executorStart = z.object({
   family: z.string().optional(),
   /** An earlier attempt of the run may have sent an unsafe request. */
   hasSent: z.literal(true).optional(),
+  /** A list may begin with moved items, since the gateway judges each of their requests. */
+  mayMoveItems: z.literal(true).optional(),
   /** The run keeps a log of its requests, so a call that has made an unsafe one tells its result. */
   tellsResults: z.literal(true).optional(),
   /** Holds for the DAG's only sink. */
@@ -338,9 +340,18 @@ const executorFetched = z.object({
   isReplayed: z.boolean(),
   /** For the trace: this call's requests in earlier attempts whose outcome is unknown. */
   interrupted: z.array(interruptedRequest).optional(),
-  /** These two only in a run with a `hold`. `sendAs` is the key of an unsafe request. */
   notSent: notSent.optional(),
+  /** Only in a run with a `hold`: the key of an unsafe request. */
   sendAs: z.string().optional(),
+  /** With `held`: the request does not fit an earlier one, so the run ends with this. */
+  failure: failure.optional(),
+});
+
+/** A fetch that does not fit an earlier request has not left so far, or goes on after all. */
+const executorKeptBack = z.object({
+  type: z.literal('executor.kept-back'),
+  request: z.number(),
+  isKeptBack: z.boolean(),
 });
 
 /** For the last `WAIT_STALL_MS`, a fetch has waited for the save of its intent or response. */
@@ -444,6 +455,7 @@ export const toExecutor = [
   executorEffectAllowed,
   executorFetched,
   executorSaving,
+  executorKeptBack,
   executorStreamed,
   executorLocked,
   executorSigned,

@@ -9,6 +9,8 @@ import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { invocationAnswer } from './values/request-identity.ts';
+import { givenOutcomes } from './values/given.ts';
+import { judgeTerms } from './values/keyed-requests.ts';
 import { hold } from './values/hold.ts';
 
 const registered = z.object({
@@ -122,6 +124,8 @@ const outbound = z.object({
   before: z.array(z.string()).readonly().optional(),
   /** That of the run. */
   hold: hold.optional(),
+  /** With a fetch, once the run or one before it has made a keyed request. */
+  judge: judgeTerms.optional(),
 });
 
 /** An invocation for which the scheduler has sent `outbound` has ended. */
@@ -132,6 +136,16 @@ const outboundEnd = z.object({
   wantsSent: z.literal(true).optional(),
   /** With `attempt`: the run keeps a log of its `requests`. */
   wantsRequests: z.literal(true).optional(),
+  /** With `attempt`: the segment has keyed requests to account for, and has ended so. */
+  judged: z
+    .object({
+      terms: judgeTerms,
+      attempt: z.string(),
+      checkpoint: givenOutcomes.optional(),
+      hasFailed: z.boolean(),
+      isDryRun: z.boolean(),
+    })
+    .optional(),
   /** It was cancelled or has timed out, so its requests under way end too. */
   isCutShort: z.boolean(),
   /** The server will send it again, so a request that has not left yet is dropped. */

@@ -2,7 +2,7 @@
  * Messages to the scheduler from executors, caches, the worker supervisor and the gateway.
  */
 import * as z from 'zod';
-import { allLevels } from '@stormglass/core';
+import { allLevels, mismatchRules } from '@stormglass/core';
 import { caughtFailures } from './values/caught-failures.ts';
 import { broughtDefinitions } from './values/dag.ts';
 import { failure } from './values/failure.ts';
@@ -18,6 +18,7 @@ import { requestIdentity } from './values/request-identity.ts';
 import { argumentMap } from './to-executor.ts';
 import { dependencies } from './values/capsule.ts';
 import { sentKeys } from './values/family-keys.ts';
+import { requestFinding } from './values/keyed-requests.ts';
 import { hold } from './values/hold.ts';
 import { segmentRequests } from './values/request-log.ts';
 
@@ -150,6 +151,9 @@ const schedulerOutboundEnded = z.object({
   abandoned: z.array(unsafeRequest.extend({ wasInterrupted: z.boolean().optional() })),
   sent: sentKeys.optional(),
   requests: segmentRequests.optional(),
+  /** These two if the end was `judged`. The text is for a retry. */
+  findings: z.array(requestFinding).optional(),
+  keyedRequests: z.string().optional(),
 });
 
 /** The intent of an unsafe request could not be saved, so the gateway has not sent the request. */
@@ -157,6 +161,13 @@ const schedulerOutboundRefused = z.object({
   type: z.literal('scheduler.outbound-refused'),
   invocation: z.string(),
   failure,
+});
+
+/** A call of the attempt has taken the response to a request that another call has then made again. */
+const schedulerOutboundTaken = z.object({
+  type: z.literal('scheduler.outbound-taken'),
+  invocation: z.string(),
+  attempt: z.number(),
 });
 
 /** The `storage.lock` with this number still waits for this key, behind these runs. */
@@ -411,6 +422,10 @@ const invokeOptions = {
   family: z.string().optional(),
   /** Set if the run's handler takes `requests`: the log of those before this segment. */
   requestLog: z.string().optional(),
+  /** The keyed requests that the segments and runs before this one have left to it, as JSON text. */
+  keyedRequests: z.string().optional(),
+  /** In place of the target's setting. */
+  onMismatch: z.enum(mismatchRules).optional(),
 };
 
 /** Run a DAG or a function; answered with `invoked`. */
@@ -431,6 +446,8 @@ const schedulerInvoke = z.object({
   earlier: earlierAttempts.optional(),
   /** The server has saved responses to requests of an earlier try. */
   hasResponses: z.boolean().optional(),
+  /** Counts the earlier tries that have saved records of keyed requests. Absent if there are none. */
+  tryNumber: z.number().optional(),
   /** The path of a shielded node that an earlier try has begun. */
   shield: z.string().optional(),
   /**
@@ -510,6 +527,7 @@ export const toScheduler = [
   schedulerOutbound,
   schedulerOutboundEnded,
   schedulerOutboundRefused,
+  schedulerOutboundTaken,
   schedulerBlocked,
   schedulerFindRun,
   schedulerWarm,

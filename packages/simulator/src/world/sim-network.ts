@@ -434,6 +434,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'executor.sent-list',
   'executor.noted',
   'executor.saving',
+  'executor.kept-back',
   'scheduler.timed-out',
   'executor.timeout-stands',
   'storage.notes',

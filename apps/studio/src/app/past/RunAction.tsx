@@ -32,6 +32,7 @@ import { anomaliesOf } from '../../base/text/run-texts.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
+import { Mismatch } from './Mismatch.tsx';
 import { Requests } from './RunCards.tsx';
 import type { RunPage } from './use-run-page.ts';
 import buttons from '../../base/ui/Button.module.css';
@@ -53,7 +54,9 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
   }>();
   const [refusal, setRefusal] = useState<string>();
   const [isPending, setPending] = useState(false);
-  const { start, questions } = useRetry(record);
+  const { start, startAndSend, questions } = useRetry(record);
+  const [asksToSend, setAsksToSend] = useState(false);
+  const mismatch = record.isDryRun === true ? undefined : effects?.mismatch;
   async function press() {
     setPending(true);
     // The page may be behind: somebody else may have retried the run, and sent more.
@@ -90,6 +93,29 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
             ? `The function runs again ${codeWords(record)}, with the same arguments and idempotency key.`
             : `The run goes on from its last checkpoint, or else from its start, ${codeWords(record)}. What a checkpoint has committed does not run again.`}
       </p>
+      {mismatch !== undefined && (
+        <div className={styles['links']}>
+          <Button variant="link" needs="operate" onPress={() => setAsksToSend(true)}>
+            Retry, and send it anyway…
+          </Button>
+        </div>
+      )}
+      {mismatch !== undefined && asksToSend && (
+        <ActionDialog
+          title="Send what does not fit?"
+          action="Retry and send"
+          variant="danger"
+          perform={startAndSend}
+          onClose={() => setAsksToSend(false)}
+        >
+          <Mismatch mismatch={mismatch} />
+          <p>
+            Every request of the retry leaves, also one that the service has had under another key.
+            Look at its records before you go on.
+          </p>
+          {questions}
+        </ActionDialog>
+      )}
       {question !== undefined && (
         <ActionDialog
           title="Retry, and perhaps send twice?"

@@ -1,7 +1,7 @@
 /** The cards of a run's page: its writes, its requests, its family, and its result or error. */
 import type { InvocationEffects, RequestEffect, WriteEffect } from '@stormglass/contract';
 import { topNodeOf } from '@stormglass/core';
-import { ArrowUpRight, Braces, Lock, type LucideIcon, RotateCw, X } from 'lucide-react';
+import { ArrowUpRight, Braces, Hand, Lock, type LucideIcon, RotateCw, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
@@ -23,6 +23,7 @@ import { shortValue } from '../../base/text/short-value.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { nodesText } from '../../base/text/wait-texts.ts';
 import { Button } from '../../base/ui/Button.tsx';
+import { Mismatch } from './Mismatch.tsx';
 import { endedWaitText } from './run-story.ts';
 import type { RunPage } from './use-run-page.ts';
 import styles from './Run.module.css';
@@ -277,6 +278,16 @@ export function RunCards({ page }: { readonly page: RunPage }) {
           <div className={styles['card']}>
             <Part icon={Braces} title="Result">
               <ResultPanel run={record} />
+            </Part>
+          </div>
+        )}
+        {effects?.mismatch !== undefined && (
+          <div className={styles['card']}>
+            <Part icon={Hand} title="Stopped before a request that does not fit">
+              <Mismatch mismatch={effects.mismatch} />
+              <p>
+                <strong>What to do</strong> {effects.mismatch.remedy}
+              </p>
             </Part>
           </div>
         )}

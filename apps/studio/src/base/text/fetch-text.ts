@@ -36,7 +36,9 @@ export function fetchText(record: FetchRecord): string {
   const { node, method, url, replayed, notSent } = record;
   const outcome = `${replayed ? 'the recorded ' : notSent ? 'the ' : ''}${fetchOutcomeText(record)}`;
   const request = `${method} ${shortAddress(url)}`;
-  if (notSent === 'held') return `The dry run holds ${request} of ${node}`;
+  if (notSent === 'held' && record.error === 'request-held')
+    return `The dry run holds ${request} of ${node}`;
+  if (notSent === 'held') return `${request} of ${node} is not sent`;
   if (record.error === 'interrupted')
     return `A fault has interrupted an earlier ${request} of ${node}`;
   return record.error === 'aborted' || record.error === 'unanswered'
@@ -46,6 +48,12 @@ export function fetchText(record: FetchRecord): string {
 
 export function fetchExplanation(record: FetchRecord): string {
   const { status, error = '', bytes, durationUs, replayed } = record;
+  if (error === 'retry-does-not-fit')
+    return 'Nothing was sent: it does not fit a request of an earlier attempt or run.';
+  if (record.notSent === 'recorded')
+    return 'Nothing was sent: it got the response that an equal request has had before.';
+  if (record.notSent === 'held' && error === 'unanswered')
+    return 'Nothing was sent: the call ended first.';
   if (record.notSent !== undefined) return 'Nothing was sent: this is a dry run.';
   const after = `after ${durationText(durationUs)}`;
   const ending =

@@ -2,17 +2,8 @@
  * The executor's side of `cloud.invocation.key`: the path that a key is made from, and the items whose keys a
  * request takes along.
  */
-import {
-  type CallId,
-  keyPathOf,
-  type NodeMoves,
-  segmentOfId,
-  type SentList,
-  tagOfText,
-  toBase64Url,
-} from '@stormglass/core';
+import { type CallId, keyPathOf, type NodeMoves, type SentList, tagOfText } from '@stormglass/core';
 import { parseFamilyKeys, type SentItem } from '../../protocol/values/family-keys.ts';
-import type { FetchRequest } from '../../protocol/values/outbound.ts';
 import type { LocalAttempt } from './local-attempt.ts';
 
 type Start = LocalAttempt['start'];
@@ -45,31 +36,6 @@ export function otherKeyPathOf(start: Start, call: CallId): string | undefined {
 export const listTagOf = (start: Start, list: CallId): string =>
   tagOfText(otherKeyPathOf(start, list) ?? list.path);
 
-/** A key is at most this much of its run's id, a hyphen, and a hash. */
-const RUN_LENGTH_MAX = 39;
-const HASH = /^[\da-v]{24}/u;
-
-/**
- * Base64 spells three bytes at a time, so a text has a spelling for each place at which a group may begin.
- */
-const spellingsInBase64 = (ascii: string): string[] =>
-  [0, 1, 2].map((from) =>
-    toBase64Url(ascii.slice(from, ascii.length - ((ascii.length - from) % 3)))
-      .replaceAll('-', '+')
-      .replaceAll('_', '/'),
-  );
-
-function showsKey(
-  { firstRun, session }: Start,
-  { url, headers, body = '', isBase64Encoded }: FetchRequest,
-): boolean {
-  const prefix = `${(firstRun ?? segmentOfId(session.invocation).run).slice(0, RUN_LENGTH_MAX)}-`;
-  if (isBase64Encoded && spellingsInBase64(prefix).some((one) => body.includes(one))) return true;
-  return [url, body, ...headers.map(([, value]) => value)].some((text) =>
-    text.split(prefix).some((rest, at) => at > 0 && HASH.test(rest)),
-  );
-}
-
 /**
  * The items around a call whose key an unsafe request has in its text: the call has read its key, or an outer
  * call of the item has handed one down.
@@ -77,15 +43,12 @@ function showsKey(
 export function sentItemsOf(
   start: Start,
   call: CallId,
-  {
-    request,
-    hasReadKey,
-  }: { readonly request: FetchRequest; readonly hasReadKey?: boolean | undefined },
+  { hasReadKey, showsCallKey }: { readonly hasReadKey: boolean; readonly showsCallKey: boolean },
 ): SentItem[] | undefined {
   const { item: own, path } = call;
   if (own === undefined) return undefined;
   const isNested = path !== `${own.list.id.path}[${own.index}]`;
-  if (!(hasReadKey === true || isNested) || !showsKey(start, request)) return undefined;
+  if (!(hasReadKey || isNested) || !showsCallKey) return undefined;
   const items: SentItem[] = [];
   for (let item: CallId['item'] = own; item !== undefined; item = item.list.id.item) {
     const { id, eachKey, isTold, digests } = item.list;
@@ -103,8 +66,8 @@ export function sentItemsOf(
 const warnedLists = new WeakSet<object>();
 
 /**
- * For a call that has read its key, and sends an unsafe request without its text. That may have a hash of
- * the key. Each list warns once, and only in a retry.
+ * For a call that has read its key, and sends an unsafe request without its text or an idempotency header.
+ * That may have a hash of the key. Each list warns once, and only in a retry.
  */
 export function warningOfHiddenKey({ firstRun }: Start, { item: own }: CallId): string | undefined {
   if (firstRun === undefined) return undefined;

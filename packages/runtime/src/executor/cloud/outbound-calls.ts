@@ -29,6 +29,7 @@ import {
 } from '../../protocol/values/outbound.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 import { RequestBases } from '../attempt/request-basis.ts';
+import { keyOfRequest } from '../attempt/request-keys.ts';
 import { noteTold, sentItemsOf, warningOfHiddenKey } from '../attempt/call-keys.ts';
 
 type Answer = MessageOf<
@@ -56,6 +57,8 @@ interface Fetch {
   readonly line: number | undefined;
   /** Set when the function has got the head of a response that streams. */
   body?: StreamedBody;
+  /** The gateway keeps it back, since it does not fit an earlier request. */
+  isKeptBack?: boolean;
 }
 
 interface StreamedBody {
@@ -74,6 +77,9 @@ interface Fetches {
   readonly open: Map<number, Fetch>;
 }
 
+type SentWith = Pick<Extract<OutboundAsk, { type: 'fetch' }>, 'items' | 'key'>;
+
+const NO_KEYS: SentWith = {};
 const INTERRUPTED = { error: 'interrupted', bytes: 0, durationUs: 0, replayed: false } as const;
 
 const MEGABYTE = 1024 * 1024;
@@ -255,6 +261,12 @@ export class OutboundCalls {
       if (sent.values().some(({ number }) => number === request)) call.timer.noteSaving();
   }
 
+  onKeptBack({ request, isKeptBack }: MessageOf<'executor.kept-back'>): void {
+    for (const { sent } of this.#fetches.values())
+      for (const fetch of sent.values())
+        if (fetch.number === request) fetch.isKeptBack = isKeptBack;
+  }
+
   onAnswer(answer: Answer): void {
     this.#requests.onReply(answer.request, answer);
   }
@@ -269,7 +281,14 @@ export class OutboundCalls {
     for (const fetch of fetches?.sent.values() ?? []) {
       const { id, body } = fetch;
       if (wasEnded && body === undefined) this.#withdraw(call, fetch);
-      if (body === undefined || (wasEnded && body.bytes !== undefined))
+      if (fetch.isKeptBack === true)
+        this.#emit(call, fetch, {
+          error: 'unanswered',
+          bytes: 0,
+          replayed: false,
+          notSent: 'held',
+        });
+      else if (body === undefined || (wasEnded && body.bytes !== undefined))
         this.#emit(call, fetch, { error: 'unanswered', bytes: body?.bytes ?? 0, replayed: false });
       // Nobody will read the rest, so the host can stop making it.
       else if (body.bytes !== undefined) this.abort(call, id);
@@ -301,11 +320,7 @@ export class OutboundCalls {
     fetches.sent.set(fetch.id, fetch);
     const timeoutMs = call.definition.timeoutMs + FETCH_GRACE_MS;
     const { request, streams } = fetch;
-    if (!isSafeRequest(request)) call.hasSent = true;
-    const items = isSafeRequest(request) ? undefined : sentItemsOf(call.local.start, call, fetch);
-    const mayHideKey = items === undefined && fetch.hasReadKey === true && !isSafeRequest(request);
-    const warning = mayHideKey ? warningOfHiddenKey(call.local.start, call) : undefined;
-    if (warning !== undefined) call.traceBudget?.log('warn', warning);
+    const { items, key } = isSafeRequest(request) ? NO_KEYS : this.#keysOf(call, fetch);
     const ask = {
       type: 'fetch',
       fetch: request,
@@ -313,6 +328,7 @@ export class OutboundCalls {
       streams,
       ...(call.definition.streamFetch === true && { streamsAnyType: true as const }),
       ...(items && { items }),
+      ...(key && { key }),
     } as const;
     this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
       if (answer.type !== 'executor.fetched') return;
@@ -330,6 +346,16 @@ export class OutboundCalls {
       this.#sendNext(call, fetches);
       this.#answer(call, fetch, answer);
     });
+  }
+
+  /** Call for an unsafe request that is about to be sent. */
+  #keysOf(call: Call, { request, hasReadKey = false }: Fetch): SentWith {
+    const { start } = call.local;
+    call.hasSent = true;
+    const { key, showsCallKey } = keyOfRequest(start, call, request);
+    const warning = hasReadKey && key === undefined ? warningOfHiddenKey(start, call) : undefined;
+    if (warning !== undefined) call.traceBudget?.log('warn', warning);
+    return { key, items: sentItemsOf(start, call, { hasReadKey, showsCallKey }) };
   }
 
   #awaitEnd(call: Call, fetches: Fetches, fetch: Fetch): void {
@@ -364,7 +390,7 @@ export class OutboundCalls {
   #answer(call: Call, fetch: Fetch, fetched: Fetched): void {
     this.#trace(call, fetch, fetched);
     if (fetched.notSent === 'held')
-      fetch.reply({ status: 'refused', failure: heldFailure(fetch.request) });
+      fetch.reply({ status: 'refused', failure: fetched.failure ?? heldFailure(fetch.request) });
     else fetch.reply({ status: 'fetched', outcome: fetched.outcome });
   }
 

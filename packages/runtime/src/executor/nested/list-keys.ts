@@ -70,7 +70,8 @@ export function checkKeys(
   if (unnamed !== undefined) return then(failedAt(id, unnamed));
   const moved = refusalOfPlaces(step, items);
   if (moved !== undefined) return then({ status: 'failed', failure: moved, isCatchable: false });
-  if (!mayUseKeys || (!mayHaveSent && start.family === undefined)) return then();
+  const isToCompare = mayUseKeys && start.mayMoveItems === undefined;
+  if (!isToCompare || (!mayHaveSent && start.family === undefined)) return then();
   const tag = listTagOf(start, id);
   const judge = (own: SentList | undefined): void => {
     const inherited = inheritedBy(start)?.lists.get(tag);

@@ -81,6 +81,19 @@ const sentChunk = z.discriminatedUnion('kind', [
 ]);
 export type SentChunk = z.infer<typeof sentChunk>;
 
+/** The idempotency key of an unsafe request, and the call that sends it. */
+const requestKey = z.object({
+  /** The value of its header, or else each `cloud.invocation.key` that the request has anywhere. */
+  text: z.string(),
+  hasCallKey: z.boolean(),
+  /** Each `cloud.invocation.key` in the URL or the body, as it is spelled there. */
+  inContent: z.array(z.string()),
+  /** These two as in `CallId`, where `call` is the `name`. */
+  call: z.string(),
+  retriedIn: z.string().optional(),
+});
+export type RequestKey = z.infer<typeof requestKey>;
+
 export const outboundAsk = z.discriminatedUnion('type', [
   /** With `streams`, the answer may be a head that says `isStreamed`. */
   z.object({
@@ -92,6 +105,7 @@ export const outboundAsk = z.discriminatedUnion('type', [
     streamsAnyType: z.literal(true).optional(),
     /** The items whose key it sends, the innermost first. */
     items: z.array(sentItem).optional(),
+    key: requestKey.optional(),
   }),
   /** Before a list begins anew: which of its keys the run has sent. */
   z.object({ type: z.literal('sent-list'), list: z.string() }),
@@ -147,14 +161,24 @@ export type InterruptedRequest = z.infer<typeof interruptedRequest>;
 /** Services spell it `Idempotency-Key`, `X-Idempotency-Key` or `Idempotence-Key`, and PayPal has its own. */
 const IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
 
-const previewOf = (text: string): string => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
+export const previewOf = (text: string): string => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
+
+/** Empty if the request has no such header. */
+export const idempotencyHeaderOf = ({ headers: sent }: FetchRequest): string =>
+  sent.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? '';
 
 /** The parts of a request that a trace tells. The key is empty if it has none. */
-export const tracedPartsOf = ({ method, url, headers: sent }: FetchRequest) => ({
-  method,
-  url: previewOf(url),
-  idempotencyKey: previewOf(sent.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? ''),
+export const tracedPartsOf = (request: FetchRequest) => ({
+  method: request.method,
+  url: previewOf(request.url),
+  idempotencyKey: previewOf(idempotencyHeaderOf(request)),
 });
+
+const HOST_LENGTH_MAX = 260;
+
+/** A URL may be a secret's placeholder as a whole, and then stands for its host. */
+export const hostOfUrl = (url: string): string =>
+  copyOfText((/^[^/]*\/\/(?:[^/?#]*@)?([^/?#]*)/u.exec(url)?.[1] ?? url).slice(0, HOST_LENGTH_MAX));
 
 export const fetchFailed = (message: string): OutboundError => ({
   type: 'error',

@@ -34,6 +34,8 @@ export const invocationAnswer = z.object({
   lostValidations: z.number().optional(),
   /** The accepted run of an endpoint has committed nothing, and nothing has left it. */
   isVoid: z.boolean().optional(),
+  /** That of the request. With `attempts` it names the attempt whose keyed requests are committed. */
+  tryNumber: z.number().optional(),
   /** Set once the run has called `cloud.commit()`, so that it must never run again. */
   commit: z
     .object({

@@ -29,6 +29,7 @@ import {
 } from '../state/invocation.ts';
 import { dropsWrites } from './error-responses.ts';
 import { keptFamily } from '../../protocol/values/family-keys.ts';
+import { NO_KEYED_REQUESTS } from '../../protocol/values/keyed-requests.ts';
 import { keptRequestLog, withSegmentRequests } from '../../protocol/values/request-log.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 
@@ -103,7 +104,7 @@ export class Answers {
   send(
     invocation: Invocation,
     answer: InvocationAnswer,
-    { sent, requests }: Pick<MessageOf<'scheduler.outbound-ended'>, 'sent' | 'requests'> = {},
+    { sent, requests, keyedRequests }: Partial<MessageOf<'scheduler.outbound-ended'>> = {},
   ): void {
     const { id, request, attempt } = invocation;
     const { ports } = this.#options;
@@ -138,6 +139,7 @@ export class Answers {
         ...(failure && { ...keptGiven(request.given), ...keptFamily(request.family, sent) }),
         ...(failure === undefined && request.hold && keptFamily(request.family)),
         ...(failure && keptRequestLog(requestLog)),
+        ...((failure ?? request.hold?.send) !== undefined && keptKeyed(invocation, keyedRequests)),
         ...(watched && { watched: [...watched] }),
         ...(failure === undefined &&
           answer.invocation === id &&
@@ -186,11 +188,19 @@ export class Answers {
       ...(checkpoint && { checkpoint }),
       ...(checkpoint === undefined && isVoid(invocation, committed) && { isVoid: true }),
       ...(commit && { commit: { id: commit.id, number: commit.number + 1 } }),
+      ...(request.tryNumber !== undefined && { tryNumber: request.tryNumber }),
       sessionToken,
       failure,
       workers,
     };
   }
+}
+
+/** The field `keyedRequests`. A run that has sent without it is one of an earlier release. */
+function keptKeyed(invocation: Invocation, told: string | undefined): { keyedRequests?: string } {
+  const text = told ?? invocation.request.keyedRequests;
+  if (text !== undefined) return { keyedRequests: text };
+  return mayHaveSent(invocation) ? { keyedRequests: NO_KEYED_REQUESTS } : {};
 }
 
 /** Only an endpoint asks, whose sender has had its 202 before the function could refuse it. */

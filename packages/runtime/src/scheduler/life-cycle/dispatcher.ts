@@ -139,6 +139,9 @@ export class Dispatcher {
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
         ...(request.family !== undefined && { family: request.family }),
         ...(mayHaveSent(invocation) && { hasSent: true }),
+        ...((plan.onMismatch === 'stop' || request.onMismatch !== undefined) && {
+          mayMoveItems: true,
+        }),
         ...(request.requestLog !== undefined && { tellsResults: true }),
         ...(request.stream &&
           sinksOf(plan.dag).length === 1 && {

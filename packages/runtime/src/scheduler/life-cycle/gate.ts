@@ -17,6 +17,7 @@ import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
+import { attemptTagOf } from '../../protocol/values/keyed-requests.ts';
 import { isSafeRequest } from '../../protocol/values/outbound.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { refusalOfStarts } from '../commit/start-notes.ts';
@@ -25,14 +26,15 @@ import { type Exit, keepsLocks, mayRestart } from '../state/exits.ts';
 import {
   type Invocation,
   isSentAgain,
+  judgeTermsOf,
   lostWithRequests,
   mayHaveSent,
 } from '../state/invocation.ts';
 import type { Answers } from './answers.ts';
 import { AttemptGate, type AttemptGateOptions, nodesBefore } from './attempt-gate.ts';
 import {
-  abandonedWarnings,
   heldLockWarning,
+  requestWarnings,
   sequenceWarning,
   shieldWarning,
 } from './run-warnings.ts';
@@ -179,7 +181,12 @@ export class Gate {
       ports.events.emit(sequenceWarning(invocation, contention.sideBySideKey));
     const wantsSent = mayBeRetried(invocation, failure) && mayHaveSent(invocation);
     const wantsRequests = needsRequests(invocation, answer) && mayHaveSent(invocation);
-    const isAsked = wantsSent || wantsRequests || mayHaveAbandoned(invocation, failure, isEarlier);
+    const judged = endToJudge(invocation, answer);
+    const isAsked =
+      wantsSent ||
+      wantsRequests ||
+      judged !== undefined ||
+      mayHaveAbandoned(invocation, failure, isEarlier);
     if (isAsked) this.#ending.set(id, [invocation, answer]);
     if (isAsked || exits.usesGateway) {
       ports.transport.send(request.from, {
@@ -190,23 +197,19 @@ export class Gate {
         ...(isAsked && { attempt: attempt.number, space: request.space }),
         ...(wantsSent && { wantsSent }),
         ...(wantsRequests && { wantsRequests }),
+        ...(judged && { judged }),
       });
     }
     if (!isAsked) answers.send(invocation, answer);
   }
 
-  onOutboundEnded({
-    invocation: id,
-    abandoned,
-    sent,
-    requests,
-  }: MessageOf<'scheduler.outbound-ended'>): void {
+  onOutboundEnded(told: MessageOf<'scheduler.outbound-ended'>): void {
     const { ports, answers } = this.#options;
-    const ending = this.#ending.get(id);
+    const ending = this.#ending.get(told.invocation);
     if (ending === undefined) return;
-    this.#ending.delete(id);
-    for (const warning of abandonedWarnings(ending[0], abandoned)) ports.events.emit(warning);
-    answers.send(...ending, { sent, requests });
+    this.#ending.delete(told.invocation);
+    for (const warning of requestWarnings(ending[0], told)) ports.events.emit(warning);
+    answers.send(...ending, told);
   }
 
   #gateOf(invocation: Invocation): AttemptGate {
@@ -230,10 +233,12 @@ export class Gate {
           attempt,
           writtenBy: message.basis?.writtenBy,
         });
+      if (isUnsafe && ask.key !== undefined) onExit(invocation, { kind: 'keyed-request' });
       if (ask.type === 'chunk') {
         onExit(invocation, { kind: 'response' });
         this.#watchLocks(invocation, node);
       }
+      const judge = ask.type === 'fetch' ? judgeTermsOf(invocation) : undefined;
       ports.transport.send(gateway, {
         ...{
           type: 'outbound',
@@ -247,6 +252,7 @@ export class Gate {
           ask,
         },
         ...(hold && { hold }),
+        ...(judge && { judge }),
         ...(isUnsafe &&
           needsIntents(invocation) && { before: nodesBefore(invocation.plan.dag, node) }),
       });
@@ -345,6 +351,23 @@ function mayHaveAbandoned(
   if (isSentAgain(invocation, failure) && !isGivenUp) return false;
   // Another machine may have had an accepted run, whose attempts then count from 1 again.
   return attempt.number > 1 || request.isAccepted === true;
+}
+
+/** Only a trace can have a mark, or pass the keyed requests to a retry. */
+function endToJudge(
+  invocation: Invocation,
+  { invocation: answered, attempts, tryNumber, checkpoint, failure }: InvocationAnswer,
+): MessageOf<'outbound-end'>['judged'] {
+  const { id, request } = invocation;
+  const terms = request.trace && answered === id ? judgeTermsOf(invocation) : undefined;
+  if (terms === undefined || isSentAgain(invocation, failure)) return undefined;
+  return {
+    terms,
+    attempt: attemptTagOf(tryNumber, attempts),
+    checkpoint,
+    hasFailed: failure !== undefined,
+    isDryRun: request.isDryRun === true,
+  };
 }
 
 /** A retry takes what it needs from the last event of a DAG's run. */

@@ -562,6 +562,14 @@ export class Invocations {
     this.#restart(invocation, { cause: 'loss', reason, participants });
   }
 
+  onResponseTaken(message: MessageOf<'scheduler.outbound-taken'>): void {
+    const invocation = this.current(message);
+    const reason = lostReason(
+      'Two of its calls make equal requests, and one had got the response to the other.',
+    );
+    if (invocation !== undefined) this.#restart(invocation, { cause: 'interference', reason });
+  }
+
   onTimedOut(message: MessageOf<'scheduler.timed-out'>): void {
     const invocation = this.current(message);
     if (invocation === undefined) return;

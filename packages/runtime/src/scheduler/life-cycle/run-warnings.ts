@@ -4,7 +4,9 @@
  */
 import type { EmittedEvent } from '@stormglass/contract';
 import { type Key, localName, topNodeOf } from '@stormglass/core';
+import { linesOfFindings } from '../../gateway/judge/mismatch-texts.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { RequestFinding } from '../../protocol/values/keyed-requests.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 type Warning = Extract<EmittedEvent, { kind: 'log' }>;
@@ -28,8 +30,24 @@ const lineOf = (
   text,
 });
 
-/** One line for each host. */
-export function abandonedWarnings(
+/** The lines that give a run the mark `repeated-request`: one for each host. */
+export function requestWarnings(
+  invocation: Invocation,
+  { abandoned, findings = [] }: MessageOf<'scheduler.outbound-ended'>,
+): Warning[] {
+  // An abandoned request is open too, and its warning can name the cause.
+  const isTold = ({ kind, host }: RequestFinding): boolean =>
+    kind === 'open' && abandoned.some((one) => one.host === host);
+  const judged = linesOfFindings(findings.filter((one) => !isTold(one)));
+  const hosts = new Set(judged.map(({ repeatedRequest }) => repeatedRequest.host));
+  const others = abandoned.filter(({ host }) => !hosts.has(host));
+  return [
+    ...judged.map((one) => ({ ...lineOf(invocation, one.node, one.text), ...one })),
+    ...abandonedWarnings(invocation, others),
+  ];
+}
+
+function abandonedWarnings(
   invocation: Invocation,
   abandoned: MessageOf<'scheduler.outbound-ended'>['abandoned'],
 ): Warning[] {

@@ -14,6 +14,7 @@ import {
   functionVersionId,
   hasWaits,
   type Labels,
+  type MismatchRule,
   neededLabels,
   must,
   type NodeId,
@@ -22,6 +23,7 @@ import {
   parametersOfPorts,
   planDag,
   type Result,
+  settingOf,
   sinksOf,
   type SpaceId,
   succeed,
@@ -62,6 +64,8 @@ export interface Plan {
   readonly registered?: Plan;
   /** It is a DAG of `main`, and one of its functions has an objective. */
   readonly hasTimedNodes: boolean;
+  /** The setting of the target. */
+  readonly onMismatch: MismatchRule;
   /** The time-out of an invocation that sets none. */
   readonly timeoutMs: number;
   readonly sinks: readonly NodeId[];
@@ -194,6 +198,10 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
       'dag' in target &&
       space === undefined &&
       definitions.values().some(({ objective }) => objective !== undefined),
+    onMismatch: settingOf(
+      ('dag' in target ? dag : definitions.get(target.function)) ?? {},
+      'onMismatch',
+    ),
     timeoutMs: dag.timeoutMs ?? timeNeeded(dag, planned.value),
     sinks,
     order,

@@ -20,6 +20,8 @@ export interface Exits {
    * has the last attempt in which one did, and the longest ago comes first.
    */
   readonly writers?: Map<Key, Map<string, number>>;
+  /** One of those requests has had an idempotency key. */
+  readonly hasKeyedRequests?: true;
   /** A part of the response, or the flush before it, has left. */
   readonly hasResponded?: true;
   /** The run's latest `cloud.commit()`, as its provisional answer names it. */
@@ -29,7 +31,7 @@ export interface Exits {
 }
 
 export type Exit =
-  | { readonly kind: 'effect' | 'question' | 'response' | 'cancellation' }
+  | { readonly kind: 'effect' | 'question' | 'keyed-request' | 'response' | 'cancellation' }
   | { readonly kind: 'shield'; readonly path: string }
   | {
       readonly kind: 'request';
@@ -47,6 +49,8 @@ export function afterExit(before: Exits, exit: Exit): Exits {
       return before.hasEffects ? before : { ...before, hasEffects: true };
     case 'question':
       return before.usesGateway ? before : { ...before, usesGateway: true };
+    case 'keyed-request':
+      return before.hasKeyedRequests ? before : { ...before, hasKeyedRequests: true };
     case 'response':
       return before.hasResponded ? before : { ...before, hasResponded: true };
     case 'shield':

@@ -13,6 +13,7 @@ import {
 } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
+import type { JudgeTerms } from '../../protocol/values/keyed-requests.ts';
 import type { Plan } from '../registry/plan.ts';
 import { type Attempt, firstAttempt } from './attempt.ts';
 import { type Contention, UNCONTENDED } from './contention.ts';
@@ -78,6 +79,13 @@ export function lostWithRequests({ request, exits, contention }: Invocation): nu
 /** Whether an attempt of the run may have made an unsafe request, on this scheduler or before. */
 export const mayHaveSent = ({ exits, request }: Invocation): boolean =>
   exits.senders !== undefined || request.hasResponses === true;
+
+/** `undefined` as long as neither the run nor one before it has made a keyed request. */
+export function judgeTermsOf({ request, exits, plan }: Invocation): JudgeTerms | undefined {
+  const { keyedRequests: earlier, tryNumber, onMismatch = plan.onMismatch } = request;
+  if ((exits.hasKeyedRequests ?? earlier ?? tryNumber) === undefined) return undefined;
+  return { onMismatch, earlier, tryNumber };
+}
 
 /** Whether the server will send the invocation again, so that this failure is not its end. */
 export const isSentAgain = ({ request }: Invocation, failure: Failure | undefined): boolean =>

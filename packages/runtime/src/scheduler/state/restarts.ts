@@ -29,7 +29,10 @@ export const RESTART_RULES = {
   conflict: { isCounted: true, time: 'spent', locks: 'kept' },
   /** A time-out that was the platform's. `EXCUSES_MAX` limits these. */
   excuse: { isCounted: false, time: 'excused', locks: 'kept', needsTimer: true },
-  /** Writes side by side, an early read of a write that was lost, or a key that was deleted meanwhile. */
+  /**
+   * Writes side by side, an early read of a write that was lost, a key that was deleted meanwhile, or a
+   * response that the wrong call has taken.
+   */
   interference: { isCounted: false, time: 'spent', locks: 'kept', needsTimer: true },
   /** A lost validation, at the commit or at the gate. `LOST_VALIDATIONS_MAX` limits these. */
   validation: { isCounted: false, time: 'spent', locks: 'taken' },

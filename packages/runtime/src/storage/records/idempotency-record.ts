@@ -82,6 +82,7 @@ export const storedAnswer = z.object({
   checkpoint: storedOutcomes.optional(),
   lostValidations: z.number().optional(),
   isVoid: z.boolean().optional(),
+  tryNumber: z.number().optional(),
   commit: z
     .object({ id: z.string(), number: z.number(), runsOn: z.string().optional() })
     .optional(),

@@ -99,6 +99,8 @@
  *    The request of an accepted run may have `warnings`.
  *    A tap of a class may have `worker`, `isHit`, `conflicts` and `isAlone`, and a round its `code`.
  *    A store may note a jump of the clock that has not lasted yet.
+ *    A function and a DAG may have `onMismatch`. So may the request of an accepted run, and `keyedRequests`.
+ *    An intent may be `keyed`, a saved response `isUnheard` or a `claim`, and an answer have a `tryNumber`.
  */
 export const STORAGE_VERSION = 17;
 

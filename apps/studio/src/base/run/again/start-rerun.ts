@@ -22,6 +22,8 @@ interface RerunOptions {
   /** For a dry run: the one unsafe request that may leave. */
   readonly send?: string | undefined;
   readonly renamed?: Record<NodeId, NodeId | null> | undefined;
+  /** Lets the requests leave that do not fit those of the failed run. */
+  readonly onMismatch?: 'send' | undefined;
   /** Words the refusal of a retry that would make the call of a node again, under another id. */
   readonly onGone?: (node: NodeId) => string;
 }
@@ -30,7 +32,7 @@ interface RerunOptions {
 export async function startRerun(
   backend: Backend,
   run: InvocationStatus,
-  { from, dryRun, send, renamed, onGone }: RerunOptions,
+  { from, dryRun, send, renamed, onMismatch, onGone }: RerunOptions,
   navigate: (address: string) => void,
 ): Promise<string | undefined> {
   const { invocation, dag = '', consistency } = run;
@@ -38,7 +40,7 @@ export async function startRerun(
   const held = dryRun && 'hold';
   if (run.function !== undefined) {
     const idempotencyKey = dryRun ? undefined : retryKeyOf(invocation);
-    const body = { rerun: { invocation }, hold, draft: dryRun ? run.draft : undefined };
+    const body = { rerun: { invocation }, hold, onMismatch, draft: dryRun ? run.draft : undefined };
     const made = await startFunction(backend, run.function, body, { dryRun: held, idempotencyKey });
     if (!made.ok) return made.problem.detail;
     if (send !== undefined) noteToldToSend(made.value.invocation);
@@ -55,6 +57,7 @@ export async function startRerun(
   const body = {
     rerun,
     hold,
+    onMismatch,
     draft,
     consistency,
     mockResults: tried?.mockResults,

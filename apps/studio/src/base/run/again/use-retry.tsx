@@ -20,9 +20,10 @@ export function useRetry(run: InvocationStatus) {
     answer(node, '');
     return `The node ${node} has committed or sent a request, and is gone. A new node would make its call again. Say where it went, and retry.`;
   }
+  const options = { dryRun: run.isDryRun === true, renamed, onGone };
   return {
-    start: () =>
-      startRerun(backend, run, { dryRun: run.isDryRun === true, renamed, onGone }, navigate),
+    start: () => startRerun(backend, run, options, navigate),
+    startAndSend: () => startRerun(backend, run, { ...options, onMismatch: 'send' }, navigate),
     questions: Array.from(newIds, ([node, id]) => (
       <div key={node} className={styles['stack']}>
         <Field

@@ -1,0 +1,85 @@
+/**
+ * Finds the idempotency key of an unsafe request: its header, or the text of a `cloud.invocation.key` of its
+ * run.
+ */
+import { type CallId, copyOfText, segmentOfId, toBase64Url } from '@stormglass/core';
+import {
+  type FetchRequest,
+  idempotencyHeaderOf,
+  type RequestKey,
+} from '../../protocol/values/outbound.ts';
+import type { LocalAttempt } from './local-attempt.ts';
+
+/** A call's key is at most this much of its run's id, a hyphen, and a hash. */
+const RUN_LENGTH_MAX = 39;
+const HASH_LENGTH = 24;
+const HASH = /^[\da-v]{24}$/u;
+/** A body may list the keys of many calls. So many tell it from another. */
+const KEYS_MAX = 16;
+const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+
+/** A call's key, and its spelling in the request. */
+type Found = readonly [key: string, spelling: string];
+
+function* placesOf(text: string, part: string): Generator<number, void> {
+  for (let at = text.indexOf(part); at !== -1; at = text.indexOf(part, at + part.length)) yield at;
+}
+
+function* keysInText(text: string, prefix: string): Generator<Found, void> {
+  for (const at of placesOf(text, prefix)) {
+    const key = copyOfText(text.slice(at, at + prefix.length + HASH_LENGTH));
+    if (HASH.test(key.slice(prefix.length))) yield [key, key];
+  }
+}
+
+/** One character for each byte of whole groups. */
+const bytesOfBase64 = (base64: string): string =>
+  base64.replaceAll(/.{4}/gu, (group) => {
+    const bits = Array.from(group).reduce(
+      (all, one) => all * 64 + Math.max(0, BASE64.indexOf(one)),
+      0,
+    );
+    return String.fromCodePoint(bits >> 16, (bits >> 8) & 255, bits & 255);
+  });
+
+/** Base64 spells three bytes at a time, so a text has a spelling for each place at which a group may begin. */
+function* keysInBase64(base64: string, prefix: string): Generator<Found, void> {
+  for (const from of [0, 1, 2]) {
+    const rest = prefix.slice(from);
+    const beginning = toBase64Url(rest.slice(0, rest.length - (rest.length % 3)))
+      .replaceAll('-', '+')
+      .replaceAll('_', '/');
+    for (const at of beginning === '' ? [] : placesOf(base64, beginning)) {
+      const groups = Math.ceil((rest.length + HASH_LENGTH) / 3);
+      const spelling = copyOfText(base64.slice(at, at + 4 * groups));
+      for (const [key] of keysInText(prefix.slice(0, from) + bytesOfBase64(spelling), prefix))
+        yield [key, spelling];
+    }
+  }
+}
+
+const firstOf = (found: Iterable<Found>): Found[] => Iterator.from(found).take(KEYS_MAX).toArray();
+
+/** `key` is `undefined` if the request has none. */
+export function keyOfRequest(
+  { firstRun, session }: LocalAttempt['start'],
+  { name: call, retriedIn }: CallId,
+  request: FetchRequest,
+): { readonly key: RequestKey | undefined; readonly showsCallKey: boolean } {
+  const { url, headers, body = '', isBase64Encoded } = request;
+  const prefix = `${(firstRun ?? segmentOfId(session.invocation).run).slice(0, RUN_LENGTH_MAX)}-`;
+  const inContent = [
+    ...firstOf(keysInText(url, prefix)),
+    ...firstOf((isBase64Encoded ? keysInBase64 : keysInText)(body, prefix)),
+  ];
+  const all = [...inContent, ...headers.flatMap(([, value]) => firstOf(keysInText(value, prefix)))];
+  const header = idempotencyHeaderOf(request);
+  const text = header || [...new Set(all.map(([key]) => key))].join(' ');
+  if (text === '') return { key: undefined, showsCallKey: false };
+  const hasCallKey = firstOf(keysInText(text, prefix)).length > 0;
+  const spellings = [...new Set(inContent.map(([, spelling]) => spelling))];
+  return {
+    key: { text, hasCallKey, inContent: spellings, call, retriedIn },
+    showsCallKey: all.length > 0,
+  };
+}

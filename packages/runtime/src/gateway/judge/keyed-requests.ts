@@ -1,0 +1,352 @@
+/**
+ * The keyed requests of one segment and of those before it, and which of them each attempt has. All follows
+ * from the segment's records, so the controller of an accepted run comes to the same result as its gateway.
+ */
+import { outerPathsOf, pathOfCallName, tagOfText } from '@stormglass/core';
+import type { ResponseRecord } from '../../ports/fetch-service.ts';
+import type { GivenOutcomes } from '../../protocol/values/given.ts';
+import {
+  type Holding,
+  type KeptKeyedRequests,
+  type KeptRequest,
+  type KeyedRequest,
+  parseKeyedRequests,
+  type RequestClaim,
+  type RequestFinding,
+  textOfKeyedRequests,
+} from '../../protocol/values/keyed-requests.ts';
+import type { FetchOutcome } from '../../protocol/values/outbound.ts';
+import { type Earlier, isInDoubt, type Known, type Standing } from './judge-request.ts';
+import { LaterTries } from './later-tries.ts';
+
+type Claim = Omit<RequestClaim, 'of' | 'how'> & { readonly how: Holding };
+
+interface Entry extends KeptRequest {
+  readonly id: string;
+  isUnderWay: boolean;
+  readonly claims: Claim[];
+}
+
+/** A request that has left, or is about to. */
+interface Sending {
+  readonly entry: Entry;
+  readonly keepsResponse: boolean;
+  /** The entry's outcome without this sending; `undefined` if it is the first. */
+  readonly before: KeptRequest['outcome'] | undefined;
+}
+
+/** The end of a segment: the attempt that has given its answer, and what that says. */
+export interface SegmentEnd {
+  readonly attempt: string;
+  readonly checkpoint?: GivenOutcomes | undefined;
+  readonly hasFailed: boolean;
+}
+
+const FINDINGS_KEPT_MAX = 5;
+/** A later answer never takes back what a service may have done. */
+const WEIGHT = { refused: 0, unknown: 1, acted: 2 } as const;
+
+export const idOfRequest = ({ key, digest }: Pick<KeyedRequest, 'key' | 'digest'>): string =>
+  tagOfText(`${key} ${digest}`);
+
+function outcomeOf(outcome: FetchOutcome): KeptRequest['outcome'] {
+  if (outcome.type === 'error') return outcome.code === 'fetch-failed' ? 'unknown' : 'refused';
+  if (outcome.status >= 500) return 'unknown';
+  return outcome.status >= 400 ? 'refused' : 'acted';
+}
+
+const isWholeSuccess = (outcome: FetchOutcome): boolean =>
+  outcome.type === 'response' && outcome.status < 300 && outcome.isStreamed === undefined;
+
+const weightier = (a: KeptRequest['outcome'] | undefined, b: KeptRequest['outcome']) =>
+  a !== undefined && WEIGHT[a] > WEIGHT[b] ? a : b;
+
+const findingOf = (kind: RequestFinding['kind'], one: Entry): RequestFinding => ({
+  kind,
+  node: pathOfCallName(one.call),
+  method: one.method,
+  host: one.host,
+});
+
+function addTo(index: Map<string, Entry[]>, name: string, entry: Entry): void {
+  const group = index.get(name);
+  if (group === undefined) index.set(name, [entry]);
+  else group.push(entry);
+}
+
+export class KeyedRequests {
+  readonly #inherited: KeptKeyedRequests;
+  readonly #entries = new Map<string, Entry>();
+  readonly #byDigest = new Map<string, Entry[]>();
+  readonly #byKey = new Map<string, Entry[]>();
+  readonly #byQuestion = new Map<string, Entry[]>();
+  readonly #sendings = new Map<number, Sending>();
+  readonly #tries = new Map<string, LaterTries>();
+
+  /** @param earlier the text that the segment or the run before has left */
+  constructor(earlier: string | undefined) {
+    this.#inherited = parseKeyedRequests(earlier);
+    for (const kept of this.#inherited.requests) {
+      const entry = this.#entries.get(idOfRequest(kept));
+      if (entry === undefined) this.#add(kept);
+      else if (WEIGHT[kept.outcome] > WEIGHT[entry.outcome]) {
+        const { outcome, status, response } = kept;
+        Object.assign(entry, { outcome, status, response });
+      }
+    }
+  }
+
+  /** Takes saved records, in any order. The outcome of an intent without a response stays unknown. */
+  noteSaved(records: readonly ResponseRecord[]): void {
+    const inOrder = records.toSorted((a, b) => a.ordinal - b.ordinal);
+    const answers = new Map(
+      inOrder.filter(({ intent }) => !intent).map((one) => [one.ordinal, one]),
+    );
+    for (const { ordinal, intent } of inOrder) {
+      if (intent?.keyed === undefined || this.#sendings.has(ordinal)) continue;
+      const { entry } = this.noteSending(ordinal, intent.keyed.attempt, intent.keyed.request);
+      const answer = answers.get(ordinal);
+      if (answer !== undefined) this.noteOutcome(ordinal, answer.outcome, answer.isUnheard);
+      entry.isUnderWay = false;
+    }
+    for (const { claim } of records) if (claim !== undefined) this.noteClaim(claim);
+  }
+
+  noteSending(ordinal: number, attempt: string, request: KeyedRequest): Sending {
+    const known = this.#entries.get(idOfRequest(request));
+    const entry = known ?? this.#add({ ...request, outcome: 'unknown' });
+    const sending = {
+      entry,
+      keepsResponse: request.keepsResponse === true,
+      before: known?.outcome,
+    };
+    this.#sendings.set(ordinal, sending);
+    entry.outcome = weightier(known?.outcome, 'unknown');
+    entry.mismatch = request.mismatch ?? entry.mismatch;
+    entry.isUnderWay = true;
+    entry.wasAsked = undefined;
+    const { call, retriedIn } = request;
+    this.noteClaim({ attempt, of: entry.id, call, retriedIn, how: 'repeated' });
+    return sending;
+  }
+
+  /** @param isUnheard its call has ended before */
+  noteOutcome(ordinal: number, outcome: FetchOutcome, isUnheard = false): void {
+    const sending = this.#sendings.get(ordinal);
+    if (sending === undefined) return;
+    const { entry, before, keepsResponse } = sending;
+    const own = outcomeOf(outcome);
+    entry.isUnderWay = false;
+    // An equal request may have been answered meanwhile.
+    entry.outcome = weightier(entry.outcome === 'acted' ? 'acted' : before, own);
+    if (entry.outcome !== own) return;
+    entry.isUnheard = (isUnheard && own !== 'refused') || undefined;
+    entry.status = outcome.type === 'response' ? outcome.status : undefined;
+    if (keepsResponse && isWholeSuccess(outcome)) entry.response ??= outcome;
+  }
+
+  /** Its call has ended. Returns whether that was without a response. */
+  noteUnheard(ordinal: number): boolean {
+    const entry = this.#sendings.get(ordinal)?.entry;
+    if (entry?.isUnderWay !== true || entry.outcome === 'acted') return false;
+    entry.isUnheard = true;
+    return true;
+  }
+
+  /** Whether the request that had this ordinal has lent its response to a call of the attempt. */
+  isLent(ordinal: number, attempt: string): boolean {
+    const entry = this.#sendings.get(ordinal)?.entry;
+    return entry !== undefined && this.standingOf(entry, attempt) === 'lent';
+  }
+
+  /** @returns whether that is news */
+  noteClaim({ of, how, ...claim }: RequestClaim): boolean {
+    const entry = this.#entries.get(of);
+    if (entry === undefined) return false;
+    if (how === 'asked') {
+      const { wasAsked = false } = entry;
+      entry.wasAsked = true;
+      return !wasAsked;
+    }
+    this.noteCall(claim.attempt, claim.call);
+    const isKnown = entry.claims.some(
+      (one) => one.attempt === claim.attempt && one.call === claim.call && one.how === how,
+    );
+    if (!isKnown) entry.claims.push({ ...claim, how });
+    return !isKnown;
+  }
+
+  /** The attempt has come to this call, which may be a later try of another. */
+  noteCall(attempt: string, call: string): void {
+    const tries = this.#tries.get(attempt) ?? new LaterTries();
+    this.#tries.set(attempt, tries);
+    tries.note(call);
+  }
+
+  sentAs(ordinal: number): Known | undefined {
+    return this.#sendings.get(ordinal)?.entry;
+  }
+
+  /** The open requests that this question has led up to. */
+  openAfter(question: string, attempt: string): Known[] {
+    const all = this.#byQuestion.get(question) ?? [];
+    return all.filter((one) => this.standingOf(one, attempt) === 'open');
+  }
+
+  earlierOf(request: KeyedRequest, attempt: string): Omit<Earlier, 'isReserved'> {
+    return {
+      own: this.#entries.get(idOfRequest(request)),
+      withDigest: this.#byDigest.get(request.digest) ?? [],
+      withKey: this.#byKey.get(request.key) ?? [],
+      standingOf: (one) => this.standingOf(one, attempt),
+      borrowerOf: (one) => this.#borrowerOf(one, attempt),
+      isIncomplete: this.#inherited.isIncomplete === true,
+    };
+  }
+
+  standingOf({ id }: Pick<Known, 'id'>, attempt: string): Standing {
+    const entry = this.#entries.get(id);
+    if (entry === undefined) return 'repeated';
+    const claim = this.#claimOn(entry, attempt);
+    if (claim !== undefined) return claim.how;
+    if (entry.committed === undefined || this.#isReplaced(entry, entry.call, attempt))
+      return 'open';
+    return entry.committed === 'lent' ? 'spent' : 'repeated';
+  }
+
+  /** The reasons for which the end of this segment marks its run. */
+  findingsAt(end: SegmentEnd): RequestFinding[] {
+    const found = this.#mismatchesIn(end.attempt);
+    if (end.hasFailed || end.checkpoint !== undefined) return found;
+    const entries = [...this.#entries.values()];
+    const placeOf = ({ call, method, host, question }: Entry): string =>
+      `${pathOfCallName(call)} ${method} ${host} ${question}`;
+    const isHeld = (one: Entry): boolean => this.standingOf(one, end.attempt) !== 'open';
+    const filled = new Set(entries.filter(isHeld).map(placeOf));
+    const open = entries.filter(
+      (one) =>
+        one.outcome !== 'refused' &&
+        !isHeld(one) &&
+        (one.wasAsked !== true || filled.has(placeOf(one))),
+    );
+    return [
+      ...found,
+      ...(this.#inherited.findings ?? []),
+      ...open.map((one) => findingOf('open', one)),
+    ];
+  }
+
+  /** The text for the next segment, or for a retry. */
+  textAfter(end: SegmentEnd, more: Pick<KeptKeyedRequests, 'stopped'> = {}): string {
+    const { findings = [] } = this.#inherited;
+    const { attempt, checkpoint } = end;
+    const found = checkpoint === undefined ? [] : this.#mismatchesIn(attempt);
+    const byHost = new Map([...found, ...findings].map((one) => [one.host, one]));
+    return textOfKeyedRequests({
+      ...this.#inherited,
+      requests:
+        checkpoint === undefined
+          ? Array.from(this.#entries.values(), keptOf)
+          : this.#leftAt(attempt, checkpoint),
+      findings: byHost.size === 0 ? undefined : [...byHost.values()].slice(0, FINDINGS_KEPT_MAX),
+      stopped: more.stopped,
+    });
+  }
+
+  /** The text of a dry run: only what it has sent itself. */
+  textOfSent(more: Pick<KeptKeyedRequests, 'stopped'>): string {
+    const sent = new Set(this.#sendings.values().map(({ entry }) => entry));
+    return textOfKeyedRequests({ requests: Array.from(sent, keptOf), ...more });
+  }
+
+  /**
+   * A request that a committed call has stays only while a later one could be taken for it: its key has
+   * changed hands, its outcome is in doubt, or a `retry` around it can still make its call again.
+   */
+  #leftAt(attempt: string, checkpoint: GivenOutcomes): KeptRequest[] {
+    let unfinished: Set<string> | undefined;
+    const mayRunAgain = (path: string | undefined): boolean =>
+      path !== undefined &&
+      (unfinished ??= new Set(checkpoint.keys().flatMap(outerPathsOf))).has(path);
+    const left: KeptRequest[] = [];
+    const doubted = new Map<string, KeptRequest>();
+    for (const entry of this.#entries.values()) {
+      const standing = this.standingOf(entry, attempt);
+      if (standing === 'open') {
+        left.push({ ...keptOf(entry), committed: undefined });
+        continue;
+      }
+      const { call, retriedIn, lentTo } = this.#claimOn(entry, attempt) ?? entry;
+      const committed = standing === 'repeated' ? 'repeated' : 'lent';
+      const kept: KeptRequest = {
+        ...keptOf(entry),
+        call,
+        retriedIn,
+        lentTo,
+        committed,
+        mismatch: undefined,
+      };
+      if (mayRunAgain(retriedIn) || committed === 'lent') left.push(kept);
+      else if (isInDoubt({ ...entry, isUnderWay: false }))
+        doubted.set(entry.digest, { ...kept, body: undefined, response: undefined });
+    }
+    return [...left, ...doubted.values()];
+  }
+
+  /** The requests of the attempt that have left without fitting, and that nothing has cleared since. */
+  #mismatchesIn(attempt: string): RequestFinding[] {
+    return [...this.#entries.values()].flatMap((entry) => {
+      const { mismatch, outcome } = entry;
+      if (mismatch === undefined || outcome === 'refused') return [];
+      if (this.#claimOn(entry, attempt) === undefined) return [];
+      const other = this.#entries.get(mismatch.of ?? '');
+      const stands =
+        mismatch.kind === 'after-doubt'
+          ? other !== undefined && isInDoubt({ ...other, isUnderWay: false })
+          : mismatch.kind === 'unknown' ||
+            (other !== undefined && this.standingOf(other, attempt) !== 'repeated');
+      return stands ? [findingOf(mismatch.kind, entry)] : [];
+    });
+  }
+
+  #borrowerOf(one: Known, attempt: string): string | undefined {
+    const standing = this.standingOf(one, attempt);
+    if (standing !== 'lent') return standing === 'spent' ? one.lentTo : undefined;
+    const entry = this.#entries.get(one.id);
+    return entry && this.#claimOn(entry, attempt)?.lentTo;
+  }
+
+  #claimOn(entry: Entry, attempt: string): Claim | undefined {
+    return entry.claims.findLast(
+      (one) => one.attempt === attempt && !this.#isReplaced(entry, one.call, attempt),
+    );
+  }
+
+  /**
+   * A package that draws its keys sends another with each try. That is no mismatch after an error, so such a
+   * request stays with the try that has made it.
+   */
+  #isReplaced({ hasCallKey, outcome }: Entry, call: string, attempt: string): boolean {
+    return (
+      (hasCallKey || outcome === 'acted') && this.#tries.get(attempt)?.hasReplaced(call) === true
+    );
+  }
+
+  #add(kept: KeptRequest): Entry {
+    const entry = { ...kept, id: idOfRequest(kept), isUnderWay: false, claims: [] };
+    this.#entries.set(entry.id, entry);
+    addTo(this.#byDigest, entry.digest, entry);
+    addTo(this.#byKey, entry.key, entry);
+    if (entry.question !== undefined) addTo(this.#byQuestion, entry.question, entry);
+    return entry;
+  }
+}
+
+function keptOf({
+  id: _id,
+  isUnderWay: _isUnderWay,
+  claims: _claims,
+  ...kept
+}: Entry): KeptRequest {
+  return { ...kept, keepsResponse: undefined };
+}

@@ -1,0 +1,204 @@
+/**
+ * The unsafe requests with an idempotency key that a run may still repeat
+ * (docs/internals/runs.md#the-judge). They pass to the next segment, and to a retry, as JSON text.
+ */
+import { mismatchRules } from '@stormglass/core';
+import * as z from 'zod';
+import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
+import { fetchOutcome } from './outbound.ts';
+
+/** A request as a person sees it. The texts are cut like previews. */
+const shownRequest = z.object({
+  /** The name of its call, which has `~n` after each part that is in its nth retry. */
+  call: z.string(),
+  method: z.string(),
+  url: z.string(),
+  idempotencyKey: z.string(),
+  /** Only with `"onMismatch": "stop"`, and only text. */
+  body: z.string().optional(),
+});
+export type ShownRequest = z.infer<typeof shownRequest>;
+
+/**
+ * The ways in which a request does not fit an earlier one.
+ * - `moved`: it has that one's content, and another key.
+ * - `reused-key`: it has that one's key, and another content.
+ * - `after-doubt`: it repeats, under another key, one of the same attempt whose outcome is unknown.
+ * - `unknown`: not all earlier ones were kept.
+ */
+export const mismatchKind = z.enum(['moved', 'reused-key', 'after-doubt', 'unknown']);
+export type MismatchKind = z.infer<typeof mismatchKind>;
+
+export const keyedRequest = shownRequest.extend({
+  host: z.string(),
+  /** The digest of method, URL and body, without the text of any `cloud.invocation.key`. */
+  digest: z.string(),
+  /** The digest with those texts, if it has any. */
+  exactDigest: z.string().optional(),
+  /** A digest of its host and its key. */
+  key: z.string(),
+  /** The key contains a `cloud.invocation.key`, so it names a place in the run. */
+  hasCallKey: z.boolean(),
+  /** A digest of the URL of the last safe request to its host before it. */
+  question: z.string().optional(),
+  /** The path of the outermost call around it that has a `retry`. */
+  retriedIn: z.string().optional(),
+  /** Its run is one that stops at a mismatch, so another call may get its 2xx response. */
+  keepsResponse: z.boolean().optional(),
+  /** It has left although it did not fit. `of` is the id of the earlier request. */
+  mismatch: z.object({ kind: mismatchKind, of: z.string().optional() }).optional(),
+});
+export type KeyedRequest = z.infer<typeof keyedRequest>;
+
+/** The ways in which a call has an earlier request: it has made that again, or has only got its response. */
+const holding = z.enum(['repeated', 'lent']);
+export type Holding = z.infer<typeof holding>;
+
+/** The record of an attempt that has dealt with an earlier request without sending it. */
+export const requestClaim = z.object({
+  attempt: z.string(),
+  /** The id of the request. */
+  of: z.string(),
+  call: z.string(),
+  retriedIn: z.string().optional(),
+  /** `asked`: the service was asked anew what had led up to the request. */
+  how: z.enum([...holding.options, 'asked']),
+  /** With `lent`: the `key` of the request that has got the response. */
+  lentTo: z.string().optional(),
+});
+export type RequestClaim = z.infer<typeof requestClaim>;
+
+const keptRequest = keyedRequest.extend({
+  /** `refused`: a 4xx, or the server has not let it out. `unknown`: a 5xx, or no answer. */
+  outcome: z.enum(['acted', 'unknown', 'refused']),
+  status: z.number().optional(),
+  response: fetchOutcome.optional(),
+  /** Its call has ended before the response came. */
+  isUnheard: z.boolean().optional(),
+  wasAsked: z.boolean().optional(),
+  /** Set if a call that a checkpoint has committed has it. `call` then names that call. */
+  committed: holding.optional(),
+  lentTo: z.string().optional(),
+});
+export type KeptRequest = z.infer<typeof keptRequest>;
+
+/** A reason for the mark `repeated-request`. `open`: the run has ended without making the request again. */
+export const requestFinding = z.object({
+  kind: z.enum([...mismatchKind.options, 'open']),
+  node: z.string(),
+  method: z.string(),
+  host: z.string(),
+});
+export type RequestFinding = z.infer<typeof requestFinding>;
+
+const stoppedRequest = z.object({
+  kind: mismatchKind,
+  request: shownRequest,
+  earlier: shownRequest.extend({ status: z.number().optional() }).optional(),
+  remedy: z.string(),
+});
+export type StoppedRequest = z.infer<typeof stoppedRequest>;
+
+const keptKeyedRequests = z.object({
+  requests: z.array(keptRequest).default([]),
+  /** Those of committed segments. The run, or its retry, tells them again at its end. */
+  findings: z.array(requestFinding).optional(),
+  /** Some requests are missing. */
+  isIncomplete: z.boolean().optional(),
+  /** The dry runs whose requests it has already. */
+  dryRuns: z.array(z.string()).optional(),
+  /** The request at which the run has stopped. */
+  stopped: stoppedRequest.optional(),
+});
+export type KeptKeyedRequests = z.infer<typeof keptKeyedRequests>;
+
+export const NO_KEYED_REQUESTS = '{}';
+export const UNKNOWN_KEYED_REQUESTS = '{"isIncomplete":true}';
+
+export const parseKeyedRequests = (text: string | undefined): KeptKeyedRequests =>
+  keptKeyedRequests.parse(JSON.parse(text ?? NO_KEYED_REQUESTS));
+
+/** The steps by which a text gets shorter. Each loses more than the one before. */
+const SHORTER: readonly ((all: KeptRequest[]) => KeptRequest[])[] = [
+  (all) => all,
+  (all) => all.map((one) => ({ ...one, body: undefined })),
+  (all) => all.map((one) => ({ ...one, response: undefined })),
+  (all) => all.map((one) => ({ ...one, url: '', idempotencyKey: '' })),
+  (all) => all.filter(({ committed }) => committed === undefined),
+];
+
+export function textOfKeyedRequests(kept: KeptKeyedRequests): string {
+  let { requests } = kept;
+  for (const shorter of SHORTER) {
+    requests = shorter(requests);
+    const text = JSON.stringify({ ...kept, requests: requests.length > 0 ? requests : undefined });
+    if (text.length <= KEYED_REQUESTS_LENGTH_MAX) return text;
+  }
+  return JSON.stringify({ ...kept, requests: undefined, isIncomplete: true });
+}
+
+/** A failed run's text with the requests of a dry run that has sent with its keys. */
+export function withDryRunRequests(text: string | undefined, dryRun: string, own: string): string {
+  const kept = parseKeyedRequests(text);
+  const { dryRuns = [] } = kept;
+  const requests = [...kept.requests, ...parseKeyedRequests(own).requests];
+  return textOfKeyedRequests(
+    dryRuns.includes(dryRun) ? kept : { ...kept, requests, dryRuns: [...dryRuns, dryRun] },
+  );
+}
+
+/**
+ * The text for the history. A response that would have to be changed goes, since a retry must not go on
+ * with it.
+ *
+ * @param hasBodies whether the run's bodies may be recorded
+ */
+export function maskKeyedRequests(
+  text: string,
+  hide: (text: string) => string,
+  hasBodies: boolean,
+): string {
+  const kept = parseKeyedRequests(text);
+  const shown = <One extends ShownRequest>(one: One): One => ({
+    ...one,
+    url: hide(one.url),
+    idempotencyKey: hide(one.idempotencyKey),
+    body: hasBodies && one.body !== undefined ? hide(one.body) : undefined,
+  });
+  const isPlain = (response: KeptRequest['response']): boolean =>
+    hasBodies &&
+    response?.type === 'response' &&
+    [response.url, response.statusText, response.body, ...response.headers.flat()].every(
+      (one) => hide(one) === one,
+    );
+  const { stopped, findings } = kept;
+  return textOfKeyedRequests({
+    ...kept,
+    requests: kept.requests.map((one) => ({
+      ...shown(one),
+      host: hide(one.host),
+      response: isPlain(one.response) ? one.response : undefined,
+    })),
+    findings: findings?.map((one) => ({ ...one, host: hide(one.host) })),
+    stopped: stopped && {
+      ...stopped,
+      request: shown(stopped.request),
+      earlier: stopped.earlier && shown(stopped.earlier),
+    },
+  });
+}
+
+/** The terms on which the gateway judges the requests of one try of a segment. */
+export const judgeTerms = z.object({
+  onMismatch: z.enum(mismatchRules),
+  /** The requests of the segments and runs before it. */
+  earlier: z.string().optional(),
+  tryNumber: z.number().optional(),
+});
+export type JudgeTerms = z.infer<typeof judgeTerms>;
+
+/** Names an attempt among all of its segment. After a crash, their numbers count from 1 again. */
+export const attemptTagOf = (tryNumber: number | undefined, attempt: number): string =>
+  `${tryNumber ?? 0}/${attempt}`;
+
+export const tryNumberOf = (attemptTag: string): number => Number.parseInt(attemptTag, 10);
