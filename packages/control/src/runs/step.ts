@@ -502,9 +502,11 @@ function conclude(
     durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0),
   };
   const hasBegun = (segment.retry?.attempts ?? 0) > 0;
+  // A retry needs the last event of a failure, which the crash has probably taken along.
+  const isLostFailure = segment.isTakenOver === true && isOwn && answer.failure !== undefined;
   const isUntold =
     checkpoint !== undefined ||
-    (answer.attempts === 0 ? hasBegun || isLater : hasBegun && isRecalled);
+    (answer.attempts === 0 ? hasBegun || isLater : (hasBegun || isLostFailure) && isRecalled);
   const first = isOwn || checkpoint !== undefined ? undefined : answer;
   // The caller's credentials must not outlast the run, and unused values only for its retry.
   const waiting = saved.waiting && { ...saved.waiting, kept: new Map(), unrecorded: undefined };
