@@ -119,7 +119,6 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
-export type { RetryAnswer } from './protocol/run-topics.ts';
 export type { Verdict } from './protocol/scaling-topics.ts';
 export {
   CHANGE_TOPICS,
@@ -140,7 +139,6 @@ export {
 } from './runs/invocation-record.ts';
 export { InvocationService } from './runs/invocation-service.ts';
 export { isUnsettled } from './directory/cancel-failed.ts';
-export { givenOfRerun } from './directory/rerun.ts';
 export { effectsOf } from './effects/effects.ts';
 export { parseArchived } from './responses/kept-responses.ts';
 export {
@@ -165,7 +163,6 @@ export { listening, type Service, ServiceList } from './service/service.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { termStore } from './service/term-store.ts';
 export { namesInvokedBy } from './catalog/invoked-names.ts';
-export { fitRetry } from './directory/renamed-nodes.ts';
 export { dagWarningsOf } from './catalog/dag-warnings.ts';
 export { warningsOfFunction } from './catalog/setting-warnings.ts';
 export { upgradeOf } from './service/upgrade.ts';

@@ -1,8 +1,9 @@
 /**
  * The promise of a list's keys (docs/reference/effects.md#lists): within a family, a key goes to one item,
- * and an item has one key.
+ * and an item has one key. An item goes on only from its own checkpoint.
  */
 import type { SimHistory } from '../history/history.ts';
+import { mixUpKeyOf } from '../schedule/bill-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
@@ -13,7 +14,8 @@ export function checkBills(
   meet: Meet = UNCOUNTED,
 ): readonly Violation[] {
   const steps = clients.flat().filter((step) => step.do === 'bill');
-  return steps.flatMap(({ name, hasEachKey, runs }) => {
+  const effects = history.find((entry) => entry.kind === 'effects');
+  return steps.flatMap(({ name, hasEachKey, isGiven = false, runs }) => {
     const bills = history
       .filter((entry) => entry.kind === 'bill')
       .filter((bill) => bill.name === name);
@@ -32,6 +34,20 @@ export function checkBills(
     const onlyGrow = lists.every((list) => list.startsWith(lists[0] ?? ''));
     if (isRefused && (hasEachKey || onlyGrow))
       wrong.push('has failed with retry-does-not-fit, though all its keys fit');
+    const isRefusedAtOnce = history.some(
+      (one) =>
+        one.kind === 'requested' && one.name === name && one.outcome === 'retry-does-not-fit',
+    );
+    const given = runs.map(({ lists: [list] }) => list.join());
+    if (
+      isRefusedAtOnce &&
+      (!isGiven || given.every((list, at) => list.startsWith(given[at - 1] ?? '')))
+    )
+      wrong.push('was refused a retry that moves no item of its arguments');
+    const mixUp = effects?.values.get(mixUpKeyOf(name));
+    if (mixUp !== undefined)
+      wrong.push(`has gone on from the checkpoint of another item: ${mixUp}`);
+    meet('a retry that moves the items of its checkpoint starts no run', isRefusedAtOnce);
     const pathsOf = Map.groupBy(bills, ({ customer }) => customer)
       .values()
       .map((sent) => new Set(sent.map(({ path }) => path)));

@@ -76,6 +76,9 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
         runs.flatMap(({ commits }, index) => (commits ? [exitNameOf(name, index)] : [])),
       ),
   );
+  const billing = new Set<string | undefined>(
+    scenario.clients.flat().flatMap((step) => (step.do === 'bill' ? step.name : [])),
+  );
   return history.flatMap((entry): readonly Violation[] => {
     switch (entry.kind) {
       case 'waited':
@@ -85,7 +88,11 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
         // `checkBudgets` judges whether the queue was full.
         if (entry.failure?.type === 'overloaded' && entry.waiting !== undefined)
           return hang(entry, faults);
-        if (entry.failure?.type === 'retry-does-not-fit' && committing.has(entry.key))
+        // `checkExits` and `checkBills` judge whether the retry had to be refused.
+        if (
+          entry.failure?.type === 'retry-does-not-fit' &&
+          (committing.has(entry.key) || billing.has(entry.key))
+        )
           return hang(entry, faults);
         return [...hang(entry, faults), ...unexcusedFailure(entry, faults)];
       case 'machine-end': {

@@ -97,6 +97,7 @@ export const PROMISES = {
   'a retry is refused after cloud.commit()': 'EXIT3',
   'an item keeps its key at another place or node': 'EXIT4',
   'a list whose items have moved sends nothing': 'EXIT4',
+  'a retry that moves the items of its checkpoint starts no run': 'EXIT4',
   'a shield holds a cancellation until the checkpoint': 'EXIT5',
   'a handler learns of a request that no commit has followed': 'EXIT6',
   'a stream whose caller has left commits': 'EXIT7',

@@ -21,6 +21,22 @@ const chunksWithoutBasis: Plant = () => ({
   },
 });
 
+/** `refusalOfMovedItems` then finds no list of the failed run to compare. */
+const forgetsGivenLists: Plant = () => ({
+  services: ({ runs }) => {
+    const findPast = runs.findPast.bind(runs);
+    runs.findPast = async (id) => {
+      const past = await findPast(id);
+      return (
+        past && {
+          ...past,
+          arguments: past.arguments.replace(/"customer":\[[^\]]*\]/u, '"customer":0'),
+        }
+      );
+    };
+  },
+});
+
 const defect = (name: string, source: string, what: string, plant: Plant): Defect => ({
   ...{ name, source, what, plant },
   level: 'lww',
@@ -66,6 +82,12 @@ export const exitDefects: readonly Defect[] = [
           ),
       },
     })),
+  ),
+  defect(
+    'uncompared-items',
+    'EXIT4',
+    'a retry begins although its arguments move the items of its checkpoint',
+    forgetsGivenLists,
   ),
   defect(
     'forgotten-shield',

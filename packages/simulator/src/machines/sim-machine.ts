@@ -60,7 +60,7 @@ const SERVER: Address = 'server';
 export interface MachineWorld {
   readonly queue: EventQueue;
   readonly random: SimEnvironment['random'];
-  readonly log: Pick<SimEventLog, 'sinkOf'>;
+  readonly log: Pick<SimEventLog, 'sinkOf' | 'trace'>;
   readonly scenario: Scenario;
   readonly plan: MachinesPlan;
   readonly planted: Planted;
@@ -208,6 +208,8 @@ export class SimMachine {
     const services = new SimServices({
       ...{ ports, machines, jointLogLinks, planted },
       client: ready.client,
+      lifetime: this.lifetime,
+      log: this.#world.log,
       budgets: this.#world.scenario.budgets,
       onLinkRemoved: (run, areRunsForgotten) =>
         this.#world.record({ kind: 'link-removed', atUs: queue.nowUs, run, areRunsForgotten }),

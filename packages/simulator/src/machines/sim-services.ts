@@ -33,6 +33,7 @@ import {
 } from '@stormglass/runtime';
 import type { Planted } from '../cluster/planted.ts';
 import type { SmallBudgets } from '../schedule/scenario.ts';
+import type { SimEventLog } from '../world/sim-event-sink.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
 import { SimJointLog } from './sim-joint-log.ts';
 import type { SimLinksPort } from './sim-machine-links.ts';
@@ -41,6 +42,8 @@ export interface SimServicesOptions {
   readonly ports: ControlPorts;
   readonly client: Gateway;
   readonly machines: Machines;
+  readonly lifetime: SimLifetime;
+  readonly log: Pick<SimEventLog, 'sinkOf' | 'trace'>;
   /** The links of a machine that sends its events to the controller. */
   readonly jointLogLinks?: SimLinksPort | undefined;
   readonly budgets: SmallBudgets | undefined;
@@ -70,6 +73,7 @@ export interface ServiceHost {
 
 export interface Services extends SpaceControl {
   readonly cluster: ControlCluster;
+  readonly history: Pick<MemoryHistory, 'isFull'>;
 }
 
 /** The runs that wait in the queue, counted anew. */
@@ -115,7 +119,16 @@ export class SimServices {
   #requests = 0;
 
   constructor(options: SimServicesOptions) {
-    const { ports, client, machines, jointLogLinks, budgets = {}, planted } = options;
+    const {
+      ports,
+      client,
+      machines,
+      lifetime,
+      log,
+      jointLogLinks,
+      budgets = {},
+      planted,
+    } = options;
     const store = termStore(() => this.#store);
     const remove: Store['remove'] = (keys) => {
       const { prefix } = RECORDS.retried;
@@ -133,7 +146,7 @@ export class SimServices {
       gateway: client,
       signer: NO_SIGNATURES,
       disk: NO_DISK,
-      emit: nothing,
+      emit: log.sinkOf(lifetime).emit,
     };
     const history = new MemoryHistory({
       store: ownStore,
@@ -152,12 +165,12 @@ export class SimServices {
       settings: [],
       keepsValues: false,
       whenAble: () => history.open(),
-      log: { trace: () => [] },
+      log,
       epochMs: 0,
       whenLogged: async () => undefined,
     });
     planted?.services?.(control);
-    this.all = { ...control, cluster };
+    this.all = { ...control, cluster, history };
     // Other spaces have no services here, and their functions start nothing.
     const inMain: InSpace = (_space, work) => work(control.noteRuns).then(() => true);
     this.#ofController = new ServiceList([

@@ -1,104 +1,64 @@
 /**
- * The client of a list that changes. It retries its run as the route does, for as long as that fails.
+ * The client of a list that changes. It retries its run for as long as that fails.
  */
-import { type BoundRequest, fitRetry, hasRunFailed, type RunRecord } from '@stormglass/control';
-import { type InvocationId, must, type Result, succeed } from '@stormglass/core';
+import { hasRunFailed } from '@stormglass/control';
+import { type InvocationId, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { billDagOf, billNodeOf, type BillRun, type BillStep } from '../schedule/bill-step.ts';
-import { runOf, type ServiceLine, type ServiceLineOptions } from './service-line.ts';
-import { valuesOf } from './service-requests.ts';
+import { type DagRequest, requestDag, retryDag, startedBy } from './dag-requests.ts';
+import type { ServiceLine, ServiceLineOptions } from './service-line.ts';
 
-function requestOf({ catalog }: Services, step: BillStep, run: BillRun): BoundRequest {
-  const { name, workMs, level, runs } = step;
-  const dag = catalog.dags.named(billDagOf(step, run.isRenamed).name);
+function requestOf(step: BillStep, run: BillRun): DagRequest {
+  const { name, workMs, level, runs, isGiven = false } = step;
+  const [first, later] = run.lists;
+  const fails = run !== runs.at(-1);
+  const list = billNodeOf(run.isRenamed);
   return {
-    target: { kind: 'dag', dag: must(dag, 'The scenario has the DAG') },
-    arguments: new Map([
-      ['due', valuesOf({ first: run.lists[0], later: run.lists[1] })],
-      [billNodeOf(run.isRenamed), valuesOf({ name, workMs })],
-      ['close', valuesOf({ fails: run !== runs.at(-1) })],
-    ]),
+    dag: billDagOf(step, run.isRenamed).name,
     consistency: level,
-    trace: true,
+    values: isGiven
+      ? { [list]: { name, workMs, fails, customer: first.map((id) => ({ id })) } }
+      : { due: { first, later }, [list]: { name, workMs }, close: { fails } },
   };
 }
 
 interface Failed {
   readonly id: InvocationId;
-  readonly first: InvocationId;
   readonly run: BillRun;
-  readonly family: string | undefined;
 }
 
-async function retry(
-  own: Services,
-  step: BillStep,
-  failed: Failed,
-  run: BillRun,
-): Promise<Result<InvocationId>> {
-  const { id, first: firstRun, family } = failed;
-  const [before, now] = [billDagOf(step, failed.run.isRenamed), billDagOf(step, run.isRenamed)];
-  const isMoved = failed.run.isRenamed !== run.isRenamed;
-  const renamed = isMoved ? { [billNodeOf(failed.run.isRenamed)]: billNodeOf(run.isRenamed) } : {};
-  const past = { family, dags: [{ ...before, version: 0 }] };
-  const target = { dag: now, dagOf: () => undefined, nameOf: (_: string, name: string) => name };
-  const fitted = fitRetry({ renamed }, past, new Map(), target);
-  if (!fitted.ok) return fitted;
-  const related = { retryOf: id, firstRun };
-  const bound = { ...requestOf(own, step, run), firstRun, family: fitted.value.family, related };
-  const answer = await own.retries.retry({ newest: id, bound, isAsync: true });
-  if (!answer.ok) return answer;
-  const made = answer.value.status === 'joined' ? answer.value.run.id : runOf(answer.value).run;
-  return succeed(must(made, 'A retry has an id'));
+async function send(own: Services, step: BillStep, run: BillRun, failed: Failed | undefined) {
+  const request = requestOf(step, run);
+  if (failed === undefined) {
+    const answer = await requestDag(own, request);
+    return answer.ok ? succeed(startedBy(answer.value).run) : answer;
+  }
+  const [before, now] = [billNodeOf(failed.run.isRenamed), billNodeOf(run.isRenamed)];
+  const renamed = before === now ? undefined : { [before]: now };
+  return retryDag(own, { ...request, rerun: { invocation: failed.id, renamed } });
 }
 
 export async function sendBills(
   line: ServiceLine,
-  { queue, record, log }: ServiceLineOptions,
+  { queue, record }: ServiceLineOptions,
   client: number,
   step: BillStep,
 ): Promise<void> {
   const { name } = step;
-  // The simulated history has no events, so the client keeps the ends itself.
-  const families = new Map<InvocationId, string | undefined>();
-  const stop = log.watch((event) => {
-    if (event.kind === 'invocation.finished') families.set(event.invocation, event.family);
-  });
   let failed: Failed | undefined;
   for (const run of step.runs) {
     const before = failed;
-    const started = await line.request({ client, what: 'bill', name }, async (own) => {
-      if (before !== undefined) return retry(own, step, before, run);
-      const made = await own.invocations.submit(
-        succeed(requestOf(own, step, run)),
-        undefined,
-        true,
-      );
-      return made.ok ? succeed(must(runOf(made.value).run, 'A run has an id')) : made;
-    });
-    if (started?.ok !== true) break;
-    const id = started.value;
-    if (run.cancelsAfterMs !== undefined) {
-      await line.wait(run.cancelsAfterMs);
-      await line.request({ client, what: 'cancel', name }, ({ runs }) =>
-        runs.cancel(id).then(succeed),
-      );
-    }
-    let ended: RunRecord | undefined;
-    await line.until(async ({ runs }) => {
-      ended = await runs.find(id);
-      return ended?.status !== 'running';
-    });
-    const type = /"type":"([^"]+)"/u.exec(ended?.output.join('') ?? '')?.[1];
-    record({
-      kind: 'billed',
-      atUs: queue.nowUs,
-      name,
-      outcome: type ?? ended?.status ?? 'missing',
-    });
-    // Without its last event, the route refuses to retry a run.
-    if (ended === undefined || !hasRunFailed(ended) || !families.has(id)) break;
-    failed = { id, first: before?.first ?? id, run, family: families.get(id) };
+    const started = await line.request({ client, what: 'bill', name }, (own) =>
+      send(own, step, run, before),
+    );
+    if (started?.ok === false && started.failure.type === 'retry-does-not-fit') continue;
+    const id = started?.ok === true ? started.value : undefined;
+    if (id === undefined) return;
+    if (run.cancelsAfterMs !== undefined)
+      await line.cancel({ client, name }, id, run.cancelsAfterMs);
+    const { ended, outcome } = await line.endOf(id);
+    record({ kind: 'billed', atUs: queue.nowUs, name, outcome });
+    if (ended === undefined || !hasRunFailed(ended)) return;
+    failed = { id, run };
   }
-  stop();
 }

@@ -1,7 +1,6 @@
 /**
  * The client of a DAG that is deployed anew while its runs wait. It repeats each request that gets no answer.
  */
-import type { BoundRequest } from '@stormglass/control';
 import { type InvocationId, must, type Result, succeed, valueOf } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { Services } from '../machines/sim-services.ts';
@@ -14,13 +13,12 @@ import {
   type DeployStep,
 } from '../schedule/deploy-step.ts';
 import { exitNameOf } from '../schedule/exit-step.ts';
-import { REST_POLL_MS, runOf, type Send, type ServiceLine, TRIES_MAX } from './service-line.ts';
-import { valuesOf } from './service-requests.ts';
+import { type DagRequest, requestDag, retryDag, startedBy } from './dag-requests.ts';
+import { REST_POLL_MS, type Send, type ServiceLine, TRIES_MAX } from './service-line.ts';
 
 const RENAMED = { take: 'begin', review: 'approve' };
 /** Nothing else would end the hold. */
 const RELEASES_MAX = 100;
-const RETURNED = { status: 'returned', value: 'null' } as const;
 
 export class DeployClient {
   readonly #line: ServiceLine;
@@ -86,16 +84,15 @@ export class DeployClient {
     return answer;
   }
 
-  #requestOf({ catalog }: Services, name: string, { workMs, fails }: DeployedRun): BoundRequest {
+  #requestOf({ catalog }: Services, name: string, { workMs, fails }: DeployedRun): DagRequest {
     const dag = must(catalog.dags.named(this.#step.name), 'The scenario has the DAG');
     return {
-      target: { kind: 'dag', dag },
-      arguments: new Map([
-        [dag.nodes[0]?.id ?? '', valuesOf({ call: `${name}/first`, name, workMs })],
-        ['ship', valuesOf({ call: `${name}/last`, name, workMs, fails })],
-      ]),
+      dag: dag.name,
+      values: {
+        [dag.nodes[0]?.id ?? '']: { call: `${name}/first`, name, workMs },
+        ship: { call: `${name}/last`, name, workMs, fails },
+      },
       consistency: this.#step.level,
-      trace: false,
     };
   }
 
@@ -105,10 +102,10 @@ export class DeployClient {
     const answer = await this.#send(
       'deployed run',
       name,
-      (own) => own.invocations.submit(succeed(this.#requestOf(own, name, run)), identity, true),
-      runOf,
+      (own) => requestDag(own, this.#requestOf(own, name, run), { identity, isAsync: true }),
+      startedBy,
     );
-    const id = answer?.ok === true ? runOf(answer.value).run : undefined;
+    const id = answer?.ok === true ? startedBy(answer.value).run : undefined;
     if (id === undefined) return undefined;
     this.#names.set(id, name);
     this.#failures += Number(run.fails);
@@ -144,16 +141,24 @@ export class DeployClient {
       hasFailed = status === 'failed';
       return status !== 'running' && status !== 'suspended';
     });
-    if (hasFailed)
-      await this.#send('deployed retry', name, (own) => this.#retry(own, id, name, run));
+    if (hasFailed) await this.#send('deployed retry', name, (own) => this.#retry(own, id));
   }
 
-  #retry(own: Services, id: InvocationId, name: string, run: DeployedRun) {
-    const request = this.#requestOf(own, name, { ...run, fails: false });
-    const { nodes = [] } = own.catalog.dags.named(this.#step.name) ?? {};
-    const given = new Map(nodes.slice(0, -1).map((node) => [node.id, RETURNED]));
-    const bound = { ...request, given, firstRun: id, related: { retryOf: id, firstRun: id } };
-    return own.retries.retry({ newest: id, bound, isAsync: true });
+  /** A run that no move has taken has failed with the first version, whose nodes may have other ids. */
+  async #retry(own: Services, id: InvocationId) {
+    const dag = this.#step.name;
+    const send = async (renamed: typeof RENAMED | undefined) =>
+      retryDag(own, {
+        dag,
+        values: { ship: { fails: false } },
+        rerun: { invocation: id, renamed },
+      });
+    const [ran] = (await own.runs.dagsOf(id)) ?? [];
+    const firstNow = (): string | undefined => own.catalog.dags.named(dag)?.nodes[0]?.id;
+    const before = firstNow();
+    const answer = await send(ran?.nodes[0]?.id === before ? undefined : RENAMED);
+    // The deploy has come between the look and the request.
+    return answer.ok || firstNow() === before ? answer : send(RENAMED);
   }
 
   async #deploy(): Promise<void> {

@@ -1,10 +1,11 @@
 /**
  * The clients of parcels and answers. All runs of a step are sent side by side.
  */
-import { type BoundRequest, givenOfRerun, hasRunFailed } from '@stormglass/control';
+import { type BoundRequest, hasRunFailed } from '@stormglass/control';
 import { type InvocationId, must, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { EXIT_NODE, exitNameOf, type ExitRun, type ExitStep } from '../schedule/exit-step.ts';
+import { retryDag } from './dag-requests.ts';
 import { runOf, type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
 import { valuesOf } from './service-requests.ts';
 
@@ -29,37 +30,26 @@ function requestOf(
     target: { kind: 'dag', dag: must(catalog.dags.named(step.name), 'The scenario has the DAG') },
     arguments: new Map([[EXIT_NODE, valuesOf(values)]]),
     consistency: step.level,
-    trace: false,
+    // A retry reads the trace.
+    trace: step.retriesRuns === true,
     ...(kind === 'answer' && { stream: 'live' }),
   };
 }
 
-/** Retries the accepted run as the route does, if it fails. */
 async function retryIfFailed(
   line: ServiceLine,
   subject: { readonly client: number; readonly name: string },
+  dag: string,
   first: InvocationId,
-  requestIn: (own: Services) => BoundRequest,
 ): Promise<void> {
-  await line.until(async ({ runs }) => (await runs.find(first))?.status !== 'running');
-  const past = await line.read(({ runs }) => runs.findPast(first));
-  if (past === undefined || past === null || !hasRunFailed(past)) return;
-  const retry = async (own: Services) => {
-    // The simulated history has no events, and a run of one segment is given nothing.
-    const whole = { ...past, given: new Map() };
-    const given = givenOfRerun({ invocation: first }, whole, { nodes: [], edges: [] }, new Map());
-    if (!given.ok) return given;
-    const related = { retryOf: first, firstRun: first };
-    const bound = { ...requestIn(own), given: given.value, firstRun: first, related };
-    return own.retries.retry({ newest: first, bound, isAsync: true });
-  };
+  const { ended } = await line.endOf(first);
+  if (ended === undefined || !hasRunFailed(ended)) return;
+  const values = { [EXIT_NODE]: { throwsOnce: false } };
+  const retry = (own: Services) => retryDag(own, { dag, values, rerun: { invocation: first } });
   for (let tries = 1; tries <= TRIES_MAX; tries += 1) {
     const answer = await line.request({ ...subject, what: 'retry' }, retry);
-    if (answer?.ok === true) {
-      const made = answer.value;
-      const id = made.status === 'joined' ? made.run.id : runOf(made).run;
-      line.accepted.set(must(id, 'A retry has an id'), subject.name);
-    }
+    if (answer?.ok === true && answer.value !== undefined)
+      line.accepted.set(answer.value, subject.name);
     if (answer !== undefined && (answer.ok || answer.failure.type !== 'unavailable')) return;
     await line.wait(tries * 100);
   }
@@ -74,11 +64,8 @@ export async function sendExits(
   const send = async (run: ExitRun, index: number): Promise<void> => {
     const name = exitNameOf(step.name, index);
     const cancel = async (id: InvocationId): Promise<void> => {
-      if (run.cancelsAfterMs === undefined) return;
-      await line.wait(run.cancelsAfterMs);
-      await line.request({ client, what: 'cancel', name }, ({ runs }) =>
-        runs.cancel(id).then(succeed),
-      );
+      if (run.cancelsAfterMs !== undefined)
+        await line.cancel({ client, name }, id, run.cancelsAfterMs);
     };
     let cancelled: Promise<void> | undefined;
     const submit = (own: Services) => {
@@ -113,8 +100,8 @@ export async function sendExits(
       const { invocation } = answer.value;
       line.accepted.set(invocation, name);
       cancelled = cancel(invocation);
-      const again = (own: Services) => requestOf(own, step, name, { ...run, throwsOnce: false });
-      if (step.retriesRuns === true) await retryIfFailed(line, { client, name }, invocation, again);
+      if (step.retriesRuns === true)
+        await retryIfFailed(line, { client, name }, step.name, invocation);
     }
     await cancelled;
   };

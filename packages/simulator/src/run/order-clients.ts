@@ -1,62 +1,24 @@
 /**
  * The clients of orders. Each makes its run fail, and then retries it through several machines at once.
  */
-import {
-  type BoundRequest,
-  givenOfRerun,
-  hasRunFailed,
-  type RetryAnswer,
-  type RunRecord,
-} from '@stormglass/control';
+import { hasRunFailed, type RunRecord } from '@stormglass/control';
 import { type InvocationId, must, type Result, succeed } from '@stormglass/core';
-import type { GivenOutcomes } from '@stormglass/runtime';
 import type { OrderEntry } from '../history/controller-entries.ts';
-import type { ServiceHost, Services } from '../machines/sim-services.ts';
+import type { ServiceHost } from '../machines/sim-services.ts';
 import { ORDER_WAIT, type OrderStep } from '../schedule/order-step.ts';
-import { runOf, type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
-import { valuesOf } from './service-requests.ts';
+import { type DagRequest, requestDag, retryDag, startedBy } from './dag-requests.ts';
+import { type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
 
 const RUNS_MAX = 1_000;
 const PARTS = ['take', 'reserve', 'ship'];
-/** The simulated history has no events, so the client knows the checkpoint of a run that was suspended. */
-const CHECKPOINT: GivenOutcomes = new Map([
-  ['take', { status: 'returned' }],
-  ['reserve', { status: 'returned' }],
-]);
 
-function requestOf({ catalog }: Services, step: OrderStep, fails: boolean): BoundRequest {
-  const { name, workMs, level } = step;
-  const argumentsOf = (part: string) =>
-    valuesOf({ name, part, workMs, fails: fails && part === 'ship' });
-  return {
-    target: { kind: 'dag', dag: must(catalog.dags.named(name), 'The scenario has the DAG') },
-    arguments: new Map(PARTS.map((part) => [part, argumentsOf(part)])),
-    consistency: level,
-    trace: false,
-  };
-}
-
-/** Binds a retry as the route does. `undefined` if the run is not known. */
-async function bindRetry(own: Services, step: OrderStep, first: InvocationId, fails: boolean) {
-  const newest = (await own.runs.findPast(first))?.newest ?? first;
-  const past = await own.runs.findPast(newest);
-  if (past === null) return undefined;
-  if (newest !== first && !hasRunFailed(past)) return succeed({ newest });
-  const request = requestOf(own, step, fails);
-  const dag = { nodes: [], edges: [] };
-  const given = givenOfRerun(
-    { invocation: newest },
-    { ...past, given: CHECKPOINT },
-    dag,
-    new Map(),
-  );
-  if (!given.ok) return given;
-  const related = { retryOf: newest, firstRun: first };
-  return succeed({ newest, bound: { ...request, given: given.value, firstRun: first, related } });
-}
-
-const idOf = (answer: RetryAnswer): InvocationId | undefined =>
-  answer.status === 'joined' ? answer.run.id : runOf(answer).run;
+const requestOf = ({ name, workMs, level }: OrderStep): DagRequest => ({
+  dag: name,
+  consistency: level,
+  values: Object.fromEntries(
+    PARTS.map((part) => [part, { name, part, workMs, fails: part === 'ship' }]),
+  ),
+});
 
 export class OrderClients {
   readonly #line: ServiceLine;
@@ -77,10 +39,10 @@ export class OrderClients {
     const identity = { key: name, digests: new Map() };
     const started = await this.#untilAnswered(() =>
       this.#line.request({ client, what: 'order', name }, (own) =>
-        own.invocations.submit(succeed(requestOf(own, step, true)), identity, true),
+        requestDag(own, requestOf(step), { identity, isAsync: true }),
       ),
     );
-    const first = started?.ok === true ? runOf(started.value).run : undefined;
+    const first = started?.ok === true ? startedBy(started.value).run : undefined;
     if (first === undefined) return;
     this.#told.set(name, { first });
     const isRetried = manner === 'retried';
@@ -98,7 +60,10 @@ export class OrderClients {
       if (!(await this.#newestIs(first, hasRunFailed))) return;
       const retry = () => this.#retry(step, first, round < step.failingRetries);
       const answers = await Promise.all([retry(), retry()]);
-      if (answers.some((one) => one?.ok === true))
+      if (!answers.some((one) => one?.ok === true && one.value !== undefined)) continue;
+      // A retry keeps the value that its wait has got. A cancellation has left the wait open.
+      const isOpen = round === 0 && cancelsAfterMs !== undefined;
+      if (isOpen || (await this.#newestIs(first, ({ status }) => status === 'suspended')))
         await this.#resume(client, name, first, round + 1);
     }
     await this.#retry(step, first, false);
@@ -128,9 +93,7 @@ export class OrderClients {
     const host = this.#nextHost();
     if (host === undefined) return;
     void host.lost.then(() => this.#lostHosts.add(host));
-    const answer = await this.#line.ask(host, (own) =>
-      own.invocations.submit(succeed(requestOf(own, step, true)), undefined, false),
-    );
+    const answer = await this.#line.ask(host, (own) => requestDag(own, requestOf(step), {}));
     const ended = answer?.ok === true && 'answer' in answer.value ? answer.value.answer : undefined;
     if (ended?.failure?.type === 'function-failed')
       this.#told.set(step.name, { first: ended.invocation, host });
@@ -140,16 +103,13 @@ export class OrderClients {
     const { queue, record } = this.#options;
     return this.#untilAnswered(async () => {
       const sinceUs = queue.nowUs;
-      const bound = await this.#line.read((own) => bindRetry(own, step, first, fails));
       const host = this.#nextHost();
-      if (bound === undefined || host === undefined) return undefined;
-      const answer = bound.ok
-        ? await this.#line.ask(host, ({ retries }) =>
-            retries.retry({ ...bound.value, isAsync: true }),
-          )
-        : bound;
+      if (host === undefined) return undefined;
+      const request = { dag: step.name, values: { ship: { fails } }, rerun: { invocation: first } };
+      const answer = await this.#line.ask(host, (own) => retryDag(own, request));
       const outcome = answer?.ok === true ? 'ok' : (answer?.failure.type ?? 'unanswered');
-      const run = answer?.ok === true ? idOf(answer.value) : undefined;
+      const run = answer?.ok === true ? answer.value : undefined;
+      if (outcome === 'ok' && run === undefined) return answer;
       record({
         kind: 'requested',
         atUs: queue.nowUs,

@@ -67,7 +67,6 @@ export function runMachines(
     const services = new ServiceClients({
       queue,
       hosts: machines,
-      log: recording.log,
       scenario,
       record,
       onAnswer,

@@ -66,6 +66,8 @@ class SoleHost implements ServiceHosts {
       ports,
       client,
       machines,
+      lifetime,
+      log: this.#recording.log,
       budgets: this.budgets,
       planted: deps.planted,
       onLinkRemoved: (run, areRunsForgotten) =>
@@ -121,7 +123,6 @@ export function runServer(
     const services = new ServiceClients({
       queue,
       hosts,
-      log: recording.log,
       scenario,
       record,
       onAnswer,

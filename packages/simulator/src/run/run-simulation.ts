@@ -43,7 +43,7 @@ import { EventQueue } from '../world/event-queue.ts';
 import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { ServerQueue } from '../world/server-queue.ts';
-import { SimEventLog } from '../world/sim-event-sink.ts';
+import { SimEventLog, TRACED_KINDS } from '../world/sim-event-sink.ts';
 import { simFetchService } from '../world/sim-fetch-service.ts';
 import { StrictLinks } from '../world/strict-links.ts';
 import { type ClientCluster, ClientScripts, type ClientScriptsOptions } from './client-script.ts';
@@ -252,14 +252,15 @@ class PlayedSimulation implements Simulation {
   }
 }
 
-/** The event kinds that the history or a waiting client needs; `undefined` means all. */
+/** The event kinds that the history, a waiting client or a retry needs; `undefined` means all. */
 function neededEventKinds(
-  { clients }: Scenario,
+  { clients, hasServices, machines }: Scenario,
   { keepsEvents = true, onEvent, trace }: Omit<SimulationOptions, 'steer'>,
 ): ReadonlySet<RuntimeEvent['kind']> | undefined {
   if (keepsEvents || onEvent !== undefined || trace !== undefined) return undefined;
   const awaited = clients.flat().flatMap((step) => (step.do === 'await-event' ? [step.kind] : []));
-  return new Set([...recordedEvents, ...awaited]);
+  const traced = (hasServices ?? machines?.hasServices) === true ? TRACED_KINDS : [];
+  return new Set([...recordedEvents, ...awaited, ...traced]);
 }
 
 function clusterOf(

@@ -1,7 +1,7 @@
 /**
  * How clients reach the controller's services. Each request goes to the controller, as if forwarded.
  */
-import { parseTime, type RunRecord, type Submission } from '@stormglass/control';
+import { hasRunEnded, parseTime, type RunRecord, type Submission } from '@stormglass/control';
 import {
   canonicalJson,
   fail,
@@ -17,7 +17,6 @@ import { type ServiceHost, type Services, waitingIn } from '../machines/sim-serv
 import type { Scenario } from '../schedule/scenario.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import { MachineRequest } from './machine-request.ts';
-import type { SimEventLog } from '../world/sim-event-sink.ts';
 
 const POLL_MS = 20;
 export const REST_POLL_MS = 250;
@@ -43,7 +42,6 @@ export interface ServiceHosts {
 export interface ServiceLineOptions {
   readonly queue: EventQueue;
   readonly hosts: ServiceHosts;
-  readonly log: SimEventLog;
   readonly scenario: Scenario;
   readonly record: (entry: HistoryEntry) => void;
   /** Called as soon as a request has been answered. It may crash the machine. */
@@ -198,6 +196,27 @@ export class ServiceLine {
       await queue.wait(POLL_MS);
     }
     throw new Error(`No controller has started its services in ${PATIENCE_MS} ms`);
+  }
+
+  async cancel(
+    subject: Pick<Subject, 'client' | 'name'>,
+    id: InvocationId,
+    afterMs: number,
+  ): Promise<void> {
+    await this.wait(afterMs);
+    await this.request({ ...subject, what: 'cancel' }, ({ runs }) => runs.cancel(id).then(succeed));
+  }
+
+  /** Waits for the end of a run. `outcome` is the type of its failure, or else its status. */
+  async endOf(id: InvocationId): Promise<{ ended: RunRecord | undefined; outcome: string }> {
+    let ended: RunRecord | undefined;
+    await this.until(async ({ runs }) => {
+      ended = await runs.find(id);
+      return ended === undefined || hasRunEnded(ended);
+    });
+    const problem: { readonly type?: string } =
+      ended?.outputField === 'error' ? JSON.parse(ended.output.join('')) : {};
+    return { ended, outcome: problem.type ?? ended?.status ?? 'missing' };
   }
 
   untilRuns(holds: (runs: readonly RunRecord[]) => boolean | Promise<boolean>): Promise<void> {

@@ -3,11 +3,11 @@
  */
 import { type ConsistencyLevel, must, parseCallAddress } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import { BILL_FUNCTIONS, type BillRun, type BillStep } from '../schedule/bill-step.ts';
+import { BILL_FUNCTIONS, type BillRun, type BillStep, mixUpKeyOf } from '../schedule/bill-step.ts';
 import type { ScenarioFunction } from '../schedule/scenario.ts';
 import { drawChance, drawOne } from '../world/draws.ts';
 import { BILLS_URL, pay } from '../world/payments.ts';
-import { callId, work } from '../world/script.ts';
+import { callId, put, work } from '../world/script.ts';
 
 export const billFunctions: readonly ScenarioFunction[] = [
   {
@@ -27,6 +27,17 @@ export const billFunctions: readonly ScenarioFunction[] = [
     *script(customer, name, workMs) {
       yield* work(Number(workMs));
       yield* pay(customer, BILLS_URL + String(name));
+      return customer;
+    },
+  },
+  {
+    name: BILL_FUNCTIONS.receipt,
+    isOfServices: true,
+    parameters: ['customer', 'name', 'payer', 'fails'],
+    *script(customer, name, payer, fails) {
+      if (fails === true) throw new Error('Planned.');
+      if (JSON.stringify(payer) !== JSON.stringify(customer))
+        yield* put(mixUpKeyOf(String(name)), { customer, payer });
     },
   },
   {
@@ -59,9 +70,11 @@ export function drawBills(random: Random, name: string, level: ConsistencyLevel)
     isRenamed: at > 0 && drawChance(random, 0.3),
     cancelsAfterMs: drawChance(random, 0.2) ? drawOne(random, [10, 50, 200, 600]) : undefined,
   }));
+  const hasEachKey = drawChance(random, 0.6);
   return {
     ...{ do: 'bill', name, level, runs },
-    hasEachKey: drawChance(random, 0.5),
+    hasEachKey,
+    isGiven: hasEachKey && drawChance(random.fork('given'), 0.5),
     concurrency: drawOne(random, [1, 2, 8]),
     workMs: drawOne(random, [1, 20, 150]),
   };

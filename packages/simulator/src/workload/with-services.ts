@@ -31,7 +31,7 @@ import { signalDags, signalFunctions } from './signal-functions.ts';
 import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
 import { billFunctions, drawBills } from './changing-lists.ts';
-import { billDagOf } from '../schedule/bill-step.ts';
+import { billDagOf, BILLED_ITEM } from '../schedule/bill-step.ts';
 import { deployedDagOf } from '../schedule/deploy-step.ts';
 import { deployFunctions, drawDeploy } from './deploys.ts';
 import { shipDagOf } from '../schedule/ship-step.ts';
@@ -199,6 +199,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...exits.map(exitDagOf),
       ...shipments.map(shipDagOf),
       ...deploys.map((step) => deployedDagOf(step, 1)),
+      ...(bills.some(({ isGiven }) => isGiven === true) ? [BILLED_ITEM] : []),
       ...bills.flatMap((step) => [billDagOf(step, false), billDagOf(step, true)]),
       ...(suspends ? [copyThenWait] : []),
     ],

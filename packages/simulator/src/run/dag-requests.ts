@@ -1,0 +1,49 @@
+/**
+ * A client's requests to run or to retry a DAG. They enter by `requestRun`, as those of the route do.
+ */
+import { type Requested, requestRun, type RunBody, type RunCaller } from '@stormglass/control';
+import { type InvocationId, type Result, succeed } from '@stormglass/core';
+import type { Services } from '../machines/sim-services.ts';
+import { runOf } from './service-line.ts';
+
+export type RunAnswer = Extract<Requested, { ok: true }>['value'];
+
+export type DagRequest = RunBody['options'] & {
+  readonly dag: string;
+  /** Node → parameter → value. A retry takes the others from the failed run. */
+  readonly values?: Readonly<Record<string, object>> | undefined;
+};
+
+const textsOf = (values: object) =>
+  Object.fromEntries(Object.entries(values).map(([name, one]) => [name, JSON.stringify(one)]));
+
+export function requestDag(
+  own: Services,
+  { dag, values = {}, ...options }: DagRequest,
+  caller: RunCaller = { isAsync: true },
+): Promise<Requested> {
+  const args = Object.entries(values).map(([node, ofNode]) => [node, textsOf(ofNode)]);
+  const raw = { arguments: Object.fromEntries(args) };
+  return requestRun(own, { kind: 'dag', name: dag }, { raw, options }, caller);
+}
+
+export const startedBy = (answer: RunAnswer): ReturnType<typeof runOf> =>
+  answer.status === 'joined' ? { run: answer.run.id } : runOf(answer);
+
+/**
+ * Retries the family of `rerun.invocation`, and resolves with the id of the retry. There is none for a first
+ * run that was cancelled before it began, since no event tells what it was given, nor for one that the history
+ * has forgotten.
+ */
+export async function retryDag(
+  own: Services,
+  request: DagRequest & { readonly rerun: { readonly invocation: InvocationId } },
+): Promise<Result<InvocationId | undefined>> {
+  const answer = await requestDag(own, request);
+  if (answer.ok) return succeed(startedBy(answer.value).run);
+  if (answer.failure.type === 'invocation-not-found' && own.history.isFull)
+    return succeed(undefined);
+  if (answer.failure.type !== 'result-not-kept') return answer;
+  const run = await own.runs.find(request.rerun.invocation);
+  return run?.attempts === 0 && run.retriedBy === undefined ? succeed(undefined) : answer;
+}
