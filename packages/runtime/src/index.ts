@@ -62,6 +62,9 @@ export type { SpaceGateway } from './gateway/space-gateway.ts';
 export type { KeyWrite } from './gateway/key-writer.ts';
 export {
   acceptedIdentity,
+  identityAfterTimeOut,
+  isOpenTimeOut,
+  mayBeOfCall,
   differingParts,
   ENDPOINT_KEY_PREFIX,
   identifyRequest,

@@ -15,4 +15,6 @@ export interface SegmentFacts {
     | undefined;
   /** The path of a shielded node that the segment has begun. */
   readonly shieldOf: (segment: InvocationId) => string | undefined;
+  /** Saves the records of a call that has become this accepted run. Resolves with whether all are durable. */
+  readonly adopt: (segment: InvocationId, records: readonly ResponseRecord[]) => Promise<boolean>;
 }

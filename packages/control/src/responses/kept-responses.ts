@@ -218,6 +218,14 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
       });
   }
 
+  async adopt(id: InvocationId, records: readonly ResponseRecord[]): Promise<boolean> {
+    const unsaved = records.filter(
+      ({ key }) => this.#keys.get(id)?.has(`${PREFIX}${id}/${key}`) !== true,
+    );
+    const refusals = await Promise.all(unsaved.map((record) => this.saveIntent(id, record)));
+    return refusals.every((refusal) => refusal === undefined);
+  }
+
   archive(id: InvocationId, ordinal: number, outcome: FetchOutcome, digest?: string): void {
     const text = this.#deps.history && archivedText(outcome, this.#budget, digest);
     if (text !== undefined) this.archiveText(id, ordinal, text);

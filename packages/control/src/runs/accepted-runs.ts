@@ -289,7 +289,11 @@ export class AcceptedRuns {
   }
 
   /** Takes the answer of a scheduler, or of storage, to the run's segment. */
-  answer(run: Run, answer: InvocationAnswer, type: 'answered' | 'recalled' = 'answered') {
+  answer(
+    run: Run,
+    answer: InvocationAnswer,
+    type: 'answered' | 'recalled' | 'call-timed-out' = 'answered',
+  ) {
     const { cluster, masking } = this.#deps;
     const { id, startedAtMs, waiting } = run.saved;
     // No segment can follow the empty checkpoint of a fact.
@@ -451,6 +455,8 @@ export class AcceptedRuns {
         return schedulers.cancel(effect.machine, segment);
       case 'recall':
         return void this.#recall(after).catch(this.#deps.onBug);
+      case 'unlock':
+        return request && cluster.gateway.idempotency.release(request.identity.key);
       case 'handle':
         return void this.handlers.enter(effect.handler, true).catch(this.#deps.onBug);
       case 'tell':

@@ -30,7 +30,10 @@ interface Run {
   isCancelled: boolean;
 }
 
-type Ended = Pick<InvocationAnswer, 'attempts' | 'failure'>;
+interface Ended extends Pick<InvocationAnswer, 'attempts' | 'failure'> {
+  /** The idempotency key of that try. After the time-out of a synchronous call, a run has another. */
+  readonly key: string;
+}
 
 export class AssignedRuns {
   readonly #isReady: () => boolean;
@@ -112,6 +115,7 @@ export class AssignedRuns {
     const answer = await invoked;
     this.#ended.delete(id);
     this.#ended.set(id, {
+      key: assignment.identity.key,
       attempts: Math.max(attempts, answer.attempts),
       failure: answer.failure ?? (answer.checkpoint && CHECKPOINT_LOST),
     });
@@ -130,7 +134,7 @@ export class AssignedRuns {
     if (found === undefined) {
       const ended = this.#ended.get(id);
       const mayRunAgain = assignment.isAccepted === true && isPlatformFault(ended?.failure);
-      if (ended === undefined || mayRunAgain) return undefined;
+      if (ended?.key !== identity.key || mayRunAgain) return undefined;
       if (ended.failure === undefined) return failed(ANSWER_LOST);
       // Without its attempts the failure would pass for a refusal, which starts no handler.
       return { ...failed(ended.failure), attempts: ended.attempts };

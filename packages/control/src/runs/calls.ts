@@ -2,7 +2,12 @@
  * Runs synchronous calls: those whose caller waits, and gets every fault. Nothing of them is saved here.
  */
 import { fail, InFlightMap, type InvocationId, type Result, succeed } from '@stormglass/core';
-import { type InvocationAnswer, isPlatformFault, type RequestIdentity } from '@stormglass/runtime';
+import {
+  type InvocationAnswer,
+  isOpenTimeOut,
+  isPlatformFault,
+  type RequestIdentity,
+} from '@stormglass/runtime';
 import type { Unrecorded } from '../ports/masking.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
 import { type BoundRequest, type CallAnswer, forClient, requestOf } from './bound-request.ts';
@@ -14,6 +19,7 @@ import {
   type InvocationRecord,
   withFailureOfCall,
 } from './invocation-record.ts';
+import { segmentOf } from './run.ts';
 import type { RunRecords } from './run-records.ts';
 
 export interface CallOptions {
@@ -106,7 +112,9 @@ export class SynchronousCalls {
       if (!this.#accepted.table.isBusy(id)) cluster.gateway.abandon(id);
     });
     const answer = await pending;
-    masking.endRun(id);
+    // An accepted run that goes on after the call's time-out ends its masking itself.
+    if (answer === undefined || segmentOf(this.#accepted.table.get(id)) === undefined)
+      masking.endRun(id);
     stopListening?.();
     if (answer?.failure !== undefined && isRefusal(answer)) return fail(answer.failure);
     return succeed(submissionOf(id, answer));
@@ -119,11 +127,12 @@ export class SynchronousCalls {
     identity: RequestIdentity | undefined,
     { unrecorded, failureOf }: CallOptions,
   ): Promise<InvocationAnswer | undefined> {
-    const { cluster, onBug, onSettled } = this.#deps;
+    const { cluster, facts, onBug, onSettled } = this.#deps;
     const { table, dispatch, handlers } = this.#accepted;
     const { id } = record;
     let answer: InvocationAnswer;
     let handledBy: InvocationId | undefined;
+    const release = identity && cluster.client.outbound.retain(id);
     try {
       const requestLog = handlers.requestLogOf(request);
       const logged = requestLog === request.requestLog ? request : { ...request, requestLog };
@@ -132,7 +141,8 @@ export class SynchronousCalls {
       );
       if (request.warnings !== undefined && invoked.invocation === id)
         this.#accepted.warnInLog(request.warnings, invoked);
-      if (identity !== undefined) {
+      if (identity !== undefined && release !== undefined) {
+        const { records, hasStreamed } = release();
         const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;
         const { isUnrecorded = false, requestLog: _requestLog, ...reply } = unsaved;
         const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
@@ -142,6 +152,15 @@ export class SynchronousCalls {
         while (table.isBusy(id) && table.get(id) === undefined)
           await table.withRun(id, async () => 0);
         const run = table.get(id);
+        const mayGoOn =
+          run !== undefined && isOpenTimeOut(reply) && reply.invocation === id && !hasStreamed;
+        // The run must know what the call has sent, or it would send that again unmarked.
+        if (mayGoOn && (await facts?.adopt(id, records)) !== false) {
+          // A free key would let a repeat start a second run beside this one.
+          if (isKeyFree) await cluster.gateway.recordAnswer(identity, reply);
+          void this.#accepted.answer(run, reply, 'call-timed-out');
+          return withFailureOfCall(forClient(cluster, invoked), failureOf);
+        }
         if (run !== undefined) {
           const settled = table.whenSettled(id);
           void this.#accepted.answer(run, reply);
@@ -163,6 +182,7 @@ export class SynchronousCalls {
       // A bug may come before the call is pending, and must not end it that early.
       answer = await Promise.resolve(failedAnswer(record, BUG));
     } finally {
+      release?.();
       this.#pending.delete(id);
       this.#failed.delete(id);
       dispatch.startQueued();

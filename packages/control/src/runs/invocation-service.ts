@@ -16,9 +16,11 @@ import {
 } from '@stormglass/core';
 import {
   acceptedIdentity,
+  identityAfterTimeOut,
   ignoreRefusal,
   type InvocationAnswer,
   type InvocationRequest,
+  isOpenTimeOut,
   type RequestIdentity,
   type StoreEntry,
   StoreRefusal,
@@ -176,9 +178,9 @@ export class InvocationService {
     return cluster.gateway.idempotency.runOnce<Submission>(identity, id, {
       run: () => this.#run(bound, id, identity, isAsync, options),
       replay: (answer) =>
-        answer.checkpoint === undefined
-          ? { status: 'replayed', answer: forClient(cluster, answer) }
-          : acceptedBefore(answer.invocation),
+        isAsync && isOpenTimeOut(answer)
+          ? this.#replayAfter(answer, identity)
+          : this.#replay(answer),
       join:
         isAsync && bound.ok ? (running) => this.#join(running, bound.value, identity) : undefined,
     });
@@ -536,6 +538,22 @@ export class InvocationService {
       });
     });
     return { answer };
+  }
+
+  #replay(answer: InvocationAnswer): Submission {
+    return answer.checkpoint === undefined
+      ? { status: 'replayed', answer: forClient(this.#deps.cluster, answer) }
+      : acceptedBefore(answer.invocation);
+  }
+
+  /** A request for a 202 learns of the accepted run that has gone on after the time-out of a call, if any. */
+  async #replayAfter(timeOut: InvocationAnswer, first: RequestIdentity): Promise<Submission> {
+    const { key } = identityAfterTimeOut(first);
+    const run = this.#underWay().find(({ saved }) =>
+      [first.key, key].includes(saved.request?.identity.key ?? ''),
+    );
+    if (run !== undefined) return acceptedBefore(run.saved.id);
+    return this.#replay((await this.#deps.cluster.gateway.recall(key))?.answer ?? timeOut);
   }
 
   /** Answers an asynchronous duplicate once the first request is durable, which a synchronous one becomes. */

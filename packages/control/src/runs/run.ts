@@ -20,6 +20,8 @@ export interface Segment {
   readonly isRepeated: boolean;
   /** An earlier controller has had it, and may have seen attempts that this one cannot count. */
   readonly isTakenOver?: boolean | undefined;
+  /** Its answer is the time-out of the synchronous call that it began as. */
+  readonly isOfCall?: boolean | undefined;
   readonly isCancelled: boolean;
   /** The run that has called `cloud.cancel`. */
   readonly cancelledBy?: InvocationId | undefined;

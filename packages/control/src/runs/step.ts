@@ -18,9 +18,12 @@ import {
   type BroughtDefinitions,
   dueMsOf,
   type GivenOutcomes,
+  identityAfterTimeOut,
   type InvocationAnswer,
+  isOpenTimeOut,
   isPlatformFault,
   type MachinePeer,
+  mayBeOfCall,
   nextSegment,
   type Resume,
   spillResults,
@@ -35,6 +38,7 @@ import {
   type WaitEnd,
   type WaitingRun,
 } from '../protocol/accepted-records.ts';
+import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { InvocationTarget, Program } from '../protocol/program.ts';
 import type { SavedNotice } from './failure-notices.ts';
 import { failedAnswer } from './invocation-record.ts';
@@ -85,6 +89,8 @@ export type RunEvent =
   | { readonly type: 'unsendable'; readonly failure: Failure }
   /** The answer's token is signed, and its checkpoint sealed. */
   | { readonly type: 'answered'; readonly answer: InvocationAnswer }
+  /** The synchronous call that the run began as has timed out, and its requests are saved. */
+  | { readonly type: 'call-timed-out'; readonly answer: InvocationAnswer }
   /** With `isUnsure`, storage could not be asked. */
   | {
       readonly type: 'recalled';
@@ -141,6 +147,8 @@ export type Write =
 export type Effect =
   | { readonly type: 'cancel'; readonly machine: MachinePeer }
   | { readonly type: 'recall' }
+  /** The run has got another identity, so the duplicates that wait for its first one get their answer. */
+  | { readonly type: 'unlock' }
   | { readonly type: 'handle'; readonly handler: Run }
   /** The notice of a failure that needs a person is durable. */
   | { readonly type: 'tell'; readonly told: SavedNotice }
@@ -254,6 +262,10 @@ function decide(run: Run, event: RunEvent, now: Circumstances): Step {
     case 'answered':
       return state.status === 'running'
         ? takeAnswer(run, state.segment, event.answer, now)
+        : { run };
+    case 'call-timed-out':
+      return state.status === 'running'
+        ? conclude(run, { ...state.segment, isOfCall: true }, event.answer, now)
         : { run };
     case 'recalled': {
       if (state.status !== 'recalling') return { run };
@@ -488,6 +500,16 @@ function conclude(
     run: { ...run, state: { status: 'saving', segment, answer } },
     effects: [{ type: 'wake', inMs: REFUSED_MS }],
   };
+  // A run that began as a call has the call's id. After a take-over, only its form or a record may tell so.
+  const mayHaveBeenCall =
+    isRecalled || segment.isRepeated || machineOfInvocation(saved.id) !== undefined;
+  const mayBeInherited =
+    !isOwn || segment.isOfCall === true || (segment.isTakenOver === true && mayHaveBeenCall);
+  const again = mayBeInherited ? afterTimeOutOfCall(run, segment, answer, now) : undefined;
+  if (again !== undefined) {
+    const state = { status: 'saving', segment: { ...segment, isOfCall: true }, answer } as const;
+    return { ...again, ifRefused: { ...saveLater, run: { ...run, state } } };
+  }
   if (checkpoint !== undefined && isOwn && !segment.isCancelled && isWaitingRun(saved))
     return { ...passCheckpoint(run, saved, answer, checkpoint, now), ifRefused: saveLater };
   const attempts = Math.max(answer.attempts, segment.retry?.attempts ?? 0);
@@ -547,6 +569,33 @@ function conclude(
       ...(told && { entries: told.entries }),
     },
     ifRefused,
+  };
+}
+
+/**
+ * A synchronous call is excused less than an accepted run, so its time-out is not the outcome of a run with
+ * its key. That key stays with the time-out, and the run goes on as after a fault, under another.
+ */
+function afterTimeOutOfCall(
+  run: Run,
+  before: Segment,
+  answer: InvocationAnswer,
+  now: Circumstances,
+): Step | undefined {
+  const { request } = run.saved;
+  const { failure, attempts } = answer;
+  if (failure === undefined || !isOpenTimeOut(answer) || before.isCancelled) return undefined;
+  if (request === undefined || !mayBeOfCall(request.identity)) return undefined;
+  const segment = withFault({ ...before, isOfCall: undefined }, { failure, attempts }, now);
+  const identity = identityAfterTimeOut(request.identity);
+  return {
+    run: {
+      ...run,
+      saved: { ...run.saved, request: { ...request, identity } },
+      state: { status: 'paused', segment },
+    },
+    write: { type: 'record' },
+    effects: [{ type: 'unlock' }, { type: 'wake', inMs: segment.pausedMs - before.pausedMs }],
   };
 }
 

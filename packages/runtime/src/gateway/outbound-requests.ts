@@ -11,6 +11,7 @@ import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { PARTS_UNAVAILABLE } from '../protocol/values/item-results.ts';
 import { fetchFailed } from '../protocol/values/outbound.ts';
+import { RetainedCall } from './retained-call.ts';
 import { type Asker, RunRequests } from './run-requests.ts';
 
 const UNCONNECTED = fetchFailed('Nothing is sent from here.');
@@ -20,6 +21,7 @@ export class OutboundRequests {
   readonly #runs = new Map<InvocationId, RunRequests>();
   readonly #keepers = new Map<SpaceId, ResponseKeeper>();
   readonly #listeners = new Map<InvocationId, ChunkListener>();
+  readonly #retained = new Map<InvocationId, RetainedCall>();
   #service: FetchService | undefined;
   #isClosed = false;
 
@@ -54,6 +56,16 @@ export class OutboundRequests {
     return () => void this.#listeners.delete(invocation);
   }
 
+  /** Call before the call begins. The returned function ends this, and gives what was retained. */
+  retain(call: InvocationId): () => Readonly<Pick<RetainedCall, 'records' | 'hasStreamed'>> {
+    const retained = new RetainedCall();
+    this.#retained.set(call, retained);
+    return () => {
+      this.#retained.delete(call);
+      return retained;
+    };
+  }
+
   onOutbound(asked: MessageOf<'outbound'>): void {
     const { ask, request, space = MAIN_SPACE } = asked;
     // The scheduler answers the question for a lock itself.
@@ -65,6 +77,9 @@ export class OutboundRequests {
     if (ask.type === 'abort') void this.#runs.get(asked.invocation)?.abort(asked);
     else if (ask.type === 'chunk' || ask.type === 'hang-up') {
       const listener = this.#listeners.get(asked.invocation);
+      const retained = this.#retained.get(asked.invocation);
+      if (retained !== undefined && ask.type === 'chunk' && ask.chunk.kind !== 'open')
+        retained.hasStreamed = true;
       const written = ask.type === 'chunk' ? listener?.write(ask.chunk) : listener?.hungUp;
       void Promise.resolve(written).then((isOpen) =>
         answer({ type: 'executor.streamed', request, isOpen: isOpen === true }),
@@ -176,6 +191,7 @@ export class OutboundRequests {
   ): RunRequests {
     const { invocation, trace, space = MAIN_SPACE } = asked;
     const limits = runLimitsOf(asked.space);
+    const keeper = this.#keepers.get(space);
     const run =
       this.#runs.get(invocation) ??
       new RunRequests({
@@ -184,7 +200,7 @@ export class OutboundRequests {
         trace,
         limits,
         service,
-        keeper: this.#keepers.get(space),
+        keeper: keeper && (this.#retained.get(invocation)?.tap(keeper) ?? keeper),
         tellOfSave: (saved, asker) => this.#tellOfSave(saved, asker),
         timers: this.#ports.timers,
         tellKeptBack: ({ from, request }, isKeptBack) =>

@@ -43,14 +43,35 @@ export function identifyRequest(
   return fail({ type: 'invalid-idempotency-key', detail });
 }
 
+const ACCEPTED_PREFIX = 'accepted\n';
+
 /**
  * The identity of an asynchronous invocation that came without a key. No header can contain a line break, so
  * this key never collides with a client's.
  */
 export const acceptedIdentity = (id: InvocationId): RequestIdentity => ({
-  key: `accepted\n${id}`,
+  key: ACCEPTED_PREFIX + id,
   digests: new Map(),
 });
+
+const AFTER_TIME_OUT = '\nafter a time-out';
+
+/**
+ * The identity under which an accepted run goes on once a synchronous call has recorded its time-out under
+ * their common key. It follows from that key, so that only one of several such runs takes effect.
+ */
+export const identityAfterTimeOut = ({ key, digests }: RequestIdentity): RequestIdentity => ({
+  key: key + AFTER_TIME_OUT,
+  digests,
+});
+
+/** Whether a synchronous call may have this identity too. */
+export const mayBeOfCall = ({ key }: RequestIdentity): boolean =>
+  !key.startsWith(ACCEPTED_PREFIX) && !key.endsWith(AFTER_TIME_OUT);
+
+/** Whether the run has timed out before any `cloud.commit()`, so that its request may run again. */
+export const isOpenTimeOut = ({ failure, commit }: InvocationAnswer): boolean =>
+  failure?.type === 'timeout' && commit === undefined;
 
 /** Begins the key of a record that only a commit's coordinator reads, and that goes with the reply. */
 export const OWN_RECORD_PREFIX = 'commit\n';

@@ -9,11 +9,7 @@ import {
   type RequestedEntry,
 } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
-import { FUNCTION_TIMEOUT_MS } from '../schedule/definitions.ts';
-import type { EngineFault, EngineManner } from '../schedule/machines-plan.ts';
-import type { Scenario } from '../schedule/scenario.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
-import { faultsIn } from './check-liveness.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
@@ -38,11 +34,7 @@ export function hasChangedController(
   return termAt(sinceUs) !== termAt(untilUs);
 }
 
-export function checkAccepted(
-  history: SimHistory,
-  scenario: Scenario,
-  meet: Meet = UNCOUNTED,
-): readonly Violation[] {
+export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): readonly Violation[] {
   const effects = history.find((entry) => entry.kind === 'effects');
   if (effects === undefined) return [];
   const requests = history
@@ -70,19 +62,14 @@ export function checkAccepted(
       beganUs > atUs && hasChangedController(history, atUs, beganUs),
     );
   }
-  const timedOut = new Map(
-    requests.filter((one) => isRightTimeOut(one, history, scenario)).map((one) => [one.name, one]),
-  );
   const ofKind = (kind: string) => (sentence: string) => ({ kind, sentence });
   return [
     ...requests.flatMap((one) => earlyAnswer(one, history)).map(ofKind('accepted-early')),
     ...[...Map.groupBy(requests, ({ name }) => name)]
-      .flatMap(([name, own]) =>
-        timedOut.has(name) ? effectOfTimeOut(name, effects) : wrongEffect(name, own, effects),
-      )
+      .flatMap(([name, own]) => wrongEffect(name, own, effects))
       .map(ofKind('accepted-effect')),
     ...lookUps
-      .filter((one) => !endsWithFact(one, history) && !sharesTimeOut(one, timedOut.get(one.name)))
+      .filter((one) => !endsWithFact(one, history))
       .flatMap((one) => wrongStatus(one, effects))
       .map(ofKind('accepted-status')),
     ...(history.find((entry) => entry.kind === 'outdated-records')?.keys ?? [])
@@ -115,78 +102,6 @@ function wrongEffect(
 const endsWithFact = ({ name, output }: LookedUpEntry, history: SimHistory): boolean =>
   output?.includes('"answer-not-kept"') === true &&
   history.some((one) => one.kind === 'requested' && one.what === 'twin' && one.name === name);
-
-/**
- * Whether a synchronous twin has timed out as it may: a fault took the rest of its time, but not most of it,
- * which gives 503, as an outage does. The standstill of a single server takes no time of a call.
- */
-function isRightTimeOut(
-  { what, name, outcome, sinceUs, atUs }: RequestedEntry,
-  history: SimHistory,
-  scenario: Scenario,
-): boolean {
-  if (what !== 'twin' || outcome !== 'timeout') return false;
-  const step = scenario.clients
-    .flat()
-    .filter((one) => one.do === 'accept')
-    .find((one) => one.name === name);
-  const pauses = new Set(
-    scenario.faults.filter(({ kind }) => kind === 'pause').map(({ id }) => id),
-  );
-  const { spans, recoveryUs } = faultsIn(
-    history.filter((entry) => entry.kind !== 'disturbance' || !pauses.has(entry.fault)),
-    scenario,
-  );
-  const dueUs = sinceUs + FUNCTION_TIMEOUT_MS * 1000;
-  // The run may have begun long after its request, and its answer may have waited for an outage to end.
-  const calledUs =
-    history.findLast((one) => one.kind === 'service-call' && one.name === name && one.atUs <= atUs)
-      ?.atUs ?? Infinity;
-  return (
-    atUs >= dueUs &&
-    !spansWithoutLeases(history, scenario).some(
-      (span) => span.atUs < dueUs && calledUs < span.untilUs,
-    ) &&
-    (step?.workMs ?? 0) >= FUNCTION_TIMEOUT_MS / 2 &&
-    spans.some((span) => span.atUs <= atUs && sinceUs <= span.untilUs + recoveryUs)
-  );
-}
-
-const UNACKNOWLEDGED: ReadonlySet<EngineManner> = new Set(['outage', 'lost answer', 'late']);
-
-/** The times at which certainly no machine has a lease: the engine has acknowledged no beat for that long. */
-function spansWithoutLeases(history: SimHistory, { machines }: Scenario) {
-  if (machines === undefined) return [];
-  const spansOf = (fits: (fault: EngineFault) => boolean) =>
-    history
-      .filter((entry) => entry.kind === 'disturbance')
-      .filter(({ fault }) =>
-        machines.faults.some((one) => one.id === fault && one.kind === 'engine' && fits(one)),
-      );
-  // A statement meets only one fault, so a slow one may get through an outage.
-  const slow = spansOf(({ manner }) => manner === 'slow');
-  return spansOf(
-    ({ manner, hitsAll, share }) => UNACKNOWLEDGED.has(manner) && hitsAll && share === 1,
-  )
-    .filter(({ atUs, untilUs }) => !slow.some((one) => one.atUs <= untilUs && atUs <= one.untilUs))
-    .map(({ atUs, untilUs }) => ({ atUs: atUs + machines.leaseMs * 1000, untilUs }))
-    .filter(({ atUs, untilUs }) => atUs <= untilUs);
-}
-
-/** One key has one outcome (docs/internals/scheduling.md#standstills). */
-function sharesTimeOut(
-  { status, output }: LookedUpEntry,
-  twin: RequestedEntry | undefined,
-): boolean {
-  if (twin === undefined || status !== 'failed' || !output) return false;
-  const problem: { readonly type?: string; readonly detail?: string } = JSON.parse(output);
-  return problem.type === 'timeout' && problem.detail === twin.detail;
-}
-
-function effectOfTimeOut(name: string, effects: EffectsEntry): readonly string[] {
-  const { count, torn } = effectOf(effects, name);
-  return count === 0 ? torn : [`${name} has timed out, and has taken effect ${count} times`];
-}
 
 function wrongStatus(
   { name, run, status, output, isLast }: LookedUpEntry,

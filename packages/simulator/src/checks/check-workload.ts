@@ -68,7 +68,7 @@ const violationsOfKept = (
   ...checkQueries(history, scenario, meet),
   ...checkRepeats(history, scenario, meet),
   ...checkSpace(history, scenario),
-  ...checkAccepted(history, scenario, meet),
+  ...checkAccepted(history, meet),
   ...checkWaits(history, scenario, meet),
   ...checkOrders(history, scenario, meet),
   ...checkLimits(history, scenario, meet),

@@ -41,7 +41,7 @@ test('[SVC1] a 202 is durable, is found, and takes effect once and whole', () =>
   ];
   const judge = ({ start = [record, answer], left = { x: [1, 7, 7] }, ...found }) => {
     const last = { kind: 'looked-up', name: 'x', status: 'succeeded', output: '7', isLast: true };
-    return kindsOf(checkAccepted([...start, { ...last, ...found }, effects(left)], CALM_SCENARIO));
+    return kindsOf(checkAccepted([...start, { ...last, ...found }, effects(left)]));
   };
   expect(judge({})).toEqual([]);
   expect(judge({ start: [answer, record] })).toEqual(['accepted-early']);
@@ -54,8 +54,7 @@ test('[SVC1] a 202 is durable, is found, and takes effect once and whole', () =>
 });
 
 test('[SVC14] nothing is left of notes and ended runs', () => {
-  const judge = (keys) =>
-    kindsOf(checkAccepted([{ kind: 'outdated-records', keys }, effects({})], CALM_SCENARIO));
+  const judge = (keys) => kindsOf(checkAccepted([{ kind: 'outdated-records', keys }, effects({})]));
   expect([judge([]), judge(['accepted/i'])]).toEqual([[], ['outdated-record']]);
 });
 

@@ -304,81 +304,8 @@ test('[SIM27] an accepted run may end with a fact only beside a synchronous twin
     { kind: 'looked-up', atUs, name: 'x', run: 'i', status: 'failed', output, isLast: true },
     { kind: 'effects', atUs, healedAtMs: 0, values },
   ];
-  expect(checkAccepted([request('twin'), request('accept'), ...end], CALM_SCENARIO)).toEqual([]);
-  expect(checkAccepted([request('accept'), ...end], CALM_SCENARIO)).toMatchObject([
-    { kind: 'accepted-status' },
-  ]);
-});
-
-test('[SIM32] an accepted run may share only the rightful time-out of its synchronous twin', () => {
-  const problem = { type: 'timeout', detail: 'Too long.' };
-  const alarms = ({
-    twin = {},
-    fault = {},
-    ended = {},
-    workMs = 6_000,
-    keys = [],
-    faults = [],
-    engine,
-    more = [],
-  }) => {
-    const request = { kind: 'requested', sinceUs: 0, name: 'x' };
-    const output = JSON.stringify({ ...problem, ...ended });
-    const history = [
-      { ...request, atUs, what: 'accept', outcome: 'ok' },
-      { kind: 'disturbance', atUs: 5e6, untilUs: 9.5e6, fault: 'held', ...fault },
-      ...more,
-      { ...request, atUs: 10e6, what: 'twin', outcome: 'timeout', detail: problem.detail, ...twin },
-      {
-        kind: 'looked-up',
-        atUs: 11e6,
-        name: 'x',
-        run: 'i',
-        status: 'failed',
-        output,
-        isLast: true,
-      },
-      {
-        kind: 'effects',
-        atUs: 12e6,
-        healedAtMs: 0,
-        values: new Map(keys.map((key) => [key, '1'])),
-      },
-    ];
-    const clients = [[{ do: 'accept', name: 'x', workMs }]];
-    const scenario = {
-      ...CALM_SCENARIO,
-      clients,
-      faults,
-      machines: engine && { ...machines, faults: engine },
-    };
-    return checkAccepted(history, scenario).map(({ kind }) => kind);
-  };
-  expect(alarms({})).toEqual([]);
-  const both = ['accepted-effect', 'accepted-status'];
-  expect(alarms({ twin: { outcome: 'unanswered' } })).toEqual(both);
-  expect(alarms({ twin: { name: 'y' } })).toEqual(both);
-  expect(alarms({ twin: { atUs: 9e6 } })).toEqual(both);
-  expect(alarms({ workMs: 300 })).toEqual(both);
-  expect(alarms({ fault: { atUs: 10.5e6, untilUs: 11e6 } })).toEqual(both);
-  expect(alarms({ faults: [{ id: 'held', kind: 'pause' }] })).toEqual(both);
-  expect(alarms({ ended: { detail: 'Another.' } })).toEqual(['accepted-status']);
-  expect(alarms({ ended: { type: 'unavailable' } })).toEqual(['accepted-status']);
-  expect(alarms({ keys: effectKeysOf('x') })).toEqual(['accepted-effect']);
-
-  const outage = { id: 'held', kind: 'engine', manner: 'outage', hitsAll: true, share: 1 };
-  const call = { kind: 'service-call', atUs, name: 'x' };
-  const inOutage = (other) => alarms({ engine: [outage], more: [call], ...other });
-  expect(inOutage({})).toEqual(both);
-  // In each of these, the twin's machine may have had its lease throughout the run.
-  expect(inOutage({ fault: { untilUs: 7e6 } })).toEqual([]);
-  expect(inOutage({ fault: { atUs: 9e6, untilUs: 14e6 }, twin: { atUs: 15e6 } })).toEqual([]);
-  expect(inOutage({ more: [{ ...call, atUs: 10e6 }], twin: { atUs: 20e6 } })).toEqual([]);
-  expect(inOutage({ engine: [{ ...outage, hitsAll: false }] })).toEqual([]);
-  expect(inOutage({ engine: [{ ...outage, share: 0.3 }] })).toEqual([]);
-  const slow = { kind: 'disturbance', atUs: 4e6, untilUs: 8e6, fault: 'slow' };
-  const engine = [outage, { ...outage, id: 'slow', manner: 'slow' }];
-  expect(inOutage({ engine, more: [call, slow] })).toEqual([]);
+  expect(checkAccepted([request('twin'), request('accept'), ...end])).toEqual([]);
+  expect(checkAccepted([request('accept'), ...end])).toMatchObject([{ kind: 'accepted-status' }]);
 });
 
 test('[STO50] a repeat gets the first answer, or a fact if the budget is small, and never runs', () => {

@@ -64,8 +64,6 @@ export interface RequestedEntry {
   readonly run?: InvocationId | undefined;
   /** The answer was a 202, and no result. For a move: the run has fitted. */
   readonly isAccepted?: boolean | undefined;
-  /** The `detail` of a twin's own time-out. */
-  readonly detail?: string | undefined;
   /** The seconds that a 429 names. */
   readonly retryAfterSeconds?: number | undefined;
 }

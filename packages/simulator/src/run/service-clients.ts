@@ -258,13 +258,13 @@ export class ServiceClients {
 }
 
 /** A replayed time-out may be that of the accepted run, so only the twin's own is recorded as one. */
-function endOfTwin(submission: Submission | undefined): Pick<RequestedEntry, 'outcome' | 'detail'> {
+function endOfTwin(submission: Submission | undefined): Pick<RequestedEntry, 'outcome'> {
   if (submission === undefined || submission.status === 'accepted')
     return { outcome: 'unanswered' };
   const { failure } = submission.answer;
   if (failure === undefined) return { outcome: 'ok' };
   return failure.type === 'timeout' && submission.status === 'ended'
-    ? { outcome: 'timeout', detail: failure.detail }
+    ? { outcome: 'timeout' }
     : { outcome: 'unanswered' };
 }
 

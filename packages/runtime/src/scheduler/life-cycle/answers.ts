@@ -13,6 +13,7 @@ import {
   type Session,
   sessionTokenSteps,
 } from '@stormglass/core';
+import { isOpenTimeOut } from '../../idempotency/request-identity.ts';
 import { KEYS_PER_TURN_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { keptGiven } from '../../protocol/values/item-results.ts';
@@ -150,6 +151,8 @@ export class Answers {
       type: 'invoked',
       request: request.request,
       ...answer,
+      // An accepted run goes on after the time-out of another try, and must use no attempt's number twice.
+      ...(request.isAccepted === true && isOpenTimeOut(answer) && { attempts: attempt.number }),
       durationUs,
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
       nodeTimes: attempt.nodeTimes,
