@@ -78,8 +78,7 @@ export class OutboundRequests {
     else if (ask.type === 'chunk' || ask.type === 'hang-up') {
       const listener = this.#listeners.get(asked.invocation);
       const retained = this.#retained.get(asked.invocation);
-      if (retained !== undefined && ask.type === 'chunk' && ask.chunk.kind !== 'open')
-        retained.hasStreamed = true;
+      if (retained !== undefined && ask.type === 'chunk') retained.hasStreamed = true;
       const written = ask.type === 'chunk' ? listener?.write(ask.chunk) : listener?.hungUp;
       void Promise.resolve(written).then((isOpen) =>
         answer({ type: 'executor.streamed', request, isOpen: isOpen === true }),
