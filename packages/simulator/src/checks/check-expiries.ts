@@ -18,15 +18,26 @@ import {
 import { expiryIn } from '../history/expiry-in.ts';
 import type { SimHistory } from '../history/history.ts';
 import { faultsOf, type Scenario } from '../schedule/scenario.ts';
+import { WALL_START_MS } from '../world/sim-clock.ts';
 import type { Violation } from './violation.ts';
 
 const writesOf = (found: CapsuleOrAbsent | undefined): readonly RegisterWrite[] =>
   found === undefined || found === 'absent' || found.kind !== 'register' ? [] : found.writes;
 
-/** For a workload whose writes have all expired when the cluster is at rest. */
-export function checkExpiries(history: SimHistory, scenario: Scenario): readonly Violation[] {
+/** After a jump back, the timestamps lose a twentieth of the time that passes. */
+const SLOWED_MS = 2_000;
+
+/** The time, in milliseconds since 1970, by which a write that has expired must be gone at rest. */
+function dueAtRestMs(scenario: Scenario, atUs: number): number {
+  // A kept clock never falls behind, whatever its source does, and some of these writes outlive the schedule.
+  if (scenario.clockWaitMs !== undefined) return WALL_START_MS + atUs / 1000 - SLOWED_MS;
   // A write gets its time from its writer's clock, which may then be an hour ahead of the owner's.
-  const areAllDue = faultsOf(scenario).every(({ kind }) => kind !== 'clock-jump');
+  return faultsOf(scenario).some(({ kind }) => kind === 'clock-jump')
+    ? -Infinity
+    : Number.MAX_VALUE;
+}
+
+export function checkExpiries(history: SimHistory, scenario: Scenario): readonly Violation[] {
   const violations: Violation[] = [];
   const expiring = new Map<Key, RegisterWrite[]>();
   for (const entry of history) {
@@ -38,7 +49,7 @@ export function checkExpiries(history: SimHistory, scenario: Scenario): readonly
       expiring.set(key, [...known, ...made]);
       continue;
     }
-    if (areAllDue && entry.kind === 'held' && nextExpiryMs(capsule) < Infinity) {
+    if (entry.kind === 'held' && nextExpiryMs(capsule) <= dueAtRestMs(scenario, entry.atUs)) {
       const sentence = `In the end ${entry.place} has a value of ${key} that should have expired`;
       violations.push({ kind: 'not-expired', key, sentence });
     }

@@ -40,9 +40,6 @@ export function violationsIn(
   drawn: Scenario,
   meet: Meet = UNCOUNTED,
 ): readonly Violation[] {
-  // The other rules take a hidden value, which keeps its version, for a wrong read.
-  if (drawn.clockWaitMs !== undefined)
-    return [...checkClocks(whole), ...checkLiveness(whole, drawn)];
   const { violations, shapes } = checkFlows(whole, drawn);
   const { history, scenario } = withNestedSessions(whole, drawn, shapes);
   return [
@@ -52,6 +49,7 @@ export function violationsIn(
     ...checkFetches(whole),
     ...checkPayments(whole, drawn),
     ...checkLedger(whole, drawn),
+    ...checkClocks(whole),
   ];
 }
 

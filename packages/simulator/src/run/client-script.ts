@@ -418,23 +418,16 @@ export class ClientScripts {
   }
 
   #outlastClocks(client: number, step: ClockStep): Promise<void> {
-    const ask = async <Answer>(
-      subject: RequestSubject,
-      send: (role: ClientGateway) => Promise<Answer>,
-    ) => {
-      const answer = await this.#request(subject, send);
-      return isUnanswered(answer) ? undefined : answer;
-    };
     return outlastClocks(step, {
       ...this.#options,
-      invoke: ({ invocation, ...one }) =>
-        ask({ client, invocation }, (role) =>
-          invokeAs(role, {
-            invocation,
-            step: { ...one, invocation: one.idempotencyKey ?? invocation },
-          }),
-        ),
-      get: (key) => ask({ client, key }, async (role) => ({ capsule: await role.get(key) })),
+      invoke: async ({ invocation, ...one }) => {
+        const first = { ...one, invocation: one.idempotencyKey ?? invocation };
+        const answer = await this.#request({ client, invocation }, (role) =>
+          invokeAs(role, { invocation, step: first }),
+        );
+        return isUnanswered(answer) ? undefined : answer;
+      },
+      get: (key) => this.#get('get', client, key),
     });
   }
 

@@ -1,7 +1,7 @@
 /**
  * Plays a {@link ClockStep}. On machines, each request goes to the next one.
  */
-import { type Capsule, type Key, valueOf } from '@stormglass/core';
+import { type CapsuleOrAbsent, type Key, valueOf } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
 import type { OutlastedEntry } from '../history/service-entries.ts';
 import { BLIND_PUT, type ClockStep, LONG_LIFE_MS, SHORT_LIFE_MS } from '../schedule/clock-step.ts';
@@ -19,7 +19,7 @@ interface ClockClientOptions {
   readonly record: (entry: OutlastedEntry) => void;
   /** Both resolve with `undefined` if no answer comes. */
   readonly invoke: (step: InvokeStep) => Promise<InvocationAnswer | undefined>;
-  readonly get: (key: Key) => Promise<{ capsule: Capsule | undefined } | undefined>;
+  readonly get: (key: Key) => Promise<CapsuleOrAbsent | undefined>;
 }
 
 export async function outlastClocks(
@@ -71,7 +71,7 @@ export async function outlastClocks(
   await queue.wait(REST_MS);
   for (const write of written) {
     const found = await get(write.key);
-    const value = found?.capsule && valueOf(found.capsule);
+    const value = found === undefined || found === 'absent' ? undefined : valueOf(found);
     if (found !== undefined) record({ kind: 'outlasted', atUs: queue.nowUs, ...write, value });
   }
 }

@@ -335,6 +335,7 @@ async function recordRest(
   scripts: ClientScripts,
   { played, scenario, history }: RestOptions,
 ): Promise<void> {
+  await scripts.wait(untilJumpHasLasted(history, scenario));
   // Otherwise a final get would delete the due value, and the caches would be read before its push.
   if (maySweepLate(scenario)) await scripts.wait(EXPIRY_WAIT_MS_MAX);
   // Within one lease every cache registers again and receives the updates that it missed.
@@ -362,6 +363,18 @@ const mayLose = ({ network, faults, storages }: Scenario): boolean =>
       (fault.kind === 'partition' && fault.manner === 'lose') ||
       (fault.kind === 'crash' && storages.includes(fault.machine)),
   );
+
+/**
+ * While a jump ahead has not lasted, reads hide values that storage still has, so the cluster is not at rest.
+ * The wait for it begins anew with a start of the server.
+ */
+function untilJumpHasLasted(history: SimHistory, { clockWaitMs }: Scenario): number {
+  const jumps = history.filter((entry) => entry.kind === 'clock-set');
+  if (clockWaitMs === undefined || jumps.reduce((sum, { byMs }) => sum + byMs, 0) <= 0) return 0;
+  const since = history.findLast(({ kind }) => kind === 'clock-set' || kind === 'restart');
+  const passedMs = ((history.at(-1)?.atUs ?? 0) - (since?.atUs ?? 0)) / 1000;
+  return Math.max(0, clockWaitMs + EXPIRY_WAIT_MS_MAX - passedMs);
+}
 
 /** One jump of a clock may put a due time far ahead of its owner's timer, and one of the owner's reach it. */
 function maySweepLate({ faults }: Scenario): boolean {

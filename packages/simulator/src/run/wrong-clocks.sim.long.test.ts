@@ -1,7 +1,8 @@
 // The scenarios with wrong clocks hold, and find the defects that they exist for.
 import { expect, test } from 'vitest';
+import { violationsIn } from '../checks/check-workload.ts';
 import { drawClockScenario } from '../workload/clock-workload.ts';
-import { violationsOf } from './run-schedule.ts';
+import { runSchedule, violationsOf } from './run-schedule.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => `${index + 1}`);
 const HOUR_MS = 3_600_000;
@@ -83,6 +84,32 @@ test.each([
 ])('[CLK1] nothing is lost when %s', async (_, scenario, plant, sentence) => {
   expect(await sentencesOf('1', scenario, plant)).toContain(sentence);
   expect(await sentencesOf('1', scenario)).toEqual([]);
+});
+
+const lateJump = () => {
+  const drawn = drawClockScenario('1', 'causal', 0);
+  return {
+    ...drawn,
+    clients: [[{ ...drawn.clients[0][0], durationMs: 3_000 }]],
+    faults: [{ kind: 'clock-jump', id: 'jump', machine: 'control', atMs: 5_000, byMs: HOUR_MS }],
+  };
+};
+
+test('values that are still hidden when the client is done break no rule', async () => {
+  expect(await sentencesOf('1', lateJump())).toEqual([]);
+});
+
+test('the rules for reads and for the state at rest judge a schedule with a wrong clock', async () => {
+  const scenario = lateJump();
+  const { history } = (await runSchedule({ seed: '1', scenario }, { isStrict: false })).simulation;
+  const kindsWith = (change) => violationsIn(history.map(change), scenario).map(({ kind }) => kind);
+  const withoutValue = (entry) =>
+    entry.kind === 'found' ? { ...entry, capsules: new Map() } : entry;
+  expect(kindsWith(withoutValue)).toContain('stale-get');
+  const { capsule } = history.find(({ kind, key }) => kind === 'write-result' && key === 'short0');
+  const unexpired = (entry) =>
+    entry.kind === 'held' && entry.key === 'short0' ? { ...entry, capsule } : entry;
+  expect(kindsWith(unexpired)).toContain('not-expired');
 });
 
 test.each([0, 3])('[CLK1] drawn jumps lose nothing, with %i machines', async (machines) => {
