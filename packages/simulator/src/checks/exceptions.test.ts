@@ -1,6 +1,5 @@
 // Each exception of the simulator's checks: the history that it accepts, and the nearest one that is refused.
 import { expect, test } from 'vitest';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
 import {
   acknowledged,
