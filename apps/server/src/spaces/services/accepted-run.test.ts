@@ -67,6 +67,25 @@ test('a run with a caller gets the fault, unless a duplicate was answered with 2
   expect(await count()).toBe(1);
 });
 
+test('a caller gets its time-out, and the duplicate that was answered with 202 goes on', async () => {
+  const { advance, invoke, endOf, open, count } = await start({
+    source: COUNT_ONCE_OPEN,
+    timeoutMs: 2_000,
+  });
+  const key = { 'idempotency-key': 'k' };
+  const call = invoke(key);
+  await untilIdle();
+  const { invocation: id } = await invoke({ ...key, ...LATER });
+  expect(await call).toMatchObject({ type: 'timeout' });
+  expect(await invoke({ ...key, ...LATER })).toEqual({ invocation: id });
+  await open();
+  await advance(500);
+  expect(await endOf(id)).toMatchObject({ status: 'succeeded', attempts: 2 });
+  expect(await invoke(key)).toMatchObject({ type: 'timeout' });
+  expect(await invoke({ ...key, ...LATER })).toMatchObject({ invocation: id, attempts: 2 });
+  expect(await count()).toBe(1);
+});
+
 test('a cancellation ends the pause and the trace, also if it crosses the fault', async () => {
   const { cluster, clock, send, advance, invoke, endOf, outlineOf } = await start();
   await advance(0);
