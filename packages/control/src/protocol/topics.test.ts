@@ -17,7 +17,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   23: '505e3c36',
   24: '17f2fd34',
   26: 'a6e880f8',
-  27: '13a8ca95',
+  27: '9bc3543a',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

@@ -26,7 +26,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   14: '44eb627e',
   15: 'acea45fb',
   16: '588a19ca',
-  17: 'f169f2c1',
+  17: '418cfb4e',
 };
 
 test('the record schemas are those of this storage version', () => {
