@@ -134,7 +134,10 @@ test('a dry run names each definition that the edition changes, and no other', a
   await space.deploy(lists);
   const { editionChanges, closedPorts } = await space.deploy(inEdition(lists), '?dryRun=true');
   expect(editionChanges.map(({ name, setting }) => `${name} ${setting}`)).toEqual([
+    'functions/work onMismatch',
     'functions/count unstatedExpiry',
+    'functions/count onMismatch',
+    'dags/flow onMismatch',
     'triggers/t rollbackOn5xx',
     'triggers/t open',
     'triggers/t publicAddress',
