@@ -38,7 +38,7 @@ export {
 export { SentLists } from './gateway/sent-lists.ts';
 export { SentRequests } from './gateway/sent-requests.ts';
 export { KeyedRequests } from './gateway/judge/keyed-requests.ts';
-export { linesOfFindings } from './gateway/judge/mismatch-texts.ts';
+export { linesOfFindings } from './protocol/values/request-findings.ts';
 export {
   attemptTagOf,
   keyedRequest,

@@ -42,7 +42,7 @@ const bytesOfBase64 = (base64: string): string =>
     return String.fromCodePoint(bits >> 16, (bits >> 8) & 255, bits & 255);
   });
 
-/** Base64 spells three bytes at a time, so a text has a spelling for each place at which a group may begin. */
+/** Base64 spells three bytes at a time, so a text has one spelling for each place in a group. */
 function* keysInBase64(base64: string, prefix: string): Generator<Found, void> {
   for (const from of [0, 1, 2]) {
     const rest = prefix.slice(from);

@@ -4,7 +4,7 @@
  */
 import type { EmittedEvent } from '@stormglass/contract';
 import { type Key, localName, topNodeOf } from '@stormglass/core';
-import { linesOfFindings } from '../../gateway/judge/mismatch-texts.ts';
+import { linesOfFindings } from '../../protocol/values/request-findings.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { RequestFinding } from '../../protocol/values/keyed-requests.ts';
 import type { Invocation } from '../state/invocation.ts';
