@@ -265,6 +265,23 @@ function Family({
   );
 }
 
+/** It stands in the wide column, where the two requests have room side by side. */
+export function MismatchCard({ page }: { readonly page: RunPage }) {
+  const { mismatch } = page.effects ?? {};
+  return (
+    mismatch !== undefined && (
+      <div className={styles['card']} data-region>
+        <Part icon={Hand} title="The request that does not fit">
+          <Mismatch mismatch={mismatch} />
+          <p>
+            <strong>What to do:</strong> {mismatch.remedy}
+          </p>
+        </Part>
+      </div>
+    )
+  );
+}
+
 export function RunCards({ page }: { readonly page: RunPage }) {
   const { record, effects, effectsProblem } = page;
   const nodes = useRun((run) => run.nodes);
@@ -278,16 +295,6 @@ export function RunCards({ page }: { readonly page: RunPage }) {
           <div className={styles['card']}>
             <Part icon={Braces} title="Result">
               <ResultPanel run={record} />
-            </Part>
-          </div>
-        )}
-        {effects?.mismatch !== undefined && (
-          <div className={styles['card']}>
-            <Part icon={Hand} title="Stopped before a request that does not fit">
-              <Mismatch mismatch={effects.mismatch} />
-              <p>
-                <strong>What to do</strong> {effects.mismatch.remedy}
-              </p>
             </Part>
           </div>
         )}

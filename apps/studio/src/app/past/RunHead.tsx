@@ -21,7 +21,7 @@ import { flowSummaryOf } from '../../base/text/flow-texts.ts';
 import { durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
 import { failureHeadline, runFailureOf } from '../../base/text/run-failure.ts';
-import { heldHeadline, RUN_WORDS } from '../../base/text/run-headline.ts';
+import { stoppedHeadline, RUN_WORDS } from '../../base/text/run-headline.ts';
 import {
   anomaliesOf,
   behindText,
@@ -218,7 +218,8 @@ function Headline({ page, time }: TimedProps) {
   const failure = runFailureOf(undefined, record, nodes);
   const [anomaly] = anomaliesOf({ marks });
   const { status, waits = [] } = record;
-  if (failure?.type === 'request-held') return heldHeadline(failure);
+  const stopped = failure && stoppedHeadline(failure);
+  if (stopped !== undefined) return stopped;
   if (failure !== undefined) {
     const { node, thrown, detail } = failure;
     const words =

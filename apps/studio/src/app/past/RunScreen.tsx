@@ -21,7 +21,7 @@ import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { PinButton } from '../../inspect/runs/PinButton.tsx';
 import { ReadOnlyWorkspace } from './ReadOnlyWorkspace.tsx';
 import { RunAction } from './RunAction.tsx';
-import { RunCards } from './RunCards.tsx';
+import { MismatchCard, RunCards } from './RunCards.tsx';
 import { RunHead } from './RunHead.tsx';
 import { useRunTime } from './time/use-run-time.ts';
 import { TimeCard } from './TimeCard.tsx';
@@ -85,6 +85,7 @@ function LoadedRun({ page }: { readonly page: RunPage }) {
           <RunCards page={page} />
         </div>
         <div className={styles['body']}>
+          <MismatchCard page={page} />
           <ReadOnlyWorkspace
             name={subject.name}
             program={program}

@@ -23,8 +23,13 @@ export const RUN_WORDS = {
   cancelled: 'Cancelled',
 } as const;
 
-export const heldHeadline = ({ node }: RunFailure): string =>
-  `${node} has stopped at a request that was not sent.`;
+/** `undefined` unless the run has stopped itself. The long reason then stands below the headline. */
+export function stoppedHeadline({ type, node = 'The run' }: RunFailure): string | undefined {
+  if (type === 'request-held') return `${node} has stopped at a request that was not sent.`;
+  return type === 'retry-does-not-fit'
+    ? `${node} has stopped: it does not fit what the run has done before.`
+    : undefined;
+}
 
 function requestsText(requests: HeadlineFacts['requests']): string {
   const [method = '', other] = new Set(requests.map((one) => one.method));
@@ -51,7 +56,8 @@ function deedsText({ requests, written, read, isDryRun }: HeadlineFacts): string
 
 export function runHeadlineOf(facts: HeadlineFacts): string {
   const { status, failure, refusal, waitsAt } = facts;
-  if (failure?.type === 'request-held') return heldHeadline(failure);
+  const stopped = failure && stoppedHeadline(failure);
+  if (stopped !== undefined) return stopped;
   if (failure !== undefined) {
     const cause = failure.thrown === undefined ? failure.detail : failureHeadline(failure);
     return `${failure.node ?? 'The run'} failed: ${cause}`;
