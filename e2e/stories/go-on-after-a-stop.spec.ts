@@ -13,8 +13,9 @@ import { coldTest as test } from '../fixtures/cold-fixture.ts';
 import { expect } from '../fixtures/studio-fixture.ts';
 
 const JOB = `export default async (cloud) => {
+  const isSlow = await cloud.get('slow');
   for (const customer of await cloud.get('due')) await cloud.invoke('bill', { customer });
-  if (await cloud.get('slow')) await cloud.sleep(25_000);
+  if (isSlow) await cloud.sleep(25_000);
 }`;
 
 test('a stopped run shows both requests, and a person can let it go on', async ({

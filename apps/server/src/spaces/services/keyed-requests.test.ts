@@ -223,6 +223,17 @@ describe('in the edition', () => {
     expect(paid()).toBe('aa');
   });
 
+  test('the requests that a failed run keeps have no secret, and a response with one is not lent', async () => {
+    const { put, send, billWith, post, fail, retry, received } = await inEdition();
+    const value = 'made-up-token-0123456789';
+    await put('secrets/TOKEN', { value, hosts: [], readable: true });
+    await billWith(post(DRAWN_KEY, "{ customer: cloud.secret('TOKEN') }"));
+    const failed = await fail('a');
+    expect([await retry(failed), received]).toMatchObject([STOPPED, [value]]);
+    const trace = JSON.stringify(await send('GET', `invocations/${failed}/trace`));
+    expect([trace.includes('keyedRequests'), trace.includes(value)]).toEqual([true, false]);
+  });
+
   test('[JUDGE4] a retry without a trace of the failed run sends no key of a call', async () => {
     const { fail, retry, received } = await inEdition();
     const failed = await fail('b', { trace: 'off' });
