@@ -31,7 +31,7 @@ test('the link of a cancelled failure goes when the history has forgotten its ru
   clock.set(clock.nowMs() + DAY_MS);
   const newest = await failAndCancel();
   const { retries } = invocations.accepted.store;
-  expect(new Set(await retries.cancelled.all())).toEqual(new Set([kept, newest]));
+  expect(new Set(await retries.cancelled.ids())).toEqual(new Set([kept, newest]));
   expect(await retries.sequelOf(forgotten)).toBeUndefined();
   expect([await runs.find(forgotten), (await runs.find(kept))?.status]).toEqual([
     undefined,

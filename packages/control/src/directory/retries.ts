@@ -3,7 +3,7 @@
  * the request, and the controller decides whether it starts a run.
  */
 import { fail, type Failure, type InvocationId, type Result, succeed } from '@stormglass/core';
-import { failureOfRefusal, ignoreRefusal, type RequestIdentity } from '@stormglass/runtime';
+import { failureOfRefusal, type RequestIdentity } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
 import { unlessAborted } from '../ports/within.ts';
@@ -22,8 +22,6 @@ interface RetriesDependencies {
   readonly isFailureTrigger: (name: string) => boolean;
 }
 
-const DAY_MS = 24 * 3_600_000;
-
 export const NO_CONTROLLER: Failure = {
   type: 'unavailable',
   detail: 'The controller cannot be reached. Try again.',
@@ -41,13 +39,20 @@ export const forgottenRetry = (id: InvocationId): Failure => ({
 
 export class Retries {
   readonly #deps: RetriesDependencies;
-  #sweptDay = 0;
   /** Set in a cluster, whose machines outlive their term. */
   #term: AbortSignal | undefined;
 
   constructor(deps: RetriesDependencies) {
     this.#deps = deps;
-    deps.invocations.accepted.store.retries.onCancelled(() => this.#sweepDaily());
+    const { invocations, history } = deps;
+    const { sequels, cancelled } = invocations.accepted.store.retries;
+    sequels.retain({
+      history,
+      keepersOf: (id) => [id, retryIdOf(id)],
+      isInUse: (id) => this.#isLinkInUse(id),
+      dependents: cancelled,
+      signal: invocations.scope.signal,
+    });
   }
 
   /** Answers the other machines until the term ends. */
@@ -80,7 +85,6 @@ export class Retries {
     actor,
   }: RetryRequest): Promise<Result<RetryAnswer>> {
     if (bound === undefined) return this.#answerOf(newest, identity, isAsync);
-    this.#sweepDaily();
     const started = await this.#start(newest, await this.#withOrigin(bound), {
       identity,
       isAsync,
@@ -131,7 +135,6 @@ export class Retries {
         onRun: resolve,
       });
       await Promise.race([durable, submitted]);
-      if (actor !== undefined) runs.actors.onWritten(id);
       return { submitted };
     });
   }
@@ -154,36 +157,14 @@ export class Retries {
     return isNew ? succeed({ status: 'joined', run }) : first;
   }
 
-  #sweepDaily(): void {
-    const { nowMs, onBug } = this.#deps.cluster.ports;
-    const day = Math.floor(nowMs() / DAY_MS);
-    if (day === this.#sweptDay) return;
-    this.#sweptDay = day;
-    this.#sweep().catch(ignoreRefusal).catch(onBug);
-  }
-
-  /** A link goes once the history has neither of its runs, and no wait of the family can be resumed. */
-  async #sweep(): Promise<void> {
-    const { invocations, history, runs } = this.#deps;
-    const { retries } = invocations.accepted.store;
-    for await (const page of retries.ids.pages()) {
-      const reader = history.reader();
-      if (reader === undefined || invocations.scope.signal.aborted) return;
-      const known = new Set(await reader.known([...page, ...page.map(retryIdOf)]));
-      const unused: InvocationId[] = [];
-      for (const id of page.filter((one) => !known.has(one) && !known.has(retryIdOf(one)))) {
-        const [newest] = await retries.familyFrom(id);
-        // `known` leaves out pinned runs, and some that a new controller has not loaded yet.
-        const isInUse =
-          (await invocations.isUnfinished(newest)) ||
-          invocations.find(newest) !== undefined ||
-          ((await runs.find(id)) ?? (await runs.find(retryIdOf(id)))) !== undefined;
-        if (!isInUse) unused.push(id);
-      }
-      // A history that has closed meanwhile finds no run.
-      if (unused.length === 0 || !history.isRecording) continue;
-      await retries.cancelled.remove(unused);
-      await retries.ids.remove(unused);
-    }
+  /** A link goes once neither of its runs can be found, and no wait of the family can be resumed. */
+  async #isLinkInUse(id: InvocationId): Promise<boolean> {
+    const { invocations, runs } = this.#deps;
+    const [newest] = await invocations.accepted.store.retries.familyFrom(id);
+    return (
+      (await invocations.isUnfinished(newest)) ||
+      invocations.find(newest) !== undefined ||
+      ((await runs.find(id)) ?? (await runs.find(retryIdOf(id)))) !== undefined
+    );
   }
 }

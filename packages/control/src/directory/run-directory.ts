@@ -33,8 +33,8 @@ import { withMovedNodes } from '../effects/traced-run.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
+import { FLAG, type RunSideRecords } from '../runs/run-side-records.ts';
 import { asCancelled, cancelFailed } from './cancel-failed.ts';
-import { Dismissals } from './dismissals.ts';
 import { eventsAfterMoves } from './moved-events.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf, withCommittedBefore, withSentBy } from './rerun.ts';
@@ -72,9 +72,9 @@ export interface RunDirectoryDependencies {
 
 export class RunDirectory {
   readonly groups: RunGroups;
-  readonly dismissals: Dismissals;
   readonly actors: RunActors;
   readonly sendingDryRuns: SendingDryRuns;
+  readonly #dismissals: RunSideRecords<true>;
   readonly #inTurn = oneAtATime();
   readonly #deps: RunDirectoryDependencies;
   /** Invocations pinned while running. The history pins them when they end. */
@@ -86,14 +86,19 @@ export class RunDirectory {
     const { cluster, history, invocations, turns } = deps;
     const find = (id: InvocationId) => this.find(id);
     this.#suspended = new SuspendedSearch({ ...deps, pinned: this.#pinnedEarly });
-    const known = { history, isKnown: async (id: InvocationId) => (await find(id)) !== undefined };
-    this.dismissals = new Dismissals(cluster, known);
-    this.actors = new RunActors(cluster, known);
-    this.sendingDryRuns = new SendingDryRuns(cluster, known);
+    const { side } = invocations.accepted.store;
+    const whileKnown = {
+      history,
+      isInUse: async (id: InvocationId) => (await find(id)) !== undefined,
+    };
+    this.#dismissals = side.open(RECORDS.dismissed, FLAG);
+    this.#dismissals.retain(whileKnown);
+    this.actors = new RunActors(cluster.ports, side, whileKnown);
+    this.sendingDryRuns = new SendingDryRuns(cluster.ports, side, whileKnown);
     this.groups = new RunGroups({
       ...{ history, turns, find },
       store: invocations.accepted.store,
-      dismissals: this.dismissals,
+      dismissals: this.#dismissals,
       recentFailures: () => this.#inMemory({ targets: [], status: ['failed'] }, Infinity),
     });
   }
@@ -169,6 +174,11 @@ export class RunDirectory {
   /** Cancels a run that has failed, and starts its handler. Resolves with the reason if it cannot. */
   cancelFailed(id: InvocationId, caller?: InvocationId): Promise<Failure | undefined> {
     return cancelFailed({ ...this.#deps, runs: this }, id, caller);
+  }
+
+  /** Takes the run out of *To do*, or puts it back. Resolves when that is durable. */
+  dismiss(id: InvocationId, isDismissed: boolean): Promise<void> {
+    return isDismissed ? this.#dismissals.change([id], () => true) : this.#dismissals.remove([id]);
   }
 
   /** All runs of these targets that are running or suspended, oldest first. */
@@ -257,7 +267,7 @@ export class RunDirectory {
     if (!hasRunFailed(run)) return run;
     const [sequel, dismissal] = await Promise.all([
       this.#deps.invocations.accepted.store.retries.sequelOf(run.id).catch(ignoreRefusal),
-      this.dismissals.ids.load(run.id).catch(ignoreRefusal),
+      this.#dismissals.get(run.id).catch(ignoreRefusal),
     ]);
     if (sequel !== undefined && sequel.retriedBy === undefined)
       return asCancelled(run, sequel.handledBy);
@@ -267,8 +277,8 @@ export class RunDirectory {
   /** How many of these failed runs have been retried or dismissed; none while the store is out of reach. */
   async countSettled(failed: readonly InvocationId[]): Promise<number> {
     const [retried, dismissed] = await Promise.all([
-      this.#deps.invocations.accepted.store.retries.ids.all().catch(ignoreRefusal),
-      this.dismissals.ids.all().catch(ignoreRefusal),
+      this.#deps.invocations.accepted.store.retries.sequels.ids().catch(ignoreRefusal),
+      this.#dismissals.ids().catch(ignoreRefusal),
     ]);
     return failed.filter((id) => retried?.has(id) === true || dismissed?.has(id) === true).length;
   }
@@ -279,16 +289,16 @@ export class RunDirectory {
     if ((retried ?? dismissed) === undefined && !tellsApart) return filter;
     const { retries } = this.#deps.invocations.accepted.store;
     // Runs can be listed while the store is out of reach.
-    const found = await retries.cancelled.all().catch(ignoreRefusal);
+    const found = await retries.cancelled.ids().catch(ignoreRefusal);
     const cancelledRuns = found?.size === 0 ? undefined : found;
-    const linked = retried === undefined ? undefined : await retries.ids.all();
+    const linked = retried === undefined ? undefined : await retries.sequels.ids();
     const isSettled = retried === true || dismissed === true;
     return {
       ...filter,
       status: filter.status ?? (isSettled ? ['failed', 'cancelled'] : undefined),
       cancelledRuns,
       retriedRuns: cancelledRuns === undefined ? linked : linked?.difference(cancelledRuns),
-      dismissedRuns: dismissed === undefined ? undefined : await this.dismissals.ids.all(),
+      dismissedRuns: dismissed === undefined ? undefined : await this.#dismissals.ids(),
     };
   }
 

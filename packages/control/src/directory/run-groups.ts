@@ -7,8 +7,8 @@ import { isOfTargets, type TargetFilter } from '../ports/run-filter.ts';
 import type { HistoryPort, RunPage } from '../ports/run-history.ts';
 import { type Group, type Member, membersOf } from '../protocol/run-groups.ts';
 import { listed, type RunRecord } from '../protocol/run-record.ts';
+import type { RunSideRecords } from '../runs/run-side-records.ts';
 import type { RunStore } from '../runs/run-store.ts';
-import type { Dismissals } from './dismissals.ts';
 import { FailedRuns } from './failed-runs.ts';
 
 export interface CountedGroup extends Group {
@@ -29,7 +29,7 @@ interface Choice {
 interface RunGroupsDependencies {
   readonly history: HistoryPort;
   readonly store: Pick<RunStore, 'retries' | 'suspended'>;
-  readonly dismissals: Dismissals;
+  readonly dismissals: RunSideRecords<true>;
   readonly turns: ControlPorts['turns'];
   /** The failed runs that the history may lack. */
   readonly recentFailures: () => Promise<readonly RunRecord[]>;
@@ -125,9 +125,9 @@ export class RunGroups {
     const [{ runs, exact }, asking, retried, cancelled, dismissed] = await Promise.all([
       this.failed.all(recent),
       store.suspended.asking.of(targets),
-      store.retries.ids.all(),
-      store.retries.cancelled.all(),
-      dismissals.ids.all(),
+      store.retries.sequels.ids(),
+      store.retries.cancelled.ids(),
+      dismissals.ids(),
     ]);
     const totals = { suspended: 0, failed: 0, retried: 0, dismissed: 0, hidden: 0, exact };
     let seen = 0;

@@ -2,15 +2,12 @@
  * For each family, the dry runs that were told to send a request with its keys. The link is saved before such
  * a run begins, so the family's effects and its retry know of every request that may have left.
  */
-import { type Failure, type InvocationId, oneAtATime } from '@stormglass/core';
-import type { Codec } from '@stormglass/runtime';
-import type { ControlCluster } from '../ports/cluster.ts';
-import { type SendingDryRun, sendingDryRuns } from '../protocol/accepted-records.ts';
-import { StoredIds } from '../runs/stored-ids.ts';
+import type { Failure, InvocationId } from '@stormglass/core';
+import type { ControlPorts } from '../ports/ports.ts';
+import type { SendingDryRun } from '../protocol/accepted-records.ts';
+import type { Retention, RunSideRecords, RunSideStore } from '../runs/run-side-records.ts';
 import { RECORDS } from '../tables/all-tables.ts';
-import { dailySweep, type KnownRuns } from './run-sweep.ts';
 
-const PREFIX = RECORDS.sendingDryRuns.prefix;
 /** The effects of a family are read from the traces of all of them. */
 const PER_FAMILY_MAX = 50;
 
@@ -20,49 +17,34 @@ const TOO_MANY: Failure = {
 };
 
 export class SendingDryRuns {
-  readonly #cluster: ControlCluster;
-  readonly #ids: StoredIds;
-  readonly #codec: Codec<SendingDryRun[]>;
-  readonly #sweep: () => void;
-  readonly #inTurn = oneAtATime();
+  readonly #records: RunSideRecords<SendingDryRun[]>;
 
-  constructor(cluster: ControlCluster, known: KnownRuns) {
-    this.#cluster = cluster;
-    this.#ids = new StoredIds(cluster, PREFIX);
-    this.#codec = cluster.ports.codecOf((value) => sendingDryRuns.parse(value));
-    this.#sweep = dailySweep(this.#ids, known, cluster);
+  constructor(ports: ControlPorts, side: RunSideStore, retention: Retention) {
+    const row = RECORDS.sendingDryRuns;
+    this.#records = side.open(
+      row,
+      ports.codecOf((value) => row.schema.parse(value)),
+    );
+    this.#records.retain(retention);
   }
 
   /** Oldest first. */
   async of(firstRun: InvocationId): Promise<readonly SendingDryRun[]> {
-    const bytes = await this.#ids.load(firstRun);
-    return bytes === undefined ? [] : this.#codec.decode(bytes);
+    return (await this.#records.get(firstRun)) ?? [];
   }
 
   /** Resolves when the link is durable, or with the reason why the run must not begin. */
-  add(firstRun: InvocationId, run: SendingDryRun): Promise<Failure | undefined> {
-    return this.#inTurn(async () => {
-      const before = await this.of(firstRun);
-      if (before.length >= PER_FAMILY_MAX) return TOO_MANY;
-      await this.#save(firstRun, [...before, run]);
-      this.#sweep();
-      return undefined;
+  async add(firstRun: InvocationId, run: SendingDryRun): Promise<Failure | undefined> {
+    let refusal: Failure | undefined;
+    await this.#records.change([firstRun], (before = []) => {
+      if (before.length >= PER_FAMILY_MAX) refusal = TOO_MANY;
+      return refusal === undefined ? [...before, run] : undefined;
     });
+    return refusal;
   }
 
   /** For a run that has not begun after all. */
   remove(firstRun: InvocationId, id: InvocationId): Promise<void> {
-    return this.#inTurn(async () =>
-      this.#save(
-        firstRun,
-        (await this.of(firstRun)).filter((one) => one.id !== id),
-      ),
-    );
-  }
-
-  async #save(firstRun: InvocationId, runs: SendingDryRun[]): Promise<void> {
-    await this.#cluster.ownStore.save([
-      { key: PREFIX + firstRun, bytes: this.#codec.encode(runs) },
-    ]);
+    return this.#records.change([firstRun], (before = []) => before.filter((one) => one.id !== id));
   }
 }

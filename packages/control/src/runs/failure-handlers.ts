@@ -67,7 +67,7 @@ interface HandlersDependencies {
 
 interface Accepted {
   readonly table: RunTable;
-  readonly store: Pick<RunStore, 'retries'>;
+  readonly store: Pick<RunStore, 'side'>;
   readonly limits: Pick<RunLimits, 'slotOf'>;
   /** Whether this machine is the controller. */
   readonly isLeading: boolean;
@@ -240,13 +240,12 @@ export class FailureHandlers {
     handling: Handling | undefined,
     entriesOf: (handler: InvocationId | undefined) => readonly StoreEntry[],
   ): Promise<void> {
-    const { cluster, masking } = this.#deps;
+    const { masking } = this.#deps;
     const { table, store } = this.#accepted;
     await masking.whenReady();
     const run = handling && this.#runOf(handling);
     const entries = entriesOf(run?.saved.id);
-    if (run === undefined)
-      await cluster.ownStore.save(entries).finally(() => store.retries.onWritten(entries));
+    if (run === undefined) await store.side.save(entries);
     else await table.accept(run, () => ({ type: 'accepted', entries }));
   }
 

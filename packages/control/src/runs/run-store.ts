@@ -26,6 +26,7 @@ import { recordOf, suspendedRecordOf } from './bound-request.ts';
 import { userKeyOf } from './kept-programs.ts';
 import { RetryLinks } from './retry-links.ts';
 import { lineOfRun, type Run } from './run.ts';
+import { RunSideStore } from './run-side-records.ts';
 import type { Write } from './step.ts';
 import { hasSuspended, MARK, SuspendedStore } from './suspended-store.ts';
 import { WaitEnds } from './wait-ends.ts';
@@ -51,6 +52,7 @@ export const hasRuns = async (store: Store): Promise<boolean> =>
 export class RunStore {
   readonly suspended: SuspendedStore;
   readonly ends: WaitEnds;
+  readonly side: RunSideStore;
   readonly retries: RetryLinks;
   readonly #cluster: ControlCluster;
   readonly #masking: RunMasking;
@@ -64,7 +66,8 @@ export class RunStore {
     this.#partCodec = cluster.ports.codecOf((value) => z.string().parse(value));
     this.suspended = new SuspendedStore(cluster);
     this.ends = new WaitEnds(cluster, nowMs);
-    this.retries = new RetryLinks(cluster);
+    this.side = new RunSideStore(cluster);
+    this.retries = new RetryLinks(this.side);
   }
 
   /** The records of the runs that are not suspended, oldest first. */
@@ -96,7 +99,7 @@ export class RunStore {
     const onEnded = (was ?? is) && this.suspended.follow(was, is);
     const onWritten = (isSaved: boolean) => (): void => {
       onEnded?.(isSaved);
-      if (write.type === 'record') this.retries.onWritten(write.entries ?? []);
+      if (write.type !== 'removal') this.side.onWritten(write.entries ?? []);
     };
     written.then(onWritten(true), onWritten(false));
     return written;

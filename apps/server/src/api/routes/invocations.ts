@@ -191,7 +191,7 @@ async function changeRun(
     if (!pinned) await runs.pin(run.id, false);
     else if (!(await runs.pinIfRoom(run.id))) return refuseFailure(boundReached('pins'));
   }
-  if (dismissed !== undefined) await runs.dismissals.set(run.id, dismissed);
+  if (dismissed !== undefined) await runs.dismiss(run.id, dismissed);
   const isDismissed = (dismissed ?? run.isDismissed) === true || undefined;
   const changed = { ...run, isPinned: pinned ?? run.isPinned, isDismissed };
   return jsonText(200, await statusText(catalog, changed, Infinity, await runs.actors.of(run)));

@@ -1,0 +1,194 @@
+/**
+ * The records that stand beside a run, one for each run and kind. The history never changes a run that has
+ * ended, so all that is noted about it later is such a record. Only the controller writes them.
+ */
+import { type InvocationId, oneAtATime } from '@stormglass/core';
+import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { RunRecorder } from '../ports/run-history.ts';
+import { MARK } from './suspended-store.ts';
+
+type Cluster = Pick<ControlCluster, 'ownStore' | 'ports'>;
+
+/** The rule by which a kind's records are removed. */
+export interface Retention {
+  readonly history: RunRecorder;
+  /** The runs that keep the record while the history has one of them. By default only its own. */
+  readonly keepersOf?: (id: InvocationId) => readonly InvocationId[];
+  /** Asked about the other records. The history's list lacks pinned runs, and those not loaded yet. */
+  readonly isInUse: (id: InvocationId) => Promise<boolean>;
+  /** The records of this kind are removed first. */
+  readonly dependents?: Pick<RunSideRecords<unknown>, 'remove'>;
+  /** Ends a sweep. */
+  readonly signal?: AbortSignal;
+}
+
+const PAGE = 5_000;
+const DAY_MS = 24 * 3_600_000;
+/** A longer text is no id, and no key of the store either. */
+const ID_LENGTH_MAX = 100;
+
+/** The codec of a record that only has to exist. */
+export const FLAG: Codec<true> = { encode: () => MARK, decode: () => true };
+
+/** All kinds of one space. Every write of an entry passes here, so no kind misses one. */
+export class RunSideStore {
+  readonly #cluster: Cluster;
+  readonly #kinds = new Map<string, (id: InvocationId) => void>();
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** @param row of `RECORDS` */
+  open<T>(row: { readonly prefix: string }, codec: Codec<T>): RunSideRecords<T> {
+    const records = new RunSideRecords(this.#cluster, this, row.prefix, codec);
+    this.#kinds.set(row.prefix, (id) => records.onWritten(id));
+    return records;
+  }
+
+  /** Saves entries of any kind in one write. */
+  save(entries: readonly StoreEntry[]): Promise<void> {
+    return this.#cluster.ownStore.save(entries).finally(() => this.onWritten(entries));
+  }
+
+  /** For the store of runs, whose write has ended. Even a refused one may have taken effect. */
+  onWritten(entries: readonly StoreEntry[]): void {
+    for (const { key } of entries) {
+      const prefix = key.slice(0, key.indexOf('/') + 1);
+      this.#kinds.get(prefix)?.(key.slice(prefix.length));
+    }
+  }
+}
+
+export class RunSideRecords<T> {
+  readonly #cluster: Cluster;
+  readonly #store: RunSideStore;
+  readonly #prefix: string;
+  readonly #codec: Codec<T>;
+  readonly #readLock = oneAtATime();
+  readonly #writeLock = oneAtATime();
+  /** Loaded when somebody first asks for all. */
+  #ids: Set<InvocationId> | undefined;
+  /** The ids whose records may have changed since. */
+  readonly #changed = new Set<InvocationId>();
+  #retention: Retention | undefined;
+  #sweptDay = 0;
+
+  constructor(cluster: Cluster, store: RunSideStore, prefix: string, codec: Codec<T>) {
+    this.#cluster = cluster;
+    this.#store = store;
+    this.#prefix = prefix;
+    this.#codec = codec;
+  }
+
+  /** From now on, the first write of each day begins a sweep by this rule. */
+  retain(retention: Retention): void {
+    this.#retention = retention;
+  }
+
+  async get(id: InvocationId): Promise<T | undefined> {
+    if (id.length > ID_LENGTH_MAX) return undefined;
+    const bytes = await this.#cluster.ownStore.load(this.#prefix + id);
+    return bytes && this.#codec.decode(bytes);
+  }
+
+  /** The record as an entry, to be saved with a run or through {@link RunSideStore.save}. */
+  entryOf(id: InvocationId, value: T): StoreEntry {
+    return { key: this.#prefix + id, bytes: this.#codec.encode(value) };
+  }
+
+  /**
+   * Replaces the records in one write, and resolves when that is durable. Changes do not overlap.
+   * @param change returns `undefined` to leave a record as it is
+   */
+  change(
+    ids: readonly InvocationId[],
+    change: (before: T | undefined) => T | undefined,
+  ): Promise<void> {
+    return this.#writeLock(async () => {
+      const changed = ids.map(async (id) => {
+        const after = change(await this.get(id));
+        return after === undefined ? [] : [this.entryOf(id, after)];
+      });
+      const entries = (await Promise.all(changed)).flat();
+      if (entries.length > 0) await this.#store.save(entries);
+    });
+  }
+
+  async remove(ids: readonly InvocationId[]): Promise<void> {
+    try {
+      await this.#cluster.ownStore.remove(ids.map((id) => this.#prefix + id));
+    } finally {
+      for (const id of ids) this.#noteChange(id);
+    }
+  }
+
+  /** The runs that have a record. Later calls change the same set. */
+  ids(): Promise<ReadonlySet<InvocationId>> {
+    return this.#readLock(async () => {
+      try {
+        const ids = this.#ids ?? (await this.#loadIds());
+        for (const id of Array.from(this.#changed)) {
+          this.#changed.delete(id);
+          if ((await this.get(id)) === undefined) ids.delete(id);
+          else ids.add(id);
+        }
+        return ids;
+      } catch (error) {
+        this.#ids = undefined;
+        this.#changed.clear();
+        throw error;
+      }
+    });
+  }
+
+  /** Only {@link RunSideStore} calls it. */
+  onWritten(id: InvocationId): void {
+    this.#noteChange(id);
+    const { nowMs, onBug } = this.#cluster.ports;
+    const day = Math.floor(nowMs() / DAY_MS);
+    if (this.#retention === undefined || day === this.#sweptDay) return;
+    this.#sweptDay = day;
+    this.#sweep(this.#retention).catch(ignoreRefusal).catch(onBug);
+  }
+
+  #noteChange(id: InvocationId): void {
+    if (this.#ids !== undefined) this.#changed.add(id);
+  }
+
+  async #sweep(retention: Retention): Promise<void> {
+    const { history, keepersOf = (id) => [id], isInUse, dependents, signal } = retention;
+    for await (const page of this.#pages()) {
+      const reader = history.reader();
+      if (reader === undefined || signal?.aborted === true) return;
+      const known = new Set(await reader.known(page.flatMap((id) => keepersOf(id))));
+      const unused: InvocationId[] = [];
+      for (const id of page)
+        if (!keepersOf(id).some((one) => known.has(one)) && !(await isInUse(id))) unused.push(id);
+      // A history that has closed meanwhile finds no run.
+      if (unused.length === 0 || !history.isRecording) continue;
+      await dependents?.remove(unused);
+      await this.remove(unused);
+    }
+  }
+
+  async *#pages(): AsyncGenerator<readonly InvocationId[]> {
+    const { ownStore: store, ports } = this.#cluster;
+    const prefix = this.#prefix;
+    for (let after: string | undefined; ;) {
+      const page = await store.scan({ prefix, after, limit: PAGE, isKnown: () => true });
+      if (page.length === 0) return;
+      yield page.map(({ key }) => key.slice(prefix.length));
+      after = page.at(-1)?.key;
+      if (ports.turns.isSliceOver()) await ports.turns.nextTurn();
+    }
+  }
+
+  async #loadIds(): Promise<Set<InvocationId>> {
+    const ids = new Set<InvocationId>();
+    this.#ids = ids;
+    for await (const page of this.#pages()) for (const id of page) ids.add(id);
+    return ids;
+  }
+}
