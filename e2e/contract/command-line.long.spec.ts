@@ -48,7 +48,11 @@ test('a folder is deployed, run, exported and imported', async ({ server, api, u
     stderr: '',
   });
   const piped = startCommand(['invoke', 'dags/price', '-'], env, '{"p": {"euros": 3}}');
-  expect((await piped.ended).stdout).toBe('"300 ct"\n');
+  expect(await piped.ended).toEqual({
+    code: 0,
+    stdout: '"300 ct"\n',
+    stderr: 'l: warning: label\n',
+  });
   expect(await json('logs', 'price')).toMatchObject([
     { node: 'price', level: 'info', text: 'price 2' },
     { node: 'p', text: 'price 3' },
@@ -162,6 +166,44 @@ test('projects share a space, and runs are listed, retried and cancelled', async
     .poll(async () => (await run('runs', paused)).stdout)
     .toMatch(/^paused +until \S+ after no-placement: .*absent/mu);
   expect(await json('cancel', paused)).toMatchObject([{ outcome: 'cancelled' }]);
+});
+
+test('a deploy renames the wait of a run, and retry tells of a cancellation that it goes against', async ({
+  server,
+  api,
+  unique,
+}) => {
+  const space = unique('people');
+  await sdk.unwrap(sdk.putSpace(api.client, space));
+  const env = { STORMGLASS_URL: server.url, STORMGLASS_SPACE: space };
+  const run = (...args: string[]) => startCommand(args, env).ended;
+  const folder = test.info().outputPath('billing');
+  const charge = `export default async (cloud) => {
+    console.log('begun');
+    while (!(await cloud.list('down')).length) await cloud.sleep(20);
+    throw new Error('Down.');
+  }`;
+  writeFiles(folder, {
+    'functions/charge.js': charge,
+    'dags/buy.json': { nodes: [{ id: 'charge', function: 'charge', shield: true }] },
+    'dags/invoice.json': { nodes: [{ id: 'settled', wait: {} }] },
+  });
+  await run('deploy', folder);
+  const invoice = (await run('invoke', 'invoice')).stdout.trim();
+  writeFiles(folder, { 'dags/invoice.json': { nodes: [{ id: 'confirmed', wait: {} }] } });
+  const moved = await run('deploy', folder, '--move', '--rename', 'settled=confirmed');
+  expect(moved.stderr).toBe('dags/invoice: 1 run moved.\n');
+  expect(await run('resume', invoice, 'confirmed')).toMatchObject({ code: 0 });
+
+  const id = (await run('invoke', 'buy', '--async')).stdout.trim();
+  const logs = async () => (await run('logs', id)).stdout;
+  await expect.poll(logs).toContain('begun');
+  const cancelled = run('cancel', id);
+  await expect.poll(logs).toContain('A cancellation waits');
+  await run('put', 'down', 'true');
+  await cancelled;
+  expect((await run('retry', '--all', 'buy')).stdout).toMatch(/skipped +It was cancelled/u);
+  expect((await run('retry', id)).stderr).toMatch(/warning: .*was cancelled/u);
 });
 
 test('helpers do not stop a deploy, and a prune says what it protects and leaves', async ({

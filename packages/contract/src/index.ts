@@ -332,14 +332,9 @@ export {
   type RunMarks,
   type RunTotal,
 } from './http/invocations.ts';
+export { type MoveBody, moveBody, type MovedInvocations, movedInvocations } from './http/moves.ts';
 export { type ProjectDetail, projectList } from './http/projects.ts';
 export { type HoldDetail, holdDetail, holdList } from './http/holds.ts';
-export {
-  type MoveBody,
-  moveBody,
-  type MovedInvocations,
-  movedInvocations,
-} from './http/invocations.ts';
 export { groupNodeOf, type RunGroup, type RunGroupList, runGroupList } from './http/run-groups.ts';
 export { argumentsLine } from './values/arguments-line.ts';
 export {

@@ -223,7 +223,7 @@ export { parseRequestPath } from './triggers/request-path.ts';
 export { triggerNotFound } from './triggers/triggers.ts';
 export type { CountedGroup } from './directory/run-groups.ts';
 export type { FailedMember, FailurePage } from './ports/run-history.ts';
-export { groupIdOf, membersOf } from './protocol/run-groups.ts';
+export { groupIdOf, memberOfConcern, membersOf } from './protocol/run-groups.ts';
 export type { HoldScope } from './runs/holds.ts';
 export { holdAllSpaces } from './spaces/hold-all-spaces.ts';
 export { asRefusedValue, isRefusedValue } from './protocol/run-groups.ts';

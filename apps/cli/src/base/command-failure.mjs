@@ -20,6 +20,7 @@
  * @property {{ field: string, message: string }[] | undefined} [errors]
  * @property {{ name?: string, stack?: string }} [error]
  * @property {boolean | undefined} [hasCommitted]
+ * @property {boolean | undefined} [cancellationPending]
  */
 
 /** @typedef {Pick<Problem, 'file' | 'line' | 'column'>} Place */

@@ -4,6 +4,7 @@ import { print, remark } from '../base/output.mjs';
 import { mismatchOf, tableOf } from './mismatch.mjs';
 import { renamedOf } from './move.mjs';
 import { findRuns, pathOfRun, relativesOf, statusesOf } from './run-list.mjs';
+import { remarkWarnings } from './run-warnings.mjs';
 import { counted, DRY_RUN } from './send-bundle.mjs';
 
 /**
@@ -110,6 +111,13 @@ async function retryOne(call, run) {
       call,
       `Only an accepted run of a function can be retried, and the caller of this one has had its answer. Invoke ${run.function} again.`,
     );
+  if (newest.error?.cancellationPending === true) {
+    const detail = 'It was cancelled, and failed before the cancellation took effect.';
+    if (options.all) return passOver(call, `${detail} Name its id to retry it all the same.`);
+    // Otherwise the retry's own log says so.
+    if (options.async || options['dry-run'])
+      await remark(`${invocation}: warning: ${detail} A retry goes on with its work all the same.`);
+  }
   const renamed = renamedOf(options);
   if (options['dry-run']) return { outcome: 'retried' };
   const [collection, name = ''] =
@@ -123,6 +131,7 @@ async function retryOne(call, run) {
   const { invocation: retriedBy } = JSON.parse(answer);
   if (options.async) return { outcome: 'retried', retriedBy, detail: `Its retry is ${retriedBy}.` };
   const next = await followWhile(call, retriedBy, (one) => one.status === 'running');
+  await remarkWarnings(server, retriedBy, `${retriedBy}: `);
   const detail = `Its retry ${retriedBy} ${stateOf(next)}${next.error ? `: ${next.error.detail}` : '.'}`;
   const mismatch = await mismatchOf(server, next);
   return {

@@ -106,7 +106,8 @@ there, it replaces nothing of another project, and no other replaces anything of
     options: {
       '--dry-run': 'check and tell, but change nothing',
       '--prune': "delete what the folder lacks, unless it is another project's",
-      '--move': 'then move the waiting runs that fit to the new code',
+      '--move': 'also move the waiting runs that fit to the new code',
+      '--rename OLD=NEW': 'with --move: a node has another id now; OLD= says that it is gone',
       '--take-over': "replace another project's definitions, although one of the two is exclusive",
       '-w, --watch': 'deploy again at each save, until Ctrl-C',
     },

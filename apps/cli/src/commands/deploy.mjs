@@ -10,10 +10,12 @@ import {
   EXIT_CODES,
   failureOf,
   isPassing,
+  refused,
   unreadable,
+  wrongUsage,
 } from '../base/command-failure.mjs';
 import { LISTS, SETTINGS_FILE } from '../folder/folder-layout.mjs';
-import { moveAfterDeploy } from './move.mjs';
+import { movesOfDeploy, renamedOf } from './move.mjs';
 import { FolderReader } from '../folder/folder-reader.mjs';
 import { USUAL_TARGET } from '../folder/markers.mjs';
 import { namesMeantBy } from '../folder/passed-over.mjs';
@@ -32,6 +34,9 @@ const RETRY_MS = 500;
 const PACKAGES_NAMED_MAX = 3;
 const FILES_NAMED_MAX = 20;
 const NO_PROJECTS = 'This server is of an earlier release and knows no projects';
+const NO_RENAMES =
+  'This server is of an earlier release, where a resume could fall between the deploy and the move. ' +
+  'Nothing was deployed. Upgrade it, or hold the resumes back while you deploy and `move --all --rename`.';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
@@ -77,11 +82,14 @@ async function sendBlobs({ server, options }, { blobs }) {
  * @param {string} bundle JSON text
  * @param {FolderReader} reader
  * @param {boolean} [isTrial] a dry run that the user has not asked for
+ * @param {boolean} [withMove]
+ * @returns {ReturnType<typeof post>}
  */
-async function postDeploy(call, bundle, reader, isTrial = false) {
+async function postDeploy(call, bundle, reader, isTrial = false, withMove = call.options.move) {
   const query = isTrial ? { dryRun: 'true' } : {};
   const { prune } = call.options;
-  const choices = { onConflict: 'replace', enableTriggers: true, deploy: true, prune };
+  const move = withMove ? { renamed: renamedOf(call.options) } : undefined;
+  const choices = { onConflict: 'replace', enableTriggers: true, deploy: true, prune, move };
   const project = projectOf(reader);
   const rules = {
     exclusive: isExclusive(reader) || undefined,
@@ -95,6 +103,10 @@ async function postDeploy(call, bundle, reader, isTrial = false) {
       query,
     );
   } catch (error) {
+    if (knowsNo(error, 'move')) {
+      if (move?.renamed === undefined) return postDeploy(call, bundle, reader, isTrial, false);
+      throw refused({ type: 'invalid-request', detail: NO_RENAMES });
+    }
     if (!['project', ...Object.keys(rules)].some((name) => knowsNo(error, name))) throw error;
     if (rules.exclusive && !isTrial)
       await remark('This server is of an earlier release, where no project is exclusive.');
@@ -291,16 +303,8 @@ async function deployOnce(call, reader, told) {
     if (!options.watch) await remarkNew(remarksOnFolder(bundle));
     throw new CommandFailure(exitCode, bundle.locate(problem));
   });
-  // The DAGs that have not changed count too, so that a repeated command moves what the first has left.
-  const paths = [
-    answer.updated,
-    answer.unchanged,
-    (answer.waitingRuns ?? []).map(({ name }) => name),
-  ];
   const isMoving = options.move === true && !options['dry-run'];
-  const { remarks: ofMoves = [], ...moves } = isMoving
-    ? await moveAfterDeploy(call, paths.flat())
-    : {};
+  const { remarks: ofMoves = [], ...moves } = isMoving ? await movesOfDeploy(call, answer) : {};
   const { passedOver, unverified } = bundle;
   if (options.json) {
     const own = Object.entries({
@@ -308,7 +312,9 @@ async function deployOnce(call, reader, told) {
       unverified,
       remarks: [...ofEnvironment, ...bundle.remarks],
     }).filter(([, list]) => list.length > 0);
-    await print(JSON.stringify({ ...answer, ...Object.fromEntries(own), ...moves }));
+    await print(
+      JSON.stringify({ ...answer, moves: undefined, ...Object.fromEntries(own), ...moves }),
+    );
     return [];
   }
   await printOutcomes(call, answer, told === undefined);
@@ -376,6 +382,8 @@ async function watch(call, folder) {
 /** @param {CommandCall} call */
 export async function deploy(call) {
   const [folder = '.'] = call.operands;
+  if (renamedOf(call.options) !== undefined && !call.options.move)
+    throw wrongUsage("'--rename' needs '--move'.");
   const reader = new FolderReader(folder);
   // Watching a mistyped name would wait for ever.
   const watches = call.options.watch === true && reader.kindOf('.') === 'folder';

@@ -1,6 +1,7 @@
 // `stormglass invoke`: runs a function or a DAG.
 import { failureOf, refused } from '../base/command-failure.mjs';
 import { print, printValue, remark } from '../base/output.mjs';
+import { remarkWarnings } from './run-warnings.mjs';
 import { withTargets } from './target.mjs';
 import { parseJsonObject, readJsonArgument, withFields } from '../base/user-text.mjs';
 
@@ -26,10 +27,15 @@ export async function invoke({ server, operands: [name = '', json = '{}'], optio
           throw refused({ ...problem, detail: `${problem.detail} ${BY_NODE}` });
         }),
     1,
-  );
-  if (options.json) return print(text);
+  ).catch(async (/** @type {unknown} */ error) => {
+    const { invocation } = failureOf(error).problem;
+    if (invocation !== undefined) await remarkWarnings(server, invocation);
+    throw error;
+  });
   /** @type {{ invocation: string, attempts?: number, result?: unknown, results?: unknown }} */
   const { invocation, attempts, result, results } = JSON.parse(text);
+  if (!options.async) await remarkWarnings(server, invocation);
+  if (options.json) return print(text);
   if (attempts !== undefined && !options.async) return printValue(results ?? result);
   await print(invocation);
   if (!options.async) await remark('The run is suspended. `stormglass resume` ends a wait.');

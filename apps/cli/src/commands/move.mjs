@@ -5,6 +5,7 @@ import { counted, DRY_RUN } from './send-bundle.mjs';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
+ * @typedef {import('./send-bundle.mjs').BundleImported} BundleImported
  * @typedef {{ moved: string[], unfit: { id: string, detail: string }[] }} Moved
  */
 
@@ -76,21 +77,36 @@ export async function move(call) {
 }
 
 /**
- * Moves the waiting runs of the DAGs that a deploy has brought or has concerned.
+ * For a server of an earlier release, which cannot move runs as a part of a deploy.
  *
  * @param {CommandCall} call
- * @param {readonly string[]} paths such as `dags/order`
+ * @param {BundleImported} answer
+ */
+async function moveAfterDeploy(call, { updated, unchanged, waitingRuns = [] }) {
+  // The DAGs that have not changed count too, so that a repeated command moves what the first has left.
+  const paths = [...updated, ...unchanged, ...waitingRuns.map(({ name }) => name)];
+  const moves = [];
+  for (const path of new Set(paths.filter((one) => one.startsWith('dags/')))) {
+    const dag = path.slice('dags/'.length);
+    moves.push({ dag, ...(await send(call, { dag })) });
+  }
+  return moves.filter(({ moved, unfit }) => moved.length + unfit.length > 0);
+}
+
+/**
+ * The outcomes of `deploy --move`.
+ *
+ * @param {CommandCall} call
+ * @param {BundleImported} answer
  * @returns {Promise<Moved & { remarks: string[] }>}
  */
-export async function moveAfterDeploy(call, paths) {
-  /** @type {Moved & { remarks: string[] }} */
-  const all = { moved: [], unfit: [], remarks: [] };
-  for (const path of new Set(paths.filter((one) => one.startsWith('dags/')))) {
-    const { moved, unfit } = await send(call, { dag: path.slice('dags/'.length) });
-    if (moved.length + unfit.length === 0) continue;
-    all.moved = [...all.moved, ...moved];
-    all.unfit = [...all.unfit, ...unfit];
-    all.remarks.push(...summaryOf({ moved, unfit }, false).map((line) => `${path}: ${line}`));
-  }
-  return all;
+export async function movesOfDeploy(call, answer) {
+  const moves = answer.moves ?? (await moveAfterDeploy(call, answer));
+  return {
+    moved: moves.flatMap(({ moved }) => moved),
+    unfit: moves.flatMap(({ unfit }) => unfit),
+    remarks: moves.flatMap((one) =>
+      summaryOf(one, false).map((line) => `dags/${one.dag}: ${line}`),
+    ),
+  };
 }

@@ -28,6 +28,7 @@ import { withFields } from '../base/user-text.mjs';
  * @property {{ name: string, project: string }[]} [takenOver]
  * @property {{ name: string, project: string }[]} [spared]
  * @property {WaitingRuns[]} [waitingRuns]
+ * @property {{ dag: string, moved: string[], unfit: { id: string, detail: string }[] }[]} [moves]
  * @typedef {{ name: string, suspended: number, starts: number, unfitStarts: number }} WaitingRuns
  * @typedef {{ function: string, id?: string, detail: string, file?: string, line?: number,
  *   column?: number }} Warning

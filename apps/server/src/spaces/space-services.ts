@@ -136,6 +136,7 @@ function withApiServices(
     copies: new Copies(cluster, catalog, batches),
     bundles: new BundleImporter({
       ...{ cluster, catalog, triggers, batches, endpoints, draftFunction, loadFunctions },
+      deployMoves: parts.deployMoves,
       warmFunctions: warmerOf(cluster),
       suspended: parts.invocations.accepted.store.suspended,
       hasSecret: (name) => secrets.get(name) !== undefined,

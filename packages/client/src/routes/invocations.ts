@@ -311,8 +311,12 @@ export const cancelInvocations = (
     body,
   });
 
-/** `needsPerson` leaves out the runs that a handler has taken on, and the calls that were refused. */
-type GroupChoice = { readonly needsPerson?: boolean | undefined };
+type GroupChoice = {
+  /** Leaves out the runs that a handler has taken on, and the calls that were refused. */
+  readonly needsPerson?: boolean | undefined;
+  /** Adds the succeeded runs that need a person. */
+  readonly with?: 'succeeded' | undefined;
+};
 
 /** Moves waiting runs to the newest versions. With `dryRun` it only tells which of them fit. */
 export const moveInvocations = (
@@ -335,7 +339,7 @@ export const pinInvocation = (
 ): Promise<ApiResult<InvocationStatus>> =>
   client.request('PATCH', path(id), { ...options, schema: invocationStatus, body: { pinned } });
 
-/** Takes a failed run out of its group, or puts it back. */
+/** Takes a run that has ended out of its group, or puts it back. */
 export const dismissInvocation = (
   client: Client,
   id: string,

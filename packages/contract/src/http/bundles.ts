@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
 import { dagBody, dagWarning } from './dags.ts';
 import { functionBody, functionWarning } from './functions.ts';
+import { moveBody, movedInvocations } from './moves.ts';
 import { keyBody } from './keys.ts';
 import { indexBody } from './queries.ts';
 import { declarationWarning } from './settings.ts';
@@ -66,6 +67,8 @@ export const bundleBody = bundle.extend({
   takeOver: z.boolean().optional(),
   /** Deletes the definitions that the bundle lacks, but no other project's. Needs `deploy`. */
   prune: z.boolean().optional(),
+  /** Moves the waiting runs of its DAGs to the new versions, before any resume reaches them. Needs `deploy`. */
+  move: z.strictObject({ renamed: moveBody.shape.renamed }).optional(),
   /** A name such as `functions/charge` → the `etag` that it must still have, or `null` if it must be free. */
   ifMatch: z.record(z.string(), z.string().nullable()).optional(),
 });
@@ -138,5 +141,7 @@ export const bundleImported = z.object({
   packages: z.record(z.string(), z.record(z.string(), z.string())).optional(),
   /** Functions whose top level awaits a response. They were loaded only up to there. */
   partlyLoaded: z.array(z.string()).optional(),
+  /** With `move`: the outcomes for each DAG that has runs which have not ended. */
+  moves: z.array(movedInvocations.extend({ dag: name })).optional(),
 });
 export type BundleImported = z.infer<typeof bundleImported>;

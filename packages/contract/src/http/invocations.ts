@@ -244,7 +244,20 @@ export const invocationStatus = z.object({
   /** The DAG or function has been deleted; its name may have been reused. */
   deleted: z.boolean().optional(),
   pinned: z.boolean().optional(),
-  /** Somebody has taken this failed run out of its group. */
+  /** The reasons why a run that has succeeded needs a person. Its log has the details. */
+  needsPerson: z
+    .array(
+      z.object({
+        /** `repeated-request` or `missed-resume`. */
+        type: z.string(),
+        message: z.string(),
+        node: z.string(),
+        /** The id of its group, for a request that says `with=succeeded`. */
+        group: z.string(),
+      }),
+    )
+    .optional(),
+  /** Somebody has taken this run out of its group. */
   dismissed: z.boolean().optional(),
   /** The id of its group, while it has failed or waits with a prompt, and nobody has settled it. */
   group: z.string().optional(),
@@ -286,29 +299,6 @@ export const cancellationBody = z
 export type CancellationBody = z.input<typeof cancellationBody>;
 
 export const cancelledInvocations = z.object({ cancelled: z.array(z.string()) });
-
-export const moveBody = z
-  .strictObject({
-    ids: z.array(z.string().max(100)).optional(),
-    /** Takes the runs of this DAG that have not ended. */
-    dag: z.string().max(100).optional(),
-    /** The new path of each node that has another one now, or `null` if it is gone. */
-    renamed: z.record(z.string(), z.string().nullable()).optional(),
-    dryRun: z.boolean().optional(),
-  })
-  .refine(
-    ({ ids, dag }) => (ids === undefined) !== (dag === undefined),
-    'expected either "ids" or "dag"',
-  );
-export type MoveBody = z.input<typeof moveBody>;
-
-export const movedInvocations = z.object({
-  /** These go on with the newest versions, or in a dry run would. */
-  moved: z.array(z.string()),
-  /** These stay as they are. */
-  unfit: z.array(z.object({ id: z.string(), detail: z.string() })),
-});
-export type MovedInvocations = z.infer<typeof movedInvocations>;
 
 export const historyStatus = z.object({
   /** Runs on disk. */

@@ -6,7 +6,8 @@ import * as z from 'zod';
 const runGroup = z.object({
   /** The same for all runs of one DAG or function, node and cause, also after a rename or a restart. */
   id: z.string(),
-  status: z.enum(['suspended', 'failed']),
+  /** `succeeded` only for a request that says `with=succeeded`. */
+  status: z.enum(['suspended', 'failed', 'succeeded']),
   dag: z.string().optional(),
   function: z.string().optional(),
   deleted: z.boolean().optional(),
@@ -22,14 +23,16 @@ const runGroup = z.object({
 export type RunGroup = z.infer<typeof runGroup>;
 
 export const runGroupList = z.object({
-  /** Waits come first, then the groups with more runs. */
+  /** Waits come first, then succeeded runs, then failures. Of each kind, the groups with more runs first. */
   groups: z.array(runGroup),
   /** The number of groups beyond `limit`. */
   omitted: z.number(),
   /** The runs of all groups. One that waits in several groups counts once. */
   suspended: z.number(),
   failed: z.number(),
-  /** The kept failed runs that have left their groups. */
+  /** With `with=succeeded`: the succeeded runs that need a person. */
+  succeeded: z.number().optional(),
+  /** The kept runs that have left their groups. */
   retried: z.number(),
   dismissed: z.number(),
   /** With `needsPerson`: the failed runs that were left out, because they need nobody. */

@@ -73,6 +73,8 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A function, a DAG and a trigger may have an `edition`, a function `annotations` and `locked`, and a
  *     trigger `open`, `publicAddress` and `decodeCharset`. A warning may have an `id`. An index may say
  *     `readsBrackets`.
+ *     Groups `with=succeeded`, and a run's `needsPerson`. A failure may say `cancellationPending`.
+ *     A deploy may `move` runs.
  *     The condition `clock-off`; the cluster's `files`.
  *     Forgetting takes `own`, and tells what is `gone` and `kept`.
  *     A round has `code`, and its taps `worker`, `isHit`, `conflicts` and `isAlone`.

@@ -32,7 +32,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   19: '7be8f2bd',
   20: '19d27894',
   21: '10439fdc',
-  22: '9ff76013',
+  22: '959b8887',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -29,6 +29,7 @@ import type {
   FunctionLoader,
   FunctionWarmer,
 } from '../catalog/function-ports.ts';
+import type { DeployMoves, ExpectedMoves } from '../directory/deploy-moves.ts';
 import type { SuspendedStore } from '../runs/suspended-store.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change, WriteOptions } from './batch-writer.ts';
@@ -48,6 +49,7 @@ import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts'
 import { warningsOfIndex } from './index-warnings.ts';
 import { refusalOfIneffective } from './ineffective-refusal.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
+import { planMoves } from './planned-moves.ts';
 import { secretsNamedBy } from './secret-names.ts';
 import { countWaitingRuns } from './waiting-runs.ts';
 
@@ -61,6 +63,7 @@ interface ImporterDependencies extends BatchDependencies {
   readonly warmFunctions?: FunctionWarmer;
   readonly endpoints: Endpoints;
   readonly suspended: SuspendedStore;
+  readonly deployMoves: Pick<DeployMoves, 'expect'>;
   readonly hasSecret: (name: string) => boolean;
 }
 
@@ -137,16 +140,43 @@ export class BundleImporter {
   async #write(body: Body, options: ImportOptions): Promise<Result<BundleImported>> {
     const { catalog, batches } = this.#deps;
     const built: Built[] = [];
-    const taken = await batches.write(
-      () => this.#plan(body, { isDeploy: body.deploy, ...options }, built),
-      options,
-    );
+    const plan = () => this.#plan(body, { isDeploy: body.deploy, ...options }, built);
+    const taken = await (body.move === undefined
+      ? batches.write(plan, options)
+      : this.#writeAndMove(plan, body.move, options));
     for (const [draft, digest] of built) {
       const saved = catalog.functions.named(draft.name);
       if (saved !== undefined && areEqualFunctions(saved, draft))
         this.#builtFrom.set(saved, digest);
     }
     return body.deploy === true ? this.#warmed(taken, options) : taken;
+  }
+
+  async #writeAndMove(
+    plan: () => Promise<Result<Planned>>,
+    move: NonNullable<Body['move']>,
+    options: ImportOptions,
+  ): Promise<Result<BundleImported>> {
+    const { catalog, batches, deployMoves } = this.#deps;
+    let expected: ExpectedMoves | undefined;
+    const planWithMoves = async (): Promise<Result<Planned>> => {
+      const planned = await plan();
+      if (!planned.ok) return planned;
+      const moves = planMoves(catalog, planned.value, move);
+      if (!moves.ok) return moves;
+      if (options.isDryRun) return planned;
+      expected = deployMoves.expect({ ...moves.value, actor: options.actor });
+      const { history } = planned.value;
+      const saved = [...(history?.saved ?? []), expected.entry];
+      return succeed({ ...planned.value, history: history && { ...history, saved } });
+    };
+    try {
+      const taken = await batches.write(planWithMoves, options);
+      if (!taken.ok || expected === undefined) return taken;
+      return succeed({ ...taken.value, moves: await expected.finish() });
+    } finally {
+      expected?.release();
+    }
   }
 
   projects(): Promise<ProjectDetail[]> {
@@ -237,6 +267,8 @@ export class BundleImporter {
     if (body.prune === true && body.deploy !== true) return invalid('`prune` needs `deploy`', {});
     if (body.project !== undefined && body.deploy !== true)
       return invalid('`project` needs `deploy`', {});
+    if (body.move !== undefined && body.deploy !== true)
+      return invalid('`move` needs `deploy`', {});
     if (body.exclusive === true && body.project === undefined)
       return invalid('`exclusive` needs `project`', {});
     if (body.deploy === true && body.onConflict !== 'replace')

@@ -10,6 +10,8 @@ import {
   type WithEdition,
 } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import { type Lookup, reachOf } from '../catalog/invoked-names.ts';
+import type { Definition } from '../protocol/program.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import type { Change } from './batch-writer.ts';
 
@@ -19,6 +21,8 @@ interface Changes {
   readonly functions: Iterable<Change<FunctionDraft>>;
   readonly dags: Iterable<Change<DagDraft>>;
   readonly triggers: Iterable<Change<NamedBody>>;
+  /** The definitions after the change. */
+  readonly find: Lookup;
   /** Whether the endpoint has a port that is closed, or would be in the newest edition. */
   readonly hasPortsWithValue: (trigger: NamedBody) => boolean;
 }
@@ -44,23 +48,32 @@ const changesIn = <Draft extends { readonly name: string }>(
         ),
   );
 
+const traitsOfReach = (root: Definition, find: Lookup): DefinitionTrait[] =>
+  reachOf(root, find).dags.some(({ nodes }) => nodes.some(({ shield }) => shield))
+    ? ['runs-shield']
+    : [];
+
 export const editionChangesIn = ({
   functions,
   dags,
   triggers,
+  find,
   hasPortsWithValue,
 }: Changes): EditionChanges => [
   ...changesIn(
     'functions',
     functions,
     (one) => one,
-    (one) => traitsOfFunction({ ...one, usesCloud: one.cloudPosition !== undefined }),
+    (one) => [
+      ...traitsOfFunction({ ...one, usesCloud: one.cloudPosition !== undefined }),
+      ...traitsOfReach({ ...one, version: 0 }, find),
+    ],
   ),
   ...changesIn(
     'dags',
     dags,
     (one) => one,
-    () => ['dag'],
+    (one) => ['dag', ...traitsOfReach({ ...one, version: 0 }, find)],
   ),
   ...changesIn(
     'triggers',

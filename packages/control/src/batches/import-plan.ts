@@ -462,6 +462,7 @@ export class ImportPlan {
       functions: this.#functions.changes.values(),
       dags: this.#dags.changes.values(),
       triggers: this.#triggers.changes.values(),
+      find: this.#surroundings(),
       hasPortsWithValue: (body) =>
         reviewOfTrigger({ ...body, open: [] }, this.#surroundings()).closed.length > 0,
     });

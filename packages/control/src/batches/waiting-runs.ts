@@ -19,7 +19,7 @@ type Count = NonNullable<BundleImported['waitingRuns']>[number];
 
 const PAGE = 500;
 
-function lookupAfter(catalog: Catalog, { functions, dags, removed }: Changes): Lookup {
+export function lookupAfter(catalog: Catalog, { functions, dags, removed }: Changes): Lookup {
   const after = <Draft extends { readonly name: string }, T>(
     changes: readonly { readonly draft: Draft }[],
     gone: readonly string[] = [],

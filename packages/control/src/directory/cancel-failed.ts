@@ -15,7 +15,7 @@ import { EMPTY_REQUEST_LOG, listOfRequests, resultsOfCalls } from '@stormglass/r
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import { jsonOrNothing } from '../effects/traced-run.ts';
-import type { RunRecord } from '../protocol/run-record.ts';
+import { lacksArguments, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 
@@ -83,8 +83,7 @@ export async function cancelFailed(
     });
   // A handler that finds no result takes it that nothing has to be undone.
   const lacksRequests = past.requestLog === undefined && catalog.takesRequests(onFailure);
-  if (values && (given === undefined || lacksRequests || past.arguments.includes('"[not kept]"')))
-    return NOT_KEPT;
+  if (values && (given === undefined || lacksRequests || lacksArguments(run))) return NOT_KEPT;
   const consistency = allLevels.find((level) => level === run.consistency) ?? 'lww';
   const handling = onFailure && values && { failed: id, onFailure, values, consistency, depth: 1 };
   return table.withRun(id, async () => {

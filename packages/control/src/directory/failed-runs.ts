@@ -27,6 +27,11 @@ export class FailedRuns {
     return { used: this.#runs.size, limit: RUNS_MAX };
   }
 
+  /** That of the history at the last call of {@link all}; `Infinity` without a history. */
+  get oldestBlock(): number {
+    return this.#history.isRecording ? this.#oldestBlock : Infinity;
+  }
+
   /** @param others failed runs that the history may lack */
   all(others: readonly Member[]): Promise<{ runs: readonly Member[]; exact: boolean }> {
     return this.#inTurn(async () => {

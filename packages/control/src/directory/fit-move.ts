@@ -237,6 +237,28 @@ function argumentsAfter(move: Move, outcomes: GivenOutcomes): ArgumentMap | stri
 }
 
 /**
+ * The entries that describe how this DAG has changed: the new name is new or has been given up, and a node
+ * that is said to be gone is gone or replaced. Another DAG may have nodes of the same names.
+ */
+export function ownRenames(
+  asked: Renamed,
+  pinned: BroughtDefinitions,
+  target: MoveTarget,
+): Renamed {
+  const [dag] = pinned.dags;
+  assert(dag !== undefined, 'the run is one of a DAG');
+  const [before, now] = [treeOf(dag, pinned), treeOf(target.dag, target.definitions)];
+  const entries = Object.entries(asked).filter(([from]) => nodeAt(before, from) !== undefined);
+  const isFree = (path: string): boolean =>
+    nodeAt(before, path) === undefined || Object.hasOwn(asked, path);
+  const moved = entries.filter(([, to]) => to !== null && nodeAt(now, to) && isFree(to));
+  const gone = entries.filter(
+    ([from, to]) => to === null && (!nodeAt(now, from) || moved.some((one) => one[1] === from)),
+  );
+  return Object.fromEntries([...moved, ...gone]);
+}
+
+/**
  * The changes to the run's record, or a sentence that says why it does not fit.
  * @param pinned the definitions that the run has now, its own DAG first
  * @param asked may also name nodes that only other runs have

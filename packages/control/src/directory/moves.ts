@@ -14,10 +14,12 @@ import type { AcceptedRuns } from '../runs/accepted-runs.ts';
 import { follow } from '../runs/follow-target.ts';
 import { isAtRest, type Run } from '../runs/run.ts';
 import type { Take } from '../runs/run-table.ts';
-import { fitMove, type MoveTarget, type Renamed } from './fit-move.ts';
+import { fitMove, type MoveTarget, ownRenames, type Renamed } from './fit-move.ts';
 
 export interface MoveOptions {
   readonly renamed?: Renamed | undefined;
+  /** `renamed` is for several DAGs, so each run takes the entries that describe a change of its own. */
+  readonly isForMany?: boolean | undefined;
   readonly isDryRun?: boolean | undefined;
   /** The name of the token that has asked for it. */
   readonly actor?: string | undefined;
@@ -50,14 +52,22 @@ export class Moves {
   }
 
   /** On the controller. Resolves when durable. A run that has the newest versions counts as moved. */
-  async move(ids: readonly InvocationId[], options: MoveOptions = {}): Promise<MovedInvocations> {
+  move(ids: readonly InvocationId[], options: MoveOptions = {}): Promise<MovedInvocations> {
+    return this.moveEach(ids, (id) => this.moveOne(id, options));
+  }
+
+  /** @param moveOne resolves like {@link moveOne} */
+  async moveEach(
+    ids: readonly InvocationId[],
+    moveOne: (id: InvocationId) => Promise<string | undefined>,
+  ): Promise<MovedInvocations> {
     const { turns } = this.#deps;
     const answer: MovedInvocations = { moved: [], unfit: [] };
     for (const left = [...new Set(ids)]; left.length > 0;) {
       if (turns.isSliceOver()) await turns.nextTurn();
       const moves = left
         .splice(0, MOVED_AT_ONCE_MAX)
-        .map(async (id) => ({ id, detail: await this.#moveOne(id, options) }));
+        .map(async (id) => ({ id, detail: await moveOne(id) }));
       await Promise.allSettled(moves);
       for (const { id, detail } of await Promise.all(moves))
         if (detail === undefined) answer.moved.push(id);
@@ -67,7 +77,7 @@ export class Moves {
   }
 
   /** Resolves with the reason if the run does not fit. */
-  async #moveOne(id: InvocationId, options: MoveOptions): Promise<string | undefined> {
+  async moveOne(id: InvocationId, options: MoveOptions): Promise<string | undefined> {
     const { accepted, statusOf } = this.#deps;
     const found = await accepted.table.withRun(id, async (run, take) =>
       run === undefined || run.state.status === 'ended'
@@ -80,7 +90,8 @@ export class Moves {
     return status === 'running' ? RUNNING : 'It has ended.';
   }
 
-  async #inTurn(run: Run, take: Take, { renamed = {}, isDryRun, actor }: MoveOptions) {
+  async #inTurn(run: Run, take: Take, options: MoveOptions) {
+    const { renamed: asked = {}, isForMany = false, isDryRun, actor } = options;
     const { catalog, accepted } = this.#deps;
     const { saved } = run;
     if (isTrial(saved) || saved.request?.only !== undefined)
@@ -96,6 +107,10 @@ export class Moves {
     const saves = savesOf(pinned);
     if (saves !== undefined && saves === savesOf(newest.definitions)) return undefined;
     if (!isAtRest(run) || accepted.hasSent(run)) return RUNNING;
+    const isDagSame =
+      saves !== undefined &&
+      savesOf({ ...pinned, functions: [] }) === savesOf({ ...newest.definitions, functions: [] });
+    const renamed = isForMany ? ownRenames(isDagSame ? {} : asked, pinned, newest) : asked;
     const fitted = fitMove(saved, pinned, newest, renamed);
     if (typeof fitted === 'string') return fitted;
     if (isDryRun === true) return undefined;

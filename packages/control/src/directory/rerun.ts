@@ -31,7 +31,10 @@ import { hasRunFailed, type RunRecord } from '../protocol/run-record.ts';
 
 type DagShape = Pick<Dag, 'nodes' | 'edges'>;
 
-const afterCommit = z.object({ hasCommitted: z.literal(true) });
+const errorFlags = z.object({
+  hasCommitted: z.boolean().optional(),
+  cancellationPending: z.boolean().optional(),
+});
 
 const MARKS = { isNew: true, isMock: true } as const;
 const SKIPPED = { status: 'skipped', ...MARKS } as const;
@@ -206,7 +209,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     keyedRequests: hasRunFailed(run) ? keyedRequestsOf(run, events) : undefined,
     isRolledBack: end?.error?.type === 'rolled-back',
     ...(run.outputField === 'error' &&
-      afterCommit.safeParse(jsonOrNothing(run.output.join(''))).success && { hasCommitted: true }),
+      errorFlags.safeParse(jsonOrNothing(run.output.join(''))).data),
   };
 }
 

@@ -86,19 +86,24 @@ export class RunDirectory {
     const { cluster, history, invocations, turns } = deps;
     const find = (id: InvocationId) => this.find(id);
     this.#suspended = new SuspendedSearch({ ...deps, pinned: this.#pinnedEarly });
-    const { side } = invocations.accepted.store;
+    const {
+      concerns,
+      store: { side },
+    } = invocations.accepted;
     const whileKnown = {
       history,
       isInUse: async (id: InvocationId) => (await find(id)) !== undefined,
     };
     this.#dismissals = side.open(RECORDS.dismissed, FLAG);
     this.#dismissals.retain(whileKnown);
+    concerns.records.retain(whileKnown);
     this.actors = new RunActors(cluster.ports, side, whileKnown);
     this.sendingDryRuns = new SendingDryRuns(cluster.ports, side, whileKnown);
     this.groups = new RunGroups({
       ...{ history, turns, find },
       store: invocations.accepted.store,
       dismissals: this.#dismissals,
+      concerns,
       recentFailures: () => this.#inMemory({ targets: [], status: ['failed'] }, Infinity),
     });
   }
@@ -204,12 +209,15 @@ export class RunDirectory {
   /** Removes what the controller has of these ended runs beside the history. Their links have only ids. */
   async forget(ids: readonly InvocationId[], failed: readonly InvocationId[]): Promise<void> {
     const { invocations, remote } = this.#deps;
-    const { table, store } = invocations.accepted;
+    const { table, store, concerns } = invocations.accepted;
     invocations.release(ids);
     remote?.forget(ids);
     // The removal of an accepted run's record takes the run's turn.
     for (const id of ids) if (table.isBusy(id)) await table.withRun(id, async () => undefined);
     for (const id of failed) await store.ends.forgetValuesOf(id);
+    const concerned = await concerns.records.ids();
+    const own = ids.filter((id) => concerned.has(id));
+    if (own.length > 0) await concerns.records.remove(own);
   }
 
   /** Resolves when the history has been given the record of every run answered so far, on any machine. */
@@ -264,6 +272,8 @@ export class RunDirectory {
   async #withSettlement(run: RunRecord): Promise<RunRecord> {
     if (run.status === 'suspended' && this.#deps.invocations.accepted.isOnHold(run))
       return { ...run, isOnHold: true };
+    if (run.status === 'succeeded')
+      return (await this.#withConcerns(run).catch(ignoreRefusal)) ?? run;
     if (!hasRunFailed(run)) return run;
     const [sequel, dismissal] = await Promise.all([
       this.#deps.invocations.accepted.store.retries.sequelOf(run.id).catch(ignoreRefusal),
@@ -272,6 +282,16 @@ export class RunDirectory {
     if (sequel !== undefined && sequel.retriedBy === undefined)
       return asCancelled(run, sequel.handledBy);
     return { ...run, ...sequel, ...(dismissal && { isDismissed: true }) };
+  }
+
+  async #withConcerns(run: RunRecord): Promise<RunRecord> {
+    const { isLeading, concerns } = this.#deps.invocations.accepted;
+    if (!isLeading || isTrial(run) || !(await concerns.records.ids()).has(run.id)) return run;
+    const [found, isDismissed] = await Promise.all([
+      concerns.records.get(run.id),
+      this.#dismissals.get(run.id),
+    ]);
+    return { ...run, concerns: found, isDismissed };
   }
 
   /** How many of these failed runs have been retried or dismissed; none while the store is out of reach. */

@@ -7,8 +7,10 @@ import { isOfTargets, type TargetFilter } from '../ports/run-filter.ts';
 import type { HistoryPort, RunPage } from '../ports/run-history.ts';
 import { type Group, type Member, membersOf } from '../protocol/run-groups.ts';
 import { listed, type RunRecord } from '../protocol/run-record.ts';
+import type { Concerns } from '../runs/concerns.ts';
 import type { RunSideRecords } from '../runs/run-side-records.ts';
 import type { RunStore } from '../runs/run-store.ts';
+import { ConcernedRuns } from './concerned-runs.ts';
 import { FailedRuns } from './failed-runs.ts';
 
 export interface CountedGroup extends Group {
@@ -20,16 +22,23 @@ export interface CountedGroup extends Group {
 
 type Totals = Omit<RunGroupList, 'groups' | 'omitted'>;
 
-interface Choice {
+interface GroupOptions {
+  /** Leaves out the failed runs that need nobody. */
+  readonly needsPerson?: boolean | undefined;
+  /** Adds the succeeded runs that need a person. */
+  readonly withSucceeded?: boolean | undefined;
+}
+
+interface Choice extends GroupOptions {
   readonly targets: readonly TargetFilter[];
   readonly isWanted: (group: Group) => boolean;
-  readonly needsPerson: boolean;
 }
 
 interface RunGroupsDependencies {
   readonly history: HistoryPort;
   readonly store: Pick<RunStore, 'retries' | 'suspended'>;
   readonly dismissals: RunSideRecords<true>;
+  readonly concerns: Concerns;
   readonly turns: ControlPorts['turns'];
   /** The failed runs that the history may lack. */
   readonly recentFailures: () => Promise<readonly RunRecord[]>;
@@ -39,29 +48,37 @@ interface RunGroupsDependencies {
 /** Looking at the clock costs more than counting a run. */
 const RUNS_PER_LOOK = 1_024;
 
+/** Nobody else has heard of a succeeded run's trouble, so it must not lie beneath many failures. */
+const URGENCY = ['suspended', 'succeeded', 'failed'];
+
 const mostUrgentFirst = (a: CountedGroup, b: CountedGroup): number =>
-  Number(a.status === 'failed') - Number(b.status === 'failed') ||
-  b.runs - a.runs ||
-  b.toMs - a.toMs;
+  URGENCY.indexOf(a.status) - URGENCY.indexOf(b.status) || b.runs - a.runs || b.toMs - a.toMs;
 
 export class RunGroups {
   readonly failed: FailedRuns;
+  readonly #concerned: ConcernedRuns;
   readonly #deps: RunGroupsDependencies;
 
   constructor(deps: RunGroupsDependencies) {
     this.#deps = deps;
     this.failed = new FailedRuns(deps.history);
+    this.#concerned = new ConcernedRuns(deps.concerns, deps.find);
   }
 
-  /** @param needsPerson leaves out the failed runs that need nobody */
+  /** Call when the history has erased these runs. */
+  remove(ids: readonly string[]): Promise<void> {
+    this.#concerned.onChanged(ids);
+    return this.failed.remove(ids);
+  }
+
   async count(
     targets: readonly TargetFilter[],
-    needsPerson = false,
+    options: GroupOptions = {},
   ): Promise<Totals & { groups: CountedGroup[] }> {
     const groups = new Map<string, CountedGroup>();
     const isWanted = ({ target }: Group): boolean => isOfTargets(target, targets);
     const totals = await this.#visit(
-      { targets, isWanted, needsPerson },
+      { ...options, targets, isWanted },
       ({ group, text, startedAtMs }) => {
         let counted = groups.get(group.id);
         if (counted === undefined) {
@@ -80,8 +97,9 @@ export class RunGroups {
   /** The ids of the runs in all groups. */
   async ids(): Promise<readonly string[]> {
     const ids: string[] = [];
-    await this.#visit({ targets: [], isWanted: () => true, needsPerson: true }, ({ id }) =>
-      ids.push(id),
+    await this.#visit(
+      { targets: [], isWanted: () => true, needsPerson: true, withSucceeded: true },
+      ({ id }) => ids.push(id),
     );
     return ids;
   }
@@ -91,20 +109,17 @@ export class RunGroups {
     group: string,
     after: number,
     limit: number,
-    needsPerson = false,
+    options: GroupOptions = {},
   ): Promise<RunPage & { total: number }> {
     const { store, find } = this.#deps;
     const members: Member[] = [];
-    await this.#visit(
-      { targets: [], isWanted: ({ id }) => id === group, needsPerson },
-      (member) => {
-        if (member.ordinal > after) members.push(member);
-      },
-    );
+    await this.#visit({ ...options, targets: [], isWanted: ({ id }) => id === group }, (member) => {
+      if (member.ordinal > after) members.push(member);
+    });
     const page = members.toSorted((a, b) => a.ordinal - b.ordinal).slice(0, limit);
     const found = await Promise.all(
       page.map(({ id, ordinal, group: { status } }) =>
-        status === 'failed' ? find(id) : store.suspended.listedAt(ordinal),
+        status === 'suspended' ? store.suspended.listedAt(ordinal) : find(id),
       ),
     );
     return {
@@ -116,7 +131,7 @@ export class RunGroups {
 
   /** Calls back with each unsettled run of the wanted groups, which are all of these targets. */
   async #visit(
-    { targets, isWanted, needsPerson }: Choice,
+    { targets, isWanted, needsPerson = false, withSucceeded = false }: Choice,
     visit: (run: Member) => void,
   ): Promise<Totals> {
     const { store, dismissals, turns, recentFailures } = this.#deps;
@@ -151,6 +166,20 @@ export class RunGroups {
       totals[state] += 1;
       if (state === 'failed') visit(run);
     }
-    return { ...totals, hidden: needsPerson ? totals.hidden : undefined };
+    let succeeded = 0;
+    for (const members of withSucceeded ? await this.#concerned.all(this.failed.oldestBlock) : []) {
+      if (isSliceOver()) await turns.nextTurn();
+      const wanted = members.filter(({ group }) => isWanted(group));
+      if (wanted.some(({ id }) => dismissed.has(id))) totals.dismissed += 1;
+      else if (wanted.length > 0) {
+        succeeded += 1;
+        for (const member of wanted) visit(member);
+      }
+    }
+    return {
+      ...totals,
+      hidden: needsPerson ? totals.hidden : undefined,
+      ...(withSucceeded && { succeeded }),
+    };
   }
 }

@@ -24,6 +24,7 @@ export const NO_SECRETS: RunMasking = {
   beginRun: nothing,
   endRun: nothing,
   inArguments: (_id, args) => args,
+  dropsArguments: () => false,
   inAnswer: same,
   inJson: (_id, json) => json,
   seal: same,

@@ -24,6 +24,8 @@ export interface RunMasking {
   readonly beginRun: (id: InvocationId, unrecorded: Unrecorded) => void;
   readonly endRun: (id: InvocationId) => void;
   readonly inArguments: (id: InvocationId, args: ArgumentMap) => ArgumentMap;
+  /** Whether `inArguments` leaves out a value as a whole. */
+  readonly dropsArguments: (id: InvocationId, args: ArgumentMap) => boolean;
   readonly inAnswer: (answer: InvocationAnswer) => InvocationAnswer;
   readonly inJson: (id: InvocationId, json: string) => string;
   /** For text that is saved, and that a function needs whole after a restart. `unseal` undoes it. */

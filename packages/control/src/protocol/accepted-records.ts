@@ -182,6 +182,8 @@ export const acceptedInvocation = z.object({
     })
     .optional(),
   waiting: waitingState.optional(),
+  /** The cancellation of a shielded run that has no `waiting`. */
+  isCancelled: z.boolean().optional(),
   slot: keptSlot.optional(),
   /** The last ones, oldest first. */
   moves: z.array(runMove).readonly().optional(),
@@ -235,6 +237,30 @@ export const failureNotice = z.object({
   error: z.string(),
 });
 export type FailureNotice = z.infer<typeof failureNotice>;
+
+/** A reason why a run needs a person although it succeeds. A run has at most one of each type. */
+export const concern = z.object({
+  type: z.enum(['repeated-request', 'missed-resume']),
+  /** The path of the call. */
+  node: z.string(),
+  message: z.string(),
+  /** The message without what differs between the runs of a group. */
+  cause: z.string(),
+  /** The run is that of a failure trigger, or follows from one. */
+  isOfAlert: z.boolean().optional(),
+  /** The run has ended, and the failure triggers that take it have their notice. */
+  isTold: z.boolean().optional(),
+});
+export type Concern = z.infer<typeof concern>;
+
+/** The moves that belong to a deploy, from its last write until they are done. */
+export const deployMove = z.object({
+  /** By name. */
+  dags: z.array(z.string()).readonly(),
+  renamed: z.array(z.tuple([z.string(), z.string().nullable()])),
+  actor: z.string().optional(),
+});
+export type DeployMove = z.infer<typeof deployMove>;
 
 /** A suspended run as a list shows it: the stored form of its record, and its waits as JSON text. */
 export const listedRun = z.object({ run: z.string(), waits: z.string() });

@@ -5,12 +5,13 @@ import { groupNodeOf } from '@stormglass/contract';
 import { copyOfText, type Failure, type InvocationId } from '@stormglass/core';
 import { isPlatformFault, noteIdOf } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
+import type { Concern } from './accepted-records.ts';
 import type { Program } from './program.ts';
 import { isTrial, type RunRecord } from './run-record.ts';
 
 export interface Group {
   readonly id: string;
-  readonly status: 'suspended' | 'failed';
+  readonly status: 'suspended' | 'failed' | 'succeeded';
   readonly target: Pick<Program, 'kind' | 'id' | 'name'>;
   readonly node: string | undefined;
   readonly cause: string;
@@ -41,7 +42,7 @@ const groups = new LRUCache<string, Group>({ max: 1_000 });
 
 function memberOf(run: RunRecord, path: string | undefined, text: string, cause: string): Member {
   const { kind, id, name } = run.program;
-  const status = run.status === 'failed' ? 'failed' : 'suspended';
+  const status = run.status === 'failed' || run.status === 'succeeded' ? run.status : 'suspended';
   const node = kind === 'dag' && path !== undefined ? groupNodeOf(path) : undefined;
   const key = JSON.stringify([status, kind, id, node, cause]);
   // Copies, because a slice would keep its whole block in memory.
@@ -106,16 +107,23 @@ function failedMemberOf(run: RunRecord): Member {
     : member;
 }
 
+export const memberOfConcern = (run: RunRecord, { node, message, cause }: Concern): Member =>
+  memberOf(run, node, message, cause);
+
 /** The run in each of its groups, whether or not it has been retried or dismissed. */
 export function membersOf(run: RunRecord): readonly Member[] {
   if (isTrial(run)) return [];
   if (run.status === 'failed') return [failedMemberOf(run)];
+  if (run.status === 'succeeded')
+    return (run.concerns ?? []).map((one) => memberOfConcern(run, one));
   const members = (run.waits ?? []).flatMap(({ node, prompt }) =>
     prompt === undefined || prompt === '' ? [] : memberOf(run, node, prompt, prompt),
   );
   return [...new Map(members.map((member) => [member.group.id, member])).values()];
 }
 
-/** The id of the run's first group, unless it is settled. */
+/** The id of the first group of a run that waits or has failed, unless it is settled. */
 export const groupIdOf = (run: RunRecord): string | undefined =>
-  run.retriedBy !== undefined || run.isDismissed === true ? undefined : membersOf(run)[0]?.group.id;
+  run.retriedBy !== undefined || run.isDismissed === true || run.status === 'succeeded'
+    ? undefined
+    : membersOf(run)[0]?.group.id;

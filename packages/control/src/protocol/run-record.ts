@@ -3,7 +3,7 @@
  */
 import type { HeldBy, OpenWait } from '@stormglass/contract';
 import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
-import type { RelatedRuns, RunMove } from './accepted-records.ts';
+import type { Concern, RelatedRuns, RunMove } from './accepted-records.ts';
 import { parseProgram, type Program } from './program.ts';
 
 /** The last fault of the platform that an accepted run has met. */
@@ -56,6 +56,8 @@ export interface RunRecord {
   readonly firstBlock: number;
   /** Empty for runs of earlier releases. */
   readonly arguments: string;
+  /** For a failed run: a value of `arguments` was not kept. Ask {@link lacksArguments}. */
+  readonly lacksArguments?: boolean | undefined;
   /** `result`, `results` or `error`; empty where there is none. */
   readonly outputField: string;
   /** With `result`, if the DAG has several sinks: the one that has succeeded. */
@@ -63,7 +65,8 @@ export interface RunRecord {
   /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
   readonly output: readonly string[];
   readonly session: string;
-  /** These three are not stored in the record. */
+  /** These four are not stored in the record. */
+  readonly concerns?: readonly Concern[] | undefined;
   readonly retriedBy?: InvocationId | undefined;
   readonly isDismissed?: boolean | undefined;
   readonly isPinned?: boolean | undefined;
@@ -85,6 +88,7 @@ const RELATIONS = ['retryOf', 'firstRun', 'handles', 'handledBy'] as const;
 const FIRST_RELATION_WORD = 14;
 const QUEUED_WORD = FIRST_RELATION_WORD + RELATIONS.length;
 const MOVES_WORD = QUEUED_WORD + 2;
+const LACKS_WORD = MOVES_WORD + 1;
 
 /** The words that most runs do without. */
 function optionalText({
@@ -94,9 +98,12 @@ function optionalText({
   queuedMs,
   waitedMs,
   moves,
+  lacksArguments: lacks,
 }: RunRecord): string {
-  const last = moves === undefined ? [] : [encodeURIComponent(JSON.stringify(moves))];
-  const times = (queuedMs ?? waitedMs ?? moves) === undefined ? [] : [queuedMs, waitedMs, ...last];
+  const moved = moves && encodeURIComponent(JSON.stringify(moves));
+  const last = lacks === undefined ? [moved ?? []].flat() : [moved, Number(lacks)];
+  const times =
+    (queuedMs ?? waitedMs) === undefined && last.length === 0 ? [] : [queuedMs, waitedMs, ...last];
   if (related !== undefined || times.length > 0)
     return ['', trigger, startedBy, ...RELATIONS.map((name) => related?.[name]), ...times].join(
       ' ',
@@ -117,6 +124,10 @@ export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
 
 export const hasRunFailed = ({ status }: Pick<RunRecord, 'status'>): boolean =>
   status === 'failed' || status === 'cancelled';
+
+/** A record from before the field has only the text that stands in for such a value. */
+export const lacksArguments = (run: RunRecord): boolean =>
+  run.lacksArguments ?? run.arguments.includes('"[not kept]"');
 
 /** Whether the run only tried something out. Such runs are not traffic. */
 export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>
@@ -181,6 +192,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       ...(word(QUEUED_WORD) !== '' && { queuedMs: Number(word(QUEUED_WORD)) }),
       ...(word(QUEUED_WORD + 1) !== '' && { waitedMs: Number(word(QUEUED_WORD + 1)) }),
       ...(word(MOVES_WORD) !== '' && { moves: JSON.parse(decodeURIComponent(word(MOVES_WORD))) }),
+      ...(word(LACKS_WORD) !== '' && { lacksArguments: word(LACKS_WORD) === '1' }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

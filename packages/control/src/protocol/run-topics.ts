@@ -29,6 +29,7 @@ import {
   storedArguments,
   storedResponse,
   trialFields,
+  concern,
 } from './accepted-records.ts';
 import { closedRuns } from './closed-batches.ts';
 import { parseRuns, RECORD_SEPARATOR, type RunRecord, runText } from './run-record.ts';
@@ -125,6 +126,8 @@ const pastRun = z.object({
   isRolledBack: z.boolean().optional(),
   /** It has called `cloud.commit()`, so it must not run again. */
   hasCommitted: z.boolean().optional(),
+  /** It has failed while a shield held back its cancellation. */
+  cancellationPending: z.boolean().optional(),
   /** For a failed run: its DAGs, the `family` of its end, and the calls with a traced unsafe request. */
   dags: z.array(storedDag).optional(),
   family: z.string().optional(),
@@ -264,6 +267,14 @@ export const START_HANDLER = topic({
     encode: (value, records) => records(handling).encode(value),
     decode: (body, records) => records(handling).decode(body),
   }),
+  // Absent if the store has refused it for now.
+  answer: z.literal(true).optional(),
+});
+
+/** To the controller: a concern of a synchronous run. Answered when it is durable, also if repeated. */
+export const ADD_CONCERN = topic({
+  name: 'runs.concern',
+  request: z.object({ id: z.string(), concern }),
   // Absent if the store has refused it for now.
   answer: z.literal(true).optional(),
 });

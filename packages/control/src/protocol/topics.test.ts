@@ -17,7 +17,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   23: '505e3c36',
   24: '17f2fd34',
   26: 'a6e880f8',
-  27: '9bc3543a',
+  27: '82d281e6',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -67,7 +67,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'outage-reports: all put',
     'responses: archive load save save-intent',
     'results: load',
-    'runs: cancel closed ended failures handle past retry running settled starts',
+    'runs: cancel closed concern ended failures handle past retry running settled starts',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',
     'table: NAME.change NAME.fetch',
     'telemetry: answered',

@@ -53,6 +53,7 @@ export interface BoundGiven {
   /** Set if the new run joins that family. */
   readonly related: BoundRequest['related'];
   readonly responseRules: ResponseRules | undefined;
+  readonly warnings: BoundRequest['warnings'];
   /** For a retry: the arguments of the nodes that do not run again. Its record shows them too. */
   readonly unused: ArgumentMap;
   /** Node → parameter → value, as `readBody` makes it. */
@@ -60,6 +61,10 @@ export interface BoundGiven {
   /** That of the earlier run. */
   readonly consistency: ConsistencyLevel | undefined;
 }
+
+const AGAINST_CANCELLATION =
+  'The run that this one retries was cancelled, and failed before the cancellation took effect. ' +
+  'This retry goes on with its work all the same.';
 
 /** A retry of a family whose newest run has not failed. It starts nothing. */
 interface NeedlessRetry {
@@ -356,6 +361,7 @@ function bindEarlier(
       ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
       : undefined,
     responseRules: retried && rulesOfRetry(context, retried),
+    warnings: retried?.cancellationPending === true ? [AGAINST_CANCELLATION] : undefined,
     unused: fitted === undefined ? new Map() : unusedArgumentsOf(fitted.value.past, dag, given),
     arguments: args.value,
     consistency,

@@ -76,6 +76,7 @@ const withEarlierRun = (
   keyedRequests: given.keyedRequests,
   related: given.related,
   ...given.responseRules,
+  ...(given.warnings && { warnings: given.warnings }),
 });
 
 const bindDag: Bind = (catalog, name, rawBody, options, brought, given) => {

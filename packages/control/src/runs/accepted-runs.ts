@@ -39,6 +39,7 @@ import {
   withFreshSession,
 } from './bound-request.ts';
 import { carryPlaces } from './carried-places.ts';
+import { Concerns } from './concerns.ts';
 import { Dispatch, type QueueBudgets } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
 import { type BindHandler, FailureHandlers } from './failure-handlers.ts';
@@ -58,6 +59,7 @@ import { type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
 import { OwnAnswers } from './own-answers.ts';
 import {
+  hasSavedCancellation,
   idOfLine,
   isPinned,
   lineOfRun,
@@ -114,6 +116,7 @@ export class AcceptedRuns {
   readonly programs: KeptPrograms;
   readonly handlers: FailureHandlers;
   readonly notices: FailureNotices;
+  readonly concerns: Concerns;
   readonly timer: DueTimer;
   readonly answers: OwnAnswers;
   /** An entry lasts only while the caller waits: after a 202, nobody is told of its failure. */
@@ -150,6 +153,9 @@ export class AcceptedRuns {
         ...recordOf(masking, run),
         answer: masking.inAnswer(last),
       }));
+    this.concerns = new Concerns(deps, this);
+    const settingsOf: Circumstances['settingsOf'] = ({ saved: { target } }) =>
+      target.kind === 'dag' ? target.dag : (deps.catalog.lookup().function(target.name) ?? {});
     const { isOnHold } = this;
     const asked = {
       random,
@@ -157,6 +163,7 @@ export class AcceptedRuns {
       isOnHold,
       isHeld,
       isShielded,
+      settingsOf,
       handlerOf,
       requestLogOf,
       keyedRequestsOf,
@@ -305,12 +312,14 @@ export class AcceptedRuns {
       isLater ? waiting.segmentAtMs : undefined,
       startedAtMs,
     );
-    if (type === 'recalled') this.#markRecalled(run, answer);
+    const mark = type === 'recalled' ? this.#markRecalled(run, answer) : answer.repeatedRequest;
     const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
-    return this.table.send(id, {
-      type,
-      answer: answer.checkpoint ? { ...signed, checkpoint: sealed } : signed,
-    });
+    const send = () =>
+      this.table.send(id, {
+        type,
+        answer: answer.checkpoint ? { ...signed, checkpoint: sealed } : signed,
+      });
+    return mark === undefined ? send() : this.concerns.noteMark(id, mark, true).then(send);
   }
 
   /** Warns in the log of a run that has no value at the key of a limit. */
@@ -533,14 +542,18 @@ export class AcceptedRuns {
   }
 
   /** The scheduler that has committed this answer may not have lived to mark its run. */
-  #markRecalled(run: Run, answer: InvocationAnswer): void {
+  #markRecalled(run: Run, answer: InvocationAnswer): InvocationAnswer['repeatedRequest'] {
     const { cluster } = this.#deps;
     const { invocation, attempts: attempt, workers: [worker = ''] = [] } = answer;
     const { request, isDryRun } = run.saved;
-    if (request?.trace !== true || isDryRun === true || invocation !== segmentIdOfRun(run)) return;
+    if (request?.trace !== true || isDryRun === true || invocation !== segmentIdOfRun(run))
+      return undefined;
     const space = boundsOf(cluster) && cluster.space;
-    for (const line of this.#accountOf(run, answer)?.warnings() ?? [])
+    const lines = this.#accountOf(run, answer)?.warnings() ?? [];
+    for (const line of lines)
       cluster.emit({ kind: 'log', space, invocation, attempt, worker, level: 'warn', ...line });
+    const [first] = lines;
+    return first && { host: first.repeatedRequest.host, node: first.node };
   }
 
   /** The field `keyedRequests` for the end of a failed run. */
@@ -618,7 +631,7 @@ export class AcceptedRuns {
       return history.isRecording && history.addRun(runOf(record, true));
     }
     const machine = running.get(segmentIdOfRun(ended));
-    const isCancelled = waiting?.isCancelled === true;
+    const isCancelled = hasSavedCancellation(saved);
     const isRepeated = machine !== undefined;
     const segment = { ...NEW_SEGMENT, machine, isRepeated, isCancelled, isTakenOver: true };
     const run: Run = { ...ended, state: { status: 'recalling', segment } };

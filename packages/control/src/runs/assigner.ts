@@ -10,10 +10,12 @@ import {
   type InvocationRequest,
   INVOCATIONS_MAX,
   type MachinePeer,
+  speaks,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
 import { ASSIGN, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
+import { ANSWER_LOST } from './invocation-record.ts';
 import type { Segment } from './run.ts';
 
 export interface Schedulers {
@@ -119,7 +121,14 @@ export class Assigner implements Schedulers {
     };
     const release = this.reserve({ id: machine });
     try {
-      return await this.#machines.calls.call(machine, ASSIGN, assignment);
+      const { protocol } = this.#machines.view();
+      const answer = await this.#machines.calls.call(machine, ASSIGN, assignment);
+      const { type, detail } = answer?.failure ?? {};
+      const isLost =
+        !speaks('answer-lost', protocol) &&
+        type === ANSWER_LOST.type &&
+        detail === ANSWER_LOST.detail;
+      return answer && isLost ? { ...answer, failure: ANSWER_LOST } : answer;
     } finally {
       release();
     }

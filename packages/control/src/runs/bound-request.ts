@@ -138,6 +138,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     firstBlock,
     program,
     arguments: args ? masking.inArguments(id, args) : saved.arguments,
+    lacksArguments: args && masking.dropsArguments(id, args),
     target: saved.target,
     trigger: saved.trigger,
     note: saved.note,

@@ -141,6 +141,8 @@ export class SynchronousCalls {
       );
       if (request.warnings !== undefined && invoked.invocation === id)
         this.#accepted.warnInLog(request.warnings, invoked);
+      if (invoked.repeatedRequest !== undefined)
+        await this.#accepted.concerns.noteMark(id, invoked.repeatedRequest, false);
       if (identity !== undefined && release !== undefined) {
         const { records, hasStreamed } = release();
         const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;

@@ -7,9 +7,9 @@ import { errorOfFailure, type InvocationId, segmentOfId } from '@stormglass/core
 import type { Codec, StoreEntry } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { ControlCluster } from '../ports/cluster.ts';
-import type { FailureNotice } from '../protocol/accepted-records.ts';
-import { membersOf, needsNobody } from '../protocol/run-groups.ts';
-import { isTrial } from '../protocol/run-record.ts';
+import type { Concern, FailureNotice } from '../protocol/accepted-records.ts';
+import { memberOfConcern, membersOf, needsNobody } from '../protocol/run-groups.ts';
+import { isTrial, type RunRecord } from '../protocol/run-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { type InvocationRecord, runOf, statusOf } from './invocation-record.ts';
 import type { Run } from './run.ts';
@@ -26,8 +26,11 @@ export interface SavedNotice {
 }
 
 export interface FailureWatchers {
-  /** The ids of the enabled failure triggers that take the runs of one of these functions or DAGs. */
-  readonly of: (ids: readonly string[]) => readonly string[];
+  /**
+   * The ids of the enabled failure triggers that take the runs of one of these functions or DAGs.
+   * @param hasSucceeded only those that are told of succeeded runs
+   */
+  readonly of: (ids: readonly string[], hasSucceeded?: boolean) => readonly string[];
   /** @param key that of the notice's record; absent for a run that was not accepted */
   readonly take: (notice: FailureNotice, key?: string) => void;
 }
@@ -82,6 +85,23 @@ export class FailureNotices {
     return (
       notice && { notice, entry: { key: PREFIX + saved.id, bytes: this.#codec.encode(notice) } }
     );
+  }
+
+  /** @param handled for a handler, the id of the failed run's function or DAG */
+  ofConcern(run: RunRecord, concern: Concern, handled?: string): SavedNotice | undefined {
+    const { id, program } = run;
+    const triggers = this.#watchers?.of([program.id, handled ?? []].flat(), true) ?? [];
+    if (triggers.length === 0 || concern.isOfAlert === true) return undefined;
+    const { type, message, node } = concern;
+    const notice = {
+      triggers,
+      group: memberOfConcern(run, concern).group.id,
+      count: 1,
+      invocation: id,
+      target: { kind: program.kind, name: program.name },
+      error: JSON.stringify({ name: type, message, type, node }),
+    };
+    return { notice, entry: { key: `${PREFIX}${id}/${type}`, bytes: this.#codec.encode(notice) } };
   }
 
   onSaved({ notice, entry }: SavedNotice): void {

@@ -27,6 +27,7 @@ export interface InvocationRecord {
   readonly program: Program;
   /** `undefined` if the invocation was recovered from a record without arguments. */
   readonly arguments: ArgumentMap | undefined;
+  readonly lacksArguments?: RunRecord['lacksArguments'];
   /** The DAG or function as it was when it was invoked. */
   readonly target: InvocationTarget;
   readonly trigger: RunRecord['trigger'];
@@ -83,16 +84,17 @@ export const failedAnswer = (
 
 /**
  * Stands in for a success that storage has no record of. Unlike `unavailable`, it does not make the run begin
- * again. Machines of earlier releases send the same text, by which the controller knows it.
+ * again.
  */
 export const ANSWER_LOST: Failure = {
   type: 'internal',
   detail: 'It has ended, but its answer was lost with the controller. Check what it wrote.',
+  mayHaveSucceeded: true,
 };
 
 /** Whether the failure only stands in for an answer that is gone. */
-export const mayHaveSucceeded = ({ type, detail }: Failure): boolean =>
-  type === 'answer-not-kept' || (type === ANSWER_LOST.type && detail === ANSWER_LOST.detail);
+export const mayHaveSucceeded = (failure: Failure): boolean =>
+  failure.type === 'answer-not-kept' || failure.mayHaveSucceeded === true;
 
 /** The failure of a run as its waiting caller is told of it. The run ends with that failure. */
 export type FailureOfCall = (failure: Failure) => Failure;
@@ -238,6 +240,7 @@ export function runOf(
     isAccepted,
     firstBlock: record.firstBlock,
     arguments: argumentsText(record),
+    ...(answer?.failure && { lacksArguments: record.lacksArguments }),
     outputField,
     output,
     ...(onlySink !== undefined && { onlySink }),

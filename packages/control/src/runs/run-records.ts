@@ -119,6 +119,7 @@ export class RunRecords {
       firstBlock,
       program,
       arguments: this.#deps.masking.inArguments(id, request.arguments),
+      lacksArguments: this.#deps.masking.dropsArguments(id, request.arguments),
       target: request.target,
       trigger: request.trigger,
       note: request.note,

@@ -101,10 +101,12 @@ export class RunSideRecords<T> {
   /**
    * Replaces the records in one write, and resolves when that is durable. Changes do not overlap.
    * @param change returns `undefined` to leave a record as it is
+   * @param savedWith further entries for that write. They are read after the last call of `change`.
    */
   change(
     ids: readonly InvocationId[],
     change: (before: T | undefined) => T | undefined,
+    savedWith: () => readonly StoreEntry[] = () => [],
   ): Promise<void> {
     return this.#writeLock(async () => {
       const changed = ids.map(async (id) => {
@@ -112,7 +114,7 @@ export class RunSideRecords<T> {
         return after === undefined ? [] : [this.entryOf(id, after)];
       });
       const entries = (await Promise.all(changed)).flat();
-      if (entries.length > 0) await this.#store.save(entries);
+      if (entries.length > 0) await this.#store.save([...entries, ...savedWith()]);
     });
   }
 

@@ -75,6 +75,9 @@ export const NEW_SEGMENT: Segment = {
 export const segmentOf = (run: Run | undefined): Segment | undefined =>
   run !== undefined && 'segment' in run.state ? run.state.segment : undefined;
 
+export const hasSavedCancellation = ({ isCancelled, waiting }: AcceptedInvocation): boolean =>
+  isCancelled === true || waiting?.isCancelled === true;
+
 /** The id under which the roles know the run now. */
 export const segmentIdOfRun = ({ saved }: Run): InvocationId =>
   segmentIdOf(saved.id, saved.waiting?.segment ?? 1);

@@ -9,6 +9,8 @@ import {
   segmentIdOf,
   segmentOfId,
   withCanceller,
+  type WithEdition,
+  withPendingCancellation,
 } from '@stormglass/core';
 import {
   acceptedIdentity,
@@ -41,9 +43,17 @@ import {
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { InvocationTarget, Program } from '../protocol/program.ts';
 import type { SavedNotice } from './failure-notices.ts';
-import { failedAnswer } from './invocation-record.ts';
+import { failedAnswer, mayHaveSucceeded } from './invocation-record.ts';
 import { hasLostTooOften, isGivenUp, givenUp, withFault } from './pauses.ts';
-import { isAtRest, lineOfRun, NEW_SEGMENT, type Run, type Segment, segmentOf } from './run.ts';
+import {
+  hasSavedCancellation,
+  isAtRest,
+  lineOfRun,
+  NEW_SEGMENT,
+  type Run,
+  type Segment,
+  segmentOf,
+} from './run.ts';
 import { timesAfter } from './run-times.ts';
 import { progressOf, withProgress, withState } from './waiting-record.ts';
 
@@ -194,6 +204,8 @@ export interface Circumstances {
   readonly isHeld: (run: Run) => boolean;
   /** Whether the run's segment has begun a shielded node, in any of its tries. */
   readonly isShielded: (run: Run) => boolean;
+  /** The settings of the run's function or DAG. */
+  readonly settingsOf: (run: Run) => WithEdition;
   /** The sealed log of the run's requests after this checkpoint, if its handler takes them. */
   readonly requestLogOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
   /** The sealed text of the keyed requests that this checkpoint leaves to the next segment, if any. */
@@ -458,18 +470,39 @@ function stop(run: Run, segment: Segment, now: Circumstances): Step {
   return withdraw(run, segment, cancelled(detail), now);
 }
 
+/** The scheduler learns of a shield a moment before the controller. */
+function mayBeShielded(run: Run, now: Circumstances): boolean {
+  const { target } = run.saved;
+  return (
+    now.isShielded(run) || (target.kind === 'dag' && target.dag.nodes.some(({ shield }) => shield))
+  );
+}
+
+/** The failure with which a run ends. Its scheduler may not have heard of a cancellation. */
+function lastFailureOf(run: Run, segment: Segment, failure: Failure, now: Circumstances): Failure {
+  const isPending = segment.isCancelled && now.isShielded(run);
+  const last = isPending
+    ? withPendingCancellation(failure, now.settingsOf(run), mayHaveSucceeded(failure))
+    : failure;
+  return withCanceller(last, segment.cancelledBy);
+}
+
 function cancel(
   before: Run,
   { isDurable, caller }: Extract<RunEvent, { type: 'cancelled' }>,
   now: Circumstances,
 ): Step {
   const { saved, state } = before;
-  if (state.status === 'ended' || saved.waiting?.isCancelled === true) return { run: before };
+  if (state.status === 'ended' || hasSavedCancellation(saved)) return { run: before };
   const segment = { ...(segmentOf(before) ?? NEW_SEGMENT), isCancelled: true, cancelledBy: caller };
   const stopped = (run: Run): Step => stop(withSegment(run, segment), segment, now);
-  // Only a run that may have a further segment needs its cancellation saved.
-  if (!isDurable || !isWaitingRun(saved))
-    return state.status === 'suspended' ? { run: before } : stopped(before);
+  // Only a run that may go on needs its cancellation saved: to a further segment, or behind a shield.
+  if (!isDurable || !isWaitingRun(saved)) {
+    const unsaved = state.status === 'suspended' ? { run: before } : stopped(before);
+    if (!isDurable || unsaved.write !== undefined || !mayBeShielded(before, now)) return unsaved;
+    const marked = stopped({ ...before, saved: { ...saved, isCancelled: true } });
+    return { ...marked, write: { type: 'record' }, ifRefused: unsaved };
+  }
   const ends = [{ node: '', by: 'cancellation', atMs: Math.floor(now.nowMs) }] as const;
   const { run, write, effects } = stopped({
     ...before,
@@ -518,7 +551,7 @@ function conclude(
   const sinceStartUs = Math.round((now.nowMs - saved.startedAtMs) * 1_000);
   const last = {
     ...outcome,
-    ...(outcome.failure && { failure: withCanceller(outcome.failure, segment.cancelledBy) }),
+    ...(outcome.failure && { failure: lastFailureOf(run, segment, outcome.failure, now) }),
     invocation: saved.id,
     attempts: Math.max(attempts, Number(isLater)) + (saved.waiting?.restarts ?? 0),
     durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0),

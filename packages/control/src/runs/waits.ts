@@ -71,6 +71,8 @@ const pathIn = (
   currentPathOf(saved.request?.family, path, (one) => !!definitions && hasWaitAt(definitions, one));
 
 export class Waits {
+  /** Set by the moves of deploys. A resume waits for the promise, if there is one. */
+  beforeResume: ((id: InvocationId) => Promise<unknown> | undefined) | undefined;
   readonly #deps: AcceptedRunsDependencies;
   readonly #runs: AcceptedRuns;
 
@@ -90,7 +92,10 @@ export class Waits {
     resume: Resume,
     identity?: RequestIdentity,
   ): Promise<Result<'resumed' | 'replayed'> | undefined> {
-    const resumed = await this.#inFamily(id, (one) => this.#resume(one, node, resume, identity));
+    const resumed = await this.#inFamily(id, (one) => {
+      const send = () => this.#resume(one, node, resume, identity);
+      return this.beforeResume?.(one)?.then(send) ?? send();
+    });
     return resumed?.ok === false && resumed.failure.type === 'already-resumed'
       ? fail(await this.whyEnded(id, node, resumed.failure))
       : resumed;

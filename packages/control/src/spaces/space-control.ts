@@ -13,13 +13,14 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
-import { FIND_PAST_RUN, START_HANDLER } from '../protocol/run-topics.ts';
+import { ADD_CONCERN, FIND_PAST_RUN, START_HANDLER } from '../protocol/run-topics.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { QueueBudgets } from '../runs/dispatch.ts';
 import { Holds } from '../runs/holds.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import { InvocationService, type OnRefused, type RefusalOf } from '../runs/invocation-service.ts';
 import { KeptResponses } from '../responses/kept-responses.ts';
+import { DeployMoves } from '../directory/deploy-moves.ts';
 import { Moves } from '../directory/moves.ts';
 import { Retries } from '../directory/retries.ts';
 import { RunDirectory, type RunDirectoryDependencies } from '../directory/run-directory.ts';
@@ -28,6 +29,7 @@ import { type Service, ServiceList } from '../service/service.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Hold } from '../tables/records.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
+import { ConcernNotices } from '../triggers/concern-notices.ts';
 import { FailureTriggers } from '../triggers/failure-triggers.ts';
 import type { LoopSettings } from '../triggers/lineages.ts';
 import { NoteRuns } from '../triggers/note-runs.ts';
@@ -85,6 +87,7 @@ export interface SpaceControl {
   readonly runs: RunDirectory;
   readonly retries: Retries;
   readonly moves: Moves;
+  readonly deployMoves: DeployMoves;
   readonly holds: Holds;
   readonly detailsOfHolds: (holds: readonly Hold[]) => Promise<HoldDetail[]>;
   readonly triggers: Triggers;
@@ -197,17 +200,16 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     term: queueing.signal,
     machine: living.signal,
   });
-  const retries = new Retries({
-    cluster,
-    invocations,
-    runs,
-    history: deps.history,
-    isFailureTrigger: (name): boolean => triggers.get(name)?.failure !== undefined,
-  });
+  const { history } = deps;
+  const { onBug } = cluster.ports;
+  const isFailureTrigger = (name: string): boolean => triggers.get(name)?.failure !== undefined;
+  const retries = new Retries({ cluster, invocations, runs, history, isFailureTrigger });
+  const concernNotices = new ConcernNotices({ invocations, runs, isFailureTrigger, onBug });
   const moves = new Moves({
     ...{ catalog, accepted: invocations.accepted, turns: cluster.ports.turns },
     statusOf: async (id) => (await runs.find(id))?.status,
   });
+  const deployMoves = new DeployMoves({ cluster, catalog, invocations, runs, moves });
   const triggers = new Triggers({ cluster, catalog, endpoints });
   const apiKeys = new ApiKeys({ cluster, catalog, triggers, cipher, endpoints });
   const batches = new BatchWriter({ cluster, catalog, triggers });
@@ -273,26 +275,34 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
         const { calls } = cluster.machines;
         const refuse = (error: unknown) => fail(failureOfRefusal(error));
         calls.serve(FIND_PAST_RUN, (id) => runs.findPast(id).then(succeed, refuse), term);
-        const { handlers } = invocations.accepted;
+        const { handlers, concerns } = invocations.accepted;
         calls.serve(START_HANDLER, (one) => handlers.accept(one).catch(ignoreRefusal), term);
+        calls.serve(
+          ADD_CONCERN,
+          ({ id, concern }) => concerns.add(id, concern).then(() => true as const, ignoreRefusal),
+          term,
+        );
         retries.serve(term);
       },
     },
     { start: () => responses.forgetEnded(), stop: deps.whenLogged },
-    { start: () => runs.resumePins() },
+    { start: () => Promise.all([runs.resumePins(), deployMoves.finishInterrupted()]) },
     { start: () => noteRuns.start(scheduling.signal) },
     { start: () => failureTriggers.start(scheduling.signal) },
+    { start: () => concernNotices.start(scheduling.signal) },
     { start: () => schedules.start(scheduling.signal), stop: stopSchedules },
     // The next controller finds the waiting invocations in the store.
     { stop: () => queueing.abort() },
   ]);
   return {
     ...{ catalog, invocations, runs, retries, triggers, noteRuns, apiKeys, batches, holds, moves },
+    deployMoves,
     detailsOfHolds: (all) => detailsOfHolds({ ...read, holds }, all),
     ...{ failureTriggers, ofMachine, ofController, stopSchedules, readings },
     owesController: () =>
       (placed.unreported?.()?.used ?? 0) + accepted.handlers.owed > 0 ||
-      failureTriggers.isReporting,
+      failureTriggers.isReporting ||
+      accepted.concerns.isReporting,
     onEvent: (entry) => placed.remote?.onEvent(entry),
   };
 }

@@ -5,6 +5,8 @@ import { storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import {
   acceptedInvocation,
+  concern,
+  deployMove,
   failureNotice,
   listedRun,
   sendingDryRuns,
@@ -110,6 +112,8 @@ export const RECORDS = {
   functionVersions: { prefix: 'version/function/', schema: storedFunction },
   sendingDryRuns: { prefix: 'sending-dry-runs/', schema: sendingDryRuns },
   runActions: { prefix: 'run-actions/', schema: runActions },
+  concerns: { prefix: 'concerns/', schema: z.array(concern) },
+  deployMoves: { prefix: 'deploy-move/', schema: deployMove },
   deploys: { prefix: 'deploy/', schema: deployRecord },
   spaces: { prefix: 'space/', schema: spaceRecord },
   eras: { prefix: 'era/', schema: eraRecord },

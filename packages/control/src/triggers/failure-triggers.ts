@@ -5,7 +5,13 @@
  * One write turns saved notices into counts, and one turns a count into a run. So after a crash no failure
  * of an accepted run is left out, or counted twice.
  */
-import { errorOfFailure, type InvocationId, invocationLevel, MAIN_SPACE } from '@stormglass/core';
+import {
+  errorOfFailure,
+  type InvocationId,
+  invocationLevel,
+  MAIN_SPACE,
+  settingOf,
+} from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Catalog } from '../catalog/catalog.ts';
@@ -72,10 +78,12 @@ export class FailureTriggers {
     this.#deps = deps;
     this.#groups = new Table(deps.cluster, TABLES.toldGroups);
     deps.invocations.accepted.notices.watch({
-      of: (ids) =>
-        this.#enabled().flatMap(({ id, failure }) =>
-          failure?.of === undefined || ids.includes(failure.of.id) ? id : [],
-        ),
+      of: (ids, hasSucceeded = false) =>
+        this.#enabled()
+          .filter((trigger) => !hasSucceeded || settingOf(trigger, 'toldOfSucceeded'))
+          .flatMap(({ id, failure }) =>
+            failure?.of === undefined || ids.includes(failure.of.id) ? id : [],
+          ),
       take: (notice, key) => {
         if (key !== undefined && this.#loaded.has(key)) return;
         if (key !== undefined && this.#scope === undefined) this.#loaded.add(key);

@@ -89,9 +89,9 @@ function changeText(key: string, { cause, before, value, by }: ChangeNote): stri
 }
 
 export class NoteRuns {
+  readonly signals: Signals;
   readonly #deps: NoteRunsDependencies;
   readonly #lineages: Lineages;
-  readonly #signals: Signals;
   /** By trigger and key: the newest change that waits for its turn. */
   readonly #next = new Map<string, Change & { readonly isCopy: boolean }>();
   /** By trigger and key: the id of the note that has the turn. Its run may not be accepted yet. */
@@ -112,7 +112,7 @@ export class NoteRuns {
   constructor(deps: NoteRunsDependencies) {
     this.#deps = deps;
     this.#lineages = new Lineages(deps.loops ?? WITHOUT_PAUSES, () => deps.cluster.ports.nowMs());
-    this.#signals = new Signals(deps);
+    this.signals = new Signals(deps);
     this.#admitted = deps.cluster.space === MAIN_SPACE ? (work) => work() : oneAtATime();
   }
 
@@ -156,7 +156,7 @@ export class NoteRuns {
 
   /** Resolves when no further run can start. Call after the signal has ended. */
   async whenStopped(): Promise<void> {
-    await Promise.allSettled([...this.#submitting, this.#signals.whenStopped()]);
+    await Promise.allSettled([...this.#submitting, this.signals.whenStopped()]);
   }
 
   /**
@@ -183,7 +183,7 @@ export class NoteRuns {
       notes.map(async (note) => {
         if (note.kind === 'signal') {
           this.#delivering.set(note.id, this.#delivering.get(note.id) ?? sinceMs);
-          await this.#signals.take(scope, note, () => {
+          await this.signals.take(scope, note, () => {
             this.#delivering.delete(note.id);
             onDone(note);
           });

@@ -3,13 +3,16 @@
  * (docs/internals/commits.md#notes). A note goes only when its effect is durable, or its sender's log has
  * the warning that it has none.
  */
+import { groupNodeOf } from '@stormglass/contract';
 import { backOffMs, type InvocationId, segmentOfId } from '@stormglass/core';
 import { failureOfRefusal, isNoteId, type SignalNote } from '@stormglass/runtime';
 import { isUnsettled } from '../directory/cancel-failed.ts';
 import type { RunDirectory } from '../directory/run-directory.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
+import { within } from '../ports/within.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
+import type { LateResume } from '../runs/waits.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 
@@ -34,6 +37,10 @@ interface Cancelled {
 
 const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
 
+/** A reader of a run's log waits so long for the outcome of that run's resumes. */
+const TRIED_MS_MAX = 1_000;
+const WAIT_NAME_LENGTH_MAX = 200;
+
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 10, 1_000);
 
 const senderOf = ({ segment }: SignalNote): InvocationId => segmentOfId(segment).run;
@@ -43,6 +50,8 @@ export class Signals {
   /** By the id of a run, the last of the signals for it that are under way. They go one after another. */
   readonly #lines = new Map<InvocationId, Promise<unknown>>();
   readonly #tries = new Set<Promise<unknown>>();
+  /** The resumes under way, each with its sender. */
+  readonly #resumes = new Map<Promise<unknown>, InvocationId>();
 
   constructor(deps: SignalsDependencies) {
     this.#deps = deps;
@@ -51,6 +60,13 @@ export class Signals {
   /** Resolves when no run is changed any more. Call after the scope has ended. */
   async whenStopped(): Promise<void> {
     await Promise.allSettled(this.#tries);
+  }
+
+  /** Resolves when the run's log has the warnings of its resumes that have arrived, or after a while. */
+  async whenDeliveredFrom(sender: InvocationId): Promise<void> {
+    const own = [...this.#resumes].flatMap(([done, from]) => (from === sender ? [done] : []));
+    if (own.length > 0)
+      await within(this.#deps.invocations.scope.timers, TRIED_MS_MAX, Promise.all(own));
   }
 
   /**
@@ -70,8 +86,10 @@ export class Signals {
       .catch(this.#deps.cluster.ports.onBug)
       .finally(() => {
         if (this.#lines.get(note.run) === done) this.#lines.delete(note.run);
+        this.#resumes.delete(done);
         onTried();
       });
+    if (note.resume !== undefined) this.#resumes.set(done, senderOf(note));
     this.#lines.set(note.run, done);
     if (before === undefined) await tried;
   }
@@ -118,11 +136,55 @@ export class Signals {
     const run = resumed === undefined ? await runs.find(note.run) : undefined;
     // It may have been accepted between the two questions.
     if (run !== undefined) resumed = await send();
-    if (resumed !== undefined) return resumed.ok ? {} : { missed: resumed.failure.detail };
+    if (resumed?.ok === true) return {};
+    if (resumed !== undefined) {
+      const why = await this.#whyNoWait(note.run, node, resumed.failure);
+      if (why !== undefined) await this.#addConcern(note, node, why);
+      return { missed: resumed.failure.detail };
+    }
     if (run === undefined) return 'unknown';
+    const [newest] = await invocations.accepted.store.retries.familyFrom(note.run);
+    const last = newest === run.id ? run : await runs.find(newest);
+    if (last !== undefined && !hasRunEnded(last))
+      await this.#addConcern(note, node, 'the run has no such wait');
     return {
       missed: hasRunEnded(run) ? `The run has ended: ${run.status}.` : 'The run has no open wait.',
     };
+  }
+
+  /** For the refusal by a run that has not ended. `undefined` for a second delivery. */
+  async #whyNoWait(
+    id: InvocationId,
+    node: string,
+    { type, endedBy }: LateResume,
+  ): Promise<string | undefined> {
+    if (type === 'unknown-node') return 'the run has no such wait';
+    if (type !== 'already-resumed') return 'the wait does not take this value';
+    if (endedBy === 'request' || endedBy === 'link') return undefined;
+    // The end of a wait is on record only for some days.
+    const outcome = (await this.#deps.invocations.waits.outcomesOf(id)).get(node);
+    const hasReturned = outcome?.status === 'returned';
+    if (endedBy === 'timeout' || (hasReturned && outcome.isTimedOut === true))
+      return 'the wait had timed out';
+    if (hasReturned) return undefined;
+    return endedBy === 'cancellation'
+      ? 'the run was being cancelled'
+      : 'the run had passed the wait';
+  }
+
+  /** The text has neither the value nor a refusal that may quote it. */
+  #addConcern(note: SignalNote, wait: string, why: string): Promise<void> {
+    const { concerns } = this.#deps.invocations.accepted;
+    const sender = senderOf(note);
+    const path = concerns.masked(sender, wait).slice(0, WAIT_NAME_LENGTH_MAX).toWellFormed();
+    const textOf = (run: string, at: string): string =>
+      `cloud.resume(${run}, ${JSON.stringify(at)}) had no effect: ${why}.`;
+    return concerns.add(sender, {
+      type: 'missed-resume',
+      node: note.call.node,
+      message: textOf(JSON.stringify(note.run), path),
+      cause: textOf('…', groupNodeOf(path)),
+    });
   }
 
   /** Only a run with a wait saves its cancellation, so the note stays until the run has ended. */

@@ -40,6 +40,10 @@ interface EditionSettings {
   /** A value that JSON would change, and a hash of a secret's placeholder. */
   readonly inexactValues: Strictness;
   readonly onMismatch: MismatchRule;
+  /** The end of a run that fails while a shield holds back its cancellation. */
+  readonly pendingCancellation: 'fail' | 'cancel';
+  /** A failure trigger is also told of the succeeded runs that need a person. */
+  readonly toldOfSucceeded: boolean;
   /** A deploy of a declaration that can never take effect. */
   readonly ineffectiveDeclarations: Strictness;
 }
@@ -50,10 +54,12 @@ export type DefinitionTrait =
   | 'uses-cloud'
   | 'python'
   | 'dag'
+  | 'runs-shield'
   | 'trigger'
   | 'endpoint'
   | 'endpoint-with-defaults'
   | 'schedule'
+  | 'failure-trigger'
   | 'folder';
 
 interface Row<Value> {
@@ -166,6 +172,26 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     ],
     otherwise: '"onMismatch": "send"',
   },
+  pendingCancellation: {
+    of: ['runs-shield'],
+    before: 'fail',
+    since: 2027,
+    value: 'cancel',
+    texts: [
+      'A run that fails while a shield holds back its cancellation is cancelled.',
+      'A run that fails while a shield holds back its cancellation stays failed.',
+    ],
+  },
+  toldOfSucceeded: {
+    of: ['failure-trigger'],
+    before: false,
+    since: 2027,
+    value: true,
+    texts: [
+      'The trigger is also told of succeeded runs that need a person.',
+      'The trigger is told only of failed runs.',
+    ],
+  },
   ineffectiveDeclarations: {
     of: ['folder'],
     before: 'warn',
@@ -220,13 +246,14 @@ export const traitsOfFunction = (definition: {
 
 /** @param hasDefaults it is the endpoint of a DAG that has a port which the edition closes */
 export const traitsOfTrigger = (
-  { http, schedule }: { readonly http?: unknown; readonly schedule?: unknown },
+  { http, schedule, failure }: Partial<Record<'http' | 'schedule' | 'failure', unknown>>,
   hasDefaults: boolean,
 ): DefinitionTrait[] => [
   'trigger',
   ...(http === undefined ? [] : (['endpoint'] as const)),
   ...(hasDefaults ? (['endpoint-with-defaults'] as const) : []),
   ...(schedule === undefined ? [] : (['schedule'] as const)),
+  ...(failure === undefined ? [] : (['failure-trigger'] as const)),
 ];
 
 interface EditionChange {

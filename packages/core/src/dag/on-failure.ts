@@ -6,6 +6,7 @@ import type { Failure } from '../base/failure.ts';
 import type { EncodedValue, InvocationId } from '../base/ids.ts';
 import { conditionOf, parseCondition } from './condition.ts';
 import type { DagNode, Parameter } from './dag.ts';
+import { settingOf, type WithEdition } from './editions.ts';
 import { evaluate } from './expression.ts';
 import type { SignatureOf } from './signature.ts';
 import { errorOfFailure } from './taken-edges.ts';
@@ -94,6 +95,21 @@ export const cancellationAfter = ({
   detail: `It was cancelled after it had failed. ${detail}`,
   ...(hasCommitted === true && { hasCommitted }),
 });
+
+/**
+ * The end of a run that has failed while a shield held back its cancellation.
+ * @param mayHaveCommitted its work may stand, and no handler must then undo it
+ */
+export function withPendingCancellation(
+  failure: Failure,
+  target: WithEdition,
+  mayHaveCommitted: boolean,
+): Failure {
+  if (failure.type === 'cancelled') return failure;
+  return settingOf(target, 'pendingCancellation') === 'cancel' && !mayHaveCommitted
+    ? cancellationAfter(failure)
+    : { ...failure, cancellationPending: true };
+}
 
 /** A cancellation names the run that has called `cloud.cancel`. */
 export const withCanceller = (failure: Failure, caller: InvocationId | undefined): Failure =>

@@ -75,6 +75,9 @@ const TEXT_FIELDS = new Set([
 const maskOf = (masked: readonly Masked[]): Mask | undefined =>
   masked.length === 0 ? undefined : new Mask(masked);
 
+const isLeftOut = ({ bodies, mask }: OfRun, json: string): boolean =>
+  bodies || json.length * mask.size > SEARCHED_LENGTH_MAX;
+
 /** The text of an entry whose events have these texts in place of their own. */
 function joinedText(
   { at, kind, invocation = '' }: LogEntry,
@@ -209,6 +212,15 @@ export class Masking implements RunMasking {
     return change === undefined ? args : mapArguments(args, change);
   }
 
+  dropsArguments(id: InvocationId, args: ArgumentMap): boolean {
+    const run = this.#runs.get(id);
+    if (run === undefined) return false;
+    return args
+      .values()
+      .flatMap((parameters) => parameters.values())
+      .some((one) => 'value' in one && isLeftOut(run, one.value));
+  }
+
   inAnswer(answer: InvocationAnswer): InvocationAnswer {
     const { invocation: id, failure, results } = answer;
     const change = this.#valueChangeOf(id);
@@ -247,9 +259,7 @@ export class Masking implements RunMasking {
     const run = this.#runs.get(id);
     if (run?.bodies === true) return () => NOT_KEPT;
     if (this.#masksOf(run).length === 0) return undefined;
-    const searches = run?.mask.size ?? 0;
-    return (json) =>
-      json.length * searches > SEARCHED_LENGTH_MAX ? NOT_KEPT : this.inJson(id, json);
+    return (json) => (run !== undefined && isLeftOut(run, json) ? NOT_KEPT : this.inJson(id, json));
   }
 
   #current(): Masks {

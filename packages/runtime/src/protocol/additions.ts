@@ -4,6 +4,14 @@
  * rows: the compiler then lists their branches.
  */
 const ADDITIONS = {
+  'answer-lost': {
+    protocol: 27,
+    reason: 'An older machine tells of a lost answer by a text, and not by `mayHaveSucceeded`.',
+  },
+  concerns: {
+    protocol: 27,
+    reason: 'An older controller takes no report of a succeeded run that needs a person.',
+  },
   'definition-fields': {
     protocol: 27,
     reason:

@@ -176,3 +176,23 @@ test.each(['by-sku', 'by-time'])(
     expect(await listed()).toEqual(['order:1', 'order:2']);
   },
 );
+
+test('a dry run names what runs a shield, and a failure trigger', async () => {
+  await using space = await start();
+  const lists = {
+    functions: [work, code('alarm', '(failure) => failure')],
+    dags: [
+      flow({ shield: true }),
+      { name: 'outer', nodes: [{ id: 'inner', dag: 'flow' }] },
+      { ...flow(), name: 'plain' },
+    ],
+    triggers: [{ name: 'alarm', function: 'alarm', failure: {} }],
+  };
+  await space.deploy(lists);
+  const { editionChanges } = await space.deploy(inEdition(lists), '?dryRun=true');
+  expect(editionChanges.map(({ name, setting }) => `${name} ${setting}`)).toEqual([
+    'dags/flow pendingCancellation',
+    'dags/outer pendingCancellation',
+    'triggers/alarm toldOfSucceeded',
+  ]);
+});

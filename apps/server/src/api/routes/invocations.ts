@@ -126,6 +126,7 @@ function traceRoute(context: ServerContext): Endpoint {
     problems: ['invocation-not-found'],
     handle: (input, query) =>
       withRun(context, input, async (run) => {
+        await context.noteRuns.signals.whenDeliveredFrom(run.id);
         const { events, kinds, epochMs, ...ofKeys } = await runs.trace(run, query.with === 'keys');
         const { nodes, edges } = await graphOf(catalog, run);
         const isOfThisStart = (epochMs ?? 0) >= cluster.startedAtMs;
@@ -182,8 +183,8 @@ async function changeRun(
   run: RunRecord,
   { pinned, dismissed }: z.infer<typeof invocationPatch>,
 ): Promise<HttpAnswer> {
-  if (dismissed === true && run.status !== 'failed') {
-    const detail = `Only a run that has failed can be dismissed, and this one is "${run.status}".`;
+  if (dismissed === true && run.status !== 'failed' && run.concerns === undefined) {
+    const detail = `Only a run that has failed, or that has "needsPerson", can be dismissed, and this one is "${run.status}".`;
     return refuse(problemFor('invalid-request', detail));
   }
   if (pinned !== undefined) {
@@ -270,7 +271,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       tokenNeeds: 'operate',
       path,
       tag,
-      summary: 'Pin an invocation, so that the history forgets it last, or dismiss a failed one',
+      summary: 'Pin an invocation, so that the history forgets it last, or dismiss one of To do',
       body: invocationPatch,
       answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
       problems: ['invocation-not-found'],

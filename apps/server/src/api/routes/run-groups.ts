@@ -17,6 +17,7 @@ const path = '/api/v1/invocations/groups';
 const choice = {
   /** Leaves out the runs that a handler has taken on, and the calls that the platform has refused. */
   needsPerson: z.stringbool({ truthy: ['true'], falsy: ['false'] }).optional(),
+  with: z.literal('succeeded').optional().describe('Adds the succeeded runs that need a person.'),
 };
 
 const groupsQuery = pageQuery
@@ -50,11 +51,11 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
       isCompressed: true,
       answers: { 200: { description: 'The groups, and their totals.', schema: runGroupList } },
       problems: [],
-      handle: async (_input, { limit, needsPerson, ...names }) => {
-        const { groups, ...totals } = await runs.groups.count(
-          await targetFilters(context, names),
+      handle: async (_input, { limit, needsPerson, with: added, ...names }) => {
+        const { groups, ...totals } = await runs.groups.count(await targetFilters(context, names), {
           needsPerson,
-        );
+          withSucceeded: added !== undefined,
+        });
         const shown = groups.slice(0, limit).map((group) => shownGroup(catalog, group));
         return json(200, { groups: shown, omitted: groups.length - shown.length, ...totals });
       },
@@ -70,8 +71,9 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
       isCompressed: true,
       answers: { 200: { description: 'One page.', schema: invocationList } },
       problems: [],
-      handle: async ({ param }, { cursor = 0, limit, needsPerson }) => {
-        const page = await runs.groups.list(param('group'), cursor, limit, needsPerson);
+      handle: async ({ param }, { cursor = 0, limit, needsPerson, with: added }) => {
+        const options = { needsPerson, withSucceeded: added !== undefined };
+        const page = await runs.groups.list(param('group'), cursor, limit, options);
         const texts = await Promise.all(
           page.runs.map(async (run) =>
             (await statusText(catalog, run, LISTED_LENGTH_MAX)).join(''),

@@ -14,6 +14,7 @@ import {
   hasRunEnded,
   hasRunFailed,
   type Catalog,
+  memberOfConcern,
   parseProgram,
   type Program,
   resultsBeside,
@@ -104,6 +105,10 @@ export async function statusText(
     attempts: run.attempts,
     workers: hasEnded ? run.workers : undefined,
     pinned: run.isPinned === true,
+    needsPerson: run.concerns?.map((concern) => {
+      const { type, message, node } = concern;
+      return { type, message, node, group: memberOfConcern(run, concern).group.id };
+    }),
     dismissed: run.isDismissed,
     group: groupIdOf(run),
     ...more,

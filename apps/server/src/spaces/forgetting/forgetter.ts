@@ -109,7 +109,7 @@ export class Forgetter {
         ...(await runs.unrecorded()).map(({ id }) => id),
         ...(await runs.groups.ids()),
       ];
-      await runs.groups.failed.remove((await history.eraser()?.expire(beforeMs, spared)) ?? []);
+      await runs.groups.remove((await history.eraser()?.expire(beforeMs, spared)) ?? []);
     });
   }
 
@@ -307,7 +307,7 @@ export class Forgetter {
     await cluster.whenLogged();
     await runs.forget(erasure.runs, failed);
     await history.eraser()?.erase(erasure);
-    await runs.groups.failed.remove(failed);
+    await runs.groups.remove(failed);
     // The log is a ring of texts, from which nothing can be taken alone.
     cluster.log.clear();
     await cluster.ownStore.remove([INTENT_KEY]);

@@ -72,10 +72,10 @@ export function closureOf(facts: ClosureFacts): Closure {
   const linked = reach(hers, relatives, children);
   const chosen = isOwnOnly ? hers : linked;
   const unfinished = [...chosen].filter((id) => links.get(id)?.hasEnded === false);
-  const failed = [...linked].filter(
-    (id) => toDo.has(id) && links.get(id)?.hasFailed === true && !direct.has(id),
+  const unsettled = [...linked].filter(
+    (id) => toDo.has(id) && links.get(id)?.hasEnded === true && !direct.has(id),
   );
-  const gone = chosen.difference(reach([...unfinished, ...failed], relatives));
+  const gone = chosen.difference(reach([...unfinished, ...unsettled], relatives));
   const whyGone = (id: InvocationId): WhyGone => {
     if (named.has(id)) return 'named';
     if (touchers.has(id)) return 'touched';
@@ -89,7 +89,7 @@ export function closureOf(facts: ClosureFacts): Closure {
     ['shared-starter', isOwnOnly ? linked.difference(hers) : unfinished],
     ['resumer', before.difference(hers)],
     ['starter', starting.difference(hers)],
-    ['to-do', failed],
+    ['to-do', unsettled],
     ['unfinished', unfinished.filter((id) => hers.has(id))],
   ];
   const kept = reasons.flatMap(([why, ids]) => Array.from(ids, (id) => [id, why] as const));

@@ -531,3 +531,19 @@ test('a cancellation aborts cloud.signal, and nothing leaves the run after it', 
     isAccepted: true,
   });
 });
+
+test('a failed run is not cancelled if its arguments were left out, whatever they say', async () => {
+  const { define, put, accept, cancel, ended } = await startBusyShop();
+  await define('undo', '(args) => args');
+  await define('note', "(text) => { throw new Error('Planned.') }");
+  const onFailure = { function: 'undo', when: "error.type == 'cancelled'" };
+  await put('dags/d', { nodes: [{ id: 'note', function: 'note' }], onFailure });
+  const { invocation: said } = await ended(
+    await accept('dags/d', { note: { text: '[not kept]' } }),
+  );
+  const http = { method: 'POST', path: '/note', auth: 'none', keepBodies: false, async: true };
+  const { url } = await put('triggers/note', { dag: 'd', http });
+  const accepted = await fetch(`${url}?text=private`, { method: 'POST' });
+  await ended((await accepted.json()).invocation);
+  expect(await cancel({ dag: 'd', status: 'failed' })).toMatchObject({ cancelled: [said] });
+});

@@ -263,3 +263,27 @@ test('[FETCH5] a space has limits, and shows its responses only to those who may
   expect((await reader.send('GET', `${run}/trace`)).statusCode).toBe(200);
   expect(await reader.json('GET', `${run}/responses/2`)).toMatchObject({ type: 'role-needed' });
 });
+
+test('a marked call of any machine is in To do, also under the next controller, until it is forgotten', async () => {
+  const [first, second] = await startTestMachines(2);
+  const { send, cluster } = second!;
+  const service = new Service();
+  connectOutbound(cluster, service);
+  await cluster.supervisor.addWorker();
+  const source = sourceOf(`
+    const count = await cloud.update('count', (last = 0) => last + 1);
+    await post(count === 1 ? 'held' : 'again');`);
+  await send('PUT', FUNCTION, source);
+  const called = send('POST', `${FUNCTION}/invocations`, {});
+  await until(() => service.sent.length === 1);
+  await send('PUT', '/api/v1/keys/count', { value: 5 });
+  service.release();
+  const { invocation } = (await called).json();
+  const toDo = async () => (await send('GET', '/api/v1/invocations/groups?with=succeeded')).json();
+  const listed = { succeeded: 1, groups: [{ function: 'f', status: 'succeeded' }] };
+  expect(await toDo()).toMatchObject(listed);
+  await first!.end();
+  await expect.poll(toDo).toMatchObject(listed);
+  await send('POST', '/api/v1/forget', { invocations: [invocation] });
+  expect(await toDo()).toMatchObject({ succeeded: 0, groups: [] });
+});

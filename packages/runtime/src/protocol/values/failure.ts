@@ -17,6 +17,8 @@ export const failure: z.ZodType<Failure> = z.object({
   limit: z.string().optional(),
   timedOutAfterMs: z.number().optional(),
   hasCommitted: z.boolean().optional(),
+  mayHaveSucceeded: z.boolean().optional(),
+  cancellationPending: z.boolean().optional(),
   recipient: z.string().optional(),
   differs: z.array(z.string()).optional(),
   trigger: z.string().optional(),

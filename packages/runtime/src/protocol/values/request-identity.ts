@@ -36,6 +36,8 @@ export const invocationAnswer = z.object({
   isVoid: z.boolean().optional(),
   /** That of the request. With `attempts` it names the attempt whose keyed requests are committed. */
   tryNumber: z.number().optional(),
+  /** The segment has got the mark `repeated-request`, for a request of this node to this host. */
+  repeatedRequest: z.object({ host: z.string(), node: z.string() }).optional(),
   /** Set once the run has called `cloud.commit()`, so that it must never run again. */
   commit: z
     .object({

@@ -37,6 +37,7 @@ import {
   requestWarnings,
   sequenceWarning,
   shieldWarning,
+  withMarkOf,
 } from './run-warnings.ts';
 import { type Verdict, verdictOfUpdates } from './verdict.ts';
 
@@ -208,8 +209,9 @@ export class Gate {
     const ending = this.#ending.get(told.invocation);
     if (ending === undefined) return;
     this.#ending.delete(told.invocation);
-    for (const warning of requestWarnings(ending[0], told)) ports.events.emit(warning);
-    answers.send(...ending, told);
+    const warnings = requestWarnings(ending[0], told);
+    for (const warning of warnings) ports.events.emit(warning);
+    answers.send(ending[0], withMarkOf(warnings, ending[1]), told);
   }
 
   #gateOf(invocation: Invocation): AttemptGate {

@@ -112,6 +112,7 @@ import { ParkedRuns } from './parked-runs.ts';
 import { closeParts, type InvocationsOptions, makeParts, type Parts } from './parts.ts';
 import { SpaceTurns } from './space-turns.ts';
 import { commitWayOf, type Verdict, verdictOf } from './verdict.ts';
+import { afterShield } from './pending-cancellation.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
@@ -922,7 +923,8 @@ export class Invocations {
   }
 
   /** With an idempotency key, the answer becomes durable before the reply, unless a retry may do better. */
-  #answerUncommitted(invocation: Invocation, answer: InvocationAnswer): void {
+  #answerUncommitted(invocation: Invocation, own: InvocationAnswer): void {
+    const answer = afterShield(invocation, own);
     // The answer may take a save, during which no lock must begin another attempt.
     this.locks.release(invocation.id);
     const { identity } = invocation.request;

@@ -7,7 +7,9 @@ import { type Key, localName, topNodeOf } from '@stormglass/core';
 import { linesOfFindings } from '../../protocol/values/request-findings.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { RequestFinding } from '../../protocol/values/keyed-requests.ts';
+import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Invocation } from '../state/invocation.ts';
+import { cancelsAtFailure } from './pending-cancellation.ts';
 
 type Warning = Extract<EmittedEvent, { kind: 'log' }>;
 
@@ -80,6 +82,17 @@ function abandonedWarnings(
   });
 }
 
+/** The answer tells the controller of the mark `repeated-request`, since that reads no log. */
+export function withMarkOf(
+  warnings: readonly Warning[],
+  answer: InvocationAnswer,
+): InvocationAnswer {
+  const { repeatedRequest, node = '' } = warnings.find((one) => one.repeatedRequest) ?? {};
+  return repeatedRequest === undefined
+    ? answer
+    : { ...answer, repeatedRequest: { host: repeatedRequest.host, node } };
+}
+
 export function sequenceWarning(invocation: Invocation, key: Key): Warning {
   const { nodes } = invocation.plan.dag;
   const node = nodes.find(({ each }) => each !== undefined) ?? nodes[0];
@@ -102,5 +115,7 @@ export const shieldWarning = (invocation: Invocation, node: string): Warning =>
     invocation,
     node,
     `A cancellation waits, since ${node} has a shield and has begun. It takes effect at the next ` +
-      'checkpoint. If the run ends before that, it keeps its outcome.',
+      (cancelsAtFailure(invocation)
+        ? 'checkpoint, or when the run fails. A run that succeeds before that stays so.'
+        : 'checkpoint. If the run ends before that, it keeps its outcome.'),
   );

@@ -30,6 +30,8 @@ const failure: z.ZodType<Failure> = z.object({
   key: z.string().optional(),
   limit: z.string().optional(),
   hasCommitted: z.boolean().optional(),
+  mayHaveSucceeded: z.boolean().optional(),
+  cancellationPending: z.boolean().optional(),
   differs: z.array(z.string()).optional(),
   trigger: z.string().optional(),
   package: z.string().optional(),
@@ -83,6 +85,7 @@ export const storedAnswer = z.object({
   lostValidations: z.number().optional(),
   isVoid: z.boolean().optional(),
   tryNumber: z.number().optional(),
+  repeatedRequest: z.object({ host: z.string(), node: z.string() }).optional(),
   commit: z
     .object({ id: z.string(), number: z.number(), runsOn: z.string().optional() })
     .optional(),

@@ -26,7 +26,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   14: '44eb627e',
   15: 'acea45fb',
   16: '588a19ca',
-  17: '418cfb4e',
+  17: '90baa51b',
 };
 
 test('the record schemas are those of this storage version', () => {

@@ -97,6 +97,9 @@
  *    trigger `open`, `publicAddress` and `decodeCharset`. A function's warning may have an `id`.
  *    An index may say `readsBrackets`, and a deploy names its `indexes` and those before it.
  *    The request of an accepted run may have `warnings`.
+ *    An accepted run may say `isCancelled`, a failure `cancellationPending` or `mayHaveSucceeded`, and an
+ *    answer `repeatedRequest`. A run may have a record of its concerns, and a deploy one of its moves.
+ *    In the history, a failed run says whether it lacks arguments.
  *    A tap of a class may have `worker`, `isHit`, `conflicts` and `isAlone`, and a round its `code`.
  *    A store may note a jump of the clock that has not lasted yet.
  *    A function and a DAG may have `onMismatch`. So may the request of an accepted run, and `keyedRequests`.

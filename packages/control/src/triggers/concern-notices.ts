@@ -1,0 +1,95 @@
+/**
+ * Tells the failure triggers of a run's concerns, once that run has succeeded
+ * (docs/internals/runs.md#concerns). A concern counts as told in one write with its notice, so a crash
+ * neither loses nor repeats one.
+ */
+import { backOffMs, type InvocationId } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
+import type { RunDirectory } from '../directory/run-directory.ts';
+import type { Concern } from '../protocol/accepted-records.ts';
+import { hasRunEnded, isTrial, type RunRecord } from '../protocol/run-record.ts';
+import type { SavedNotice } from '../runs/failure-notices.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import { repeat, type Scope } from '../service/repeat.ts';
+
+interface ConcernNoticesDependencies {
+  readonly invocations: InvocationService;
+  readonly runs: RunDirectory;
+  readonly isFailureTrigger: (name: string) => boolean;
+  readonly onBug: (error: unknown) => void;
+}
+
+const pauseMsAfter = (failures: number): number => backOffMs(failures, 100, 60_000);
+
+const isUntold = ({ isTold }: Concern): boolean => isTold !== true;
+
+export class ConcernNotices {
+  readonly #deps: ConcernNoticesDependencies;
+  /** The runs whose end is awaited. */
+  readonly #awaited = new Set<InvocationId>();
+
+  constructor(deps: ConcernNoticesDependencies) {
+    this.#deps = deps;
+  }
+
+  /** Call on the controller, when the failure triggers have started. It works in the background. */
+  start(signal: AbortSignal): void {
+    const { invocations, onBug } = this.#deps;
+    const { concerns } = invocations.accepted;
+    const scope = { timers: invocations.scope.timers, signal };
+    concerns.onAdded((id) => this.#tellAtEnd(scope, id));
+    const findUntold = async (): Promise<true> => {
+      for (const id of Array.from(await concerns.records.ids()))
+        if ((await concerns.records.get(id))?.some(isUntold) === true) this.#tellAtEnd(scope, id);
+      return true;
+    };
+    repeat(scope, () => findUntold().catch(ignoreRefusal), pauseMsAfter).catch(onBug);
+  }
+
+  #tellAtEnd(scope: Scope, id: InvocationId): void {
+    const { runs, onBug } = this.#deps;
+    if (scope.signal.aborted || this.#awaited.has(id)) return;
+    this.#awaited.add(id);
+    const { promise: ended, resolve } = Promise.withResolvers<void>();
+    const stop = runs.onEnd(id, resolve);
+    ended
+      .then(() => {
+        stop();
+        this.#awaited.delete(id);
+        return repeat(scope, () => this.#tell(id).catch(ignoreRefusal), pauseMsAfter);
+      })
+      .catch(onBug);
+  }
+
+  /** `undefined` asks for another try. */
+  async #tell(id: InvocationId): Promise<true | undefined> {
+    const { concerns, notices } = this.#deps.invocations.accepted;
+    const run = await this.#deps.runs.find(id);
+    // Its record was lost with its machine, or has been forgotten.
+    if (run === undefined) return true;
+    if (!hasRunEnded(run)) return undefined;
+    const noticeOf = await this.#noticesFor(run);
+    let told: readonly SavedNotice[] = [];
+    const markTold = (before: Concern[] = []) => {
+      told = before.filter(isUntold).flatMap((concern) => noticeOf(concern) ?? []);
+      return before.some(isUntold) ? before.map((one) => ({ ...one, isTold: true })) : undefined;
+    };
+    await concerns.records.change([id], markTold, () => told.map(({ entry }) => entry));
+    for (const notice of told) notices.onSaved(notice);
+    return true;
+  }
+
+  /** A run that has failed is told of as that. One of a failure trigger must not start it again. */
+  async #noticesFor(run: RunRecord): Promise<(concern: Concern) => SavedNotice | undefined> {
+    const { invocations, runs, isFailureTrigger } = this.#deps;
+    const { firstRun, handles } = run.related ?? {};
+    const [first, failed] = await Promise.all(
+      [firstRun, handles].map(async (id) => (id === undefined ? undefined : runs.find(id))),
+    );
+    const isOfAlert = [run, first, failed].some(
+      (one) => one?.trigger !== undefined && isFailureTrigger(one.trigger),
+    );
+    if (run.status !== 'succeeded' || isTrial(run) || isOfAlert) return () => undefined;
+    return (concern) => invocations.accepted.notices.ofConcern(run, concern, failed?.program.id);
+  }
+}
