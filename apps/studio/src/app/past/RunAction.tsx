@@ -26,6 +26,7 @@ import { MoveDialog } from '../../base/run/again/MoveDialog.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { WaitAnswers } from '../../base/run/waits/WaitAnswers.tsx';
+import { adviceOn, CANCELLATION_PENDING } from '../../base/text/concern-texts.ts';
 import { repeatWarning, writeCountsOf } from '../../base/text/effect-texts.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { anomaliesOf } from '../../base/text/run-texts.ts';
@@ -139,7 +140,7 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
   );
 }
 
-/** The way to the failed run's group, and out of it. */
+/** The way to the run's group, and out of it. */
 function GroupLinks({ run }: { readonly run: InvocationStatus }) {
   const backend = useBackend();
   const showsActions = useShowsActions();
@@ -147,9 +148,10 @@ function GroupLinks({ run }: { readonly run: InvocationStatus }) {
   const subject = subjectOf(run);
   const isDismissed = run.dismissed === true;
   const { value } = useRequest(['groups of', subject], () =>
-    listRunGroups(backend, { [subject.kind]: subject.name }),
+    listRunGroups(backend, { [subject.kind]: subject.name, with: 'succeeded' }),
   );
-  const others = (value?.groups.find(({ id }) => id === run.group)?.runs ?? 1) - 1;
+  const group = run.group ?? (isDismissed ? undefined : run.needsPerson?.[0]?.group);
+  const others = (value?.groups.find(({ id }) => id === group)?.runs ?? 1) - 1;
   async function toggle() {
     const response = await dismissInvocation(backend, run.invocation, !isDismissed);
     setRefusal(response.ok ? undefined : response.problem.detail);
@@ -158,8 +160,8 @@ function GroupLinks({ run }: { readonly run: InvocationStatus }) {
   return (
     <div className={styles['links']}>
       {others > 0 && (
-        <Link href={subjectRunsAddress(subject) + queryText({ group: run.group })}>
-          {others.toLocaleString('en')} more failed like this
+        <Link href={subjectRunsAddress(subject) + queryText({ group })}>
+          {others.toLocaleString('en')} more {run.status === 'failed' && 'failed '}like this
         </Link>
       )}
       {isDismissed && <span role="status">Dismissed: it is not in To do.</span>}
@@ -201,6 +203,9 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
   return (
     <>
       {record.isDryRun === true && !obstacle && <HeldRun key={record.invocation} run={record} />}
+      {record.error?.cancellationPending === true && !obstacle && (
+        <Notice tone="warning">{CANCELLATION_PENDING} A retry would go on with its work.</Notice>
+      )}
       {showsActions && (obstacle ? <p>{obstacle}</p> : <Retry page={page} />)}
       {(record.group !== undefined || record.dismissed === true) && <GroupLinks run={record} />}
     </>
@@ -252,9 +257,9 @@ function MoveLink({ page }: { readonly page: RunPage }) {
 }
 
 export function RunAction({ page }: { readonly page: RunPage }) {
-  const { status, invocation } = page.record;
+  const { status, invocation, needsPerson } = page.record;
   const isMarked = anomaliesOf({ marks: page.marks }).length > 0;
-  if (status === 'succeeded' && !isMarked) return null;
+  if (status === 'succeeded' && !isMarked && needsPerson === undefined) return null;
   return (
     <section className={styles['action']} aria-label="Next step" data-status={status} data-region>
       {status === 'running' && (
@@ -265,7 +270,13 @@ export function RunAction({ page }: { readonly page: RunPage }) {
       {status === 'suspended' && <WhileWaiting page={page} />}
       <MoveLink page={page} />
       {(status === 'failed' || status === 'cancelled') && <AfterFailure page={page} />}
-      {status === 'succeeded' && (
+      {needsPerson?.map(({ type, message }) => (
+        <Notice key={type} tone="warning" data-testid="needs-person">
+          {message} {adviceOn(type)}
+        </Notice>
+      ))}
+      {needsPerson !== undefined && <GroupLinks run={page.record} />}
+      {status === 'succeeded' && isMarked && (
         <div className={styles['main']}>
           <MainLink href={whyAddress(invocation)}>Why?</MainLink>
         </div>

@@ -94,10 +94,14 @@ function Facts({ page }: Props) {
   const { invocation, status, trigger, waitedMs = 0, attempts, ranAs } = record;
   const behind = versionsBehind(page);
   const watched = useRun((run) => run.summary?.watched);
+  const needsPerson = record.needsPerson !== undefined && record.dismissed !== true;
   const isMarked = anomaliesOf(page).length > 0;
   const question = record.waits?.length === 1 ? record.waits[0]?.question : undefined;
   const settlement = settlementOf(record);
-  const shape = useRefusal(page) === undefined && !settlement ? status : 'cancelled';
+  const shape =
+    useRefusal(page) === undefined && (!settlement || status === 'succeeded')
+      ? status
+      : 'cancelled';
   const facts = [
     timeText(record.startedAt, nowOf(backend)),
     workText(record),
@@ -116,12 +120,13 @@ function Facts({ page }: Props) {
       <span
         className={styles['tag']}
         data-tone={
-          isMarked || status === 'suspended' ? 'warning' : shape === 'failed' ? 'danger' : undefined
+          isMarked || needsPerson || status === 'suspended' ? 'warning' : shape === 'failed' ? 'danger' : undefined
         }
       >
         {isMarked ? <Mark kind="lost" size={13} /> : <StateMark status={shape} size={13} />}{' '}
         {RUN_WORDS[status]}
         {settlement && `, ${settlement}`}
+        {needsPerson && ', but needs a look'}
       </span>
       <p>
         Run <code title={invocation}>{shortId(invocation)}</code> ·{' '}

@@ -22,6 +22,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
     performGesture('Change the settings', command);
     return undefined;
   };
+  const mayRunShield = getDocument().nodes.some((node) => node.shield ?? node.dag);
   return (
     <ActionDialog title={`Settings of ${dag}`} action="Apply" perform={perform} onClose={onClose}>
       <Field
@@ -35,7 +36,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
       <LimitFields form={form} onChange={setForm} keyExample="node.port.field" />
       <ObjectiveFields form={form} onChange={setForm} />
       <EditionField
-        traits={['dag']}
+        traits={mayRunShield ? ['dag', 'runs-shield'] : ['dag']}
         settings={form}
         before={getDocument().edition}
         onChange={(edition) => setForm({ ...form, edition })}

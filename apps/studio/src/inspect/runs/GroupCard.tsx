@@ -8,6 +8,7 @@ import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { ANSWER_ICONS } from '../../base/run/waits/answer-icons.tsx';
+import { adviceOn } from '../../base/text/concern-texts.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
@@ -22,7 +23,7 @@ import {
   type Row,
   whyLeftOut,
 } from './to-do-rows.ts';
-import { answerText, causeText, sharedCauseOf } from './to-do-texts.ts';
+import { answerText, causeText, concernOf, sharedCauseOf } from './to-do-texts.ts';
 import { FIRST_RUNS, Worklist } from './worklist.ts';
 import styles from './ToDo.module.css';
 
@@ -62,6 +63,11 @@ function About({ group, rows }: { readonly group: RunGroup; readonly rows: reado
   if (group.status === 'suspended') {
     const where = `${group.runs === 1 ? 'It waits' : 'They wait'} at ${group.node}.`;
     return [where, ...answersOf(open).map(answerText)].join(' ');
+  }
+  if (group.status === 'succeeded') {
+    const concern = rows[0] && concernOf(rows[0].run, group);
+    const where = group.node === undefined ? '' : `It happened in ${group.node}. `;
+    return `${where}${group.runs === 1 ? 'The run has' : 'The runs have'} succeeded. ${adviceOn(concern?.type)}`;
   }
   const failed = failureTimesOf(group, rows);
   const [first, last] = failed ?? ([group.from, group.to] as const);
@@ -197,7 +203,7 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
             </Button>
           )}
           {showsActions &&
-            isFailure &&
+            group.status !== 'suspended' &&
             open.length > 0 &&
             many({ type: 'dismiss' }, 'Dismiss', false)}
           {showsActions &&

@@ -30,6 +30,12 @@ const ANSWER_WORDS = {
   cancelled: [', and cancelled', undefined],
 } as const;
 
+const FACTS = {
+  suspended: ['Started', 'Time-out'],
+  failed: ['Started', 'Stays committed', 'Sent', 'Retries'],
+  succeeded: ['Started', 'Committed', 'Sent'],
+} as const;
+
 function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
   const { run, wait, outcome, answers, effects } = row;
   const showsActions = useShowsActions();
@@ -79,6 +85,7 @@ function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
 /** Why the last action, or *Retry*, does not take the row. The group says what holds for all its runs. */
 function noteOf(row: Row): string | undefined {
   if (row.outcome?.type === 'refused') return row.outcome.text;
+  if (row.run.status === 'succeeded') return undefined;
   if (!isOpen(row) || row.run.dag === undefined || row.run.deleted === true) return undefined;
   return row.wait === undefined ? whyLeftOut(row, { type: 'retry' }) : row.problem;
 }
@@ -101,15 +108,14 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
     0,
     isWait ? 5 : 2,
   );
-  const facts = isWait
-    ? ['Started', 'Time-out']
-    : ['Started', 'Stays committed', 'Sent', 'Retries'];
-  const factsOf = ({ run, wait, effects }: Row) => [
-    timeText(run.startedAt, now),
-    ...(wait === undefined
-      ? [committedText, sentText, retriesText].map((text) => effects && text(effects))
-      : [<TimeLeft key="left" wait={wait} />]),
-  ];
+  const facts = FACTS[group.status];
+  const factsOf = ({ run, wait, effects }: Row) =>
+    [
+      timeText(run.startedAt, now),
+      ...(wait === undefined
+        ? [committedText, sentText, retriesText].map((text) => effects && text(effects))
+        : [<TimeLeft key="left" wait={wait} />]),
+    ].slice(0, facts.length);
   const chosen = open.filter(({ isChosen }) => isChosen).length;
   return (
     <table className={styles['rows']} aria-label="Its runs, oldest first">

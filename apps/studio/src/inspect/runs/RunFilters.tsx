@@ -56,6 +56,7 @@ const statusChoices = [
     label: statusWords[id],
   })),
   { id: 'failed,cancelled', label: 'failed or cancelled' },
+  { id: 'failed,succeeded', label: 'failed or succeeded' },
 ];
 const yesOrNo = [
   { id: 'true', label: 'yes' },

@@ -31,8 +31,24 @@ const intervalOf = (list: RunGroupList | undefined): number =>
   (list ? list.suspended + list.failed + list.retried + list.dismissed + (list.hidden ?? 0) : 0) /
     20;
 
-function Headline({ list: { suspended, failed } }: { readonly list: RunGroupList }) {
-  if (suspended + failed === 0) return 'Nothing is left to do.';
+function Headline({ list }: { readonly list: RunGroupList }) {
+  const { suspended, failed, succeeded = 0 } = list;
+  if (suspended + failed + succeeded === 0) return 'Nothing is left to do.';
+  return (
+    <>
+      {suspended + failed > 0 && <WaitsAndFailures list={list} />}
+      {suspended + failed > 0 && succeeded > 0 && ' '}
+      {succeeded > 0 && (
+        <>
+          {countText(succeeded, 'run has', 'runs have')} succeeded, but{' '}
+          <span data-tone="danger">{succeeded === 1 ? 'needs' : 'need'} a look</span>.
+        </>
+      )}
+    </>
+  );
+}
+
+function WaitsAndFailures({ list: { suspended, failed } }: { readonly list: RunGroupList }) {
   const failures = suspended > 0 ? failed.toLocaleString('en') : countText(failed, 'run');
   return (
     <>
@@ -99,7 +115,7 @@ export function RunsScreen({ subject }: { readonly subject?: Subject }) {
   const needsPerson = !('group' in query) && query['hidden'] === undefined;
   const { value: list, problem } = useRequest(
     ['run groups', scope, needsPerson],
-    () => listRunGroups(backend, { ...scope, needsPerson, limit: GROUPS_MAX }),
+    () => listRunGroups(backend, { ...scope, needsPerson, with: 'succeeded', limit: GROUPS_MAX }),
     intervalOf,
   );
   // The view stays when its last filter is cleared, or its last run is settled.

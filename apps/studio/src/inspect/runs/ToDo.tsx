@@ -46,7 +46,7 @@ export function ToDo({
       ))}
       {shown.groups.length === 0 && (
         <p className={page['empty']}>
-          Runs that wait for an answer or have failed appear here, grouped by cause.
+          Runs that wait for an answer, have failed or need a look appear here, grouped by cause.
         </p>
       )}
       {list.omitted > 0 && (
@@ -71,7 +71,11 @@ export function ToDo({
           {settled.map((name) => (
             <Link
               key={name}
-              href={runsAddress({ ...(subject && { [subject.kind]: subject.name }), [name]: true })}
+              href={runsAddress({
+                ...(subject && { [subject.kind]: subject.name }),
+                [name]: true,
+                ...(name === 'dismissed' && { status: 'failed,succeeded' }),
+              })}
             >
               {list[name].toLocaleString('en')} {name}
             </Link>

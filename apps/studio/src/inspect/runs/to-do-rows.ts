@@ -10,6 +10,7 @@ import {
   type RunGroupList,
   type WaitAnswer,
 } from '@stormglass/contract';
+import { CANCELLATION_PENDING } from '../../base/text/concern-texts.ts';
 import { riskText } from './to-do-texts.ts';
 
 export type Action =
@@ -33,7 +34,7 @@ export type Outcome =
   /** The run is still to do. */
   | { readonly type: 'refused'; readonly text: string };
 
-/** A failed run, or one wait of a run. */
+/** A run that has ended, or one wait of a run. */
 export interface Row {
   readonly key: string;
   readonly run: InvocationStatus;
@@ -69,7 +70,7 @@ export function failureTimesOf(
 
 function rowsOf(group: RunGroup, run: InvocationStatus): readonly Row[] {
   const row = { key: run.invocation, run, isChosen: false, isGone: false };
-  if (group.status === 'failed') return [row];
+  if (group.status !== 'suspended') return [row];
   return (run.waits ?? [])
     .filter(({ node, prompt }) => groupNodeOf(node) === group.node && prompt === group.cause)
     .map((wait) => ({ ...row, key: `${run.invocation} ${wait.node}`, wait }));
@@ -116,11 +117,13 @@ export function whyLeftOut(
     return isOffered === false ? `Its wait has no answer “${action.label}”.` : problem;
   }
   if (action.type !== 'retry') return undefined;
+  if (run.status === 'succeeded') return 'It has succeeded.';
   if (run.dag === undefined && run.isAccepted !== true) return 'Its caller has had its answer.';
   if (run.deleted === true)
     return `Its ${run.dag === undefined ? 'function' : 'DAG'} has been deleted.`;
   if (run.handledBy !== undefined) return 'Its failure handler has undone its work.';
   if (run.error?.hasCommitted === true) return 'It has called cloud.commit().';
+  if (run.error?.cancellationPending === true) return CANCELLATION_PENDING;
   return effects !== undefined && retryAsksFirst(effects) ? riskText(effects) : problem;
 }
 

@@ -17,7 +17,7 @@ const CELL_LENGTH_MAX = 40;
 const MESSAGE_LENGTH_MAX = 300;
 
 export const causeText = ({ status, node, cause }: RunGroup): string =>
-  status === 'suspended' ? cause : `${node === undefined ? 'Failed' : `${node} failed`}: ${cause}`;
+  status !== 'failed' ? cause : `${node === undefined ? 'Failed' : `${node} failed`}: ${cause}`;
 
 /** The run's error in the form that the server groups by. */
 function messageOf({ error: problem }: InvocationStatus): string {
@@ -50,6 +50,10 @@ export function sharedCauseOf(
     .join(' ');
   return shared === cause && example !== cause ? { cause, example } : { cause: shared };
 }
+
+/** The reason why a succeeded run is in this group. */
+export const concernOf = ({ needsPerson }: InvocationStatus, { id }: RunGroup) =>
+  needsPerson?.find(({ group }) => group === id);
 
 export function answerText({ label, runs, mayRun }: WaitAnswer): string {
   const parts = [

@@ -102,6 +102,7 @@ export class Worklist {
           limit,
           cursor,
           needsPerson: this.#needsPerson,
+          ...(this.#group.status === 'succeeded' && { with: 'succeeded' }),
         });
         if (!page.ok) return this.state.setState({ problem: page.problem });
         invocations.push(...page.value.invocations);
