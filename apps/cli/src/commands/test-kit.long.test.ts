@@ -35,6 +35,7 @@ test('the test that init writes passes with nothing installed, also after npm in
 
 test.for([
   'apps/cli/kit-tests/folder.test.mjs',
+  'apps/cli/kit-tests/requests.test.mjs',
   'examples/order-approval/test/shop.test.mjs',
   'examples/chat-agent/test/chat.test.mjs',
 ])('%s passes on the Node that ran npm test, which may be Node 20', (file) => {

@@ -67,8 +67,8 @@ export interface TestFolderOptions {
   fetch?: (request: Request) => Response | Promise<Response>;
   /** The time at which the clock starts; by default the real one. */
   now?: Date | string | number;
-  /** With `false`, schedules and key triggers start nothing. */
-  triggers?: boolean;
+  /** The names of the triggers that start runs by themselves, or `false` for none. Endpoints always answer. */
+  triggers?: boolean | readonly string[];
   /** Takes each log line of each run. */
   log?: (level: string, text: string) => void;
 }
@@ -128,6 +128,10 @@ export interface TestFolder {
   /** No run of this function or DAG begins until `unhold`. Without a name, none at all. */
   hold(name?: string): Promise<void>;
   unhold(name?: string): Promise<void>;
+  /** Sends a request to an endpoint, as `fetch` would. A path such as `/orders` is enough. */
+  request(input: string | URL | Request, init?: RequestInit): Promise<Response>;
+  /** The secret of an API key that lists every endpoint of the folder. */
+  readonly apiKey: string;
   /** Moves the clock. All that falls due on the way happens at its time. */
   advance(ms: number): Promise<void>;
   /** The run as it is now. */

@@ -20,7 +20,8 @@ import { problemOf, schemaProblem } from '../http/problem-document.ts';
 export interface CodeOptions {
   readonly functions?: Readonly<Record<string, Callee>>;
   readonly env?: Readonly<Record<string, string>>;
-  readonly triggers?: boolean;
+  /** The triggers that may start runs by themselves. An endpoint only answers the test, so each stays. */
+  readonly triggers?: boolean | readonly string[];
 }
 
 const notBuilt = (): never => {
@@ -51,6 +52,26 @@ const withPythonPorts =
     return drafted.ok && !isHandler ? succeed({ ...drafted.value, parameters }) : drafted;
   };
 
+function chosenTriggers<Trigger extends { name: string; http?: unknown }>(
+  all: readonly Trigger[],
+  chosen: CodeOptions['triggers'],
+): Trigger[] {
+  if (typeof chosen === 'string')
+    throw new TypeError('testFolder: triggers is false, or a list of names.');
+  if (chosen !== false && !Array.isArray(chosen)) return [...all];
+  const names: readonly unknown[] = chosen === false ? [] : chosen;
+  const unknown = names.findIndex((name) => all.every((one) => one.name !== name));
+  if (unknown !== -1) {
+    const known = all.map(({ name }) => name).join(', ') || 'none';
+    throw new TypeError(
+      `testFolder: the folder has no trigger ${String(names[unknown])}. It has: ${known}.`,
+    );
+  }
+  return all.map((one) =>
+    one.http !== undefined || names.includes(one.name) ? one : { ...one, enabled: false },
+  );
+}
+
 export class FolderCode {
   readonly #folder: string;
   readonly #options: CodeOptions;
@@ -68,7 +89,7 @@ export class FolderCode {
 
   /** Throws where a deploy would be refused, with the file and the line. */
   async saveIn(server: MemoryServer): Promise<void> {
-    const { env, triggers, functions: mocks = {} } = this.#options;
+    const { env, functions: mocks = {} } = this.#options;
     this.#bundle.checkDeclarations({ withPackages: false });
     const sent: unknown = JSON.parse(this.#bundle.text);
     const parsed = bundleBody.safeParse(sent);
@@ -98,7 +119,8 @@ export class FolderCode {
         }),
       ),
     });
-    const body = { ...parsed.data, functions, enableTriggers: triggers !== false };
+    const triggers = chosenTriggers(parsed.data.triggers ?? [], this.#options.triggers);
+    const body = { ...parsed.data, functions, triggers, enableTriggers: true };
     const taken = await importer.take(body, { isDryRun: false, mayInstall: false, isDeploy: true });
     if (taken.ok) return;
     const problem = problemOf(taken.failure);

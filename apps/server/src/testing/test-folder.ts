@@ -27,9 +27,11 @@ import { connectOutbound } from '@stormglass/outbound/offline';
 import { alreadyResumed, type FetchService } from '@stormglass/runtime';
 import { splitTarget } from '../../../cli/src/commands/target.mjs';
 import { statusText } from '../api/routes/run-text.ts';
+import { BusyAdvance } from './busy-advance.ts';
 import { type CodeOptions, FolderCode } from './folder-code.ts';
 import { type MockFetch, mockOutbound, reportAssertion } from './mock-outbound.ts';
 import { type RunOptions, submitRun, type Values } from './submit-run.ts';
+import { TestEndpoints } from './test-endpoints.ts';
 
 // A test may replace the global one.
 const { setImmediate } = globalThis;
@@ -69,13 +71,29 @@ function refuseOthers(call: string, options: object, names: readonly string[]): 
     throw new TypeError(`${call} has no option ${other}. It has ${names.join(', ')}.`);
 }
 
+interface Parts {
+  readonly server: MemoryServer;
+  readonly clock: TestClock;
+  readonly seen: ReadonlyMap<string, Seen>;
+  readonly endpoints: TestEndpoints;
+  readonly busy: BusyAdvance;
+  readonly apiKey: string;
+}
+
 /** Each method resolves when every run has ended or is suspended. */
 class TestFolder {
+  /** The secret of an API key that lists every endpoint. */
+  readonly apiKey: string;
+  readonly #endpoints: TestEndpoints;
+  readonly #busy: BusyAdvance;
   readonly #server: MemoryServer;
   readonly #clock: TestClock;
   readonly #seen: ReadonlyMap<string, Seen>;
 
-  constructor(server: MemoryServer, clock: TestClock, seen: ReadonlyMap<string, Seen>) {
+  constructor({ server, clock, seen, endpoints, busy, apiKey }: Parts) {
+    this.apiKey = apiKey;
+    this.#endpoints = endpoints;
+    this.#busy = busy;
     this.#server = server;
     this.#clock = clock;
     this.#seen = seen;
@@ -88,6 +106,10 @@ class TestFolder {
   async run(name: string, values: Values = {}, options: RunOptions = {}): Promise<TestRun> {
     refuseOthers('run', options, ['mockResults', 'consistency']);
     return this.#runOf(submitRun(this.#server, name, values, options));
+  }
+
+  request(input: string | URL | Request, init?: RequestInit): Promise<Response> {
+    return this.#clock.settle(this.#endpoints.request(input, init));
   }
 
   async resume(run: RunOrId, node: string, value?: unknown): Promise<TestRun> {
@@ -135,7 +157,7 @@ class TestFolder {
   async advance(ms: number): Promise<void> {
     if (!Number.isFinite(ms) || ms < 0)
       throw new TypeError('advance takes a number of milliseconds, 0 or more.');
-    await this.#clock.settle(Promise.resolve(), ms);
+    await this.#busy.during(ms, this.#clock.settle(Promise.resolve(), ms));
   }
 
   async find(run: RunOrId): Promise<TestRun> {
@@ -220,7 +242,7 @@ async function writeKey({ cluster: { gateway } }: MemoryServer, key: string, giv
 
 /** The time of the next wait, schedule, expiry, alert or turn under a rate. */
 async function nextDueMs(
-  { invocations, triggers, failureTriggers }: MemoryServer,
+  { invocations, triggers, failureTriggers, holds }: MemoryServer,
   expiries: Set<number>,
   nowMs: number,
 ) {
@@ -228,6 +250,7 @@ async function nextDueMs(
   const waitMs = await invocations.accepted.timer.nextDueMs();
   const scheduled = triggers
     .all()
+    .filter(({ target }) => !holds.isOn(target))
     .flatMap((one) => triggers.detailOf(one, () => '').nextRunAt ?? []);
   return [...expiries, ...scheduled.map((time) => Date.parse(time))].reduce(
     (first, atMs) => Math.min(first, atMs),
@@ -239,7 +262,10 @@ async function start(folder: string, options: TestFolderOptions, clock: TestCloc
   const code = new FolderCode(folder, options, (error) => reportAssertion(error, clock));
   const secrets = secretsOf(options.secrets, false);
   const [seen, expiries] = [new Map<string, Seen>(), new Set<number>()];
+  const busy = new BusyAdvance(clock.nowMs);
   const onEvent = (event: RuntimeEvent): void => {
+    const begun = event.kind === 'invocation.started' && server.invocations.find(event.invocation);
+    if (begun) busy.onStarted(begun);
     if (event.kind === 'invocation.finished' && event.watched !== undefined) {
       const { invocation, watched } = event;
       seen.set(invocation, { calls: [], logs: [], ...seen.get(invocation), watched });
@@ -262,7 +288,7 @@ async function start(folder: string, options: TestFolderOptions, clock: TestCloc
   const readable = new Map(
     [...secrets].flatMap(([name, { value, isReadable }]) => (isReadable ? [[name, value]] : [])),
   );
-  const server = await startMemoryServer({
+  const server: MemoryServer = await startMemoryServer({
     clock,
     host,
     random: systemRandom(),
@@ -292,7 +318,10 @@ async function start(folder: string, options: TestFolderOptions, clock: TestCloc
   // Before the triggers, which would take them for changes.
   for (const [key, value] of Object.entries(options.keys ?? {})) await writeKey(server, key, value);
   await code.saveIn(server);
-  return new TestFolder(server, clock, seen);
+  const triggers = server.triggers.all().flatMap(({ name, http }) => (http ? name : []));
+  const { secret: apiKey } = accepted(await server.apiKeys.create({ triggers }));
+  const endpoints = new TestEndpoints(server, clock, secrets);
+  return new TestFolder({ server, clock, seen, endpoints, busy, apiKey });
 }
 
 export async function testFolder(

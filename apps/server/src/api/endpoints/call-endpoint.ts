@@ -26,7 +26,7 @@ import type { Content, ContentToRead } from '../../http/read-content.ts';
 import { inTraceOf, traceparentOf } from '../../http/traceparent.ts';
 import type { MachineTracing } from '../../adapters/telemetry/machine-tracing.ts';
 import { headersForFunction } from './credentials.ts';
-import { type Address, NOTHING_HERE } from './endpoint-address.ts';
+import { type TriggerAddress, NOTHING_HERE } from './endpoint-address.ts';
 import {
   digestOfRequest,
   identityOf,
@@ -67,7 +67,7 @@ import { submitStreamed } from './submit-streamed.ts';
 import { type Watches, watchOf } from './watches.ts';
 
 export interface CallDependencies {
-  readonly codec: BodyCodec;
+  readonly codec: Pick<BodyCodec, 'readContent'>;
   /** Whether a text is an API key's secret or the server's token. */
   readonly isCredential: (text: string) => boolean;
   /** `ENDPOINTS_URL`, if it is set. */
@@ -84,7 +84,7 @@ const HEAD_BYTES = 64 * 1024;
 
 function partsOf(
   { isCredential, statedUrl }: CallDependencies,
-  { prefix, path, parts, queryText, services }: Address,
+  { prefix, path, parts, queryText, services }: TriggerAddress,
   route: Route,
   { req: request }: ServerResponse,
 ): RequestParts {
@@ -148,7 +148,7 @@ function valuesOf(
 
 export async function callEndpoint(
   deps: CallDependencies,
-  address: Address,
+  address: TriggerAddress,
   route: Route,
   response: ServerResponse,
 ): Promise<void> {

@@ -1,14 +1,23 @@
 /**
  * Reads the address of a request to the endpoints' port: its space, and its path within that space.
  */
-import { decodeSegment, SPACES_SEGMENT, splitPath } from '@stormglass/control';
+import { type ControlCluster, decodeSegment, SPACES_SEGMENT, splitPath } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import type { Space } from '../../spaces/space.ts';
 import { isResumeLink, waitOfLink } from './link-address.ts';
 
-export interface Address {
-  readonly services: SpaceServices;
+/** The services that a request to a trigger needs. The test kit has them too. */
+export interface TriggerServices extends Pick<
+  SpaceServices,
+  'triggers' | 'apiKeys' | 'catalog' | 'invocations'
+> {
+  readonly cluster: ControlCluster & Pick<SpaceServices['cluster'], 'refusedRequests'>;
+  readonly secrets: Pick<SpaceServices['secrets'], 'opened' | 'placeholderOf' | 'hasPlaceholder'>;
+}
+
+export interface TriggerAddress {
+  readonly services: TriggerServices;
   /** Runs `work` while the space's data cannot be removed. Rejects if the space has been deleted. */
   readonly use: <T>(work: () => Promise<T>) => Promise<T>;
   /** `/s/{space}`, or empty for `main`. */
@@ -18,6 +27,10 @@ export interface Address {
   /** The decoded segments of `path`. */
   readonly parts: readonly string[];
   readonly queryText: string;
+}
+
+export interface Address extends TriggerAddress {
+  readonly services: SpaceServices;
 }
 
 export interface Spaces {
@@ -37,19 +50,25 @@ export const NOTHING_HERE = {
   detail: 'There is no endpoint at this address.',
 } as const;
 
-export function addressOf(url: string, spaces: Spaces): Result<Address> {
+/** The address as one of the space `main`, which has no prefix. */
+export function addressInMain<Services>(url: string, services: Services) {
   const target = url.startsWith('/') ? url : url.replace(ABSOLUTE, '');
   const queryAt = target.indexOf('?');
   const path = (queryAt < 0 ? target : target.slice(0, queryAt)) || '/';
   const queryText = queryAt < 0 ? '' : target.slice(queryAt + 1);
   if (!path.startsWith('/')) return fail(NOTHING_HERE);
-  const encoded = splitPath(path);
-  const parts = encoded.map(decodeSegment);
+  const parts = splitPath(path).map(decodeSegment);
   if (!parts.every((part) => part !== undefined))
     return fail({ type: 'invalid-request', detail: 'The percent-encoding of the path is broken.' });
+  return succeed({ services, use: runNow, prefix: '', path, parts, queryText });
+}
+
+export function addressOf(url: string, spaces: Spaces): Result<Address> {
+  const inMain = addressInMain(url, spaces.main);
+  if (!inMain.ok) return inMain;
+  const { path, parts, queryText } = inMain.value;
   const [first, name] = parts;
-  if (first !== SPACES_SEGMENT || name === undefined)
-    return succeed({ services: spaces.main, use: runNow, prefix: '', path, parts, queryText });
+  if (first !== SPACES_SEGMENT || name === undefined) return inMain;
   const rest = parts.slice(2);
   const isLink = isResumeLink({ parts: rest });
   const space = (isLink ? spaces.findById(name) : undefined) ?? spaces.find(name);
@@ -71,7 +90,7 @@ export function addressOf(url: string, spaces: Spaces): Result<Address> {
     });
   if (space === undefined || services === undefined || services === spaces.main)
     return fail(NOTHING_HERE);
-  const prefix = `/${encoded.slice(0, 2).join('/')}`;
+  const prefix = `/${splitPath(path).slice(0, 2).join('/')}`;
   return succeed({
     services,
     use: (work) => space.use(work),

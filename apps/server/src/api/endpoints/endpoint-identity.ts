@@ -17,7 +17,7 @@ import {
 import { digestOf } from '../../http/read-body.ts';
 import { type Content, keyOf } from '../../http/read-content.ts';
 import { apiKeySecretsIn } from './api-key-headers.ts';
-import type { Address } from './endpoint-address.ts';
+import type { TriggerAddress } from './endpoint-address.ts';
 import { type RequestParts, valueInHead } from './request-values.ts';
 import type { Route } from './route-table.ts';
 
@@ -42,7 +42,7 @@ export const keyHeaderOf = ({
   method === 'GET' || method === 'HEAD' ? undefined : headers['idempotency-key']?.toString();
 
 export interface KeyedRequest {
-  readonly address: Address;
+  readonly address: TriggerAddress;
   readonly route: Route;
   readonly request: Pick<IncomingMessage, 'method' | 'headers'>;
   readonly parts: RequestParts;

@@ -1,27 +1,25 @@
 /**
- * Answers the requests to the endpoints' port: finds the space and the trigger, and checks the caller. It
- * knows nothing of the API.
+ * Answers the requests to the endpoints' port: finds the space, and tells triggers, links and Lambda's
+ * calls apart. It knows nothing of the API.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isApiKeySecret, isReserved, LAMBDA_SEGMENT } from '@stormglass/control';
 import { StoreRefusal, type Timers } from '@stormglass/runtime';
 import { isSameSecret } from '../../class/access/secrets.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
-import { apiKeySecretsIn } from './api-key-headers.ts';
-import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
-import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';
+import { answerTrigger, pathsAt } from './answer-trigger.ts';
+import type { CallDependencies } from './call-endpoint.ts';
 import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
 import { keyHeaderOf } from './endpoint-identity.ts';
-import { takesSubPaths } from './handler-rules.ts';
 import {
   answerLambda,
   isLambdaForMachine,
   refuseLambdaWithoutSpace,
 } from './lambda/lambda-invoke.ts';
-import { onRefusal, refuse, refuseRequest } from './respond.ts';
+import { refuse, refuseRequest } from './respond.ts';
 import { isResumeLink } from './link-address.ts';
 import { answerResumeLink } from './resume-link.ts';
-import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
+import { type Route, routeFor } from './route-table.ts';
 import { Watches } from './watches.ts';
 
 type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
@@ -37,18 +35,7 @@ export interface EndpointsAppOptions {
   readonly onBug: (error: unknown) => void;
 }
 
-const NEEDS_KEY =
-  'This endpoint needs an API key that lists it, as "Authorization: Bearer <secret>" or in X-Api-Key.';
-
 const isLambda = ({ parts }: Address): boolean => isReserved(parts) && parts[0] === LAMBDA_SEGMENT;
-
-function pathsAt({ services: { triggers }, parts }: Address): readonly Routes[] {
-  if (isReserved(parts)) return [];
-  return matchPaths(triggers.all(), parts, (trigger) => {
-    const open = triggers.portsOf(trigger);
-    return open.ok && open.value.ports.some(({ eventOf }) => eventOf && takesSubPaths(eventOf));
-  });
-}
 
 /** The controller has the queue and the runs that wait, and counts limits. */
 function needsController(
@@ -58,33 +45,6 @@ function needsController(
   if (route?.http.async === true) return true;
   const open = route && triggers.portsOf(route.trigger);
   return open?.ok === true && catalog.needsController(open.value.target);
-}
-
-/** For a request whose method no endpoint of the path has. */
-function refuseMethod(paths: readonly Routes[], response: ServerResponse): void {
-  const { method, headers } = response.req;
-  const routes = enabledRoutesOf(paths);
-  const withCors = routes.find((route) => allowsOrigin(route, headers.origin));
-  if (withCors !== undefined) setCorsHeaders(withCors, response);
-  const methods = routes.flatMap(({ http }) =>
-    http.method === 'GET' ? ['GET', 'HEAD'] : http.method,
-  );
-  const allow = [...new Set(methods)];
-  if (allow.length === 0) {
-    refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
-    return;
-  }
-  response.setHeader('allow', allow.join(', '));
-  const detail = `This address takes ${allow.join(', ')}, not ${method}.`;
-  refuse(response, 'method-not-allowed', detail, { allow });
-}
-
-/**
- * The route with `cors` that answers a preflight. A browser then refuses a method that is not the route's.
- */
-function preflightRoute(paths: readonly Routes[], method: string): Route | undefined {
-  const route = routeFor(paths, method) ?? enabledRoutesOf(paths).find(({ origins }) => origins);
-  return route?.origins === undefined ? undefined : route;
 }
 
 export class EndpointsApp {
@@ -150,44 +110,6 @@ export class EndpointsApp {
     } else if (isLambda(address.value)) await answerLambda(this.#options, address.value, response);
     else if (isResumeLink(address.value))
       await answerResumeLink(this.#options, address.value, response);
-    else {
-      const route = this.#admit(address.value, request, response);
-      if (route !== undefined) await callEndpoint(this.#calls, address.value, route, response);
-    }
-  }
-
-  /** The route that the request may call. Without one, the request has been answered. */
-  #admit(address: Address, request: IncomingMessage, response: ServerResponse): Route | undefined {
-    const paths = pathsAt(address);
-    const asked = preflightMethodOf(request);
-    const withCors = asked === undefined ? undefined : preflightRoute(paths, asked);
-    if (asked !== undefined && withCors !== undefined) {
-      const own = withCors.http.method;
-      answerPreflight(withCors, own === 'ANY' ? asked : own, response);
-      return undefined;
-    }
-    const route = routeFor(paths, request.method ?? '');
-    const meant = route ?? enabledRoutesOf(paths)[0];
-    if (meant !== undefined) {
-      const { refusedRequests, space } = address.services.cluster;
-      onRefusal(response, (reason) =>
-        refusedRequests.add(space, meant.trigger.name, reason, this.#options.nowMs()),
-      );
-    }
-    if (route === undefined) {
-      refuseMethod(paths, response);
-      return undefined;
-    }
-    const { trigger, http } = route;
-    setCorsHeaders(route, response);
-    if (!trigger.enabled) refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
-    else if (
-      http.auth === 'none' ||
-      address.services.apiKeys.keyForTrigger(apiKeySecretsIn(request.headers), trigger) !==
-        undefined
-    )
-      return route;
-    else refuse(response.setHeader('www-authenticate', 'Bearer'), 'unauthorized', NEEDS_KEY);
-    return undefined;
+    else await answerTrigger(this.#calls, address.value, response);
   }
 }

@@ -3,10 +3,10 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Transform } from 'node:stream';
-import { createBrotliDecompress, createUnzip, createZstdDecompress } from 'node:zlib';
-import { boundReached, boundsOf } from '@stormglass/control';
+// The test kit may run on Node 20, which has no export for zstd.
+import zlib from 'node:zlib';
+import { boundReached, boundsOf, type ControlCluster } from '@stormglass/control';
 import { fail, type Failure, type Result, succeed, totalLength } from '@stormglass/core';
-import type { Cluster } from '../../adapters/cluster/cluster.ts';
 import {
   type BodyLimit,
   DISCARDED_BYTES_MAX,
@@ -23,11 +23,11 @@ const TOO_LARGE: Failure = {
 };
 
 const DECOMPRESSORS: ReadonlyMap<string, () => Transform> = new Map<string, () => Transform>([
-  ['gzip', createUnzip],
-  ['x-gzip', createUnzip],
-  ['deflate', createUnzip],
-  ['br', createBrotliDecompress],
-  ['zstd', createZstdDecompress],
+  ['gzip', zlib.createUnzip],
+  ['x-gzip', zlib.createUnzip],
+  ['deflate', zlib.createUnzip],
+  ['br', zlib.createBrotliDecompress],
+  ['zstd', zlib.createZstdDecompress],
 ]);
 /** Registered codings that change the bytes, and that cannot be undone here. */
 const OTHER_CODINGS = /^(?:(?:x-)?compress|dcb|dcz|exi|pack200-gzip|aes128gcm)$/u;
@@ -69,7 +69,7 @@ async function receiveCompressed(
 /** The rest of a body that is too large is read and dropped, so that its sender can read the refusal. */
 export function receiveBody(
   response: ServerResponse,
-  cluster: Cluster,
+  cluster: Pick<ControlCluster, 'space'>,
   { isSigned = false } = {},
 ): Result<Buffer> | Promise<Result<Buffer>> {
   const { req: request } = response;

@@ -5,11 +5,13 @@
 import querystring from 'node:querystring';
 import type { Unrecorded } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
-import type { Secrets } from '@stormglass/outbound';
 import type { Content } from '../../http/read-content.ts';
 import { cookiesOf, CREDENTIAL_NAME } from './credentials.ts';
+import type { TriggerServices } from './endpoint-address.ts';
 import type { RequestParts } from './request-values.ts';
 import type { Route } from './route-table.ts';
+
+type Secrets = TriggerServices['secrets'];
 
 /** The history masks these headers, and the cookies. */
 const MASKED_HEADERS = ['authorization', 'proxy-authorization', 'x-api-key'];

@@ -6,13 +6,13 @@
 import { type BoundRequest, type InvocationService, within } from '@stormglass/control';
 import { fail, type Failure, type Result } from '@stormglass/core';
 import { DELIVERY_PART, type RequestIdentity, type Timers } from '@stormglass/runtime';
-import type { Address } from './endpoint-address.ts';
+import type { TriggerAddress } from './endpoint-address.ts';
 import { isSuccess } from './respond.ts';
 
 type Submit = InvocationService['submit'];
 
 interface Delivery {
-  readonly address: Address;
+  readonly address: TriggerAddress;
   readonly timers: Pick<Timers, 'after'>;
   /** A digest of the whole request. */
   readonly digestOf: () => string;

@@ -6,14 +6,14 @@ import type { ServerResponse } from 'node:http';
 import type { BoundRequest, InvocationService } from '@stormglass/control';
 import { type Failure, type Result, succeed } from '@stormglass/core';
 import type { RequestIdentity, Timers } from '@stormglass/runtime';
-import type { Address } from './endpoint-address.ts';
+import type { TriggerAddress } from './endpoint-address.ts';
 import type { Route } from './route-table.ts';
 import { StreamedResponse } from './streamed-response.ts';
 
 type Submit = InvocationService['submit'];
 
 interface Caller {
-  readonly address: Address;
+  readonly address: TriggerAddress;
   readonly route: Route;
   readonly response: ServerResponse;
   readonly timers: Pick<Timers, 'after'>;

@@ -7,8 +7,8 @@ import type { Usage } from '@stormglass/contract';
 import { outputOf, type Submission } from '@stormglass/control';
 import { type Failure, MAIN_SPACE, SPACE_LIMITS, spaceFull } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
-import type { SpaceServices } from '../../spaces/space-services.ts';
 import { apiKeySecretsIn } from './api-key-headers.ts';
+import type { TriggerServices } from './endpoint-address.ts';
 import { refuse } from './respond.ts';
 import type { Route } from './route-table.ts';
 import { EVENT_STREAM_HEADERS } from './server-sent-events.ts';
@@ -43,7 +43,7 @@ interface SpaceWatches {
 }
 
 function isAllowed(
-  { triggers, apiKeys, invocations }: SpaceServices,
+  { triggers, apiKeys, invocations }: TriggerServices,
   { trigger, http }: Route,
   { req: request }: ServerResponse,
 ): boolean {
@@ -55,7 +55,7 @@ function isAllowed(
 
 export class Watches {
   readonly #timers: Pick<Timers, 'after'>;
-  readonly #spaces = new Map<SpaceServices, SpaceWatches>();
+  readonly #spaces = new Map<TriggerServices, SpaceWatches>();
   #size = 0;
   #isStopped = false;
 
@@ -71,7 +71,7 @@ export class Watches {
     return { used: this.#size, limit: CONNECTIONS_MAX };
   }
 
-  open(services: SpaceServices, route: Route, response: ServerResponse, watch: Watch): void {
+  open(services: TriggerServices, route: Route, response: ServerResponse, watch: Watch): void {
     if (response.headersSent || response.destroyed) return;
     const { invocation, keys } = watch;
     response.setHeader('x-invocation-id', invocation);
@@ -105,14 +105,14 @@ export class Watches {
     for (const { connections } of this.#spaces.values()) endDisallowed(connections);
   }
 
-  #refusalOf(services: SpaceServices): Failure | undefined {
+  #refusalOf(services: TriggerServices): Failure | undefined {
     const ofSpace = this.#spaces.get(services)?.connections.size ?? 0;
     if (services.cluster.space !== MAIN_SPACE && ofSpace >= SPACE_LIMITS.watches)
       return spaceFull('watches');
     return this.#size >= CONNECTIONS_MAX ? MACHINE_FULL : undefined;
   }
 
-  #watchesOf(services: SpaceServices): SpaceWatches {
+  #watchesOf(services: TriggerServices): SpaceWatches {
     const known = this.#spaces.get(services);
     if (known !== undefined) return known;
     const connections: SpaceWatches['connections'] = new Map();
