@@ -27,7 +27,6 @@ import type { RunRecorder } from '../ports/run-history.ts';
 import type { SegmentFacts } from '../ports/segment-facts.ts';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
-import { accountOf } from '../responses/keyed-records.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Schedulers } from './assigner.ts';
@@ -57,6 +56,7 @@ import type { Holds } from './holds.ts';
 import { missingKeyText } from './limit-keys.ts';
 import { type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
+import { accountOf } from './keyed-account.ts';
 import { OwnAnswers } from './own-answers.ts';
 import {
   hasSavedCancellation,
