@@ -3,11 +3,11 @@
  */
 import type { ApiClient } from '../harness/api-client.ts';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable, type Entry } from '../report/comparison.ts';
-import { figure, REDIS_CAVEAT, REDIS_LACKS, whereas } from '../report/wording.ts';
+import { figure, REDIS_CAVEAT } from '../report/wording.ts';
 import { exampleSource } from '../contestants/functions/examples.ts';
 import { gather } from '../contestants/functions/stateful.ts';
 import type { Contestant } from '../harness/measure.ts';
@@ -90,27 +90,19 @@ function gathering(name: string, api: ApiClient): Contestant {
   return { name, call };
 }
 
-function conclusionOf(bars: readonly Bar[]): Pick<Result, 'finding' | 'tables'> {
+function tableOf(bars: readonly Bar[]): Table {
   const entryOf = (name: string): Entry => ({
     name,
     value: Number(bars.find((bar) => bar.name === name)?.median),
   });
   const [pushSum, keys] = [entryOf(GOSSIP), entryOf(KEYS)];
   const redis = [entryOf(REDIS)].filter(({ value }) => !Number.isNaN(value));
-  const overRedis = redis.map(
-    ({ value }) => `gathering over Redis, with ${REDIS_LACKS}, takes ${figure(value)} ms`,
-  );
   const cases = [
     { ...pushSum, beside: [keys] },
+    { ...entryOf(MEETING), beside: [] },
     { ...keys, beside: redis },
   ];
-  return {
-    finding:
-      `Ten functions learn the mean of their values in ${figure(pushSum.value)} ms by gossip, and in ` +
-      `${figure(keys.value)} ms by gathering them through keys${whereas(overRedis)}. ` +
-      `Starting the members and exchanging addresses takes ${figure(entryOf(MEETING).value)} ms of the gossip's time.`,
-    tables: [comparisonTable('Median ms', cases)],
-  };
+  return comparisonTable('Median ms', cases);
 }
 
 async function run(context: Context): Promise<Result> {
@@ -141,7 +133,7 @@ async function run(context: Context): Promise<Result> {
       `studio's example, sends messages until all are within ${100 * TOLERANCE} %: ` +
       `${Math.min(...rounds)} to ${Math.max(...rounds)} rounds with ${SEEDS} seeds. To gather, each writes ` +
       'its value, and polls for the others every millisecond. One client.',
-    ...conclusionOf(bars),
+    tables: [tableOf(bars)],
     caveat: REDIS_CAVEAT,
     plots: [{ kind: 'bars', title: 'Until all ten know the mean', unit: 'ms', bars }],
     differences: [

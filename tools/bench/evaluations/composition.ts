@@ -122,10 +122,6 @@ function takes(
   return `${figure(own)} ms${whereas(others)}`;
 }
 
-export const compositionFinding = (bars: readonly Bar[]): string =>
-  `A call of two chained functions takes ${takes(bars, OWN, 'takes', WORKERD, BARE)}. ` +
-  `With both results on disk it takes ${takes(bars, OWN_DURABLE, 'take', OBJECTS)}.`;
-
 /** Opens with a verdict only if both cases have the same one beside their peers. */
 export function compositionHeadline(bars: readonly Bar[]): string {
   const verdictBeside = (name: string, peer: string): string | undefined => {
@@ -180,7 +176,6 @@ export const composition: Evaluation = {
     const plot = await measureCompositions(context);
     return {
       workload: 'One client calls square(increment(x)) over HTTP, and waits for each answer.',
-      finding: compositionFinding(plot.bars),
       headline: compositionHeadline(plot.bars),
       tables: [compositionTable(plot.bars)],
       caveat: REDIS_CAVEAT,

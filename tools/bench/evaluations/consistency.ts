@@ -118,12 +118,6 @@ async function measureLatencies(context: Context, measured: number): Promise<Bar
   return [...turns].map(([{ name }, durations]) => barOf(name, durations.flat()));
 }
 
-/** The time at `lww`, which is the first bar, and at the slowest of the stronger levels. */
-function costOf([lww, ...stronger]: readonly Bar[], field: 'median' | 'p99'): string {
-  const most = Math.max(...stronger.map((bar) => Number(bar[field])));
-  return `${figure(Number(lww?.[field]))} ms at lww, and at most ${figure(most)} ms at a stronger level`;
-}
-
 const tableOf = (bars: readonly Bar[]): Table => ({
   head: ['Case', 'Median ms', 'Ratio to lww', 'p99 ms', 'Ratio to lww'],
   rows: bars.map((bar) => [
@@ -146,11 +140,6 @@ async function run(context: Context): Promise<Result> {
     workload:
       `${clients} clients run ${dags} random chains of 2 to 5 functions, ${figure(timed)} runs at each level. ` +
       `Each function reads one or two of ${figure(keys)} keys (zipf ${zipf}), and the last writes one that was read.`,
-    finding:
-      `A typical run of a short chain takes ${costOf(bars, 'median')} of consistency. ` +
-      `The 99th percentile is ${costOf(bars, 'p99')}. ` +
-      `In the simulator, ${forbidden.causal} of ${figure(simulated.executions)} runs at lww show an anomaly that ` +
-      `causal forbids, and ${forbidden['repeatable-read']} one that repeatable-read forbids.`,
     tables: [tableOf(bars)],
     plots: [
       { kind: 'bars', title: 'One run of a chain, on a real server', unit: 'ms', bars },

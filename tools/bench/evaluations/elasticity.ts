@@ -5,9 +5,9 @@ import { availableParallelism } from 'node:os';
 import { comparePolicies, MINUTES, phases } from './simulated/policies/compare-policies.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../../launch/find-postgres.mjs';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import { sources } from './sources.ts';
-import { figure, listOf } from '../report/wording.ts';
+import { figure } from '../report/wording.ts';
 import {
   CALL_MS,
   type LoadStep,
@@ -33,7 +33,7 @@ const failuresOf = (seconds: readonly Second[]): number =>
   sumOf(seconds, (second) => second.offered - goodputOf(second));
 
 /** Throws unless the cluster has grown under the high load. */
-export function elasticityFinding({ capacity, seconds }: LoadStep, busySeconds: number): string {
+export function elasticityTable({ capacity, seconds }: LoadStep, busySeconds: number): Table {
   const busy = seconds.filter(({ at }) => at >= 0 && at < busySeconds);
   const counts = busy.flatMap(({ at, scaling }) => (scaling ? [{ at, ...scaling }] : []));
   const first = counts[0]?.machines ?? 1;
@@ -49,17 +49,20 @@ export function elasticityFinding({ capacity, seconds }: LoadStep, busySeconds: 
   const settled = busy.slice(-SETTLED_SECONDS);
   const waitsMs = settled.flatMap((second) => second.waitsMs).toSorted((a, b) => a - b);
   const p99 = quantile(waitsMs, 0.99);
-  const isMet = p99 <= OBJECTIVE_MS && failuresOf(settled) === 0;
-  return (
-    `When the load rises to ${LOADS.busy} times what a machine can take, the cluster grows by itself from ${first} to ${most} machines within ${reached(most)}, ` +
-    `and ${figure(failuresOf(busy))} of ${figure(sumOf(busy, ({ offered }) => offered))} calls are refused or take over ${TIMEOUT_MS / 1_000} s. ` +
-    `One machine takes ${figure(capacity)} calls a second. ` +
-    (reached(most) === reached(first + 1)
-      ? ''
-      : `The first new one came after ${reached(first + 1)}. `) +
-    `In the last ${settled.length} s of the high load the cluster answered ${figure(sumOf(settled, goodputOf) / settled.length)} of ${busy[0]?.offered} calls a second, ` +
-    `with a p99 of ${figure(p99)} ms: the objective was ${isMet ? 'met' : 'still missed'}. No acknowledged addition was lost.`
-  );
+  const shareOf = (some: readonly Second[]): string =>
+    `${figure(failuresOf(some))} of ${figure(sumOf(some, ({ offered }) => offered))}`;
+  return {
+    head: ['Real machines', 'Figure'],
+    rows: [
+      ['Calls a second that one machine takes', figure(capacity)],
+      ['Machines under the high load', `${first} to ${most}`],
+      ['The first new one came after', reached(first + 1)],
+      ['The last came after', reached(most)],
+      [`Calls that were refused or took over ${TIMEOUT_MS / 1_000} s`, shareOf(busy)],
+      [`The same in the last ${settled.length} s of the high load`, shareOf(settled)],
+      ['p99 in those seconds', `${figure(p99)} ms`],
+    ],
+  };
 }
 
 function plotsOf({ capacity, seconds }: LoadStep): LinesPlot[] {
@@ -115,7 +118,7 @@ async function measureMachines(context: Context): Promise<Result> {
       `Real: cluster local with 1 to ${MACHINES_MAX} machines of one worker each. A call holds its worker for ${CALL_MS} ms, and adds to ` +
       `a durable counter. The load steps from ${LOADS.calm} to ${LOADS.busy} times the measured capacity of one machine, for ${times.busySeconds} s. ` +
       `The objective is a p99 of ${OBJECTIVE_MS} ms, and goodput is the calls that are answered within ${TIMEOUT_MS / 1_000} s, by the second in which they were sent.`,
-    finding: elasticityFinding(step, times.busySeconds),
+    tables: [elasticityTable(step, times.busySeconds)],
     plots: plotsOf(step),
     differences: [
       `The machines, a PostgreSQL without a standby and the client share ${availableParallelism()} cores, so a call loops by the clock, as if its machine had a core of its own. That shows the decision, the start of machines and the hand-over of keys under load. It does not show that a cluster computes more.`,
@@ -129,15 +132,14 @@ function simulatePolicies(): Result {
     ...one,
     name: one.policy === 'published' ? "the papers' rules" : one.policy,
   }));
-  const outcomes = runs
+  const rows = runs
     .slice(0, 2)
-    .map(
-      ({ name, held, machineHours }) =>
-        `${figure(100 * held)} % of the time with ${name} (${figure(machineHours)} machine hours)`,
-    );
+    .map(({ name, held, machineHours }) => [name, `${figure(100 * held)} %`, figure(machineHours)]);
   return {
     workload: `Simulated: ${MINUTES} minutes of changing load, skew and failures, as in npm run simulate -- --policy.`,
-    finding: `In a simulation of changing load, the latency objective holds for ${listOf(outcomes)}.`,
+    tables: [
+      { head: ['Simulated policy', 'Time in which the objective holds', 'Machine hours'], rows },
+    ],
     plots: [
       {
         kind: 'lines',
@@ -175,7 +177,7 @@ async function run(context: Context): Promise<Result> {
   const parts = [...(hasPostgres ? [await measureMachines(context)] : []), simulatePolicies()];
   return {
     workload: parts.map(({ workload }) => workload).join(' '),
-    finding: parts.map(({ finding }) => finding).join(' '),
+    tables: parts.flatMap(({ tables = [] }) => tables),
     plots: parts.flatMap(({ plots }) => plots),
     differences: parts.flatMap(({ differences }) => differences),
   };

@@ -14,7 +14,6 @@ import { runEvaluation } from './run-evaluation.ts';
 
 const result: Result = {
   workload: 'A workload.',
-  finding: 'It costs $& more.',
   differences: ['Redis <keeps> nothing.'],
   tables: [{ head: ['Case', 'Ratio'], rows: [['<keeps>', '0.31']] }],
   plots: [
@@ -125,18 +124,19 @@ test('the page draws each kind of plot, names what failed or is missing, and loa
   expect(page).not.toMatch(/NaN|<keeps>|<script|src=|href="[^#]/u);
 });
 
-test("the manual takes a whole run's results in place of the old ones, and refuses a part", async () => {
+test("the manual takes a whole run's figures in place of the old ones, keeps its conclusions, and refuses a part", async () => {
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-manual-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = join(folder, 'results/page');
   await mkdir(join(folder, 'results'));
-  await writeFile(file, 'Before\n<!-- results -->\nOutdated\n<!-- end of results -->\nAfter');
+  const before = '## good\n\n**Result.** It costs $& more,\nin two lines.\n\nOutdated';
+  await writeFile(file, `Before\n<!-- results -->\n${before}\n<!-- end of results -->\nAfter`);
   const report = await reportOf([bad, good]);
   await expect(updateManual(file, report, [bad, good])).rejects.toThrow('no result for bad');
   await updateManual(file, report, [good]);
   const page = await readFile(file, 'utf8');
   expect(page).toMatch(
-    /^Before.*A quick run.*It costs \$& more.*good-3\.svg.*Dask is left out.*After$/su,
+    /^Before.*A quick run.*It costs \$& more,\nin two lines.*good-3\.svg.*Dask is left out.*After$/su,
   );
   expect(page).toMatch(/## good\n\n\*\*Result\.\*\* It costs.*\| 0\.31 \|.*one refusal with 503/su);
   expect(page).toMatch(/The first 1,000 calls \| Mean ms.*\| warmed \|.*take turns: 2,000 calls/su);
@@ -154,7 +154,7 @@ test('a part of a run replaces only its sections, plots and headlines', async ()
   const saying = (name: string, text: string, plots: number) =>
     evaluationOf(name, async () => ({
       ...result,
-      finding: text,
+      workload: text,
       headline: text,
       isInReadme: name === 'b',
       plots: result.plots.slice(0, plots),

@@ -7,26 +7,12 @@ import { barOf, type Context } from '../harness/context.ts';
 import type { Evaluation, Table } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import {
-  ABSENT,
-  figure,
-  listOf,
-  ratio,
-  REDIS_CAVEAT,
-  REDIS_LACKS,
-  verdictOf,
-} from '../report/wording.ts';
+import { ABSENT, figure, ratio, REDIS_CAVEAT } from '../report/wording.ts';
 import { timeBatch } from '../harness/measure.ts';
 import { readMetric } from '../harness/metrics.ts';
 import { environmentFor } from '../harness/programs.ts';
 import { WARM_UP_CALLS } from '../harness/warm-up.ts';
-import {
-  DELAYED_REDIS,
-  delayText,
-  LOCAL_REDIS,
-  NETWORK_DELAY_MS,
-  startDelayedRedis,
-} from './delayed-redis.ts';
+import { DELAYED_REDIS, delayText, LOCAL_REDIS, startDelayedRedis } from './delayed-redis.ts';
 import { sumArrays } from '../contestants/functions/sum-arrays.ts';
 
 const ARRAYS = 10;
@@ -100,41 +86,6 @@ async function startRival(context: Context): Promise<{ api: ApiClient; redis: Re
 
 const msOf = (bars: readonly Bar[], name: string, size: string | undefined): number =>
   Number(bars.find((bar) => bar.name === name && bar.group === size)?.median);
-
-export function localityFinding(bars: readonly Bar[]): string {
-  const compare = (opening: string, name: string, rival: string): string[] => {
-    const compared = bars.filter(
-      (bar) => bar.name === name && !Number.isNaN(msOf(bars, rival, bar.group)),
-    );
-    const byVerdict = Map.groupBy(compared, ({ group, median }) =>
-      verdictOf(median, msOf(bars, rival, group)),
-    );
-    const clauses = [...byVerdict].map(([verdict, some]) =>
-      some.length > 1 && byVerdict.size === 1
-        ? `${verdict} at every size`
-        : `${verdict} at ${listOf(some.map(({ group }) => group ?? ''))}`,
-    );
-    if (clauses.length > 1) clauses.push(`and ${clauses.pop()}`);
-    return clauses.length === 0 ? [] : [`${opening} ${clauses.join(', ')}.`];
-  };
-  const subject = 'a function that finds its data in the cache is';
-  const besideLocal = compare(
-    `Beside reading from a local Redis, with ${REDIS_LACKS}, ${subject}`,
-    HOT,
-    LOCAL_REDIS,
-  );
-  if (besideLocal.length === 0)
-    return compare(`Beside reading from storage, ${subject}`, HOT, COLD).join(' ');
-  return [
-    ...besideLocal,
-    ...compare(
-      `Beside a Redis with ${NETWORK_DELAY_MS} ms of added delay, it is`,
-      HOT,
-      DELAYED_REDIS,
-    ),
-    ...compare('With a cold cache and beside the local Redis, it is', COLD, LOCAL_REDIS),
-  ].join(' ');
-}
 
 export function localityTables(bars: readonly Bar[]): Table[] {
   const groups = [...new Set(bars.map(({ group }) => group ?? ''))];
@@ -238,7 +189,6 @@ export const locality: Evaluation = {
         'One client calls a function that adds every byte of ten random arrays; the sizes are their totals. ' +
         'Hot calls read the same keys again. Each cold call reads new keys, which were just written to storage and are in no cache. ' +
         `The run made ${figure(coldReads)} cold reads; the caches counted ${await reads('miss')} misses and ${await reads('hit')} hits.`,
-      finding: localityFinding(bars),
       tables: localityTables(bars),
       caveat: REDIS_CAVEAT,
       plots: [{ kind: 'bars', title: 'Sum of ten arrays, one client', unit: 'ms', bars }],

@@ -2,7 +2,7 @@
 import { churn } from '../contestants/functions/churn.ts';
 import { waitUntil } from '../harness/child-server.ts';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import { quantile } from '../harness/measure.ts';
 import {
   atRate,
@@ -132,29 +132,22 @@ async function offer(
 }
 
 /** Quotes the load at which Stormglass fares worst. */
-export function overloadConclusion(
-  steps: readonly Step[],
-  capacity: number,
-): Pick<Result, 'finding' | 'tables'> {
+export function overloadTables(steps: readonly Step[], capacity: number): Table[] {
   const [worst] = steps
     .filter(({ name, times }) => name === OWN && times > 1)
     .toSorted((a, b) => a.goodput - b.goodput);
   if (worst === undefined) throw new Error(`${OWN} was not measured`);
-  const slowest = (name: string): string =>
-    `${figure(Math.max(...steps.filter((step) => step.name === name).map((step) => step.slowestMs)) / 1_000)} s`;
-  const failing = [...Map.groupBy(steps, ({ name }) => name)].flatMap(([name, own]) => {
-    const errors = own.reduce((sum, step) => sum + step.errors, 0);
-    return errors === 0 ? [] : [` "${name}" failed ${figure(errors)} calls with errors.`];
-  });
-  const finding =
-    `An overloaded server answers at least ${percent(worst.goodput / capacity)} as many calls in time as it can run, which here is ${figure(capacity)} a second. ` +
-    `Stormglass takes the start of an overload for a burst, so its slowest answer took ${slowest(OWN)}` +
-    (steps.some(({ name }) => name === BOUNDED)
-      ? `, and that of Fastify with a bounded queue ${slowest(BOUNDED)}.`
-      : '.') +
-    failing.join('');
+  const overAllLoads = [...Map.groupBy(steps, ({ name }) => name)]
+    .map(([name, own]) => ({
+      name,
+      slowestMs: Math.max(...own.map(({ slowestMs }) => slowestMs)),
+      errors: own.reduce((sum, { errors }) => sum + errors, 0),
+    }))
+    // An unbounded queue makes calls wait for as long as the load lasts.
+    .filter(({ name, errors }) => name === OWN || name === BOUNDED || errors > 0)
+    .map(({ name, slowestMs, errors }) => [name, figure(slowestMs / 1_000), figure(errors)]);
   const head = [
-    `At ${worst.times} times the capacity, Stormglass's worst load`,
+    `At ${worst.times} times the capacity of ${figure(capacity)} calls a second, Stormglass's worst load`,
     'Goodput ÷ capacity',
     'Median s',
     'Refused',
@@ -167,7 +160,10 @@ export function overloadConclusion(
       medianMs === undefined ? ABSENT : figure(medianMs / 1_000),
       percent(refusedPercent / 100),
     ]);
-  return { finding, tables: [{ head, rows }] };
+  return [
+    { head, rows },
+    { head: ['Over all loads', 'Slowest answer, s', 'Errors'], rows: overAllLoads },
+  ];
 }
 
 function plotOf(
@@ -238,7 +234,7 @@ async function run(context: Context): Promise<Result> {
     workload:
       `Calls of a function that computes for about ${Math.round((WORKERS * 1_000) / capacity)} ms arrive at a fixed rate, whatever the answers do. Each server has ${WORKERS} workers, and a warm-up of ${WARM_UP_CALLS} calls. ` +
       `Goodput counts the answers that take at most ${IN_TIME_MS / 1_000} s. Each load begins with empty queues, and its last ${JUDGED_MS / 1_000} s are measured.`,
-    ...overloadConclusion(steps, capacity),
+    tables: overloadTables(steps, capacity),
     plots: [
       plotOf(
         steps,

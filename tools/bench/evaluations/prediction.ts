@@ -4,26 +4,18 @@
 import { deepStrictEqual } from 'node:assert/strict';
 import type { ApiClient } from '../harness/api-client.ts';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable } from '../report/comparison.ts';
-import { figure, whereas } from '../report/wording.ts';
 import type { Contestant } from '../harness/measure.ts';
 import { ONE_PROCESS, openRealModel, openSyntheticModel } from './prediction-models.ts';
 
 const WARM_UP_PREDICTIONS = 12;
 
-function conclusionOf([own, ...alone]: readonly Bar[]): Pick<Result, 'finding' | 'tables'> {
-  const ms = Number(own?.median);
+function tableOf([own, ...alone]: readonly Bar[]): Table {
   const beside = alone.map(({ name, median }) => ({ name, value: median }));
-  const others = beside.map(
-    ({ value }) => `the same code in one process takes ${figure(value)} ms`,
-  );
-  return {
-    finding: `A model that is served as a DAG takes ${figure(ms)} ms for a prediction${whereas(others)}.`,
-    tables: [comparisonTable('Median ms', [{ name: 'Stormglass', value: ms, beside }])],
-  };
+  return comparisonTable('Median ms', [{ name: 'Stormglass', value: Number(own?.median), beside }]);
 }
 
 async function run(context: Context): Promise<Result> {
@@ -51,7 +43,7 @@ async function run(context: Context): Promise<Result> {
   });
   return {
     workload,
-    ...conclusionOf(bars),
+    tables: [tableOf(bars)],
     plots: [{ kind: 'bars', title, unit: 'ms', bars }],
     differences: [
       ...differences,

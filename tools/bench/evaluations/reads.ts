@@ -97,30 +97,6 @@ function mostReadsText(
   return `${own.x} such reads take ${figure(own.y)} ms${whereas(others)}`;
 }
 
-export function readsFinding(lines: Lines): string {
-  const subjects = new Map([
-    [LOCAL_REDIS, `Fastify with a local Redis, which has ${REDIS_LACKS},`],
-    [DELAYED_REDIS, `the same with ${NETWORK_DELAY_MS} ms of added delay,`],
-    [OBJECTS, `${OBJECTS},`],
-  ]);
-  const verdicts = [...subjects]
-    .filter(([name]) => pointsOf(lines, name) !== undefined)
-    .map(([name, subject]) => {
-      const crossing = crossingOf(lines, name);
-      const verdict =
-        crossing === undefined
-          ? 'has no lead at the most reads'
-          : `is faster ${fromText(crossing)}`;
-      return ` Beside ${subject} Stormglass ${verdict}.`;
-    });
-  const times = mostReadsText(lines, [
-    [LOCAL_REDIS, 'a local Redis takes'],
-    [DELAYED_REDIS, 'a delayed one'],
-    [OBJECTS, `${OBJECTS} take`],
-  ]);
-  return `When each read needs the one before, ${times}.${verdicts.join('')}`;
-}
-
 export function readsHeadline(lines: Lines): string {
   const crossing = crossingOf(lines, LOCAL_REDIS);
   const peer = `Fastify with a local Redis (${REDIS_LACKS})`;
@@ -204,7 +180,6 @@ async function run(context: Context): Promise<Result> {
     workload:
       `One client calls a function that reads 1 to ${READS_MAX} small keys. Each value names the next key, so no two ` +
       'reads can go together. Nothing is written meanwhile, and the answer must name the key after the last.',
-    finding: readsFinding(lines),
     headline: readsHeadline(lines),
     isInReadme: true,
     tables: [tableOf(lines)],

@@ -6,14 +6,7 @@ import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import { WARM_UP_CALLS } from '../harness/warm-up.ts';
 import { sources } from './sources.ts';
 import { comparisonTable, type Entry } from '../report/comparison.ts';
-import {
-  figure,
-  listOf,
-  REDIS_CAVEAT,
-  REDIS_LACKS,
-  verdictOf,
-  whereas,
-} from '../report/wording.ts';
+import { figure, REDIS_CAVEAT, REDIS_LACKS, verdictOf, whereas } from '../report/wording.ts';
 import { emptyQuarter, Network, type Quarter } from '../measurements/retwis.ts';
 
 const REDIS = 'Fastify with Redis (fsync)';
@@ -69,23 +62,20 @@ function headlineOf(all: readonly Figures[]): string {
   return `${opening} small Twitter clone ${servesText(all)}.`;
 }
 
-function findingOf(all: readonly Figures[]): string {
-  const placeOf = (at: number): string => (at < LEVELS.length ? `at ${LEVELS[at]}` : 'with Redis');
-  const counted = (field: 'stale' | 'fractured' | 'repliesAlone'): string =>
-    all.every((one) => one[field] === 0)
-      ? 'No timeline'
-      : listOf(
-          all.map(
-            (one, at) => `${one[field]} of ${figure(one.timelines)} timelines ${placeOf(at)}`,
-          ),
-        );
-  return (
-    `A small Twitter clone ${servesText(all)}. ${counted('stale')} lacked the newest acknowledged tweet. ` +
-    `${counted('fractured')} found a tweet's id before the tweet. ` +
-    `${counted('repliesAlone')} had a reply whose original could not be read. ` +
-    'After the load, every acknowledged tweet was read back from the store.'
-  );
-}
+const anomaliesOf = (all: readonly Figures[]): Table => ({
+  head: [
+    'Timelines',
+    'Without the newest tweet',
+    'With an id before its tweet',
+    'With a reply before its original',
+  ],
+  rows: all.map(({ name, timelines, stale, fractured, repliesAlone }) => [
+    name,
+    ...[stale, fractured, repliesAlone].map((count) =>
+      count === 0 ? '0' : `${figure(count)} of ${figure(timelines)}`,
+    ),
+  ]),
+});
 
 function tableOf(all: readonly Figures[]): Table {
   const entries = all.map((one): Entry => ({ name: one.name, value: rateOf(one) }));
@@ -120,10 +110,9 @@ async function run(context: Context): Promise<Result> {
     workload:
       `The functions of the studio's example Retwis. ${figure(users)} users follow 50 others each (zipf 1.5). Of the ` +
       `requests of ${clients} clients, ${100 * postShare} % post a tweet or a reply. The others read a timeline: ` +
-      'over 60 keys, in four reads that depend on each other.',
-    finding: findingOf(all),
+      'over 60 keys, in four reads that depend on each other. After the load, every acknowledged tweet must be in the store.',
     headline: headlineOf(all),
-    tables: [tableOf(all)],
+    tables: [tableOf(all), anomaliesOf(all)],
     caveat: REDIS_CAVEAT,
     plots: [
       {

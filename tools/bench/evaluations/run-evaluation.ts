@@ -41,8 +41,8 @@ export async function runEvaluation(
   if (outcome === undefined) return undefined;
   const { leftOut, warmUps } = context;
   if (outcome.status === 'measured') {
-    const { finding, tables = [] } = outcome.result;
-    progress(finding);
+    const { tables = [] } = outcome.result;
+    progress('Measured');
     for (const { head, rows } of [...tables, ...firstCallsTables(warmUps)])
       print(`\n${table(head, rows)}`);
   }

@@ -2,15 +2,7 @@
 import type { Evaluation, Table } from '../harness/evaluation.ts';
 import type { LinesPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
-import {
-  compareRates,
-  figure,
-  listOf,
-  ratio,
-  REDIS_CAVEAT,
-  REDIS_LACKS,
-  whereas,
-} from '../report/wording.ts';
+import { figure, listOf, ratio, REDIS_CAVEAT } from '../report/wording.ts';
 import { callsPerSecond, quantile } from '../harness/measure.ts';
 import { shortened, WARM_UP_CALLS } from '../harness/warm-up.ts';
 import { Zipf } from '../harness/zipf.ts';
@@ -72,22 +64,6 @@ function volatilePutsOf(lines: Lines): string {
   return ranges.length === 0
     ? ''
     : ` Puts that a crash would lose are not compared: ${listOf(ranges)}.`;
-}
-
-export function throughputFinding(puts: Lines, gets: Lines): string {
-  const highest = pointsOf(puts, OWN).at(-1)?.x;
-  if (highest === undefined) throw new Error(`${OWN} was not measured`);
-  const replicated = compareRates(rateAt(puts, REPLICATED, highest), rateAt(puts, OWN, highest));
-  const rates = (name: string): string =>
-    `${rangeOf(puts, name)} durable puts or ${rangeOf(gets, name)} gets`;
-  const beside =
-    pointsOf(puts, ROUTES).length > 0
-      ? [`${ROUTES}, with ${REDIS_LACKS}, takes ${rates(ROUTES)}`]
-      : [];
-  return (
-    `As a key-value store, one server takes ${rates(OWN)} a second, depending on the skew${whereas(beside)}. ` +
-    `At the highest skew, puts with replicas are ${replicated} without.`
-  );
 }
 
 const plotOf = (operations: string, lines: Lines): LinesPlot => ({
@@ -168,7 +144,6 @@ export const throughput: Evaluation = {
     const writes = ofReplicas + (await replicated.writesOf('owner')) - preloaded;
     return {
       workload: `${CLIENTS} clients put or get one of ${figure(keys)} keys at a time. At Zipf 4, the hottest key gets 92 % of the requests. Every value read is checked, and after each turn of puts a sample of the keys is read back.`,
-      finding: throughputFinding(puts, gets),
       tables: [throughputTable('Durable puts', puts), throughputTable('Gets', gets)],
       caveat: REDIS_CAVEAT,
       plots: [plotOf('Durable puts', puts), plotOf('Gets', gets)],

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { compositionFinding, compositionHeadline, compositionTable } from './composition.ts';
-import { elasticityFinding } from './elasticity.ts';
-import { localityFinding, localityTables } from './locality.ts';
-import { judge, overloadConclusion } from './overload.ts';
-import { crossingOf, readsFinding, readsHeadline } from './reads.ts';
-import { throughputFinding, throughputTable } from './throughput.ts';
-import { checkReceipt, workflowsFinding, workflowsTables } from './workflows.ts';
+import { compositionHeadline, compositionTable } from './composition.ts';
+import { elasticityTable } from './elasticity.ts';
+import { localityTables } from './locality.ts';
+import { judge, overloadTables } from './overload.ts';
+import { crossingOf, readsHeadline } from './reads.ts';
+import { throughputTable } from './throughput.ts';
+import { checkReceipt, workflowsTables } from './workflows.ts';
 
 const barsOf = (group: string, medians: Record<string, number>) =>
   Object.entries(medians).map(([name, median]) => ({ name, group, median }));
@@ -29,9 +29,6 @@ test('composition names its losses, and compares only those of the same durabili
     }),
     ...barsOf('disk', { 'Stormglass, two puts': 2 }),
   ];
-  expect(compositionFinding(bars)).toBe(
-    'A call of two chained functions takes 1 ms, where workerd takes 0.5 ms and Fastify alone takes 0.25 ms. With both results on disk it takes 2 ms.',
-  );
   expect(compositionTable(bars).rows).toEqual([
     ['Stormglass', '1', 'Fastify alone', '0.25', '4.00'],
     ['', '', 'workerd', '0.5', '2.00'],
@@ -79,14 +76,13 @@ test('dependent reads name their losses, and claim no lead that was not measured
     'When each read needs the one before, Stormglass is faster than Fastify with a local Redis (no isolation, trace or network) ' +
       'from about 6 reads on: 100 such reads take 3 ms, where Redis takes 20 ms and Durable Objects take 1 ms.',
   );
-  expect(readsFinding(winning)).toMatch(/Beside Durable Objects, Stormglass has no lead/u);
   expect(readsHeadline(curvesOf({ ...own, 'Fastify with Redis': [0.1, 1, 2] }))).toMatch(
     /^When each read needs the one before, 100 such reads take 3 ms, where Fastify.* takes 2 ms/u,
   );
   expect(readsHeadline(curvesOf(own))).not.toMatch(/Redis|faster/u);
 });
 
-test('locality compares with both Redises, and without them hot with cold', () => {
+test('locality compares with both Redises, where they were measured', () => {
   const own = ['80 KB', '8 MB'].flatMap((size) =>
     barsOf(size, { 'Stormglass, hot': 1, 'Stormglass, cold': 6, 'Stormglass, hot, Python': 3 }),
   );
@@ -95,11 +91,6 @@ test('locality compares with both Redises, and without them hot with cold', () =
     ...barsOf('80 KB', { 'Fastify with Redis': 0.5, 'Fastify with a delayed Redis': 1.05 }),
     ...barsOf('8 MB', { 'Fastify with Redis': 2, 'Fastify with a delayed Redis': 4 }),
   ];
-  expect(localityFinding(all).split(/(?<=\.) /u)).toEqual([
-    'Beside reading from a local Redis, with no isolation, trace or network, a function that finds its data in the cache is slower at 80 KB, and faster at 8 MB.',
-    'Beside a Redis with 0.5 ms of added delay, it is about as fast at 80 KB, and faster at 8 MB.',
-    'With a cold cache and beside the local Redis, it is slower at every size.',
-  ]);
   expect(localityTables(all)[1]?.rows).toEqual([
     ['Hot ÷ local Redis', '2.00', '0.50'],
     ['Hot ÷ delayed Redis', '0.95', '0.25'],
@@ -107,23 +98,12 @@ test('locality compares with both Redises, and without them hot with cold', () =
     ['Cold ÷ delayed Redis', '5.71', '1.50'],
     ['Hot, Python ÷ JavaScript', '3.00', '3.00'],
   ]);
-  expect(localityFinding(own)).toMatch(/^Beside reading from storage.* faster at every size\.$/u);
   expect(localityTables(own)[1]?.rows[0]).toEqual(['Hot ÷ local Redis', '–', '–']);
 });
 
-test('throughput is quoted from its worst skew to its best, beside the closest rival', () => {
+test('throughput is compared at each skew', () => {
   const rival = 'Fastify with Redis (fsync)';
-  const puts = linesOf({
-    Stormglass: [200, 100],
-    'Stormglass with replicas': [200, 50],
-    [rival]: [1_600, 400],
-  });
   const gets = linesOf({ Stormglass: [200, 300], [rival]: [40, 100] });
-  expect(throughputFinding(puts, gets)).toBe(
-    'As a key-value store, one server takes 100 to 200 durable puts or 200 to 300 gets a second, depending on the skew, ' +
-      `where ${rival}, with no isolation, trace or network, takes 400 to 1,600 durable puts or 40 to 100 gets. ` +
-      'At the highest skew, puts with replicas are 2 times slower than without.',
-  );
   expect(throughputTable('Gets', gets).rows).toEqual([
     ['1', '200', '5.00'],
     ['4', '300', '3.00'],
@@ -144,9 +124,6 @@ test('workflows are compared within their granularity of saving, and losses are 
     group,
     count: 6_000 / median ** 2,
   }));
-  expect(workflowsFinding(rates)).toMatch(
-    /ends 15 durable.* 240 with.*Restate, ends 60\. With each.* 6\.67.*Restate, ends 6\.24\.$/u,
-  );
   expect(workflowsTables(bars, rates).map(({ rows }) => rows.map((row) => row.at(-1)))).toEqual([
     ['0.25', '4.00', '1.07'],
     ['2.00', '0.50', '0.97'],
@@ -189,8 +166,11 @@ test('overload is quoted at the load where Stormglass fares worst', () => {
     { ...usual, name: 'Stormglass', times: 4, goodput: 80 },
     { ...usual, name: 'Fastify', times: 4, goodput: 99, errors: 2 },
   ];
-  const { finding, tables } = overloadConclusion(steps, 100);
-  expect(finding).toMatch(/at least 80 %.*"Fastify" failed 2 calls/u);
+  const tables = overloadTables(steps, 100);
+  expect(tables[1]?.rows).toEqual([
+    ['Stormglass', '3', '0'],
+    ['Fastify', '3', '2'],
+  ]);
   expect(tables?.[0]?.head[0]).toMatch(/^At 4 times/u);
   expect(tables?.[0]?.rows).toEqual([
     ['Stormglass', '80 %', '1', '70 %'],
@@ -209,9 +189,15 @@ const stepOf = (counts: readonly number[]) => ({
   })),
 });
 
-test('elasticity fails unless a machine comes, and does not call an objective met beside refusals', () => {
-  expect(() => elasticityFinding(stepOf([1, 1, 1, 1]), 4)).toThrow(/No machine came.*wanted 2/u);
-  expect(elasticityFinding(stepOf([1, 1, 1, 2]), 4)).toMatch(
-    /from 1 to 2 machines within 3 s, and 3 of 8 calls are refused.*still missed/u,
-  );
+test('elasticity fails unless a machine comes, and counts the refused calls', () => {
+  expect(() => elasticityTable(stepOf([1, 1, 1, 1]), 4)).toThrow(/No machine came.*wanted 2/u);
+  expect(elasticityTable(stepOf([1, 1, 1, 2]), 4).rows.map(([, figure]) => figure)).toEqual([
+    '1',
+    '1 to 2',
+    '3 s',
+    '3 s',
+    '3 of 8',
+    '3 of 8',
+    '30 ms',
+  ]);
 });

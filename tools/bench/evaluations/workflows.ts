@@ -12,7 +12,7 @@ import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import { callsPerSecond, quantile, timeBatch } from '../harness/measure.ts';
 import { isStormglass, type Bar, type CountsPlot } from '../harness/plot.ts';
 import { type Compared, comparisonTable } from '../report/comparison.ts';
-import { figure, listOf, whereas } from '../report/wording.ts';
+import { figure, listOf } from '../report/wording.ts';
 import {
   AT_WAIT,
   EACH_ITEM,
@@ -100,22 +100,6 @@ function casesOf(figures: Rates): readonly [Compared, Compared, Compared] {
   ];
 }
 
-export function workflowsFinding(rates: Rates): string {
-  const [calls, loop, saved] = casesOf(rates);
-  const fastestOther = ({ beside }: Compared): string =>
-    whereas(
-      beside
-        .toSorted((a, b) => b.value - a.value)
-        .slice(0, 1)
-        .map(({ name, value }) => `the fastest other system, ${name}, ends ${figure(value)}`),
-    );
-  return (
-    `One server ends ${figure(calls.value)} durable workflows a second with a call for each of ${ITEMS} items, and ` +
-    `${figure(loop.value)} with the items in one function${fastestOther(loop)}. ` +
-    `With each item saved, it ends ${figure(saved.value)}${fastestOther(saved)}.`
-  );
-}
-
 export const workflowsTables = (bars: readonly Bar[], rates: Rates): Table[] => [
   comparisonTable('Runs a second', casesOf(rates)),
   comparisonTable(
@@ -195,7 +179,6 @@ async function run(context: Context): Promise<Result> {
       `A run prices the ${ITEMS} items of an order, adds them up, gives every second order a discount, waits ${WAIT_MS} ms and ships. ` +
       'Each system syncs the request to disk before it acknowledges it, the sum and the timer at the wait, and the answer before a client sees it. ' +
       `"${AT_WAIT}" saves nothing else, so a crash before the wait repeats all items. "${EACH_ITEM}" also syncs each item's result before the sum uses it.`,
-    finding: workflowsFinding(counts),
     tables: workflowsTables(bars, counts),
     plots: [
       { kind: 'bars', title: `One run, beyond its wait of ${WAIT_MS} ms`, unit: 'ms', bars },

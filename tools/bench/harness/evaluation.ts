@@ -17,16 +17,11 @@ export interface Table {
 export interface Result {
   /** The workload, with the sizes of this run. */
   readonly workload: string;
-  /**
-   * The conclusion, computed from the measured figures, also where Stormglass loses. Its first sentence says
-   * what they mean for a user, and must be clear without the workload.
-   */
-  readonly finding: string;
   /** One plain sentence for the README. */
   readonly headline?: string;
   /** Whether the README shows the first plot. */
   readonly isInReadme?: boolean;
-  /** The ratios, which the finding leaves out. */
+  /** The figures and their ratios. A person writes their meaning into the manual. */
   readonly tables?: readonly Table[];
   /** A warning for the reader of the tables and plots, which stands between them. */
   readonly caveat?: string;

@@ -88,7 +88,7 @@ const untraced = { trace: 'off' } as const;
 const { composition, storedComposition, countMany, replace, count, readTen, lengthOf } = requests;
 
 /** The names of the three cases that workerd runs too. */
-export const PEER_CASES = {
+const PEER_CASES = {
   composition: 'f(g(x)), traced',
   reads: 'ten cached keys read',
   puts: 'two durable puts',

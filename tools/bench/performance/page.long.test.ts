@@ -101,11 +101,10 @@ const compositionBeside = (baseline: string, rate: number): Ratio => ({
   beside: figuresAt(rate),
 });
 
-test('a case has one figure beside all its baselines, and only workerd is called so', () => {
+test('a case has one figure beside all its baselines', () => {
   const bare = compositionBeside('bare route', 20_000);
   const ratios = [compositionBeside('workerd', 5_000), bare];
-  const [sentence, table, ...rest] = ratiosText({ ratios, leftOut: [] });
-  expect(sentence).toMatch(/answers 4,000 calls.*where workerd.*answers 5,000\.$/u);
+  const [table, ...rest] = ratiosText({ ratios, leftOut: [] });
   expect(table?.split('\n').slice(2)).toEqual([
     '| f(g(x)), traced | 32 | 4,000 | 1 | 250 | workerd | 0.80 | 1.25 |',
     '|  |  |  |  |  | bare route | 0.20 | 5.00 |',
@@ -113,5 +112,4 @@ test('a case has one figure beside all its baselines, and only workerd is called
   expect(rest.join()).toMatch(
     /\| 1,000 \| 0\.25 \| workerd \| 1,250 \|.*warmed up with 20,000 calls/su,
   );
-  expect(ratiosText({ ratios: [bare], leftOut: [] })[0]).not.toContain('workerd');
 });

@@ -29,11 +29,15 @@ function measuredOf(file: string, report: Report, required: Named): Measured[] {
 
 const imageOf = (name: string, index: number): string => `${name}-${index + 1}.svg`;
 
-function textOf(section: Measured, note = ''): string {
+/** The paragraph below a section's heading that says what its figures mean. A person writes it, so it stays. */
+const conclusionIn = (page: string, title: string): string =>
+  /^\*\*Result\.\*\*.*(?:\n.+)*/u.exec(page.split(`\n## ${title}\n\n`)[1] ?? '')?.[0] ?? '';
+
+function textOf(section: Measured, page: string, note = ''): string {
   const { name, title, result, published, leftOut, refusals, warmUps } = section;
   return [
     `## ${title}`,
-    `**Result.** ${result.finding}`,
+    conclusionIn(page, title),
     `\`npm run evaluate -- ${name}\`. ${result.workload}`,
     note,
     ...(result.tables ?? []).map(({ head, rows }) => table(head, rows)),
@@ -70,8 +74,9 @@ async function save(file: string, page: string, sections: readonly Measured[]): 
 /** Replaces all results. Changes nothing unless each of the `required` evaluations has one. */
 export async function updateManual(file: string, report: Report, required: Named): Promise<void> {
   const measured = measuredOf(file, report, required);
-  const blocks = [circumstancesList(report), ...measured.map((section) => textOf(section))];
-  await save(file, withBlock(await readFile(file, 'utf8'), 'results', blocks), measured);
+  const page = await readFile(file, 'utf8');
+  const blocks = [circumstancesList(report), ...measured.map((section) => textOf(section, page))];
+  await save(file, withBlock(page, 'results', blocks), measured);
 }
 
 /** Replaces only the sections that have a result. Each names its run, since the page's head names another. */
@@ -79,13 +84,14 @@ export async function updateSections(file: string, report: Report): Promise<void
   const measured = measuredOf(file, report, []);
   const { Machine, Versions, Run } = Object.fromEntries(circumstancesOf(report));
   const note = `*Measured again in a later run: ${Run} ${Machine}. ${Versions}.*`;
-  const parts = (await readFile(file, 'utf8')).split(/^(?=## |<!-- end of results)/mu);
+  const page = await readFile(file, 'utf8');
+  const parts = page.split(/^(?=## |<!-- end of results)/mu);
   for (const section of measured) {
     const at = parts.findIndex((part) => part.startsWith(`## ${section.title}\n`));
     const end = parts.findIndex((part) => part.startsWith('<!-- end of results'));
     if (end === -1) throw new Error(`${file} is unchanged: it lacks <!-- end of results -->.`);
     // A new evaluation has no section yet.
-    parts.splice(at === -1 ? end : at, at === -1 ? 0 : 1, `${textOf(section, note)}\n\n`);
+    parts.splice(at === -1 ? end : at, at === -1 ? 0 : 1, `${textOf(section, page, note)}\n\n`);
   }
   await save(file, parts.join(''), measured);
 }

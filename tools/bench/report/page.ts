@@ -24,8 +24,7 @@ dl { display: grid; grid-template-columns: max-content 1fr; gap: 2px 16px } dd {
 dt, .note { color: var(--muted) } .note { font-size: 14px }
 nav { display: flex; flex-wrap: wrap; gap: 6px 20px }
 section { margin-top: 36px; padding-top: 28px; border-top: 1px solid var(--grid) }
-.finding, .problem { margin: 14px 0; padding-left: 14px; border-left: 3px solid var(--own) }
-.finding { font-size: 16px } .problem { border-color: var(--alert) }
+.problem { margin: 14px 0; padding-left: 14px; border-left: 3px solid var(--alert) }
 .table { margin: 14px 0; overflow-x: auto; overflow-wrap: normal } table { border-collapse: collapse }
 th, td { padding: 3px 16px 3px 0; border-bottom: 1px solid var(--grid); text-align: left }
 .columns { display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px 36px; align-items: start }
@@ -68,13 +67,12 @@ async function bodyOf(section: Section): Promise<string> {
     .join('');
   if (section.status === 'failed')
     return problem('This evaluation failed', section.reason) + leftOut;
-  const { workload, finding, tables = [], caveat, plots, differences } = section.result;
+  const { workload, tables = [], caveat, plots, differences } = section.result;
   const figures = await Promise.all(plots.map((one) => figureOf(one, ['wide', 'narrow'])));
   const items = [...differences, ...warmUpsText(section.warmUps), ...refusalsText(section.refusals)]
     .map((difference) => `<li>${escaped(difference)}</li>`)
     .join('');
   return `
-<p class="finding">${escaped(finding)}</p>
 <p>${escaped(workload)}</p>${leftOut}${tables.map(tableOf).join('')}
 ${caveat === undefined ? '' : `<p class="note">${escaped(caveat)}</p>`}
 <div class="columns">

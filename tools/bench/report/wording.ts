@@ -1,4 +1,4 @@
-/** Figures and comparisons as the plots and findings word them. */
+/** Figures and comparisons as the tables, the plots and the README word them. */
 
 /** Three significant digits below 1,000, whole numbers from there: 0.412, 12.3, 1,167. */
 export const figure = (value: number): string =>
@@ -6,10 +6,6 @@ export const figure = (value: number): string =>
     'en-US',
     Math.abs(value) < 1_000 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 },
   );
-
-/** A ratio with two significant digits: "2.4 times". */
-const times = (factor: number): string =>
-  `${factor.toLocaleString('en-US', { maximumSignificantDigits: 2 })} times`;
 
 /** A table's cell for a figure that was not measured. */
 export const ABSENT = '–';
@@ -31,13 +27,6 @@ const NOISE = 1.1;
 export function verdictOf(own: number, other: number): 'faster' | 'about as fast' | 'slower' {
   if (own > other * NOISE) return 'slower';
   return other > own * NOISE ? 'faster' : 'about as fast';
-}
-
-/** Compares two throughputs: "2.4 times faster than", "about as fast as", "3 times slower than". */
-export function compareRates(own: number, other: number): string {
-  const verdict = verdictOf(other, own);
-  if (verdict === 'about as fast') return 'about as fast as';
-  return `${times(Math.max(own / other, other / own))} ${verdict} than`;
 }
 
 /** "a, b and c" */
