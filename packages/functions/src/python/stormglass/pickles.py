@@ -105,7 +105,7 @@ def pack(value: Any, keys: Keys, *, room: int = LENGTH_MAX, key: str | None = No
     """The value as JSON of at most `room` characters. If it goes to a `key`, its parts lie below that."""
     if _length_of(value) <= room:
         return value
-    from .pickling import pickled
+    from .pickler import pickled  # It is slow to load, and most values need no pickle.
 
     data, has_code = pickled(value)
     packed: dict[str, Any] = {"$pickle": reprlib.repr(value)[:_TEXT_LENGTH_MAX]}

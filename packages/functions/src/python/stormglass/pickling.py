@@ -1,44 +1,30 @@
-"""Pickles values and functions with cloudpickle, and makes the source that runs a pickled function."""
+"""Makes the source that runs a pickled function."""
 
 from __future__ import annotations
 
 import base64
 import hashlib
 import inspect
-import io
-import os
-import pickle
 import re
-import sys
 from pathlib import Path
-from types import CodeType, ModuleType
+from types import CodeType
 from typing import Any
 
 from . import pickles
 from .pickled_function import CALL_PORT, EXPORT, MORE_PORT
+from .pickler import find_cloudpickle, pickled
 
-_PROTOCOL = 5
 # With cloudpickle's files, both stay below the limit of a source.
 _PICKLE_BYTES_MAX = 150_000
 _LISTING_LENGTH_MAX = 150_000
 # The connections that may lead to a function with `*args`.
 _INPUTS = 32
-_PLATFORM = {"stormglass", "cloudburst", "anna", "cloudpickle", "__main__"}
 _HEAD = [
     '"""This function runs from the pickle at the end. The comments list its code, and changing them has no',
     'effect: register it again instead."""',
     "",
     "from stormglass.pickled_function import PickledFunction",
 ]
-
-
-def _cloudpickle() -> Any:
-    """`None` unless version 2 or newer is installed."""
-    try:
-        found = __import__("cloudpickle")
-    except ImportError:
-        return None
-    return found if hasattr(found, "register_pickle_by_value") else None
 
 
 class _Listing:
@@ -66,67 +52,20 @@ class _Listing:
         self.lines += [re.sub("[\r\n\0]", "", re.sub("^(?:  )?", "# ", line)).rstrip() for line in lines]
         return self.line_of(code)
 
-
-def _is_own(module: ModuleType | None) -> bool:
-    """Whether the module lies beside the program, so that no package would bring it to the server."""
-    top = getattr(module, "__name__", "").partition(".")[0]
-    if top in _PLATFORM or not str(getattr(module, "__file__", None)).endswith(".py"):
-        return False
-    script = getattr(sys.modules["__main__"], "__file__", None) or "."
-    folders = {os.path.realpath(one) for one in (".", sys.path[0], os.path.dirname(script))}
-    places = getattr(sys.modules.get(top), "__path__", None) or [getattr(module, "__file__", "")]
-    homes = {os.path.realpath(os.path.dirname(place)) for place in places}
-    # With `python -m pytest`, or a script in site-packages, one of the folders is a library's.
-    is_installed = any(re.search(r"(?:site|dist)-packages\Z|lib.python[\d.]+\Z", home) for home in homes)
-    return bool(homes & folders) and not is_installed
-
-
-def pickled(value: Any, listing: _Listing | None = None) -> tuple[bytes, bool]:
-    """The pickle, and whether it has compiled code. Without cloudpickle, it only names classes."""
-    cloudpickle = _cloudpickle()
-    if cloudpickle is None:
-        return pickle.dumps(value, _PROTOCOL), False
-    has_code = False
-    by_value: list[ModuleType] = []
-    seen: set[object] = set(cloudpickle.list_registry_pickle_by_value())
-    base: Any = cloudpickle.CloudPickler
-
-    class Pickler(base):
-        def reducer_override(self, one: Any) -> Any:
-            nonlocal has_code
-            if isinstance(one, CodeType):
-                has_code = True
-                if line := listing and listing.line_of(one):
-                    return pickles.in_listing, (*base.dispatch_table[CodeType](one), line)
-            name = one.__name__ if isinstance(one, ModuleType) else None
-            if isinstance(one, type) or inspect.isfunction(one):
-                name = one.__module__
-            if name is not None and name not in seen:
-                seen.add(name)
-                if _is_own(sys.modules.get(name)):
-                    by_value.append(sys.modules[name])
-                    cloudpickle.register_pickle_by_value(by_value[-1])
-            return base.reducer_override(self, one)
-
-    file = io.BytesIO()
-    pickler: Any = Pickler(file, _PROTOCOL)
-    try:
-        pickler.dump(value)
-    finally:
-        for module in by_value:
-            cloudpickle.unregister_pickle_by_value(module)
-    return file.getvalue(), has_code
+    def reduce_code(self, code: CodeType, usual: Any) -> Any:
+        line = self.line_of(code)
+        return (pickles.in_listing, (*usual, line)) if line else usual
 
 
 def _body_of(function: Any, export: str, entry: list[str], keys: pickles.Keys | None) -> dict[str, Any]:
     """The fields of the route that saves it. With `keys`, a large pickle lies in those."""
-    if (cloudpickle := _cloudpickle()) is None:
+    if (cloudpickle := find_cloudpickle()) is None:
         raise ModuleNotFoundError(
             "This function is sent as a pickle, which needs cloudpickle 2 or newer: pip install cloudpickle",
             name="cloudpickle",
         )
     listing = _Listing()
-    data, has_code = pickled(function, listing)
+    data, has_code = pickled(function, listing.reduce_code)
     if len(data) <= _PICKLE_BYTES_MAX:
         # The other alphabet could spell /tmp, for which a function gets a jail for each instance.
         text = base64.urlsafe_b64encode(data).decode()
