@@ -19,7 +19,9 @@ const PURE =
 const ROLE = /^packages\/runtime\/src\/(storage|cache|executor|scheduler|gateway|membership)\//u;
 /** The stored format is no part of the storage role. */
 const RECORDS = /^packages\/runtime\/src\/storage\/records\//u;
-const MESSAGES = /^packages\/runtime\/src\/protocol\/(?!values\/given\.ts)/u;
+const MESSAGES = /^packages\/runtime\/src\/protocol\//u;
+/** The schemas that records share with messages. */
+const SHARED_SCHEMAS = /^packages\/runtime\/src\/schemas\//u;
 const HEAVY =
   /^(?:react-aria|@xyflow\/|@codemirror\/|@tanstack\/|zod|markdown-it|yaml|@stormglass\/lessons\/read)/u;
 
@@ -45,7 +47,7 @@ const rules: readonly Rule[] = [
   },
   {
     says: 'stored records import no message or public schema, whose changes must not reach the disk',
-    of: RECORDS,
+    of: new RegExp(`${RECORDS.source}|${SHARED_SCHEMAS.source}`, 'u'),
     refuses: (target) => MESSAGES.test(target) || target.startsWith('@stormglass/contract'),
   },
   {

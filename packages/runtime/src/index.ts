@@ -350,14 +350,8 @@ export {
   withResume,
 } from './idempotency/next-segment.ts';
 export { isNoteId, noteIdOf } from './messaging/note-id.ts';
-export type {
-  ChangeNote,
-  Note,
-  NoteCursor,
-  SignalNote,
-  StartNote,
-  Watch,
-} from './protocol/values/note.ts';
+export type { Note, NoteCursor } from './protocol/values/note.ts';
+export type { ChangeNote, SignalNote, StartNote, Watch } from './schemas/notes.ts';
 export type { KeyState } from './gateway/watched-keys.ts';
 export type { ChunkListener, OpenResponse } from './ports/fetch-service.ts';
 export type { SentChunk } from './protocol/values/outbound.ts';

@@ -1,4 +1,4 @@
-/** The tables of docs/results/performance.md, from the figures of each bench. A person writes their meaning. */
+/** The tables of docs/results/performance.md, from each bench's figures. A person writes their meaning. */
 import { contestants } from '../harness/servers.ts';
 import { FIRST_CALLS } from '../harness/warm-up.ts';
 import type { ChatsFigures } from '../measurements/chats.ts';

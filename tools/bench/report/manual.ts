@@ -29,7 +29,7 @@ function measuredOf(file: string, report: Report, required: Named): Measured[] {
 
 const imageOf = (name: string, index: number): string => `${name}-${index + 1}.svg`;
 
-/** The paragraph below a section's heading that says what its figures mean. A person writes it, so it stays. */
+/** The paragraph that says what a section's figures mean. A person writes it, so it stays. */
 const conclusionIn = (page: string, title: string): string =>
   /^\*\*Result\.\*\*.*(?:\n.+)*/u.exec(page.split(`\n## ${title}\n\n`)[1] ?? '')?.[0] ?? '';
 

@@ -8,7 +8,8 @@ import { Requests } from '../messaging/requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import { CLIENT, storageAddress } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
-import type { Note, NoteCursor, NoteName, Watch } from '../protocol/values/note.ts';
+import type { Note, NoteCursor, NoteName } from '../protocol/values/note.ts';
+import type { Watch } from '../schemas/notes.ts';
 import type { GatewayOptions } from './cluster-calls.ts';
 
 type Reply = MessageOf<

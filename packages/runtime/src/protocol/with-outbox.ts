@@ -3,7 +3,8 @@
  */
 import * as z from 'zod';
 import { failure } from './values/failure.ts';
-import { note, noteCursor, noteName, watch } from './values/note.ts';
+import { note, noteCursor, noteName } from './values/note.ts';
+import { watch } from '../schemas/notes.ts';
 
 const envelope = { request: z.number(), from: z.string() };
 

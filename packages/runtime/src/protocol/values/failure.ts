@@ -1,38 +1,12 @@
 /**
  * Message schema of a failure, and which failures pass.
  */
-import * as z from 'zod';
+import type * as z from 'zod';
 import { thrownError } from '@stormglass/contract';
-import type { Failure } from '@stormglass/core';
-import { isProblemType, type ProblemType } from '@stormglass/core';
+import type { Failure, ProblemType } from '@stormglass/core';
+import { failureWith } from '../../schemas/outcomes.ts';
 
-export const failure: z.ZodType<Failure> = z.object({
-  type: z.custom<ProblemType>(isProblemType),
-  detail: z.string(),
-  node: z.string().optional(),
-  dag: z.string().optional(),
-  function: z.string().optional(),
-  parameter: z.string().optional(),
-  key: z.string().optional(),
-  limit: z.string().optional(),
-  timedOutAfterMs: z.number().optional(),
-  hasCommitted: z.boolean().optional(),
-  mayHaveSucceeded: z.boolean().optional(),
-  cancellationPending: z.boolean().optional(),
-  recipient: z.string().optional(),
-  differs: z.array(z.string()).optional(),
-  trigger: z.string().optional(),
-  package: z.string().optional(),
-  module: z.string().optional(),
-  names: z.array(z.string()).optional(),
-  edge: z.number().optional(),
-  at: z.number().optional(),
-  cycle: z.array(z.string()).optional(),
-  file: z.string().optional(),
-  line: z.number().optional(),
-  column: z.number().optional(),
-  error: thrownError.optional(),
-});
+export const failure: z.ZodType<Failure> = failureWith(thrownError);
 
 const faultsOfThePlatform: ReadonlySet<ProblemType> = new Set([
   'unavailable',

@@ -4,14 +4,8 @@
  */
 import { answerResultOf } from '@stormglass/core';
 import * as z from 'zod';
+import { outcomeWith } from '../../schemas/outcomes.ts';
 import { failure } from './failure.ts';
-
-const marks = {
-  /** No trace has shown the outcome yet. */
-  isNew: z.literal(true).optional(),
-  /** The run's request has brought the outcome. */
-  isMock: z.literal(true).optional(),
-};
 
 /** A call that is under way at a checkpoint has its state under its path, followed by one of these. */
 export const STATE = {
@@ -24,26 +18,7 @@ export const STATE = {
   results: ':results',
 } as const;
 
-const given = z.discriminatedUnion('status', [
-  /** `value` is JSON text. It is also absent if no edge needs it any more. */
-  z.object({
-    status: z.literal('returned'),
-    value: z.string().optional(),
-    isTimedOut: z.literal(true).optional(),
-    ...marks,
-  }),
-  z.object({ status: z.literal('failed'), failure, ...marks }),
-  z.object({ status: z.literal('skipped'), ...marks }),
-  z.object({
-    status: z.literal('waiting'),
-    /** When the wait times out, in milliseconds since 1970. */
-    untilMs: z.number(),
-    prompt: z.string().optional(),
-    answer: z.union([z.literal('yes-no'), z.array(z.string())]).optional(),
-    /** JSON text. */
-    question: z.string().optional(),
-  }),
-]);
+const given = outcomeWith(failure);
 export type Given = z.infer<typeof given>;
 export type Waiting = Extract<Given, { status: 'waiting' }>;
 

@@ -6,7 +6,7 @@ import { allLevels, type ReadRequirement, type Session, type SessionRead } from 
 import { isVectorClock } from '../../encoding/capsule-guards.ts';
 import { dependencies } from './capsule.ts';
 import { writesByKey } from './packed-writes.ts';
-import { signalNote } from './note.ts';
+import { signalNote } from '../../schemas/notes.ts';
 
 const isTexts = (value: unknown): boolean =>
   Array.isArray(value) && value.every((text) => typeof text === 'string');

@@ -20,7 +20,8 @@ import {
 import { noteIdOf } from '../../messaging/note-id.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { failureOfRefusal, ignoreRefusal } from '../../ports/store.ts';
-import type { ChangeNote, Note, NoteName } from '../../protocol/values/note.ts';
+import type { Note, NoteName } from '../../protocol/values/note.ts';
+import type { ChangeNote } from '../../schemas/notes.ts';
 import type { MergeRequest } from '../admission/storage-requests.ts';
 import {
   changeNoteKeyOf,

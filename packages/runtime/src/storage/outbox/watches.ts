@@ -6,7 +6,7 @@ import { type Failure, type Key, type SpaceId, unqualify } from '@stormglass/cor
 import type { Codec } from '../../ports/codec.ts';
 import type { Store } from '../../ports/store.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
-import type { Watch } from '../../protocol/values/note.ts';
+import type { Watch } from '../../schemas/notes.ts';
 import type { OutboxRecord } from '../records/outbox-record.ts';
 import { WATCHES_PREFIX } from '../records/store-key.ts';
 import type { GroupCommit, Saved } from '../values/group-commit.ts';

@@ -4,7 +4,8 @@
 import * as z from 'zod';
 import type { Capsule, RegisterWrite } from '@stormglass/core';
 import { isPlainRegister, isTextSet } from '../../encoding/capsule-guards.ts';
-import { type FieldsOf, storedClock, storedDependencies } from './fields.ts';
+import type { FieldsOf } from '../../schemas/fields-of.ts';
+import { storedClock, storedDependencies } from './fields.ts';
 
 const registerWrite = z.object({
   writer: z.string(),
