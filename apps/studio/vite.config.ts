@@ -91,7 +91,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
       treeshake,
-      // Shared modules compress better as one file than as many.
+      // Left to itself, the bundler gives the editor over 200 files in place of 19, and a tenth more bytes.
       output: {
         codeSplitting: {
           groups: [

@@ -6,7 +6,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { reservePort } from '../drivers/reserve-port.ts';
+import { reservePort } from '../../tools/bench/harness/reserve-port.ts';
 import { descendantsOf, HANG_MS, isAlive, PATIENT, waitUntil } from '../drivers/server-process.ts';
 import { LONG_LEASE } from './test-cluster.ts';
 

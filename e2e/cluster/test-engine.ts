@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LocalPostgres } from '../../packages/node/src/stores/local-postgres.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../../tools/launch/find-postgres.mjs';
-import { reservePort } from '../drivers/reserve-port.ts';
+import { reservePort } from '../../tools/bench/harness/reserve-port.ts';
 import { HANG_MS, waitUntil } from '../drivers/server-process.ts';
 
 const programs = findPostgres();

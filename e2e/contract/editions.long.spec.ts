@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { buildWheels, pipWith, pythonForTests } from '../../tools/test/python.mjs';
 import { COMMAND, startCommand, writeFiles } from '../drivers/command-process.ts';
-import { reservePort } from '../drivers/reserve-port.ts';
+import { reservePort } from '../../tools/bench/harness/reserve-port.ts';
 import { HANG_MS, ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 import { expect, test as shared } from '../fixtures/shared-server-fixture.ts';
 

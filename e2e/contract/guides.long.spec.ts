@@ -11,7 +11,7 @@ import { pipWith, pythonForTests } from '../../tools/test/python.mjs';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { isAsShown, stepsOf, type CommandStep, type Outcome } from '../drivers/guide-page.ts';
 import { ReaderShell } from '../drivers/reader-shell.ts';
-import { reservePort } from '../drivers/reserve-port.ts';
+import { reservePort } from '../../tools/bench/harness/reserve-port.ts';
 import { HANG_MS, ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 import { expect, test as shared } from '../fixtures/shared-server-fixture.ts';
 

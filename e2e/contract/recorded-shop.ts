@@ -10,7 +10,7 @@ import { expect, test } from '@playwright/test';
 import * as sdk from '@stormglass/client';
 import { ApiSteps } from '../../tools/bench/harness/api-steps.ts';
 import type { ApiDriver } from '../drivers/api-driver.ts';
-import { Barrier } from '../drivers/barrier.ts';
+import { Barrier } from '../../tools/bench/harness/barrier.ts';
 import { type LedgerEntry, MockBank } from '../drivers/mock-bank.ts';
 
 const OWNER = 'the-owner-of-the-recorded-shop';

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
-import { reservePort } from '../drivers/reserve-port.ts';
+import { reservePort } from '../../tools/bench/harness/reserve-port.ts';
 import { ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 import { read } from './history-requests.ts';
 

@@ -1,7 +1,7 @@
 /** The steps of a test against the API. Tests of refusals and of HTTP itself use `http`. */
 import * as sdk from '@stormglass/client';
 import { ApiSteps } from '../../tools/bench/harness/api-steps.ts';
-import { Barrier } from './barrier.ts';
+import { Barrier } from '../../tools/bench/harness/barrier.ts';
 import { RawHttp, type StreamEvent } from './raw-http.ts';
 
 export class ApiDriver extends ApiSteps {

@@ -12,8 +12,8 @@ import type {
   Problem,
 } from '@stormglass/client';
 import type { FunctionOptions, InvokeOptions } from '../../tools/bench/harness/api-steps.ts';
-import { Barrier } from './barrier.ts';
-import type { StreamEvent } from './stream-event.ts';
+import { Barrier } from '../../tools/bench/harness/barrier.ts';
+import type { StreamEvent } from '../../tools/bench/harness/stream-event.ts';
 
 export type { StreamEvent };
 

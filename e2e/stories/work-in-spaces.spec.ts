@@ -4,7 +4,7 @@
 import type { Page } from '@playwright/test';
 import type { Method } from '@stormglass/client';
 import { expectAccessible } from '../drivers/accessibility.ts';
-import { Barrier } from '../drivers/barrier.ts';
+import { Barrier } from '../../tools/bench/harness/barrier.ts';
 import { RawHttp } from '../drivers/raw-http.ts';
 import { test as inRoom } from '../fixtures/room-fixture.ts';
 import { expect } from '../fixtures/studio-fixture.ts';

@@ -20,6 +20,25 @@ test('no files or folders import each other in a circle', () => {
   expect(importCircles(imports)).toEqual([]);
 });
 
+test('no modules of the Python package import each other in a circle, not even inside a function', () => {
+  const modules = repositoryFiles()
+    .filter(({ path }) => /\/python\/stormglass\/\w+\.py$/u.test(path))
+    .map(({ path, text }) => {
+      const lines = [...text.matchAll(/^ *from \.(\w*) import ([\w, ]+)/gmu)];
+      const names = lines.flatMap(([, module, members = '']) => module || members.split(', '));
+      return [path, names.map((name) => `./${name.trim()}.py`)] as const;
+    });
+  expect(modules.flatMap(([, names]) => names)).toContain('./pickles.py');
+  expect(importCircles(new Map(modules))).toEqual([]);
+});
+
+test('no app or package imports from e2e, not even in its tests', () => {
+  const importers = repositoryFiles().filter(
+    ({ path, text }) => /^(?:apps|packages)\//u.test(path) && /from '[./]+\/e2e\//u.test(text),
+  );
+  expect(importers.map(({ path }) => path)).toEqual([]);
+});
+
 test.each([
   [
     'of files',
@@ -44,6 +63,7 @@ test.each([
   ['packages/checker/src/index.ts', '../../core/src/index.ts', 'no product code'],
   ['packages/runtime/src/storage/records/definitions.ts', '@stormglass/contract', 'the disk'],
   ['packages/runtime/src/storage/records/definitions.ts', '../../protocol/address.ts', 'the disk'],
+  ['packages/runtime/src/schemas/notes.ts', '@stormglass/contract', 'the disk'],
   ['tools/launch/start.mjs', 'undici', 'only Node'],
   ['apps/cli/src/base/server.mjs', '../../../../packages/core/src/index.ts', 'only Node'],
   ['apps/studio/src/teach/join/join-main.tsx', 'zod', 'no heavy library'],

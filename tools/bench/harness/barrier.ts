@@ -4,7 +4,8 @@
  */
 import type { InvocationPage, InvocationStatus } from '@stormglass/client';
 import { missingEvents } from '@stormglass/contract';
-import { waitUntil } from '../../tools/bench/harness/child-server.ts';
+import { must } from '@stormglass/core';
+import { waitUntil } from './child-server.ts';
 import type { StreamEvent } from './stream-event.ts';
 
 /** Only a hang reaches this. */
@@ -57,7 +58,7 @@ export class Barrier {
     const find = ({ events }: Trace) =>
       events.find((event) => Object.entries(fields).every(([name, is]) => event[name] === is));
     const hasIt = (trace: Trace): boolean => find(trace) !== undefined;
-    return find(await this.#traceWhen(id, JSON.stringify(fields), hasIt))!;
+    return must(find(await this.#traceWhen(id, JSON.stringify(fields), hasIt)), 'the event');
   }
 
   /**
@@ -114,6 +115,7 @@ export class Barrier {
   async #read<Body>(path: string): Promise<Body> {
     const { status, body } = await this.#get(this.#path + path);
     if (status !== 200) throw new Error(`GET ${this.#path}${path}: ${JSON.stringify(body)}`);
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- parsing would drop the fields that tests look for
     return body as Body;
   }
 }
