@@ -39,6 +39,19 @@ const shippedLessons: Plugin = {
   },
 };
 
+/** Every zod schema brings along its conversion to JSON Schema, which the lessons' engine never asks for. */
+const withoutJsonSchema: Plugin = {
+  name: 'without-json-schema',
+  transform: {
+    filter: { id: /\/zod\/v4\/core\/(?:to-json-schema|json-schema-processors)\.js$/u },
+    handler: (code) =>
+      Array.from(
+        code.matchAll(/^export (?:const|function|\{ \w+ as) (\w+)/gmu),
+        ([, name]) => `export function ${name}() {}`,
+      ).join('\n'),
+  },
+};
+
 const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   root: pathOf('.'),
   plugins: [shippedLessons, precompressed],
@@ -52,8 +65,10 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   },
   css: { modules: { generateScopedName } },
   worker: {
+    plugins: () => [withoutJsonSchema],
     rolldownOptions: {
-      treeshake: { ...treeshake, propertyReadSideEffects: false },
+      // Making a schema has no effect, so those of messages that the engine never parses can go.
+      treeshake: { ...treeshake, propertyReadSideEffects: false, manualPureFunctions: ['z'] },
       optimization: { inlineConst: { mode: 'all', pass: 3 } },
       // Unlike a page's, a worker's script would keep its `@__PURE__` comments.
       output: { comments: { annotation: false } },
