@@ -60,6 +60,10 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
       .getByLabel('Results')
       .getByRole('listitem');
     await expect(results).toHaveText(['19 return "sold out"', '1 returns "booked"']);
+    await expect(page.getByRole('group', { name: 'Levels' }).getByRole('button')).toContainText([
+      ...Array.from({ length: 6 }, () => /\d+ lost/u),
+      'start again',
+    ]);
     await expectAccessible(page, 'concurrent runs');
   });
 

@@ -30,9 +30,7 @@ const cutOffTexts = (page: Page) =>
   page.locator('#root').evaluate((root) =>
     [...root.querySelectorAll('*')]
       .filter(
-        (node) =>
-          !node.closest('svg, thead, select, .visually-hidden, [data-testid=step-tracks]') &&
-          node.clientWidth > 1,
+        (node) => !node.closest('svg, thead, select, .visually-hidden') && node.clientWidth > 1,
       )
       .filter(
         (node) =>

@@ -21,7 +21,7 @@ const COLUMNS_MAX = 5;
 const ROWS_MAX = 99;
 /** Two rows need at most two columns, so these always fit. */
 const SELECTED_MAX = 2;
-/** The columns of a lone version whose writer is unknown, which would else have none. */
+/** The columns of a lone version whose writer is unknown, and the fewest that idle workers make up. */
 const LONE_COLUMNS = 2;
 
 interface SmallColumn {
@@ -95,13 +95,30 @@ const namedColumns = (writers: readonly WriterId[]): readonly SmallColumn[] =>
     return { writer, name: `${owner}${PRIMES[before.length] ?? ''}` };
   });
 
+/** Adds workers that have no column, since one cell does not read as a vector. That changes no order. */
+function withIdleWorkers(
+  writers: readonly WriterId[],
+  present: ReadonlySet<WriterId>,
+  workers: readonly string[],
+): readonly WriterId[] {
+  const idle = workers
+    .filter((worker) => writers.every((writer) => ownerName(writer) !== worker))
+    .map((worker) => [...present].find((writer) => ownerName(writer) === worker) ?? worker)
+    .slice(0, Math.max(0, LONE_COLUMNS - writers.length));
+  return [...writers, ...idle].toSorted(
+    (a, b) => workers.indexOf(ownerName(a)) - workers.indexOf(ownerName(b)),
+  );
+}
+
 /**
  * @param versions oldest first. Where the columns do not suffice, the oldest are left out.
  * @param selected versions among them, of which the first two are never left out
+ * @param workers those that may write the key, for a screen that shows their caches
  */
 export function smallVectorsOf(
   versions: readonly ShownVersion[],
   selected: readonly VersionVector[] = [],
+  workers: readonly string[] = [],
 ): SmallVectors {
   const rows = new Map<string, Row>();
   for (const shown of versions) {
@@ -128,16 +145,20 @@ export function smallVectorsOf(
     kept = keptColumns([...rows.values()], all);
   }
   const present = writersNow();
-  const writers = kept?.size
-    ? inReadingOrder(kept)
-    : inReadingOrder(present).slice(0, LONE_COLUMNS);
+  const needed = kept?.size ? inReadingOrder(kept) : inReadingOrder(present).slice(0, LONE_COLUMNS);
+  // A lone version is compared with no other, so the column of a client's first write can go.
+  const ofWorkers = needed.filter((one) => rows.size > 1 || workers.includes(ownerName(one)));
+  const writers =
+    workers.length > 0 && ofWorkers.length < LONE_COLUMNS
+      ? withIdleWorkers(ofWorkers, present, workers)
+      : needed;
   const ranks = writers.map((writer) => {
     const counts = new Set([0, ...[...rows.values()].map((row) => countIn(row, writer))]);
     return [...counts].toSorted((a, b) => a - b);
   });
   return {
     columns: namedColumns(writers),
-    folded: present.size - writers.length,
+    folded: [...present].filter((writer) => !writers.includes(writer)).length,
     countsOf(version) {
       if (identityOf(version) === '[]') return writers.map(() => 0);
       const row = rows.get(identityOf(version));

@@ -48,6 +48,12 @@ function placed(steps: readonly (readonly TrackStop[])[]) {
   });
 }
 
+function centreCurrent(frame: HTMLElement): void {
+  const stop = [...frame.querySelectorAll<HTMLElement>('[aria-current]')].at(-1);
+  frame.scrollLeft = stop ? stop.offsetLeft - (frame.clientWidth - stop.offsetWidth) / 2 : 0;
+  frame.scrollTop = stop ? stop.offsetTop - (frame.clientHeight - stop.offsetHeight) / 2 : 0;
+}
+
 export function Tracks(props: TracksProps) {
   const { tracks, count, stopsAt, current, isOpenEnded, onSelect, handlersOf } = props;
   const first = Math.max(0, Math.min(count - DRAWN_MAX, current - DRAWN_MAX / 2));
@@ -59,10 +65,12 @@ export function Tracks(props: TracksProps) {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const frame = box.current;
-    if (frame === null) return;
-    const stop = [...frame.querySelectorAll<HTMLElement>('[aria-current]')].at(-1);
-    frame.scrollLeft = stop ? stop.offsetLeft - (frame.clientWidth - stop.offsetWidth) / 2 : 0;
-    frame.scrollTop = stop ? stop.offsetTop - (frame.clientHeight - stop.offsetHeight) / 2 : 0;
+    if (frame === null) return undefined;
+    centreCurrent(frame);
+    // A turned phone keeps its step in view.
+    const observer = new ResizeObserver(() => centreCurrent(frame));
+    observer.observe(frame);
+    return () => observer.disconnect();
   }, [current, count, tracks.length]);
   return (
     <div

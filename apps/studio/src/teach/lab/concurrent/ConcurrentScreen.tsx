@@ -1,8 +1,7 @@
 /** *Many at once*: up to 40 runs of the DAG from the same data, at one level or at two. */
-import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
-import { type ConsistencyLevel, levelTraits, type Result } from '@stormglass/core';
-import { useEffect, useEffectEvent, useState } from 'react';
-import { simulator } from '../../../base/backend/simulator/simulator.ts';
+import type { Experiment } from '@stormglass/contract/lab';
+import { allLevels, levelTraits } from '@stormglass/core';
+import { useState } from 'react';
 import { Select } from '../../../base/ui/Select.tsx';
 import { useAddressQuery } from '../../../base/address/use-address-query.ts';
 import { countText } from '../../../base/text/format-amount.ts';
@@ -14,34 +13,15 @@ import { SideLevel, TwoLevels } from '../compare/TwoLevels.tsx';
 import { changeView } from '../lab-store.ts';
 import { StripRow } from '../strip/StripRow.tsx';
 import { useIsNarrow } from '../use-is-narrow.ts';
-import {
-  type Crowd,
-  crowdExperiment,
-  type CrowdSummary,
-  inputsOf,
-  summaryOf,
-} from './concurrent-runs.ts';
+import { inputsOf } from './concurrent-runs.ts';
 import { crowdHeadline, crowdOutcome } from './concurrent-text.ts';
 import { CrowdPicture } from './CrowdPicture.tsx';
+import { useCrowdOutcomes } from './use-crowd-outcomes.ts';
 import stepStyles from '../../../inspect/step/Step.module.css';
 import styles from '../Lab.module.css';
 
 const COUNTS = ['2', '5', '10', '20', '40'].map((id) => ({ id, label: id }));
 const SAME = 'same';
-
-/** `undefined` until the play of exactly these arguments has ended. */
-function useOutcome(experiment: Experiment, crowd: Crowd, level: ConsistencyLevel) {
-  const played = crowdExperiment(experiment, crowd, level);
-  const subject = JSON.stringify(played);
-  const [known, setKnown] = useState<{ subject: string; outcome: Result<CrowdSummary> }>();
-  const play = useEffectEvent(async (): Promise<Result<CrowdSummary>> => {
-    const answer = await simulator.play(played, { furtherSteps: LAB_STEPS_MAX });
-    return answer.ok ? { ok: true, value: summaryOf(played, answer.value) } : answer;
-  });
-  // Plays are answered in the order of their requests, so the newest is set last.
-  useEffect(() => void play().then((outcome) => setKnown({ subject, outcome })), [subject]);
-  return known?.subject === subject ? known.outcome : undefined;
-}
 
 export function ConcurrentScreen({ experiment }: { readonly experiment: Experiment }) {
   const [count, setCount] = useState('20');
@@ -57,11 +37,8 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
   const [hasTwo, setTwo] = useState(true);
   const isNarrow = useIsNarrow();
   const both = [other, level] as const;
-  const outcomes = [
-    useOutcome(experiment, crowd, other),
-    useOutcome(experiment, crowd, level),
-  ] as const;
-  const [left, right] = outcomes;
+  const outcomes = useCrowdOutcomes(experiment, crowd, [level, other]);
+  const [left, right] = [outcomes[other], outcomes[level]];
   const head = `${count} runs of ${experiment.dag.name} at once`;
   const sentence =
     hasTwo && left?.ok && right?.ok
@@ -80,7 +57,7 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
       key={at}
       experiment={experiment}
       level={one}
-      outcome={outcomes[at]}
+      outcome={outcomes[one]}
       isCompact={hasTwo}
       title={hasTwo ? <SideLevel both={both} side={at} /> : <b>{levelWords(one)}</b>}
     />
@@ -120,7 +97,7 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
         level={level}
         other={hasTwo ? other : undefined}
         outcomes={Object.fromEntries(
-          mapBoth(outcomes, (one, at) => [both[at], one?.ok ? crowdOutcome(one.value) : undefined]),
+          allLevels.map((one) => [one, outcomes[one] && crowdOutcome(outcomes[one])]),
         )}
         onToggle={() => setTwo(!hasTwo)}
       />

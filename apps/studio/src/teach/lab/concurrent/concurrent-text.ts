@@ -1,5 +1,5 @@
 /** The sentences of Concurrent runs. Pure. */
-import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits, type Result } from '@stormglass/core';
 import type { LevelOutcome } from '../../../base/step-picture/LevelStrip.tsx';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
 import { countText } from '../../../base/text/format-amount.ts';
@@ -15,7 +15,9 @@ interface Side {
 }
 
 /** For the strip. */
-export function crowdOutcome({ lostUpdates, restarted, endings }: CrowdSummary): LevelOutcome {
+export function crowdOutcome(played: Result<CrowdSummary>): LevelOutcome {
+  if (!played.ok) return { text: 'not played', title: played.failure.detail };
+  const { lostUpdates, restarted, endings } = played.value;
   if (lostUpdates > 0) return { text: `${lostUpdates} lost`, tone: 'bad' };
   if (endings.some(({ status }) => status !== 'succeeded')) return { text: 'not all succeed' };
   return { text: restarted > 0 ? `${restarted} start again` : 'none lost', tone: 'good' };

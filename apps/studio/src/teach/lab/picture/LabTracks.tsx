@@ -21,15 +21,20 @@ interface LabTracksProps {
 }
 
 /** The labels of the tracks, and the track of a move. The last track is that of messages and faults. */
-function lanesOf({ experiment, way }: Played) {
+function lanesOf({ experiment, play, way }: Played) {
   const runs = way.runs.filter(
     ({ handles, status }) => handles === undefined || status !== 'planned',
   );
   const branches =
     runs.length === 1 ? branchesOf(timelineOfRun(way, MAIN_RUN), experiment.dag.edges) : undefined;
+  const called = play.steps.flatMap(({ move }) => ('node' in move ? topNodeOf(move.node) : []));
+  // A branch goes through several nodes, so it has the name of the one that it has reached.
+  const names = (branches?.names ?? []).map(
+    (first, track) => called.findLast((node) => branches?.trackOf.get(node) === track) ?? first,
+  );
   const labels =
-    branches !== undefined && branches.names.length > 1
-      ? branches.names.map((name) => (
+    names.length > 1
+      ? names.map((name) => (
           <span key={name} className="ellipsis" title={name}>
             {name}
           </span>

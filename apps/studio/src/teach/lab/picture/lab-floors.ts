@@ -7,7 +7,7 @@ import {
   type LabCopy,
   type PlayResult,
 } from '@stormglass/contract/lab';
-import type { ShownVersion } from '@stormglass/core';
+import { levelTraits, type ShownVersion } from '@stormglass/core';
 import { type SmallVectors, smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import { writerOfWrite } from '../../../base/run/marks/access-versions.ts';
@@ -99,7 +99,7 @@ function raceOf(
 
 /** @param way the whole order, whose versions share the numbers, so that those stay from step to step */
 export function floorsOf(
-  { workers, storages }: Experiment,
+  { workers, storages, level }: Experiment,
   play: PlayResult,
   way: PlayResult,
   key: string,
@@ -207,6 +207,7 @@ export function floorsOf(
       ({ version }) => Object.keys(version).length > 0,
     ),
     (race ?? onScreen).map(({ version }) => version),
+    levelTraits[level].isCausal ? workers : [],
   );
 
   const stale = caches.find(({ isStale }) => isStale)?.worker;

@@ -224,7 +224,7 @@ function PlayerView({ played }: { readonly played: Played }) {
               </span>
             )}
             {isDue && experiment.rule && (
-              <span className="ellipsis" title={verdictText(verdict)} data-testid="verdict">
+              <span className={styles['verdict']} data-testid="verdict">
                 {verdictText(verdict)}
               </span>
             )}

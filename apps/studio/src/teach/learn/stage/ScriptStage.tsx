@@ -24,6 +24,8 @@ import { levelsOf, type Scene, useScene, type View } from './use-scene.ts';
 import styles from './Stage.module.css';
 
 const EVENT_MS = 1_200;
+/** Large text on a small phone. Tracks would scroll sideways there, so the table tells the story. */
+const CRAMPED = '(width < 18em)';
 
 export interface StageControls {
   readonly script: Script;
@@ -118,7 +120,7 @@ interface ScriptStageProps extends StageControls {
 export function ScriptStage({ script, view, anomalies, onChange, children }: ScriptStageProps) {
   const { scene, failure } = useScene(script, view);
   const isNarrow = useIsNarrow();
-  const [hasTable, setTable] = useState(false);
+  const [hasTable, setTable] = useState(() => matchMedia(CRAMPED).matches);
   const [narrowSide, setNarrowSide] = useState(1);
   if (failure !== undefined) return <p role="alert">This story cannot be played. {failure}</p>;
   if (scene === undefined || scene.rows.length === 0) return null;
