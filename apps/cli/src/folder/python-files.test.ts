@@ -130,6 +130,34 @@ test('data that nothing names stays at home if git ignores it, or a link leads o
   ]);
 });
 
+test.each([
+  ['dump[[:digit:]].sql', 'dump1.sql', 'dumpa.sql'],
+  ['a[ _]b.csv', 'a b.csv', 'a-b.csv'],
+  ['key[+@-].pem', 'key-.pem', 'key1.pem'],
+  ['key[![:upper:]0-4].pem', 'key5.pem', 'keyA.pem'],
+  ['key[]x].pem', 'key].pem', 'keyy.pem'],
+])('the pattern %s ignores %s and not %s', (pattern, ignored, sent) => {
+  const files = inOwnFolder({ 'main.py': PY, [ignored]: '', [sent]: '' });
+  const folder = folderWith({ '.gitignore': pattern, ...files });
+  expect(Object.keys(sentFrom(folder)['f'].files)).toEqual([sent]);
+});
+
+test.each([
+  ['a repository', { '.git/info/exclude': '*.sql' }],
+  [
+    'a worktree',
+    {
+      '.git': 'gitdir: main/trees/a\n',
+      'main/trees/a/commondir': '../..\n',
+      'main/info/exclude': '*.sql',
+    },
+  ],
+])('the own list of %s ignores data, unless a .gitignore takes that back', (_kind, git) => {
+  const files = inOwnFolder({ 'main.py': PY, 'dump.sql': '', 'schema.sql': '' });
+  const folder = folderWith({ ...git, '.gitignore': '!schema.sql', ...files });
+  expect(Object.keys(sentFrom(folder)['f'].files)).toEqual(['schema.sql']);
+});
+
 test('a name in a source sends only a small text, and other data needs a folder or the settings', () => {
   const source = `open("model.bin"), open("words.txt")\n${PY}`;
   const files = {
