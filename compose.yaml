@@ -1,6 +1,6 @@
 # Three machines on one PostgreSQL, behind a proxy (docs/operating/containers.md).
 #
-#   printf 'STORMGLASS_TOKEN=%s\nPOSTGRES_PASSWORD=%s\n' $(openssl rand -hex 24) $(openssl rand -hex 24) > .env
+#   printf 'STORMGLASS_TOKEN=%s\nPOSTGRES_PASSWORD=%s\nPOSTGRES_VERSION=18\n' $(openssl rand -hex 24) $(openssl rand -hex 24) > .env
 #   docker compose up --build
 x-machine: &machine
   build:
@@ -45,13 +45,16 @@ services:
   machine-c: *machine
 
   postgres:
-    image: postgres:15
+    # A volume opens only in the major version that made it, and those of earlier installations have 15.
+    image: postgres:${POSTGRES_VERSION:-15}
     restart: unless-stopped
     environment:
+      # The image's own folder differs from version to version.
+      PGDATA: /pgdata
       POSTGRES_USER: stormglass
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?Put POSTGRES_PASSWORD into .env}
     volumes:
-      - postgres:/var/lib/postgresql/data
+      - postgres:/pgdata
     healthcheck:
       # Over TCP, because the server that initialises the database listens only on its socket.
       test: [CMD, pg_isready, --host=127.0.0.1, --username=stormglass]

@@ -141,6 +141,18 @@ test.skipIf(compose === undefined)(
   },
 );
 
+test.skipIf(compose === undefined)('Compose keeps an earlier volume on its PostgreSQL', () => {
+  const postgresWith = (more) => {
+    const env = { POSTGRES_PASSWORD: 'hush', STORMGLASS_TOKEN: 'hush', ...more };
+    const { stdout } = run(compose, ['--env-file', '/dev/null', 'config', '--format', 'json'], env);
+    return JSON.parse(stdout).services.postgres;
+  };
+  expect(postgresWith({}).image).toBe('postgres:15');
+  const { image, environment, volumes } = postgresWith({ POSTGRES_VERSION: '18' });
+  expect(image).toBe('postgres:18');
+  expect(volumes).toMatchObject([{ source: 'postgres', target: environment.PGDATA }]);
+});
+
 test.skipIf(compose === undefined)('the Compose file needs its secrets, and fits its proxy', () => {
   const config = (env) => run(compose, ['--env-file', '/dev/null', 'config', '--services'], env);
   expect(config({ POSTGRES_PASSWORD: 'hush' }).output).toContain('Put STORMGLASS_TOKEN into .env');
