@@ -51,6 +51,9 @@ catalogs:
     '@fontsource-variable/jetbrains-mono':
       specifier: 5.3.1
       version: 5.3.1
+    '@gfx/zopfli':
+      specifier: 1.0.15
+      version: 1.0.15
     '@google-cloud/functions-framework':
       specifier: 5.0.5
       version: 5.0.5
@@ -567,6 +570,9 @@ importers:
       '@fontsource-variable/jetbrains-mono':
         specifier: 'catalog:'
         version: 5.3.1
+      '@gfx/zopfli':
+        specifier: 'catalog:'
+        version: 1.0.15
       '@lezer/highlight':
         specifier: 'catalog:'
         version: 1.2.5
@@ -1382,6 +1388,10 @@ packages:
 
   '@fontsource-variable/jetbrains-mono@5.3.1':
     resolution: {integrity: sha512-vMT6GZLekHGSS+WxmiIcIiA7rStudDPKVMNezDVonS/8cVB12vyF0bhGAHWWBJuTq4c8VYf36/N+eMLhlPsQBg==}
+
+  '@gfx/zopfli@1.0.15':
+    resolution: {integrity: sha512-7mBgpi7UD82fsff5ThQKet0uBTl4BYerQuc+/qA1ELTwWEiIedRTcD3JgiUu9wwZ2kytW8JOb165rSdAt8PfcQ==}
+    engines: {node: '>= 8'}
 
   '@google-cloud/functions-framework@5.0.5':
     resolution: {integrity: sha512-/w+OB1MxJux1uO9KRud4CRPLouaB7bZcy0v6STfFVh7yqafZ1L5coWIpseoKPLUgyNfawyoEfE2mEBDRZNGL2w==}
@@ -5037,6 +5047,10 @@ snapshots:
   '@fontsource-variable/inter@5.3.2': {}
 
   '@fontsource-variable/jetbrains-mono@5.3.1': {}
+
+  '@gfx/zopfli@1.0.15':
+    dependencies:
+      base64-js: 1.5.1
 
   '@google-cloud/functions-framework@5.0.5':
     dependencies:

@@ -26,6 +26,7 @@ catalog:
   '@fastify/static': 10.1.11
   '@fontsource-variable/inter': 5.3.2
   '@fontsource-variable/jetbrains-mono': 5.3.1
+  '@gfx/zopfli': 1.0.15
   '@google-cloud/functions-framework': 5.0.5
   '@jridgewell/sourcemap-codec': 1.6.0
   '@lezer/highlight': 1.2.5

@@ -2,7 +2,7 @@
 // Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
-import { generateScopedName, precompressed, treeshake } from './size.config.ts';
+import { generateScopedName, precompressedTightly, treeshake } from './size.config.ts';
 
 const PAGES = ['learn', 'join'];
 const BUILT_IN = new URL('../../packages/lessons/src/commands/built-in.ts', import.meta.url);
@@ -54,7 +54,7 @@ const withoutJsonSchema: Plugin = {
 
 const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   root: pathOf('.'),
-  plugins: [shippedLessons, precompressed],
+  plugins: [shippedLessons, precompressedTightly],
   resolve: {
     alias: [
       { find: /^react(?:-dom)?$/u, replacement: preact('compat') },
