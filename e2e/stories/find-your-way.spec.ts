@@ -11,6 +11,11 @@ const link = (page: Page, name: string) => page.getByRole('link', { name, exact:
 const sections = (page: Page) =>
   page.getByRole('navigation', { name: 'Sections' }).getByRole('link');
 
+async function openLabMenu(page: Page): Promise<void> {
+  await expect(page.getByRole('button', { name: 'open an example' })).toBeVisible();
+  await page.getByRole('button', { name: 'Stormglass menu' }).click();
+}
+
 test('every page has the same sections and theme switch', async ({ page }) => {
   const titles = [
     'DAGs',
@@ -30,7 +35,13 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   await page.keyboard.press('Enter');
   for (const title of titles) {
     await link(page, title).first().click();
-    await expect(link(page, title).first()).toHaveAttribute('aria-current', 'page');
+    // The Lab's bar has the experiment's name, and so folds the sections into its menu.
+    const isFolded = title === 'Lab';
+    if (isFolded) await openLabMenu(page);
+    await expect(link(page, title).first()).toHaveAttribute(
+      'aria-current',
+      isFolded ? 'true' : 'page',
+    );
     await expect(sections(page)).toHaveText(titles);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   }
@@ -177,6 +188,7 @@ withToken(
     await put('/dags/parrot', { nodes: [{ id: 'echo', function: 'echo' }] });
     for (const address of ['/lab', '/learn']) {
       await page.goto(address);
+      if (address === '/lab') await openLabMenu(page);
       await expect(sections(page)).toHaveText(['Lab', 'Lessons', 'Manual', 'Sign in']);
     }
     await page.goto('/s/team/d/parrot');

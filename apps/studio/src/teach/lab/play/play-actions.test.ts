@@ -4,7 +4,7 @@ import { assert, expect, test, vi } from 'vitest';
 import { simulateInProcess } from '../../../base/backend/simulator/testkit/simulate-in-process.ts';
 import { labStore, openExperiment, openWay } from '../lab-store.ts';
 import { playLines, shownLines } from '../play-cache.ts';
-import { interceptMessage } from './play-actions.ts';
+import { interceptMessage, takeClicked } from './play-actions.ts';
 import { trayEntries } from './tray-entries.ts';
 
 simulateInProcess();
@@ -58,4 +58,18 @@ test('a dropped result makes the run start again, and each step of that is offer
   expect((await shown()).runs).toMatchObject([
     { status: 'succeeded', attempts: 2, results: { bill: 'total 12' } },
   ]);
+});
+
+test('clicks that outrun the picture all count, and a double click counts once', async () => {
+  vi.stubGlobal('reportError', expect.unreachable);
+  const dag = { ...order.dag, edges: [] };
+  const runs = [{ name: 'rival', dag: 'order', arguments: { bill: { amounts: [1, 2] } } }];
+  const both = { ...order, dag, runs, arguments: runs[0].arguments, schedule: '' };
+  openExperiment(both, { isTrusted: true });
+  const play = await playLines(both, []);
+  assert(play.ok);
+  const [first, second] = play.value.choices.map(({ line }) => line);
+  const drawn = { experiment: both, play: play.value };
+  for (const line of [first, first, second]) takeClicked(line, drawn);
+  await expect.poll(async () => (await shown()).lines).toEqual([first, second]);
 });

@@ -46,6 +46,28 @@ function takePicked(pick: (play: PlayResult, experiment: Experiment) => string |
   });
 }
 
+/**
+ * Takes the step of a button. A quick click may still hit the picture of an earlier step. It then follows the
+ * steps since, unless they have used it up.
+ *
+ * @param drawn the picture that had the button
+ */
+export function takeClicked(
+  line: string,
+  drawn: { readonly experiment: Experiment; readonly play: PlayResult },
+): void {
+  const now = labStore.getState().open?.experiment ?? drawn.experiment;
+  if (shownLines(now).length <= shownLines(drawn.experiment).length) {
+    openWay([...linesOf(drawn.play), line]);
+    return;
+  }
+  const isOffered = ({ choices }: PlayResult) => choices.some((one) => one.line === line);
+  takePicked((play) => {
+    const isUsedUp = isOffered(drawn.play) ? !isOffered(play) : linesOf(play).at(-1) === line;
+    return isUsedUp ? undefined : line;
+  });
+}
+
 /** Follows the way, and beyond its end the seed. */
 export const goOn = (): void =>
   takePicked(

@@ -19,7 +19,7 @@ import { Transport } from '../../../inspect/step/Transport.tsx';
 import { useStable } from '../../../inspect/step/use-stable.ts';
 import { differenceSentence } from '../compare/difference-words.ts';
 import { useComparison } from '../compare/use-comparison.ts';
-import { changeView, openWay } from '../lab-store.ts';
+import { changeView } from '../lab-store.ts';
 import { ReplayNotice } from '../open/ReplayNotice.tsx';
 import { LabTracks } from '../picture/LabTracks.tsx';
 import { focusedLine } from '../picture/Messages.tsx';
@@ -36,8 +36,8 @@ import {
   goToEnd,
   goToStart,
   interceptMessage,
-  linesOf,
   takeBack,
+  takeClicked,
   takeDigit,
   takeFirst,
 } from '../play/play-actions.ts';
@@ -107,7 +107,7 @@ function PlayerView({ played }: { readonly played: Played }) {
     player.pause();
     action();
   };
-  const take = useStable((line: string) => pausing(() => openWay([...linesOf(play), line]))());
+  const take = useStable((line: string) => pausing(() => takeClicked(line, played))());
   const addRun = pausing(() => setAddingRun(true));
   const shownPanel =
     scene.anchor === undefined
