@@ -6,7 +6,7 @@ import type { Evaluation, Table } from '../harness/evaluation.ts';
 import { isStormglass, type Bar, type BarsPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable } from '../report/comparison.ts';
-import { figure, REDIS_CAVEAT, verdictOf, whereas } from '../report/wording.ts';
+import { figure, REDIS_CAVEAT } from '../report/wording.ts';
 import type { Contestant } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
 import { freePort } from '../../../packages/node/src/free-port.ts';
@@ -103,39 +103,6 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
   };
 }
 
-const medianOf = (bars: readonly Bar[], name: string): number | undefined =>
-  bars.find((bar) => bar.name === name)?.median;
-
-/** "1 ms, where workerd takes 0.5 ms" */
-function takes(
-  bars: readonly Bar[],
-  name: string,
-  verb: string,
-  ...rivals: readonly string[]
-): string {
-  const own = medianOf(bars, name);
-  if (own === undefined) throw new Error(`${name} was not measured`);
-  const others = rivals.flatMap((rival) => {
-    const ms = medianOf(bars, rival);
-    return ms === undefined ? [] : [`${rival} ${verb} ${figure(ms)} ms`];
-  });
-  return `${figure(own)} ms${whereas(others)}`;
-}
-
-/** Opens with a verdict only if both cases have the same one beside their peers. */
-export function compositionHeadline(bars: readonly Bar[]): string {
-  const verdictBeside = (name: string, peer: string): string | undefined => {
-    const [own, other] = [medianOf(bars, name), medianOf(bars, peer)];
-    return own === undefined || other === undefined ? undefined : verdictOf(own, other);
-  };
-  const verdict = verdictBeside(OWN, WORKERD);
-  const isShared = verdict !== undefined && verdict === verdictBeside(OWN_DURABLE, OBJECTS);
-  return (
-    `${isShared ? `Small calls are ${verdict}: two` : 'Two'} chained functions take ${takes(bars, OWN, 'takes', WORKERD, BARE)}, ` +
-    `and with two durable puts ${takes(bars, OWN_DURABLE, 'take', OBJECTS)}.`
-  );
-}
-
 /** Each case stands beside the others of its durability, and Python beside the other Python. */
 export function compositionTable(bars: readonly Bar[]): Table {
   const cases = bars
@@ -176,7 +143,6 @@ export const composition: Evaluation = {
     const plot = await measureCompositions(context);
     return {
       workload: 'One client calls square(increment(x)) over HTTP, and waits for each answer.',
-      headline: compositionHeadline(plot.bars),
       tables: [compositionTable(plot.bars)],
       caveat: REDIS_CAVEAT,
       plots: [plot],

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Context } from '../harness/context.ts';
 import type { Evaluation, Result } from '../harness/evaluation.ts';
 import { afterRefusal } from '../harness/until-taken.ts';
-import { updateManual, updateReadme, updateSections } from '../report/manual.ts';
+import { updateManual, updateSections } from '../report/manual.ts';
 import { parseOptions } from './options.ts';
 import { pageOf } from '../report/page.ts';
 import { missingIn, newReport, readReport, type Report } from '../report/report.ts';
@@ -144,25 +144,21 @@ test("the manual takes a whole run's figures in place of the old ones, keeps its
   expect(await readdir(join(folder, 'images/evaluation'))).toHaveLength(3);
 });
 
-test('a part of a run replaces only its sections, plots and headlines', async () => {
+test('a part of a run replaces only its sections and plots', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-manual-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const [file, readme] = [join(folder, 'results/page'), join(folder, 'readme')];
+  const file = join(folder, 'results/page');
   await mkdir(join(folder, 'results'));
   await writeFile(file, '<!-- results -->\n<!-- end of results -->\n\n## Method');
-  await writeFile(readme, '<!-- figures -->\n<!-- end of figures -->');
   const saying = (name: string, text: string, plots: number) =>
     evaluationOf(name, async () => ({
       ...result,
       workload: text,
-      headline: text,
-      isInReadme: name === 'b',
       plots: result.plots.slice(0, plots),
     }));
   const all = [saying('a', 'Old a', 2), saying('b', 'Old b', 1), saying('c', 'Old c', 0)];
   const whole = await reportOf(all);
   await updateManual(file, whole, all);
-  await updateReadme(readme, whole);
 
   const part = await reportOf([
     saying('a', 'New $& a', 0),
@@ -171,15 +167,11 @@ test('a part of a run replaces only its sections, plots and headlines', async ()
     saying('d', 'New d', 0),
   ]);
   await updateSections(file, part);
-  await updateReadme(readme, part);
   const page = await readFile(file, 'utf8');
   expect(page.match(/^## \w+|(?:Old|New).*|Measured again|end of results/gmu)?.join()).toBe(
     '## a,New $& a,Measured again,## b,Old b,## c,New c,Measured again,## d,New d,Measured again,end of results,## Method',
   );
   expect(await readdir(join(folder, 'images/evaluation'))).toEqual(['b-1.svg']);
-  expect(await readFile(readme, 'utf8')).toMatch(
-    /- New \$& a .*\n- Old b .*\n- New c .*\n- New d .*\n\n<img src="docs\/images\/evaluation\/b-1\.svg"/u,
-  );
 });
 
 const optionsOf = (line: string, env = {}) =>

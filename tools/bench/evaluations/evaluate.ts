@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { must } from '@stormglass/core';
 import { evaluations } from './all.ts';
 import { reasonOf } from '../harness/context.ts';
-import { updateManual, updateReadme, updateSections } from '../report/manual.ts';
+import { updateManual, updateSections } from '../report/manual.ts';
 import { parseOptions, usageOf, type Options } from './options.ts';
 import { pageOf } from '../report/page.ts';
 import { missingIn, readReport, type Report, type Section } from '../report/report.ts';
@@ -75,6 +75,5 @@ export async function evaluate(args: readonly string[], signal: AbortSignal): Pr
   const isPart =
     report.sections.filter(({ status }) => status === 'measured').length < evaluations.length;
   await (isPart ? updateSections(manual, report) : updateManual(manual, report, evaluations));
-  await updateReadme(join(import.meta.dirname, '../../../README.md'), report);
   console.log(`Manual:  ${manual}`);
 }

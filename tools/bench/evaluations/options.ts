@@ -29,7 +29,7 @@ ${evaluations.map(({ name, title }) => `  ${name.padEnd(13)} ${title}`).join('\n
   --out FILE    writes the page there, and the JSON beside it
   --from FILE   draws the JSON of an earlier run, and measures only the named evaluations again
   --resume      keeps the results of the last run, and measures only those that failed or are missing
-  --docs        also puts the results into docs/results/evaluation.md and the README;
+  --docs        also puts the results into docs/results/evaluation.md;
                 with names, only theirs`;
 
 function parse(args: readonly string[]) {

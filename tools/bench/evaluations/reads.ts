@@ -9,7 +9,7 @@ import { type Contestant, timeBatch } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
 import type { LinesPlot } from '../harness/plot.ts';
 import { WARM_UP_CALLS } from '../harness/warm-up.ts';
-import { figure, listOf, ratio, REDIS_CAVEAT, REDIS_LACKS, whereas } from '../report/wording.ts';
+import { figure, listOf, ratio, REDIS_CAVEAT, REDIS_LACKS } from '../report/wording.ts';
 import {
   DELAYED_REDIS,
   delayText,
@@ -62,53 +62,6 @@ async function enter(
 
 const pointsOf = (lines: Lines, name: string): Points | undefined =>
   lines.find((line) => line.name === name)?.points;
-
-/**
- * The fewest reads from which Stormglass stays faster than the rival, interpolated between two measured
- * numbers. `undefined` if it is not faster at the most reads.
- */
-export function crossingOf(lines: Lines, rival: string): number | undefined {
-  const other = pointsOf(lines, rival) ?? [];
-  const leads = (pointsOf(lines, OWN) ?? []).map(({ x, y }, at) => ({
-    reads: x,
-    ms: Number(other[at]?.y) - y,
-  }));
-  const last = leads.findLastIndex(({ ms }) => !(ms > 0));
-  const [behind, ahead] = [leads[last], leads[last + 1]];
-  if (behind === undefined || ahead === undefined) return ahead?.reads;
-  const share = behind.ms / (behind.ms - ahead.ms);
-  return Math.floor(behind.reads + share * (ahead.reads - behind.reads)) + 1;
-}
-
-const fromText = (reads: number): string =>
-  reads === 1 ? 'from the first read on' : `from about ${reads} reads on`;
-
-/** "100 reads take 3 ms, where … takes 9 ms" */
-function mostReadsText(
-  lines: Lines,
-  rivals: readonly (readonly [name: string, takes: string])[],
-): string {
-  const own = pointsOf(lines, OWN)?.at(-1);
-  if (own === undefined) throw new Error(`${OWN} was not measured`);
-  const others = rivals.flatMap(([name, takes]) => {
-    const ms = pointsOf(lines, name)?.at(-1)?.y;
-    return ms === undefined ? [] : [`${takes} ${figure(ms)} ms`];
-  });
-  return `${own.x} such reads take ${figure(own.y)} ms${whereas(others)}`;
-}
-
-export function readsHeadline(lines: Lines): string {
-  const crossing = crossingOf(lines, LOCAL_REDIS);
-  const peer = `Fastify with a local Redis (${REDIS_LACKS})`;
-  const times = (redis: string): string =>
-    mostReadsText(lines, [
-      [LOCAL_REDIS, `${redis} takes`],
-      [OBJECTS, `${OBJECTS} take`],
-    ]);
-  return crossing === undefined
-    ? `When each read needs the one before, ${times(peer)}.`
-    : `When each read needs the one before, Stormglass is faster than ${peer} ${fromText(crossing)}: ${times('Redis')}.`;
-}
 
 function tableOf(lines: Lines): Table {
   const own = pointsOf(lines, OWN) ?? [];
@@ -180,8 +133,6 @@ async function run(context: Context): Promise<Result> {
     workload:
       `One client calls a function that reads 1 to ${READS_MAX} small keys. Each value names the next key, so no two ` +
       'reads can go together. Nothing is written meanwhile, and the answer must name the key after the last.',
-    headline: readsHeadline(lines),
-    isInReadme: true,
     tables: [tableOf(lines)],
     caveat: REDIS_CAVEAT,
     plots: [plotOf(lines)],

@@ -6,7 +6,7 @@ import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
 import { WARM_UP_CALLS } from '../harness/warm-up.ts';
 import { sources } from './sources.ts';
 import { comparisonTable, type Entry } from '../report/comparison.ts';
-import { figure, REDIS_CAVEAT, REDIS_LACKS, verdictOf, whereas } from '../report/wording.ts';
+import { figure, REDIS_CAVEAT } from '../report/wording.ts';
 import { emptyQuarter, Network, type Quarter } from '../measurements/retwis.ts';
 
 const REDIS = 'Fastify with Redis (fsync)';
@@ -41,25 +41,6 @@ async function startNetworks(context: Context): Promise<Entrant[]> {
   const network = new Network(undefined, redis, workloadOf(context));
   context.defer(() => network.disconnect());
   return [...entrants, { name: REDIS, network }];
-}
-
-/** "serves 500 requests a second with …, where Fastify with Redis serves 1,600" */
-function servesText([lww, causal, redis]: readonly Figures[]): string {
-  if (lww === undefined || causal === undefined) throw new Error('A level was not measured');
-  const beside = redis
-    ? [`Fastify with Redis (${REDIS_LACKS}) serves ${figure(rateOf(redis))}`]
-    : [];
-  return (
-    `serves ${figure(rateOf(lww))} requests a second with last-writer-wins and ` +
-    `${figure(rateOf(causal))} with causal consistency${whereas(beside)}`
-  );
-}
-
-function headlineOf(all: readonly Figures[]): string {
-  const [lww, , redis] = all;
-  const opening =
-    lww && redis ? `Under load Stormglass is ${verdictOf(rateOf(redis), rateOf(lww))}: a` : 'A';
-  return `${opening} small Twitter clone ${servesText(all)}.`;
 }
 
 const anomaliesOf = (all: readonly Figures[]): Table => ({
@@ -111,7 +92,6 @@ async function run(context: Context): Promise<Result> {
       `The functions of the studio's example Retwis. ${figure(users)} users follow 50 others each (zipf 1.5). Of the ` +
       `requests of ${clients} clients, ${100 * postShare} % post a tweet or a reply. The others read a timeline: ` +
       'over 60 keys, in four reads that depend on each other. After the load, every acknowledged tweet must be in the store.',
-    headline: headlineOf(all),
     tables: [tableOf(all), anomaliesOf(all)],
     caveat: REDIS_CAVEAT,
     plots: [

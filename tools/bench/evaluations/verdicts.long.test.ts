@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import { compositionHeadline, compositionTable } from './composition.ts';
+import { compositionTable } from './composition.ts';
 import { elasticityTable } from './elasticity.ts';
 import { localityTables } from './locality.ts';
 import { judge, overloadTables } from './overload.ts';
-import { crossingOf, readsHeadline } from './reads.ts';
 import { throughputTable } from './throughput.ts';
 import { checkReceipt, workflowsTables } from './workflows.ts';
 
@@ -36,50 +35,6 @@ test('composition names its losses, and compares only those of the same durabili
     ['Stormglass, Python', '3', 'Dask', '12', '0.25'],
     ['Stormglass, two puts', '2', '–', '–', '–'],
   ]);
-});
-
-test("the README's sentence on small calls has a verdict only if both cases share it", () => {
-  const headlineWith = (objectsMs: number) =>
-    compositionHeadline(
-      barsOf('', {
-        Stormglass: 1,
-        workerd: 0.5,
-        'Stormglass, two puts': 2,
-        'Durable Objects': objectsMs,
-      }),
-    );
-  expect(headlineWith(1)).toMatch(/^Small calls are slower: two chained functions take 1 ms/u);
-  expect(headlineWith(3)).toMatch(
-    /^Two chained.*workerd takes 0\.5 ms.*Durable Objects take 3 ms\.$/u,
-  );
-});
-
-const curvesOf = (times: Record<string, number[]>) =>
-  Object.entries(times).map(([name, ms]) => ({
-    name,
-    points: [1, 10, 100].map((x, at) => ({ x, y: ms[at] })),
-  }));
-
-test.each([
-  ['between two measured numbers', [0.5, 2.5, 20], 6],
-  ['at the first read', [2, 3, 4], 1],
-  ['after the last loss, whatever came before', [2, 1, 4], 56],
-  ['nowhere, if the most reads lose', [2, 3, 1], undefined],
-])('the curves of dependent reads cross %s', (_, rival, crossing) => {
-  expect(crossingOf(curvesOf({ Stormglass: [1, 2, 3], rival }), 'rival')).toBe(crossing);
-});
-
-test('dependent reads name their losses, and claim no lead that was not measured', () => {
-  const own = { Stormglass: [1, 2, 3], 'Durable Objects': [0.5, 0.6, 1] };
-  const winning = curvesOf({ ...own, 'Fastify with Redis': [0.5, 2.5, 20] });
-  expect(readsHeadline(winning)).toBe(
-    'When each read needs the one before, Stormglass is faster than Fastify with a local Redis (no isolation, trace or network) ' +
-      'from about 6 reads on: 100 such reads take 3 ms, where Redis takes 20 ms and Durable Objects take 1 ms.',
-  );
-  expect(readsHeadline(curvesOf({ ...own, 'Fastify with Redis': [0.1, 1, 2] }))).toMatch(
-    /^When each read needs the one before, 100 such reads take 3 ms, where Fastify.* takes 2 ms/u,
-  );
-  expect(readsHeadline(curvesOf(own))).not.toMatch(/Redis|faster/u);
 });
 
 test('locality compares with both Redises, where they were measured', () => {

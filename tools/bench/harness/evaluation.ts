@@ -17,10 +17,6 @@ export interface Table {
 export interface Result {
   /** The workload, with the sizes of this run. */
   readonly workload: string;
-  /** One plain sentence for the README. */
-  readonly headline?: string;
-  /** Whether the README shows the first plot. */
-  readonly isInReadme?: boolean;
   /** The figures and their ratios. A person writes their meaning into the manual. */
   readonly tables?: readonly Table[];
   /** A warning for the reader of the tables and plots, which stands between them. */

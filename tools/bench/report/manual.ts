@@ -1,4 +1,4 @@
-/** Puts a run's results into docs/results/evaluation.md, and its headlines into the README. */
+/** Puts a run's results into docs/results/evaluation.md. */
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { drawPlot } from './draw-plot.ts';
@@ -10,8 +10,6 @@ import { listOf, refusalsText } from './wording.ts';
 
 /** The folder of the plots, from the page's own. */
 const IMAGES = '../images/evaluation';
-/** The same folder, from the README's. */
-const README_IMAGES = 'docs/images/evaluation';
 
 type Measured = Extract<Section, { status: 'measured' }>;
 type Named = readonly Pick<Evaluation, 'name'>[];
@@ -94,32 +92,4 @@ export async function updateSections(file: string, report: Report): Promise<void
     parts.splice(at === -1 ? end : at, at === -1 ? 0 : 1, `${textOf(section, page, note)}\n\n`);
   }
   await save(file, parts.join(''), measured);
-}
-
-/**
- * A headline ends with its evaluation's name, by which a later part of a run finds it. A run that has
- * measured all of the page's also gives them its order.
- */
-export async function updateReadme(file: string, report: Report): Promise<void> {
-  const page = await readFile(file, 'utf8');
-  const measured = measuredOf(file, report, []);
-  const older = [...page.matchAll(/^- (.*) <!-- (\w+) -->$/gmu)].map(
-    ([, text, name]) => [name, text] as const,
-  );
-  const headlines = new Map(
-    older.every(([name]) => measured.some((one) => one.name === name)) ? [] : older,
-  );
-  let picture = /^<img .*>(?=\s*<!-- end of figures)/mu.exec(page)?.[0] ?? '';
-  for (const { name, result } of measured) {
-    if (result.headline === undefined) headlines.delete(name);
-    else headlines.set(name, result.headline);
-    if (result.isInReadme)
-      picture = `<img src="${README_IMAGES}/${imageOf(name, 0)}" alt="${result.plots[0]?.title}">`;
-  }
-  const blocks = [
-    `On ${report.machine.cores} cores, which hold both the clients and the servers:`,
-    bullets([...headlines].map(([name, text]) => `${text} <!-- ${name} -->`)),
-    picture,
-  ];
-  await writeFile(file, withBlock(page, 'figures', blocks));
 }

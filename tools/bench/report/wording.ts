@@ -1,4 +1,4 @@
-/** Figures and comparisons as the tables, the plots and the README word them. */
+/** Figures and comparisons as the tables and plots word them. */
 
 /** Three significant digits below 1,000, whole numbers from there: 0.412, 12.3, 1,167. */
 export const figure = (value: number): string =>
@@ -20,22 +20,9 @@ export function ratio(own: number, other: number): string {
 /** A share in whole per cent: "51 %". */
 export const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
-/** Two runs on one machine differ by about this ratio. */
-const NOISE = 1.1;
-
-/** Compares two durations, without a figure. */
-export function verdictOf(own: number, other: number): 'faster' | 'about as fast' | 'slower' {
-  if (own > other * NOISE) return 'slower';
-  return other > own * NOISE ? 'faster' : 'about as fast';
-}
-
 /** "a, b and c" */
 export const listOf = (items: readonly string[]): string =>
   new Intl.ListFormat('en-GB').format(items);
-
-/** The end of a sentence that names the others' figures: ", where a and b". Empty without any. */
-export const whereas = (clauses: readonly string[]): string =>
-  clauses.length === 0 ? '' : `, where ${listOf(clauses)}`;
 
 /** The costs that the peer of every Redis figure is spared. */
 export const REDIS_LACKS = 'no isolation, trace or network';
