@@ -116,7 +116,7 @@ async function takeAll(studio: StudioDriver, api: ApiDriver): Promise<void> {
   for (const verb of ['get', 'put', 'commit'])
     await page.getByRole('button', { name: `Let A ${verb}` }).click();
   await page.getByTestId('step-verdict').waitFor();
-  await take(page, 'lab-light');
+  await takeInBothSchemes(page, 'lab');
 }
 
 async function takeReadme(browser: Browser, baseURL: string): Promise<void> {
