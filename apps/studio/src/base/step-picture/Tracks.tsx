@@ -67,9 +67,9 @@ export function Tracks(props: TracksProps) {
     const frame = box.current;
     if (frame === null) return undefined;
     centreCurrent(frame);
-    // A turned phone keeps its step in view.
+    // The step stays in view when a phone is turned, or when an earlier stop gets more words.
     const observer = new ResizeObserver(() => centreCurrent(frame));
-    observer.observe(frame);
+    for (const one of [frame, frame.firstElementChild]) if (one !== null) observer.observe(one);
     return () => observer.disconnect();
   }, [current, count, tracks.length]);
   return (
