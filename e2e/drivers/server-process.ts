@@ -1,4 +1,4 @@
-/** The server under test and its processes, from the harness that the benches and the studio's tests share. */
+/** The server under test and its processes, from the harness that the studio's tests share. */
 export {
   HANG_MS,
   PATIENT,

@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { importCircles } from './import-circles.ts';
 import { importProblems } from './import-rules.ts';
@@ -21,9 +22,11 @@ test('no files or folders import each other in a circle', () => {
 });
 
 test('no modules of the Python package import each other in a circle, not even inside a function', () => {
-  const modules = repositoryFiles()
-    .filter(({ path }) => /\/python\/stormglass\/\w+\.py$/u.test(path))
-    .map(({ path, text }) => {
+  const folder = new URL('../../packages/functions/src/python/stormglass/', import.meta.url);
+  const modules = readdirSync(folder)
+    .filter((path) => path.endsWith('.py'))
+    .map((path) => {
+      const text = readFileSync(new URL(path, folder), 'utf8');
       const lines = [...text.matchAll(/^ *from \.(\w*) import ([\w, ]+)/gmu)];
       const names = lines.flatMap(([, module, members = '']) => module || members.split(', '));
       return [path, names.map((name) => `./${name.trim()}.py`)] as const;

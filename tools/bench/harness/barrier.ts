@@ -96,7 +96,7 @@ export class Barrier {
       with: 'marks',
       ...(cursor && { cursor }),
     };
-    const page = await this.#read<InvocationPage>(`?${new URLSearchParams(query)}`);
+    const page = await this.#read<InvocationPage>(`?${new URLSearchParams(query).toString()}`);
     return [
       ...page.invocations,
       ...(page.cursor === undefined ? [] : await this.#runs(page.cursor)),
@@ -115,7 +115,7 @@ export class Barrier {
   async #read<Body>(path: string): Promise<Body> {
     const { status, body } = await this.#get(this.#path + path);
     if (status !== 200) throw new Error(`GET ${this.#path}${path}: ${JSON.stringify(body)}`);
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- parsing would drop the fields that tests look for
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- parsing would drop unknown fields
     return body as Body;
   }
 }
