@@ -42,6 +42,7 @@ const OPTIONS = /** @type {const} */ ({
   renamed: { type: 'string', multiple: true },
   rename: { type: 'string', multiple: true },
   move: { type: 'boolean' },
+  send: { type: 'boolean' },
   function: { type: 'string', multiple: true },
 });
 

@@ -72,3 +72,7 @@ test.each([
   await command(call);
   expect(stderr.mock.calls.map(([text]) => text)).toEqual([expect.stringMatching(sentence)]);
 });
+
+test('retry takes --send', () => {
+  expect(read('retry id --send')).toMatchObject({ options: { send: true } });
+});
