@@ -57,6 +57,15 @@ function read(changes: Partial<ReadInput>, fetches: ReadFetches = {}): ReadFacts
   };
 }
 
+test('a read of a version that is not durable does not say that the cache has it', () => {
+  const early = { ...read({ local: a1 }), commitsAfter: ['i0'] };
+  expect(explainRead(early)).toBe(
+    'Another run has just written it, and has passed it on. ' +
+      'It is not stored yet, so this run commits after that one.',
+  );
+  expect(becauseOf(early)).toContain('It is not durable yet, so this commits after i0.');
+});
+
 test('the plain reasons of the usual reads', () => {
   const reads = [
     read({ session: recordWrite(cold.session, { key: 'k', capsule: a1 }) }),

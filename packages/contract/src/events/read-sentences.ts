@@ -275,6 +275,8 @@ function plainReason(read: ReadFacts, show: ShowVersion): string {
   if (read.rule === 'session/own-write') {
     return 'This run wrote it itself, and its own writes come first.';
   }
+  if (read.commitsAfter !== undefined)
+    return 'Another run has just written it, and has passed it on.';
   const dependsOn = liveCopyOf(read)?.dependsOn;
   if (dependsOn !== undefined) {
     const newer = `a newer ${listText(Object.keys(dependsOn))} than this run has read`;
@@ -296,7 +298,7 @@ export function explainRead(
   const sentences = [plainReason(read, show)];
   if (hasOwnShare(read)) sentences.push('What this run wrote itself is joined in.');
   if (read.commitsAfter !== undefined) {
-    sentences.push('It is not stored yet, so this run commits after the one that wrote it.');
+    sentences.push('It is not stored yet, so this run commits after that one.');
   }
   return sentences.join(' ');
 }

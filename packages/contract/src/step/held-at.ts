@@ -128,7 +128,8 @@ function note(changes: Multimap<Change>, { record, step, isOwn, causes }: Moment
   switch (record.kind) {
     case 'cache.read': {
       if (isOwn) learn(THIS_RUN, record.version);
-      if (record.rule === 'session/own-write') break;
+      // No place keeps a version that is not durable yet.
+      if (record.rule === 'session/own-write' || record.commitsAfter !== undefined) break;
       const isNew = causes.some((cause) => !cause.isOwn && cause.step !== BEFORE_THE_RUN);
       if (!isNew) assumeFromStart(record.from ?? record.worker, record.version);
       learn(record.worker, record.version);

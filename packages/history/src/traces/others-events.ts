@@ -118,7 +118,7 @@ function cachedAfter(
   const record = event.record();
   if (record.kind === 'cache.update') return record;
   if (record.kind === 'cache.evicted') return { worker: record.worker, version: {} };
-  if (record.kind !== 'cache.read') return undefined;
+  if (record.kind !== 'cache.read' || record.commitsAfter !== undefined) return undefined;
   const version = record.outcome === 'miss' ? record.version : record.found;
   return version && { worker: record.worker, version };
 }

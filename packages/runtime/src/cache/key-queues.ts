@@ -159,7 +159,8 @@ export class KeyQueues {
     const isRead = access.type === 'cache.get';
     const afterUs = this.#ports.clock.nowUs() - WRITERS_WAIT_MS * 1_000;
     return keysOf(access).find((key) => {
-      if (session.writes.has(key)) return false;
+      // A key's lock orders the attempts that read it early.
+      if (session.writes.has(key) || access.early?.has(key) === true) return false;
       if (isRead ? session.reads.has(key) : hasSeen(session, key)) return false;
       const queue = this.#queues.get(key);
       if (queue !== undefined) return queue.node === node;

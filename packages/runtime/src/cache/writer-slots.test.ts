@@ -444,3 +444,20 @@ test("a put takes a slot only if it replaces the slot's writes of earlier eras t
   expect(writerFor(cached)).toBe('w1.1~k3f9xa');
   expect(writerFor(new Map([['w1.1', 1_000_003]]))).toBe('w1.1~k3f9xa-2');
 });
+
+test('a dot that was read early keeps its slot when the reader, which had taken that, does not commit', () => {
+  const slots = new WriterSlots('w', 0);
+  const [first, second, third] = [{}, {}, {}].map((attempt) => ({
+    attempt,
+    node: 'n',
+    sinceUs: 0,
+  }));
+  const nothing = { known: new Map(), cached: new Map() };
+  const early = new Map([['w', slots.count(slots.forPut('k', first, nothing))]]);
+  const taken = slots.forPut('k', second, { known: early, cached: early });
+  slots.count(taken);
+  slots.leave(second.attempt, 'k', false);
+  expect([taken.writer, slots.forPut('k', third, nothing).writer]).toEqual(['w', 'w-2']);
+  slots.leave(first.attempt, 'k', false);
+  expect(slots.forPut('k', third, nothing).writer).toBe('w');
+});

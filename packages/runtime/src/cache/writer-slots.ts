@@ -41,6 +41,11 @@ export interface WriterSlot {
   pending: number;
   /** Counter of a dot that may be durable although the cached version lacks it; otherwise 0. */
   uncertain: number;
+  /**
+   * By attempt, the counter of an uncommitted dot that a later attempt has read early, and has taken the slot
+   * from. That dot may commit although the later one does not.
+   */
+  earlier?: Map<object, number>;
 }
 
 export interface Dot {
@@ -131,10 +136,12 @@ export class WriterSlots {
    */
   publish(attempt: object, key: Key, capsule: Capsule, isLeftOut: boolean): void {
     for (const slot of this.#slots.get(key) ?? []) {
-      if (slot === undefined || slot.owner.attempt !== attempt) continue;
+      const earlier = slot?.earlier?.get(attempt);
+      if (slot === undefined || (slot.owner.attempt !== attempt && earlier === undefined)) continue;
       const count = versionOf(capsule).get(slot.writer) ?? 0;
       if (count === 0) continue;
       if (isLeftOut) slot.uncertain = Math.max(slot.uncertain, count);
+      if (earlier !== undefined && count >= earlier) slot.earlier?.delete(attempt);
       if (count >= slot.pending) slot.pending = 0;
     }
   }
@@ -148,13 +155,16 @@ export class WriterSlots {
     if (slots === undefined) return;
     let isOver = true;
     for (const slot of slots) {
-      if (slot?.owner.attempt === attempt) {
+      if (slot === undefined) continue;
+      if (isUncertain) slot.uncertain = Math.max(slot.uncertain, slot.earlier?.get(attempt) ?? 0);
+      slot.earlier?.delete(attempt);
+      if (slot.owner.attempt === attempt) {
         if (isUncertain && slot.pending > 0) slot.uncertain = slot.pending;
         // The slot may stay for long, and must not keep the attempt's pins alive.
         if (slot.uncertain > 0) slot.owner = { ...slot.owner, attempt: {} };
         slot.pending = 0;
       }
-      if (slot !== undefined && slot.pending + slot.uncertain > 0) isOver = false;
+      if (slot.pending + slot.uncertain + (slot.earlier?.size ?? 0) > 0) isOver = false;
     }
     if (isOver) this.#slots.delete(key);
   }
@@ -178,6 +188,8 @@ export class WriterSlots {
     const known = slots[index];
     if (known !== undefined) {
       if (known.uncertain <= (view.cached.get(writer) ?? 0)) known.uncertain = 0;
+      if (known.pending > 0 && known.owner.attempt !== owner.attempt)
+        (known.earlier ??= new Map()).set(known.owner.attempt, known.pending);
       known.owner = owner;
       return known;
     }
@@ -210,7 +222,7 @@ function slotsWithUnseenWrites({ known, cached }: KeyView): ReadonlySet<WriterId
 
 /** The counter of the writer's last dot that may be visible anywhere. */
 const lastOf = (id: WriterId, slot: WriterSlot | undefined, cached: VectorClock): number =>
-  Math.max(slot?.uncertain ?? 0, cached.get(id) ?? 0);
+  Math.max(slot?.uncertain ?? 0, cached.get(id) ?? 0, ...(slot?.earlier?.values() ?? []));
 
 /** Whether the slot has no uncommitted write that is unknown to `owner`. */
 const isFree = (slot: WriterSlot | undefined, owner: WriteOwner, seen: number): boolean => {

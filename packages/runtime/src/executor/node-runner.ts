@@ -42,6 +42,7 @@ import { emitSkipped, emitTriggered } from './attempt/call-events.ts';
 import type { CallRunner } from './call-runner.ts';
 import { CallTimer } from './attempt/call-timer.ts';
 import { functionOf, parametersOf } from './attempt/callees.ts';
+import { valuesLeftBy } from './attempt/convoy-turns.ts';
 import type { CloudApi } from './cloud/cloud-api.ts';
 import { givenOf, isNew, pending, returned } from './attempt/given-calls.ts';
 import type { LocalAttempt } from './attempt/local-attempt.ts';
@@ -224,6 +225,8 @@ export class NodeRunner {
   #onEnd(ready: ReadyNode, end: CallEnd): void {
     const { local, node, timer, caught } = ready;
     const { outcome } = end;
+    if (local.start.convoyKeys !== undefined && outcome.status === 'returned')
+      local.early = valuesLeftBy(local, end.session);
     this.#finish(local, node);
     if (outcome.status === 'stopped') {
       this.#stopOthers(local);

@@ -17,6 +17,11 @@ const ADDITIONS = {
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
   },
+  'early-values': {
+    protocol: 27,
+    reason:
+      'An older storage node validates a version that is not durable yet, and an older worker ignores it.',
+  },
   'index-brackets': {
     protocol: 27,
     reason: "An older machine takes the brackets in an index's field for part of a name.",

@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { capsuleOrAbsent, dependencies, vectorClock } from './values/capsule.ts';
+import { earlyValues } from './values/early-values.ts';
 import { failure } from './values/failure.ts';
 import { invocationAnswer, idempotentResult } from './values/request-identity.ts';
 import { keyedCapsule } from './values/packed-writes.ts';
@@ -56,6 +57,8 @@ const writeResult = z.object({
   /** The versions after the join, in the order of the request. */
   versions: z.array(z.tuple([z.string(), vectorClock])),
   failure: z.union([conflict, failure]).optional(),
+  /** For a lock with `readsEarly`: the values that are newer than `versions`, and not durable yet. */
+  early: earlyValues.optional(),
   /** Another invocation's answer for the same idempotency key. The commit was not applied. */
   earlier: invocationAnswer.optional(),
   /** A part needs the owners of its commit's keys. In the answer to a commit: it went to them. */

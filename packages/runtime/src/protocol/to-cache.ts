@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import type { MergeOperand } from '@stormglass/core';
 import { capsule, capsuleOrAbsent, vectorClock } from './values/capsule.ts';
+import { earlyValues } from './values/early-values.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { session } from './values/session.ts';
 
@@ -42,6 +43,8 @@ const requester = {
   trace: z.boolean(),
   /** The invocation runs nothing but this call. */
   isOnlyCall: z.boolean().optional(),
+  /** The attempt sees these values as if they were cached. They never enter the cache. */
+  early: earlyValues.optional(),
   /** For the event: the line of the call in the function's source. */
   line: z.number().optional(),
 };

@@ -6,6 +6,7 @@ import { dagEdge, dagNode } from '@stormglass/contract';
 import { capsuleOrAbsent, vectorClock } from './values/capsule.ts';
 import { caughtFailures } from './values/caught-failures.ts';
 import { functionDefinition, schedule } from './values/dag.ts';
+import { earlyValues } from './values/early-values.ts';
 import { failure } from './values/failure.ts';
 import { givenOutcomes } from './values/given.ts';
 import { loadedParts } from './values/item-results.ts';
@@ -78,6 +79,12 @@ const executorStart = z.object({
    * order.
    */
   senders: z.array(z.string()).readonly().optional(),
+  /** The values that have come with the run's locks, and are not durable yet. */
+  early: earlyValues.optional(),
+  /** Another attempt may follow this one, and gets its values of these keys. */
+  convoyKeys: z.array(z.string()).optional(),
+  /** The attempt begins when this one has ended, and takes its early values from it. */
+  predecessor: z.string().optional(),
   /** The attempt has filled the worker's window, so the scheduler waits for `scheduler.started`. */
   reportsStart: z.boolean().optional(),
   /** The attempt has Python, so the scheduler takes it to compute until it hears that a call waits. */

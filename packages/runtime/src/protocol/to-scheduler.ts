@@ -264,6 +264,8 @@ const schedulerStarted = z.object({
   executor: z.string(),
   /** This is the report for `reportsWait`. */
   isWaiting: z.boolean().optional(),
+  /** This is the report for `predecessor`: the versions of the early values that the attempt has got. */
+  earlyVersions: dependencies.optional(),
 });
 
 /** Answers `executor.probe`. */

@@ -87,6 +87,8 @@ const writeCondition = z.object({
   ifVersion: vectorClock.optional(),
   /** With `validatedBy`: the run cannot restart, so no lock of a range refuses it. */
   isFinal: z.boolean().optional(),
+  /** With `validatedBy`: something has left the run that rests on its locks, so they outlast the save. */
+  keepsLocks: z.boolean().optional(),
 });
 export type WriteCondition = z.infer<typeof writeCondition>;
 
@@ -174,7 +176,7 @@ const storagePrepare = z.object({
 
 /**
  * The second round of a validated commit: each key must have this version, and no prepared write. Answered
- * with `storage.write-result`. The recipient keeps nothing.
+ * with `storage.write-result`, once those versions are durable. The recipient keeps nothing.
  */
 const storageValidate = z.object({
   type: z.literal('storage.validate'),
@@ -202,6 +204,8 @@ const storageLock = z.object({
    * The run takes no place in a queue, and is answered with a conflict instead.
    */
   ifFree: z.boolean().optional(),
+  /** The run takes values that are not durable yet, so the answer need not wait for their save. */
+  readsEarly: z.literal(true).optional(),
   /**
    * In the renewals of a run that waits: itself, and those that it is known to wait for. The request that
    * waits is then answered with `scheduler.blocked`.

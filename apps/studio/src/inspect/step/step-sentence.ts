@@ -56,9 +56,9 @@ export function stepSentence(
         const late = stale.arrival && `: the new one comes ${delayText(head, stale.arrival)} later`;
         return [...staleSentence(record), late ?? ''];
       }
-      return step.length > 1 && siblings < 2 && key !== followed
-        ? [`${node} reads ${step.length} keys together`]
-        : plain;
+      if (step.length > 1 && siblings < 2 && key !== followed)
+        return [`${node} reads ${step.length} keys together`];
+      return record.commitsAfter === undefined ? plain : [...plain, ', before it is stored'];
     }
     case 'cache.write':
       return head.isDropped ? [...plain, ', which a failure drops'] : plain;

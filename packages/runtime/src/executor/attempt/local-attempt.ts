@@ -41,6 +41,7 @@ import type { Chunk, CloudReply, CloudRequest, CpuBudget } from '../../ports/fun
 import type { Cancel } from '../../ports/timers.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Argument } from '../../protocol/to-executor.ts';
+import type { EarlyValues } from '../../protocol/values/early-values.ts';
 import type { StepQueue } from '../../turns/step-queue.ts';
 import { withDefaults } from './argument-sources.ts';
 import type { CallTally, TraceRoom } from './call-tally.ts';
@@ -259,6 +260,10 @@ export class LocalAttempt {
    * repeated. It has the keys that the run has locked since then, or since its latest commit.
    */
   lockedKeys: Set<Key> | undefined;
+  /** The values that it sees before they are durable. In a convoy, after its end those that it leaves. */
+  early: EarlyValues | undefined;
+  /** `read`: a call may know an early value. `durable`: the scheduler has confirmed them all. */
+  earlyStatus: 'unread' | 'read' | 'durable';
   /** Nodes and shares of lists placed on this executor that have not finished. */
   nodesLeft: number;
   /** Nodes whose triggers are complete and that have not finished, also during a back-off. */
@@ -303,6 +308,9 @@ export class LocalAttempt {
   ) {
     this.start = start;
     this.space = start.space;
+    this.early = start.early;
+    // A node may get such a value along an edge, and an item from its list.
+    this.earlyStatus = this.isOneCall ? 'unread' : 'read';
     this.writeBudget = runLimitsOf(start.space).isLimited ? new WriteBudget() : undefined;
     this.cpuBudget = cpuBudgetOf(start, worker, nodesHere);
     this.deadlineUs = deadlineUs;

@@ -51,7 +51,7 @@ import { StepQueue } from '../../turns/step-queue.ts';
 import { CallStream, listensFromStart } from './call-stream.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
-import { mustTakeTurn, takeTurn } from './in-turn.ts';
+import { mustTakeTurn, noteEarlyReads, takeTurn } from './in-turn.ts';
 import { expiryText, keptExpiryMs, onReadForUpdate, refusalOfExpiry } from './kept-expiry.ts';
 import { type KeyLister, LISTED_KEYS_TRACED_MAX } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
@@ -162,8 +162,10 @@ export class CloudApi {
   }
 
   #accept(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
+    if (request.type === 'get') noteEarlyReads(call.local, request.keys);
+    else if (request.type === 'siblings') noteEarlyReads(call.local, [request.key]);
     if (mustTakeTurn(call, request)) {
-      const means = { ...this.#options, pieces: this.#pieces };
+      const means = { ...this.#options, pieces: this.#pieces, flushes: this.#flushes };
       takeTurn(call, { request, reply }, means, (inTurn) =>
         this.#afterPuts(call, request, inTurn, line),
       );
@@ -207,9 +209,11 @@ export class CloudApi {
       session,
       trace: isTraced,
       isOnlyCall: local.isOneCall,
+      early: local.early,
       together: 0,
       keys,
     };
+    noteEarlyReads(local, keys);
     this.#gets.send(this.#cache, message, then);
   }
 
@@ -694,6 +698,7 @@ export class CloudApi {
       session: base,
       trace,
       isOnlyCall: local.isOneCall,
+      early: local.early,
       line,
       together,
       ...(allSiblings === true && { allSiblings }),
@@ -761,6 +766,7 @@ export class CloudApi {
       session,
       trace,
       isOnlyCall: local.isOneCall,
+      early: local.early,
       line,
       key,
       write,

@@ -75,18 +75,26 @@ export class Flushes {
 
   /** Calls `then` when the writes that the call has read early are durable, as a flush of nothing does. */
   afterEarlyReads(call: Call, then: () => void): void {
-    const { invocation, attempt, level, commitsAfter } = call.session;
-    if (commitsAfter === undefined) then();
-    else
-      this.#send(
-        call,
-        { session: { ...emptySession(invocation, attempt, level), commitsAfter } },
-        then,
-      );
+    if (call.session.commitsAfter === undefined) then();
+    else this.#flushNothing(call, then);
+  }
+
+  /** The same for the attempt's early values, of which the scheduler knows. */
+  afterEarlyValues(call: Call, then: () => void): void {
+    this.#flushNothing(call, () => {
+      call.local.earlyStatus = 'durable';
+      then();
+    });
   }
 
   onFlushed({ flush, failure }: MessageOf<'executor.flushed'>): void {
     this.#requests.onReply(flush, failure);
+  }
+
+  #flushNothing(call: Call, then: () => void): void {
+    const { invocation, attempt, level, commitsAfter = [] } = call.session;
+    const session = { ...emptySession(invocation, attempt, level), commitsAfter };
+    this.#send(call, { session }, then);
   }
 
   #commit(call: Call, { session, line }: Pick<Flush, 'session' | 'line'>, then: () => void): void {

@@ -1,12 +1,14 @@
 /**
- * Orders the requests of a call that commits, or whose run cannot restart. A commit and a lock change the
- * call's session, so the later requests that need the session wait behind them.
+ * Orders the requests of a call that commits, whose run cannot restart, or that has read an early value. A
+ * commit and a lock change the call's session, and a read may have to wait for a save. The later requests
+ * that need the session wait behind them.
  */
 import { type Key, levelTraits, type Session, withRequirement } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
-import type { Call } from '../attempt/local-attempt.ts';
+import type { Call, LocalAttempt } from '../attempt/local-attempt.ts';
+import type { Flushes } from './flushes.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 
 type Reply = (reply: CloudReply) => void;
@@ -14,6 +16,7 @@ type Reply = (reply: CloudReply) => void;
 interface Means {
   readonly pieces: Pieces;
   readonly outbound: OutboundCalls;
+  readonly flushes: Flushes;
 }
 
 /** Whether the request reads or changes the session, or must not overtake one that does. */
@@ -27,15 +30,37 @@ function updatedKeyOf(request: CloudRequest, { level }: Session): Key | undefine
   return isWrite && levelTraits[level].validatesAll ? request.key : undefined;
 }
 
-export const mustTakeTurn = ({ local, inTurn }: Call, request: CloudRequest): boolean =>
-  (request.type === 'commit' || (local.lockedKeys ?? inTurn) !== undefined) &&
-  needsSession(request);
+/** Call before the attempt reads these keys. */
+export function noteEarlyReads(local: LocalAttempt, keys: readonly Key[]): void {
+  const { early, earlyStatus } = local;
+  if (early !== undefined && earlyStatus === 'unread' && keys.some((key) => early.has(key)))
+    local.earlyStatus = 'read';
+}
+
+/**
+ * Whether the request may miss another write of the commit that has made an early value, as an item that a
+ * counter names. A validated read need not wait for that commit, since its own would be refused.
+ */
+function needsEarlySaves({ local, session }: Call, request: CloudRequest): boolean {
+  const { early, earlyStatus } = local;
+  if (early === undefined || earlyStatus !== 'read') return false;
+  const isOther = (key: Key): boolean =>
+    !early.has(key) && !session.writes.has(key) && !levelTraits[session.level].validatesAll;
+  if (request.type === 'get') return request.isValidated !== true && request.keys.some(isOther);
+  if (request.type === 'siblings') return isOther(request.key);
+  return request.type === 'list' || request.type === 'query' || request.type === 'count';
+}
+
+export function mustTakeTurn(call: Call, request: CloudRequest): boolean {
+  if (request.type === 'commit' || needsEarlySaves(call, request)) return true;
+  return (call.local.lockedKeys ?? call.inTurn) !== undefined && needsSession(request);
+}
 
 /** Calls `serve` when it is the request's turn. */
 export function takeTurn(
   call: Call,
   { request, reply }: { readonly request: CloudRequest; readonly reply: Reply },
-  { pieces, outbound }: Means,
+  { pieces, outbound, flushes }: Means,
   serve: (reply: Reply) => void,
 ): void {
   (call.inTurn ??= new StepQueue(pieces)).add((next) => {
@@ -45,6 +70,11 @@ export function takeTurn(
     if (request.type === 'commit') {
       serve((answer) => {
         reply(answer);
+        next();
+      });
+    } else if (needsEarlySaves(call, request)) {
+      flushes.afterEarlyValues(call, () => {
+        if (call.onSettled === undefined) serve(reply);
         next();
       });
     } else if (key === undefined || lockedKeys?.has(key) !== false) {

@@ -48,7 +48,7 @@ import { refusalOfStarts, startNotesOf } from './start-notes.ts';
 import { ownerOfRead, validateReads } from '../../messaging/validate-reads.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import { ownRecordOf, withValidation } from './validated-commit.ts';
-import { mayRestart } from '../state/exits.ts';
+import { keepsLocks, mayRestart } from '../state/exits.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -440,6 +440,7 @@ export class Commits {
       const commit = withValidation({ ...plain, conditions }, session, seen, {
         validatedBy: lockHolderOf(invocation),
         ...(!mayRestart(invocation.exits) && { isFinal: true }),
+        ...(keepsLocks(invocation.exits) && { keepsLocks: true }),
       });
       const needsRecord = answer === undefined && this.#options.hasTakeOvers;
       return needsRecord ? { ...commit, idempotentResult: ownRecordOf(commit, session) } : commit;

@@ -24,6 +24,7 @@ import { SCHEDULER, storageAddress } from '../../protocol/address.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
+import type { EarlyValue, EarlyValues } from '../../protocol/values/early-values.ts';
 import type { LockWaiters } from '../../protocol/values/lock-waiters.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { type Invocation, lockHolderOf } from '../state/invocation.ts';
@@ -55,6 +56,14 @@ interface Wait {
   /** The last renewal has found it a victim. A path may be outdated, so that has to happen twice. */
   wasVictim?: boolean;
 }
+
+/** The answers to a run's requests. */
+interface Granted {
+  readonly versions: Map<Key, VectorClock>;
+  readonly early: Map<Key, EarlyValue>;
+}
+
+const nothingGranted = (): Granted => ({ versions: new Map(), early: new Map() });
 
 interface Locking {
   readonly invocation: Invocation;
@@ -97,24 +106,25 @@ export class RunLocks {
   /**
    * Waits for the locks of the keys, at one owner after another. The run keeps those that it holds, unless it
    * waits too long for the others: it then gives all back and asks in order, so no two runs wait for each
-   * other. `then` gets the present versions of all its keys.
+   * other. `then` gets the durable versions of all its keys, and with `readsEarly` their newer values.
    */
   take(
     invocation: Invocation,
     keys: ReadonlySet<Key>,
-    then: (versions: Dependencies) => void,
+    readsEarly: boolean,
+    then: (versions: Dependencies, early: EarlyValues) => void,
   ): void {
     const locking = this.#lockingOf(invocation);
     const again = [...locking.asked];
-    const added = this.#asksFor(locking, keys, false);
+    const added = this.#asksFor(locking, keys, readsEarly ? { readsEarly } : {});
     const askAnew = (): void => {
       this.release(invocation.id);
-      this.take(invocation, keys, then);
+      this.take(invocation, keys, readsEarly, then);
     };
     // It takes no other lock until the one in its way is free, or the holder would meet it at each key.
     const giveWay = (key: Key): void => {
       this.release(invocation.id);
-      this.take(invocation, new Set([key]), () => this.take(invocation, keys, then));
+      this.take(invocation, new Set([key]), false, () => this.take(invocation, keys, false, then));
     };
     locking.wait = { mayYield: true, onVictim: giveWay };
     const bePatientFor = (delayMs: number): void => {
@@ -123,13 +133,13 @@ export class RunLocks {
       locking.cancelPatience = this.#options.ports.timers.after(delayMs, askAnew);
     };
     bePatientFor(LOCK_EXTENSION_MS);
-    this.#askInTurn(locking, added, new Map(), (some) => {
+    this.#askInTurn(locking, added, nothingGranted(), (some) => {
       // A lock that it believes to hold may have lapsed, and gone to another run.
       bePatientFor(LOCK_LIFE_MS);
-      this.#askInTurn(locking, again, some, (versions) => {
+      this.#askInTurn(locking, again, some, ({ versions, early }) => {
         locking.cancelPatience?.();
         this.#endWait(locking);
-        then(versions);
+        then(versions, readsEarly ? early : new Map());
       });
     });
   }
@@ -146,7 +156,7 @@ export class RunLocks {
   ): void {
     const locking = this.#lockingOf(invocation);
     locking.wait = { mayYield: false, onVictim: (key) => onDeadlock(shownKeyOf(key)) };
-    this.#askInTurn(locking, this.#asksFor(locking, keys, false), new Map(), (versions) => {
+    this.#askInTurn(locking, this.#asksFor(locking, keys), nothingGranted(), ({ versions }) => {
       this.#endWait(locking);
       then(versions);
     });
@@ -175,7 +185,8 @@ export class RunLocks {
     then: (conflict?: Conflict) => void,
   ): void {
     const locking = this.#lockingOf(invocation);
-    this.#askInTurn(locking, this.#asksFor(locking, keys, true), new Map(), () => then(), then);
+    const asks = this.#asksFor(locking, keys, { ifFree: true });
+    this.#askInTurn(locking, asks, nothingGranted(), () => then(), then);
   }
 
   /** Ends the run's wait for a lock. It keeps those that it holds. */
@@ -231,15 +242,15 @@ export class RunLocks {
   }
 
   /** The requests for the keys that the run does not hold, in the order of their owners. */
-  #asksFor({ invocation, held }: Locking, keys: ReadonlySet<Key>, ifFree: boolean): readonly Ask[] {
+  #asksFor(
+    { invocation, held }: Locking,
+    keys: ReadonlySet<Key>,
+    manner: Pick<Ask['message'], 'ifFree' | 'readsEarly'> = {},
+  ): readonly Ask[] {
     const { ring, requests } = this.#options;
     const missing = new Set(keys.values().map(lockOf)).difference(held);
     const byOwner = Map.groupBy(missing, (key) => ownerOfRead(ring, key));
-    const sender = {
-      from: SCHEDULER,
-      invocation: lockHolderOf(invocation),
-      ...(ifFree && { ifFree }),
-    };
+    const sender = { from: SCHEDULER, invocation: lockHolderOf(invocation), ...manner };
     return [...byOwner]
       .toSorted(([a], [b]) => compareTexts(a, b))
       .map(([owner, owned]) => ({
@@ -252,8 +263,8 @@ export class RunLocks {
   #askInTurn(
     locking: Locking,
     asks: readonly Ask[],
-    versions: Map<Key, VectorClock>,
-    then: (versions: Map<Key, VectorClock>) => void,
+    granted: Granted,
+    then: (granted: Granted) => void,
     onTaken?: (conflict: Conflict) => void,
   ): void {
     const left = asks.values();
@@ -261,7 +272,7 @@ export class RunLocks {
       const ask = left.next().value;
       locking.pending = ask;
       if (ask === undefined) {
-        then(versions);
+        then(granted);
         return;
       }
       locking.asked.add(ask);
@@ -279,7 +290,8 @@ export class RunLocks {
             return;
           }
         } else for (const key of ask.message.keys) locking.held.add(key);
-        for (const [key, version] of reply.versions) versions.set(key, version);
+        for (const [key, version] of reply.versions) granted.versions.set(key, version);
+        for (const [key, value] of reply.early ?? []) granted.early.set(key, value);
         askNext();
       });
     };

@@ -23,7 +23,7 @@ export function withValidation(
   commit: Commit,
   { level, writes }: Session,
   seen: Dependencies,
-  holder: Pick<WriteCondition, 'validatedBy' | 'isFinal'>,
+  holder: Pick<WriteCondition, 'validatedBy' | 'isFinal' | 'keepsLocks'>,
 ): Commit {
   const conditions = new Map<Key, WriteCondition>(commit.conditions);
   const reads = new Map(seen);

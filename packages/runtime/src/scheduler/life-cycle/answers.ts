@@ -181,12 +181,13 @@ export class Answers {
     const results = only === undefined ? attempt.results.values() : attempt.results.valuesOf(only);
     const hasOtherSinks =
       only === undefined ? attempt.results.hasOtherSinks : only.length > Math.max(1, results.size);
+    const hasResults = checkpoint === undefined && !attempt.isUnconfirmed;
     return {
       invocation: id,
       consistency: level,
       attempts: attempt.number,
       durationUs: this.#options.ports.clock.nowUs() - time.startedUs,
-      results: checkpoint === undefined ? withoutSecrets(results, request) : new Map(),
+      results: hasResults ? withoutSecrets(results, request) : new Map(),
       ...(hasOtherSinks && { hasOtherSinks: true }),
       ...(checkpoint && { checkpoint }),
       ...(checkpoint === undefined && isVoid(invocation, committed) && { isVoid: true }),

@@ -33,6 +33,14 @@ export interface DispatcherOptions {
   readonly clusterStart: () => number | undefined;
 }
 
+interface Beginning extends Pick<
+  MessageOf<'executor.start'>,
+  'early' | 'convoyKeys' | 'predecessor'
+> {
+  /** The session that {@link Dispatcher.pin} has resulted in. */
+  readonly pinned?: Session;
+}
+
 export class Dispatcher {
   readonly #options: DispatcherOptions;
 
@@ -86,9 +94,8 @@ export class Dispatcher {
 
   /**
    * Sends the schedule to every executor that takes part; sources start when it arrives.
-   * @param pinned the session that {@link pin} has resulted in
    */
-  start(invocation: Invocation, placement: Placement, pinned?: Session): void {
+  start(invocation: Invocation, placement: Placement, { pinned, ...ofLocks }: Beginning): void {
     const { ports } = this.#options;
     const clusterStart = this.#options.clusterStart();
     const { id, attempt, level, plan, request, minimumVersions } = invocation;
@@ -153,6 +160,7 @@ export class Dispatcher {
         given: request.given,
         ...(plan.dag.onFailure && { keepsOutcomes: true }),
         trace: request.trace,
+        ...ofLocks,
       };
       return [executorAddress(executor), message] as const;
     });

@@ -48,6 +48,8 @@ interface GateOptions extends Omit<AttemptGateOptions, 'timers'> {
   readonly ports: Ports;
   readonly answers: Answers;
   readonly onExit: (invocation: Invocation, exit: Exit) => void;
+  /** The run has given up its locks, or its place in their queues, and its attempt goes on. */
+  readonly onUnlocked: (invocation: Invocation) => void;
   /** These three end the attempt of a `cloud.commit()`, as they would at its last commit. */
   readonly onVerdict: (invocation: Invocation, verdict: Verdict, session: Session) => void;
   readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
@@ -154,10 +156,12 @@ export class Gate {
   }
 
   /** Gives the run's locks back, if another attempt could take them again. */
-  unlock({ id, exits }: Invocation): void {
-    const { locks } = this.#options;
+  unlock(invocation: Invocation): void {
+    const { id, exits } = invocation;
+    const { locks, onUnlocked } = this.#options;
     if (!locks.has(id) || !mayRestart(exits) || this.#committing.has(id)) return;
     locks.release(id);
+    onUnlocked(invocation);
     this.#gates.get(id)?.onUnlocked();
   }
 

@@ -32,10 +32,12 @@ import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Conflict } from '../../protocol/values/conflict.ts';
+import type { EarlyValues } from '../../protocol/values/early-values.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { lostReason, type RestartReason } from '../../protocol/values/restart-reason.ts';
+import { mayReadEarly } from '../commit/early-reads.ts';
 import type { RunLocks } from '../commit/run-locks.ts';
 import type { Placer } from '../placement/placer.ts';
 import type { Line } from '../queue/line.ts';
@@ -52,11 +54,12 @@ import {
   WAITING,
 } from '../state/attempt.ts';
 import {
-  afterCommit,
+  afterEarlyRestart,
   afterLoss,
   afterSideBySide,
   isSequential,
   type LostValidations,
+  withoutLocks,
 } from '../state/contention.ts';
 import {
   afterExit,
@@ -95,7 +98,7 @@ import { type Entrance, entryOf, overloaded, refuse } from './admission.ts';
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import type { Loss } from './attempt-gate.ts';
 import { warnOfCommit, warnOfDrop } from './error-responses.ts';
-import type { Gate } from './gate.ts';
+import { type Gate, isExit } from './gate.ts';
 import { type Judgement, judgeTimeOut, type Occasion } from './judge-time-out.ts';
 import { timeFactsOf, timeoutDetail } from './late-runs.ts';
 import {
@@ -111,8 +114,8 @@ import {
 import { ParkedRuns } from './parked-runs.ts';
 import { closeParts, type InvocationsOptions, makeParts, type Parts } from './parts.ts';
 import { SpaceTurns } from './space-turns.ts';
-import { commitWayOf, type Verdict, verdictOf } from './verdict.ts';
 import { afterShield } from './pending-cancellation.ts';
+import { type CommitWay, commitWayOf, type Verdict, verdictOf } from './verdict.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
@@ -123,6 +126,11 @@ interface Owned extends Writable<Invocation> {
 
 const ENDED: AttemptState = { status: 'ended' };
 const CANCELLED: Failure = { type: 'cancelled', detail: 'The invocation was cancelled.' };
+
+const FAILED_AHEAD: Restart = {
+  cause: 'interference',
+  reason: lostReason('It had failed before it had its locks, on values that may not be saved.'),
+};
 
 /** Each time that an accepted invocation is sent, it is another request. */
 const requestIdOf = ({ invocation, isAccepted, earlier }: Invocation['request']): string =>
@@ -173,6 +181,8 @@ export class Invocations {
       reject: this.#reject.bind(this),
       onRefused: this.#onRefused.bind(this),
       onLostAtGate: this.#onLostAtGate.bind(this),
+      onEarlyDurable: this.#require.bind(this),
+      dropPrediction: this.#dropPrediction.bind(this),
       onDeadline: this.#onDeadline.bind(this),
       succeed: this.#succeed.bind(this),
       fail: this.#fail.bind(this),
@@ -286,6 +296,14 @@ export class Invocations {
       this.#park(invocation, this.#ports.clock.nowUs());
       return;
     }
+    const predicted = this.#parts.predictions.enter(invocation);
+    if (predicted !== undefined) {
+      this.queue.delete(invocation);
+      invocation.time = afterPlaced(invocation.time, this.#ports.clock.nowUs());
+      invocation.contention = { ...invocation.contention, lost: predicted };
+      this.#beginWithLocks(invocation, predicted);
+      return;
+    }
     const line = this.queue.lineOf(invocation);
     const placement = this.#place(invocation, line);
     if (placement !== undefined) this.#start(invocation, line, placement);
@@ -293,14 +311,22 @@ export class Invocations {
   }
 
   #place(invocation: Invocation, line: Line): Placement | undefined {
-    if (line.isHeldByStorage(this.#ports.clock.nowUs() / 1_000)) return undefined;
+    const { plan, attempt, contention } = invocation;
+    const nowMs = this.#ports.clock.nowUs() / 1_000;
+    if (line.isHeldByStorage(nowMs)) return undefined;
+    if (this.#parts.predictions.has(invocation)) {
+      line.noteHeldByLocks(nowMs);
+      return undefined;
+    }
     // A later attempt may hold locks for which those under way wait.
-    const isNewPython = invocation.plan.python !== 'none' && invocation.attempt.number === 1;
+    const isNewPython =
+      plan.python !== 'none' && attempt.number === 1 && contention.lost === undefined;
     if (isNewPython && line.isHeldByPython(Math.max(1, this.#fleet.size))) return undefined;
     return this.#placer.place(invocation, this.queue.has(invocation), line);
   }
 
-  #start(invocation: Owned, line: Line, placement: Placement): void {
+  /** @param predecessor the attempt that it follows in a convoy */
+  #start(invocation: Owned, line: Line, placement: Placement, predecessor?: AttemptId): void {
     const { attempt, plan, conflictKeys } = invocation;
     const { schedule, sliceMs, placedUs } = placement;
     line.onBegun(attempt, placement);
@@ -312,14 +338,36 @@ export class Invocations {
     invocation.isolation = afterPlacement(invocation.isolation, sliceMs !== undefined);
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
-    if (invocation.contention.lost !== undefined && this.locks.has(invocation.id))
-      this.#parts.watch.begin(invocation, LOCK_PROBE_MS);
+    const hasLocks = invocation.contention.lost !== undefined && this.locks.has(invocation.id);
+    if (hasLocks && predecessor === undefined) this.#parts.watch.begin(invocation, LOCK_PROBE_MS);
     // The running time counts from here, which brings the deadline forward.
     else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted)
       this.#parts.watch.begin(invocation);
     this.#parts.dispatcher.announce(invocation, placement);
     if (conflictKeys.size > 0) this.#parts.dispatcher.pin(invocation, placement);
-    else this.#parts.dispatcher.start(invocation, placement);
+    else if (invocation.contention.lost === undefined)
+      this.#parts.dispatcher.start(invocation, placement, {});
+    else {
+      const early = this.#parts.early.valuesOf(invocation);
+      const convoyKeys = this.#parts.convoys.keysOf(invocation);
+      this.#parts.dispatcher.start(invocation, placement, { early, convoyKeys, predecessor });
+      this.#startBehind(invocation);
+    }
+  }
+
+  /** Starts the run that waits for the locks right behind this one, if it may follow it in a convoy. */
+  #startBehind(before: Invocation): void {
+    const next: Owned | undefined = this.#parts.convoys.nextOf(before);
+    const { state, number: attempt } = before.attempt;
+    if (next === undefined || state.status !== 'running') return;
+    const line = this.queue.lineOf(next);
+    const nowUs = this.#ports.clock.nowUs();
+    if (line.isHeldByStorage(nowUs / 1_000)) return;
+    const placement = this.#placer.placeBehind(next, state.placement, line);
+    if (placement === undefined) return;
+    next.time = afterQueued(next.time, placement.placedUs);
+    this.#parts.early.beginAhead(next);
+    this.#start(next, line, placement, attemptIdOf({ invocation: before.id, attempt }));
   }
 
   #wait(invocation: Invocation): void {
@@ -345,7 +393,7 @@ export class Invocations {
       });
     else {
       invocation.attempt.state = { status: 'running', placement };
-      this.#parts.dispatcher.start(invocation, placement, session);
+      this.#parts.dispatcher.start(invocation, placement, { pinned: session });
     }
   }
 
@@ -379,6 +427,7 @@ export class Invocations {
       invocation.time = afterPause(invocation.time, sinceUs, this.#ports.clock.nowUs());
       // No compacted value covers a clock from before, and every one is as new as that.
       invocation.minimumVersions = NO_DEPENDENCIES;
+      this.#parts.early.forget(invocation);
       this.#parts.watch.begin(invocation);
     }
     for (const [invocation] of parked) {
@@ -400,7 +449,9 @@ export class Invocations {
     const invocation = this.current(message);
     if (invocation === undefined) return;
     const line = this.queue.lineOf(invocation);
-    if (message.isWaiting === true) line.onWaiting(invocation.attempt);
+    if (message.earlyVersions !== undefined)
+      this.#parts.early.onReported(invocation, message.earlyVersions);
+    else if (message.isWaiting === true) line.onWaiting(invocation.attempt);
     else {
       line.onSuspended();
       this.#fleet.executor(message.executor)?.window.acknowledge(invocation.attempt);
@@ -427,20 +478,36 @@ export class Invocations {
 
   onFlush(message: MessageOf<'scheduler.flush'>): void {
     const invocation = this.current(message);
-    if (invocation !== undefined) this.gate.onFlush(invocation, message);
+    if (invocation === undefined) return;
+    if (this.#parts.early.holds(invocation, () => this.onFlush(message))) return;
+    if ((message.isCommit ?? message.isForResponse) === true)
+      this.#settlePrediction(invocation, versionsToValidate(message.session));
+    this.gate.onFlush(invocation, message);
+  }
+
+  /** Call when no move is in the way of a call's message to another function. */
+  onEffect(message: MessageOf<'scheduler.effect'>): void {
+    const invocation = this.current(message);
+    if (invocation === undefined) return;
+    const { from, request } = message;
+    if (!this.#parts.early.holds(invocation, () => this.onEffect(message)))
+      this.#ports.transport.send(from, { type: 'executor.effect-allowed', request });
   }
 
   onOutbound(message: MessageOf<'scheduler.outbound'>): void {
     const invocation = this.current(message);
     if (invocation === undefined) return;
     this.queue.lineOf(invocation).onWaitsOutside(invocation.attempt);
-    this.gate.onOutbound(invocation, message);
+    if (!this.#parts.early.holds(invocation, () => this.onOutbound(message))) {
+      if (isExit(message)) this.#settlePrediction(invocation, message.basis?.validated);
+      this.gate.onOutbound(invocation, message);
+    }
     this.queue.dispatch();
   }
 
   #noteExit(invocation: Owned, exit: Exit): void {
     invocation.exits = afterExit(invocation.exits, exit);
-    if (exit.kind === 'commit') invocation.contention = afterCommit(invocation.contention);
+    if (exit.kind === 'commit') invocation.contention = withoutLocks(invocation.contention);
   }
 
   /** A call of the invocation has blocked a worker's thread. */
@@ -495,7 +562,7 @@ export class Invocations {
     const { attempt } = invocation;
     const placement = placementUnderWay(attempt);
     if (placement === undefined || !attempt.results.hasAllSinks) return;
-    if (this.gate.defersResult(invocation, () => this.#commitIfComplete(invocation))) return;
+    if (this.#defersResult(invocation, () => this.#commitIfComplete(invocation))) return;
     const awaited = attempt.results.awaited();
     const lost = awaited.find((node) => !placement.schedule.has(node));
     if (lost !== undefined) {
@@ -509,6 +576,10 @@ export class Invocations {
     );
   }
 
+  #defersResult(invocation: Invocation, again: () => void): boolean {
+    return this.#parts.early.defers(invocation, again) || this.gate.defersResult(invocation, again);
+  }
+
   #commit(invocation: Owned, placement: Placement, merged: MergedSessions): void {
     const { session } = merged;
     if (session.watched !== undefined) invocation.attempt.watched = session.watched;
@@ -518,7 +589,8 @@ export class Invocations {
       return;
     }
     const { attempt, request } = invocation;
-    const { commits, rendezvous } = this.#parts;
+    const { early, predictions } = this.#parts;
+    predictions.onResult(invocation, () => versionsToValidate(session), session.writes);
     const way = commitWayOf(invocation, this.locks.has(invocation.id));
     const isKept = way.type !== 'dry-run' && way.type !== 'drop';
     const saves = isKept && (hasChanges(session) || request.identity !== undefined);
@@ -529,6 +601,13 @@ export class Invocations {
       attempt.committingUs = this.#ports.clock.nowUs();
       line.enterStorage(attempt);
     }
+    const end = (): void => this.#endBy(way, invocation, session);
+    const isValidated = way.type === 'commit' && early.areValidatedBy(invocation, session);
+    if (isValidated || !early.holds(invocation, end)) end();
+  }
+
+  #endBy(way: CommitWay, invocation: Invocation, session: Session): void {
+    const { commits, rendezvous } = this.#parts;
     if (way.type === 'commit') commits.take(invocation, session);
     else if (way.type === 'lock')
       this.gate.lockForCommit(invocation, session, () => commits.take(invocation, session));
@@ -627,6 +706,7 @@ export class Invocations {
   /** @param isLocked the run keeps its locks */
   #onLostValidation(invocation: Owned, cause: string, isLocked: boolean): void {
     const lost = must(invocation.contention.lost, 'the run has lost');
+    this.#parts.predictions.onLost(invocation, lost);
     const failure = failureOfLosses(invocation, lost);
     const reason = lostReason(cause);
     if (failure !== undefined) this.#fail(invocation, failure);
@@ -647,17 +727,64 @@ export class Invocations {
   #beginWithLocks(invocation: Owned, lost: LostValidations): void {
     invocation.attempt.state = { status: 'locking' };
     this.#parts.watch.begin(invocation);
-    this.locks.take(invocation, lost.keys, (versions) => {
-      const nowUs = this.#ports.clock.nowUs();
-      if (isLateForLocks(invocation, nowUs)) {
-        this.#fail(invocation, lateForLocks(lost, invocation.timeoutMs));
-        return;
-      }
-      invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
-      invocation.attempt.state = WAITING;
-      invocation.time = afterQueued(invocation.time, nowUs);
-      this.#begin(invocation);
-    });
+    // A restart gives up the locks of an attempt with early values, which one that has kept them must not.
+    const readsEarly = mayReadEarly(invocation, this.#ports) && !this.locks.has(invocation.id);
+    const before = this.#parts.convoys.enter(invocation, lost.keys, readsEarly);
+    this.locks.take(invocation, lost.keys, readsEarly, (versions, early) =>
+      this.#onLocked(invocation, lost, versions, early),
+    );
+    if (before !== undefined) this.#startBehind(before);
+  }
+
+  #onLocked(
+    invocation: Owned,
+    lost: LostValidations,
+    versions: Dependencies,
+    values: EarlyValues,
+  ): void {
+    const { early, predictions, watch } = this.#parts;
+    const nowUs = this.#ports.clock.nowUs();
+    predictions.onLocked(invocation);
+    this.#require(invocation, versions);
+    if (early.isAhead(invocation)) {
+      if (!invocation.attempt.results.hasAllSinks) watch.begin(invocation, LOCK_PROBE_MS);
+      early.onWaitEnded(invocation);
+    } else if (isLateForLocks(invocation, nowUs))
+      this.#fail(invocation, lateForLocks(lost, invocation.timeoutMs));
+    else {
+      early.begin(invocation, values);
+      this.#beginAfterLocking(invocation);
+    }
+  }
+
+  #beginAfterLocking(invocation: Owned): void {
+    invocation.attempt.state = WAITING;
+    invocation.time = afterQueued(invocation.time, this.#ports.clock.nowUs());
+    this.#begin(invocation);
+  }
+
+  /** The run's later attempts read at least these versions, which are durable. */
+  #require(invocation: Owned, versions: Dependencies): void {
+    invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
+  }
+
+  /**
+   * Call before an exit. The run keeps its locks after that, so predicted ones stay only if the exit rests on
+   * them.
+   */
+  #settlePrediction(invocation: Owned, validated: Dependencies | undefined): void {
+    const { lost } = invocation.contention;
+    if (lost?.isPredicted !== true) return;
+    if (lost.keys.values().some((key) => validated?.has(key) === true))
+      invocation.contention = { ...invocation.contention, lost: { ...lost, isPredicted: false } };
+    else this.#parts.predictions.giveUp(invocation);
+  }
+
+  #dropPrediction(invocation: Owned): void {
+    invocation.contention = withoutLocks(invocation.contention);
+    this.gate.unlock(invocation);
+    if (invocation.attempt.state.status === 'locking') this.#beginAfterLocking(invocation);
+    this.queue.dispatch();
   }
 
   /** Restarts an attempt that `moves.ts` wants elsewhere. The attempt limit does not count it. */
@@ -719,8 +846,12 @@ export class Invocations {
     if (!rule.isCounted) invocation.isolation = afterMove(invocation.isolation, restart.isCutOff);
     if (rule.needsTimer) this.#parts.watch.begin(invocation);
     const keeps = rule.locks === 'kept' || (restart.keepsLocks === true && !this.#parked.isPaused);
-    if (!keeps) this.locks.release(invocation.id);
-    if (!this.#replaceAttempt(invocation, restart)) return undefined;
+    // Its locks have come with values that may be lost, so it asks for them anew.
+    const isEarly = this.#parts.early.has(invocation);
+    if (isEarly) invocation.contention = afterEarlyRestart(invocation.contention);
+    if (isEarly || !keeps) this.locks.release(invocation.id);
+    if (!this.#replaceAttempt(invocation, isEarly ? withoutVersions(restart) : restart))
+      return undefined;
     if (rule.time === 'paused') return () => this.#park(invocation, placedUs);
     return () => this.#beginAgain(invocation, rule.locks === 'taken');
   }
@@ -755,8 +886,9 @@ export class Invocations {
   }
 
   /** Ends the attempt everywhere, without a commit. */
-  #stop(invocation: Invocation, participants: readonly CacheId[], isCancelled = false): void {
+  #stop(invocation: Owned, participants: readonly CacheId[], isCancelled = false): void {
     const { attempt } = invocation;
+    attempt.isUnconfirmed = this.#parts.early.has(invocation);
     attempt.results.cancelMerge();
     this.#parts.dispatcher.cancel(invocation, isCancelled);
     const placement = placementUnderWay(attempt);
@@ -771,6 +903,8 @@ export class Invocations {
     const { state } = invocation.attempt;
     invocation.attempt.state = ENDED;
     this.gate.forget(invocation);
+    this.#parts.early.forget(invocation);
+    this.#parts.convoys.leave(invocation);
     this.queue.delete(invocation);
     if (!('placement' in state)) return;
     this.queue.lineOf(invocation).onEnded(invocation.attempt, this.#ports.clock.nowUs() / 1_000);
@@ -836,7 +970,8 @@ export class Invocations {
   onFailed(message: MessageOf<'scheduler.failed'>): void {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
-    if (this.gate.defersResult(invocation, () => this.onFailed(message))) return;
+    if (this.#defersResult(invocation, () => this.onFailed(message))) return;
+    this.#parts.predictions.onResult(invocation, () => message.validated);
     invocation.attempt.stoppedBy = message.node;
     this.#noteResult(invocation, message);
     if (message.time !== undefined) this.queue.lineOf(invocation).onResult(message.time, false);
@@ -913,9 +1048,26 @@ export class Invocations {
       invocation.exits,
       judged?.type === 'fail' ? judged.failure : failure,
     );
+    if (this.#holdsFailure(invocation, cause)) return;
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, [], cause.type === 'cancelled');
     this.#answerFailure(invocation, cause);
+  }
+
+  /** A failure may stem from an early value. Returns whether it waits for that, or the attempt restarts. */
+  #holdsFailure(invocation: Owned, failure: Failure): boolean {
+    const { early, dispatcher } = this.#parts;
+    const { state } = invocation.attempt;
+    if (!early.has(invocation) || !('placement' in state)) return false;
+    if (failure.type === 'cancelled' || isPlatformFault(failure)) return false;
+    if (early.isAhead(invocation)) this.#restart(invocation, FAILED_AHEAD);
+    else {
+      invocation.attempt.results.cancelMerge();
+      invocation.attempt.state = { status: 'committing', placement: state.placement };
+      dispatcher.cancel(invocation);
+      early.holds(invocation, () => this.#fail(invocation, failure));
+    }
+    return true;
   }
 
   #answerFailure(invocation: Invocation, failure: Failure): void {
@@ -942,6 +1094,7 @@ export class Invocations {
   #close(invocation: Invocation, answer: InvocationAnswer, isEarlier = false): void {
     const { id } = invocation;
     this.#parts.watch.end(invocation);
+    this.#parts.predictions.leave(invocation);
     this.locks.release(id);
     if (this.#inFlight.delete(id)) {
       this.#parts.retired.onEnded(invocation);
@@ -964,6 +1117,12 @@ function mayRepeat(invocation: Invocation, nowUs: number): boolean {
   if (!('placement' in state) || commits.mayHaveWritten) return false;
   return nowUs - state.placement.placedUs < deadlineUsOf(invocation) - nowUs;
 }
+
+/** No later attempt may be bound to a version that is lost. */
+const withoutVersions = (restart: Restart): Restart => ({
+  ...restart,
+  reason: { ...restart.reason, minimumVersions: new Map() },
+});
 
 /** Every cache that may hold state for the attempt. */
 const cachesOf = (schedule: Schedule, participants: readonly CacheId[]): readonly CacheId[] => [

@@ -21,10 +21,14 @@ import type { InvocationAnswer } from '../../protocol/values/request-identity.ts
 import { lostReason } from '../../protocol/values/restart-reason.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { Commits, type CommitsOptions } from '../commit/commits.ts';
+import { Convoys } from '../commit/convoys.ts';
+import { EarlyReads } from '../commit/early-reads.ts';
+import { LockPredictions } from '../commit/lock-predictions.ts';
 import type { ReplicaRoutes } from '../commit/replica-routes.ts';
 import { RunLocks } from '../commit/run-locks.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
+import type { Line } from '../queue/line.ts';
 import { RunQueue } from '../queue/run-queue.ts';
 import type { Registries } from '../registry/registry.ts';
 import { isDecided } from '../state/attempt.ts';
@@ -80,6 +84,8 @@ interface LifeCycle {
   readonly reject: (invocation: Invocation, verdict: Verdict, session: Session) => void;
   readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
   readonly onLostAtGate: (invocation: Invocation, loss: Loss) => void;
+  readonly onEarlyDurable: (invocation: Invocation, versions: Dependencies) => void;
+  readonly dropPrediction: (invocation: Invocation) => void;
   readonly onDeadline: (invocation: Invocation) => void;
   readonly succeed: CommitsOptions['onCommitted'];
   readonly fail: (invocation: Invocation, failure: Failure) => void;
@@ -96,6 +102,9 @@ export interface Parts {
   readonly watch: AttemptWatch;
   readonly gate: Gate;
   readonly locks: RunLocks;
+  readonly predictions: LockPredictions;
+  readonly convoys: Convoys;
+  readonly early: EarlyReads;
   readonly merging: Merging;
   readonly rendezvous: Rendezvous;
   readonly commits: Commits;
@@ -162,12 +171,30 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     onEarlier,
     onLost: (invocation) => cycle.restart(invocation, LOST_EARLY_READ),
   });
+  const lineOf = (invocation: Invocation): Line => queue.lineOf(invocation);
+  const predictions = new LockPredictions({ ports, lineOf, drop: cycle.dropPrediction });
+  const convoys = new Convoys({ lineOf, hasOtherMachines: ordinalBase > 0 });
+  const early = new EarlyReads({
+    validate: (versions, then) => commits.validate(versions, then),
+    onDurable: cycle.onEarlyDurable,
+    onLost: (invocation) => cycle.restart(invocation, LOST_EARLY_READ),
+  });
+  const onUnlocked = (invocation: Invocation): void => {
+    const { attempt } = invocation;
+    convoys.leave(invocation);
+    if (!early.isAhead(invocation)) return;
+    // Its result may commit now, but whoever has found the attempt stalled may end it in this turn.
+    ports.timers.atTurnEnd(() => {
+      if (attempt.state.status !== 'ended') early.onWaitEnded(invocation);
+    });
+  };
   const gate: Gate = new Gate({
     ports,
     locks,
     commits,
     answers,
     onExit: cycle.noteExit,
+    onUnlocked,
     onSideBySide: cycle.runInSequence,
     onLost: cycle.onLostAtGate,
     onDeadlock: (invocation, key) =>
@@ -191,6 +218,9 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     watch,
     gate,
     locks,
+    predictions,
+    convoys,
+    early,
     merging: { mergeSessions: options.strategies.mergeSessions, pieces },
     rendezvous,
     commits,
@@ -200,6 +230,8 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
   };
 }
 
-export function closeParts({ queue, watch, gate, rendezvous, locks, merging }: Parts): void {
-  for (const part of [queue, watch, gate, rendezvous, locks, merging.pieces]) part.close();
+export function closeParts(parts: Parts): void {
+  const { queue, watch, gate, rendezvous, locks, predictions, merging } = parts;
+  for (const part of [queue, watch, gate, rendezvous, locks, predictions, merging.pieces])
+    part.close();
 }

@@ -64,6 +64,12 @@ interface Needs {
   readonly paced: PlacementRequest['paced'];
 }
 
+interface Taking {
+  readonly needs: Needs;
+  readonly line: Pick<Line, 'workMs'>;
+  readonly placedUs: number;
+}
+
 /** Slices shrink with the load, so that those of all placed work add up to about this. */
 const ROUND_MS = 200;
 
@@ -102,8 +108,32 @@ export class Placer {
     const placedUs = this.#options.ports.clock.nowUs();
     const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1_000));
     const placed = this.#choose(invocation, needs);
-    if (placed === undefined) return undefined;
-    const { schedule, sliceMs } = placed;
+    return placed && this.#take(invocation, placed, { needs, line, placedUs });
+  }
+
+  /** Like {@link place}, on the executor of the attempt that this one follows in a convoy. */
+  placeBehind(
+    invocation: Invocation,
+    { schedule, isAlone }: Placement,
+    line: Pick<Line, 'workMs'>,
+  ): Placement | undefined {
+    if (isAlone || this.#options.place !== undefined) return undefined;
+    const [id] = workersOf(schedule);
+    const worker = this.#fleet.freeWorkers().find((one) => one.id === id);
+    if (worker?.window.hasRoom !== true) return undefined;
+    const needs = this.#needsOf(invocation, true, undefined);
+    if (needs.isAlone || needs.hasEffects || needs.isBulk || needs.limits.isLimited)
+      return undefined;
+    const placed = { schedule, sliceMs: this.#sliceFor(schedule, needs) };
+    const placedUs = this.#options.ports.clock.nowUs();
+    return this.#take(invocation, placed, { needs, line, placedUs });
+  }
+
+  #take(
+    invocation: Invocation,
+    { schedule, sliceMs }: Placed,
+    { needs, line, placedUs }: Taking,
+  ): Placement {
     const { isAlone, isUntried } = needs;
     const { slicedStops } = this.#fleet;
     const threadMs = invocation.plan.python === 'all' ? PYTHON_THREAD_MS : line.workMs;

@@ -18,7 +18,7 @@ export class Backlog {
   readonly #queueMs: number;
   /** When the first call had to wait. A backlog ends with its last call. */
   readonly sinceMs: number;
-  /** Restarted attempts have waited once already, so they go first. */
+  /** Restarted attempts and holders of locks have waited once already, so they go first. */
   readonly #restarted = new Set<Invocation>();
   readonly #arrived = new Set<Invocation>();
   readonly #offered: RecentCount;
@@ -45,7 +45,8 @@ export class Backlog {
   }
 
   add(invocation: Invocation): void {
-    (hasBegun(invocation) ? this.#restarted : this.#arrived).add(invocation);
+    const hasWaited = hasBegun(invocation) || invocation.contention.lost !== undefined;
+    (hasWaited ? this.#restarted : this.#arrived).add(invocation);
   }
 
   delete(invocation: Invocation): boolean {

@@ -16,6 +16,7 @@ test.each(['arrives', 'is tried again'])(
       plan,
       request: {},
       workers: [],
+      contention: {},
       time: { waitingSinceUs: stage.ports.clock.nowUs() },
     };
     let hasRoom = false;
@@ -54,7 +55,7 @@ test.each([false, true])(
     const line = new Line({ limits: MAIN_RUN_LIMITS }, false, { usedMs: 0 });
     if (hasResult) line.onResult([0, 0, 0, 1_000_000, 100], false);
     line.backlog = new Backlog(1_000, 0);
-    for (let count = 0; count < 700; count += 1) line.backlog.add({ workers: [] });
+    for (let count = 0; count < 700; count += 1) line.backlog.add({ workers: [], contention: {} });
     line.onComputing(60);
     expect(line.offer(1_500, 2)).toBe(false);
     for (let count = 0; count < 6; count += 1) line.onSuspended();
@@ -69,7 +70,7 @@ test('[QUEUE2] while a lost worker is replaced, a few dozen callers wait and are
   const line = queue.lineOf({ plan, request: {} });
   const add = (calls) => {
     for (let count = 0; count < calls; count += 1)
-      queue.add({ plan, request: {}, workers: [], time: { waitingSinceUs: 0 } });
+      queue.add({ plan, request: {}, workers: [], contention: {}, time: { waitingSinceUs: 0 } });
   };
   add(32);
   stage.advance(5_000);

@@ -17,8 +17,8 @@ import type { Standstills } from './standstills.ts';
 
 export type AttemptState =
   /**
-   * The attempt before it has lost its validation, or could not lock for a request, so the run waits for the
-   * locks of its keys.
+   * The run waits for the locks of its keys: they are predicted, or the attempt before has lost its
+   * validation, or could not lock for a request.
    */
   | { readonly status: 'locking' }
   /** For its space's turn, or for a worker. */
@@ -42,6 +42,8 @@ export interface Attempt {
   readonly stoppedBy: NodeId | undefined;
   /** The scheduler has allowed a flush or a message, which a move would repeat. */
   readonly hasEffects: boolean;
+  /** It was stopped before its early values were known to be durable, so nobody may get its results. */
+  readonly isUnconfirmed: boolean;
   /** The time of the nodes that have reported, if their executors measure it. */
   readonly time: PathTime | undefined;
   readonly nodeTimes: NodeTimes | undefined;
@@ -74,6 +76,7 @@ const newAttempt = (
   state: WAITING,
   stoppedBy: undefined,
   hasEffects: false,
+  isUnconfirmed: false,
   time: undefined,
   nodeTimes: undefined,
   watched: undefined,

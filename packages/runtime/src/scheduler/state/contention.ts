@@ -13,13 +13,17 @@ export interface LostValidations {
   readonly key: Key;
   /** The keys and ranges that the run locks: all that it has validated or lost on. */
   readonly keys: ReadonlySet<Key>;
+  /** Other runs have lost on these keys, and nothing shows yet that this one needs them. */
+  readonly isPredicted?: boolean;
 }
 
 export interface Contention {
-  /** Absent until an attempt has lost its validation. */
+  /** Absent until an attempt has lost its validation, or the run's locks are predicted. */
   readonly lost?: LostValidations;
   /** A validated key that two calls of an attempt have put side by side. */
   readonly sideBySideKey?: Key;
+  /** An attempt with early values has had to restart, so the next ones wait for durable values. */
+  readonly waitsForSaves?: true;
 }
 
 export const UNCONTENDED: Contention = {};
@@ -32,8 +36,13 @@ export const afterSideBySide = (before: Contention, sideBySideKey: Key): Content
   sideBySideKey,
 });
 
-/** Committed keys need no lock any more. */
-export const afterCommit = ({ lost: _lost, ...rest }: Contention): Contention => rest;
+export const afterEarlyRestart = (before: Contention): Contention => ({
+  ...before,
+  waitsForSaves: true,
+});
+
+/** The run needs its locks no more: it has committed their keys, or has given up a prediction. */
+export const withoutLocks = ({ lost: _lost, ...rest }: Contention): Contention => rest;
 
 /** @param validated the keys that the attempt has validated beside `key`, on which it has lost */
 export function afterLoss(
@@ -42,7 +51,7 @@ export function afterLoss(
   validated: Iterable<Key>,
   isBeforeRequest = false,
 ): Contention & { readonly lost: LostValidations } {
-  const { lost } = before;
+  const lost = before.lost?.isPredicted === true ? undefined : before.lost;
   const keys = new Set([...(lost?.keys ?? []), ...[...validated, key].map(lockOf)]);
   const isCounted = !isBeforeRequest || keys.size === lost?.keys.size;
   const count = (lost?.count ?? 0) + Number(isCounted);

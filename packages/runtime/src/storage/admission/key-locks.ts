@@ -99,6 +99,16 @@ export class KeyLocks {
     if (claim !== undefined) this.#leave(claim);
   }
 
+  /**
+   * Ends the holder's lock of the key, and of all that it has asked for with it. A place that two tries share
+   * stays, since the other try would not learn that it has ended.
+   */
+  releaseEarly(holder: string, key: Key): void {
+    const place = this.#firstOf(key);
+    if (place?.isHeld !== true || place.holder !== holder || place.claims.size > 1) return;
+    for (const { id } of [...place.claims]) this.unlock(id);
+  }
+
   close(): void {
     for (const { cancelLapse } of this.#claims.values()) cancelLapse?.();
   }

@@ -25,6 +25,8 @@ export interface MergeRequest {
   /** The keys that a validated commit has only read, if this node checks them in the turn of its merge. */
   readonly reads?: Dependencies | undefined;
   readonly invocation?: InvocationId | undefined;
+  /** The name under which a validated commit may hold locks. They end when its writes are joined. */
+  readonly holder?: string | undefined;
   /** The `depth` of the note that has led to the invocation. */
   readonly depth?: number | undefined;
   /** The id of the key trigger that has started the invocation. */
@@ -65,6 +67,14 @@ export interface PrepareRequest {
 export const needsWholeValue = (condition: WriteCondition | undefined): boolean =>
   condition !== undefined &&
   (condition.validatedBy === undefined || condition.ifVersion !== undefined);
+
+/** The holder that a validated commit's conditions name, unless it keeps its locks during the save. */
+export function holderOf(conditions: Iterable<WriteCondition | undefined>): string | undefined {
+  for (const condition of conditions)
+    if (condition?.validatedBy !== undefined)
+      return condition.keepsLocks === true ? undefined : condition.validatedBy;
+  return undefined;
+}
 
 /** The prepare request for one part of a commit. */
 export const prepareRequestOf = (

@@ -31,7 +31,7 @@ import type { Codec } from '../../ports/codec.ts';
 import type { Store } from '../../ports/store.ts';
 import type { WriteCondition } from '../../protocol/to-storage.ts';
 import { partCountOf } from '../../encoding/capsule-size.ts';
-import type { MergeRequest, PrepareRequest } from './storage-requests.ts';
+import { holderOf, type MergeRequest, type PrepareRequest } from './storage-requests.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { hideExpired } from '../../time/hide-expired.ts';
 
@@ -112,6 +112,7 @@ interface Promised {
   readonly keys: readonly Key[];
   /** The keys whose versions were validated. All of a restored promise, which names no conditions. */
   readonly validated: ReadonlySet<Key> | undefined;
+  readonly holder: string | undefined;
   readonly bytes: number;
   onReleased?: (() => void)[];
 }
@@ -191,7 +192,8 @@ export class WriteAdmission {
         (this.#byKey.get(key) ?? new Map<string, Capsule>()).set(commit, capsule),
       );
     }
-    this.#byCommit.set(commit, { keys: [...writes.keys()], validated, bytes });
+    const holder = holderOf(offers.values().map(({ condition }) => condition));
+    this.#byCommit.set(commit, { keys: [...writes.keys()], validated, holder, bytes });
     this.#unsavedBytes += bytes;
     return undefined;
   }
@@ -212,6 +214,11 @@ export class WriteAdmission {
 
   hasPromised(commit: string): boolean {
     return this.#byCommit.has(commit);
+  }
+
+  /** The name under which a prepared commit may hold locks. */
+  holderOf(commit: string): string | undefined {
+    return this.#byCommit.get(commit)?.holder;
   }
 
   /** Whether a commit has validated the key and prepared its write. */

@@ -10,7 +10,7 @@ import { needsParts, partsOfWrites, type Writes } from '../../turns/write-parts.
 import type { OpenWork } from '../admission/open-work.ts';
 import type { EncodedNote } from '../outbox/note-feed.ts';
 import type { CommitRecord } from '../records/commit-record.ts';
-import type { MergeRequest } from '../admission/storage-requests.ts';
+import { holderOf, type MergeRequest } from '../admission/storage-requests.ts';
 
 interface CommitOptions {
   readonly record: CommitRecord;
@@ -127,6 +127,7 @@ export class Commit {
       keyspace: 'user',
       writes: (part ?? this.record).writes,
       invocation: this.record.invocation,
+      holder: this.conditions && holderOf(this.conditions.values()),
       depth: this.record.depth,
       watch: this.record.watch,
       commit: part?.id,

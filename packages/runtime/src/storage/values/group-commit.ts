@@ -1,6 +1,7 @@
 /**
  * Batches writes to the store: everything that arrives during a save goes into the next save. A value is
- * served and pushed only once it is durable, so nothing depends on a write that a crash could undo.
+ * served and pushed only once it is durable, so nothing depends on a write that a crash could undo. Only the
+ * next holder of its lock gets it earlier, and is validated.
  */
 import {
   type Capsule,

@@ -114,8 +114,10 @@ export class Merges {
         this.#parts.replication.owned.delaysMerge(request, (again) => this.#mergeOwned(again, done))
       )
         return;
-      if (request.commit !== undefined) this.#parts.prepares.release(request.commit);
-      this.check(request, done, arrival)?.();
+      const { commit } = request;
+      const holder = commit && this.#parts.admission.holderOf(commit);
+      if (commit !== undefined) this.#parts.prepares.release(commit);
+      this.check(holder === undefined ? request : { ...request, holder }, done, arrival)?.();
     });
   }
 
@@ -256,6 +258,7 @@ export class Merges {
       durableUs = this.#parts.ports.clock.nowUs();
       if (merged.length <= WRITES_PER_TURN_MAX) for (const event of events) emit(event);
     });
+    this.#parts.validation.onJoined(request);
   }
 
   #reserve({ keyspace, writes }: MergeRequest, diskBytes: number): Failure | undefined {

@@ -69,9 +69,13 @@ export class Prepares {
     const failure =
       this.#parts.promises.take(request, this.#parts.values.heldOf) ??
       this.#parts.admission.promise(request);
-    if (request.offers.some((offer) => this.#countsOnPending(offer)))
-      this.#parts.values.groupCommit.save([], [], (refused) => done(failure ?? refused));
-    else done(failure);
+    const { groupCommit } = this.#parts.values;
+    const onSaved = (refused?: Failure): void => done(failure ?? refused);
+    const unsaved = request.offers.filter((offer) => this.#countsOnPending(offer));
+    if (unsaved.length === 0) done(failure);
+    else if (unsaved.every(({ condition }) => condition?.ifVersion !== undefined))
+      groupCommit.afterUnsaved(onSaved);
+    else groupCommit.save([], [], onSaved);
   }
 
   restore(request: PrepareRequest): void {
@@ -88,10 +92,12 @@ export class Prepares {
 
   #conflictOf({ commit, offers }: PrepareRequest): Failure | undefined {
     const { admission, validation } = this.#parts;
-    // A copy of a granted prepare would meet its own promise.
-    if (admission.hasPromised(commit)) return undefined;
+    // A copy of a prepare would meet its own promise. But the version that it has read early may be lost.
+    const isCopy = admission.hasPromised(commit);
     for (const { key, condition, capsule } of offers) {
-      const conflict = validation.checkWrite(key, condition, capsule);
+      const conflict = isCopy
+        ? condition?.ifVersion && validation.checkVersion(key, condition.ifVersion)
+        : validation.checkWrite(key, condition, capsule);
       if (conflict !== undefined) return conflict;
     }
     return undefined;

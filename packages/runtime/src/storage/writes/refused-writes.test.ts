@@ -6,6 +6,7 @@ import {
   NO_DEPENDENCIES,
   registerOf,
   siblingsOf,
+  versionOf,
 } from '@stormglass/core';
 import { Packr } from 'msgpackr';
 import { expect, test } from 'vitest';
@@ -248,4 +249,66 @@ test('[STO18] a key is listed from when its put is flushed until its delete is',
     await written;
     expect(await keys()).toEqual(after);
   }
+});
+
+/** The run `first` has updated the key `a`, and the save of that has begun. */
+async function whileSaving(fate: 'saved' | 'refused') {
+  const { disks, nodes, stage, answers } = await start();
+  const capsule = sibling('1', '1');
+  const node = nodes[0]!;
+  const finishSave = disks.a.holdFlush();
+  disks.a.failingSaves = fate === 'refused' ? 1 : 0;
+  const lock = { type: 'storage.lock', from: 'test', readsEarly: true } as const;
+  node.receive({ ...lock, request: 1, invocation: 'first', keys: ['a'] });
+  await answers();
+  node.receive({ ...lock, request: 2, invocation: 'second', keys: ['a'] });
+  node.receive({
+    type: 'storage.commit',
+    request: 3,
+    from: 'test',
+    invocation: 'first',
+    attempt: 1,
+    ordinal: 1,
+    writes: [['a', capsule]],
+    conditions: new Map([['a', { validatedBy: 'first', ifVersion: EMPTY_CLOCK }]]),
+    trace: false,
+  });
+  await turn();
+  const granted = stage.take('storage.write-result');
+  return { node, answers, finishSave, granted, version: versionOf(capsule) };
+}
+
+test.each([
+  ['saved', ['made', 'made']],
+  ['refused', ['storage-full', 'serialization-failure']],
+] as const)('[VAL16] an early value is validated only once it is %s', async (fate, expected) => {
+  const { node, answers, finishSave, granted, version } = await whileSaving(fate);
+  expect(granted.map(({ request, early }) => [request, early?.get('a')?.invocation])).toEqual([
+    [2, 'first'],
+  ]);
+  const reads = new Map([['a', version]]);
+  node.receive({ type: 'storage.validate', request: 4, from: 'test', reads });
+  expect(await answers()).toEqual([]);
+  finishSave();
+  expect(await answers()).toEqual(expected);
+});
+
+test('[VAL16] a prepare on an early value that was refused also fails when it is repeated', async () => {
+  const { node, answers, finishSave, version } = await whileSaving('refused');
+  const capsule = sibling('2', '2');
+  const condition = { validatedBy: 'second', ifVersion: version };
+  const prepare = (request: number): void =>
+    node.receive({
+      type: 'storage.prepare',
+      request,
+      from: 'test',
+      commit: 'second/1',
+      offers: [{ key: 'a', kind: capsule.kind, version: versionOf(capsule), capsule, condition }],
+    });
+  prepare(4);
+  expect(await answers()).toEqual([]);
+  finishSave();
+  expect(await answers()).toEqual(['storage-full', 'storage-full']);
+  prepare(5);
+  expect(await answers()).toEqual(['serialization-failure']);
 });

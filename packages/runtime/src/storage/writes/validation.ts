@@ -7,8 +7,10 @@ import {
   clocksEqual,
   type Dependencies,
   type Failure,
+  type InvocationId,
   isRangeName,
   type Key,
+  lockOf,
   nextExpiryMs,
   shownKeyOf,
   type VectorClock,
@@ -18,7 +20,13 @@ import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { WriteCondition } from '../../protocol/to-storage.ts';
 import type { Conflict } from '../../protocol/values/conflict.ts';
+import {
+  type EarlyValue,
+  type EarlyValues,
+  mayBeReadEarly,
+} from '../../protocol/values/early-values.ts';
 import type { KeyLocks } from '../admission/key-locks.ts';
+import type { MergeRequest } from '../admission/storage-requests.ts';
 import type { WriteAdmission } from '../admission/write-admission.ts';
 import { storeKeyOf } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
@@ -43,6 +51,8 @@ export const withoutRanges = (names: Iterable<Key>): Key[] =>
 
 export class Validation {
   readonly #parts: ValidationParts;
+  /** By value that a validated commit has left in a batch, the run of that commit. */
+  readonly #writtenBy = new WeakMap<Capsule, InvocationId>();
 
   constructor(parts: ValidationParts) {
     this.#parts = parts;
@@ -81,30 +91,72 @@ export class Validation {
     return undefined;
   }
 
+  /** Whether the key has another version, with its pending writes. It must be in memory. */
+  checkVersion(key: Key, version: VectorClock): Conflict | undefined {
+    if (clocksEqual(versionOf(this.#parts.values.heldOf(key)), version)) return undefined;
+    return this.#conflict(key, this.#isDurable(key, version) ? 'prepared' : 'changed');
+  }
+
+  /** A version that was read early passes only once it is durable, so nothing rests on one that is lost. */
   onValidate(
     { reads, commit }: MessageOf<'storage.validate'>,
     reply: (failure?: Failure) => void,
   ): void {
-    this.withCurrent([...reads.keys()], () => reply(this.checkReads(reads, commit)));
+    this.withCurrent([...reads.keys()], () => {
+      const conflict = this.checkReads(reads, commit);
+      const unsaved = reads
+        .entries()
+        .find(([key, version]) => !isRangeName(key) && !this.#isDurable(key, version));
+      if (conflict !== undefined || unsaved === undefined) reply(conflict);
+      else
+        this.#parts.values.groupCommit.afterUnsaved((refused) =>
+          reply(refused && this.#conflict(unsaved[0], 'changed')),
+        );
+    });
   }
 
-  /** Answers with the keys' versions once the run holds the locks, and the earlier writes are durable. */
+  /**
+   * Call when a merge has joined the next batch. A validated commit then needs its locks no more: whatever
+   * builds on it goes into that batch or a later one, and is refused with it.
+   */
+  onJoined({ holder, invocation, writes, reads }: MergeRequest): void {
+    if (holder === undefined || invocation === undefined) return;
+    const { values, locks } = this.#parts;
+    for (const [key] of writes) {
+      const pending = values.groupCommit.pending(userKeyOf(key));
+      if (pending !== undefined) this.#writtenBy.set(pending, invocation);
+      locks.releaseEarly(holder, key);
+    }
+    for (const name of reads?.keys() ?? []) locks.releaseEarly(holder, lockOf(name));
+  }
+
+  /**
+   * Answers with the keys' durable versions once the run holds the locks, and the earlier writes are durable
+   * or go with the answer.
+   */
   onLock(
-    { from, request, invocation, keys: names, ifFree, waiters }: MessageOf<'storage.lock'>,
-    reply: (failure: Failure | undefined, versions: [Key, VectorClock][]) => void,
+    message: MessageOf<'storage.lock'>,
+    reply: (
+      failure: Failure | undefined,
+      versions: [Key, VectorClock][],
+      early?: EarlyValues,
+    ) => void,
   ): void {
+    const { from, request, invocation, keys: names, ifFree, readsEarly, waiters } = message;
     const { locks, admission, values, ports } = this.#parts;
     const keys = withoutRanges(names);
+    const earlyValues = (): EarlyValues | undefined => readsEarly && this.#earlyValuesOf(keys);
     const answer = (): void =>
       this.withCurrent(keys, () =>
         reply(
           undefined,
           keys.map((key) => [key, this.#durableVersionOf(key)]),
+          earlyValues(),
         ),
       );
     const afterSaves = (): void => {
       const isSaving = keys.some((key) => values.groupCommit.pending(userKeyOf(key)) !== undefined);
-      if (isSaving) values.groupCommit.save([], [], answer);
+      if (isSaving && earlyValues() === undefined) values.groupCommit.afterUnsaved(answer);
       else answer();
     };
     // A promise ends just before its write is joined, in the same turn.
@@ -153,14 +205,28 @@ export class Validation {
   }
 
   #checkRead(key: Key, version: VectorClock): Conflict | undefined {
-    const { values, admission } = this.#parts;
-    if (!clocksEqual(versionOf(values.heldOf(key)), version)) {
-      const isPending = clocksEqual(this.#durableVersionOf(key), version);
-      return this.#conflict(key, isPending ? 'prepared' : 'changed');
-    }
+    const stale = this.checkVersion(key, version);
+    if (stale !== undefined) return stale;
     // The delete of a due value may have been held back.
-    const isWritten = admission.promisedOf(key).length > 0 || this.#isDue(key);
+    const isWritten = this.#parts.admission.promisedOf(key).length > 0 || this.#isDue(key);
     return isWritten ? this.#conflict(key, 'prepared') : undefined;
+  }
+
+  /** The keys' pending values. `undefined` if there is none, or if one may not be read early. */
+  #earlyValuesOf(keys: readonly Key[]): EarlyValues | undefined {
+    const early = new Map<Key, EarlyValue>();
+    for (const key of keys) {
+      const capsule = this.#parts.values.groupCommit.pending(userKeyOf(key));
+      if (capsule === undefined) continue;
+      const invocation = this.#writtenBy.get(capsule);
+      if (invocation === undefined) return undefined;
+      early.set(key, { capsule, invocation });
+    }
+    return early.size > 0 && mayBeReadEarly(early) ? early : undefined;
+  }
+
+  #isDurable(key: Key, version: VectorClock): boolean {
+    return clocksEqual(this.#durableVersionOf(key), version);
   }
 
   #isDue(key: Key): boolean {

@@ -1,0 +1,46 @@
+/**
+ * Message schema of early values: the values of locked keys that the next holder may read before they are
+ * durable (docs/internals/commits.md#hot-keys).
+ */
+import * as z from 'zod';
+import {
+  type Capsule,
+  type Dependencies,
+  encodedBytes,
+  type InvocationId,
+  type Key,
+  versionOf,
+} from '@stormglass/core';
+import { EARLY_BYTES_MAX } from '../../limits.ts';
+import { capsule } from './capsule.ts';
+
+export interface EarlyValue {
+  /** The key's whole value. */
+  readonly capsule: Capsule;
+  /** The run that has written it. */
+  readonly invocation: InvocationId;
+}
+
+export type EarlyValues = ReadonlyMap<Key, EarlyValue>;
+
+export const earlyValues: z.ZodType<EarlyValues> = z.map(
+  z.string(),
+  z.object({ capsule, invocation: z.string() }),
+);
+
+/**
+ * Whether the values may be read early. A write of another kind than a register is not its whole value, and
+ * one without a dot may share its version with another write.
+ */
+export function mayBeReadEarly(values: EarlyValues): boolean {
+  let bytes = 0;
+  for (const { capsule: value } of values.values()) {
+    if (value.kind !== 'register' || value.writes.some(({ counter }) => counter === undefined))
+      return false;
+    bytes += encodedBytes(value);
+  }
+  return bytes <= EARLY_BYTES_MAX;
+}
+
+export const versionsOfEarly = (values: EarlyValues | undefined): Dependencies =>
+  new Map(Array.from(values ?? [], ([key, value]) => [key, versionOf(value.capsule)]));

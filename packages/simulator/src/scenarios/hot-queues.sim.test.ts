@@ -1,0 +1,201 @@
+// Many clients update one key on a slow disk, so their runs queue for its lock.
+import { heldAt, THIS_RUN, timelineOf } from '@stormglass/contract';
+import type { ConsistencyLevel } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import type { SimulationOptions } from '../run/run-simulation.ts';
+import { calling, type Play, playTransactions, times } from '../testkit/transactions.ts';
+import { callId, fetchUrl, flush, get, put, send, update, work } from '../world/script.ts';
+
+const [CLIENTS, ROUNDS] = [10, 4];
+const SLOW_DISK = { diskUs: { min: 10_000, max: 10_000 } };
+const increment = (key = 'n') => update(key, (count = 0) => Number(count) + 1);
+
+const crowd = (name: string, level: ConsistencyLevel, argumentsOf = (_round: number) => ['n']) =>
+  times(CLIENTS, (client) =>
+    times(ROUNDS, (round) => calling(name, `c${client}-${round}`, level, argumentsOf(round))),
+  );
+
+async function play(world: Play, options?: SimulationOptions) {
+  const played = await playTransactions({ ...SLOW_DISK, sharesMachine: true, ...world }, options);
+  const early = played.events.filter((event) => event.kind === 'cache.read' && event.commitsAfter);
+  const saves = new Set(played.answers.map(({ atUs }) => Math.floor(atUs / 10_000))).size;
+  return { ...played, early, saves };
+}
+
+test.each([
+  ['lww', undefined],
+  ['causal', undefined],
+  ['serializable', undefined],
+  ['causal', { count: 2, leaseMs: 4_000, faults: [] }],
+] as const)(
+  '[VAL15] [VAL17] at %s a read names its unsaved writer (%j)',
+  async (level, machines) => {
+    const played = await play({ clients: crowd('count', level), machines });
+    const counts = new Map(played.answers.map(({ invocation, result }) => [invocation, result]));
+    expect([played.failures, played.valueOf('n')]).toEqual([[], CLIENTS * ROUNDS]);
+    expect(played.early.length).toBeGreaterThan(CLIENTS);
+    for (const { invocation, commitsAfter } of played.early)
+      expect(commitsAfter.map((writer) => counts.get(writer) + 1)).toEqual([
+        counts.get(invocation),
+      ]);
+    expect(played.refusals.length).toBeLessThan(machines === undefined ? 2 * CLIENTS : 3 * CLIENTS);
+    if (machines === undefined) expect(played.saves).toBeLessThan((CLIENTS * ROUNDS) / 3);
+  },
+);
+
+test.each([
+  ['at multi-key-causal', 'multi-key-causal', {}],
+  ['during a rolling upgrade', 'lww', { upgradeEndsAtMs: 60_000 }],
+] as const)('[VAL15] %s each run waits for the save before it', async (_, level, world) => {
+  const played = await play({ clients: crowd('count', level), ...world });
+  expect([played.early, played.valueOf('n')]).toEqual([[], CLIENTS * ROUNDS]);
+});
+
+test('[VAL15] at the step of an early read, only the run has its version', async () => {
+  const { events, early } = await play({ clients: crowd('count', 'lww') });
+  const { invocation, version } = early.at(-1);
+  const own = events.filter((event) => event.invocation === invocation);
+  const timeline = timelineOf({
+    invocation,
+    events: own.map((event, seq) => ({ ...event, seq, atUs: seq })),
+  });
+  const { step } = timeline.moments.find(({ record }) => record.kind === 'cache.read');
+  const holders = [...heldAt(timeline, 'n', step)].filter(([place]) => !place.startsWith('s'));
+  expect(holders).toMatchObject([[THIS_RUN, { version }]]);
+});
+
+const exits = {
+  *failure() {
+    throw new Error(`At ${String(yield* increment())}`);
+  },
+  *answer() {
+    return yield* get('n');
+  },
+  *request() {
+    yield* fetchUrl(0, 'POST', `https://example.com/${String(yield* increment())}`);
+  },
+  *message() {
+    yield* send(yield* callId(), yield* increment());
+  },
+  *flush() {
+    yield* put('seen', yield* get('n'));
+    yield* flush();
+  },
+};
+
+test.each([
+  ['failure', 'invoked'],
+  ['answer', 'invoked'],
+  ['request', 'outbound'],
+  ['message', 'executor.effect-allowed'],
+  ['flush', 'storage.commit'],
+])('[VAL16] the %s waits until the value that it rests on is durable', async (exit, type) => {
+  function* mixed(kind) {
+    return yield* kind === 'exit' ? exits[exit]() : increment();
+  }
+  const clients = crowd('mixed', 'lww');
+  clients[5][2] = calling('mixed', 'exit', 'lww', ['exit']);
+  const [saved, left] = [new Set(), []];
+  let writer;
+  await play(
+    { clients, scripts: { mixed } },
+    {
+      onEvent: (event) => {
+        if (event.kind === 'storage.merged') saved.add(event.invocation);
+        if (event.kind === 'cache.read' && event.invocation === 'exit')
+          writer ??= event.commitsAfter?.[0];
+      },
+      onDelivery: (_, message) => {
+        if (message.type === type && (message.invocation ?? 'exit') === 'exit')
+          left.push(saved.has(writer));
+      },
+    },
+  );
+  expect(writer).toBeDefined();
+  expect(left[0]).toBe(true);
+});
+
+test('[VAL15] a run that has sent a request keeps its lock until its commit is durable', async () => {
+  const clients = crowd('count', 'lww');
+  clients[5][2] = calling('request', 'sender', 'lww');
+  const { early, failures } = await play({ clients, scripts: { request: exits.request } });
+  expect([failures, early.length > CLIENTS]).toEqual([[], true]);
+  expect(early.flatMap(({ commitsAfter }) => commitsAfter)).not.toContain('sender');
+});
+
+test.each(['lww', 'causal'] as const)(
+  '[VAL16] at %s a run finds the item that the counter names',
+  async (level) => {
+    function* append() {
+      const count = Number(yield* increment());
+      yield* put(`item:${count}`, true);
+      return count === 1 || (yield* get(`item:${count - 1}`));
+    }
+    const { resultsOf, early } = await play({
+      clients: crowd('append', level),
+      scripts: { append },
+    });
+    expect(early).not.toEqual([]);
+    expect(resultsOf('c')).toEqual(times(CLIENTS * ROUNDS, () => true));
+  },
+);
+
+test('[VAL17] two hot keys of one function are told apart by its arguments', async () => {
+  const clients = times(2 * CLIENTS, (client) =>
+    times(ROUNDS, (round) => calling('count', `c${client}-${round}`, 'lww', [`n${client % 2}`])),
+  );
+  const played = await play({ clients });
+  const last = played.answers.filter(({ invocation }) => invocation.endsWith(`-${ROUNDS - 1}`));
+  expect([played.valueOf('n0'), played.valueOf('n1')]).toEqual([
+    CLIENTS * ROUNDS,
+    CLIENTS * ROUNDS,
+  ]);
+  expect(last.filter(({ attempts }) => attempts > 1)).toEqual([]);
+});
+
+test('[VAL17] a run that needs another key leaves a queue that stands still', async () => {
+  function* slowCount(key, workMs) {
+    yield* increment(key);
+    if (workMs !== null) yield* work(workMs);
+  }
+  const clients = crowd('slowCount', 'lww');
+  clients[0][2] = calling('slowCount', 'holder', 'lww', ['n', 4_000]);
+  clients[9][2] = calling('slowCount', 'other', 'lww', ['m']);
+  const { answers, failures } = await play({ clients, scripts: { slowCount } });
+  const [holder, other] = ['holder', 'other'].map((name) =>
+    answers.find(({ invocation }) => invocation === name),
+  );
+  expect(failures).toEqual([]);
+  expect(holder.atUs - other.atUs).toBeGreaterThan(2_500_000);
+  expect(other.attempts).toBe(1);
+});
+
+test.each([
+  ['only works', false, 2_000],
+  ['sends a request', true, 500],
+])('[VAL17] a long run that %s gives up the locks that it does not need', async (_, posts, ms) => {
+  function* mixed(kind) {
+    if (kind !== 'long') return yield* increment();
+    if (posts) yield* fetchUrl(0, 'POST', 'https://example.com/');
+    return yield* work(4_000);
+  }
+  const clients = crowd('mixed', 'lww');
+  clients[0] = [...clients[0].slice(0, 2), calling('mixed', 'long', 'lww', ['long'])];
+  const { answers, failures } = await play({ clients, scripts: { mixed } });
+  expect([failures, answers.at(-1).invocation]).toEqual([[], 'long']);
+  expect(answers.at(-2).atUs - answers[0].atUs).toBeLessThan(1_000 * ms);
+});
+
+test('[VAL17] calls that come faster than the key takes them are refused as overloaded', async () => {
+  function* slowCount() {
+    yield* increment();
+    yield* work(100);
+  }
+  const clients = times(150, (client) => [
+    { do: 'wait', durationMs: client < CLIENTS ? 0 : 200 + 20 * client },
+    calling('slowCount', `c${client}`, 'lww'),
+  ]);
+  const played = await play({ clients, scripts: { slowCount } });
+  expect(new Set(played.failures)).toEqual(new Set(['overloaded']));
+  expect(played.valueOf('n')).toBe(150 - played.failures.length);
+});
