@@ -11,6 +11,7 @@ import { checkExpiries } from './check-expiries.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkFlows } from './check-flows.ts';
 import { findViolations } from './check-history.ts';
+import { checkHotQueues } from './check-hot-queues.ts';
 import { checkJointLog } from './check-joint-log.ts';
 import { checkLedger } from './check-ledger.ts';
 import { checkLists } from './check-lists.ts';
@@ -63,6 +64,7 @@ const violationsOfKept = (
   ...checkExpiries(history, scenario),
   ...checkLiveness(history, scenario),
   ...checkLists(history),
+  ...checkHotQueues(history, scenario, meet),
   ...checkQueries(history, scenario, meet),
   ...checkRepeats(history, scenario, meet),
   ...checkSpace(history, scenario),

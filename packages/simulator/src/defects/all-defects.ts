@@ -3,6 +3,7 @@
  */
 import type { Defect } from './defect.ts';
 import { deployDefects } from './deploy-defects.ts';
+import { earlyReadDefects } from './early-read-defects.ts';
 import { exitDefects } from './exit-defects.ts';
 import { flowDefects } from './flow-defects.ts';
 import { limitDefects } from './limit-defects.ts';
@@ -42,6 +43,7 @@ export const allDefects: readonly Defect[] = [
   ...watchDefects,
   ...flowDefects,
   ...validationDefects,
+  ...earlyReadDefects,
   ...queryDefects,
   ...oneBatchDefects,
   ...paymentDefects,

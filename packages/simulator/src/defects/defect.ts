@@ -36,6 +36,8 @@ export interface Defect {
   readonly hasFlows?: boolean | undefined;
   /** Whether only schedules with contending transactions can show it. */
   readonly hasTransactions?: boolean | undefined;
+  /** Whether only runs that queue at hot keys can show it. They meet no faults but those of their draw. */
+  readonly hasHotQueues?: boolean | undefined;
   /** Whether only schedules with indexes and queries can show it. */
   readonly hasQueries?: boolean | undefined;
   /** Whether only orders that pay can show it. They run on a single server without faults. */

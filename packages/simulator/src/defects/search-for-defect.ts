@@ -8,6 +8,7 @@ import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.t
 import { withCompactions } from '../workload/draw-compactions.ts';
 import { drawSweptScenario, serverSeedAt } from '../workload/swept-scenario.ts';
 import { withFlows } from '../workload/with-flows.ts';
+import { withHotQueues } from '../workload/with-hot-queues.ts';
 import { withJournalFaults } from '../workload/with-journal-faults.ts';
 import { withOrders } from '../workload/with-orders.ts';
 import { withQueries } from '../workload/with-queries.ts';
@@ -40,6 +41,7 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
   if (isOfServer(defect)) return drawSweptScenario(seed, level);
   if (defect.hasOrders === true)
     return withOrders(seed, level, { ...CALM_SCENARIO, sharesMachine: true });
+  if (defect.hasHotQueues === true) return withHotQueues(seed, level, CALM_SCENARIO);
   const world =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
   const plain =

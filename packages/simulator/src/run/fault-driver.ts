@@ -152,6 +152,15 @@ export class FaultDriver {
         });
         break;
       }
+      case 'full-disk': {
+        const disk = cluster.diskOf(fault.machine);
+        this.#count('full disk');
+        disk.isFull = server?.isWhole ?? true;
+        this.#endAfter(fault, () => {
+          disk.isFull = false;
+        });
+        break;
+      }
       case 'pause': {
         const workers = fault.hasWorkers === true ? cluster.liveWorkers() : [];
         this.#count('pause');
@@ -254,7 +263,7 @@ export class FaultDriver {
       atUs,
       untilUs: atUs + durationMs * 1000,
       fault,
-      ...(kind === 'tight-disk' && { isFull: true }),
+      ...((kind === 'tight-disk' || kind === 'full-disk') && { isFull: true }),
       ...(kind === 'pause' && { isStandstill: true }),
     });
   }

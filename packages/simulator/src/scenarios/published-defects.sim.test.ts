@@ -3,6 +3,7 @@ import { type ConsistencyLevel, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
 import { deployDefects } from '../defects/deploy-defects.ts';
+import { earlyReadDefects } from '../defects/early-read-defects.ts';
 import { exitDefects } from '../defects/exit-defects.ts';
 import { flowDefects } from '../defects/flow-defects.ts';
 import { limitDefects } from '../defects/limit-defects.ts';
@@ -466,6 +467,7 @@ test('every defect has a schedule, or a reason', () => {
       ...livenessDefects,
       ...flowDefects,
       ...validationDefects,
+      ...earlyReadDefects,
       ...serviceDefects,
       ...runDefects,
       ...paymentDefects,

@@ -98,6 +98,14 @@ interface TightDisk {
   readonly durationMs: number;
 }
 
+/** Every save that adds a record is refused, although the disk had promised room for it. */
+interface FullDisk {
+  readonly kind: 'full-disk';
+  readonly machine: StorageId;
+  readonly atMs: number;
+  readonly durationMs: number;
+}
+
 /** One of the keys leaves the cache at every interval, as under memory pressure. */
 interface Evictions {
   readonly kind: 'evictions';
@@ -134,6 +142,7 @@ export type PlannedFault = {
   | Pause
   | SlowDisk
   | TightDisk
+  | FullDisk
   | Evictions
   | StorageEvictions
   | Compaction

@@ -17,6 +17,7 @@ import {
   withSpace,
 } from './with-features.ts';
 import { withFlows } from './with-flows.ts';
+import { withHotQueues } from './with-hot-queues.ts';
 import { withJournalFaults } from './with-journal-faults.ts';
 import { withOrders } from './with-orders.ts';
 import { withQueries } from './with-queries.ts';
@@ -61,6 +62,8 @@ const SHARES = {
   queries: [0.12, 0.2],
   /** In place of the other clients. */
   orders: [0.06, 0.06],
+  /** In place of the other clients, too. */
+  'hot queues': [0.06, 0.1],
   /** In place of all else. */
   clocks: [0.04, 0.15],
 } as const;
@@ -106,6 +109,14 @@ function drawWithFeatures(
       ...withOrders(seed, level, scenario),
       ...(has('shared machine') && { sharesMachine: true }),
     };
+    return hasCompactions(seed) ? withCompactions(seed, scenario) : scenario;
+  }
+  if (hasReplicas !== true && has('hot queues')) {
+    scenario = withHotQueues(seed, level, {
+      ...scenario,
+      ...(has('shared machine') && { sharesMachine: true }),
+      ...(has('upgrade') && { upgradeEndsAtMs: UPGRADE_ENDS_AT_MS }),
+    });
     return hasCompactions(seed) ? withCompactions(seed, scenario) : scenario;
   }
   const add = (name: keyof typeof SHARES, feature: Feature): void => {

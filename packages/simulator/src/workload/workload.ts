@@ -35,6 +35,7 @@ import { noteFunctions } from './note-functions.ts';
 import { signalFunctions } from './signal-functions.ts';
 import { failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
+import { appendLabel } from './with-hot-queues.ts';
 import { orderFunctions } from './with-orders.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 import { billFunctions } from './changing-lists.ts';
@@ -79,6 +80,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...stageFunctions,
   ...orderFunctions,
   blindPut,
+  appendLabel,
   ...failingOrderFunctions,
   ...limitedFunctions,
   ...exitFunctions,

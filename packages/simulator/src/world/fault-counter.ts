@@ -22,6 +22,7 @@ export type FaultKind =
   | 'slow node'
   | 'slow disk'
   | 'tight disk'
+  | 'full disk'
   | 'pause'
   | 'eviction'
   /** A value dropped from a storage node's memory. */

@@ -10,6 +10,7 @@ import {
   type Store,
   type StoreEntry,
   type StoreRange,
+  StoreRefusal,
 } from '@stormglass/runtime';
 import { drawChance, drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
@@ -22,6 +23,8 @@ export class SimDisk {
   extraUs: Range | undefined;
   /** While it is nearly full, it promises no room for a large change. */
   isTight = false;
+  /** While it is full, it refuses every save that adds a record. A start needs room, so that makes some. */
+  isFull = false;
   /** Sees each save as it becomes durable, also one that a crash keeps. */
   onSaved: ((entries: readonly StoreEntry[]) => void) | undefined;
 }
@@ -58,6 +61,7 @@ export class SimStore implements Store {
 
   constructor(options: SimStoreOptions) {
     this.#options = options;
+    options.disk.isFull = false;
   }
 
   get isSaving(): boolean {
@@ -95,6 +99,10 @@ export class SimStore implements Store {
   }
 
   save(entries: readonly StoreEntry[], removed: readonly string[] = []): Promise<void> {
+    if (this.#options.disk.isFull && entries.length > 0)
+      return Promise.reject(
+        new StoreRefusal({ type: 'storage-full', detail: 'The disk is full.' }),
+      );
     const saved = entries.map(({ key, bytes }) => ({ key, bytes: bytes.slice() }));
     return this.#change({ saved, removed: [...removed] });
   }
