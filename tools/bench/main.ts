@@ -8,6 +8,7 @@ import { measureChats } from './measurements/chats.ts';
 import { measureClass } from './measurements/class.ts';
 import { measureCluster } from './measurements/cluster.ts';
 import { compareCompositions } from './evaluations/composition-table.ts';
+import { measureCounter } from './measurements/counter.ts';
 import { measureDeploys } from './measurements/deploys.ts';
 import { measureGrowth } from './measurements/growth.ts';
 import { measureMerges } from './measurements/merges.ts';
@@ -37,6 +38,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
     'composition',
     { does: 'f(g(x)) on other platforms; draws the chart', run: compareCompositions },
   ],
+  ['counter', { does: 'one hot key, beside PostgreSQL and Durable Objects', run: measureCounter }],
   ['retwis', { does: 'a small social network, causal beside lww', run: measureRetwis }],
   ['neighbours', { does: 'small requests beside large and long calls', run: measureNeighbours }],
   [

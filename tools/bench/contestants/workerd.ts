@@ -3,6 +3,7 @@
  *
  * - Each function of f(g(x)) is a Worker of its own, which the route calls by RPC.
  * - The ten keys, and the links that name each other, are in the storage of one Durable Object.
+ * - Each counter is a Durable Object of its own.
  * - For the two puts, each function is a Durable Object, and writes its result to the row of the given key
  *   in its SQLite. With an object for each key, no two calls would share a sync.
  */
@@ -68,9 +69,18 @@ export class Keys extends DurableObject {
   }
 }
 
+export class Visits extends DurableObject {
+  add() {
+    const count = (this.ctx.storage.kv.get('count') ?? 0) + 1;
+    this.ctx.storage.kv.put('count', count);
+    return count;
+  }
+}
+
 const objectOf = (namespace) => namespace.get(namespace.idFromName('only'));
 
-async function invoke(name, { increment, square, keys, first, reads }, env) {
+async function invoke(name, { increment, square, keys, first, reads, name: visitor }, env) {
+  if (name === 'visit') return env.visits.get(env.visits.idFromName(visitor)).add();
   if (name === 'composition') return env.squareWorker.run(await env.incrementWorker.run(increment.x));
   if (name === 'readTen') return objectOf(env.keys).readTen(keys);
   if (name === 'followLinks') return objectOf(env.keys).followLinks(first, reads);
@@ -85,7 +95,11 @@ export default {
     // http://HOST/api/v1/KIND/NAME
     const name = request.url.split('/')[6];
     const body = await request.json();
-    if (request.method === 'POST') return Response.json({ result: await invoke(name, body.arguments, env) });
+    if (request.method === 'POST') {
+      const result = await invoke(name, body.arguments, env);
+      // Without a session, the counter's client would take the run for suspended.
+      return Response.json(name === 'visit' ? { result, session: '' } : { result });
+    }
     await objectOf(env.keys).store(name, body.value);
     return Response.json({});
   },
@@ -114,11 +128,13 @@ const functions :Workerd.Worker = (
     (name = "incrementWorker", service = "increment"),
     (name = "squareWorker", service = "square"),
     (name = "keys", durableObjectNamespace = "Keys"),
+    (name = "visits", durableObjectNamespace = "Visits"),
     (name = "increment", durableObjectNamespace = "Increment"),
     (name = "square", durableObjectNamespace = "Square"),
   ],
   durableObjectNamespaces = [
     (className = "Keys", uniqueKey = "keys", enableSql = true, preventEviction = true),
+    (className = "Visits", uniqueKey = "visits", enableSql = true, preventEviction = true),
     (className = "Increment", uniqueKey = "increment", enableSql = true, preventEviction = true),
     (className = "Square", uniqueKey = "square", enableSql = true, preventEviction = true),
   ],

@@ -135,6 +135,7 @@ export const contestants = {
   'redis-functions': 'Fastify + Redis',
   redis: 'Fastify + Redis',
   workerd: 'workerd',
+  postgres: 'Fastify + PostgreSQL',
   bullmq: 'BullMQ',
   dask: 'Dask',
   restate: 'Restate',

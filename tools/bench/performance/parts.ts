@@ -3,6 +3,7 @@ import { shortened, WARM_UP_CALLS } from '../harness/warm-up.ts';
 import { measureChats } from '../measurements/chats.ts';
 import { measureClass } from '../measurements/class.ts';
 import { measureCluster } from '../measurements/cluster.ts';
+import { measureCounter } from '../measurements/counter.ts';
 import { measureQuotedNeighbours } from '../measurements/neighbours.ts';
 import { measureOrders } from '../measurements/orders.ts';
 import { measureQuotedOverload } from '../measurements/overload.ts';
@@ -16,6 +17,7 @@ import {
   chatsText,
   classText,
   clusterText,
+  counterText,
   metadataText,
   neighboursText,
   ordersText,
@@ -53,8 +55,11 @@ const clusterOptions = (quick: boolean): string[] => [
   '--no-snapshot',
 ];
 
+const QUICK_COUNTER = ['--rounds=1', `--warm-up=${shortened(WARM_UP_CALLS.small, true)}`];
+
 export const pageParts: readonly PagePart[] = [
   part('ratios', measureQuotedRatios, ratiosText),
+  part('counter', (quick) => measureCounter(quick ? QUICK_COUNTER : []), counterText),
   part('neighbours', measureQuotedNeighbours, neighboursText),
   part('overload', measureQuotedOverload, overloadText),
   part('metadata', measureQuotedMetadata, metadataText),

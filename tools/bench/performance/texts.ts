@@ -4,6 +4,7 @@ import { FIRST_CALLS } from '../harness/warm-up.ts';
 import type { ChatsFigures } from '../measurements/chats.ts';
 import type { ClassFigures } from '../measurements/class.ts';
 import type { ClusterFigures } from '../measurements/cluster.ts';
+import type { CounterFigures } from '../measurements/counter.ts';
 import type { NeighbourWaits } from '../measurements/neighbours.ts';
 import type { OrdersFigures } from '../measurements/orders.ts';
 import type { OverloadFigures } from '../measurements/overload.ts';
@@ -230,6 +231,25 @@ export const relayText = ({ straight, relayed }: RelayFigures): string[] => [
     ),
   ),
 ];
+
+export function counterText({ loads, warmUpCalls, leftOut }: CounterFigures): string[] {
+  const peerNames = loads[0]?.peers.flatMap(({ name }) => [`${name}, calls/s`, 'Ratio']) ?? [];
+  return [
+    table(
+      ['Clients', 'Calls/s', 'Attempts a call', ...peerNames],
+      loads.map(({ clients, own, peers }) => [
+        whole(clients),
+        whole(own.callsPerSecond),
+        own.attempts.toFixed(2),
+        ...peers.flatMap(({ callsPerSecond }) => [
+          whole(callsPerSecond),
+          ratio(own.callsPerSecond, callsPerSecond),
+        ]),
+      ]),
+    ),
+    [`Each side is warmed up with ${whole(warmUpCalls)} calls.`, ...leftOut].join(' '),
+  ];
+}
 
 export function chatsText({ chats, tokens, tokenMs, warmUp, ways }: ChatsFigures): string[] {
   const bursts = [

@@ -141,11 +141,15 @@ export class LocalPostgres {
     }
   }
 
-  /** Runs one statement on a connection of its own. */
-  async query(text: string, database?: string): Promise<Record<string, unknown>[]> {
+  connect(database?: string): Promise<PostgresConnection> {
     const target = parsePostgresUrl(`${this.url(database)}?sslmode=disable`);
     const host = { host: HOST, port: this.port, name: `${HOST}:${this.port}` };
-    const connection = await PostgresConnection.open(target, host);
+    return PostgresConnection.open(target, host);
+  }
+
+  /** Runs one statement on a connection of its own. */
+  async query(text: string, database?: string): Promise<Record<string, unknown>[]> {
+    const connection = await this.connect(database);
     try {
       return await connection.query(text, [], STATEMENT_MS_MAX);
     } finally {
