@@ -33,6 +33,7 @@ import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
 import { checkBills } from './check-bills.ts';
 import { checkDeploys } from './check-deploys.ts';
+import { checkShapes } from './check-shapes.ts';
 import { checkShipments } from './check-shipments.ts';
 import { checkClocks } from './check-clocks.ts';
 
@@ -75,6 +76,7 @@ const violationsOfKept = (
   ...checkBudgets(history, scenario, meet),
   ...checkExits(history, scenario, meet),
   ...checkBills(history, scenario, meet),
+  ...checkShapes(history, scenario, meet),
   ...checkShipments(history, scenario, meet),
   ...checkDeploys(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),

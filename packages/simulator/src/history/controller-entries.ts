@@ -24,6 +24,7 @@ export interface RequestedEntry {
     | 'tighten limits'
     | 'exits'
     | 'bill'
+    | 'shape'
     | 'ship'
     | 'deployed run'
     | 'deployed retry'

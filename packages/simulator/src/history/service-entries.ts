@@ -3,6 +3,7 @@
  * lasted, and what lists, `fetch` and a limited space gave.
  */
 import type { Failure, InvocationId, Key } from '@stormglass/core';
+import type { Served } from '../world/shop.ts';
 
 /** A planned fault has begun. */
 export interface DisturbanceEntry {
@@ -125,13 +126,24 @@ interface BillEntry {
   readonly customer: string;
 }
 
-export type SentEntry = OutboundEntry | PaymentEntry | ParcelEntry | BillEntry;
+/** A request of the call at `path` has arrived at a service of a shop. */
+export interface ChargeEntry extends Omit<Served, 'key'> {
+  readonly kind: 'charge';
+  readonly atUs: number;
+  /** With its segment. */
+  readonly run: InvocationId;
+  readonly path: string;
+  readonly idempotencyKey: string | undefined;
+}
 
-/** A run of a `bill` step has ended, with its status or the type of its failure. */
+export type SentEntry = OutboundEntry | PaymentEntry | ParcelEntry | BillEntry | ChargeEntry;
+
+/** A run of a `bill` or `shape` step has ended, with its status or the type of its failure. */
 interface BilledEntry {
   readonly kind: 'billed';
   readonly atUs: number;
   readonly name: string;
+  readonly run: InvocationId;
   readonly outcome: string;
 }
 

@@ -5,10 +5,10 @@ import { hasRunFailed } from '@stormglass/control';
 import { type InvocationId, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { billDagOf, billNodeOf, type BillRun, type BillStep } from '../schedule/bill-step.ts';
-import { type DagRequest, requestDag, retryDag, startedBy } from './dag-requests.ts';
+import { type RunRequest, sendRequest, sendRetry, startedBy } from './run-requests.ts';
 import type { ServiceLine, ServiceLineOptions } from './service-line.ts';
 
-function requestOf(step: BillStep, run: BillRun): DagRequest {
+function requestOf(step: BillStep, run: BillRun): RunRequest {
   const { name, workMs, level, runs, isGiven = false } = step;
   const [first, later] = run.lists;
   const fails = run !== runs.at(-1);
@@ -30,12 +30,12 @@ interface Failed {
 async function send(own: Services, step: BillStep, run: BillRun, failed: Failed | undefined) {
   const request = requestOf(step, run);
   if (failed === undefined) {
-    const answer = await requestDag(own, request);
+    const answer = await sendRequest(own, request);
     return answer.ok ? succeed(startedBy(answer.value).run) : answer;
   }
   const [before, now] = [billNodeOf(failed.run.isRenamed), billNodeOf(run.isRenamed)];
   const renamed = before === now ? undefined : { [before]: now };
-  return retryDag(own, { ...request, rerun: { invocation: failed.id, renamed } });
+  return sendRetry(own, { ...request, rerun: { invocation: failed.id, renamed } });
 }
 
 export async function sendBills(
@@ -57,7 +57,7 @@ export async function sendBills(
     if (run.cancelsAfterMs !== undefined)
       await line.cancel({ client, name }, id, run.cancelsAfterMs);
     const { ended, outcome } = await line.endOf(id);
-    record({ kind: 'billed', atUs: queue.nowUs, name, outcome });
+    record({ kind: 'billed', atUs: queue.nowUs, name, run: id, outcome });
     if (ended === undefined || !hasRunFailed(ended)) return;
     failed = { id, run };
   }

@@ -13,7 +13,7 @@ import {
   type DeployStep,
 } from '../schedule/deploy-step.ts';
 import { exitNameOf } from '../schedule/exit-step.ts';
-import { type DagRequest, requestDag, retryDag, startedBy } from './dag-requests.ts';
+import { type RunRequest, sendRequest, sendRetry, startedBy } from './run-requests.ts';
 import { REST_POLL_MS, type Send, type ServiceLine, TRIES_MAX } from './service-line.ts';
 
 const RENAMED = { take: 'begin', review: 'approve' };
@@ -84,7 +84,7 @@ export class DeployClient {
     return answer;
   }
 
-  #requestOf({ catalog }: Services, name: string, { workMs, fails }: DeployedRun): DagRequest {
+  #requestOf({ catalog }: Services, name: string, { workMs, fails }: DeployedRun): RunRequest {
     const dag = must(catalog.dags.named(this.#step.name), 'The scenario has the DAG');
     return {
       dag: dag.name,
@@ -102,7 +102,7 @@ export class DeployClient {
     const answer = await this.#send(
       'deployed run',
       name,
-      (own) => requestDag(own, this.#requestOf(own, name, run), { identity, isAsync: true }),
+      (own) => sendRequest(own, this.#requestOf(own, name, run), { identity, isAsync: true }),
       startedBy,
     );
     const id = answer?.ok === true ? startedBy(answer.value).run : undefined;
@@ -148,7 +148,7 @@ export class DeployClient {
   async #retry(own: Services, id: InvocationId) {
     const dag = this.#step.name;
     const send = async (renamed: typeof RENAMED | undefined) =>
-      retryDag(own, {
+      sendRetry(own, {
         dag,
         values: { ship: { fails: false } },
         rerun: { invocation: id, renamed },

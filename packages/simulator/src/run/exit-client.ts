@@ -5,7 +5,7 @@ import { type BoundRequest, hasRunFailed } from '@stormglass/control';
 import { type InvocationId, must, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { EXIT_NODE, exitNameOf, type ExitRun, type ExitStep } from '../schedule/exit-step.ts';
-import { retryDag } from './dag-requests.ts';
+import { sendRetry } from './run-requests.ts';
 import { runOf, type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
 import { valuesOf } from './service-requests.ts';
 
@@ -45,7 +45,7 @@ async function retryIfFailed(
   const { ended } = await line.endOf(first);
   if (ended === undefined || !hasRunFailed(ended)) return;
   const values = { [EXIT_NODE]: { throwsOnce: false } };
-  const retry = (own: Services) => retryDag(own, { dag, values, rerun: { invocation: first } });
+  const retry = (own: Services) => sendRetry(own, { dag, values, rerun: { invocation: first } });
   for (let tries = 1; tries <= TRIES_MAX; tries += 1) {
     const answer = await line.request({ ...subject, what: 'retry' }, retry);
     if (answer?.ok === true && answer.value !== undefined)

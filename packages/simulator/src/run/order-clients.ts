@@ -6,13 +6,13 @@ import { type InvocationId, must, type Result, succeed } from '@stormglass/core'
 import type { OrderEntry } from '../history/controller-entries.ts';
 import type { ServiceHost } from '../machines/sim-services.ts';
 import { ORDER_WAIT, type OrderStep } from '../schedule/order-step.ts';
-import { type DagRequest, requestDag, retryDag, startedBy } from './dag-requests.ts';
+import { type RunRequest, sendRequest, sendRetry, startedBy } from './run-requests.ts';
 import { type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
 
 const RUNS_MAX = 1_000;
 const PARTS = ['take', 'reserve', 'ship'];
 
-const requestOf = ({ name, workMs, level }: OrderStep): DagRequest => ({
+const requestOf = ({ name, workMs, level }: OrderStep): RunRequest => ({
   dag: name,
   consistency: level,
   values: Object.fromEntries(
@@ -39,7 +39,7 @@ export class OrderClients {
     const identity = { key: name, digests: new Map() };
     const started = await this.#untilAnswered(() =>
       this.#line.request({ client, what: 'order', name }, (own) =>
-        requestDag(own, requestOf(step), { identity, isAsync: true }),
+        sendRequest(own, requestOf(step), { identity, isAsync: true }),
       ),
     );
     const first = started?.ok === true ? startedBy(started.value).run : undefined;
@@ -93,7 +93,7 @@ export class OrderClients {
     const host = this.#nextHost();
     if (host === undefined) return;
     void host.lost.then(() => this.#lostHosts.add(host));
-    const answer = await this.#line.ask(host, (own) => requestDag(own, requestOf(step), {}));
+    const answer = await this.#line.ask(host, (own) => sendRequest(own, requestOf(step), {}));
     const ended = answer?.ok === true && 'answer' in answer.value ? answer.value.answer : undefined;
     if (ended?.failure?.type === 'function-failed')
       this.#told.set(step.name, { first: ended.invocation, host });
@@ -106,7 +106,7 @@ export class OrderClients {
       const host = this.#nextHost();
       if (host === undefined) return undefined;
       const request = { dag: step.name, values: { ship: { fails } }, rerun: { invocation: first } };
-      const answer = await this.#line.ask(host, (own) => retryDag(own, request));
+      const answer = await this.#line.ask(host, (own) => sendRetry(own, request));
       const outcome = answer?.ok === true ? 'ok' : (answer?.failure.type ?? 'unanswered');
       const run = answer?.ok === true ? answer.value : undefined;
       if (outcome === 'ok' && run === undefined) return answer;

@@ -34,6 +34,7 @@ import { change, copyOf, planBatch, scheduleOf, submit } from './service-request
 import { resumeLongWaits, runWithWaits } from './waiting-client.ts';
 import { sendBills } from './bill-client.ts';
 import { DeployClient } from './deploy-client.ts';
+import { billShape } from './shape-client.ts';
 import { sendShipments } from './ship-client.ts';
 
 const KEYS_MAX = 2_000;
@@ -93,6 +94,7 @@ export class ServiceClients {
     if (step.do === 'limited')
       return new LimitedClient(this.#line, this.#options, client, step).play();
     if (step.do === 'bill') return sendBills(this.#line, this.#options, client, step);
+    if (step.do === 'shape') return billShape(this.#line, this.#options, client, step);
     if (step.do === 'ship') return sendShipments(this.#line, client, step);
     if (step.do === 'deploy') {
       const own = new DeployClient(this.#line, client, step);

@@ -16,6 +16,7 @@ export const definitionOf = ({
   usesCloud = true,
   needs,
   limits,
+  edition,
 }: ScenarioFunction): FunctionDefinition => ({
   name,
   version: 0,
@@ -29,15 +30,17 @@ export const definitionOf = ({
   ...(usesCloud ? { cloudPosition: parameters.length } : {}),
   ...(needs && { needs }),
   ...(limits && { limits: [...limits] }),
+  ...(edition && { edition }),
   timeoutMs: FUNCTION_TIMEOUT_MS,
   memoryMb: FUNCTION_MEMORY_MB,
 });
 
-export const dagOf = ({ name, nodes, edges, onFailure, limits }: ScenarioDag) => ({
+export const dagOf = ({ name, nodes, edges, onFailure, limits, edition }: ScenarioDag) => ({
   name,
   nodes: [...nodes],
   edges: [...edges],
   ...(onFailure && { onFailure }),
   ...(limits && { limits: [...limits] }),
+  ...(edition && { edition }),
   version: 0,
 });

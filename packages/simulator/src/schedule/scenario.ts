@@ -51,6 +51,7 @@ export interface ScenarioFunction {
   /** Its runs come through the controller's services, and keep the usual time-out on machines too. */
   readonly isOfServices?: boolean | undefined;
   readonly limits?: readonly RunLimit[] | undefined;
+  readonly edition?: number | undefined;
   readonly script: Script;
 }
 
@@ -60,6 +61,7 @@ export interface ScenarioDag {
   readonly edges: readonly DagEdge[];
   readonly onFailure?: OnFailure | undefined;
   readonly limits?: readonly RunLimit[] | undefined;
+  readonly edition?: number | undefined;
 }
 
 /** A JSON value, or the key it is read from. */

@@ -11,6 +11,7 @@ import type { OrderStep } from './order-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
 import type { BillStep } from './bill-step.ts';
 import type { DeployStep } from './deploy-step.ts';
+import type { ShapeStep } from './shape-step.ts';
 import type { ShipStep } from './ship-step.ts';
 
 /** Asks for a 202, and looks the invocation up. */
@@ -68,6 +69,7 @@ export type ServiceStep =
   | LimitedStep
   | ExitStep
   | BillStep
+  | ShapeStep
   | ShipStep
   | DeployStep
   | ScheduleStep

@@ -40,6 +40,7 @@ import { orderFunctions } from './with-orders.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 import { billFunctions } from './changing-lists.ts';
 import { deployFunctions } from './deploys.ts';
+import { shapeFunctions } from './shape-functions.ts';
 import { shipFunctions } from './shipments.ts';
 import { blindPut } from './clock-workload.ts';
 
@@ -85,6 +86,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...limitedFunctions,
   ...exitFunctions,
   ...billFunctions,
+  ...shapeFunctions,
   ...shipFunctions,
   ...deployFunctions,
   ...appendingFunctions,

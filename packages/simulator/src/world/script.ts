@@ -2,8 +2,15 @@
  * Simulated user functions are generators: they yield `cloud` requests and are resumed with the
  * replies, so no promises are involved. Use `get`, `put` and the other helpers with `yield*`.
  */
-import type { EncodedValue, Failure, Key, MergeOperand } from '@stormglass/core';
+import {
+  type EncodedValue,
+  type Failure,
+  type Key,
+  type MergeOperand,
+  must,
+} from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
+import type { EventQueue } from './event-queue.ts';
 
 /** Takes virtual time. */
 export interface Work {
@@ -25,7 +32,19 @@ interface Pause {
   readonly until: (resume: () => void) => void;
 }
 
-export type ScriptStep = CloudRequest | Work | Pause | OwnId | Now;
+/** Reaches the simulated world beside the platform, which its queue stands for. The host acts at once. */
+interface InWorld {
+  readonly type: 'world';
+  readonly act: (world: EventQueue) => void;
+}
+
+/** Makes the requests side by side. The script goes on with the first reply that is an error, or the last. */
+interface All {
+  readonly type: 'all';
+  readonly requests: readonly CloudRequest[];
+}
+
+export type ScriptStep = CloudRequest | Work | Pause | OwnId | Now | InWorld | All;
 export type ScriptRun<Result = unknown> = Generator<ScriptStep, Result, CloudReply>;
 
 /** Arguments in the order of the parameters, decoded; the result is JSON data. */
@@ -65,7 +84,7 @@ export function* callId(): ScriptRun<string> {
   return String(id);
 }
 
-/** Stands for `cloud.invocation.key`: it has the texts that the bridge makes its hash of. */
+/** As `cloud.invocation.key`. */
 export function* callKey(): ScriptRun<string> {
   const [key] = yield* valuesOf({ type: 'key' });
   return String(key);
@@ -145,6 +164,21 @@ export function* invoke(name: string, values: Readonly<Record<string, unknown>>)
   return yield* resultOf({ type: 'invoke', name, values: textsOf(values) });
 }
 
+/** As `Promise.all` of one `cloud.invoke` for each of these arguments. */
+export function* invokeAll(
+  name: string,
+  calls: readonly Readonly<Record<string, unknown>>[],
+): ScriptRun<void> {
+  const requests = calls.map((one) => ({ type: 'invoke', name, values: textsOf(one) }) as const);
+  if (requests.length > 0) yield* resultOf({ type: 'all', requests });
+}
+
+export function* inWorld<Result>(act: (world: EventQueue) => Result): ScriptRun<Result> {
+  const results: { readonly value: Result }[] = [];
+  yield { type: 'world', act: (world) => void results.push({ value: act(world) }) };
+  return must(results[0], 'The host has acted').value;
+}
+
 /** Returns the id of the new run. */
 export function* start(
   name: string,
@@ -159,7 +193,7 @@ function textsOf(values: Readonly<Record<string, unknown>>): Map<string, Encoded
   return new Map(given.map(([parameter, value]) => [parameter, JSON.stringify(value)]));
 }
 
-function* resultOf(request: CloudRequest): ScriptRun {
+function* resultOf(request: CloudRequest | All): ScriptRun {
   const reply = yield request;
   if (reply.status === 'threw') {
     throw Object.assign(new Error(reply.error.message), { name: reply.error.name });

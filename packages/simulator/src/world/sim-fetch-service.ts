@@ -1,6 +1,6 @@
 /**
  * The FetchService port: a web server that answers every request with a body of its own, and counts payments
- * and parcels.
+ * and parcels. The services of a shop answer for themselves.
  */
 import type { FetchOutcome, FetchService, Random } from '@stormglass/runtime';
 import type { SentEntry } from '../history/service-entries.ts';
@@ -8,9 +8,15 @@ import { askCarrier, CARRIER_URL } from './carrier.ts';
 import { drawOne } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import { BILLS_URL, KEY_HEADER, PAYMENTS_URL } from './payments.ts';
+import { askShop } from './shop.ts';
 
 /** The longest outlasts the replacement of a worker, so that a new attempt meets a request under way. */
 const DELAYS_MS = [1, 5, 30, 150];
+const LOST: FetchOutcome = {
+  type: 'error',
+  code: 'fetch-failed',
+  message: 'The connection broke.',
+};
 
 export function simFetchService(
   queue: EventQueue,
@@ -28,7 +34,12 @@ export function simFetchService(
       const atUs = queue.nowUs;
       count += 1;
       let body = `response ${count} at ${atUs}`;
-      if (url.startsWith(CARRIER_URL)) {
+      const served = askShop(queue, request);
+      if (served !== undefined) {
+        const { key: idempotencyKey, ...rest } = served;
+        record({ kind: 'charge', atUs, run, path, idempotencyKey, ...rest });
+        body = String(served.receipt ?? '');
+      } else if (url.startsWith(CARRIER_URL)) {
         body = askCarrier(queue, request);
         const name = url.slice(CARRIER_URL.length);
         if (method === 'POST') record({ kind: 'parcel', atUs, run, name });
@@ -48,7 +59,7 @@ export function simFetchService(
       } else record({ kind: 'outbound', atUs, invocation: run, url, body });
       const response: FetchOutcome = {
         type: 'response',
-        status: 200,
+        status: served?.status ?? 200,
         statusText: 'OK',
         url,
         isRedirected: false,
@@ -57,7 +68,8 @@ export function simFetchService(
         isBase64Encoded: false,
         bytes: body.length,
       };
-      const outcome = queue.wait(drawOne(random, DELAYS_MS)).then(() => response);
+      const isLost = served !== undefined && served.status === undefined;
+      const outcome = queue.wait(drawOne(random, DELAYS_MS)).then(() => (isLost ? LOST : response));
       return { outcome, abort: () => undefined };
     },
   };

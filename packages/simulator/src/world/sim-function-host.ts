@@ -24,6 +24,7 @@ import {
   runningTimers,
   type Timers,
 } from '@stormglass/runtime';
+import { hashOfPlainData } from '../history/plain-data-hash.ts';
 import { drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import { RefusedRequest, type Script, type ScriptRun } from './script.ts';
@@ -61,12 +62,14 @@ interface Call {
 /** A generator is resumed with a reply or by throwing into it. */
 type Resumption = { readonly reply: CloudReply } | { readonly thrown: unknown };
 
+const KEY_HASH_LENGTH = 24;
 const DONE: CloudReply = { status: 'done' };
 
 function keyOf({ id, firstRun, keyPath }: Call): string {
   const { invocation, node } = must(parseCallAddress(id), 'A call has an address');
-  // It begins as a real key does, by which the executor finds it in a request.
-  return `${firstRun ?? segmentOfId(invocation).run}-${'0'.repeat(24)} ${keyPath ?? node}`;
+  // It has the form of a real key, by which the platform finds it in a request.
+  const hash = hashOfPlainData(keyPath ?? node).padEnd(KEY_HASH_LENGTH, '0');
+  return `${firstRun ?? segmentOfId(invocation).run}-${hash}`;
 }
 
 export class SimFunctionHost implements FunctionHost {
@@ -141,29 +144,39 @@ export class SimFunctionHost implements FunctionHost {
         step.value.until(() => this.#later(0, call, () => this.#advance(call, { reply: DONE })));
         return;
       }
-      if (step.value.type === 'id') resumption = replyWith(call.id);
+      if (step.value.type === 'world') {
+        step.value.act(this.#options.queue);
+        resumption = { reply: DONE };
+      } else if (step.value.type === 'all') resumption = this.#request(call, step.value.requests);
+      else if (step.value.type === 'id') resumption = replyWith(call.id);
       else if (step.value.type === 'key') resumption = replyWith(keyOf(call));
       else if (step.value.type === 'now') resumption = replyWith(this.#options.queue.nowUs);
-      else resumption = this.#request(call, step.value);
+      else resumption = this.#request(call, [step.value]);
     }
   }
 
   /** Returns a synchronous reply. A later reply resumes the call by itself. */
-  #request(call: Call, request: CloudRequest): Resumption | undefined {
+  #request(call: Call, requests: readonly CloudRequest[]): Resumption | undefined {
     const { name, cloudPosition } = call.definition;
-    // `fetch` is a global.
-    assert(
-      cloudPosition !== undefined || request.type === 'fetch',
-      `The function ${name} was declared without cloud`,
-    );
     let atOnce: Resumption | undefined;
     let isInside = true;
-    call.listener.request(request, (reply) => {
-      this.#options.observe?.replied(call.id, request, reply);
-      const resumption = resumptionOf(reply);
-      if (isInside) atOnce = resumption;
-      else if (this.#options.lifetime.isAlive) this.#advance(call, resumption);
-    });
+    let open = requests.length;
+    for (const request of requests) {
+      // `fetch` is a global.
+      assert(
+        cloudPosition !== undefined || request.type === 'fetch',
+        `The function ${name} was declared without cloud`,
+      );
+      call.listener.request(request, (reply) => {
+        this.#options.observe?.replied(call.id, request, reply);
+        if (open === 0) return;
+        open = reply.status === 'threw' || reply.status === 'refused' ? 0 : open - 1;
+        if (open > 0) return;
+        const resumption = resumptionOf(reply);
+        if (isInside) atOnce = resumption;
+        else if (this.#options.lifetime.isAlive) this.#advance(call, resumption);
+      });
+    }
     isInside = false;
     return atOnce;
   }

@@ -1,30 +1,41 @@
 /**
- * A client's requests to run or to retry a DAG. They enter by `requestRun`, as those of the route do.
+ * A client's requests to run or to retry a DAG or a function. They enter by `requestRun`, as those of the route do.
  */
 import { type Requested, requestRun, type RunBody, type RunCaller } from '@stormglass/control';
 import { type InvocationId, type Result, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { runOf } from './service-line.ts';
 
-export type RunAnswer = Extract<Requested, { ok: true }>['value'];
+type RunAnswer = Extract<Requested, { ok: true }>['value'];
 
-export type DagRequest = RunBody['options'] & {
-  readonly dag: string;
-  /** Node → parameter → value. A retry takes the others from the failed run. */
-  readonly values?: Readonly<Record<string, object>> | undefined;
-};
+/** A retry takes the values that it lacks from the failed run. */
+export type RunRequest = RunBody['options'] &
+  (
+    | {
+        readonly dag: string;
+        /** Node → parameter → value. */
+        readonly values?: Readonly<Record<string, object>> | undefined;
+      }
+    | { readonly function: string; readonly values: object }
+  );
 
 const textsOf = (values: object) =>
   Object.fromEntries(Object.entries(values).map(([name, one]) => [name, JSON.stringify(one)]));
 
-export function requestDag(
+export function sendRequest(
   own: Services,
-  { dag, values = {}, ...options }: DagRequest,
+  request: RunRequest,
   caller: RunCaller = { isAsync: true },
 ): Promise<Requested> {
+  if ('function' in request) {
+    const { function: name, values, ...options } = request;
+    const raw = { arguments: textsOf(values) };
+    return requestRun(own, { kind: 'function', name }, { raw, options }, caller);
+  }
+  const { dag: name, values = {}, ...options } = request;
   const args = Object.entries(values).map(([node, ofNode]) => [node, textsOf(ofNode)]);
   const raw = { arguments: Object.fromEntries(args) };
-  return requestRun(own, { kind: 'dag', name: dag }, { raw, options }, caller);
+  return requestRun(own, { kind: 'dag', name }, { raw, options }, caller);
 }
 
 export const startedBy = (answer: RunAnswer): ReturnType<typeof runOf> =>
@@ -35,11 +46,11 @@ export const startedBy = (answer: RunAnswer): ReturnType<typeof runOf> =>
  * run that was cancelled before it began, since no event tells what it was given, nor for one that the history
  * has forgotten.
  */
-export async function retryDag(
+export async function sendRetry(
   own: Services,
-  request: DagRequest & { readonly rerun: { readonly invocation: InvocationId } },
+  request: RunRequest & { readonly rerun: { readonly invocation: InvocationId } },
 ): Promise<Result<InvocationId | undefined>> {
-  const answer = await requestDag(own, request);
+  const answer = await sendRequest(own, request);
   if (answer.ok) return succeed(startedBy(answer.value).run);
   if (answer.failure.type === 'invocation-not-found' && own.history.isFull)
     return succeed(undefined);

@@ -1,0 +1,85 @@
+// The rules of a run's keyed requests, on ledgers written by hand.
+import { expect, test } from 'vitest';
+import { committedPrefixOf } from '../schedule/shape-step.ts';
+import { checkShapes } from './check-shapes.ts';
+
+const name = 'x';
+const ended = (run, outcome) => ({ kind: 'billed', name, run, outcome });
+const marked = (run) => ({ kind: 'marked', run });
+const RETRIED = [ended('first', 'function-failed'), ended('retry', 'succeeded')];
+const charge = (run, customer, idempotencyKey, receipt, hasActed = true) => ({
+  kind: 'charge',
+  name,
+  run,
+  item: `url ${customer}`,
+  idempotencyKey,
+  receipt,
+  hasActed,
+  status: 200,
+});
+const sent = (run, customer, key, receipt) => ({ run, item: `url ${customer}`, key, receipt });
+
+function kindsIn(history, committed, { later = ['ann', 'ben'], ...more } = {}) {
+  const values = new Map(
+    committed.map((one, at) => [committedPrefixOf(name) + at, JSON.stringify(one)]),
+  );
+  const runs = [['ben'], later].map((list) => ({ customers: [list], keys: 'call' }));
+  const step = {
+    do: 'shape',
+    name,
+    shape: { kind: 'pay', onFault: 'throw' },
+    faults: [],
+    runs,
+    ...more,
+  };
+  return checkShapes([...history, { kind: 'effects', values }], { clients: [[step]] }).map(
+    ({ kind }) => kind,
+  );
+}
+
+const BEN = charge('first', 'ben', 'first-0', 1);
+
+test('[FIT1] a committed request was done once, unless the run that has committed it, or a later one, is marked', () => {
+  const twice = [...RETRIED, BEN, charge('retry', 'ben', 'first-1', 2)];
+  const committed = [sent('retry~2', 'ben', 'first-1', 2)];
+  expect(kindsIn([...RETRIED, BEN], [sent('retry', 'ben', 'first-1', 1)])).toEqual([]);
+  expect(kindsIn(twice, committed)).toEqual(['wrong-charge']);
+  expect(kindsIn([...twice, marked('first')], committed)).toEqual(['wrong-charge']);
+  expect(kindsIn([...twice, marked('retry~2')], committed)).toEqual([]);
+  expect(kindsIn(twice, [sent('first', 'ben', 'first-0', 1), ...committed])).toEqual([]);
+  expect(kindsIn(twice.with(1, ended('retry', 'cancelled')), committed)).toEqual([]);
+});
+
+test('[FIT1] a request has its own receipt, and nothing was done that is not committed', () => {
+  const ann = sent('retry', 'ann', 'first-0', 1);
+  expect(kindsIn([...RETRIED, BEN], [ann])).toEqual(['wrong-charge', 'stray-charge']);
+  expect(kindsIn([...RETRIED, BEN, marked('first')], [])).toEqual([]);
+  const both = [...RETRIED, BEN, charge('first', 'ann', 'first-1', 2)];
+  expect(kindsIn(both, [ann, sent('retry', 'ben', 'first-1', 2)])).toEqual([
+    'wrong-charge',
+    'wrong-charge',
+  ]);
+});
+
+test('[FIT1] of two committed requests with one key of the program, the service does one', () => {
+  const history = [...RETRIED, charge('retry', 'ben 1', 'ben', 1)];
+  const first = sent('retry', 'ben 1', 'ben', 1);
+  expect(kindsIn(history, [first, sent('retry', 'ben 2', 'ben', 1)])).toEqual([]);
+  expect(kindsIn(history, [first, sent('retry', 'ben 2', 'other', 1)])).toEqual(['wrong-charge']);
+});
+
+test('[FIT2] in the edition no key of a call leaves with a second request, even in a marked run', () => {
+  const history = [...RETRIED, marked('retry'), BEN, charge('retry', 'ann', 'first-0', 1, false)];
+  expect(kindsIn(history, [])).toEqual([]);
+  expect(kindsIn(history, [], { edition: 2027 })).toEqual(['misfit-sent']);
+});
+
+test('[FIT3] a run over unchanged data is not stopped, and marked only after a crash', () => {
+  const stopped = [ended('first', 'function-failed'), ended('retry', 'retry-does-not-fit')];
+  const same = { later: ['ben'] };
+  expect(kindsIn(stopped, [])).toEqual([]);
+  expect(kindsIn(stopped, [], same)).toEqual(['needless-stop']);
+  expect(kindsIn([...RETRIED, marked('retry')], [], same)).toEqual(['needless-mark']);
+  const crash = { kind: 'crash', machine: 'control' };
+  expect(kindsIn([crash, ...RETRIED, marked('retry')], [], same)).toEqual([]);
+});

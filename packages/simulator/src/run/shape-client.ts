@@ -1,0 +1,68 @@
+/**
+ * The client of a `shape` step. It retries its run with each of the step's settings in turn, and a few more
+ * times with the last, since a fault of the service may fail that run too.
+ */
+import { hasRunFailed } from '@stormglass/control';
+import { type InvocationId, type Result, succeed } from '@stormglass/core';
+import type { Services } from '../machines/sim-services.ts';
+import { planOfStep, SHAPE_FUNCTIONS, type ShapeStep } from '../schedule/shape-step.ts';
+import { openShop } from '../world/shop.ts';
+import { type RunRequest, sendRequest, sendRetry, startedBy } from './run-requests.ts';
+import { type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
+
+function requestOf(step: ShapeStep): RunRequest {
+  const { name, level: consistency, top, edition } = step;
+  if (top !== 'function') return { dag: name, consistency };
+  const all = edition === undefined ? SHAPE_FUNCTIONS.all : SHAPE_FUNCTIONS.allInEdition;
+  return { function: all, consistency, values: { plan: planOfStep(step) } };
+}
+
+async function send(
+  own: Services,
+  step: ShapeStep,
+  failed: InvocationId | undefined,
+): Promise<Result<InvocationId | undefined>> {
+  const request = requestOf(step);
+  if (failed !== undefined) {
+    // A request that got no answer may have started the retry, which a second one would retry in turn.
+    const { retriedBy } = (await own.runs.find(failed)) ?? {};
+    if (retriedBy !== undefined) return succeed(retriedBy);
+    return sendRetry(own, { ...request, rerun: { invocation: failed } });
+  }
+  const identity = { key: step.name, digests: new Map() };
+  const answer = await sendRequest(own, request, { identity, isAsync: true });
+  return answer.ok ? succeed(startedBy(answer.value).run) : answer;
+}
+
+export async function billShape(
+  line: ServiceLine,
+  { queue, record }: ServiceLineOptions,
+  client: number,
+  step: ShapeStep,
+): Promise<void> {
+  const { name, runs, faults } = step;
+  const shop = openShop(queue, step);
+  const start = async (failed: InvocationId | undefined): Promise<InvocationId | undefined> => {
+    for (let tries = 1; tries <= TRIES_MAX; tries += 1) {
+      const answer = await line.request({ client, what: 'shape', name }, (own) =>
+        send(own, step, failed),
+      );
+      if (answer?.ok === true) return answer.value;
+      await line.wait(tries * 100);
+    }
+    return undefined;
+  };
+  let failed: InvocationId | undefined;
+  for (const [index, run] of [...runs, ...faults.flatMap(() => runs.slice(-1))].entries()) {
+    shop.begin(run);
+    const id = await start(failed);
+    if (id === undefined) return;
+    if (run.cancelsAfterMs !== undefined)
+      await line.cancel({ client, name }, id, run.cancelsAfterMs);
+    const { ended, outcome } = await line.endOf(id);
+    record({ kind: 'billed', atUs: queue.nowUs, name, run: id, outcome });
+    if (ended === undefined || !hasRunFailed(ended)) return;
+    if (outcome === 'retry-does-not-fit' && index >= runs.length - 1) return;
+    failed = id;
+  }
+}

@@ -1,0 +1,259 @@
+/**
+ * The step that bills customers through a drawn shape of callees, lists, rounds, branches and waits, as plain
+ * data, and the DAGs of a shape. Its run fails and is retried while the customers change.
+ */
+import type { ConsistencyLevel, DagEdge, DagNode, Key } from '@stormglass/core';
+import type { ScenarioDag } from './scenario.ts';
+
+/** Each shape gets some customers, and bills them itself or hands parts of them to its inner shapes. */
+export type Shape = {
+  /** It reads its part of the customers anew, in place of taking those that it is handed. */
+  readonly readsAnew?: boolean | undefined;
+  /** Its node has a `retry`. A callee has no node. */
+  readonly hasRetry?: boolean | undefined;
+} & (
+  | {
+      readonly kind: 'pay';
+      /** After a 5xx or without an answer it throws, sends the request again, or leaves it to a further round. */
+      readonly onFault: 'throw' | 'again' | 'round';
+    }
+  | ({ readonly kind: 'callees'; readonly isParallel: boolean } & Split)
+  | ({ readonly kind: 'list'; readonly hasEachKey: boolean; readonly concurrency: number } & Split)
+  | ({ readonly kind: 'rounds'; readonly waits: boolean } & Split)
+  | { readonly kind: 'branches'; readonly isParallel: boolean; readonly inners: readonly Shape[] }
+  | { readonly kind: 'wait'; readonly isFirst: boolean; readonly inner: Shape }
+);
+
+interface Split {
+  /** How many customers each callee, item or round gets. */
+  readonly size: number;
+  readonly inner: Shape;
+}
+
+/**
+ * - `call`: `cloud.invocation.key` in a header, with a count behind it for further requests of the call.
+ * - `call in body`: the same, in the body.
+ * - `call and id`: that key with the customer's id behind it.
+ * - `id`: the customer's id alone.
+ * - `drawn`: a new key in each call, as a payment package draws it.
+ */
+export type KeyManner = 'call' | 'call in body' | 'call and id' | 'id' | 'drawn';
+
+/** A `429` and a `503` come before the service has acted, and a `500` after it. */
+export type ServiceFault = 'lost request' | 'lost answer' | '429' | '500' | '503';
+
+export interface ShapeRun {
+  /** The customers as its first try finds them, and as each further one does. The last list stays. */
+  readonly customers: readonly (readonly string[])[];
+  readonly keys: KeyManner;
+  /** The n-th call that ends after the run's first payment throws, or else its last node. 0 for success. */
+  readonly failsAt: number;
+  readonly cancelsAfterMs?: number | undefined;
+}
+
+/** The settings that the functions of a step need. */
+export interface Billing {
+  /** Unique in the scenario, and the name of its DAG. */
+  readonly name: string;
+  /** Each charge has an invoice number from `cloud.update`. */
+  readonly takesNumbers?: boolean | undefined;
+  /** The service refuses one customer with 400, and the call mends the body under the same key. */
+  readonly mends?: boolean | undefined;
+  /** A call first gets a token without any key, and after each charge sends a letter with the charge's key. */
+  readonly hasOtherServices?: boolean | undefined;
+  readonly workMs: number;
+}
+
+export interface ShapeStep extends Billing {
+  readonly do: 'shape';
+  readonly level: ConsistencyLevel;
+  readonly edition?: number | undefined;
+  readonly shape: Shape;
+  /** The run's DAG has the shape as one node, or has its nodes. Or the run is the function of `callees`. */
+  readonly top: 'node' | 'nodes' | 'function';
+  /** A known key with another body gets 422, in place of the first response. */
+  readonly isServiceStrict?: boolean | undefined;
+  /** By the number of the charge that arrives, from 1. */
+  readonly faults: readonly (readonly [arrival: number, fault: ServiceFault])[];
+  /** The first run and its retries. */
+  readonly runs: readonly ShapeRun[];
+}
+
+/** The argument `plan` of every function. */
+export interface Plan {
+  readonly billing: Billing;
+  /** The name of the shape's DAG, unique in the scenario. */
+  readonly place: string;
+  readonly shape: Shape;
+  /** Which of the branches the call serves. */
+  readonly branch?: number | undefined;
+}
+
+export const SHAPE_FUNCTIONS = {
+  due: 'findCustomers',
+  pay: 'chargeCustomers',
+  callees: 'callForEach',
+  split: 'splitCustomers',
+  page: 'readPage',
+  branch: 'takeBranch',
+  pass: 'passOn',
+  close: 'closeBilling',
+  all: 'billAll',
+  allInEdition: 'billAllInEdition',
+} as const;
+
+export const invoiceKeyOf = (name: string): Key => `~/${name}/invoices`;
+/** Begins the keys that each have a {@link CommittedRequest}. */
+export const committedPrefixOf = (name: string): Key => `~/${name}/sent/`;
+
+/** A keyed request that has got a 2xx, as its call has written it down. */
+export interface CommittedRequest {
+  /** With its segment. */
+  readonly run: string;
+  /** URL and body, without the key. */
+  readonly item: string;
+  readonly key: string;
+  readonly receipt: number;
+}
+
+export const innersOf = (shape: Shape): readonly Shape[] => {
+  if (shape.kind === 'pay') return [];
+  return shape.kind === 'branches' ? shape.inners : [shape.inner];
+};
+
+export const allShapesIn = (shape: Shape): readonly Shape[] => [
+  shape,
+  ...innersOf(shape).flatMap(allShapesIn),
+];
+
+export const innerPlansOf = ({ billing, place, shape }: Plan): readonly Plan[] =>
+  innersOf(shape).map((inner, at) => ({ billing, place: `${place}-${at}`, shape: inner }));
+
+export function planOfStep(step: ShapeStep): Plan {
+  const { name, takesNumbers, mends, hasOtherServices, workMs, shape } = step;
+  const billing = { name, takesNumbers, mends, hasOtherServices, workMs };
+  return { billing, place: `${name}-0`, shape };
+}
+
+/** The function that runs the shape; `undefined` if its DAG does. */
+export function functionOf({ shape }: Plan): string | undefined {
+  if (shape.kind === 'callees') return SHAPE_FUNCTIONS.callees;
+  return shape.kind === 'pay' && shape.onFault !== 'round' ? SHAPE_FUNCTIONS.pay : undefined;
+}
+
+const PAUSE_MS = 20;
+
+const callNode = (id: string, name: string, plan: Plan) => ({
+  id,
+  function: name,
+  // A definition has JSON, which knows no `undefined`.
+  arguments: { plan: JSON.parse(JSON.stringify(plan)) },
+});
+
+function nodeOf(id: string, plan: Plan): DagNode {
+  const name = functionOf(plan);
+  return {
+    ...(name === undefined ? { id, dag: plan.place } : callNode(id, name, plan)),
+    ...(plan.shape.hasRetry === true && { retry: { maxRetries: 1, delayMs: 5 } }),
+  };
+}
+
+const handOver = (from: string, to: string): DagEdge => ({ from, to, parameter: 'part' });
+
+/** The shape's own DAG first, if it has one. Each takes its customers at the port `part`. */
+function ownDagsOf(plan: Plan): readonly ScenarioDag[] {
+  const { place: name, shape } = plan;
+  const inners = innerPlansOf(plan).map((inner, at) => nodeOf(`inner${at}`, inner));
+  const repeat = { while: 'result.hasMore', into: 'previous' };
+  switch (shape.kind) {
+    case 'callees':
+      return [];
+    case 'pay': {
+      const nodes = [{ ...callNode('pay', SHAPE_FUNCTIONS.pay, plan), repeat }];
+      return shape.onFault === 'round' ? [{ name, nodes, edges: [] }] : [];
+    }
+    case 'list': {
+      const { concurrency, hasEachKey } = shape;
+      const each = { each: 'part', concurrency, ...(hasEachKey && { eachKey: 'id' }) };
+      const items = inners.map((inner) => Object.assign(inner, each));
+      const nodes = [callNode('split', SHAPE_FUNCTIONS.split, plan), ...items];
+      return [{ name, nodes, edges: [handOver('split', 'inner0')] }];
+    }
+    case 'rounds': {
+      const page = callNode('page', SHAPE_FUNCTIONS.page, plan);
+      const round = {
+        name: `${name}-round`,
+        nodes: [page, ...inners, callNode('turn', SHAPE_FUNCTIONS.pass, plan)],
+        edges: [
+          handOver('page', 'inner0'),
+          handOver('page', 'turn'),
+          { from: 'inner0', to: 'turn' },
+        ],
+      };
+      const rounds = { ...repeat, ...(shape.waits && { waitMs: PAUSE_MS }) };
+      return [
+        { name, nodes: [{ id: 'round', dag: round.name, repeat: rounds }], edges: [] },
+        round,
+      ];
+    }
+    case 'branches': {
+      const starts = inners.map((_, branch) =>
+        callNode(`branch${branch}`, SHAPE_FUNCTIONS.branch, { ...plan, branch }),
+      );
+      const edges = inners.flatMap(({ id }, at) => [
+        handOver(`branch${at}`, id),
+        ...(at === 0 || shape.isParallel ? [] : [{ from: `inner${at - 1}`, to: `branch${at}` }]),
+      ]);
+      return [{ name, nodes: [...starts, ...inners], edges }];
+    }
+    case 'wait': {
+      const pause = { id: 'pause', wait: { timeoutMs: PAUSE_MS } };
+      const [first, last] = shape.isFirst ? ['pass', 'inner0'] : ['inner0', 'pass'];
+      const nodes = [callNode('pass', SHAPE_FUNCTIONS.pass, plan), pause, ...inners];
+      const edges = [
+        { from: first, to: 'pause' },
+        { from: 'pause', to: last, when: 'timeout' },
+      ];
+      return [{ name, nodes, edges }];
+    }
+  }
+}
+
+const dagsOf = (plan: Plan): readonly ScenarioDag[] => [
+  ...innerPlansOf(plan).flatMap(dagsOf),
+  ...ownDagsOf(plan).toReversed(),
+];
+
+/** Inner DAGs come before those that name them. */
+export function shapeDagsOf(step: ShapeStep): readonly ScenarioDag[] {
+  const { name, edition, top } = step;
+  const plan = planOfStep(step);
+  if (top === 'function') return dagsOf(plan);
+  const [own] = top === 'nodes' ? ownDagsOf(plan) : [];
+  const { nodes, edges } = own ?? { nodes: [nodeOf('work', plan)], edges: [] };
+  const ids = nodes.flatMap(({ id, wait }) => (wait === undefined ? id : []));
+  const takers = ids.filter((id) => !edges.some(({ to, parameter }) => to === id && parameter));
+  const sinks = ids.filter((id) => !edges.some(({ from }) => from === id));
+  const [due, close] = [
+    callNode('due', SHAPE_FUNCTIONS.due, plan),
+    callNode('close', SHAPE_FUNCTIONS.close, plan),
+  ];
+  const around = [
+    ...takers.map((id) => handOver('due', id)),
+    ...sinks.map((from) => ({ from, to: 'close' })),
+  ];
+  const whole = { name, edition, nodes: [due, ...nodes, close], edges: [...edges, ...around] };
+  return [...dagsOf(plan), whole];
+}
+
+/** Such as `rounds(3, waits) > list(1, eachKey) > pay`. */
+export function describeShape(shape: Shape): string {
+  const { kind, ...fields } = shape;
+  const traits = Object.entries(fields).flatMap(([name, value]) => {
+    if (value === true) return name;
+    return typeof value === 'number' || typeof value === 'string' ? `${name} ${value}` : [];
+  });
+  const inners = innersOf(shape).map(describeShape);
+  const inside = inners.length > 1 ? `[${inners.join(' | ')}]` : inners[0];
+  return `${kind}(${traits.join(', ')})${inside === undefined ? '' : ` > ${inside}`}`;
+}

@@ -1,0 +1,135 @@
+/**
+ * The world outside a `shape` step: its customers, who change whenever a run begins anew, and services that
+ * remember their keys and act once for each.
+ */
+import { must } from '@stormglass/core';
+import type { FetchRequest } from '@stormglass/runtime';
+import type { ShapeRun, ShapeStep } from '../schedule/shape-step.ts';
+import type { EventQueue } from './event-queue.ts';
+import { KEY_HEADER } from './payments.ts';
+
+/** Each is followed by the name of a step. */
+export const SHOP_URLS = {
+  charges: 'https://charges.example/',
+  letters: 'https://letters.example/',
+  tokens: 'https://tokens.example/',
+} as const;
+
+/** The service refuses this customer's charge until its body is mended. */
+const MISSPELLED = 'cy';
+
+export interface RequestBody {
+  readonly customer: string;
+  readonly number?: unknown;
+  readonly isMended?: boolean | undefined;
+  readonly key?: string | undefined;
+}
+
+/** What the request asks for, whatever its key. */
+export const itemOf = (url: string, body: RequestBody): string =>
+  `${url} ${JSON.stringify({ ...body, key: undefined })}`;
+
+/** A service's side of one request. */
+export interface Served {
+  readonly name: string;
+  readonly item: string;
+  readonly key: string | undefined;
+  /** Absent if the caller gets no answer. */
+  readonly status: number | undefined;
+  /** Numbers the act that the key stands for. */
+  readonly receipt?: number | undefined;
+  readonly hasActed?: true | undefined;
+}
+
+export class Shop {
+  readonly #step: ShapeStep;
+  /** By URL and key. */
+  readonly #acts = new Map<string, { readonly item: string; readonly receipt: number }>();
+  /** The calls that have read the present list of customers. */
+  readonly #readers = new Set<string>();
+  #run: ShapeRun;
+  #list = 0;
+  /** The calls that have ended since the run's first payment; absent before that. */
+  #ends: number | undefined;
+  #charges = 0;
+  #keysDrawn = 0;
+
+  constructor(step: ShapeStep) {
+    this.#step = step;
+    this.#run = must(step.runs[0], 'A step has a run');
+  }
+
+  get run(): ShapeRun {
+    return this.#run;
+  }
+
+  begin(run: ShapeRun): void {
+    this.#run = run;
+    this.#list = 0;
+    this.#ends = undefined;
+    this.#readers.clear();
+  }
+
+  /** A call that reads a second time is in a new attempt, or in the `retry` of a node. */
+  customersFor(path: string): readonly string[] {
+    if (this.#readers.has(path)) {
+      this.#list += 1;
+      this.#readers.clear();
+    }
+    this.#readers.add(path);
+    const { customers } = this.#run;
+    return customers[Math.min(this.#list, customers.length - 1)] ?? [];
+  }
+
+  /** Call at the end of a call. The one that is to fail does so once. */
+  failsNow(hasPaid: boolean): boolean {
+    if (this.#ends === undefined && !hasPaid) return false;
+    this.#ends = (this.#ends ?? 0) + 1;
+    return this.#ends === this.#run.failsAt;
+  }
+
+  drawKey(): string {
+    this.#keysDrawn += 1;
+    return `drawn-${this.#keysDrawn}`;
+  }
+
+  serve({ url, headers, body: text = '{}' }: FetchRequest): Served {
+    const { name, faults, mends = false, isServiceStrict = false } = this.#step;
+    const body: RequestBody = JSON.parse(text);
+    const key = new Map(headers).get(KEY_HEADER) ?? body.key;
+    const request = { name, item: itemOf(url, body), key };
+    if (key === undefined) return { ...request, status: 200 };
+    const isCharge = url.startsWith(SHOP_URLS.charges);
+    this.#charges += Number(isCharge);
+    const fault = isCharge ? new Map(faults).get(this.#charges) : undefined;
+    if (fault === 'lost request') return { ...request, status: undefined };
+    if (fault === '429' || fault === '503') return { ...request, status: Number(fault) };
+    if (isCharge && mends && body.customer === MISSPELLED && body.isMended !== true)
+      return { ...request, status: 400 };
+    const known = this.#acts.get(`${url} ${key}`);
+    if (isServiceStrict && known !== undefined && known.item !== request.item)
+      return { ...request, status: 422 };
+    const act = known ?? { item: request.item, receipt: this.#acts.size + 1 };
+    this.#acts.set(`${url} ${key}`, act);
+    const status = fault === 'lost answer' ? undefined : Number(fault ?? 200);
+    return { ...request, status, receipt: act.receipt, hasActed: known ? undefined : true };
+  }
+}
+
+/** By simulated world, since all its machines reach the same shops. */
+const shops = new WeakMap<EventQueue, Map<string, Shop>>();
+
+export function openShop(world: EventQueue, step: ShapeStep): Shop {
+  const shop = new Shop(step);
+  shops.set(world, (shops.get(world) ?? new Map<string, Shop>()).set(step.name, shop));
+  return shop;
+}
+
+export const shopOf = (world: EventQueue, name: string): Shop =>
+  must(shops.get(world)?.get(name), 'The client has opened the shop');
+
+/** `undefined` if the request goes to no shop. */
+export function askShop(world: EventQueue, request: FetchRequest): Served | undefined {
+  const base = Object.values(SHOP_URLS).find((one) => request.url.startsWith(one));
+  return base && shopOf(world, request.url.slice(base.length)).serve(request);
+}
