@@ -333,13 +333,14 @@ export class CallRunner {
     const { invocation, attempt } = local;
     const { timer, timeoutMs, nesting } = spec;
     const isTraced = nesting?.isTraced ?? local.trace;
-    const { node, path, retry, name, item } = spec.id;
+    const { node, path, retry, name, item, retriedIn } = spec.id;
     const call: Call = {
       node,
       path,
       retry,
       name,
       item,
+      retriedIn,
       local,
       worker,
       executor,

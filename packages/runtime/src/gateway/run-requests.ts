@@ -43,6 +43,7 @@ type Asked = MessageOf<'outbound'>;
 type Fetch = Extract<Asked['ask'], { type: 'fetch' }>;
 type Read = Extract<Asked['ask'], { type: 'read' }>;
 export type Asker = Pick<Asked, 'from' | 'request' | 'attempt'>;
+type Place = Pick<Asked, 'attempt' | 'node'>;
 type Answer = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 
 interface Entry {
@@ -178,10 +179,11 @@ export class RunRequests {
     if (asked.attempt > this.#attempt) this.#beginAttempt(asked.attempt);
     const digests = this.#digestsOf(fetch.fetch);
     const keyed = this.#keyedOf(asked, fetch);
-    const settling = keyed && this.#keepBack(asked, keyed, digests);
+    const place = this.#placeOf(asked, keyed);
+    const settling = keyed && this.#keepBack(asked, keyed, this.#keyOf(place, digests));
     if (settling !== undefined && !(await settling)) return undefined;
-    const key = this.#keyOf(asked, digests);
-    for (const digest of digests) this.#count(asked, digest);
+    const key = this.#keyOf(place, digests);
+    for (const digest of digests) this.#count(place, digest);
     const known = this.#entries.get(key);
     const { limits } = this.#options;
     if (known === undefined && this.#lastOrdinal >= limits.requests) {
@@ -195,7 +197,7 @@ export class RunRequests {
     const named = asked.hold !== undefined && isUnsafe && { sendAs: key };
     const inPlace = known === undefined ? this.#answerInPlace(asked, fetch, key) : undefined;
     if (inPlace !== undefined) return { ...inPlace, ...named };
-    const ruling = isUnsafe ? this.#ruleOn(asked, fetch, keyed, known) : undefined;
+    const ruling = isUnsafe ? this.#ruleOn(asked, keyed, known) : undefined;
     if (ruling?.type === 'stop' || ruling?.type === 'restart' || ruling?.type === 'lend') {
       const answer = await this.#answerByRuling(asked, key, ruling);
       return answer && { ...answer, ...named };
@@ -245,14 +247,16 @@ export class RunRequests {
     return judge.describe({ request, key, host, question, digestOf });
   }
 
+  /** A dry run names a request by its key in `#entries`, which so must not depend on the run. */
+  #placeOf(asked: Asked, keyed: KeyedRequest | undefined): Place {
+    const { attempt, node, hold } = asked;
+    if (keyed === undefined || hold !== undefined || this.#judge === undefined) return asked;
+    return { attempt, node: this.#judge.placeOf(node, keyed) };
+  }
+
   /** Resolves with whether the request is still wanted. `undefined` if it need not wait for the judge. */
-  #keepBack(
-    asked: Asked,
-    keyed: KeyedRequest,
-    digests: readonly string[],
-  ): Promise<boolean> | undefined {
-    if (asked.hold !== undefined || this.#entries.has(this.#keyOf(asked, digests)))
-      return undefined;
+  #keepBack(asked: Asked, keyed: KeyedRequest, key: string): Promise<boolean> | undefined {
+    if (asked.hold !== undefined || this.#entries.has(key)) return undefined;
     const { tellKeptBack } = this.#options;
     const id = idOf(asked);
     const isGone = (): boolean =>
@@ -271,12 +275,11 @@ export class RunRequests {
 
   #ruleOn(
     { attempt, node }: Asked,
-    { key }: Fetch,
     keyed: KeyedRequest | undefined,
     known: Entry | undefined,
   ): Ruling | undefined {
     if (known === undefined) return keyed && this.#judge?.rule(keyed, attempt);
-    return this.#judge?.ruleOnReplay(known.ordinal, key ?? { call: node }, attempt);
+    return this.#judge?.ruleOnReplay(known.ordinal, keyed ?? { call: node }, attempt);
   }
 
   /** The answer to a request that does not leave, and has no outcome of its own. */
@@ -488,7 +491,7 @@ export class RunRequests {
   }
 
   /** The key that the call's next request with these digests has. */
-  #keyOf({ attempt, node }: Asked, digests: readonly string[]): string {
+  #keyOf({ attempt, node }: Place, digests: readonly string[]): string {
     const keys = digests.map(
       (digest) =>
         `${(this.#counts.get(`${attempt} ${node} ${digest}`) ?? 0) + 1} ${node} ${digest}`,
@@ -496,7 +499,7 @@ export class RunRequests {
     return keys.find((one) => this.#entries.has(one)) ?? must(keys[0], 'a request has a key');
   }
 
-  #count({ attempt, node }: Asked, digest: string): void {
+  #count({ attempt, node }: Place, digest: string): void {
     const equals = `${attempt} ${node} ${digest}`;
     this.#counts.set(equals, (this.#counts.get(equals) ?? 0) + 1);
   }

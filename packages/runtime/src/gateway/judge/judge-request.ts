@@ -124,14 +124,26 @@ function asNew(request: KeyedRequest, earlier: Earlier): Verdict {
   return doubted ? { type: 'fits', mismatch: { kind: 'after-doubt', earlier: doubted } } : FITS;
 }
 
+const leavesAnyway = (verdict: Verdict): Verdict =>
+  verdict.type === 'misfit' ? { type: 'fits', mismatch: verdict.mismatch } : verdict;
+
+function asMendedAgain(request: KeyedRequest, own: Known, earlier: Earlier): Verdict {
+  const others = earlier.withKey.filter((one) => one !== own);
+  return leavesAnyway(
+    asMoved(request, earlier) ?? asReusedKey(request, others, earlier) ?? asNew(request, earlier),
+  );
+}
+
 export function judgeRequest(request: KeyedRequest, earlier: Earlier): Verdict {
   const { own, withKey } = earlier;
+  // A request that its call has mended under the same key may be sent again as it was, to be refused again.
+  if (own?.isMended === true && own.outcome !== 'acted')
+    return asMendedAgain(request, own, earlier);
   if (own !== undefined && own.outcome !== 'refused') return asRepeat(request, own, earlier);
   const others = withKey.filter((one) => one !== own);
-  const verdict =
-    asMoved(request, earlier) ?? asReusedKey(request, others, earlier) ?? asNew(request, earlier);
-  // A refused request may be sent again as it was, also if its call has then mended it under the same key.
-  return own !== undefined && verdict.type === 'misfit'
-    ? { type: 'fits', mismatch: verdict.mismatch }
-    : verdict;
+  const reused = asReusedKey(request, others, earlier);
+  const moved = asMoved(request, earlier);
+  // A refused request is no other one that has moved, though it may equal one.
+  if (own !== undefined && moved !== undefined) return reused ?? leavesAnyway(moved);
+  return moved ?? reused ?? asNew(request, earlier);
 }

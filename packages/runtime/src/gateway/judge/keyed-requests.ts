@@ -139,8 +139,9 @@ export class KeyedRequests {
     entry.isUnderWay = false;
     // An equal request may have been answered meanwhile.
     entry.outcome = weightier(entry.outcome === 'acted' ? 'acted' : before, own);
+    // The call knows only this answer, and may take what an earlier sending has done for undone.
+    entry.isUnheard = entry.outcome !== own || (isUnheard && own !== 'refused') || undefined;
     if (entry.outcome !== own) return;
-    entry.isUnheard = (isUnheard && own !== 'refused') || undefined;
     entry.status = outcome.type === 'response' ? outcome.status : undefined;
     if (keepsResponse && isWholeSuccess(outcome)) entry.response ??= outcome;
   }
@@ -148,7 +149,7 @@ export class KeyedRequests {
   /** Its call has ended. Returns whether that was without a response. */
   noteUnheard(ordinal: number): boolean {
     const entry = this.#sendings.get(ordinal)?.entry;
-    if (entry?.isUnderWay !== true || entry.outcome === 'acted') return false;
+    if (entry?.isUnderWay !== true) return false;
     entry.isUnheard = true;
     return true;
   }
@@ -172,8 +173,19 @@ export class KeyedRequests {
     const isKnown = entry.claims.some(
       (one) => one.attempt === claim.attempt && one.call === claim.call && one.how === how,
     );
-    if (!isKnown) entry.claims.push({ ...claim, how });
-    return !isKnown;
+    if (isKnown) return false;
+    entry.claims.push({ ...claim, how });
+    this.#noteMended(entry, claim.attempt);
+    return true;
+  }
+
+  /** An attempt that has a refused request and another with its key has mended the first. */
+  #noteMended({ key }: Entry, attempt: string): void {
+    const ofAttempt = (this.#byKey.get(key) ?? []).filter(({ claims }) =>
+      claims.some((one) => one.attempt === attempt),
+    );
+    for (const one of ofAttempt.length > 1 ? ofAttempt : [])
+      if (one.outcome === 'refused') one.isMended = true;
   }
 
   /** The attempt has come to this call, which may be a later try of another. */
@@ -296,7 +308,11 @@ export class KeyedRequests {
   /** The requests of the attempt that have left without fitting, and that nothing has cleared since. */
   #mismatchesIn(attempt: string): RequestFinding[] {
     return [...this.#entries.values()].flatMap((entry) => {
-      const { mismatch, outcome } = entry;
+      const { mismatch, outcome, claims } = entry;
+      const isBorrowed = claims.some(
+        (one) => one.attempt === attempt && one.how === 'repeated' && one.lentTo !== undefined,
+      );
+      if (isBorrowed && outcome !== 'refused') return [findingOf('reused-key', entry)];
       if (mismatch === undefined || outcome === 'refused') return [];
       if (this.#claimOn(entry, attempt) === undefined) return [];
       const other = this.#entries.get(mismatch.of ?? '');
@@ -304,6 +320,8 @@ export class KeyedRequests {
         mismatch.kind === 'after-doubt'
           ? other !== undefined && isInDoubt({ ...other, isUnderWay: false })
           : mismatch.kind === 'unknown' ||
+            // A committed call has borrowed this very request.
+            other === entry ||
             (other !== undefined && this.standingOf(other, attempt) !== 'repeated');
       return stands ? [findingOf(mismatch.kind, entry)] : [];
     });

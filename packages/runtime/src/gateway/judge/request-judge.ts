@@ -147,7 +147,7 @@ export class RequestJudge {
     if (response !== undefined && earlier !== undefined)
       return {
         type: 'lend',
-        claim: this.#claim(earlier, request, attempt, request.key),
+        claim: this.#claim(earlier, request, attempt, { how: 'lent', lentTo: request.key }),
         earlier,
         response,
       };
@@ -156,18 +156,29 @@ export class RequestJudge {
     return { type: 'stop', failure: failureOfStopped(stopped) };
   }
 
-  /** For a call that repeats its own request, which had this ordinal. Its key does not matter. */
+  /**
+   * The name under which the call at `path` finds its recorded responses. An item with an `eachKey` takes its
+   * key to another position, so its path may stand for another item in a new attempt. A run that sends what
+   * does not fit goes by the path all the same, and is marked.
+   */
+  placeOf(path: string, { hasCallKey, key }: KeyedRequest): string {
+    return this.#terms.onMismatch === 'stop' && hasCallKey ? `=${key}` : path;
+  }
+
+  /** For a call that repeats its own request, which had this ordinal. A key that it has drawn does not matter. */
   ruleOnReplay(
     ordinal: number,
-    by: Pick<RequestKey, 'call' | 'retriedIn'>,
+    by: Pick<KeyedRequest, 'call' | 'retriedIn'> &
+      Partial<Pick<KeyedRequest, 'key' | 'hasCallKey'>>,
     attempt: number,
   ): Ruling {
     const own = this.requests.sentAs(ordinal);
     if (own === undefined) return { type: 'replay', claim: undefined };
     this.requests.noteCall(this.tagOf(attempt), by.call);
-    return this.requests.standingOf(own, this.tagOf(attempt)) === 'lent'
-      ? this.#restartFor(own)
-      : { type: 'replay', claim: this.#claim(own, by, attempt) };
+    if (this.requests.standingOf(own, this.tagOf(attempt)) === 'lent') return this.#restartFor(own);
+    const isOfOtherCall = own.hasCallKey && by.hasCallKey === true && by.key !== own.key;
+    const lentTo = isOfOtherCall ? by.key : undefined;
+    return { type: 'replay', claim: this.#claim(own, by, attempt, { how: 'repeated', lentTo }) };
   }
 
   /** A safe request has been sent, and answered. */
@@ -208,17 +219,13 @@ export class RequestJudge {
     return { type: 'restart' };
   }
 
-  /**
-   * `undefined` if the records say so already.
-   * @param lentTo the key of a request that only borrows the response
-   */
+  /** `undefined` if the records say so already. */
   #claim(
     { id }: Known,
     { call, retriedIn }: Pick<RequestKey, 'call' | 'retriedIn'>,
     attempt: number,
-    lentTo?: string,
+    { how, lentTo }: Pick<RequestClaim, 'how' | 'lentTo'>,
   ): RequestClaim | undefined {
-    const how = lentTo === undefined ? 'repeated' : 'lent';
     const claim = { attempt: this.tagOf(attempt), of: id, call, retriedIn, how, lentTo } as const;
     return this.requests.noteClaim(claim) ? claim : undefined;
   }

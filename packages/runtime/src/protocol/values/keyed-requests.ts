@@ -63,7 +63,7 @@ export const requestClaim = z.object({
   retriedIn: z.string().optional(),
   /** `asked`: the service was asked anew what had led up to the request. */
   how: z.enum([...holding.options, 'asked']),
-  /** With `lent`: the `key` of the request that has got the response. */
+  /** The `key` of the request that has got the response, if that is another key of a call, or with `lent`. */
   lentTo: z.string().optional(),
 });
 export type RequestClaim = z.infer<typeof requestClaim>;
@@ -73,8 +73,10 @@ const keptRequest = keyedRequest.extend({
   outcome: z.enum(['acted', 'unknown', 'refused']),
   status: z.number().optional(),
   response: fetchOutcome.optional(),
-  /** Its call has ended before the response came. */
+  /** Its last call has not learnt that outcome: it has ended before the response, or has got an error. */
   isUnheard: z.boolean().optional(),
+  /** It was refused, and its attempt has sent another under its key. */
+  isMended: z.boolean().optional(),
   wasAsked: z.boolean().optional(),
   /** Set if a call that a checkpoint has committed has it. `call` then names that call. */
   committed: holding.optional(),
