@@ -47,7 +47,8 @@ function* ledger(family: Family): Iterable<Wrong> {
     arrived.filter(({ hasActed }) => hasActed === true),
     ({ item }) => item,
   );
-  const byItem = Map.groupBy(committed, ({ item }) => item);
+  const answered = committed.filter(({ receipt }) => receipt !== undefined);
+  const byItem = Map.groupBy(answered, ({ item }) => item);
   const serviceOf = (item: string): string => item.slice(0, item.indexOf(' '));
   // A program that commits two requests under one key of its own has asked the service to ignore one.
   const sharesKey = ({ key, item }: CommittedRequest): boolean =>
@@ -65,20 +66,26 @@ function* ledger(family: Family): Iterable<Wrong> {
         'wrong-charge',
         `has committed ${item} under ${wanted} keys, which was done ${made.length} times`,
       ];
-    else if (got.size !== wanted || made.some((receipt) => !got.has(receipt ?? 0)))
+    else if (got.size !== wanted || made.some((receipt) => !got.has(receipt)))
       yield ['wrong-charge', `has committed ${item} with the receipt of another request`];
   }
   for (const [item, made] of acts)
-    if (!byItem.has(item) && !made.every(({ run }) => isMarkedFrom(family, run)))
+    if (
+      committed.every((one) => one.item !== item) &&
+      !made.every(({ run }) => isMarkedFrom(family, run))
+    )
       yield ['stray-charge', `has had ${item} done, and has not committed it`];
 }
 
-/** In the edition, `cloud.invocation.key` never leaves with a second request, marked or not. */
+/** In the edition, `cloud.invocation.key` leaves with a second request only if a person has said so. */
 function* stopsMisfits({ step, runs, arrived }: Family): Iterable<Wrong> {
   const first = runs[0]?.id;
   if (step.edition === undefined || first === undefined) return;
-  for (const { idempotencyKey: key, item, receipt, status } of arrived) {
-    if (key?.startsWith(first) !== true) continue;
+  const sending = new Set(
+    runs.filter((_, at) => (step.runs[at] ?? step.runs.at(-1))?.sends).map(({ id }) => id),
+  );
+  for (const { idempotencyKey: key, item, receipt, status, run } of arrived) {
+    if (key?.startsWith(first) !== true || sending.has(segmentOfId(run).run)) continue;
     const act = arrived.find((one) => one.hasActed === true && one.receipt === receipt);
     if (status === 422 || (act !== undefined && act.item !== item))
       yield ['misfit-sent', `has sent ${item} under the key of another request`];
@@ -90,7 +97,7 @@ const isParallel = (shape: Shape): boolean =>
 
 /** Whether every try of every run makes the same requests, and a service can tell each repeat. */
 function isOrdinary({ step, wasInterrupted }: Family): boolean {
-  const { shape, runs, faults, takesNumbers = false } = step;
+  const { shape, runs, faults, edition, takesNumbers = false } = step;
   const shapes = allShapesIn(shape);
   const lists = new Set(runs.flatMap(({ customers }) => customers.map(String)));
   const [keys, ...otherKeys] = new Set(runs.map((run) => run.keys));
@@ -100,11 +107,12 @@ function isOrdinary({ step, wasInterrupted }: Family): boolean {
   // A further round has another key, and takes another number.
   const hasRounds = shapes.some((one) => one.kind === 'pay' && one.onFault === 'round');
   if (hasRounds && faults.length > 0 && (keys !== 'id' || takesNumbers)) return false;
-  // A key that is drawn anew helps only where the first request has a recorded response.
+  // A key that is drawn anew helps only where the edition lends it the first request's response.
   const isCancelled = runs.some(({ cancelsAfterMs }) => cancelsAfterMs !== undefined);
+  const isLent = edition !== undefined && runs.every(({ sends }) => sends !== true);
   const mayBeUnknown =
     wasInterrupted || isCancelled || faults.length > 0 || shapes.some(isParallel);
-  return keys !== 'drawn' || !mayBeUnknown;
+  return keys !== 'drawn' || (isLent && !mayBeUnknown);
 }
 
 function* leavesOrdinaryRuns(family: Family): Iterable<Wrong> {

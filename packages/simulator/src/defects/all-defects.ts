@@ -6,6 +6,7 @@ import { deployDefects } from './deploy-defects.ts';
 import { earlyReadDefects } from './early-read-defects.ts';
 import { exitDefects } from './exit-defects.ts';
 import { flowDefects } from './flow-defects.ts';
+import { judgeDefects } from './judge-defects.ts';
 import { limitDefects } from './limit-defects.ts';
 import { livenessDefects } from './liveness-defects.ts';
 import { machineDefects } from './machine-defects.ts';
@@ -48,6 +49,7 @@ export const allDefects: readonly Defect[] = [
   ...oneBatchDefects,
   ...paymentDefects,
   ...exitDefects,
+  ...judgeDefects,
   ...limitDefects,
   ...deployDefects,
 ];

@@ -42,6 +42,8 @@ export interface Defect {
   readonly hasQueries?: boolean | undefined;
   /** Whether only orders that pay can show it. They run on a single server without faults. */
   readonly hasOrders?: boolean | undefined;
+  /** Whether only runs that bill through drawn shapes can show it. They run on a single server. */
+  readonly hasShapes?: boolean | undefined;
   /** Whether finding it takes too many schedules for the soak. */
   readonly isRare?: boolean | undefined;
 }

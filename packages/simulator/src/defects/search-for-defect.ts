@@ -6,6 +6,7 @@ import { violationsOf } from '../run/run-schedule.ts';
 import { CALM_SCENARIO, type Scenario, type SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
 import { withCompactions } from '../workload/draw-compactions.ts';
+import { drawShapeScenario } from '../workload/draw-shapes.ts';
 import { drawSweptScenario, serverSeedAt } from '../workload/swept-scenario.ts';
 import { withFlows } from '../workload/with-flows.ts';
 import { withHotQueues } from '../workload/with-hot-queues.ts';
@@ -39,6 +40,7 @@ const isOfServer = ({ hasServices, hasMachines }: Defect): boolean =>
 function scenarioFor(defect: Defect, seed: string): Scenario {
   const { level, hasMachines, hasReplicas, hasCompactions } = defect;
   if (isOfServer(defect)) return drawSweptScenario(seed, level);
+  if (defect.hasShapes === true) return drawShapeScenario(seed, level, 0);
   if (defect.hasOrders === true)
     return withOrders(seed, level, { ...CALM_SCENARIO, sharesMachine: true });
   if (defect.hasHotQueues === true) return withHotQueues(seed, level, CALM_SCENARIO);

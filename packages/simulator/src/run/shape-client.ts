@@ -5,7 +5,12 @@
 import { hasRunFailed } from '@stormglass/control';
 import { type InvocationId, type Result, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
-import { planOfStep, SHAPE_FUNCTIONS, type ShapeStep } from '../schedule/shape-step.ts';
+import {
+  planOfStep,
+  SHAPE_FUNCTIONS,
+  type ShapeRun,
+  type ShapeStep,
+} from '../schedule/shape-step.ts';
 import { openShop } from '../world/shop.ts';
 import { type RunRequest, sendRequest, sendRetry, startedBy } from './run-requests.ts';
 import { type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
@@ -20,6 +25,7 @@ function requestOf(step: ShapeStep): RunRequest {
 async function send(
   own: Services,
   step: ShapeStep,
+  { sends = false }: ShapeRun,
   failed: InvocationId | undefined,
 ): Promise<Result<InvocationId | undefined>> {
   const request = requestOf(step);
@@ -27,7 +33,11 @@ async function send(
     // A request that got no answer may have started the retry, which a second one would retry in turn.
     const { retriedBy } = (await own.runs.find(failed)) ?? {};
     if (retriedBy !== undefined) return succeed(retriedBy);
-    return sendRetry(own, { ...request, rerun: { invocation: failed } });
+    return sendRetry(own, {
+      ...request,
+      rerun: { invocation: failed },
+      onMismatch: sends ? 'send' : undefined,
+    });
   }
   const identity = { key: step.name, digests: new Map() };
   const answer = await sendRequest(own, request, { identity, isAsync: true });
@@ -42,10 +52,10 @@ export async function billShape(
 ): Promise<void> {
   const { name, runs, faults } = step;
   const shop = openShop(queue, step);
-  const start = async (failed: InvocationId | undefined): Promise<InvocationId | undefined> => {
+  const start = async (run: ShapeRun, failed: InvocationId | undefined) => {
     for (let tries = 1; tries <= TRIES_MAX; tries += 1) {
       const answer = await line.request({ client, what: 'shape', name }, (own) =>
-        send(own, step, failed),
+        send(own, step, run, failed),
       );
       if (answer?.ok === true) return answer.value;
       await line.wait(tries * 100);
@@ -55,7 +65,7 @@ export async function billShape(
   let failed: InvocationId | undefined;
   for (const [index, run] of [...runs, ...faults.flatMap(() => runs.slice(-1))].entries()) {
     shop.begin(run);
-    const id = await start(failed);
+    const id = await start(run, failed);
     if (id === undefined) return;
     if (run.cancelsAfterMs !== undefined)
       await line.cancel({ client, name }, id, run.cancelsAfterMs);

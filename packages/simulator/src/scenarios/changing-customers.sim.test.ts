@@ -46,35 +46,145 @@ async function play(step, world) {
     charged: history
       .filter(({ hasActed }) => hasActed)
       .map(({ item }) => /"customer":"(\w+)"/u.exec(item)[1])
-      .toSorted(),
+      .toSorted((a, b) => a.localeCompare(b)),
   };
 }
 
-const numbered = (shape) => ({ shape, takesNumbers: true, runs: [run(['ben', 'cy', 'dan'])] });
+const STOPPED = 'retry-does-not-fit';
+const FAILED = 'function-failed';
+const IN_EDITION = { edition: 2027 };
 
-const CASES = {
-  'callees of a function': {
-    top: 'function',
-    shape: callees(PAY),
-    runs: [run(BEFORE, 100), run(AFTER)],
-  },
-  'a list with eachKey in pages': {
-    shape: { kind: 'rounds', waits: true, readsAnew: true, size: 3, inner: list(PAY) },
-    runs: [run(BEFORE, 4), run(AFTER)],
-  },
-  'numbers in the nodes of a sub-DAG': numbered({
-    kind: 'branches',
-    isParallel: true,
-    inners: [PAY, PAY, PAY],
-  }),
-  'numbers in parallel callees': numbered(callees(PAY, true)),
-  'numbers in items that wait': numbered(list({ kind: 'wait', isFirst: false, inner: PAY })),
-};
+describe('a function that bills each customer in a callee is retried after one has signed up', () => {
+  const step = { top: 'function', shape: callees(PAY), runs: [run(BEFORE, 100), run(AFTER)] };
 
-describe.each([undefined, 2027])('with the edition %s', (edition) => {
-  test.each(Object.entries(CASES))('[FIT1] %s', async (_, step) => {
-    const played = await play({ ...step, edition });
-    console.log(_, edition, JSON.stringify(played));
-    expect(played.violations).toEqual([]);
+  test('[FIT1] without the edition one pays twice, and the run is marked', async () => {
+    const charged = ['ben', 'cy', 'dan', 'dan'];
+    expect(await play(step)).toEqual({ violations: [], outcomes: [FAILED, 'marked'], charged });
+  });
+
+  test("[FIT2] in the edition it stops, and with the customers' own keys sends only what is missing", async () => {
+    const runs = [...step.runs, run(AFTER, 0, 'id')];
+    expect(await play({ ...step, ...IN_EDITION, runs })).toEqual({
+      violations: [],
+      outcomes: [FAILED, STOPPED, 'succeeded'],
+      charged: AFTER,
+    });
+  });
+});
+
+describe('a retry finds an item with an eachKey on the next page', () => {
+  const shape = { kind: 'rounds', waits: true, readsAnew: true, size: 3, inner: list(PAY) };
+  const step = { shape, runs: [run(BEFORE, 4), run(AFTER)] };
+
+  test('[FIT1] without the edition it pays twice, and the run is marked', async () => {
+    const charged = [...AFTER, 'dan'];
+    expect(await play(step)).toEqual({ violations: [], outcomes: [FAILED, 'marked'], charged });
+  });
+
+  test('[FIT1] in the edition it gets the first response', async () => {
+    const played = await play({ ...step, ...IN_EDITION });
+    expect(played).toEqual({ violations: [], outcomes: [FAILED, 'succeeded'], charged: AFTER });
+  });
+});
+
+test.each([
+  ['the nodes of a sub-DAG', { kind: 'branches', isParallel: true, inners: [PAY, PAY, PAY] }],
+  ['parallel callees', callees(PAY, true)],
+  ['items that wait', list({ kind: 'wait', isFirst: false, inner: PAY })],
+])('[FIT2] %s take other invoice numbers in their second attempt', async (_, shape) => {
+  const step = { shape, takesNumbers: true, runs: [run(BEFORE)] };
+  expect(await play(step)).toMatchObject({ violations: [], outcomes: ['marked'] });
+  expect(await play({ ...step, ...IN_EDITION })).toMatchObject({
+    violations: [],
+    outcomes: [STOPPED],
+  });
+});
+
+const EQUAL = ['ben', 'cy', 'ben'];
+const ROUNDS = { kind: 'rounds', waits: true, size: 1, inner: PAY };
+
+test("[FIT1] a node's retry that reads other customers is judged like a retry of the run", async () => {
+  const shape = { ...callees(PAY), readsAnew: true, hasRetry: true };
+  const step = {
+    shape,
+    faults: [[3, '500']],
+    runs: [{ ...run(BEFORE), customers: [BEFORE, AFTER] }],
+  };
+  expect(await play(step)).toMatchObject({ violations: [], outcomes: ['marked'] });
+  expect(await play({ ...step, ...IN_EDITION })).toEqual({
+    violations: [],
+    outcomes: [STOPPED],
+    charged: BEFORE,
+  });
+});
+
+test('[FIT1] a round under another key is marked if its call has not heard that a repeat was done', async () => {
+  const runs = [run(['ben'], 100), run(['ben'])];
+  const step = { shape: { ...PAY, onFault: 'round' }, faults: [[2, 'lost answer']], runs };
+  expect(await play(step)).toEqual({
+    violations: [],
+    outcomes: [FAILED, 'marked'],
+    charged: ['ben', 'ben'],
+  });
+});
+
+test("[FIT3] a node's retry around checkpoints knows the equal requests that those have committed", async () => {
+  const step = {
+    shape: { ...ROUNDS, hasRetry: true },
+    faults: [[3, 'lost answer']],
+    runs: [run(EQUAL)],
+  };
+  const charged = ['ben', 'ben', 'cy'];
+  expect(await play({ ...step, ...IN_EDITION })).toEqual({
+    violations: [],
+    outcomes: ['succeeded'],
+    charged,
+  });
+});
+
+test('[FIT3] a request that was mended may leave again after its repeat was lost', async () => {
+  const runs = [run(['cy'], 100), run(['cy'])];
+  const step = { shape: PAY, mends: true, faults: [[3, 'lost request']], runs, ...IN_EDITION };
+  const outcomes = [FAILED, FAILED, 'succeeded'];
+  expect(await play(step)).toEqual({ violations: [], outcomes, charged: ['cy'] });
+});
+
+test('[FIT2] a request that was refused stops if its key has gone to another since', async () => {
+  const runs = [run(['ben'], 100), run(['ann'], 100), run(['ben'])];
+  const step = { shape: PAY, faults: [[1, '429']], runs, ...IN_EDITION };
+  expect(await play(step)).toEqual({
+    violations: [],
+    outcomes: [FAILED, FAILED, STOPPED],
+    charged: ['ann'],
+  });
+});
+
+describe("in a new attempt, an item with an eachKey finds an equal item's response at its position", () => {
+  // The second item has paid when the workers die. Then it is the first, and an equal one the second.
+  const customers = [
+    ['ben', 'cy'],
+    ['cy', 'cy'],
+  ];
+  const step = { shape: list(PAY), workMs: 100, runs: [{ ...run([]), customers }] };
+  const death = (machine) => ({
+    id: machine,
+    kind: 'crash',
+    machine,
+    when: { atMs: 280 },
+    restartAfterMs: 0,
+  });
+  const world = { faults: ['w1', 'w2'].map(death) };
+
+  test('[FIT1] without the edition it takes that, and the run is marked', async () => {
+    expect(await play(step, world)).toEqual({
+      violations: [],
+      outcomes: ['marked'],
+      charged: ['cy'],
+    });
+  });
+
+  test('[FIT1] in the edition each pays', async () => {
+    const played = await play({ ...step, ...IN_EDITION }, world);
+    expect(played).toEqual({ violations: [], outcomes: ['succeeded'], charged: ['cy', 'cy'] });
   });
 });

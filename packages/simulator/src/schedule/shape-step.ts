@@ -48,6 +48,8 @@ export interface ShapeRun {
   readonly keys: KeyManner;
   /** The n-th call that ends after the run's first payment throws, or else its last node. 0 for success. */
   readonly failsAt: number;
+  /** A person has checked the service's records, and retries with `"onMismatch": "send"`. */
+  readonly sends?: boolean | undefined;
   readonly cancelsAfterMs?: number | undefined;
 }
 
@@ -106,14 +108,15 @@ export const invoiceKeyOf = (name: string): Key => `~/${name}/invoices`;
 /** Begins the keys that each have a {@link CommittedRequest}. */
 export const committedPrefixOf = (name: string): Key => `~/${name}/sent/`;
 
-/** A keyed request that has got a 2xx, as its call has written it down. */
+/** A keyed request that no 4xx has refused, as its call has written it down. */
 export interface CommittedRequest {
   /** With its segment. */
   readonly run: string;
   /** URL and body, without the key. */
   readonly item: string;
   readonly key: string;
-  readonly receipt: number;
+  /** Absent after a 5xx, or without an answer. */
+  readonly receipt?: number | undefined;
 }
 
 export const innersOf = (shape: Shape): readonly Shape[] => {

@@ -117,6 +117,7 @@ function drawStep(random: Random, name: string, level: ConsistencyLevel): ShapeS
       customers,
       // The author follows the advice of a run that was stopped.
       keys: at === 2 && changes && drawChance(random, 0.5) ? 'id' : keys,
+      sends: at > 0 && drawChance(random.fork(`sends ${at}`), 0.1),
       failsAt: isLast ? 0 : drawOne(random, [1, 2, 3, 4, 6, 100]),
       cancelsAfterMs:
         !isLast && drawChance(random, 0.15) ? drawOne(random, [20, 60, 200]) : undefined,

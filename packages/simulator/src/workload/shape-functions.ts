@@ -87,6 +87,9 @@ const split = (part: Part, size: number): readonly Part[] =>
     sliceOf(part, at * size, size),
   );
 
+/** Whether a request with this status, or with none, may have been done or not. */
+const isOpen = (status = 500): boolean => status >= 500;
+
 /** The requests of one call. */
 class Sender {
   readonly #plan: Plan;
@@ -108,7 +111,6 @@ class Sender {
     const key = yield* this.#keyOf(customer, index);
     const charge = (isMended?: true) =>
       this.#post(SHOP_URLS.charges, { customer, number, isMended }, key);
-    const isOpen = (status = 500): boolean => status >= 500;
     let status = yield* charge();
     const { shape } = this.#plan;
     if (isOpen(status) && shape.kind === 'pay' && shape.onFault === 'again')
@@ -151,16 +153,13 @@ class Sender {
       hasReadKey: this.#keys.startsWith('call'),
       request: { method: 'POST', url, headers, body, redirect: 'follow', isBase64Encoded: false },
     };
-    if (reply.status !== 'fetched' || reply.outcome.type !== 'response') return undefined;
-    const { status, body: receipt } = reply.outcome;
-    if (status !== 200 || key === undefined) return status;
+    const response =
+      reply.status === 'fetched' && reply.outcome.type === 'response' ? reply.outcome : undefined;
+    const status = response?.status;
+    if (key === undefined || (status !== 200 && !isOpen(status))) return status;
     const { invocation: run } = yield* ownPlace();
-    const sent: CommittedRequest = {
-      run,
-      item: itemOf(url, fields),
-      key,
-      receipt: Number(receipt),
-    };
+    const receipt = status === 200 ? Number(response?.body) : undefined;
+    const sent: CommittedRequest = { run, item: itemOf(url, fields), key, receipt };
     yield* put(`${committedPrefixOf(name)}${yield* callId()}/${id}`, sent);
     return status;
   }

@@ -6,6 +6,7 @@ import type { Scenario } from '../schedule/scenario.ts';
 import { drawChance } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { hasCompactions, withCompactions } from './draw-compactions.ts';
+import { drawShapeScenario } from './draw-shapes.ts';
 import { drawMachinesScenario } from './machines-workload.ts';
 import { drawServerScenario } from './server-workload.ts';
 import {
@@ -66,6 +67,8 @@ const SHARES = {
   'hot queues': [0.06, 0.1],
   /** In place of all else. */
   clocks: [0.04, 0.15],
+  /** In place of all else. */
+  shapes: [0.08, 0.15],
 } as const;
 
 /**
@@ -101,6 +104,8 @@ function drawWithFeatures(
   }
   if (hasReplicas !== true && has('clocks'))
     return drawClockScenario(seed, level, isSingle ? 0 : machines);
+  if (hasReplicas !== true && has('shapes'))
+    return drawShapeScenario(seed, level, isSingle ? 0 : machines);
   let scenario = isSingle
     ? drawScenario(seed, level, has('wide DAGs') ? WIDE : NARROW)
     : drawMachinesScenario(seed, level, machines);

@@ -1,0 +1,73 @@
+/**
+ * Defects of the judge (docs/internals/runs.md#the-judge). Each keeps one fact from it, or one of its findings
+ * from the scheduler.
+ */
+import { pathOfCallName, segmentOfId } from '@stormglass/core';
+import type { MessageOf, RoleMessage } from '@stormglass/runtime';
+import type { Defect } from './defect.ts';
+import { withPorts } from './payment-defects.ts';
+
+type Change = (message: RoleMessage) => RoleMessage;
+type Key = NonNullable<Extract<MessageOf<'outbound'>['ask'], { type: 'fetch' }>['key']>;
+
+const withKeys =
+  (change: (key: Key, run: string) => Key): Change =>
+  (message) => {
+    if (message.type !== 'outbound' || message.ask.type !== 'fetch') return message;
+    const { ask, invocation } = message;
+    return ask.key ? { ...message, ask: { ...ask, key: change(ask.key, invocation) } } : message;
+  };
+
+const withoutEarlier =
+  (isHit: (segment: number) => boolean): Change =>
+  (message) =>
+    message.type === 'scheduler.invoke' && isHit(segmentOfId(message.invocation).segment)
+      ? { ...message, keyedRequests: undefined }
+      : message;
+
+const defect = (name: string, source: string, what: string, change: Change): Defect => ({
+  name,
+  source,
+  what,
+  plant: withPorts(({ transport }) => ({
+    transport: { send: (to, message) => transport.send(to, change(message)) },
+  })),
+  level: 'causal',
+  hasShapes: true,
+});
+
+export const judgeDefects: readonly Defect[] = [
+  defect(
+    'unjudged-retry',
+    'FIT1',
+    'a retry does not know the requests of its failed run',
+    withoutEarlier((segment) => segment === 1),
+  ),
+  defect(
+    'unjudged-segment',
+    'FIT1',
+    'a checkpoint forgets the requests that are open',
+    withoutEarlier((segment) => segment > 1),
+  ),
+  defect(
+    'unjudged-try',
+    'FIT1',
+    "a node's retry passes for its first try",
+    withKeys((key) => ({ ...key, call: pathOfCallName(key.call) })),
+  ),
+  defect('unmarked-misfit', 'FIT1', 'a run whose requests do not fit gets no mark', (message) =>
+    message.type === 'scheduler.outbound-ended' ? { ...message, findings: [] } : message,
+  ),
+  defect(
+    'key-of-no-call',
+    'FIT2',
+    "cloud.invocation.key passes for a key of the user's own",
+    withKeys((key) => ({ ...key, hasCallKey: false })),
+  ),
+  defect(
+    'key-of-each-run',
+    'FIT3',
+    'the same key is another one in a retry',
+    withKeys((key, run) => ({ ...key, text: `${key.text} ${run}` })),
+  ),
+];
