@@ -306,6 +306,13 @@ const assignment = z.object({
 });
 export type Assignment = z.infer<typeof assignment>;
 
+const assignedAnswer = storedAnswer.extend({ isRecalled: z.literal(true).optional() });
+
+export interface AssignedAnswer extends InvocationAnswer {
+  /** Storage had it. The scheduler that has committed it may not have lived to tell the trace. */
+  readonly isRecalled?: true | undefined;
+}
+
 /**
  * To a machine: an accepted invocation. Answered with its answer, or `null` if the scheduler is full. Both
  * hold maps, so they travel as records.
@@ -318,11 +325,11 @@ export const ASSIGN = topic({
     encode: (value, records) => records(assignment).encode(value),
     decode: (body, records) => records(assignment).decode(body),
   }),
-  answer: encoded<InvocationAnswer | null, Uint8Array | null>({
+  answer: encoded<AssignedAnswer | null, Uint8Array | null>({
     body: bytes.nullable(),
-    records: [storedAnswer],
-    encode: (value, records) => value && records(storedAnswer).encode(value),
-    decode: (body, records) => body && records(storedAnswer).decode(body),
+    records: [assignedAnswer],
+    encode: (value, records) => value && records(assignedAnswer).encode(value),
+    decode: (body, records) => body && records(assignedAnswer).decode(body),
   }),
 });
 

@@ -72,7 +72,7 @@ import { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
 import { RunStore } from './run-store.ts';
 import { RunTable, type Take } from './run-table.ts';
-import type { Binding, Circumstances, Effect } from './step.ts';
+import type { Binding, Circumstances, Effect, RunEvent } from './step.ts';
 import { countSuspended } from './suspended-store.ts';
 import { lostSecretIn, lostSecretOf, mapGiven, openWaitsOf, withState } from './waiting-record.ts';
 
@@ -299,7 +299,7 @@ export class AcceptedRuns {
   answer(
     run: Run,
     answer: InvocationAnswer,
-    type: 'answered' | 'recalled' | 'call-timed-out' = 'answered',
+    type: Extract<RunEvent, { answer: unknown }>['type'] = 'answered',
   ) {
     const { cluster, masking } = this.#deps;
     const { id, startedAtMs, waiting } = run.saved;
@@ -312,7 +312,8 @@ export class AcceptedRuns {
       isLater ? waiting.segmentAtMs : undefined,
       startedAtMs,
     );
-    const mark = type === 'recalled' ? this.#markRecalled(run, answer) : answer.repeatedRequest;
+    const isRecalled = type === 'recalled' || type === 'recalled-by-machine';
+    const mark = isRecalled ? this.#markRecalled(run, answer) : answer.repeatedRequest;
     const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
     const send = () =>
       this.table.send(id, {
@@ -363,7 +364,7 @@ export class AcceptedRuns {
         this.warnInLog(request.warnings ?? [], reply);
       }
       // The run's place is free before its answer is saved.
-      void this.answer(sent.run, reply);
+      void this.answer(sent.run, reply, reply.isRecalled ? 'recalled-by-machine' : 'answered');
       return true;
     };
     // A refusal is that of a record which cannot be read for now.

@@ -4,7 +4,13 @@
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
-import { ASSIGN, type Assignment, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
+import {
+  ASSIGN,
+  type AssignedAnswer,
+  type Assignment,
+  CANCEL_ASSIGNED,
+  LIST_ASSIGNED,
+} from '../protocol/run-topics.ts';
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
   differingParts,
@@ -30,7 +36,7 @@ interface Run {
   isCancelled: boolean;
 }
 
-interface Ended extends Pick<InvocationAnswer, 'attempts' | 'failure'> {
+interface Ended extends Pick<InvocationAnswer, 'attempts' | 'failure' | 'repeatedRequest'> {
   /** The idempotency key of that try. After the time-out of a synchronous call, a run has another. */
   readonly key: string;
 }
@@ -116,6 +122,7 @@ export class AssignedRuns {
     this.#ended.delete(id);
     this.#ended.set(id, {
       key: assignment.identity.key,
+      repeatedRequest: answer.repeatedRequest,
       attempts: Math.max(attempts, answer.attempts),
       failure: answer.failure ?? (answer.checkpoint && CHECKPOINT_LOST),
     });
@@ -124,7 +131,7 @@ export class AssignedRuns {
     return answer;
   }
 
-  async #earlierAnswer(assignment: Assignment): Promise<InvocationAnswer | undefined> {
+  async #earlierAnswer(assignment: Assignment): Promise<AssignedAnswer | undefined> {
     const { invocation: id, identity, consistency = 'lww' } = assignment;
     const failed = (failure: Failure): InvocationAnswer =>
       failedAnswer({ id, consistency }, failure);
@@ -141,6 +148,10 @@ export class AssignedRuns {
     }
     if ('detail' in found) return failed(found);
     const differs = differingParts(found.identity, identity);
-    return differs.length > 0 ? failed(keyReused(identity.key, differs)) : found.answer;
+    if (differs.length > 0) return failed(keyReused(identity.key, differs));
+    // This machine's scheduler has told the trace of a try that it has ended so. No record has its mark.
+    const ended = this.#ended.get(id);
+    const isTold = ended?.key === identity.key && !isPlatformFault(ended.failure);
+    return isTold ? { ...found.answer, repeatedRequest: ended.repeatedRequest } : { ...found.answer, isRecalled: true };
   }
 }

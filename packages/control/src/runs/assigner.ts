@@ -14,7 +14,7 @@ import {
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
-import { ASSIGN, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
+import { ASSIGN, type AssignedAnswer, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
 import { ANSWER_LOST } from './invocation-record.ts';
 import type { Segment } from './run.ts';
 
@@ -33,7 +33,7 @@ export interface Schedulers {
     machine: MachinePeer,
     request: InvocationRequest,
     segment: Pick<Segment, 'isRepeated' | 'isCancelled'>,
-  ) => Promise<InvocationAnswer | null | undefined>;
+  ) => Promise<AssignedAnswer | null | undefined>;
   readonly cancel: (machine: MachinePeer, segment: InvocationId) => void;
 }
 

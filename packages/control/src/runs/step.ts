@@ -101,6 +101,8 @@ export type RunEvent =
   | { readonly type: 'answered'; readonly answer: InvocationAnswer }
   /** The synchronous call that the run began as has timed out, and its requests are saved. */
   | { readonly type: 'call-timed-out'; readonly answer: InvocationAnswer }
+  /** The machine that has got the segment has found its answer in storage. */
+  | { readonly type: 'recalled-by-machine'; readonly answer: InvocationAnswer }
   /** With `isUnsure`, storage could not be asked. */
   | {
       readonly type: 'recalled';
@@ -274,6 +276,10 @@ function decide(run: Run, event: RunEvent, now: Circumstances): Step {
     case 'answered':
       return state.status === 'running'
         ? takeAnswer(run, state.segment, event.answer, now)
+        : { run };
+    case 'recalled-by-machine':
+      return state.status === 'running'
+        ? conclude(run, state.segment, event.answer, now, true)
         : { run };
     case 'call-timed-out':
       return state.status === 'running'
@@ -557,8 +563,9 @@ function conclude(
     durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0),
   };
   const hasBegun = (segment.retry?.attempts ?? 0) > 0;
-  // A retry needs the last event of a failure, which the crash has probably taken along.
-  const isLostFailure = segment.isTakenOver === true && isOwn && answer.failure !== undefined;
+  // A retry needs the last event of a failure, which has probably gone with the machine that has recorded it.
+  const isLostFailure =
+    (segment.isTakenOver === true || segment.isRepeated) && isOwn && answer.failure !== undefined;
   const isUntold =
     checkpoint !== undefined ||
     (answer.attempts === 0 ? hasBegun || isLater : (hasBegun || isLostFailure) && isRecalled);

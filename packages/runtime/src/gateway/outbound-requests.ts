@@ -96,6 +96,11 @@ export class OutboundRequests {
       void Promise.resolve(service && this.#runOf(asked, service).sent()).then((sent) =>
         answer({ type: 'executor.sent-list', request, list: sent?.get(ask.list) }),
       );
+    } else if (ask.type === 'next-try') {
+      const noted = this.#runs.get(asked.invocation)?.noteNextTry(ask.call, asked.attempt);
+      void Promise.resolve(noted).then(
+        (isSaved) => isSaved !== false && answer({ type: 'executor.noted', request }),
+      );
     } else if (ask.type === 'shield' || ask.type === 'returned') {
       const run = service && this.#runOf(asked, service);
       const saved =

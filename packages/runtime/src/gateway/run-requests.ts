@@ -371,6 +371,14 @@ export class RunRequests {
     return (this.#savedShield ??= this.#saveFirst(record) ?? Promise.resolve(true));
   }
 
+  /** Resolves with whether the call, which is a further try of a node, may begin. */
+  async noteNextTry(call: string, attempt: number): Promise<boolean> {
+    await this.#loaded;
+    const claim = this.#judge?.onNextTry(call, attempt);
+    const saving = claim && this.#saveFirst({ ...recordOfClaim(claim), outcome: UNKNOWN });
+    return saving ?? true;
+  }
+
   /** Resolves when the result of the call at this path is as durable as the responses that it has got. */
   async noteReturned(node: string, value: string): Promise<void> {
     const { keeper, invocation } = this.#options;

@@ -31,6 +31,10 @@ const ADDITIONS = {
     reason:
       "An older machine follows each jump of the engine's clock at once, and reports no time.",
   },
+  'next-try': {
+    protocol: 27,
+    reason: "An older machine does not answer a lent worker that tells of a node's next try.",
+  },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 
 export type Addition = keyof typeof ADDITIONS;

@@ -19,7 +19,7 @@ const list = (inner, more) => ({
   ...more,
 });
 
-async function play(step, world) {
+async function play(step, world, seed = '1') {
   const whole = {
     do: 'shape',
     name: 'x',
@@ -31,7 +31,7 @@ async function play(step, world) {
   };
   const scenario = { ...scenarioOfShapes([whole]), ...world };
   const options = { isStrict: false, keepsEvents: false, probes: false };
-  const { simulation, violations } = await runSchedule({ seed: '1', scenario }, options);
+  const { simulation, violations } = await runSchedule({ seed, scenario }, options);
   const { history = [] } = simulation ?? {};
   const marked = history
     .filter(({ kind }) => kind === 'marked')
@@ -118,6 +118,20 @@ test("[FIT1] a node's retry that reads other customers is judged like a retry of
   });
 });
 
+test.each(['call', 'id'])(
+  "[FIT1] a node's retry that sends nothing leaves its first try's request open, with the keys %s",
+  async (keys) => {
+    const inner = { ...PAY, readsAnew: true, hasRetry: true };
+    const runs = [{ ...run([], 0, keys), customers: [['ben'], []] }];
+    const step = {
+      shape: { kind: 'wait', isFirst: false, inner },
+      faults: [[1, 'lost answer']],
+      runs,
+    };
+    expect(await play(step)).toEqual({ violations: [], outcomes: ['marked'], charged: ['ben'] });
+  },
+);
+
 test('[FIT1] a round under another key is marked if its call has not heard that a repeat was done', async () => {
   const runs = [run(['ben'], 100), run(['ben'])];
   const step = { shape: { ...PAY, onFault: 'round' }, faults: [[2, 'lost answer']], runs };
@@ -187,4 +201,26 @@ describe("in a new attempt, an item with an eachKey finds an equal item's respon
     const played = await play({ ...step, ...IN_EDITION }, world);
     expect(played).toEqual({ violations: [], outcomes: ['succeeded'], charged: ['cy', 'cy'] });
   });
+});
+
+// The seed decides whether that machine is the controller, and whether it lives to tell the trace.
+test('[FIT1] a retry is marked also if its machine dies at its commit', async () => {
+  const aim = { moment: 'committed', count: 1, at: 'runner' };
+  const crash = {
+    id: 'crash',
+    kind: 'crash',
+    host: 'h1',
+    atMs: 0,
+    aim,
+    isSilent: true,
+    restartAfterMs: 100,
+  };
+  const machines = { count: 3, leaseMs: 4_000, hasServices: true, faults: [crash] };
+  const world = { machines, hasServices: undefined, sharesMachine: undefined };
+  const step = { shape: PAY, runs: [run(['ben'], 100, 'id'), run(['cy'], 0, 'id')] };
+  for (const seed of ['1', '2', '3', '4', '5', '6'])
+    expect(await play(step, world, seed)).toMatchObject({
+      violations: [],
+      outcomes: [FAILED, 'marked'],
+    });
 });

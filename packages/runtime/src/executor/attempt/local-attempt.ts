@@ -251,6 +251,8 @@ export class LocalAttempt {
   nestedUnderWay = 0;
   /** A call here has used `cloud.invoke`. */
   hasInvoked = false;
+  /** A call here has made a request with an idempotency key. */
+  hasKeyedRequests = false;
   /** Made at the first flush; see `FlushedWrites`. */
   flushed: Map<Key, Capsule> | undefined;
   /** Made at the first unsafe request or chunk whose call's commit is validated. */

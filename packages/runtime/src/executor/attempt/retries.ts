@@ -15,6 +15,7 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
+import { speaks } from '../../protocol/additions.ts';
 import { originOf } from './call-events.ts';
 import { type Abort, type CallEnd, failedCondition, STOPPED } from './call-end.ts';
 import type { CallTimer } from './call-timer.ts';
@@ -37,11 +38,16 @@ interface RetriesOptions {
   readonly executor: ExecutorId;
 }
 
+/** Calls `then` when the run's gateway knows of the call. */
+type TellNextTry = (local: LocalAttempt, call: CallId, then: () => void) => void;
+
 export class Retries {
   readonly #options: RetriesOptions;
+  readonly #tellNextTry: TellNextTry;
 
-  constructor(options: RetriesOptions) {
+  constructor(options: RetriesOptions, tellNextTry: TellNextTry) {
     this.#options = options;
+    this.#tellNextTry = tellNextTry;
   }
 
   /** `then` gets the end of the last call. It does not run if the attempt ends during a back-off. */
@@ -53,7 +59,7 @@ export class Retries {
     then: (end: CallEnd) => void,
   ): Abort {
     if (policy === undefined) return once(id, first, then);
-    const { timers, random } = this.#options.ports;
+    const { timers, random, clusterProtocol } = this.#options.ports;
     let abort: Abort | undefined;
     const call = (retry: number, before: Session): void => {
       let hasEnded = false;
@@ -81,10 +87,22 @@ export class Retries {
         timer.end('outside');
         timer.forgetStalls();
       };
-      const cancel = timers.after(delayMs, () => {
+      let isOver = false;
+      const begin = (): void => {
+        if (isOver) return;
+        isOver = true;
         end();
         call(retry, session);
+      };
+      const cancelTimer = timers.after(delayMs, () => {
+        if (local.hasKeyedRequests && speaks('next-try', clusterProtocol?.()))
+          this.#tellNextTry(local, retriedCallId(id, retry), begin);
+        else begin();
       });
+      const cancel = (): void => {
+        isOver = true;
+        cancelTimer();
+      };
       local.backOffs.add(cancel);
       abort = () => {
         abort = undefined;

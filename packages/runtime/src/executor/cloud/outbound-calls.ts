@@ -353,6 +353,7 @@ export class OutboundCalls {
     const { start } = call.local;
     call.hasSent = true;
     const { key, showsCallKey } = keyOfRequest(start, call, request);
+    call.local.hasKeyedRequests ||= key !== undefined;
     const warning = hasReadKey && key === undefined ? warningOfHiddenKey(start, call) : undefined;
     if (warning !== undefined) call.traceBudget?.log('warn', warning);
     return { key, items: sentItemsOf(start, call, { hasReadKey, showsCallKey }) };

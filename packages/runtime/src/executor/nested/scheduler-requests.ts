@@ -181,6 +181,12 @@ export class SchedulerRequests {
     return this.#send(call.local, { type: 'scheduler.outbound', ...fields, ask }, then);
   }
 
+  /** `then` runs once the judge knows that this try replaces the ones before, which it may never repeat. */
+  tellNextTry(local: LocalAttempt, call: CallId, then: () => void): void {
+    const ask = { type: 'next-try', call: call.name } as const;
+    this.#send(local, { type: 'scheduler.outbound', ...this.#fieldsOf(local, call), ask }, then);
+  }
+
   #ask(
     local: LocalAttempt,
     caller: CallId,

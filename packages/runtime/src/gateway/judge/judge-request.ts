@@ -31,6 +31,8 @@ export interface Earlier {
   readonly borrowerOf: (one: Known) => string | undefined;
   /** Whether an attempt has shown that the request's own call will make it again. */
   readonly isReserved: (one: Known) => boolean;
+  /** Whether it is open because a node's `retry` has replaced its call in this attempt. */
+  readonly isOfEarlierTry: (one: Known) => boolean;
   readonly isIncomplete: boolean;
 }
 
@@ -65,12 +67,17 @@ const responseFor = (request: KeyedRequest, one: Known): FetchOutcome | undefine
     ? undefined
     : one.response;
 
+/** A package draws a key for each try. After an error such a repeat leaves, or no `retry` could ever help. */
+const hasFailedItsTry = (one: Known, earlier: Earlier): boolean =>
+  !one.hasCallKey && one.outcome !== 'acted' && earlier.isOfEarlierTry(one);
+
 function asMoved(request: KeyedRequest, earlier: Earlier): Verdict | undefined {
   const open = earlier.withDigest.filter(
     (one) =>
       one !== earlier.own &&
       one.outcome !== 'refused' &&
       earlier.standingOf(one) === 'open' &&
+      !hasFailedItsTry(one, earlier) &&
       !earlier.isReserved(one),
   );
   const answered = open.filter((one) => responseFor(request, one) !== undefined);
@@ -119,7 +126,10 @@ function asNew(request: KeyedRequest, earlier: Earlier): Verdict {
   if (earlier.isIncomplete && request.hasCallKey && earlier.own === undefined)
     return { type: 'misfit', mismatch: { kind: 'unknown' } };
   const doubted = earlier.withDigest.findLast(
-    (one) => one !== earlier.own && isInDoubt(one) && earlier.standingOf(one) === 'repeated',
+    (one) =>
+      one !== earlier.own &&
+      isInDoubt(one) &&
+      (earlier.standingOf(one) === 'repeated' || hasFailedItsTry(one, earlier)),
   );
   return doubted ? { type: 'fits', mismatch: { kind: 'after-doubt', earlier: doubted } } : FITS;
 }

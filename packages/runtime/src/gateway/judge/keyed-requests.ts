@@ -162,6 +162,10 @@ export class KeyedRequests {
 
   /** @returns whether that is news */
   noteClaim({ of, how, ...claim }: RequestClaim): boolean {
+    if (how === 'next-try') {
+      this.noteCall(claim.attempt, claim.call);
+      return true;
+    }
     const entry = this.#entries.get(of);
     if (entry === undefined) return false;
     if (how === 'asked') {
@@ -212,6 +216,7 @@ export class KeyedRequests {
       withKey: this.#byKey.get(request.key) ?? [],
       standingOf: (one) => this.standingOf(one, attempt),
       borrowerOf: (one) => this.#borrowerOf(one, attempt),
+      isOfEarlierTry: (one) => this.#isOfEarlierTry(one, attempt),
       isIncomplete: this.#inherited.isIncomplete === true,
     };
   }
@@ -221,8 +226,7 @@ export class KeyedRequests {
     if (entry === undefined) return 'repeated';
     const claim = this.#claimOn(entry, attempt);
     if (claim !== undefined) return claim.how;
-    if (entry.committed === undefined || this.#isReplaced(entry, entry.call, attempt))
-      return 'open';
+    if (entry.committed === undefined || this.#isReplaced(entry.call, attempt)) return 'open';
     return entry.committed === 'lent' ? 'spent' : 'repeated';
   }
 
@@ -336,18 +340,19 @@ export class KeyedRequests {
 
   #claimOn(entry: Entry, attempt: string): Claim | undefined {
     return entry.claims.findLast(
-      (one) => one.attempt === attempt && !this.#isReplaced(entry, one.call, attempt),
+      (one) => one.attempt === attempt && !this.#isReplaced(one.call, attempt),
     );
   }
 
-  /**
-   * A package that draws its keys sends another with each try. That is no mismatch after an error, so such a
-   * request stays with the try that has made it.
-   */
-  #isReplaced({ hasCallKey, outcome }: Entry, call: string, attempt: string): boolean {
-    return (
-      (hasCallKey || outcome === 'acted') && this.#tries.get(attempt)?.hasReplaced(call) === true
-    );
+  #isReplaced(call: string, attempt: string): boolean {
+    return this.#tries.get(attempt)?.hasReplaced(call) === true;
+  }
+
+  /** Whether only a node's `retry` in this attempt has opened the request. */
+  #isOfEarlierTry({ id }: Known, attempt: string): boolean {
+    const entry = this.#entries.get(id);
+    if (entry === undefined || this.standingOf(entry, attempt) !== 'open') return false;
+    return entry.committed !== undefined || entry.claims.some((one) => one.attempt === attempt);
   }
 
   #add(kept: KeptRequest): Entry {

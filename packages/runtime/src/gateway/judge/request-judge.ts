@@ -190,6 +190,13 @@ export class RequestJudge {
       .filter((claim) => this.requests.noteClaim(claim));
   }
 
+  /** A try may make no keyed request, by which the judge would learn of it. */
+  onNextTry(call: string, attempt: number): RequestClaim {
+    const claim = { attempt: this.tagOf(attempt), of: '', call, how: 'next-try' } as const;
+    this.requests.noteClaim(claim);
+    return claim;
+  }
+
   stoppedIn(attempt: number): StoppedRequest | undefined {
     return this.#stopped?.attempt === attempt ? this.#stopped.request : undefined;
   }

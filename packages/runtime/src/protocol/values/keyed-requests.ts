@@ -61,8 +61,11 @@ export const requestClaim = z.object({
   of: z.string(),
   call: z.string(),
   retriedIn: z.string().optional(),
-  /** `asked`: the service was asked anew what had led up to the request. */
-  how: z.enum([...holding.options, 'asked']),
+  /**
+   * `asked`: the service was asked anew what had led up to the request. `next-try` names no request: `call` has
+   * begun, so those of its earlier tries are open.
+   */
+  how: z.enum([...holding.options, 'asked', 'next-try']),
   /** The `key` of the request that has got the response, if that is another key of a call, or with `lent`. */
   lentTo: z.string().optional(),
 });

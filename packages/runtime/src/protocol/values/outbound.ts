@@ -125,6 +125,11 @@ export const outboundAsk = z.discriminatedUnion('type', [
   z.object({ type: z.literal('shield') }),
   /** The call has made an unsafe request, and ends with this JSON text when `executor.noted` has answered. */
   z.object({ type: z.literal('returned'), value: z.string() }),
+  /**
+   * A `retry` begins the call of this name when `executor.noted` has answered. The attempt has made a keyed
+   * request. May arrive more than once.
+   */
+  z.object({ type: z.literal('next-try'), call: z.string() }),
   /** Answered when that caller has hung up. */
   z.object({ type: z.literal('hang-up') }),
   /** Ends the fetch with the same `request` number. It gets no answer. */
