@@ -8,6 +8,7 @@ const now = {
   ...{ nowMs: NOW, random: () => 1, handlerOf: () => undefined },
   ...{ isShielded: () => false, requestLogOf: () => undefined, noticeOf: () => undefined },
   ...{ hasRoom: () => true, isHeld: () => false, isOnHold: () => false },
+  keyedRequestsOf: () => undefined,
 };
 const machine = { id: 'm2', incarnation: 1, address: '' };
 const FAULT = { type: 'unavailable', detail: 'A worker died.' };
@@ -274,7 +275,7 @@ test('a failure is saved with its handler, and a cancelled segment passes on its
   const cancelled = step(STATES.running, CANCELLED, now).run;
   expect(step(cancelled, answered(CHECKPOINT), { ...now, handlerOf }).effects).toMatchObject([
     { type: 'handle' },
-    { type: 'end', checkpoint: CHECKPOINT.checkpoint },
+    { type: 'end', committed: CHECKPOINT },
   ]);
   for (const answer of [RESULT, { ...failed, invocation: 'other' }])
     step(STATES.running, answered(answer), { ...now, handlerOf });

@@ -1,6 +1,7 @@
 // What a clean sweep cannot show: that its schedules reach every feature, and that a seed means one history.
 import { expect, test } from 'vitest';
 import { parseScheduleText, scheduleText } from '../schedule/schedule-text.ts';
+import { drawShapeScenario } from '../workload/draw-shapes.ts';
 import { drawSweptScenario } from '../workload/swept-scenario.ts';
 import { WIDE } from '../workload/workload-shapes.ts';
 import { drawScenario, workloadFunctions } from '../workload/workload.ts';
@@ -106,6 +107,18 @@ test('a seed of a single server with services means one history, also when it is
   expect(violations).toEqual([]);
   expect((await runSchedule(read, { isStrict: false })).simulation.hash).toBe(simulation.hash);
 });
+
+test.each([0, 2])(
+  'a seed of shapes means one history with %i machines, however it is played',
+  async (machines) => {
+    const schedule = { seed: '8', scenario: drawShapeScenario('8', 'causal', machines) };
+    const { simulation, violations } = await runSchedule(schedule);
+    const read = parseScheduleText(scheduleText(schedule), workloadFunctions);
+    expect(violations).toEqual([]);
+    const again = await runSchedule(read, { isStrict: false, keepsEvents: false });
+    expect(again.simulation.hash).toBe(simulation.hash);
+  },
+);
 
 // In seeds 74 and 1961 a cache is sent the very object that it has pinned.
 test('neither checking messages nor keeping events changes what happens', async () => {
