@@ -43,8 +43,8 @@ export const startedBy = (answer: RunAnswer): ReturnType<typeof runOf> =>
 
 /**
  * Retries the family of `rerun.invocation`, and resolves with the id of the retry. There is none for a first
- * run that was cancelled before it began, since no event tells what it was given, nor for one that the history
- * has forgotten.
+ * run that was cancelled before it began, since no event tells what it was given, nor for one that the
+ * history has forgotten.
  */
 export async function sendRetry(
   own: Services,

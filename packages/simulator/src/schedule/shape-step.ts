@@ -14,7 +14,7 @@ export type Shape = {
 } & (
   | {
       readonly kind: 'pay';
-      /** After a 5xx or without an answer it throws, sends the request again, or leaves it to a further round. */
+      /** After a 5xx or no answer it throws, sends the request again, or leaves it to a further round. */
       readonly onFault: 'throw' | 'again' | 'round';
     }
   | ({ readonly kind: 'callees'; readonly isParallel: boolean } & Split)
@@ -61,7 +61,7 @@ export interface Billing {
   readonly takesNumbers?: boolean | undefined;
   /** The service refuses one customer with 400, and the call mends the body under the same key. */
   readonly mends?: boolean | undefined;
-  /** A call first gets a token without any key, and after each charge sends a letter with the charge's key. */
+  /** A call first gets a token without any key, and after each charge sends a letter with its key. */
   readonly hasOtherServices?: boolean | undefined;
   readonly workMs: number;
 }

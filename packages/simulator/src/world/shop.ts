@@ -25,7 +25,7 @@ export interface RequestBody {
   readonly key?: string | undefined;
 }
 
-/** What the request asks for, whatever its key. */
+/** The request's URL and body, without its key. */
 export const itemOf = (url: string, body: RequestBody): string =>
   `${url} ${JSON.stringify({ ...body, key: undefined })}`;
 

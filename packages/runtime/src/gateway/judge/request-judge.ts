@@ -165,7 +165,7 @@ export class RequestJudge {
     return this.#terms.onMismatch === 'stop' && hasCallKey ? `=${key}` : path;
   }
 
-  /** For a call that repeats its own request, which had this ordinal. A key that it has drawn does not matter. */
+  /** For a call that repeats its own request, which had this ordinal. A drawn key does not matter. */
   ruleOnReplay(
     ordinal: number,
     by: Pick<KeyedRequest, 'call' | 'retriedIn'> &
