@@ -3,7 +3,6 @@
  * lasted, and what lists, `fetch` and a limited space gave.
  */
 import type { Failure, InvocationId, Key } from '@stormglass/core';
-import type { Served } from '../world/shop.ts';
 
 /** A planned fault has begun. */
 export interface DisturbanceEntry {
@@ -126,14 +125,26 @@ interface BillEntry {
   readonly customer: string;
 }
 
+/** One request, as a service of the shop of this name has dealt with it. */
+export interface Served {
+  readonly name: string;
+  /** URL and body, without the key. */
+  readonly item: string;
+  readonly idempotencyKey: string | undefined;
+  /** Absent if the caller gets no answer. */
+  readonly status: number | undefined;
+  /** Numbers the act that the key stands for. */
+  readonly receipt?: number | undefined;
+  readonly hasActed?: true | undefined;
+}
+
 /** A request of the call at `path` has arrived at a service of a shop. */
-export interface ChargeEntry extends Omit<Served, 'key'> {
+export interface ChargeEntry extends Served {
   readonly kind: 'charge';
   readonly atUs: number;
   /** With its segment. */
   readonly run: InvocationId;
   readonly path: string;
-  readonly idempotencyKey: string | undefined;
 }
 
 export type SentEntry = OutboundEntry | PaymentEntry | ParcelEntry | BillEntry | ChargeEntry;

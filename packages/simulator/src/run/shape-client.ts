@@ -5,13 +5,8 @@
 import { hasRunFailed } from '@stormglass/control';
 import { type InvocationId, type Result, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
-import {
-  planOfStep,
-  SHAPE_FUNCTIONS,
-  type ShapeRun,
-  type ShapeStep,
-} from '../schedule/shape-step.ts';
-import { openShop } from '../world/shop.ts';
+import { planOfStep, SHAPE_FUNCTIONS, type ShapeStep } from '../schedule/shape-step.ts';
+import { openShop, type ShapeRun } from '../world/shop.ts';
 import { type RunRequest, sendRequest, sendRetry, startedBy } from './run-requests.ts';
 import { type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
 

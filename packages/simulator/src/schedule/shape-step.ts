@@ -2,8 +2,8 @@
  * The step that bills customers through a drawn shape of callees, lists, rounds, branches and waits, as plain
  * data, and the DAGs of a shape. Its run fails and is retried while the customers change.
  */
-import type { ConsistencyLevel, DagEdge, DagNode, Key } from '@stormglass/core';
-import type { ScenarioDag } from './scenario.ts';
+import type { ConsistencyLevel, Dag, DagEdge, DagNode, Key } from '@stormglass/core';
+import type { ShopPlan } from '../world/shop.ts';
 
 /** Each shape gets some customers, and bills them itself or hands parts of them to its inner shapes. */
 export type Shape = {
@@ -30,55 +30,24 @@ interface Split {
   readonly inner: Shape;
 }
 
-/**
- * - `call`: `cloud.invocation.key` in a header, with a count behind it for further requests of the call.
- * - `call in body`: the same, in the body.
- * - `call and id`: that key with the customer's id behind it.
- * - `id`: the customer's id alone.
- * - `drawn`: a new key in each call, as a payment package draws it.
- */
-export type KeyManner = 'call' | 'call in body' | 'call and id' | 'id' | 'drawn';
-
-/** A `429` and a `503` come before the service has acted, and a `500` after it. */
-export type ServiceFault = 'lost request' | 'lost answer' | '429' | '500' | '503';
-
-export interface ShapeRun {
-  /** The customers as its first try finds them, and as each further one does. The last list stays. */
-  readonly customers: readonly (readonly string[])[];
-  readonly keys: KeyManner;
-  /** The n-th call that ends after the run's first payment throws, or else its last node. 0 for success. */
-  readonly failsAt: number;
-  /** A person has checked the service's records, and retries with `"onMismatch": "send"`. */
-  readonly sends?: boolean | undefined;
-  readonly cancelsAfterMs?: number | undefined;
-}
-
 /** The settings that the functions of a step need. */
-export interface Billing {
+interface Billing {
   /** Unique in the scenario, and the name of its DAG. */
   readonly name: string;
   /** Each charge has an invoice number from `cloud.update`. */
   readonly takesNumbers?: boolean | undefined;
-  /** The service refuses one customer with 400, and the call mends the body under the same key. */
-  readonly mends?: boolean | undefined;
   /** A call first gets a token without any key, and after each charge sends a letter with its key. */
   readonly hasOtherServices?: boolean | undefined;
   readonly workMs: number;
 }
 
-export interface ShapeStep extends Billing {
+export interface ShapeStep extends Billing, ShopPlan {
   readonly do: 'shape';
   readonly level: ConsistencyLevel;
   readonly edition?: number | undefined;
   readonly shape: Shape;
   /** The run's DAG has the shape as one node, or has its nodes. Or the run is the function of `callees`. */
   readonly top: 'node' | 'nodes' | 'function';
-  /** A known key with another body gets 422, in place of the first response. */
-  readonly isServiceStrict?: boolean | undefined;
-  /** By the number of the charge that arrives, from 1. */
-  readonly faults: readonly (readonly [arrival: number, fault: ServiceFault])[];
-  /** The first run and its retries. */
-  readonly runs: readonly ShapeRun[];
 }
 
 /** The argument `plan` of every function. */
@@ -133,8 +102,8 @@ export const innerPlansOf = ({ billing, place, shape }: Plan): readonly Plan[] =
   innersOf(shape).map((inner, at) => ({ billing, place: `${place}-${at}`, shape: inner }));
 
 export function planOfStep(step: ShapeStep): Plan {
-  const { name, takesNumbers, mends, hasOtherServices, workMs, shape } = step;
-  const billing = { name, takesNumbers, mends, hasOtherServices, workMs };
+  const { name, takesNumbers, hasOtherServices, workMs, shape } = step;
+  const billing = { name, takesNumbers, hasOtherServices, workMs };
   return { billing, place: `${name}-0`, shape };
 }
 
@@ -143,6 +112,8 @@ export function functionOf({ shape }: Plan): string | undefined {
   if (shape.kind === 'callees') return SHAPE_FUNCTIONS.callees;
   return shape.kind === 'pay' && shape.onFault !== 'round' ? SHAPE_FUNCTIONS.pay : undefined;
 }
+
+type ShapeDag = Pick<Dag, 'name' | 'nodes' | 'edges' | 'edition'>;
 
 const PAUSE_MS = 20;
 
@@ -164,7 +135,7 @@ function nodeOf(id: string, plan: Plan): DagNode {
 const handOver = (from: string, to: string): DagEdge => ({ from, to, parameter: 'part' });
 
 /** The shape's own DAG first, if it has one. Each takes its customers at the port `part`. */
-function ownDagsOf(plan: Plan): readonly ScenarioDag[] {
+function ownDagsOf(plan: Plan): readonly ShapeDag[] {
   const { place: name, shape } = plan;
   const inners = innerPlansOf(plan).map((inner, at) => nodeOf(`inner${at}`, inner));
   const repeat = { while: 'result.hasMore', into: 'previous' };
@@ -222,13 +193,13 @@ function ownDagsOf(plan: Plan): readonly ScenarioDag[] {
   }
 }
 
-const dagsOf = (plan: Plan): readonly ScenarioDag[] => [
+const dagsOf = (plan: Plan): readonly ShapeDag[] => [
   ...innerPlansOf(plan).flatMap(dagsOf),
   ...ownDagsOf(plan).toReversed(),
 ];
 
 /** Inner DAGs come before those that name them. */
-export function shapeDagsOf(step: ShapeStep): readonly ScenarioDag[] {
+export function shapeDagsOf(step: ShapeStep): readonly ShapeDag[] {
   const { name, edition, top } = step;
   const plan = planOfStep(step);
   if (top === 'function') return dagsOf(plan);

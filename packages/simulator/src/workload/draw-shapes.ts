@@ -6,17 +6,10 @@ import type { Random } from '@stormglass/runtime';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import type { PlannedFault } from '../schedule/planned-fault.ts';
 import { CALM_SCENARIO, type Scenario, SERVER_MACHINE } from '../schedule/scenario.ts';
-import {
-  allShapesIn,
-  type KeyManner,
-  type ServiceFault,
-  type Shape,
-  shapeDagsOf,
-  type ShapeRun,
-  type ShapeStep,
-} from '../schedule/shape-step.ts';
+import { allShapesIn, type Shape, shapeDagsOf, type ShapeStep } from '../schedule/shape-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
+import type { KeyManner, ServiceFault, ShapeRun } from '../world/shop.ts';
 import { drawAimedFaults } from './draw-machine-faults.ts';
 import { drawCrashes } from './draw-server-faults.ts';
 import { shapeFunctions } from './shape-functions.ts';

@@ -10,7 +10,6 @@ import {
   innerPlansOf,
   innersOf,
   invoiceKeyOf,
-  type KeyManner,
   type Plan,
   SHAPE_FUNCTIONS,
 } from '../schedule/shape-step.ts';
@@ -26,7 +25,14 @@ import {
   update,
   work,
 } from '../world/script.ts';
-import { itemOf, type RequestBody, type Shop, SHOP_URLS, shopOf } from '../world/shop.ts';
+import {
+  itemOf,
+  type KeyManner,
+  type RequestBody,
+  type Shop,
+  SHOP_URLS,
+  shopOf,
+} from '../world/shop.ts';
 
 /** Some customers in a row, with their positions in the list of all. */
 interface Part {

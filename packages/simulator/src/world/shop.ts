@@ -4,9 +4,44 @@
  */
 import { must } from '@stormglass/core';
 import type { FetchRequest } from '@stormglass/runtime';
-import type { ShapeRun, ShapeStep } from '../schedule/shape-step.ts';
+import type { Served } from '../history/service-entries.ts';
 import type { EventQueue } from './event-queue.ts';
 import { KEY_HEADER } from './payments.ts';
+
+/**
+ * - `call`: `cloud.invocation.key` in a header, with a count behind it for further requests of the call.
+ * - `call in body`: the same, in the body.
+ * - `call and id`: that key with the customer's id behind it.
+ * - `id`: the customer's id alone.
+ * - `drawn`: a new key in each call, as a payment package draws it.
+ */
+export type KeyManner = 'call' | 'call in body' | 'call and id' | 'id' | 'drawn';
+
+/** A `429` and a `503` come before the service has acted, and a `500` after it. */
+export type ServiceFault = 'lost request' | 'lost answer' | '429' | '500' | '503';
+
+export interface ShapeRun {
+  /** The customers as its first try finds them, and as each further one does. The last list stays. */
+  readonly customers: readonly (readonly string[])[];
+  readonly keys: KeyManner;
+  /** The n-th call that ends after the run's first payment throws, or else its last node. 0 for success. */
+  readonly failsAt: number;
+  /** A person has checked the service's records, and retries with `"onMismatch": "send"`. */
+  readonly sends?: boolean | undefined;
+  readonly cancelsAfterMs?: number | undefined;
+}
+
+export interface ShopPlan {
+  readonly name: string;
+  /** The service refuses one customer with 400, and the call mends the body under the same key. */
+  readonly mends?: boolean | undefined;
+  /** A known key with another body gets 422, in place of the first response. */
+  readonly isServiceStrict?: boolean | undefined;
+  /** By the number of the charge that arrives, from 1. */
+  readonly faults: readonly (readonly [arrival: number, fault: ServiceFault])[];
+  /** The first run and its retries. */
+  readonly runs: readonly ShapeRun[];
+}
 
 /** Each is followed by the name of a step. */
 export const SHOP_URLS = {
@@ -29,20 +64,8 @@ export interface RequestBody {
 export const itemOf = (url: string, body: RequestBody): string =>
   `${url} ${JSON.stringify({ ...body, key: undefined })}`;
 
-/** A service's side of one request. */
-export interface Served {
-  readonly name: string;
-  readonly item: string;
-  readonly key: string | undefined;
-  /** Absent if the caller gets no answer. */
-  readonly status: number | undefined;
-  /** Numbers the act that the key stands for. */
-  readonly receipt?: number | undefined;
-  readonly hasActed?: true | undefined;
-}
-
 export class Shop {
-  readonly #step: ShapeStep;
+  readonly #step: ShopPlan;
   /** By URL and key. */
   readonly #acts = new Map<string, { readonly item: string; readonly receipt: number }>();
   /** The calls that have read the present list of customers. */
@@ -54,7 +77,7 @@ export class Shop {
   #charges = 0;
   #keysDrawn = 0;
 
-  constructor(step: ShapeStep) {
+  constructor(step: ShopPlan) {
     this.#step = step;
     this.#run = must(step.runs[0], 'A step has a run');
   }
@@ -97,7 +120,7 @@ export class Shop {
     const { name, faults, mends = false, isServiceStrict = false } = this.#step;
     const body: RequestBody = JSON.parse(text);
     const key = new Map(headers).get(KEY_HEADER) ?? body.key;
-    const request = { name, item: itemOf(url, body), key };
+    const request = { name, item: itemOf(url, body), idempotencyKey: key };
     if (key === undefined) return { ...request, status: 200 };
     const isCharge = url.startsWith(SHOP_URLS.charges);
     this.#charges += Number(isCharge);
@@ -119,7 +142,7 @@ export class Shop {
 /** By simulated world, since all its machines reach the same shops. */
 const shops = new WeakMap<EventQueue, Map<string, Shop>>();
 
-export function openShop(world: EventQueue, step: ShapeStep): Shop {
+export function openShop(world: EventQueue, step: ShopPlan): Shop {
   const shop = new Shop(step);
   shops.set(world, (shops.get(world) ?? new Map<string, Shop>()).set(step.name, shop));
   return shop;

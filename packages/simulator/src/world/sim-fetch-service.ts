@@ -36,8 +36,7 @@ export function simFetchService(
       let body = `response ${count} at ${atUs}`;
       const served = askShop(queue, request);
       if (served !== undefined) {
-        const { key: idempotencyKey, ...rest } = served;
-        record({ kind: 'charge', atUs, run, path, idempotencyKey, ...rest });
+        record({ kind: 'charge', atUs, run, path, ...served });
         body = String(served.receipt ?? '');
       } else if (url.startsWith(CARRIER_URL)) {
         body = askCarrier(queue, request);
