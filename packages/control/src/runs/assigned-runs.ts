@@ -152,6 +152,8 @@ export class AssignedRuns {
     // This machine's scheduler has told the trace of a try that it has ended so. No record has its mark.
     const ended = this.#ended.get(id);
     const isTold = ended?.key === identity.key && !isPlatformFault(ended.failure);
-    return isTold ? { ...found.answer, repeatedRequest: ended.repeatedRequest } : { ...found.answer, isRecalled: true };
+    return isTold
+      ? { ...found.answer, repeatedRequest: ended.repeatedRequest }
+      : { ...found.answer, isRecalled: true };
   }
 }

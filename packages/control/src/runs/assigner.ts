@@ -6,7 +6,6 @@
  */
 import { type InvocationId, type MachineId, must } from '@stormglass/core';
 import {
-  type InvocationAnswer,
   type InvocationRequest,
   INVOCATIONS_MAX,
   type MachinePeer,
@@ -14,7 +13,12 @@ import {
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
-import { ASSIGN, type AssignedAnswer, CANCEL_ASSIGNED, LIST_ASSIGNED } from '../protocol/run-topics.ts';
+import {
+  ASSIGN,
+  type AssignedAnswer,
+  CANCEL_ASSIGNED,
+  LIST_ASSIGNED,
+} from '../protocol/run-topics.ts';
 import { ANSWER_LOST } from './invocation-record.ts';
 import type { Segment } from './run.ts';
 

@@ -83,3 +83,10 @@ test('[FIT3] a run over unchanged data is not stopped, and marked only after a c
   const crash = { kind: 'crash', machine: 'control' };
   expect(kindsIn([crash, ...RETRIED, marked('retry')], [], same)).toEqual([]);
 });
+
+test('[FIT4] a green run with the mark is in To do', () => {
+  const history = [...RETRIED, marked('retry')];
+  const found = { kind: 'looked-up', name, run: 'retry', status: 'succeeded' };
+  expect(kindsIn([...history, { ...found, needsPerson: true }], [])).toEqual([]);
+  expect(kindsIn([...history, found], [])).toEqual(['unseen-mark']);
+});

@@ -28,6 +28,8 @@ interface Family {
   readonly runs: readonly { id: InvocationId; outcome: string; isMarked: boolean }[];
   readonly arrived: readonly ChargeEntry[];
   readonly committed: readonly CommittedRequest[];
+  /** Its last run has succeeded, and is not in *To do* at rest. */
+  readonly isSettled: boolean;
   /** A server has died, or a machine has met a fault, so the outcome of a request may be unknown. */
   readonly wasInterrupted: boolean;
 }
@@ -90,6 +92,11 @@ function* stopsMisfits({ step, runs, arrived }: Family): Iterable<Wrong> {
     if (status === 422 || (act !== undefined && act.item !== item))
       yield ['misfit-sent', `has sent ${item} under the key of another request`];
   }
+}
+
+function* reachesPerson({ runs, isSettled }: Family): Iterable<Wrong> {
+  if (isSettled && runs.at(-1)?.isMarked === true)
+    yield ['unseen-mark', 'is marked, and not in To do'];
 }
 
 const isParallel = (shape: Shape): boolean =>
@@ -164,6 +171,9 @@ export function checkShapes(
     const family: Family = {
       step,
       wasInterrupted,
+      isSettled: history.some(
+        (one) => one.kind === 'looked-up' && one.name === name && one.needsPerson !== true,
+      ),
       runs: history
         .filter((entry) => entry.kind === 'billed')
         .filter((entry) => entry.name === name)
@@ -176,7 +186,9 @@ export function checkShapes(
       ),
     };
     noteCases(family, meet);
-    const wrong = [...ledger(family), ...stopsMisfits(family), ...leavesOrdinaryRuns(family)];
+    const wrong = [ledger, stopsMisfits, reachesPerson, leavesOrdinaryRuns].flatMap((rule) => [
+      ...rule(family),
+    ]);
     return wrong.map(([kind, what]) => ({
       kind,
       sentence: `${name} ${what}: ${describeShape(step.shape)}`,

@@ -18,6 +18,11 @@ const withKeys =
     return ask.key ? { ...message, ask: { ...ask, key: change(ask.key, invocation) } } : message;
   };
 
+const withoutTries: Change = (message) =>
+  message.type === 'outbound' && message.ask.type === 'next-try'
+    ? { ...message, ask: { ...message.ask, call: '' } }
+    : withKeys((key) => ({ ...key, call: pathOfCallName(key.call) }))(message);
+
 const withoutEarlier =
   (isHit: (segment: number) => boolean): Change =>
   (message) =>
@@ -49,12 +54,7 @@ export const judgeDefects: readonly Defect[] = [
     'a checkpoint forgets the requests that are open',
     withoutEarlier((segment) => segment > 1),
   ),
-  defect(
-    'unjudged-try',
-    'FIT1',
-    "a node's retry passes for its first try",
-    withKeys((key) => ({ ...key, call: pathOfCallName(key.call) })),
-  ),
+  defect('unjudged-try', 'FIT1', "a node's retry passes for its first try", withoutTries),
   defect('unmarked-misfit', 'FIT1', 'a run whose requests do not fit gets no mark', (message) =>
     message.type === 'scheduler.outbound-ended' ? { ...message, findings: [] } : message,
   ),

@@ -83,6 +83,8 @@ export interface LookedUpEntry {
   readonly waits?:
     | readonly (readonly [path: string, question: unknown, untilMs: number])[]
     | undefined;
+  /** It has succeeded, and is in *To do*. */
+  readonly needsPerson?: boolean | undefined;
   /** All faults have healed, and the run has had the time to end. */
   readonly isLast: boolean;
 }

@@ -97,13 +97,18 @@ export class ServiceLine {
     const found = await this.read(async ({ runs }) => {
       // The controller may be gone by the time its answer is here.
       const history = hosts.controller?.services?.history;
-      const { status, output, waits } = (await runs.find(run)) ?? {};
+      const { status, output, waits, concerns } = (await runs.find(run)) ?? {};
       if (status === undefined && history?.hasForgotten(run) === true) return undefined;
       const open = waits?.map(
         ({ node, question, until }) => [node, question, parseTime(until)] as const,
       );
       const text = output?.join('');
-      return { status, output: status === 'failed' && text ? inOneOrder(text) : text, waits: open };
+      return {
+        status,
+        output: status === 'failed' && text ? inOneOrder(text) : text,
+        waits: open,
+        ...(concerns && { needsPerson: true }),
+      };
     });
     if (found) record({ kind: 'looked-up', atUs: queue.nowUs, name, run, ...found, isLast });
   }

@@ -66,6 +66,7 @@ export async function billShape(
       await line.cancel({ client, name }, id, run.cancelsAfterMs);
     const { ended, outcome } = await line.endOf(id);
     record({ kind: 'billed', atUs: queue.nowUs, name, run: id, outcome });
+    if (outcome === 'succeeded') line.accepted.set(id, name);
     if (ended === undefined || !hasRunFailed(ended)) return;
     if (outcome === 'retry-does-not-fit' && index >= runs.length - 1) return;
     failed = id;
