@@ -142,6 +142,32 @@ test('[FIT1] a round under another key is marked if its call has not heard that 
   });
 });
 
+test('[FIT1] such a round is marked also if it passes for an equal item that is yet to come', async () => {
+  const shape = list({ ...PAY, onFault: 'round' }, { concurrency: 1 });
+  const step = { shape, faults: [[3, '503']], runs: [run(['cy', 'cy'], 100), run(['cy', 'cy'])] };
+  expect(await play(step)).toEqual({
+    violations: [],
+    outcomes: [FAILED, 'marked'],
+    charged: ['cy', 'cy', 'cy'],
+  });
+});
+
+test("[FIT2] a request that waits for the judge does not leave once its node's retry has begun", async () => {
+  // In the retry, the request for ann waits while its neighbour fails. The next try finds ben again.
+  const shape = { ...callees(PAY, true), readsAnew: true, hasRetry: true };
+  const customers = [
+    ['ann', 'cy'],
+    ['ben', 'cy'],
+  ];
+  const runs = [run(['ben', 'cy'], 100), { ...run([]), customers }];
+  const step = { shape, runs, faults: [[3, '503']], ...IN_EDITION };
+  expect(await play(step)).toEqual({
+    violations: [],
+    outcomes: [FAILED, 'succeeded'],
+    charged: ['ben', 'cy'],
+  });
+});
+
 test("[FIT3] a node's retry around checkpoints knows the equal requests that those have committed", async () => {
   const step = {
     shape: { ...ROUNDS, hasRetry: true },

@@ -48,6 +48,8 @@ interface Part {
 interface Round extends Part {
   readonly place: string;
   readonly hasMore: boolean;
+  /** For a payment: how many of the customers have paid. */
+  readonly paid?: number | undefined;
 }
 
 const ALL = { id: 'all', customers: [], from: 0, to: null };
@@ -137,7 +139,9 @@ class Sender {
     if (this.#keys === 'id') return customer;
     if (this.#keys === 'drawn') return yield* inShop(this.#plan, (shop) => shop.drawKey());
     const key = yield* callKey();
-    if (this.#keys === 'call and id') return `${key}-${customer}`;
+    // Two numbered invoices of one customer are two things, whose keys the program has to tell apart.
+    const line = this.#plan.billing.takesNumbers === true ? `-${index}` : '';
+    if (this.#keys === 'call and id') return `${key}-${customer}${line}`;
     return index === 0 ? key : `${key}-${index}`;
   }
 
@@ -173,13 +177,14 @@ class Sender {
 
 function* pay(plan: Plan, given: Part, previous: Round | undefined): ScriptRun<Round> {
   const { billing, place, shape } = plan;
-  const part = previous?.place === place ? previous : yield* ownPart(plan, given);
+  const last = previous?.place === place ? previous : undefined;
+  const part = last ?? (yield* ownPart(plan, given));
   const sender = new Sender(plan, yield* inShop(plan, ({ run }) => run.keys));
   if (billing.hasOtherServices === true) yield* sender.getToken();
   for (const [index, customer] of part.customers.entries()) {
-    if (yield* sender.bill(customer, index)) continue;
+    if (index < (last?.paid ?? 0) || (yield* sender.bill(customer, index))) continue;
     if (shape.kind !== 'pay' || shape.onFault !== 'round') throw new Error('The charge is open.');
-    return { ...part, customers: part.customers.slice(index), place, hasMore: true };
+    return { ...part, paid: index, place, hasMore: true };
   }
   yield* end(plan, true);
   return { ...part, place, hasMore: false };

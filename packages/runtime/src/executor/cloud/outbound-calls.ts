@@ -306,8 +306,11 @@ export class OutboundCalls {
   /** The server goes on with the call's requests, since the next attempt may wait for them. */
   forget(call: Call): void {
     if (this.#fetches.size + this.#asks.size === 0) return;
-    for (const { number } of this.#fetches.get(call)?.sent.values() ?? [])
-      this.#requests.cancel(number);
+    for (const fetch of this.#fetches.get(call)?.sent.values() ?? []) {
+      // It would leave as soon as the call's next try has repeated the request that it collides with.
+      if (fetch.isKeptBack === true) this.#withdraw(call, fetch);
+      this.#requests.cancel(fetch.number);
+    }
     for (const number of this.#asks.get(call) ?? []) this.#requests.cancel(number);
     this.#fetches.delete(call);
     this.#asks.delete(call);

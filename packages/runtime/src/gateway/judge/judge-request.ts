@@ -49,6 +49,8 @@ export type Verdict =
       readonly type: 'misfit';
       readonly mismatch: Mismatch;
       readonly response?: FetchOutcome | undefined;
+      /** It counts in place of `mismatch` if the request leaves, since a later one may clear that. */
+      readonly doubt?: Mismatch | undefined;
     }
   /** Another call of this attempt has taken the response to this very request, so they are two things. */
   | { readonly type: 'taken'; readonly earlier: Known };
@@ -71,6 +73,16 @@ const responseFor = (request: KeyedRequest, one: Known): FetchOutcome | undefine
 const hasFailedItsTry = (one: Known, earlier: Earlier): boolean =>
   !one.hasCallKey && one.outcome !== 'acted' && earlier.isOfEarlierTry(one);
 
+function doubtAbout(earlier: Earlier): Mismatch | undefined {
+  const doubted = earlier.withDigest.findLast(
+    (one) =>
+      one !== earlier.own &&
+      isInDoubt(one) &&
+      (earlier.standingOf(one) === 'repeated' || hasFailedItsTry(one, earlier)),
+  );
+  return doubted && { kind: 'after-doubt', earlier: doubted };
+}
+
 function asMoved(request: KeyedRequest, earlier: Earlier): Verdict | undefined {
   const open = earlier.withDigest.filter(
     (one) =>
@@ -91,7 +103,8 @@ function asMoved(request: KeyedRequest, earlier: Earlier): Verdict | undefined {
     open[0];
   if (one === undefined) return undefined;
   const mismatch = { kind: 'moved', earlier: one } as const;
-  return { type: 'misfit', mismatch, response: responseFor(request, one) };
+  const doubt = doubtAbout(earlier);
+  return { type: 'misfit', mismatch, response: responseFor(request, one), doubt };
 }
 
 /**
@@ -125,17 +138,14 @@ function asRepeat(request: KeyedRequest, own: Known, earlier: Earlier): Verdict 
 function asNew(request: KeyedRequest, earlier: Earlier): Verdict {
   if (earlier.isIncomplete && request.hasCallKey && earlier.own === undefined)
     return { type: 'misfit', mismatch: { kind: 'unknown' } };
-  const doubted = earlier.withDigest.findLast(
-    (one) =>
-      one !== earlier.own &&
-      isInDoubt(one) &&
-      (earlier.standingOf(one) === 'repeated' || hasFailedItsTry(one, earlier)),
-  );
-  return doubted ? { type: 'fits', mismatch: { kind: 'after-doubt', earlier: doubted } } : FITS;
+  return { type: 'fits', mismatch: doubtAbout(earlier) };
 }
 
+/** The verdict for a request that leaves whether or not it fits. */
 const leavesAnyway = (verdict: Verdict): Verdict =>
-  verdict.type === 'misfit' ? { type: 'fits', mismatch: verdict.mismatch } : verdict;
+  verdict.type === 'misfit'
+    ? { type: 'fits', mismatch: verdict.doubt ?? verdict.mismatch }
+    : verdict;
 
 function asMendedAgain(request: KeyedRequest, own: Known, earlier: Earlier): Verdict {
   const others = earlier.withKey.filter((one) => one !== own);

@@ -138,7 +138,8 @@ export class RequestJudge {
     const verdict = this.#verdictOf(request, attempt);
     if (verdict.type === 'taken') return this.#restartFor(verdict.earlier);
     if (verdict.type === 'fits' || this.#terms.onMismatch === 'send') {
-      const { kind, earlier } = verdict.mismatch ?? {};
+      const doubt = verdict.type === 'misfit' ? verdict.doubt : undefined;
+      const { kind, earlier } = doubt ?? verdict.mismatch ?? {};
       const sent = { ...request, mismatch: kind && { kind, of: earlier?.id } };
       return { type: 'send', keyed: { attempt: this.tagOf(attempt), request: sent } };
     }
