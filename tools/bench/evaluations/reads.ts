@@ -63,6 +63,23 @@ async function enter(
 const pointsOf = (lines: Lines, name: string): Points | undefined =>
   lines.find((line) => line.name === name)?.points;
 
+/**
+ * The fewest reads from which Stormglass stays faster than the rival, interpolated between two measured
+ * numbers. `undefined` if it is not faster at the most reads.
+ */
+export function crossingOf(lines: Lines, rival: string): number | undefined {
+  const other = pointsOf(lines, rival) ?? [];
+  const leads = (pointsOf(lines, OWN) ?? []).map(({ x, y }, at) => ({
+    reads: x,
+    ms: Number(other[at]?.y) - y,
+  }));
+  const last = leads.findLastIndex(({ ms }) => !(ms > 0));
+  const [behind, ahead] = [leads[last], leads[last + 1]];
+  if (behind === undefined || ahead === undefined) return ahead?.reads;
+  const share = behind.ms / (behind.ms - ahead.ms);
+  return Math.floor(behind.reads + share * (ahead.reads - behind.reads)) + 1;
+}
+
 function tableOf(lines: Lines): Table {
   const own = pointsOf(lines, OWN) ?? [];
   const ratios = lines

@@ -3,6 +3,7 @@ import { compositionTable } from './composition.ts';
 import { elasticityTable } from './elasticity.ts';
 import { localityTables } from './locality.ts';
 import { judge, overloadTables } from './overload.ts';
+import { crossingOf } from './reads.ts';
 import { throughputTable } from './throughput.ts';
 import { checkReceipt, workflowsTables } from './workflows.ts';
 
@@ -35,6 +36,21 @@ test('composition names its losses, and compares only those of the same durabili
     ['Stormglass, Python', '3', 'Dask', '12', '0.25'],
     ['Stormglass, two puts', '2', '–', '–', '–'],
   ]);
+});
+
+const curvesOf = (times: Record<string, number[]>) =>
+  Object.entries(times).map(([name, ms]) => ({
+    name,
+    points: [1, 10, 100].map((x, at) => ({ x, y: ms[at] })),
+  }));
+
+test.each([
+  ['between two measured numbers', [0.5, 2.5, 20], 6],
+  ['at the first read', [2, 3, 4], 1],
+  ['after the last loss, whatever came before', [2, 1, 4], 56],
+  ['nowhere, if the most reads lose', [2, 3, 1], undefined],
+])('the curves of dependent reads cross %s', (_, rival, crossing) => {
+  expect(crossingOf(curvesOf({ Stormglass: [1, 2, 3], rival }), 'rival')).toBe(crossing);
 });
 
 test('locality compares with both Redises, where they were measured', () => {
