@@ -34,9 +34,12 @@ export async function invoke({ server, operands: [name = '', json = '{}'], optio
   });
   /** @type {{ invocation: string, attempts?: number, result?: unknown, results?: unknown }} */
   const { invocation, attempts, result, results } = JSON.parse(text);
-  if (!options.async) await remarkWarnings(server, invocation);
-  if (options.json) return print(text);
-  if (attempts !== undefined && !options.async) return printValue(results ?? result);
-  await print(invocation);
-  if (!options.async) await remark('The run is suspended. `stormglass resume` ends a wait.');
+  const hasEnded = attempts !== undefined && !options.async;
+  if (options.json) await print(text);
+  else if (hasEnded) await printValue(results ?? result);
+  else await print(invocation);
+  if (options.async) return;
+  await remarkWarnings(server, invocation);
+  if (!hasEnded && !options.json)
+    await remark('The run is suspended. `stormglass resume` ends a wait.');
 }
