@@ -57,6 +57,8 @@ function environmentOf(
     CLUSTER_PORT: '0',
     CLUSTER_ADDRESS: undefined,
     ENDPOINTS_PORT: '0',
+    // A machine's own port is gone with its next start, and a link must outlast that.
+    ...(config.port !== 0 && { STUDIO_URL: config.studioUrl }),
     STORMGLASS_LOCAL_CLUSTER: 'yes',
   };
 }
