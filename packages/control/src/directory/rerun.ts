@@ -163,7 +163,9 @@ function keyedRequestsOf(
   { attempts }: RunRecord,
   events: readonly EventRecord[],
 ): string | undefined {
-  const end = events.findLast((event) => event.kind === 'invocation.finished');
+  const ends = events.filter((event) => event.kind === 'invocation.finished');
+  // A new controller may tell the end again, and lack what the scheduler has told.
+  const end = ends.findLast(({ keyedRequests }) => keyedRequests !== undefined) ?? ends.at(-1);
   if (end === undefined) return attempts > 0 ? UNKNOWN_KEYED_REQUESTS : undefined;
   const last = events.filter((one) => one.kind === 'fetch.finished' && one.segment === end.segment);
   return end.keyedRequests ?? (sendersIn(last).length > 0 ? UNKNOWN_KEYED_REQUESTS : undefined);

@@ -90,3 +90,16 @@ test('[FIT4] a green run with the mark is in To do', () => {
   expect(kindsIn([...history, { ...found, needsPerson: true }], [])).toEqual([]);
   expect(kindsIn([...history, found], [])).toEqual(['unseen-mark']);
 });
+
+test('[FIT4] a mark that a crash has kept out of To do excuses nothing', () => {
+  const found = { kind: 'looked-up', name, run: 'retry', status: 'succeeded' };
+  const history = [{ kind: 'crash', machine: 'control' }, ...RETRIED, marked('retry'), found];
+  expect(kindsIn(history, [])).toEqual([]);
+  expect(kindsIn([...history, BEN], [])).toEqual(['stray-charge']);
+});
+
+test("[FIT1] a request that a node's retry commits again behind a checkpoint is one", () => {
+  const [first, again] = [sent('retry', 'ben', 'a', 1), sent('retry~2', 'ben', 'b', 1)];
+  expect(kindsIn([...RETRIED, BEN], [first, { ...again, isRetried: true }])).toEqual([]);
+  expect(kindsIn([...RETRIED, BEN], [first, again])).toEqual(['wrong-charge']);
+});

@@ -49,7 +49,13 @@ function* ledger(family: Family): Iterable<Wrong> {
     arrived.filter(({ hasActed }) => hasActed === true),
     ({ item }) => item,
   );
-  const answered = committed.filter(({ receipt }) => receipt !== undefined);
+  // A node's `retry` around a checkpoint commits a request again, which is still one request.
+  const isRepeat = ({ isRetried, receipt, run }: CommittedRequest): boolean =>
+    isRetried === true &&
+    committed.some(
+      (other) => other.receipt === receipt && other.run !== run && other.isRetried !== true,
+    );
+  const answered = committed.filter((one) => one.receipt !== undefined && !isRepeat(one));
   const byItem = Map.groupBy(answered, ({ item }) => item);
   const serviceOf = (item: string): string => item.slice(0, item.indexOf(' '));
   // A program that commits two requests under one key of its own has asked the service to ignore one.
@@ -168,16 +174,20 @@ export function checkShapes(
     machines?.faults.some(({ kind }) => kind !== 'worker crash') === true;
   return steps.flatMap((step) => {
     const { name } = step;
+    const isSettled = history.some(
+      (one) => one.kind === 'looked-up' && one.name === name && one.needsPerson !== true,
+    );
+    // A mark that has gone with its server is none, so the ledger must be right without it.
+    const isMarked = (id: InvocationId, outcome: string): boolean =>
+      marked.has(id) && !(wasInterrupted && isSettled && outcome === 'succeeded');
     const family: Family = {
       step,
       wasInterrupted,
-      isSettled: history.some(
-        (one) => one.kind === 'looked-up' && one.name === name && one.needsPerson !== true,
-      ),
+      isSettled,
       runs: history
         .filter((entry) => entry.kind === 'billed')
         .filter((entry) => entry.name === name)
-        .map(({ run: id, outcome }) => ({ id, outcome, isMarked: marked.has(id) })),
+        .map(({ run: id, outcome }) => ({ id, outcome, isMarked: isMarked(id, outcome) })),
       arrived: history
         .filter((entry) => entry.kind === 'charge')
         .filter((one) => one.name === name),

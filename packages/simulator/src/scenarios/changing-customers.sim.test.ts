@@ -189,6 +189,13 @@ test('[FIT3] a request that was mended may leave again after its repeat was lost
   expect(await play(step)).toEqual({ violations: [], outcomes, charged: ['cy'] });
 });
 
+test("[FIT2] a node's next try has not mended a refused request by using its key", async () => {
+  const shape = { ...PAY, readsAnew: true, hasRetry: true };
+  const runs = [{ ...run([], 100), customers: [['ben'], ['ann']] }, run(['ben'])];
+  const played = await play({ shape, faults: [[1, '429']], runs, ...IN_EDITION });
+  expect(played).toEqual({ violations: [], outcomes: [FAILED, STOPPED], charged: ['ann'] });
+});
+
 test('[FIT2] a request that was refused stops if its key has gone to another since', async () => {
   const runs = [run(['ben'], 100), run(['ann'], 100), run(['ben'])];
   const step = { shape: PAY, faults: [[1, '429']], runs, ...IN_EDITION };

@@ -84,6 +84,8 @@ export interface CommittedRequest {
   /** URL and body, without the key. */
   readonly item: string;
   readonly key: string;
+  /** Its call lies in a further try of a node's `retry`. */
+  readonly isRetried?: boolean | undefined;
   /** Absent after a 5xx, or without an answer. */
   readonly receipt?: number | undefined;
 }

@@ -167,9 +167,15 @@ class Sender {
       reply.status === 'fetched' && reply.outcome.type === 'response' ? reply.outcome : undefined;
     const status = response?.status;
     if (key === undefined || (status !== 200 && !isOpen(status))) return status;
-    const { invocation: run } = yield* ownPlace();
+    const { invocation: run, name: call = '' } = yield* ownPlace();
     const receipt = status === 200 ? Number(response?.body) : undefined;
-    const sent: CommittedRequest = { run, item: itemOf(url, fields), key, receipt };
+    const sent: CommittedRequest = {
+      run,
+      item: itemOf(url, fields),
+      key,
+      receipt,
+      isRetried: call.includes('~'),
+    };
     yield* put(`${committedPrefixOf(name)}${yield* callId()}/${id}`, sent);
     return status;
   }

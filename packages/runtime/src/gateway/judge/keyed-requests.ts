@@ -183,10 +183,10 @@ export class KeyedRequests {
     return true;
   }
 
-  /** An attempt that has a refused request and another with its key has mended the first. */
+  /** A try that has a refused request and another with its key has mended the first. */
   #noteMended({ key }: Entry, attempt: string): void {
     const ofAttempt = (this.#byKey.get(key) ?? []).filter(({ claims }) =>
-      claims.some((one) => one.attempt === attempt),
+      claims.some((one) => one.attempt === attempt && !this.#isReplaced(one.call, attempt)),
     );
     for (const one of ofAttempt.length > 1 ? ofAttempt : [])
       if (one.outcome === 'refused') one.isMended = true;
