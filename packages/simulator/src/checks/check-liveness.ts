@@ -48,7 +48,7 @@ interface Faults {
   readonly recoveryUs: number;
 }
 
-export function faultsIn(history: SimHistory, scenario: Scenario): Faults {
+function faultsIn(history: SimHistory, scenario: Scenario): Faults {
   const isLossy = (scenario.network.lossShare ?? 0) > 0;
   return {
     spans: [

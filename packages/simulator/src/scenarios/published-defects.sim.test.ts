@@ -3,6 +3,7 @@ import { type ConsistencyLevel, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
 import { deployDefects } from '../defects/deploy-defects.ts';
+import { judgeDefects } from '../defects/judge-defects.ts';
 import { earlyReadDefects } from '../defects/early-read-defects.ts';
 import { exitDefects } from '../defects/exit-defects.ts';
 import { flowDefects } from '../defects/flow-defects.ts';
@@ -471,6 +472,7 @@ test('every defect has a schedule, or a reason', () => {
       ...serviceDefects,
       ...runDefects,
       ...paymentDefects,
+      ...judgeDefects,
       ...exitDefects,
       ...limitDefects,
       ...deployDefects,

@@ -4,7 +4,7 @@
 import type { FunctionDefinition } from '@stormglass/core';
 import type { ScenarioDag, ScenarioFunction } from './scenario.ts';
 
-export const FUNCTION_TIMEOUT_MS = 10_000;
+const FUNCTION_TIMEOUT_MS = 10_000;
 /** A pause that outlasts the time-out of a function. */
 export const STANDSTILL_MS = FUNCTION_TIMEOUT_MS + 2_000;
 const FUNCTION_MEMORY_MB = 64;

@@ -13,7 +13,10 @@ async function start() {
   const shop = await startShop();
   const { define, put, send } = shop;
   await define('hook', '(id, at, cloud, value = { ok: true }) => cloud.resume(id, at, value)');
-  await define('page', "async (failure) => { await post('page/' + encodeURIComponent(JSON.stringify(failure))) }");
+  await define(
+    'page',
+    "async (failure) => { await post('page/' + encodeURIComponent(JSON.stringify(failure))) }",
+  );
   await define('old', "async (failure) => { await post('old') }");
   await put('triggers/page', { function: 'page', failure: {}, edition });
   await put('triggers/old', { function: 'old', failure: {} });

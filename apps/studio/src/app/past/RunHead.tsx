@@ -120,7 +120,11 @@ function Facts({ page }: Props) {
       <span
         className={styles['tag']}
         data-tone={
-          isMarked || needsPerson || status === 'suspended' ? 'warning' : shape === 'failed' ? 'danger' : undefined
+          isMarked || needsPerson || status === 'suspended'
+            ? 'warning'
+            : shape === 'failed'
+              ? 'danger'
+              : undefined
         }
       >
         {isMarked ? <Mark kind="lost" size={13} /> : <StateMark status={shape} size={13} />}{' '}

@@ -46,7 +46,7 @@ const FINDINGS_KEPT_MAX = 5;
 /** A later answer never takes back what a service may have done. */
 const WEIGHT = { refused: 0, unknown: 1, acted: 2 } as const;
 
-export const idOfRequest = ({ key, digest }: Pick<KeyedRequest, 'key' | 'digest'>): string =>
+const idOfRequest = ({ key, digest }: Pick<KeyedRequest, 'key' | 'digest'>): string =>
   tagOfText(`${key} ${digest}`);
 
 function outcomeOf(outcome: FetchOutcome): KeptRequest['outcome'] {

@@ -25,7 +25,7 @@ async function startService() {
     const { pathname } = new URL(request.url!, 'http://service');
     if (request.method === 'GET')
       return response.end(JSON.stringify([...acted.values()].includes(pathname.slice(1))));
-    const { customer, key = request.headers['idempotency-key'] } = (await json(request)) as any;
+    const { customer, key = request.headers['idempotency-key'] } = await json(request);
     received.push(customer);
     const status = statuses.shift() ?? 200;
     if ((status < 400 || status >= 500) && !acted.has(key)) acted.set(key, customer);
@@ -33,7 +33,7 @@ async function startService() {
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => void server.close().closeAllConnections());
-  const host = `127.0.0.1:${(server.address() as any).port}`;
+  const host = `127.0.0.1:${server.address().port}`;
   const paid = () => [...acted.values()].toSorted((a, b) => a.localeCompare(b)).join('');
   return { host, statuses, received, paid };
 }
