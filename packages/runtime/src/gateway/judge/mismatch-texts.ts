@@ -10,7 +10,7 @@ import type {
 import { OWN_KEY } from '../../protocol/values/request-findings.ts';
 import type { Mismatch } from './judge-request.ts';
 
-const SEND = `check the service's records, and let it leave with "stormglass retry --send"`;
+const SEND = `check the service's records, and let every request leave as it is, with "stormglass retry --send"`;
 
 const shownOf = ({ call, method, url, idempotencyKey, body }: ShownRequest): ShownRequest => ({
   call: pathOfCallName(call),
