@@ -401,11 +401,12 @@ function payloadText(record: RecordOf<'function.triggered'>): string {
   return parts.length === 0 ? '' : `, session carries ${parts.join(' and ')}`;
 }
 
-function readEnding({ siblings, rule, outcome, from, worker }: ReadRecord): string {
+function readEnding({ siblings, rule, outcome, from, worker, commitsAfter }: ReadRecord): string {
   if (siblings === 0) return ': there is none';
   if (siblings === 2) return ': two values, and neither knows the other';
   if (siblings > 2) return `: ${siblings} values, and none knows the others`;
   if (rule === 'session/own-write') return ' from this run’s own writes';
+  if (commitsAfter !== undefined) return ' from another run, before it is stored';
   return outcome === 'miss' ? ' from the store' : ` from ${from ?? worker}’s cache`;
 }
 

@@ -126,3 +126,12 @@ test('an effect that a clock puts before its cause moves behind it, and says so'
   expect(moved.step).toBe(at(143).step);
   expect(timeText(moved)).toBe('169.9 ms after the start, moved by 1.5 ms');
 });
+
+test('an early read comes from another run, and not from the cache', () => {
+  const early = timelineOf({
+    invocation: 'run',
+    events: events.map((event) => ({ ...event, commitsAfter: ['other'] })),
+  });
+  const sentences = early.moments.map((one) => sentenceText(stepSentence(early, one, 'posts:ann')));
+  expect(sentences).toContain('laptop reads posts:ann from another run, before it is stored');
+});

@@ -58,7 +58,7 @@ export function stepSentence(
       }
       if (step.length > 1 && siblings < 2 && key !== followed)
         return [`${node} reads ${step.length} keys together`];
-      return record.commitsAfter === undefined ? plain : [...plain, ', before it is stored'];
+      return plain;
     }
     case 'cache.write':
       return head.isDropped ? [...plain, ', which a failure drops'] : plain;
