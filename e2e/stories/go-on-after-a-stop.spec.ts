@@ -33,7 +33,7 @@ test('a stopped run shows both requests, and a person can let it go on', async (
   const host = `127.0.0.1:${(service.address() as AddressInfo).port}`;
   const api = new ApiDriver(ownServer.url);
   const send = (method: string, path: string, body: object, headers = {}) =>
-    api.http.send(method, `/api/v1/${path}`, body, headers);
+    api.http.send<{ invocation: string }>(method, `/api/v1/${path}`, body, headers);
   await send('PUT', 'outbound-hosts', { hosts: [host] });
   await send('PUT', 'functions/job', { source: JOB, edition: 2027, timeoutMs: 60_000 });
   await api.putFunction(

@@ -118,7 +118,10 @@ test.each([
 test('[VAL15] a run that has sent a request keeps its lock until its commit is durable', async () => {
   const clients = crowd('count', 'lww');
   clients[5][2] = calling('request', 'sender', 'lww');
-  const { early, failures } = await play({ clients, scripts: { request: exits.request } });
+  const { early, failures } = await play({
+    clients,
+    scripts: { request: (...values) => exits.request(...values) },
+  });
   expect([failures, early.length > CLIENTS]).toEqual([[], true]);
   expect(early.flatMap(({ commitsAfter }) => commitsAfter)).not.toContain('sender');
 });

@@ -21,7 +21,7 @@ async function startService() {
   /** The statuses of the next answers. The service acts before a 5xx, and not before a 4xx. */
   const statuses: number[] = [];
   const received: string[] = [];
-  const server = createServer(async (request, response) => {
+  const answer = async (request, response) => {
     const { pathname } = new URL(request.url!, 'http://service');
     if (request.method === 'GET')
       return response.end(JSON.stringify([...acted.values()].includes(pathname.slice(1))));
@@ -30,9 +30,10 @@ async function startService() {
     const status = statuses.shift() ?? 200;
     if ((status < 400 || status >= 500) && !acted.has(key)) acted.set(key, customer);
     return response.writeHead(status).end(`receipt of ${acted.get(key)}`);
-  }).listen(0, '127.0.0.1');
+  };
+  const server = createServer((...both) => void answer(...both)).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   const host = `127.0.0.1:${server.address().port}`;
   const paid = () => [...acted.values()].toSorted((a, b) => a.localeCompare(b)).join('');
   return { host, statuses, received, paid };
