@@ -22,7 +22,7 @@ async function startService() {
   const statuses: number[] = [];
   const received: string[] = [];
   const answer = async (request, response) => {
-    const { pathname } = new URL(request.url!, 'http://service');
+    const { pathname } = new URL(request.url, 'http://service');
     if (request.method === 'GET')
       return response.end(JSON.stringify([...acted.values()].includes(pathname.slice(1))));
     const { customer, key = request.headers['idempotency-key'] } = await json(request);
