@@ -93,6 +93,8 @@ function asMoved(request: KeyedRequest, earlier: Earlier): Verdict | undefined {
       !earlier.isReserved(one),
   );
   const answered = open.filter((one) => responseFor(request, one) !== undefined);
+  // After a wrong loan, the last one lends. If that is wrong too, the attempt has shown all the others.
+  if (earlier.withDigest.some(earlier.isReserved)) answered.reverse();
   // Equal items whose keys a package draws each get their own response.
   const path = pathOfCallName(request.call);
   const one =

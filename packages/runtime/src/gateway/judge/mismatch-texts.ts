@@ -11,6 +11,8 @@ import { OWN_KEY } from '../../protocol/values/request-findings.ts';
 import type { Mismatch } from './judge-request.ts';
 
 const SEND = `check the service's records, and let every request leave as it is, with "stormglass retry --send"`;
+const VARYING =
+  'If they differ only by the time or a random value, take that from an input or a committed key.';
 
 const shownOf = ({ call, method, url, idempotencyKey, body }: ShownRequest): ShownRequest => ({
   call: pathOfCallName(call),
@@ -24,11 +26,15 @@ function remedyOf(request: KeyedRequest, { kind, earlier }: Mismatch): string {
   if (kind === 'unknown' || earlier === undefined) return `To go on, ${SEND}.`;
   if (request.exactDigest !== undefined)
     return `The key is in the URL or the body, so only the same call can repeat it. Retry with the former data, or ${SEND}.`;
+  if (kind === 'moved' && !request.hasCallKey && !earlier.hasCallKey)
+    return `If a package draws the key, ${SEND}. Otherwise retry with the former key, so that the service can tell.`;
   if (kind === 'moved')
     return `Retry with that request under its former key, so that the service can tell. Or ${SEND}.`;
+  const isSameCall = pathOfCallName(request.call) === pathOfCallName(earlier.call);
   return (
     `${OWN_KEY}, keep the URL and the body as they are, and retry: only what is missing is then sent. ` +
-    `If both stand for the same thing, ${SEND}.`
+    `If both stand for the same thing, ${SEND}.` +
+    (isSameCall ? ` ${VARYING}` : '')
   );
 }
 

@@ -55,7 +55,7 @@ export class RequestJudge {
   readonly requests: KeyedRequests;
   readonly #terms: JudgeTerms;
   readonly #timers: Timers;
-  /** The requests whose response another call has taken in an attempt that then made them again. */
+  /** The requests that an attempt has made again before it restarted for a wrongly taken response. */
   readonly #reserved = new Set<string>();
   readonly #waiting = new Set<() => void>();
   #stopped: { readonly attempt: number; readonly request: StoppedRequest } | undefined;
@@ -136,7 +136,7 @@ export class RequestJudge {
   /** For a request without a recorded outcome. One that is to be sent must be noted in the same turn. */
   rule(request: KeyedRequest, attempt: number): Ruling {
     const verdict = this.#verdictOf(request, attempt);
-    if (verdict.type === 'taken') return this.#restartFor(verdict.earlier);
+    if (verdict.type === 'taken') return this.#restartFor(verdict.earlier, attempt);
     if (verdict.type === 'fits' || this.#terms.onMismatch === 'send') {
       const doubt = verdict.type === 'misfit' ? verdict.doubt : undefined;
       const { kind, earlier } = doubt ?? verdict.mismatch ?? {};
@@ -176,7 +176,8 @@ export class RequestJudge {
     const own = this.requests.sentAs(ordinal);
     if (own === undefined) return { type: 'replay', claim: undefined };
     this.requests.noteCall(this.tagOf(attempt), by.call);
-    if (this.requests.standingOf(own, this.tagOf(attempt)) === 'lent') return this.#restartFor(own);
+    if (this.requests.standingOf(own, this.tagOf(attempt)) === 'lent')
+      return this.#restartFor(own, attempt);
     const isOfOtherCall = own.hasCallKey && by.hasCallKey === true && by.key !== own.key;
     const lentTo = isOfOtherCall ? by.key : undefined;
     return { type: 'replay', claim: this.#claim(own, by, attempt, { how: 'repeated', lentTo }) };
@@ -222,8 +223,12 @@ export class RequestJudge {
     });
   }
 
-  #restartFor({ id }: Known): Ruling {
-    this.#reserved.add(id);
+  /** Also reserves the equal requests that have come so far, or each would cost a restart of its own. */
+  #restartFor(taken: Known, attempt: number): Ruling {
+    const { withDigest, standingOf } = this.requests.earlierOf(taken, this.tagOf(attempt));
+    this.#reserved.add(taken.id);
+    for (const one of withDigest)
+      if (one.committed === undefined && standingOf(one) === 'repeated') this.#reserved.add(one.id);
     return { type: 'restart' };
   }
 

@@ -123,21 +123,38 @@ export const UNKNOWN_KEYED_REQUESTS = '{"isIncomplete":true}';
 export const parseKeyedRequests = (text: string | undefined): KeptKeyedRequests =>
   keptKeyedRequests.parse(JSON.parse(text ?? NO_KEYED_REQUESTS));
 
+/** Drops the largest responses, until so many characters are gone. */
+function withFewerResponses(all: KeptRequest[], excess: number): KeptRequest[] {
+  const dropped = new Set<KeptRequest>();
+  const sized = all.flatMap((one) =>
+    one.response === undefined ? [] : { one, length: JSON.stringify(one.response).length },
+  );
+  let left = excess;
+  for (const { one, length } of sized.toSorted((a, b) => b.length - a.length)) {
+    if (left <= 0) break;
+    dropped.add(one);
+    left -= length;
+  }
+  return all.map((one) => (dropped.has(one) ? { ...one, response: undefined } : one));
+}
+
 /** The steps by which a text gets shorter. Each loses more than the one before. */
-const SHORTER: readonly ((all: KeptRequest[]) => KeptRequest[])[] = [
+const SHORTER: readonly ((all: KeptRequest[], excess: number) => KeptRequest[])[] = [
   (all) => all,
   (all) => all.map((one) => ({ ...one, body: undefined })),
-  (all) => all.map((one) => ({ ...one, response: undefined })),
+  withFewerResponses,
   (all) => all.map((one) => ({ ...one, url: '', idempotencyKey: '' })),
   (all) => all.filter(({ committed }) => committed === undefined),
 ];
 
 export function textOfKeyedRequests(kept: KeptKeyedRequests): string {
   let { requests } = kept;
+  let excess = 0;
   for (const shorter of SHORTER) {
-    requests = shorter(requests);
+    requests = shorter(requests, excess);
     const text = JSON.stringify({ ...kept, requests: requests.length > 0 ? requests : undefined });
-    if (text.length <= KEYED_REQUESTS_LENGTH_MAX) return text;
+    excess = text.length - KEYED_REQUESTS_LENGTH_MAX;
+    if (excess <= 0) return text;
   }
   return JSON.stringify({ ...kept, requests: undefined, isIncomplete: true });
 }
