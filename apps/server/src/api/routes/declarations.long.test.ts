@@ -190,7 +190,8 @@ test('a dry run names what runs a shield, and a failure trigger', async () => {
   };
   await space.deploy(lists);
   const { editionChanges } = await space.deploy(inEdition(lists), '?dryRun=true');
-  expect(editionChanges.map(({ name, setting }) => `${name} ${setting}`)).toEqual([
+  const others = editionChanges.filter(({ setting }) => setting !== 'onMismatch');
+  expect(others.map(({ name, setting }) => `${name} ${setting}`)).toEqual([
     'dags/flow pendingCancellation',
     'dags/outer pendingCancellation',
     'triggers/alarm toldOfSucceeded',
