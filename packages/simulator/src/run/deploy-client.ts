@@ -141,7 +141,13 @@ export class DeployClient {
       hasFailed = status === 'failed';
       return status !== 'running' && status !== 'suspended';
     });
-    if (hasFailed) await this.#send('deployed retry', name, (own) => this.#retry(own, id));
+    if (!hasFailed) return;
+    await this.#send(
+      'deployed retry',
+      name,
+      (own) => this.#retry(own, id),
+      (retry) => ({ isAccepted: retry !== undefined }),
+    );
   }
 
   /** A run that no move has taken has failed with the first version, whose nodes may have other ids. */
