@@ -48,6 +48,7 @@ export {
   requestClaim,
   tryNumberOf,
   UNKNOWN_KEYED_REQUESTS,
+  joinKeyedRequests,
   withDryRunRequests,
 } from './protocol/values/keyed-requests.ts';
 export {

@@ -5,6 +5,13 @@ import { pastRunOf } from './rerun.ts';
 test('an end that a new controller tells again does not hide the keyed requests', () => {
   const run = { id: 'r', status: 'failed', attempts: 1, program: { kind: 'dag' }, output: [] };
   const end = { kind: 'invocation.finished', status: 'failed' };
-  const keyedRequests = '{"requests":[]}';
-  expect(pastRunOf(run, [{ ...end, keyedRequests }, end])).toMatchObject({ keyedRequests });
+  const shown = { call: 'pay', method: 'POST', url: '', idempotencyKey: '', host: '', digest: '' };
+  const endWith = (...keys) => {
+    const requests = keys.map((key) => ({ ...shown, key, hasCallKey: true, outcome: 'unknown' }));
+    return { ...end, keyedRequests: JSON.stringify({ requests }) };
+  };
+  const keysAfter = (...events) =>
+    new Set(JSON.parse(pastRunOf(run, events).keyedRequests).requests.map(({ key }) => key));
+  expect(keysAfter(endWith('a'), end)).toEqual(new Set(['a']));
+  expect(keysAfter(endWith('a', 'b'), endWith('a'))).toEqual(new Set(['a', 'b']));
 });

@@ -19,6 +19,7 @@ import {
   type Given,
   type GivenOutcomes,
   isSafeRequest,
+  joinKeyedRequests,
   parseKeptGiven,
   UNKNOWN_KEYED_REQUESTS,
   withDryRunRequests,
@@ -164,11 +165,15 @@ function keyedRequestsOf(
   events: readonly EventRecord[],
 ): string | undefined {
   const ends = events.filter((event) => event.kind === 'invocation.finished');
-  // A new controller may tell the end again, and lack what the scheduler has told.
-  const end = ends.findLast(({ keyedRequests }) => keyedRequests !== undefined) ?? ends.at(-1);
+  const end = ends.at(-1);
   if (end === undefined) return attempts > 0 ? UNKNOWN_KEYED_REQUESTS : undefined;
+  // A new controller may tell the end again, and lack the requests whose intents were still on their way.
+  const texts = ends.flatMap((one) =>
+    one.segment === end.segment ? (one.keyedRequests ?? []) : [],
+  );
+  if (texts.length > 0) return texts.reduce((all, one) => joinKeyedRequests(all, one));
   const last = events.filter((one) => one.kind === 'fetch.finished' && one.segment === end.segment);
-  return end.keyedRequests ?? (sendersIn(last).length > 0 ? UNKNOWN_KEYED_REQUESTS : undefined);
+  return sendersIn(last).length > 0 ? UNKNOWN_KEYED_REQUESTS : undefined;
 }
 
 /** Only the last attempt of each segment counts. */

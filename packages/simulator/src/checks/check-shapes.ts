@@ -117,6 +117,11 @@ function isOrdinary({ step, wasInterrupted }: Family): boolean {
   if (lists.size > 1 || otherKeys.length > 0) return false;
   // Parallel calls take their numbers in any order.
   if (takesNumbers && shapes.some(isParallel)) return false;
+  // A node's `retry` takes new numbers for what a checkpoint has committed.
+  const waits = (one: Shape): boolean =>
+    one.kind === 'wait' || (one.kind === 'rounds' && one.waits);
+  if (takesNumbers && shapes.some((one) => one.hasRetry === true && allShapesIn(one).some(waits)))
+    return false;
   // A further round has another key, and takes another number.
   const hasRounds = shapes.some((one) => one.kind === 'pay' && one.onFault === 'round');
   if (hasRounds && faults.length > 0 && (keys !== 'id' || takesNumbers)) return false;

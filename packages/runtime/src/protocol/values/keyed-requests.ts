@@ -159,6 +159,16 @@ export function textOfKeyedRequests(kept: KeptKeyedRequests): string {
   return JSON.stringify({ ...kept, requests: undefined, isIncomplete: true });
 }
 
+/** One text for two accounts of the same end. A request that both have counts once when it is read. */
+export function joinKeyedRequests(earlier: string, later: string): string {
+  const [first, last] = [parseKeyedRequests(earlier), parseKeyedRequests(later)];
+  return textOfKeyedRequests({
+    ...first,
+    ...last,
+    requests: [...last.requests, ...first.requests],
+  });
+}
+
 /** A failed run's text with the requests of a dry run that has sent with its keys. */
 export function withDryRunRequests(text: string | undefined, dryRun: string, own: string): string {
   const kept = parseKeyedRequests(text);
