@@ -78,7 +78,9 @@ export const paymentDefects: readonly Defect[] = [
         send: (to, message) =>
           transport.send(
             to,
-            message.type === 'scheduler.outbound-ended' ? { ...message, abandoned: [] } : message,
+            message.type === 'scheduler.outbound-ended'
+              ? { ...message, abandoned: [], findings: [] }
+              : message,
           ),
       },
     })),
