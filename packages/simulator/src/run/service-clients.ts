@@ -129,6 +129,9 @@ export class ServiceClients {
     // A note that is on its way has no run yet.
     await line.until(async (own) => violationsOfNotes(scenario, await valuesOf(own)).length === 0);
     await untilEnded();
+    // A mark that a full engine has refused is saved after a pause.
+    if (all.some((step) => step.do === 'shape'))
+      await line.until(async ({ invocations }) => !invocations.accepted.concerns.isReporting);
     for (const [run, name] of line.accepted) await line.lookUp(name, run, true);
     for (const step of steps) {
       if (step.do === 'change') this.#recordCopies(step, true);
