@@ -2,15 +2,25 @@
 // `git check-ignore` would need git and a repository, which a folder in a container or a tarball lacks.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
-import { sourceOf } from './path-patterns.mjs';
+import { foldersOf, sourceOf } from './path-patterns.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
- * @typedef {{ pattern: RegExp, isNegated: boolean, isForFolders: boolean }} Rule
+ * @typedef {{ pattern: RegExp, isNegated: boolean, isForFolders: boolean, isPlain: boolean }} Rule
+ * @typedef {'plain' | 'all'} GitRules the rules that count. Plain ones stand in a `.gitignore`, and have no
+ *   other class than a {@link PLAIN_CLASS}.
  */
+
+/**
+ * A function's setting `gitRules`. A test holds it to the table of editions in core.
+ *
+ * @returns {GitRules}
+ */
+export const gitRulesOf = (edition = 0) => (edition >= 2027 ? 'all' : 'plain');
 
 /** Git's patterns have these beyond those of stormglass.json: an escape, any character, and a class. */
 const FURTHER_SIGNS = /(\\.|\?|\[[!^]?\]?(?:\[:[a-z]+:\]|\\.|[^\\\]])*\])/u;
+const PLAIN_CLASS = /^\[[!^]?[\w.-]+\]$/u;
 const CLASS_MEMBERS = /\[:(?<name>[a-z]+):\]|\\?(?<from>.)(?:-\\?(?<to>.))?/gu;
 
 /** Git's named classes have only ASCII. */
@@ -52,13 +62,15 @@ function sourceOfSign(sign) {
 function rulesOf(line) {
   const [, negation, glob = '', slash] = /^(!?)(.*?)(\/?)(?<!\\)\s*$/u.exec(line) ?? [];
   if (glob === '' || line.startsWith('#')) return [];
-  const source = glob
-    .replace(/^\//u, '')
-    .split(FURTHER_SIGNS)
+  const parts = glob.replace(/^\//u, '').split(FURTHER_SIGNS);
+  const isPlain = parts.every(
+    (part, at) => at % 2 === 0 || !part.startsWith('[') || PLAIN_CLASS.test(part),
+  );
+  const source = parts
     .map((part, at) => (at % 2 === 0 ? sourceOf(part) : sourceOfSign(part)))
     .join('');
   const pattern = new RegExp(`${glob.includes('/') ? '^' : '(?:^|/)'}${source}$`, 'u');
-  return [{ pattern, isNegated: negation === '!', isForFolders: slash === '/' }];
+  return [{ pattern, isNegated: negation === '!', isForFolders: slash === '/', isPlain }];
 }
 
 /** @param {string} text */
@@ -95,12 +107,13 @@ function repositoryOf(folder) {
  * A test of whether a rule ignores the file or folder itself. The caller asks about the folders above it.
  *
  * @param {FolderReader} reader
+ * @param {GitRules} counted
  * @returns {(path: string, isFolder: boolean) => boolean}
  */
-export function gitIgnoresIn(reader) {
+function gitIgnoresIn(reader, counted) {
   const root = resolve(reader.folder);
   const repository = repositoryOf(root);
-  const excluded = rulesOfFile(excludeListOf(repository));
+  const excluded = counted === 'all' ? rulesOfFile(excludeListOf(repository)) : [];
   const above = relative(repository, root).split(sep).filter(Boolean);
   /** @type {Map<string, readonly Rule[]>} */
   const known = new Map();
@@ -111,7 +124,7 @@ export function gitIgnoresIn(reader) {
     // The last rule that fits wins, so each .gitignore wins over the repository's own list.
     const rules = known.get(file) ?? [
       ...(steps.length === 0 ? excluded : []),
-      ...rulesOfFile(read()),
+      ...rulesOfFile(read()).filter(({ isPlain }) => isPlain || counted === 'all'),
     ];
     known.set(file, rules);
     return rules;
@@ -127,3 +140,30 @@ export function gitIgnoresIn(reader) {
     return fitting.at(-1)?.isNegated === false;
   };
 }
+
+/**
+ * {@link gitIgnoresIn} for the data of a function. The rules of a generated folder ignore its code too, and
+ * so say nothing of its data.
+ *
+ * @param {FolderReader} reader
+ * @param {string} entry the function's source
+ * @param {GitRules} counted
+ * @returns {ReturnType<typeof gitIgnoresIn>}
+ */
+export function gitIgnoresDataOf(reader, entry, counted) {
+  const isIgnored = gitIgnoresIn(reader, counted);
+  return isIgnored(entry, false) ? () => false : isIgnored;
+}
+
+/**
+ * The outermost ignored folder around a file, or else the file if it is ignored. A folder that holds the
+ * function's source does not count.
+ *
+ * @param {ReturnType<typeof gitIgnoresIn>} isIgnored
+ * @param {string} entry the function's source
+ * @param {string} file
+ */
+export const ignoredPartOf = (isIgnored, entry, file) =>
+  [...foldersOf(file), file].find(
+    (path) => !entry.startsWith(`${path}/`) && isIgnored(path, path !== file),
+  );

@@ -8,6 +8,14 @@ const WILDCARDS = new Map([
 ]);
 
 /**
+ * The folders that a path leads through, outermost first.
+ *
+ * @param {string} path
+ */
+export const foldersOf = (path) =>
+  [...path.matchAll(/\//gu)].map(({ index }) => path.slice(0, index));
+
+/**
  * The source of a regular expression for a pattern.
  *
  * @param {string} pattern

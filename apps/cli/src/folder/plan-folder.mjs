@@ -12,9 +12,9 @@ import {
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
-import { gitIgnoresIn } from './git-ignores.mjs';
+import { gitIgnoresDataOf, gitRulesOf } from './git-ignores.mjs';
 import { planRequirements } from './plan-requirements.mjs';
-import { matcherOf } from './path-patterns.mjs';
+import { foldersOf, matcherOf } from './path-patterns.mjs';
 import { editionOf, patternsOf, readSettings, settingsOf } from './settings.mjs';
 import { holds } from './write-folder.mjs';
 
@@ -59,9 +59,6 @@ const jsonFile = (value) => `${JSON.stringify(value, undefined, 2)}\n`;
 /** @param {Iterable<readonly [string, unknown]>} entries */
 const sortedTable = (entries) =>
   Object.fromEntries([...entries].toSorted(([a], [b]) => (a < b ? -1 : 1)));
-
-/** @param {string} path */
-const foldersOf = (path) => [...path.matchAll(/\//gu)].map(({ index }) => path.slice(0, index));
 
 /**
  * @param {BundledFunction} definition
@@ -228,11 +225,10 @@ function patternsFor(reader, definition, entry) {
   ];
   const folder = posix.dirname(entry);
   const isIncluded = matcherOf(folder, written);
-  const isIgnoredByGit = gitIgnoresIn(reader);
+  const isIgnoredByGit = gitIgnoresDataOf(reader, entry, gitRulesOf(definition.edition));
   /** @param {string} path */
   const isWithheld = (path) =>
     !path.endsWith('.py') &&
-    !isIgnoredByGit(entry, false) &&
     (isIgnoredByGit(path, false) || foldersOf(path).some((one) => isIgnoredByGit(one, true)));
   const hasOwnFolder = !['.', ...LISTS].includes(folder);
   const more = filesOf(definition).flatMap(([given]) => {

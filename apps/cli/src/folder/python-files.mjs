@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { CommandFailure, unreadable } from '../base/command-failure.mjs';
 import { isPythonTest, isScript, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';
-import { gitIgnoresIn } from './git-ignores.mjs';
+import { gitIgnoresDataOf, ignoredPartOf } from './git-ignores.mjs';
 import { matcherOf } from './path-patterns.mjs';
 import { nearestRequirements, remarksOnHiddenProject, Requirements } from './requirements.mjs';
 
@@ -13,6 +13,7 @@ import { nearestRequirements, remarksOnHiddenProject, Requirements } from './req
  * @property {Record<string, unknown>} packages they win over the folder's
  * @property {readonly string[]} include
  * @property {readonly string[]} exclude
+ * @property {import('./git-ignores.mjs').GitRules} gitRules
  * @typedef {{ packages?: Record<string, string>, hashes?: Record<string, string[]>, locked?: boolean }}
  *   SavedPackages
  * @typedef {{ path: string, why: string }} Reason why a file, or all data below a folder, is not sent
@@ -84,7 +85,7 @@ export class PythonFiles {
    * @param {PythonSettings} settings
    * @param {import('./markers.mjs').PythonTarget} target
    */
-  constructor(reader, entry, { packages, include, exclude }, target) {
+  constructor(reader, entry, { packages, include, exclude, gitRules }, target) {
     this.#reader = reader;
     this.#entry = entry;
     this.#packages = packages;
@@ -92,9 +93,7 @@ export class PythonFiles {
     // Sending all of functions/ would change each function with every other.
     this.hasOwnFolder = !['.', ...LISTS].includes(this.folder);
     this.#isExcluded = matcherOf(this.folder, exclude);
-    const isIgnoredByGit = gitIgnoresIn(reader);
-    // The rules of a generated folder ignore its code too, and so say nothing of its data.
-    this.#isIgnoredByGit = isIgnoredByGit(entry, false) ? () => false : isIgnoredByGit;
+    this.#isIgnoredByGit = gitIgnoresDataOf(reader, entry, gitRules);
     this.requirements = new Requirements(reader, nearestRequirements(reader, entry), target);
     this.#follow(entry);
     if (this.hasOwnFolder) this.#addFolder(this.folder);
@@ -132,6 +131,19 @@ export class PythonFiles {
         ? []
         : `${path} begins with a byte order mark, and is sent as it is. Open it with encoding="${encoding}", or save it as UTF-8 without the mark.`;
     });
+  }
+
+  /** Sentences about the data that is sent although git ignores it, since only the plain rules count. */
+  get remarksOnIgnoredData() {
+    const isIgnored = gitIgnoresDataOf(this.#reader, this.#entry, 'all');
+    const parts = this.unnamed.flatMap(
+      (file) => ignoredPartOf(isIgnored, this.#entry, this.pathOf(file)) ?? [],
+    );
+    return Array.from(
+      new Set(parts),
+      (path) =>
+        `${path} is deployed although git ignores it. Name it in "exclude" of stormglass.json, or in "include" if the function needs it.`,
+    );
   }
 
   get hashes() {

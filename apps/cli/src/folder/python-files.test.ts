@@ -130,16 +130,44 @@ test('data that nothing names stays at home if git ignores it, or a link leads o
   ]);
 });
 
+const EDITION = { 'stormglass.json': '{ "edition": 2027 }' };
+
 test.each([
   ['dump[[:digit:]].sql', 'dump1.sql', 'dumpa.sql'],
   ['a[ _]b.csv', 'a b.csv', 'a-b.csv'],
   ['key[+@-].pem', 'key-.pem', 'key1.pem'],
   ['key[![:upper:]0-4].pem', 'key5.pem', 'keyA.pem'],
   ['key[]x].pem', 'key].pem', 'keyy.pem'],
-])('the pattern %s ignores %s and not %s', (pattern, ignored, sent) => {
+])('the pattern %s ignores %s and not %s, in the edition', (pattern, ignored, sent) => {
   const files = inOwnFolder({ 'main.py': PY, [ignored]: '', [sent]: '' });
-  const folder = folderWith({ '.gitignore': pattern, ...files });
+  const folder = folderWith({ '.gitignore': pattern, ...EDITION, ...files });
   expect(Object.keys(sentFrom(folder)['f'].files)).toEqual([sent]);
+});
+
+test.each([
+  ['a folder without an edition', {}, {}],
+  ['a function that opts out', { edition: 2027 }, { edition: null }],
+])('%s keeps the data that only further rules of git ignore, with a remark', (_kind, top, own) => {
+  const sent = ['dump1.sql', 'dump2.sql', 'models/a.pt', 'models/b.pt'];
+  const folder = folderWith({
+    '.git/info/exclude': 'models/',
+    '.gitignore': 'dump[[:digit:]].sql\nkey[0-9].pem',
+    'stormglass.json': JSON.stringify({
+      ...top,
+      functions: { f: { ...own, include: ['dump2.sql'] } },
+    }),
+    ...inOwnFolder({
+      'main.py': PY,
+      'key1.pem': '',
+      ...Object.fromEntries(sent.map((one) => [one, ''])),
+    }),
+  });
+  expect(Object.keys(sentFrom(folder)['f'].files).toSorted()).toEqual(sent);
+  expect(bundleIn(folder).remarks.map((one) => one.replace(/\. Name it in .*/u, ''))).toEqual([
+    'functions/f/key1.pem is not deployed: git ignores it',
+    'functions/f/dump1.sql is deployed although git ignores it',
+    'functions/f/models is deployed although git ignores it',
+  ]);
 });
 
 test.each([
@@ -154,7 +182,7 @@ test.each([
   ],
 ])('the own list of %s ignores data, unless a .gitignore takes that back', (_kind, git) => {
   const files = inOwnFolder({ 'main.py': PY, 'dump.sql': '', 'schema.sql': '' });
-  const folder = folderWith({ ...git, '.gitignore': '!schema.sql', ...files });
+  const folder = folderWith({ ...git, '.gitignore': '!schema.sql', ...EDITION, ...files });
   expect(Object.keys(sentFrom(folder)['f'].files)).toEqual(['schema.sql']);
 });
 

@@ -2,6 +2,7 @@
 import { join, posix } from 'node:path';
 import { CommandFailure, refused, unreadable } from '../base/command-failure.mjs';
 import { functionAt, isIndexFile, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
+import { gitRulesOf } from './git-ignores.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { isRefused, refuseIneffective } from './ineffective.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
@@ -354,13 +355,15 @@ export class FolderBundle {
         `${path} is not deployed: no function names it. A function in a folder of its own, such as ` +
         'functions/NAME/main.py, gets all the files there.',
     );
-    const ofMarks = [...this.#python].flatMap(([name, one]) =>
-      this.#editionOf(name) === undefined ? one.remarksOnMarks : [],
+    const withoutEdition = [...this.#python].flatMap(([name, one]) =>
+      this.#editionOf(name) === undefined
+        ? [...one.remarksOnMarks, ...one.remarksOnIgnoredData]
+        : [],
     );
     return [
       ...new Set([
         ...python.flatMap(({ remarks }) => remarks),
-        ...ofMarks,
+        ...withoutEdition,
         ...unsent,
         ...this.#ofOlderServer,
       ]),
@@ -417,9 +420,10 @@ export class FolderBundle {
         '"include" and "exclude" are for Python. A script is sent with the files that it imports.';
       throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['functions', name]));
     }
+    const gitRules = gitRulesOf(this.#editionOf(name));
     const imports =
       languageOf(entry) === 'python'
-        ? new PythonFiles(reader, entry, { packages, include, exclude }, this.#target)
+        ? new PythonFiles(reader, entry, { packages, include, exclude, gitRules }, this.#target)
         : new FunctionImports(resolvers, entry, { packages, project });
     if (imports instanceof PythonFiles) this.#python.set(name, imports);
     else this.#imports.set(name, imports);

@@ -1,8 +1,9 @@
 // The command line imports no package, so these tests hold its copies to their originals.
 import { CONTRACT_VERSION } from '@stormglass/contract';
-import { editions, ineffectiveDeclarations, settingNames } from '@stormglass/core';
+import { editions, ineffectiveDeclarations, settingNames, settingOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { CONTRACT_VERSION as SENT_VERSION } from '../base/server.mjs';
+import { gitRulesOf } from './git-ignores.mjs';
 import { REFUSED_FROM } from './ineffective.mjs';
 import { EDITIONS, SETTING_NAMES } from './settings.mjs';
 
@@ -19,3 +20,10 @@ test('the command line knows each edition, and refuses a declaration from the ed
   for (const [id, refusedFrom] of Object.entries(REFUSED_FROM))
     expect(ineffectiveDeclarations).toHaveProperty([id, 'refusedFrom'], refusedFrom);
 });
+
+test.each([undefined, ...editions])(
+  'the rules of git that count are those of the edition %s',
+  (edition) => {
+    expect(gitRulesOf(edition)).toBe(settingOf({ edition }, 'gitRules'));
+  },
+);

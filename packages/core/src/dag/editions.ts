@@ -39,6 +39,8 @@ interface EditionSettings {
   readonly annotations: AnnotationRule;
   /** A value that JSON would change, and a hash of a secret's placeholder. */
   readonly inexactValues: Strictness;
+  /** The rules of git by which `deploy` leaves out data: all, or the plain patterns of a `.gitignore`. */
+  readonly gitRules: 'plain' | 'all';
   readonly onMismatch: MismatchRule;
   /** The end of a run that fails while a shield holds back its cancellation. */
   readonly pendingCancellation: 'fail' | 'cancel';
@@ -159,6 +161,16 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     texts: [
       "A Decimal that would lose digits, two keys that are one in JSON, and a hash of a secret's placeholder raise an error.",
       "A Decimal that loses digits, two keys that are one in JSON, and a hash of a secret's placeholder only log a warning.",
+    ],
+  },
+  gitRules: {
+    of: ['python'],
+    before: 'plain',
+    since: 2027,
+    value: 'all',
+    texts: [
+      'A deploy also leaves out the data that git ignores by .git/info/exclude, or by a class such as [[:digit:]].',
+      'A deploy sends the data that git ignores only by .git/info/exclude, or by a class such as [[:digit:]].',
     ],
   },
   onMismatch: {
