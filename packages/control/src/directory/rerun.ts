@@ -206,6 +206,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     status,
     consistency,
     arguments: args,
+    lacksArguments: run.lacksArguments,
     outcomes,
     cut,
     given,

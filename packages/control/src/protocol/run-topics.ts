@@ -115,6 +115,8 @@ const pastRun = z.object({
   consistency: z.string(),
   /** JSON text. */
   arguments: z.string(),
+  /** For a failed run: a stand-in has replaced an argument of its calls. Release 1.1.0 does not say. */
+  lacksArguments: z.boolean().optional(),
   /** The outcomes of the DAG's own nodes, as far as the trace has them. */
   outcomes: storedOutcomes,
   /** The nodes of whose results the trace has only the beginning. */

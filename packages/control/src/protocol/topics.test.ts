@@ -17,7 +17,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   23: '505e3c36',
   24: '17f2fd34',
   26: 'a6e880f8',
-  27: '2953b30d',
+  27: 'bda55185',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

@@ -179,6 +179,7 @@ function argumentsOf(
   sent: unknown,
   dag: Dag,
   given: GivenOutcomes,
+  mayHaveStandIns: boolean,
 ): Result<unknown> {
   const merged = new Map(
     entriesOf(sent).map(([node, values]) => [node, new Map(entriesOf(values))]),
@@ -187,7 +188,7 @@ function argumentsOf(
     if (given.has(node) || dag.nodes.every(({ id }) => id !== node)) continue;
     const own = merged.get(node) ?? new Map<string, unknown>();
     for (const [parameter, value] of entriesOf(values).filter(([name]) => !own.has(name))) {
-      if (value === '[not kept]') {
+      if (mayHaveStandIns && value === '[not kept]') {
         const detail = `The history has not kept ${parameter} of ${node}. Add it to "arguments".`;
         return fail({ type: 'result-not-kept', node, parameter, detail });
       }
@@ -347,7 +348,10 @@ function bindEarlier(
   if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail(TOO_LARGE);
   const moved = fitted && refusalOfMovedItems(dag, fitted.value.past, fitted.value, sent);
   if (moved !== undefined) return fail(moved);
-  const args = earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given);
+  // A partial rerun also reads the arguments that a retry has only inherited, of which the field says nothing.
+  const mayHaveStandIns = retried?.lacksArguments ?? true;
+  const args =
+    earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given, mayHaveStandIns);
   if (!args.ok) return args;
   const consistency = allLevels.find((level) => level === past?.consistency);
   return succeed({

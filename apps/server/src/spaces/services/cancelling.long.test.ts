@@ -547,3 +547,20 @@ test('a failed run is not cancelled if its arguments were left out, whatever the
   await ended((await accepted.json()).invocation);
   expect(await cancel({ dag: 'd', status: 'failed' })).toMatchObject({ cancelled: [said] });
 });
+
+test('a failed run is retried unless its arguments were left out, whatever they say', async () => {
+  const { define, put, send, accept, ended } = await startBusyShop();
+  await define('note', "(text) => { throw new Error('Planned.') }");
+  const said = await accept('functions/note', { text: '[not kept]' });
+  const http = { method: 'POST', path: '/note', auth: 'none', keepBodies: false, async: true };
+  const { url } = await put('triggers/note', { function: 'note', http });
+  const { invocation: hidden } = await (
+    await fetch(`${url}?text=private`, { method: 'POST' })
+  ).json();
+  await Promise.all([ended(said), ended(hidden)]);
+  await define('note', '(text) => text');
+  const retry = (invocation) =>
+    send('POST', 'functions/note/invocations', { rerun: { invocation } });
+  expect(await retry(said)).toMatchObject({ result: '[not kept]' });
+  expect(await retry(hidden)).toMatchObject({ type: 'result-not-kept' });
+});
