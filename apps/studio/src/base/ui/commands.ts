@@ -3,7 +3,7 @@
  * from it.
  */
 import { tinykeys } from 'tinykeys';
-import { useEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
 
 export type CommandScope = 'everywhere' | 'canvas' | 'step' | 'lab';
 
@@ -250,10 +250,11 @@ export function useCommandKeys(runs: CommandRuns, within: Within = nowhere): voi
   useOfferedCommands(runs);
   const latest = useRef(runs);
   const region = useRef(within);
-  useEffect(() => {
+  // A plain effect runs after the paint, so a busy page would miss a key that is pressed at its first sight.
+  useLayoutEffect(() => {
     latest.current = runs;
   });
-  useEffect(() => {
+  useLayoutEffect(() => {
     const bindings = bindingsOf(
       () => latest.current,
       () => region.current(),
