@@ -10,7 +10,7 @@ import type {
 import { OWN_KEY } from '../../protocol/values/request-findings.ts';
 import type { Mismatch } from './judge-request.ts';
 
-const SEND = `check the service's records, and let every request leave as it is, with "stormglass retry --send"`;
+const SEND = `check the service's records, and use "stormglass retry --send", which sends every request as it is, also those that have succeeded under another key`;
 const VARYING =
   'If they differ only by the time or a random value, take that from an input or a committed key.';
 
