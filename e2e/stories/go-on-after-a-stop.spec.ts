@@ -72,4 +72,9 @@ test('a stopped run shows both requests, and a person can let it go on', async (
   await act(page, 'Retry, and send it anyway…');
   await page.getByRole('button', { name: 'Retry and send' }).click();
   await expect.poll(() => billed).toEqual(['ben', 'ann', 'ben']);
+
+  const shown = async (...args: string[]) =>
+    (await startCommand(['runs', ...args], { STORMGLASS_URL: ownServer.url }).ended).stdout;
+  const sent = JSON.parse(await shown(invocation, '--json')).family.at(-1).invocation;
+  await expect.poll(() => shown(sent)).toMatch(/^concern +repeated-request: /mu);
 });

@@ -109,6 +109,10 @@ async function showRun({ server, options }, run) {
     ['arguments', JSON.stringify(run.arguments)],
     ['result', JSON.stringify(output)],
     ['error', run.error && `${run.error.type}: ${oneLine(run.error.detail)}`],
+    ...(run.needsPerson ?? []).map(({ type, message }) => [
+      'concern',
+      `${type}: ${oneLine(message)}`,
+    ]),
     ...(run.waits ?? []).map(({ node, until, prompt, question }) => [
       'waits at',
       [`${node} until ${until}`, prompt && `  ${oneLine(prompt)}`, JSON.stringify(question)],
