@@ -53,6 +53,15 @@ export async function chooseRule(page: Page, title: string | RegExp): Promise<vo
   await page.getByRole('menuitemradio', { name: title }).click();
 }
 
+/**
+ * Waits until a search has a find and has ended at every level. That takes as long as the machine is slow,
+ * so only the test's own limit ends a hang.
+ */
+export async function untilSearched(page: Page): Promise<void> {
+  await button(page, 'The search found this order.').waitFor({ timeout: 0 });
+  await button(page, 'Try to break it').waitFor({ timeout: 0 });
+}
+
 /** The cells of the strip. */
 export const levelCells = (page: Page) =>
   page.getByRole('group', { name: 'Levels' }).getByRole('button');

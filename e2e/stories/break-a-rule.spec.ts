@@ -6,7 +6,7 @@ import { deflateSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
-import { chooseRule, levelCells, writeRule } from '../drivers/play-driver.ts';
+import { chooseRule, levelCells, untilSearched, writeRule } from '../drivers/play-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
 const source = `export default async (cloud) => cloud.put('n', (await cloud.get('n')) + 1)`;
@@ -49,9 +49,10 @@ test('a rule is searched, and the verdict says what it covers', async ({ page })
     await button(page, 'No order found').click();
     await expect(page.getByTestId('scope')).toContainText('Not varied: races inside a call');
     await button(page, 'Try each access').press('Enter');
+    await untilSearched(page);
     await expect(sentence).toContainText('This order loses a write.');
     await expect(page.getByTestId('step-panel')).toContainText('nothing could save it');
-    await expect(levelCells(page).nth(5)).toHaveText('Causal cut prevents it', { timeout: 60_000 });
+    await expect(levelCells(page).nth(5)).toHaveText('Causal cut prevents it');
     await expectAccessible(page, 'a find');
 
     const download = page.waitForEvent('download');

@@ -1,7 +1,7 @@
 /**
  * A newcomer loses an update in the Lab, compares levels, and passes an experiment on.
  */
-import { chooseRule, levelCells, openLabExample } from '../drivers/play-driver.ts';
+import { chooseRule, levelCells, openLabExample, untilSearched } from '../drivers/play-driver.ts';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expectLegible } from '../drivers/legibility.ts';
@@ -38,6 +38,7 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
     await expectAccessible(page, 'a lost update');
     await expectLegible(page, 'a lost update');
     await press(page, 'Try to break it');
+    await untilSearched(page);
     await expect(levelCells(page).last()).toContainText('prevents it');
 
     await press(page, 'Two levels');

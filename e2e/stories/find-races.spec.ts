@@ -4,7 +4,7 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expectLegible } from '../drivers/legibility.ts';
-import { levelCells } from '../drivers/play-driver.ts';
+import { levelCells, untilSearched } from '../drivers/play-driver.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 
@@ -29,6 +29,7 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
     await studio.fromRunMenu('Open in the Lab');
     await page.getByLabel('book.flight').fill('LH42');
     await page.keyboard.press('Enter');
+    await untilSearched(page);
 
     await expect(page.getByTestId('step-sentence')).toHaveText(
       'B commits. This order loses an update.',
