@@ -24,12 +24,12 @@ import type { Violation } from './violation.ts';
 const writesOf = (found: CapsuleOrAbsent | undefined): readonly RegisterWrite[] =>
   found === undefined || found === 'absent' || found.kind !== 'register' ? [] : found.writes;
 
-/** After a jump back, the timestamps lose a twentieth of the time that passes. */
+/** After a jump back, the timestamps lose a twentieth of the time that passes (SIM35 in SPEC.md). */
 const SLOWED_MS = 2_000;
 
 /** The time, in milliseconds since 1970, by which a write that has expired must be gone at rest. */
 function dueAtRestMs(scenario: Scenario, atUs: number): number {
-  // A kept clock never falls behind, whatever its source does, and some of these writes outlive the schedule.
+  // A kept clock never jumps back, whatever its source does, and some of these writes outlive the schedule.
   if (scenario.clockWaitMs !== undefined) return WALL_START_MS + atUs / 1000 - SLOWED_MS;
   // A write gets its time from its writer's clock, which may then be an hour ahead of the owner's.
   return faultsOf(scenario).some(({ kind }) => kind === 'clock-jump')

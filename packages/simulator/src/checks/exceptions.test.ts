@@ -23,6 +23,7 @@ import {
   stamped,
   writes,
 } from '../testkit/small-history.ts';
+import { WALL_START_MS } from '../world/sim-clock.ts';
 import { checkAccepted } from './check-accepted.ts';
 
 const atUs = 0;
@@ -214,6 +215,18 @@ test('[SIM12] a value outlives its time only if a wall clock has jumped', () => 
   const jump = { id: 'jump', kind: 'clock-jump', machine: 'w1', atMs: 0, byMs: 3_600_000 };
   expect(alarmsIn([commits('i', put), rests(put)], { faults: [jump] })).toEqual([]);
   expect(alarmsIn([commits('i', put), rests(put)])).toEqual(['not-expired']);
+});
+
+test('[SIM35] under a kept clock, a value at rest is overdue by less than two seconds', () => {
+  const overdueBy = (ms, scenario) => {
+    const put = dotted('"x"', 'a 1', {}, { expiresAtMs: WALL_START_MS - ms });
+    return alarmsIn([commits('i', put), rests(put)], scenario);
+  };
+  const jump = { id: 'jump', kind: 'clock-jump', machine: 'w1', atMs: 0, byMs: -3_600_000 };
+  const kept = { clockWaitMs: 7_000, faults: [jump] };
+  expect(overdueBy(1_999, kept)).toEqual([]);
+  expect(overdueBy(2_000, kept)).toEqual(['not-expired']);
+  expect(overdueBy(1_999, {})).toEqual(['not-expired']);
 });
 
 test('[SIM13] a version in the engine shrinks only at a start', () => {

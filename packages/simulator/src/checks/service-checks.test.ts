@@ -2,6 +2,7 @@
 // nearest neighbour that is refused.
 import { describe, expect, test } from 'vitest';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { checkBills } from './check-bills.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkLedger } from './check-ledger.ts';
 import { checkLists } from './check-lists.ts';
@@ -362,4 +363,20 @@ test('[SIM26] only a run that commits may be refused its retry', () => {
     return kindsOf(checkLiveness(history, { ...CLUSTER, clients }));
   };
   expect([refusalOf(true), refusalOf(false)]).toEqual([[], ['needless-failure']]);
+});
+
+test('[SIM26] the refused retry of a list is excused only if its arguments move an item', () => {
+  const refusalOf = (later, isGiven = true, name = 'bills') => {
+    const runs = [{ lists: [['ann']] }, { lists: [later] }];
+    const scenario = { ...CLUSTER, clients: [[{ do: 'bill', name: 'bills', isGiven, runs }]] };
+    const history = [
+      { ...waited(0, 1, 'retry-does-not-fit'), key: name },
+      { kind: 'requested', name, outcome: 'retry-does-not-fit' },
+    ];
+    return kindsOf([...checkLiveness(history, scenario), ...checkBills(history, scenario)]);
+  };
+  expect(refusalOf(['ben', 'ann'])).toEqual([]);
+  expect(refusalOf(['ann', 'ben'])).toEqual(['list-keys']);
+  expect(refusalOf(['ben', 'ann'], false)).toEqual(['list-keys']);
+  expect(refusalOf(['ben', 'ann'], true, 'other')).toEqual(['needless-failure']);
 });
