@@ -212,8 +212,8 @@ export class RunDirectory {
     const { table, store, concerns } = invocations.accepted;
     invocations.release(ids);
     remote?.forget(ids);
-    // The removal of an accepted run's record takes the run's turn.
-    for (const id of ids) if (table.isBusy(id)) await table.withRun(id, async () => undefined);
+    // The removal of an accepted run's record takes the run's turn. Here it waits for no mark.
+    for (const id of ids) if (table.isBusy(id)) await table.send(id, { type: 'forgotten' });
     for (const id of failed) await store.ends.forgetValuesOf(id);
     const concerned = await concerns.records.ids();
     const own = ids.filter((id) => concerned.has(id));

@@ -315,12 +315,18 @@ export class AcceptedRuns {
     const isRecalled = type === 'recalled' || type === 'recalled-by-machine';
     const mark = isRecalled ? this.#markRecalled(run, answer) : answer.repeatedRequest;
     const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
-    const send = () =>
-      this.table.send(id, {
-        type,
-        answer: answer.checkpoint ? { ...signed, checkpoint: sealed } : signed,
-      });
-    return mark === undefined ? send() : this.concerns.noteMark(id, mark, true).then(send);
+    const taken = answer.checkpoint ? { ...signed, checkpoint: sealed } : signed;
+    if (mark === undefined) return this.table.send(id, { type, answer: taken });
+    // The store may refuse the concern, so the run's record has the mark too.
+    const repeatedRequest = { ...mark, host: this.concerns.masked(id, mark.host) };
+    return this.concerns
+      .noteMark(id, mark, true)
+      .then(() => this.table.send(id, { type, answer: { ...taken, repeatedRequest } }));
+  }
+
+  /** Removes the record of an ended run, once the next controller would not need it for the run's mark. */
+  removeEnded(id: InvocationId): Promise<unknown> {
+    return this.concerns.afterMark(id, () => this.table.send(id, { type: 'forgotten' }));
   }
 
   /** Warns in the log of a run that has no value at the key of a limit. */
@@ -627,7 +633,9 @@ export class AcceptedRuns {
     const ended: Run = { saved, program, firstBlock, state: { status: 'ended' } };
     if (isRecorded || request === undefined) {
       this.table.restore(ended);
-      if (isRecorded || answer === undefined) return this.table.send(id, { type: 'forgotten' });
+      // Not awaited: the run must be found as soon as it is in the table.
+      if (answer?.repeatedRequest) void this.concerns.noteMark(id, answer.repeatedRequest, true);
+      if (isRecorded || answer === undefined) return this.removeEnded(id);
       const record = this.#records.end(recordOf(masking, ended), answer);
       return history.isRecording && history.addRun(runOf(record, true));
     }

@@ -36,6 +36,8 @@ export class Concerns {
   readonly #deps: ConcernsDependencies;
   readonly #accepted: Accepted;
   readonly #listeners = new Set<(id: InvocationId) => void>();
+  /** The accepted runs whose mark is not durable yet. Each resolves with `undefined` if the term ends first. */
+  readonly #unsaved = new Map<InvocationId, Promise<true | undefined>>();
   #owed = 0;
 
   constructor(deps: ConcernsDependencies, accepted: Accepted) {
@@ -98,13 +100,24 @@ export class Concerns {
     };
     this.#owed += 1;
     const first = attempt();
-    first
-      .then(
-        (isTaken) => isTaken ?? repeat(isAccepted ? scope : scopeOfCalls, attempt, pauseMsAfter),
-      )
+    const taken = first.then(
+      (isTaken) => isTaken ?? repeat(isAccepted ? scope : scopeOfCalls, attempt, pauseMsAfter),
+    );
+    if (isAccepted) this.#unsaved.set(id, taken);
+    taken
+      .then((isTaken) => isTaken && this.#unsaved.delete(id))
       .finally(() => void (this.#owed -= 1))
       .catch(onBug);
     await Promise.allSettled([first]);
+  }
+
+  /** Calls `then` once the accepted run's mark is durable: at once without one, never if the term ends first. */
+  afterMark(id: InvocationId, then: () => Promise<unknown>): Promise<unknown> {
+    const unsaved = this.#unsaved.get(id);
+    if (unsaved === undefined) return then();
+    // A full disk must not hold up the caller, which may be the controller's start.
+    unsaved.then((isSaved) => isSaved && then()).catch(this.#deps.onBug);
+    return Promise.resolve();
   }
 
   #isUnderstood(): boolean {

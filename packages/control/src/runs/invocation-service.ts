@@ -127,8 +127,7 @@ export class InvocationService {
     this.#deps = deps;
     this.#isLimited = boundsOf(deps.cluster) !== undefined;
     this.#records = new RunRecords(deps, (id) => {
-      const { table } = this.accepted;
-      if (table.isBusy(id)) void table.send(id, { type: 'forgotten' });
+      if (this.accepted.table.isBusy(id)) void this.accepted.removeEnded(id);
     });
     this.accepted = new AcceptedRuns(deps, this.#records);
     this.waits = new Waits(deps, this.accepted);
