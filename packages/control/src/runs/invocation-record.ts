@@ -131,7 +131,10 @@ export function finishedEvent(
     status: endOf(answer),
     durationUs,
     attempts,
-    ...(failure && { heardFrom: [], error: { type: failure.type, detail: failure.detail } }),
+    ...(failure && {
+      heardFrom: [],
+      error: { type: failure.type, detail: failure.detail, node: failure.node },
+    }),
   };
 }
 

@@ -48,7 +48,13 @@ export type RunState =
    */
   | { readonly status: 'recalling'; readonly segment: Segment; readonly otherwise?: Failure }
   /** The controller's store has so far refused this checkpoint, or this failure with its handler. */
-  | { readonly status: 'saving'; readonly segment: Segment; readonly answer: InvocationAnswer }
+  | {
+      readonly status: 'saving';
+      readonly segment: Segment;
+      readonly answer: InvocationAnswer;
+      /** Storage had the answer, so no scheduler has given it. */
+      readonly isRecalled?: boolean;
+    }
   /** It waits for a value or a time, and is only on disk. */
   | { readonly status: 'suspended' }
   /** It stays until the history has it. */

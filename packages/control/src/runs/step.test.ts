@@ -315,3 +315,20 @@ test('[SHIELD1] a shielded segment that is cancelled goes on after a fault, and 
   expect(outline(run, fault)).toBe('recalling recall');
   expect(outline(run, answered(CHECKPOINT), shielded)).toBe('ended (answer) end');
 });
+
+describe('the controller tells the end of a run that it has taken over', () => {
+  const takenOver = makeRun({ status: 'recalling', segment: { ...SEGMENT, isTakenOver: true } });
+
+  test('and cancels in the queue, since it may have sent requests', () => {
+    const { effects } = after(takenOver, { type: 'recalled', answer: undefined }, CANCELLED);
+    expect(effects).toMatchObject([{ type: 'end', isUntold: true }]);
+    expect(after(makeRun(QUEUED), CANCELLED).effects).toMatchObject([{ isUntold: false }]);
+  });
+
+  test('whose recalled failure the store has refused at first', () => {
+    const failure = { type: 'function-failed', detail: 'No.' };
+    const recalled = { type: 'recalled', answer: { ...RESULT, invocation: 'r', failure } };
+    const { ifRefused } = step(takenOver, recalled, { ...now, noticeOf: () => ({ entry: {} }) });
+    expect(after(ifRefused.run, { type: 'due' }).effects).toMatchObject([{ isUntold: true }]);
+  });
+});

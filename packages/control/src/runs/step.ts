@@ -296,7 +296,8 @@ function decide(run: Run, event: RunEvent, now: Circumstances): Step {
       return segment.isCancelled ? stop(queued, segment, now) : { run: queued };
     }
     case 'due':
-      if (state.status === 'saving') return conclude(run, state.segment, state.answer, now);
+      if (state.status === 'saving')
+        return conclude(run, state.segment, state.answer, now, state.isRecalled);
       if (state.status === 'paused')
         return { run: { ...run, state: { ...state, status: 'queued' } } };
       return state.status === 'suspended' ? wake(run, now) : { run };
@@ -536,7 +537,7 @@ function conclude(
   const { checkpoint } = answer;
   const isOwn = segmentOfId(answer.invocation).run === saved.id;
   const saveLater: Step = {
-    run: { ...run, state: { status: 'saving', segment, answer } },
+    run: { ...run, state: { status: 'saving', segment, answer, isRecalled } },
     effects: [{ type: 'wake', inMs: REFUSED_MS }],
   };
   // A run that began as a call has the call's id. After a take-over, only its form or a record may tell so.
@@ -566,9 +567,10 @@ function conclude(
   // A retry needs the last event of a failure, which has probably gone with the machine that has recorded it.
   const isLostFailure =
     (segment.isTakenOver === true || segment.isRepeated) && isOwn && answer.failure !== undefined;
+  const mayHaveTrace = hasBegun || isLostFailure;
   const isUntold =
     checkpoint !== undefined ||
-    (answer.attempts === 0 ? hasBegun || isLater : (hasBegun || isLostFailure) && isRecalled);
+    (answer.attempts === 0 ? mayHaveTrace || isLater : mayHaveTrace && isRecalled);
   const first = isOwn || checkpoint !== undefined ? undefined : answer;
   // The caller's credentials must not outlast the run, and unused values only for its retry.
   const waiting = saved.waiting && { ...saved.waiting, kept: new Map(), unrecorded: undefined };
