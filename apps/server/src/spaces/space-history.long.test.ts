@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeTestApp } from '../testkit/test-app.ts';
+import { startTestCluster } from '../testkit/test-cluster.ts';
 
 const SPACE = '/api/v1/spaces/class';
 
@@ -70,4 +71,32 @@ test('a copy finds the keys of a run without parsing its trace on the main threa
   const body = { from: { space: 'main', dag: 'fill' }, data: true };
   expect((await send('POST', `${SPACE}/copies?dryRun=true`, body)).json().keys).toBe(100);
   expect(parse.mock.calls.filter(([text]) => text.includes('"cache.write"')).length).toBe(0);
+});
+
+test('a cancelled run that no history has got can be retried after later starts', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'space-history-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const history = { path: join(folder, 'history', 'runs.db'), bytesMax: 8 * 1024 * 1024 };
+  let server = await makeTestApp();
+  onTestFinished(() => server.app.close());
+  const send = async (method, path: string, body?: object) =>
+    (await server.send(method, `/api/v1/${path}`, body)).json();
+  await send('PUT', 'dags/d', { nodes: [{ id: 'ok', wait: {} }], edges: [] });
+  const { invocation } = await send('POST', 'dags/d/invocations', {});
+  await server.send('DELETE', `/api/v1/invocations/${invocation}`);
+  // The first start gives the history the last event, and the second finds it only there.
+  for (let starts = 0; starts < 2; starts += 1) {
+    await server.app.close();
+    server = await makeTestApp({
+      history,
+      cluster: await startTestCluster({ restarts: server.cluster }),
+    });
+    await server.settled();
+  }
+  expect(await server.cluster.ownStore.count('accepted/')).toBe(0);
+  const retry = await send('POST', 'dags/d/invocations', { rerun: { invocation } });
+  await server.settled();
+  expect(await send('GET', `invocations/${retry.invocation}`)).toMatchObject({
+    status: 'suspended',
+  });
 });

@@ -26,6 +26,7 @@ export const NO_SECRETS: RunMasking = {
   inArguments: (_id, args) => args,
   dropsArguments: () => false,
   inAnswer: same,
+  inEvent: same,
   inJson: (_id, json) => json,
   seal: same,
   unseal: same,

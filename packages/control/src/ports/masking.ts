@@ -1,6 +1,7 @@
 /**
  * Keeps the values of a space's secrets, and the credentials of its callers, out of the records of runs.
  */
+import type { LogEntry } from '@stormglass/contract';
 import type { Failure, InvocationId } from '@stormglass/core';
 import type { ArgumentMap, InvocationAnswer, ReadableSecrets } from '@stormglass/runtime';
 
@@ -27,6 +28,7 @@ export interface RunMasking {
   /** Whether `inArguments` leaves out a value as a whole. */
   readonly dropsArguments: (id: InvocationId, args: ArgumentMap) => boolean;
   readonly inAnswer: (answer: InvocationAnswer) => InvocationAnswer;
+  readonly inEvent: (entry: LogEntry) => LogEntry;
   readonly inJson: (id: InvocationId, json: string) => string;
   /** For text that is saved, and that a function needs whole after a restart. `unseal` undoes it. */
   readonly seal: (text: string) => string;

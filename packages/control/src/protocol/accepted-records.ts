@@ -193,6 +193,16 @@ export const acceptedInvocation = z.object({
    */
   times: z.object({ queuedMs: z.number().optional(), workedMs: z.number().optional() }).optional(),
   answer: storedAnswer.optional(),
+  /** Saved with a failure: these fields of the run's last event, masked as in the history. */
+  forRetry: z
+    .object({
+      given: z.string(),
+      family: z.string(),
+      requestLog: z.string(),
+      keyedRequests: z.string(),
+    })
+    .partial()
+    .optional(),
   /** The next three are for the history; earlier releases omit them. `arguments` is saved with the answer. */
   program: z.string().optional(),
   ordinal: z.number().optional(),

@@ -2,7 +2,15 @@
  * Connects the table of accepted runs with the world: sends its segments to schedulers, carries out the
  * effects of its steps, and fills it after a restart.
  */
-import { type InvocationId, MAIN_SPACE, must, segmentOfId, succeed } from '@stormglass/core';
+import { logEntry } from '@stormglass/contract';
+import {
+  assert,
+  type InvocationId,
+  MAIN_SPACE,
+  must,
+  segmentOfId,
+  succeed,
+} from '@stormglass/core';
 import {
   acceptedIdentity,
   type ArgumentMap,
@@ -168,6 +176,7 @@ export class AcceptedRuns {
       requestLogOf,
       keyedRequestsOf,
       noticeOf,
+      forRetryOf: this.#forRetryOf,
     };
     this.table = new RunTable({
       ...{ store: this.store, scope, onBug },
@@ -497,18 +506,8 @@ export class AcceptedRuns {
           });
         return undefined;
       case 'end': {
-        const { answer, first, isUntold } = effect;
-        const { checkpoint } = effect.committed ?? {};
-        const given = answer.failure && this.#givenForRetry(before, checkpoint);
-        if (isUntold)
-          emit({
-            ...finishedEvent(segment, cluster.space, answer),
-            ...given,
-            ...(answer.failure && keptFamily(request?.family, this.#deps.facts?.sentBy(segment))),
-            ...(answer.failure && this.#keyedForRetry(before, effect)),
-            ...(answer.failure &&
-              keptRequestLog(this.handlers.requestLogAfter(before, { ...answer, checkpoint }))),
-          });
+        const { answer, first, isUntold, committed } = effect;
+        if (isUntold) emit(this.#lastEventOf(before, answer, committed));
         const { related, times } = after.saved;
         const started = { ...recordOf(masking, before), related, times };
         const record = this.#records.end(started, answer, first !== undefined);
@@ -563,9 +562,37 @@ export class AcceptedRuns {
     return first && { host: first.repeatedRequest.host, node: first.node };
   }
 
+  /** @param committed the answer of a cancelled segment that has committed a checkpoint */
+  #lastEventOf(run: Run, answer: InvocationAnswer, committed?: InvocationAnswer) {
+    const { cluster, facts } = this.#deps;
+    const segment = segmentIdOfRun(run);
+    const event = finishedEvent(segment, cluster.space, answer);
+    if (answer.failure === undefined) return event;
+    const { checkpoint } = committed ?? {};
+    return {
+      ...event,
+      ...this.#givenForRetry(run, checkpoint),
+      ...keptFamily(run.saved.request?.family, facts?.sentBy(segment)),
+      ...this.#keyedForRetry(run, committed ?? answer),
+      ...keptRequestLog(this.handlers.requestLogAfter(run, { ...answer, checkpoint })),
+    };
+  }
+
+  /** Masked now, since the next controller does not know the caller's credentials. */
+  readonly #forRetryOf: Circumstances['forRetryOf'] = (run, last, committed) => {
+    const { masking } = this.#deps;
+    const { id, request, waiting, isDryRun } = run.saved;
+    if (request?.trace !== true || isDryRun === true) return undefined;
+    if (waiting?.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
+    const event = masking.inEvent(logEntry(0, this.#lastEventOf(run, last, committed))).event();
+    assert(event.kind === 'invocation.finished', 'masking keeps the kind of an event');
+    const { given, family, requestLog, keyedRequests } = event;
+    return { given, family, requestLog, keyedRequests };
+  };
+
   /** The field `keyedRequests` for the end of a failed run. */
-  #keyedForRetry(run: Run, { answer, committed }: Extract<Effect, { type: 'end' }>) {
-    const text = this.#accountOf(run, committed ?? answer)?.text();
+  #keyedForRetry(run: Run, end: InvocationAnswer) {
+    const text = this.#accountOf(run, end)?.text();
     return (
       (text !== undefined || this.hasSent(run)) && { keyedRequests: text ?? NO_KEYED_REQUESTS }
     );
@@ -620,7 +647,7 @@ export class AcceptedRuns {
     turn: Promise<unknown>,
   ): Promise<unknown> {
     const { cluster, catalog, history, masking } = this.#deps;
-    const { id, request, waiting, answer } = stored;
+    const { id, request, waiting, answer, forRetry } = stored;
     this.answers.onAccepted(id);
     // The records of the first releases have neither.
     const program =
@@ -636,6 +663,12 @@ export class AcceptedRuns {
       // Not awaited: the run must be found as soon as it is in the table.
       if (answer?.repeatedRequest) void this.concerns.noteMark(id, answer.repeatedRequest, true);
       if (isRecorded || answer === undefined) return this.removeEnded(id);
+      // The history lacks the run, and so probably its last event.
+      if (forRetry !== undefined)
+        cluster.emit({
+          ...finishedEvent(segmentIdOfRun(ended), cluster.space, answer),
+          ...forRetry,
+        });
       const record = this.#records.end(recordOf(masking, ended), answer);
       return history.isRecording && history.addRun(runOf(record, true));
     }

@@ -3,9 +3,10 @@ import { succeed } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import { assert, expect, test, vi } from 'vitest';
 import { type MemoryServer, startMemoryServer } from '../memory/memory-server.ts';
+import { requestRun } from '../requests/request-run.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { ManualClock, untilIdle } from '../testkit/manual-clock.ts';
-import { putFunction, testOptions } from '../testkit/test-server.ts';
+import { hostOf, putFunction, testOptions } from '../testkit/test-server.ts';
 
 async function start(more = {}) {
   const clock = new ManualClock(Date.UTC(2030, 0));
@@ -68,4 +69,44 @@ test('a refused mark does not keep the record of a run that is to be forgotten',
   const { server, id } = await withRefusedMark(1_000);
   await server.runs.forget([id], []);
   expect(await queueOf(server)).toEqual([]);
+});
+
+test('a suspended run that is cancelled just before a crash is retried from its checkpoint', async () => {
+  const server = await start();
+  await putFunction(server.catalog, 'f');
+  const nodes = [
+    { id: 'first', function: 'f' },
+    { id: 'ok', wait: { timeoutMs: 60_000 } },
+  ];
+  const edges = [{ from: 'first', to: 'ok' }];
+  expect(await server.catalog.putDag({ name: 'd', nodes, edges })).toMatchObject({ ok: true });
+  const request = (own, options = {}) =>
+    requestRun(
+      own,
+      { kind: 'dag', name: 'd' },
+      { raw: { arguments: {} }, options },
+      { isAsync: true },
+    );
+  const { invocation } = (await request(server)).value;
+  await server.clock.advance(1_000);
+  await server.invocations.accepted.table.sendToAll([invocation], {
+    type: 'cancelled',
+    isDurable: true,
+  });
+  const next = await crashAndStart(server);
+  expect(await request(next, { rerun: { invocation } })).toMatchObject({ ok: true });
+  expect((await next.runs.findPast(invocation)).given.get('first')).toMatchObject({ value: '1' });
+});
+
+test("a failure that its scheduler has told just before a crash keeps its node and its family's keys", async () => {
+  const failure = { type: 'function-failed', detail: 'Planned.' };
+  const host = hostOf((_call, listener) => listener.finished({ status: 'failed', failure }));
+  const server = await start({ host });
+  const family = JSON.stringify({ lists: [], senders: ['f'], keyNames: [], acted: [] });
+  const id = await accept(server, { family });
+  await server.clock.advance(10);
+  const endAt = ({ cluster }) => JSON.parse(cluster.log.trace(id).at(-1)?.text() ?? '{}');
+  const end = { kind: 'invocation.finished', error: { ...failure, node: 'f' }, family };
+  expect(endAt(server)).toMatchObject(end);
+  expect(endAt(await crashAndStart(server))).toMatchObject(end);
 });

@@ -127,8 +127,8 @@ export class RunStore {
           [this.#entryOf(record), ...ends, ...handler, ...(write.entries ?? [])],
           outdated,
         );
-      // Without the arguments the record fits into the reserve of a full disk.
-      return save({ ...ended, arguments: args }).catch(
+      // Without these values the record fits into the reserve of a full disk.
+      return save({ ...ended, arguments: args, forRetry: write.forRetry }).catch(
         (error: unknown) => ignoreRefusal(error) ?? save(ended),
       );
     }

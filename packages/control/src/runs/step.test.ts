@@ -9,6 +9,7 @@ const now = {
   ...{ isShielded: () => false, requestLogOf: () => undefined, noticeOf: () => undefined },
   ...{ hasRoom: () => true, isHeld: () => false, isOnHold: () => false },
   keyedRequestsOf: () => undefined,
+  forRetryOf: () => undefined,
 };
 const machine = { id: 'm2', incarnation: 1, address: '' };
 const FAULT = { type: 'unavailable', detail: 'A worker died.' };

@@ -153,6 +153,7 @@ export type Write =
       readonly handler?: Run | undefined;
       /** So does the notice for the failure triggers. */
       readonly entries?: readonly StoreEntry[];
+      readonly forRetry?: Run['saved']['forRetry'];
     }
   | { readonly type: 'removal' };
 
@@ -212,6 +213,12 @@ export interface Circumstances {
   readonly requestLogOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
   /** The sealed text of the keyed requests that this checkpoint leaves to the next segment, if any. */
   readonly keyedRequestsOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
+  /** What a retry needs of the last event of this failure, if the run has a trace. */
+  readonly forRetryOf: (
+    run: Run,
+    last: InvocationAnswer,
+    committed?: InvocationAnswer,
+  ) => Run['saved']['forRetry'];
   /** The notice for the failure triggers, if one of them takes this end of the run. */
   readonly noticeOf: (run: Run, last: InvocationAnswer) => SavedNotice | undefined;
   /**
@@ -580,6 +587,8 @@ function conclude(
   const related = handler ? { ...saved.related, handledBy: handler.saved.id } : saved.related;
   const times = timesAfter(saved, segment, now.nowMs, isLater);
   const told = isOwn ? telling(run, last, handler, now) : undefined;
+  const committed = isOwn ? checkpoint && answer : undefined;
+  const hasLastEvent = isOwn && (isUntold || attempts > 0);
   const ended: Step = {
     run: {
       ...run,
@@ -594,7 +603,7 @@ function conclude(
         answer: last,
         first,
         isUntold,
-        committed: isOwn ? checkpoint && answer : undefined,
+        committed,
       },
     ],
   };
@@ -607,6 +616,8 @@ function conclude(
       type: 'answer',
       answer: last,
       handler,
+      // This write removes the request, and the event that is made of it is durable only later.
+      ...(hasLastEvent && last.failure && { forRetry: now.forRetryOf(run, last, committed) }),
       ...(ends && { ends }),
       ...(told && { entries: told.entries }),
     },

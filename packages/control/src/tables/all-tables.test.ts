@@ -15,7 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   14: '7e2e3f01',
   15: '68eaed17',
   16: 'bccd839f',
-  17: '2668f49b',
+  17: 'fd1a5147',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

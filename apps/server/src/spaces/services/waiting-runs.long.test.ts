@@ -672,6 +672,26 @@ test("a suspended run has its caller's credentials only if its arguments do", as
   expect(await isSaved('echo', echo)).toEqual([true, '[masked]']);
 });
 
+test("what a cancelled run's record keeps for a retry lacks its caller's credentials", async () => {
+  const first = await start();
+  await first.register('functions/echo', {
+    source: 'export default (request) => request.headers.authorization',
+  });
+  await first.register('dags/echo', {
+    nodes: [{ id: 'ask', function: 'echo' }, APPROVAL.nodes[1]],
+    edges: [APPROVAL.edges[0]],
+  });
+  const url = await endpointsOf(first.server.send).trigger('echo', {}, { dag: 'echo' });
+  const headers = { authorization: 'Bearer q7Zk-token-of-ada' };
+  const id = (await call(`${url}/echo`, { headers })).json.invocation;
+  await first.server.app.close();
+  const { server, cluster, send } = await start(first.cluster);
+  await send('DELETE', `invocations/${id}`);
+  await server.settled();
+  const record = Buffer.from(await cluster.ownStore.load(`accepted/${id}`));
+  expect([record.includes('forRetry'), record.includes('token-of-ada')]).toEqual([true, false]);
+});
+
 test('older clients see no wait in a list', async () => {
   const { send, suspend } = await start();
   await suspend();

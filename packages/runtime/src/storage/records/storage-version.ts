@@ -104,6 +104,7 @@
  *    A store may note a jump of the clock that has not lasted yet.
  *    A function and a DAG may have `onMismatch`. So may the request of an accepted run, and `keyedRequests`.
  *    An intent may be `keyed`, a saved response `isUnheard` or a `claim`, and an answer have a `tryNumber`.
+ *    An accepted run that has failed may have `forRetry`.
  */
 export const STORAGE_VERSION = 17;
 
