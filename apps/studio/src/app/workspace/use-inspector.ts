@@ -7,13 +7,17 @@ import type { useSidePanel } from './use-side-panel.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { keepInspector, useIsInspectorAsked } from '../../base/document/inspector-tab-store.ts';
 import { runOfNode } from '../../base/document/use-node-run.ts';
+import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 
 /** A node that the shown run has not reached has nothing to tell, unless the user asks. */
 export function useIsInspectorWanted(): boolean {
   const { selectedNode, output } = useStore(selectionStore);
   const hasRun = useRun((run) => {
-    const { startedAt, skipped, result } = runOfNode(run, selectedNode ?? '') ?? {};
-    return (startedAt ?? skipped ?? result) !== undefined;
+    if (selectedNode === undefined) return false;
+    const { startedAt, skipped, result, error, timedOut } = runOfNode(run, selectedNode) ?? {};
+    // A wait calls nothing, and so has no start.
+    const isOpenWait = openWaitsOf(run, selectedNode).length > 0;
+    return isOpenWait || (startedAt ?? skipped ?? result ?? error ?? timedOut) !== undefined;
   });
   // Once open it stays, or each new run would close it for a moment.
   useEffect(() => {
