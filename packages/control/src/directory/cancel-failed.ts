@@ -25,6 +25,7 @@ interface Dependencies {
   readonly runs: {
     readonly find: (id: InvocationId) => Promise<RunRecord | undefined>;
     readonly findPast: (id: InvocationId) => Promise<PastRun | null>;
+    readonly mayLackRequests: (run: RunRecord) => Promise<boolean>;
   };
 }
 
@@ -82,7 +83,9 @@ export async function cancelFailed(
       requests: listOfRequests(past.requestLog ?? EMPTY_REQUEST_LOG, run.related?.firstRun ?? id),
     });
   // A handler that finds no result takes it that nothing has to be undone.
-  const lacksRequests = past.requestLog === undefined && catalog.takesRequests(onFailure);
+  const lacksRequests =
+    catalog.takesRequests(onFailure) &&
+    (past.requestLog === undefined || (await runs.mayLackRequests(run)));
   if (values && (given === undefined || lacksRequests || lacksArguments(run))) return NOT_KEPT;
   const consistency = allLevels.find((level) => level === run.consistency) ?? 'lww';
   const handling = onFailure && values && { failed: id, onFailure, values, consistency, depth: 1 };

@@ -29,7 +29,7 @@ import {
   type Store,
 } from '@stormglass/runtime';
 import type { EventLog } from '../log/event-log.ts';
-import { withMovedNodes } from '../effects/traced-run.ts';
+import { mayLackLastEvents, withMovedNodes } from '../effects/traced-run.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
@@ -504,6 +504,13 @@ export class RunDirectory {
     return hasRunFailed(run) && run.isDryRun !== true
       ? this.#withDryRuns(whole, firstRun ?? id)
       : whole;
+  }
+
+  /** Whether the failed run has kept no log of its requests, and a crash may have cut off its trace. */
+  async mayLackRequests(run: RunRecord): Promise<boolean> {
+    const events = await this.#eventsOf(run);
+    const end = events.findLast((event) => event.kind === 'invocation.finished');
+    return !end?.requestLog && mayLackLastEvents(events);
   }
 
   async #eventsOf(run: RunRecord): Promise<readonly EventRecord[]> {

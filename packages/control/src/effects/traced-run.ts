@@ -14,7 +14,7 @@ export interface TracedRun {
   readonly before: readonly HeldBefore[];
   /** One sentence: why events are missing. */
   readonly missing: string | undefined;
-  /** A server has ended in the middle of one of its attempts. */
+  /** A server has ended in the middle of one of its attempts, or before its last events were saved. */
   readonly wasCutOff: boolean;
   /** The functions whose code cannot send a request. */
   readonly silentFunctions: ReadonlySet<string>;
@@ -39,6 +39,14 @@ interface OfAttempt {
 
 export const attemptOf = ({ segment = 1, attempt }: OfAttempt): string => `${segment}.${attempt}`;
 
+/** Whether only a controller has told a failure, after a crash. Such an event has no `heardFrom`. */
+export function mayLackLastEvents(events: readonly EventRecord[]): boolean {
+  const ends = events.filter((event) => event.kind === 'invocation.finished');
+  return (
+    ends.length > 0 && ends.every((end) => end.error !== undefined && end.heardFrom === undefined)
+  );
+}
+
 /** After a restart of the server a segment counts its attempts from 1 again. These go on counting. */
 export function withCountedAttempts(events: readonly EventRecord[]) {
   const bySegment = new Map<number, { readonly newest: number; readonly offset: number }>();
@@ -53,7 +61,8 @@ export function withCountedAttempts(events: readonly EventRecord[]) {
     }
     return offset === 0 ? event : { ...event, attempt: attempt + offset };
   });
-  return { events: counted, wasCutOff: bySegment.values().some(({ offset }) => offset > 0) };
+  const hasRestarted = bySegment.values().some(({ offset }) => offset > 0);
+  return { events: counted, wasCutOff: hasRestarted || mayLackLastEvents(events) };
 }
 
 /** The events of a dry run whose nodes stand for others, under the paths of those. */

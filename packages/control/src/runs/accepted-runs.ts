@@ -113,6 +113,9 @@ export interface AcceptedRunsDependencies {
 
 const RECOVERED_AT_ONCE_MAX = 200;
 
+/** For a last event whose trace a crash may have cut off. `mayLackLastEvents` reads it. */
+const AFTER_LOST_EVENTS = { heardFrom: undefined };
+
 const mayWait = (run: Run | undefined): boolean =>
   run?.saved.waiting !== undefined && run.state.status !== 'ended';
 
@@ -569,8 +572,10 @@ export class AcceptedRuns {
     const event = finishedEvent(segment, cluster.space, answer);
     if (answer.failure === undefined) return event;
     const { checkpoint } = committed ?? {};
+    const { isTakenOver, isRepeated } = segmentOf(run) ?? NEW_SEGMENT;
     return {
       ...event,
+      ...((isTakenOver === true || isRepeated) && this.hasSent(run) && AFTER_LOST_EVENTS),
       ...this.#givenForRetry(run, checkpoint),
       ...keptFamily(run.saved.request?.family, facts?.sentBy(segment)),
       ...this.#keyedForRetry(run, committed ?? answer),
@@ -668,6 +673,7 @@ export class AcceptedRuns {
         cluster.emit({
           ...finishedEvent(segmentIdOfRun(ended), cluster.space, answer),
           ...forRetry,
+          ...AFTER_LOST_EVENTS,
         });
       const record = this.#records.end(recordOf(masking, ended), answer);
       return history.isRecording && history.addRun(runOf(record, true));

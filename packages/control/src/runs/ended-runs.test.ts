@@ -2,11 +2,13 @@
 import { succeed } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import { assert, expect, test, vi } from 'vitest';
+import { withCountedAttempts } from '../effects/traced-run.ts';
 import { type MemoryServer, startMemoryServer } from '../memory/memory-server.ts';
 import { requestRun } from '../requests/request-run.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { ManualClock, untilIdle } from '../testkit/manual-clock.ts';
 import { hostOf, putFunction, testOptions } from '../testkit/test-server.ts';
+import { failedAnswer } from './invocation-record.ts';
 
 async function start(more = {}) {
   const clock = new ManualClock(Date.UTC(2030, 0));
@@ -14,9 +16,9 @@ async function start(more = {}) {
 }
 
 /** The first server's events are lost, and its timers never fire again. */
-function crashAndStart({ cluster }: MemoryServer) {
+function crashAndStart({ cluster }: MemoryServer, more = {}) {
   cluster.close();
-  return start({ restarts: cluster });
+  return start({ restarts: cluster, ...more });
 }
 
 async function accept({ catalog, invocations }: MemoryServer, more = {}): Promise<string> {
@@ -109,4 +111,47 @@ test("a failure that its scheduler has told just before a crash keeps its node a
   const end = { kind: 'invocation.finished', error: { ...failure, node: 'f' }, family };
   expect(endAt(server)).toMatchObject(end);
   expect(endAt(await crashAndStart(server))).toMatchObject(end);
+});
+
+const PLANNED = { type: 'function-failed', detail: 'Planned.' } as const;
+const REFUSED = { refusal: 'result-not-kept', wasCutOff: true };
+
+/** Cancels a failed run whose function has got a handler with the port `requests` only afterwards. */
+async function cancelWithLaterHandler({ catalog, cluster, runs }: MemoryServer, id: string) {
+  await putFunction(catalog, 'undo', ['requests']);
+  await catalog.putFunction({ ...catalog.functions.find('f'), onFailure: { function: 'undo' } });
+  const { wasCutOff } = withCountedAttempts(
+    cluster.log.trace(id).map((one) => JSON.parse(one.text())),
+  );
+  return { refusal: (await runs.cancelFailed(id))?.type, wasCutOff };
+}
+
+test.each([
+  ['its requests from a whole trace', (same) => same, { wasCutOff: false }],
+  ['no requests from a trace that a crash has cut off', crashAndStart, REFUSED],
+])('a later handler gets %s', async (_name, goOn, outcome) => {
+  const host = hostOf((_call, listener) =>
+    listener.finished({ status: 'failed', failure: PLANNED }),
+  );
+  const server = await start({ host });
+  const id = await accept(server);
+  await server.clock.advance(10);
+  expect(await cancelWithLaterHandler(await goOn(server), id)).toEqual(outcome);
+});
+
+test('a later handler gets no requests from the trace of a failure that was recalled after a crash', async () => {
+  const host = hostOf(() => undefined);
+  const server = await start({ host });
+  const id = await accept(server);
+  const next = await crashAndStart(server, { host });
+  await next.clock.advance(10);
+  const { accepted } = next.invocations;
+  vi.spyOn(accepted, 'hasSent').mockReturnValue(true);
+  const run = accepted.table.get(id)!;
+  await accepted.answer(
+    run,
+    { ...failedAnswer(run.saved, PLANNED), attempts: 1 },
+    'recalled-by-machine',
+  );
+  expect(await cancelWithLaterHandler(next, id)).toEqual(REFUSED);
 });
