@@ -6,9 +6,9 @@ import { foldersOf, sourceOf } from './path-patterns.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
- * @typedef {{ pattern: RegExp, isNegated: boolean, isForFolders: boolean, isPlain: boolean }} Rule
- * @typedef {'plain' | 'all'} GitRules the rules that count. Plain ones stand in a `.gitignore`, and have no
- *   other class than a {@link PLAIN_CLASS}.
+ * @typedef {{ pattern: RegExp, isNegated: boolean, isForFolders: boolean }} Rule
+ * @typedef {'plain' | 'all'} GitRules the rules that count. Plain ones stand in a `.gitignore`, and are read
+ *   as release 1.1.0 did: brackets that are no {@link PLAIN_SIGNS} match themselves.
  */
 
 /**
@@ -20,7 +20,7 @@ export const gitRulesOf = (edition = 0) => (edition >= 2027 ? 'all' : 'plain');
 
 /** Git's patterns have these beyond those of stormglass.json: an escape, any character, and a class. */
 const FURTHER_SIGNS = /(\\.|\?|\[[!^]?\]?(?:\[:[a-z]+:\]|\\.|[^\\\]])*\])/u;
-const PLAIN_CLASS = /^\[[!^]?[\w.-]+\]$/u;
+const PLAIN_SIGNS = /(\\.|\?|\[[!^]?[\w.-]+\])/u;
 const CLASS_MEMBERS = /\[:(?<name>[a-z]+):\]|\\?(?<from>.)(?:-\\?(?<to>.))?/gu;
 
 /** Git's named classes have only ASCII. */
@@ -42,10 +42,14 @@ const NAMED_CLASSES = new Map([
 /** @param {string} character */
 const literal = (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`;
 
-/** @param {string} sign */
-function sourceOfSign(sign) {
+/**
+ * @param {string} sign
+ * @param {GitRules} counted
+ */
+function sourceOfSign(sign, counted) {
   if (sign === '?') return '[^/]';
   if (!sign.startsWith('[')) return literal(sign.slice(1));
+  if (counted === 'plain') return sign.replace('[!', '[^');
   const isNegated = /^\[[!^]/u.test(sign);
   const members = Array.from(sign.slice(isNegated ? 2 : 1, -1).matchAll(CLASS_MEMBERS), (found) => {
     const { name, from = '', to = from } = found.groups ?? {};
@@ -57,24 +61,34 @@ function sourceOfSign(sign) {
 
 /**
  * @param {string} line
- * @returns {Rule[]} none for a comment or an empty line
+ * @param {GitRules} counted
+ * @returns {Rule[]} none for a comment, an empty line, or a plain class with a reversed range
  */
-function rulesOf(line) {
+function rulesOf(line, counted) {
   const [, negation, glob = '', slash] = /^(!?)(.*?)(\/?)(?<!\\)\s*$/u.exec(line) ?? [];
   if (glob === '' || line.startsWith('#')) return [];
-  const parts = glob.replace(/^\//u, '').split(FURTHER_SIGNS);
-  const isPlain = parts.every(
-    (part, at) => at % 2 === 0 || !part.startsWith('[') || PLAIN_CLASS.test(part),
-  );
-  const source = parts
-    .map((part, at) => (at % 2 === 0 ? sourceOf(part) : sourceOfSign(part)))
+  const source = glob
+    .replace(/^\//u, '')
+    .split(counted === 'all' ? FURTHER_SIGNS : PLAIN_SIGNS)
+    .map((part, at) => (at % 2 === 0 ? sourceOf(part) : sourceOfSign(part, counted)))
     .join('');
-  const pattern = new RegExp(`${glob.includes('/') ? '^' : '(?:^|/)'}${source}$`, 'u');
-  return [{ pattern, isNegated: negation === '!', isForFolders: slash === '/', isPlain }];
+  try {
+    const pattern = new RegExp(`${glob.includes('/') ? '^' : '(?:^|/)'}${source}$`, 'u');
+    return [{ pattern, isNegated: negation === '!', isForFolders: slash === '/' }];
+  } catch {
+    return [];
+  }
 }
 
-/** @param {string} text */
-const rulesOfFile = (text) => text.replace('\uFEFF', '').split(/\r?\n/u).flatMap(rulesOf);
+/**
+ * @param {string} text
+ * @param {GitRules} counted
+ */
+const rulesOfFile = (text, counted) =>
+  text
+    .replace('\uFEFF', '')
+    .split(/\r?\n/u)
+    .flatMap((line) => rulesOf(line, counted));
 
 /** @param {string} file */
 const textIfFile = (file) =>
@@ -113,7 +127,7 @@ function repositoryOf(folder) {
 function gitIgnoresIn(reader, counted) {
   const root = resolve(reader.folder);
   const repository = repositoryOf(root);
-  const excluded = counted === 'all' ? rulesOfFile(excludeListOf(repository)) : [];
+  const excluded = counted === 'all' ? rulesOfFile(excludeListOf(repository), counted) : [];
   const above = relative(repository, root).split(sep).filter(Boolean);
   /** @type {Map<string, readonly Rule[]>} */
   const known = new Map();
@@ -124,7 +138,7 @@ function gitIgnoresIn(reader, counted) {
     // The last rule that fits wins, so each .gitignore wins over the repository's own list.
     const rules = known.get(file) ?? [
       ...(steps.length === 0 ? excluded : []),
-      ...rulesOfFile(read()).filter(({ isPlain }) => isPlain || counted === 'all'),
+      ...rulesOfFile(read(), counted),
     ];
     known.set(file, rules);
     return rules;

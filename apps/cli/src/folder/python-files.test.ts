@@ -130,6 +130,15 @@ test('data that nothing names stays at home if git ignores it, or a link leads o
   ]);
 });
 
+test.each([
+  ['keys [old copy].json', 'keys [old copy].json', []],
+  ['*.csv\n!rates [EU 27].csv', 'rates [EU 27].csv', ['rates [EU 27].csv']],
+  ['[a-Z]*.csv', 'all.csv', ['all.csv']],
+])('without the edition, the rules %j treat %s as in 1.1.0', (rules, file, sent) => {
+  const folder = folderWith({ '.gitignore': rules, ...inOwnFolder({ 'main.py': PY, [file]: '' }) });
+  expect(Object.keys(sentFrom(folder)['f'].files ?? {})).toEqual(sent);
+});
+
 const EDITION = { 'stormglass.json': '{ "edition": 2027 }' };
 
 test.each([
