@@ -5,6 +5,9 @@ import { Timekeeper } from './timekeeper.ts';
 const ORIGIN_MS = 1_600_000_000_000;
 const DAY_MS = 24 * 3_600_000;
 const WAIT_MS = 20_000;
+const BEAT_MS = 500;
+/** A step of this size cannot be told from the noise of readings (ADR 46). */
+const NOISE_MS = 5;
 
 /** Machines beat in turn, on an engine whose generation is 400 days old. */
 function setUp() {
@@ -28,7 +31,7 @@ function setUp() {
   const pass = (ms, look = () => undefined) => {
     for (const untilMs = time.monotonicMs + ms; time.monotonicMs < untilMs;)
       for (const keeper of reports.keys()) {
-        time.monotonicMs += 500 / reports.size;
+        time.monotonicMs += BEAT_MS / reports.size;
         beat(keeper);
         look();
       }
@@ -58,10 +61,17 @@ test('machines agree at every moment, whatever the engine says and whenever they
         const { time, founder, add, pass } = setUp();
         const all = [founder, add()];
         let last = { wallMs: 0, nowUs: founder.nowUs() };
+        let seenByAllAtMs = 0;
+        const step = (ms) => {
+          time.aheadMs += ms;
+          seenByAllAtMs = time.monotonicMs + BEAT_MS;
+        };
+        const noiseMs = Math.abs(jump.byMs) <= NOISE_MS ? Math.abs(jump.byMs) : 0;
         const look = () => {
+          const apartMs = time.monotonicMs <= seenByAllAtMs ? noiseMs : 0;
           const now = { wallMs: founder.wallMs(), nowUs: founder.nowUs() };
           for (const one of all.filter(({ hasStarted }) => hasStarted)) {
-            expect(Math.abs(one.wallMs() - now.wallMs)).toBeLessThan(1);
+            expect(Math.abs(one.wallMs() - now.wallMs)).toBeLessThan(apartMs + 1);
             expect(Math.abs(one.nowUs() - now.nowUs)).toBeLessThan(200_000);
           }
           expect(now.wallMs).toBeGreaterThan(last.wallMs);
@@ -69,15 +79,20 @@ test('machines agree at every moment, whatever the engine says and whenever they
           last = now;
         };
         pass(2_000, look);
-        time.aheadMs += jump.byMs;
+        step(jump.byMs);
         pass(jump.lastsMs, look);
-        if (jump.isTakenBack && jump.lastsMs < 10_000) time.aheadMs -= jump.byMs;
+        if (jump.isTakenBack && jump.lastsMs < 10_000) step(-jump.byMs);
         pass(jump.joinsMs, look);
         all.push(add());
         pass(25_000, look);
         expect(all[2].hasStarted).toBe(true);
       },
     ),
-    { numRuns: 40 },
+    {
+      numRuns: 45,
+      examples: [1, 5, -5, 6, -6].map((ms) => [
+        { byMs: ms, lastsMs: 1_500, isTakenBack: true, joinsMs: 1_500 },
+      ]),
+    },
   );
 });
