@@ -57,8 +57,14 @@ const THIS_LAUNCHER: Replacement = {
 /** `backup` and `restore` are part of the server, and the release's own refuse a newer data format. */
 const THIS_BACKUP: Replacement = {
   file: 'e2e/contract/waits.long.spec.ts',
-  was: '[BACKUP_MAIN,',
-  now: `[${JSON.stringify(join(projectRoot, 'apps/server/src/commands/backup-main.ts'))},`,
+  was: "join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts')",
+  now: JSON.stringify(join(projectRoot, 'apps/server/src/commands/backup-main.ts')),
+};
+
+const THIS_BACKUP_OF_FILES: Replacement = {
+  file: 'e2e/contract/python/files.ts',
+  was: "join(import.meta.dirname, '../../../apps/server/src/commands/backup-main.ts')",
+  now: THIS_BACKUP.now,
 };
 
 /** `init` writes the Python package together with the kit that it speaks to, so both stay the release's. */
@@ -66,19 +72,6 @@ const ITS_PYTHON_KIT: Replacement = {
   file: 'apps/cli/src/commands/init.mjs',
   was: "template('kit/testing.mjs')",
   now: "template('kit/released.mjs')",
-};
-
-/** This test reads only the first page, which the release too ends early on a busy machine. */
-const ALL_PAGES: Replacement = {
-  file: 'e2e/contract/lost-updates.long.spec.ts',
-  was: 'const { updates, writes } = await read(api, `keys/${key}/history?limit=200`);',
-  now: `const path = 'keys/' + key + '/history?limit=200';
-    let { updates, writes, cursor } = await read(api, path);
-    while (cursor !== undefined) {
-      const page = await read(api, path + '&cursor=' + cursor);
-      writes.push(...page.writes);
-      ({ cursor } = page);
-    }`,
 };
 
 async function replaceIn(folder: string, { file, was, now }: Replacement): Promise<void> {
@@ -89,7 +82,13 @@ async function replaceIn(folder: string, { file, was, now }: Replacement): Promi
 
 export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
-    for (const one of [THIS_LAUNCHER, THIS_BACKUP, ITS_PYTHON_KIT, ALL_PAGES, ...replacements])
+    for (const one of [
+      THIS_LAUNCHER,
+      THIS_BACKUP,
+      THIS_BACKUP_OF_FILES,
+      ITS_PYTHON_KIT,
+      ...replacements,
+    ])
       await replaceIn(folder, one);
     await ensureKitBuilt();
     const kit = join(folder, 'apps/cli/template/kit');
