@@ -3,7 +3,7 @@
  * checkout's server and test kit.
  */
 import { execFile } from 'node:child_process';
-import { copyFile, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
@@ -70,7 +70,7 @@ const THIS_BACKUP_OF_FILES: Replacement = {
 /** `init` writes the Python package together with the kit that it speaks to, so both stay the release's. */
 const ITS_PYTHON_KIT: Replacement = {
   file: 'apps/cli/src/commands/init.mjs',
-  was: "template('kit/testing.mjs')",
+  was: "existsSync(fresh) ? readFileSync(fresh) : template('kit/testing.mjs')",
   now: "template('kit/released.mjs')",
 };
 
@@ -93,7 +93,9 @@ export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
     await ensureKitBuilt();
     const kit = join(folder, 'apps/cli/template/kit');
     await rename(join(kit, 'testing.mjs'), join(kit, 'released.mjs'));
-    await copyFile(join(projectRoot, BUILT_KIT), join(kit, 'testing.mjs'));
+    // Its examples import the kit in git, and the kit's own tests a fresh one.
+    for (const file of [join(kit, 'testing.mjs'), join(folder, BUILT_KIT)])
+      await cp(join(projectRoot, BUILT_KIT), file);
   });
 
 /** @param file the spec, which may take its tests from other files */
