@@ -6,6 +6,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import {
   type BundleImported,
   CONTRACT_HEADER,
+  type Draft,
   releasedValues,
   unsetSince,
   withNewerFields,
@@ -78,11 +79,16 @@ export const readableDeploy = (
   }),
 });
 
-/** A definition for a bundle. An older client refuses one with a setting that it does not know. */
+/** A definition for a bundle or a draft. An older client refuses one with a setting that it does not know. */
 export const readableSettings = <Body extends object>(
   headers: IncomingHttpHeaders,
   body: Body,
 ): Body => (knowsEditions(headers) ? body : { ...body, ...unsetSince(EDITIONS_CONTRACT) });
+
+export const readableDraft = (headers: IncomingHttpHeaders, { dag, functions }: Draft): Draft => ({
+  ...(dag && { dag: readableSettings(headers, dag) }),
+  ...(functions && { functions: functions.map((one) => readableSettings(headers, one)) }),
+});
 
 const INDEXES_CONTRACT = 21;
 
