@@ -209,6 +209,8 @@ test('machines of the last release are replaced one by one, and refused once the
   const limited = { source: COUNT, limits: [{ concurrent: 1 }] };
   const saved = await cluster.api().http.send('PUT', '/api/v1/functions/limited', limited);
   expect(saved.status).toBe(201);
+  const example = await cluster.api().http.send('POST', '/api/v1/examples/composition/install', {});
+  expect(example.body).toEqual({ dag: expect.any(String) });
   const inEdition = { source: COUNT, edition: 2027 };
   const news = [
     ['functions/new', inEdition],

@@ -64,6 +64,15 @@ const dagsIn = ({ catalog, actor }: Destination): DraftRegistry<DagDraft> => ({
   fingerprint: (dag) => JSON.stringify([graphOf(dag), dag.consistency ?? 'lww', dag.timeoutMs]),
 });
 
+/** A cluster refuses the edition while it is upgraded, and the examples work without it too. */
+function inEdition<Draft extends DagDraft | FunctionDraft>(
+  { catalog }: Destination,
+  draft: Draft,
+): Draft {
+  const newest = { ...draft, edition: NEWEST_EDITION };
+  return catalog.refusalOfNewFields(newest) === undefined ? newest : draft;
+}
+
 /** Returns the name under which the draft is registered. */
 async function register<Draft extends { readonly name: string }>(
   { find, put, fingerprint }: DraftRegistry<Draft>,
@@ -192,7 +201,7 @@ export async function installExample(
     const source = withKeyPrefix(definition, delivered, prefix);
     const made = await draftFrom(functionName, source);
     if (!made.ok) return made;
-    const draft = { ...made.value, edition: NEWEST_EDITION };
+    const draft = inEdition(destination, made.value);
     const name = await register(functionsIn(destination), draft);
     if (!name.ok) return name;
     names.set(draft.name, name.value);
@@ -206,12 +215,8 @@ export async function installExample(
       function: (one: string) => names.get(one) ?? one,
       dag: (one: string) => dagNames.get(one) ?? one,
     };
-    const draft = draftOf(name, {
-      ...body,
-      edition: NEWEST_EDITION,
-      nodes: withCallees(body.nodes, rename),
-    });
-    return register(dagsIn(destination), withHandler(draft, rename));
+    const draft = draftOf(name, { ...body, nodes: withCallees(body.nodes, rename) });
+    return register(dagsIn(destination), inEdition(destination, withHandler(draft, rename)));
   };
   for (const [name, body] of Object.entries(definition.subDags ?? {})) {
     const subDag = await registerDag(name, body);
