@@ -90,6 +90,8 @@ export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
       ...replacements,
     ])
       await replaceIn(folder, one);
+    // Or its `init` would build the release's kit over this one.
+    await rm(join(folder, 'tools/kit'), { recursive: true });
     await ensureKitBuilt();
     const kit = join(folder, 'apps/cli/template/kit');
     await rename(join(kit, 'testing.mjs'), join(kit, 'released.mjs'));
