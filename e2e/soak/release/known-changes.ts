@@ -18,4 +18,11 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     now: "{ function: 'label', schedule: { cron: '@yearly' }, arguments: { cents: 1 } }",
     documented: 'Saving and `deploy` warn of it',
   },
+  {
+    // The test takes from its own contract which values the server withholds from old clients.
+    file: 'e2e/contract/released-client.long.spec.ts',
+    was: '...condition.shape.type.options,',
+    now: "...condition.shape.type.options, 'clock-off',",
+    documented: 'Newer conditions are in `newerConditions` instead of `conditions`',
+  },
 ];
