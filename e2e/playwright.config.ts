@@ -1,6 +1,6 @@
 /**
- * Projects over the real server: `contract` and `soak` speak the public API and need no browser, `studio`
- * drives Chromium, and `firefox` the system's Firefox.
+ * Projects over the real server: `contract`, `soak` and `release` speak the public API and need no browser,
+ * `studio` drives Chromium, and `firefox` the system's Firefox.
  */
 import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
@@ -34,7 +34,14 @@ export default defineConfig({
   projects: [
     // A poll may have to outlast the start of a process, beside another test's cluster.
     { name: 'contract', testDir: 'contract', timeout: 400_000, expect: { timeout: 60_000 } },
-    { name: 'soak', testDir: 'soak', timeout: 400_000, expect: { timeout: 60_000 } },
+    {
+      name: 'soak',
+      testDir: 'soak',
+      testIgnore: '**/soak/release/**',
+      timeout: 400_000,
+      expect: { timeout: 60_000 },
+    },
+    { name: 'release', testDir: 'soak/release' },
     { name: 'studio', testDir: 'stories' },
     { name: 'firefox', testDir: 'firefox' },
     // A run empties its folder, so a shared one would lose the evidence of an earlier stage's failure.

@@ -260,7 +260,7 @@ export const stages = [
     suites: ['soak'],
     runsOnce: true,
     kind: 'playwright',
-    project: 'soak',
+    project: 'release',
     needs: ['bubblewrap', 'postgres', 'python'],
     has: (file) => file.startsWith('e2e/soak/release/'),
     folders: () => SERVER_SIDE,
