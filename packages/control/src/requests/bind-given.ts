@@ -348,7 +348,7 @@ function bindEarlier(
   if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail(TOO_LARGE);
   const moved = fitted && refusalOfMovedItems(dag, fitted.value.past, fitted.value, sent);
   if (moved !== undefined) return fail(moved);
-  // A partial rerun also reads the arguments that a retry has only inherited, of which the field says nothing.
+  // A partial rerun also reads arguments that a retry has only inherited, which the field does not cover.
   const mayHaveStandIns = retried?.lacksArguments ?? true;
   const args =
     earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given, mayHaveStandIns);

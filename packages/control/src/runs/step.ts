@@ -213,7 +213,7 @@ export interface Circumstances {
   readonly requestLogOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
   /** The sealed text of the keyed requests that this checkpoint leaves to the next segment, if any. */
   readonly keyedRequestsOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
-  /** What a retry needs of the last event of this failure, if the run has a trace. */
+  /** The fields of this failure's last event that a retry needs, if the run has a trace. */
   readonly forRetryOf: (
     run: Run,
     last: InvocationAnswer,
