@@ -52,24 +52,19 @@ test('C1, C6, C15: a machine with a replica is killed; commits stay whole, and e
   await client.send('PUT', path, { count: 3 });
   const { replicas } = (await client.get<KeyReplicas>(path)).body;
   expect(new Set(replicas.map(({ machine }) => machine)).size).toBe(3);
-  const run = await recordDuring(cluster.api(), client, allLevels, async () => {
-    await load.progress();
+  const run = await recordDuring(cluster.api(), client, allLevels, async (progress) => {
+    await Promise.all([load.progress(), progress()]);
     await (await cluster.controller()).killEverything();
     await cluster.whenSettled();
-    await load.progress();
+    await Promise.all([load.progress(), progress()]);
     await cluster.startAll();
+    await progress();
     await load.finish();
   });
   reportWait('longest wait', client.longestWaitMs);
   const text = JSON.stringify(historyOf(run));
   await writeFile(test.info().outputPath('history.json'), text);
   expect(checkHistory(parseHistory(text)).map(({ sentence }) => sentence)).toEqual([]);
-  for (const level of allLevels) {
-    const outcomes = run.invocations
-      .filter((one) => one.level === level)
-      .map(({ outcome }) => outcome);
-    expect(outcomes.filter(({ status }) => status === 'ok').length, level).toBeGreaterThan(10);
-  }
   expect(run.invocations.filter(({ outcome }) => outcome.status === 'unknown')).toEqual([]);
   reportWait('dependencies dropped after', await dependenciesAreDropped(cluster));
 });

@@ -22,6 +22,8 @@ import {
 
 const RETRY_DELAY_MS = 50;
 const RETRY_TIMEOUT_MS = 30_000;
+const PROGRESS_CALLS = 4;
+const PROGRESS_MS_MAX = 60_000;
 
 /** An invocation as its client knows it. */
 export interface RecordedInvocation {
@@ -123,6 +125,18 @@ class RecordingClient {
     if (session !== undefined) this.#previous = { label, session };
   }
 
+  /** Waits until several more calls have succeeded. The caller must keep calling meanwhile. */
+  async progress(): Promise<void> {
+    const from = this.invocations.length;
+    const succeeded = (): number =>
+      this.invocations.slice(from).filter(({ outcome }) => outcome.status === 'ok').length;
+    await waitUntil(
+      `${PROGRESS_CALLS} more calls at ${this.#level} succeed`,
+      PROGRESS_MS_MAX,
+      () => succeeded() >= PROGRESS_CALLS,
+    );
+  }
+
   /** Retries under one idempotency key until the server answers or the retry time-out passes. */
   async #send(
     label: string,
@@ -191,12 +205,15 @@ async function installShapes(api: ApiDriver): Promise<void> {
   for (const [name, dag] of Object.entries(shapes)) await api.putDag(name, dag);
 }
 
-/** Records one client for each level, which sends through `http`, for as long as `disturb` takes. */
+/**
+ * Records one client for each level, which sends through `http`, for as long as `disturb` takes. `progress`
+ * waits until several more calls have succeeded at every level, and throws if a level stands still.
+ */
 export async function recordDuring(
   api: ApiDriver,
   http: RawHttp,
   levels: readonly ConsistencyLevel[],
-  disturb: () => Promise<void>,
+  disturb: (progress: () => Promise<unknown>) => Promise<void>,
 ): Promise<RecordedRun> {
   await installShapes(api);
   const clients = levels.map((level) => new RecordingClient(level, http, level, SEED));
@@ -204,7 +221,8 @@ export async function recordDuring(
   const work = clients.map(async (client) => {
     while (!disturbing.isOver) await client.call();
   });
-  await Promise.all([...work, disturb().finally(() => (disturbing.isOver = true))]);
+  const progress = (): Promise<unknown> => Promise.all(clients.map((client) => client.progress()));
+  await Promise.all([...work, disturb(progress).finally(() => (disturbing.isOver = true))]);
   const invocations = clients.flatMap((client) => client.invocations);
   return { invocations, atRest: await lookAtRest(api, levels, http), faults: new Map() };
 }
