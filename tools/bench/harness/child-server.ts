@@ -34,7 +34,7 @@ interface Launch {
   readonly readyMsMax: number;
   /** How long a stop or a kill may take. Default 10 s. */
   readonly endMsMax?: number;
-  /** Gives the server a session of its own, as `npm start` does, and passes its errors to the console. */
+  /** Passes the server's errors to the console, and kills its process group when it exits. */
   readonly isMeasured?: boolean;
 }
 
@@ -92,8 +92,9 @@ export class ChildServer {
       stdio: isMeasured
         ? ['ignore', 'ignore', 'inherit', 'ipc']
         : ['ignore', 'pipe', 'pipe', 'ipc'],
-      // Linux shares the cores among sessions first.
-      detached: isMeasured,
+      // A session of its own, as under `npm start`. Linux shares the cores among sessions first, and each
+      // worker has one, so servers that shared the test's session would starve and lose their leases.
+      detached: true,
     });
     // A contestant that crashes would leave its program behind.
     if (isMeasured) child.once('exit', () => signalGroup(child, 'SIGKILL'));
