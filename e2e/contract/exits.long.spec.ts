@@ -171,20 +171,27 @@ test.describe('on a cluster', () => {
     service.release();
     expect([(await first).body.result, (await repeat).body.result]).toEqual(['lives', 'lives']);
 
-    const refs = ['a', 'b', 'c', 'd', 'e', 'f'];
-    const asking = await Promise.all(refs.map((ref) => api.startFunction('asks', { ref })));
+    // The controller picks each run's machine, so runs are added until every machine has one.
+    const asking: { ref: string; id: string; machine: string }[] = [];
+    while (new Set(asking.map(({ machine }) => machine)).size < cluster.machines.length) {
+      const ref = `ask-${asking.length}`;
+      const id = await api.startFunction('asks', { ref });
+      const { worker } = await api.event(id, { kind: 'function.started' });
+      const { workers } = await cluster.status();
+      asking.push({ ref, id, machine: workers.find((one) => one.id === worker)!.machine! });
+    }
+    const victimId = await cluster.idOf(victim!);
     const lost = callCommits(doomed, 'dies').catch(() => 'no answer');
-    await service.whenHeld(7);
+    await service.whenHeld(asking.length + 1);
     await victim!.killEverything();
     await lost;
     await cluster.whenSettled();
     service.release();
     expect((await callCommits(api, 'dies')).body.type).toContain('stream-broken');
-    for (const id of asking) expect((await api.awaitInvocation(id)).status).toBe('succeeded');
-    const all = [...refs, 'lives', 'dies'];
+    for (const { id } of asking) expect((await api.awaitInvocation(id)).status).toBe('succeeded');
+    const all = [...asking.map(({ ref }) => ref), 'lives', 'dies'];
     expect(all.map((ref) => service.count(`POST /${ref}`))).toEqual(all.map(() => 1));
-    expect(service.ledger.filter((entry) => entry.startsWith('GET')).length).toBeGreaterThan(
-      refs.length,
-    );
+    const moved = asking.find(({ machine }) => machine === victimId)!;
+    expect(service.count(`GET /${moved.ref}`)).toBeGreaterThan(1);
   });
 });
