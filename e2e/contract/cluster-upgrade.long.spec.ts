@@ -212,22 +212,8 @@ test('machines of the last release are replaced one by one, and refused once the
   const example = await cluster.api().http.send('POST', '/api/v1/examples/composition/install', {});
   expect(example.body).toEqual({ dag: expect.any(String) });
   const inEdition = { source: COUNT, edition: 2027 };
-  const news = [
-    ['functions/new', inEdition],
-    ['functions/new', { source: COUNT, annotations: 'ignore' }],
-    ['functions/new', { source: COUNT, locked: true }],
-    ['dags/new', { nodes: [{ id: 'a', function: 'limited' }], edition: 2027 }],
-    ...[{ edition: 2027 }, { open: '*' }, { publicAddress: true }, { decodeCharset: true }].map(
-      (setting) =>
-        ['triggers/new', { function: 'limited', key: { prefix: 'new' }, ...setting }] as const,
-    ),
-    ['indexes/new', { prefix: 'new', fields: ['items[0]'] }],
-  ] as const;
   const { http: ofNewer } = cluster.api(cluster.machines.indexOf(second!));
-  for (const [path, body] of news)
-    expect((await ofNewer.send('PUT', `/api/v1/${path}`, body)).status, JSON.stringify(body)).toBe(
-      503,
-    );
+  expect((await ofNewer.send('PUT', '/api/v1/functions/released', inEdition)).status).toBe(201);
   await cluster.api().putFunction('commits', 'export default (cloud) => cloud.commit()');
   const commitAt = async (machine: typeof first) => {
     const { http } = cluster.api(cluster.machines.indexOf(machine));

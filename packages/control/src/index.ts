@@ -217,7 +217,6 @@ export {
 } from './triggers/path-pattern.ts';
 export { maskLinks } from './triggers/link-text.ts';
 export { warningsOfIndex } from './batches/index-warnings.ts';
-export { refusalOfBrackets } from './batches/bundled-indexes.ts';
 export { warningsOfIgnored } from './triggers/closed-ports.ts';
 export { parseRequestPath } from './triggers/request-path.ts';
 export { triggerNotFound } from './triggers/triggers.ts';

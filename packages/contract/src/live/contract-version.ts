@@ -80,8 +80,9 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A round has `code`, and its taps `worker`, `isHit`, `conflicts` and `isAlone`.
  *     A function, a DAG and a request to run may have `onMismatch`. The end of a failed run has its
  *     `keyedRequests`, and its effects the `mismatch` at which it has stopped.
+ * 23: the release 1.3.0.
  */
-export const CONTRACT_VERSION = 22;
+export const CONTRACT_VERSION = 23;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

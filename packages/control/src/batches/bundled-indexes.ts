@@ -3,18 +3,9 @@
  * still being built. `prune` deletes none, and a rollback only one whose name it needs.
  */
 import type { BundleImported, ConflictChoice } from '@stormglass/contract';
-import {
-  fail,
-  type Failure,
-  hasBrackets,
-  isSameIndex,
-  type NamedIndex,
-  type Result,
-  succeed,
-} from '@stormglass/core';
+import { fail, isSameIndex, type NamedIndex, type Result, succeed } from '@stormglass/core';
 import { indexesToAdd } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { refusalUnlessSpoken } from '../service/upgrade.ts';
 import type { Deploy } from '../tables/change-records.ts';
 import { unlessEmpty } from './import-plan.ts';
 
@@ -47,19 +38,8 @@ export async function planIndexes(
   const wanted = bundled.filter((index) => !kept.includes(index));
   const added = indexesToAdd(cluster.space, present, wanted);
   if (!added.ok) return added;
-  const refusal = refusalOfBrackets(cluster, added.value);
-  return refusal === undefined
-    ? succeed({ wanted, added: added.value, kept, present })
-    : fail(refusal);
+  return succeed({ wanted, added: added.value, kept, present });
 }
-
-export const refusalOfBrackets = (
-  cluster: Pick<ControlCluster, 'machines'>,
-  indexes: readonly NamedIndex[],
-): Failure | undefined =>
-  indexes.some(hasBrackets)
-    ? refusalUnlessSpoken(cluster, 'index-brackets', "Brackets in an index's field")
-    : undefined;
 
 /**
  * Plans to bring back the indexes of the deploy before the last. One whose name the last deploy has given
@@ -85,16 +65,8 @@ export async function planIndexesBack(
     wanted,
   );
   if (!added.ok) return added;
-  const refusal = refusalOfBrackets(cluster, added.value);
-  return refusal === undefined
-    ? succeed({
-        wanted,
-        added: added.value,
-        kept,
-        present,
-        replaced: replaced.map(({ name }) => name),
-      })
-    : fail(refusal);
+  const names = replaced.map(({ name }) => name);
+  return succeed({ wanted, added: added.value, kept, present, replaced: names });
 }
 
 /** Resolves when all are ready. */

@@ -5,12 +5,7 @@
  * same, its idempotency record lets only one of the runs take effect.
  */
 import { type InvocationId, type MachineId, must } from '@stormglass/core';
-import {
-  type InvocationRequest,
-  INVOCATIONS_MAX,
-  type MachinePeer,
-  speaks,
-} from '@stormglass/runtime';
+import { type InvocationRequest, INVOCATIONS_MAX, type MachinePeer } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
 import {
@@ -19,7 +14,6 @@ import {
   CANCEL_ASSIGNED,
   LIST_ASSIGNED,
 } from '../protocol/run-topics.ts';
-import { ANSWER_LOST } from './invocation-record.ts';
 import type { Segment } from './run.ts';
 
 export interface Schedulers {
@@ -125,14 +119,7 @@ export class Assigner implements Schedulers {
     };
     const release = this.reserve({ id: machine });
     try {
-      const { protocol } = this.#machines.view();
-      const answer = await this.#machines.calls.call(machine, ASSIGN, assignment);
-      const { type, detail } = answer?.failure ?? {};
-      const isLost =
-        !speaks('answer-lost', protocol) &&
-        type === ANSWER_LOST.type &&
-        detail === ANSWER_LOST.detail;
-      return answer && isLost ? { ...answer, failure: ANSWER_LOST } : answer;
+      return await this.#machines.calls.call(machine, ASSIGN, assignment);
     } finally {
       release();
     }

@@ -3,7 +3,7 @@
  * a concern, and the controller keeps it beside the run.
  */
 import { backOffMs, type InvocationId } from '@stormglass/core';
-import { ignoreRefusal, type InvocationAnswer, speaks } from '@stormglass/runtime';
+import { ignoreRefusal, type InvocationAnswer } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import { unlessAborted } from '../ports/within.ts';
@@ -48,9 +48,9 @@ export class Concerns {
     this.records = accepted.store.side.open(row, codec);
   }
 
-  /** Whether this machine has reports that a controller could take, and has not taken yet. */
+  /** Whether this machine has reports that no controller has taken yet. */
   get isReporting(): boolean {
-    return this.#owed > 0 && this.#isUnderstood();
+    return this.#owed > 0;
   }
 
   /** The listener is called when a run may have got a concern. */
@@ -94,7 +94,7 @@ export class Concerns {
         return unlessAborted(scope.signal, added, () => undefined);
       }
       const controller = cluster.machines.controller();
-      return controller === undefined || !this.#isUnderstood()
+      return controller === undefined
         ? undefined
         : cluster.machines.calls.call(controller, ADD_CONCERN, { id, concern });
     };
@@ -118,9 +118,5 @@ export class Concerns {
     // A full disk must not hold up the caller, which may be the controller's start.
     unsaved.then((isSaved) => isSaved && then()).catch(this.#deps.onBug);
     return Promise.resolve();
-  }
-
-  #isUnderstood(): boolean {
-    return speaks('concerns', this.#deps.cluster.machines.view().protocol);
   }
 }

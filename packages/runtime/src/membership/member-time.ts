@@ -1,7 +1,6 @@
 /**
  * Keeps a machine's time with the other members', through the readings and the reports of its beats.
  */
-import { speaks } from '../protocol/additions.ts';
 import type { Timekeeper } from '../time/timekeeper.ts';
 import {
   type ClusterState,
@@ -48,8 +47,6 @@ export class MemberTime {
       sinceJoin.flatMap(({ time }) => time ?? []),
       leaseMs / 2,
     );
-    if (others.some(({ protocol = 0 }) => !speaks('members-time', protocol)))
-      this.#keeper.followAtOnce();
     if (this.#keeper.hasStarted) return;
     this.#waitsSinceMs = times.length === 0 ? undefined : (this.#waitsSinceMs ?? nowMs);
     // By then the members that are dead have been ended.

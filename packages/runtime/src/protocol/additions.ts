@@ -4,36 +4,10 @@
  * rows: the compiler then lists their branches.
  */
 const ADDITIONS = {
-  'answer-lost': {
-    protocol: 27,
-    reason: 'An older machine tells of a lost answer by a text, and not by `mayHaveSucceeded`.',
-  },
-  concerns: {
-    protocol: 27,
-    reason: 'An older controller takes no report of a succeeded run that needs a person.',
-  },
   'definition-fields': {
-    protocol: 27,
+    protocol: 28,
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
-  },
-  'early-values': {
-    protocol: 27,
-    reason:
-      'An older storage node validates a version that is not durable yet, and an older worker ignores it.',
-  },
-  'index-brackets': {
-    protocol: 27,
-    reason: "An older machine takes the brackets in an index's field for part of a name.",
-  },
-  'members-time': {
-    protocol: 27,
-    reason:
-      "An older machine follows each jump of the engine's clock at once, and reports no time.",
-  },
-  'next-try': {
-    protocol: 27,
-    reason: "An older machine does not answer a lent worker that tells of a node's next try.",
   },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 

@@ -242,20 +242,6 @@ export class Timekeeper implements Clock {
     this.goOnFrom({ watermarkMs, wasWaiting: reports.length > 0 });
   }
 
-  /** Ends the wait. A machine of the last release follows each jump at once, and nobody may lag behind it. */
-  followAtOnce(): void {
-    this.#rebase();
-    this.#time = { ...this.#time, followsAtMs: 0 };
-    this.#hasStarted = true;
-  }
-
-  /** Takes the lead that a machine of the last release has, if its generation began at this watermark. */
-  leadAsSinceOrigin(watermarkMs: number): void {
-    const { originMs } = this.#time;
-    const leadMs = remainderOf(watermarkMs - originMs, this.sourceMs() - originMs);
-    if (leadMs > 0) this.goOnFrom({ watermarkMs: this.sourceMs() + leadMs });
-  }
-
   adopt(time: EngineTime): void {
     if (!this.#hasStarted || time.originMs !== this.#time.originMs) this.#lastUs = 0;
     this.#time = time;

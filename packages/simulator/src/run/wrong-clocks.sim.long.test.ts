@@ -17,14 +17,14 @@ function neverWaits(keeper) {
   const read = keeper.read.bind(keeper);
   keeper.read = (...given) => {
     read(...given);
-    if (keeper.hasStarted) keeper.followAtOnce();
+    if (keeper.hasStarted) keeper.goOnFrom({ watermarkMs: 0 });
   };
 }
 
 /** Takes its time from the engine alone. */
 function ignoresMembers(keeper) {
   keeper.agreeWith = (reports) =>
-    void (reports.length > 0 && !keeper.hasStarted && keeper.followAtOnce());
+    void (reports.length > 0 && !keeper.hasStarted && keeper.goOnFrom({ watermarkMs: 0 }));
 }
 
 const onMachines =

@@ -43,11 +43,8 @@ test.each([
   },
 );
 
-test.each([
-  ['at multi-key-causal', 'multi-key-causal', {}],
-  ['during a rolling upgrade', 'lww', { upgradeEndsAtMs: 60_000 }],
-] as const)('[VAL15] %s each run waits for the save before it', async (_, level, world) => {
-  const played = await play({ clients: crowd('count', level), ...world });
+test('[VAL15] at multi-key-causal each run waits for the save before it', async () => {
+  const played = await play({ clients: crowd('count', 'multi-key-causal') });
   expect([played.early, played.valueOf('n')]).toEqual([[], CLIENTS * ROUNDS]);
 });
 

@@ -32,7 +32,6 @@ import {
   type Machine,
   type MachineEnd,
   type ReadyMachine,
-  speaks,
   type Store,
   Timekeeper,
 } from '@stormglass/runtime';
@@ -274,9 +273,7 @@ async function startOn(
   const { id, incarnation, founding, client, ring, compactor, ownStore } = await join(machine);
   options.onJoined(id);
   const { generation, originMs } = machine.view();
-  const { eras, signer, watermarkMs } = await readFounding(founding, generation);
-  if (!speaks('members-time', machine.view().protocol))
-    clock.leadAsSinceOrigin(watermarkMs - WATERMARK_AHEAD_MS);
+  const { eras, signer } = await readFounding(founding, generation);
   signer.limitTimesTo(() => clock.wallMs() + SKEW_MS);
   const incarnations = new Incarnations(ownStore);
   const supervisor = await host.openSupervisor({

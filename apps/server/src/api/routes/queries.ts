@@ -11,7 +11,7 @@ import {
   queryCount,
   queryPage,
 } from '@stormglass/contract';
-import { invalidName, maskLinks, refusalOfBrackets, warningsOfIndex } from '@stormglass/control';
+import { invalidName, maskLinks, warningsOfIndex } from '@stormglass/control';
 import {
   type DeclarationWarning,
   indexNotFound,
@@ -131,8 +131,6 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
       if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
       const index = { name, prefix, fields };
       const stored = (await cluster.gateway.indexes.list()).find((one) => one.name === name);
-      const tooEarly = stored === undefined ? refusalOfBrackets(cluster, [index]) : undefined;
-      if (tooEarly !== undefined) return refuseFailure(tooEarly);
       const created = await cluster.gateway.indexes.create([index]);
       if (!created.ok) return refuseFailure(created.failure);
       return describe(

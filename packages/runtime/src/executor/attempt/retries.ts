@@ -15,7 +15,6 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
-import { speaks } from '../../protocol/additions.ts';
 import { originOf } from './call-events.ts';
 import { type Abort, type CallEnd, failedCondition, STOPPED } from './call-end.ts';
 import type { CallTimer } from './call-timer.ts';
@@ -59,7 +58,7 @@ export class Retries {
     then: (end: CallEnd) => void,
   ): Abort {
     if (policy === undefined) return once(id, first, then);
-    const { timers, random, clusterProtocol } = this.#options.ports;
+    const { timers, random } = this.#options.ports;
     let abort: Abort | undefined;
     const call = (retry: number, before: Session): void => {
       let hasEnded = false;
@@ -95,8 +94,7 @@ export class Retries {
         call(retry, session);
       };
       const cancelTimer = timers.after(delayMs, () => {
-        if (local.hasKeyedRequests && speaks('next-try', clusterProtocol?.()))
-          this.#tellNextTry(local, retriedCallId(id, retry), begin);
+        if (local.hasKeyedRequests) this.#tellNextTry(local, retriedCallId(id, retry), begin);
         else begin();
       });
       const cancel = (): void => {

@@ -13,8 +13,6 @@ import {
   type Session,
   versionsToValidate,
 } from '@stormglass/core';
-import type { Ports } from '../../ports/ports.ts';
-import { speaks } from '../../protocol/additions.ts';
 import { type EarlyValues, versionsOfEarly } from '../../protocol/values/early-values.ts';
 import { keepsLocks } from '../state/exits.ts';
 import type { Invocation } from '../state/invocation.ts';
@@ -39,18 +37,20 @@ interface Unconfirmed {
 }
 
 /** Whether the run's next attempt may get early values with its locks. */
-export function mayReadEarly(
-  { level, request, contention, conflictKeys, exits }: Invocation,
-  ports: Pick<Ports, 'clusterProtocol'>,
-): boolean {
+export function mayReadEarly({
+  level,
+  request,
+  contention,
+  conflictKeys,
+  exits,
+}: Invocation): boolean {
   const { ordersAcrossKeys, bindsLaterReads } = levelTraits[level];
   // Only the cache's causal cut would meet the value's dependencies, and the value is in none.
   if (ordersAcrossKeys && !bindsLaterReads) return false;
   // Pins are taken from the cache, and a request or a chunk would wait for the save anyway.
   if (conflictKeys.size > 0 || contention.lost?.hasHeldRequest === true || keepsLocks(exits))
     return false;
-  if (contention.waitsForSaves === true || request.isDryRun === true) return false;
-  return speaks('early-values', ports.clusterProtocol?.());
+  return contention.waitsForSaves !== true && request.isDryRun !== true;
 }
 
 export class EarlyReads {

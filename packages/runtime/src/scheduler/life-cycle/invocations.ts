@@ -728,7 +728,7 @@ export class Invocations {
     invocation.attempt.state = { status: 'locking' };
     this.#parts.watch.begin(invocation);
     // A restart gives up the locks of an attempt with early values, which one that has kept them must not.
-    const readsEarly = mayReadEarly(invocation, this.#ports) && !this.locks.has(invocation.id);
+    const readsEarly = mayReadEarly(invocation) && !this.locks.has(invocation.id);
     const before = this.#parts.convoys.enter(invocation, lost.keys, readsEarly);
     this.locks.take(invocation, lost.keys, readsEarly, (versions, early) =>
       this.#onLocked(invocation, lost, versions, early),

@@ -105,8 +105,9 @@
  *    A function and a DAG may have `onMismatch`. So may the request of an accepted run, and `keyedRequests`.
  *    An intent may be `keyed`, a saved response `isUnheard` or a `claim`, and an answer have a `tryNumber`.
  *    An accepted run that has failed may have `forRetry`.
+ * 18: the release 1.3.0.
  */
-export const STORAGE_VERSION = 17;
+export const STORAGE_VERSION = 18;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
