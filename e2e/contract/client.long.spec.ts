@@ -129,6 +129,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   });
   await sdk.getFunctionArtifact(client, 'asking');
   const asked = await sdk.unwrap(sdk.invokeFunction(client, 'asking'));
+  await sdk.getRecordedRequest(client, asked.invocation, 1);
   await sdk.getRecordedResponse(client, asked.invocation, 1);
   for (const route of [sdk.getInvocation, sdk.getTrace, sdk.getProgram, sdk.cancelInvocation])
     await route(client, invocation);

@@ -139,7 +139,7 @@ async function openShop(urlOf: () => string) {
     ...['order', 'handled'].flatMap((dag) => [`/dags/${dag}/traffic`, `/dags/${dag}/bundle`]),
     ...['user:ann', 'chat:ann:1', 'chat:ann:2'].map((key) => `/keys/${key}/history?limit=50`),
     ...ids.flatMap((id) =>
-      ['', '/trace?with=keys', '/effects', '/waits', '/responses/1'].map(
+      ['', '/trace?with=keys', '/effects', '/waits', '/requests/1', '/responses/1'].map(
         (part) => `/invocations/${id}${part}`,
       ),
     ),
@@ -177,7 +177,12 @@ async function openShop(urlOf: () => string) {
   const forgetAnn = async (): Promise<void> => {
     const ofBob = (await showing('bob')).filter((path) => path !== 'stream');
     expect(await showing('ann')).toEqual(
-      expect.arrayContaining(['lookup', 'repeat', expect.stringContaining('/responses/')]),
+      expect.arrayContaining([
+        'lookup',
+        'repeat',
+        expect.stringContaining('/requests/'),
+        expect.stringContaining('/responses/'),
+      ]),
     );
     const env = { STORMGLASS_URL: urlOf(), STORMGLASS_TOKEN: token };
     const { stdout } = await startCommand(['forget', 'user:ann', '--prefix', 'chat:ann:'], env)

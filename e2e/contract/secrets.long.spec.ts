@@ -148,7 +148,7 @@ async function runShop({ url }: ServerProcess, { proxied }: Outside): Promise<st
   }
   for (const path of ['bundle?data=true', 'invocations']) shown.push(await read(path));
   for (const { invocation: id } of JSON.parse(shown.at(-1)!).invocations)
-    for (const part of ['', '/trace', '/responses/1'])
+    for (const part of ['', '/trace', '/requests/1', '/responses/1'])
       shown.push(await read(`invocations/${id}${part}`));
 
   await Promise.all([run('api-key delete shop'), run('secret delete JWT')]);

@@ -239,7 +239,7 @@ export class ValidRequests {
       const found = await api.http.get<{ groups?: { id: string }[] }>('/api/v1/invocations/groups');
       return { group: found.body.groups?.[0]?.id ?? 'none' };
     }
-    if (path.includes('/responses/'))
+    if (path.endsWith('/{request}'))
       return { id: (await api.invokeFunction('asking')).invocation, request: '1' };
     switch (collection) {
       case 'spaces':

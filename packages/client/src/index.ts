@@ -91,6 +91,7 @@ export {
   moveInvocations,
   getInvocation,
   getProgram,
+  getRecordedRequest,
   getRecordedResponse,
   getEffects,
   getTrace,

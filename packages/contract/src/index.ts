@@ -522,6 +522,7 @@ export {
   type RecordedResponse,
   recordedResponse,
 } from './http/recorded-response.ts';
+export { type RecordedRequest, recordedRequest } from './http/recorded-request.ts';
 export type { Project } from './http/project.ts';
 export type { HeldBy } from './http/run-limits.ts';
 export type { OpenWait } from './values/open-wait.ts';

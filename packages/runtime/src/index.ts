@@ -311,7 +311,12 @@ export type {
   ResponseKeeper,
   SentRequest,
 } from './ports/fetch-service.ts';
-export { readableSecrets, isSafeRequest } from './protocol/values/outbound.ts';
+export {
+  readableSecrets,
+  isConnectionHeader,
+  isIdempotencyHeader,
+  isSafeRequest,
+} from './protocol/values/outbound.ts';
 export { type Hold, hold } from './protocol/values/hold.ts';
 export { mocksFor, outcomeOfMock } from './gateway/mock-responses.ts';
 export type {

@@ -28,6 +28,8 @@ import {
   type LatestInvocation,
   latestInvocations,
   type Problem,
+  type RecordedRequest,
+  recordedRequest,
   type RecordedResponse,
   recordedResponse,
   type RunGroupList,
@@ -260,6 +262,19 @@ export const getWaits = (
   options?: RequestOptions,
 ): Promise<ApiResult<InvocationWaits>> =>
   client.request('GET', `${path(id)}/waits`, { ...options, schema: invocationWaits });
+
+/** The request of one `fetch` of a run. `request` is that of its event `fetch.finished`, or else its `sendAs`. */
+export const getRecordedRequest = (
+  client: Client,
+  id: string,
+  request: number | string,
+  options?: RequestOptions & { readonly segment?: number | undefined },
+): Promise<ApiResult<RecordedRequest>> =>
+  client.request(
+    'GET',
+    `${path(id)}/requests/${encodeURIComponent(request)}${queryText({ segment: options?.segment })}`,
+    { ...options, schema: recordedRequest },
+  );
 
 /** The outcome of one `fetch` of a run. `request` is the number in its event `fetch.finished`. */
 export const getRecordedResponse = (

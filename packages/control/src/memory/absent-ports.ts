@@ -25,6 +25,8 @@ export const NO_SECRETS: RunMasking = {
   endRun: nothing,
   inArguments: (_id, args) => args,
   dropsArguments: () => false,
+  dropsBodies: () => false,
+  inText: (_id, text) => text,
   inAnswer: same,
   inEvent: same,
   inJson: (_id, json) => json,

@@ -112,6 +112,7 @@ export class MemoryHistory implements HistoryPort {
   };
 
   readonly addLost = (): void => undefined;
+  readonly addRequest = (): void => undefined;
   readonly addResponse = (): void => undefined;
   readonly trace = async (): Promise<undefined> => undefined;
   readonly find = async (id: InvocationId): Promise<RunRecord | undefined> =>

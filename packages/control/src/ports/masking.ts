@@ -27,9 +27,13 @@ export interface RunMasking {
   readonly inArguments: (id: InvocationId, args: ArgumentMap) => ArgumentMap;
   /** Whether `inArguments` leaves out a value as a whole. */
   readonly dropsArguments: (id: InvocationId, args: ArgumentMap) => boolean;
+  /** Whether the run's endpoint keeps arguments and results out of the history. */
+  readonly dropsBodies: (id: InvocationId) => boolean;
   readonly inAnswer: (answer: InvocationAnswer) => InvocationAnswer;
   readonly inEvent: (entry: LogEntry) => LogEntry;
   readonly inJson: (id: InvocationId, json: string) => string;
+  /** The text may end in the middle of a value. */
+  readonly inText: (id: InvocationId, text: string) => string;
   /** For text that is saved, and that a function needs whole after a restart. `unseal` undoes it. */
   readonly seal: (text: string) => string;
   readonly unseal: (sealed: string) => string;

@@ -94,6 +94,8 @@ export interface RunRecorder {
   readonly addClosedRuns: (closed: ClosedRuns) => void;
   /** Counts runs whose records another machine has dropped. */
   readonly addLost: (runs: number) => void;
+  /** Keeps a request of the run, under its ordinal or its `sendAs`. */
+  readonly addRequest: (id: InvocationId, name: string, text: string) => void;
   /** Keeps what a request of the run got. */
   readonly addResponse: (id: InvocationId, request: number, text: string) => void;
   /** `undefined` if nothing is recorded. */

@@ -439,3 +439,10 @@ export const ARCHIVE_RESPONSE = topic({
   request: z.object({ id: z.string(), ordinal: z.number(), text: z.string() }),
   answer: z.void(),
 });
+
+/** A notice to the controller: a request for the history. A controller of 1.2.0 drops it. */
+export const ARCHIVE_REQUEST = topic({
+  name: 'responses.archive-request',
+  request: z.object({ id: z.string(), name: z.string(), text: z.string() }),
+  answer: z.void(),
+});

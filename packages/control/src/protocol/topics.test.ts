@@ -18,7 +18,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   24: '17f2fd34',
   26: 'a6e880f8',
   27: 'bda55185',
-  28: 'bda55185',
+  28: '2bac1b56',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -66,7 +66,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'machine-changes: all put',
     'machine: add-worker end end-worker longest-attempt prepare-compaction probe refused status workers',
     'outage-reports: all put',
-    'responses: archive load save save-intent',
+    'responses: archive archive-request load save save-intent',
     'results: load',
     'runs: cancel closed concern ended failures handle past retry running settled starts',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',

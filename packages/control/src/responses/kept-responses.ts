@@ -1,6 +1,6 @@
 /**
  * Keeps what the `fetch` of a space's runs got: with an accepted invocation until it ends, so that it does
- * not send again after a restart or on another machine, and in the history for Step and the Lab.
+ * not send again after a restart or on another machine, and in the history, beside what it sent.
  */
 import { type RecordedResponse, recordedResponse } from '@stormglass/contract';
 import * as z from 'zod';
@@ -15,6 +15,7 @@ import {
   type Codec,
   failureOfRefusal,
   type FetchOutcome,
+  type FetchRequest,
   ignoreRefusal,
   type ResponseKeeper,
   type ResponseRecord,
@@ -28,6 +29,7 @@ import { ReplacedBudget } from '../log/replaced-budget.ts';
 import { BUG } from '../runs/invocation-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { KeyedRecords } from './keyed-records.ts';
+import { archivedRequestText } from './request-record.ts';
 
 const PREFIX = RECORDS.responses.prefix;
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
@@ -113,7 +115,7 @@ interface KeptResponsesDependencies {
   readonly ports: Pick<ControlPorts, 'codecOf' | 'timers'>;
   readonly store: Store;
   /** Absent if values must stay out of the history. */
-  readonly history: Pick<RunRecorder, 'addResponse'> | undefined;
+  readonly history: Pick<RunRecorder, 'addRequest' | 'addResponse'> | undefined;
   readonly masking: RunMasking;
   /** Whether the invocation is accepted and has not ended. */
   readonly isDurable: (id: InvocationId) => boolean;
@@ -135,12 +137,15 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   readonly #keys = new Map<InvocationId, Set<string>>();
   readonly #facts = new Map<InvocationId, Facts>();
   readonly #budget: ReplacedBudget;
+  /** Requests take no room from the responses, which dry runs need. */
+  readonly #requestBudget: ReplacedBudget;
   readonly #codec: Codec<ResponseRecord>;
 
   constructor(deps: KeptResponsesDependencies) {
     this.#deps = deps;
     this.loadParts = deps.loadParts;
     this.#budget = new ReplacedBudget(deps.ports.timers);
+    this.#requestBudget = new ReplacedBudget(deps.ports.timers);
     this.#codec = deps.ports.codecOf((value) => storedResponse.parse(value));
   }
 
@@ -233,6 +238,17 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
 
   archiveText(id: InvocationId, ordinal: number, text: string): void {
     this.#deps.history?.addResponse(id, ordinal, this.#deps.masking.inJson(id, text));
+  }
+
+  archiveRequest(id: InvocationId, name: string, request: FetchRequest): void {
+    const { history, masking } = this.#deps;
+    const text = history && archivedRequestText(id, request, masking, this.#requestBudget);
+    if (text !== undefined) history?.addRequest(id, name, text);
+  }
+
+  /** For the record that another machine has made. */
+  archiveRequestText(id: InvocationId, name: string, text: string): void {
+    this.#deps.history?.addRequest(id, name, this.#deps.masking.inJson(id, text));
   }
 
   /** Call when an accepted invocation has ended. */

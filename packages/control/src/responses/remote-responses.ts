@@ -4,6 +4,7 @@
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
   type FetchOutcome,
+  type FetchRequest,
   type LoadedParts,
   PARTS_UNAVAILABLE,
   type ResponseKeeper,
@@ -13,6 +14,7 @@ import type { Machines } from '../ports/machines.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import { within } from '../ports/within.ts';
 import {
+  ARCHIVE_REQUEST,
   ARCHIVE_RESPONSE,
   LOAD_PARTS,
   LOAD_RESPONSES,
@@ -24,6 +26,7 @@ import { repeat, type Scope } from '../service/repeat.ts';
 import { ReplacedBudget } from '../log/replaced-budget.ts';
 import type { AssignedRuns } from '../runs/assigned-runs.ts';
 import { archivedText, type KeptResponses } from './kept-responses.ts';
+import { archivedRequestText } from './request-record.ts';
 
 /** A run does not time out for the loss of the controller: it goes on, and its record follows later. */
 const SAVE_WAIT_MS = 1_000;
@@ -47,6 +50,11 @@ export function serveResponses(
     ({ id, ordinal, text }) => kept.archiveText(id, ordinal, text),
     signal,
   );
+  calls.serve(
+    ARCHIVE_REQUEST,
+    ({ id, name, text }) => kept.archiveRequestText(id, name, text),
+    signal,
+  );
 }
 
 export class RemoteResponses implements ResponseKeeper {
@@ -56,6 +64,8 @@ export class RemoteResponses implements ResponseKeeper {
   readonly #onBug: (error: unknown) => void;
   readonly #scope: Scope;
   readonly #budget: ReplacedBudget;
+  /** Requests take no room from the responses, which dry runs need. */
+  readonly #requestBudget: ReplacedBudget;
   /** Saves that have waited for {@link SAVE_WAIT_MS}, and still do. */
   #overdue = 0;
 
@@ -68,6 +78,7 @@ export class RemoteResponses implements ResponseKeeper {
   ) {
     this.#scope = scope;
     this.#budget = new ReplacedBudget(scope.timers);
+    this.#requestBudget = new ReplacedBudget(scope.timers);
     this.#masking = masking;
     this.#machines = machines;
     this.#assigned = assigned;
@@ -115,6 +126,13 @@ export class RemoteResponses implements ResponseKeeper {
         ordinal,
         text: this.#masking.inJson(id, text),
       });
+  }
+
+  archiveRequest(id: InvocationId, name: string, request: FetchRequest): void {
+    const controller = this.#machines.controller();
+    const text = archivedRequestText(id, request, this.#masking, this.#requestBudget);
+    if (controller !== undefined && text !== undefined)
+      this.#machines.calls.notify(controller, ARCHIVE_REQUEST, { id, name, text });
   }
 
   /** Waits for a controller as long as the invocation runs here. */

@@ -267,9 +267,20 @@ export class RunHistory implements HistoryPort {
       this.#pastValues.addResponse({ key: NO_KEY, etag: `${id} ${request}`, text });
   }
 
+  /** Keeps a request of the run beside its response. The run's id comes first, for forgetting. */
+  addRequest(id: InvocationId, name: string, text: string): void {
+    if (this.#file !== undefined && !this.#isFailing)
+      this.#pastValues.addResponse({ key: NO_KEY, etag: `${id} sent ${name}`, text });
+  }
+
+  /** The JSON text of a `RecordedRequest`, if it was kept. */
+  request(id: InvocationId, name: string): Promise<string | undefined> {
+    return this.pastValue(NO_KEY, `${id} sent ${name}`);
+  }
+
   /** The JSON text of a `RecordedResponse`, if it was kept. */
   response(id: InvocationId, request: string): Promise<string | undefined> {
-    return this.pastValue(NO_KEY, `${id} ${request}`);
+    return this.pastValue(NO_KEY, `${id} ${Number(request)}`);
   }
 
   /** Copies all that was added before this call, and nothing later; `undefined` if nothing is recorded. */

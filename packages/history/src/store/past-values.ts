@@ -64,7 +64,7 @@ export function findPastValue(database: Database, key: Key, etag: string): strin
   return state === undefined ? undefined : decompress(state);
 }
 
-/** Responses are past values of the empty name, which no key has and no route of keys can ask for. */
+/** Requests and responses are past values of the empty name, which no route of keys can ask for. */
 export const NO_KEY = '';
 
 /** The names of all values, in steps that cost little. */

@@ -7,12 +7,13 @@
 import { networkInterfaces } from 'node:os';
 import { orUndefined } from '@stormglass/core';
 import { nodeRunningTimers } from '@stormglass/node';
-import type {
-  HeaderList,
-  OutboundLimits,
-  OutboundRequest,
-  OutboundResponse,
-  OutboundResult,
+import {
+  type HeaderList,
+  isConnectionHeader,
+  type OutboundLimits,
+  type OutboundRequest,
+  type OutboundResponse,
+  type OutboundResult,
 } from '@stormglass/runtime';
 import { judgeAddress } from './address-rule.ts';
 import { Connections, type Incoming } from './connections.ts';
@@ -26,9 +27,6 @@ import type { OpenSecret } from '../secrets/secrets.ts';
 
 const REDIRECTS_MAX = 20;
 const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308]);
-/** These belong to the connection. Another `Host` would reach another site at the same address. */
-const CONNECTION_HEADER =
-  /^(?:host|connection|keep-alive|content-length|transfer-encoding|te|trailer|upgrade|expect)$/u;
 const BODY_HEADER = /^content-(?:type|encoding|language|location)$/u;
 const CREDENTIAL_HEADER = /^(?:authorization|proxy-authorization|cookie)$/u;
 const DEFAULT_HEADERS: HeaderList = [
@@ -97,7 +95,7 @@ function firstHop(
   if (method.toUpperCase() === 'CONNECT') throw failed('CONNECT cannot be sent.');
   const headers = given
     .map(([name, value]) => [name.toLowerCase(), value] as const)
-    .filter(([name]) => !CONNECTION_HEADER.test(name));
+    .filter(([name]) => !isConnectionHeader(name));
   const missing = DEFAULT_HEADERS.filter(([name]) => headers.every(([other]) => other !== name));
   if (isVerbatim !== true) return { method, url, headers: [...headers, ...missing], body };
   if (!text.startsWith(`${url.origin}/`)) throw failed('The URL cannot be read.');

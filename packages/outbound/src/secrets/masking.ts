@@ -242,6 +242,17 @@ export class Masking implements RunMasking {
     );
   }
 
+  inText(id: InvocationId, text: string): string {
+    return this.#masksOf(this.#runs.get(segmentOfId(id).run)).reduce(
+      (one, mask) => mask.inText(one, true),
+      text,
+    );
+  }
+
+  dropsBodies(id: InvocationId): boolean {
+    return this.#runs.get(segmentOfId(id).run)?.bodies === true;
+  }
+
   /** For text that is saved, and that a function needs whole after a restart. {@link unseal} undoes it. */
   readonly seal = (text: string): string => this.#current().seal?.inText(text) ?? text;
 

@@ -15,6 +15,7 @@ export class RetainedCall {
       load: (invocation) => keeper.load(invocation),
       loadParts: (segment, parts) => keeper.loadParts(segment, parts),
       archive: (...response) => keeper.archive(...response),
+      archiveRequest: (...request) => keeper.archiveRequest(...request),
       save: (invocation, record) => {
         this.records.push(record);
         return keeper.save(invocation, record);

@@ -343,7 +343,9 @@ export class RunRequests {
     const asked = { node, request: fetch, key, ...partsOfKey(key) };
     const answer = answerInPlace(hold, asked, this.#hasSent);
     if (answer === undefined) return undefined;
-    if (answer.notSent === 'held') return { ...answer, isReplayed: false };
+    const isHeld = answer.notSent === 'held';
+    if (trace) keeper?.archiveRequest(invocation, isHeld ? key : `${this.#lastOrdinal + 1}`, fetch);
+    if (isHeld) return { ...answer, isReplayed: false };
     this.#lastOrdinal += 1;
     if (trace) keeper?.archive(invocation, this.#lastOrdinal, answer.outcome);
     return { ...answer, ordinal: this.#lastOrdinal, isReplayed: false };
@@ -564,6 +566,7 @@ export class RunRequests {
         streamedBytesMax: streams && (space === MAIN_SPACE ? Infinity : limits.bodyBytes),
         streamsAnyType,
       });
+      if (trace) keeper?.archiveRequest(invocation, `${ordinal}`, fetch);
       void sent.opened?.then(opened.resolve);
       return sent.outcome;
     };

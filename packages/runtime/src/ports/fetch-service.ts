@@ -127,4 +127,9 @@ export interface ResponseKeeper {
     outcome: FetchOutcome,
     digest?: string,
   ) => void;
+  /**
+   * Offers a request of a traced run to the history.
+   * @param name its ordinal, or the `sendAs` of one that a dry run holds
+   */
+  readonly archiveRequest: (invocation: InvocationId, name: string, request: FetchRequest) => void;
 }

@@ -8,6 +8,7 @@ import {
   invocationStatus,
   invocationTrace,
   invocationWaits,
+  recordedRequest,
   recordedResponse,
 } from '@stormglass/contract';
 import {
@@ -149,6 +150,37 @@ function traceRoute(context: ServerContext): Endpoint {
   });
 }
 
+const NO_REQUEST =
+  'The history does not have this request. It keeps the recent ones of traced runs, and none with PREVIEWS=off.';
+
+function requestRoute(context: ServerContext): Endpoint {
+  return queryEndpoint({
+    method: 'GET',
+    tokenNeeds: 'operate',
+    path: `${path}/requests/{request}`,
+    tag,
+    summary: 'What a `fetch` of an invocation sent',
+    description:
+      '`request` and `segment` are those of the event `fetch.finished`. ' +
+      'For a request that a dry run has held, `request` is its `sendAs`.',
+    query: z.object({ segment: z.coerce.number().int().min(1).optional() }),
+    isForEditors: true,
+    isCompressed: true,
+    answers: { 200: { description: 'The request.', schema: recordedRequest } },
+    problems: ['invocation-not-found', 'not-found'],
+    handle: (input, { segment = 1 }) =>
+      withRun(context, input, async ({ id }) => {
+        const text = await context.history.request(
+          segmentIdOf(id, segment),
+          input.param('request'),
+        );
+        return text === undefined
+          ? refuse(problemFor('not-found', NO_REQUEST))
+          : jsonText(200, [text]);
+      }),
+  });
+}
+
 const NO_RESPONSE =
   'The history does not have this response. It keeps the recent ones of traced runs, up to 256 KB each.';
 
@@ -218,6 +250,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       handle: (input, { wait = 0 }) => statusAfter(context, input, wait),
     }),
     traceRoute(context),
+    requestRoute(context),
     responseRoute(context),
     resumeRoute(context, (input, then) => withRun(context, input, then)),
     endpoint({

@@ -22,7 +22,7 @@ const NEEDS: readonly (readonly [string, TokenRole | 'owner'])[] = [
   ['PUT /outbound-hosts', 'owner'],
   ['\\w+ /(healthz|readyz|sign-in)', 'read'],
   ['(GET|DELETE) /me$', 'read'],
-  ['GET /invocations/x/responses', 'operate'],
+  ['GET /invocations/x/(requests|responses)', 'operate'],
   [`GET /(${IN_MAIN}|metrics|events|cluster|scaling|lessons(/x)?$|spaces(/main)?$)`, 'read'],
   ['POST /(key-lookups|key-summaries|query|count)$', 'read'],
   ['\\w+ /(invocations|holds|(dags|functions)/x/(concurrent-)?invocations)', 'operate'],

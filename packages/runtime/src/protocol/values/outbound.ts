@@ -166,6 +166,18 @@ export type InterruptedRequest = z.infer<typeof interruptedRequest>;
 /** Services spell it `Idempotency-Key`, `X-Idempotency-Key` or `Idempotence-Key`, and PayPal has its own. */
 const IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
 
+export const isIdempotencyHeader = (name: string): boolean => IDEMPOTENCY_HEADER.test(name);
+
+const CONNECTION_HEADER =
+  /^(?:host|connection|keep-alive|content-length|transfer-encoding|te|trailer|upgrade|expect)$/u;
+
+/**
+ * Whether the header belongs to the connection, so that a function's own is not sent. Another `Host` would
+ * reach another site at the same address.
+ * @param name in lower case
+ */
+export const isConnectionHeader = (name: string): boolean => CONNECTION_HEADER.test(name);
+
 export const previewOf = (text: string): string => copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
 
 /** Empty if the request has no such header. */

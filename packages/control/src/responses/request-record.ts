@@ -1,0 +1,162 @@
+/**
+ * Makes the history's record of a function's request: its beginning, without secrets and credentials.
+ */
+import type { RecordedRequest } from '@stormglass/contract';
+import {
+  type InvocationId,
+  markOfSecret,
+  orUndefined,
+  replacePlaceholders,
+  utf8BytesOf,
+} from '@stormglass/core';
+import { type FetchRequest, isConnectionHeader, isIdempotencyHeader } from '@stormglass/runtime';
+import type { ReplacedBudget } from '../log/replaced-budget.ts';
+import type { RunMasking } from '../ports/masking.ts';
+
+const RECORDED_BODY_BYTES_MAX = 16 * 1024;
+/** For the URL, and for all headers together. */
+const RECORDED_HEAD_BYTES_MAX = 8 * 1024;
+/** Masking comes before the cut and sees twice as much, so that the cut leaves no part of a value. */
+const SEEN_LENGTH_MAX = 2 * RECORDED_BODY_BYTES_MAX;
+
+const MASKED = '[masked]';
+const CREDENTIAL_HEADER = /auth|token|secret|key|passw|cookie|credential|session/u;
+/** Narrower than for headers, since fields such as `key` and `author` are common data. */
+const CREDENTIAL_FIELD =
+  /(?:pass(?:word|wd|phrase)|secret|token|authorization|(?:api|access|secret|private)[-_]?key)\]?$/iu;
+const CREDENTIAL_PARAMETER = /^(?:key|auth|sig|(?:x-\w+-)?signature)$/iu;
+const SCHEME = /^(?:basic|bearer|token|bot|digest) +/iu;
+const JSON_MEMBER = /"([^"\\]{1,64})"\s*:\s*"((?:[^"\\]|\\.)*)/gu;
+const PARAMETER = /(?<=^|[?&])([^=&?#]{1,64})=([^&#]*)/gu;
+const FORM_PART = /; name="([^"]{1,64})"\r\n\r\n([^\r]*)/gu;
+
+type Masks = Pick<RunMasking, 'inText' | 'dropsBodies'>;
+
+/** The names of secrets stay, and any other text in the value is masked. */
+function credentialText(value: string): string {
+  if (value === '') return value;
+  return !value.includes('[secret ')
+    ? MASKED
+    : value.replaceAll(/\[(?:secret [\w-]+|masked)\]|[^\s:;=[]+/gu, (part) =>
+        part.startsWith('[') ? part : MASKED,
+      );
+}
+
+/** @param pattern has a name and a value as its groups, and ends with the value */
+const maskedIn = (text: string, pattern: RegExp, isCredential: (name: string) => boolean): string =>
+  text.replaceAll(pattern, (whole, name: string, value: string) =>
+    isCredential(name)
+      ? whole.slice(0, whole.length - value.length) + credentialText(value)
+      : whole,
+  );
+
+const isCredentialField = (name: string): boolean =>
+  CREDENTIAL_FIELD.test(name.replace(/%5D$/iu, ''));
+
+const urlText = (url: string): string =>
+  maskedIn(
+    url.replace(/(?<=^[^/]*\/\/)[^/?#]*(?=@)/u, credentialText),
+    PARAMETER,
+    (name) => isCredentialField(name) || CREDENTIAL_PARAMETER.test(name),
+  );
+
+function bodyText(body: string, type: string): string {
+  if (type.includes('urlencoded')) return maskedIn(body, PARAMETER, isCredentialField);
+  const parts = type.includes('multipart') ? maskedIn(body, FORM_PART, isCredentialField) : body;
+  return maskedIn(parts, JSON_MEMBER, isCredentialField);
+}
+
+function headerText(name: string, value: string, hide: (text: string) => string): string {
+  if (!CREDENTIAL_HEADER.test(name) || isIdempotencyHeader(name)) return hide(value);
+  const scheme = SCHEME.exec(value)?.[0] ?? '';
+  const given = value.slice(scheme.length);
+  // Base64 would hide which secret is in it.
+  const pair = /^basic/iu.test(scheme) ? hide(orUndefined(() => atob(given)) ?? '') : '';
+  return scheme + credentialText(pair.includes('[secret ') ? pair : hide(given));
+}
+
+/** Never ends inside a character. */
+function beginningOf(text: string, bytesMax: number): string {
+  if (text.length * 3 <= bytesMax) return text;
+  return text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(bytesMax)).read);
+}
+
+/** The part of the body that masking sees. */
+function seenOf({ body = '', isBase64Encoded }: FetchRequest) {
+  if (!isBase64Encoded) {
+    const text = body.slice(0, SEEN_LENGTH_MAX);
+    return {
+      text,
+      bytes: utf8BytesOf(body),
+      isWhole: text.length === body.length,
+      isBinary: false,
+    };
+  }
+  const padding = body.endsWith('==') ? 2 : Number(body.endsWith('='));
+  const bytes = Math.floor((body.length / 4) * 3) - padding;
+  const decoded = orUndefined(() => atob(body.slice(0, Math.floor(SEEN_LENGTH_MAX / 3) * 4))) ?? '';
+  const seen = Uint8Array.from(decoded, (sign) => sign.charCodeAt(0));
+  const isWhole = seen.length >= bytes;
+  const decode = (fatal: boolean): string =>
+    new TextDecoder('utf-8', { fatal, ignoreBOM: true }).decode(seen, { stream: !isWhole });
+  const text = orUndefined(() => decode(true));
+  return { text: text ?? decode(false), bytes, isWhole, isBinary: text === undefined };
+}
+
+export function requestRecordOf(
+  id: InvocationId,
+  request: FetchRequest,
+  masks: Masks,
+): RecordedRequest {
+  const { method } = request;
+  const hide = (text: string): string =>
+    replacePlaceholders(masks.inText(id, text), (_, name) => markOfSecret(name));
+  const truncated = new Set<NonNullable<RecordedRequest['truncated']>[number]>();
+  const cut = (part: 'url' | 'headers' | 'body', text: string, bytesMax: number): string => {
+    const beginning = beginningOf(text, bytesMax);
+    if (beginning !== text) truncated.add(part);
+    return beginning;
+  };
+  const url = cut('url', urlText(hide(request.url)), RECORDED_HEAD_BYTES_MAX);
+  const seen = seenOf(request);
+  const bodyBytes = seen.bytes;
+  if (masks.dropsBodies(id))
+    return { method, url: url.replace(/[?#].*/su, ''), headers: [], bodyBytes, isNotKept: true };
+  const headers: RecordedRequest['headers'] = [];
+  let room = RECORDED_HEAD_BYTES_MAX;
+  let type = '';
+  for (const [given, value] of request.headers) {
+    const name = given.toLowerCase();
+    if (name === 'content-type') type = value.toLowerCase();
+    if (isConnectionHeader(name)) continue;
+    room -= name.length;
+    if (room <= 0) truncated.add('headers');
+    else headers.push([name, cut('headers', headerText(name, value, hide), room)]);
+    room -= utf8BytesOf(headers.at(-1)?.[1] ?? '');
+  }
+  const body = cut('body', bodyText(hide(seen.text), type), RECORDED_BODY_BYTES_MAX);
+  if (!seen.isWhole) truncated.add('body');
+  return {
+    method,
+    url,
+    headers,
+    ...(request.body !== undefined && { body }),
+    bodyBytes,
+    ...(truncated.size > 0 && { truncated: [...truncated] }),
+    ...(seen.isBinary && { isBinary: true }),
+  };
+}
+
+/** The text for the history; `undefined` if the budget has no room for the request. */
+export function archivedRequestText(
+  id: InvocationId,
+  request: FetchRequest,
+  masks: Masks,
+  budget: ReplacedBudget,
+): string | undefined {
+  const head = request.headers.reduce((sum, [, value]) => sum + value.length, request.url.length);
+  const bytes =
+    Math.min(head, 2 * RECORDED_HEAD_BYTES_MAX) +
+    Math.min(request.body?.length ?? 0, RECORDED_BODY_BYTES_MAX);
+  return budget.takeBytes(bytes) ? JSON.stringify(requestRecordOf(id, request, masks)) : undefined;
+}
