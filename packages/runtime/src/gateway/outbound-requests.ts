@@ -209,7 +209,7 @@ export class OutboundRequests {
         timers: this.#ports.timers,
         tellKeptBack: ({ from, request }, isKeptBack) =>
           this.#ports.transport.send(from, { type: 'executor.kept-back', request, isKeptBack }),
-        onTaken: (attempt) =>
+        onWrongReuse: (attempt) =>
           this.#ports.transport.send(SCHEDULER, {
             type: 'scheduler.outbound-taken',
             invocation,

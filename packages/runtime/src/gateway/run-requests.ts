@@ -32,8 +32,8 @@ import {
 } from '../protocol/values/outbound.ts';
 import { answerInPlace } from './held-requests.ts';
 import { Intents } from './intents.ts';
-import { Questions } from './judge/questions.ts';
-import { recordOfClaim, RequestJudge, type Ruling } from './judge/request-judge.ts';
+import { PrecedingLookups } from './judge/preceding-lookups.ts';
+import { recordOfClaim, RepeatGuard, type Decision } from './judge/repeat-guard.ts';
 import { StreamedBodies } from './streamed-bodies.ts';
 import { SentLists } from './sent-lists.ts';
 import { SentRequests } from './sent-requests.ts';
@@ -79,8 +79,8 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly timers: Timers;
   /** Tells a call that its request has not left so far, since it does not fit, or that it goes on. */
   readonly tellKeptBack: (asker: Asker, isKeptBack: boolean) => void;
-  /** The attempt has to restart, since one of its calls has taken the response to another. */
-  readonly onTaken: (attempt: number) => void;
+  /** The attempt has to restart, since one of its calls has reused the response to another. */
+  readonly onWrongReuse: (attempt: number) => void;
 }
 
 const RECORD_OVERHEAD_BYTES = 256;
@@ -147,8 +147,8 @@ export class RunRequests {
   /** The records from before, until the judge has them. */
   #saved: readonly ResponseRecord[] = [];
   /** Only a run with keyed requests has one. */
-  #judge: RequestJudge | undefined;
-  #questions = new Questions();
+  #judge: RepeatGuard | undefined;
+  #lookups = new PrecedingLookups();
   /** The fetches that wait for the judge, like `#unanswered`. */
   readonly #keptBack = new Set<string>();
   /** By call, the last attempt that has been told of its interrupted requests. */
@@ -197,16 +197,18 @@ export class RunRequests {
     const named = asked.hold !== undefined && isUnsafe && { sendAs: key };
     const inPlace = known === undefined ? this.#answerInPlace(asked, fetch, key) : undefined;
     if (inPlace !== undefined) return { ...inPlace, ...named };
-    const ruling = isUnsafe ? this.#ruleOn(asked, keyed, known) : undefined;
-    if (ruling?.type === 'stop' || ruling?.type === 'restart' || ruling?.type === 'lend') {
-      const answer = await this.#answerByRuling(asked, key, ruling);
+    const decision = isUnsafe ? this.#decide(asked, keyed, known) : undefined;
+    if (decision?.type === 'stop' || decision?.type === 'restart' || decision?.type === 'reuse') {
+      const answer = await this.#answerUnsent(asked, key, decision);
       return answer && { ...answer, ...named };
     }
     this.#hasSent ||= isUnsafe;
     if (isUnsafe) this.#sent.note(asked.node, fetch.items);
     const entry =
-      known ?? this.#send(key, asked, fetch, ruling?.type === 'send' ? ruling.keyed : undefined);
-    const claiming = ruling?.type === 'replay' ? this.#saveClaims(key, [ruling.claim]) : undefined;
+      known ??
+      this.#send(key, asked, fetch, decision?.type === 'send' ? decision.keyed : undefined);
+    const claiming =
+      decision?.type === 'replay' ? this.#saveClaims(key, [decision.claim]) : undefined;
     this.#judge?.lookAgain();
     const { ordinal, outcome, opened } = entry;
     this.#unanswered.set(idOf(asked), key);
@@ -218,19 +220,19 @@ export class RunRequests {
     const isNews =
       !isUnsafe && known === undefined && isAnswer('head' in first ? first.head : first);
     const saving = isNews
-      ? this.#saveClaims(key, this.#judge?.onAsked(fetch.fetch.url, attempt))
+      ? this.#saveClaims(key, this.#judge?.onLookup(fetch.fetch.url, attempt))
       : claiming;
     if (saving !== undefined && !(await saving)) return undefined;
     if (this.#isCutShort || entry.isDropped === true) return undefined;
     if (entry.unsafe === undefined) this.#intents.noteSafe(asked.node, key);
-    if (!isUnsafe) this.#questions.note(asked.node, fetch.fetch.url);
+    if (!isUnsafe) this.#lookups.note(asked.node, fetch.fetch.url);
     const interrupted = this.#untoldTo(asked);
     const answer = { ordinal, outcome: 'head' in first ? first.head : first, ...named };
     return { ...answer, isReplayed: known !== undefined, ...(interrupted && { interrupted }) };
   }
 
-  #judgeBy(terms: JudgeTerms): RequestJudge {
-    this.#judge ??= new RequestJudge(terms, this.#saved, this.#options.timers);
+  #judgeBy(terms: JudgeTerms): RepeatGuard {
+    this.#judge ??= new RepeatGuard(terms, this.#saved, this.#options.timers);
     this.#saved = [];
     return this.#judge;
   }
@@ -242,9 +244,9 @@ export class RunRequests {
     const judge = terms && this.#judgeBy(terms);
     if (judge === undefined || key === undefined) return undefined;
     const host = hostOfUrl(request.url);
-    const question = this.#questions.before(node, host);
+    const lookup = this.#lookups.before(node, host);
     const digestOf = (one: FetchRequest): string => this.#bareDigestOf(one);
-    return judge.describe({ request, key, host, question, digestOf });
+    return judge.describe({ request, key, host, lookup, digestOf });
   }
 
   /** A dry run names a request by its key in `#entries`, which so must not depend on the run. */
@@ -273,36 +275,36 @@ export class RunRequests {
     });
   }
 
-  #ruleOn(
+  #decide(
     { attempt, node }: Asked,
     keyed: KeyedRequest | undefined,
     known: Entry | undefined,
-  ): Ruling | undefined {
-    if (known === undefined) return keyed && this.#judge?.rule(keyed, attempt);
-    return this.#judge?.ruleOnReplay(known.ordinal, keyed ?? { call: node }, attempt);
+  ): Decision | undefined {
+    if (known === undefined) return keyed && this.#judge?.decide(keyed, attempt);
+    return this.#judge?.decideReplay(known.ordinal, keyed ?? { call: node }, attempt);
   }
 
   /** The answer to a request that does not leave, and has no outcome of its own. */
-  async #answerByRuling(
+  async #answerUnsent(
     asked: Asked,
     key: string,
-    ruling: Exclude<Ruling, { type: 'send' | 'replay' }>,
+    decision: Exclude<Decision, { type: 'send' | 'replay' }>,
   ): Promise<Answer | undefined> {
-    if (ruling.type === 'restart') {
+    if (decision.type === 'restart') {
       this.#options.tellKeptBack(asked, true);
-      this.#options.onTaken(asked.attempt);
+      this.#options.onWrongReuse(asked.attempt);
       return undefined;
     }
-    if (ruling.type === 'stop') {
-      const { failure } = ruling;
+    if (decision.type === 'stop') {
+      const { failure } = decision;
       const outcome = { type: 'error', code: failure.type, message: failure.detail } as const;
       return { outcome, isReplayed: false, notSent: 'held', failure };
     }
     this.#sent.note(asked.node);
     this.#judge?.lookAgain();
-    if ((await this.#saveClaims(key, [ruling.claim])) === false || this.#isCutShort)
+    if ((await this.#saveClaims(key, [decision.claim])) === false || this.#isCutShort)
       return undefined;
-    return { outcome: ruling.response, isReplayed: false, notSent: 'recorded' };
+    return { outcome: decision.response, isReplayed: false, notSent: 'recorded' };
   }
 
   /** Like `#saveFirst`. The controller tells by these records which requests a checkpoint has committed. */
@@ -412,7 +414,7 @@ export class RunRequests {
     const entry = this.#entries.get(key);
     if (entry === undefined) return;
     if (entry.isHeld !== true) {
-      if (this.#judge?.requests.noteUnheard(entry.ordinal) === true) entry.isUnheard = true;
+      if (this.#judge?.requests.noteCallEnded(entry.ordinal) === true) entry.isUnheard = true;
       return;
     }
     entry.isDropped = true;
@@ -444,7 +446,7 @@ export class RunRequests {
       unsafe === undefined ||
       this.#askers.get(key)?.attempt === attempt ||
       this.#intents.isNeedless(ordinal) ||
-      this.#judge?.requests.isLent(ordinal, this.#judge.tagOf(attempt)) === true
+      this.#judge?.requests.isResponseReused(ordinal, this.#judge.tagOf(attempt)) === true
         ? []
         : [unsafe],
     );
@@ -465,7 +467,7 @@ export class RunRequests {
       this.#forgetBefore(entry.ordinal);
     }
     this.#intents.beginAttempt();
-    this.#questions = new Questions();
+    this.#lookups = new PrecedingLookups();
     this.#judge?.lookAgain();
   }
 
@@ -614,7 +616,7 @@ export class RunRequests {
     return entry;
   }
 
-  /** The judge may lend only a response that is recorded, and so within the run's budget. */
+  /** The judge may reuse only a response that is recorded, and so within the run's budget. */
   #noteKeyedOutcome(key: string, entry: Entry, received: FetchOutcome = UNKNOWN): void {
     const isKept = received.type === 'error' || this.#entries.get(key)?.isWhole === true;
     const outcome = isKept ? received : ({ ...received, isStreamed: true } as const);

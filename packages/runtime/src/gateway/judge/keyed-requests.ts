@@ -1,12 +1,11 @@
 /**
- * The keyed requests of one segment and of those before it, and which of them each attempt has. All follows
- * from the segment's records, so the controller of an accepted run comes to the same result as its gateway.
+ * The keyed requests of one segment and of those before it, and which of them each attempt has used. All
+ * follows from the segment's records, so the controller of an accepted run agrees with its gateway.
  */
-import { outerPathsOf, pathOfCallName, tagOfText } from '@stormglass/core';
+import { must, outerPathsOf, pathOfCallName } from '@stormglass/core';
 import type { ResponseRecord } from '../../ports/fetch-service.ts';
 import type { GivenOutcomes } from '../../protocol/values/given.ts';
 import {
-  type Holding,
   type KeptKeyedRequests,
   type KeptRequest,
   type KeyedRequest,
@@ -16,20 +15,29 @@ import {
   textOfKeyedRequests,
 } from '../../protocol/values/keyed-requests.ts';
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';
-import { type Earlier, isInDoubt, type Known, type Standing } from './judge-request.ts';
+import type { Related } from './compare-request.ts';
+import {
+  type EarlierRequest,
+  fromStored,
+  idOfRequest,
+  isInDoubt,
+  type RequestStatus,
+  toStored,
+  type Use,
+  useOfStored,
+} from './earlier-request.ts';
 import { LaterTries } from './later-tries.ts';
 
-type Claim = Omit<RequestClaim, 'of' | 'how'> & { readonly how: Holding };
-
-interface Entry extends KeptRequest {
-  readonly id: string;
-  isUnderWay: boolean;
-  readonly claims: Claim[];
+/** A call of an attempt has used a request. */
+interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn'> {
+  readonly use: Use;
+  /** The `key` of the call's own request, if that is another. */
+  readonly reusedByKey: string | undefined;
 }
 
 /** A request that has left, or is about to. */
 interface Sending {
-  readonly entry: Entry;
+  readonly entry: EarlierRequest;
   readonly keepsResponse: boolean;
   /** The entry's outcome without this sending; `undefined` if it is the first. */
   readonly before: KeptRequest['outcome'] | undefined;
@@ -46,9 +54,6 @@ const FINDINGS_KEPT_MAX = 5;
 /** A later answer never takes back what a service may have done. */
 const WEIGHT = { refused: 0, unknown: 1, acted: 2 } as const;
 
-const idOfRequest = ({ key, digest }: Pick<KeyedRequest, 'key' | 'digest'>): string =>
-  tagOfText(`${key} ${digest}`);
-
 function outcomeOf(outcome: FetchOutcome): KeptRequest['outcome'] {
   if (outcome.type === 'error') return outcome.code === 'fetch-failed' ? 'unknown' : 'refused';
   if (outcome.status >= 500) return 'unknown';
@@ -61,14 +66,14 @@ const isWholeSuccess = (outcome: FetchOutcome): boolean =>
 const weightier = (a: KeptRequest['outcome'] | undefined, b: KeptRequest['outcome']) =>
   a !== undefined && WEIGHT[a] > WEIGHT[b] ? a : b;
 
-const findingOf = (kind: RequestFinding['kind'], one: Entry): RequestFinding => ({
+const findingOf = (kind: RequestFinding['kind'], one: EarlierRequest): RequestFinding => ({
   kind,
   node: pathOfCallName(one.call),
   method: one.method,
   host: one.host,
 });
 
-function addTo(index: Map<string, Entry[]>, name: string, entry: Entry): void {
+function addTo(index: Map<string, EarlierRequest[]>, name: string, entry: EarlierRequest): void {
   const group = index.get(name);
   if (group === undefined) index.set(name, [entry]);
   else group.push(entry);
@@ -76,10 +81,11 @@ function addTo(index: Map<string, Entry[]>, name: string, entry: Entry): void {
 
 export class KeyedRequests {
   readonly #inherited: KeptKeyedRequests;
-  readonly #entries = new Map<string, Entry>();
-  readonly #byDigest = new Map<string, Entry[]>();
-  readonly #byKey = new Map<string, Entry[]>();
-  readonly #byQuestion = new Map<string, Entry[]>();
+  readonly #entries = new Map<string, EarlierRequest>();
+  readonly #claims = new Map<EarlierRequest, Claim[]>();
+  readonly #byDigest = new Map<string, EarlierRequest[]>();
+  readonly #byKey = new Map<string, EarlierRequest[]>();
+  readonly #byLookup = new Map<string, EarlierRequest[]>();
   readonly #sendings = new Map<number, Sending>();
   readonly #tries = new Map<string, LaterTries>();
 
@@ -124,14 +130,14 @@ export class KeyedRequests {
     entry.outcome = weightier(known?.outcome, 'unknown');
     entry.mismatch = request.mismatch ?? entry.mismatch;
     entry.isUnderWay = true;
-    entry.wasAsked = undefined;
+    entry.wasLookedUpAgain = undefined;
     const { call, retriedIn } = request;
     this.noteClaim({ attempt, of: entry.id, call, retriedIn, how: 'repeated' });
     return sending;
   }
 
-  /** @param isUnheard its call has ended before */
-  noteOutcome(ordinal: number, outcome: FetchOutcome, isUnheard = false): void {
+  /** @param isMissed its call has ended before the outcome came */
+  noteOutcome(ordinal: number, outcome: FetchOutcome, isMissed = false): void {
     const sending = this.#sendings.get(ordinal);
     if (sending === undefined) return;
     const { entry, before, keepsResponse } = sending;
@@ -140,28 +146,28 @@ export class KeyedRequests {
     // An equal request may have been answered meanwhile.
     entry.outcome = weightier(entry.outcome === 'acted' ? 'acted' : before, own);
     // The call knows only this answer, and may take what an earlier sending has done for undone.
-    entry.isUnheard = entry.outcome !== own || (isUnheard && own !== 'refused') || undefined;
+    entry.isOutcomeMissed = entry.outcome !== own || (isMissed && own !== 'refused') || undefined;
     if (entry.outcome !== own) return;
     entry.status = outcome.type === 'response' ? outcome.status : undefined;
     if (keepsResponse && isWholeSuccess(outcome)) entry.response ??= outcome;
   }
 
   /** Its call has ended. Returns whether that was without a response. */
-  noteUnheard(ordinal: number): boolean {
+  noteCallEnded(ordinal: number): boolean {
     const entry = this.#sendings.get(ordinal)?.entry;
     if (entry?.isUnderWay !== true) return false;
-    entry.isUnheard = true;
+    entry.isOutcomeMissed = true;
     return true;
   }
 
-  /** Whether the request that had this ordinal has lent its response to a call of the attempt. */
-  isLent(ordinal: number, attempt: string): boolean {
+  /** Whether the request that had this ordinal has had its response reused by a call of the attempt. */
+  isResponseReused(ordinal: number, attempt: string): boolean {
     const entry = this.#sendings.get(ordinal)?.entry;
-    return entry !== undefined && this.standingOf(entry, attempt) === 'lent';
+    return entry !== undefined && this.statusOf(entry, attempt) === 'response-reused';
   }
 
   /** @returns whether that is news */
-  noteClaim({ of, how, ...claim }: RequestClaim): boolean {
+  noteClaim({ of, how, lentTo, ...claim }: RequestClaim): boolean {
     if (how === 'next-try') {
       this.noteCall(claim.attempt, claim.call);
       return true;
@@ -169,27 +175,28 @@ export class KeyedRequests {
     const entry = this.#entries.get(of);
     if (entry === undefined) return false;
     if (how === 'asked') {
-      const { wasAsked = false } = entry;
-      entry.wasAsked = true;
-      return !wasAsked;
+      const { wasLookedUpAgain = false } = entry;
+      entry.wasLookedUpAgain = true;
+      return !wasLookedUpAgain;
     }
     this.noteCall(claim.attempt, claim.call);
-    const isKnown = entry.claims.some(
-      (one) => one.attempt === claim.attempt && one.call === claim.call && one.how === how,
+    const [claims, use] = [this.#claimsOn(entry), useOfStored(how)];
+    const isKnown = claims.some(
+      (one) => one.attempt === claim.attempt && one.call === claim.call && one.use === use,
     );
     if (isKnown) return false;
-    entry.claims.push({ ...claim, how });
-    this.#noteMended(entry, claim.attempt);
+    claims.push({ ...claim, use, reusedByKey: lentTo });
+    this.#noteCorrected(entry, claim.attempt);
     return true;
   }
 
-  /** A try that has a refused request and another with its key has mended the first. */
-  #noteMended({ key }: Entry, attempt: string): void {
-    const ofAttempt = (this.#byKey.get(key) ?? []).filter(({ claims }) =>
-      claims.some((one) => one.attempt === attempt && !this.#isReplaced(one.call, attempt)),
+  /** A try that has a rejected request and another with its key has corrected the first. */
+  #noteCorrected({ key }: EarlierRequest, attempt: string): void {
+    const ofAttempt = (this.#byKey.get(key) ?? []).filter(
+      (one) => this.#claimOn(one, attempt) !== undefined,
     );
     for (const one of ofAttempt.length > 1 ? ofAttempt : [])
-      if (one.outcome === 'refused') one.isMended = true;
+      if (one.outcome === 'refused') one.isCorrected = true;
   }
 
   /** The attempt has come to this call, which may be a later try of another. */
@@ -199,35 +206,38 @@ export class KeyedRequests {
     tries.note(call);
   }
 
-  sentAs(ordinal: number): Known | undefined {
+  sentAs(ordinal: number): EarlierRequest | undefined {
     return this.#sendings.get(ordinal)?.entry;
   }
 
-  /** The open requests that this question has led up to. */
-  openAfter(question: string, attempt: string): Known[] {
-    const all = this.#byQuestion.get(question) ?? [];
-    return all.filter((one) => this.standingOf(one, attempt) === 'open');
+  /** The open requests that this lookup has led up to. */
+  openAfter(lookup: string, attempt: string): EarlierRequest[] {
+    const all = this.#byLookup.get(lookup) ?? [];
+    return all.filter((one) => this.statusOf(one, attempt) === 'open');
   }
 
-  earlierOf(request: KeyedRequest, attempt: string): Omit<Earlier, 'isReserved'> {
+  relatedTo(
+    request: Pick<KeyedRequest, 'key' | 'digest'>,
+    attempt: string,
+  ): Omit<Related, 'isExpectedAgain'> {
     return {
-      own: this.#entries.get(idOfRequest(request)),
-      withDigest: this.#byDigest.get(request.digest) ?? [],
+      same: this.#entries.get(idOfRequest(request)),
+      withContent: this.#byDigest.get(request.digest) ?? [],
       withKey: this.#byKey.get(request.key) ?? [],
-      standingOf: (one) => this.standingOf(one, attempt),
-      borrowerOf: (one) => this.#borrowerOf(one, attempt),
+      statusOf: (one) => this.statusOf(one, attempt),
+      reusedByKey: (one) => this.#reusedByKey(one, attempt),
       isOfEarlierTry: (one) => this.#isOfEarlierTry(one, attempt),
       isIncomplete: this.#inherited.isIncomplete === true,
     };
   }
 
-  standingOf({ id }: Pick<Known, 'id'>, attempt: string): Standing {
+  statusOf({ id }: Pick<EarlierRequest, 'id'>, attempt: string): RequestStatus {
     const entry = this.#entries.get(id);
     if (entry === undefined) return 'repeated';
     const claim = this.#claimOn(entry, attempt);
-    if (claim !== undefined) return claim.how;
-    if (entry.committed === undefined || this.#isReplaced(entry.call, attempt)) return 'open';
-    return entry.committed === 'lent' ? 'spent' : 'repeated';
+    if (claim !== undefined) return claim.use;
+    if (entry.committedUse === undefined || this.#isReplaced(entry.call, attempt)) return 'open';
+    return entry.committedUse === 'response-reused' ? 'reuse-committed' : 'repeated';
   }
 
   /** The reasons for which the end of this segment marks its run. */
@@ -235,15 +245,15 @@ export class KeyedRequests {
     const found = this.#mismatchesIn(end.attempt);
     if (end.hasFailed || end.checkpoint !== undefined) return found;
     const entries = [...this.#entries.values()];
-    const placeOf = ({ call, method, host, question }: Entry): string =>
-      `${pathOfCallName(call)} ${method} ${host} ${question}`;
-    const isHeld = (one: Entry): boolean => this.standingOf(one, end.attempt) !== 'open';
-    const filled = new Set(entries.filter(isHeld).map(placeOf));
+    const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
+      `${pathOfCallName(call)} ${method} ${host} ${lookup}`;
+    const isUsed = (one: EarlierRequest): boolean => this.statusOf(one, end.attempt) !== 'open';
+    const filled = new Set(entries.filter(isUsed).map(placeOf));
     const open = entries.filter(
       (one) =>
         one.outcome !== 'refused' &&
-        !isHeld(one) &&
-        (one.wasAsked !== true || filled.has(placeOf(one))),
+        !isUsed(one) &&
+        (one.wasLookedUpAgain !== true || filled.has(placeOf(one))),
     );
     return [
       ...found,
@@ -262,7 +272,7 @@ export class KeyedRequests {
       ...this.#inherited,
       requests:
         checkpoint === undefined
-          ? Array.from(this.#entries.values(), keptOf)
+          ? Array.from(this.#entries.values(), toStored)
           : this.#leftAt(attempt, checkpoint),
       findings: byHost.size === 0 ? undefined : [...byHost.values()].slice(0, FINDINGS_KEPT_MAX),
       stopped: more.stopped,
@@ -272,12 +282,12 @@ export class KeyedRequests {
   /** The text of a dry run: only what it has sent itself. */
   textOfSent(more: Pick<KeptKeyedRequests, 'stopped'>): string {
     const sent = new Set(this.#sendings.values().map(({ entry }) => entry));
-    return textOfKeyedRequests({ requests: Array.from(sent, keptOf), ...more });
+    return textOfKeyedRequests({ requests: Array.from(sent, toStored), ...more });
   }
 
   /**
-   * A request that a committed call has stays only while a later one could be taken for it: its key has
-   * changed hands, its outcome is in doubt, or a `retry` around it can still make its call again.
+   * A request that a committed call has stays only while a later one could be taken for it: its response
+   * was reused, its outcome is in doubt, or a `retry` around it can still make its call again.
    */
   #leftAt(attempt: string, checkpoint: GivenOutcomes): KeptRequest[] {
     let unfinished: Set<string> | undefined;
@@ -287,36 +297,36 @@ export class KeyedRequests {
     const left: KeptRequest[] = [];
     const doubted = new Map<string, KeptRequest>();
     for (const entry of this.#entries.values()) {
-      const standing = this.standingOf(entry, attempt);
-      if (standing === 'open') {
-        left.push({ ...keptOf(entry), committed: undefined });
+      const status = this.statusOf(entry, attempt);
+      if (status === 'open') {
+        left.push(toStored({ ...entry, committedUse: undefined }));
         continue;
       }
-      const { call, retriedIn, lentTo } = this.#claimOn(entry, attempt) ?? entry;
-      const committed = standing === 'repeated' ? 'repeated' : 'lent';
-      const kept: KeptRequest = {
-        ...keptOf(entry),
+      const { call, retriedIn, reusedByKey } = this.#claimOn(entry, attempt) ?? entry;
+      const committedUse = status === 'repeated' ? 'repeated' : 'response-reused';
+      const kept = toStored({
+        ...entry,
         call,
         retriedIn,
-        lentTo,
-        committed,
+        reusedByKey,
+        committedUse,
         mismatch: undefined,
-      };
-      if (mayRunAgain(retriedIn) || committed === 'lent') left.push(kept);
+      });
+      if (mayRunAgain(retriedIn) || committedUse === 'response-reused') left.push(kept);
       else if (isInDoubt({ ...entry, isUnderWay: false }))
         doubted.set(entry.digest, { ...kept, body: undefined, response: undefined });
     }
     return [...left, ...doubted.values()];
   }
 
-  /** The requests of the attempt that have left without fitting, and that nothing has cleared since. */
+  /** The requests of the attempt that were sent despite a mismatch, and that nothing has cleared since. */
   #mismatchesIn(attempt: string): RequestFinding[] {
     return [...this.#entries.values()].flatMap((entry) => {
-      const { mismatch, outcome, claims } = entry;
-      const isBorrowed = claims.some(
-        (one) => one.attempt === attempt && one.how === 'repeated' && one.lentTo !== undefined,
+      const { mismatch, outcome } = entry;
+      const hasGoneToOtherKey = this.#claimsOn(entry).some(
+        (one) => one.attempt === attempt && one.use === 'repeated' && one.reusedByKey !== undefined,
       );
-      if (isBorrowed && outcome !== 'refused') return [findingOf('reused-key', entry)];
+      if (hasGoneToOtherKey && outcome !== 'refused') return [findingOf('reused-key', entry)];
       if (mismatch === undefined || outcome === 'refused') return [];
       if (this.#claimOn(entry, attempt) === undefined) return [];
       const other = this.#entries.get(mismatch.of ?? '');
@@ -324,22 +334,27 @@ export class KeyedRequests {
         mismatch.kind === 'after-doubt'
           ? other !== undefined && isInDoubt({ ...other, isUnderWay: false })
           : mismatch.kind === 'unknown' ||
-            // A committed call has borrowed this very request.
+            // A committed call has reused the response to this very request.
             other === entry ||
-            (other !== undefined && this.standingOf(other, attempt) !== 'repeated');
+            (other !== undefined && this.statusOf(other, attempt) !== 'repeated');
       return stands ? [findingOf(mismatch.kind, entry)] : [];
     });
   }
 
-  #borrowerOf(one: Known, attempt: string): string | undefined {
-    const standing = this.standingOf(one, attempt);
-    if (standing !== 'lent') return standing === 'spent' ? one.lentTo : undefined;
+  #reusedByKey(one: EarlierRequest, attempt: string): string | undefined {
+    const status = this.statusOf(one, attempt);
+    if (status !== 'response-reused')
+      return status === 'reuse-committed' ? one.reusedByKey : undefined;
     const entry = this.#entries.get(one.id);
-    return entry && this.#claimOn(entry, attempt)?.lentTo;
+    return entry && this.#claimOn(entry, attempt)?.reusedByKey;
   }
 
-  #claimOn(entry: Entry, attempt: string): Claim | undefined {
-    return entry.claims.findLast(
+  #claimsOn(entry: EarlierRequest): Claim[] {
+    return must(this.#claims.get(entry), 'each request has its claims');
+  }
+
+  #claimOn(entry: EarlierRequest, attempt: string): Claim | undefined {
+    return this.#claimsOn(entry).findLast(
       (one) => one.attempt === attempt && !this.#isReplaced(one.call, attempt),
     );
   }
@@ -349,27 +364,22 @@ export class KeyedRequests {
   }
 
   /** Whether only a node's `retry` in this attempt has opened the request. */
-  #isOfEarlierTry({ id }: Known, attempt: string): boolean {
+  #isOfEarlierTry({ id }: EarlierRequest, attempt: string): boolean {
     const entry = this.#entries.get(id);
-    if (entry === undefined || this.standingOf(entry, attempt) !== 'open') return false;
-    return entry.committed !== undefined || entry.claims.some((one) => one.attempt === attempt);
+    if (entry === undefined || this.statusOf(entry, attempt) !== 'open') return false;
+    return (
+      entry.committedUse !== undefined ||
+      this.#claimsOn(entry).some((one) => one.attempt === attempt)
+    );
   }
 
-  #add(kept: KeptRequest): Entry {
-    const entry = { ...kept, id: idOfRequest(kept), isUnderWay: false, claims: [] };
+  #add(kept: KeptRequest): EarlierRequest {
+    const entry = fromStored(kept);
+    this.#claims.set(entry, []);
     this.#entries.set(entry.id, entry);
     addTo(this.#byDigest, entry.digest, entry);
     addTo(this.#byKey, entry.key, entry);
-    if (entry.question !== undefined) addTo(this.#byQuestion, entry.question, entry);
+    if (entry.lookup !== undefined) addTo(this.#byLookup, entry.lookup, entry);
     return entry;
   }
-}
-
-function keptOf({
-  id: _id,
-  isUnderWay: _isUnderWay,
-  claims: _claims,
-  ...kept
-}: Entry): KeptRequest {
-  return { ...kept, keepsResponse: undefined };
 }

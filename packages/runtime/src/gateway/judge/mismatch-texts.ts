@@ -8,7 +8,7 @@ import type {
   StoppedRequest,
 } from '../../protocol/values/keyed-requests.ts';
 import { OWN_KEY } from '../../protocol/values/request-findings.ts';
-import type { Mismatch } from './judge-request.ts';
+import type { Mismatch } from './compare-request.ts';
 
 const SEND = `check the service's records, and use "stormglass retry --send", which sends every request as it is, also those that have succeeded under another key`;
 const VARYING =

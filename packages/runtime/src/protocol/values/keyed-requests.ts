@@ -52,7 +52,6 @@ export type KeyedRequest = z.infer<typeof keyedRequest>;
 
 /** The ways in which a call has an earlier request: it has made that again, or has only got its response. */
 const holding = z.enum(['repeated', 'lent']);
-export type Holding = z.infer<typeof holding>;
 
 /** The record of an attempt that has dealt with an earlier request without sending it. */
 export const requestClaim = z.object({

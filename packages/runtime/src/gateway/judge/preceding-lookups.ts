@@ -4,7 +4,7 @@
  */
 import { hostOfUrl } from '../../protocol/values/outbound.ts';
 
-export class Questions {
+export class PrecedingLookups {
   /** They are sorted only if a keyed request follows. */
   #unsorted: (readonly [node: string, url: string])[] = [];
   readonly #last = new Map<string, string>();

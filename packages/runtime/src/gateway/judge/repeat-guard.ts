@@ -1,6 +1,6 @@
 /**
- * Holds each keyed request of one run against the earlier ones, and says what becomes of it
- * (docs/internals/runs.md#the-judge).
+ * Decides what becomes of each keyed request of one run (docs/internals/runs.md#the-judge). It keeps the
+ * state that `compare-request.ts` needs, and applies the run's `onMismatch` to the comparison.
  */
 import { type Failure, tagOfText } from '@stormglass/core';
 import { MISMATCH_WAIT_MS } from '../../limits.ts';
@@ -19,21 +19,24 @@ import {
   previewOf,
   type RequestKey,
 } from '../../protocol/values/outbound.ts';
-import { judgeRequest, type Known, type Mismatch, type Verdict } from './judge-request.ts';
+import { compareRequest, type Comparison, type Mismatch } from './compare-request.ts';
+import { type EarlierRequest, storedUseOf, type Use } from './earlier-request.ts';
 import { KeyedRequests } from './keyed-requests.ts';
 import { failureOfStopped, stoppedRequestOf } from './mismatch-texts.ts';
 
-export type Ruling =
+export type Decision =
   | { readonly type: 'send'; readonly keyed: Intent['keyed'] }
   /** The call gets the recorded outcome of its own request. */
   | { readonly type: 'replay'; readonly claim: RequestClaim | undefined }
+  /** The call gets the response to an equal request with another key. */
   | {
-      readonly type: 'lend';
+      readonly type: 'reuse';
       readonly claim: RequestClaim | undefined;
-      readonly earlier: Known;
+      readonly earlier: EarlierRequest;
       readonly response: FetchOutcome;
     }
   | { readonly type: 'stop'; readonly failure: Failure }
+  /** The attempt has reused a response for the wrong request. */
   | { readonly type: 'restart' };
 
 interface ToDescribe {
@@ -41,7 +44,7 @@ interface ToDescribe {
   readonly key: RequestKey;
   readonly host: string;
   /** The URL of the last safe request to that host. */
-  readonly question: string | undefined;
+  readonly lookup: string | undefined;
   readonly digestOf: (request: FetchRequest) => string;
 }
 
@@ -51,12 +54,12 @@ export const recordOfClaim = (claim: RequestClaim): Omit<ResponseRecord, 'outcom
   claim,
 });
 
-export class RequestJudge {
+export class RepeatGuard {
   readonly requests: KeyedRequests;
   readonly #terms: JudgeTerms;
   readonly #timers: Timers;
-  /** The requests that an attempt has made again before it restarted for a wrongly taken response. */
-  readonly #reserved = new Set<string>();
+  /** The requests that an attempt has made again before it restarted for a wrong reuse. */
+  readonly #expectedAgain = new Set<string>();
   readonly #waiting = new Set<() => void>();
   #stopped: { readonly attempt: number; readonly request: StoppedRequest } | undefined;
 
@@ -67,7 +70,7 @@ export class RequestJudge {
     this.requests.noteSaved(saved);
   }
 
-  describe({ request, key, host, question, digestOf }: ToDescribe): KeyedRequest {
+  describe({ request, key, host, lookup, digestOf }: ToDescribe): KeyedRequest {
     const { text, hasCallKey, inContent, call, retriedIn } = key;
     const blank = (part: string): string =>
       inContent.reduce((all, one) => all.replaceAll(one, ''), part);
@@ -88,7 +91,7 @@ export class RequestJudge {
       exactDigest: inContent.length === 0 ? undefined : digestOf(request),
       key: tagOfText(`${host.toLowerCase()} ${text}`),
       hasCallKey,
-      question: question && tagOfText(question),
+      question: lookup && tagOfText(lookup),
       retriedIn,
       keepsResponse: stops || undefined,
     };
@@ -115,7 +118,7 @@ export class RequestJudge {
         if (isGone() || !this.wouldStop(request, attempt)) end();
       };
       const onDue = (): void => {
-        const { kind, earlier } = this.#obstacleOf(request, attempt) ?? {};
+        const { kind, earlier } = this.#conflictOf(request, attempt) ?? {};
         if (kind !== 'moved' || earlier?.isUnderWay !== true || isGone()) end();
         else cancel = this.#timers.after(MISMATCH_WAIT_MS, onDue);
       };
@@ -125,7 +128,7 @@ export class RequestJudge {
   }
 
   wouldStop(request: KeyedRequest, attempt: number): boolean {
-    return this.#obstacleOf(request, attempt) !== undefined;
+    return this.#conflictOf(request, attempt) !== undefined;
   }
 
   /** Call after a request has left, been answered or been given up. */
@@ -134,21 +137,21 @@ export class RequestJudge {
   }
 
   /** For a request without a recorded outcome. One that is to be sent must be noted in the same turn. */
-  rule(request: KeyedRequest, attempt: number): Ruling {
-    const verdict = this.#verdictOf(request, attempt);
-    if (verdict.type === 'taken') return this.#restartFor(verdict.earlier, attempt);
-    if (verdict.type === 'fits' || this.#terms.onMismatch === 'send') {
-      const doubt = verdict.type === 'misfit' ? verdict.doubt : undefined;
-      const { kind, earlier } = doubt ?? verdict.mismatch ?? {};
+  decide(request: KeyedRequest, attempt: number): Decision {
+    const comparison = this.#compare(request, attempt);
+    if (comparison.type === 'wrong-reuse') return this.#restartFor(comparison.earlier, attempt);
+    if (comparison.type === 'allowed' || this.#terms.onMismatch === 'send') {
+      const afterDoubt = comparison.type === 'conflict' ? comparison.afterDoubt : undefined;
+      const { kind, earlier } = afterDoubt ?? comparison.mismatch ?? {};
       const sent = { ...request, mismatch: kind && { kind, of: earlier?.id } };
       return { type: 'send', keyed: { attempt: this.tagOf(attempt), request: sent } };
     }
-    const { mismatch, response } = verdict;
+    const { mismatch, response } = comparison;
     const { earlier } = mismatch;
     if (response !== undefined && earlier !== undefined)
       return {
-        type: 'lend',
-        claim: this.#claim(earlier, request, attempt, { how: 'lent', lentTo: request.key }),
+        type: 'reuse',
+        claim: this.#claim(earlier, request, attempt, 'response-reused', request.key),
         earlier,
         response,
       };
@@ -159,32 +162,32 @@ export class RequestJudge {
 
   /**
    * The name under which the call at `path` finds its recorded responses. An item with an `eachKey` takes its
-   * key to another position, so its path may stand for another item in a new attempt. A run that sends what
-   * does not fit goes by the path all the same, and is marked.
+   * key to another position, so its path may stand for another item in a new attempt. A run with `"send"`
+   * goes by the path all the same, and is marked.
    */
   placeOf(path: string, { hasCallKey, key }: KeyedRequest): string {
     return this.#terms.onMismatch === 'stop' && hasCallKey ? `=${key}` : path;
   }
 
   /** For a call that repeats its own request, which had this ordinal. A drawn key does not matter. */
-  ruleOnReplay(
+  decideReplay(
     ordinal: number,
     by: Pick<KeyedRequest, 'call' | 'retriedIn'> &
       Partial<Pick<KeyedRequest, 'key' | 'hasCallKey'>>,
     attempt: number,
-  ): Ruling {
+  ): Decision {
     const own = this.requests.sentAs(ordinal);
     if (own === undefined) return { type: 'replay', claim: undefined };
     this.requests.noteCall(this.tagOf(attempt), by.call);
-    if (this.requests.standingOf(own, this.tagOf(attempt)) === 'lent')
+    if (this.requests.statusOf(own, this.tagOf(attempt)) === 'response-reused')
       return this.#restartFor(own, attempt);
     const isOfOtherCall = own.hasCallKey && by.hasCallKey === true && by.key !== own.key;
-    const lentTo = isOfOtherCall ? by.key : undefined;
-    return { type: 'replay', claim: this.#claim(own, by, attempt, { how: 'repeated', lentTo }) };
+    const reusedByKey = isOfOtherCall ? by.key : undefined;
+    return { type: 'replay', claim: this.#claim(own, by, attempt, 'repeated', reusedByKey) };
   }
 
   /** A safe request has been sent, and answered. */
-  onAsked(url: string, attempt: number): RequestClaim[] {
+  onLookup(url: string, attempt: number): RequestClaim[] {
     const tag = this.tagOf(attempt);
     return this.requests
       .openAfter(tagOfText(url), tag)
@@ -207,39 +210,48 @@ export class RequestJudge {
     return attemptTagOf(this.#terms.tryNumber, attempt);
   }
 
-  #obstacleOf(request: KeyedRequest, attempt: number): Mismatch | undefined {
+  #conflictOf(request: KeyedRequest, attempt: number): Mismatch | undefined {
     if (this.#terms.onMismatch === 'send') return undefined;
-    const verdict = this.#verdictOf(request, attempt);
-    if (verdict.type !== 'misfit' || verdict.response !== undefined) return undefined;
-    return verdict.mismatch.earlier && verdict.mismatch;
+    const comparison = this.#compare(request, attempt);
+    if (comparison.type !== 'conflict' || comparison.response !== undefined) return undefined;
+    return comparison.mismatch.earlier && comparison.mismatch;
   }
 
-  #verdictOf(request: KeyedRequest, attempt: number): Verdict {
+  #compare(request: KeyedRequest, attempt: number): Comparison {
     const tag = this.tagOf(attempt);
     this.requests.noteCall(tag, request.call);
-    return judgeRequest(request, {
-      ...this.requests.earlierOf(request, tag),
-      isReserved: ({ id }) => this.#reserved.has(id),
+    return compareRequest(request, {
+      ...this.requests.relatedTo(request, tag),
+      isExpectedAgain: ({ id }) => this.#expectedAgain.has(id),
     });
   }
 
-  /** Also reserves the equal requests that have come so far, or each would cost a restart of its own. */
-  #restartFor(taken: Known, attempt: number): Ruling {
-    const { withDigest, standingOf } = this.requests.earlierOf(taken, this.tagOf(attempt));
-    this.#reserved.add(taken.id);
-    for (const one of withDigest)
-      if (one.committed === undefined && standingOf(one) === 'repeated') this.#reserved.add(one.id);
+  /** Also expects the equal requests that have come so far, or each would cost a restart of its own. */
+  #restartFor(reused: EarlierRequest, attempt: number): Decision {
+    const { withContent, statusOf } = this.requests.relatedTo(reused, this.tagOf(attempt));
+    this.#expectedAgain.add(reused.id);
+    for (const one of withContent)
+      if (one.committedUse === undefined && statusOf(one) === 'repeated')
+        this.#expectedAgain.add(one.id);
     return { type: 'restart' };
   }
 
   /** `undefined` if the records say so already. */
   #claim(
-    { id }: Known,
+    { id }: EarlierRequest,
     { call, retriedIn }: Pick<RequestKey, 'call' | 'retriedIn'>,
     attempt: number,
-    { how, lentTo }: Pick<RequestClaim, 'how' | 'lentTo'>,
+    use: Use,
+    reusedByKey: string | undefined,
   ): RequestClaim | undefined {
-    const claim = { attempt: this.tagOf(attempt), of: id, call, retriedIn, how, lentTo } as const;
+    const claim = {
+      attempt: this.tagOf(attempt),
+      of: id,
+      call,
+      retriedIn,
+      how: storedUseOf(use),
+      lentTo: reusedByKey,
+    };
     return this.requests.noteClaim(claim) ? claim : undefined;
   }
 }

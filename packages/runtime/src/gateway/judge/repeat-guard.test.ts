@@ -1,12 +1,12 @@
 // A failed run and its retry, whose requests go to one URL.
 import { expect, test } from 'vitest';
 import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
-import { RequestJudge } from './request-judge.ts';
+import { RepeatGuard } from './repeat-guard.ts';
 
 const url = 'https://pay.example/charges';
 
 function runAfter(earlier?: string) {
-  const judge = new RequestJudge({ onMismatch: 'stop', earlier }, [], { after: () => () => {} });
+  const judge = new RepeatGuard({ onMismatch: 'stop', earlier }, [], { after: () => () => {} });
   const sent: string[] = [];
   function post(
     text: string,
@@ -18,10 +18,10 @@ function runAfter(earlier?: string) {
       host: 'pay.example',
       digestOf: (one) => one.body,
     });
-    const ruling = judge.rule(request, attempt);
-    if (ruling.type !== 'send') return ruling;
+    const decision = judge.decide(request, attempt);
+    if (decision.type !== 'send') return decision;
     const ordinal = sent.push(text);
-    judge.requests.noteSending(ordinal, judge.tagOf(attempt), ruling.keyed.request);
+    judge.requests.noteSending(ordinal, judge.tagOf(attempt), decision.keyed.request);
     judge.requests.noteOutcome(ordinal, {
       type: 'response',
       status,
@@ -33,7 +33,7 @@ function runAfter(earlier?: string) {
       isBase64Encoded: false,
       isRedirected: false,
     });
-    return ruling;
+    return decision;
   }
   return {
     post,
@@ -71,8 +71,8 @@ test('of responses that are too large together, only the largest are dropped', (
       answer: 'x'.repeat(share * KEYED_REQUESTS_LENGTH_MAX),
     });
   const { post } = runAfter(failed.textOfFailure());
-  const rulings = shares.map((share) => post(`new ${share}`, { body: `${share}` }).type);
-  expect(rulings).toEqual(['lend', 'stop', 'lend']);
+  const decisions = shares.map((share) => post(`new ${share}`, { body: `${share}` }).type);
+  expect(decisions).toEqual(['reuse', 'stop', 'reuse']);
 });
 
 test.each([

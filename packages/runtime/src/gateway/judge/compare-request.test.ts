@@ -1,0 +1,233 @@
+// What becomes of a keyed request. `request-script.ts` explains the scripts.
+import type { MismatchRule } from '@stormglass/core';
+import { describe, expect, test } from 'vitest';
+import { playRequests } from '../../testkit/request-script.ts';
+
+const linesOf = (script: string): string[] => script.trim().split(/\n\s*/u);
+
+function expectPlay(script: string, onMismatch?: MismatchRule): void {
+  const lines = linesOf(script);
+  expect(playRequests(lines, onMismatch)).toEqual(lines);
+}
+
+describe('[JUDGE1] [JUDGE2] each status of an earlier request, against each outcome', () => {
+  /** The answers to the earlier request, on both sides of each boundary. */
+  const ANSWERS = {
+    success: ['200', '299'],
+    redirect: ['300', '399'],
+    rejected: ['400', '499', 'forbidden'],
+    unknown: ['500', '599', 'lost'],
+  };
+  /** The retry's use of `key=k0 body=ann`, which the failed run has sent. */
+  const BEFORE = {
+    open: () => [],
+    repeated: (answer: string) => [`key=k0 body=ann -> sent, ${answer}`],
+    'response reused': () => ['key=k5 body=ann -> gets the response of k0'],
+  };
+  const NEXT = ['key=k0 body=ann', 'key=k1 body=ann', 'key=k0 body=ben', 'key=k1 body=ben'];
+  const [SENT, DOUBT] = ['sent, 200', 'sent as after-doubt, 200'];
+  const [REUSE, MOVED, KEY] = [
+    'gets the response of k0',
+    'stop: moved of k0',
+    'stop: reused-key of k0',
+  ];
+
+  // oxfmt-ignore
+  const TABLE = [
+    // status           outcome     checkpoint  the same   other key  other body  both other
+    ['open',            'success',  false,      SENT,      REUSE,     KEY,        SENT],
+    ['open',            'success',  true,       SENT,      REUSE,     KEY,        SENT],
+    ['open',            'redirect', false,      SENT,      MOVED,     KEY,        SENT],
+    ['open',            'redirect', true,       SENT,      MOVED,     KEY,        SENT],
+    ['open',            'rejected', false,      SENT,      SENT,      SENT,       SENT],
+    ['open',            'rejected', true,       SENT,      SENT,      SENT,       SENT],
+    ['open',            'unknown',  false,      SENT,      MOVED,     KEY,        SENT],
+    ['open',            'unknown',  true,       SENT,      MOVED,     KEY,        SENT],
+    ['repeated',        'success',  false,      SENT,      SENT,      SENT,       SENT],
+    ['repeated',        'success',  true,       SENT,      SENT,      SENT,       SENT],
+    ['repeated',        'redirect', false,      SENT,      SENT,      SENT,       SENT],
+    ['repeated',        'redirect', true,       SENT,      SENT,      SENT,       SENT],
+    ['repeated',        'rejected', false,      SENT,      SENT,      SENT,       SENT],
+    ['repeated',        'rejected', true,       SENT,      SENT,      SENT,       SENT],
+    ['repeated',        'unknown',  false,      SENT,      DOUBT,     SENT,       SENT],
+    ['repeated',        'unknown',  true,       SENT,      DOUBT,     SENT,       SENT],
+    ['response reused', 'success',  false,      'restart', SENT,      KEY,        SENT],
+    ['response reused', 'success',  true,       KEY,       SENT,      KEY,        SENT],
+  ] as const;
+
+  test.each(TABLE)('%s, %s, behind a checkpoint: %s', (status, outcome, isBehind, ...results) => {
+    for (const answer of ANSWERS[outcome]) {
+      const before = [
+        `key=k0 body=ann -> sent, ${answer}`,
+        'retry',
+        ...BEFORE[status](answer),
+        ...(isBehind ? ['checkpoint'] : []),
+      ];
+      for (const [at, next] of NEXT.entries())
+        expectPlay([...before, `${next} -> ${results[at]}`].join('\n'));
+    }
+  });
+});
+
+test.each(
+  Object.entries({
+    'a restart is judged like a retry': `
+    key=k0 body=ann -> sent, 201
+    restart
+    key=k0 body=ben -> stop: reused-key of k0`,
+    'a repeat of a request that has reused a response gets that response too': `
+    key=k0 body=ann -> sent, 201
+    retry
+    key=ann body=ann -> gets the response of k0
+    key=ann body=ann -> gets the response of k0
+    checkpoint
+    key=ann body=ann -> gets the response of k0
+    end -> no mark`,
+    'equal items with drawn keys each get the response of their own call': `
+    key=x body=tea by=pay[0] -> sent, 201
+    key=y body=tea by=pay[1] -> sent, 201
+    retry
+    key=z body=tea by=pay[1] -> gets the response of y
+    key=w body=tea by=pay[0] -> gets the response of x`,
+    'of equal requests, one with a response is reused before one without stops the run': `
+    key=x body=tea by=a -> sent, lost
+    key=y body=tea by=b -> sent as after-doubt, 201
+    retry
+    key=z body=tea by=c -> gets the response of y
+    key=w body=tea by=d -> stop: moved of x`,
+    'after a wrong reuse the last candidate is taken, and then none': `
+    key=x body=tea by=a -> sent, 201
+    key=y body=tea by=b -> sent, 201
+    key=z body=tea by=c -> sent, 201
+    retry
+    key=new body=tea -> gets the response of x
+    key=x body=tea -> restart
+    restart
+    key=new body=tea -> gets the response of z
+    key=x body=tea -> sent, 201
+    key=y body=tea -> sent, 201
+    key=z body=tea -> restart
+    restart
+    key=new body=tea -> sent, 201`,
+    'a response that may name its key is not reused': `
+    key=k0 body=ann shown -> sent, 201
+    retry
+    key=k1 body=ann shown -> stop: moved of k0`,
+    'nor is a response under a reused key, which may belong to the other request': `
+    key=ann body=5 -> sent, 201
+    retry
+    key=ann body=7 -> sent as reused-key, 201
+    retry
+    key=other body=7 -> stop: moved of ann`,
+    'an own key may go with corrected content, and marks the run': `
+    key=ann body=5 -> sent, 201
+    retry
+    key=ann body=7 -> sent as reused-key, 201
+    end -> reused-key, open`,
+    'that mark goes if the earlier request comes too': `
+    key=ann body=5 -> sent, 201
+    retry
+    key=ann body=7 -> sent as reused-key, 201
+    key=ann body=5 -> sent, 201
+    end -> no mark`,
+    'a request that was taken for another is taken for it again': `
+    key=ann body=5 -> sent, 201
+    retry
+    key=ann body=7 -> sent as reused-key, 201
+    retry
+    key=ann body=7 -> sent as reused-key, 201`,
+    'an own key whose content has come under another key depends on a position': `
+    key=first body=ann -> sent, 201
+    retry
+    key=second body=ann -> gets the response of first
+    key=first body=ben -> stop: reused-key of first`,
+    'a rejected request is a repeat of itself, though an equal one is open': `
+    key=k0 body=tea -> sent, 402
+    key=k1 body=tea -> sent, 201
+    retry
+    key=k0 body=tea -> sent as moved, 201
+    key=k1 body=tea -> sent, 201
+    end -> no mark`,
+    'but not under a key that has gone with another request since': `
+    key=k0 body=tea -> sent, 402
+    key=k1 body=tea -> sent, 201
+    retry
+    key=k0 body=ann -> sent, 201
+    retry
+    key=k0 body=tea -> stop: reused-key of k0`,
+    'a request that its call has corrected may be rejected again': `
+    key=k0 body=wrong -> sent, 400
+    key=k0 body=ann -> sent, 201
+    retry
+    key=k0 body=wrong -> sent as reused-key, 400
+    key=k0 body=ann -> sent, 201
+    end -> no mark`,
+    'one that only a later run has corrected may not': `
+    key=k0 body=wrong -> sent, 400
+    retry
+    key=k0 body=ann -> sent, 201
+    retry
+    key=k0 body=wrong -> stop: reused-key of k0`,
+    'a corrected request that was carried out after all is an ordinary one': `
+    key=k0 body=wrong -> sent, 400
+    key=k0 body=ann -> sent, 201
+    key=k0 body=wrong -> sent, 201
+    retry
+    key=k0 body=wrong -> sent, 201`,
+    "a node's next try reuses a response": `
+    key=x body=ann retried=pay -> sent, 201
+    try pay~1
+    key=y body=ann by=pay~1 -> gets the response of x`,
+    'after an error it may draw a new key, which marks the run': `
+    key=x body=ann retried=pay -> sent, 500
+    try pay~1
+    key=y body=ann by=pay~1 -> sent as after-doubt, 201
+    end -> after-doubt, open`,
+    "but it may not take another call's key": `
+    key=k0 body=ann retried=pay -> sent, 500
+    try pay~1
+    key=k1 body=ann by=pay~1 -> stop: moved of k0`,
+    'a checkpoint inside a node with retry keeps its requests for the next try': `
+    key=k0 body=ann by=order/pay retried=order -> sent, 201
+    checkpoint order/wait
+    try order~1
+    key=k0 body=ben by=order~1/pay -> stop: reused-key of k0`,
+    'an equal request beside one that is under way is another thing': `
+    key=k0 body=tea -> sent, …
+    key=k1 body=tea -> sent, 201`,
+    'a rejection does not take back what the service has done': `
+    key=k0 body=ann -> sent, 201
+    key=k0 body=ann -> sent, 429
+    key=k1 body=ann -> sent as after-doubt, 201`,
+    "if the failed run's requests are unknown, only own keys are sent": `
+    retry blind
+    key=ann body=ann -> sent, 201
+    key=k0 body=ben -> stop: unknown`,
+  }),
+)('[JUDGE1] [JUDGE2] [JUDGE3] %s', (_, script) => expectPlay(script));
+
+test.each(
+  Object.entries({
+    moved: `
+    key=k0 body=ann -> sent, 201
+    retry
+    key=k1 body=ann -> sent as moved, 201
+    end -> moved, open`,
+    'a reused key': `
+    key=k0 body=ann -> sent, 201
+    retry
+    key=k0 body=ben -> sent as reused-key, 201
+    end -> reused-key, open`,
+    'unknown requests': `
+    retry blind
+    key=k0 body=ann -> sent as unknown, 201
+    end -> unknown`,
+    'a repeat after doubt counts before a move, which a later request could clear': `
+    key=k0 body=tea -> sent, 201
+    retry
+    key=k1 body=tea -> sent as moved, lost
+    key=k2 body=tea -> sent as after-doubt, 201`,
+  }),
+)('[JUDGE5] with "send", what would stop is sent and marked: %s', (_, script) =>
+  expectPlay(script, 'send'),
+);

@@ -1,0 +1,174 @@
+/**
+ * Compares a keyed request with the earlier ones of its run (docs/internals/runs.md#the-judge). It is pure,
+ * and knows nothing of the DAG. `compare-request.test.ts` has a short script for each branch.
+ *
+ * An example. A run bills a list of customers, each under `cloud.invocation.key`, which depends on the
+ * position in the list. It bills Ann, and then fails. Before the retry, Ben is put in front of her.
+ *
+ *     first run   POST /pay key=k0 body=ann   is sent, and gets 201
+ *     retry       POST /pay key=k0 body=ben   `reused-key`: the service would take Ben's payment for a
+ *                                             repeat of Ann's, and never charge him. The run stops
+ *
+ * The author now makes the key from the customer's id, and retries again.
+ *
+ *     retry       POST /pay key=ben body=ben  matches nothing, and is sent
+ *                 POST /pay key=ann body=ann  `moved`: the service would charge Ann again. The request is
+ *                                             not sent, and its call gets the response of k0
+ */
+import { pathOfCallName } from '@stormglass/core';
+import type { KeyedRequest, MismatchKind } from '../../protocol/values/keyed-requests.ts';
+import type { FetchOutcome } from '../../protocol/values/outbound.ts';
+import { type EarlierRequest, isInDoubt, type RequestStatus } from './earlier-request.ts';
+
+/** The earlier requests that have something in common with the new one, as one attempt sees them. */
+export interface Related {
+  /** The one with the same content and the same key. */
+  readonly same: EarlierRequest | undefined;
+  readonly withContent: readonly EarlierRequest[];
+  readonly withKey: readonly EarlierRequest[];
+  readonly statusOf: (one: EarlierRequest) => RequestStatus;
+  /** The `key` of the request that has reused its response. */
+  readonly reusedByKey: (one: EarlierRequest) => string | undefined;
+  /** Whether an attempt has shown that the run makes this very request again. */
+  readonly isExpectedAgain: (one: EarlierRequest) => boolean;
+  /** Whether it is open because a node's `retry` has replaced its call in this attempt. */
+  readonly isOfEarlierTry: (one: EarlierRequest) => boolean;
+  /** Some requests of the failed run were not kept. */
+  readonly isIncomplete: boolean;
+}
+
+export interface Mismatch {
+  readonly kind: MismatchKind;
+  readonly earlier?: EarlierRequest | undefined;
+}
+
+export type Comparison =
+  /** It may be sent. A `mismatch` marks the run, unless the attempt later makes the earlier request too. */
+  | { readonly type: 'allowed'; readonly mismatch?: Mismatch | undefined }
+  /** It must not be sent, unless the run says `"onMismatch": "send"`. */
+  | {
+      readonly type: 'conflict';
+      readonly mismatch: Mismatch;
+      /** The earlier request's response, if the call can go on with that. */
+      readonly response?: FetchOutcome | undefined;
+      /** Takes the place of `mismatch` if the request is sent, since nothing later can clear this one. */
+      readonly afterDoubt?: Mismatch | undefined;
+    }
+  /** Another call of this attempt has reused the response to this very request, so they are two things. */
+  | { readonly type: 'wrong-reuse'; readonly earlier: EarlierRequest };
+
+const ALLOWED: Comparison = { type: 'allowed' };
+
+/**
+ * The response under a reused key may belong to the other request with that key. The response to a request
+ * with its key in the URL or the body may name that key. Neither can serve another call.
+ */
+const reusableResponse = (request: KeyedRequest, one: EarlierRequest): FetchOutcome | undefined =>
+  one.mismatch?.kind === 'reused-key' || one.exactDigest !== request.exactDigest
+    ? undefined
+    : one.response;
+
+/** A package draws a key for each try. After an error such a repeat is sent, or no `retry` could ever help. */
+const hasFailedItsTry = (one: EarlierRequest, related: Related): boolean =>
+  !one.hasCallKey && one.outcome !== 'acted' && related.isOfEarlierTry(one);
+
+/** The request repeats, under another key, one of this attempt on which the service may have acted. */
+function asRepeatAfterDoubt(related: Related): Mismatch | undefined {
+  const doubted = related.withContent.findLast(
+    (one) =>
+      one !== related.same &&
+      isInDoubt(one) &&
+      (related.statusOf(one) === 'repeated' || hasFailedItsTry(one, related)),
+  );
+  return doubted && { kind: 'after-doubt', earlier: doubted };
+}
+
+/** The request has the content of an open one, and another key. */
+function asMoved(request: KeyedRequest, related: Related): Comparison | undefined {
+  const open = related.withContent.filter(
+    (one) =>
+      one !== related.same &&
+      one.outcome !== 'refused' &&
+      related.statusOf(one) === 'open' &&
+      !hasFailedItsTry(one, related) &&
+      !related.isExpectedAgain(one),
+  );
+  const candidates = open.filter((one) => reusableResponse(request, one) !== undefined);
+  // An earlier attempt reused the wrong response. Take the last candidate this time. If that is wrong too,
+  // all others are ruled out by then, so two restarts suffice.
+  if (related.withContent.some(related.isExpectedAgain)) candidates.reverse();
+  const path = pathOfCallName(request.call);
+  const one =
+    // A request with this key and content has reused a response already, and this is its repeat.
+    related.withContent.find((other) => related.reusedByKey(other) === request.key) ??
+    // Equal items whose keys a package draws each get their own response.
+    candidates.find(({ call }) => pathOfCallName(call) === path) ??
+    candidates[0] ??
+    open[0];
+  if (one === undefined) return undefined;
+  return {
+    type: 'conflict',
+    mismatch: { kind: 'moved', earlier: one },
+    response: reusableResponse(request, one),
+    afterDoubt: asRepeatAfterDoubt(related),
+  };
+}
+
+/**
+ * The request has the key of one of `others`, and another content. A key of the user's own stands for one
+ * thing, whose content may have been corrected, so that request is sent. But if the earlier content has come
+ * under another key meanwhile, the key depends on a position, whatever it is made of.
+ */
+function asReusedKey(
+  request: KeyedRequest,
+  others: readonly EarlierRequest[],
+  { statusOf }: Related,
+): Comparison | undefined {
+  const one = others.find((other) => other.outcome !== 'refused' && statusOf(other) !== 'repeated');
+  if (one === undefined) return undefined;
+  const isPositional = request.hasCallKey || statusOf(one) !== 'open';
+  return {
+    type: isPositional ? 'conflict' : 'allowed',
+    mismatch: { kind: 'reused-key', earlier: one },
+  };
+}
+
+/** The request has the key and the content of `same`, on which the service may have acted. */
+function asRepeat(request: KeyedRequest, same: EarlierRequest, related: Related): Comparison {
+  const status = related.statusOf(same);
+  if (status === 'response-reused') return { type: 'wrong-reuse', earlier: same };
+  // No restart can take that reuse back, and the service would take this request for a repeat.
+  if (status === 'reuse-committed')
+    return { type: 'conflict', mismatch: { kind: 'reused-key', earlier: same } };
+  // A service that has taken it for another request before will do so again.
+  const { kind, of } = same.mismatch ?? {};
+  const shadowing = kind === 'reused-key' ? related.withKey.filter(({ id }) => id === of) : [];
+  return asReusedKey(request, shadowing, related) ?? ALLOWED;
+}
+
+function asNew(request: KeyedRequest, related: Related): Comparison {
+  if (related.isIncomplete && request.hasCallKey && related.same === undefined)
+    return { type: 'conflict', mismatch: { kind: 'unknown' } };
+  return { type: 'allowed', mismatch: asRepeatAfterDoubt(related) };
+}
+
+const allowedAnyway = (comparison: Comparison): Comparison =>
+  comparison.type === 'conflict'
+    ? { type: 'allowed', mismatch: comparison.afterDoubt ?? comparison.mismatch }
+    : comparison;
+
+export function compareRequest(request: KeyedRequest, related: Related): Comparison {
+  const { same, withKey } = related;
+  // The call has corrected this request after a rejection. It may send it again, to be rejected again.
+  const isRejectedAgain = same?.isCorrected === true && same.outcome !== 'acted';
+  if (same !== undefined && same.outcome !== 'refused' && !isRejectedAgain)
+    return asRepeat(request, same, related);
+  const others = withKey.filter((one) => one !== same);
+  const reused = asReusedKey(request, others, related);
+  const moved = asMoved(request, related);
+  if (isRejectedAgain) return allowedAnyway(moved ?? reused ?? asNew(request, related));
+  // This request was rejected before under this key, so it is a repeat of itself. Send it, even if an equal
+  // one has another key.
+  if (same !== undefined && moved !== undefined) return reused ?? allowedAnyway(moved);
+  return moved ?? reused ?? asNew(request, related);
+}
