@@ -241,7 +241,7 @@ testRecorded(
     expect(await answer.json()).toEqual([2_000, signature]);
     expect((await read(api, 'functions/sign')).packages).toEqual({ ms: '2.1.3' });
     expect((await read(api, 'triggers/later')).nextRunAt).toMatch(/^2100-01-01/u);
-    expect(await read(api, 'outbound-hosts')).toEqual({ hosts: ['api.pay.example'] });
+    expect(await read(api, 'outbound-hosts')).toEqual({ hosts: ['api.pay.example'], harmless: [] });
     expect((await read(api, 'keys/kept')).expiresAt).toMatch(/^21/u);
     expect(await api.findKey('expired')).toBeUndefined();
     expect((await api.key('large')).value).toHaveLength(6_005);

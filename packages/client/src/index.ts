@@ -33,6 +33,7 @@ export { getUsage } from './routes/usage.ts';
 export { forget } from './routes/forget.ts';
 export {
   deleteSecret,
+  getOutboundHostList,
   getOutboundHosts,
   getSecret,
   listSecrets,

@@ -234,6 +234,7 @@ export {
 export { keyUsage, type KeyUsage } from './http/usage.ts';
 export { forgetBody, type ForgetBody, forgotten, type Forgotten } from './http/forget.ts';
 export {
+  type OutboundHostList,
   outboundHostList,
   outboundHostsBody,
   secretBody,

@@ -38,7 +38,8 @@ export {
 export { SentLists } from './gateway/sent-lists.ts';
 export { SentRequests } from './gateway/sent-requests.ts';
 export { KeyedRequests } from './gateway/judge/keyed-requests.ts';
-export { linesOfFindings } from './protocol/values/request-findings.ts';
+export { RequestAccount } from './gateway/judge/request-account.ts';
+export { marksOfFindings } from './protocol/values/request-findings.ts';
 export {
   attemptTagOf,
   keyedRequest,
@@ -50,6 +51,7 @@ export {
   UNKNOWN_KEYED_REQUESTS,
   joinKeyedRequests,
   withDryRunRequests,
+  type RequestMark,
 } from './protocol/values/keyed-requests.ts';
 export {
   EMPTY_REQUEST_LOG,
@@ -115,6 +117,7 @@ export {
   STANDSTILL_MS_MIN,
   LOST_VALIDATIONS_WITH_REQUESTS_MAX,
   WATCH_RENEW_MS,
+  MARKED_CASES_MAX,
 } from './limits.ts';
 export { sequenceOf } from './executor/attempt/neighbours.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
@@ -366,3 +369,4 @@ export { isWithin, type KeyBounds, keysWithin, leastKeyOf, orderOf } from './por
 export { replyOfQuery, replyOfQueryFailure } from './executor/cloud/call-queries.ts';
 export { droppedExpiryWarning, expiryText, unstatedExpiry } from './executor/cloud/kept-expiry.ts';
 export { type Addition, speaks } from './protocol/additions.ts';
+export { hostOfUrl } from './protocol/values/outbound.ts';

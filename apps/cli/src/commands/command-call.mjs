@@ -43,6 +43,7 @@ const OPTIONS = /** @type {const} */ ({
   rename: { type: 'string', multiple: true },
   move: { type: 'boolean' },
   send: { type: 'boolean' },
+  harmless: { type: 'boolean' },
   function: { type: 'string', multiple: true },
 });
 
@@ -301,6 +302,9 @@ A replaced secret keeps what no option changes.
     summary: 'let functions call a host',
     details:
       "Such as api.pay.example, '*.chat.example' or 127.0.0.1:8080. Without a port: 80 and 443.",
+    options: {
+      '--harmless': 'its requests change nothing that matters, so they mark no run',
+    },
   },
   'host list': {
     operands: '',

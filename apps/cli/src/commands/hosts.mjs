@@ -13,6 +13,12 @@ const PATH = '/outbound-hosts';
 const hostsIn = (text) => JSON.parse(text).hosts;
 
 /**
+ * @param {string} text the server's answer
+ * @returns {string[]}
+ */
+const harmlessIn = (text) => JSON.parse(text).harmless ?? [];
+
+/**
  * An entry as the server lists it, so that `host remove` takes what `host add` took.
  *
  * @param {string} given
@@ -26,17 +32,21 @@ function spellingOf(given) {
 
 /** @param {CommandCall} call */
 export async function addHosts({ server, operands, options }) {
-  const hosts = [...hostsIn(await server.send('GET', PATH)), ...operands];
-  const text = await server.send('PUT', PATH, JSON.stringify({ hosts }));
-  return options.json ? print(text) : remark(`Functions may call ${operands.join(', ')}.`);
+  const listed = await server.send('GET', PATH);
+  const hosts = [...hostsIn(listed), ...operands];
+  const harmless = options.harmless ? [...harmlessIn(listed), ...operands] : undefined;
+  const text = await server.send('PUT', PATH, JSON.stringify({ hosts, harmless }));
+  const flag = options.harmless ? ' Requests there count as harmless, and mark no run.' : '';
+  return options.json ? print(text) : remark(`Functions may call ${operands.join(', ')}.${flag}`);
 }
 
 /** @param {CommandCall} call */
 export async function listHosts({ server, options }) {
   const text = await server.send('GET', PATH);
   if (options.json) return print(text);
+  const harmless = harmlessIn(text);
   return printRows(
-    hostsIn(text).map((host) => [host]),
+    hostsIn(text).map((host) => (harmless.includes(host) ? [host, 'harmless'] : [host])),
     'Functions may call no host.',
   );
 }

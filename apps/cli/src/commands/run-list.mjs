@@ -23,7 +23,7 @@ import { splitTarget, withTargets } from './target.mjs';
  * @property {boolean} [deleted]
  * @property {{ limit: number, key?: unknown }} [heldBy]
  * @property {boolean} [onHold]
- * @property {{ type: string, message: string }[]} [needsPerson]
+ * @property {{ type: string, message: string, dismissed?: boolean }[]} [needsPerson]
  * @property {{ at: string, error: { type: string, detail: string } }} [retry] the last fault of the platform
  * @property {number} [durationMs]
  * @property {number} [dagVersion]

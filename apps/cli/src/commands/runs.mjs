@@ -109,9 +109,9 @@ async function showRun({ server, options }, run) {
     ['arguments', JSON.stringify(run.arguments)],
     ['result', JSON.stringify(output)],
     ['error', run.error && `${run.error.type}: ${oneLine(run.error.detail)}`],
-    ...(run.needsPerson ?? []).map(({ type, message }) => [
+    ...(run.needsPerson ?? []).map(({ type, message, dismissed }) => [
       'concern',
-      `${type}: ${oneLine(message)}`,
+      `${type}${dismissed ? ' (dismissed)' : ''}: ${oneLine(message)}`,
     ]),
     ...(run.waits ?? []).map(({ node, until, prompt, question }) => [
       'waits at',

@@ -22,6 +22,7 @@ export const SETTING_NAMES = [
   'onMismatch',
   'needs',
   'streamFetch',
+  'idempotencyKeys',
   'keepWarm',
   'annotations',
   'locked',

@@ -20,3 +20,10 @@ export async function outboundSettingsOf(
   const ofClass = await shared?.use((services) => services.outboundHosts).catch(ignoreRefusal);
   return { hosts: ofClass === undefined ? [outboundHosts] : [outboundHosts, ofClass], secrets };
 }
+
+/** The lists of hosts that are loaded. A request of the space has loaded all that concern it. */
+export function loadedHostsOf(spaces: ServerSpaces, id: SpaceId): OutboundSettings['hosts'] {
+  const space = spaces.findById(id);
+  const shared = space === spaces.main ? undefined : spaces.find(CLASS_SPACE);
+  return [space, shared].flatMap((one) => one?.openedServices?.outboundHosts ?? []);
+}

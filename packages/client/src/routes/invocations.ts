@@ -329,8 +329,8 @@ export const cancelInvocations = (
 type GroupChoice = {
   /** Leaves out the runs that a handler has taken on, and the calls that were refused. */
   readonly needsPerson?: boolean | undefined;
-  /** Adds the succeeded runs that need a person. */
-  readonly with?: 'succeeded' | undefined;
+  /** Adds the runs that have `needsPerson`: those that have succeeded, or all. */
+  readonly with?: 'succeeded' | 'concerns' | undefined;
 };
 
 /** Moves waiting runs to the newest versions. With `dryRun` it only tells which of them fit. */
@@ -354,14 +354,18 @@ export const pinInvocation = (
 ): Promise<ApiResult<InvocationStatus>> =>
   client.request('PATCH', path(id), { ...options, schema: invocationStatus, body: { pinned } });
 
-/** Takes a run that has ended out of its group, or puts it back. */
+/** Takes a run out of its groups, or puts it back. With `group`, only out of that one. */
 export const dismissInvocation = (
   client: Client,
   id: string,
   dismissed: boolean,
-  options?: RequestOptions,
+  { group, ...options }: RequestOptions & { readonly group?: string | undefined } = {},
 ): Promise<ApiResult<InvocationStatus>> =>
-  client.request('PATCH', path(id), { ...options, schema: invocationStatus, body: { dismissed } });
+  client.request('PATCH', path(id), {
+    ...options,
+    schema: invocationStatus,
+    body: { dismissed, group },
+  });
 
 /** The runs that wait with a prompt, or have failed and are neither retried nor dismissed, by cause. */
 export const listRunGroups = (

@@ -1,5 +1,6 @@
 /** `/api/v1/outbound-hosts` and `/api/v1/secrets`: where functions may send requests, and with what. */
 import {
+  type OutboundHostList,
   outboundHostList,
   type SecretBody,
   type SecretDetail,
@@ -19,26 +20,39 @@ import { mapResult } from '../http/results.ts';
 const HOSTS = '/api/v1/outbound-hosts';
 const path = (name: string) => `/api/v1/secrets/${segmentOf(name)}`;
 
+type ListOptions = RequestOptions & { readonly space?: string };
+
 /** A space's own, by default the client's. Every space but `main` may also call those of `class`. */
+export const getOutboundHostList = (
+  client: Client,
+  { space, ...options }: ListOptions = {},
+): Promise<ApiResult<OutboundHostList>> =>
+  client.request('GET', space === undefined ? HOSTS : `${spacePath(space)}/outbound-hosts`, {
+    ...options,
+    schema: outboundHostList,
+  });
+
+/** Like {@link getOutboundHostList}, without the flags. */
 export const getOutboundHosts = (
   client: Client,
-  { space, ...options }: RequestOptions & { readonly space?: string } = {},
+  options?: ListOptions,
 ): Promise<ApiResult<readonly string[]>> =>
-  client
-    .request('GET', space === undefined ? HOSTS : `${spacePath(space)}/outbound-hosts`, {
-      ...options,
-      schema: outboundHostList,
-    })
-    .then((result) => mapResult(result, (list) => list.hosts));
+  getOutboundHostList(client, options).then((result) => mapResult(result, (list) => list.hosts));
 
-/** Replaces the list, and resolves with it as it is stored. Only the owner may. */
+/**
+ * Replaces the list, and resolves with it as it is stored. Only the owner may. Without `harmless`, each host
+ * keeps that flag.
+ */
 export const putOutboundHosts = (
   client: Client,
   hosts: readonly string[],
-  options?: RequestOptions,
+  {
+    harmless,
+    ...options
+  }: RequestOptions & { readonly harmless?: readonly string[] | undefined } = {},
 ): Promise<ApiResult<readonly string[]>> =>
   client
-    .request('PUT', HOSTS, { ...options, schema: outboundHostList, body: { hosts } })
+    .request('PUT', HOSTS, { ...options, schema: outboundHostList, body: { hosts, harmless } })
     .then((result) => mapResult(result, (list) => list.hosts));
 
 /** By name, without their values. */

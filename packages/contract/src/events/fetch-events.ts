@@ -1,6 +1,7 @@
 /**
  * A function's `fetch` has ended. Emitted by executors, without headers other than an idempotency key.
  */
+import { deliveries } from '@stormglass/core';
 import * as z from 'zod';
 import { line, ofNode } from './envelope.ts';
 
@@ -18,6 +19,8 @@ export const fetchFinished = z.object({
    * fault has left its outcome unknown.
    */
   error: z.string().optional(),
+  /** The sender's word on its fate. Absent with `notSent`, and in the records of 1.2.0 and earlier. */
+  delivery: z.enum(deliveries).optional(),
   /** The size of the response's body. */
   bytes: z.number(),
   durationUs: z.number(),

@@ -87,6 +87,8 @@ export const invocationFinished = z.object({
   heardFrom: z.array(z.string()).optional(),
   /** The slug and sentence of the problem, when the invocation failed. */
   error: z.object({ type: z.string(), detail: z.string(), node: z.string().optional() }).optional(),
+  /** A controller tells this failure after a crash, which may have taken the events of unsafe requests. */
+  mayLackRequests: z.boolean().optional(),
   /** The run has succeeded, but `rollbackOn4xx` has dropped the writes that it had not committed yet. */
   dropped: z.boolean().optional(),
   /** The keys that a successful run has passed to `cloud.watch`. */

@@ -1,6 +1,7 @@
 /**
  * The writes and requests of a run and its retries (docs/reference/effects.md#what-a-run-has-done).
  */
+import { deliveries } from '@stormglass/core';
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';
 
@@ -41,6 +42,10 @@ const requestEffect = z.object({
   outcomes: z.array(
     z.object({ status: z.number().optional(), error: z.string().optional(), count: z.number() }),
   ),
+  /** How many of them had each `delivery`. Absent in the answers of 1.2.0 and earlier. */
+  deliveries: z.record(z.enum(deliveries), z.number()).optional(),
+  /** Its host is listed as harmless. */
+  isHarmless: z.boolean().optional(),
   /** The runs that have sent it, oldest first. */
   invocations: z.array(z.string()),
   /**
@@ -102,8 +107,13 @@ export const invocationEffects = z.object({
 export type InvocationEffects = z.infer<typeof invocationEffects>;
 
 /** Whether a retry may make the other service act a second time. */
-export const isRiskyToRepeat = ({ isSafe, mayRepeat, idempotencyKey }: RequestEffect): boolean =>
-  mayRepeat && !isSafe && idempotencyKey !== 'constant';
+export const isRiskyToRepeat = ({
+  isSafe,
+  isHarmless,
+  mayRepeat,
+  idempotencyKey,
+}: RequestEffect): boolean =>
+  mayRepeat && !isSafe && isHarmless !== true && idempotencyKey !== 'constant';
 
 /** Whether a person has to confirm a retry. An unknown request counts as a risky one. */
 export const retryAsksFirst = ({ requests, unknown }: InvocationEffects): boolean =>

@@ -244,7 +244,7 @@ export const invocationStatus = z.object({
   /** The DAG or function has been deleted; its name may have been reused. */
   deleted: z.boolean().optional(),
   pinned: z.boolean().optional(),
-  /** The reasons why a run that has succeeded needs a person. Its log has the details. */
+  /** The reasons why the run needs a person, whatever its status: one for each type and host. */
   needsPerson: z
     .array(
       z.object({
@@ -252,8 +252,11 @@ export const invocationStatus = z.object({
         type: z.string(),
         message: z.string(),
         node: z.string(),
-        /** The id of its group, for a request that says `with=succeeded`. */
+        /** The host of a `repeated-request`. */
+        host: z.string().optional(),
+        /** The id of its group, for a request that says `with=concerns`. */
         group: z.string(),
+        dismissed: z.boolean().optional(),
       }),
     )
     .optional(),
@@ -269,10 +272,22 @@ export const invocationStatus = z.object({
 export type InvocationStatus = z.infer<typeof invocationStatus>;
 
 export const invocationPatch = z
-  .strictObject({ pinned: z.boolean().optional(), dismissed: z.boolean().optional() })
+  .strictObject({
+    pinned: z.boolean().optional(),
+    dismissed: z.boolean().optional(),
+    group: z
+      .string()
+      .max(100)
+      .optional()
+      .describe('With `dismissed`: only the entry of this group.'),
+  })
   .refine(({ pinned, dismissed }) => (pinned ?? dismissed) !== undefined, {
     path: ['pinned'],
     error: 'expected "pinned" or "dismissed"',
+  })
+  .refine(({ dismissed, group }) => group === undefined || dismissed !== undefined, {
+    path: ['dismissed'],
+    error: 'expected "dismissed" beside "group"',
   });
 
 const CANCELLED_STATUSES = ['running', 'suspended', 'failed'];

@@ -6,8 +6,11 @@ import * as z from 'zod';
 const runGroup = z.object({
   /** The same for all runs of one DAG or function, node and cause, also after a rename or a restart. */
   id: z.string(),
-  /** `succeeded` only for a request that says `with=succeeded`. */
-  status: z.enum(['suspended', 'failed', 'succeeded']),
+  /** Only a group with `concern` has another than the first two, and that is the status of its newest run. */
+  status: z.enum(['suspended', 'failed', 'succeeded', 'cancelled', 'running']),
+  /** The `type` and the `host` of its runs' entry in `needsPerson`. Only for a request that says `with`. */
+  concern: z.string().optional(),
+  host: z.string().optional(),
   dag: z.string().optional(),
   function: z.string().optional(),
   deleted: z.boolean().optional(),
@@ -23,15 +26,17 @@ const runGroup = z.object({
 export type RunGroup = z.infer<typeof runGroup>;
 
 export const runGroupList = z.object({
-  /** Waits come first, then succeeded runs, then failures. Of each kind, the groups with more runs first. */
+  /** Waits come first, then concerns, then failures. Of each kind, the groups with more runs first. */
   groups: z.array(runGroup),
   /** The number of groups beyond `limit`. */
   omitted: z.number(),
   /** The runs of all groups. One that waits in several groups counts once. */
   suspended: z.number(),
   failed: z.number(),
-  /** With `with=succeeded`: the succeeded runs that need a person. */
+  /** With either `with`: the succeeded runs that need a person. */
   succeeded: z.number().optional(),
+  /** With `with=concerns`: the runs of any status that have an entry in `needsPerson`. */
+  concerns: z.number().optional(),
   /** The kept runs that have left their groups. */
   retried: z.number(),
   dismissed: z.number(),

@@ -13,8 +13,20 @@ const hosts = z
     'Such as `api.pay.example`, `*.chat.example`, `127.0.0.1:8080`. Without a port: 80 and 443.',
   );
 
-export const outboundHostsBody = z.strictObject({ hosts });
-export const outboundHostList = z.object({ hosts: z.array(z.string()) });
+export const outboundHostsBody = z.strictObject({
+  hosts,
+  harmless: hosts
+    .optional()
+    .describe(
+      'Those of `hosts` at which a request changes nothing that matters. If absent, they stay.',
+    ),
+});
+export const outboundHostList = z.object({
+  hosts: z.array(z.string()),
+  /** Absent in the answers of 1.2.0 and earlier. */
+  harmless: z.array(z.string()).optional(),
+});
+export type OutboundHostList = z.infer<typeof outboundHostList>;
 
 export const secretBody = z.strictObject({
   value: z.string().min(1).max(VALUE_LENGTH_MAX),

@@ -8,6 +8,7 @@ import {
   type DagSettings,
   editions,
   type FunctionSettings,
+  keyOrigins,
   LABEL_PATTERN,
   mismatchRules,
   type TriggerSettings,
@@ -62,6 +63,12 @@ export const functionSettings = {
     .optional()
     .describe('Labels that a machine must have to run it.'),
   streamFetch: z.boolean().optional().describe('A fetched body of any type streams.'),
+  idempotencyKeys: z
+    .enum(keyOrigins)
+    .optional()
+    .describe(
+      'Who makes its idempotency keys: equal requests under two of your own are two things.',
+    ),
   keepWarm: z
     .number()
     .int()
@@ -118,6 +125,7 @@ export const shownFunctionSettings = {
   needs: z.array(z.string()).optional(),
   /** A fetched body of any type streams. */
   streamFetch: z.boolean().optional(),
+  idempotencyKeys: z.enum(keyOrigins).optional(),
   /** Each machine keeps so many instances loaded. */
   keepWarm: z.number().optional(),
   annotations: z.enum(annotationRules).optional(),

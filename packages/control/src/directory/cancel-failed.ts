@@ -15,11 +15,14 @@ import { EMPTY_REQUEST_LOG, listOfRequests, resultsOfCalls } from '@stormglass/r
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import { jsonOrNothing } from '../effects/traced-run.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
 import { lacksArguments, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
+import { KeyedAccount } from '../runs/keyed-account.ts';
 
 interface Dependencies {
+  readonly cluster: Pick<ControlCluster, 'client' | 'space'>;
   readonly catalog: Catalog;
   readonly invocations: InvocationService;
   readonly runs: {
@@ -63,11 +66,11 @@ function onFailureOf(catalog: Catalog, run: RunRecord, past: PastRun) {
 
 /** The run's turn lasts until the cancellation is durable, so no retry comes between. */
 export async function cancelFailed(
-  { catalog, invocations, runs }: Dependencies,
+  { cluster, catalog, invocations, runs }: Dependencies,
   id: InvocationId,
   caller: InvocationId | undefined,
 ): Promise<Failure | undefined> {
-  const { table, store, handlers } = invocations.accepted;
+  const { table, store, handlers, concerns } = invocations.accepted;
   const [run, past] = [await runs.find(id), await runs.findPast(id)];
   const settled: Failure = { type: 'already-handled', detail: 'It has been retried or handled.' };
   if (run === undefined || past === null || !isUnsettled(run)) return settled;
@@ -89,8 +92,14 @@ export async function cancelFailed(
   if (values && (given === undefined || lacksRequests || lacksArguments(run))) return NOT_KEPT;
   const consistency = allLevels.find((level) => level === run.consistency) ?? 'lww';
   const handling = onFailure && values && { failed: id, onFailure, values, consistency, depth: 1 };
+  const isTakenOn =
+    run.isDryRun === true || (handling !== undefined && catalog.takesRequests(onFailure));
+  const end = { attempts: 0, hasFailed: true, receipts: [] };
+  const marks = isTakenOn ? [] : new KeyedAccount(cluster, past.keyedRequests, [], end).openMarks();
   return table.withRun(id, async () => {
     if ((await store.retries.sequelOf(id)) !== undefined) return settled;
+    // Saved first, so that no crash takes the run out of *To do* without its entries.
+    if (marks.length > 0) await concerns.noteMarks(id, { marks }, true);
     await handlers.acceptWith(handling, (handler) => store.retries.entriesOfCancelled(id, handler));
     return undefined;
   });

@@ -1,34 +1,45 @@
 /**
- * An index in memory of the succeeded runs that need a person. It is made when somebody first asks, and then
+ * An index in memory of the runs that have concerns. It is made when somebody first asks, and then
  * reads only the runs that have changed or that the history may have forgotten.
  */
 import { type InvocationId, oneAtATime } from '@stormglass/core';
-import { type Member, membersOf } from '../protocol/run-groups.ts';
-import { hasRunFailed, isTrial, type RunRecord } from '../protocol/run-record.ts';
+import { type Member, memberOfConcern } from '../protocol/run-groups.ts';
+import { hasRunEnded, isTrial, type RunRecord } from '../protocol/run-record.ts';
 import type { Concerns } from '../runs/concerns.ts';
 
+export interface RunFinder {
+  readonly find: (id: InvocationId) => Promise<RunRecord | undefined>;
+  /** Calls the listener when the run has ended, until the returned function is called. */
+  readonly onEnd: (id: InvocationId, listener: () => void) => () => void;
+}
+
 interface Indexed {
-  /** Empty if the run has ended in another way, or is gone. */
+  /** Empty if the run is gone, or has no concern left. */
   readonly members: readonly Member[];
-  /** The history has the run at least for as long as this block. */
+  /** The history has the run at least for as long as this block. -1 if it is to be read anew. */
   readonly block: number;
 }
 
 const GONE: Indexed = { members: [], block: Infinity };
+const UNSURE: Indexed = { members: [], block: -1 };
 const READ_AT_ONCE = 100;
 
 export class ConcernedRuns {
   readonly #concerns: Concerns;
-  readonly #find: (id: InvocationId) => Promise<RunRecord | undefined>;
+  readonly #find: RunFinder['find'];
+  readonly #onEnd: RunFinder['onEnd'];
+  /** The waiting runs, each with the function that stops listening for its end. */
+  readonly #awaited = new Map<InvocationId, () => void>();
   readonly #lock = oneAtATime();
   readonly #runs = new Map<InvocationId, Indexed>();
-  /** The runs that have got a concern, or were erased, since they were read. */
+  /** The runs that have changed, or were erased, since they were read. */
   readonly #outdated = new Set<InvocationId>();
 
-  constructor(concerns: Concerns, find: (id: InvocationId) => Promise<RunRecord | undefined>) {
+  constructor(concerns: Concerns, { find, onEnd }: RunFinder) {
     this.#concerns = concerns;
     this.#find = find;
-    concerns.onAdded((id) => this.onChanged([id]));
+    this.#onEnd = onEnd;
+    concerns.onChanged((id) => this.onChanged([id]));
   }
 
   onChanged(ids: readonly InvocationId[]): void {
@@ -54,14 +65,31 @@ export class ConcernedRuns {
   async #read(id: InvocationId): Promise<void> {
     const wasListed = (this.#runs.get(id)?.members.length ?? 0) > 0;
     // Set first, so that a concern which comes during the read outdates it.
-    if (!wasListed) this.#runs.set(id, { members: [], block: -1 });
+    if (!wasListed) this.#runs.set(id, UNSURE);
     const run = await this.#find(id);
     if (run === undefined) {
       // A run that was never found may be on its way from its machine.
       if (wasListed) this.#runs.set(id, GONE);
-    } else if (run.concerns !== undefined)
-      this.#runs.set(id, { members: membersOf(run), block: run.firstBlock });
-    // Any other run has yet to succeed, or the store was out of reach for its concerns.
-    else if (hasRunFailed(run) || isTrial(run)) this.#runs.set(id, GONE);
+      return;
+    }
+    const members = (run.concerns ?? []).map((one) => memberOfConcern(run, one));
+    if (isTrial(run)) this.#runs.set(id, GONE);
+    // A run without concerns may have them in a store that is out of reach.
+    else if (members.length === 0 && run.retriedBy === undefined) this.#runs.set(id, UNSURE);
+    else if (hasRunEnded(run)) this.#runs.set(id, { members, block: run.firstBlock });
+    else if (run.status === 'suspended') {
+      this.#runs.set(id, { members, block: Infinity });
+      this.#awaitEnd(id);
+    } else this.#runs.set(id, { ...UNSURE, members });
+  }
+
+  #awaitEnd(id: InvocationId): void {
+    if (this.#awaited.has(id)) return;
+    const stop = this.#onEnd(id, () => {
+      this.#awaited.get(id)?.();
+      this.#awaited.delete(id);
+      this.onChanged([id]);
+    });
+    this.#awaited.set(id, stop);
   }
 }

@@ -120,8 +120,16 @@ function requestLogOf(
     // Each attempt that gets a recorded response tells of the request again.
     const requests = Array.from(
       new Map(sent.map((one, at) => [one.request ?? -1 - at, one])).values(),
-      ({ node = '', method, url, idempotencyKey: key = '', status, error = 'unanswered' }) => ({
-        ...{ node, method, url, key },
+      ({
+        node = '',
+        method,
+        url,
+        idempotencyKey: key = '',
+        status,
+        error = 'unanswered',
+        delivery,
+      }) => ({
+        ...{ node, method, url, key, delivery },
         outcome: status ?? error,
       }),
     );

@@ -34,6 +34,8 @@ import { RECORDS } from '../tables/all-tables.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
 import { FLAG, type RunSideRecords } from '../runs/run-side-records.ts';
+import type { Concern } from '../protocol/accepted-records.ts';
+import { memberOfConcern } from '../protocol/run-groups.ts';
 import { asCancelled, cancelFailed } from './cancel-failed.ts';
 import { eventsAfterMoves } from './moved-events.ts';
 import type { RemoteRuns } from './remote-runs.ts';
@@ -102,6 +104,7 @@ export class RunDirectory {
     this.groups = new RunGroups({
       ...{ history, turns, find },
       store: invocations.accepted.store,
+      onEnd: (id, listener) => this.onEnd(id, listener),
       dismissals: this.#dismissals,
       concerns,
       recentFailures: () => this.#inMemory({ targets: [], status: ['failed'] }, Infinity),
@@ -181,9 +184,26 @@ export class RunDirectory {
     return cancelFailed({ ...this.#deps, runs: this }, id, caller);
   }
 
-  /** Takes the run out of *To do*, or puts it back. Resolves when that is durable. */
-  dismiss(id: InvocationId, isDismissed: boolean): Promise<void> {
-    return isDismissed ? this.#dismissals.change([id], () => true) : this.#dismissals.remove([id]);
+  /**
+   * Takes the run out of *To do*, or puts it back. Resolves when that is durable.
+   * @param group only the entry of this group, which the run has
+   */
+  async dismiss(run: RunRecord, isDismissed: boolean, group?: string): Promise<void> {
+    const { id, status, concerns: before = [] } = run;
+    const isMeant = (one: Concern): boolean =>
+      group === undefined || memberOfConcern(run, one).group.id === group;
+    const change = (one: Concern): Concern =>
+      isMeant(one)
+        ? { ...one, isDismissed }
+        : { ...one, isDismissed: one.isDismissed ?? run.isDismissed === true };
+    if (before.some(isMeant))
+      await this.#deps.invocations.accepted.concerns.change(id, (all) => all.map(change));
+    // Lists of runs go by the run's own record.
+    const isOfFailure = status === 'failed' && (group === undefined || !before.some(isMeant));
+    const isWhole = status === 'succeeded' && before.map(change).every((one) => one.isDismissed);
+    if (isDismissed && (isOfFailure || isWhole)) await this.#dismissals.change([id], () => true);
+    else if (!isDismissed && (isOfFailure || status !== 'failed'))
+      await this.#dismissals.remove([id]);
   }
 
   /** All runs of these targets that are running or suspended, oldest first. */
@@ -270,11 +290,13 @@ export class RunDirectory {
 
   /** A run can be shown while the store is out of reach. A retry reads the link again before it starts. */
   async #withSettlement(run: RunRecord): Promise<RunRecord> {
-    if (run.status === 'suspended' && this.#deps.invocations.accepted.isOnHold(run))
-      return { ...run, isOnHold: true };
-    if (run.status === 'succeeded')
-      return (await this.#withConcerns(run).catch(ignoreRefusal)) ?? run;
-    if (!hasRunFailed(run)) return run;
+    const isOnHold = run.status === 'suspended' && this.#deps.invocations.accepted.isOnHold(run);
+    const settled = hasRunFailed(run) ? await this.#withSequel(run) : run;
+    const whole = (await this.#withConcerns(settled).catch(ignoreRefusal)) ?? settled;
+    return isOnHold ? { ...whole, isOnHold } : whole;
+  }
+
+  async #withSequel(run: RunRecord): Promise<RunRecord> {
     const [sequel, dismissal] = await Promise.all([
       this.#deps.invocations.accepted.store.retries.sequelOf(run.id).catch(ignoreRefusal),
       this.#dismissals.get(run.id).catch(ignoreRefusal),
@@ -284,14 +306,18 @@ export class RunDirectory {
     return { ...run, ...sequel, ...(dismissal && { isDismissed: true }) };
   }
 
+  /** A retry takes the open requests of its run on, and has its own entries. */
   async #withConcerns(run: RunRecord): Promise<RunRecord> {
     const { isLeading, concerns } = this.#deps.invocations.accepted;
-    if (!isLeading || isTrial(run) || !(await concerns.records.ids()).has(run.id)) return run;
-    const [found, isDismissed] = await Promise.all([
-      concerns.records.get(run.id),
-      this.#dismissals.get(run.id),
-    ]);
-    return { ...run, concerns: found, isDismissed };
+    if (!isLeading || isTrial(run) || run.retriedBy !== undefined) return run;
+    const found = await concerns.of(run.id);
+    if (found === undefined) return run;
+    const wasDismissed =
+      run.status === 'succeeded' && (await this.#dismissals.get(run.id)) === true;
+    const all = found.map((one) => ({ ...one, isDismissed: one.isDismissed ?? wasDismissed }));
+    const isDismissed =
+      run.status === 'failed' ? run.isDismissed : all.every((one) => one.isDismissed);
+    return { ...run, concerns: all, isDismissed: isDismissed === true || undefined };
   }
 
   /** How many of these failed runs have been retried or dismissed; none while the store is out of reach. */

@@ -10,11 +10,13 @@ import { listed, type RunRecord } from '../protocol/run-record.ts';
 import type { Concerns } from '../runs/concerns.ts';
 import type { RunSideRecords } from '../runs/run-side-records.ts';
 import type { RunStore } from '../runs/run-store.ts';
-import { ConcernedRuns } from './concerned-runs.ts';
+import { ConcernedRuns, type RunFinder } from './concerned-runs.ts';
 import { FailedRuns } from './failed-runs.ts';
 
 export interface CountedGroup extends Group {
   cause: string;
+  /** For a concern: the status of its newest run. */
+  runStatus?: string | undefined;
   runs: number;
   fromMs: number;
   toMs: number;
@@ -25,8 +27,8 @@ type Totals = Omit<RunGroupList, 'groups' | 'omitted'>;
 interface GroupOptions {
   /** Leaves out the failed runs that need nobody. */
   readonly needsPerson?: boolean | undefined;
-  /** Adds the succeeded runs that need a person. */
-  readonly withSucceeded?: boolean | undefined;
+  /** Adds the runs that have a concern: those that have succeeded, or all. */
+  readonly with?: 'succeeded' | 'concerns' | undefined;
 }
 
 interface Choice extends GroupOptions {
@@ -34,7 +36,7 @@ interface Choice extends GroupOptions {
   readonly isWanted: (group: Group) => boolean;
 }
 
-interface RunGroupsDependencies {
+interface RunGroupsDependencies extends RunFinder {
   readonly history: HistoryPort;
   readonly store: Pick<RunStore, 'retries' | 'suspended'>;
   readonly dismissals: RunSideRecords<true>;
@@ -42,13 +44,12 @@ interface RunGroupsDependencies {
   readonly turns: ControlPorts['turns'];
   /** The failed runs that the history may lack. */
   readonly recentFailures: () => Promise<readonly RunRecord[]>;
-  readonly find: (id: string) => Promise<RunRecord | undefined>;
 }
 
 /** Looking at the clock costs more than counting a run. */
 const RUNS_PER_LOOK = 1_024;
 
-/** Nobody else has heard of a succeeded run's trouble, so it must not lie beneath many failures. */
+/** Nobody else has heard of a concern, so it must not lie beneath many failures. */
 const URGENCY = ['suspended', 'succeeded', 'failed'];
 
 const mostUrgentFirst = (a: CountedGroup, b: CountedGroup): number =>
@@ -62,7 +63,7 @@ export class RunGroups {
   constructor(deps: RunGroupsDependencies) {
     this.#deps = deps;
     this.failed = new FailedRuns(deps.history);
-    this.#concerned = new ConcernedRuns(deps.concerns, deps.find);
+    this.#concerned = new ConcernedRuns(deps.concerns, deps);
   }
 
   /** Call when the history has erased these runs. */
@@ -79,13 +80,14 @@ export class RunGroups {
     const isWanted = ({ target }: Group): boolean => isOfTargets(target, targets);
     const totals = await this.#visit(
       { ...options, targets, isWanted },
-      ({ group, text, startedAtMs }) => {
+      ({ group, text, startedAtMs, runStatus }) => {
         let counted = groups.get(group.id);
         if (counted === undefined) {
           counted = { ...group, cause: text, runs: 0, fromMs: startedAtMs, toMs: startedAtMs };
           groups.set(group.id, counted);
         }
         if (counted.cause !== text) counted.cause = group.cause;
+        if (startedAtMs >= counted.toMs) counted.runStatus = runStatus;
         counted.runs += 1;
         counted.fromMs = Math.min(counted.fromMs, startedAtMs);
         counted.toMs = Math.max(counted.toMs, startedAtMs);
@@ -98,7 +100,7 @@ export class RunGroups {
   async ids(): Promise<readonly string[]> {
     const ids: string[] = [];
     await this.#visit(
-      { targets: [], isWanted: () => true, needsPerson: true, withSucceeded: true },
+      { targets: [], isWanted: () => true, needsPerson: true, with: 'concerns' },
       ({ id }) => ids.push(id),
     );
     return ids;
@@ -131,7 +133,7 @@ export class RunGroups {
 
   /** Calls back with each unsettled run of the wanted groups, which are all of these targets. */
   async #visit(
-    { targets, isWanted, needsPerson = false, withSucceeded = false }: Choice,
+    { targets, isWanted, needsPerson = false, with: added }: Choice,
     visit: (run: Member) => void,
   ): Promise<Totals> {
     const { store, dismissals, turns, recentFailures } = this.#deps;
@@ -166,20 +168,30 @@ export class RunGroups {
       totals[state] += 1;
       if (state === 'failed') visit(run);
     }
-    let succeeded = 0;
-    for (const members of withSucceeded ? await this.#concerned.all(this.failed.oldestBlock) : []) {
+    const concerned = { succeeded: 0, concerns: 0 };
+    for (const members of added === undefined
+      ? []
+      : await this.#concerned.all(this.failed.oldestBlock)) {
       if (isSliceOver()) await turns.nextTurn();
+      const [first] = members;
+      const hasSucceeded = first?.runStatus === 'succeeded';
+      if (first === undefined || (added === 'succeeded' && !hasSucceeded)) continue;
+      // A retry takes the open requests on.
+      if (retried.has(first.id) && !cancelled.has(first.id)) continue;
       const wanted = members.filter(({ group }) => isWanted(group));
-      if (wanted.some(({ id }) => dismissed.has(id))) totals.dismissed += 1;
-      else if (wanted.length > 0) {
-        succeeded += 1;
-        for (const member of wanted) visit(member);
-      }
+      const open = wanted.filter(({ isDismissed }) => isDismissed !== true);
+      if (open.length > 0) {
+        concerned.concerns += 1;
+        concerned.succeeded += Number(hasSucceeded);
+      } else if (wanted.length > 0 && hasSucceeded) totals.dismissed += 1;
+      for (const member of open)
+        visit(cancelled.has(first.id) ? { ...member, runStatus: 'cancelled' } : member);
     }
     return {
       ...totals,
       hidden: needsPerson ? totals.hidden : undefined,
-      ...(withSucceeded && { succeeded }),
+      ...(added !== undefined && { succeeded: concerned.succeeded }),
+      ...(added === 'concerns' && { concerns: concerned.concerns }),
     };
   }
 }

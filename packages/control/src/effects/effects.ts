@@ -53,7 +53,11 @@ function mismatchOf(traced: TracedRun | undefined): RequestMismatch | undefined 
   return { kind, earlier: earlier && shown(earlier), stopped: shown(request), remedy };
 }
 
-export function effectsOf(invocation: InvocationId, family: Family): InvocationEffects {
+export function effectsOf(
+  invocation: InvocationId,
+  family: Family,
+  isHarmless: (host: string) => boolean,
+): InvocationEffects {
   const { runs, lacksEarlier, lacksLater, dryRuns, lacksDryRun } = family;
   const soFar = runs.slice(0, runs.findIndex(({ run }) => run.id === invocation) + 1);
   const writes = soFar.map(writesOf);
@@ -61,7 +65,7 @@ export function effectsOf(invocation: InvocationId, family: Family): InvocationE
   // Where events are missing, a write without a merge may have been committed all the same.
   const isCertain = soFar.slice(-1).every((one) => one.missing === undefined && !isInDoubt(one));
   const dropped = (isCertain && writes.at(-1)?.dropped) || [];
-  const requests = requestsOf(runs, dryRuns).toSorted(
+  const requests = requestsOf(runs, dryRuns, isHarmless).toSorted(
     (a, b) =>
       Number(isRiskyToRepeat(b)) - Number(isRiskyToRepeat(a)) ||
       Number(a.isSafe) - Number(b.isSafe) ||

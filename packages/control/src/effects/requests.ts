@@ -2,7 +2,8 @@
  * Counts the requests that a family has sent, over all attempts, tries and retries.
  */
 import type { RecordOf, RequestEffect } from '@stormglass/contract';
-import { isSafeRequest } from '@stormglass/runtime';
+import { countDeliveries, deliveryOf } from '@stormglass/core';
+import { hostOfUrl, isSafeRequest } from '@stormglass/runtime';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import { keyJudgeOf, type KeyUse } from './idempotency-keys.ts';
 import { attemptOf, committedSegmentsOf, newestAttemptsOf, type TracedRun } from './traced-run.ts';
@@ -125,6 +126,7 @@ function uncountedCallsOf(traced: TracedRun): (string | undefined)[] {
 export function requestsOf(
   runs: readonly TracedRun[],
   dryRuns: readonly TracedRun[],
+  isHarmless: (host: string) => boolean,
 ): RequestEffect[] {
   const byDryRuns = dryRuns
     .flatMap(sentBy)
@@ -145,6 +147,10 @@ export function requestsOf(
       ...(uncounted.has(node) && { isLowerBound: true }),
       ...(own.length < sent.length && { byDryRuns: sent.length - own.length }),
       outcomes: outcomesOf(sent),
+      deliveries: countDeliveries(
+        sent.map(({ event }) => deliveryOf({ ...event, code: event.error })),
+      ),
+      ...(isHarmless(hostOfUrl(url)) && { isHarmless: true }),
       invocations: [...new Set(sent.map(({ invocation }) => invocation))],
       idempotencyKey: isSafe ? undefined : judge(sent),
       mayRepeat: !(own.at(-1)?.isCommitted ?? runs.at(-1)?.run.status === 'succeeded'),

@@ -39,12 +39,13 @@ interface OfAttempt {
 
 export const attemptOf = ({ segment = 1, attempt }: OfAttempt): string => `${segment}.${attempt}`;
 
-/** Whether only a controller has told a failure, after a crash. Such an event has no `heardFrom`. */
+/** Whether only a controller has told a failure, after a crash that may have taken the events of requests. */
 export function mayLackLastEvents(events: readonly EventRecord[]): boolean {
   const ends = events.filter((event) => event.kind === 'invocation.finished');
-  return (
-    ends.length > 0 && ends.every((end) => end.error !== undefined && end.heardFrom === undefined)
-  );
+  // Up to 1.2.0 such an event lacked `heardFrom`, whether or not the run had sent anything.
+  const saysSo = (end: (typeof ends)[number]): boolean =>
+    end.mayLackRequests ?? (end.error !== undefined && end.heardFrom === undefined);
+  return ends.length > 0 && ends.every(saysSo);
 }
 
 /** After a restart of the server a segment counts its attempts from 1 again. These go on counting. */

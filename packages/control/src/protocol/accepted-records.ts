@@ -13,6 +13,7 @@ import {
   storedIdentity,
   storedOutcomes,
 } from '@stormglass/runtime';
+import { deliveries } from '@stormglass/core';
 import * as z from 'zod';
 
 const storedArgument = z.union([
@@ -248,7 +249,7 @@ export const failureNotice = z.object({
 });
 export type FailureNotice = z.infer<typeof failureNotice>;
 
-/** A reason why a run needs a person although it succeeds. A run has at most one of each type. */
+/** A reason why a run needs a person, whatever its status. A run has at most one for each type and host. */
 export const concern = z.object({
   type: z.enum(['repeated-request', 'missed-resume']),
   /** The path of the call. */
@@ -256,9 +257,14 @@ export const concern = z.object({
   message: z.string(),
   /** The message without what differs between the runs of a group. */
   cause: z.string(),
+  /** These two of a `repeated-request` since 1.3.0. The cases are the ids of the judge's findings. */
+  host: z.string().optional(),
+  cases: z.array(z.string()).optional(),
+  /** If absent, as up to 1.2.0, the entry is dismissed with its succeeded run. */
+  isDismissed: z.boolean().optional(),
   /** The run is that of a failure trigger, or follows from one. */
   isOfAlert: z.boolean().optional(),
-  /** The run has ended, and the failure triggers that take it have their notice. */
+  /** The failure triggers that take it have their notice. */
   isTold: z.boolean().optional(),
 });
 export type Concern = z.infer<typeof concern>;
@@ -284,6 +290,8 @@ export const sendingDryRuns = z.array(
   }),
 );
 export type SendingDryRun = z.infer<typeof sendingDryRuns>[number];
+
+const delivery = z.enum(deliveries).optional();
 
 export const storedResponse: z.ZodType<ResponseRecord> = z.object({
   key: z.string(),
@@ -324,7 +332,8 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
       body: z.string(),
       isBase64Encoded: z.boolean(),
       bytes: z.number(),
+      delivery,
     }),
-    z.object({ type: z.literal('error'), code: z.string(), message: z.string() }),
+    z.object({ type: z.literal('error'), code: z.string(), message: z.string(), delivery }),
   ]),
 });

@@ -11,7 +11,9 @@ import { isTrial, type RunRecord } from './run-record.ts';
 
 export interface Group {
   readonly id: string;
+  /** `succeeded` for a concern, whatever the status of its runs, so that its id stays while they go on. */
   readonly status: 'suspended' | 'failed' | 'succeeded';
+  readonly concern?: Pick<Concern, 'type' | 'host'> | undefined;
   readonly target: Pick<Program, 'kind' | 'id' | 'name'>;
   readonly node: string | undefined;
   readonly cause: string;
@@ -27,6 +29,9 @@ export interface Member {
   readonly text: string;
   /** A handler has taken the failure on, or a call was refused, which its caller can repeat or correct. */
   readonly needsNobody?: true;
+  /** These two for a concern. */
+  readonly runStatus?: string;
+  readonly isDismissed?: boolean | undefined;
 }
 
 const CAUSE_LENGTH_MAX = 300;
@@ -40,15 +45,25 @@ const withoutIds = (text: string): string =>
 /** Saves the hash, and lets the runs of a group share one object. */
 const groups = new LRUCache<string, Group>({ max: 1_000 });
 
-function memberOf(run: RunRecord, path: string | undefined, text: string, cause: string): Member {
+function memberOf(
+  run: RunRecord,
+  path: string | undefined,
+  text: string,
+  cause: string,
+  concern?: Group['concern'],
+): Member {
   const { kind, id, name } = run.program;
-  const status = run.status === 'failed' || run.status === 'succeeded' ? run.status : 'suspended';
+  const ownStatus = run.status === 'failed' ? 'failed' : 'suspended';
+  const status = concern === undefined ? ownStatus : 'succeeded';
   const node = kind === 'dag' && path !== undefined ? groupNodeOf(path) : undefined;
   const key = JSON.stringify([status, kind, id, node, cause]);
   // Copies, because a slice would keep its whole block in memory.
-  const group = groups.get(key) ?? {
+  const cached = groups.get(key);
+  // An entry of 1.2.0 has no `host`.
+  const group = (cached?.concern?.host === concern?.host ? cached : undefined) ?? {
     id: `g${noteIdOf(key).slice(1)}`,
     status,
+    concern,
     target: { kind, id: copyOfText(id), name: copyOfText(name) },
     node: node && copyOfText(node),
     cause: copyOfText(cause),
@@ -107,15 +122,21 @@ function failedMemberOf(run: RunRecord): Member {
     : member;
 }
 
-export const memberOfConcern = (run: RunRecord, { node, message, cause }: Concern): Member =>
-  memberOf(run, node, message, cause);
+export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
+  const { type, host, node, message, cause, isDismissed } = concern;
+  // The message of a `repeated-request` is too long for a group's heading.
+  const text = type === 'repeated-request' ? cause : message;
+  return {
+    ...memberOf(run, node, text, cause, { type, host }),
+    runStatus: run.status,
+    isDismissed,
+  };
+};
 
-/** The run in each of its groups, whether or not it has been retried or dismissed. */
+/** The run in the groups of its failure or its waits, whether or not it has been retried or dismissed. */
 export function membersOf(run: RunRecord): readonly Member[] {
   if (isTrial(run)) return [];
   if (run.status === 'failed') return [failedMemberOf(run)];
-  if (run.status === 'succeeded')
-    return (run.concerns ?? []).map((one) => memberOfConcern(run, one));
   const members = (run.waits ?? []).flatMap(({ node, prompt }) =>
     prompt === undefined || prompt === '' ? [] : memberOf(run, node, prompt, prompt),
   );
@@ -124,6 +145,6 @@ export function membersOf(run: RunRecord): readonly Member[] {
 
 /** The id of the first group of a run that waits or has failed, unless it is settled. */
 export const groupIdOf = (run: RunRecord): string | undefined =>
-  run.retriedBy !== undefined || run.isDismissed === true || run.status === 'succeeded'
+  run.retriedBy !== undefined || (run.status === 'failed' && run.isDismissed === true)
     ? undefined
     : membersOf(run)[0]?.group.id;

@@ -18,7 +18,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   24: '17f2fd34',
   26: 'a6e880f8',
   27: 'bda55185',
-  28: '2bac1b56',
+  28: 'cf567c3d',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

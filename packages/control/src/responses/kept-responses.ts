@@ -48,10 +48,11 @@ const changeKeyed = ({ attempt, request }: Keyed, change: (text: string) => stri
 });
 
 function changeTexts(given: ResponseRecord, change: (text: string) => string): ResponseRecord {
-  const { outcome, unsafe, intent, returned } = given;
+  const { outcome, unsafe, intent, returned, claim } = given;
   const record = {
     ...given,
     ...(unsafe && { unsafe: { ...unsafe, host: change(unsafe.host) } }),
+    ...(claim?.otherKey !== undefined && { claim: { ...claim, otherKey: change(claim.otherKey) } }),
     ...(returned && { returned: { ...returned, value: change(returned.value) } }),
     ...(intent && {
       intent: {

@@ -46,7 +46,7 @@ import {
   withFreshSession,
 } from './bound-request.ts';
 import { carryPlaces } from './carried-places.ts';
-import { Concerns } from './concerns.ts';
+import { Concerns, isMarked, type Marked } from './concerns.ts';
 import { Dispatch, type QueueBudgets } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
 import { type BindHandler, FailureHandlers } from './failure-handlers.ts';
@@ -64,7 +64,7 @@ import type { Holds } from './holds.ts';
 import { missingKeyText } from './limit-keys.ts';
 import { type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
-import { accountOf } from './keyed-account.ts';
+import { type End, KeyedAccount, lineOfMark, logLines } from './keyed-account.ts';
 import { OwnAnswers } from './own-answers.ts';
 import {
   hasSavedCancellation,
@@ -112,9 +112,6 @@ export interface AcceptedRunsDependencies {
 }
 
 const RECOVERED_AT_ONCE_MAX = 200;
-
-/** For a last event whose trace a crash may have cut off. `mayLackLastEvents` reads it. */
-const AFTER_LOST_EVENTS = { heardFrom: undefined };
 
 const mayWait = (run: Run | undefined): boolean =>
   run?.saved.waiting !== undefined && run.state.status !== 'ended';
@@ -179,6 +176,7 @@ export class AcceptedRuns {
       requestLogOf,
       keyedRequestsOf,
       noticeOf,
+      openMarksOf: this.#openMarksOf,
       forRetryOf: this.#forRetryOf,
     };
     this.table = new RunTable({
@@ -325,20 +323,26 @@ export class AcceptedRuns {
       startedAtMs,
     );
     const isRecalled = type === 'recalled' || type === 'recalled-by-machine';
-    const mark = isRecalled ? this.#markRecalled(run, answer) : answer.repeatedRequest;
+    const marked = isRecalled ? this.#markRecalled(run, answer) : answer;
     const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
-    const taken = answer.checkpoint ? { ...signed, checkpoint: sealed } : signed;
-    if (mark === undefined) return this.table.send(id, { type, answer: taken });
-    // The store may refuse the concern, so the run's record has the mark too.
-    const repeatedRequest = { ...mark, host: this.concerns.masked(id, mark.host) };
+    const { receipts, openMarks } = answer;
+    const taken = {
+      ...signed,
+      ...(answer.checkpoint && { checkpoint: sealed }),
+      ...(receipts && { receipts }),
+      ...(openMarks && { openMarks }),
+    };
+    if (!isMarked(marked)) return this.table.send(id, { type, answer: taken });
+    // The store may refuse the concerns, so the run's record has the marks too.
+    const masked = this.concerns.maskedMarks(id, marked);
     return this.concerns
-      .noteMark(id, mark, true)
-      .then(() => this.table.send(id, { type, answer: { ...taken, repeatedRequest } }));
+      .noteMarks(id, masked, true)
+      .then(() => this.table.send(id, { type, answer: { ...taken, ...masked } }));
   }
 
   /** Removes the record of an ended run, once the next controller would not need it for the run's mark. */
   removeEnded(id: InvocationId): Promise<unknown> {
-    return this.concerns.afterMark(id, () => this.table.send(id, { type: 'forgotten' }));
+    return this.concerns.afterMarks(id, () => this.table.send(id, { type: 'forgotten' }));
   }
 
   /** Warns in the log of a run that has no value at the key of a limit. */
@@ -509,7 +513,11 @@ export class AcceptedRuns {
           });
         return undefined;
       case 'end': {
-        const { answer, first, isUntold, committed } = effect;
+        const { answer, first, isUntold, committed, openMarks: marks } = effect;
+        if (marks !== undefined) {
+          if (request?.trace === true) logLines(cluster, segment, answer, marks.map(lineOfMark));
+          void this.concerns.noteMarks(id, { marks: [...marks] }, true);
+        }
         if (isUntold) emit(this.#lastEventOf(before, answer, committed));
         const { related, times } = after.saved;
         const started = { ...recordOf(masking, before), related, times };
@@ -540,30 +548,36 @@ export class AcceptedRuns {
     onSegmentEnded?.(segment);
   }
 
-  #accountOf(run: Run, end: Parameters<typeof accountOf>[2]): ReturnType<typeof accountOf> {
-    const { masking, facts } = this.#deps;
+  /** `undefined` if neither the segment nor one before it has left a keyed request. */
+  #accountOf(run: Run, answer: InvocationAnswer, more?: Partial<End>): KeyedAccount | undefined {
+    const { cluster, masking, facts } = this.#deps;
     const { keyedRequests: earlier } = run.saved.request ?? {};
-    return accountOf(
-      earlier && masking.unseal(earlier),
-      facts?.keyedOf(segmentIdOfRun(run))?.all,
-      end,
-    );
+    const records = facts?.keyedOf(segmentIdOfRun(run))?.all ?? [];
+    if (earlier === undefined && records.length === 0) return undefined;
+    const hasFailed = answer.failure !== undefined;
+    const receipts = answer.receipts ?? (hasFailed ? [] : undefined);
+    const end = { ...answer, hasFailed, receipts, ...more };
+    return new KeyedAccount(cluster, earlier && masking.unseal(earlier), records, end);
   }
 
   /** The scheduler that has committed this answer may not have lived to mark its run. */
-  #markRecalled(run: Run, answer: InvocationAnswer): InvocationAnswer['repeatedRequest'] {
-    const { cluster } = this.#deps;
-    const { invocation, attempts: attempt, workers: [worker = ''] = [] } = answer;
+  #markRecalled(run: Run, answer: InvocationAnswer): Marked {
     const { request, isDryRun } = run.saved;
-    if (request?.trace !== true || isDryRun === true || invocation !== segmentIdOfRun(run))
-      return undefined;
-    const space = boundsOf(cluster) && cluster.space;
-    const lines = this.#accountOf(run, answer)?.warnings() ?? [];
-    for (const line of lines)
-      cluster.emit({ kind: 'log', space, invocation, attempt, worker, level: 'warn', ...line });
-    const [first] = lines;
-    return first && { host: first.repeatedRequest.host, node: first.node };
+    if (isDryRun === true || answer.invocation !== segmentIdOfRun(run)) return {};
+    const { marked = {}, lines = [] } = this.#accountOf(run, answer)?.marks() ?? {};
+    if (request?.trace === true) logLines(this.#deps.cluster, answer.invocation, answer, lines);
+    return marked;
   }
+
+  readonly #openMarksOf: Circumstances['openMarksOf'] = (run, answer, end) => {
+    const { id, request, target, related, isDryRun } = run.saved;
+    if (request === undefined || isDryRun === true) return [];
+    if (!this.handlers.leavesRequests({ ...request, target, related }, end)) return [];
+    // A checkpoint that no segment follows is a cancellation.
+    const asCancelled = { hasFailed: true, checkpoint: undefined };
+    const marks = answer.openMarks ?? this.#accountOf(run, answer, asCancelled)?.openMarks();
+    return this.concerns.maskedMarks(id, { marks }).marks ?? [];
+  };
 
   /** @param committed the answer of a cancelled segment that has committed a checkpoint */
   #lastEventOf(run: Run, answer: InvocationAnswer, committed?: InvocationAnswer) {
@@ -575,7 +589,7 @@ export class AcceptedRuns {
     const { isTakenOver, isRepeated } = segmentOf(run) ?? NEW_SEGMENT;
     return {
       ...event,
-      ...((isTakenOver === true || isRepeated) && this.hasSent(run) && AFTER_LOST_EVENTS),
+      ...((isTakenOver === true || isRepeated) && this.hasSent(run) && { mayLackRequests: true }),
       ...this.#givenForRetry(run, checkpoint),
       ...keptFamily(run.saved.request?.family, facts?.sentBy(segment)),
       ...this.#keyedForRetry(run, committed ?? answer),
@@ -666,14 +680,15 @@ export class AcceptedRuns {
     if (isRecorded || request === undefined) {
       this.table.restore(ended);
       // Not awaited: the run must be found as soon as it is in the table.
-      if (answer?.repeatedRequest) void this.concerns.noteMark(id, answer.repeatedRequest, true);
+      if (answer && isMarked(answer)) void this.concerns.noteMarks(id, answer, true);
       if (isRecorded || answer === undefined) return this.removeEnded(id);
       // The history lacks the run, and so probably its last event.
       if (forRetry !== undefined)
         cluster.emit({
           ...finishedEvent(segmentIdOfRun(ended), cluster.space, answer),
           ...forRetry,
-          ...AFTER_LOST_EVENTS,
+          // Only a segment that has sent has `keyedRequests`. Of earlier ones the record tells nothing.
+          mayLackRequests: forRetry.keyedRequests !== undefined || (waiting?.segment ?? 1) > 1,
         });
       const record = this.#records.end(recordOf(masking, ended), answer);
       return history.isRecording && history.addRun(runOf(record, true));

@@ -36,7 +36,8 @@ interface Run {
   isCancelled: boolean;
 }
 
-interface Ended extends Pick<InvocationAnswer, 'attempts' | 'failure' | 'repeatedRequest'> {
+interface Ended extends Pick<InvocationAnswer, 'attempts' | 'failure'> {
+  readonly marked: Pick<InvocationAnswer, 'marks' | 'openMarks' | 'withdrawn' | 'repeatedRequest'>;
   /** The idempotency key of that try. After the time-out of a synchronous call, a run has another. */
   readonly key: string;
 }
@@ -119,10 +120,11 @@ export class AssignedRuns {
     const invoked = this.#client.invokeUnlocked({ ...request, earlier });
     if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
     const answer = await invoked;
+    const { marks, openMarks, withdrawn, repeatedRequest } = answer;
     this.#ended.delete(id);
     this.#ended.set(id, {
       key: assignment.identity.key,
-      repeatedRequest: answer.repeatedRequest,
+      marked: { marks, openMarks, withdrawn, repeatedRequest },
       attempts: Math.max(attempts, answer.attempts),
       failure: answer.failure ?? (answer.checkpoint && CHECKPOINT_LOST),
     });
@@ -152,8 +154,6 @@ export class AssignedRuns {
     // This machine's scheduler has told the trace of a try that it has ended so. No record has its mark.
     const ended = this.#ended.get(id);
     const isTold = ended?.key === identity.key && !isPlatformFault(ended.failure);
-    return isTold
-      ? { ...found.answer, repeatedRequest: ended.repeatedRequest }
-      : { ...found.answer, isRecalled: true };
+    return isTold ? { ...found.answer, ...ended.marked } : { ...found.answer, isRecalled: true };
   }
 }

@@ -19,6 +19,8 @@ import {
   type InvocationRecord,
   withFailureOfCall,
 } from './invocation-record.ts';
+import { isMarked, withoutMarks } from './concerns.ts';
+import { lineOfMark, logLines } from './keyed-account.ts';
 import { segmentOf } from './run.ts';
 import type { RunRecords } from './run-records.ts';
 
@@ -128,7 +130,7 @@ export class SynchronousCalls {
     { unrecorded, failureOf }: CallOptions,
   ): Promise<InvocationAnswer | undefined> {
     const { cluster, facts, onBug, onSettled } = this.#deps;
-    const { table, dispatch, handlers } = this.#accepted;
+    const { table, dispatch, handlers, concerns } = this.#accepted;
     const { id } = record;
     let answer: InvocationAnswer;
     let handledBy: InvocationId | undefined;
@@ -141,15 +143,14 @@ export class SynchronousCalls {
       );
       if (request.warnings !== undefined && invoked.invocation === id)
         this.#accepted.warnInLog(request.warnings, invoked);
-      if (invoked.repeatedRequest !== undefined)
-        await this.#accepted.concerns.noteMark(id, invoked.repeatedRequest, false);
+      if (isMarked(invoked)) await concerns.noteMarks(id, invoked, false);
       if (identity !== undefined && release !== undefined) {
         const { records, hasStreamed } = release();
         const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;
         const { isUnrecorded = false, requestLog: _requestLog, ...reply } = unsaved;
         const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
         if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure))
-          await cluster.gateway.recordAnswer(identity, reply);
+          await cluster.gateway.recordAnswer(identity, withoutMarks(reply));
         // A duplicate that is answered with 202 makes it an accepted run.
         while (table.isBusy(id) && table.get(id) === undefined)
           await table.withRun(id, async () => 0);
@@ -159,7 +160,7 @@ export class SynchronousCalls {
         // The run must know what the call has sent, or it would send that again unmarked.
         if (mayGoOn && (await facts?.adopt(id, records)) !== false) {
           // A free key would let a repeat start a second run beside this one.
-          if (isKeyFree) await cluster.gateway.recordAnswer(identity, reply);
+          if (isKeyFree) await cluster.gateway.recordAnswer(identity, withoutMarks(reply));
           void this.#accepted.answer(run, reply, 'call-timed-out');
           return withFailureOfCall(forClient(cluster, invoked), failureOf);
         }
@@ -178,6 +179,12 @@ export class SynchronousCalls {
           answer,
           unrecorded,
         );
+        const { openMarks: marks } = invoked;
+        const end = { failure: answer.failure, hasHandler: handledBy !== undefined };
+        if (marks !== undefined && handlers.leavesRequests(request, end)) {
+          if (request.trace) logLines(cluster, id, invoked, marks.map(lineOfMark));
+          await concerns.noteMarks(id, { marks }, false);
+        }
       }
     } catch (error) {
       onBug(error);

@@ -1,9 +1,9 @@
 /**
- * Notes why a run needs a person even if it succeeds (docs/internals/runs.md#concerns). Any machine reports
- * a concern, and the controller keeps it beside the run.
+ * Notes why a run needs a person, whatever becomes of it (docs/internals/runs.md#concerns). Any machine
+ * reports a concern, and the controller keeps it beside the run.
  */
 import { backOffMs, type InvocationId } from '@stormglass/core';
-import { ignoreRefusal, type InvocationAnswer } from '@stormglass/runtime';
+import { ignoreRefusal, type InvocationAnswer, type RequestMark } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import { unlessAborted } from '../ports/within.ts';
@@ -11,6 +11,7 @@ import type { Concern } from '../protocol/accepted-records.ts';
 import { ADD_CONCERN } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import { withConcerns } from './concern-list.ts';
 import type { FailureNotices } from './failure-notices.ts';
 import type { RunSideRecords, RunSideStore } from './run-side-records.ts';
 
@@ -29,15 +30,38 @@ interface Accepted {
   readonly isLeading: boolean;
 }
 
+/** The fields by which an answer changes its run's entries. */
+export type Marked = Pick<InvocationAnswer, 'marks' | 'withdrawn' | 'repeatedRequest'>;
+
+export const isMarked = ({ marks, withdrawn, repeatedRequest }: Marked): boolean =>
+  (marks ?? withdrawn ?? repeatedRequest) !== undefined;
+
+/** For an answer that is recorded for its caller. The messages have keys, and are not masked yet. */
+export const withoutMarks = ({
+  marks: _marks,
+  openMarks: _openMarks,
+  ...answer
+}: InvocationAnswer): InvocationAnswer => answer;
+
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 100, 10_000);
+
+const causeAt = (host: string): string => `The service at ${host} may not have acted exactly once.`;
+
+const concernOf = (mark: RequestMark): Concern => ({
+  type: 'repeated-request',
+  ...mark,
+  cause: causeAt(mark.host),
+});
 
 export class Concerns {
   readonly records: RunSideRecords<Concern[]>;
   readonly #deps: ConcernsDependencies;
   readonly #accepted: Accepted;
   readonly #listeners = new Set<(id: InvocationId) => void>();
-  /** The accepted runs whose mark is not durable yet. Each resolves with `undefined` if the term ends first. */
+  /** The accepted runs whose marks are not durable yet. Each resolves with `undefined` if the term ends first. */
   readonly #unsaved = new Map<InvocationId, Promise<true | undefined>>();
+  /** The first tries to save those marks. */
+  readonly #saving = new Map<InvocationId, Promise<unknown>>();
   #owed = 0;
 
   constructor(deps: ConcernsDependencies, accepted: Accepted) {
@@ -53,18 +77,38 @@ export class Concerns {
     return this.#owed > 0;
   }
 
-  /** The listener is called when a run may have got a concern. */
-  onAdded(listener: (id: InvocationId) => void): void {
+  /** The listener is called when a run's concerns may have changed. */
+  onChanged(listener: (id: InvocationId) => void): void {
     this.#listeners.add(listener);
   }
 
-  /** On the controller. Resolves when the run durably has a concern of this type: this one, or an earlier. */
-  async add(id: InvocationId, concern: Concern): Promise<void> {
-    const added = { ...concern, isOfAlert: this.#accepted.notices.isOfAlert(id) };
+  /** On the controller. `undefined` if the run has none. Whoever has seen a run end finds the marks of that end. */
+  async of(id: InvocationId): Promise<Concern[] | undefined> {
+    if (this.#saving.has(id)) await this.#saving.get(id);
+    return (await this.records.ids()).has(id) ? this.records.get(id) : undefined;
+  }
+
+  /** On the controller. Resolves when the run durably has these concerns, or earlier ones in their place. */
+  add(
+    id: InvocationId,
+    concerns: readonly Concern[],
+    withdrawn?: readonly string[],
+  ): Promise<void> {
+    const isOfAlert = this.#accepted.notices.isOfAlert(id);
+    const added = concerns.map((one) => ({ ...one, isOfAlert, isDismissed: false }));
+    return this.change(id, (before) => withConcerns(before, added, withdrawn));
+  }
+
+  /** On the controller. @param change keeps each entry that it leaves as it is */
+  async change(id: InvocationId, change: (before: readonly Concern[]) => Concern[]): Promise<void> {
     try {
-      await this.records.change([id], (before = []) =>
-        before.some(({ type }) => type === added.type) ? undefined : [...before, added],
-      );
+      await this.records.change([id], (before = []) => {
+        const after = change(before);
+        const isSame =
+          after.length === before.length && after.every((one, at) => one === before[at]);
+        if (isSame) return undefined;
+        return after.length === 0 ? null : after;
+      });
     } finally {
       for (const listener of this.#listeners) listener(id);
     }
@@ -75,48 +119,79 @@ export class Concerns {
     return String(JSON.parse(this.#deps.masking.inJson(id, JSON.stringify(text))));
   }
 
+  /** The fields of an answer as they may be stored. A machine of 1.2.0 tells only `repeatedRequest`. */
+  maskedMarks(id: InvocationId, { marks, withdrawn, repeatedRequest: first }: Marked): Marked {
+    const all =
+      marks ?? (first && [{ ...first, message: causeAt(first.host), cases: [first.host] }]);
+    const hide = (text: string): string => this.masked(id, text);
+    return {
+      marks: all?.map((one) => ({
+        ...one,
+        host: hide(one.host),
+        message: hide(one.message),
+        cases: marks ? one.cases : [hide(one.host)],
+      })),
+      withdrawn,
+      repeatedRequest: first && { ...first, host: hide(first.host) },
+    };
+  }
+
   /**
-   * Adds the concern of a run with the mark `repeated-request`. Resolves after the first try, so that a
+   * Changes the run's entries `repeated-request` as an answer says. Resolves after the first try, so that a
    * full disk holds no answer back. Further tries follow.
    * @param isAccepted the run is one of this controller
    */
-  async noteMark(
-    id: InvocationId,
-    { host, node }: NonNullable<InvocationAnswer['repeatedRequest']>,
-    isAccepted: boolean,
-  ): Promise<void> {
-    const { cluster, scope, scopeOfCalls, onBug } = this.#deps;
-    const message = this.masked(id, `The service at ${host} may not have acted exactly once.`);
-    const concern = { type: 'repeated-request', node, message, cause: message } as const;
-    const attempt = async (): Promise<true | undefined> => {
-      if (isAccepted || this.#accepted.isLeading) {
-        const added = this.add(id, concern).then(() => true as const, ignoreRefusal);
-        return unlessAborted(scope.signal, added, () => undefined);
-      }
-      const controller = cluster.machines.controller();
-      return controller === undefined
-        ? undefined
-        : cluster.machines.calls.call(controller, ADD_CONCERN, { id, concern });
-    };
+  async noteMarks(id: InvocationId, marked: Marked, isAccepted: boolean): Promise<void> {
+    const { scope, scopeOfCalls, onBug } = this.#deps;
+    const { marks = [], withdrawn } = this.maskedMarks(id, marked);
+    const attempt = () => this.#report(id, marks.map(concernOf), withdrawn, isAccepted);
+    // A withdrawal must not overtake the mark of an earlier segment.
+    const earlier = this.#unsaved.get(id);
+    const first = earlier === undefined ? attempt() : Promise.resolve(undefined);
+    const taken = first.then(async (isTaken) => {
+      if (isTaken === undefined) await earlier;
+      return isTaken ?? repeat(isAccepted ? scope : scopeOfCalls, attempt, pauseMsAfter);
+    });
+    const tried = Promise.allSettled([first]);
     this.#owed += 1;
-    const first = attempt();
-    const taken = first.then(
-      (isTaken) => isTaken ?? repeat(isAccepted ? scope : scopeOfCalls, attempt, pauseMsAfter),
-    );
     if (isAccepted) this.#unsaved.set(id, taken);
     taken
-      .then((isTaken) => isTaken && this.#unsaved.delete(id))
+      .then((isTaken) => isTaken && this.#unsaved.get(id) === taken && this.#unsaved.delete(id))
       .finally(() => void (this.#owed -= 1))
       .catch(onBug);
-    await Promise.allSettled([first]);
+    this.#saving.set(id, tried);
+    await tried;
+    if (this.#saving.get(id) === tried) this.#saving.delete(id);
   }
 
-  /** Calls `then` once the accepted run's mark is durable: at once without one, never if the term ends first. */
-  afterMark(id: InvocationId, then: () => Promise<unknown>): Promise<unknown> {
+  /** Calls `then` once the accepted run's marks are durable: at once without any, never if the term ends first. */
+  afterMarks(id: InvocationId, then: () => Promise<unknown>): Promise<unknown> {
     const unsaved = this.#unsaved.get(id);
     if (unsaved === undefined) return then();
     // A full disk must not hold up the caller, which may be the controller's start.
     unsaved.then((isSaved) => isSaved && then()).catch(this.#deps.onBug);
     return Promise.resolve();
+  }
+
+  /** `undefined` asks for another try. */
+  async #report(
+    id: InvocationId,
+    concerns: readonly Concern[],
+    withdrawn: readonly string[] | undefined,
+    isAccepted: boolean,
+  ): Promise<true | undefined> {
+    const { cluster, scope } = this.#deps;
+    if (isAccepted || this.#accepted.isLeading) {
+      const added = this.add(id, concerns, withdrawn).then(() => true as const, ignoreRefusal);
+      return unlessAborted(scope.signal, added, () => undefined);
+    }
+    const controller = cluster.machines.controller();
+    if (controller === undefined) return undefined;
+    for (const concern of concerns)
+      if (
+        (await cluster.machines.calls.call(controller, ADD_CONCERN, { id, concern })) === undefined
+      )
+        return undefined;
+    return true;
   }
 }

@@ -127,13 +127,20 @@ async function cancelWithLaterHandler({ catalog, cluster, runs }: MemoryServer, 
 }
 
 test.each([
-  ['its requests from a whole trace', (same) => same, { wasCutOff: false }],
-  ['no requests from a trace that a crash has cut off', crashAndStart, REFUSED],
-])('a later handler gets %s', async (_name, goOn, outcome) => {
+  ['its requests from a whole trace', true, (same) => same, { wasCutOff: false }],
+  ['no requests from a trace that a crash has cut off', true, crashAndStart, REFUSED],
+  [
+    'an empty list after a crash, if the run has sent nothing',
+    false,
+    crashAndStart,
+    { wasCutOff: false },
+  ],
+])('a later handler gets %s', async (_name, hasSent, goOn, outcome) => {
   const host = hostOf((_call, listener) =>
     listener.finished({ status: 'failed', failure: PLANNED }),
   );
   const server = await start({ host });
+  vi.spyOn(server.invocations.accepted, 'hasSent').mockReturnValue(hasSent);
   const id = await accept(server);
   await server.clock.advance(10);
   expect(await cancelWithLaterHandler(await goOn(server), id)).toEqual(outcome);

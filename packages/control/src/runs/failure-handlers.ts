@@ -45,6 +45,7 @@ import type { RunLimits } from './run-limits.ts';
 import type { RunRecords } from './run-records.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunTable } from './run-table.ts';
+import type { RunEnd } from './step.ts';
 import { mapGiven, unrecordedToSave } from './waiting-record.ts';
 
 /** Fills the open ports of a handler with the values of their names. */
@@ -113,6 +114,17 @@ export class FailureHandlers {
     if (request.related?.handles !== undefined) return undefined;
     const isTaken = this.#deps.catalog.takesRequests(this.#onFailureOf(request));
     return isTaken ? (request.requestLog ?? EMPTY_REQUEST_LOG) : undefined;
+  }
+
+  /**
+   * Whether nobody takes the open requests of a run on. A failed run without a handler is in *To do*, for its
+   * retry.
+   */
+  leavesRequests(
+    request: Parameters<FailureHandlers['requestLogOf']>[0],
+    { failure, hasHandler }: RunEnd,
+  ): boolean {
+    return hasHandler ? this.requestLogOf(request) === undefined : failure.type === 'cancelled';
   }
 
   requestLogBefore({ saved: { request, target, related } }: Run): string | undefined {

@@ -28,7 +28,7 @@ export interface SavedNotice {
 export interface FailureWatchers {
   /**
    * The ids of the enabled failure triggers that take the runs of one of these functions or DAGs.
-   * @param hasSucceeded only those that are told of succeeded runs
+   * @param hasSucceeded only those that are told of concerns
    */
   readonly of: (ids: readonly string[], hasSucceeded?: boolean) => readonly string[];
   /** @param key that of the notice's record; absent for a run that was not accepted */
@@ -92,16 +92,17 @@ export class FailureNotices {
     const { id, program } = run;
     const triggers = this.#watchers?.of([program.id, handled ?? []].flat(), true) ?? [];
     if (triggers.length === 0 || concern.isOfAlert === true) return undefined;
-    const { type, message, node } = concern;
+    const { type, message, node, host } = concern;
+    const group = memberOfConcern(run, concern).group.id;
     const notice = {
       triggers,
-      group: memberOfConcern(run, concern).group.id,
+      group,
       count: 1,
       invocation: id,
       target: { kind: program.kind, name: program.name },
-      error: JSON.stringify({ name: type, message, type, node }),
+      error: JSON.stringify({ name: type, message, type, node, host }),
     };
-    return { notice, entry: { key: `${PREFIX}${id}/${type}`, bytes: this.#codec.encode(notice) } };
+    return { notice, entry: { key: `${PREFIX}${id}/${group}`, bytes: this.#codec.encode(notice) } };
   }
 
   onSaved({ notice, entry }: SavedNotice): void {

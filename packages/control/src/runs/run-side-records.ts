@@ -100,21 +100,24 @@ export class RunSideRecords<T> {
 
   /**
    * Replaces the records in one write, and resolves when that is durable. Changes do not overlap.
-   * @param change returns `undefined` to leave a record as it is
+   * @param change returns `undefined` to leave a record as it is, and `null` to remove it after that write
    * @param savedWith further entries for that write. They are read after the last call of `change`.
    */
   change(
     ids: readonly InvocationId[],
-    change: (before: T | undefined) => T | undefined,
+    change: (before: T | undefined) => T | null | undefined,
     savedWith: () => readonly StoreEntry[] = () => [],
   ): Promise<void> {
     return this.#writeLock(async () => {
+      const removed: InvocationId[] = [];
       const changed = ids.map(async (id) => {
         const after = change(await this.get(id));
-        return after === undefined ? [] : [this.entryOf(id, after)];
+        if (after === null) removed.push(id);
+        return after === undefined || after === null ? [] : [this.entryOf(id, after)];
       });
       const entries = (await Promise.all(changed)).flat();
       if (entries.length > 0) await this.#store.save([...entries, ...savedWith()]);
+      if (removed.length > 0) await this.remove(removed);
     });
   }
 

@@ -10,6 +10,7 @@ const now = {
   ...{ hasRoom: () => true, isHeld: () => false, isOnHold: () => false },
   keyedRequestsOf: () => undefined,
   forRetryOf: () => undefined,
+  openMarksOf: () => [],
 };
 const machine = { id: 'm2', incarnation: 1, address: '' };
 const FAULT = { type: 'unavailable', detail: 'A worker died.' };

@@ -27,6 +27,7 @@ import {
   type MachinePeer,
   mayBeOfCall,
   nextSegment,
+  type RequestMark,
   type Resume,
   spillResults,
   type StoreEntry,
@@ -179,6 +180,8 @@ export type Effect =
       readonly isUntold: boolean;
       /** The answer of a cancelled segment that has committed a checkpoint. A retry goes on from there. */
       readonly committed?: InvocationAnswer | undefined;
+      /** The last of the answer's `marks`, which are not among the run's entries yet. */
+      readonly openMarks?: readonly RequestMark[];
     }
   /** No stored record leads to the segment any more, so storage may drop its answer. */
   | { readonly type: 'discard' };
@@ -192,6 +195,11 @@ export interface Step {
   readonly refusal?: Failure;
   /** The step to take if the store refuses the write. Without one, the event's sender gets the refusal. */
   readonly ifRefused?: Step | undefined;
+}
+
+export interface RunEnd {
+  readonly failure: Failure;
+  readonly hasHandler: boolean;
 }
 
 export interface Circumstances {
@@ -219,6 +227,11 @@ export interface Circumstances {
     last: InvocationAnswer,
     committed?: InvocationAnswer,
   ) => Run['saved']['forRetry'];
+  /**
+   * The entries for the requests that this failed or cancelled run leaves to nobody.
+   * @param answer the segment's own
+   */
+  readonly openMarksOf: (run: Run, answer: InvocationAnswer, end: RunEnd) => readonly RequestMark[];
   /** The notice for the failure triggers, if one of them takes this end of the run. */
   readonly noticeOf: (run: Run, last: InvocationAnswer) => SavedNotice | undefined;
   /**
@@ -563,7 +576,7 @@ function conclude(
   const isLater = (saved.waiting?.segment ?? 1) > 1 || checkpoint !== undefined;
   const outcome = outcomeOf(run, answer, { isOwn, isUntried: isLater && attempts === 0 });
   const sinceStartUs = Math.round((now.nowMs - saved.startedAtMs) * 1_000);
-  const last = {
+  const ending = {
     ...outcome,
     ...(outcome.failure && { failure: lastFailureOf(run, segment, outcome.failure, now) }),
     invocation: saved.id,
@@ -582,8 +595,12 @@ function conclude(
   // The caller's credentials must not outlast the run, and unused values only for its retry.
   const waiting = saved.waiting && { ...saved.waiting, kept: new Map(), unrecorded: undefined };
   const handler = isOwn
-    ? last.failure && now.handlerOf(run, last, checkpoint && answer)
+    ? ending.failure && now.handlerOf(run, ending, checkpoint && answer)
     : undefined;
+  const end = isOwn &&
+    ending.failure && { failure: ending.failure, hasHandler: handler !== undefined };
+  const openMarks = end ? now.openMarksOf(run, answer, end) : [];
+  const last = withOpenMarks(ending, openMarks);
   const related = handler ? { ...saved.related, handledBy: handler.saved.id } : saved.related;
   const times = timesAfter(saved, segment, now.nowMs, isLater);
   const told = isOwn ? telling(run, last, handler, now) : undefined;
@@ -604,6 +621,7 @@ function conclude(
         first,
         isUntold,
         committed,
+        ...(openMarks.length > 0 && { openMarks }),
       },
     ],
   };
@@ -650,6 +668,16 @@ function afterTimeOutOfCall(
     write: { type: 'record' },
     effects: [{ type: 'unlock' }, { type: 'wake', inMs: segment.pausedMs - before.pausedMs }],
   };
+}
+
+/** The saved answer has the marks, so that the next controller finds those which are not durable yet. */
+function withOpenMarks(
+  { openMarks: _openMarks, receipts, ...rest }: InvocationAnswer,
+  added: readonly RequestMark[],
+): InvocationAnswer {
+  // The last event of a failure is made from its receipts.
+  const answer = rest.failure && receipts ? { ...rest, receipts } : rest;
+  return added.length === 0 ? answer : { ...answer, marks: [...(answer.marks ?? []), ...added] };
 }
 
 /** Whoever has sent a value early has had an answer, and will not send it to the retry again. */

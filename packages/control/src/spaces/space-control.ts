@@ -279,7 +279,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
         calls.serve(START_HANDLER, (one) => handlers.accept(one).catch(ignoreRefusal), term);
         calls.serve(
           ADD_CONCERN,
-          ({ id, concern }) => concerns.add(id, concern).then(() => true as const, ignoreRefusal),
+          ({ id, concern }) => concerns.add(id, [concern]).then(() => true as const, ignoreRefusal),
           term,
         );
         retries.serve(term);

@@ -1,7 +1,6 @@
 /**
- * Tells the failure triggers of a run's concerns, once that run has succeeded
- * (docs/internals/runs.md#concerns). A concern counts as told in one write with its notice, so a crash
- * neither loses nor repeats one.
+ * Tells the failure triggers of a run's concerns (docs/internals/runs.md#concerns). A concern counts as told
+ * in one write with its notice, so a crash neither loses nor repeats one.
  */
 import { backOffMs, type InvocationId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
@@ -19,6 +18,9 @@ interface ConcernNoticesDependencies {
   readonly onBug: (error: unknown) => void;
 }
 
+/** A next round often repeats a request at once, and nobody should be woken for that. */
+const WITHDRAWAL_MS = 3_000;
+
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 100, 60_000);
 
 const isUntold = ({ isTold }: Concern): boolean => isTold !== true;
@@ -27,6 +29,7 @@ export class ConcernNotices {
   readonly #deps: ConcernNoticesDependencies;
   /** The runs whose end is awaited. */
   readonly #awaited = new Set<InvocationId>();
+  readonly #timers = new Map<InvocationId, () => void>();
 
   constructor(deps: ConcernNoticesDependencies) {
     this.#deps = deps;
@@ -37,18 +40,29 @@ export class ConcernNotices {
     const { invocations, onBug } = this.#deps;
     const { concerns } = invocations.accepted;
     const scope = { timers: invocations.scope.timers, signal };
-    concerns.onAdded((id) => this.#tellAtEnd(scope, id));
+    concerns.onChanged((id) => this.#tellSoon(scope, id));
     const findUntold = async (): Promise<true> => {
       for (const id of Array.from(await concerns.records.ids()))
-        if ((await concerns.records.get(id))?.some(isUntold) === true) this.#tellAtEnd(scope, id);
+        if ((await concerns.records.get(id))?.some(isUntold) === true) this.#tellSoon(scope, id);
       return true;
     };
     repeat(scope, () => findUntold().catch(ignoreRefusal), pauseMsAfter).catch(onBug);
   }
 
-  #tellAtEnd(scope: Scope, id: InvocationId): void {
+  /** Tells at the run's end. A run that goes on has a moment to withdraw a `repeated-request`. */
+  #tellSoon(scope: Scope, id: InvocationId): void {
     const { runs, onBug } = this.#deps;
-    if (scope.signal.aborted || this.#awaited.has(id)) return;
+    if (scope.signal.aborted) return;
+    const tell = (hasEnded: boolean): void =>
+      void repeat(scope, () => this.#tell(id, hasEnded).catch(ignoreRefusal), pauseMsAfter).catch(
+        onBug,
+      );
+    const onDue = (): void => {
+      this.#timers.delete(id);
+      tell(false);
+    };
+    if (!this.#timers.has(id)) this.#timers.set(id, scope.timers.after(WITHDRAWAL_MS, onDue));
+    if (this.#awaited.has(id)) return;
     this.#awaited.add(id);
     const { promise: ended, resolve } = Promise.withResolvers<void>();
     const stop = runs.onEnd(id, resolve);
@@ -56,30 +70,36 @@ export class ConcernNotices {
       .then(() => {
         stop();
         this.#awaited.delete(id);
-        return repeat(scope, () => this.#tell(id).catch(ignoreRefusal), pauseMsAfter);
+        this.#timers.get(id)?.();
+        this.#timers.delete(id);
+        return tell(true);
       })
       .catch(onBug);
   }
 
   /** `undefined` asks for another try. */
-  async #tell(id: InvocationId): Promise<true | undefined> {
+  async #tell(id: InvocationId, awaitsEnd: boolean): Promise<true | undefined> {
     const { concerns, notices } = this.#deps.invocations.accepted;
     const run = await this.#deps.runs.find(id);
     // Its record was lost with its machine, or has been forgotten.
     if (run === undefined) return true;
-    if (!hasRunEnded(run)) return undefined;
+    if (awaitsEnd && !hasRunEnded(run)) return undefined;
     const noticeOf = await this.#noticesFor(run);
+    const isDue = (one: Concern): boolean =>
+      isUntold(one) && (hasRunEnded(run) || one.type === 'repeated-request');
     let told: readonly SavedNotice[] = [];
     const markTold = (before: Concern[] = []) => {
-      told = before.filter(isUntold).flatMap((concern) => noticeOf(concern) ?? []);
-      return before.some(isUntold) ? before.map((one) => ({ ...one, isTold: true })) : undefined;
+      told = before.filter(isDue).flatMap((concern) => noticeOf(concern) ?? []);
+      return before.some(isDue)
+        ? before.map((one) => (isDue(one) ? { ...one, isTold: true } : one))
+        : undefined;
     };
     await concerns.records.change([id], markTold, () => told.map(({ entry }) => entry));
     for (const notice of told) notices.onSaved(notice);
     return true;
   }
 
-  /** A run that has failed is told of as that. One of a failure trigger must not start it again. */
+  /** A failure trigger's run must not start it again. A missed resume counts once its run has succeeded. */
   async #noticesFor(run: RunRecord): Promise<(concern: Concern) => SavedNotice | undefined> {
     const { invocations, runs, isFailureTrigger } = this.#deps;
     const { firstRun, handles } = run.related ?? {};
@@ -89,7 +109,10 @@ export class ConcernNotices {
     const isOfAlert = [run, first, failed].some(
       (one) => one?.trigger !== undefined && isFailureTrigger(one.trigger),
     );
-    if (run.status !== 'succeeded' || isTrial(run) || isOfAlert) return () => undefined;
-    return (concern) => invocations.accepted.notices.ofConcern(run, concern, failed?.program.id);
+    if (isTrial(run) || isOfAlert) return () => undefined;
+    return (concern) =>
+      run.status === 'succeeded' || concern.type === 'repeated-request'
+        ? invocations.accepted.notices.ofConcern(run, concern, failed?.program.id)
+        : undefined;
   }
 }

@@ -179,12 +179,14 @@ export class Signals {
     const path = concerns.masked(sender, wait).slice(0, WAIT_NAME_LENGTH_MAX).toWellFormed();
     const textOf = (run: string, at: string): string =>
       `cloud.resume(${run}, ${JSON.stringify(at)}) had no effect: ${why}.`;
-    return concerns.add(sender, {
-      type: 'missed-resume',
-      node: note.call.node,
-      message: textOf(JSON.stringify(note.run), path),
-      cause: textOf('…', groupNodeOf(path)),
-    });
+    return concerns.add(sender, [
+      {
+        type: 'missed-resume',
+        node: note.call.node,
+        message: textOf(JSON.stringify(note.run), path),
+        cause: textOf('…', groupNodeOf(path)),
+      },
+    ]);
   }
 
   /** Only a run with a wait saves its cancellation, so the note stays until the run has ended. */

@@ -44,7 +44,7 @@ interface EditionSettings {
   readonly onMismatch: MismatchRule;
   /** The end of a run that fails while a shield holds back its cancellation. */
   readonly pendingCancellation: 'fail' | 'cancel';
-  /** A failure trigger is also told of the succeeded runs that need a person. */
+  /** A failure trigger is also told of the other runs that need a person. */
   readonly toldOfSucceeded: boolean;
   /** A deploy of a declaration that can never take effect. */
   readonly ineffectiveDeclarations: Strictness;

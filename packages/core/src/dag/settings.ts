@@ -43,11 +43,16 @@ export interface DagSettings {
   readonly onMismatch?: MismatchRule | undefined;
 }
 
+/** `own`: the author chooses a function's idempotency keys. `drawn`: a package draws one for each request. */
+export const keyOrigins = ['own', 'drawn'] as const;
+
 export interface FunctionSettings extends DagSettings {
   /** It runs only on a machine that has all these labels. Never empty. */
   readonly needs?: readonly string[] | undefined;
   /** `fetch` resolves at the headers of a response of any type, whose body then streams. */
   readonly streamFetch?: boolean | undefined;
+  /** Tells whether equal requests under two keys are two things, or one. */
+  readonly idempotencyKeys?: (typeof keyOrigins)[number] | undefined;
   /** Each machine that can run this Python function keeps so many instances of it loaded. */
   readonly keepWarm?: number | undefined;
   readonly annotations?: AnnotationRule | undefined;
@@ -84,6 +89,7 @@ export const settingTable: Readonly<Record<SettingName, Setting>> = {
   onMismatch: { label: 'on mismatch', since: 22 },
   needs: { label: 'needs', since: 15, isUnordered: true },
   streamFetch: { label: 'stream fetch', since: 21 },
+  idempotencyKeys: { label: 'idempotency keys', since: 23 },
   keepWarm: { label: 'keep warm', since: 21 },
   annotations: { label: 'annotations', since: 22 },
   locked: { label: 'locked', since: 22 },

@@ -11,7 +11,7 @@ import type { Session } from './session.ts';
  * has nothing to validate, and repeats no earlier read.
  */
 export function sessionAfterCommit(session: Session): Session {
-  const { invocation, attempt, level, participants, watched } = session;
+  const { invocation, attempt, level, participants, watched, receipts } = session;
   const token = { causalContext: contextForToken(session), seen: seenByKey(session) };
   // A stale read would fail its validation, and the run cannot restart.
   const isFresh = session.isFresh === true || levelTraits[level].validatesAll;
@@ -19,6 +19,7 @@ export function sessionAfterCommit(session: Session): Session {
     ...startSession({ invocation, attempt, level, token, isTokenBinding: true }),
     participants,
     ...(watched && { watched }),
+    ...(receipts && { receipts }),
     ...(isFresh && { isFresh }),
   };
 }

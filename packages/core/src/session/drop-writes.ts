@@ -41,11 +41,18 @@ export function withoutWritesSince(before: Session, after: Session): Session {
       .filter((key) => !writes.has(key) && !before.inheritedContext.has(key))
       .filter((key) => after.inheritedContext.has(key)),
   );
-  const { starts: _starts, watched: _watched, writtenBy: _writtenBy, ...rest } = after;
+  const {
+    starts: _starts,
+    watched: _watched,
+    writtenBy: _writtenBy,
+    receipts: _receipts,
+    ...rest
+  } = after;
   return {
     ...rest,
     ...startsOfEither(before, lasting),
     ...(before.watched && { watched: before.watched }),
+    ...(before.receipts && { receipts: before.receipts }),
     ...(before.writtenBy && { writtenBy: before.writtenBy }),
     writes,
     causalContext: joinDependencies(before.causalContext, lasting.causalContext),

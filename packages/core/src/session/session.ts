@@ -104,6 +104,8 @@ export interface Session {
   readonly starts?: ReadonlyMap<InvocationId, Start | Signal> | undefined;
   /** The keys of `cloud.watch`, without their space. Those of a failed call are dropped. */
   readonly watched?: readonly Key[] | undefined;
+  /** The receipts of the keyed requests whose answers its calls have got. They share the fate of `writes`. */
+  readonly receipts?: ReadonlyMap<string, true> | undefined;
   /** The session sees all that was committed before it began: its first access to a key asks storage. */
   readonly isFresh?: boolean | undefined;
 }
@@ -140,6 +142,7 @@ export const isEmptySession = (session: Session): boolean =>
   session.validated === undefined &&
   session.ranges === undefined &&
   session.starts === undefined &&
+  session.receipts === undefined &&
   session.watched === undefined;
 
 /** Whether the session has something to commit. */

@@ -34,6 +34,8 @@ export interface Exchange extends Parts {
   readonly proxy: string | undefined;
   readonly method: string;
   readonly signal: AbortSignal;
+  /** Called when the connection stands, just before the request's first byte is written to it. */
+  readonly onSending: () => void;
 }
 
 /** `as-sent` leaves a compressed body as it is. */
@@ -89,6 +91,18 @@ function openPool({ origin, addresses, proxy }: Exchange): Dispatcher {
   const connect = { lookup: lookupOf(addresses), autoSelectFamily: true };
   return new Pool(origin, { ...POOL_OPTIONS, connect });
 }
+
+const tellingOfStart =
+  (onStart: () => void): Dispatcher.DispatcherComposeInterceptor =>
+  (dispatch) =>
+  (options, handler) => {
+    const start = handler.onRequestStart?.bind(handler);
+    handler.onRequestStart = (...values) => {
+      onStart();
+      start?.(...values);
+    };
+    return dispatch(options, handler);
+  };
 
 export class Connections {
   /** By origin and addresses, so that no request takes a connection that only another was allowed. */
@@ -170,15 +184,17 @@ export class Connections {
     const { method, path, query, headers, body = null, signal } = exchange;
     // Idle connections are sockets too, so with many of them each is closed after its request.
     const isCrowded = Math.max(this.#sockets, this.#underWay) > this.#requestsMax / 2;
-    return this.#poolOf(exchange).request({
-      origin: exchange.origin,
-      method,
-      path: path + query,
-      headers: exchange.proxy === undefined ? headers.flat() : byName(headers),
-      body,
-      signal,
-      ...(isCrowded && { reset: true }),
-    });
+    return this.#poolOf(exchange)
+      .compose(tellingOfStart(exchange.onSending))
+      .request({
+        origin: exchange.origin,
+        method,
+        path: path + query,
+        headers: exchange.proxy === undefined ? headers.flat() : byName(headers),
+        body,
+        signal,
+        ...(isCrowded && { reset: true }),
+      });
   }
 
   #poolOf(exchange: Exchange): Dispatcher {

@@ -400,3 +400,53 @@ test('a verbatim response of any type streams, and no secret is replaced in its 
   const binary = Buffer.concat([Buffer.of(0xff), Buffer.from(`${VALUE} `)]);
   expect(await readAfter(binary)).toMatch(/^1 The response has the value.*would damage/u);
 });
+
+test('the sender states what has become of a request, by its first hop that decides', async () => {
+  const service = await startMockService(({ url = '' }, response) => {
+    const [status = '', ...rest] = url.slice(1).split('/');
+    const location = rest[0] === 'away' ? 'http://unlisted.example/' : `/${rest.join('/')}`;
+    if (status === 'cut') response.destroy();
+    else response.writeHead(Number(status), { location }).end();
+  });
+  const { send } = makeSender([service.host]);
+  const expected = {
+    ...{
+      '200': 'acted',
+      '399': 'acted',
+      '400': 'rejected',
+      '499': 'rejected',
+      '500': 'failed',
+      cut: 'unknown',
+    },
+    ...{
+      '303/404': 'acted',
+      '302/500': 'acted',
+      '301/cut': 'acted',
+      '303/away': 'acted',
+      '303/307/away': 'acted',
+    },
+    ...{ '307/200': 'acted', '307/402': 'rejected', '308/500': 'failed', '308/cut': 'unknown' },
+    ...{ '307/away': 'not-sent', '307/303/404': 'acted' },
+  };
+  for (const [path, delivery] of Object.entries(expected))
+    expect([path, await send(`${service.url}/${path}`, { body: '' })]).toMatchObject([
+      path,
+      { delivery },
+    ]);
+  const failedHandshake = `https://${service.host}/200`;
+  for (const url of ['http://unlisted.example/', failedHandshake])
+    expect(await send(url, { body: '' })).toMatchObject({ ok: false, delivery: 'not-sent' });
+});
+
+test('a request that ends while it waits for a connection was not sent, unlike one that waits for its answer', async () => {
+  const service = await startMockService(() => undefined);
+  const { send } = makeSender([service.host], { requestsMax: 2 });
+  const aborter = new AbortController();
+  const both = [1, 2].map(() => send(service.url, { body: '', signal: aborter.signal }));
+  await service.untilReceived(1);
+  aborter.abort();
+  expect(await Promise.all(both)).toMatchObject([
+    { delivery: 'unknown' },
+    { delivery: 'not-sent' },
+  ]);
+});

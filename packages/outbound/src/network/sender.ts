@@ -5,7 +5,7 @@
  * A hop has placeholders, unless its whole URL is a secret. Only the connection gets the values.
  */
 import { networkInterfaces } from 'node:os';
-import { orUndefined } from '@stormglass/core';
+import { type Delivery, deliveryOfStatus, orUndefined } from '@stormglass/core';
 import { nodeRunningTimers } from '@stormglass/node';
 import {
   type HeaderList,
@@ -27,6 +27,8 @@ import type { OpenSecret } from '../secrets/secrets.ts';
 
 const REDIRECTS_MAX = 20;
 const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308]);
+/** With these a host has not carried the request out, and asks for the same one at another URL. */
+const RESEND_STATUSES = new Set([307, 308]);
 const BODY_HEADER = /^content-(?:type|encoding|language|location)$/u;
 const CREDENTIAL_HEADER = /^(?:authorization|proxy-authorization|cookie)$/u;
 const DEFAULT_HEADERS: HeaderList = [
@@ -64,6 +66,8 @@ interface Hop {
 interface Sending extends Receiving {
   readonly hosts: readonly string[];
   readonly signal: AbortSignal;
+  /** The delivery so far. `acted` stays, whatever comes of the hops that follow. */
+  readonly progress: { delivery: Delivery };
 }
 
 type Followed = OutboundResponse & { readonly parts?: AsyncIterator<Buffer> };
@@ -141,7 +145,10 @@ function reasonOf(error: unknown): string {
   return (cause instanceof Error ? cause.message : String(cause)).trim().replace(/[.:]$/u, '');
 }
 
-function failureOf(error: unknown, secrets: RequestSecrets): OutboundResult<never> {
+function failureOf(
+  error: unknown,
+  secrets: RequestSecrets,
+): Extract<OutboundResult<never>, { ok: false }> {
   if (error instanceof FetchError) return { ok: false, code: error.code, message: error.message };
   const reason = orUndefined(() => hideInText(reasonOf(error), secrets));
   const message = `The request failed: ${reason ?? 'its reason cannot be shown'}.`;
@@ -180,17 +187,18 @@ export class Sender {
     const giveUp = (): void => aborter.abort(failed('The request was aborted.'));
     if (cancel?.aborted === true) giveUp();
     cancel?.addEventListener('abort', giveUp);
+    const progress: Sending['progress'] = { delivery: 'not-sent' };
     const fail = (error: unknown): OutboundResult<never> => {
       cancelTimeout();
       // A body that streams may still be open.
       aborter.abort(error);
-      return failureOf(error, secrets);
+      return { ...failureOf(error, secrets), delivery: progress.delivery };
     };
     const streams = streamedBytesMax !== undefined && request.method !== 'HEAD';
     try {
       const receiving = { secrets, streams, streamsAnyType, bytesMax: responseBytesMax };
       const isVerbatim = request.isVerbatim === true;
-      const followed = this.#follow(request, { ...receiving, isVerbatim, hosts, signal });
+      const followed = this.#follow(request, { ...receiving, isVerbatim, hosts, signal, progress });
       const { parts, ...response } = await unlessAborted(signal, followed);
       if (parts === undefined) {
         cancelTimeout();
@@ -212,11 +220,16 @@ export class Sender {
   }
 
   async #follow(request: OutboundRequest, sending: Sending): Promise<Followed> {
-    const { secrets } = sending;
+    const { secrets, progress } = sending;
     let hop = firstHop(request, secrets);
     let isSecretUrl = !URL.canParse(request.url);
     for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
-      const incoming = await this.#exchange(hop, sending);
+      const isDecided = progress.delivery === 'acted';
+      const note = (delivery: Delivery): void => {
+        if (!isDecided) progress.delivery = delivery;
+      };
+      const incoming = await this.#exchange(hop, sending, () => note('unknown'));
+      note(deliveryOfStatus(incoming.status));
       const location = REDIRECT_STATUSES.has(incoming.status)
         ? incoming.headers.find(([name]) => name === 'location')?.[1]
         : undefined;
@@ -224,11 +237,12 @@ export class Sender {
         const response = await receive(incoming, sending);
         const href = hop.url.href.replace(/#.*/u, '');
         const url = isSecretUrl ? secrets.hide(href) : href;
-        return { ...response, url, isRedirected: redirects > 0 };
+        return { ...response, url, isRedirected: redirects > 0, delivery: progress.delivery };
       }
       incoming.discard();
       if (request.redirect === 'error')
         throw failed(`${hop.url.host} redirects, and the request has redirect: 'error'.`);
+      if (RESEND_STATUSES.has(incoming.status)) note('not-sent');
       // A value in the location becomes its placeholder, so the next host gets it only if it may.
       const hidden = secrets.hideInLocation(location);
       isSecretUrl ||= hidden !== location;
@@ -237,7 +251,7 @@ export class Sender {
     throw failed(`The request was redirected more than ${REDIRECTS_MAX} times.`);
   }
 
-  async #exchange(hop: Hop, sending: Sending): Promise<Incoming> {
+  async #exchange(hop: Hop, sending: Sending, onSending: () => void): Promise<Incoming> {
     const { method, url, written = { path: url.pathname, query: url.search }, headers, body } = hop;
     const { hosts, secrets, signal } = sending;
     const target = targetOf(url);
@@ -266,6 +280,7 @@ export class Sender {
       proxy,
       method,
       signal,
+      onSending,
     });
   }
 

@@ -19,8 +19,11 @@ import type {
 import { ReadAhead } from './read-ahead.ts';
 
 function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
-  if (!result.ok) return { type: 'error', code: result.code, message: result.message };
-  const { status, statusText, url, isRedirected, headers, body } = result.value;
+  if (!result.ok) {
+    const { code, message, delivery } = result;
+    return { type: 'error', code, message, ...(delivery && { delivery }) };
+  }
+  const { status, statusText, url, isRedirected, delivery, headers, body } = result.value;
   const bytes = Buffer.from(body.buffer, body.byteOffset, body.byteLength);
   const isBase64Encoded = !isUtf8(bytes);
   return {
@@ -33,6 +36,7 @@ function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
     body: bytes.toString(isBase64Encoded ? 'base64' : 'utf8'),
     isBase64Encoded,
     bytes: bytes.length,
+    ...(delivery && { delivery }),
   };
 }
 
@@ -62,7 +66,7 @@ async function follow(
   const ended = await ahead.ended;
   if (!ended.ok) {
     aborter.abort();
-    return outcomeOf(ended);
+    return outcomeOf({ ...ended, delivery: head.delivery });
   }
   const { body, bytes } = ended.value;
   return body ? outcomeOf({ ok: true, value: { ...head, body } }) : streamedOutcomeOf(head, bytes);
@@ -117,6 +121,7 @@ export function connectOutbound(
       return { outcome, opened, abort: () => aborter.abort() };
     },
     resumeUrl,
+    isHarmless: outbound.isHarmless,
     hmac: async (space, request) => {
       const result = await outbound.hmac(space, request);
       return result.ok

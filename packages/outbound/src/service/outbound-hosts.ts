@@ -3,9 +3,11 @@
  */
 import { Table, type TableCluster, TABLES } from '@stormglass/control';
 import { type Failure, type Result, succeed } from '@stormglass/core';
+import { isListed, targetOf } from '../base/host-pattern.ts';
 
 /** One record, because the list has an order and is replaced whole. */
 const KEY = 'list';
+const HARMLESS_KEY = 'harmless';
 
 export class OutboundHosts {
   readonly #table: Table<string[]>;
@@ -34,8 +36,33 @@ export class OutboundHosts {
     return this.#table.get(KEY) ?? [];
   }
 
-  /** @param hosts normal entries */
-  replace(hosts: readonly string[]): Promise<Result<undefined>> {
-    return this.#table.change(() => succeed([[KEY, hosts.length === 0 ? undefined : [...hosts]]]));
+  /** The entries of the hosts at which a request changes nothing that matters. */
+  harmless(): readonly string[] {
+    // A controller of 1.2.0 removes a host, and leaves its flag.
+    return (this.#table.get(HARMLESS_KEY) ?? []).filter((entry) => this.all().includes(entry));
+  }
+
+  /** @param host as a URL has it, with its port if it names one */
+  isHarmless(host: string): boolean {
+    const entries = this.harmless();
+    return ['https', 'http'].some((scheme) => {
+      const url = URL.parse(`${scheme}://${host}`);
+      const target = url === null ? undefined : targetOf(url);
+      return target !== undefined && isListed(entries, target);
+    });
+  }
+
+  /**
+   * @param hosts normal entries
+   * @param harmless some of them. If absent, each host that stays keeps its flag
+   */
+  replace(hosts: readonly string[], harmless?: readonly string[]): Promise<Result<undefined>> {
+    return this.#table.change(() => {
+      const flagged = hosts.filter((entry) => (harmless ?? this.harmless()).includes(entry));
+      return succeed([
+        [KEY, hosts.length === 0 ? undefined : [...hosts]],
+        [HARMLESS_KEY, flagged.length === 0 ? undefined : flagged],
+      ]);
+    });
   }
 }

@@ -23,10 +23,14 @@ export interface OutboundDependencies {
   readonly server: Pick<Server, 'address'>;
   /** `undefined` if the space is gone. */
   readonly settingsOf: (space: SpaceId) => Promise<OutboundSettings | undefined>;
+  /** The space's lists of hosts, as far as they are loaded. */
+  readonly hostsOf: (space: SpaceId) => readonly OutboundHosts[];
   readonly onBug: (error: unknown) => void;
 }
 
-const failed = (message: string) => ({ ok: false, code: 'fetch-failed', message }) as const;
+/** The sender never rejects, so what fails here has not reached it. */
+const failed = (message: string) =>
+  ({ ok: false, code: 'fetch-failed', message, delivery: 'not-sent' }) as const;
 
 export class ServerOutbound implements Outbound {
   readonly #deps: OutboundDependencies;
@@ -54,6 +58,9 @@ export class ServerOutbound implements Outbound {
       };
       return sender.send(request, permissions, limits);
     });
+
+  readonly isHarmless = (space: SpaceId, host: string): boolean =>
+    this.#deps.hostsOf(space).some((list) => list.isHarmless(host));
 
   readonly hmac: Outbound['hmac'] = (space, request) =>
     this.#withSettings(space, async ({ secrets }) => {

@@ -15,6 +15,7 @@ import {
   localFailure,
   type NodeId,
   type ProtocolStrategies,
+  recordReceipts,
   type Session,
   type WorkerId,
 } from '@stormglass/core';
@@ -611,7 +612,8 @@ export class CallRunner {
     const run = this.#runs.get(call);
     if (run === undefined) return;
     this.#close(call, traced, false);
-    run.onEnd({ outcome, session: call.session });
+    const receipts = outcome.status === 'returned' ? call.receipts : undefined;
+    run.onEnd({ outcome, session: recordReceipts(call.session, receipts) });
   }
 
   #close(call: Call, traced: TracedOutcome, isDropped: boolean): void {

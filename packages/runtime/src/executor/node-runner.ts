@@ -483,6 +483,7 @@ function summaryOf(
   const hasOnlyRead =
     writes.size === 0 &&
     session.starts === undefined &&
+    session.receipts === undefined &&
     session.watched === undefined &&
     reads.size > 0 &&
     commitsAfter === undefined;

@@ -88,10 +88,8 @@ export class Intents {
   }
 
   /** The interrupted requests on which their service may have acted twice. */
-  repeated(): UnsafeRequest[] {
-    return [...this.#interrupted]
-      .filter(({ ordinal }) => !this.isNeedless(ordinal))
-      .map(({ node, method, host }) => ({ node, method, host }));
+  repeated(): Sent[] {
+    return [...this.#interrupted].filter(({ ordinal }) => !this.isNeedless(ordinal));
   }
 
   /** Whether the run has asked its service anew after this request, and has then sent none in its place. */

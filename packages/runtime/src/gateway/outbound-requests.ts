@@ -14,7 +14,7 @@ import { fetchFailed } from '../protocol/values/outbound.ts';
 import { RetainedCall } from './retained-call.ts';
 import { type Asker, RunRequests } from './run-requests.ts';
 
-const UNCONNECTED = fetchFailed('Nothing is sent from here.');
+const UNCONNECTED = fetchFailed('Nothing is sent from here.', 'not-sent');
 
 export class OutboundRequests {
   readonly #ports: Ports;
@@ -40,6 +40,11 @@ export class OutboundRequests {
   connect(service: FetchService): void {
     this.#service = service;
     this.#isClosed = false;
+  }
+
+  /** Whether the owner has said that requests to this host change nothing that matters. */
+  isHarmless(space: SpaceId, host: string): boolean {
+    return this.#service?.isHarmless?.(space, host) === true;
   }
 
   /** Gives the space's responses to `keeper` until the returned function is called. */
@@ -138,12 +143,13 @@ export class OutboundRequests {
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
     const told = Promise.all([
+      // First, since it makes the judge, which knows which of the abandoned requests are keyed.
+      end.judged && run?.judgeEnd(end.judged, attempt),
       run?.abandonedBy(attempt) ?? [],
       run?.sent(),
       end.wantsRequests ? run?.requests() : undefined,
-      end.judged && run?.judgeEnd(end.judged, attempt),
     ]);
-    void told.then(([abandoned, sent, requests, judged]) =>
+    void told.then(([judged, abandoned, sent, requests]) =>
       this.#ports.transport.send(SCHEDULER, {
         type: 'scheduler.outbound-ended',
         invocation,

@@ -6,7 +6,7 @@
  * in its attempt. Its position among all requests would not do, since concurrent ones change their order.
  * The content of an unsafe request lacks its headers, where libraries put random keys, dates and signatures.
  */
-import { type Failure, MAIN_SPACE, must } from '@stormglass/core';
+import { deliveryOf, type Failure, MAIN_SPACE, must } from '@stormglass/core';
 import { RECORDED_BYTES_MAX, type RunLimits, SAVED_RESPONSE_BYTES_MAX } from '../limits.ts';
 import type {
   FetchOrigin,
@@ -34,6 +34,8 @@ import { answerInPlace } from './held-requests.ts';
 import { Intents } from './intents.ts';
 import { PrecedingLookups } from './judge/preceding-lookups.ts';
 import { recordOfClaim, RepeatGuard, type Decision } from './judge/repeat-guard.ts';
+import { isAnswer, receiptOfAnswer } from './judge/receipts.ts';
+import { RequestAccount } from './judge/request-account.ts';
 import { StreamedBodies } from './streamed-bodies.ts';
 import { SentLists } from './sent-lists.ts';
 import { SentRequests } from './sent-requests.ts';
@@ -92,24 +94,27 @@ function sizeOf(outcome: FetchOutcome): number {
 }
 
 /** A new attempt's outcome if the response is missing; `undefined` if it may send the request again. */
-const inPlaceOfResponse = (request: FetchRequest, why: string): FetchOutcome | undefined =>
+const inPlaceOfResponse = (
+  request: FetchRequest,
+  why: string,
+  received: FetchOutcome,
+): FetchOutcome | undefined =>
   isSafeRequest(request)
     ? undefined
-    : fetchFailed(`An earlier attempt has sent this ${request.method}, and ${why}.`);
+    : fetchFailed(
+        `An earlier attempt has sent this ${request.method}, and ${why}.`,
+        deliveryOf(received),
+      );
 
 const BOUNDARY = /^\s*multipart\/.*;\s*boundary="?([^";]+)/iu;
 
 const boundaryOf = ({ headers }: FetchRequest): string | undefined =>
   BOUNDARY.exec(headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '')?.[1];
 
-/** These codes mean that the server has sent nothing, at least to the last host of a redirect. */
-const isRefused = (outcome: FetchOutcome | undefined): boolean =>
-  outcome?.type === 'error' && outcome.code !== 'fetch-failed';
-
 const isWhole = (outcome: FetchOutcome | undefined): outcome is FetchOutcome =>
   outcome !== undefined && (outcome.type === 'error' || outcome.isStreamed === undefined);
 
-const isAnswer = (outcome: FetchOutcome): boolean =>
+const isResponseBelow500 = (outcome: FetchOutcome): boolean =>
   outcome.type === 'response' && outcome.status < 500;
 
 /** Takes apart what `#keyOf` has joined. */
@@ -121,11 +126,6 @@ function partsOfKey(key: string): { readonly earlier: number; readonly digest: s
 const TOO_LARGE = 'its response was too large to record';
 const ABORTED = 'aborted it';
 const UNKNOWN = fetchFailed('The outcome of the request is unknown.');
-const UNSENT: FetchOutcome = {
-  type: 'error',
-  code: 'unsent',
-  message: 'The request has not left.',
-};
 
 export class RunRequests {
   readonly #options: RunRequestsOptions;
@@ -188,7 +188,7 @@ export class RunRequests {
     const { limits } = this.#options;
     if (known === undefined && this.#lastOrdinal >= limits.requests) {
       const message = `A run in this space may send ${limits.requests} requests.`;
-      return { outcome: fetchFailed(message), isReplayed: false };
+      return { outcome: fetchFailed(message, 'not-sent'), isReplayed: false };
     }
     const { from, request, attempt } = asked;
     if (attempt >= (this.#askers.get(key)?.attempt ?? 0))
@@ -217,8 +217,8 @@ export class RunRequests {
       const onRead = (): void => void (entry.isRead = true);
       this.#streamed.add(idOf(asked), { ordinal, open: first, outcome, onRead });
     } else this.#unanswered.delete(idOf(asked));
-    const isNews =
-      !isUnsafe && known === undefined && isAnswer('head' in first ? first.head : first);
+    const got = 'head' in first ? first.head : first;
+    const isNews = !isUnsafe && known === undefined && isResponseBelow500(got);
     const saving = isNews
       ? this.#saveClaims(key, this.#judge?.onLookup(fetch.fetch.url, attempt))
       : claiming;
@@ -227,8 +227,19 @@ export class RunRequests {
     if (entry.unsafe === undefined) this.#intents.noteSafe(asked.node, key);
     if (!isUnsafe) this.#lookups.note(asked.node, fetch.fetch.url);
     const interrupted = this.#untoldTo(asked);
-    const answer = { ordinal, outcome: 'head' in first ? first.head : first, ...named };
+    const receipt = this.#receiptOf(fetch.fetch, ordinal, got);
+    const answer = { ordinal, outcome: got, ...named, ...(receipt && { receipts: [receipt] }) };
     return { ...answer, isReplayed: known !== undefined, ...(interrupted && { interrupted }) };
+  }
+
+  #receiptOf(request: FetchRequest, ordinal: number, got: FetchOutcome): string | undefined {
+    if (this.#judge === undefined || !isAnswer(got)) return undefined;
+    if (isSafeRequest(request))
+      return isResponseBelow500(got)
+        ? this.#judge.receiptOfLookup(request.url, ordinal)
+        : undefined;
+    const answered = this.#judge.requests.sentAs(ordinal);
+    return answered && receiptOfAnswer(answered);
   }
 
   #judgeBy(terms: JudgeTerms): RepeatGuard {
@@ -304,7 +315,8 @@ export class RunRequests {
     this.#judge?.lookAgain();
     if ((await this.#saveClaims(key, [decision.claim])) === false || this.#isCutShort)
       return undefined;
-    return { outcome: decision.response, isReplayed: false, notSent: 'recorded' };
+    const receipts = [receiptOfAnswer(decision.earlier)];
+    return { outcome: decision.response, isReplayed: false, notSent: 'recorded', receipts };
   }
 
   /** Like `#saveFirst`. The controller tells by these records which requests a checkpoint has committed. */
@@ -328,15 +340,21 @@ export class RunRequests {
   ): Promise<Pick<MessageOf<'scheduler.outbound-ended'>, 'findings' | 'keyedRequests'>> {
     await this.#loaded;
     const judge = this.#judgeBy(terms);
-    const { requests } = judge;
     const stopped = judge.stoppedIn(attempt);
+    const hasFailed = end.hasFailed || isDryRun;
+    const account = new RequestAccount(judge.requests, { ...end, hasFailed }, this.#isHarmless);
+    const findings = account.findings();
+    if (!isDryRun)
+      return { findings, ...(hasFailed && { keyedRequests: account.textAfter({ stopped }) }) };
     // A dry run makes only a part of the requests, and commits none.
-    const findings = requests.findingsAt(isDryRun ? { ...end, hasFailed: true } : end);
-    if (isDryRun) return { findings, keyedRequests: requests.textOfSent({ stopped }) };
-    return end.hasFailed
-      ? { findings, keyedRequests: requests.textAfter(end, { stopped }) }
-      : { findings };
+    return {
+      findings: { ...findings, unaccounted: [], withdrawn: [] },
+      keyedRequests: judge.requests.textOfSent({ stopped }),
+    };
   }
+
+  readonly #isHarmless = (host: string): boolean =>
+    this.#options.service.isHarmless?.(this.#options.space, host) === true;
 
   /** Nothing is recorded for a new attempt, which comes to the same answer. */
   #answerInPlace({ hold, node }: Asked, { fetch }: Fetch, key: string): Answer | undefined {
@@ -442,18 +460,23 @@ export class RunRequests {
   /** The unsafe requests that may have been repeated: those of earlier attempts that the last has not got. */
   async abandonedBy(attempt: number): Promise<MessageOf<'scheduler.outbound-ended'>['abandoned']> {
     await this.#loaded;
+    const isKeyed = (ordinal: number): boolean =>
+      this.#judge?.requests.sentAs(ordinal) !== undefined;
     const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) =>
       unsafe === undefined ||
       this.#askers.get(key)?.attempt === attempt ||
-      this.#intents.isNeedless(ordinal) ||
-      this.#judge?.requests.isResponseReused(ordinal, this.#judge.tagOf(attempt)) === true
+      this.#intents.isNeedless(ordinal)
         ? []
-        : [unsafe],
+        : [{ ...unsafe, ...(isKeyed(ordinal) && { isKeyed: true }) }],
     );
-    return [
-      ...this.#intents.repeated().map((one) => ({ ...one, wasInterrupted: true })),
-      ...abandoned,
-    ];
+    const interrupted = this.#intents
+      .repeated()
+      .flatMap(({ ordinal, node, method, host, after }) =>
+        isKeyed(ordinal)
+          ? []
+          : { node, method, host, wasInterrupted: true, hasAskedFirst: after.length > 0 },
+      );
+    return [...interrupted, ...abandoned].filter(({ host }) => !this.#isHarmless(host));
   }
 
   /** The parts of a stream that an earlier attempt has read are gone, so its outcome is unknown. */
@@ -560,6 +583,7 @@ export class RunRequests {
     const aborted = Promise.withResolvers<undefined>();
     const opened = Promise.withResolvers<OpenResponse>();
     let sent: SentRequest | undefined;
+    let head: FetchOutcome | undefined;
     let isAborted = false;
     const send = (): Promise<FetchOutcome> => {
       sent = service.send({ space, invocation, node }, fetch, {
@@ -569,7 +593,12 @@ export class RunRequests {
         streamsAnyType,
       });
       if (trace) keeper?.archiveRequest(invocation, `${ordinal}`, fetch);
-      void sent.opened?.then(opened.resolve);
+      void sent.opened?.then((open) => {
+        head = open.head;
+        // The call goes on with the head, and may end before the body does.
+        if (keyed !== undefined) this.#judge?.requests.noteOutcome(ordinal, head, entry.isUnheard);
+        return opened.resolve(open);
+      });
       return sent.outcome;
     };
     if (keyed !== undefined)
@@ -587,16 +616,25 @@ export class RunRequests {
     const outcome = Promise.race([aborted.promise, sending]).then(async (received) => {
       entry.hasOutcome = true;
       const { isUnheard } = entry;
-      const hasLeft = sent !== undefined && !isRefused(received);
+      const soFar = head === undefined ? 'unknown' : deliveryOf(head);
+      const ended =
+        received ??
+        fetchFailed('The request was aborted.', sent === undefined ? 'not-sent' : soFar);
+      const hasLeft = deliveryOf(ended) !== 'not-sent';
       if (!this.#hasEnded && entry.isDropped !== true) {
         const digest = hasLeft ? unsafe && partsOfKey(key).digest : undefined;
         if (trace && isWhole(received)) keeper?.archive(invocation, ordinal, received, digest);
         const record = { key, ordinal, unsafe: hasLeft ? unsafe : undefined };
-        await this.#record({ ...record, ...(isUnheard && { isUnheard }) }, fetch, received);
+        await this.#record(
+          { ...record, ...(isUnheard && { isUnheard }) },
+          fetch,
+          ended,
+          received === undefined,
+        );
         this.#intents.noteAnswered(ordinal);
       }
-      if (keyed !== undefined) this.#noteKeyedOutcome(key, entry, hasLeft ? received : UNSENT);
-      return received ?? fetchFailed('The request was aborted.');
+      if (keyed !== undefined) this.#noteKeyedOutcome(key, entry, ended);
+      return ended;
     });
     const abort = (): void => {
       isAborted = true;
@@ -617,7 +655,7 @@ export class RunRequests {
   }
 
   /** The judge may reuse only a response that is recorded, and so within the run's budget. */
-  #noteKeyedOutcome(key: string, entry: Entry, received: FetchOutcome = UNKNOWN): void {
+  #noteKeyedOutcome(key: string, entry: Entry, received: FetchOutcome): void {
     const isKept = received.type === 'error' || this.#entries.get(key)?.isWhole === true;
     const outcome = isKept ? received : ({ ...received, isStreamed: true } as const);
     this.#judge?.requests.noteOutcome(entry.ordinal, outcome, entry.isUnheard);
@@ -677,21 +715,21 @@ export class RunRequests {
       this.#options.tellOfSave(saving, () => (this.#hasEnded ? undefined : this.#askers.get(key)));
   }
 
-  /** @param received `undefined` if the function has aborted the request */
   async #record(
     record: Omit<ResponseRecord, 'outcome'>,
     request: FetchRequest,
-    received: FetchOutcome | undefined,
+    received: FetchOutcome,
+    isAborted: boolean,
   ): Promise<void> {
     const { keeper, invocation } = this.#options;
     const { key, ordinal, unsafe } = record;
-    const bytes = isWhole(received) ? sizeOf(received) : Infinity;
+    const bytes = !isAborted && isWhole(received) ? sizeOf(received) : Infinity;
     const fits = this.#bytes + bytes <= RECORDED_BYTES_MAX;
     if (fits) this.#bytes += bytes;
-    const missing = inPlaceOfResponse(request, received === undefined ? ABORTED : TOO_LARGE);
+    const missing = inPlaceOfResponse(request, isAborted ? ABORTED : TOO_LARGE, received);
     const kept = fits ? received : missing;
     const saved = bytes <= SAVED_RESPONSE_BYTES_MAX ? kept : missing;
-    this.#requests.note([{ key, ordinal, outcome: received ?? UNKNOWN }]);
+    this.#requests.note([{ key, ordinal, outcome: received }]);
     // Until then a new attempt waits like the first, so that no function acts on what a crash would forget.
     if (saved !== undefined) {
       const saving = keeper?.save(invocation, { ...record, outcome: saved });

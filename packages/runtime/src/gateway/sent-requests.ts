@@ -19,8 +19,9 @@ export class SentRequests {
     }
     for (const { ordinal, intent, outcome } of records) {
       const sent = intent === undefined ? this.#byOrdinal.get(ordinal) : undefined;
-      if (sent !== undefined)
-        sent.outcome = outcome.type === 'error' ? outcome.code : outcome.status;
+      if (sent === undefined) continue;
+      sent.outcome = outcome.type === 'error' ? outcome.code : outcome.status;
+      sent.delivery = outcome.delivery;
     }
   }
 

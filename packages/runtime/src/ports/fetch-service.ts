@@ -13,7 +13,7 @@ import type {
   UnsafeRequest,
   SentChunk,
 } from '../protocol/values/outbound.ts';
-import type { OutboundLimits } from './outbound.ts';
+import type { Outbound, OutboundLimits } from './outbound.ts';
 import type { SentItem } from '../protocol/values/family-keys.ts';
 import type { KeyedRequest, RequestClaim } from '../protocol/values/keyed-requests.ts';
 
@@ -60,6 +60,7 @@ export interface FetchService {
         path: string,
       ) => Promise<{ readonly url: string; readonly warning?: string | undefined }>)
     | undefined;
+  readonly isHarmless?: Outbound['isHarmless'];
   /** A text that only equal requests share. The `boundary` is left out of the body's delimiters. */
   readonly digest: (request: FetchRequest, boundary?: string) => string;
 }

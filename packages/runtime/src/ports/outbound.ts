@@ -2,7 +2,7 @@
  * Sends the HTTP requests of functions. Workers have no network and only readable secrets, so the server of
  * their machine does it for them.
  */
-import type { SpaceId } from '@stormglass/core';
+import type { Delivery, SpaceId } from '@stormglass/core';
 import type { HmacRequest } from '../protocol/values/outbound.ts';
 
 export type HeaderList = readonly (readonly [name: string, value: string])[];
@@ -27,6 +27,8 @@ export interface OutboundResponse {
   readonly statusText: string;
   readonly url: string;
   readonly isRedirected: boolean;
+  /** Absent if a mock has answered. */
+  readonly delivery?: Delivery | undefined;
   readonly headers: HeaderList;
   readonly body: Uint8Array;
   /** Set in place of the body if that streams. Gives its next bytes, and `undefined` at its end. */
@@ -42,7 +44,13 @@ export type FetchErrorCode =
 
 export type OutboundResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly code: FetchErrorCode; readonly message: string };
+  | {
+      readonly ok: false;
+      readonly code: FetchErrorCode;
+      readonly message: string;
+      /** The delivery of a request that has failed. */
+      readonly delivery?: Delivery | undefined;
+    };
 
 export interface OutboundLimits {
   readonly timeoutMs: number;
@@ -67,6 +75,8 @@ export interface Outbound {
     request: OutboundRequest,
     limits: OutboundLimits,
   ) => Promise<OutboundResult<OutboundResponse>>;
+  /** Whether the owner has listed this host of a URL, with its port if it has one, as harmless. */
+  readonly isHarmless?: ((space: SpaceId, host: string) => boolean) | undefined;
   /** An HMAC with the secret's value as the key, encoded as the request's options say. */
   readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<OutboundResult<string>>;
 }

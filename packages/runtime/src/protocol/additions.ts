@@ -4,6 +4,11 @@
  * rows: the compiler then lists their branches.
  */
 const ADDITIONS = {
+  receipts: {
+    protocol: 28,
+    reason:
+      'An older worker collects no receipts, so its answered requests would seem unaccounted for.',
+  },
   'definition-fields': {
     protocol: 28,
     reason:

@@ -345,6 +345,8 @@ const executorFetched = z.object({
   ordinal: z.number().optional(),
   /** An earlier attempt has sent the request. */
   isReplayed: z.boolean(),
+  /** For the call's session, if the outcome answers a keyed request, or looks one up. */
+  receipts: z.array(z.string()).optional(),
   /** For the trace: this call's requests in earlier attempts whose outcome is unknown. */
   interrupted: z.array(interruptedRequest).optional(),
   notSent: notSent.optional(),

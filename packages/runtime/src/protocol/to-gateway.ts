@@ -9,8 +9,7 @@ import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { invocationAnswer } from './values/request-identity.ts';
-import { givenOutcomes } from './values/given.ts';
-import { judgeTerms } from './values/keyed-requests.ts';
+import { judgeTerms, segmentEnd } from './values/keyed-requests.ts';
 import { hold } from './values/hold.ts';
 
 const registered = z.object({
@@ -140,9 +139,7 @@ const outboundEnd = z.object({
   judged: z
     .object({
       terms: judgeTerms,
-      attempt: z.string(),
-      checkpoint: givenOutcomes.optional(),
-      hasFailed: z.boolean(),
+      ...segmentEnd.shape,
       isDryRun: z.boolean(),
     })
     .optional(),

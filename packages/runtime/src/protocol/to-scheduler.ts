@@ -18,7 +18,7 @@ import { requestIdentity } from './values/request-identity.ts';
 import { argumentMap } from './to-executor.ts';
 import { dependencies } from './values/capsule.ts';
 import { sentKeys } from './values/family-keys.ts';
-import { requestFinding } from './values/keyed-requests.ts';
+import { findings } from './values/keyed-requests.ts';
 import { hold } from './values/hold.ts';
 import { segmentRequests } from './values/request-log.ts';
 
@@ -147,12 +147,18 @@ const schedulerOutbound = z.object({
 const schedulerOutboundEnded = z.object({
   type: z.literal('scheduler.outbound-ended'),
   invocation: z.string(),
-  /** The unsafe requests that only earlier attempts have made. */
-  abandoned: z.array(unsafeRequest.extend({ wasInterrupted: z.boolean().optional() })),
+  /** The unsafe requests that only earlier attempts have made. A keyed one only names a finding's cause. */
+  abandoned: z.array(
+    unsafeRequest.extend({
+      wasInterrupted: z.boolean().optional(),
+      hasAskedFirst: z.boolean().optional(),
+      isKeyed: z.boolean().optional(),
+    }),
+  ),
   sent: sentKeys.optional(),
   requests: segmentRequests.optional(),
   /** These two if the end was `judged`. The text is for a retry. */
-  findings: z.array(requestFinding).optional(),
+  findings: findings.optional(),
   keyedRequests: z.string().optional(),
 });
 

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import {
   allLevels,
   annotationRules,
+  keyOrigins,
   type Dag,
   type DagEdge,
   type DagNode,
@@ -58,6 +59,7 @@ const functionSettings = {
   ...dagSettings,
   needs: z.array(z.string()).readonly().optional(),
   streamFetch: z.boolean().optional(),
+  idempotencyKeys: z.enum(keyOrigins).optional(),
   keepWarm: z.number().optional(),
   annotations: z.enum(annotationRules).optional(),
   locked: z.boolean().optional(),

@@ -2,20 +2,25 @@
  * Plays a script of keyed requests against the judge, and returns the script with what really happened after
  * each `->`. So a test compares a script with its own play.
  *
- *     key=k0 body=ann -> sent, 201     A request. `k0`, `k1`… are texts of `cloud.invocation.key`. What follows
- *                                      the comma is the service's answer: a status, `lost`, `forbidden` or `…`
- *     by=pay~1                         Its call, by default `pay`. `retried=pay` lies in a node with `retry`
- *     shown                            Its key is in the body too
- *     after=/ann                       The lookup before it
- *     GET /ann                         A lookup
- *     try pay~1                        A node's `retry` begins this call
- *     restart, checkpoint, retry       `checkpoint pay/wait` names an open wait. `retry blind` knows no requests
- *     end -> no mark                   The run succeeds. Else the kinds of its findings follow
+ *     key=k0 body=ann -> sent, 201   A request. `k0`, `k1`… are texts of `cloud.invocation.key`. After the
+ *                                    comma is its outcome: a status, `303 404` for a redirect, `lost`,
+ *                                    `forbidden`, or `…` while it is under way
+ *     by=pay~1                       Its call, by default `pay`. `retried=pay` lies in a node with `retry`
+ *     shown, dropped                 Its key is in the body too. Its call's writes are dropped
+ *     after=/ann, keys=own, to=llm   The lookup before it, `idempotencyKeys`, and its host. `llm` is harmless
+ *     GET /ann                       A lookup
+ *     try pay~1                      A node's `retry` begins this call
+ *     restart, retry, retry blind    The last knows no requests of the failed run
+ *     checkpoint in=pay passed=a     It lies inside the call `pay`, and the call `a` has ended
+ *     end -> no mark                 The run succeeds, or with `cancel` is cancelled. Else the kinds of its
+ *                                    findings follow, as they may after a checkpoint
  */
-import type { MismatchRule } from '@stormglass/core';
+import { keyOrigins, type MismatchRule } from '@stormglass/core';
 import { type Decision, RepeatGuard } from '../gateway/judge/repeat-guard.ts';
-import type { GivenOutcomes } from '../protocol/values/given.ts';
-import { UNKNOWN_KEYED_REQUESTS } from '../protocol/values/keyed-requests.ts';
+import { isAnswer, receiptOfAnswer } from '../gateway/judge/receipts.ts';
+import { RequestAccount } from '../gateway/judge/request-account.ts';
+import type { Given, GivenOutcomes } from '../protocol/values/given.ts';
+import { type Findings, UNKNOWN_KEYED_REQUESTS } from '../protocol/values/keyed-requests.ts';
 import { fetchFailed, type FetchOutcome } from '../protocol/values/outbound.ts';
 
 const URL = 'https://pay.example/charges';
@@ -24,13 +29,40 @@ const NO_TIMERS = { after: () => () => undefined };
 function outcomeOf(answer: string, key: string): FetchOutcome {
   if (answer === 'lost') return fetchFailed('No answer.');
   if (answer === 'forbidden') return { type: 'error', code: 'host-not-allowed', message: '' };
-  const head = { status: Number(answer), statusText: '', url: URL, isRedirected: false };
+  const [first, last] = answer.split(' ').map(Number);
+  const isRedirected = last !== undefined;
+  const head = {
+    status: last ?? first ?? 0,
+    statusText: '',
+    url: URL,
+    isRedirected,
+    ...(isRedirected && { delivery: 'acted' as const }),
+  };
   return { type: 'response', ...head, headers: [], body: key, isBase64Encoded: false, bytes: 0 };
+}
+
+const fieldIn = (words: readonly string[], name: string): string | undefined =>
+  words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
+
+function checkpointOf(words: readonly string[]): GivenOutcomes {
+  const [inside, passed] = [fieldIn(words, 'in'), fieldIn(words, 'passed')];
+  const checkpoint = new Map<string, Given>();
+  checkpoint.set(inside === undefined ? 'wait' : `${inside}/wait`, {
+    status: 'waiting',
+    untilMs: 0,
+  });
+  return passed === undefined ? checkpoint : checkpoint.set(passed, { status: 'returned' });
+}
+
+function textOfFindings({ mismatches, unaccounted, withdrawn }: Findings): string {
+  const kinds = [...mismatches, ...unaccounted].map(({ kind }) => kind);
+  return [...kinds, ...withdrawn.map(() => 'withdrawn')].join(', ') || 'no mark';
 }
 
 class ScriptedRun {
   readonly #onMismatch: MismatchRule;
   #guard: RepeatGuard;
+  #receipts: string[] = [];
   #attempt = 1;
   #ordinal = 0;
 
@@ -39,46 +71,53 @@ class ScriptedRun {
     this.#guard = new RepeatGuard({ onMismatch }, [], NO_TIMERS);
   }
 
-  /** Returns the text after the line's `->`, if it has one. */
+  /** Returns the text after the line's `->`, if it may have one. */
   play(words: readonly string[], answer: string): string | undefined {
-    const [verb, name] = words;
-    const { requests } = this.#guard;
-    const end = { attempt: this.#guard.tagOf(this.#attempt), hasFailed: false };
+    const [verb = '', name = ''] = words;
+    if (['try', 'restart'].includes(verb)) this.#receipts = [];
     switch (verb) {
       case 'GET':
-        return void this.#guard.onLookup(name ?? '', this.#attempt);
+        this.#guard.onLookup(name, this.#attempt);
+        return this.#take(words, this.#guard.receiptOfLookup(name, (this.#ordinal += 1)));
       case 'try':
-        return void this.#guard.onNextTry(name ?? '', this.#attempt);
+        return void this.#guard.onNextTry(name, this.#attempt);
       case 'restart':
         return void (this.#attempt += 1);
-      case 'checkpoint': {
-        const checkpoint: GivenOutcomes = new Map([
-          [name ?? 'wait', { status: 'waiting', untilMs: 0, sinceMs: 0 }],
-        ]);
-        return this.#begin(requests.textAfter({ ...end, checkpoint }));
-      }
-      case 'retry':
-        return this.#begin(
-          name === 'blind'
-            ? UNKNOWN_KEYED_REQUESTS
-            : requests.textAfter({ ...end, hasFailed: true }),
+      case 'checkpoint':
+      case 'retry': {
+        const account = this.#accountAt(
+          verb === 'retry',
+          verb === 'retry' ? undefined : checkpointOf(words),
         );
+        this.#begin(name === 'blind' ? UNKNOWN_KEYED_REQUESTS : account.textAfter());
+        return textOfFindings(account.findings());
+      }
       case 'end':
-        return Array.from(requests.findingsAt(end), ({ kind }) => kind).join(', ') || 'no mark';
-      case undefined:
+      case 'cancel':
+        return textOfFindings(this.#accountAt(verb === 'cancel').findings());
       default:
         return this.#request(words, answer);
     }
   }
 
-  #begin(earlier: string): undefined {
+  #accountAt(hasFailed: boolean, checkpoint?: GivenOutcomes): RequestAccount {
+    const attempt = this.#guard.tagOf(this.#attempt);
+    const end = { attempt, hasFailed, checkpoint, receipts: hasFailed ? [] : this.#receipts };
+    return new RequestAccount(this.#guard.requests, end, (host) => host === 'llm');
+  }
+
+  #begin(earlier: string): void {
     this.#guard = new RepeatGuard({ onMismatch: this.#onMismatch, earlier }, [], NO_TIMERS);
+    this.#receipts = [];
     this.#attempt = 1;
   }
 
+  #take(words: readonly string[], receipt: string | undefined): undefined {
+    if (receipt !== undefined && !words.includes('dropped')) this.#receipts.push(receipt);
+  }
+
   #request(words: readonly string[], answer: string): string {
-    const field = (name: string): string | undefined =>
-      words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
+    const field = (name: string): string | undefined => fieldIn(words, name);
     const text = field('key') ?? '';
     const inContent = words.includes('shown') ? [text] : [];
     const body = [field('body'), ...inContent].join(' ');
@@ -93,22 +132,26 @@ class ScriptedRun {
         redirect: 'follow',
       },
       key: {
-        text,
-        hasCallKey: /^k\d/u.test(text),
-        inContent,
+        ...{ text, hasCallKey: /^k\d/u.test(text), inContent },
+        idempotencyKeys: keyOrigins.find((one) => one === field('keys')),
         call: field('by') ?? 'pay',
         retriedIn: field('retried'),
       },
-      host: 'pay.example',
+      host: field('to') ?? 'pay.example',
       lookup: field('after'),
       digestOf: (one) => one.body ?? '',
     });
     const decision = guard.decide(request, this.#attempt);
+    if (decision.type === 'reuse') this.#take(words, receiptOfAnswer(decision.earlier));
     if (decision.type !== 'send' || decision.keyed === undefined) return this.#textOf(decision);
     const { attempt, request: sent } = decision.keyed;
     this.#ordinal += 1;
-    guard.requests.noteSending(this.#ordinal, attempt, sent);
-    if (answer !== '…') guard.requests.noteOutcome(this.#ordinal, outcomeOf(answer, text));
+    const { entry } = guard.requests.noteSending(this.#ordinal, attempt, sent);
+    if (answer !== '…') {
+      const outcome = outcomeOf(answer, text);
+      guard.requests.noteOutcome(this.#ordinal, outcome);
+      if (isAnswer(outcome)) this.#take(words, receiptOfAnswer(entry));
+    }
     return `sent${sent.mismatch ? ` as ${sent.mismatch.kind}` : ''}, ${answer}`;
   }
 
@@ -121,15 +164,17 @@ class ScriptedRun {
   }
 }
 
+export const linesOf = (script: string): string[] => script.trim().split(/\n\s*/u);
+
 export function playRequests(
   lines: readonly string[],
   onMismatch: MismatchRule = 'stop',
 ): string[] {
   const run = new ScriptedRun(onMismatch);
   return lines.map((line) => {
-    const [action = '', expected = ''] = line.split(' -> ');
-    const answer = expected.startsWith('sent') ? expected.split(', ')[1] : undefined;
+    const [action = '', expected] = line.split(' -> ');
+    const answer = expected?.startsWith('sent') === true ? expected.split(', ')[1] : undefined;
     const result = run.play(action.split(' '), answer ?? '200');
-    return result === undefined ? action : `${action} -> ${result}`;
+    return expected === undefined ? action : `${action} -> ${result}`;
   });
 }

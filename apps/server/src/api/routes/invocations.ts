@@ -18,6 +18,8 @@ import {
   hasRunEnded,
   parseArchived,
   type RunRecord,
+  memberOfConcern,
+  membersOf,
 } from '@stormglass/control';
 import { segmentIdOf } from '@stormglass/core';
 import * as z from 'zod';
@@ -213,10 +215,19 @@ function responseRoute(context: ServerContext): Endpoint {
 async function changeRun(
   { catalog, history, runs }: ServerContext,
   run: RunRecord,
-  { pinned, dismissed }: z.infer<typeof invocationPatch>,
+  { pinned, dismissed, group }: z.infer<typeof invocationPatch>,
 ): Promise<HttpAnswer> {
   if (dismissed === true && run.status !== 'failed' && run.concerns === undefined) {
     const detail = `Only a run that has failed, or that has "needsPerson", can be dismissed, and this one is "${run.status}".`;
+    return refuse(problemFor('invalid-request', detail));
+  }
+  const own = [
+    ...(run.status === 'failed' ? membersOf(run) : []),
+    ...(run.concerns ?? []).map((one) => memberOfConcern(run, one)),
+  ];
+  if (group !== undefined && own.every((member) => member.group.id !== group)) {
+    const detail =
+      'The run has no entry in this "group". Its "group" and its "needsPerson" name those that it has.';
     return refuse(problemFor('invalid-request', detail));
   }
   if (pinned !== undefined) {
@@ -224,14 +235,16 @@ async function changeRun(
     if (!pinned) await runs.pin(run.id, false);
     else if (!(await runs.pinIfRoom(run.id))) return refuseFailure(boundReached('pins'));
   }
-  if (dismissed !== undefined) await runs.dismiss(run.id, dismissed);
-  const isDismissed = (dismissed ?? run.isDismissed) === true || undefined;
-  const changed = { ...run, isPinned: pinned ?? run.isPinned, isDismissed };
+  if (dismissed !== undefined) await runs.dismiss(run, dismissed, group);
+  const settled = dismissed === undefined ? run : ((await runs.find(run.id)) ?? run);
+  const changed = { ...settled, isPinned: pinned ?? run.isPinned };
   return jsonText(200, await statusText(catalog, changed, Infinity, await runs.actors.of(run)));
 }
 
 export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
-  const { catalog, runs } = context;
+  const { catalog, runs, cluster } = context;
+  const isHarmless = (host: string): boolean =>
+    cluster.client.outbound.isHarmless(cluster.space, host);
   return [
     invocationListRoute(context),
     latestInvocationsRoute(context),
@@ -268,7 +281,10 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) =>
-          jsonText(200, JSON.stringify(effectsOf(run.id, await familyOf(context, run, true)))),
+          jsonText(
+            200,
+            JSON.stringify(effectsOf(run.id, await familyOf(context, run, true), isHarmless)),
+          ),
         ),
     }),
     endpoint({

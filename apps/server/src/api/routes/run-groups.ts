@@ -17,18 +17,25 @@ const path = '/api/v1/invocations/groups';
 const choice = {
   /** Leaves out the runs that a handler has taken on, and the calls that the platform has refused. */
   needsPerson: z.stringbool({ truthy: ['true'], falsy: ['false'] }).optional(),
-  with: z.literal('succeeded').optional().describe('Adds the succeeded runs that need a person.'),
+  with: z
+    .enum(['succeeded', 'concerns'])
+    .optional()
+    .describe('Adds the runs that have `needsPerson`: those that have succeeded, or all.'),
 };
+
+const STATUSES = runGroupList.shape.groups.element.shape.status.options;
 
 const groupsQuery = pageQuery
   .pick({ limit: true })
   .extend({ dag: z.string().optional(), function: z.string().optional(), ...choice });
 
 function shownGroup(catalog: Catalog, group: CountedGroup): RunGroup {
-  const { id, status, target, node, cause, runs, fromMs, toMs } = group;
+  const { id, concern, runStatus, target, node, cause, runs, fromMs, toMs } = group;
+  const status = STATUSES.find((one) => one === runStatus) ?? group.status;
   const newest = catalog.of(target.kind).newest(target);
   return {
     ...{ id, status, [target.kind]: (newest ?? target).name },
+    ...(concern && { concern: concern.type, host: concern.host }),
     deleted: newest === undefined || undefined,
     ...{ node, cause, runs },
     from: new Date(fromMs).toISOString(),
@@ -54,7 +61,7 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
       handle: async (_input, { limit, needsPerson, with: added, ...names }) => {
         const { groups, ...totals } = await runs.groups.count(await targetFilters(context, names), {
           needsPerson,
-          withSucceeded: added !== undefined,
+          with: added,
         });
         const shown = groups.slice(0, limit).map((group) => shownGroup(catalog, group));
         return json(200, { groups: shown, omitted: groups.length - shown.length, ...totals });
@@ -72,7 +79,7 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'One page.', schema: invocationList } },
       problems: [],
       handle: async ({ param }, { cursor = 0, limit, needsPerson, with: added }) => {
-        const options = { needsPerson, withSucceeded: added !== undefined };
+        const options = { needsPerson, with: added };
         const page = await runs.groups.list(param('group'), cursor, limit, options);
         const texts = await Promise.all(
           page.runs.map(async (run) =>

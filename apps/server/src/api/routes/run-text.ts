@@ -106,8 +106,9 @@ export async function statusText(
     workers: hasEnded ? run.workers : undefined,
     pinned: run.isPinned === true,
     needsPerson: run.concerns?.map((concern) => {
-      const { type, message, node } = concern;
-      return { type, message, node, group: memberOfConcern(run, concern).group.id };
+      const { type, message, node, host, isDismissed } = concern;
+      const group = memberOfConcern(run, concern).group.id;
+      return { type, message, node, host, group, dismissed: isDismissed === true || undefined };
     }),
     dismissed: run.isDismissed,
     group: groupIdOf(run),

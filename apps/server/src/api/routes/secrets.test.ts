@@ -84,7 +84,10 @@ test('a refusal changes nothing, and repeats nothing of a secret', async () => {
     errors: [{ field: '/hosts/1' }],
   });
   expect((await server.send('GET', '/api/v1/secrets')).json()).toEqual({ secrets: [] });
-  expect((await server.send('GET', '/api/v1/outbound-hosts')).json()).toEqual({ hosts: [] });
+  expect((await server.send('GET', '/api/v1/outbound-hosts')).json()).toEqual({
+    hosts: [],
+    harmless: [],
+  });
 });
 
 test('a space has the hosts of the class and ten secrets of its own, until the class closes', async () => {

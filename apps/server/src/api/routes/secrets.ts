@@ -49,6 +49,11 @@ function withHosts(
   return refuseField(`hosts/${wrong}`, isQuoted ? `${A_HOST}, got ${shown(given[wrong])}` : A_HOST);
 }
 
+const listOf = (list: ServerContext['outboundHosts']) => ({
+  hosts: list.all(),
+  harmless: list.harmless(),
+});
+
 export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly Endpoint[] => [
   endpoint({
     method: 'GET',
@@ -59,7 +64,7 @@ export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly E
     description: 'Every space but `main` may also call the hosts of `class`.',
     answers: { 200: { description: "The space's own hosts.", schema: outboundHostList } },
     problems: [],
-    handle: () => json(200, { hosts: outboundHosts.all() }),
+    handle: () => json(200, listOf(outboundHosts)),
   }),
   bodyEndpoint({
     method: 'PUT',
@@ -75,9 +80,18 @@ export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly E
     },
     problems: [],
     handle: (_input, body) =>
-      withHosts(body.hosts, { isQuoted: true }, async (hosts) =>
-        answerResult(await outboundHosts.replace(hosts), () => json(200, { hosts })),
-      ),
+      withHosts(body.hosts, { isQuoted: true }, async (hosts) => {
+        const harmless = body.harmless?.map((one) => normalEntry(one) ?? one);
+        const stray = harmless?.findIndex((one) => !hosts.includes(one)) ?? -1;
+        if (stray !== -1)
+          return refuseField(
+            `harmless/${stray}`,
+            `expected one of "hosts", got ${shown(body.harmless?.[stray])}`,
+          );
+        return answerResult(await outboundHosts.replace(hosts, harmless), () =>
+          json(200, listOf(outboundHosts)),
+        );
+      }),
   }),
 ];
 

@@ -296,16 +296,16 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
     expect(await retry(await fail('ab'), 'a')).toMatchObject(markedFor('without making it again'));
   });
 
-  test('[JUDGE5] a round that repeats a request after a 503 under another key marks the run', async () => {
+  test('[JUDGE5] a round that repeats a request after a 500 under another key marks the run', async () => {
     const { useDag, billWith, post, statuses, run } = await start(settings);
     const repeat = { while: 'error', waitMs: 1 };
     await useDag({
       nodes: [{ id: 'bill', function: 'bill', arguments: { customer: 'a' }, repeat }],
     });
-    statuses.push(503);
+    statuses.push(500);
     expect((await run()).marks[0]).toContain("after no answer or a server's error");
     await billWith(post(OWN_KEY));
-    statuses.push(503);
+    statuses.push(500);
     expect(await run()).toMatchObject(GREEN);
   });
 });

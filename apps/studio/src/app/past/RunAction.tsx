@@ -7,7 +7,7 @@ import {
   retryAsksFirst,
 } from '@stormglass/contract';
 import { RotateCw } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import {
   listedRunAddress,
@@ -140,20 +140,25 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
   );
 }
 
-/** The way to the run's group, and out of it. */
-function GroupLinks({ run }: { readonly run: InvocationStatus }) {
+/** The way to the group of the run's failure or of one of its concerns, and out of it. */
+function GroupLinks({
+  run,
+  concern,
+}: {
+  readonly run: InvocationStatus;
+  readonly concern?: NonNullable<InvocationStatus['needsPerson']>[number];
+}) {
   const backend = useBackend();
   const showsActions = useShowsActions();
   const [refusal, setRefusal] = useState<string>();
   const subject = subjectOf(run);
-  const isDismissed = run.dismissed === true;
+  const { group, dismissed: isDismissed = false } = concern ?? run;
   const { value } = useRequest(['groups of', subject], () =>
-    listRunGroups(backend, { [subject.kind]: subject.name, with: 'succeeded' }),
+    listRunGroups(backend, { [subject.kind]: subject.name, with: 'concerns' }),
   );
-  const group = run.group ?? (isDismissed ? undefined : run.needsPerson?.[0]?.group);
-  const others = (value?.groups.find(({ id }) => id === group)?.runs ?? 1) - 1;
+  const others = (value?.groups.find(({ id }) => id === group)?.runs ?? 0) - Number(!isDismissed);
   async function toggle() {
-    const response = await dismissInvocation(backend, run.invocation, !isDismissed);
+    const response = await dismissInvocation(backend, run.invocation, !isDismissed, { group });
     setRefusal(response.ok ? undefined : response.problem.detail);
     await reloadQueries(backend);
   }
@@ -161,7 +166,7 @@ function GroupLinks({ run }: { readonly run: InvocationStatus }) {
     <div className={styles['links']}>
       {others > 0 && (
         <Link href={subjectRunsAddress(subject) + queryText({ group })}>
-          {others.toLocaleString('en')} more {run.status === 'failed' && 'failed '}like this
+          {others.toLocaleString('en')} more {concern === undefined && 'failed '}like this
         </Link>
       )}
       {isDismissed && <span role="status">Dismissed: it is not in To do.</span>}
@@ -207,7 +212,9 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
         <Notice tone="warning">{CANCELLATION_PENDING} A retry would go on with its work.</Notice>
       )}
       {showsActions && (obstacle ? <p>{obstacle}</p> : <Retry page={page} />)}
-      {(record.group !== undefined || record.dismissed === true) && <GroupLinks run={record} />}
+      {record.status === 'failed' && (record.group !== undefined || record.dismissed === true) && (
+        <GroupLinks run={record} />
+      )}
     </>
   );
 }
@@ -270,12 +277,14 @@ export function RunAction({ page }: { readonly page: RunPage }) {
       {status === 'suspended' && <WhileWaiting page={page} />}
       <MoveLink page={page} />
       {(status === 'failed' || status === 'cancelled') && <AfterFailure page={page} />}
-      {needsPerson?.map(({ type, message }) => (
-        <Notice key={type} tone="warning" data-testid="needs-person">
-          {message} {adviceOn(type)}
-        </Notice>
+      {needsPerson?.map((concern) => (
+        <Fragment key={concern.group}>
+          <Notice tone="warning" data-testid="needs-person">
+            {concern.message} {adviceOn(concern.type)}
+          </Notice>
+          <GroupLinks run={page.record} concern={concern} />
+        </Fragment>
       ))}
-      {needsPerson !== undefined && <GroupLinks run={page.record} />}
       {status === 'succeeded' && isMarked && (
         <div className={styles['main']}>
           <MainLink href={whyAddress(invocation)}>Why?</MainLink>

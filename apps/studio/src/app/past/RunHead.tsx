@@ -94,7 +94,7 @@ function Facts({ page }: Props) {
   const { invocation, status, trigger, waitedMs = 0, attempts, ranAs } = record;
   const behind = versionsBehind(page);
   const watched = useRun((run) => run.summary?.watched);
-  const needsPerson = record.needsPerson !== undefined && record.dismissed !== true;
+  const needsPerson = record.needsPerson?.some(({ dismissed }) => dismissed !== true) === true;
   const isMarked = anomaliesOf(page).length > 0;
   const question = record.waits?.length === 1 ? record.waits[0]?.question : undefined;
   const settlement = settlementOf(record);
@@ -130,7 +130,7 @@ function Facts({ page }: Props) {
         {isMarked ? <Mark kind="lost" size={13} /> : <StateMark status={shape} size={13} />}{' '}
         {RUN_WORDS[status]}
         {settlement && `, ${settlement}`}
-        {needsPerson && ', but needs a look'}
+        {needsPerson && `, ${status === 'failed' ? 'and' : 'but'} needs a look`}
       </span>
       <p>
         Run <code title={invocation}>{shortId(invocation)}</code> ·{' '}

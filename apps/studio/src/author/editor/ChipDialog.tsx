@@ -184,6 +184,12 @@ const STREAMED_BODIES = [
   { id: 'all', label: 'All types' },
 ] as const;
 
+const KEY_ORIGINS = [
+  { id: 'unstated', label: 'Not stated' },
+  { id: 'own', label: 'My own: two keys are two requests' },
+  { id: 'drawn', label: 'Drawn by a package for each request' },
+] as const;
+
 function languageOfFile(path: string): Language {
   if (path.endsWith('.py')) return 'python';
   return path.endsWith('ts') ? 'typescript' : 'javascript';
@@ -253,6 +259,12 @@ function Settings({ saved, onOpen, onClose }: Props) {
           onChange={(callForm) => setForm({ ...form, callForm })}
         />
       </div>
+      <Select
+        label="Idempotency keys of its requests"
+        choices={KEY_ORIGINS}
+        value={form.idempotencyKeys}
+        onChange={(idempotencyKeys) => setForm({ ...form, idempotencyKeys })}
+      />
       <EditionField
         traits={traitsOfFunction(saved)}
         settings={{ annotations: saved.annotations, edition: form.edition }}

@@ -20,6 +20,7 @@ type Settings = Pick<
   | 'limits'
   | 'needs'
   | 'streamFetch'
+  | 'idempotencyKeys'
   | 'export'
   | 'form'
 >;
@@ -33,6 +34,7 @@ export interface FunctionForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly memory: string;
   readonly needs: string;
   readonly streamFetch: boolean;
+  readonly idempotencyKeys: NonNullable<Settings['idempotencyKeys']> | 'unstated';
   readonly export: string;
   readonly callForm: NonNullable<Settings['form']> | typeof FOUND_FORM;
 }
@@ -46,6 +48,7 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
   memory: String(saved.memoryMb),
   needs: saved.needs?.join(', ') ?? '',
   streamFetch: saved.streamFetch === true,
+  idempotencyKeys: saved.idempotencyKeys ?? 'unstated',
   export: saved.export ?? '',
   callForm: saved.form ?? FOUND_FORM,
 });
@@ -79,6 +82,7 @@ export function settingsOf(
     limits: limits ?? undefined,
     needs,
     streamFetch: form.streamFetch || undefined,
+    idempotencyKeys: form.idempotencyKeys === 'unstated' ? undefined : form.idempotencyKeys,
     export: form.export.trim() || undefined,
     form: form.callForm === FOUND_FORM ? undefined : form.callForm,
   };

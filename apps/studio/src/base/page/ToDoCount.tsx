@@ -10,10 +10,10 @@ export function ToDoCount() {
   const backend = useBackend();
   const { value } = useRequest(
     ['to do'],
-    () => listRunGroups(backend, { limit: 1, needsPerson: true, with: 'succeeded' }),
+    () => listRunGroups(backend, { limit: 1, needsPerson: true, with: 'concerns' }),
     INTERVAL_MS,
   );
-  const count = value === undefined ? 0 : value.suspended + value.failed + (value.succeeded ?? 0);
+  const count = value === undefined ? 0 : value.suspended + value.failed + (value.concerns ?? 0);
   // Drawn by the style sheet, so that the link keeps its name.
   return (
     count > 0 && (

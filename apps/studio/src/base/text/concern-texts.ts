@@ -3,9 +3,8 @@
 export const CANCELLATION_PENDING = 'It was cancelled, and failed before that took effect.';
 
 const ADVICE: Readonly<Record<string, string>> = {
-  'repeated-request': 'The run’s log says why. Check the service’s records.',
   'missed-resume': 'A value was dropped, so look at the run that was to get it.',
 };
 
-/** The next step for a succeeded run with this `type` in `needsPerson`. */
+/** The next step for this `type` in `needsPerson`, unless its message names that. */
 export const adviceOn = (type: string | undefined): string => ADVICE[type ?? ''] ?? '';

@@ -8,14 +8,8 @@ export const requestText = ({ method, url }: RequestEffect): string =>
 const timesText = (count: number): string =>
   ['once', 'twice'][count - 1] ?? `${count.toLocaleString('en')} times`;
 
-/** With these codes Stormglass has refused the request, or a redirect that it got. */
-const REFUSALS = new Set(['host-not-allowed', 'secret-not-allowed', 'secret-not-found']);
-
-const isRefusal = ({ error = '' }: RequestEffect['outcomes'][number]): boolean =>
-  REFUSALS.has(error);
-
-export const sentText = ({ count, isLowerBound = false, outcomes }: RequestEffect): string =>
-  `${outcomes.some(isRefusal) ? 'tried' : 'sent'} ${isLowerBound ? 'at least ' : ''}${timesText(count)}`;
+export const sentText = ({ count, isLowerBound = false, deliveries }: RequestEffect): string =>
+  `${(deliveries?.['not-sent'] ?? 0) > 0 ? 'tried' : 'sent'} ${isLowerBound ? 'at least ' : ''}${timesText(count)}`;
 
 function keyWords({ idempotencyKey, count }: RequestEffect): string {
   if (idempotencyKey === undefined) return '';
@@ -25,32 +19,44 @@ function keyWords({ idempotencyKey, count }: RequestEffect): string {
   return count > 1 ? ', always with the same idempotency key' : ', with an idempotency key';
 }
 
-/** `doubt` tells of the requests without an answer. */
+const countOf = (outcomes: RequestEffect['outcomes']): number =>
+  outcomes.reduce((sum, { count }) => sum + count, 0);
+
+/** `doubt` tells of the requests on which the service may have acted, though their call has met an error. */
 export function outcomeTexts(request: RequestEffect): { facts: string; doubt?: string } {
-  const { node, count, outcomes, isSafe, byDryRuns } = request;
+  const { node, count, outcomes, isSafe, isHarmless = false, byDryRuns } = request;
   const who = (part: number): string => {
     if (part < count) return part === 1 ? 'One' : String(part);
     return count === 1 ? 'It' : 'Each';
   };
-  const facts = outcomes.flatMap((one) => {
-    if (isRefusal(one)) return `${who(one.count)} ended with ${one.error}.`;
-    return one.status === undefined ? [] : `${who(one.count)} got ${one.status}.`;
+  const was = (part: number): string => `${who(part)} ${part > 1 && part < count ? 'were' : 'was'}`;
+  const answered = countOf(outcomes.filter(({ status }) => status !== undefined));
+  const { 'not-sent': unsent = 0, unknown = 0, acted = 0 } = request.deliveries ?? {};
+  const facts = outcomes.flatMap(({ status, error, count: part }) => {
+    if (status !== undefined) return `${who(part)} got ${status}.`;
+    // If no error has another delivery, the sentence on the missing answer says all.
+    return unknown === count - answered ? [] : `${who(part)} ended with ${error}.`;
   });
+  if (unsent > 0) facts.push(`${was(unsent)} not sent.`);
   if (byDryRuns !== undefined) facts.push(`${who(byDryRuns)} came from Send it in a dry run.`);
-  const unanswered = outcomes
-    .filter((one) => one.status === undefined && !isRefusal(one))
-    .reduce((sum, one) => sum + one.count, 0);
-  const silence = `${who(unanswered)} got no answer`;
-  if (unanswered > 0 && isSafe) facts.push(`${silence}.`);
+  const silence = `${who(unknown)} got no answer`;
+  if (unknown > 0 && (isSafe || isHarmless)) facts.push(`${silence}.`);
+  const hidden = acted - countOf(outcomes.filter(({ status = Infinity }) => status < 400));
+  const doubts = [
+    unknown > 0 && `${silence}, so the service may have acted on it.`,
+    hidden > 0 && `${was(hidden)} carried out before that error.`,
+  ].filter((one) => one !== false);
   return {
     facts: [`By ${node}${keyWords(request)}.`, ...facts].join(' '),
-    ...(unanswered > 0 && !isSafe && { doubt: `${silence}, so the service may have acted on it.` }),
+    ...(doubts.length > 0 && !isSafe && !isHarmless && { doubt: doubts.join(' ') }),
   };
 }
 
 /** `undefined` if a retry repeats no unsafe request. */
 export function repeatWarning({ requests, unknown }: InvocationEffects): string | undefined {
-  const repeated = requests.filter(({ mayRepeat, isSafe }) => mayRepeat && !isSafe);
+  const repeated = requests.filter(
+    ({ mayRepeat, isSafe, isHarmless }) => mayRepeat && !isSafe && isHarmless !== true,
+  );
   const risky = repeated.filter(isRiskyToRepeat);
   if (risky.length === 0 && unknown.requests !== undefined)
     return 'It is unknown what this run has sent, so a retry may send something a second time.';

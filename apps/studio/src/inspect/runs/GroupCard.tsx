@@ -23,7 +23,7 @@ import {
   type Row,
   whyLeftOut,
 } from './to-do-rows.ts';
-import { answerText, causeText, concernOf, sharedCauseOf } from './to-do-texts.ts';
+import { answerText, causeText, concernOf, kindOf, sharedCauseOf } from './to-do-texts.ts';
 import { FIRST_RUNS, Worklist } from './worklist.ts';
 import styles from './ToDo.module.css';
 
@@ -60,14 +60,17 @@ function About({ group, rows }: { readonly group: RunGroup; readonly rows: reado
   const now = nowOf(useBackend());
   const open = rows.filter(isOpen);
   if (group.runs === 0) return 'Nothing is left to do here.';
-  if (group.status === 'suspended') {
+  if (kindOf(group) === 'wait') {
     const where = `${group.runs === 1 ? 'It waits' : 'They wait'} at ${group.node}.`;
     return [where, ...answersOf(open).map(answerText)].join(' ');
   }
-  if (group.status === 'succeeded') {
-    const concern = rows[0] && concernOf(rows[0].run, group);
+  if (kindOf(group) === 'concern') {
     const where = group.node === undefined ? '' : `It happened in ${group.node}. `;
-    return `${where}${group.runs === 1 ? 'The run has' : 'The runs have'} succeeded. ${adviceOn(concern?.type)}`;
+    const [row] = open.length > 0 ? open : rows;
+    const { message } =
+      (group.concern === 'repeated-request' && row && concernOf(row.run, group)) || {};
+    const example = message !== undefined && group.runs > 1 ? `For example: ${message}` : message;
+    return where + (example ?? adviceOn(group.concern));
   }
   const failed = failureTimesOf(group, rows);
   const [first, last] = failed ?? ([group.from, group.to] as const);
@@ -161,7 +164,7 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
       </Button>
     );
   };
-  const isFailure = group.status === 'failed';
+  const isFailure = kindOf(group) === 'failure';
   const mayRetry = isFailure && open.some((row) => whyLeftOut(row, RETRY) === undefined);
   const hidden = Math.max(0, rows.length - visible);
   const { cause, example } = sharedCauseOf(
@@ -183,7 +186,7 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
         >
           <Chevron size={16} aria-hidden />
         </IconButton>
-        <b className={styles['count']} data-status={group.runs === 0 ? 'settled' : group.status}>
+        <b className={styles['count']} data-status={group.runs === 0 ? 'settled' : kindOf(group)}>
           {group.runs.toLocaleString('en')}
         </b>
         <div className={styles['cause']}>
@@ -203,7 +206,7 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
             </Button>
           )}
           {showsActions &&
-            group.status !== 'suspended' &&
+            kindOf(group) !== 'wait' &&
             open.length > 0 &&
             many({ type: 'dismiss' }, 'Dismiss', false)}
           {showsActions &&

@@ -5,11 +5,12 @@ import { listedRunAddress } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { TimeLeft } from '../../base/run/waits/TimeLeft.tsx';
+import { RUN_WORDS } from '../../base/text/run-headline.ts';
 import { shortId } from '../../base/text/run-texts.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { type Action, hasCurrentFacts, isOpen, type Row, whyLeftOut } from './to-do-rows.ts';
-import { committedText, fieldsOf, retriesText, sentText } from './to-do-texts.ts';
+import { committedText, fieldsOf, kindOf, retriesText, sentText } from './to-do-texts.ts';
 import styles from './ToDo.module.css';
 
 type Act = (action: Action, rows: readonly Row[]) => void;
@@ -31,12 +32,20 @@ const ANSWER_WORDS = {
 } as const;
 
 const FACTS = {
-  suspended: ['Started', 'Time-out'],
-  failed: ['Started', 'Stays committed', 'Sent', 'Retries'],
-  succeeded: ['Started', 'Committed', 'Sent'],
+  wait: ['Started', 'Time-out'],
+  failure: ['Started', 'Stays committed', 'Sent', 'Retries'],
+  concern: ['Started', 'Committed', 'Sent', 'Status'],
 } as const;
 
-function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
+function RowEnd({
+  row,
+  isConcern,
+  act,
+}: {
+  readonly row: Row;
+  readonly isConcern: boolean;
+  readonly act: Act;
+}) {
   const { run, wait, outcome, answers, effects } = row;
   const showsActions = useShowsActions();
   const button = (label: string, action: Action) => (
@@ -72,7 +81,7 @@ function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
       answers?.map(({ label }) => button(label, { type: 'answer', label }))
     );
   }
-  const isLeftOut = whyLeftOut(row, { type: 'retry' }) !== undefined;
+  const isLeftOut = isConcern || whyLeftOut(row, { type: 'retry' }) !== undefined;
   return (
     <>
       {button('Dismiss', { type: 'dismiss' })}
@@ -83,9 +92,9 @@ function RowEnd({ row, act }: { readonly row: Row; readonly act: Act }) {
 }
 
 /** Why the last action, or *Retry*, does not take the row. The group says what holds for all its runs. */
-function noteOf(row: Row): string | undefined {
+function noteOf(row: Row, isConcern: boolean): string | undefined {
   if (row.outcome?.type === 'refused') return row.outcome.text;
-  if (row.run.status === 'succeeded') return undefined;
+  if (isConcern) return undefined;
   if (!isOpen(row) || row.run.dag === undefined || row.run.deleted === true) return undefined;
   return row.wait === undefined ? whyLeftOut(row, { type: 'retry' }) : row.problem;
 }
@@ -102,18 +111,23 @@ interface GroupTableProps {
 export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) {
   const now = nowOf(useBackend());
   const showsActions = useShowsActions();
-  const isWait = group.status === 'suspended';
+  const kind = kindOf(group);
+  const [isWait, isConcern] = [kind === 'wait', kind === 'concern'];
   const fields = rows.map(({ run, wait }) => fieldsOf(run, wait));
   const [first, ...names] = [...new Set(fields.flatMap((one) => [...one.keys()]))].slice(
     0,
     isWait ? 5 : 2,
   );
-  const facts = FACTS[group.status];
+  const facts = FACTS[kind];
   const factsOf = ({ run, wait, effects }: Row) =>
     [
       timeText(run.startedAt, now),
       ...(wait === undefined
-        ? [committedText, sentText, retriesText].map((text) => effects && text(effects))
+        ? [
+            effects && committedText(effects),
+            effects && sentText(effects, group.host),
+            isConcern ? RUN_WORDS[run.status] : effects && retriesText(effects),
+          ]
         : [<TimeLeft key="left" wait={wait} />]),
     ].slice(0, facts.length);
   const chosen = open.filter(({ isChosen }) => isChosen).length;
@@ -148,7 +162,7 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
         {rows.map((row, at) => {
           const { run, wait } = row;
           const name = fields[at]?.get(first ?? '') || shortId(run.invocation);
-          const note = noteOf(row);
+          const note = noteOf(row, isConcern);
           return (
             <tr key={row.key} data-testid={`run-${run.invocation}`}>
               <td className={styles['choice']}>
@@ -184,7 +198,7 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
               ))}
               <td className={styles['end']}>
                 <div>
-                  <RowEnd row={row} act={act} />
+                  <RowEnd {...{ row, isConcern, act }} />
                 </div>
               </td>
             </tr>

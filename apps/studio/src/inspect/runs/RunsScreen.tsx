@@ -115,7 +115,7 @@ export function RunsScreen({ subject }: { readonly subject?: Subject }) {
   const needsPerson = !('group' in query) && query['hidden'] === undefined;
   const { value: list, problem } = useRequest(
     ['run groups', scope, needsPerson],
-    () => listRunGroups(backend, { ...scope, needsPerson, with: 'succeeded', limit: GROUPS_MAX }),
+    () => listRunGroups(backend, { ...scope, needsPerson, with: 'concerns', limit: GROUPS_MAX }),
     intervalOf,
   );
   // The view stays when its last filter is cleared, or its last run is settled.

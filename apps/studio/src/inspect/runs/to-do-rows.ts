@@ -11,7 +11,7 @@ import {
   type WaitAnswer,
 } from '@stormglass/contract';
 import { CANCELLATION_PENDING } from '../../base/text/concern-texts.ts';
-import { riskText } from './to-do-texts.ts';
+import { kindOf, riskText } from './to-do-texts.ts';
 
 export type Action =
   | { readonly type: 'answer'; readonly label: string }
@@ -70,7 +70,7 @@ export function failureTimesOf(
 
 function rowsOf(group: RunGroup, run: InvocationStatus): readonly Row[] {
   const row = { key: run.invocation, run, isChosen: false, isGone: false };
-  if (group.status !== 'suspended') return [row];
+  if (kindOf(group) !== 'wait') return [row];
   return (run.waits ?? [])
     .filter(({ node, prompt }) => groupNodeOf(node) === group.node && prompt === group.cause)
     .map((wait) => ({ ...row, key: `${run.invocation} ${wait.node}`, wait }));

@@ -16,8 +16,18 @@ import { nodesText } from '../../base/text/wait-texts.ts';
 const CELL_LENGTH_MAX = 40;
 const MESSAGE_LENGTH_MAX = 300;
 
-export const causeText = ({ status, node, cause }: RunGroup): string =>
-  status !== 'failed' ? cause : `${node === undefined ? 'Failed' : `${node} failed`}: ${cause}`;
+/** The runs of a concern may have any status. */
+export function kindOf({ status, concern }: RunGroup): 'wait' | 'failure' | 'concern' {
+  if (concern !== undefined) return 'concern';
+  return status === 'failed' ? 'failure' : 'wait';
+}
+
+export function causeText(group: RunGroup): string {
+  const { node, cause } = group;
+  return kindOf(group) === 'failure'
+    ? `${node === undefined ? 'Failed' : `${node} failed`}: ${cause}`
+    : cause;
+}
 
 /** The run's error in the form that the server groups by. */
 function messageOf({ error: problem }: InvocationStatus): string {
@@ -34,10 +44,11 @@ function messageOf({ error: problem }: InvocationStatus): string {
  * no more, one whole message is the `example`.
  */
 export function sharedCauseOf(
-  { status, cause }: RunGroup,
+  group: RunGroup,
   runs: readonly InvocationStatus[],
 ): { readonly cause: string; readonly example?: string } {
-  if (status !== 'failed' || !cause.includes('…')) return { cause };
+  const { cause } = group;
+  if (kindOf(group) !== 'failure' || !cause.includes('…')) return { cause };
   const messages = runs.map(messageOf);
   const [example = ''] = messages;
   if (example === '' || example.length > MESSAGE_LENGTH_MAX) return { cause };
@@ -51,7 +62,7 @@ export function sharedCauseOf(
   return shared === cause && example !== cause ? { cause, example } : { cause: shared };
 }
 
-/** The reason why a succeeded run is in this group. */
+/** The reason why a run is in this group. */
 export const concernOf = ({ needsPerson }: InvocationStatus, { id }: RunGroup) =>
   needsPerson?.find(({ group }) => group === id);
 
@@ -77,8 +88,12 @@ function requestText({ method, count, isLowerBound, idempotencyKey }: RequestEff
   return [...parts, ...(idempotencyKey ? [KEY_WORDS[idempotencyKey]] : [])].join(', ');
 }
 
-export function sentText({ requests, omitted, unknown }: InvocationEffects): string {
-  const [first] = requests;
+/** @param host a request to it is named, if there is one */
+export function sentText({ requests, omitted, unknown }: InvocationEffects, host?: string): string {
+  const first =
+    requests.find(
+      ({ url, isSafe }) => !isSafe && URL.parse(url)?.host === host && host !== undefined,
+    ) ?? requests[0];
   if (first === undefined) return unknown.requests === undefined ? 'nothing' : 'unknown';
   const others = requests.length - 1 + omitted.requests;
   const more = unknown.requests === undefined ? '' : ', and perhaps more';

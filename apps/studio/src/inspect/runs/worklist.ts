@@ -57,7 +57,12 @@ async function retry(client: Client, { invocation }: InvocationStatus): Promise<
   return { type: 'retried', retry: started.value.invocation, status: 'running' };
 }
 
-async function send(client: Client, row: Row, action: Action): Promise<Outcome | undefined> {
+async function send(
+  client: Client,
+  group: string,
+  row: Row,
+  action: Action,
+): Promise<Outcome | undefined> {
   const { run, wait, answers } = row;
   if (action.type === 'retry') return retry(client, run);
   if (action.type === 'answer') {
@@ -68,7 +73,9 @@ async function send(client: Client, row: Row, action: Action): Promise<Outcome |
     const isLate = resumed.problem.type === 'already-resumed';
     return isLate ? { type: 'late', text: `Too late for ${label}` } : refused(resumed.problem);
   }
-  const changed = await dismissInvocation(client, run.invocation, action.type === 'dismiss');
+  const changed = await dismissInvocation(client, run.invocation, action.type === 'dismiss', {
+    group,
+  });
   if (!changed.ok) return refused(changed.problem);
   if (changed.value.retriedBy !== undefined) return { type: 'late', text: 'Already retried' };
   return action.type === 'dismiss' ? { type: 'dismissed' } : undefined;
@@ -102,7 +109,7 @@ export class Worklist {
           limit,
           cursor,
           needsPerson: this.#needsPerson,
-          ...(this.#group.status === 'succeeded' && { with: 'succeeded' }),
+          ...(this.#group.concern !== undefined && { with: 'concerns' }),
         });
         if (!page.ok) return this.state.setState({ problem: page.problem });
         invocations.push(...page.value.invocations);
@@ -148,7 +155,7 @@ export class Worklist {
     );
     this.#change(rows, { outcome: { type: 'sending' } });
     await forEach(rows, async (row) => {
-      const outcome = await send(this.#client, row, action);
+      const outcome = await send(this.#client, this.#group.id, row, action);
       this.#change([row], { outcome, ...(outcome === undefined && { isGone: false }) });
     });
   }

@@ -1,6 +1,6 @@
 /** The hosts that functions may call. Only the owner changes them. */
-import { getOutboundHosts, putOutboundHosts } from '@stormglass/client';
-import type { Problem } from '@stormglass/contract';
+import { getOutboundHostList, putOutboundHosts } from '@stormglass/client';
+import type { OutboundHostList, Problem } from '@stormglass/contract';
 import { X } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
@@ -15,8 +15,8 @@ import page from '../../base/page/Page.module.css';
 import styles from './Settings.module.css';
 
 interface OutboundHostsProps {
-  readonly own: readonly string[] | undefined;
-  readonly ofClass: readonly string[];
+  readonly own: OutboundHostList | undefined;
+  readonly ofClass: OutboundHostList | undefined;
   readonly problem: Problem | undefined;
 }
 
@@ -30,40 +30,69 @@ export function OutboundHosts({ own, ofClass, problem }: OutboundHostsProps) {
   const [refusal, setRefusal] = useState<string>();
 
   // The list is replaced whole, so each edit waits for the one before, and begins with the server's list.
-  async function edit(edited: (hosts: readonly string[]) => readonly string[]) {
+  async function edit(edited: (list: OutboundHostList) => OutboundHostList) {
     const saved = Promise.resolve(turn.current).then(async () => {
-      const now = await getOutboundHosts(backend);
-      return now.ok ? putOutboundHosts(backend, edited(now.value)) : now;
+      const now = await getOutboundHostList(backend);
+      if (!now.ok) return now;
+      const { hosts, harmless } = edited(now.value);
+      return putOutboundHosts(backend, hosts, { harmless });
     });
     turn.current = saved;
     const refused = await change(saved);
     setRefusal(refused);
-    form.current?.querySelector('input')?.focus();
     return refused === undefined;
   }
 
+  async function editHosts(edited: (hosts: readonly string[]) => string[]) {
+    const isSaved = await edit(({ hosts }) => ({ hosts: edited(hosts) }));
+    form.current?.querySelector('input')?.focus();
+    return isSaved;
+  }
+
+  const flag = (host: string, isHarmless: boolean) =>
+    edit(({ hosts, harmless = [] }) => ({
+      hosts,
+      harmless: hosts.filter((one) => (one === host ? isHarmless : harmless.includes(one))),
+    }));
+  const badge = (list: OutboundHostList | undefined, host: string) =>
+    list?.harmless?.includes(host) === true && <span className={page['badge']}>harmless</span>;
+
   async function add() {
-    if (await edit((hosts) => [...hosts, ...hostsIn(text)]))
+    if (await editHosts((hosts) => [...hosts, ...hostsIn(text)]))
       setText((now) => (now === text ? '' : now));
   }
 
   const rows = own && [
-    ...own.map((host) => (
+    ...own.hosts.map((host) => (
       <li key={host}>
         <code className={styles['name']}>{host}</code>
+        {isOwner ? (
+          <label className={styles['choice']}>
+            <input
+              type="checkbox"
+              aria-label={`Harmless: ${host}`}
+              checked={own.harmless?.includes(host) === true}
+              onChange={({ target }) => void flag(host, target.checked)}
+            />
+            Harmless
+          </label>
+        ) : (
+          badge(own, host)
+        )}
         {isOwner && (
           <IconButton
             label={`Remove ${host}`}
-            onPress={() => void edit((hosts) => hosts.filter((one) => one !== host))}
+            onPress={() => void editHosts((hosts) => hosts.filter((one) => one !== host))}
           >
             <X size={14} aria-hidden />
           </IconButton>
         )}
       </li>
     )),
-    ...ofClass.map((host) => (
+    ...(ofClass?.hosts ?? []).map((host) => (
       <li key={`class ${host}`}>
         <code className={styles['name']}>{host}</code>
+        {badge(ofClass, host)}
         <span className={page['badge']}>from the class</span>
       </li>
     )),
@@ -95,7 +124,9 @@ export function OutboundHosts({ own, ofClass, problem }: OutboundHostsProps) {
       title="Outbound hosts"
       purpose={
         <>
-          Functions can <code>fetch</code> from these hosts, and from no other.
+          Functions can <code>fetch</code> from these hosts, and from no other. A host is harmless
+          if a repeated request changes nothing that matters, as at a language model. Requests to it
+          mark no run.
         </>
       }
       problem={problem}

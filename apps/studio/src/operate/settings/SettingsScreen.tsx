@@ -1,5 +1,5 @@
 /** The settings of a space: outbound hosts, secrets, API keys, projects, and the owner's sections. */
-import { getOutboundHosts } from '@stormglass/client';
+import { getOutboundHostList } from '@stormglass/client';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useAuth } from '../../base/backend/use-rights.ts';
@@ -17,11 +17,11 @@ export function SettingsScreen() {
   const space = useAuth((auth) => auth.space);
   const isOwner = useAuth(({ person }) => person?.role === 'owner');
   const inherits = space?.kind === 'personal' || space?.kind === 'shared';
-  const own = useRequest(['outbound-hosts'], () => getOutboundHosts(backend));
+  const own = useRequest(['outbound-hosts'], () => getOutboundHostList(backend));
   const ofClass = useRequest(['outbound-hosts', 'class', inherits], () =>
     inherits
-      ? getOutboundHosts(backend, { space: 'class' })
-      : Promise.resolve({ ok: true, value: [] }),
+      ? getOutboundHostList(backend, { space: 'class' })
+      : Promise.resolve({ ok: true, value: { hosts: [] } }),
   );
   return (
     <Page title="Settings" section="Settings">
@@ -31,10 +31,12 @@ export function SettingsScreen() {
         </p>
         <OutboundHosts
           own={own.value}
-          ofClass={ofClass.value ?? []}
+          ofClass={ofClass.value}
           problem={own.problem ?? ofClass.problem}
         />
-        <Secrets outbound={own.value && ofClass.value && [...own.value, ...ofClass.value]} />
+        <Secrets
+          outbound={own.value && ofClass.value && [...own.value.hosts, ...ofClass.value.hosts]}
+        />
         <ApiKeys />
         {isOwner && space === undefined && <Tokens />}
         <Projects />

@@ -159,6 +159,8 @@ export interface Call extends CallId {
   stream?: Streaming;
   /** It has made an unsafe request. */
   hasSent?: true;
+  /** The gateway's receipts. They join its session when it returns, or commits. */
+  receipts?: string[];
   /** Made once a lock or a commit may hold the call's later requests back. */
   inTurn?: StepQueue;
   /** Made at the first `cloud.commit()`. */

@@ -2,13 +2,13 @@
  * Finds the idempotency key of an unsafe request: its header, or the text of a `cloud.invocation.key` of its
  * run.
  */
-import { type CallId, copyOfText, segmentOfId, toBase64Url } from '@stormglass/core';
+import { copyOfText, segmentOfId, toBase64Url } from '@stormglass/core';
 import {
   type FetchRequest,
   idempotencyHeaderOf,
   type RequestKey,
 } from '../../protocol/values/outbound.ts';
-import type { LocalAttempt } from './local-attempt.ts';
+import type { Call, LocalAttempt } from './local-attempt.ts';
 
 /** A call's key is at most this much of its run's id, a hyphen, and a hash. */
 const RUN_LENGTH_MAX = 39;
@@ -63,7 +63,7 @@ const firstOf = (found: Iterable<Found>): Found[] => Iterator.from(found).take(K
 /** `key` is `undefined` if the request has none. */
 export function keyOfRequest(
   { firstRun, session }: LocalAttempt['start'],
-  { name: call, retriedIn }: CallId,
+  { name: call, retriedIn, definition: { idempotencyKeys } }: Call,
   request: FetchRequest,
 ): { readonly key: RequestKey | undefined; readonly showsCallKey: boolean } {
   const { url, headers, body = '', isBase64Encoded } = request;
@@ -79,7 +79,7 @@ export function keyOfRequest(
   const hasCallKey = firstOf(keysInText(text, prefix)).length > 0;
   const spellings = [...new Set(inContent.map(([, spelling]) => spelling))];
   return {
-    key: { text, hasCallKey, inContent: spellings, call, retriedIn },
+    key: { text, hasCallKey, inContent: spellings, idempotencyKeys, call, retriedIn },
     showsCallKey: all.length > 0,
   };
 }

@@ -7,6 +7,7 @@ import {
   hasChanges,
   isValidating,
   type Key,
+  recordReceipts,
   recordValidated,
   sessionAfterCommit,
   undroppable,
@@ -90,7 +91,8 @@ export class CallCommits implements Committing {
 
   #commitSession(reply: Reply, send: SendCommit): void {
     const call = this.#call;
-    const { local, session } = call;
+    const { local } = call;
+    const session = recordReceipts(call.session, call.receipts?.splice(0));
     local.lockedKeys = new Set();
     send(undroppable(session), () => {
       for (const key of isValidating(session) ? (call.updates?.keys() ?? []) : []) {

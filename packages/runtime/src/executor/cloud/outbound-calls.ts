@@ -5,6 +5,8 @@
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import {
   copyOfText,
+  type Delivery,
+  deliveryOf,
   type Failure,
   isValidating,
   isWaitPath,
@@ -43,7 +45,7 @@ type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 type FetchEvent = Extract<RuntimeEvent, { kind: 'fetch.finished' }>;
 type Ending = Pick<
   FetchEvent,
-  'status' | 'error' | 'bytes' | 'replayed' | 'request' | 'notSent' | 'sendAs'
+  'status' | 'error' | 'bytes' | 'replayed' | 'request' | 'notSent' | 'sendAs' | 'delivery'
 >;
 
 interface Fetch {
@@ -63,6 +65,7 @@ interface Fetch {
 
 interface StreamedBody {
   readonly status: number;
+  readonly delivery: Delivery;
   readonly isReplayed: boolean;
   /** The size of the parts so far. Absent until the function asks for one. */
   bytes?: number;
@@ -80,7 +83,13 @@ interface Fetches {
 type SentWith = Pick<Extract<OutboundAsk, { type: 'fetch' }>, 'items' | 'key'>;
 
 const NO_KEYS: SentWith = {};
-const INTERRUPTED = { error: 'interrupted', bytes: 0, durationUs: 0, replayed: false } as const;
+const INTERRUPTED = {
+  error: 'interrupted',
+  delivery: 'unknown',
+  bytes: 0,
+  durationUs: 0,
+  replayed: false,
+} as const;
 
 const MEGABYTE = 1024 * 1024;
 /** More than HTTP servers commonly take. */
@@ -150,7 +159,7 @@ export class OutboundCalls {
     const { bodyBytes } = runLimitsOf(call.local.space);
     const refusal = refusalOf(request, bodyBytes);
     if (refusal !== undefined) {
-      this.#answer(call, fetch, { outcome: fetchFailed(refusal), isReplayed: false });
+      this.#answer(call, fetch, { outcome: fetchFailed(refusal, 'not-sent'), isReplayed: false });
       return;
     }
     const fetches = this.#fetches.get(call) ?? {
@@ -170,7 +179,12 @@ export class OutboundCalls {
     if (fetches === undefined || fetch === undefined) return;
     const isWaiting = fetches.waiting.delete(id);
     if (fetches.sent.delete(id) || isWaiting)
-      this.#emit(call, fetch, { error: 'aborted', bytes: fetch.body?.bytes ?? 0, replayed: false });
+      this.#emit(call, fetch, {
+        error: 'aborted',
+        bytes: fetch.body?.bytes ?? 0,
+        replayed: false,
+        ...(isWaiting && { delivery: 'not-sent' }),
+      });
     fetches.open.delete(id);
     if (!isWaiting) {
       this.#requests.cancel(fetch.number);
@@ -335,12 +349,18 @@ export class OutboundCalls {
     } as const;
     this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
       if (answer.type !== 'executor.fetched') return;
-      const { outcome, isReplayed, interrupted = [] } = answer;
+      const { outcome, isReplayed, interrupted = [], receipts } = answer;
+      if (receipts !== undefined) (call.receipts ??= []).push(...receipts);
       if (items !== undefined && answer.ordinal !== undefined) noteTold(call);
       for (const { ordinal, ...parts } of interrupted)
         this.#emitEvent(call, { ...parts, ...INTERRUPTED, request: ordinal });
       if (outcome.type === 'response' && outcome.isStreamed) {
-        fetch.body = { status: outcome.status, isReplayed, isReading: false };
+        fetch.body = {
+          status: outcome.status,
+          delivery: deliveryOf(outcome),
+          isReplayed,
+          isReading: false,
+        };
         this.#awaitEnd(call, fetches, fetch);
         fetch.reply({ status: 'fetched', outcome });
         return;
@@ -407,6 +427,7 @@ export class OutboundCalls {
       ...(outcome.type === 'error'
         ? { error: outcome.code, bytes: 0 }
         : { status: outcome.status, bytes: outcome.bytes }),
+      delivery: fetch.body?.delivery ?? deliveryOf(outcome),
       replayed: isReplayed,
       request: ordinal,
       ...(notSent && { notSent }),
@@ -414,7 +435,7 @@ export class OutboundCalls {
     });
   }
 
-  #emit(call: Call, { request, startedUs, line }: Fetch, ending: Ending): void {
+  #emit(call: Call, { request, startedUs, line, body: streamed }: Fetch, ending: Ending): void {
     if (call.traceBudget === undefined) return;
     const { idempotencyKey, ...parts } = tracedPartsOf(request);
     const durationUs = this.#ports.clock.nowUs() - startedUs;
@@ -430,6 +451,10 @@ export class OutboundCalls {
         !isBase64Encoded && { body: copyOfText(body.slice(0, PREVIEW_LENGTH_MAX)) }),
       durationUs,
       ...ending,
+      delivery:
+        holds === 'all' || ending.notSent !== undefined
+          ? undefined
+          : (ending.delivery ?? streamed?.delivery ?? 'unknown'),
       line,
     });
   }

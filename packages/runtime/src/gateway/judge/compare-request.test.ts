@@ -1,9 +1,7 @@
 // What becomes of a keyed request. `request-script.ts` explains the scripts.
 import type { MismatchRule } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
-import { playRequests } from '../../testkit/request-script.ts';
-
-const linesOf = (script: string): string[] => script.trim().split(/\n\s*/u);
+import { linesOf, playRequests } from '../../testkit/request-script.ts';
 
 function expectPlay(script: string, onMismatch?: MismatchRule): void {
   const lines = linesOf(script);
@@ -14,7 +12,7 @@ describe('[JUDGE1] [JUDGE2] each status of an earlier request, against each outc
   /** The answers to the earlier request, on both sides of each boundary. */
   const ANSWERS = {
     success: ['200', '299'],
-    redirect: ['300', '399'],
+    redirect: ['300', '399', '303 404', '303 500'],
     rejected: ['400', '499', 'forbidden'],
     unknown: ['500', '599', 'lost'],
   };
@@ -83,6 +81,17 @@ test.each(
     checkpoint
     key=ann body=ann -> gets the response of k0
     end -> no mark`,
+    'two own keys are two requests, if their function says so': `
+    key=t1 body=refund keys=own -> sent, 201
+    key=t2 body=refund keys=own -> sent, lost
+    retry
+    key=t3 body=refund keys=own -> sent, 201
+    key=t2 body=refund keys=own -> sent, lost
+    key=t4 body=refund keys=own -> sent, 201`,
+    "but the response under a call's key serves the own key that replaces it": `
+    key=k0 body=ann -> sent, 201
+    retry
+    key=ann body=ann keys=own -> gets the response of k0`,
     'equal items with drawn keys each get the response of their own call': `
     key=x body=tea by=pay[0] -> sent, 201
     key=y body=tea by=pay[1] -> sent, 201
@@ -189,7 +198,7 @@ test.each(
     key=k1 body=ann by=pay~1 -> stop: moved of k0`,
     'a checkpoint inside a node with retry keeps its requests for the next try': `
     key=k0 body=ann by=order/pay retried=order -> sent, 201
-    checkpoint order/wait
+    checkpoint in=order
     try order~1
     key=k0 body=ben by=order~1/pay -> stop: reused-key of k0`,
     'an equal request beside one that is under way is another thing': `

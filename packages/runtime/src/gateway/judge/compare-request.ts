@@ -72,11 +72,15 @@ const reusableResponse = (request: KeyedRequest, one: EarlierRequest): FetchOutc
 const hasFailedItsTry = (one: EarlierRequest, related: Related): boolean =>
   !one.hasCallKey && one.outcome !== 'acted' && related.isOfEarlierTry(one);
 
+/** Two keys that the author has chosen stand for two things, also if their requests are equal. */
+const mayBeSameThing = (request: KeyedRequest, one: EarlierRequest, related: Related): boolean =>
+  one !== related.same && (request.idempotencyKeys !== 'own' || one.hasCallKey);
+
 /** The request repeats, under another key, one of this attempt on which the service may have acted. */
-function asRepeatAfterDoubt(related: Related): Mismatch | undefined {
+function asRepeatAfterDoubt(request: KeyedRequest, related: Related): Mismatch | undefined {
   const doubted = related.withContent.findLast(
     (one) =>
-      one !== related.same &&
+      mayBeSameThing(request, one, related) &&
       isInDoubt(one) &&
       (related.statusOf(one) === 'repeated' || hasFailedItsTry(one, related)),
   );
@@ -87,7 +91,7 @@ function asRepeatAfterDoubt(related: Related): Mismatch | undefined {
 function asMoved(request: KeyedRequest, related: Related): Comparison | undefined {
   const open = related.withContent.filter(
     (one) =>
-      one !== related.same &&
+      mayBeSameThing(request, one, related) &&
       one.outcome !== 'refused' &&
       related.statusOf(one) === 'open' &&
       !hasFailedItsTry(one, related) &&
@@ -110,7 +114,7 @@ function asMoved(request: KeyedRequest, related: Related): Comparison | undefine
     type: 'conflict',
     mismatch: { kind: 'moved', earlier: one },
     response: reusableResponse(request, one),
-    afterDoubt: asRepeatAfterDoubt(related),
+    afterDoubt: asRepeatAfterDoubt(request, related),
   };
 }
 
@@ -149,7 +153,7 @@ function asRepeat(request: KeyedRequest, same: EarlierRequest, related: Related)
 function asNew(request: KeyedRequest, related: Related): Comparison {
   if (related.isIncomplete && request.hasCallKey && related.same === undefined)
     return { type: 'conflict', mismatch: { kind: 'unknown' } };
-  return { type: 'allowed', mismatch: asRepeatAfterDoubt(related) };
+  return { type: 'allowed', mismatch: asRepeatAfterDoubt(request, related) };
 }
 
 const allowedAnyway = (comparison: Comparison): Comparison =>

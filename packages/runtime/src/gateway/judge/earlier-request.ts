@@ -28,6 +28,8 @@ export interface EarlierRequest extends Omit<KeptRequest, Renamed> {
   readonly id: string;
   /** It has been sent, and its outcome may still come. */
   isUnderWay: boolean;
+  /** That of its last sending among the segment's requests; 0 if only an earlier segment has sent it. */
+  lastOrdinal: number;
   /** A digest of the URL of the last safe request to its host before it. */
   readonly lookup: string | undefined;
   /** Its last call has not learnt its `outcome`: the call ended first, or got an error for a repeat. */
@@ -56,6 +58,8 @@ export function fromStored(stored: KeptRequest): EarlierRequest {
     ...same,
     id: idOfRequest(stored),
     isUnderWay: false,
+    lastOrdinal: 0,
+    isAccountedFor: stored.isAccountedFor ?? committed !== undefined,
     lookup: question,
     isOutcomeMissed: isUnheard,
     isCorrected: isMended,
@@ -66,7 +70,13 @@ export function fromStored(stored: KeptRequest): EarlierRequest {
 }
 
 export function toStored(request: EarlierRequest): KeptRequest {
-  const { id: _id, isUnderWay: _isUnderWay, keepsResponse: _keepsResponse, ...rest } = request;
+  const {
+    id: _id,
+    isUnderWay: _isUnderWay,
+    lastOrdinal: _lastOrdinal,
+    keepsResponse: _keepsResponse,
+    ...rest
+  } = request;
   const { lookup, isOutcomeMissed, isCorrected, wasLookedUpAgain, ...others } = rest;
   const { committedUse, reusedByKey, ...same } = others;
   return {

@@ -2,16 +2,14 @@
  * The keyed requests of one segment and of those before it, and which of them each attempt has used. All
  * follows from the segment's records, so the controller of an accepted run agrees with its gateway.
  */
-import { must, outerPathsOf, pathOfCallName } from '@stormglass/core';
+import { deliveryOf, mayHaveActed, must } from '@stormglass/core';
 import type { ResponseRecord } from '../../ports/fetch-service.ts';
-import type { GivenOutcomes } from '../../protocol/values/given.ts';
 import {
   type KeptKeyedRequests,
   type KeptRequest,
   type KeyedRequest,
   parseKeyedRequests,
   type RequestClaim,
-  type RequestFinding,
   textOfKeyedRequests,
 } from '../../protocol/values/keyed-requests.ts';
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';
@@ -20,16 +18,16 @@ import {
   type EarlierRequest,
   fromStored,
   idOfRequest,
-  isInDoubt,
   type RequestStatus,
   toStored,
   type Use,
   useOfStored,
 } from './earlier-request.ts';
 import { LaterTries } from './later-tries.ts';
+import { isFinalRejection } from './receipts.ts';
 
 /** A call of an attempt has used a request. */
-interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn'> {
+interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn' | 'otherKey'> {
   readonly use: Use;
   /** The `key` of the call's own request, if that is another. */
   readonly reusedByKey: string | undefined;
@@ -41,23 +39,29 @@ interface Sending {
   readonly keepsResponse: boolean;
   /** The entry's outcome without this sending; `undefined` if it is the first. */
   readonly before: KeptRequest['outcome'] | undefined;
+  readonly denialBefore: KeptRequest['denial'];
 }
 
-/** The end of a segment: the attempt that has given its answer, and what that says. */
-export interface SegmentEnd {
-  readonly attempt: string;
-  readonly checkpoint?: GivenOutcomes | undefined;
-  readonly hasFailed: boolean;
-}
-
-const FINDINGS_KEPT_MAX = 5;
 /** A later answer never takes back what a service may have done. */
 const WEIGHT = { refused: 0, unknown: 1, acted: 2 } as const;
 
 function outcomeOf(outcome: FetchOutcome): KeptRequest['outcome'] {
-  if (outcome.type === 'error') return outcome.code === 'fetch-failed' ? 'unknown' : 'refused';
-  if (outcome.status >= 500) return 'unknown';
-  return outcome.status >= 400 ? 'refused' : 'acted';
+  const delivery = deliveryOf(outcome);
+  if (delivery === 'acted') return delivery;
+  return mayHaveActed(delivery) ? 'unknown' : 'refused';
+}
+
+/** The service's word that it has not acted, after this outcome of a sending. */
+function denialAfter(
+  { before, denialBefore }: Sending,
+  outcome: FetchOutcome,
+): KeptRequest['denial'] {
+  if (isFinalRejection(outcome)) return 'rejected';
+  if (outcomeOf(outcome) === 'refused') return denialBefore;
+  const wasClear = before === undefined || before === 'refused' || denialBefore !== undefined;
+  return wasClear && outcome.type === 'response' && outcome.status === 503
+    ? 'unavailable'
+    : undefined;
 }
 
 const isWholeSuccess = (outcome: FetchOutcome): boolean =>
@@ -66,13 +70,6 @@ const isWholeSuccess = (outcome: FetchOutcome): boolean =>
 const weightier = (a: KeptRequest['outcome'] | undefined, b: KeptRequest['outcome']) =>
   a !== undefined && WEIGHT[a] > WEIGHT[b] ? a : b;
 
-const findingOf = (kind: RequestFinding['kind'], one: EarlierRequest): RequestFinding => ({
-  kind,
-  node: pathOfCallName(one.call),
-  method: one.method,
-  host: one.host,
-});
-
 function addTo(index: Map<string, EarlierRequest[]>, name: string, entry: EarlierRequest): void {
   const group = index.get(name);
   if (group === undefined) index.set(name, [entry]);
@@ -80,7 +77,7 @@ function addTo(index: Map<string, EarlierRequest[]>, name: string, entry: Earlie
 }
 
 export class KeyedRequests {
-  readonly #inherited: KeptKeyedRequests;
+  readonly inherited: KeptKeyedRequests;
   readonly #entries = new Map<string, EarlierRequest>();
   readonly #claims = new Map<EarlierRequest, Claim[]>();
   readonly #byDigest = new Map<string, EarlierRequest[]>();
@@ -91,13 +88,13 @@ export class KeyedRequests {
 
   /** @param earlier the text that the segment or the run before has left */
   constructor(earlier: string | undefined) {
-    this.#inherited = parseKeyedRequests(earlier);
-    for (const kept of this.#inherited.requests) {
+    this.inherited = parseKeyedRequests(earlier);
+    for (const kept of this.inherited.requests) {
       const entry = this.#entries.get(idOfRequest(kept));
       if (entry === undefined) this.#add(kept);
       else if (WEIGHT[kept.outcome] > WEIGHT[entry.outcome]) {
-        const { outcome, status, response } = kept;
-        Object.assign(entry, { outcome, status, response });
+        const { outcome, status, response, denial, isAccountedFor } = kept;
+        Object.assign(entry, { outcome, status, response, denial, isAccountedFor });
       }
     }
   }
@@ -125,9 +122,14 @@ export class KeyedRequests {
       entry,
       keepsResponse: request.keepsResponse === true,
       before: known?.outcome,
+      denialBefore: known?.denial,
     };
     this.#sendings.set(ordinal, sending);
+    // A committed error does not account for what the service may do now.
+    entry.isAccountedFor &&= entry.outcome === 'acted';
     entry.outcome = weightier(known?.outcome, 'unknown');
+    entry.denial = undefined;
+    entry.lastOrdinal = ordinal;
     entry.mismatch = request.mismatch ?? entry.mismatch;
     entry.isUnderWay = true;
     entry.wasLookedUpAgain = undefined;
@@ -145,6 +147,9 @@ export class KeyedRequests {
     entry.isUnderWay = false;
     // An equal request may have been answered meanwhile.
     entry.outcome = weightier(entry.outcome === 'acted' ? 'acted' : before, own);
+    // A denial that is there has answered a later sending.
+    const denial = entry.denial === 'rejected' ? entry.denial : denialAfter(sending, outcome);
+    entry.denial = entry.outcome === 'unknown' ? denial : undefined;
     // The call knows only this answer, and may take what an earlier sending has done for undone.
     entry.isOutcomeMissed = entry.outcome !== own || (isMissed && own !== 'refused') || undefined;
     if (entry.outcome !== own) return;
@@ -158,12 +163,6 @@ export class KeyedRequests {
     if (entry?.isUnderWay !== true) return false;
     entry.isOutcomeMissed = true;
     return true;
-  }
-
-  /** Whether the request that had this ordinal has had its response reused by a call of the attempt. */
-  isResponseReused(ordinal: number, attempt: string): boolean {
-    const entry = this.#sendings.get(ordinal)?.entry;
-    return entry !== undefined && this.statusOf(entry, attempt) === 'response-reused';
   }
 
   /** @returns whether that is news */
@@ -182,7 +181,11 @@ export class KeyedRequests {
     this.noteCall(claim.attempt, claim.call);
     const [claims, use] = [this.#claimsOn(entry), useOfStored(how)];
     const isKnown = claims.some(
-      (one) => one.attempt === claim.attempt && one.call === claim.call && one.use === use,
+      (one) =>
+        one.attempt === claim.attempt &&
+        one.call === claim.call &&
+        one.use === use &&
+        (claim.otherKey === undefined || one.otherKey !== undefined),
     );
     if (isKnown) return false;
     claims.push({ ...claim, use, reusedByKey: lentTo });
@@ -193,7 +196,7 @@ export class KeyedRequests {
   /** A try that has a rejected request and another with its key has corrected the first. */
   #noteCorrected({ key }: EarlierRequest, attempt: string): void {
     const ofAttempt = (this.#byKey.get(key) ?? []).filter(
-      (one) => this.#claimOn(one, attempt) !== undefined,
+      (one) => this.claimOn(one, attempt) !== undefined,
     );
     for (const one of ofAttempt.length > 1 ? ofAttempt : [])
       if (one.outcome === 'refused') one.isCorrected = true;
@@ -204,6 +207,25 @@ export class KeyedRequests {
     const tries = this.#tries.get(attempt) ?? new LaterTries();
     this.#tries.set(attempt, tries);
     tries.note(call);
+  }
+
+  get all(): readonly EarlierRequest[] {
+    return [...this.#entries.values()];
+  }
+
+  get(id: string): EarlierRequest | undefined {
+    return this.#entries.get(id);
+  }
+
+  /** The request that this lookup has led up to, unless the service may have acted on several such. */
+  onlyOneAfter(lookup: string): EarlierRequest | undefined {
+    const all = (this.#byLookup.get(lookup) ?? []).values();
+    const [first, second] = all.filter(({ outcome }) => outcome !== 'refused');
+    return second === undefined ? first : undefined;
+  }
+
+  claimsIn(entry: EarlierRequest, attempt: string): Claim[] {
+    return this.#claimsOn(entry).filter((one) => one.attempt === attempt);
   }
 
   sentAs(ordinal: number): EarlierRequest | undefined {
@@ -227,56 +249,17 @@ export class KeyedRequests {
       statusOf: (one) => this.statusOf(one, attempt),
       reusedByKey: (one) => this.#reusedByKey(one, attempt),
       isOfEarlierTry: (one) => this.#isOfEarlierTry(one, attempt),
-      isIncomplete: this.#inherited.isIncomplete === true,
+      isIncomplete: this.inherited.isIncomplete === true,
     };
   }
 
   statusOf({ id }: Pick<EarlierRequest, 'id'>, attempt: string): RequestStatus {
     const entry = this.#entries.get(id);
     if (entry === undefined) return 'repeated';
-    const claim = this.#claimOn(entry, attempt);
+    const claim = this.claimOn(entry, attempt);
     if (claim !== undefined) return claim.use;
     if (entry.committedUse === undefined || this.#isReplaced(entry.call, attempt)) return 'open';
     return entry.committedUse === 'response-reused' ? 'reuse-committed' : 'repeated';
-  }
-
-  /** The reasons for which the end of this segment marks its run. */
-  findingsAt(end: SegmentEnd): RequestFinding[] {
-    const found = this.#mismatchesIn(end.attempt);
-    if (end.hasFailed || end.checkpoint !== undefined) return found;
-    const entries = [...this.#entries.values()];
-    const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
-      `${pathOfCallName(call)} ${method} ${host} ${lookup}`;
-    const isUsed = (one: EarlierRequest): boolean => this.statusOf(one, end.attempt) !== 'open';
-    const filled = new Set(entries.filter(isUsed).map(placeOf));
-    const open = entries.filter(
-      (one) =>
-        one.outcome !== 'refused' &&
-        !isUsed(one) &&
-        (one.wasLookedUpAgain !== true || filled.has(placeOf(one))),
-    );
-    return [
-      ...found,
-      ...(this.#inherited.findings ?? []),
-      ...open.map((one) => findingOf('open', one)),
-    ];
-  }
-
-  /** The text for the next segment, or for a retry. */
-  textAfter(end: SegmentEnd, more: Pick<KeptKeyedRequests, 'stopped'> = {}): string {
-    const { findings = [] } = this.#inherited;
-    const { attempt, checkpoint } = end;
-    const found = checkpoint === undefined ? [] : this.#mismatchesIn(attempt);
-    const byHost = new Map([...found, ...findings].map((one) => [one.host, one]));
-    return textOfKeyedRequests({
-      ...this.#inherited,
-      requests:
-        checkpoint === undefined
-          ? Array.from(this.#entries.values(), toStored)
-          : this.#leftAt(attempt, checkpoint),
-      findings: byHost.size === 0 ? undefined : [...byHost.values()].slice(0, FINDINGS_KEPT_MAX),
-      stopped: more.stopped,
-    });
   }
 
   /** The text of a dry run: only what it has sent itself. */
@@ -285,75 +268,20 @@ export class KeyedRequests {
     return textOfKeyedRequests({ requests: Array.from(sent, toStored), ...more });
   }
 
-  /**
-   * A request that a committed call has stays only while a later one could be taken for it: its response
-   * was reused, its outcome is in doubt, or a `retry` around it can still make its call again.
-   */
-  #leftAt(attempt: string, checkpoint: GivenOutcomes): KeptRequest[] {
-    let unfinished: Set<string> | undefined;
-    const mayRunAgain = (path: string | undefined): boolean =>
-      path !== undefined &&
-      (unfinished ??= new Set(checkpoint.keys().flatMap(outerPathsOf))).has(path);
-    const left: KeptRequest[] = [];
-    const doubted = new Map<string, KeptRequest>();
-    for (const entry of this.#entries.values()) {
-      const status = this.statusOf(entry, attempt);
-      if (status === 'open') {
-        left.push(toStored({ ...entry, committedUse: undefined }));
-        continue;
-      }
-      const { call, retriedIn, reusedByKey } = this.#claimOn(entry, attempt) ?? entry;
-      const committedUse = status === 'repeated' ? 'repeated' : 'response-reused';
-      const kept = toStored({
-        ...entry,
-        call,
-        retriedIn,
-        reusedByKey,
-        committedUse,
-        mismatch: undefined,
-      });
-      if (mayRunAgain(retriedIn) || committedUse === 'response-reused') left.push(kept);
-      else if (isInDoubt({ ...entry, isUnderWay: false }))
-        doubted.set(entry.digest, { ...kept, body: undefined, response: undefined });
-    }
-    return [...left, ...doubted.values()];
-  }
-
-  /** The requests of the attempt that were sent despite a mismatch, and that nothing has cleared since. */
-  #mismatchesIn(attempt: string): RequestFinding[] {
-    return [...this.#entries.values()].flatMap((entry) => {
-      const { mismatch, outcome } = entry;
-      const hasGoneToOtherKey = this.#claimsOn(entry).some(
-        (one) => one.attempt === attempt && one.use === 'repeated' && one.reusedByKey !== undefined,
-      );
-      if (hasGoneToOtherKey && outcome !== 'refused') return [findingOf('reused-key', entry)];
-      if (mismatch === undefined || outcome === 'refused') return [];
-      if (this.#claimOn(entry, attempt) === undefined) return [];
-      const other = this.#entries.get(mismatch.of ?? '');
-      const stands =
-        mismatch.kind === 'after-doubt'
-          ? other !== undefined && isInDoubt({ ...other, isUnderWay: false })
-          : mismatch.kind === 'unknown' ||
-            // A committed call has reused the response to this very request.
-            other === entry ||
-            (other !== undefined && this.statusOf(other, attempt) !== 'repeated');
-      return stands ? [findingOf(mismatch.kind, entry)] : [];
-    });
-  }
-
   #reusedByKey(one: EarlierRequest, attempt: string): string | undefined {
     const status = this.statusOf(one, attempt);
     if (status !== 'response-reused')
       return status === 'reuse-committed' ? one.reusedByKey : undefined;
     const entry = this.#entries.get(one.id);
-    return entry && this.#claimOn(entry, attempt)?.reusedByKey;
+    return entry && this.claimOn(entry, attempt)?.reusedByKey;
   }
 
   #claimsOn(entry: EarlierRequest): Claim[] {
     return must(this.#claims.get(entry), 'each request has its claims');
   }
 
-  #claimOn(entry: EarlierRequest, attempt: string): Claim | undefined {
+  /** The last claim of the attempt whose call no `retry` has replaced. */
+  claimOn(entry: EarlierRequest, attempt: string): Claim | undefined {
     return this.#claimsOn(entry).findLast(
       (one) => one.attempt === attempt && !this.#isReplaced(one.call, attempt),
     );
@@ -367,10 +295,7 @@ export class KeyedRequests {
   #isOfEarlierTry({ id }: EarlierRequest, attempt: string): boolean {
     const entry = this.#entries.get(id);
     if (entry === undefined || this.statusOf(entry, attempt) !== 'open') return false;
-    return (
-      entry.committedUse !== undefined ||
-      this.#claimsOn(entry).some((one) => one.attempt === attempt)
-    );
+    return entry.committedUse !== undefined || this.claimsIn(entry, attempt).length > 0;
   }
 
   #add(kept: KeptRequest): EarlierRequest {

@@ -27,12 +27,15 @@ function remedyOf(request: KeyedRequest, { kind, earlier }: Mismatch): string {
   if (request.exactDigest !== undefined)
     return `The key is in the URL or the body, so only the same call can repeat it. Retry with the former data, or ${SEND}.`;
   if (kind === 'moved' && !request.hasCallKey && !earlier.hasCallKey)
-    return `If a package draws the key, ${SEND}. Otherwise retry with the former key, so that the service can tell.`;
+    return (
+      `If a package draws the key, ${SEND}. If they are two things, give the function "idempotencyKeys": "own". ` +
+      'Otherwise retry with the former key, so that the service can tell.'
+    );
   if (kind === 'moved')
     return `Retry with that request under its former key, so that the service can tell. Or ${SEND}.`;
   const isSameCall = pathOfCallName(request.call) === pathOfCallName(earlier.call);
   return (
-    `${OWN_KEY}, keep the URL and the body as they are, and retry: only what is missing is then sent. ` +
+    `${OWN_KEY}, and retry: a request whose URL and body are unchanged is then not sent again, and any other is. ` +
     `If both stand for the same thing, ${SEND}.` +
     (isSameCall ? ` ${VARYING}` : '')
   );

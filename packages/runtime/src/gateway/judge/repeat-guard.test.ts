@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
 import { RepeatGuard } from './repeat-guard.ts';
+import { RequestAccount } from './request-account.ts';
 
 const url = 'https://pay.example/charges';
 
@@ -14,7 +15,7 @@ function runAfter(earlier?: string) {
   ) {
     const request = judge.describe({
       request: { method: 'POST', url, body, headers: [] },
-      key: { text, hasCallKey, inContent: [], call: 'bill' },
+      key: { text, hasCallKey, inContent: [], idempotencyKeys: 'drawn', call: 'bill' },
       host: 'pay.example',
       digestOf: (one) => one.body,
     });
@@ -35,12 +36,16 @@ function runAfter(earlier?: string) {
     });
     return decision;
   }
+  const accountAt = (attempt: number, hasFailed: boolean) =>
+    new RequestAccount(judge.requests, { attempt: judge.tagOf(attempt), hasFailed }, () => false);
   return {
     post,
     sent,
-    textOfFailure: () => judge.requests.textAfter({ attempt: judge.tagOf(1), hasFailed: true }),
-    findingsAt: (attempt: number) =>
-      judge.requests.findingsAt({ attempt: judge.tagOf(attempt), hasFailed: false }),
+    textOfFailure: () => accountAt(1, true).textAfter(),
+    findingsAt: (attempt: number) => {
+      const { mismatches, unaccounted } = accountAt(attempt, false).findings();
+      return [...mismatches, ...unaccounted];
+    },
   };
 }
 

@@ -23,6 +23,7 @@ import { compareRequest, type Comparison, type Mismatch } from './compare-reques
 import { type EarlierRequest, storedUseOf, type Use } from './earlier-request.ts';
 import { KeyedRequests } from './keyed-requests.ts';
 import { failureOfStopped, stoppedRequestOf } from './mismatch-texts.ts';
+import { receiptOfLookup } from './receipts.ts';
 
 export type Decision =
   | { readonly type: 'send'; readonly keyed: Intent['keyed'] }
@@ -38,6 +39,9 @@ export type Decision =
   | { readonly type: 'stop'; readonly failure: Failure }
   /** The attempt has reused a response for the wrong request. */
   | { readonly type: 'restart' };
+
+/** The request of a call that gets an earlier outcome. It has only the first field if it has no key. */
+type Claimant = Pick<KeyedRequest, 'call'> & Partial<KeyedRequest>;
 
 interface ToDescribe {
   readonly request: FetchRequest;
@@ -71,7 +75,7 @@ export class RepeatGuard {
   }
 
   describe({ request, key, host, lookup, digestOf }: ToDescribe): KeyedRequest {
-    const { text, hasCallKey, inContent, call, retriedIn } = key;
+    const { text, hasCallKey, inContent, idempotencyKeys, call, retriedIn } = key;
     const blank = (part: string): string =>
       inContent.reduce((all, one) => all.replaceAll(one, ''), part);
     const { method, url, body, isBase64Encoded } = request;
@@ -91,6 +95,7 @@ export class RepeatGuard {
       exactDigest: inContent.length === 0 ? undefined : digestOf(request),
       key: tagOfText(`${host.toLowerCase()} ${text}`),
       hasCallKey,
+      idempotencyKeys,
       question: lookup && tagOfText(lookup),
       retriedIn,
       keepsResponse: stops || undefined,
@@ -163,19 +168,15 @@ export class RepeatGuard {
   /**
    * The name under which the call at `path` finds its recorded responses. An item with an `eachKey` takes its
    * key to another position, so its path may stand for another item in a new attempt. A run with `"send"`
-   * goes by the path all the same, and is marked.
+   * goes by the path all the same, and is marked. A key that the author has chosen is part of the name.
    */
-  placeOf(path: string, { hasCallKey, key }: KeyedRequest): string {
-    return this.#terms.onMismatch === 'stop' && hasCallKey ? `=${key}` : path;
+  placeOf(path: string, { hasCallKey, key, idempotencyKeys }: KeyedRequest): string {
+    if (hasCallKey) return this.#terms.onMismatch === 'stop' ? `=${key}` : path;
+    return idempotencyKeys === 'own' ? `${path}=${key}` : path;
   }
 
   /** For a call that repeats its own request, which had this ordinal. A drawn key does not matter. */
-  decideReplay(
-    ordinal: number,
-    by: Pick<KeyedRequest, 'call' | 'retriedIn'> &
-      Partial<Pick<KeyedRequest, 'key' | 'hasCallKey'>>,
-    attempt: number,
-  ): Decision {
+  decideReplay(ordinal: number, by: Claimant, attempt: number): Decision {
     const own = this.requests.sentAs(ordinal);
     if (own === undefined) return { type: 'replay', claim: undefined };
     this.requests.noteCall(this.tagOf(attempt), by.call);
@@ -193,6 +194,12 @@ export class RepeatGuard {
       .openAfter(tagOfText(url), tag)
       .map(({ id }) => ({ attempt: tag, of: id, call: '', how: 'asked' }) as const)
       .filter((claim) => this.requests.noteClaim(claim));
+  }
+
+  /** The receipt for a call that has looked this URL up, by the safe request with this ordinal. */
+  receiptOfLookup(url: string, ordinal: number): string | undefined {
+    const one = this.requests.onlyOneAfter(tagOfText(url));
+    return one !== undefined && one.lastOrdinal < ordinal ? receiptOfLookup(one) : undefined;
   }
 
   /** A try may make no keyed request, by which the judge would learn of it. */
@@ -238,17 +245,20 @@ export class RepeatGuard {
 
   /** `undefined` if the records say so already. */
   #claim(
-    { id }: EarlierRequest,
-    { call, retriedIn }: Pick<RequestKey, 'call' | 'retriedIn'>,
+    earlier: EarlierRequest,
+    by: Claimant,
     attempt: number,
     use: Use,
     reusedByKey: string | undefined,
   ): RequestClaim | undefined {
+    const hasOtherKey = by.key !== undefined && by.key !== earlier.key;
+    const mayBeOtherThing = hasOtherKey && !earlier.hasCallKey && by.idempotencyKeys !== 'drawn';
     const claim = {
       attempt: this.tagOf(attempt),
-      of: id,
-      call,
-      retriedIn,
+      of: earlier.id,
+      call: by.call,
+      retriedIn: by.retriedIn,
+      ...(mayBeOtherThing && { otherKey: by.idempotencyKey }),
       how: storedUseOf(use),
       lentTo: reusedByKey,
     };

@@ -2,9 +2,10 @@
  * The unsafe requests with an idempotency key that a run may still repeat
  * (docs/internals/runs.md#the-judge). They pass to the next segment, and to a retry, as JSON text.
  */
-import { mismatchRules } from '@stormglass/core';
+import { keyOrigins, mismatchRules } from '@stormglass/core';
 import * as z from 'zod';
 import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
+import { givenOutcomes } from './given.ts';
 import { fetchOutcome } from './outbound.ts';
 
 /** A request as a person sees it. The texts are cut like previews. */
@@ -39,6 +40,8 @@ export const keyedRequest = shownRequest.extend({
   key: z.string(),
   /** The key contains a `cloud.invocation.key`, so it names a place in the run. */
   hasCallKey: z.boolean(),
+  /** The setting of its function. */
+  idempotencyKeys: z.enum(keyOrigins).optional(),
   /** A digest of the URL of the last safe request to its host before it. */
   question: z.string().optional(),
   /** The path of the outermost call around it that has a `retry`. */
@@ -67,11 +70,13 @@ export const requestClaim = z.object({
   how: z.enum([...holding.options, 'asked', 'next-try']),
   /** The `key` of the request that has got the response, if that is another key of a call, or with `lent`. */
   lentTo: z.string().optional(),
+  /** The call's own key as a person sees it, if that is another, and may stand for another thing. */
+  otherKey: z.string().optional(),
 });
 export type RequestClaim = z.infer<typeof requestClaim>;
 
 const keptRequest = keyedRequest.extend({
-  /** `refused`: a 4xx, or the server has not let it out. `unknown`: a 5xx, or no answer. */
+  /** Over all its sendings. `refused`: the delivery `not-sent` or `rejected`. `unknown`: that, or `failed`. */
   outcome: z.enum(['acted', 'unknown', 'refused']),
   status: z.number().optional(),
   response: fetchOutcome.optional(),
@@ -80,20 +85,70 @@ const keptRequest = keyedRequest.extend({
   /** It was refused, and its attempt has sent another under its key. */
   isMended: z.boolean().optional(),
   wasAsked: z.boolean().optional(),
+  /** With the outcome `unknown`: the service has since `rejected` it for good, or has only answered 503. */
+  denial: z.enum(['rejected', 'unavailable']).optional(),
+  /** It needs nobody. If absent, as up to 1.2.0, that holds of the `committed` ones. */
+  isAccountedFor: z.boolean().optional(),
+  /** A checkpoint has given its run an entry for it. */
+  isTold: z.boolean().optional(),
   /** Set if a call that a checkpoint has committed has it. `call` then names that call. */
   committed: holding.optional(),
   lentTo: z.string().optional(),
 });
 export type KeptRequest = z.infer<typeof keptRequest>;
 
-/** A reason for the mark `repeated-request`. `open`: the run has ended without making the request again. */
-export const requestFinding = z.object({
-  kind: z.enum([...mismatchKind.options, 'open']),
+/**
+ * A reason for the mark `repeated-request`: a mismatch, or one of these.
+ * - `reused-response`: a call with `otherKey` has got its response, and its function has not said that it may.
+ * - `open`: an earlier attempt, try or run has sent it, and the last has not.
+ * - `uncommitted`: the service has acted, and no call that knew of that was committed.
+ * - `unanswered`: the service may have acted, and no committed call knows.
+ */
+const requestFinding = z.object({
+  kind: z.enum([...mismatchKind.options, 'reused-response', 'open', 'uncommitted', 'unanswered']),
   node: z.string(),
   method: z.string(),
   host: z.string(),
+  /** The next three are absent in the texts of 1.2.0. `key` is the one that a person sees. */
+  id: z.string().optional(),
+  key: z.string().optional(),
+  hasCallKey: z.boolean().optional(),
+  otherKey: z.string().optional(),
+  /** An earlier segment has told of it. */
+  isTold: z.boolean().optional(),
 });
 export type RequestFinding = z.infer<typeof requestFinding>;
+
+/** The judge's account of a segment's end. */
+export const findings = z.object({
+  /** Nothing that follows can clear these. */
+  mismatches: z.array(requestFinding),
+  /** The requests that need a person, and whose calls cannot come again. */
+  unaccounted: z.array(requestFinding),
+  /** The ids of requests that a checkpoint has told of, and that are accounted for now. */
+  withdrawn: z.array(z.string()),
+});
+export type Findings = z.infer<typeof findings>;
+
+/** The findings about one host, as the run's entry in *To do* tells them. */
+export const requestMark = z.object({
+  host: z.string(),
+  node: z.string(),
+  message: z.string(),
+  /** The ids of the findings. */
+  cases: z.array(z.string()),
+});
+export type RequestMark = z.infer<typeof requestMark>;
+
+/** The end of a segment: the attempt that has given its answer, and what that says. */
+export const segmentEnd = z.object({
+  attempt: z.string(),
+  checkpoint: givenOutcomes.optional(),
+  hasFailed: z.boolean(),
+  /** Those that the attempt has committed. Absent while a worker of 1.2.0 may have run it. */
+  receipts: z.array(z.string()).optional(),
+});
+export type SegmentEnd = z.infer<typeof segmentEnd>;
 
 const stoppedRequest = z.object({
   kind: mismatchKind,
@@ -107,6 +162,10 @@ const keptKeyedRequests = z.object({
   requests: z.array(keptRequest).default([]),
   /** Those of committed segments. The run, or its retry, tells them again at its end. */
   findings: z.array(requestFinding).optional(),
+  /** Likewise, those of the kind `reused-response`, which 1.2.0 could not read in `findings`. */
+  reuses: z.array(requestFinding).optional(),
+  /** The ids of the last committed requests with an own key, whose repeats need nobody. */
+  accounted: z.array(z.string()).optional(),
   /** Some requests are missing. */
   isIncomplete: z.boolean().optional(),
   /** The dry runs whose requests it has already. */
@@ -143,7 +202,7 @@ const SHORTER: readonly ((all: KeptRequest[], excess: number) => KeptRequest[])[
   (all) => all.map((one) => ({ ...one, body: undefined })),
   withFewerResponses,
   (all) => all.map((one) => ({ ...one, url: '', idempotencyKey: '' })),
-  (all) => all.filter(({ committed }) => committed === undefined),
+  (all) => all.filter((one) => one.committed === undefined || one.isAccountedFor === false),
 ];
 
 export function textOfKeyedRequests(kept: KeptKeyedRequests): string {
@@ -202,7 +261,13 @@ export function maskKeyedRequests(
     [response.url, response.statusText, response.body, ...response.headers.flat()].every(
       (one) => hide(one) === one,
     );
-  const { stopped, findings } = kept;
+  const hidden = (one: RequestFinding): RequestFinding => ({
+    ...one,
+    host: hide(one.host),
+    key: one.key && hide(one.key),
+    otherKey: one.otherKey && hide(one.otherKey),
+  });
+  const { stopped } = kept;
   return textOfKeyedRequests({
     ...kept,
     requests: kept.requests.map((one) => ({
@@ -210,7 +275,8 @@ export function maskKeyedRequests(
       host: hide(one.host),
       response: isPlain(one.response) ? one.response : undefined,
     })),
-    findings: findings?.map((one) => ({ ...one, host: hide(one.host) })),
+    findings: kept.findings?.map(hidden),
+    reuses: kept.reuses?.map(hidden),
     stopped: stopped && {
       ...stopped,
       request: shown(stopped.request),

@@ -2,7 +2,7 @@
  * A function's requests to its machine's server, and the answers. A body is text, or bytes in base64.
  */
 import { PREVIEW_LENGTH_MAX } from '@stormglass/contract';
-import { copyOfText } from '@stormglass/core';
+import { deliveries, type Delivery, keyOrigins, copyOfText } from '@stormglass/core';
 import * as z from 'zod';
 import { sentItem } from './family-keys.ts';
 
@@ -20,6 +20,9 @@ const fetchRequest = z.object({
 });
 export type FetchRequest = z.infer<typeof fetchRequest>;
 
+/** Read it with `deliveryOf`, since mocks and earlier records lack it. */
+const delivery = z.enum(deliveries).optional();
+
 const fetchResponse = z.object({
   type: z.literal('response'),
   status: z.number(),
@@ -33,10 +36,16 @@ const fetchResponse = z.object({
   bytes: z.number(),
   /** More of the body follows, or has been left out. */
   isStreamed: z.literal(true).optional(),
+  delivery,
 });
 
 /** `code` is that of the `TypeError` which the function gets. */
-const outboundError = z.object({ type: z.literal('error'), code: z.string(), message: z.string() });
+const outboundError = z.object({
+  type: z.literal('error'),
+  code: z.string(),
+  message: z.string(),
+  delivery,
+});
 export type OutboundError = z.infer<typeof outboundError>;
 
 export const fetchOutcome = z.discriminatedUnion('type', [fetchResponse, outboundError]);
@@ -88,6 +97,8 @@ const requestKey = z.object({
   hasCallKey: z.boolean(),
   /** Each `cloud.invocation.key` in the URL or the body, as it is spelled there. */
   inContent: z.array(z.string()),
+  /** The setting of the call's function. */
+  idempotencyKeys: z.enum(keyOrigins).optional(),
   /** These two as in `CallId`, where `call` is the `name`. */
   call: z.string(),
   retriedIn: z.string().optional(),
@@ -197,8 +208,9 @@ const HOST_LENGTH_MAX = 260;
 export const hostOfUrl = (url: string): string =>
   copyOfText((/^[^/]*\/\/(?:[^/?#]*@)?([^/?#]*)/u.exec(url)?.[1] ?? url).slice(0, HOST_LENGTH_MAX));
 
-export const fetchFailed = (message: string): OutboundError => ({
+export const fetchFailed = (message: string, stated?: Delivery): OutboundError => ({
   type: 'error',
   code: 'fetch-failed',
   message,
+  ...(stated && { delivery: stated }),
 });

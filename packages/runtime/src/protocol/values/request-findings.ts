@@ -1,35 +1,102 @@
 /**
- * The warnings by which the judge marks a run. A scheduler writes them, or the controller in its place.
+ * Turns the judge's findings into lines of a run's log, and into its entries for *To do*: one for each host.
+ * A scheduler does that, or the controller in its place.
  */
 import { topNodeOf } from '@stormglass/core';
-import type { RequestFinding } from './keyed-requests.ts';
-
-const HOSTS_MAX = 5;
+import { MARKED_CASES_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
+import type { Findings, RequestFinding, RequestMark } from './keyed-requests.ts';
 
 export const OWN_KEY = "Make the idempotency key from an id of your own, such as the invoice's";
 
-const FINDINGS: Readonly<Record<RequestFinding['kind'], (request: string) => string>> = {
-  moved: (request) =>
-    `The run has sent ${request} under another idempotency key than before. The service may have acted twice. ${OWN_KEY}.`,
-  'reused-key': (request) =>
+const CHECK = "Check the service's records.";
+const SAME_CONTENT = 'Keep the time and random values out of the key, the URL and the body.';
+
+/** The last remedy of each mark. */
+export const harmlessRemedy = (host: string): string =>
+  `If requests to this host change nothing that matters, say "stormglass host add ${host} --harmless".`;
+
+const stableKey = ({ hasCallKey }: RequestFinding): string =>
+  hasCallKey === false ? 'Give each repeat of a request the same key.' : `${OWN_KEY}.`;
+
+const withKey = ({ key }: RequestFinding): string =>
+  key ? `with the idempotency key ${JSON.stringify(key)}` : 'with an idempotency key';
+
+const TEXTS: Readonly<
+  Record<RequestFinding['kind'], (request: string, one: RequestFinding) => string>
+> = {
+  moved: (request, one) =>
+    `The run has sent ${request} under another idempotency key than before. The service may have acted twice. ${CHECK} ${stableKey(one)}`,
+  'reused-key': (request, { hasCallKey }) =>
     `The run has sent ${request} with an idempotency key that has gone with another request before. The ` +
-    `service may have taken it for a repeat, and not have acted. ${OWN_KEY}, and keep the time and random values out of URL and body.`,
-  'after-doubt': (request) =>
-    `The run has repeated ${request} under another idempotency key, after no answer or a server's error. The service may have acted twice. ${OWN_KEY}.`,
+    `service may have taken it for a repeat, and not have acted. ${CHECK} ${hasCallKey === false ? '' : `${OWN_KEY}. `}${SAME_CONTENT}`,
+  'after-doubt': (request, one) =>
+    `The run has repeated ${request} under another idempotency key, after no answer or a server's error. The service may have acted twice. ${CHECK} ${stableKey(one)}`,
   unknown: (request) =>
-    `The requests of the failed run were not kept, so nothing shows that the key of ${request} still stands for the same thing. Check the service's records.`,
-  open: (request) =>
-    `An earlier attempt or run has sent ${request} with an idempotency key, and this one has ended without making it again. ` +
-    "The service may have acted on something that the run has not committed. Check the service's records.",
+    `The requests of the failed run were not kept, so nothing shows that the key of ${request} still stands for the same thing. ${CHECK}`,
+  'reused-response': (request, one) =>
+    `The run has not sent ${request} with the key ${JSON.stringify(one.otherKey)}. Its call has got the response to an equal ` +
+    `request with the key ${JSON.stringify(one.key)}. If they are two things, the service has not acted on the second. ${CHECK} ` +
+    'Give the function the setting "idempotencyKeys": "own" if you choose its keys, or "drawn" if a package does.',
+  open: (request, one) =>
+    `An earlier attempt, try or run has sent ${request} ${withKey(one)}, and this one has gone on without making it again. ` +
+    `The service may have acted on something that the run has not committed. ${CHECK}`,
+  uncommitted: (request, one) =>
+    `The service has taken ${request} ${withKey(one)}, but no call that has got its answer was committed. So the run has no record of it. ${CHECK}`,
+  unanswered: (request, one) =>
+    `The run has sent ${request} ${withKey(one)}, and no committed call has learnt what became of it. The service may have acted. ${CHECK}`,
 };
 
-/** The fields of one line of the log for each host. */
-export const linesOfFindings = (findings: readonly RequestFinding[]) =>
-  [...Map.groupBy(findings, ({ host }) => host)].slice(0, HOSTS_MAX).flatMap(([host, all]) => {
-    const [first] = all;
+/** A mark with its line for the log. */
+export interface MarkLine {
+  readonly mark: RequestMark;
+  readonly line?: {
+    readonly level: 'warn';
+    readonly node: string;
+    readonly text: string;
+    /** Gives the trace the mark, which nothing can withdraw from there. */
+    readonly repeatedRequest?: { readonly host: string; readonly key?: string | undefined };
+  };
+}
+
+/** The sentences about `first`, and about the others of its kind. */
+function textOf(first: RequestFinding, all: readonly RequestFinding[]): string {
+  const { size } = new Set(all.filter(({ kind }) => kind === first.kind).map(({ node }) => node));
+  const more = size === 1 ? '' : ` and ${size - 1} more`;
+  return TEXTS[first.kind](`a ${first.method} of ${first.node}${more} to ${first.host}`, first);
+}
+
+function markOf(host: string, first: RequestFinding, all: readonly RequestFinding[]): RequestMark {
+  // A request that was not sent leaves no trace in the service's records, so it is always named.
+  const unsent = all.find(({ kind }) => kind === 'reused-response' && kind !== first.kind);
+  const texts = [first, unsent ?? []].flat().map((one) => textOf(one, all));
+  return {
+    host,
+    node: topNodeOf(first.node),
+    message: [...texts, harmlessRemedy(host)].join(' '),
+    cases: all.map(({ id = host }) => id).slice(-MARKED_CASES_MAX),
+  };
+}
+
+/**
+ * @param goesOn a later segment may still account for a request, so the log warns of that once, and the trace
+ * gets no mark for it yet
+ */
+export function marksOfFindings(
+  { mismatches, unaccounted }: Pick<Findings, 'mismatches' | 'unaccounted'>,
+  goesOn: boolean,
+): MarkLine[] {
+  const byHost = Map.groupBy([...mismatches, ...unaccounted], ({ host }) => host);
+  return [...byHost].slice(0, MARKED_HOSTS_MAX).flatMap(([host, all]) => {
+    const untold = all.find(({ isTold }) => isTold !== true);
+    const first = untold ?? all[0];
     if (first === undefined) return [];
-    const { size } = new Set(all.filter(({ kind }) => kind === first.kind).map(({ node }) => node));
-    const more = size === 1 ? '' : ` and ${size - 1} more`;
-    const text = FINDINGS[first.kind](`a ${first.method} of ${first.node}${more} to ${host}`);
-    return [{ node: topNodeOf(first.node), text, repeatedRequest: { host } }];
+    const mark = markOf(host, first, all);
+    if (goesOn && untold === undefined) return { mark };
+    const isFinal = !goesOn || mismatches.includes(first);
+    const line = { level: 'warn', node: mark.node, text: mark.message } as const;
+    return { mark, line: isFinal ? { ...line, repeatedRequest: { host } } : line };
   });
+}
+
+export const withdrawalText = ({ length }: readonly string[]): string =>
+  `${length === 1 ? 'A request' : `${length} requests`} that this log has warned of ${length === 1 ? 'is' : 'are'} accounted for now.`;

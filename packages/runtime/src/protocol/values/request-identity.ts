@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { allLevels } from '@stormglass/core';
 import { failure } from './failure.ts';
 import { givenOutcomes } from './given.ts';
+import { requestMark } from './keyed-requests.ts';
 
 /** An idempotency key with a digest per part of the request, to detect reuse of the key. */
 export const requestIdentity = z.object({
@@ -36,7 +37,14 @@ export const invocationAnswer = z.object({
   isVoid: z.boolean().optional(),
   /** That of the request. With `attempts` it names the attempt whose keyed requests are committed. */
   tryNumber: z.number().optional(),
-  /** The segment has got the mark `repeated-request`, for a request of this node to this host. */
+  /** With keyed requests: the receipts that the segment has committed. */
+  receipts: z.array(z.string()).optional(),
+  /** The run's entries for *To do*, and the cases that the segment takes out of earlier ones. */
+  marks: z.array(requestMark).optional(),
+  withdrawn: z.array(z.string()).optional(),
+  /** With a failure: the entries that the run gets if neither a retry nor a handler takes its requests on. */
+  openMarks: z.array(requestMark).optional(),
+  /** The first of `marks`, as 1.2.0 tells and reads it. */
   repeatedRequest: z.object({ host: z.string(), node: z.string() }).optional(),
   /** Set once the run has called `cloud.commit()`, so that it must never run again. */
   commit: z

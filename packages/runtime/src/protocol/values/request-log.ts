@@ -4,6 +4,9 @@
  */
 import type { RequestEffect } from '@stormglass/contract';
 import {
+  countDeliveries,
+  deliveries,
+  deliveryOf,
   type EncodedValue,
   type InvocationId,
   segmentOfId,
@@ -20,6 +23,7 @@ const loggedRequest = z.object({
   key: z.string(),
   /** A status, or the code of an error. */
   outcome: z.union([z.number(), z.string()]),
+  delivery: z.enum(deliveries).optional(),
 });
 
 /** The unsafe requests of one segment over all its attempts, and by path what their calls have returned. */
@@ -95,6 +99,15 @@ export function listOfRequests(log: string, firstRun: InvocationId): EncodedValu
         Map.groupBy(sent, ({ outcome }) => outcome),
         ([outcome, { length: count }]) =>
           typeof outcome === 'number' ? { status: outcome, count } : { error: outcome, count },
+      ),
+      deliveries: countDeliveries(
+        sent.map(({ delivery, outcome }) =>
+          deliveryOf(
+            typeof outcome === 'number'
+              ? { delivery, status: outcome }
+              : { delivery, code: outcome },
+          ),
+        ),
       ),
       invocations: [...new Set(sent.map(({ invocation }) => invocation))],
       idempotencyKey: keyKindOf(sent, firstRun),

@@ -70,5 +70,6 @@ export const session: z.ZodType<Session> = z.object({
   putSideBySide: z.string().optional(),
   starts,
   watched: z.array(z.string()).readonly().optional(),
+  receipts: z.map(z.string(), z.literal(true)).optional(),
   isFresh: z.boolean().optional(),
 });

@@ -16,6 +16,7 @@ import {
 import { isOpenTimeOut } from '../../idempotency/request-identity.ts';
 import { KEYS_PER_TURN_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
+import { speaks } from '../../protocol/additions.ts';
 import { keptGiven } from '../../protocol/values/item-results.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
@@ -25,6 +26,7 @@ import {
   type Invocation,
   isSentAgain,
   isUnrecorded,
+  judgeTermsOf,
   lostWithRequests,
   mayHaveSent,
 } from '../state/invocation.ts';
@@ -92,10 +94,19 @@ export class Answers {
   }
 
   /** The answer that is saved with a `cloud.commit()`. It stands if this machine is lost. */
-  ofCommit(invocation: Invocation, commit: NonNullable<Exits['commit']>): InvocationAnswer {
+  ofCommit(
+    invocation: Invocation,
+    commit: NonNullable<Exits['commit']>,
+    session: Session,
+  ): InvocationAnswer {
     const failure = { ...brokenBy({ commit }, 'Its server was lost.'), hasCommitted: true };
     const runsOn = this.#options.machine ?? '';
-    return { ...this.#answerOf(invocation, '', failure), commit: { ...commit, runsOn } };
+    const receipts = this.#receiptsOf(invocation, session);
+    return {
+      ...this.#answerOf(invocation, '', failure),
+      ...(receipts && { receipts }),
+      commit: { ...commit, runsOn },
+    };
   }
 
   /**
@@ -168,6 +179,13 @@ export class Answers {
     });
   }
 
+  #receiptsOf(invocation: Invocation, committed: Session | undefined): string[] | undefined {
+    const isKnown =
+      judgeTermsOf(invocation) !== undefined &&
+      speaks('receipts', this.#options.ports.clusterProtocol?.());
+    return isKnown ? [...(committed?.receipts?.keys() ?? [])] : undefined;
+  }
+
   #answerOf(
     invocation: Invocation,
     sessionToken: string,
@@ -177,6 +195,7 @@ export class Answers {
     const { id, level, attempt, time, workers, request } = invocation;
     const { commit } = invocation.exits;
     const { only } = request;
+    const receipts = this.#receiptsOf(invocation, committed ?? attempt.commits.committedSession);
     const checkpoint = failure === undefined ? attempt.results.checkpoint : undefined;
     const results = only === undefined ? attempt.results.values() : attempt.results.valuesOf(only);
     const hasOtherSinks =
@@ -193,6 +212,7 @@ export class Answers {
       ...(checkpoint === undefined && isVoid(invocation, committed) && { isVoid: true }),
       ...(commit && { commit: { id: commit.id, number: commit.number + 1 } }),
       ...(request.tryNumber !== undefined && { tryNumber: request.tryNumber }),
+      ...(receipts && { receipts }),
       sessionToken,
       failure,
       workers,

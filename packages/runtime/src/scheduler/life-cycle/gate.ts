@@ -32,13 +32,8 @@ import {
 } from '../state/invocation.ts';
 import type { Answers } from './answers.ts';
 import { AttemptGate, type AttemptGateOptions, nodesBefore } from './attempt-gate.ts';
-import {
-  heldLockWarning,
-  requestWarnings,
-  sequenceWarning,
-  shieldWarning,
-  withMarkOf,
-} from './run-warnings.ts';
+import { markedAnswer } from './request-marks.ts';
+import { heldLockWarning, sequenceWarning, shieldWarning } from './run-warnings.ts';
 import { type Verdict, verdictOfUpdates } from './verdict.ts';
 
 type Outbound = MessageOf<'scheduler.outbound'>;
@@ -213,9 +208,10 @@ export class Gate {
     const ending = this.#ending.get(told.invocation);
     if (ending === undefined) return;
     this.#ending.delete(told.invocation);
-    const warnings = requestWarnings(ending[0], told);
-    for (const warning of warnings) ports.events.emit(warning);
-    answers.send(ending[0], withMarkOf(warnings, ending[1]), told);
+    const [invocation] = ending;
+    const { answer, lines } = markedAnswer(...ending, told);
+    for (const line of invocation.request.trace ? lines : []) ports.events.emit(line);
+    answers.send(invocation, answer, told);
   }
 
   #gateOf(invocation: Invocation): AttemptGate {
@@ -303,7 +299,7 @@ export class Gate {
     };
     const deferred: (() => void)[] = [];
     this.#committing.set(id, deferred);
-    const answer = request.identity && answers.ofCommit(invocation, commit);
+    const answer = request.identity && answers.ofCommit(invocation, commit, session);
     commits.commitSoFar(invocation, message, answer, ({ failure, earlier }) => {
       this.#committing.delete(id);
       // `unavailable` leaves open whether the commit has taken effect.
@@ -359,19 +355,19 @@ function mayHaveAbandoned(
   return attempt.number > 1 || request.isAccepted === true;
 }
 
-/** Only a trace can have a mark, or pass the keyed requests to a retry. */
 function endToJudge(
   invocation: Invocation,
-  { invocation: answered, attempts, tryNumber, checkpoint, failure }: InvocationAnswer,
+  { invocation: answered, attempts, tryNumber, checkpoint, failure, receipts }: InvocationAnswer,
 ): MessageOf<'outbound-end'>['judged'] {
   const { id, request } = invocation;
-  const terms = request.trace && answered === id ? judgeTermsOf(invocation) : undefined;
+  const terms = answered === id ? judgeTermsOf(invocation) : undefined;
   if (terms === undefined || isSentAgain(invocation, failure)) return undefined;
   return {
     terms,
     attempt: attemptTagOf(tryNumber, attempts),
     checkpoint,
     hasFailed: failure !== undefined,
+    receipts,
     isDryRun: request.isDryRun === true,
   };
 }

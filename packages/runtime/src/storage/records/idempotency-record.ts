@@ -33,6 +33,10 @@ export const storedOutcomes: z.ZodType<ReadonlyMap<string, Outcome>> = z.map(
   outcomeWith(failure),
 );
 
+const marks = z.array(
+  z.object({ host: z.string(), node: z.string(), message: z.string(), cases: z.array(z.string()) }),
+);
+
 export const storedAnswer = z.object({
   invocation: z.string(),
   consistency: storedLevel,
@@ -47,6 +51,10 @@ export const storedAnswer = z.object({
   lostValidations: z.number().optional(),
   isVoid: z.boolean().optional(),
   tryNumber: z.number().optional(),
+  receipts: z.array(z.string()).optional(),
+  marks: marks.optional(),
+  withdrawn: z.array(z.string()).optional(),
+  openMarks: marks.optional(),
   repeatedRequest: z.object({ host: z.string(), node: z.string() }).optional(),
   commit: z
     .object({ id: z.string(), number: z.number(), runsOn: z.string().optional() })

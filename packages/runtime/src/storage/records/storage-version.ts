@@ -106,6 +106,9 @@
  *    An intent may be `keyed`, a saved response `isUnheard` or a `claim`, and an answer have a `tryNumber`.
  *    An accepted run that has failed may have `forRetry`.
  * 18: the release 1.3.0.
+ *    An answer may have `receipts`, `marks`, `withdrawn` and `openMarks`, a saved response its `delivery`, and
+ *    a claim `otherKey`. A function may have `idempotencyKeys`, and the hosts a list of the harmless ones.
+ *    A concern may have `host`, `cases` and `isDismissed`.
  */
 export const STORAGE_VERSION = 18;
 

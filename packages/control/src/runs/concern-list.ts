@@ -1,0 +1,48 @@
+/**
+ * The changes to one run's list of concerns (docs/internals/runs.md#concerns). They are pure, and each may be
+ * repeated.
+ */
+import { MARKED_CASES_MAX } from '@stormglass/runtime';
+import type { Concern } from '../protocol/accepted-records.ts';
+
+/** The `cause` of a `repeated-request` names its host, also in the records that have no `host`. */
+const isSameEntry = (a: Concern, b: Concern): boolean =>
+  a.type === b.type && (a.type !== 'repeated-request' || a.cause === b.cause);
+
+function merged(before: Concern, added: Concern): Concern {
+  const known = new Set(before.cases);
+  const news = (added.cases ?? []).filter((one) => !known.has(one));
+  if (news.length === 0) return before;
+  return {
+    ...added,
+    // The node is part of the group's id.
+    node: before.node,
+    cases: [...known, ...news].slice(-MARKED_CASES_MAX),
+    // Whoever has dismissed the entry has to hear of it again.
+    isTold: before.isDismissed === true ? undefined : before.isTold,
+  };
+}
+
+/**
+ * A run has one entry for each type and host. A new case reopens its entry, and one without a case left goes.
+ * @param withdrawn the ids of cases that need nobody any more
+ */
+export function withConcerns(
+  before: readonly Concern[],
+  added: readonly Concern[],
+  withdrawn: readonly string[] = [],
+): Concern[] {
+  const gone = new Set(withdrawn);
+  const list = before.map((one) =>
+    one.cases?.some((id) => gone.has(id)) === true
+      ? { ...one, cases: one.cases.filter((id) => !gone.has(id)) }
+      : one,
+  );
+  for (const one of added) {
+    const at = list.findIndex((other) => isSameEntry(other, one));
+    const known = list[at];
+    if (known === undefined) list.push(one);
+    else list[at] = merged(known, one);
+  }
+  return list.filter(({ cases }) => cases?.length !== 0);
+}

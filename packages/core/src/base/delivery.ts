@@ -1,0 +1,45 @@
+/**
+ * The answer to "may the service have acted on this request?". Only the sender sees each hop of a request,
+ * so it states this, and everybody else reads it (docs/reference/effects.md#every-request-is-accounted-for).
+ */
+
+/**
+ * - `not-sent`: its lookup, connection or handshake failed, or it was not allowed.
+ * - `rejected`: it got a 4xx.
+ * - `failed`: it got a 5xx.
+ * - `unknown`: it was sent, and got no answer.
+ * - `acted`: it got anything else. A redirect counts, whatever follows it, except for 307 and 308.
+ */
+export const deliveries = ['not-sent', 'rejected', 'failed', 'unknown', 'acted'] as const;
+export type Delivery = (typeof deliveries)[number];
+
+export function deliveryOfStatus(status: number): Delivery {
+  if (status >= 500) return 'failed';
+  return status >= 400 ? 'rejected' : 'acted';
+}
+
+export const mayHaveActed = (delivery: Delivery): boolean =>
+  delivery !== 'not-sent' && delivery !== 'rejected';
+
+const NOT_ALLOWED = new Set(['host-not-allowed', 'secret-not-allowed', 'secret-not-found']);
+
+interface RequestEnd {
+  readonly delivery?: Delivery | undefined;
+  readonly status?: number | undefined;
+  /** The code of its error. */
+  readonly code?: string | undefined;
+}
+
+/** Mocks, and records up to 1.2.0, state no delivery. Theirs follows from the last hop. */
+export function deliveryOf({ delivery, status, code = '' }: RequestEnd): Delivery {
+  if (delivery !== undefined) return delivery;
+  if (status !== undefined) return deliveryOfStatus(status);
+  return NOT_ALLOWED.has(code) ? 'not-sent' : 'unknown';
+}
+
+/** The number of requests with each delivery. */
+export function countDeliveries(all: readonly Delivery[]): Record<Delivery, number> {
+  const counts = { 'not-sent': 0, rejected: 0, failed: 0, unknown: 0, acted: 0 };
+  for (const one of all) counts[one] += 1;
+  return counts;
+}

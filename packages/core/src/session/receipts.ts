@@ -1,0 +1,17 @@
+/**
+ * The receipts in a session: one for each answer to a keyed request that its calls have got. They share the
+ * fate of the writes, so a commit has those of exactly the calls that it commits
+ * (docs/internals/runs.md#accounting).
+ */
+import { joinEntries, writableMap } from '../collections/grown-map.ts';
+import type { Session } from './session.ts';
+
+export function recordReceipts(session: Session, added: readonly string[] | undefined): Session {
+  if (added === undefined) return session;
+  const receipts = writableMap(session.receipts ?? new Map<string, true>(), false);
+  for (const one of added) receipts.set(one, true);
+  return { ...session, receipts };
+}
+
+export const joinReceipts = (a: Session['receipts'], b: NonNullable<Session['receipts']>) =>
+  a === undefined ? b : joinEntries(a, b, (first) => first);

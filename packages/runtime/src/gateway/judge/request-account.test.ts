@@ -1,0 +1,200 @@
+// Which keyed requests need a person. `request-script.ts` explains the scripts.
+import { describe, expect, test } from 'vitest';
+import type { GivenOutcomes } from '../../protocol/values/given.ts';
+import { linesOf, playRequests } from '../../testkit/request-script.ts';
+import { UnfinishedCalls } from './unfinished-calls.ts';
+
+function expectPlay(script: string): void {
+  const lines = linesOf(script);
+  expect(playRequests(lines)).toEqual(lines);
+}
+
+const [NONE, TAKEN, UNSURE, OPEN] = ['no mark', 'uncommitted', 'unanswered', 'open'];
+
+describe('[JUDGE5] each outcome, against each fate of its call', () => {
+  // oxfmt-ignore
+  const TABLE = [
+    // outcomes                                 committed  dropped  cancelled  not in the retry
+    [['200', '299', '300', '399', '303 200'],   NONE,      TAKEN,   TAKEN,     OPEN],
+    [['303 400', '303 404', '303 503'],         TAKEN,     TAKEN,   TAKEN,     OPEN],
+    [['400', '409', '429', '499', 'forbidden'], NONE,      NONE,    NONE,      NONE],
+    [['500', '502', '504', '599'],              NONE,      UNSURE,  UNSURE,    OPEN],
+    [['503'],                                   NONE,      NONE,    NONE,      OPEN],
+    [['lost', '…'],                             UNSURE,    UNSURE,  UNSURE,    OPEN],
+  ] as const;
+
+  test.each(TABLE)('%s', (answers, committed, dropped, cancelled, absent) => {
+    for (const answer of answers) {
+      const [kept, failed] = ['', ' dropped'].map(
+        (fate) => `key=a body=a${fate} -> sent, ${answer}`,
+      );
+      for (const script of [
+        `${kept}\n end -> ${committed}`,
+        `${kept}\n checkpoint -> ${committed}\n end -> ${committed}`,
+        `${failed}\n end -> ${dropped}`,
+        `${failed}\n checkpoint -> ${dropped}\n end -> ${dropped}`,
+        `${kept}\n cancel -> ${cancelled}`,
+        `${kept}\n retry\n end -> ${absent}`,
+        `${kept}\n restart\n checkpoint passed=pay -> ${absent}\n end -> ${absent}`,
+      ])
+        expectPlay(script);
+    }
+  });
+});
+
+describe('[JUDGE6] a repeat under the same key, after a call that has been dropped', () => {
+  // oxfmt-ignore
+  const TABLE = [
+    // first  repeat                                      committed  dropped
+    ['lost',  ['200'],                                    NONE,      TAKEN],
+    ['lost',  ['400', '402', '404', '422'],               NONE,      NONE],
+    ['lost',  ['409', '500'],                             NONE,      UNSURE],
+    ['lost',  ['401', '403', '408', '425', '429', '503'], UNSURE,    UNSURE],
+    ['lost',  ['lost', 'forbidden'],                      UNSURE,    UNSURE],
+    ['200',   ['200', '402', '409', '500'],               NONE,      TAKEN],
+    ['200',   ['429', '503', 'lost'],                     TAKEN,     TAKEN],
+    ['503',   ['503', '429', 'forbidden'],                NONE,      NONE],
+    ['503',   ['lost'],                                   UNSURE,    UNSURE],
+    ['402',   ['503'],                                    NONE,      NONE],
+  ] as const;
+
+  test.each(TABLE)('%s, then %s', (first, repeats, committed, dropped) => {
+    for (const repeat of repeats)
+      for (const between of [[], ['checkpoint']]) {
+        const start = [`key=a body=a dropped -> sent, ${first}`, ...between];
+        const ends = ['', ' dropped'].map((fate) =>
+          playRequests([...start, `key=a body=a${fate} -> sent, ${repeat}`, 'end -> ?'])
+            .at(-1)
+            ?.replace('withdrawn', NONE),
+        );
+        expect([repeat, ...ends]).toEqual([repeat, `end -> ${committed}`, `end -> ${dropped}`]);
+      }
+  });
+});
+
+test.each(
+  Object.entries({
+    'each round that pays under a new key and fails is told': `
+    key=k0 body=ann by=pay[0] dropped -> sent, 201
+    key=k1 body=ann by=pay[1] dropped -> sent, 201
+    key=k2 body=ann by=pay[2] -> sent, 201
+    end -> uncommitted, uncommitted`,
+    'a later committed repeat withdraws the entry, once': `
+    key=ann body=ann by=pay[0] dropped -> sent, lost
+    checkpoint -> unanswered
+    key=ann body=ann by=pay[1] -> sent, 201
+    checkpoint -> withdrawn
+    end -> no mark`,
+    'a request is told only when its call cannot come again': `
+    key=ann body=ann -> sent, 201
+    restart
+    checkpoint -> no mark
+    checkpoint passed=pay -> open
+    checkpoint -> open`,
+    "nor while a node's retry around it goes on": `
+    key=ann body=ann by=order/pay retried=order dropped -> sent, 201
+    checkpoint in=order -> no mark
+    checkpoint passed=order -> uncommitted`,
+    "a committed request stays accounted for if a node's retry does not make it again": `
+    key=ann body=ann by=order/pay retried=order -> sent, 201
+    checkpoint in=order
+    try order~1
+    checkpoint in=order
+    end -> no mark`,
+    'a cancellation leaves alone what a checkpoint has committed': `
+    key=ann body=ann -> sent, 201
+    checkpoint
+    key=ben body=ben -> sent, 201
+    cancel -> uncommitted`,
+    'a repeat of a committed request needs nobody, whatever becomes of its call': `
+    key=ann body=ann -> sent, 201
+    checkpoint
+    checkpoint
+    key=ann body=ann dropped -> sent, lost
+    retry
+    end -> no mark`,
+    'a committed error does not account for a later success': `
+    key=ann body=ann -> sent, 500
+    key=ann body=ann dropped -> sent, 201
+    end -> uncommitted`,
+    'nor does it across a checkpoint': `
+    key=ann body=ann -> sent, 500
+    checkpoint
+    key=ann body=ann dropped -> sent, 201
+    end -> uncommitted`,
+    'a 503 that a round has handled needs nobody, also under a new key': `
+    key=k0 body=ann by=pay[0] dropped -> sent, 503
+    checkpoint -> no mark
+    key=k1 body=ann by=pay[1] -> sent as after-doubt, 201
+    end -> no mark`,
+    'a 500 does, also if its call was committed': `
+    key=k0 body=ann by=pay[0] -> sent, 500
+    key=k1 body=ann by=pay[1] -> sent as after-doubt, 201
+    checkpoint -> after-doubt
+    checkpoint -> no mark
+    end -> after-doubt`,
+    'a harmless host gives no mark': `
+    key=k0 body=hi to=llm dropped -> sent, lost
+    key=k1 body=hi to=llm -> sent as after-doubt, 200
+    key=k2 body=ann dropped -> sent, 201
+    end -> uncommitted`,
+    'a retry that asks first, and sends nothing, has accounted for the request': `
+    key=ann body=ann after=/ann -> sent, lost
+    retry
+    GET /ann
+    end -> no mark`,
+    'so has a committed call that asks after a handled failure': `
+    key=ann body=ann after=/ann dropped -> sent, lost
+    checkpoint -> unanswered
+    GET /ann
+    end -> withdrawn`,
+    'but not one that is dropped too': `
+    key=ann body=ann after=/ann dropped -> sent, lost
+    GET /ann dropped
+    end -> unanswered`,
+    'nor one that asks before the last sending': `
+    key=ann body=ann after=/ann dropped -> sent, lost
+    GET /ann
+    key=ann body=ann after=/ann dropped -> sent, lost
+    end -> unanswered`,
+    'nor one that then sends another request in its place': `
+    key=k0 body=ann after=/rates by=pay[0] dropped -> sent, 201
+    GET /rates
+    key=k1 body=ann after=/rates by=pay[1] -> sent, 201
+    checkpoint -> uncommitted
+    GET /rates
+    end -> uncommitted`,
+    'likewise in a retry': `
+    key=a body=1 after=/rates -> sent, 201
+    retry
+    GET /rates
+    key=b body=2 after=/rates -> sent, 201
+    checkpoint passed=pay -> open
+    end -> open`,
+    'a response under another key is never silent': `
+    key=t1 body=refund -> sent, 201
+    retry
+    key=t4 body=refund -> gets the response of t1
+    checkpoint -> reused-response
+    end -> reused-response`,
+    'unless a package draws the keys': `
+    key=x body=refund -> sent, 201
+    retry
+    key=y body=refund keys=drawn -> gets the response of x
+    end -> no mark`,
+  }),
+)('[JUDGE5] [JUDGE6] %s', (_, script) => expectPlay(script));
+
+test('a checkpoint tells which calls, rounds and items have ended', () => {
+  const checkpoint: GivenOutcomes = new Map([
+    ['first', { status: 'skipped' }],
+    ['loop:round', { status: 'returned', value: '2' }],
+    ['loop[2]/pay', { status: 'returned' }],
+    ['loop[2]/reply', { status: 'waiting', untilMs: 0 }],
+    ['all:done', { status: 'returned', value: '{"ranges":[[1,3]],"parts":[],"length":0}' }],
+  ]);
+  const calls = new UnfinishedCalls(checkpoint);
+  const passed = ['first/pay[0]', 'loop[1]/ship', 'loop[2]/pay', 'all[1]', 'all[2]/pay'];
+  const ahead = ['last', 'loop[2]/reply', 'loop[2]/ship', 'loop[3]/pay', 'all[0]', 'all[3]'];
+  expect([...passed, ...ahead].filter((path) => calls.isPassed(path))).toEqual(passed);
+});

@@ -1,0 +1,267 @@
+/**
+ * Accounts for the keyed requests at the end of a segment (docs/internals/runs.md#accounting). It only tells,
+ * and changes nothing that is sent.
+ *
+ * The rule: a keyed request is accounted for if a committed call has got its answer. Any other on which the
+ * service may have acted needs a person. `request-account.test.ts` has a short script for each case.
+ */
+import { pathOfCallName } from '@stormglass/core';
+import { ACCOUNTED_KEPT_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
+import {
+  type Findings,
+  type KeptKeyedRequests,
+  type KeptRequest,
+  type RequestFinding,
+  type SegmentEnd,
+  textOfKeyedRequests,
+} from '../../protocol/values/keyed-requests.ts';
+import { type EarlierRequest, isInDoubt, toStored } from './earlier-request.ts';
+import type { KeyedRequests } from './keyed-requests.ts';
+import { receiptOfAnswer, receiptOfLookup } from './receipts.ts';
+import { UnfinishedCalls } from './unfinished-calls.ts';
+
+const findingOf = (kind: RequestFinding['kind'], one: EarlierRequest): RequestFinding => ({
+  kind,
+  node: pathOfCallName(one.call),
+  method: one.method,
+  host: one.host,
+  id: `${one.id} ${kind}`,
+  key: one.idempotencyKey,
+  hasCallKey: one.hasCallKey,
+});
+
+/** A mark for a request that is not accounted for has the request's own id, by which it is withdrawn. */
+const openFindingOf = (kind: RequestFinding['kind'], one: EarlierRequest): RequestFinding => ({
+  ...findingOf(kind, one),
+  id: one.id,
+  isTold: one.isTold,
+});
+
+const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
+  `${pathOfCallName(call)} ${method} ${host} ${lookup}`;
+
+function firstOfEachHost(findings: readonly RequestFinding[]): RequestFinding[] | undefined {
+  const all = Array.from(Map.groupBy(findings, ({ host }) => host).values(), ([one]) => one ?? []);
+  const kept = all.flat().slice(0, MARKED_HOSTS_MAX);
+  return kept.length === 0 ? undefined : kept.map((one) => ({ ...one, isTold: true }));
+}
+
+export class RequestAccount {
+  readonly #requests: KeyedRequests;
+  readonly #end: SegmentEnd;
+  readonly #isHarmless: (host: string) => boolean;
+  readonly #receipts: ReadonlySet<string> | undefined;
+  readonly #accountedBefore: ReadonlySet<string>;
+  /** Absent at the end of the run. */
+  readonly #calls: UnfinishedCalls | undefined;
+  #usedPlaces: ReadonlySet<string> | undefined;
+
+  constructor(requests: KeyedRequests, end: SegmentEnd, isHarmless: (host: string) => boolean) {
+    const harmless = new Map<string, boolean>();
+    this.#requests = requests;
+    this.#end = end;
+    this.#isHarmless = (host) => {
+      const known = harmless.get(host) ?? isHarmless(host);
+      harmless.set(host, known);
+      return known;
+    };
+    this.#receipts = end.receipts && new Set(end.receipts);
+    this.#accountedBefore = new Set(requests.inherited.accounted);
+    this.#calls = end.checkpoint && new UnfinishedCalls(end.checkpoint);
+  }
+
+  findings(): Findings {
+    const { all, inherited } = this.#requests;
+    const { checkpoint, hasFailed } = this.#end;
+    const isLast = checkpoint === undefined && !hasFailed;
+    // A retry is another run, so the last segment tells the mismatches of committed ones again.
+    const earlier = isLast ? [...(inherited.findings ?? []), ...(inherited.reuses ?? [])] : [];
+    const unaccounted = new Set(all.filter((one) => this.#needsPerson(one)));
+    return {
+      mismatches: [...this.#mismatches(), ...this.#reuses(), ...earlier].filter(
+        ({ host }) => !this.#isHarmless(host),
+      ),
+      unaccounted: [...unaccounted]
+        .filter((one) => !this.#mayComeAgain(one))
+        .map((one) => openFindingOf(this.#causeOf(one), one)),
+      withdrawn: all
+        .filter((one) => one.isTold === true && !unaccounted.has(one))
+        .map(({ id }) => id),
+    };
+  }
+
+  /** The text for the next segment, or for a retry. */
+  textAfter(more: Pick<KeptKeyedRequests, 'stopped'> = {}): string {
+    const { all, inherited } = this.#requests;
+    const { findings = [], reuses = [] } = inherited;
+    const calls = this.#calls;
+    return textOfKeyedRequests({
+      ...inherited,
+      requests:
+        calls === undefined
+          ? all.map((one) => toStored({ ...one, isAccountedFor: this.#hasCommittedAnswer(one) }))
+          : this.#leftAt(calls),
+      findings: firstOfEachHost([...findings, ...(calls ? this.#mismatches() : [])]),
+      reuses: firstOfEachHost([...reuses, ...(calls ? this.#reuses() : [])]),
+      accounted: calls === undefined ? inherited.accounted : this.#accountedIds(),
+      stopped: more.stopped,
+    });
+  }
+
+  /** Another call can have the key of a committed one only if its author has chosen that. */
+  #accountedIds(): string[] | undefined {
+    const added = this.#requests.all.filter(
+      (one) =>
+        one.outcome === 'acted' &&
+        !one.hasCallKey &&
+        one.idempotencyKeys !== 'drawn' &&
+        this.#hasCommittedAnswer(one),
+    );
+    const ids = [...new Set([...this.#accountedBefore, ...added.map(({ id }) => id)])];
+    return ids.length === 0 ? undefined : ids.slice(-ACCOUNTED_KEPT_MAX);
+  }
+
+  #needsPerson(one: EarlierRequest): boolean {
+    return (
+      this.#mayHaveActed(one) &&
+      !this.#hasCommittedAnswer(one) &&
+      !this.#wasLookedUp(one) &&
+      !this.#isHarmless(one.host)
+    );
+  }
+
+  #mayHaveActed(one: EarlierRequest): boolean {
+    if (one.outcome === 'refused' || one.denial === 'rejected') return false;
+    return one.denial !== 'unavailable' || !this.#hasMet(one);
+  }
+
+  /** Whether a call of the attempt has met the request's outcome, or one that a checkpoint has passed. */
+  #hasMet(one: EarlierRequest): boolean {
+    const claims = this.#requests.claimsIn(one, this.#end.attempt);
+    return claims.length > 0 || one.committedUse !== undefined || one.isAccountedFor === true;
+  }
+
+  #hasCommittedAnswer(one: EarlierRequest): boolean {
+    if (one.isAccountedFor === true || this.#accountedBefore.has(one.id)) return true;
+    // The workers of 1.2.0 collect no receipts, so there every call of the last attempt counts.
+    if (this.#receipts === undefined) return !this.#isOpen(one);
+    // A full disk may have kept a response from the records.
+    const outcomes = [one.outcome, 'acted'] as const;
+    return outcomes.some((outcome) => this.#receipts?.has(receiptOfAnswer({ ...one, outcome })));
+  }
+
+  /** Whether the run has asked the service anew, and has then sent nothing in the request's place. */
+  #wasLookedUp(one: EarlierRequest): boolean {
+    if (one.wasLookedUpAgain === true && this.#isOpen(one)) return !this.#isPlaceTaken(one);
+    return this.#receipts?.has(receiptOfLookup(one)) === true && this.#hasOwnLookup(one);
+  }
+
+  #isPlaceTaken(one: EarlierRequest): boolean {
+    const { all } = this.#requests;
+    this.#usedPlaces ??= new Set(all.filter((other) => !this.#isOpen(other)).map(placeOf));
+    return this.#usedPlaces.has(placeOf(one));
+  }
+
+  #hasOwnLookup(one: EarlierRequest): boolean {
+    return one.lookup !== undefined && this.#requests.onlyOneAfter(one.lookup) === one;
+  }
+
+  #isOpen(one: EarlierRequest): boolean {
+    return this.#requests.statusOf(one, this.#end.attempt) === 'open';
+  }
+
+  #causeOf(one: EarlierRequest): RequestFinding['kind'] {
+    if (!this.#end.hasFailed && this.#isOpen(one)) return 'open';
+    return one.outcome === 'acted' ? 'uncommitted' : 'unanswered';
+  }
+
+  /** Whether the request's call lies ahead of the checkpoint, or inside a `retry` that is not over. */
+  #mayComeAgain(one: EarlierRequest): boolean {
+    const calls = this.#calls;
+    if (calls === undefined || one.isTold === true) return false;
+    const { retriedIn } = this.#requests.claimOn(one, this.#end.attempt) ?? one;
+    if (calls.isUnderWay(retriedIn)) return true;
+    return this.#isOpen(one) && !calls.isPassed(pathOfCallName(one.call));
+  }
+
+  /**
+   * A request that is accounted for stays only while a later one could be taken for it: its response was
+   * reused, its outcome is in doubt, or a `retry` around it can still make its call again.
+   */
+  #leftAt(calls: UnfinishedCalls): KeptRequest[] {
+    const { attempt } = this.#end;
+    const left: KeptRequest[] = [];
+    const doubted = new Map<string, KeptRequest>();
+    for (const one of this.#requests.all) {
+      const status = this.#requests.statusOf(one, attempt);
+      const needsPerson = this.#needsPerson(one);
+      const accounted = { ...one, ...this.#accountOf(one, needsPerson) };
+      if (status === 'open') {
+        left.push(toStored({ ...accounted, committedUse: undefined }));
+        continue;
+      }
+      const { call, retriedIn, reusedByKey } = this.#requests.claimOn(one, attempt) ?? one;
+      const committedUse = status === 'repeated' ? 'repeated' : 'response-reused';
+      const kept = toStored({
+        ...accounted,
+        call,
+        retriedIn,
+        reusedByKey,
+        committedUse,
+        mismatch: undefined,
+      });
+      const short = { ...kept, body: undefined, response: undefined };
+      if (calls.isUnderWay(retriedIn) || committedUse === 'response-reused') left.push(kept);
+      else if (needsPerson) left.push(short);
+      else if (isInDoubt({ ...one, isUnderWay: false })) doubted.set(one.digest, short);
+    }
+    return [...left, ...doubted.values()];
+  }
+
+  /** The fields by which the next segment goes on with the account. */
+  #accountOf(one: EarlierRequest, needsPerson: boolean): Partial<EarlierRequest> {
+    // The request that has taken its place is not kept, so a later lookup must not count.
+    const isReplaced = this.#isOpen(one) ? this.#isPlaceTaken(one) : !this.#hasOwnLookup(one);
+    return {
+      isAccountedFor: !needsPerson,
+      isTold: (needsPerson && !this.#mayComeAgain(one)) || undefined,
+      ...(needsPerson && isReplaced && { lookup: undefined, wasLookedUpAgain: undefined }),
+    };
+  }
+
+  /** The responses that a call has got for a request with another key, though nobody has said that it may. */
+  #reuses(): RequestFinding[] {
+    return this.#requests.all.flatMap((one) => {
+      const { otherKey } = this.#requests.claimOn(one, this.#end.attempt) ?? {};
+      return otherKey === undefined ? [] : { ...findingOf('reused-response', one), otherKey };
+    });
+  }
+
+  /** The requests of the attempt that were sent despite a mismatch, and that nothing has cleared since. */
+  #mismatches(): RequestFinding[] {
+    const { attempt } = this.#end;
+    return this.#requests.all.flatMap((one) => {
+      if (one.outcome === 'refused') return [];
+      const hasGoneToOtherKey = this.#requests
+        .claimsIn(one, attempt)
+        .some(({ use, reusedByKey }) => use === 'repeated' && reusedByKey !== undefined);
+      if (hasGoneToOtherKey) return findingOf('reused-key', one);
+      const { mismatch } = one;
+      if (mismatch === undefined || this.#requests.claimOn(one, attempt) === undefined) return [];
+      return this.#stands(one, mismatch) ? findingOf(mismatch.kind, one) : [];
+    });
+  }
+
+  #stands(
+    one: EarlierRequest,
+    { kind, of = '' }: NonNullable<EarlierRequest['mismatch']>,
+  ): boolean {
+    if (kind === 'unknown') return true;
+    const other = this.#requests.get(of);
+    if (other === undefined) return false;
+    if (kind === 'after-doubt')
+      return isInDoubt({ ...other, isUnderWay: false }) && this.#mayHaveActed(other);
+    // A committed call has reused the response to this very request.
+    return other === one || this.#requests.statusOf(other, this.#end.attempt) !== 'repeated';
+  }
+}
