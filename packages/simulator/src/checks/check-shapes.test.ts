@@ -11,15 +11,20 @@ const charge = (run, customer, idempotencyKey, receipt, hasActed = true) => ({
   kind: 'charge',
   name,
   run,
-  item: `url ${customer}`,
+  item: `https://bank/ ${customer}`,
   idempotencyKey,
   receipt,
   hasActed,
   status: 200,
 });
-const sent = (run, customer, key, receipt) => ({ run, item: `url ${customer}`, key, receipt });
+const sent = (run, customer, key, receipt) => ({
+  run,
+  item: `https://bank/ ${customer}`,
+  key,
+  receipt,
+});
 
-function kindsIn(history, committed, { later = ['ann', 'ben'], ...more } = {}) {
+function kindsIn(history, committed, { later = ['ann', 'ben'], hosts = [], ...more } = {}) {
   const values = new Map(
     committed.map((one, at) => [committedPrefixOf(name) + at, JSON.stringify(one)]),
   );
@@ -32,28 +37,31 @@ function kindsIn(history, committed, { later = ['ann', 'ben'], ...more } = {}) {
     runs,
     ...more,
   };
-  return checkShapes([...history, { kind: 'effects', values }], { clients: [[step]] }).map(
+  const found = { kind: 'looked-up', name, run: 'retry', hosts };
+  return checkShapes([...history, found, { kind: 'effects', values }], { clients: [[step]] }).map(
     ({ kind }) => kind,
   );
 }
 
+const TOLD = { hosts: ['bank'] };
+const CRASH = { kind: 'crash', machine: 'control' };
 const BEN = charge('first', 'ben', 'first-0', 1);
 
-test('[FIT1] a committed request was done once, unless the run that has committed it, or a later one, is marked', () => {
+test('[FIT1] a committed request was done once, unless the last run has an entry for its service', () => {
   const twice = [...RETRIED, BEN, charge('retry', 'ben', 'first-1', 2)];
   const committed = [sent('retry~2', 'ben', 'first-1', 2)];
   expect(kindsIn([...RETRIED, BEN], [sent('retry', 'ben', 'first-1', 1)])).toEqual([]);
   expect(kindsIn(twice, committed)).toEqual(['wrong-charge']);
   expect(kindsIn([...twice, marked('first')], committed)).toEqual(['wrong-charge']);
-  expect(kindsIn([...twice, marked('retry~2')], committed)).toEqual([]);
+  expect(kindsIn(twice, committed, { hosts: ['tokens.example'] })).toEqual(['wrong-charge']);
+  expect(kindsIn(twice, committed, TOLD)).toEqual([]);
   expect(kindsIn(twice, [sent('first', 'ben', 'first-0', 1), ...committed])).toEqual([]);
-  expect(kindsIn(twice.with(1, ended('retry', 'cancelled')), committed)).toEqual([]);
 });
 
 test('[FIT1] a request has its own receipt, and nothing was done that is not committed', () => {
   const ann = sent('retry', 'ann', 'first-0', 1);
   expect(kindsIn([...RETRIED, BEN], [ann])).toEqual(['wrong-charge', 'stray-charge']);
-  expect(kindsIn([...RETRIED, BEN, marked('first')], [])).toEqual([]);
+  expect(kindsIn([...RETRIED, BEN], [], TOLD)).toEqual([]);
   const both = [...RETRIED, BEN, charge('first', 'ann', 'first-1', 2)];
   expect(kindsIn(both, [ann, sent('retry', 'ben', 'first-1', 2)])).toEqual([
     'wrong-charge',
@@ -69,33 +77,36 @@ test('[FIT1] of two committed requests with one key of the program, the service 
 });
 
 test('[FIT2] in the edition no key of a call leaves with a second request, even in a marked run', () => {
-  const history = [...RETRIED, marked('retry'), BEN, charge('retry', 'ann', 'first-0', 1, false)];
-  expect(kindsIn(history, [])).toEqual([]);
-  expect(kindsIn(history, [], { edition: 2027 })).toEqual(['misfit-sent']);
+  const history = [...RETRIED, BEN, charge('retry', 'ann', 'first-0', 1, false)];
+  expect(kindsIn(history, [], TOLD)).toEqual([]);
+  expect(kindsIn(history, [], { ...TOLD, edition: 2027 })).toEqual(['misfit-sent']);
 });
 
-test('[FIT3] a run over unchanged data is not stopped, and marked only after a crash', () => {
+test('[FIT3] a run over unchanged data is not stopped, and has no entry even after a crash', () => {
   const stopped = [ended('first', 'function-failed'), ended('retry', 'retry-does-not-fit')];
   const same = { later: ['ben'] };
   expect(kindsIn(stopped, [])).toEqual([]);
   expect(kindsIn(stopped, [], same)).toEqual(['needless-stop']);
-  expect(kindsIn([...RETRIED, marked('retry')], [], same)).toEqual(['needless-mark']);
-  const crash = { kind: 'crash', machine: 'control' };
-  expect(kindsIn([crash, ...RETRIED, marked('retry')], [], same)).toEqual([]);
+  expect(kindsIn([CRASH, ...RETRIED], [], TOLD)).toEqual([]);
+  expect(kindsIn([CRASH, ...RETRIED], [], { ...same, ...TOLD })).toEqual(['needless-mark']);
 });
 
-test('[FIT4] a green run with the mark is in To do', () => {
+test('[FIT4] a green run with the mark is in To do, unless a crash has taken both', () => {
   const history = [...RETRIED, marked('retry')];
-  const found = { kind: 'looked-up', name, run: 'retry', status: 'succeeded' };
-  expect(kindsIn([...history, { ...found, needsPerson: true }], [])).toEqual([]);
-  expect(kindsIn([...history, found], [])).toEqual(['unseen-mark']);
+  expect(kindsIn([...history, BEN], [], TOLD)).toEqual([]);
+  expect(kindsIn(history, [])).toEqual(['unseen-mark']);
+  expect(kindsIn([CRASH, ...history], [])).toEqual([]);
+  expect(kindsIn([CRASH, ...history, BEN], [])).toEqual(['stray-charge']);
 });
 
-test('[FIT4] a mark that a crash has kept out of To do excuses nothing', () => {
-  const found = { kind: 'looked-up', name, run: 'retry', status: 'succeeded' };
-  const history = [{ kind: 'crash', machine: 'control' }, ...RETRIED, marked('retry'), found];
-  expect(kindsIn(history, [])).toEqual([]);
-  expect(kindsIn([...history, BEN], [])).toEqual(['stray-charge']);
+test('[FIT5] an entry needs a request that is not accounted for, or a crash that may hide one', () => {
+  const committed = [sent('retry', 'ben', 'first-0', 1)];
+  const notDone = (status) => ({ ...charge('retry', 'ann', 'first-1', undefined, false), status });
+  expect(kindsIn([...RETRIED, BEN], committed, TOLD)).toEqual(['false-mark']);
+  expect(kindsIn([CRASH, ...RETRIED, BEN], committed, TOLD)).toEqual([]);
+  expect(kindsIn([...RETRIED, BEN, notDone(500)], committed, TOLD)).toEqual([]);
+  for (const status of [402, 503])
+    expect(kindsIn([...RETRIED, BEN, notDone(status)], committed, TOLD)).toEqual(['false-mark']);
 });
 
 test("[FIT1] a request that a node's retry commits again behind a checkpoint is one", () => {

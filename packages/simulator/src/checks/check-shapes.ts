@@ -1,7 +1,7 @@
 /**
- * The promise of a run's keyed requests (docs/reference/effects.md): a run that ends green and unmarked has
- * made a service that remembers its keys act once for each keyed request that it committed. The ledger of the
- * service decides, so the rule knows no shapes.
+ * The promise of a run's keyed requests (docs/reference/effects.md): no ledger is wrong without an entry
+ * for its host, and no entry stands for requests that are all accounted for. The ledger of the service
+ * decides, so the rules know no shapes.
  */
 import { type InvocationId, segmentOfId } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
@@ -15,11 +15,18 @@ import {
   type Shape,
   type ShapeStep,
 } from '../schedule/shape-step.ts';
+import { SHOP_URLS } from '../world/shop.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
 const STOPPED = 'retry-does-not-fit';
-const OWN_OUTCOMES = new Set(['succeeded', 'function-failed', 'cancelled', STOPPED]);
+const OWN_OUTCOMES = new Set([
+  'succeeded',
+  'function-failed',
+  'too-many-rounds',
+  'cancelled',
+  STOPPED,
+]);
 
 /** The first run of a step and its retries. */
 interface Family {
@@ -28,23 +35,27 @@ interface Family {
   readonly runs: readonly { id: InvocationId; outcome: string; isMarked: boolean }[];
   readonly arrived: readonly ChargeEntry[];
   readonly committed: readonly CommittedRequest[];
-  /** Its last run has succeeded, and is not in *To do* at rest. */
-  readonly isSettled: boolean;
+  /** The hosts of its last run's entries at rest. Absent if that run has failed, or is forgotten. */
+  readonly entries: readonly string[] | undefined;
   /** A server has died, or a machine has met a fault, so the outcome of a request may be unknown. */
   readonly wasInterrupted: boolean;
 }
 
 type Wrong = readonly [kind: string, what: string];
 
-/** Whether a person has been told by the run of this segment, or by a later one. */
-function isMarkedFrom({ runs }: Family, segment: InvocationId): boolean {
-  const first = runs.findIndex(({ id }) => id === segmentOfId(segment).run);
-  return runs.slice(first).some(({ isMarked }) => isMarked);
-}
+const hostOf = (item: string): string => item.split('/')[2] ?? '';
+
+/** The rules of payments judge the marks for requests without a key. */
+const KEYLESS_HOST = hostOf(SHOP_URLS.tokens);
+
+/** A 503 says nothing about an earlier request with its key. */
+const hasAnswer = ({ receipt, status = 503 }: CommittedRequest): boolean =>
+  receipt !== undefined || status !== 503;
 
 function* ledger(family: Family): Iterable<Wrong> {
-  const { runs, arrived, committed } = family;
-  if (runs.at(-1)?.outcome !== 'succeeded') return;
+  const { entries, arrived, committed } = family;
+  if (entries === undefined) return;
+  const isTold = (item: string): boolean => entries.includes(hostOf(item));
   const acts = Map.groupBy(
     arrived.filter(({ hasActed }) => hasActed === true),
     ({ item }) => item,
@@ -65,7 +76,7 @@ function* ledger(family: Family): Iterable<Wrong> {
         other.key === key && other.item !== item && serviceOf(other.item) === serviceOf(item),
     );
   for (const [item, requests] of byItem) {
-    if (requests.some((one) => isMarkedFrom(family, one.run) || sharesKey(one))) continue;
+    if (isTold(item) || requests.some(sharesKey)) continue;
     const wanted = new Set(requests.map(({ key }) => key)).size;
     const made = acts.get(item)?.map(({ receipt }) => receipt) ?? [];
     const got = new Set(requests.map(({ receipt }) => receipt));
@@ -77,11 +88,8 @@ function* ledger(family: Family): Iterable<Wrong> {
     else if (got.size !== wanted || made.some((receipt) => !got.has(receipt)))
       yield ['wrong-charge', `has committed ${item} with the receipt of another request`];
   }
-  for (const [item, made] of acts)
-    if (
-      committed.every((one) => one.item !== item) &&
-      !made.every(({ run }) => isMarkedFrom(family, run))
-    )
+  for (const item of acts.keys())
+    if (!isTold(item) && !committed.some((one) => one.item === item && hasAnswer(one)))
       yield ['stray-charge', `has had ${item} done, and has not committed it`];
 }
 
@@ -100,8 +108,57 @@ function* stopsMisfits({ step, runs, arrived }: Family): Iterable<Wrong> {
   }
 }
 
-function* reachesPerson({ runs, isSettled }: Family): Iterable<Wrong> {
-  if (isSettled && runs.at(-1)?.isMarked === true)
+/** Whether the sender has to take it that the service may have acted on this request. */
+function mayHaveActed({ status, course }: ChargeEntry): boolean {
+  if (course !== undefined) return course !== 'not connected';
+  return status === undefined || status < 400 || status >= 500;
+}
+
+/** Whether the requests to one host show why a person should look at them. */
+function hasCause(family: Family, host: string): boolean {
+  const arrived = family.arrived.filter(({ item }) => hostOf(item) === host);
+  const committed = family.committed.filter(({ item }) => hostOf(item) === host);
+  const lastRun = family.runs.at(-1)?.id;
+  const done = arrived.filter(
+    (one) => mayHaveActed(one) && (one.status !== 503 || segmentOfId(one.run).run !== lastRun),
+  );
+  const isAccountedFor = ({ item, idempotencyKey: key, receipt }: ChargeEntry): boolean =>
+    committed.some(
+      (one) =>
+        one.item === item &&
+        hasAnswer(one) &&
+        (one.key === key || (receipt !== undefined && one.receipt === receipt)),
+    );
+  const sharesKey = (one: ChargeEntry): boolean =>
+    arrived.some((other) => other.idempotencyKey === one.idempotencyKey && other.item !== one.item);
+  // Without a setting, equal bodies under two keys may be one thing.
+  const isAlike = (a: ChargeEntry, b: ChargeEntry): boolean =>
+    a.item === b.item ||
+    (family.step.idempotencyKeys !== 'own' && family.step.runs[0]?.keys === 'id only in key');
+  const isRepeatedInDoubt = (one: ChargeEntry): boolean =>
+    one.status !== 200 &&
+    (one.status !== 503 || done.some((other) => other.idempotencyKey === one.idempotencyKey)) &&
+    arrived.some((other) => isAlike(one, other) && other.idempotencyKey !== one.idempotencyKey);
+  const hasOtherResponse = ({ key, item, receipt }: CommittedRequest): boolean =>
+    receipt !== undefined &&
+    !arrived.some((one) => one.idempotencyKey === key && one.item === item);
+  return (
+    done.some((one) => !isAccountedFor(one) || sharesKey(one)) ||
+    arrived.some(isRepeatedInDoubt) ||
+    (family.step.idempotencyKeys !== 'drawn' && committed.some(hasOtherResponse))
+  );
+}
+
+function* marksTruly(family: Family): Iterable<Wrong> {
+  // A fault may come between an intent and its request, which the service then never sees.
+  if (family.wasInterrupted) return;
+  for (const host of family.entries ?? [])
+    if (host !== KEYLESS_HOST && !hasCause(family, host))
+      yield ['false-mark', `has an entry for ${host}, whose requests are all accounted for`];
+}
+
+function* reachesPerson({ runs, entries }: Family): Iterable<Wrong> {
+  if (entries?.length === 0 && runs.at(-1)?.isMarked === true)
     yield ['unseen-mark', 'is marked, and not in To do'];
 }
 
@@ -110,11 +167,24 @@ const isParallel = (shape: Shape): boolean =>
 
 /** Whether every try of every run makes the same requests, and a service can tell each repeat. */
 function isOrdinary({ step, wasInterrupted }: Family): boolean {
-  const { shape, runs, faults, edition, takesNumbers = false } = step;
+  const { shape, runs, faults, edition, idempotencyKeys, takesNumbers = false } = step;
   const shapes = allShapesIn(shape);
   const lists = new Set(runs.flatMap(({ customers }) => customers.map(String)));
   const [keys, ...otherKeys] = new Set(runs.map((run) => run.keys));
   if (lists.size > 1 || otherKeys.length > 0) return false;
+  // Only its author can say that equal requests under other keys are other things, or the same.
+  if ((keys === 'id only in key' || keys === 'drawn') && idempotencyKeys === undefined)
+    return false;
+  if (runs.some(({ isRolledBack }) => isRolledBack)) return false;
+  // What a handled failure drops comes again only in a further round, and only under a key of one's own.
+  const hasOwnKeys = keys === 'id' || keys === 'id only in key';
+  const drops = (one: Shape): boolean =>
+    one.kind === 'handled'
+      ? one.by === 'edge' || !hasOwnKeys || takesNumbers
+      : 'goesOn' in one && one.goesOn === true;
+  const mayFail =
+    faults.length > 0 || runs.some(({ failsAt, throwsAt = 0 }) => failsAt + throwsAt > 0);
+  if (mayFail && shapes.some(drops)) return false;
   // Parallel calls take their numbers in any order.
   if (takesNumbers && shapes.some(isParallel)) return false;
   // A node's `retry` takes new numbers for what a checkpoint has committed.
@@ -124,7 +194,7 @@ function isOrdinary({ step, wasInterrupted }: Family): boolean {
     return false;
   // A further round has another key, and takes another number.
   const hasRounds = shapes.some((one) => one.kind === 'pay' && one.onFault === 'round');
-  if (hasRounds && faults.length > 0 && (keys !== 'id' || takesNumbers)) return false;
+  if (hasRounds && faults.length > 0 && (!hasOwnKeys || takesNumbers)) return false;
   // A key that is drawn anew helps only where the edition lends it the first request's response.
   const isCancelled = runs.some(({ cancelsAfterMs }) => cancelsAfterMs !== undefined);
   const isLent = edition !== undefined && runs.every(({ sends }) => sends !== true);
@@ -134,14 +204,15 @@ function isOrdinary({ step, wasInterrupted }: Family): boolean {
 }
 
 function* leavesOrdinaryRuns(family: Family): Iterable<Wrong> {
-  const { runs, wasInterrupted } = family;
+  const { step, runs, entries = [] } = family;
+  const mayTimeOut = step.faults.some(([, fault]) => fault === 'no answer');
   for (const { outcome } of runs)
-    if (!OWN_OUTCOMES.has(outcome)) yield ['needless-failure', `has ended as ${outcome}`];
+    if (!OWN_OUTCOMES.has(outcome) && !(mayTimeOut && outcome === 'timeout'))
+      yield ['needless-failure', `has ended as ${outcome}`];
   if (!isOrdinary(family)) return;
   if (runs.some(({ outcome }) => outcome === STOPPED))
     yield ['needless-stop', 'was stopped, although nothing has changed'];
-  const last = runs.at(-1);
-  if (last?.outcome === 'succeeded' && last.isMarked && !wasInterrupted)
+  if (runs.at(-1)?.outcome === 'succeeded' && entries.some((host) => host !== KEYLESS_HOST))
     yield ['needless-mark', 'is marked, although nothing has changed'];
 }
 
@@ -156,6 +227,10 @@ function noteCases(family: Family, meet: Meet): void {
     isGreen && hasRepeated && !isUsual,
   );
   meet('an ordinary retry is neither stopped nor marked', isGreen && hasRepeated && isUsual);
+  meet(
+    'a request that a handled failure has dropped gets an entry',
+    runs.length === 1 && !family.wasInterrupted && (family.entries?.length ?? 0) > 0,
+  );
   meet('a run whose requests do not fit is marked', last?.outcome === 'succeeded' && last.isMarked);
   meet(
     'a run whose requests do not fit is stopped',
@@ -179,16 +254,15 @@ export function checkShapes(
     machines?.faults.some(({ kind }) => kind !== 'worker crash') === true;
   return steps.flatMap((step) => {
     const { name } = step;
-    const isSettled = history.some(
-      (one) => one.kind === 'looked-up' && one.name === name && one.needsPerson !== true,
-    );
+    const found = history.findLast((one) => one.kind === 'looked-up' && one.name === name);
+    const entries = found?.kind === 'looked-up' ? (found.hosts ?? []) : undefined;
     // A mark that has gone with its server is none, so the ledger must be right without it.
     const isMarked = (id: InvocationId, outcome: string): boolean =>
-      marked.has(id) && !(wasInterrupted && isSettled && outcome === 'succeeded');
+      marked.has(id) && !(wasInterrupted && entries?.length === 0 && outcome !== 'function-failed');
     const family: Family = {
       step,
       wasInterrupted,
-      isSettled,
+      entries,
       runs: history
         .filter((entry) => entry.kind === 'billed')
         .filter((entry) => entry.name === name)
@@ -201,9 +275,9 @@ export function checkShapes(
       ),
     };
     noteCases(family, meet);
-    const wrong = [ledger, stopsMisfits, reachesPerson, leavesOrdinaryRuns].flatMap((rule) => [
-      ...rule(family),
-    ]);
+    const wrong = [ledger, marksTruly, stopsMisfits, reachesPerson, leavesOrdinaryRuns].flatMap(
+      (rule) => [...rule(family)],
+    );
     return wrong.map(([kind, what]) => ({
       kind,
       sentence: `${name} ${what}: ${describeShape(step.shape)}`,

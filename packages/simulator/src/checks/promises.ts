@@ -106,6 +106,7 @@ export const PROMISES = {
   'a stream whose caller has left commits': 'EXIT7',
   'a green retry over changed data has acted once for each request': 'FIT1',
   'a run whose requests do not fit is marked': 'FIT1',
+  'a request that a handled failure has dropped gets an entry': 'FIT1',
   'a run whose requests do not fit is stopped': 'FIT2',
   'an ordinary retry is neither stopped nor marked': 'FIT3',
   'a start runs once, and reads its starter': 'SVC6',

@@ -56,7 +56,19 @@ export const judgeDefects: readonly Defect[] = [
   ),
   defect('unjudged-try', 'FIT1', "a node's retry passes for its first try", withoutTries),
   defect('unmarked-misfit', 'FIT1', 'a run whose requests do not fit gets no mark', (message) =>
-    message.type === 'scheduler.outbound-ended' ? { ...message, findings: [] } : message,
+    message.type === 'scheduler.outbound-ended' ? { ...message, findings: undefined } : message,
+  ),
+  defect('forgotten-receipt', 'FIT5', 'a call gets no receipt with its answer', (message) =>
+    message.type === 'executor.fetched' ? { ...message, receipts: undefined } : message,
+  ),
+  defect(
+    'receipt-of-each-call',
+    'FIT1',
+    'a call counts although its writes are dropped',
+    (message) =>
+      message.type === 'outbound-end' && message.judged !== undefined
+        ? { ...message, judged: { ...message.judged, receipts: undefined } }
+        : message,
   ),
   defect(
     'key-of-no-call',

@@ -83,8 +83,9 @@ export interface LookedUpEntry {
   readonly waits?:
     | readonly (readonly [path: string, question: unknown, untilMs: number])[]
     | undefined;
-  /** It has succeeded, and is in *To do*. */
+  /** It has an entry in `needsPerson`, and these are the hosts of those for requests. */
   readonly needsPerson?: boolean | undefined;
+  readonly hosts?: readonly string[] | undefined;
   /** All faults have healed, and the run has had the time to end. */
   readonly isLast: boolean;
 }

@@ -133,6 +133,13 @@ export interface Served {
   readonly idempotencyKey: string | undefined;
   /** Absent if the caller gets no answer. */
   readonly status: number | undefined;
+  /** How the request has ended, if that is not the plain `status`, or the loss of its answer. */
+  readonly course?:
+    | 'redirected'
+    | 'redirected away'
+    | 'never answered'
+    | 'not connected'
+    | undefined;
   /** Numbers the act that the key stands for. */
   readonly receipt?: number | undefined;
   readonly hasActed?: true | undefined;

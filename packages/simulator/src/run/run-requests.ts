@@ -1,8 +1,14 @@
 /**
  * A client's requests to run or to retry a DAG or a function. They enter by `requestRun`, as those of the route do.
  */
-import { type Requested, requestRun, type RunBody, type RunCaller } from '@stormglass/control';
-import { type InvocationId, type Result, succeed } from '@stormglass/core';
+import {
+  bindRun,
+  type Requested,
+  requestRun,
+  type RunBody,
+  type RunCaller,
+} from '@stormglass/control';
+import { assert, type InvocationId, type Result, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { runOf } from './service-line.ts';
 
@@ -22,20 +28,38 @@ export type RunRequest = RunBody['options'] &
 const textsOf = (values: object) =>
   Object.fromEntries(Object.entries(values).map(([name, one]) => [name, JSON.stringify(one)]));
 
-export function sendRequest(
-  own: Services,
-  request: RunRequest,
-  caller: RunCaller = { isAsync: true },
-): Promise<Requested> {
+function partsOf(request: RunRequest): [Parameters<typeof requestRun>[1], RunBody] {
   if ('function' in request) {
     const { function: name, values, ...options } = request;
-    const raw = { arguments: textsOf(values) };
-    return requestRun(own, { kind: 'function', name }, { raw, options }, caller);
+    return [
+      { kind: 'function', name },
+      { raw: { arguments: textsOf(values) }, options },
+    ];
   }
   const { dag: name, values = {}, ...options } = request;
   const args = Object.entries(values).map(([node, ofNode]) => [node, textsOf(ofNode)]);
-  const raw = { arguments: Object.fromEntries(args) };
-  return requestRun(own, { kind: 'dag', name }, { raw, options }, caller);
+  return [
+    { kind: 'dag', name },
+    { raw: { arguments: Object.fromEntries(args) }, options },
+  ];
+}
+
+export const sendRequest = (
+  own: Services,
+  request: RunRequest,
+  caller: RunCaller = { isAsync: true },
+): Promise<Requested> => requestRun(own, ...partsOf(request), caller);
+
+/** Starts the run as an endpoint with `rollbackOn4xx` does. */
+export async function sendWithRollback(
+  own: Services,
+  request: RunRequest,
+  identity: RunCaller['identity'],
+): Promise<Requested> {
+  const bound = await bindRun(own, ...partsOf(request));
+  if (!bound.ok) return bound;
+  assert(!('newest' in bound.value), 'Only a retry has a newest run');
+  return own.invocations.submit(succeed({ ...bound.value, on4xx: 'roll-back' }), identity, true);
 }
 
 export const startedBy = (answer: RunAnswer): ReturnType<typeof runOf> =>

@@ -107,7 +107,7 @@ export class ServiceLine {
         status,
         output: status === 'failed' && text ? inOneOrder(text) : text,
         waits: open,
-        ...(concerns && { needsPerson: true }),
+        ...(concerns && { needsPerson: true, hosts: concerns.flatMap(({ host }) => host ?? []) }),
       };
     });
     if (found) record({ kind: 'looked-up', atUs: queue.nowUs, name, run, ...found, isLast });

@@ -3,11 +3,17 @@
  * times with the last, since a fault of the service may fail that run too.
  */
 import { hasRunFailed } from '@stormglass/control';
-import { type InvocationId, type Result, succeed } from '@stormglass/core';
+import { type InvocationId, must, type Result, succeed } from '@stormglass/core';
 import type { Services } from '../machines/sim-services.ts';
 import { planOfStep, SHAPE_FUNCTIONS, type ShapeStep } from '../schedule/shape-step.ts';
 import { openShop, type ShapeRun } from '../world/shop.ts';
-import { type RunRequest, sendRequest, sendRetry, startedBy } from './run-requests.ts';
+import {
+  type RunRequest,
+  sendRequest,
+  sendRetry,
+  sendWithRollback,
+  startedBy,
+} from './run-requests.ts';
 import { type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
 
 function requestOf(step: ShapeStep): RunRequest {
@@ -20,7 +26,7 @@ function requestOf(step: ShapeStep): RunRequest {
 async function send(
   own: Services,
   step: ShapeStep,
-  { sends = false }: ShapeRun,
+  { sends = false, isRolledBack = false }: ShapeRun,
   failed: InvocationId | undefined,
 ): Promise<Result<InvocationId | undefined>> {
   const request = requestOf(step);
@@ -35,7 +41,9 @@ async function send(
     });
   }
   const identity = { key: step.name, digests: new Map() };
-  const answer = await sendRequest(own, request, { identity, isAsync: true });
+  const answer = await (isRolledBack
+    ? sendWithRollback(own, request, identity)
+    : sendRequest(own, request, { identity, isAsync: true }));
   return answer.ok ? succeed(startedBy(answer.value).run) : answer;
 }
 
@@ -58,7 +66,13 @@ export async function billShape(
     return undefined;
   };
   let failed: InvocationId | undefined;
-  for (const [index, run] of [...runs, ...faults.flatMap(() => runs.slice(-1))].entries()) {
+  const last = must(runs.at(-1), 'A step has a run');
+  const calm = { ...last, throwsAt: undefined };
+  // A last run that is cancelled stays so.
+  const further =
+    last.cancelsAfterMs === undefined ? faults.length + Number(last.throwsAt !== undefined) : 0;
+  const all = [...runs, ...Array.from({ length: further }, () => calm)];
+  for (const [index, run] of all.entries()) {
     shop.begin(run);
     const id = await start(run, failed);
     if (id === undefined) return;
@@ -66,7 +80,8 @@ export async function billShape(
       await line.cancel({ client, name }, id, run.cancelsAfterMs);
     const { ended, outcome } = await line.endOf(id);
     record({ kind: 'billed', atUs: queue.nowUs, name, run: id, outcome });
-    if (outcome === 'succeeded') line.accepted.set(id, name);
+    if (outcome === 'succeeded' || (outcome === 'cancelled' && index === all.length - 1))
+      line.accepted.set(id, name);
     if (ended === undefined || !hasRunFailed(ended)) return;
     if (outcome === 'retry-does-not-fit' && index >= runs.length - 1) return;
     failed = id;

@@ -1,6 +1,7 @@
 // Small runs whose keys would go to other customers in a new attempt or a retry.
 import { describe, expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
+import { SERVER_MACHINE } from '../schedule/scenario.ts';
 import { scenarioOfShapes } from '../workload/draw-shapes.ts';
 
 const PAY = { kind: 'pay', onFault: 'throw' };
@@ -257,3 +258,78 @@ test('[FIT1] a retry is marked also if its machine dies at its commit', async ()
       outcomes: [FAILED, 'marked'],
     });
 });
+
+describe('a call pays and fails, and the run handles that', () => {
+  const throwing = (keys) => [{ ...run(['ben'], 0, keys), throwsAt: 1 }];
+  const handled = (by) => ({ kind: 'handled', by, inner: PAY });
+
+  test.each([
+    ['an error edge', handled('edge'), ['ben']],
+    ['catch', { ...callees(PAY), goesOn: true }, ['ben']],
+    ['continueOnError', list(PAY, { goesOn: true }), ['ben']],
+    ['a further round', handled('round'), ['ben', 'ben']],
+    ['a round after a pause', handled('pause and round'), ['ben', 'ben']],
+  ])('[FIT1] after %s it is marked', async (_, shape, charged) => {
+    const played = await play({ shape, runs: throwing('call'), ...IN_EDITION });
+    expect(played).toEqual({ violations: [], outcomes: ['marked'], charged });
+  });
+
+  test('[FIT1] so it is after a rollback', async () => {
+    const played = await play({ shape: PAY, runs: [{ ...run(['ben']), isRolledBack: true }] });
+    expect(played).toEqual({ violations: [], outcomes: ['marked'], charged: ['ben'] });
+  });
+
+  test('[FIT1] and after a time-out of its request', async () => {
+    const step = {
+      shape: handled('edge'),
+      faults: [[1, 'no answer']],
+      runs: [run(['ben'], 0, 'id')],
+    };
+    expect(await play(step)).toEqual({ violations: [], outcomes: ['marked'], charged: ['ben'] });
+  });
+
+  test('[FIT5] a round that repeats it under an own key accounts for it', async () => {
+    const played = await play({ shape: handled('pause and round'), runs: throwing('id') });
+    expect(played).toEqual({ violations: [], outcomes: ['succeeded'], charged: ['ben'] });
+  });
+});
+
+test('[FIT3] a request that goes again with its key after a crash gives no mark', async () => {
+  const crash = {
+    id: 'crash',
+    kind: 'crash',
+    machine: SERVER_MACHINE,
+    when: { atMs: 500 },
+    restartAfterMs: 20,
+  };
+  const step = { shape: PAY, faults: [[1, 'no answer']], runs: [run(['ben'], 0, 'id')] };
+  expect(await play(step, { faults: [crash] })).toEqual({
+    violations: [],
+    outcomes: ['succeeded'],
+    charged: ['ben'],
+  });
+});
+
+test.each(['redirect to 404', 'redirect away'])(
+  '[FIT2] a payment has acted, though it ends with a %s',
+  async (fault) => {
+    const step = { shape: PAY, faults: [[1, fault]], runs: [run(['ben']), run(['ann', 'ben'])] };
+    expect(await play({ ...step, ...IN_EDITION })).toEqual({
+      violations: [],
+      outcomes: [FAILED, STOPPED],
+      charged: ['ben'],
+    });
+  },
+);
+
+test.each([
+  [undefined, ['ben']],
+  ['own', ['ann', 'ben']],
+])(
+  '[FIT1] an equal charge under another own key is never silent, with the setting %s',
+  async (idempotencyKeys, charged) => {
+    const runs = [run(['ben'], 100, 'id only in key'), run(['ann'], 0, 'id only in key')];
+    const played = await play({ shape: PAY, runs, idempotencyKeys, ...IN_EDITION });
+    expect(played).toEqual({ violations: [], outcomes: [FAILED, 'marked'], charged });
+  },
+);

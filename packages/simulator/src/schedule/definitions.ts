@@ -17,6 +17,7 @@ export const definitionOf = ({
   needs,
   limits,
   edition,
+  idempotencyKeys,
 }: ScenarioFunction): FunctionDefinition => ({
   name,
   version: 0,
@@ -31,6 +32,7 @@ export const definitionOf = ({
   ...(needs && { needs }),
   ...(limits && { limits: [...limits] }),
   ...(edition && { edition }),
+  ...(idempotencyKeys && { idempotencyKeys }),
   timeoutMs: FUNCTION_TIMEOUT_MS,
   memoryMb: FUNCTION_MEMORY_MB,
 });

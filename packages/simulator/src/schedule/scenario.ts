@@ -52,6 +52,7 @@ export interface ScenarioFunction {
   readonly isOfServices?: boolean | undefined;
   readonly limits?: readonly RunLimit[] | undefined;
   readonly edition?: number | undefined;
+  readonly idempotencyKeys?: 'own' | 'drawn' | undefined;
   readonly script: Script;
 }
 

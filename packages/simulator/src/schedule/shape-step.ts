@@ -17,12 +17,24 @@ export type Shape = {
       /** After a 5xx or no answer it throws, sends the request again, or leaves it to a further round. */
       readonly onFault: 'throw' | 'again' | 'round';
     }
-  | ({ readonly kind: 'callees'; readonly isParallel: boolean } & Split)
-  | ({ readonly kind: 'list'; readonly hasEachKey: boolean; readonly concurrency: number } & Split)
+  | ({ readonly kind: 'callees'; readonly isParallel: boolean } & Split & Handling)
+  | ({ readonly kind: 'list'; readonly hasEachKey: boolean; readonly concurrency: number } & Split &
+      Handling)
   | ({ readonly kind: 'rounds'; readonly waits: boolean } & Split)
   | { readonly kind: 'branches'; readonly isParallel: boolean; readonly inners: readonly Shape[] }
   | { readonly kind: 'wait'; readonly isFirst: boolean; readonly inner: Shape }
+  /** After a failure of its inner shape it takes an error edge, or begins another round. */
+  | {
+      readonly kind: 'handled';
+      readonly by: 'edge' | 'round' | 'pause and round';
+      readonly inner: Shape;
+    }
 );
+
+interface Handling {
+  /** It goes on after a failed callee or item, by `catch` or `continueOnError`. */
+  readonly goesOn?: boolean | undefined;
+}
 
 interface Split {
   /** How many customers each callee, item or round gets. */
@@ -38,6 +50,8 @@ interface Billing {
   readonly takesNumbers?: boolean | undefined;
   /** A call first gets a token without any key, and after each charge sends a letter with its key. */
   readonly hasOtherServices?: boolean | undefined;
+  /** The setting of the function that pays. */
+  readonly idempotencyKeys?: 'own' | 'drawn' | undefined;
   readonly workMs: number;
 }
 
@@ -63,6 +77,9 @@ export interface Plan {
 export const SHAPE_FUNCTIONS = {
   due: 'findCustomers',
   pay: 'chargeCustomers',
+  own: 'chargeWithOwnKeys',
+  drawn: 'chargeWithDrawnKeys',
+  goOn: 'goOnAfterBilling',
   callees: 'callForEach',
   split: 'splitCustomers',
   page: 'readPage',
@@ -88,6 +105,8 @@ export interface CommittedRequest {
   readonly isRetried?: boolean | undefined;
   /** Absent after a 5xx, or without an answer. */
   readonly receipt?: number | undefined;
+  /** The 5xx that its call has got. */
+  readonly status?: number | undefined;
 }
 
 export const innersOf = (shape: Shape): readonly Shape[] => {
@@ -104,15 +123,19 @@ export const innerPlansOf = ({ billing, place, shape }: Plan): readonly Plan[] =
   innersOf(shape).map((inner, at) => ({ billing, place: `${place}-${at}`, shape: inner }));
 
 export function planOfStep(step: ShapeStep): Plan {
-  const { name, takesNumbers, hasOtherServices, workMs, shape } = step;
-  const billing = { name, takesNumbers, hasOtherServices, workMs };
+  const { name, takesNumbers, hasOtherServices, idempotencyKeys, workMs, shape } = step;
+  const billing = { name, takesNumbers, hasOtherServices, idempotencyKeys, workMs };
   return { billing, place: `${name}-0`, shape };
 }
 
+const payFunctionOf = ({ billing }: Plan): string =>
+  SHAPE_FUNCTIONS[billing.idempotencyKeys ?? 'pay'];
+
 /** The function that runs the shape; `undefined` if its DAG does. */
-export function functionOf({ shape }: Plan): string | undefined {
+export function functionOf(plan: Plan): string | undefined {
+  const { shape } = plan;
   if (shape.kind === 'callees') return SHAPE_FUNCTIONS.callees;
-  return shape.kind === 'pay' && shape.onFault !== 'round' ? SHAPE_FUNCTIONS.pay : undefined;
+  return shape.kind === 'pay' && shape.onFault !== 'round' ? payFunctionOf(plan) : undefined;
 }
 
 type ShapeDag = Pick<Dag, 'name' | 'nodes' | 'edges' | 'edition'>;
@@ -145,12 +168,17 @@ function ownDagsOf(plan: Plan): readonly ShapeDag[] {
     case 'callees':
       return [];
     case 'pay': {
-      const nodes = [{ ...callNode('pay', SHAPE_FUNCTIONS.pay, plan), repeat }];
+      const nodes = [{ ...callNode('pay', payFunctionOf(plan), plan), repeat }];
       return shape.onFault === 'round' ? [{ name, nodes, edges: [] }] : [];
     }
     case 'list': {
-      const { concurrency, hasEachKey } = shape;
-      const each = { each: 'part', concurrency, ...(hasEachKey && { eachKey: 'id' }) };
+      const { concurrency, hasEachKey, goesOn } = shape;
+      const each = {
+        each: 'part',
+        concurrency,
+        ...(hasEachKey && { eachKey: 'id' }),
+        ...(goesOn === true && { continueOnError: true }),
+      };
       const items = inners.map((inner) => Object.assign(inner, each));
       const nodes = [callNode('split', SHAPE_FUNCTIONS.split, plan), ...items];
       return [{ name, nodes, edges: [handOver('split', 'inner0')] }];
@@ -181,6 +209,21 @@ function ownDagsOf(plan: Plan): readonly ShapeDag[] {
         ...(at === 0 || shape.isParallel ? [] : [{ from: `inner${at - 1}`, to: `branch${at}` }]),
       ]);
       return [{ name, nodes: [...starts, ...inners], edges }];
+    }
+    case 'handled': {
+      const pass = callNode('pass', SHAPE_FUNCTIONS.goOn, plan);
+      if (shape.by === 'edge') {
+        const edges = ['error', 'else'].map((when) => ({ from: 'inner0', to: 'pass', when }));
+        return [{ name, nodes: [...inners, pass], edges }];
+      }
+      const again = {
+        while: 'error',
+        max: 3,
+        ...(shape.by === 'pause and round' && { waitMs: PAUSE_MS }),
+      };
+      return [
+        { name, nodes: inners.map((inner) => Object.assign(inner, { repeat: again })), edges: [] },
+      ];
     }
     case 'wait': {
       const pause = { id: 'pause', wait: { timeoutMs: PAUSE_MS } };

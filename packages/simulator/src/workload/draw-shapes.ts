@@ -25,6 +25,7 @@ const KEYS: readonly KeyManner[] = [
   'call and id',
   'id',
   'id',
+  'id only in key',
   'drawn',
 ];
 const FAULTS: readonly ServiceFault[] = [
@@ -34,7 +35,20 @@ const FAULTS: readonly ServiceFault[] = [
   '429',
   '500',
   '503',
+  'no connection',
+  'no answer',
+  'kept 402',
+  'kept 500',
+  'redirect',
+  'redirect to 404',
+  'redirect away',
 ];
+/** The setting that a careful author gives the function that pays. */
+const SETTINGS: Partial<Record<KeyManner, 'own' | 'drawn'>> = {
+  id: 'own',
+  'id only in key': 'own',
+  drawn: 'drawn',
+};
 /** The runs of a step take about this long. */
 const BUSY_MS = 1_200;
 
@@ -50,19 +64,43 @@ function drawShape(random: Random, depth: number, mayWait: boolean): Shape {
       kind: 'pay',
       onFault: drawOne(random, ['throw', 'throw', 'again', 'round'] as const),
     };
-  const kinds = ['callees', 'callees', 'list', 'list', 'rounds', 'rounds', 'branches'] as const;
+  const kinds = [
+    'callees',
+    'callees',
+    'list',
+    'list',
+    'rounds',
+    'rounds',
+    'branches',
+    'handled',
+    'handled',
+  ] as const;
   const kind = drawOne(random, mayWait ? [...kinds, 'wait' as const] : kinds);
   const inner = drawShape(random, depth - 1, mayWait && kind !== 'callees');
   const size = drawOne(random, depth > 1 ? [1, 2, 3] : [1, 1, 1, 2]);
   const isSo = drawChance(random, 0.5);
+  const goesOn = drawChance(random, 0.3);
   switch (kind) {
+    case 'handled':
+      return {
+        ...common,
+        kind,
+        by: isSo
+          ? 'edge'
+          : drawOne(
+              random,
+              mayWait ? (['round', 'pause and round'] as const) : (['round'] as const),
+            ),
+        inner,
+      };
     case 'callees':
-      return { ...common, kind, isParallel: isSo, size, inner };
+      return { ...common, kind, isParallel: isSo, goesOn, size, inner };
     case 'list':
       return {
         ...common,
         kind,
         hasEachKey: isSo,
+        goesOn,
         concurrency: drawOne(random, [1, 2, 8]),
         size,
         inner,
@@ -101,6 +139,7 @@ function drawStep(random: Random, name: string, level: ConsistencyLevel): ShapeS
   const changes = drawChance(random, 0.65);
   const keys = drawOne(random, KEYS);
   const count = drawOne(random, [1, 2, 2, 2, 3]);
+  const idempotencyKeys = drawChance(random, 0.6) ? SETTINGS[keys] : undefined;
   const runs = times(count, (at): ShapeRun => {
     const isLast = at === count - 1;
     const customers = times(3, (tries) =>
@@ -109,11 +148,15 @@ function drawStep(random: Random, name: string, level: ConsistencyLevel): ShapeS
     return {
       customers,
       // The author follows the advice of a run that was stopped.
-      keys: at === 2 && changes && drawChance(random, 0.5) ? 'id' : keys,
+      keys:
+        at === 2 && changes && keys !== 'id only in key' && drawChance(random, 0.5) ? 'id' : keys,
       sends: at > 0 && drawChance(random.fork(`sends ${at}`), 0.1),
       failsAt: isLast ? 0 : drawOne(random, [1, 2, 3, 4, 6, 100]),
-      cancelsAfterMs:
-        !isLast && drawChance(random, 0.15) ? drawOne(random, [20, 60, 200]) : undefined,
+      throwsAt: drawChance(random, 0.4) ? drawOne(random, [1, 1, 2, 3]) : undefined,
+      isRolledBack: count === 1 && drawChance(random, 0.2),
+      cancelsAfterMs: drawChance(random, isLast ? 0.08 : 0.15)
+        ? drawOne(random, [20, 60, 200])
+        : undefined,
     };
   });
   const faults = times(drawOne(random, [0, 0, 0, 1, 1, 2]), () => {
@@ -127,6 +170,7 @@ function drawStep(random: Random, name: string, level: ConsistencyLevel): ShapeS
     shape,
     runs,
     faults,
+    idempotencyKeys,
     edition: drawChance(random, 0.6) ? NEWEST_EDITION : undefined,
     top: drawOne(random, shape.kind === 'callees' ? ['node', 'function'] : ['node', 'nodes']),
     workMs: drawOne(random, [1, 10, 40]),

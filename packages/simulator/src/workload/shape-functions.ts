@@ -50,9 +50,13 @@ interface Round extends Part {
   readonly hasMore: boolean;
   /** For a payment: how many of the customers have paid. */
   readonly paid?: number | undefined;
+  /** The rounds that have ended with an open charge. */
+  readonly faults?: number | undefined;
 }
 
 const ALL = { id: 'all', customers: [], from: 0, to: null };
+/** A service may keep a failure under its key for good. */
+const OPEN_ROUNDS_MAX = 4;
 /** Some customers take longer than others, so that parallel calls overtake each other. */
 const SLOW = new Set(['ben', 'dan']);
 
@@ -136,7 +140,7 @@ class Sender {
   }
 
   *#keyOf(customer: string, index: number): ScriptRun<string> {
-    if (this.#keys === 'id') return customer;
+    if (this.#keys === 'id' || this.#keys === 'id only in key') return customer;
     if (this.#keys === 'drawn') return yield* inShop(this.#plan, (shop) => shop.drawKey());
     const key = yield* callKey();
     // Two numbered invoices of one customer are two things, whose keys the program has to tell apart.
@@ -155,7 +159,12 @@ class Sender {
     const url = service + name;
     const isInBody = this.#keys === 'call in body';
     const headers: [string, string][] = key === undefined || isInBody ? [] : [[KEY_HEADER, key]];
-    const body = JSON.stringify(isInBody ? { ...fields, key } : fields);
+    const hidesId = this.#keys === 'id only in key' && key !== undefined;
+    const body = JSON.stringify({
+      ...fields,
+      ...(isInBody && { key }),
+      ...(hidesId && { customer: undefined }),
+    });
     const id = (this.#requests += 1);
     const reply = yield {
       type: 'fetch',
@@ -174,6 +183,7 @@ class Sender {
       item: itemOf(url, fields),
       key,
       receipt,
+      status: receipt === undefined ? status : undefined,
       isRetried: call.includes('~'),
     };
     yield* put(`${committedPrefixOf(name)}${yield* callId()}/${id}`, sent);
@@ -189,8 +199,10 @@ function* pay(plan: Plan, given: Part, previous: Round | undefined): ScriptRun<R
   if (billing.hasOtherServices === true) yield* sender.getToken();
   for (const [index, customer] of part.customers.entries()) {
     if (index < (last?.paid ?? 0) || (yield* sender.bill(customer, index))) continue;
-    if (shape.kind !== 'pay' || shape.onFault !== 'round') throw new Error('The charge is open.');
-    return { ...part, paid: index, place, hasMore: true };
+    const faults = (last?.faults ?? 0) + 1;
+    if (shape.kind !== 'pay' || shape.onFault !== 'round' || faults > OPEN_ROUNDS_MAX)
+      throw new Error('The charge is open.');
+    return { ...part, paid: index, faults, place, hasMore: true };
   }
   yield* end(plan, true);
   return { ...part, place, hasMore: false };
@@ -202,9 +214,18 @@ function* callees(plan: Plan, given: Part): ScriptRun<void> {
   const calls = split(yield* ownPart(plan, given), sizeOf(plan)).map((part) =>
     name === undefined ? { part } : { plan: inner, part },
   );
-  if (plan.shape.kind === 'callees' && plan.shape.isParallel)
-    yield* invokeAll(name ?? inner.place, calls);
-  else for (const values of calls) yield* invoke(name ?? inner.place, values);
+  const { isParallel = false, goesOn = false } = plan.shape.kind === 'callees' ? plan.shape : {};
+  const callee = name ?? inner.place;
+  const steps = isParallel
+    ? [invokeAll(callee, calls)]
+    : calls.map((values) => invoke(callee, values));
+  for (const step of steps) {
+    try {
+      yield* step;
+    } catch (error) {
+      if (!goesOn) throw error;
+    }
+  }
   yield* end(plan);
 }
 
@@ -222,14 +243,16 @@ function* branch(plan: Plan, given: Part): ScriptRun<Part> {
   return sliceOf(part, (plan.branch ?? 0) * size, size);
 }
 
-function* close(plan: Plan): ScriptRun<void> {
-  if (yield* inShop(plan, ({ run }) => run.failsAt > 0)) throw new Error('Planned.');
+function* close(plan: Plan): ScriptRun {
+  const { failsAt, isRolledBack = false } = yield* inShop(plan, ({ run }) => run);
+  if (failsAt > 0) throw new Error('Planned.');
+  return isRolledBack ? { statusCode: 409 } : undefined;
 }
 
-function* billAll(plan: Plan): ScriptRun<void> {
+function* billAll(plan: Plan): ScriptRun {
   const given = plan.shape.readsAnew === true ? ALL : yield* readAnew(plan, ALL);
   yield* callees(plan, given);
-  yield* close(plan);
+  return yield* close(plan);
 }
 
 type ShapeScript = (plan: Plan, part: Part, previous: Round | undefined) => ScriptRun;
@@ -245,6 +268,9 @@ const declared = (name: string, script: ShapeScript): ScenarioFunction => ({
 export const shapeFunctions: readonly ScenarioFunction[] = [
   declared(SHAPE_FUNCTIONS.due, (plan) => readAnew(plan, ALL)),
   declared(SHAPE_FUNCTIONS.pay, pay),
+  { ...declared(SHAPE_FUNCTIONS.own, pay), idempotencyKeys: 'own' },
+  { ...declared(SHAPE_FUNCTIONS.drawn, pay), idempotencyKeys: 'drawn' },
+  declared(SHAPE_FUNCTIONS.goOn, (plan) => work(plan.billing.workMs)),
   declared(SHAPE_FUNCTIONS.callees, callees),
   declared(SHAPE_FUNCTIONS.page, page),
   declared(SHAPE_FUNCTIONS.branch, branch),

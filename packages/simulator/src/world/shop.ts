@@ -13,12 +13,35 @@ import { KEY_HEADER } from './payments.ts';
  * - `call in body`: the same, in the body.
  * - `call and id`: that key with the customer's id behind it.
  * - `id`: the customer's id alone.
+ * - `id only in key`: the same, and the body lacks it. So all charges are equal but for their keys.
  * - `drawn`: a new key in each call, as a payment package draws it.
  */
-export type KeyManner = 'call' | 'call in body' | 'call and id' | 'id' | 'drawn';
+export type KeyManner = 'call' | 'call in body' | 'call and id' | 'id' | 'id only in key' | 'drawn';
 
-/** A `429` and a `503` come before the service has acted, and a `500` after it. */
-export type ServiceFault = 'lost request' | 'lost answer' | '429' | '500' | '503';
+/** The faults after which the service has not acted. It repeats a `kept` status for the request's key. */
+const FAULTS_BEFORE = {
+  'no connection': { status: undefined, course: 'not connected' },
+  'lost request': { status: undefined },
+  '429': { status: 429 },
+  '503': { status: 503 },
+  'kept 402': { status: 402 },
+  'kept 500': { status: 500 },
+} as const;
+
+/** The faults that follow the act. The redirects lead to the receipt. */
+const FAULTS_AFTER = {
+  'lost answer': { status: undefined },
+  'no answer': { status: undefined, course: 'never answered' },
+  '500': { status: 500 },
+  redirect: { status: 200, course: 'redirected' },
+  'redirect to 404': { status: 404, course: 'redirected' },
+  'redirect away': { status: undefined, course: 'redirected away' },
+} as const;
+
+export type ServiceFault = keyof typeof FAULTS_BEFORE | keyof typeof FAULTS_AFTER;
+
+const comesBefore = (fault: ServiceFault): fault is keyof typeof FAULTS_BEFORE =>
+  Object.hasOwn(FAULTS_BEFORE, fault);
 
 export interface ShapeRun {
   /** The customers as its first try finds them, and as each further one does. The last list stays. */
@@ -26,6 +49,10 @@ export interface ShapeRun {
   readonly keys: KeyManner;
   /** The n-th call that ends after the run's first payment throws, or else its last node. 0 for success. */
   readonly failsAt: number;
+  /** Another such call throws, and the run succeeds if its shape handles that. */
+  readonly throwsAt?: number | undefined;
+  /** Its last node answers 409, and its endpoint then drops the writes. */
+  readonly isRolledBack?: boolean | undefined;
   /** A person has checked the service's records, and retries with `"onMismatch": "send"`. */
   readonly sends?: boolean | undefined;
   readonly cancelsAfterMs?: number | undefined;
@@ -54,7 +81,7 @@ export const SHOP_URLS = {
 const MISSPELLED = 'cy';
 
 export interface RequestBody {
-  readonly customer: string;
+  readonly customer?: string | undefined;
   readonly number?: unknown;
   readonly isMended?: boolean | undefined;
   readonly key?: string | undefined;
@@ -68,6 +95,8 @@ export class Shop {
   readonly #step: ShopPlan;
   /** By URL and key. */
   readonly #acts = new Map<string, { readonly item: string; readonly receipt: number }>();
+  /** Likewise, the failures that it keeps. */
+  readonly #failures = new Map<string, (typeof FAULTS_BEFORE)[keyof typeof FAULTS_BEFORE]>();
   /** The calls that have read the present list of customers. */
   readonly #readers = new Set<string>();
   #run: ShapeRun;
@@ -108,7 +137,7 @@ export class Shop {
   failsNow(hasPaid: boolean): boolean {
     if (this.#ends === undefined && !hasPaid) return false;
     this.#ends = (this.#ends ?? 0) + 1;
-    return this.#ends === this.#run.failsAt;
+    return this.#ends === this.#run.failsAt || this.#ends === this.#run.throwsAt;
   }
 
   drawKey(): string {
@@ -118,24 +147,34 @@ export class Shop {
 
   serve({ url, headers, body: text = '{}' }: FetchRequest): Served {
     const { name, faults, mends = false, isServiceStrict = false } = this.#step;
-    const body: RequestBody = JSON.parse(text);
-    const key = new Map(headers).get(KEY_HEADER) ?? body.key;
+    const sent: RequestBody = JSON.parse(text);
+    const key = new Map(headers).get(KEY_HEADER) ?? sent.key;
+    const body = { customer: key, ...sent };
     const request = { name, item: itemOf(url, body), idempotencyKey: key };
     if (key === undefined) return { ...request, status: 200 };
     const isCharge = url.startsWith(SHOP_URLS.charges);
     this.#charges += Number(isCharge);
     const fault = isCharge ? new Map(faults).get(this.#charges) : undefined;
-    if (fault === 'lost request') return { ...request, status: undefined };
-    if (fault === '429' || fault === '503') return { ...request, status: Number(fault) };
+    const known = this.#acts.get(`${url} ${key}`);
+    if (fault !== undefined && comesBefore(fault) && !fault.startsWith('kept'))
+      return { ...request, ...FAULTS_BEFORE[fault] };
+    if (
+      (fault === 'kept 402' || fault === 'kept 500') &&
+      known === undefined &&
+      !this.#failures.has(`${url} ${key}`)
+    )
+      this.#failures.set(`${url} ${key}`, FAULTS_BEFORE[fault]);
+    const failure = this.#failures.get(`${url} ${key}`);
+    if (failure !== undefined) return { ...request, ...failure };
     if (isCharge && mends && body.customer === MISSPELLED && body.isMended !== true)
       return { ...request, status: 400 };
-    const known = this.#acts.get(`${url} ${key}`);
     if (isServiceStrict && known !== undefined && known.item !== request.item)
       return { ...request, status: 422 };
     const act = known ?? { item: request.item, receipt: this.#acts.size + 1 };
     this.#acts.set(`${url} ${key}`, act);
-    const status = fault === 'lost answer' ? undefined : Number(fault ?? 200);
-    return { ...request, status, receipt: act.receipt, hasActed: known ? undefined : true };
+    const answer =
+      fault === undefined || comesBefore(fault) ? { status: 200 } : FAULTS_AFTER[fault];
+    return { ...request, ...answer, receipt: act.receipt, hasActed: known ? undefined : true };
   }
 }
 

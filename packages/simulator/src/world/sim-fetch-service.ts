@@ -2,8 +2,9 @@
  * The FetchService port: a web server that answers every request with a body of its own, and counts payments
  * and parcels. The services of a shop answer for themselves.
  */
+import { type Delivery, deliveryOfStatus } from '@stormglass/core';
 import type { FetchOutcome, FetchService, Random } from '@stormglass/runtime';
-import type { SentEntry } from '../history/service-entries.ts';
+import type { SentEntry, Served } from '../history/service-entries.ts';
 import { askCarrier, CARRIER_URL } from './carrier.ts';
 import { drawOne } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
@@ -12,11 +13,27 @@ import { askShop } from './shop.ts';
 
 /** The longest outlasts the replacement of a worker, so that a new attempt meets a request under way. */
 const DELAYS_MS = [1, 5, 30, 150];
-const LOST: FetchOutcome = {
+
+const broken = (message: string, delivery: Delivery): FetchOutcome => ({
   type: 'error',
   code: 'fetch-failed',
-  message: 'The connection broke.',
-};
+  message,
+  delivery,
+});
+
+/** The outcome as the sender states it. */
+function outcomeOf({ status, course }: Served, response: FetchOutcome): FetchOutcome {
+  if (course === 'not connected') return broken('The connection was refused.', 'not-sent');
+  if (course === 'redirected away')
+    return {
+      type: 'error',
+      code: 'host-not-allowed',
+      message: 'The host of the receipt is not listed.',
+      delivery: 'acted',
+    };
+  if (status === undefined) return broken('No answer has come.', 'unknown');
+  return { ...response, delivery: course === 'redirected' ? 'acted' : deliveryOfStatus(status) };
+}
 
 export function simFetchService(
   queue: EventQueue,
@@ -29,7 +46,7 @@ export function simFetchService(
     digest: ({ method, url, headers, redirect, isBase64Encoded, body = '' }) =>
       JSON.stringify([method, url, headers, redirect, isBase64Encoded, body]),
     hmac: async () => ({ type: 'error', code: 'fetch-failed', message: 'There are no secrets.' }),
-    send: ({ invocation: run, node: path }, request) => {
+    send: ({ invocation: run, node: path }, request, { timeoutMs }) => {
       const { method, url, headers, body: paid = '' } = request;
       const atUs = queue.nowUs;
       count += 1;
@@ -61,14 +78,16 @@ export function simFetchService(
         status: served?.status ?? 200,
         statusText: 'OK',
         url,
-        isRedirected: false,
+        isRedirected: served?.course === 'redirected',
         headers: [],
         body,
         isBase64Encoded: false,
         bytes: body.length,
       };
-      const isLost = served !== undefined && served.status === undefined;
-      const outcome = queue.wait(drawOne(random, DELAYS_MS)).then(() => (isLost ? LOST : response));
+      const delayMs = drawOne(random, DELAYS_MS);
+      const outcome = queue
+        .wait(served?.course === 'never answered' ? timeoutMs : delayMs)
+        .then(() => (served === undefined ? response : outcomeOf(served, response)));
       return { outcome, abort: () => undefined };
     },
   };
