@@ -23,7 +23,7 @@ test('hosts, secrets and API keys are added and removed', async ({ api, page, st
   await page.getByLabel('Host to add').fill('https://API.pay.example/v1, *.chat.example');
   await studio.press('Enter');
   await page.getByRole('button', { name: 'Remove *.chat.example' }).click();
-  await expect(rowsOf('Outbound hosts')).toHaveText(['api.pay.example']);
+  await expect(rowsOf('Outbound hosts').locator('code')).toHaveText(['api.pay.example']);
 
   await page.getByTestId('new-secret').click();
   await page.getByLabel('Name').fill('HOOK');
@@ -62,5 +62,5 @@ test('hosts, secrets and API keys are added and removed', async ({ api, page, st
   await studio.answer('Delete secret');
   await expect(rowsOf('Secrets')).toHaveCount(0);
   await expect(rowsOf('API keys')).toHaveCount(0);
-  await expect(rowsOf('Outbound hosts')).toHaveText(['api.pay.example']);
+  await expect(rowsOf('Outbound hosts').locator('code')).toHaveText(['api.pay.example']);
 });

@@ -9,10 +9,11 @@ import type { Concern } from '../protocol/accepted-records.ts';
 const isSameEntry = (a: Concern, b: Concern): boolean =>
   a.type === b.type && (a.type !== 'repeated-request' || a.cause === b.cause);
 
-function merged(before: Concern, added: Concern): Concern {
+/** @param hasLostCase its message may name a request that needs nobody any more */
+function merged(before: Concern, added: Concern, hasLostCase: boolean): Concern {
   const known = new Set(before.cases);
   const news = (added.cases ?? []).filter((one) => !known.has(one));
-  if (news.length === 0) return before;
+  if (news.length === 0) return hasLostCase ? { ...before, message: added.message } : before;
   return {
     ...added,
     // The node is part of the group's id.
@@ -42,7 +43,7 @@ export function withConcerns(
     const at = list.findIndex((other) => isSameEntry(other, one));
     const known = list[at];
     if (known === undefined) list.push(one);
-    else list[at] = merged(known, one);
+    else list[at] = merged(known, one, known !== before[at]);
   }
   return list.filter(({ cases }) => cases?.length !== 0);
 }

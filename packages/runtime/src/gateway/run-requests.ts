@@ -347,8 +347,9 @@ export class RunRequests {
     if (!isDryRun)
       return { findings, ...(hasFailed && { keyedRequests: account.textAfter({ stopped }) }) };
     // A dry run makes only a part of the requests, and commits none.
+    const mismatches = findings.mismatches.filter(({ isTold }) => isTold !== true);
     return {
-      findings: { ...findings, unaccounted: [], withdrawn: [] },
+      findings: { mismatches, unaccounted: [], withdrawn: [] },
       keyedRequests: judge.requests.textOfSent({ stopped }),
     };
   }

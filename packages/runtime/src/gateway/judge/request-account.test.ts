@@ -131,7 +131,8 @@ test.each(
     key=k0 body=ann by=pay[0] -> sent, 500
     key=k1 body=ann by=pay[1] -> sent as after-doubt, 201
     checkpoint -> after-doubt
-    checkpoint -> no mark
+    retry -> after-doubt
+    checkpoint -> after-doubt
     end -> after-doubt`,
     'a harmless host gives no mark': `
     key=k0 body=hi to=llm dropped -> sent, lost

@@ -40,10 +40,12 @@ const openFindingOf = (kind: RequestFinding['kind'], one: EarlierRequest): Reque
 const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
   `${pathOfCallName(call)} ${method} ${host} ${lookup}`;
 
+const asTold = (one: RequestFinding): RequestFinding => ({ ...one, isTold: true });
+
 function firstOfEachHost(findings: readonly RequestFinding[]): RequestFinding[] | undefined {
   const all = Array.from(Map.groupBy(findings, ({ host }) => host).values(), ([one]) => one ?? []);
   const kept = all.flat().slice(0, MARKED_HOSTS_MAX);
-  return kept.length === 0 ? undefined : kept.map((one) => ({ ...one, isTold: true }));
+  return kept.length === 0 ? undefined : kept;
 }
 
 export class RequestAccount {
@@ -72,13 +74,11 @@ export class RequestAccount {
 
   findings(): Findings {
     const { all, inherited } = this.#requests;
-    const { checkpoint, hasFailed } = this.#end;
-    const isLast = checkpoint === undefined && !hasFailed;
-    // A retry is another run, so the last segment tells the mismatches of committed ones again.
-    const earlier = isLast ? [...(inherited.findings ?? []), ...(inherited.reuses ?? [])] : [];
+    // A retry is another run, so each segment tells the mismatches of committed ones again.
+    const earlier = [...(inherited.findings ?? []), ...(inherited.reuses ?? [])];
     const unaccounted = new Set(all.filter((one) => this.#needsPerson(one)));
     return {
-      mismatches: [...this.#mismatches(), ...this.#reuses(), ...earlier].filter(
+      mismatches: [...this.#mismatches(), ...this.#reuses(), ...earlier.map(asTold)].filter(
         ({ host }) => !this.#isHarmless(host),
       ),
       unaccounted: [...unaccounted]
