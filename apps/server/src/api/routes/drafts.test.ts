@@ -33,6 +33,13 @@ test('a draft runs in place of the published code, for its request alone', async
   expect(invocations[0]).not.toHaveProperty('draft');
 });
 
+test('a draft may have a long source', async () => {
+  await using server = await makeTestApp();
+  await server.registerComposition();
+  const draft = square(`${'// A line of comment.\n'.repeat(500)}export default (x) => -x`);
+  expect(await resultOf(server, RUN, { arguments: args, draft })).toBe(-4);
+});
+
 test('[SCHED41] concurrent invocations are real runs that overlap, so they can lose an update', async () => {
   await using server = await makeTestApp();
   const source =
