@@ -243,7 +243,7 @@ export {
   type SecretDetail,
   secretList,
 } from './http/secrets.ts';
-export { dagEdge, dagNode } from './http/dag-parts.ts';
+export { dagEdge, dagNode, RUN_TIMEOUT_MS_MAX } from './http/dag-parts.ts';
 export {
   dagBody,
   type DagBody,

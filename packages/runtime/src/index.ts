@@ -314,12 +314,7 @@ export type {
   ResponseKeeper,
   SentRequest,
 } from './ports/fetch-service.ts';
-export {
-  readableSecrets,
-  isConnectionHeader,
-  isIdempotencyHeader,
-  isSafeRequest,
-} from './protocol/values/outbound.ts';
+export { readableSecrets, isConnectionHeader, isSafeRequest } from './protocol/values/outbound.ts';
 export { type Hold, hold } from './protocol/values/hold.ts';
 export { mocksFor, outcomeOfMock } from './gateway/mock-responses.ts';
 export type {

@@ -8,7 +8,7 @@ import { REFUSED_FROM } from './ineffective.mjs';
 import { EDITIONS, SETTING_NAMES } from './settings.mjs';
 
 test('the settings of stormglass.json are those of a function', () => {
-  expect(SETTING_NAMES).toEqual(settingNames);
+  expect(SETTING_NAMES).toEqual(settingNames.filter((name) => name !== 'respondWith'));
 });
 
 test('the command line names the current contract, so a deploy can remove any setting', () => {

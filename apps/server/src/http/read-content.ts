@@ -2,10 +2,12 @@
  * Reads the body of a request to an HTTP endpoint, of any content type. Only the parts that are asked for
  * come out, as JSON text. For large bodies this runs on a separate thread (body-codec-main.ts).
  */
-import { isAscii, isUtf8 } from 'node:buffer';
+import { isUtf8 } from 'node:buffer';
 import {
   fail,
+  isJsonType,
   ownMemberOf,
+  parseExactJson,
   parseJsonText,
   type Result,
   succeed,
@@ -48,14 +50,13 @@ export interface Content {
   readonly key: string | undefined;
 }
 
-const JSON_TYPE = /^application\/(?:[^\s;]+\+)?json\s*(?:;|$)/iu;
 const FORM_TYPE = /^application\/x-www-form-urlencoded\s*(?:;|$)/iu;
 const MULTIPART_TYPE = /^multipart\/form-data\s*(?:;|$)/iu;
 const TEXT_TYPE =
   /^(?:$|text\/|application\/(?:[^\s;]*(?:json|xml|yaml|script|graphql)|x-www-form-urlencoded)\s*(?:;|$))/iu;
 
 export function kindOfContent(contentType: string): 'json' | 'urlencoded' | 'multipart' | 'other' {
-  if (JSON_TYPE.test(contentType)) return 'json';
+  if (isJsonType(contentType)) return 'json';
   if (FORM_TYPE.test(contentType)) return 'urlencoded';
   return MULTIPART_TYPE.test(contentType) ? 'multipart' : 'other';
 }
@@ -95,22 +96,11 @@ export function keyOf(value: unknown): string | undefined {
   return digestOf(typeof value === 'number' ? String(value) : value);
 }
 
-/** A webhook's sender cannot be asked to quote its 64-bit ids, and rounding would make two ids one. */
-function keepExact(
-  _name: string,
-  value: unknown,
-  { source = '' }: { source?: string } = {},
-): unknown {
-  if (typeof value !== 'number' || Number.isSafeInteger(value)) return value;
-  return Number.isFinite(value) && /[.e]/iu.test(source) ? value : source;
-}
-
 function parseJson(text: string | undefined): Result<unknown> {
   if (text === undefined) return fail({ type: 'malformed-json', detail: 'The body is not UTF-8.' });
   const parsed = parseJsonText(text, DEPTH_MAX);
   if (parsed.ok) return succeed(parsed.value);
-  if (parsed.cause === 'number')
-    return succeed(JSON.parse(text.replace(/^\uFEFF/u, ''), keepExact));
+  if (parsed.cause === 'number') return succeed(parseExactJson(text.replace(/^\uFEFF/u, '')));
   const type = parsed.cause === 'depth' ? 'invalid-request' : 'malformed-json';
   return fail({ type, detail: `The body ${parsed.reason}` });
 }
@@ -124,7 +114,7 @@ const bytesValue = (bytes: Uint8Array) => ({ $bytes: bufferOf(bytes).toString('b
 function parseFields(toRead: ContentToRead, text: string | undefined): Result<unknown> | undefined {
   const { bytes, contentType } = toRead;
   if (!toRead.isParsed || bytes.length === 0) return undefined;
-  if (JSON_TYPE.test(contentType)) return parseJson(text);
+  if (isJsonType(contentType)) return parseJson(text);
   const isMultipart = MULTIPART_TYPE.test(contentType);
   if (!isMultipart && !FORM_TYPE.test(contentType)) return undefined;
   const form = (isMultipart ? readMultipart : readUrlEncoded)(bufferOf(bytes), contentType);
@@ -147,7 +137,7 @@ function hasRoomForText({
   const isText = TEXT_TYPE.test(contentType);
   if (!needsWhole) return !needsRaw || !isText || fitsAsText(bytes, jsonBytesMax);
   // What parsed JSON takes beside its text is known only later.
-  if (JSON_TYPE.test(contentType) || FORM_TYPE.test(contentType))
+  if (isJsonType(contentType) || FORM_TYPE.test(contentType))
     return fitsAsText(bytes, jsonBytesMax);
   const base64Bytes = (bytes.length * 4) / 3;
   return fitsAsText(bytes, isText ? jsonBytesMax / 2 : jsonBytesMax - base64Bytes);
@@ -209,9 +199,7 @@ export function readContent(toRead: ContentToRead): Result<Content> {
   if (!decodeCharset) return readAsUtf8(toRead);
   // A form has the character set of its fields, and a handler decodes its body itself.
   const isText = isParsed && TEXT_TYPE.test(contentType) && !FORM_TYPE.test(contentType);
-  // Some clients label all that they send as Latin-1, and such a text is hardly ever UTF-8 by chance.
-  const isJsonInUtf8 = JSON_TYPE.test(contentType) && !isAscii(bytes) && isUtf8(bytes);
-  const text = isText && !isJsonInUtf8 ? transcoded(bytes, contentType) : undefined;
+  const text = isText ? transcoded(bytes, contentType) : undefined;
   if (text?.ok === false) return text;
   const inUtf8 = text && Buffer.from(text.value);
   if (inUtf8 === undefined || inUtf8.equals(bytes)) {

@@ -7,8 +7,7 @@ import {
   type MultipartPart,
   parseMultipart,
 } from '@remix-run/multipart-parser';
-import { fail, type Result, succeed } from '@stormglass/core';
-import { charsetIn } from './read-text.ts';
+import { charsetIn, fail, type Result, succeed } from '@stormglass/core';
 
 interface FormFile {
   readonly name: string;

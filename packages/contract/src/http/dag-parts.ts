@@ -74,7 +74,9 @@ const dagEdgeBody = z.strictObject({
 
 const wholeNumber = (min: number, max: number) => z.number().int().min(min).max(max);
 
-export const runTimeoutMs = wholeNumber(1, 600_000);
+export const RUN_TIMEOUT_MS_MAX = 600_000;
+
+export const runTimeoutMs = wholeNumber(1, RUN_TIMEOUT_MS_MAX);
 
 const waitMs = wholeNumber(0, FLOW_LIMITS.waitMsMax);
 

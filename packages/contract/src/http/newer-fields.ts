@@ -2,7 +2,7 @@
  * The fields of functions, DAGs and triggers that older clients and older machines do not know
  * (docs/reference/events.md#versions).
  */
-import { settingTable, triggerSettingTable } from '@stormglass/core';
+import { type DagShape, settingTable, sinksOf, triggerSettingTable } from '@stormglass/core';
 
 interface NewerField {
   /** From the body to the field. A list on the way stands for each of its entries. */
@@ -74,15 +74,27 @@ function withField<T>(sent: T, stored: unknown, field: NewerField): T {
   return { ...sent, [name]: entries.map((one, at) => withField(one, counterparts[at], inner)) };
 }
 
+type Saved = Partial<DagShape> & { readonly respondWith?: readonly string[] | undefined };
+
+/** A client that does not know `respondWith` could not mend it after it has changed the sinks. */
+function withRespondersLeft<Body extends Saved>(body: Body): Body {
+  const { nodes = [], edges = [], respondWith } = body;
+  const sinks = new Set(sinksOf({ nodes, edges }));
+  return { ...body, respondWith: respondWith?.filter((node) => sinks.has(node)) };
+}
+
 /** A client drops the fields that it does not know from what it reads, so they stay when it saves. */
-export const withNewerFields = <Body extends object>(
+export function withNewerFields<Body extends object>(
   clientVersion: number,
   body: Body,
   stored: object | undefined,
-): Body =>
-  newerFields
+): Body {
+  const whole = newerFields
     .filter(({ since }) => clientVersion < since)
-    .reduce((whole, field) => withField(whole, stored, field), body);
+    .reduce((sofar, field) => withField(sofar, stored, field), body);
+  const isKept = hasField(whole, ['respondWith']) && !hasField(body, ['respondWith']);
+  return isKept ? withRespondersLeft(whole) : whole;
+}
 
 const hasField = (value: unknown, [name, ...below]: NewerField['path']): boolean =>
   name === undefined

@@ -11,6 +11,7 @@ import {
   keyOrigins,
   LABEL_PATTERN,
   mismatchRules,
+  type SharedSettings,
   type TriggerSettings,
 } from '@stormglass/core';
 import { onFailure, shownOnFailure } from './on-failure.ts';
@@ -47,16 +48,27 @@ export const onMismatch = z
 /** A warning of saving. That of a declaration which can never take effect has an `id`. */
 export const declarationWarning = z.object({ id: z.string().optional(), detail: z.string() });
 
-export const dagSettings = {
+const sharedSettings = {
   edition,
   objective: objective.optional(),
   onFailure: onFailure.optional(),
   limits: runLimits.optional(),
   onMismatch,
+} satisfies ShapeOf<SharedSettings>;
+
+export const dagSettings = {
+  ...sharedSettings,
+  respondWith: z
+    .array(z.string().min(1).max(300))
+    .refine((nodes) => new Set(nodes).size === nodes.length, 'expected each node only once')
+    .optional()
+    .describe(
+      "The sinks of which the one that succeeds gives an endpoint's response. Any other result is data.",
+    ),
 } satisfies ShapeOf<DagSettings>;
 
 export const functionSettings = {
-  ...dagSettings,
+  ...sharedSettings,
   needs: z
     .array(label)
     .max(NEEDS_MAX)
@@ -111,16 +123,21 @@ export const shownTriggerSettings = {
   decodeCharset: z.boolean().optional(),
 } satisfies ShapeOf<TriggerSettings>;
 
-export const shownDagSettings = {
+const shownSharedSettings = {
   edition: z.number().optional(),
   objective: shownObjective.optional(),
   onFailure: shownOnFailure.optional(),
   limits: shownLimits.optional(),
   onMismatch: z.enum(mismatchRules).optional(),
+} satisfies ShapeOf<SharedSettings>;
+
+export const shownDagSettings = {
+  ...shownSharedSettings,
+  respondWith: z.array(z.string()).optional(),
 } satisfies ShapeOf<DagSettings>;
 
 export const shownFunctionSettings = {
-  ...shownDagSettings,
+  ...shownSharedSettings,
   /** It runs only on a machine that has all these labels. */
   needs: z.array(z.string()).optional(),
   /** A fetched body of any type streams. */

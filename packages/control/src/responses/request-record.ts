@@ -4,12 +4,13 @@
 import type { RecordedRequest } from '@stormglass/contract';
 import {
   type InvocationId,
+  isIdempotencyHeader,
   markOfSecret,
   orUndefined,
   replacePlaceholders,
   utf8BytesOf,
 } from '@stormglass/core';
-import { type FetchRequest, isConnectionHeader, isIdempotencyHeader } from '@stormglass/runtime';
+import { type FetchRequest, isConnectionHeader } from '@stormglass/runtime';
 import type { ReplacedBudget } from '../log/replaced-budget.ts';
 import type { RunMasking } from '../ports/masking.ts';
 

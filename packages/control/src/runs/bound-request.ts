@@ -239,6 +239,7 @@ export function forClient(
     durationUs,
     results,
     ...(answer.hasOtherSinks === true && { hasOtherSinks: true }),
+    ...(answer.responder !== undefined && { responder: answer.responder }),
     ...(checkpoint && { checkpoint }),
     ...(lostValidations !== undefined && { lostValidations }),
     ...(tryNumber !== undefined && { tryNumber }),

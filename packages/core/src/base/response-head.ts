@@ -2,7 +2,7 @@
  * The status and headers of the HTTP response that a run's result describes. The scheduler needs the status
  * before the commit, and the endpoint afterwards.
  */
-import type { EncodedValue } from './ids.ts';
+import type { EncodedValue, NodeId } from './ids.ts';
 
 /** `fault` completes "The response has …", and quotes nothing of the result. */
 export interface UnusableResponse {
@@ -14,6 +14,9 @@ interface ResponseHead {
   /** By lower-case name. */
   readonly headers: Map<string, string[]>;
 }
+
+/** The sinks that have succeeded. */
+type Results = ReadonlyMap<NodeId, EncodedValue | undefined>;
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -108,4 +111,26 @@ export function errorResponseOf(result: EncodedValue): ErrorResponse | undefined
   if ('fault' in head) return { range: '5xx', what: head.fault };
   if (head.status < 400) return undefined;
   return { range: head.status < 500 ? '4xx' : '5xx', what: `the status ${head.status}` };
+}
+
+/**
+ * The sink whose result is the response of a DAG with `respondWith`. It is empty if none or several of those
+ * have succeeded, so that the results are data.
+ */
+export function responderAmong(results: Results, respondWith: readonly NodeId[]): NodeId {
+  const [only = '', second] = respondWith.filter((node) => results.has(node));
+  return second === undefined ? only : '';
+}
+
+/**
+ * The sink whose result may describe the response, with that result.
+ * @param responder from {@link responderAmong}; absent without `respondWith`
+ */
+export function responseAmong(
+  results: Results,
+  responder: NodeId | undefined,
+): readonly [NodeId, EncodedValue | undefined] | undefined {
+  if (responder === undefined)
+    return results.size === 1 ? results.entries().next().value : undefined;
+  return results.has(responder) ? [responder, results.get(responder)] : undefined;
 }

@@ -2,7 +2,7 @@
  * The settings of functions and DAGs in one table, and those of triggers in another. Code that copies,
  * compares or shows a definition takes them from here, so that it cannot drop one.
  */
-import type { DagName, FunctionName } from '../base/ids.ts';
+import type { DagName, FunctionName, NodeId } from '../base/ids.ts';
 import { canonicalJson } from '../text/canonical-json.ts';
 import { compareTexts } from '../text/text-order.ts';
 import type { AnnotationRule, MismatchRule } from './editions.ts';
@@ -32,8 +32,8 @@ export interface RunLimit {
   readonly perMs?: number | undefined;
 }
 
-/** A function has these too. */
-export interface DagSettings {
+/** Those that both functions and DAGs have. */
+export interface SharedSettings {
   /** Chooses the defaults of editions.ts. */
   readonly edition?: number | undefined;
   readonly objective?: Objective | undefined;
@@ -46,7 +46,15 @@ export interface DagSettings {
 /** `own`: the author chooses a function's idempotency keys. `drawn`: a package draws one for each request. */
 export const keyOrigins = ['own', 'drawn'] as const;
 
-export interface FunctionSettings extends DagSettings {
+export interface DagSettings extends SharedSettings {
+  /**
+   * The sinks of which the one that has succeeded gives an endpoint's response. With none or several, the
+   * run's result is data. If absent, any only result may describe a response.
+   */
+  readonly respondWith?: NodeId[] | undefined;
+}
+
+export interface FunctionSettings extends SharedSettings {
   /** It runs only on a machine that has all these labels. Never empty. */
   readonly needs?: readonly string[] | undefined;
   /** `fetch` resolves at the headers of a response of any type, whose body then streams. */
@@ -69,7 +77,7 @@ export interface TriggerSettings {
   readonly decodeCharset?: boolean | undefined;
 }
 
-export type SettingName = keyof FunctionSettings;
+export type SettingName = keyof FunctionSettings | keyof DagSettings;
 
 interface Setting {
   /** Begins the setting's line in a comparison of versions. A list has a line for each entry. */
@@ -78,6 +86,8 @@ interface Setting {
   readonly since: number;
   /** The order of the list's entries means nothing. */
   readonly isUnordered?: true;
+  /** The list is one value, which means something even if it is empty. */
+  readonly isWhole?: true;
 }
 
 /** In the order of an export. */
@@ -87,6 +97,7 @@ export const settingTable: Readonly<Record<SettingName, Setting>> = {
   onFailure: { label: 'on failure', since: 20 },
   limits: { label: 'limit', since: 20 },
   onMismatch: { label: 'on mismatch', since: 22 },
+  respondWith: { label: 'respond with', since: 23, isUnordered: true, isWhole: true },
   needs: { label: 'needs', since: 15, isUnordered: true },
   streamFetch: { label: 'stream fetch', since: 21 },
   idempotencyKeys: { label: 'idempotency keys', since: 23 },
@@ -119,13 +130,15 @@ type AnySettings = { readonly [Name in SettingName]?: unknown };
 
 type Copy<Value> = Value extends readonly (infer Entry)[] ? Entry[] : Value;
 
-/** The settings that are set. `null` and an empty list count as not set. */
+/** The settings that are set. `null` counts as not set, and so do most empty lists. */
 export function settingsOf<T extends AnySettings>(definition: T | undefined) {
   const settings: { [Name in keyof T & SettingName]?: Copy<NonNullable<T[Name]>> } = {};
   for (const name of settingNames) {
-    const value: unknown = definition?.[name] ?? [];
+    const value: unknown = definition?.[name];
+    if (value === undefined || value === null) continue;
     if (!Array.isArray(value)) Object.assign(settings, { [name]: value });
-    else if (value.length > 0) Object.assign(settings, { [name]: value.slice() });
+    else if (value.length > 0 || settingTable[name].isWhole)
+      Object.assign(settings, { [name]: value.slice() });
   }
   return settings;
 }
@@ -150,11 +163,11 @@ export const haveEqualSettings = (a: AnySettings, b: AnySettings): boolean =>
 export function settingLinesOf(definition: AnySettings): string[] {
   const settings = settingsOf(definition);
   return settingNames.flatMap((name) =>
-    [settings[name] ?? []]
-      .flat()
-      .map(
-        (one) =>
-          `${settingTable[name].label} ${typeof one === 'string' ? one : JSON.stringify(one)}`,
-      ),
+    (settingTable[name].isWhole && name in settings
+      ? [settings[name]]
+      : [settings[name] ?? []].flat()
+    ).map(
+      (one) => `${settingTable[name].label} ${typeof one === 'string' ? one : JSON.stringify(one)}`,
+    ),
   );
 }

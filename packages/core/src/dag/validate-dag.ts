@@ -3,7 +3,7 @@
  */
 import type { DagName, NodeId } from '../base/ids.ts';
 import { isErrorEdge, parseCondition } from './condition.ts';
-import type { DagShape } from './dag-shape.ts';
+import { type DagShape, sinksOf } from './dag-shape.ts';
 import { calleeOf, type DagEdge, type DagNode, type DagProblem } from './dag.ts';
 import { findCycles, loopText } from './find-cycles.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
@@ -16,10 +16,11 @@ import {
   type SignatureOf,
   signaturesOf,
 } from './signature.ts';
+import type { DagSettings } from './settings.ts';
 import { nestingCycle, nestingDepth } from './sub-dags.ts';
 import { waitProblems } from './wait-problems.ts';
 
-type Body = DagShape & { readonly name?: DagName | undefined };
+type Body = DagShape & Pick<DagSettings, 'respondWith'> & { readonly name?: DagName | undefined };
 type Place = { readonly edge: number } | { readonly node: NodeId };
 type Field = 'when' | 'value' | 'while';
 
@@ -39,8 +40,17 @@ export function validateDag(
     ...nodeProblems(body, signatureOf),
     ...edgeProblems(body, signatureOf),
     ...waitProblems(body, dags),
+    ...responderProblems(body),
     ...findCycles(body).map((cycle): DagProblem => ({ type: 'dag-cycle', cycle })),
   ];
+}
+
+function responderProblems(body: Body): readonly DagProblem[] {
+  if (body.respondWith === undefined) return [];
+  const sinks = new Set(sinksOf(body));
+  return body.respondWith.flatMap((responder) =>
+    sinks.has(responder) ? [] : { type: 'invalid-request', responder },
+  );
 }
 
 const conditionsIn = ({ nodes, edges }: DagShape): readonly (string | undefined)[] => [
@@ -203,6 +213,12 @@ function sentenceParts(
           ]
         : cycleParts(problem.cycle);
     case 'invalid-request':
+      if ('responder' in problem) {
+        return [
+          `"respondWith" names ${problem.responder}, which is no sink of the DAG`,
+          'name only nodes that no edge leaves, except for an error',
+        ];
+      }
       return [
         `Sub-DAGs lie ${problem.depth} deep inside each other`,
         `keep to ${FLOW_LIMITS.nestingMax}`,

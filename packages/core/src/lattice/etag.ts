@@ -7,27 +7,17 @@ import { setSum } from '../collections/layered-set.ts';
 import { isDeleted } from './capsule-view.ts';
 import type { Capsule, CounterCapsule, MapField, SetCapsule } from './capsule.ts';
 import { withoutExpiry } from './register-capsule.ts';
+import { hashOfText } from '../text/hash-of-text.ts';
 
 /** Limits of what the former tag of a set covers. A larger set was tagged by its size. */
 const FORMER_ELEMENTS_MAX = 256;
 const FORMER_LENGTH_MAX = 256;
 const MODULUS = 2 ** 48;
 
-/** Two multiplicative hashes side by side, 48 bits together. */
-function hashOf(text: string): number {
-  let [high, low] = [0x81_1c_9d_c5, text.length];
-  for (let at = 0; at < text.length; at += 1) {
-    const unit = text.charCodeAt(at);
-    high = Math.imul(high ^ unit, 0x01_00_01_93);
-    low = Math.imul(low ^ (low >>> 15) ^ unit, 0x5b_d1_e9_95);
-  }
-  return (high >>> 16) * 2 ** 32 + (low >>> 0);
-}
-
 /** A hash of the items that does not depend on their order. */
 function sumOf<Item>(items: Iterable<Item>, textOf: (item: Item) => string): number {
   let sum = 0;
-  for (const item of items) sum = (sum + hashOf(textOf(item))) % MODULUS;
+  for (const item of items) sum = (sum + hashOfText(textOf(item))) % MODULUS;
   return sum;
 }
 
@@ -45,7 +35,7 @@ function totalsOf({ shares }: CounterCapsule): string {
  * bits, so the sum of eight million is still exact, and the same in any order.
  */
 function hashOfElement(element: string): number {
-  let bits = hashOf(element) >>> 0;
+  let bits = hashOfText(element) >>> 0;
   bits = Math.imul(bits ^ (bits >>> 16), 0x85_eb_ca_6b);
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2_b2_ae_35);
   return (bits ^ (bits >>> 16)) >>> 2;
@@ -59,7 +49,7 @@ const stateOfSet = ({ elements }: SetCapsule): string =>
 
 /** A field changes only with a later timestamp or another writer. */
 const hashOfField = ({ timestamp, writer }: MapField): number =>
-  ((timestamp % MODULUS) + hashOf(writer)) % MODULUS;
+  ((timestamp % MODULUS) + hashOfText(writer)) % MODULUS;
 
 const hashOfFields = mapFold<MapField>(
   (sum, _, field, replaced) =>
@@ -90,7 +80,7 @@ const tagOf = (hash: number): string =>
   digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
 
 /** Ten letters and digits that name a text by its content. */
-export const tagOfText = (text: string): string => tagOf(hashOf(text));
+export const tagOfText = (text: string): string => tagOf(hashOfText(text));
 
 /**
  * Ten letters and digits. The tombstone of an expiry does not count beside a write, which so keeps the tag
@@ -100,7 +90,7 @@ export function etagOf(capsule: Capsule): string {
   const hash =
     capsule.kind === 'register'
       ? sumOf(withoutExpiry(capsule.writes), ({ writer, timestamp }) => `${writer} ${timestamp}`)
-      : hashOf(`${capsule.kind} ${capsule.epoch} ${stateOf(capsule)}`);
+      : hashOfText(`${capsule.kind} ${capsule.epoch} ${stateOf(capsule)}`);
   return tagOf(hash);
 }
 

@@ -3,6 +3,7 @@
  * deeply, or holds a number that a double would corrupt.
  */
 import { type DecodedText, type Decoder, decodeText } from './decode-text.ts';
+import { isRounded } from './exact-json.ts';
 import { findJsonMistake } from './json-mistake.ts';
 import { placeIn } from './text-place.ts';
 
@@ -17,28 +18,13 @@ export type ParsedJson = { readonly ok: true; readonly value: unknown } | Refuse
 
 /** A double preserves every number with up to this many digits. */
 const EXACT_DIGITS_MAX = 15;
-/** Programs print a double with up to this many digits, not always in its shortest form. */
-const PRINTED_DIGITS_MAX = 17;
 const SHOWN_LENGTH_MAX = 40;
 
-/** The digits without sign, point, exponent, and leading or trailing zeros. */
-function significantDigits(literal: string): string {
-  const [mantissa = ''] = literal.split(/e/iu);
-  const digits = mantissa.replace('.', '').replace(/^-?0*/u, '');
-  let end = digits.length;
-  while (digits[end - 1] === '0') end -= 1;
-  return digits.slice(0, end);
-}
-
-/** Describes how parsing would corrupt a number. Fractions may be rounded; integers, often ids, may not. */
+/** Describes how parsing would corrupt a number. */
 function lossOf(literal: string): string | undefined {
+  if (!isRounded(literal)) return undefined;
   const value = Number(literal);
-  const size = Math.abs(value);
-  if (size === Infinity) return 'a number beyond ±1.8e308, the largest there is';
-  if (size <= Number.MAX_SAFE_INTEGER) return undefined;
-  const digits = significantDigits(literal);
-  if (digits === significantDigits(String(value))) return undefined;
-  if (/e/iu.test(literal) && digits.length <= PRINTED_DIGITS_MAX) return undefined;
+  if (!Number.isFinite(value)) return 'a number beyond ±1.8e308, the largest there is';
   const shown =
     literal.length > SHOWN_LENGTH_MAX ? `${literal.slice(0, SHOWN_LENGTH_MAX)}…` : literal;
   return `the number ${shown}, which would become ${value}`;

@@ -10,6 +10,7 @@ import {
   type InvocationId,
   localName,
   mayDescribeResponse,
+  responseAmong,
   type Result,
   succeed,
 } from '@stormglass/core';
@@ -154,11 +155,12 @@ export function factOf(answer: InvocationAnswer): InvocationAnswer {
 }
 
 /** The result that an endpoint answers with the status of these results, and with nothing else. */
-function statusOnlyOf(results: readonly (EncodedValue | undefined)[]): EncodedValue | undefined {
-  const [only] = results;
-  if (results.length <= 1 && only === undefined) return undefined;
-  const value: Record<string, unknown> =
-    results.length === 1 && only !== undefined && mayDescribeResponse(only) ? JSON.parse(only) : {};
+function statusOnlyOf({ results, responder }: InvocationAnswer): EncodedValue | undefined {
+  const response = responseAmong(results, responder);
+  const [first, second] = response === undefined ? results : [response];
+  if (second === undefined && first?.[1] === undefined) return undefined;
+  const [, only = ''] = response ?? [];
+  const value: Record<string, unknown> = mayDescribeResponse(only) ? JSON.parse(only) : {};
   const head = Object.hasOwn(value, 'statusCode') ? headOfResponse(value) : { status: 200 };
   const status = 'status' in head ? head.status : 500;
   // A redirect would lack its `Location`.
@@ -188,7 +190,7 @@ export function forgottenAnswerOf(answer: InvocationAnswer, key: string): Invoca
     return { ...fact, results: new Map(), failure: { type: 'forgotten', detail, ...committed } };
   return {
     ...fact,
-    results: new Map([['status', statusOnlyOf([...answer.results.values()])]]),
+    results: new Map([['status', statusOnlyOf(answer)]]),
     ...(answer.checkpoint && { checkpoint: new Map() }),
     ...(failure && { failure: { type: failure.type, detail, ...committed } }),
   };

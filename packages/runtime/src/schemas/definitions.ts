@@ -10,7 +10,7 @@ import {
   type Dag,
   type DagEdge,
   type DagNode,
-  type DagSettings,
+  type SharedSettings,
   type FunctionDefinition,
   functionForms,
   type FunctionSettings,
@@ -47,16 +47,16 @@ const objective = z.object({
   rate: z.number().optional(),
 });
 
-const dagSettings = {
+const sharedSettings = {
   edition: z.number().optional(),
   objective: objective.optional(),
   onFailure: onFailure.optional(),
   limits: z.array(runLimit).optional(),
   onMismatch: z.enum(mismatchRules).optional(),
-} satisfies FieldsOf<DagSettings>;
+} satisfies FieldsOf<SharedSettings>;
 
 const functionSettings = {
-  ...dagSettings,
+  ...sharedSettings,
   needs: z.array(z.string()).readonly().optional(),
   streamFetch: z.boolean().optional(),
   idempotencyKeys: z.enum(keyOrigins).optional(),
@@ -76,7 +76,8 @@ export const dagWith = (dagNode: z.ZodType<DagNode>, dagEdge: z.ZodType<DagEdge>
     functionIds: z.array(z.string()).optional(),
     consistency: z.enum(allLevels).optional(),
     timeoutMs: z.number().optional(),
-    ...dagSettings,
+    ...sharedSettings,
+    respondWith: z.array(z.string()).optional(),
     layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
   } satisfies FieldsOf<Dag>);
 

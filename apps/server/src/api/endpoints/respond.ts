@@ -16,6 +16,7 @@ import { type InvocationAnswer, isFact } from '@stormglass/runtime';
 import type { RefusalReason } from '../../adapters/cluster/refused-requests.ts';
 import { writeProblem } from '../../http/answer.ts';
 import {
+  responseOfData,
   responseOfGenerator,
   responseOfResult,
   responseOfSinks,
@@ -144,11 +145,12 @@ function responseOf(
   nothing = '',
   textType?: string,
 ): ReturnType<typeof responseOfResult> {
+  const { results, responder } = answer;
+  if (responder) return responseOfResult(results.get(responder) ?? nothing, textType);
   const { outputField, output } = outputOf({ ...answer, failure: undefined });
-  return (outputField === 'results' ? responseOfSinks : responseOfResult)(
-    output.join('') || nothing,
-    textType,
-  );
+  const text = output.join('') || nothing;
+  if (outputField === 'results') return responseOfSinks(text);
+  return responder === undefined ? responseOfResult(text, textType) : responseOfData(text);
 }
 
 export function respondAsAccepted(
@@ -240,7 +242,9 @@ export function respondWithRun(
     refuse(response, failure.type, detail, { status: isPassing ? 503 : 500, invocation });
     return;
   }
-  const [result = ''] = route.http.stream === true ? answer.results.values() : [];
+  const { results, responder } = answer;
+  const [first] = responder === undefined ? results.values() : [results.get(responder)];
+  const result = (route.http.stream === true ? first : undefined) ?? '';
   const made = responseOfGenerator(result) ?? responseOf(answer, nothing, textType);
   if ('fault' in made) {
     const detail = `The run ${invocation} returned a response with ${made.fault}.`;

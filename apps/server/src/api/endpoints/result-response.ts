@@ -53,16 +53,19 @@ function describedResponse(
 }
 
 /** @param text the result as JSON text; empty if there is none */
-export function responseOfResult(text: string, textType = TEXT): ResultResponse | UnusableResponse {
+export function responseOfData(text: string): ResultResponse {
   if (text === '') return { status: 204, headers: new Map(), body: '' };
   // Most results are plain JSON, which is sent without being parsed.
-  const mayBeMore =
-    text.startsWith('"') || text.startsWith('{"$bytes":') || mayDescribeResponse(text);
-  if (!mayBeMore) return typed(JSON_TYPE, text);
-  const value: unknown = JSON.parse(text);
+  const isPlain = !text.startsWith('"') && !text.startsWith('{"$bytes":');
+  return isPlain ? typed(JSON_TYPE, text) : responseOfValue(JSON.parse(text), text);
+}
+
+/** Like {@link responseOfData}, unless the result describes a response. */
+export function responseOfResult(text: string, textType = TEXT): ResultResponse | UnusableResponse {
+  const value: unknown = mayDescribeResponse(text) ? JSON.parse(text) : undefined;
   return isRecord(value) && Object.hasOwn(value, 'statusCode')
     ? describedResponse(value, textType)
-    : responseOfValue(value, text);
+    : responseOfData(text);
 }
 
 export const responseOfSinks = (text: string): ResultResponse => typed(JSON_TYPE, text);

@@ -2,7 +2,13 @@
  * A function's requests to its machine's server, and the answers. A body is text, or bytes in base64.
  */
 import { PREVIEW_LENGTH_MAX } from '@stormglass/contract';
-import { deliveries, type Delivery, keyOrigins, copyOfText } from '@stormglass/core';
+import {
+  deliveries,
+  type Delivery,
+  keyOrigins,
+  copyOfText,
+  isIdempotencyHeader,
+} from '@stormglass/core';
 import * as z from 'zod';
 import { sentItem } from './family-keys.ts';
 
@@ -174,11 +180,6 @@ export const interruptedRequest = z.object({
 });
 export type InterruptedRequest = z.infer<typeof interruptedRequest>;
 
-/** Services spell it `Idempotency-Key`, `X-Idempotency-Key` or `Idempotence-Key`, and PayPal has its own. */
-const IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;
-
-export const isIdempotencyHeader = (name: string): boolean => IDEMPOTENCY_HEADER.test(name);
-
 const CONNECTION_HEADER =
   /^(?:host|connection|keep-alive|content-length|transfer-encoding|te|trailer|upgrade|expect)$/u;
 
@@ -193,7 +194,7 @@ export const previewOf = (text: string): string => copyOfText(text.slice(0, PREV
 
 /** Empty if the request has no such header. */
 export const idempotencyHeaderOf = ({ headers: sent }: FetchRequest): string =>
-  sent.find(([name]) => IDEMPOTENCY_HEADER.test(name))?.[1] ?? '';
+  sent.find(([name]) => isIdempotencyHeader(name))?.[1] ?? '';
 
 /** The parts of a request that a trace tells. The key is empty if it has none. */
 export const tracedPartsOf = (request: FetchRequest) => ({

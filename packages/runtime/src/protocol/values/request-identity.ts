@@ -23,6 +23,8 @@ export const invocationAnswer = z.object({
   results: z.map(z.string(), z.string().optional()),
   /** Set if `results` leaves out some of several sinks. */
   hasOtherSinks: z.boolean().optional(),
+  /** With `respondWith`: the sink whose result is an endpoint's response, or empty if `results` are data. */
+  responder: z.string().optional(),
   sessionToken: z.string(),
   failure: failure.optional(),
   /** The workers on which any attempt was placed. */

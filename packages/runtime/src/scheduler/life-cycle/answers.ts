@@ -6,6 +6,7 @@ import {
   encodeSessionToken,
   type Failure,
   hasChanges,
+  responderAmong,
   isDistinct,
   localFailure,
   type MachineId,
@@ -196,6 +197,7 @@ export class Answers {
     const { commit } = invocation.exits;
     const { only } = request;
     const receipts = this.#receiptsOf(invocation, committed ?? attempt.commits.committedSession);
+    const { responders } = invocation.plan;
     const checkpoint = failure === undefined ? attempt.results.checkpoint : undefined;
     const results = only === undefined ? attempt.results.values() : attempt.results.valuesOf(only);
     const hasOtherSinks =
@@ -208,6 +210,7 @@ export class Answers {
       durationUs: this.#options.ports.clock.nowUs() - time.startedUs,
       results: hasResults ? withoutSecrets(results, request) : new Map(),
       ...(hasOtherSinks && { hasOtherSinks: true }),
+      ...(responders && { responder: responderAmong(results, responders) }),
       ...(checkpoint && { checkpoint }),
       ...(checkpoint === undefined && isVoid(invocation, committed) && { isVoid: true }),
       ...(commit && { commit: { id: commit.id, number: commit.number + 1 } }),

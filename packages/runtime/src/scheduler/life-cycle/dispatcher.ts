@@ -151,7 +151,8 @@ export class Dispatcher {
         }),
         ...(request.requestLog !== undefined && { tellsResults: true }),
         ...(request.stream &&
-          sinksOf(plan.dag).length === 1 && {
+          sinksOf(plan.dag).length === 1 &&
+          plan.responders?.length !== 0 && {
             stream: request.stream,
             ...(request.on4xx === 'roll-back' && { rollsBack4xx: true }),
           }),

@@ -2,19 +2,30 @@
  * Judges the run of an HTTP endpoint whose response has a status of 400 or above. Frameworks catch a throw
  * and answer so, which leaves the writes of a half-done route in the session.
  */
-import { errorResponseOf, type Failure, hasChanges, type Session } from '@stormglass/core';
+import {
+  errorResponseOf,
+  type Failure,
+  hasChanges,
+  responderAmong,
+  responseAmong,
+  type Session,
+} from '@stormglass/core';
 import type { EventSink } from '../../ports/event-sink.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /**
- * The run's error response, if its request says `rule` of that status. The results of several sinks are always
+ * The run's error response, if its request says `rule` of that status. Results that are data are always
  * sent with 200, and a checkpoint with 202.
  */
-function responseUnder(rule: 'roll-back' | 'warn', { request, attempt: { results } }: Invocation) {
+function responseUnder(
+  rule: 'roll-back' | 'warn',
+  { request, plan, attempt: { results } }: Invocation,
+) {
   if (request.on5xx !== rule && request.on4xx !== rule) return undefined;
   if (results.checkpoint !== undefined) return undefined;
   const values = results.values();
-  const [node, value] = (values.size === 1 ? values.entries().next().value : undefined) ?? [];
+  const [node, value] =
+    responseAmong(values, plan.responders && responderAmong(values, plan.responders)) ?? [];
   const error = value === undefined ? undefined : errorResponseOf(value);
   if (error === undefined || request[`on${error.range}`] !== rule) return undefined;
   const { range, what } = error;

@@ -69,6 +69,8 @@ export interface Plan {
   /** The time-out of an invocation that sets none. */
   readonly timeoutMs: number;
   readonly sinks: readonly NodeId[];
+  /** The DAG's `respondWith`, without the sub-DAGs whose own result may be data. */
+  readonly responders: readonly NodeId[] | undefined;
   /** The nodes in topological order. */
   readonly order: readonly NodeId[];
   /** The fields of `executor.start` that all invocations share. */
@@ -204,8 +206,19 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
     ),
     timeoutMs: dag.timeoutMs ?? timeNeeded(dag, planned.value),
     sinks,
+    responders: respondersOf(dag, registry),
     order,
     start,
+  });
+}
+
+function respondersOf(dag: Dag, registry: RegistryLookup): readonly NodeId[] | undefined {
+  if (dag.respondWith === undefined) return undefined;
+  const subDags = new Map(dag.nodes.map((node) => [node.id, node.dag]));
+  return dag.respondWith.filter((node) => {
+    const inner = registry.dag(subDags.get(node) ?? '');
+    const own = inner && respondersOf(inner, registry);
+    return inner === undefined || own === undefined || own.length === sinksOf(inner).length;
   });
 }
 

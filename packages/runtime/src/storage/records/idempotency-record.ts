@@ -44,6 +44,7 @@ export const storedAnswer = z.object({
   durationUs: z.number(),
   results: z.map(z.string(), z.string().optional()),
   hasOtherSinks: z.boolean().optional(),
+  responder: z.string().optional(),
   sessionToken: z.string(),
   failure: failure.optional(),
   workers: z.array(z.string()).readonly().optional(),

@@ -109,6 +109,7 @@
  *    An answer may have `receipts`, `marks`, `withdrawn` and `openMarks`, a saved response its `delivery`, and
  *    a claim `otherKey`. A function may have `idempotencyKeys`, and the hosts a list of the harmless ones.
  *    A concern may have `host`, `cases` and `isDismissed`.
+ *    A DAG may have `respondWith`, and the answer of its run a `responder`.
  */
 export const STORAGE_VERSION = 18;
 
