@@ -151,6 +151,16 @@ export default defineConfig({
       rules: { 'typescript/no-unsafe-type-assertion': 'off' },
     },
     {
+      // The blocks are user functions, whose ports take any value.
+      files: ['apps/studio/src/author/library/block-code/**'],
+      rules: {
+        'import/no-default-export': 'off',
+        'no-restricted-globals': 'off',
+        'typescript/no-base-to-string': 'off',
+        'typescript/no-useless-default-assignment': 'off',
+      },
+    },
+    {
       // The sources of the examples are user functions: their default export is the function.
       files: ['**/*.config.ts', 'apps/server/src/spaces/examples/*/*.js'],
       rules: { 'import/no-default-export': 'off' },

@@ -68,6 +68,14 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
     { currency: 'EUR', id: 'closed', total: 5 },
     { currency: 'EUR', id: 'yes', total: 700 },
   ]);
+  const long = '7615917337495251231';
+  const event = `{"id": ${long}, "total": 41, "statusCode": 404}`;
+  const headers = { 'content-type': 'application/json' };
+  expect((await fetch(url, { method: 'POST', headers, body: event })).status).toBe(200);
+  expect(bank.ledger.at(-1)?.body).toEqual({ currency: 'EUR', id: long, total: 41 });
+  expect(await unwrap(getKey(api.client, `order:${long}`))).toMatchObject({
+    value: { statusCode: 404 },
+  });
   expect(bank.authorizations).toEqual(new Set(['Bearer made-up-token']));
   expect(await unwrap(getKey(api.client, 'order:no'))).toMatchObject({
     value: { id: 'no', total: 700 },
@@ -102,8 +110,8 @@ test('a pasted curl command becomes a request, behind an older endpoint', async 
   await paste(`curl ${bank.host}/hold -d '{"amount": 1}'`);
   await expect(address).toHaveValue(`http://${bank.host}/hold`);
   await address.click();
-  await paste(`curl ${bank.host}/charge -d "amount=$AMOUNT"`);
-  await expect(form).toContainText('The command was not taken. It has a variable');
+  await paste(`curl ${bank.host}/charge -d "amount=$(cat amount)"`);
+  await expect(form).toContainText('The command was not taken. It has a text that only the shell');
   await paste(
     `curl ${bank.host}/charge \\\n -H 'Authorization: Bearer made-up-token' -d '{"amount": 2}'`,
   );

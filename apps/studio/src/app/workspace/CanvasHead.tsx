@@ -1,17 +1,23 @@
 /** The top of the canvas: the way back to a hidden library, the run's headline, and a warning of mocks. */
 import { PanelLeftOpen, PanelRightOpen, X } from 'lucide-react';
 import type { ListedRun } from '../../base/address/addresses.ts';
+import { blockOf } from '../../base/document/block-functions.ts';
 import { changeForm } from '../../base/document/run-form-store.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { commands } from '../../base/ui/commands.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useInput } from '../../base/run/form/use-input.ts';
 import { openTab } from '../../base/document/inspector-tab-store.ts';
 import styles from './CanvasHead.module.css';
 
 const useHeadline = deferredModule(() => import('./RunHeadline.tsx'));
 const useMarks = deferredModule(() => import('../../author/paths/MarkHeadline.tsx'));
+const UpdateBlocks = lazyComponent(
+  async () => (await import('../../author/library/UpdateBlocks.tsx')).UpdateBlocks,
+);
 
 interface CanvasHeadProps {
   /** Absent while the library is open. */
@@ -49,6 +55,7 @@ export function CanvasHead({ onShowLibrary, otherRun, unshown }: CanvasHeadProps
           ? 'Take its first node from the library.'
           : 'Press Run to see what happens.'}
       </p>
+      <Suspense>{dag.nodes.some(blockOf) && <UpdateBlocks />}</Suspense>
       {mocked.length > 0 && (
         <Button
           data-mocks

@@ -7,6 +7,7 @@ import { documentStore, getDocument, performGesture } from '../../base/document/
 import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
 import { nodeIn } from '../../base/document/outputs.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
+import { isNewerTemplate, templatesOf } from '../../base/document/templates.ts';
 import { unusedNodeId } from '../../base/document/unused-node-id.ts';
 import { blockNameOf, blockOf, hasBlockName } from '../../base/picture/block-look.ts';
 import {
@@ -15,7 +16,7 @@ import {
   textCommands,
   TOO_MANY_SOURCES,
 } from '../library/block-texts.ts';
-import { functionWithFields } from '../library/code-blocks.ts';
+import { functionAfterEdit } from '../library/code-blocks.ts';
 import { fieldUseOf, textsWithField } from './field-drop.ts';
 import { announce, interact, showNote } from './interaction-store.ts';
 
@@ -38,17 +39,17 @@ export async function keepTexts(
   const fixed = argumentsWith(node, texts.templates);
   if (JSON.stringify(fixed).length > FLOW_LIMITS.argumentsLengthMax)
     return `A node’s fixed values have at most ${FLOW_LIMITS.argumentsLengthMax} characters.`;
-  const block = blockOf(node);
   const declared = getCallees(backend)?.get(calleeKey(node))?.parameters ?? [];
-  const lacksPorts = Object.keys(fixed).some((port) => !declared.includes(port));
-  const callee =
-    block !== undefined && lacksPorts
-      ? await functionWithFields(backend, block, node.function ?? '')
-      : undefined;
+  const isNewer = (one: Pick<DagNode, 'arguments'>) =>
+    templatesOf(one).values().some(isNewerTemplate);
+  const callee = await functionAfterEdit(backend, node.function ?? '', {
+    morePorts: Object.keys(fixed).some((port) => !declared.includes(port)),
+    newerCode: isNewer({ arguments: fixed }) && !isNewer(node),
+  });
   if (typeof callee === 'string') return callee;
   const [from, to] = [node.id, nameWith(node, fixed)];
   const wasSelected = selectionStore.getState().selectedNode === from;
-  performGesture(`Change ${from}`, ...textCommands(getDocument(), node, texts, callee?.function), {
+  performGesture(`Change ${from}`, ...textCommands(getDocument(), node, texts, callee.function), {
     type: 'rename-node',
     from,
     to,

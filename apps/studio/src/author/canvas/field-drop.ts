@@ -23,7 +23,7 @@ export function fieldPathOf({ when, value }: Pick<LinkSource, 'when' | 'value'>)
 }
 
 /**
- * `text`: it is appended. `member`: the object gets it under its name. `header`: the form asks for a name.
+ * `text`: it is appended. `member`: the object gets it under its name, or the list at its end. `header`: the form asks for a name.
  * `either`: the port is empty, and can get the field itself or an object with it.
  */
 export type FieldUse = 'text' | 'member' | 'header' | 'either';
@@ -35,7 +35,7 @@ export function fieldUseOf(node: DagNode, port: string): FieldUse | undefined {
   const template = templateOfPort(node, port);
   if (template !== undefined && 'text' in template) return 'text';
   if (port === 'key' || port === 'url') return undefined;
-  return template !== undefined && 'members' in template ? 'member' : 'either';
+  return template === undefined || 'value' in template ? 'either' : 'member';
 }
 
 /** A field at the end of a bare host would be a part of it. */
@@ -86,6 +86,8 @@ export function textsWithField(
       ? { members: [...members, ['', { text: [field] }]] }
       : 'text' in before
         ? appended(port, before.text, field)
-        : { members: [...earlier, field].reduce(withMember, members) };
+        : 'items' in before
+          ? { items: [...before.items, { text: [field] }] }
+          : { members: [...earlier, field].reduce(withMember, members) };
   return { templates: new Map([[port, after]]), sources };
 }

@@ -55,6 +55,7 @@ const countOf = (port: string, count: number): TagPart =>
 function templateParts(port: string, template: Template, room: number): readonly TagPart[] {
   if ('text' in template) return endOf(template.text.map(tagPartOf), room);
   if ('value' in template) return valueParts(port, template.value, room);
+  if ('items' in template) return [plain(countText(template.items.length, 'item'))];
   const chips = template.members.map(([name, one]): TagPart => {
     const [only, second] = 'text' in one ? one.text : [];
     return {

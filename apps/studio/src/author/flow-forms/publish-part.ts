@@ -15,6 +15,7 @@ import {
   unpublishedOf,
   withCode,
 } from '../../base/document/function-store.ts';
+import { respondersOf } from '../../base/document/responders.ts';
 
 /** The part's functions that were never published. They go with it, which nobody else can notice. */
 export const newFunctionsOf = (backend: Backend, part: DagDocument): FunctionName[] =>
@@ -63,7 +64,14 @@ export async function publishPart(
     stormglass: 1,
     onConflict: 'replace',
     functions,
-    dags: [{ ...toDagBody(atOrigin(part)), name, edition: NEWEST_EDITION }],
+    dags: [
+      {
+        ...toDagBody(atOrigin(part)),
+        name,
+        edition: NEWEST_EDITION,
+        respondWith: respondersOf(part),
+      },
+    ],
     ifMatch: Object.fromEntries(paths.map((path) => [path, null])),
   });
   if (!saved.ok) return saved.problem.detail;

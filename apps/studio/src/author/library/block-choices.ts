@@ -1,7 +1,9 @@
 /** The rows from which a block without code gets its key or its URL, for a typed text. Pure. */
 import { type DagNode, foldText, isKey } from '@stormglass/core';
 import { blockOf } from '../../base/picture/block-look.ts';
-import { isCurl, readCurl, urlOf } from './read-curl.ts';
+import { looksRandom } from '../../base/text/looks-random.ts';
+import { readCurl } from './curl/read-curl.ts';
+import { isCurl, urlOf } from './pasted-text.ts';
 
 export interface BlockChoice {
   readonly name: string;
@@ -42,10 +44,14 @@ export function keyChoices(
 /** The node gets only the address. Tokens stay in the form until it has offered to keep them secret. */
 export function curlChoice(curl: string): BlockChoice {
   const read = readCurl(curl);
-  const url = typeof read === 'string' ? undefined : URL.parse(read.url);
+  const [start] = typeof read === 'string' ? [] : read.url;
+  const url = typeof start === 'string' ? URL.parse(start) : undefined;
   if (typeof read === 'string' || !url)
     return { name: 'From curl', hint: '', defaults: { method: 'GET' }, curl };
-  const defaults = { method: read.method, url: url.origin + url.pathname };
+  const segments = url.pathname.split('/');
+  const token = segments.findIndex(looksRandom);
+  const path = token === -1 ? url.pathname : `${segments.slice(0, token).join('/')}/`;
+  const defaults = { method: read.method, url: url.origin + path };
   return { name: 'From curl', hint: `${defaults.method} ${defaults.url}`, defaults, curl };
 }
 

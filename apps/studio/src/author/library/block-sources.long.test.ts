@@ -1,34 +1,31 @@
 /** The blocks' functions on a real server, against a service that records what it gets. */
-import { getKey, invokeFunction, putOutboundHosts, putSecret, unwrap } from '@stormglass/client';
-import { once } from 'node:events';
-import { createServer, type IncomingHttpHeaders } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import {
+  getKey,
+  invokeFunction,
+  putOutboundHosts,
+  putSecret,
+  putTrigger,
+  unwrap,
+} from '@stormglass/client';
+import { beforeAll, expect, test } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
-import type { Template } from '../../base/document/templates.ts';
-import { SOURCES, SOURCES_WITH_FIELDS } from './block-sources.ts';
+import { RUN_KEY, type Template } from '../../base/document/templates.ts';
+import { sourceOfCode, SOURCES, SOURCES_WITH_FIELDS } from './block-sources.ts';
 import { argumentsWith } from './block-texts.ts';
+import { startRecordingService } from './testkit/recording-service.ts';
+import released from './testkit/released-blocks.json' with { type: 'json' };
 
 const { api } = await startRealServer();
-const ledger: { url: string | undefined; headers: IncomingHttpHeaders; body: string }[] = [];
-const service = createServer((request, response) => {
-  void text(request).then((body) => {
-    ledger.push({ url: request.url, headers: request.headers, body });
-    return response.end();
-  });
-});
-await once(service.listen(0, '127.0.0.1'), 'listening');
-const host = `127.0.0.1:${(service.address() as AddressInfo).port}`;
+const { host, ledger } = await startRecordingService();
 
 beforeAll(async () => {
   await api.putFunction('request', SOURCES.request);
   await api.putFunction('put', SOURCES_WITH_FIELDS.put ?? '');
+  await api.putFunction('add', SOURCES.add);
+  await api.putFunction('plain', sourceOfCode('plain-request'));
   await unwrap(putOutboundHosts(api.client, [host]));
   await unwrap(putSecret(api.client, 'PAY', { value: 'made-up', hosts: [host] }));
 });
-beforeEach(() => void ledger.splice(0));
-afterAll(() => void service.close().closeAllConnections());
 
 const field = (...path: string[]) => ({ port: 'fields', path });
 
@@ -78,14 +75,16 @@ test('a field is encoded in a URL, and keeps its type in JSON', async () => {
         'x-total': '5',
         'idempotency-key': expect.any(String),
       },
-      body: JSON.stringify({
-        odd: ODD,
-        lines: 'a\r\nb',
-        total: 5,
-        none: null,
-        tags: ['x'],
-        label: 'no. 5',
-      }),
+      body: Buffer.from(
+        JSON.stringify({
+          odd: ODD,
+          lines: 'a\r\nb',
+          total: 5,
+          none: null,
+          tags: ['x'],
+          label: 'no. 5',
+        }),
+      ),
     },
   ]);
 });
@@ -99,7 +98,7 @@ test('a form is encoded as one', async () => {
     { fields: { odd: ODD } },
   );
   await post({ headers, body: { text: ['a=', field('odd')] } }, { fields: { odd: ODD } });
-  expect(ledger.map(({ body }) => [...new URLSearchParams(body)])).toEqual([
+  expect(ledger.map(({ body }) => [...new URLSearchParams(String(body))])).toEqual([
     [['a', ODD]],
     [['a', ODD]],
   ]);
@@ -125,7 +124,7 @@ test.each<[Record<string, Template>, unknown, string]>([
 test('data that looks like a template is sent as it is', async () => {
   const body = { $template: true, text: [{ secret: 'PAY' }] };
   await post({}, { body });
-  expect(ledger.map((entry) => entry.body)).toEqual([JSON.stringify(body)]);
+  expect(ledger.map((entry) => String(entry.body))).toEqual([JSON.stringify(body)]);
 });
 
 test('a key has its field as it is, and none is written without it', async () => {
@@ -134,4 +133,114 @@ test('a key has its field as it is, and none is written without it', async () =>
   expect(await unwrap(getKey(api.client, 'order:17'))).toMatchObject({ value: 1 });
   expect(await call('put', { key }, { value: 1, fields: {} })).toContain('is missing');
   expect(await call('put', { key }, { value: 1, fields: { id: '' } })).toContain('is empty');
+});
+
+test('a field stands at any depth of a list, and stays data', async () => {
+  const message = { members: [['content', { text: ['Sum up: ', field('odd')] }]] } as const;
+  const lists = { items: [message, { items: [{ text: [field('total')] }, { value: null }] }] };
+  await post({ body: { members: [['messages', lists]] } }, { fields: { odd: ODD, total: 5 } });
+  expect(JSON.parse(String(ledger[0]?.body))).toEqual({
+    messages: [{ content: `Sum up: ${ODD}` }, [5, null]],
+  });
+});
+
+test('each run has a key of its own', async () => {
+  const headers = { members: [['PayPal-Request-Id', { text: [RUN_KEY] }]] } as const;
+  await post({ headers }, {});
+  await post({ headers }, {});
+  const keys = ledger.map((one) => one.headers['paypal-request-id']);
+  expect(keys).toEqual(ledger.map((one) => one.headers['idempotency-key']));
+  expect(new Set(keys).size).toBe(2);
+});
+
+const JSON_TYPE = 'application/json';
+const latin = (text: string) => Buffer.from(text, 'latin1');
+
+const BODIES: readonly (readonly [type: string, bytes: Buffer, result: unknown])[] = [
+  [
+    JSON_TYPE,
+    latin('{"id":7615917337495251231,"n":[1.5,-3]}'),
+    { id: '7615917337495251231', n: [1.5, -3] },
+  ],
+  [JSON_TYPE, latin('[1e21,10000000000000000000]'), [1e21, 1e19]],
+  [JSON_TYPE, Buffer.from('\uFEFF{"a":"é"}'), { a: 'é' }],
+  [`${JSON_TYPE}; charset=ISO-8859-15`, latin('"K\u00F6ln \u00A4"'), 'Köln €'],
+  [`${JSON_TYPE}; charset=ISO-8859-1`, Buffer.from('"Köln"'), 'Köln'],
+  ['text/plain; charset=utf-16', Buffer.from([0xfe, 0xff, 0, 0xe9]), 'é'],
+  ['text/csv; charset=utf8mb4', Buffer.from('é,1'), 'é,1'],
+  ['image/png', latin('\u0089PNG\0'), { $bytes: 'iVBORwA=' }],
+  ['text/plain', latin('K\u00F6ln'), { $bytes: 'S/Zsbg==' }],
+];
+
+async function resultOf(name: string, type: string, bytes: Buffer) {
+  const url = `http://${host}/?${new URLSearchParams({ type, answer: bytes.toString('hex') })}`;
+  const answer = await unwrap(
+    invokeFunction(api.client, name, { arguments: { url, method: 'POST' } }),
+  );
+  return 'result' in answer ? answer.result : undefined;
+}
+
+test.each([
+  ...BODIES,
+  [JSON_TYPE, latin('OK'), 'OK'],
+  [JSON_TYPE, latin(''), ''],
+  ['application/x-amz-json-1.1', latin('{"a":1}'), { a: 1 }],
+  ['application/csv', latin('a,1'), 'a,1'],
+  ['text/plain; charset=unknown', latin('\u00F6'), { $bytes: '9g==' }],
+] as const)('a response of %s with %j loses nothing', async (type, bytes, result) => {
+  expect(await resultOf('request', type, bytes)).toEqual(result);
+  expect(await resultOf('plain', type, bytes)).toEqual(result);
+});
+
+test('an endpoint reads those bodies alike', async () => {
+  await api.putFunction('echo', 'export default (request) => [request.body]');
+  const http = { method: 'POST', path: '/echo', auth: 'none' } as const;
+  const { url = '' } = await unwrap(
+    putTrigger(api.client, 'echo', { function: 'echo', edition: 2027, http }),
+  );
+  for (const [type, bytes, result] of BODIES) {
+    const sent = { method: 'POST', headers: { 'content-type': type }, body: new Uint8Array(bytes) };
+    expect(await (await fetch(url, sent)).json(), type).toEqual([result]);
+  }
+});
+
+test('bytes are sent as they are, and never as an object', async () => {
+  const bytes = { $bytes: 'iVBORwA=' };
+  await post({}, { body: bytes });
+  expect(ledger).toMatchObject([
+    { headers: { 'content-type': 'application/octet-stream' }, body: latin('\u0089PNG\0') },
+  ]);
+  expect(await post({}, { body: { picture: bytes } })).toContain('picture has bytes');
+});
+
+test('a sum rounds no id', async () => {
+  expect(await call('add', {}, { number: '7615917337495251231', amount: 1 })).toContain('rounding');
+  expect(await call('add', {}, { number: '41', amount: 1 })).toBeUndefined();
+});
+
+const FORM = { 'Content-Type': 'application/x-www-form-urlencoded' };
+
+test.each<[string, object]>([
+  ['plain-request', {}],
+  ['plain-request', { body: { a: [1, 'é'] } }],
+  ['request', { body: null }],
+  [
+    'request',
+    { body: 'a', headers: { 'Idempotency-Key': 'k', Authorization: 'Basic YTpi', 'X-N': 1 } },
+  ],
+  ['request', { body: { a: { b: [1, null] }, c: true }, headers: FORM }],
+  ['request', { body: 5, headers: [['Content-Type', 'text/plain']] }],
+])('the successor of %s sends what the released code sent for %j', async (code, given) => {
+  await api.putFunction(
+    'released',
+    released.find((one) => one.code === code)?.lines.join('\n') ?? '',
+  );
+  for (const name of ['released', code === 'request' ? code : 'plain'])
+    await call(name, {}, { url: `http://${host}/a`, method: 'POST', ...given });
+  const [before, after] = ledger.map(({ headers, ...rest }) => ({
+    ...rest,
+    headers: { ...headers, 'idempotency-key': headers['idempotency-key']?.length },
+  }));
+  expect(ledger).toHaveLength(2);
+  expect(after).toEqual(before);
 });

@@ -10,6 +10,7 @@ import {
   FROM_TEMPLATE,
   isFieldPort,
   plainValueOf,
+  storedTemplateOf,
   type Template,
   templateOfPort,
   TEMPLATES_PORT,
@@ -38,6 +39,8 @@ export interface BlockTexts {
   readonly templates: ReadonlyMap<string, Template | undefined>;
   /** By port of fields, the node whose result it gets. */
   readonly sources: ReadonlyMap<string, NodeId>;
+  /** The node's new time-out, from a pasted command. */
+  readonly timeoutMs?: number | undefined;
 }
 
 const linesInto = ({ edges }: DagDocument, node: NodeId): readonly DagEdge[] =>
@@ -84,7 +87,7 @@ export function argumentsWith(node: DagNode, changed: BlockTexts['templates']) {
     else if (chipsIn(template).length === 0) fixed.set(port, plainValueOf(template));
     else {
       fixed.set(port, FROM_TEMPLATE);
-      templates.set(port, template);
+      templates.set(port, storedTemplateOf(template));
     }
   }
   if (templates.size === 0) fixed.delete(TEMPLATES_PORT);
@@ -99,7 +102,7 @@ export function argumentsWith(node: DagNode, changed: BlockTexts['templates']) {
 export function textCommands(
   document: DagDocument,
   node: DagNode,
-  { templates, sources }: BlockTexts,
+  { templates, sources, timeoutMs = node.timeoutMs }: BlockTexts,
   callee: FunctionName | undefined,
 ): Command[] {
   const fixed = argumentsWith(node, templates);
@@ -116,7 +119,7 @@ export function textCommands(
   const drawn = [...sources]
     .filter(([port, from]) => used.has(port) && before.get(port) !== from)
     .map(([parameter, from]) => ({ from, to: node.id, parameter }));
-  const options = { ...optionsOf(node), arguments: fixed };
+  const options = { ...optionsOf(node), arguments: fixed, timeoutMs };
   const isListGone = stale.some(({ parameter }) => parameter === node.each);
   const once = {
     each: undefined,

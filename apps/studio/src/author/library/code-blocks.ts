@@ -1,10 +1,12 @@
 /** The blocks without code. Each is an ordinary function, which becomes a draft when it is first used. */
 import type { DagNode, FunctionName } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
+import { BLOCK_STEMS } from '../../base/document/block-functions.ts';
+import { blockOfSource } from '../../base/document/block-versions.ts';
 import type { CalleeName } from '../../base/document/callees.ts';
 import { functionStoreOf, loadFunctions, loadSource } from '../../base/document/function-store.ts';
-import { BLOCK_LOOKS, blockNameOf, type CodeBlockId } from '../../base/picture/block-look.ts';
-import { FIRST_REQUEST, SOURCES, SOURCES_WITH_FIELDS } from './block-sources.ts';
+import { blockNameOf, type CodeBlockId } from '../../base/picture/block-look.ts';
+import { sourceOfCode, SOURCES, SOURCES_WITH_FIELDS } from './block-sources.ts';
 import { createFunction, nameErrorOf } from './create-function.ts';
 
 /** The port that is left for a line. */
@@ -49,21 +51,35 @@ export async function calleeOfBlock(
   block: CodeBlockId,
   defaults: DagNode['arguments'],
 ): Promise<CalleeName | string> {
-  const found = await functionWith(backend, BLOCK_LOOKS[block].function, SOURCES[block]);
+  const found = await functionWith(backend, BLOCK_STEMS[block].plain, SOURCES[block]);
   if (typeof found === 'string') return found;
   const id = blockNameOf(block, defaults);
   return { ...found, preset: { id, arguments: defaults, port: portOf(block, defaults) } };
 }
 
-/** The function that does what a block's does, and fills in fields; or the reason why there is none. */
-export async function functionWithFields(
+interface Needs {
+  /** The node has values for ports that its function lacks. */
+  readonly morePorts: boolean;
+  /** It gains a template that only today's code fills in. */
+  readonly newerCode: boolean;
+}
+
+/**
+ * The function for a block whose form has changed, which has today's code; or the reason why there is none.
+ * Code that a user has changed stays, if it can serve.
+ */
+export async function functionAfterEdit(
   backend: Backend,
-  block: CodeBlockId,
   before: FunctionName,
+  { morePorts, newerCode }: Needs,
 ): Promise<{ readonly function: FunctionName } | string> {
-  const [own, source] = [await sourceOf(backend, before), SOURCES_WITH_FIELDS[block]];
-  if (source === undefined || (own !== SOURCES[block] && own !== FIRST_REQUEST))
-    return `${before} has code of its own, which fills in no fields. Take a new block from the library.`;
-  const look = BLOCK_LOOKS[block];
-  return functionWith(backend, look.withFields ?? look.function, source);
+  const known = blockOfSource((await sourceOf(backend, before)) ?? '');
+  if (known === undefined && (morePorts || newerCode))
+    return `${before} has code of its own, which may not fill in these fields. Take a new block from the library.`;
+  if (known === undefined || (known.isCurrent && !morePorts)) return { function: before };
+  const { plain, withFields = plain } = BLOCK_STEMS[known.block];
+  const own = sourceOfCode(known.code);
+  const source = (morePorts ? SOURCES_WITH_FIELDS[known.block] : undefined) ?? own;
+  const stem = source === SOURCES[known.block] ? plain : withFields;
+  return functionWith(backend, stem, source);
 }

@@ -7,6 +7,7 @@ import { scheduleText } from '../../base/text/schedule-text.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
+import { FIXED_KEY_EFFECT } from '../../base/document/fixed-key.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
 import { DagWarnings } from '../paths/DagWarnings.tsx';
@@ -112,7 +113,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
     }
     choose('confirm');
   }
-  const { signatures, breaks, warnings, dagWarnings, exposing = [] } = question;
+  const { signatures, breaks, warnings, dagWarnings, exposing = [], fixedKeys = [] } = question;
   const isHarmful = breaks.length > 0;
   return (
     <Dialog
@@ -189,6 +190,11 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
             the edition under More settings.
           </Notice>
         )}
+        {fixedKeys.map(({ node, header }) => (
+          <Notice key={node} tone="warning" data-testid="fixed-key">
+            The <code>{header}</code> of <strong>{node}</strong> {FIXED_KEY_EFFECT}
+          </Notice>
+        ))}
         {isHarmful && (
           <Notice tone="warning">
             The new parameters do not fit <strong>{breaks.join(', ')}</strong>, or its callers must

@@ -10,6 +10,7 @@ import {
 import type { TriggerChange } from '../../base/document/document.ts';
 import { templatesOf } from '../../base/document/templates.ts';
 import { blockOf } from '../../base/picture/block-look.ts';
+import type { FixedKey } from '../../base/document/fixed-key.ts';
 
 export interface Change {
   readonly kind: 'dag' | 'function' | 'trigger';
@@ -39,6 +40,8 @@ export interface Publication {
   readonly open?: { readonly name: DagName; readonly lines: readonly string[] } | undefined;
   /** The endpoints whose callers can set the texts of the open DAG's blocks. */
   readonly exposing?: readonly string[];
+  /** The open DAG's requests whose idempotency key is the same in all runs. */
+  readonly fixedKeys?: readonly FixedKey[] | undefined;
   readonly warnings?: BundleImported['warnings'];
   readonly dagWarnings?: BundleImported['dagWarnings'];
 }

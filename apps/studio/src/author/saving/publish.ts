@@ -37,6 +37,7 @@ import { compareWithServer } from '../../base/document/save-document.ts';
 import { catchUp, followInAddress } from './catch-up.ts';
 import { changeLinesOf } from './change-lines.ts';
 import { hasEditorDraft } from './editor-draft.ts';
+import { fixedKeysOf } from '../../base/document/fixed-key.ts';
 import { followInFields, inGraph, isAffected } from './follow-parameters.ts';
 import { type CheckedDraft, checkDrafts, draftOf, mayReplace } from './function-drafts.ts';
 import { exposingEndpointsOf, reachOf } from './publication.ts';
@@ -183,7 +184,16 @@ async function confirmAndSend(
     lines: changeLinesOf(before, toDagDetail(dag.document, dag.name, 0)),
   };
   const exposing = exposingEndpointsOf(dag?.document.nodes ?? [], reach);
-  const question = { kind: 'publish', ...reach, signatures, followers, open, exposing } as const;
+  const fixedKeys = dag && fixedKeysOf(dag.document);
+  const question = {
+    kind: 'publish',
+    ...reach,
+    signatures,
+    followers,
+    open,
+    exposing,
+    fixedKeys,
+  } as const;
   if (reach.changes.length > 0 && (await promptUser(question)) !== 'confirm') return 'ended';
   // The dialog gives a new DAG its name.
   const isNew = dag !== undefined && dag.etag === undefined;

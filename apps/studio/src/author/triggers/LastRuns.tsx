@@ -1,5 +1,6 @@
 /** The newest runs of a trigger, and the requests that it has refused. */
-import type { TriggerDetail } from '@stormglass/contract';
+import { type ApiResult, getDag } from '@stormglass/client';
+import type { DagDetail, TriggerDetail } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listNewestRuns } from '../../base/backend/last-run.ts';
 import { runsAddress } from '../../base/address/addresses.ts';
@@ -32,13 +33,18 @@ function Refused({ name }: { readonly name: string }) {
   );
 }
 
-export function LastRuns({ trigger: { name, http } }: { readonly trigger: TriggerDetail }) {
+export function LastRuns({ trigger: { name, http, dag } }: { readonly trigger: TriggerDetail }) {
   const backend = useBackend();
   const runs = useRequest(
     ['runs of trigger', name],
     () => listNewestRuns(backend, { trigger: name, limit: RUNS_SHOWN, with: 'marks' }),
     POLL_INTERVAL_MS,
   ).value?.invocations;
+  const target = useRequest(
+    ['DAG of endpoint', dag],
+    async (): Promise<ApiResult<DagDetail | undefined>> =>
+      dag === undefined ? { ok: true, value: undefined } : getDag(backend, dag),
+  ).value;
   return (
     <>
       {http !== undefined && <Refused name={name} />}
@@ -50,7 +56,7 @@ export function LastRuns({ trigger: { name, http } }: { readonly trigger: Trigge
       {runs !== undefined && runs.length > 0 && (
         <ol aria-label={`Last runs of ${name}`}>
           {runs.map((run) => (
-            <RunRow key={run.invocation} run={run} code={http && httpStatusOf(run)} />
+            <RunRow key={run.invocation} run={run} code={http && httpStatusOf(run, target)} />
           ))}
         </ol>
       )}

@@ -21,25 +21,31 @@ export interface FieldPart {
   readonly path: readonly string[];
 }
 
-export type Chip = FieldPart | { readonly secret: string };
+/** The idempotency key of the node's call, which each run has for itself. */
+export const RUN_KEY = { run: 'key' } as const;
+
+export type Chip = FieldPart | { readonly secret: string } | typeof RUN_KEY;
 export type Part = string | Chip;
 export type Member = readonly [name: string, template: Template];
 
 export type Template =
   | { readonly text: readonly Part[] }
   | { readonly members: readonly Member[] }
+  | { readonly items: readonly Template[] }
   | { readonly value: unknown };
 
 const storedPart = z.union([
   z.string(),
   z.object({ port: z.string(), path: z.array(z.string()) }),
   z.object({ secret: z.string() }),
+  z.object({ run: z.literal('key') }),
 ]);
 
 const storedTemplate: z.ZodType<Template> = z.lazy(() =>
   z.union([
     z.object({ text: z.array(storedPart) }),
     z.object({ members: z.array(z.tuple([z.string(), storedTemplate])) }),
+    z.object({ items: z.array(storedTemplate) }),
     z.object({ value: z.unknown() }),
   ]),
 );
@@ -82,17 +88,25 @@ export function withoutTemplate(node: DagNode, port: string): DagNode {
   return { ...node, arguments: { ...Object.fromEntries(others), ...kept } };
 }
 
-export function chipsIn(template: Template): Chip[] {
-  if ('members' in template) return template.members.flatMap(([, one]) => chipsIn(one));
-  return 'text' in template ? template.text.filter((part) => typeof part !== 'string') : [];
+/** The templates right inside an object or a list. */
+export function innerOf(template: Template): readonly Template[] {
+  if ('members' in template) return template.members.map(([, one]) => one);
+  return 'items' in template ? template.items : [];
 }
+
+export const chipsIn = (template: Template): Chip[] =>
+  'text' in template
+    ? template.text.filter((part) => typeof part !== 'string')
+    : innerOf(template).flatMap((one) => chipsIn(one));
 
 export const fieldPartsIn = (templates: Iterable<Template>): FieldPart[] =>
   [...templates].flatMap((one) => chipsIn(one)).filter((chip) => 'port' in chip);
 
 /** `customer.name`, `result` or `PAY_KEY` */
-export const chipText = (chip: Chip): string =>
-  'secret' in chip ? chip.secret : chip.path.join('.') || 'result';
+export function chipText(chip: Chip): string {
+  if ('run' in chip) return 'this run’s key';
+  return 'secret' in chip ? chip.secret : chip.path.join('.') || 'result';
+}
 
 /** The port's template, or its plain fixed value as one. `undefined` if it has neither. */
 export function templateOfPort(node: DagNode, port: string): Template | undefined {
@@ -100,22 +114,48 @@ export function templateOfPort(node: DagNode, port: string): Template | undefine
   return templatesOf(node).get(port) ?? (fixed.has(port) ? templateOf(fixed.get(port)) : undefined);
 }
 
+/** A longer list stays one value, since a form would have a row for each item. */
+const ITEMS_MAX = 100;
+
+/** A form trims the name of a row, and needs one. */
+const isRowName = (name: string): boolean => name !== '' && name === name.trim();
+
 export function templateOf(value: unknown): Template {
   if (typeof value === 'string') return { text: [value] };
-  if (!isRecord(value)) return { value };
+  if (Array.isArray(value) && value.length <= ITEMS_MAX)
+    return { items: value.map((one) => templateOf(one)) };
+  if (!isRecord(value) || !Object.keys(value).every(isRowName)) return { value };
   return { members: Object.entries(value).map(([name, one]) => [name, templateOf(one)]) };
 }
 
 /** The value of a template without chips. */
 export function plainValueOf(template: Template): unknown {
   if ('value' in template) return template.value;
+  if ('items' in template) return template.items.map((one) => plainValueOf(one));
   if ('text' in template) return template.text.filter((part) => typeof part === 'string').join('');
   return Object.fromEntries(template.members.map(([name, one]) => [name, plainValueOf(one)]));
 }
 
+/** A list without chips is stored as a value, which the blocks of every release fill in. */
+export function storedTemplateOf(template: Template): Template {
+  if ('members' in template)
+    return { members: template.members.map(([name, one]) => [name, storedTemplateOf(one)]) };
+  if (!('items' in template)) return template;
+  return chipsIn(template).length === 0
+    ? { value: plainValueOf(template) }
+    : { items: template.items.map((one) => storedTemplateOf(one)) };
+}
+
+/** Whether the code of a block of 1.2.0 could not fill it in. */
+export const isNewerTemplate = (template: Template): boolean =>
+  'items' in template ||
+  chipsIn(template).some((chip) => 'run' in chip) ||
+  innerOf(template).some(isNewerTemplate);
+
 /** Such as `order:‹id›`. */
 export function templateText(template: Template): string {
   if ('value' in template) return JSON.stringify(template.value);
+  if ('items' in template) return `[${template.items.map((one) => templateText(one)).join(', ')}]`;
   if ('members' in template)
     return `{ ${template.members.map(([name, one]) => `${name}: ${templateText(one)}`).join(', ')} }`;
   return template.text

@@ -4,6 +4,7 @@
  */
 import { applyGesture, type Command, type Gesture } from './command.ts';
 import type { DagDocument } from './document.ts';
+import { responderCommands } from './responders.ts';
 
 export const GESTURES_MAX = 1_000;
 
@@ -82,10 +83,14 @@ export function withoutTriggerChanges(
 }
 
 /** Records a gesture; what was undone is dropped. A gesture that changes nothing is not recorded. */
-export function perform(history: UndoHistory, gesture: Gesture): UndoHistory {
+export function perform(history: UndoHistory, { label, commands }: Gesture): UndoHistory {
   const before = currentDocument(history);
-  const after = applyGesture(before, gesture);
-  if (after === before) return history;
+  const drawn = applyGesture(before, { label, commands });
+  if (drawn === before) return history;
+  // As commands of the log, so that a log of an earlier release replays as it was.
+  const following = responderCommands(before, drawn, commands);
+  const gesture = { label, commands: [...commands, ...following] };
+  const after = applyGesture(drawn, { label, commands: following });
   const gestures = [...history.gestures.slice(0, history.done), gesture];
   const documents = [...history.documents.slice(0, history.done + 1), after];
   const surplus = gestures.length - GESTURES_MAX;

@@ -22,7 +22,7 @@ import { interact, showNote } from '../interaction-store.ts';
 import { insertPart, nodesText } from './use-clipboard.ts';
 import { curlChoice } from '../../library/block-choices.ts';
 import { calleeOfBlock } from '../../library/code-blocks.ts';
-import { isCurl } from '../../library/read-curl.ts';
+import { isCurl } from '../../library/pasted-text.ts';
 
 export interface PasteRefusal {
   readonly headline: string;

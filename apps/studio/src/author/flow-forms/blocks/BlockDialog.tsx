@@ -14,7 +14,9 @@ import { refusalOfLine } from '../../canvas/connection-rule.ts';
 import { interact, type Interaction, stopInteraction } from '../../canvas/interaction-store.ts';
 import { AllowHost } from '../../library/AllowHost.tsx';
 import { fieldPortFor, sourcesOfBlock, TOO_MANY_SOURCES } from '../../library/block-texts.ts';
-import { isCurl, readCurl } from '../../library/read-curl.ts';
+import { type CurlRequest, readCurl } from '../../library/curl/read-curl.ts';
+import { FIXED_KEY_EFFECT, fixedKeyIn } from '../../../base/document/fixed-key.ts';
+import { isCurl } from '../../library/pasted-text.ts';
 import {
   type BlockForm,
   bracedIn,
@@ -41,6 +43,8 @@ interface Typed {
   readonly form: BlockForm;
   /** About the last paste or drop. */
   readonly notes: readonly string[];
+  /** The last command that was taken. */
+  readonly pasted?: CurlRequest | undefined;
 }
 
 function withCurl(form: BlockForm, curl: string | undefined): Typed {
@@ -48,7 +52,7 @@ function withCurl(form: BlockForm, curl: string | undefined): Typed {
   const read = readCurl(curl);
   return typeof read === 'string'
     ? { form, notes: [`The command was not taken. ${read}`] }
-    : { form: formOfCurl(read), notes: read.notes };
+    : { form: formOfCurl(read), notes: [], pasted: read };
 }
 
 export function BlockDialog({ node, ports, port = ports[0], texts, curl }: BlockDialogProps) {
@@ -66,14 +70,15 @@ export function BlockDialog({ node, ports, port = ports[0], texts, curl }: Block
         ]),
       ),
   );
-  const [{ form, notes }, setTyped] = useState(() =>
+  const [typed, setTyped] = useState(() =>
     withCurl(new Map([...stored, ...formOfTexts(texts?.templates ?? new Map())]), curl),
   );
+  const { form, notes, pasted } = typed;
   const [sources, setSources] = useState(texts?.sources ?? sourcesOfBlock(document, node.id));
   const [dragged, setDragged] = useState<Offered>();
   const aimed = useRef<{ insert: Insert; port: string }>(undefined);
   const secrets = useSecrets(form);
-  const braced = bracedIn(form);
+  const [braced, fixedKey] = [bracedIn(form), fixedKeyIn(form.get('headers'))];
   const before = document.nodes
     .filter(
       ({ id, wait }) =>
@@ -83,10 +88,10 @@ export function BlockDialog({ node, ports, port = ports[0], texts, curl }: Block
     .map(({ id }) => id);
 
   function chipOf(offered: Offered): Chip | undefined {
-    if ('secret' in offered) return offered;
+    if (!('node' in offered)) return offered;
     const used = [...form.values()].flatMap((one) => one ?? []);
     const through = fieldPortFor(document, node.id, offered.node, { sources, used });
-    if (through === undefined) setTyped({ form, notes: [TOO_MANY_SOURCES] });
+    if (through === undefined) setTyped({ ...typed, notes: [TOO_MANY_SOURCES] });
     else setSources(new Map(sources).set(through, offered.node));
     return through === undefined ? undefined : { port: through, path: offered.path };
   }
@@ -103,7 +108,7 @@ export function BlockDialog({ node, ports, port = ports[0], texts, curl }: Block
       members.every(([name]) => name.toLowerCase() !== 'authorization')
     )
       setTyped({
-        notes,
+        ...typed,
         form: new Map(form).set('headers', {
           members: [...members, ['Authorization', { text: ['Bearer ', chip] }]],
         }),
@@ -114,7 +119,7 @@ export function BlockDialog({ node, ports, port = ports[0], texts, curl }: Block
     const text = event.clipboardData.getData('text/plain');
     if (!form.has('url') || !isCurl(text)) return;
     event.preventDefault();
-    setTyped(withCurl(form, text));
+    setTyped({ pasted, ...withCurl(form, text) });
   }
   async function keep(): Promise<string | undefined> {
     const all = errorOf(form) ?? (await secrets.store());
@@ -124,7 +129,7 @@ export function BlockDialog({ node, ports, port = ports[0], texts, curl }: Block
         ? all.get(name) === undefined
         : form.get(name) === stored.get(name) && !secrets.names;
     const templates = new Map([...all].filter(([name]) => !isKept(name)));
-    return keepTexts(backend, node, { templates, sources });
+    return keepTexts(backend, node, { templates, sources, timeoutMs: pasted?.timeoutMs });
   }
   const ordered = ports.toSorted((a, b) => Number(b === 'method') - Number(a === 'method'));
   return (
@@ -151,7 +156,7 @@ export function BlockDialog({ node, ports, port = ports[0], texts, curl }: Block
                   from={namesText([...new Set(linesTo(name).map(({ from }) => from))]) || undefined}
                   isFirst={name === (port === 'method' ? 'url' : port)}
                   onChange={(template) =>
-                    setTyped({ notes, form: new Map(form).set(name, template) })
+                    setTyped({ ...typed, form: new Map(form).set(name, template) })
                   }
                 />
               </div>
@@ -168,8 +173,24 @@ export function BlockDialog({ node, ports, port = ports[0], texts, curl }: Block
               put a field in its place.
             </Notice>
           )}
+          {fixedKey !== undefined && (
+            <Notice tone="warning">
+              <code>{fixedKey}</code> {FIXED_KEY_EFFECT} Put <em>this run’s key</em> or a field in
+              its place.
+            </Notice>
+          )}
           {secrets.fields}
           {secrets.host !== undefined && <AllowHost hosts={[secrets.host]} />}
+          {pasted !== undefined && (
+            <section className={styles['differences']} aria-label="What differs from your command">
+              <h3>What differs from your command</h3>
+              <ul>
+                {pasted.notes.map((note) => (
+                  <li key={note}>{note}</li>
+                ))}
+              </ul>
+            </section>
+          )}
           {port !== undefined && linesTo(port).length > 0 && (
             <p>
               <Button

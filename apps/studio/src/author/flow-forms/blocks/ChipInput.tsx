@@ -84,6 +84,10 @@ export function ChipInput({ label, parts, placeholder, autoFocus, onChange }: Ch
     const text = texts[at] ?? '';
     change(all.toSpliced(2 * at, 1, text.slice(0, offset), chip, text.slice(offset)), [at + 1, 0]);
   });
+  function titleOf(chip: Chip): string {
+    if ('run' in chip) return 'Another in each run, and the same when a run is tried again';
+    return 'secret' in chip ? 'A secret' : `From ${sourceOf(chip.port) ?? 'no line'}`;
+  }
   const remove = (at: number) => change(all.toSpliced(2 * at + 1, 1), [at, texts[at]?.length ?? 0]);
   function onKeyDown(event: KeyboardEvent<HTMLInputElement>, at: number) {
     const { selectionStart, selectionEnd, value } = event.currentTarget;
@@ -124,7 +128,7 @@ export function ChipInput({ label, parts, placeholder, autoFocus, onChange }: Ch
               <span
                 className={styles['chip']}
                 data-secret={'secret' in chip || undefined}
-                title={'secret' in chip ? 'A secret' : `From ${sourceOf(chip.port) ?? 'no line'}`}
+                title={titleOf(chip)}
               >
                 {'secret' in chip && <KeyRound size={12} aria-hidden />}
                 {chipText(chip)}

@@ -3,6 +3,7 @@ import type { NodeId } from '@stormglass/core';
 import { NAME_PATTERN } from '@stormglass/core';
 import { GripVertical, KeyRound, Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { chipText, RUN_KEY } from '../../../base/document/templates.ts';
 import { shortExpression } from '../../../base/text/conditions.ts';
 import { Button } from '../../../base/ui/Button.tsx';
 import { offeredCommands } from '../../../base/ui/commands.ts';
@@ -161,6 +162,12 @@ export function ChipList({ nodes, secrets, ...handlers }: ChipListProps) {
       {nodes.map((node) => (
         <FieldsOf key={node} node={node} {...handlers} />
       ))}
+      {secrets && (
+        <section aria-label="This run">
+          <h3>This run</h3>
+          <Entry offered={RUN_KEY} name={chipText(RUN_KEY)} testId="offer-run-key" {...handlers} />
+        </section>
+      )}
       {secrets && <Secrets secrets={secrets} {...handlers} />}
     </aside>
   );

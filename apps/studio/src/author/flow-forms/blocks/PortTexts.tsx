@@ -1,13 +1,13 @@
 /** One port in a block's form: a line of text, rows of headers, or a value that may be an object. */
 import { useId } from 'react';
-import type { Template } from '../../../base/document/templates.ts';
+import { innerOf, type Template } from '../../../base/document/templates.ts';
 import { Select } from '../../../base/ui/Select.tsx';
 import { withMember } from '../../canvas/field-drop.ts';
 import { METHODS } from '../../library/block-choices.ts';
 import { holdsJson, partsOf } from './block-form.ts';
 import { useChipTarget } from './chip-context.ts';
 import { ChipInput } from './ChipInput.tsx';
-import { MemberRows } from './MemberRows.tsx';
+import { hasRows, Rows } from './Rows.tsx';
 import styles from './Blocks.module.css';
 
 interface PortTextsProps {
@@ -41,16 +41,22 @@ function Method({ template, from, onChange }: PortTextsProps) {
   );
 }
 
+function kindOf(template: Template): string {
+  if ('items' in template) return 'List';
+  return 'members' in template ? 'Object' : 'One value';
+}
+
 function Value({ port, template, from, isFirst, onChange }: PortTextsProps) {
   const group = useId();
   const target = useChipTarget((chip) =>
-    onChange({ members: 'secret' in chip ? [['', { text: [chip] }]] : withMember([], chip) }),
+    onChange({ members: 'port' in chip ? withMember([], chip) : [['', { text: [chip] }]] }),
   );
   const none = from === undefined ? (port === 'body' ? 'None' : 'From a line') : `From ${from}`;
-  const kind = template === undefined ? none : 'members' in template ? 'Object' : 'One value';
+  const kind = template === undefined ? none : kindOf(template);
   const kinds: readonly (readonly [string, Template | undefined])[] = [
     [none, undefined],
     ['Object', { members: [] }],
+    ['List', { items: [] }],
     ['One value', { text: [] }],
   ];
   return (
@@ -75,12 +81,12 @@ function Value({ port, template, from, isFirst, onChange }: PortTextsProps) {
         ))}
       </div>
       {template !== undefined &&
-        ('members' in template ? (
-          <MemberRows
+        (hasRows(template) ? (
+          <Rows
             of={port}
-            members={template.members}
-            isAimedAt={isFirst || template.members.length === 0}
-            onChange={(members) => onChange({ members })}
+            template={template}
+            isAimedAt={isFirst || innerOf(template).length === 0}
+            onChange={onChange}
           />
         ) : (
           <ChipInput
@@ -101,14 +107,7 @@ export function PortTexts(props: PortTextsProps) {
   if (holdsJson(port)) return <Value {...props} />;
   if (port === 'headers') {
     const members = template !== undefined && 'members' in template ? template.members : [];
-    return (
-      <MemberRows
-        of={port}
-        members={members}
-        isAimedAt={isFirst}
-        onChange={(next) => onChange({ members: next })}
-      />
-    );
+    return <Rows of={port} template={{ members }} isAimedAt={isFirst} onChange={onChange} />;
   }
   return (
     <ChipInput

@@ -1,7 +1,10 @@
 import { assert, expect, test } from 'vitest';
-import type { Template } from '../../../base/document/templates.ts';
+import { RUN_KEY, type Template } from '../../../base/document/templates.ts';
+import { blockNameOf } from '../../../base/picture/block-look.ts';
+import { curlChoice } from '../../library/block-choices.ts';
 import { argumentsWith } from '../../library/block-texts.ts';
-import { readCurl } from '../../library/read-curl.ts';
+import { readCurl } from '../../library/curl/read-curl.ts';
+import { fixedKeyIn } from '../../../base/document/fixed-key.ts';
 import { bracedIn, errorOf, formOfBlock, formOfCurl, textsOfForm } from './block-form.ts';
 import { tokensIn, withSecrets } from './tokens.ts';
 
@@ -16,6 +19,8 @@ test.each([
   [''],
   [{ a: '1', b: [1], c: { d: true }, e: '' }],
   [{ $ref: 'k' }],
+  [[[], [{ a: ['', '1', 1] }], null]],
+  [{ '': 1, ' a': 2 }],
 ])('the value %j comes back from the form as it was', (value) => {
   const node = { id: 'put', function: 'putKey', arguments: { key: '17', value } };
   expect(argumentsWith(node, textsOfForm(formOfBlock(node, ['key', 'value'])))).toEqual(
@@ -28,6 +33,8 @@ test.each<[Record<string, Template>, RegExp]>([
   [{ url: { text: ['', ID] } }, /part of the host/u],
   [{ method: { text: ['GET'] }, body: { members: [] } }, /GET has no body/u],
   [{ body: { text: ['{"id": ', ID, '}'] } }, /Choose Object/u],
+  [{ body: { members: [['messages', { text: ['[{"content": "', ID, '"}]'] }]] } }, /inside JSON/u],
+  [{ value: { items: [{ text: ['[1, ', ID, ']'] }] } }, /inside JSON/u],
   [{ headers: { members: [['', { text: [ID] }]] } }, /needs a name/u],
   [{ headers: { members: [['a b', { text: ['1'] }]] } }, /cannot be called/u],
   [{ body: { members: [['id', { text: ['12345678901234567890'] }]] } }, /^A value of body/u],
@@ -40,19 +47,86 @@ test('a name in braces is pointed out', () => {
   expect(bracedIn(formWith({ key: { text: ['order:', ID] } }))).toBeUndefined();
 });
 
-test('tokens in headers, the query and the body become secrets with free names', () => {
-  const read = readCurl(
-    `curl 'https://api.pay.example/a?api_key=q%2B1&page=2' -H 'Authorization: Bearer h1' -H 'Accept: text/csv' --json '{"client_secret": "b1", "author": "Ann"}'`,
-  );
+test.each<[Template]>([
+  [
+    {
+      members: [
+        ['a', { items: [{ members: [['b', { text: ['Sum up: ', ID] }]] }, { value: [1] }] }],
+      ],
+    },
+  ],
+  [{ text: ['[urgent] ', ID] }],
+  [{ text: ['Hello,\n', ID, ' "\\'] }],
+  [{ text: ['"', ID, '"'] }],
+  [{ text: ['', ID] }],
+])('the template %j comes back from the form as it was', (value) => {
+  const node = {
+    id: 'put',
+    function: 'putKey',
+    arguments: { value: { $template: true }, templates: { value } },
+  };
+  const form = formOfBlock(node, ['value']);
+  expect(errorOf(form)).toBeUndefined();
+  expect(argumentsWith(node, textsOfForm(form))).toEqual(node.arguments);
+});
+
+test('a field inside the quotes of a text leaves its escapes what they were', () => {
+  const form = formWith({ body: { text: [String.raw`"Hello,\n`, ID, '"'] } });
+  expect(textsOfForm(form).get('body')).toEqual({ text: ['Hello,\n', ID] });
+});
+
+function textsOf(command: string) {
+  const read = readCurl(command);
   assert(typeof read !== 'string');
-  const form = formOfCurl(read);
-  const tokens = tokensIn(textsOfForm(form), ['PAY_TOKEN']);
-  expect(tokens.map(({ secret, value }) => [secret, value])).toEqual([
-    ['PAY_TOKEN2', 'q+1'],
-    ['PAY_TOKEN3', 'h1'],
-    ['PAY_TOKEN4', 'b1'],
+  return textsOfForm(formOfCurl(read));
+}
+
+const RANDOM = 'q7Zk2LmP9xWv4RtY8nBc1HdF';
+
+test('tokens in the URL, the headers and the body become secrets with free names', () => {
+  const texts = textsOf(
+    `curl 'https://api.pay.example/hooks/T0AAA/${RANDOM}?api_key=made%2Bup-in-query&page=2' -H 'Authorization: Bearer made-up-in-header' -H 'Accept: text/csv' --json '{"a": [{"client_secret": "made-up-in-body"}], "author": "Ann"}'`,
+  );
+  const tokens = tokensIn(texts, ['PAY_TOKEN']);
+  expect(tokens.map(({ secret, value, isLikely }) => [secret, value, isLikely])).toEqual([
+    ['PAY_TOKEN2', RANDOM, true],
+    ['PAY_TOKEN3', 'made+up-in-query', true],
+    ['PAY_TOKEN4', 'made-up-in-header', true],
+    ['PAY_TOKEN5', 'made-up-in-body', true],
   ]);
-  const kept = JSON.stringify([...withSecrets(textsOfForm(form), tokens)]);
-  expect(kept).not.toMatch(/q%2B1|h1|b1/u);
-  expect(kept).toMatch(/page=2.*text\/csv.*Ann/u);
+  const kept = JSON.stringify([...withSecrets(texts, tokens)]);
+  expect(kept).not.toMatch(/made|q7Zk/u);
+  expect(kept).toMatch(/T0AAA.*page=2.*text\/csv.*Ann/u);
+});
+
+test.each<[string, boolean[]]>([
+  [`a.example --json '{"project": {"key": "SHOP"}, "token_type": "client_credentials"}'`, []],
+  ['"a.example?sort_key=created_at&key=customer-reference-number"', []],
+  ['a.example/v2/getCustomerOrdersByIdV2/2027-01-02T10:00:00Z/claims-3-5-report-20241022', []],
+  ["a.example -H 'X-Api-Key: demo' -d password=hunter2", [false, false]],
+  ["my-own-shop-name.example -H 'X-Auth: my-own-shop-name'", [false]],
+  ['a.example/orders/123e4567-e89b-12d3-a456-426614174abc/cus_NffrFeUfNV2Hib', [false, false]],
+  [`a.example -d user=${RANDOM}`, [false]],
+  [`a.example?key=${RANDOM}`, [true]],
+  ['a.example/bot123456:ABC-DEF1234ghIkl-zyx57W2v1u123ew11/sendMessage', [true]],
+  ['a.example -u sk_test_0123456789:', [true]],
+  ["a.example -d 'client_secret=made-up-0123456789&user=ann@a.example'", [true]],
+])('the offers for %s begin as %j', (command, ticked) => {
+  expect(tokensIn(textsOf(`curl ${command}`), []).map(({ isLikely }) => isLikely)).toEqual(ticked);
+});
+
+test('a token in the path is neither in the new node nor in its name', () => {
+  const url = `https://chat.example/services/T0AAA/B0BBB/${RANDOM}`;
+  expect(curlChoice(`curl ${url} -d a=1`).defaults['url']).toBe(url.replace(RANDOM, ''));
+  expect(blockNameOf('request', { method: 'POST', url })).toBe('post-services');
+});
+
+test('an idempotency key without a field or the run’s key is fixed', () => {
+  const keyOf = (value: Template) => fixedKeyIn({ members: [['PayPal-Request-Id', value]] });
+  expect(keyOf({ text: ['1'] })).toBe('PayPal-Request-Id');
+  expect(keyOf({ text: [{ secret: 'A' }] })).toBe('PayPal-Request-Id');
+  expect([keyOf({ text: ['order-', ID] }), keyOf({ text: [RUN_KEY] })]).toEqual([
+    undefined,
+    undefined,
+  ]);
 });

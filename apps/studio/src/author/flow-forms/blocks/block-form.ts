@@ -1,14 +1,17 @@
 /** A block's texts as its form holds them, where every value is typed text, and the way back. Pure. */
-import { type DagNode, isKey } from '@stormglass/core';
+import { type DagNode, isKey, parseJsonText } from '@stormglass/core';
 import {
   chipsIn,
+  innerOf,
   type Part,
   plainValueOf,
   type Template,
+  templateOf,
   templateOfPort,
 } from '../../../base/document/templates.ts';
 import { readTyped, typedText } from '../../../base/run/form/invocation-form.ts';
-import { type CurlRequest, urlOf } from '../../library/read-curl.ts';
+import type { CurlRequest } from '../../library/curl/read-curl.ts';
+import { urlOf } from '../../library/pasted-text.ts';
 
 /** By port. `undefined` for one without a fixed value. */
 export type BlockForm = ReadonlyMap<string, Template | undefined>;
@@ -29,12 +32,37 @@ const literalOf = (template: Template): string | undefined =>
 const lineOf = (value: unknown): string =>
   /[\r\n]/u.test(typedText(value)) ? JSON.stringify(value) : typedText(value);
 
-function asTyped(template: Template, isJson: boolean): Template {
+/** The parts inside the quotes of a text with chips, such as `"Hello,\n‹name›"`; `undefined` without those. */
+function unquoted(parts: readonly Part[]): Part[] | undefined {
+  const chips = parts.filter((part) => typeof part !== 'string');
+  const text = parts.map((part) => (typeof part === 'string' ? part : CHIP)).join('');
+  const parsed = parseJsonText(text);
+  if (!parsed.ok || typeof parsed.value !== 'string') return undefined;
+  return parsed.value.split(CHIP).flatMap((piece, at) => [piece, ...chips.slice(at, at + 1)]);
+}
+
+/** Unicode reserves this sign, so no typed text has it. */
+const CHIP = '\uFDD0';
+
+function quotedIfNeeded(parts: readonly Part[]): readonly Part[] {
+  const hasLineEnd = parts.some((part) => typeof part === 'string' && /[\r\n]/u.test(part));
+  const isChipAsText = parts.length === 2 && parts[0] === '';
+  if (!hasLineEnd && !isChipAsText && unquoted(parts) === undefined) return parts;
+  const escaped = parts.map((part) =>
+    typeof part === 'string' ? JSON.stringify(part).slice(1, -1) : part,
+  );
+  return ['"', ...escaped, '"'];
+}
+
+function asTyped(stored: Template, isJson: boolean): Template {
+  const template = 'value' in stored ? templateOf(stored.value) : stored;
   if ('members' in template)
     return { members: template.members.map(([name, one]) => [name, asTyped(one, isJson)]) };
+  if ('items' in template) return { items: template.items.map((one) => asTyped(one, isJson)) };
   if ('value' in template) return { text: [JSON.stringify(template.value)] };
-  const literal = isJson ? literalOf(template) : undefined;
-  return literal === undefined ? template : { text: [lineOf(literal)] };
+  if (!isJson) return template;
+  const literal = literalOf(template);
+  return { text: literal === undefined ? quotedIfNeeded(template.text) : [lineOf(literal)] };
 }
 
 function asStored(template: Template, isJson: boolean): Template {
@@ -42,10 +70,17 @@ function asStored(template: Template, isJson: boolean): Template {
     const filled = template.members.filter(([name, one]) => name !== '' || !isBlank(one));
     return { members: filled.map(([name, one]) => [name.trim(), asStored(one, isJson)]) };
   }
+  if ('items' in template)
+    return {
+      items: template.items.filter((one) => !isBlank(one)).map((one) => asStored(one, isJson)),
+    };
   const typed = readTyped((isJson ? literalOf(template) : undefined) ?? '');
   if (typed.kind === 'json')
     return typeof typed.value === 'string' ? { text: [typed.value] } : { value: typed.value };
-  return { text: partsOf(template).filter((part) => part !== '') };
+  const inQuotes = isJson ? unquoted(partsOf(template)) : undefined;
+  const text = (inQuotes ?? partsOf(template)).filter((part) => part !== '');
+  // A chip alone would keep its type.
+  return { text: inQuotes !== undefined && text.length === 1 ? ['', ...text] : text };
 }
 
 export const formOfTexts = (texts: BlockForm): BlockForm =>
@@ -57,7 +92,7 @@ export const formOfBlock = (node: DagNode, ports: readonly string[]): BlockForm 
 export const formOfCurl = ({ method, url, headers, body }: CurlRequest): BlockForm =>
   formOfTexts(
     new Map<string, Template | undefined>([
-      ['url', { text: [url] }],
+      ['url', { text: url }],
       ['method', { text: [method] }],
       ['headers', { members: headers }],
       ['body', body],
@@ -78,10 +113,23 @@ export const textsOfForm = (form: BlockForm): BlockForm =>
 
 const HEADER_NAME = /^[\w!#$%&'*+.^`|~-]+$/u;
 
+/** A field in such a text would not be escaped, and the whole would not be sent as JSON. */
+function isJsonByHand(parts: readonly Part[]): boolean {
+  const text = parts.map((part) => (typeof part === 'string' ? part : '0')).join('');
+  const isJson =
+    /^\s*(?:\{\s*"|\[\s*[[{"])/u.test(text) || (/^\s*\[.*,/u.test(text) && parseJsonText(text).ok);
+  return isJson && parts.some((part) => typeof part !== 'string');
+}
+
 function memberError(port: string, template: Template): string | undefined {
   if ('value' in template) return undefined;
+  if ('items' in template)
+    return template.items.map((one) => memberError(port, one)).find((error) => error !== undefined);
   if ('text' in template) {
-    const typed = readTyped((holdsJson(port) ? literalOf(template) : undefined) ?? '');
+    if (!holdsJson(port)) return undefined;
+    if (isJsonByHand(unquoted(template.text) ?? template.text))
+      return `A text of ${port} has a field inside JSON, and would be sent as one text. Choose Object or List, or add an inner one, and put the field into a row.`;
+    const typed = readTyped(literalOf(template) ?? '');
     return typed.kind === 'refused' ? `A value of ${port} ${typed.reason}` : undefined;
   }
   const filled = template.members.filter(([name, one]) => name !== '' || !isBlank(one));
@@ -113,14 +161,6 @@ export function errorOf(form: BlockForm): string | undefined {
   if (plainKey !== undefined && !isKey(plainKey)) return 'The key is too long.';
   if (body !== undefined && method !== undefined && /^(?:GET|HEAD)$/u.test(literalOf(method) ?? ''))
     return `A ${literalOf(method)} has no body. Choose another method, or no body.`;
-  const isJsonByHand = [body, texts.get('value')]
-    .map((one) => partsOf(one))
-    .some(
-      ([first, second]) =>
-        second !== undefined && typeof first === 'string' && /^\s*[[{]/u.test(first),
-    );
-  if (isJsonByHand)
-    return 'This would be one text, and no JSON. Choose Object to put fields into JSON.';
   return (
     urlError(partsOf(texts.get('url'))) ??
     Array.from(form, ([port, one]) => one && memberError(port, one)).find(
@@ -130,8 +170,8 @@ export function errorOf(form: BlockForm): string | undefined {
 }
 
 function literalsIn(template: Template): string[] {
-  if ('members' in template) return template.members.flatMap(([, one]) => literalsIn(one));
-  return partsOf(template).filter((part) => typeof part === 'string');
+  const own = partsOf(template).filter((part) => typeof part === 'string');
+  return [...own, ...innerOf(template).flatMap((one) => literalsIn(one))];
 }
 
 /** A name in braces, such as `{id}`, which other tools would fill in. */

@@ -1,11 +1,11 @@
 /** Joins the list of fields and secrets with the texts of a block's form that take them. */
 import type { NodeId } from '@stormglass/core';
 import { createContext, type DragEvent, use, useEffect, useRef, useState } from 'react';
-import type { Chip } from '../../../base/document/templates.ts';
+import type { Chip, FieldPart } from '../../../base/document/templates.ts';
 
 export type Offered =
   | { readonly node: NodeId; readonly path: readonly string[] }
-  | { readonly secret: string };
+  | Exclude<Chip, FieldPart>;
 
 export type Insert = (chip: Chip) => void;
 

@@ -1,6 +1,7 @@
 /** The secrets of a request's form: the tokens that it offers to keep, and those that are still to store. */
 import { type ApiResult, listSecrets, putSecret } from '@stormglass/client';
 import type { SecretDetail } from '@stormglass/contract';
+import { isDistinct } from '@stormglass/core';
 import { useState } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { reloadQueries, useRequest } from '../../../base/backend/queries.ts';
@@ -12,13 +13,21 @@ import { type BlockForm, textsOfForm } from './block-form.ts';
 import { tokensIn, withSecrets } from './tokens.ts';
 import styles from './Blocks.module.css';
 
+const TOO_SIMPLE = 'A request fails if its response has so simple a secret in it.';
+
+/** A token's start tells two offers apart, and gives nothing away to somebody who looks on. */
+const startOf = (value: string): string => `${value.slice(0, Math.min(4, value.length / 2))}…`;
+
+const isSimple = (value = ''): boolean => value !== '' && !isDistinct(value);
+
 export function useSecrets(form: BlockForm) {
   const backend = useBackend();
   const isRequest = form.has('url');
   const load = async (): Promise<ApiResult<readonly SecretDetail[]>> =>
     isRequest ? listSecrets(backend) : { ok: true, value: [] };
   const stored = useRequest(['secrets of blocks', isRequest], load).value;
-  const [declined, setDeclined] = useState<readonly string[]>([]);
+  /** By the token's value. */
+  const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [values, setValues] = useState<ReadonlyMap<string, string>>(new Map());
   const texts = textsOfForm(form);
   const host = hostOf(texts.get('url'));
@@ -31,7 +40,7 @@ export function useSecrets(form: BlockForm) {
       used.includes(name) && readable !== true && host !== undefined && !coversHost(hosts, host),
   );
   const tokens = isRequest ? tokensIn(texts, [...names, ...used]) : [];
-  const accepted = tokens.filter(({ place }) => !declined.includes(place));
+  const accepted = tokens.filter(({ value, isLikely }) => choices.get(value) ?? isLikely);
 
   /** Resolves to the texts with the secrets in place of the tokens, or to the reason for a refusal. */
   async function store(): Promise<BlockForm | string> {
@@ -63,21 +72,31 @@ export function useSecrets(form: BlockForm) {
 
   const fields = (
     <>
-      {tokens.map(({ place, secret }) => (
-        <label key={place} className={styles['token']} data-testid="token-offer">
+      {tokens.map(({ place, value, secret, isLikely }) => (
+        <label
+          key={value}
+          className={styles['token']}
+          data-testid="token-offer"
+          data-likely={isLikely}
+        >
           <input
             type="checkbox"
-            checked={!declined.includes(place)}
-            onChange={({ target }) =>
-              setDeclined(
-                target.checked ? declined.filter((one) => one !== place) : [...declined, place],
-              )
-            }
+            checked={choices.get(value) ?? isLikely}
+            onChange={({ target }) => setChoices(new Map(choices).set(value, target.checked))}
           />
           <span>
-            Keep the token of {place} as the secret <code>{secret}</code>
+            Keep {isLikely ? 'the token' : 'the value'} of {place}
+            {tokens.filter((one) => one.place === place).length > 1 && (
+              <>
+                {' '}
+                (<code>{startOf(value)}</code>)
+              </>
+            )}{' '}
+            as the secret <code>{secret}</code>
             <small>
+              {!isLikely && 'Tick this if it is a token or a password. '}
               It then goes only to {host ?? 'this host'}, and stands in no DAG, run or export.
+              {isSimple(value) && ` ${TOO_SIMPLE}`}
             </small>
           </span>
         </label>
@@ -87,7 +106,7 @@ export function useSecrets(form: BlockForm) {
           <Field
             label={`Value of the new secret ${name}`}
             isMono
-            hint={`It goes only to ${host ?? 'this host'}. The studio never shows it again.`}
+            hint={`It goes only to ${host ?? 'this host'}. The studio never shows it again. ${isSimple(values.get(name)) ? TOO_SIMPLE : ''}`}
             value={values.get(name) ?? ''}
             onChange={(value) => setValues(new Map(values).set(name, value))}
           />

@@ -1,0 +1,39 @@
+/** The block *HTTP request*. */
+import type { Cloud } from './block-cloud.ts';
+import { send } from './send.ts';
+import { inHeader, inTextOfBody, inUrl } from './in-request.ts';
+import { filler, type Templates } from './filler.ts';
+
+// Fills the fields into the request, and sends it. The result is the body of the response.
+export default (
+  url: unknown,
+  method: string,
+  headers: unknown = {},
+  body: unknown = undefined,
+  templates: Templates = {},
+  fields: unknown = undefined,
+  fields2: unknown = undefined,
+  fields3: unknown = undefined,
+  fields4: unknown = undefined,
+  cloud: Cloud,
+): Promise<unknown> => {
+  const fill = filler(templates, { fields, fields2, fields3, fields4 }, cloud);
+  const sent = headersOf(fill('headers', headers, inHeader));
+  const isText = 'text' in (templates['body'] ?? {});
+  const content = fill('body', body, isText ? inTextOfBody(sent) : undefined);
+  return send(String(fill('url', url, inUrl)), method, sent, content, cloud);
+};
+
+// "Authorization: Basic user:password" is encoded here, so that either part can be a secret.
+function headersOf(given: unknown): Headers {
+  const pairs: [string, unknown][] = Array.isArray(given) ? given : Object.entries(given ?? {});
+  const headers = new Headers();
+  for (const [name, value] of pairs) {
+    const [, user] = /^authorization: basic (.*:.*)$/iu.exec(`${name}: ${String(value)}`) ?? [];
+    headers.append(name, user === undefined ? String(value) : `Basic ${base64Of(user)}`);
+  }
+  return headers;
+}
+
+const base64Of = (text: string): string =>
+  btoa(String.fromCharCode(...new TextEncoder().encode(text)));

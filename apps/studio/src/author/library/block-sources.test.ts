@@ -1,0 +1,44 @@
+/**
+ * The blocks' stored code is that of the files in `block-code`. After a change there, run this test with
+ * `--update`, and give block-versions.ts the fingerprints that it then names.
+ */
+import { fileURLToPath } from 'node:url';
+import { checkFunction } from '@stormglass/functions/check';
+import { defineFunction } from '@stormglass/functions/page';
+import { expect, test } from 'vitest';
+import { BLOCK_CODES, blockOfSource, fingerprintOf } from '../../base/document/block-versions.ts';
+import { sourceOfCode } from './block-sources.ts';
+import { buildBlock } from './testkit/build-block.ts';
+import released from './testkit/released-blocks.json' with { type: 'json' };
+
+function portsOf(source: string) {
+  const defined = defineFunction({ name: 'block', version: 1, language: 'javascript', source });
+  return defined.ok ? defined.value.parameters : expect.unreachable(defined.failure.detail);
+}
+
+test('the stored code is built from the typed source', async () => {
+  const built = await Promise.all(
+    BLOCK_CODES.map(async (code) => [code, (await buildBlock(code)).split('\n')]),
+  );
+  await expect(`${JSON.stringify(Object.fromEntries(built), undefined, 2)}\n`).toMatchFileSnapshot(
+    fileURLToPath(new URL('built-blocks.json', import.meta.url)),
+  );
+});
+
+test.each(BLOCK_CODES)('the code of %s is known as today’s, until a user changes it', (code) => {
+  const source = sourceOfCode(code);
+  expect(blockOfSource(source), fingerprintOf(source)).toMatchObject({ code, isCurrent: true });
+  expect(blockOfSource(source.replaceAll('\n', '\r\n'))).toMatchObject({ code });
+  expect(blockOfSource(source.replace('export', 'console.log(1)\nexport'))).toBeUndefined();
+});
+
+test.each(BLOCK_CODES)('the editor finds no mistake in the code of %s', (code) => {
+  expect(checkFunction({ source: sourceOfCode(code), language: 'javascript' })).toEqual([]);
+});
+
+test.each(released)('$code of $release has a successor with the same ports', ({ code, lines }) => {
+  const source = lines.join('\n');
+  const known = blockOfSource(source);
+  expect(known?.code, fingerprintOf(source)).toBe(code);
+  expect(portsOf(sourceOfCode(known?.code ?? 'get'))).toEqual(portsOf(source));
+});

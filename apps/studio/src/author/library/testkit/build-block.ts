@@ -1,0 +1,52 @@
+/**
+ * Builds a block's code: its file and then those that it imports, without their types. A bundler would drop
+ * the comments and put the function last, and users read this text.
+ */
+import { readFileSync } from 'node:fs';
+import { stripTypeScriptTypes } from 'node:module';
+import { format } from 'oxfmt';
+
+const CODE = new URL('../block-code/', import.meta.url);
+const CORE = new URL(import.meta.resolve('@stormglass/core'));
+
+const IMPORT = /^import \{([^}]*)\} from '([^']+)';\n/gmu;
+const FILE_COMMENT = /^\/\*\*.*?\*\/\n/su;
+/** Stripping would leave the comment behind. */
+const TYPE_COMMENT = /^\/\*\*(?:(?!\*\/).)*\*\/\n(?=(?:export )?(?:type|interface) )/gmsu;
+
+function fileInCore(name: string): URL {
+  const exported = readFileSync(CORE, 'utf8').matchAll(/^export \{([^}]*)\} from '([^']+)'/gmu);
+  const found = exported.find(([, names = '']) => names.split(/[\s,]+/u).includes(name));
+  return new URL(found?.[2] ?? name, CORE);
+}
+
+function importsOf(text: string, file: URL): URL[] {
+  return [...text.matchAll(IMPORT)].flatMap(([, names = '', from = '']) =>
+    from === '@stormglass/core'
+      ? names
+          .split(/[\s,]+/u)
+          .filter(Boolean)
+          .map(fileInCore)
+      : new URL(from, file),
+  );
+}
+
+export async function buildBlock(code: string): Promise<string> {
+  const files = new Set([new URL(`${code}.ts`, CODE).href]);
+  const texts: string[] = [];
+  for (const file of files) {
+    const typed = readFileSync(new URL(file), 'utf8');
+    const text = stripTypeScriptTypes(typed.replace(FILE_COMMENT, '').replaceAll(TYPE_COMMENT, ''));
+    for (const { href } of importsOf(text, new URL(file))) files.add(href);
+    texts.push(
+      text
+        .replaceAll(IMPORT, '')
+        .replaceAll(/^export (?!default)/gmu, '')
+        .replaceAll(/^ *\/\/ oxlint-.*\n/gmu, '')
+        .replaceAll(/^\/\*\* (.*) \*\/$/gmu, '// $1'),
+    );
+  }
+  const built = await format('block.js', texts.join('\n'), { singleQuote: true, semi: false });
+  if (built.errors.length > 0) throw new Error(`${code}: ${JSON.stringify(built.errors)}`);
+  return built.code;
+}

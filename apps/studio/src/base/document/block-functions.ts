@@ -1,0 +1,32 @@
+/** Knows a block's node by the name of its function. Pure. */
+import type { DagNode } from '@stormglass/core';
+
+export type CodeBlockId = 'get' | 'put' | 'add' | 'request' | 'receive';
+
+interface Stems {
+  readonly plain: string;
+  /** That of the function that fills in fields, if that is another one. */
+  readonly withFields?: string;
+}
+
+/** A number follows the stem if a function with other code has the name. */
+export const BLOCK_STEMS: Readonly<Record<CodeBlockId, Stems>> = {
+  get: { plain: 'getKey', withFields: 'getKeyByFields' },
+  put: { plain: 'putKey', withFields: 'putKeyByFields' },
+  add: { plain: 'addToNumber' },
+  request: { plain: 'httpRequest' },
+  receive: { plain: 'requestFields' },
+};
+
+export const isCodeBlock = (id: string | undefined): id is CodeBlockId =>
+  id !== undefined && Object.hasOwn(BLOCK_STEMS, id);
+
+export const stemOf = (name = ''): string => name.replace(/\d+$/u, '');
+
+/** A node looks like a block for as long as its function keeps the name that the block gave it. */
+export function blockOf(node: Pick<DagNode, 'function'>): CodeBlockId | undefined {
+  const stem = stemOf(node.function);
+  return Object.keys(BLOCK_STEMS)
+    .filter(isCodeBlock)
+    .find((id) => BLOCK_STEMS[id].plain === stem || BLOCK_STEMS[id].withFields === stem);
+}

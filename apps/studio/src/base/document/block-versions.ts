@@ -1,0 +1,53 @@
+/** Knows the code of every block that a release has stored, by its fingerprint. Pure. */
+import { hashOfText } from '@stormglass/core';
+import type { CodeBlockId } from './block-functions.ts';
+
+/** The files in `library/block-code`. Each keeps its ports in all releases. */
+export const BLOCK_CODES = [
+  'get',
+  'get-by-fields',
+  'put',
+  'put-by-fields',
+  'add',
+  'request',
+  'plain-request',
+  'receive',
+] as const;
+
+export type BlockCode = (typeof BLOCK_CODES)[number];
+
+interface Versions {
+  readonly block: CodeBlockId;
+  /** Today's comes first. Those of releases stay for ever. */
+  readonly fingerprints: readonly string[];
+}
+
+const VERSIONS: Readonly<Record<BlockCode, Versions>> = {
+  get: { block: 'get', fingerprints: ['2mdkz4cnv3'] },
+  'get-by-fields': { block: 'get', fingerprints: ['1wtju69hmi', 'mkphbt4ev'] },
+  put: { block: 'put', fingerprints: ['2m2x7yey84'] },
+  'put-by-fields': { block: 'put', fingerprints: ['35qlxb7uw', '2mn6hh84ms'] },
+  add: { block: 'add', fingerprints: ['2e8rbxm3hx', '2qo421nlt2'] },
+  request: { block: 'request', fingerprints: ['25xgc3af5s', '23azo9wws0'] },
+  'plain-request': { block: 'request', fingerprints: ['21ewkob6f3', '1yneoootr6'] },
+  receive: { block: 'receive', fingerprints: ['24qatpo11t'] },
+};
+
+/** A checkout on Windows changes the line ends of a pulled folder. */
+export const fingerprintOf = (source: string): string =>
+  hashOfText(source.replaceAll('\r\n', '\n').trim()).toString(36);
+
+export interface KnownBlock {
+  readonly block: CodeBlockId;
+  readonly code: BlockCode;
+  readonly isCurrent: boolean;
+}
+
+/** `undefined` for code that a user has written or changed. */
+export function blockOfSource(source: string): KnownBlock | undefined {
+  const fingerprint = fingerprintOf(source);
+  const code = BLOCK_CODES.find((one) => VERSIONS[one].fingerprints.includes(fingerprint));
+  if (code === undefined) return undefined;
+  const { block, fingerprints } = VERSIONS[code];
+  return { block, code, isCurrent: fingerprints[0] === fingerprint };
+}

@@ -1,0 +1,47 @@
+/**
+ * Keeps a DAG's `respondWith` in step with its drawing. A block passes data on, so only code may give an
+ * endpoint its response. Pure.
+ */
+import { type DagNode, type DagShape, type NodeId, sinksOf } from '@stormglass/core';
+import { blockOf } from './block-functions.ts';
+import type { Command } from './command.ts';
+import type { DagDocument } from './document.ts';
+
+const looksLikeBlock = (node: DagNode): boolean => blockOf(node) !== undefined;
+
+/** The last functions and sub-DAGs; `undefined` for a DAG without blocks. */
+export function respondersOf(dag: DagShape, isBlock = looksLikeBlock): NodeId[] | undefined {
+  if (!dag.nodes.some(isBlock)) return undefined;
+  const sinks = new Set(sinksOf(dag));
+  return dag.nodes.flatMap((node) =>
+    sinks.has(node.id) && node.wait === undefined && !isBlock(node) ? [node.id] : [],
+  );
+}
+
+/**
+ * The command that belongs to a gesture, if any. A DAG that has had blocks without the setting keeps doing
+ * without, and a node that its author has left out stays out.
+ */
+export function responderCommands(
+  before: DagDocument,
+  after: DagDocument,
+  commands: readonly Command[],
+): Command[] {
+  if (after.nodes === before.nodes && after.edges === before.edges) return [];
+  const { respondWith: listed } = after;
+  if (listed === undefined) {
+    const respondWith = before.nodes.some(looksLikeBlock) ? undefined : respondersOf(after);
+    return respondWith === undefined ? [] : [{ type: 'configure', respondWith }];
+  }
+  const renamed = (id: NodeId): NodeId =>
+    commands.reduce(
+      (now, one) => (one.type === 'rename-node' && one.from === now ? one.to : now),
+      id,
+    );
+  const [earlier, kept] = [new Set(sinksOf(before).map(renamed)), new Set(listed.map(renamed))];
+  const added = new Set(respondersOf(after)?.filter((id) => !earlier.has(id)));
+  const respondWith = sinksOf(after).filter((id) => kept.has(id) || added.has(id));
+  const isSame =
+    respondWith.length === listed.length && respondWith.every((id) => listed.includes(id));
+  return isSame ? [] : [{ type: 'configure', respondWith }];
+}

@@ -1,0 +1,162 @@
+/**
+ * Story: blocks meet real services. A pasted command gets a field deep in a list, and a DAG of 1.2.0 gets
+ * today's blocks.
+ */
+import { readFileSync } from 'node:fs';
+import { getDag, getKey, putOutboundHosts, putTrigger, unwrap } from '@stormglass/client';
+import { once } from 'node:events';
+import { createServer, type IncomingHttpHeaders } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+
+const RELEASED = new URL(
+  '../../apps/studio/src/author/library/testkit/released-blocks.json',
+  import.meta.url,
+);
+const released = JSON.parse(readFileSync(RELEASED, 'utf8')) as { code: string; lines: string[] }[];
+const releasedSource = (code: string): string =>
+  released.find((one) => one.code === code)?.lines.join('\n') ?? '';
+
+const LONG_ID = '7615917337495251231';
+const HTTP = { method: 'POST', path: '/orders', auth: 'none' } as const;
+
+async function startService() {
+  const ledger: { url: string | undefined; headers: IncomingHttpHeaders; body: string }[] = [];
+  const server = createServer((request, response) => {
+    void text(request).then((body) => {
+      ledger.push({ url: request.url, headers: request.headers, body });
+      response.setHeader('content-type', 'application/json');
+      return response.end(`{"id": ${LONG_ID}, "statusCode": 404}`);
+    });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return { host, ledger, [Symbol.dispose]: () => server.close().closeAllConnections() };
+}
+
+const post = (url: string, body: object) =>
+  fetch(url, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(body),
+  });
+
+test('a pasted command keeps its data, and loses its token and its fixed key', async ({
+  api,
+  context,
+  page,
+  studio,
+}) => {
+  using service = await startService();
+  await unwrap(putOutboundHosts(api.client, [service.host]));
+  await api.putFunction('ask', `export default () => ({ text: 'It is "late"' })`);
+  await api.putDag('chat', { nodes: [{ id: 'ask', function: 'ask' }] });
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await studio.openDag('chat');
+  await studio.run();
+  await studio.selectNode('ask');
+  const token = 'q7Zk2LmP9xWv4RtY8nBc1HdF';
+  const body = '{"project": {"key": "SHOP"}, "messages": [{"role": "user", "content": "Hello"}]}';
+  const command = `curl ${service.host}/chat/${token} -H 'PayPal-Request-Id: 123e4567' -H 'X-Api-Key: demo' --max-time 2 --retry 3 --json '${body}'`;
+  await page.evaluate((pasted) => navigator.clipboard.writeText(pasted), command);
+  await studio.press('ControlOrMeta+v');
+
+  const form = page.getByRole('dialog');
+  const offers = form.getByTestId('token-offer').getByRole('checkbox');
+  await expect(offers).toHaveCount(2);
+  await expect(offers.first()).toBeChecked();
+  await expect(offers.last()).not.toBeChecked();
+  await expect(form.getByRole('region', { name: 'What differs from your command' })).toContainText(
+    '--retry is left out',
+  );
+  await form
+    .getByRole('textbox', { name: 'body.messages[0].content', exact: true })
+    .fill('Sum up: ');
+  await form.getByTestId('offer-ask-text').click();
+  await expectLegible(page, 'the form of a pasted request');
+  await expectAccessible(page, 'the form of a pasted request');
+  await studio.answer('Keep');
+  await studio.expectNodes('ask', 'post-chat');
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(
+    token,
+  );
+  await studio.pressPublish();
+  await studio.confirmPublish();
+  await studio.expectSaved();
+
+  const { url = '' } = await unwrap(
+    putTrigger(api.client, 'hook', { dag: 'chat', edition: 2027, http: HTTP }),
+  );
+  for (const response of [await post(url, {}), await post(url, {})])
+    expect([response.status, await response.json()]).toEqual([
+      200,
+      { id: LONG_ID, statusCode: 404 },
+    ]);
+  const sent = {
+    project: { key: 'SHOP' },
+    messages: [{ role: 'user', content: 'Sum up: It is "late"' }],
+  };
+  const request = { url: `/chat/${token}`, body: JSON.stringify(sent) };
+  expect(service.ledger).toMatchObject([request, request]);
+  expect(new Set(service.ledger.map(({ headers }) => headers['paypal-request-id'])).size).toBe(2);
+  const saved = await unwrap(getDag(api.client, 'chat'));
+  expect(saved).toMatchObject({ respondWith: [], nodes: [{}, { timeoutMs: 2_000 }] });
+  expect(JSON.stringify(saved)).not.toContain(token);
+});
+
+test('a DAG of 1.2.0 opens unchanged, and gets the mends when its author asks', async ({
+  api,
+  page,
+  studio,
+}) => {
+  using service = await startService();
+  await unwrap(putOutboundHosts(api.client, [service.host]));
+  await api.putFunction('httpRequest', releasedSource('request'));
+  await api.putFunction('putKeyByFields', releasedSource('put-by-fields'));
+  const field = (...path: string[]) => ({ port: 'fields', path });
+  const filled = { $template: true };
+  const templates = { key: { text: ['order:', field('id')] }, value: { text: [field()] } };
+  const headers = { 'PayPal-Request-Id': '123e4567' };
+  await api.putDag('orders', {
+    nodes: [
+      {
+        id: 'post-order',
+        function: 'httpRequest',
+        arguments: { method: 'POST', url: `http://${service.host}/order`, headers },
+      },
+      {
+        id: 'put-order',
+        function: 'putKeyByFields',
+        arguments: { key: filled, value: filled, templates },
+      },
+    ],
+    edges: [{ from: 'post-order', to: 'put-order', parameter: 'fields' }],
+    layout: { 'post-order': { x: 0, y: 0 }, 'put-order': { x: 400, y: 0 } },
+  });
+  const { url = '' } = await unwrap(
+    putTrigger(api.client, 'hook', { dag: 'orders', edition: 2027, http: HTTP }),
+  );
+
+  await studio.openDag('orders');
+  const offer = page.getByRole('button', { name: 'Update the blocks', exact: true });
+  await expect(offer).toBeVisible();
+  await studio.expectSaved();
+  await offer.click();
+  await expect(page.getByRole('dialog')).toContainText('keeps every digit');
+  await expectAccessible(page, 'the update of blocks');
+  await studio.answer('Update the draft');
+  await expect(offer).toBeHidden();
+  expect((await post(url, {})).status).toBe(404);
+
+  await studio.pressPublish();
+  await expect(page.getByTestId('fixed-key')).toContainText('PayPal-Request-Id of post-order');
+  await studio.confirmPublish();
+  await studio.expectSaved();
+  expect((await post(url, {})).status).toBe(200);
+  expect(await unwrap(getKey(api.client, `order:${LONG_ID}`))).toMatchObject({
+    value: { id: LONG_ID },
+  });
+});
