@@ -604,3 +604,13 @@ test('the files of indexes/ that are indexes are sent and exported, and others a
   expect(read(folder).indexes).toEqual([index]);
   expect(bundleIn(folder).passedOver.map(({ file }) => file)).toEqual(['indexes/words.json']);
 });
+
+test('an empty respondWith is pulled and deployed again', () => {
+  const dag = { name: 'hook', nodes: [{ id: 'a', function: 'a' }], edges: [], respondWith: [] };
+  const folder = folderWith({});
+  writeFolder(
+    folder,
+    planFolder(new FolderReader(folder), { functions: [], dags: [dag], triggers: [] }),
+  );
+  expect(read(folder).dags).toEqual([dag]);
+});

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
 import { RUN_KEY, type Template } from '../../../base/document/templates.ts';
 import { blockNameOf } from '../../../base/picture/block-look.ts';
@@ -129,4 +130,38 @@ test('an idempotency key without a field or the run’s key is fixed', () => {
     undefined,
     undefined,
   ]);
+});
+
+const QUOTINGS: readonly ((text: string) => string)[] = [
+  (text) => `'${text.replaceAll("'", String.raw`'\''`)}'`,
+  (text) => `"${text.replaceAll(/["\\$`]/gu, String.raw`\$&`)}"`,
+  (text) => `$'${text.replaceAll(/['\\]/gu, String.raw`\$&`).replaceAll('!', String.raw`\041`)}'`,
+  // Chrome, for cmd.
+  (text) =>
+    `^"${text
+      .replaceAll(/(\\*)"/gu, String.raw`$1$1\"`)
+      .replaceAll(/[^\w\s]/gu, '^$&')
+      .replaceAll(/%(?=\w)/gu, '%^')}^"`,
+];
+
+test('any JSON comes through a shell’s quotes and the form as it was', () => {
+  const text = fc.string({ unit: fc.constantFrom(...'a1 \n"\'\\$`^%!&|{}[],:é'.split('')) });
+  const { value } = fc.letrec((tie) => ({
+    value: fc.oneof(
+      { maxDepth: 3 },
+      text,
+      fc.integer(),
+      fc.constant(null),
+      fc.array(tie('value')),
+      fc.dictionary(text, tie('value')),
+    ),
+  }));
+  fc.assert(
+    fc.property(value, fc.constantFrom(...QUOTINGS), (sample, quoted) => {
+      const json = JSON.stringify({ sample });
+      const texts = textsOf(`curl a.example --json ${quoted(json)}`);
+      expect(JSON.stringify(argumentsWith({ id: 'a', function: 'a' }, texts)['body'])).toBe(json);
+    }),
+    { numRuns: 200 },
+  );
 });

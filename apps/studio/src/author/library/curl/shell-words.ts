@@ -227,9 +227,17 @@ function wordsOfLine(line: string): string[] {
   return words;
 }
 
-/** Outside quotes, each of these marks is the form of one shell. */
-const MARKS =
-  /'[^']*'|(?<cmd>\s\^["\s]|"[[{]+"")|(?<power>\s`\s|"?\$env:|^curl\.exe(?=.*\s'))|"(?:[^"\\]|\\.)*"/gisu;
+/** Outside the quotes and escapes of bash, each of the named marks is the form of another shell. */
+const MARKS = new RegExp(
+  [
+    /(?<cmd>\s\^["\s]|"[[{]+"")/u,
+    /(?<power>\s`\s|(?:"[^"\\]*)?\$env:|^curl\.exe(?=.*\s'))/u,
+    /\\.|'[^']*'|\$'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"/u,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'gisu',
+);
 
 /** The words of the first command. Throws a {@link Refusal}. */
 export function wordsOf(command: string, note: Note): string[] {
@@ -237,6 +245,5 @@ export function wordsOf(command: string, note: Note): string[] {
     command.matchAll(MARKS).find(({ groups }) => groups?.['cmd'] ?? groups?.['power'])?.groups ??
     {};
   if (cmd !== undefined) return wordsOfLine(lineOfCmd(command, note));
-  const isPower = power !== undefined || /\$env:/iu.test(command.replaceAll(/'[^']*'/gu, ''));
-  return split(command, (isPower ? powerShell : bash)(note));
+  return split(command, (power === undefined ? bash : powerShell)(note));
 }
