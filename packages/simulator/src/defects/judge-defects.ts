@@ -50,11 +50,11 @@ export const judgeDefects: readonly Defect[] = [
   ),
   defect(
     'unjudged-segment',
-    'FIT1',
-    'a checkpoint forgets the requests that are open',
+    'FIT2',
+    'a checkpoint forgets the keyed requests',
     withoutEarlier((segment) => segment > 1),
   ),
-  defect('unjudged-try', 'FIT1', "a node's retry passes for its first try", withoutTries),
+  defect('unjudged-try', 'FIT2', "a node's retry passes for its first try", withoutTries),
   defect('unmarked-misfit', 'FIT1', 'a run whose requests do not fit gets no mark', (message) =>
     message.type === 'scheduler.outbound-ended' ? { ...message, findings: undefined } : message,
   ),
