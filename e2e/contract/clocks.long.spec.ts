@@ -6,7 +6,7 @@ import { expect, test } from '@playwright/test';
 import { DOUBLE_LEASE, TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { ApiDriver } from '../drivers/api-driver.ts';
-import { clockSetBy, moveEngineClock } from '../drivers/moved-clock.ts';
+import { clockSetBy, moveEngineClock, runEngineClockFast } from '../drivers/moved-clock.ts';
 import { keyPath } from '../drivers/raw-http.ts';
 import { ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
 import { read } from './history-requests.ts';
@@ -149,6 +149,11 @@ test("a cluster loses no write to its engine's clock, also when machines are rep
     await writeInTurns();
   };
 
+  for (const gain of [1 / 12, -0.1]) {
+    await runEngineClockFast(engine, url, gain);
+    // Past the end of the wait that the change of the rate begins.
+    for (const untilMs = Date.now() + 13_000; Date.now() < untilMs;) await writeInTurns();
+  }
   await moveTo(YEAR_MS);
   await replace(1);
   for (const api of apis) await expectSession(api, false);

@@ -25,13 +25,13 @@ const MAIN_THREAD_TIMEOUT_MS = 60_000;
  */
 const REFRESH_TIMEOUT_MS = 25;
 /** The ping number used when no caller waits for the pong. */
-const UNAWAITED = 0;
+export const UNAWAITED = 0;
 
 export interface HeartbeatOptions {
   readonly workers: ReadonlyMap<WorkerId, SupervisedWorker>;
   /** How long a watchdog may be silent. Default {@link HEARTBEAT_TIMEOUT_MS}. */
   readonly heartbeatTimeoutMs: number | undefined;
-  /** Pings pass its corrections on. */
+  /** Pings pass its corrections on, ahead of the server's later messages. */
   readonly timekeeper?: Timekeeper | undefined;
   /** Pings pass its jumps on, ahead of the server's later messages. */
   readonly serverClock?: ServerClock | undefined;
@@ -50,15 +50,21 @@ export class Heartbeat {
   constructor(options: HeartbeatOptions) {
     this.#options = options;
     this.#timer = setInterval(() => this.#beat(), INTERVAL_MS);
-    options.serverClock?.onJump(() => {
+    const setClocks = (): void => {
       for (const { connection } of options.workers.values())
         if (connection) this.pingNow(connection);
-    });
+    };
+    if (options.serverClock === undefined) options.timekeeper?.onCorrected(setClocks);
+    else options.serverClock.onJump(setClocks);
   }
 
   /** Sets a worker's clock and requests its statistics, without waiting for the next beat. */
   pingNow({ socket }: Connection): void {
-    socket.send({ type: 'ping', number: UNAWAITED, engineTime: this.#options.timekeeper?.time });
+    socket.send({
+      type: 'ping',
+      number: UNAWAITED,
+      clockSetting: this.#options.timekeeper?.setting,
+    });
   }
 
   notePong(worker: SupervisedWorker, { number, stats }: LinkFrameOf<'pong'>): void {
@@ -99,7 +105,7 @@ export class Heartbeat {
     const nowMs = performance.now();
     // Only a reading notices a jump, and a call that is under way may cause none.
     this.#options.serverClock?.wallMs();
-    const engineTime = this.#options.timekeeper?.time;
+    const clockSetting = this.#options.timekeeper?.setting;
     const clusterProtocol = this.#options.clusterProtocol?.();
     for (const worker of workers.values()) {
       const { connection, process } = worker;
@@ -112,7 +118,7 @@ export class Heartbeat {
       // reports in between.
       if (isSilent && connection.isSuspect) onSilent(worker);
       connection.isSuspect = isSilent;
-      connection.socket.send({ type: 'ping', number: UNAWAITED, engineTime, clusterProtocol });
+      connection.socket.send({ type: 'ping', number: UNAWAITED, clockSetting, clusterProtocol });
     }
   }
 }

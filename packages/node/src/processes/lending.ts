@@ -11,6 +11,7 @@ import { hasRoom } from '../links/server-hub.ts';
 import type { Log } from '../log.ts';
 import type { ReadyProcess } from './process-pool.ts';
 import { priorityOf } from './supervised-worker.ts';
+import { UNAWAITED } from './heartbeat.ts';
 
 /** A borrower pings every second, so a tunnel that is silent for this long is broken. */
 const SILENCE_MS = 60_000;
@@ -19,6 +20,8 @@ const FROM_WORKER: ReadonlySet<LinkFrame['type']> = new Set(['message', 'events'
 export interface LendingOptions {
   readonly takeProcess: () => Promise<ReadyProcess>;
   readonly timekeeper: Timekeeper;
+  /** A lent worker takes its timestamps from this machine, and only its borrower knows when it commits. */
+  readonly shareTime: () => void;
   /** With this many lent, only a machine that has none gets another. */
   readonly lentMax: number;
   readonly log: Log;
@@ -28,6 +31,8 @@ interface Loan {
   readonly borrower: MachineId;
   readonly ended: PromiseWithResolvers<void>;
   ready: ReadyProcess | undefined;
+  /** A process takes no frame before the borrower's `welcome`. */
+  isWelcomed: boolean;
 }
 
 export class Lending {
@@ -37,6 +42,10 @@ export class Lending {
 
   constructor(options: LendingOptions) {
     this.#options = options;
+    options.timekeeper.onCorrected(() => {
+      for (const { ready, isWelcomed } of this.#loans.values())
+        if (ready && isWelcomed) this.#toWorker({ type: 'ping', number: UNAWAITED }, ready);
+    });
   }
 
   /** Takes a tunnel on which another machine asks for a worker. Closing it is the refusal. */
@@ -47,7 +56,12 @@ export class Lending {
       stream.destroy();
       return;
     }
-    const loan: Loan = { borrower, ended: Promise.withResolvers(), ready: undefined };
+    const loan: Loan = {
+      borrower,
+      ended: Promise.withResolvers(),
+      ready: undefined,
+      isWelcomed: false,
+    };
     const tunnel = this.#open(stream, loan);
     takeProcess().then(
       (ready) => (tunnel.isOpen ? this.#lend(ready, tunnel, loan) : ready.process.kill()),
@@ -73,6 +87,7 @@ export class Lending {
     const listener: LinkListener = {
       received: (frame) => {
         silence.refresh();
+        loan.isWelcomed ||= frame.type === 'welcome';
         if (loan.ready !== undefined) this.#toWorker(frame, loan.ready);
       },
       closed: (reason) => {
@@ -99,7 +114,7 @@ export class Lending {
     if (frame.type === 'welcome') process.name({ worker: frame.worker, lentTo: frame.machine });
     // The borrower's setting counts from its own monotonic clock, which the process cannot read.
     const hasTime = frame.type === 'welcome' || frame.type === 'ping';
-    link.send(hasTime ? { ...frame, engineTime: this.#options.timekeeper.time } : frame);
+    link.send(hasTime ? { ...frame, clockSetting: this.#options.timekeeper.setting } : frame);
   }
 
   #lend(ready: ReadyProcess, tunnel: Link, loan: Loan): void {
@@ -107,6 +122,7 @@ export class Lending {
     loan.ready = ready;
     tunnel.send({ type: 'lent', pid: process.pid, isJailed });
     link.receiveWith((frame) => {
+      if (frame.type === 'message') this.#options.shareTime();
       if (FROM_WORKER.has(frame.type)) tunnel.send(frame);
       else link.close(`A worker must not say ${frame.type} here`);
     });

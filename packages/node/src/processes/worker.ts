@@ -150,11 +150,11 @@ class WelcomedWorker {
     const { log, createRoles } = options;
     const { worker, incarnation } = welcome;
     const knowledge = new CausalKnowledge(workerSource(worker, incarnation));
-    if (welcome.engineTime !== undefined) this.#timekeeper.adopt(welcome.engineTime);
+    if (welcome.clockSetting !== undefined) this.#timekeeper.adopt(welcome.clockSetting);
     const system = systemClock(BigInt(welcome.startedAtNs));
     const { wallMs, jumpedAheadMs } = this.#timekeeper;
     const { nowUs } = welcome.machine === undefined ? system : this.#timekeeper;
-    const clock = welcome.engineTime === undefined ? system : { nowUs, wallMs, jumpedAheadMs };
+    const clock = welcome.clockSetting === undefined ? system : { nowUs, wallMs, jumpedAheadMs };
     this.#worker = worker;
     this.#machine = welcome.machine;
     this.#clusterProtocol = welcome.clusterProtocol ?? PROTOCOL_VERSION;
@@ -221,7 +221,7 @@ class WelcomedWorker {
         this.#inbox.receive(frame);
         return true;
       case 'ping':
-        if (frame.engineTime !== undefined) this.#timekeeper.adopt(frame.engineTime);
+        if (frame.clockSetting !== undefined) this.#timekeeper.adopt(frame.clockSetting);
         this.#clusterProtocol = frame.clusterProtocol ?? this.#clusterProtocol;
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;

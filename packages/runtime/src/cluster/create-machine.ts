@@ -98,6 +98,8 @@ class ClusterMachine implements Machine {
 
   readonly backlogBytes = (to: Address): number => this.#roles?.backlogBytes(to) ?? 0;
 
+  readonly shareTime = (): void => this.#roles?.shareTime();
+
   readonly view = (): ClusterView => must(this.#view, 'the machine has started');
 
   readonly hasLease = (): boolean => this.#lease.isHeld();

@@ -10,6 +10,7 @@ import {
   NUMBERS_PER_MACHINE,
   type StorageId,
 } from '@stormglass/core';
+import { speaks } from '../protocol/additions.ts';
 import { HAND_OVER_FLUSH_MS_MAX, SLOW_TAKE_OVER_MS } from '../limits.ts';
 import {
   type ClusterState,
@@ -46,6 +47,7 @@ import { withLocalEvents } from './local-events.ts';
 import { MachineCompaction } from './machine-compaction.ts';
 import type { Founding, MachineOptions, ReadyMachine } from './machine.ts';
 import { startStorageAnew } from './server-roles.ts';
+import { TimeSharing } from './time-sharing.ts';
 
 interface MachineRolesOptions {
   readonly machine: MachineOptions;
@@ -68,6 +70,7 @@ const TRIAL_KEY = 'trial';
 export class MachineRoles {
   readonly #options: MachineRolesOptions;
   readonly #ports: Ports;
+  readonly #timeSharing: TimeSharing;
   readonly #ring: HashRing;
   readonly #stores: EngineStores;
   readonly #nodes: HeldNodes;
@@ -90,6 +93,14 @@ export class MachineRoles {
     this.#state = state;
     const clusterProtocol = (): number => this.#state.protocol;
     this.#ports = withLocalEvents({ ...machine.ports, clusterProtocol });
+    this.#timeSharing = new TimeSharing({
+      wallMs: machine.timekeeper.wallMs,
+      network: machine.network,
+      others: () =>
+        speaks('shared-time', clusterProtocol())
+          ? this.#state.members.map(({ id }) => id).filter((id) => id !== self.id)
+          : [],
+    });
     this.#ring = new HashRing(storageIdsOf(state));
     this.#stores = new EngineStores({
       engine: machine.engine,
@@ -213,6 +224,7 @@ export class MachineRoles {
     if (isFromBefore(message, this.#state)) return;
     if (to === MEMBERSHIP) {
       if (message.type === 'storage.moved') this.#resendTo((node) => message.nodes.includes(node));
+      if (message.type === 'machine.time') this.#options.machine.timekeeper.reach(message.wallMs);
       return;
     }
     const { role } = parseAddress(to);
@@ -237,6 +249,10 @@ export class MachineRoles {
     const local = localAddressOf(to);
     if (local !== to) this.#ports.transport.send(local, message);
     return local !== to;
+  }
+
+  shareTime(): void {
+    this.#timeSharing.share();
   }
 
   backlogBytes(to: Address): number {
@@ -283,7 +299,8 @@ export class MachineRoles {
     const { machine, self, hasLease } = this.#options;
     const { id, incarnation } = self;
     const { generation } = this.#state;
-    const [ports, ring, { era }] = [this.#ports, this.#ring, founding];
+    const ports = { ...this.#ports, transport: this.#timeSharing.before(this.#ports.transport) };
+    const [ring, { era }] = [this.#ring, founding];
     const calls = new CallRoles({
       machine,
       self,

@@ -117,7 +117,7 @@ describe('joining', () => {
     founder.kill();
     await stage.until(() => other.started !== undefined);
     expect(other.machine.view().generation).toBe(2);
-    expect(timekeeper.time.originMs).toBe(other.machine.view().originMs);
+    expect(timekeeper.setting.originMs).toBe(other.machine.view().originMs);
     expect(other.nodes).toHaveLength(6);
   });
 

@@ -122,6 +122,8 @@ export interface Machine {
   /** Passes on a message for a role of another machine. Returns false if it is dropped. */
   readonly sendOut: (to: Address, message: RoleMessage) => boolean;
   readonly backlogBytes: (to: Address) => number;
+  /** Tells the others its time. The host calls it when a worker that it has lent may have written. */
+  readonly shareTime: () => void;
   /** Available once `start` has resolved. */
   readonly view: () => ClusterView;
   readonly hasLease: () => boolean;

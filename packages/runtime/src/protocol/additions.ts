@@ -14,6 +14,10 @@ const ADDITIONS = {
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
   },
+  'shared-time': {
+    protocol: 28,
+    reason: 'An older machine does not know the message `machine.time`.',
+  },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 
 export type Addition = keyof typeof ADDITIONS;

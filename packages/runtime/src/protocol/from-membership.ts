@@ -1,5 +1,5 @@
 /**
- * Messages of the membership role. Both only save time: beats and retries make up for a lost one.
+ * Messages of the membership role. Beats and retries make up for a lost one.
  */
 import * as z from 'zod';
 
@@ -15,4 +15,7 @@ const machineChanged = z.object({ type: z.literal('machine.changed'), epoch: z.n
  */
 const storageMoved = z.object({ type: z.literal('storage.moved'), nodes: z.array(z.string()) });
 
-export const fromMembership = [machineChanged, storageMoved] as const;
+/** To the membership role of every other machine: the sender commits, and its `wallMs` shows this. */
+const machineTime = z.object({ type: z.literal('machine.time'), wallMs: z.number() });
+
+export const fromMembership = [machineChanged, storageMoved, machineTime] as const;

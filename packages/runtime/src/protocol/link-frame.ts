@@ -11,6 +11,7 @@ import { threadReport } from './thread-report.ts';
 import { packedWrites } from './values/packed-writes.ts';
 import { pathTime } from './values/path-time.ts';
 import { session as sessionSchema } from './values/session.ts';
+import { clockSetting } from './values/clock-setting.ts';
 
 /**
  * The sender's vector clock over events (messaging/causal-knowledge.ts), as a delta since the previous
@@ -61,21 +62,6 @@ export const workerStats = z.object({
 });
 export type WorkerStats = z.infer<typeof workerStats>;
 
-/** The setting of a `Timekeeper`: how it reads the time off the machine's monotonic clock. */
-const engineTime = z.object({
-  /** When the generation started, by the engine's clock. */
-  originMs: z.number(),
-  /** The clock of the engine, or of a single server's machine, minus the monotonic one. */
-  offsetMs: z.number(),
-  /** The monotonic time at which `wallMs` and `nowUs` were ahead by the two errors, which then shrink. */
-  atMs: z.number(),
-  wallErrorMs: z.number(),
-  elapsedErrorMs: z.number(),
-  /** Until this monotonic time `wallErrorMs` stays as it is, and may be negative. */
-  followsAtMs: z.number().optional(),
-});
-export type EngineTime = z.infer<typeof engineTime>;
-
 /** The first frame from a worker process to the server. */
 const linkReady = z.object({
   type: z.literal('ready'),
@@ -114,10 +100,10 @@ const linkWelcome = z.object({
    * When the cluster started, as a decimal number of nanoseconds of this machine's monotonic clock.
    */
   startedAtNs: z.string().regex(/^\d{1,20}$/u),
-  /** Only with an engine. `nowUs` then follows `engineTime` too, and `startedAtNs` is ignored. */
+  /** Only with an engine. `nowUs` then follows `clockSetting` too, and `startedAtNs` is ignored. */
   machine: z.string().optional(),
   /** If absent, the worker reads the system time. */
-  engineTime: engineTime.optional(),
+  clockSetting: clockSetting.optional(),
   /** For `Ports.clusterProtocol`. A `ping` tells when it rises. */
   clusterProtocol: z.number().optional(),
   peers: z.array(peer),
@@ -209,7 +195,7 @@ const linkEventsAck = z.object({
 const linkPing = z.object({
   type: z.literal('ping'),
   number: z.number(),
-  engineTime: engineTime.optional(),
+  clockSetting: clockSetting.optional(),
   clusterProtocol: z.number().optional(),
 });
 const linkPong = z.object({

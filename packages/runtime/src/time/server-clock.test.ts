@@ -21,8 +21,8 @@ function setUp(saved = { watermarkMs: 0 }) {
   const nowUs = () => time.elapsedMs * 1_000;
   const clock = new ServerClock({ nowUs, monotonicMs, machineMs, startedAtMs: START_MS, saved });
   const worker = new Timekeeper(monotonicMs, 0);
-  worker.adopt(clock.keeper.time);
-  clock.onJump(() => worker.adopt(clock.keeper.time));
+  worker.adopt(clock.keeper.setting);
+  clock.onJump(() => worker.adopt(clock.keeper.setting));
   return { time, clock, worker, machineMs, trueMs };
 }
 

@@ -1,5 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { TIME_SHARED_EVERY_MS, TimeSharing } from '../cluster/time-sharing.ts';
+import { LEASE_SHARE_VALID } from '../limits.ts';
 import { Timekeeper } from './timekeeper.ts';
 
 const ORIGIN_MS = 1_600_000_000_000;
@@ -94,5 +96,113 @@ test('machines agree at every moment, whatever the engine says and whenever they
         { byMs: ms, lastsMs: 1_500, isTakenBack: true, joinsMs: 1_500 },
       ]),
     },
+  );
+});
+
+const STEP_MS = TIME_SHARED_EVERY_MS / 2;
+const gain = fc.oneof(
+  fc.constantFrom(0, 0.1, -0.1, 1 / 12),
+  fc.integer({ min: -100, max: 100 }).map((thousandths) => thousandths / 1_000),
+);
+/** The gains of the engine's clock and of three machines' own. */
+const gains = fc.tuple(gain, gain, gain, gain);
+
+/** Each machine has a clock of its own, and a worker that goes by the settings that it is told. */
+function threeMachines() {
+  const clocksMs = [ORIGIN_MS + DAY_MS, 7_000, 3_000_000, 11];
+  const reports = new Map();
+  const machines = [1, 2, 3].map((at) => {
+    const [keeper, worker] = [0, 0].map(() => new Timekeeper(() => clocksMs[at], 0, WAIT_MS));
+    keeper.onCorrected(() => worker.adopt(keeper.setting));
+    const sharing = new TimeSharing({
+      wallMs: keeper.wallMs,
+      others: () => machines.filter((other) => other.keeper !== keeper),
+      network: { send: (other, _to, { wallMs }) => other.keeper.reach(wallMs) },
+    });
+    return { keeper, worker, sharing };
+  });
+  let steps = 0;
+  const pass = (ms, gainOf, look = () => undefined) => {
+    for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
+      for (const at of clocksMs.keys()) clocksMs[at] += STEP_MS * (1 + gainOf[at]);
+      steps += 1;
+      for (const [at, { keeper }] of machines.entries()) {
+        if ((steps + 37 * at) % (BEAT_MS / STEP_MS) !== 1) continue;
+        reports.set(keeper, keeper.report());
+        keeper.read(clocksMs[0] - 0.2 - (steps % 7) / 10, 1);
+        keeper.countFrom(ORIGIN_MS);
+        if (at === 0 && !keeper.hasStarted) keeper.goOnFrom({ watermarkMs: 0 });
+        keeper.agreeWith(
+          [...reports].flatMap(([other, one]) => (other !== keeper && one) || []),
+          2_000,
+        );
+      }
+      look();
+    }
+  };
+  pass(3_000, [0, 0, 0, 0]);
+  return { machines, pass, engineMs: () => clocksMs[0] };
+}
+
+const spreadOf = (numbers) => Math.max(...numbers) - Math.min(...numbers);
+const FAST_ENGINE = [1 / 12, 0, 0, 0];
+
+test('idle machines agree, and keep to the engine, while clocks run steadily fast or slow', () => {
+  fc.assert(
+    fc.property(gains, (gainOf) => {
+      const { machines, pass, engineMs } = threeMachines();
+      const wallsMs = () => machines.map(({ keeper }) => keeper.wallMs());
+      let [shownMs, behindMs] = [0, -Infinity];
+      pass(4_000, gainOf);
+      pass(26_000, gainOf, () => {
+        behindMs = Math.max(behindMs, shownMs - Math.min(...wallsMs()));
+        shownMs = Math.max(...wallsMs());
+      });
+      // What any machine has shown, all have passed a step later.
+      expect(behindMs).toBeLessThan(0);
+      expect(spreadOf([engineMs(), ...wallsMs()])).toBeLessThan(5);
+    }),
+    { numRuns: 25, examples: [[FAST_ENGINE]] },
+  );
+});
+
+test('no worker is 5 ms behind the time of a commit, however often the rates change', () => {
+  const phases = fc.array(fc.tuple(gains, fc.constantFrom(300, 1_200, 4_000, 11_000)), {
+    minLength: 1,
+    maxLength: 4,
+  });
+  fc.assert(
+    fc.property(phases, fc.constantFrom(1, 3, 50), (all, stepsPerCommit) => {
+      const { machines, pass, engineMs } = threeMachines();
+      let [steps, behindMs] = [0, 0];
+      const commit = () => {
+        if ((steps += 1) % stepsPerCommit !== 0) return;
+        const { worker, sharing } = machines[steps % 3];
+        const stampedMs = worker.wallMs();
+        sharing.share();
+        for (const other of machines)
+          behindMs = Math.max(behindMs, stampedMs - other.worker.wallMs());
+      };
+      for (const [gainOf, ms] of all) pass(ms, gainOf, commit);
+      expect(behindMs).toBeLessThan(5);
+      // Machines that take each other's time must not drive each other ahead.
+      pass(40_000, [0, 0, 0, 0], commit);
+      expect(spreadOf([engineMs(), machines[0].keeper.wallMs()])).toBeLessThan(5);
+    }),
+    { numRuns: 25, examples: [[[[FAST_ENGINE, 11_000]], 1]] },
+  );
+});
+
+test("a cache's share of a registration ends before the whole does on another machine", () => {
+  fc.assert(
+    fc.property(gains, gains, (first, then) => {
+      const { machines, pass } = threeMachines();
+      pass(2_000, first);
+      const sinceUs = machines.map(({ keeper }) => keeper.nowUs());
+      pass(10_000, then);
+      const passedUs = machines.map(({ keeper }, at) => keeper.nowUs() - sinceUs[at]);
+      expect(Math.min(...passedUs) / Math.max(...passedUs)).toBeGreaterThan(LEASE_SHARE_VALID);
+    }),
+    { numRuns: 25 },
   );
 });

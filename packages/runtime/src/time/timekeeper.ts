@@ -2,38 +2,46 @@
  * The one rule for time, on a single server and on each machine of a cluster
  * (docs/operating/operations.md#the-clock).
  *
- * The *source* is the clock that may be wrong: the system's, or the engine's. While it runs evenly, `wallMs`
- * shows it. When it jumps, `wallMs` goes on by the monotonic clock, so a jump that is taken back leaves no
- * trace. Once a jump has lasted, `wallMs` steps ahead to the source, or slows down until the source has
- * caught up.
+ * The *source* is the clock to follow: the system's, or the engine's. `wallMs` is the source plus a *lead*, which
+ * is 0 while all is well. `wallMs` never goes back.
  *
- * Machines notice a jump at different moments. So each reports its lead over the source and the end of its
- * wait. All then step or slow down together, and one that joins takes the members' time.
+ * | A clock fails | The answer |
+ * |---|---|
+ * | The source jumps | `wallMs` goes on as before, so a jump that is taken back leaves no trace. Once the jump has lasted, `wallMs` steps ahead or slows down (`correction.ts`) |
+ * | The source or the monotonic clock runs fast or slow | Three readings give the rate (`source-estimate.ts`). Until then the readings count as small jumps |
+ * | Machines notice either at different moments | Each reports its lead and the end of its wait, and all take the largest lead and the earliest end. Between two reports, a machine that commits tells the others its time, and none stays behind that |
+ *
+ * **The bound.** While every clock runs within a tenth of true time, no machine is more than 5 ms behind the time
+ * at which another has committed, from the moment at which a message of that machine can have reached it.
  */
 import { HYBRID_TICKS_PER_MS } from '@stormglass/core';
 import * as z from 'zod';
 import { CLOCK_JUMP_WAIT_MS, CLOCK_OFF_MS_MIN } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
-import type { EngineTime } from '../protocol/link-frame.ts';
+import type { ClockSetting, Correction } from '../protocol/values/clock-setting.ts';
+import {
+  catchingUp,
+  correctionAt,
+  FOLLOWING,
+  leadAt,
+  remainderOf,
+  withLead,
+} from './correction.ts';
+import { SourceEstimate, sourceMsAt } from './source-estimate.ts';
 
 /** Later times are never followed: within a month their timestamps would exceed the safe integers. */
 export const WALL_MS_MAX = Number.MAX_SAFE_INTEGER / HYBRID_TICKS_PER_MS - 30 * 24 * 3_600_000;
 
-/**
- * A clock runs at most this much slower or faster while it is corrected. Two machines then differ by a tenth,
- * which the margin of a cache's registration covers.
- */
-const SLEW = 0.05;
 /** Long enough for all machines to agree on its end. */
 const SMALL_JUMP_WAIT_MS = 10_000;
-/** Two crystals differ by this share, so what a reading has proved gets less exact. */
-const DRIFT = { share: 0.000_1, msMax: 2 };
-/** A reading that contradicts the earlier ones by more is a jump. */
-const JUMP_MS_MIN = 5;
 /** For this long after a jump or a start, a member's report may correct `wallMs` by any amount. */
 const SETTLING_MS = 20_000;
+/** The lead that a machine gains until it knows a new rate, in two heartbeats. */
+const RATE_CHANGE_MS_MAX = 250;
 /** Nothing can be done about timestamps that are ahead, so their condition ends after this time. */
 const AHEAD_TOLD_MS = 24 * 3_600_000;
+/** A smaller correction is the noise of readings, and not worth a message to each worker. */
+const NOISE_MS = 1;
 /** JSON has no `Infinity`. */
 const NEVER_MS = Number.MAX_SAFE_INTEGER;
 
@@ -43,7 +51,7 @@ export const timeReport = z.object({
   sourceMs: z.number(),
   /** `wallMs` was at least this much ahead of that reading. */
   leadMs: z.number(),
-  /** When `wallMs` begins to follow, by the source. Absent if it does already. */
+  /** The end of its wait, by the source. Absent if it does not wait. */
   followsAtMs: z.number().optional(),
   /** `nowUs` was this much ahead of the source's time since the origin. */
   elapsedLeadMs: z.number(),
@@ -58,25 +66,30 @@ export interface SavedTime {
   readonly wasWaiting?: boolean | undefined;
 }
 
-/** The rest of an error after `elapsedMs` of correction. */
-const remainderOf = (errorMs: number, elapsedMs: number): number =>
-  Math.sign(errorMs) * Math.max(0, Math.abs(errorMs) - SLEW * Math.max(0, elapsedMs));
+const correctionOf = ({ sourceMs, leadMs, followsAtMs }: TimeReport): Correction =>
+  followsAtMs === undefined
+    ? catchingUp(leadMs, sourceMs)
+    : { status: 'waiting', leadMs, untilMs: followsAtMs };
 
-/** The lead at `nowMs`, if it is `leadMs` until `followsAtMs`. */
-const leadAt = (nowMs: number, leadMs: number, followsAtMs: number): number =>
-  nowMs < followsAtMs ? leadMs : Math.max(0, remainderOf(leadMs, nowMs - followsAtMs));
+const wallMsAt = ({ source, correction }: ClockSetting, atMs: number): number => {
+  const sourceMs = sourceMsAt(source, atMs);
+  return sourceMs + leadAt(correction, sourceMs);
+};
 
 export class Timekeeper implements Clock {
   readonly #monotonicMs: () => number;
   readonly #waitMs: number;
-  #time: EngineTime;
-  /** The source minus the monotonic clock is at most this, and at least `offsetMs`. */
-  #offsetMsMax = Infinity;
-  #lastReading: { readonly sourceMs: number; readonly atMs: number } | undefined;
+  readonly #estimate = new SourceEstimate();
+  readonly #listeners: (() => void)[] = [];
+  #setting: ClockSetting;
+  /** The setting of which the listeners know. */
+  #told: ClockSetting;
+  /** The last reading, with the correction that the reading and the members' reports gave. */
+  #lastReading: { readonly sourceMs: number; readonly setting: ClockSetting } | undefined;
   /** When it has noticed the last jump, and from which reading on the source is known to have run evenly. */
   #evenSince = { sourceMs: Infinity, atMs: 0 };
   #hasStarted = false;
-  /** The end of a wait that began with the start. `wallMs` then lacks the downtime. */
+  /** The monotonic time at which a wait ends that began with the start. `wallMs` then lacks the downtime. */
   #startWaitsUntilMs = 0;
   #lastWallMs = 0;
   #lastUs = 0;
@@ -89,14 +102,14 @@ export class Timekeeper implements Clock {
   constructor(monotonicMs: () => number, systemMs: number, waitMs = CLOCK_JUMP_WAIT_MS) {
     this.#waitMs = waitMs;
     this.#monotonicMs = monotonicMs;
-    const atMs = monotonicMs();
-    const errors = { wallErrorMs: 0, elapsedErrorMs: 0 };
-    this.#time = { originMs: systemMs, atMs, offsetMs: systemMs - atMs, ...errors };
+    const source = { atMs: monotonicMs(), sourceMs: systemMs, rate: 1 };
+    this.#setting = { source, correction: FOLLOWING, originMs: systemMs, elapsedLeadMs: 0 };
+    this.#told = this.#setting;
   }
 
-  /** The setting that another process of this machine passes to {@link adopt}, to show the same time. */
-  get time(): EngineTime {
-    return this.#time;
+  /** What another process of this machine passes to {@link adopt}, to show the same time. */
+  get setting(): ClockSetting {
+    return this.#setting;
   }
 
   /**
@@ -107,68 +120,68 @@ export class Timekeeper implements Clock {
     return this.#hasStarted;
   }
 
-  readonly wallMs = (): number => this.#wallMsAt(this.#monotonicMs());
+  /** The listener is called when a process with the last setting that it got would show another time. */
+  onCorrected(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
 
-  readonly sourceMs = (): number => this.#monotonicMs() + this.#time.offsetMs;
-
-  readonly jumpedAheadMs = (): number => {
-    if (!this.#hasStarted) return this.sourceMs();
-    const { wallErrorMs, followsAtMs = 0 } = this.#time;
-    return wallErrorMs < 0 && this.#monotonicMs() < followsAtMs ? -wallErrorMs : 0;
+  readonly wallMs = (): number => {
+    if (!this.#hasStarted) return 0;
+    this.#lastWallMs = Math.max(this.#lastWallMs, wallMsAt(this.#setting, this.#monotonicMs()));
+    return this.#lastWallMs;
   };
+
+  readonly sourceMs = (): number => sourceMsAt(this.#setting.source, this.#monotonicMs());
+
+  readonly jumpedAheadMs = (): number =>
+    this.#hasStarted ? Math.max(0, -this.#leadMs()) : this.sourceMs();
 
   /** Never jumps, because leases and time-outs are measured with it. */
   readonly nowUs = (): number => {
-    const { originMs, atMs, offsetMs, elapsedErrorMs } = this.#time;
-    const nowMs = this.#monotonicMs();
-    const elapsedMs = nowMs + (offsetMs - originMs) + remainderOf(elapsedErrorMs, nowMs - atMs);
+    const { source, originMs, elapsedLeadMs } = this.#setting;
+    const passedMs = source.rate * (this.#monotonicMs() - source.atMs);
+    const elapsedMs = source.sourceMs - originMs + passedMs + remainderOf(elapsedLeadMs, passedMs);
     this.#lastUs = Math.max(this.#lastUs, Math.floor(elapsedMs * 1_000));
     return this.#lastUs;
   };
 
   /** By how much the source is ahead of `wallMs`, negative if it is behind. 0 unless somebody should know. */
   offByMs(): number {
-    const nowMs = this.#monotonicMs();
-    const leadMs = this.#leadMsAt(nowMs);
-    const isOld = leadMs > 0 && nowMs - this.#evenSince.atMs > AHEAD_TOLD_MS;
+    const leadMs = this.#leadMs();
+    const isOld = leadMs > 0 && this.#monotonicMs() - this.#evenSince.atMs > AHEAD_TOLD_MS;
     return !this.#hasStarted || isOld || Math.abs(leadMs) <= CLOCK_OFF_MS_MIN ? 0 : -leadMs;
   }
 
   /** Takes a reading of the source, which has shown `sourceMs` within the last `ageMsMax`. */
   read(sourceMs: number, ageMsMax: number): void {
     const atMs = this.#monotonicMs();
-    const before = this.#time;
-    const driftMs = Math.min(DRIFT.share * (atMs - (this.#lastReading?.atMs ?? 0)), DRIFT.msMax);
-    const [knownMin, knownMax] = [before.offsetMs - driftMs, this.#offsetMsMax + driftMs];
-    const [readMin, readMax] = [sourceMs - atMs, sourceMs - atMs + ageMsMax];
-    const isJump =
-      this.#lastReading === undefined ||
-      readMin > knownMax + JUMP_MS_MIN ||
-      readMax < knownMin - JUMP_MS_MIN;
-    const offsetMs = isJump ? readMin : Math.min(Math.max(knownMin, readMin), readMax);
-    this.#offsetMsMax = isJump ? readMax : Math.max(Math.min(knownMax, readMax), offsetMs);
-    this.#lastReading = { sourceMs, atMs };
-    // After a small jump back, the readings from before it would fit again.
-    const backMs = this.#evenSince.sourceMs < Infinity ? before.offsetMs - offsetMs : 0;
-    const skippedMs = backMs > 0 && backMs <= CLOCK_OFF_MS_MIN ? backMs : 0;
-    if (isJump) this.#evenSince = { sourceMs: sourceMs + skippedMs, atMs };
-    const movedMs = this.#hasStarted ? offsetMs - before.offsetMs : 0;
-    const leadMs = this.#leadMsAt(atMs) - movedMs;
-    this.#time = {
-      ...before,
-      atMs,
-      offsetMs,
-      wallErrorMs: leadMs,
-      elapsedErrorMs: remainderOf(before.elapsedErrorMs, atMs - before.atMs) - movedMs,
-      ...(isJump && this.#hasStarted && { followsAtMs: this.#endOfWait(atMs, leadMs, movedMs) }),
-    };
+    const before = this.#setting;
+    const expectedMs = sourceMsAt(before.source, atMs);
+    const { line, isJump } = this.#estimate.take({ atMs, min: sourceMs, max: sourceMs + ageMsMax });
+    const byMs = line.sourceMs - expectedMs;
+    if (isJump) {
+      // After a small jump back, the readings from before it would fit again.
+      const isSmallStepBack = this.#lastReading !== undefined && -byMs <= CLOCK_OFF_MS_MIN;
+      this.#evenSince = { sourceMs: sourceMs + (isSmallStepBack ? Math.max(0, -byMs) : 0), atMs };
+    }
+    const elapsedLeadMs = remainderOf(before.elapsedLeadMs, expectedMs - before.source.sourceMs);
+    this.#setting = this.#hasStarted
+      ? {
+          ...before,
+          source: line,
+          correction: this.#correctionAfter(expectedMs, byMs, isJump),
+          elapsedLeadMs: elapsedLeadMs - byMs,
+        }
+      : { ...before, source: line, elapsedLeadMs };
+    this.#lastReading = { sourceMs, setting: this.#setting };
+    this.#tellIfCorrected();
   }
 
   /** `nowUs` counts from this time of the source. It changes only before a machine is ready. */
   countFrom(originMs: number): void {
-    if (originMs === this.#time.originMs) return;
-    const elapsedErrorMs = Math.max(0, originMs - this.sourceMs());
-    this.#time = { ...this.#time, originMs, elapsedErrorMs };
+    if (originMs === this.#setting.originMs) return;
+    const elapsedLeadMs = Math.max(0, originMs - this.#setting.source.sourceMs);
+    this.#setting = { ...this.#setting, originMs, elapsedLeadMs };
     this.#lastUs = 0;
   }
 
@@ -177,26 +190,24 @@ export class Timekeeper implements Clock {
    * length, so the source counts at once, unless it was in doubt before.
    */
   goOnFrom({ watermarkMs, wasWaiting = false }: SavedTime): void {
-    this.#rebase();
-    const { atMs, offsetMs } = this.#time;
-    const leadMs = Math.max(watermarkMs, this.#lastWallMs) - (atMs + offsetMs);
-    const waits = leadMs < 0 && (wasWaiting || atMs + offsetMs >= WALL_MS_MAX);
-    const followsAtMs = waits ? this.#endOfWait(atMs, leadMs, -leadMs) : 0;
-    this.#time = { ...this.#time, wallErrorMs: leadMs, followsAtMs };
-    this.#startWaitsUntilMs = followsAtMs;
-    this.#hasStarted = true;
+    const nowMs = this.sourceMs();
+    const leadMs = Math.max(watermarkMs, this.#lastWallMs) - nowMs;
+    const waits = leadMs < 0 && (wasWaiting || nowMs >= WALL_MS_MAX);
+    const untilMs = this.#endOfWait(nowMs, Math.abs(leadMs) <= CLOCK_OFF_MS_MIN);
+    this.#startWaitsUntilMs = waits ? this.#monotonicMs() + (untilMs - nowMs) : 0;
+    this.#settleOn(waits ? { status: 'waiting', leadMs, untilMs } : catchingUp(leadMs, nowMs));
   }
 
   /** `undefined` until it has started. */
   report(): TimeReport | undefined {
     if (!this.#hasStarted || this.#lastReading === undefined) return undefined;
-    const { sourceMs, atMs } = this.#lastReading;
-    const { offsetMs, followsAtMs = 0, elapsedErrorMs } = this.#time;
+    const { sourceMs, setting } = this.#lastReading;
+    const correction = correctionAt(setting.correction, setting.source.sourceMs);
     return {
       sourceMs,
-      leadMs: this.#leadMsAt(atMs) - (this.#offsetMsMax - offsetMs),
-      ...(followsAtMs > atMs && { followsAtMs: followsAtMs + offsetMs }),
-      elapsedLeadMs: elapsedErrorMs,
+      leadMs: leadAt(correction, setting.source.sourceMs) - this.#estimate.errorMs,
+      ...(correction.status === 'waiting' && { followsAtMs: correction.untilMs }),
+      elapsedLeadMs: this.#setting.elapsedLeadMs,
     };
   }
 
@@ -212,28 +223,39 @@ export class Timekeeper implements Clock {
     const fitting = reports.filter(({ sourceMs }) => sourceMs >= fromMs && sourceMs <= readMs);
     if (!this.#hasStarted && fitting[0] !== undefined) this.#startWith(fitting[0]);
     if (!this.#hasStarted) return;
-    this.#rebase();
-    const { atMs, offsetMs, wallErrorMs, followsAtMs = 0 } = this.#time;
-    const nowMs = atMs + offsetMs;
-    // A member may have seen a brief jump that this machine has missed. So later on only drift is made up
-    // for.
-    const leadMsMax = atMs - this.#evenSince.atMs < SETTLING_MS ? Infinity : wallErrorMs + 1;
-    const leadsMs = [
-      ...reports.map(({ sourceMs, leadMs }) => sourceMs + leadMs - nowMs),
-      ...fitting.map((one) =>
-        Math.min(leadMsMax, leadAt(nowMs, one.leadMs, one.followsAtMs ?? one.sourceMs)),
-      ),
-    ];
-    const endsMs = fitting.flatMap((one) =>
-      one.followsAtMs !== undefined && Math.abs(one.leadMs - wallErrorMs) <= CLOCK_OFF_MS_MIN
-        ? one.followsAtMs - offsetMs
+    const nowMs = this.sourceMs();
+    const own = correctionAt(this.#setting.correction, nowMs);
+    const ownLeadMs = leadAt(own, nowMs);
+    // A member may have seen a brief jump that this machine has missed.
+    const isSettling = this.#monotonicMs() - this.#evenSince.atMs < SETTLING_MS;
+    const others = fitting
+      .map((one) => correctionAt(correctionOf(one), nowMs))
+      .filter((one) => isSettling || leadAt(one, nowMs) <= ownLeadMs + RATE_CHANGE_MS_MAX);
+    const leadMs = Math.max(
+      ...[own, ...others].map((one) => leadAt(one, nowMs)),
+      ...reports.map((one) => one.sourceMs + one.leadMs - nowMs),
+    );
+    const waits = own.status === 'waiting' || leadMs > ownLeadMs + NOISE_MS;
+    const endsMs = [own, ...others].flatMap((one) =>
+      one.status === 'waiting' && (one === own || leadMs - one.leadMs <= CLOCK_OFF_MS_MIN)
+        ? one.untilMs
         : [],
     );
-    this.#time = {
-      ...this.#time,
-      wallErrorMs: Math.max(wallErrorMs, ...leadsMs),
-      followsAtMs: Math.min(followsAtMs, ...endsMs),
-    };
+    this.#settleOn(
+      waits && endsMs.length > 0
+        ? { status: 'waiting', leadMs, untilMs: Math.min(...endsMs) }
+        : catchingUp(leadMs, nowMs),
+    );
+  }
+
+  /** Takes a time that another machine's `wallMs` has shown. */
+  reach(wallMs: number): void {
+    if (!this.#hasStarted || wallMs <= this.wallMs() + NOISE_MS) return;
+    const nowMs = this.sourceMs();
+    const correction = withLead(this.#setting.correction, nowMs, wallMs - nowMs);
+    // The next report leaves it out: this lead may only show that the source has run ahead of its estimate.
+    this.#setting = { ...this.#setting, correction };
+    this.#tellIfCorrected();
   }
 
   /** For a machine that joins while no report fits, as when the source jumps at every reading. */
@@ -242,59 +264,61 @@ export class Timekeeper implements Clock {
     this.goOnFrom({ watermarkMs, wasWaiting: reports.length > 0 });
   }
 
-  adopt(time: EngineTime): void {
-    if (!this.#hasStarted || time.originMs !== this.#time.originMs) this.#lastUs = 0;
-    this.#time = time;
+  adopt(setting: ClockSetting): void {
+    if (!this.#hasStarted || setting.originMs !== this.#setting.originMs) this.#lastUs = 0;
+    this.#setting = setting;
     this.#hasStarted = true;
   }
 
-  #startWith({ sourceMs, leadMs, followsAtMs, elapsedLeadMs }: TimeReport): void {
-    const { offsetMs } = this.#time;
-    const atMs = this.#monotonicMs();
-    const nowMs = atMs + offsetMs;
-    this.#time = {
-      ...this.#time,
-      atMs,
-      wallErrorMs: leadAt(nowMs, leadMs, followsAtMs ?? sourceMs),
-      followsAtMs: followsAtMs === undefined ? 0 : followsAtMs - offsetMs,
-      elapsedErrorMs: remainderOf(elapsedLeadMs, nowMs - sourceMs),
-    };
+  #startWith(report: TimeReport): void {
+    const sinceMs = this.#setting.source.sourceMs - report.sourceMs;
+    this.#setting = { ...this.#setting, elapsedLeadMs: remainderOf(report.elapsedLeadMs, sinceMs) };
     this.#lastUs = 0;
+    this.#settleOn(correctionOf(report));
+  }
+
+  /** Sets the correction, also for the next report. */
+  #settleOn(correction: Correction): void {
+    this.#setting = { ...this.#setting, correction };
+    this.#lastReading &&= { ...this.#lastReading, setting: this.#setting };
     this.#hasStarted = true;
+    this.#tellIfCorrected();
   }
 
-  /** Small jumps do not prolong a wait, or a clock that is set every minute would never be followed. */
-  #endOfWait(nowMs: number, leadMs: number, byMs: number): number {
-    const { offsetMs, followsAtMs = 0 } = this.#time;
-    const isDowntime = nowMs < this.#startWaitsUntilMs && leadMs < 0 && byMs < -CLOCK_OFF_MS_MIN;
-    const isSmall = isDowntime || Math.abs(leadMs) <= CLOCK_OFF_MS_MIN;
-    const wasLeadMs = leadMs + byMs;
-    if (nowMs + offsetMs + (this.#hasStarted ? byMs : 0) >= WALL_MS_MAX) return NEVER_MS;
+  /** The correction with which `wallMs` stays where it is, when the source is `byMs` ahead of `expectedMs`. */
+  #correctionAfter(expectedMs: number, byMs: number, isJump: boolean): Correction {
+    const before = correctionAt(this.#setting.correction, expectedMs);
+    const nowMs = expectedMs + byMs;
+    const leadMs = leadAt(before, expectedMs) - byMs;
+    if (!isJump) return withLead(before, expectedMs, leadMs);
     // The machines would stop slowing down at different moments.
-    if (followsAtMs <= nowMs && leadMs > 0 && wasLeadMs > CLOCK_OFF_MS_MIN) return followsAtMs;
-    const endMs = nowMs + Math.min(isSmall ? SMALL_JUMP_WAIT_MS : Infinity, this.#waitMs);
-    const goesOn = followsAtMs > nowMs && Math.abs(byMs) <= CLOCK_OFF_MS_MIN;
-    return goesOn ? Math.min(followsAtMs, endMs) : endMs;
+    if (before.status === 'slowing' && before.leadMs > CLOCK_OFF_MS_MIN && leadMs > 0)
+      return catchingUp(leadMs, nowMs);
+    const isDowntime =
+      this.#monotonicMs() < this.#startWaitsUntilMs && leadMs < 0 && byMs < -CLOCK_OFF_MS_MIN;
+    const untilMs = this.#endOfWait(nowMs, isDowntime || Math.abs(leadMs) <= CLOCK_OFF_MS_MIN);
+    // Small jumps do not prolong a wait, or a clock that is set every minute would never be followed.
+    const goesOn = before.status === 'waiting' && Math.abs(byMs) <= CLOCK_OFF_MS_MIN;
+    const endsMs = goesOn && untilMs < NEVER_MS ? [before.untilMs + byMs] : [];
+    return { status: 'waiting', leadMs, untilMs: Math.min(untilMs, ...endsMs) };
   }
 
-  /** Makes the errors those of this moment. */
-  #rebase(): void {
+  #endOfWait(nowMs: number, isShort: boolean): number {
+    if (nowMs >= WALL_MS_MAX) return NEVER_MS;
+    return nowMs + Math.min(isShort ? SMALL_JUMP_WAIT_MS : Infinity, this.#waitMs);
+  }
+
+  #leadMs(): number {
+    return leadAt(this.#setting.correction, this.sourceMs());
+  }
+
+  #tellIfCorrected(): void {
     const atMs = this.#monotonicMs();
-    const elapsedErrorMs = remainderOf(this.#time.elapsedErrorMs, atMs - this.#time.atMs);
-    this.#time = { ...this.#time, atMs, wallErrorMs: this.#leadMsAt(atMs), elapsedErrorMs };
-  }
-
-  #leadMsAt(nowMs: number): number {
-    const { atMs, wallErrorMs, followsAtMs = 0 } = this.#time;
-    return nowMs < followsAtMs
-      ? wallErrorMs
-      : leadAt(Math.max(nowMs, atMs), wallErrorMs, Math.max(atMs, followsAtMs));
-  }
-
-  #wallMsAt(nowMs: number): number {
-    if (!this.#hasStarted) return 0;
-    const wallMs = nowMs + this.#time.offsetMs + this.#leadMsAt(nowMs);
-    this.#lastWallMs = Math.max(this.#lastWallMs, wallMs);
-    return this.#lastWallMs;
+    const differsAt = (laterMs: number): boolean =>
+      Math.abs(wallMsAt(this.#setting, laterMs) - wallMsAt(this.#told, laterMs)) > NOISE_MS;
+    // A new rate, or the end of a wait, shows only later.
+    if (!this.#hasStarted || !(differsAt(atMs) || differsAt(atMs + 1_000))) return;
+    this.#told = this.#setting;
+    for (const listener of this.#listeners) listener();
   }
 }

@@ -14,7 +14,7 @@ import type { EngineFault, Host } from '../schedule/machines-plan.ts';
 import { drawChance, drawInteger, type Range } from '../world/draws.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
-import { WALL_START_MS } from '../world/sim-clock.ts';
+import { ClockGain, WALL_START_MS } from '../world/sim-clock.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
 
 /** A client gives a statement up at once, when its connection breaks, or at its deadline. */
@@ -64,14 +64,17 @@ export class SimEngine {
   readonly primary: MemoryEngine;
   /** The error of its clock. */
   aheadMs = 0;
+  readonly clock: ClockGain;
   readonly #options: SimEngineOptions;
   readonly #engine: Engine;
   readonly #active = new Map<string, ActiveFault>();
 
   constructor(options: SimEngineOptions) {
     this.#options = options;
+    this.clock = new ClockGain(options.queue);
     this.primary = memoryEngine({
-      nowMs: () => WALL_START_MS + options.queue.nowUs / 1000 + this.aheadMs,
+      nowMs: () =>
+        WALL_START_MS + options.queue.nowUs / 1000 + this.aheadMs + this.clock.gainedMs(),
     });
     this.#engine = options.wrap?.(this.primary) ?? this.primary;
   }

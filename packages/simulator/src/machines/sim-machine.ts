@@ -34,6 +34,7 @@ import type { Tracer } from '../trace/trace-step.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
 import {
+  ClockGain,
   EXACT_CLOCK,
   savedTimeOf,
   simClock,
@@ -113,6 +114,8 @@ export class SimMachine {
   requests = 0;
   /** Replaces the launcher's usual delay after this machine's end. */
   relaunchMs: number | undefined;
+  /** Its monotonic clock. */
+  readonly clock: ClockGain;
   readonly #world: MachineWorld;
   readonly #timekeeper: Timekeeper;
   readonly #clock: Clock;
@@ -131,8 +134,10 @@ export class SimMachine {
     this.host = host;
     this.name = `${host}.${life}`;
     this.lifetime = new SimLifetime(host);
+    this.clock = new ClockGain(queue);
     const { skewMs, driftPpm } = world.plan.clocks?.[Number(host.slice(1)) - 1] ?? EXACT_CLOCK;
-    const monotonicMs = (): number => (queue.nowUs / 1000) * (1 + driftPpm / 1e6);
+    const monotonicMs = (): number =>
+      (queue.nowUs / 1000) * (1 + driftPpm / 1e6) + this.clock.gainedMs();
     this.#timekeeper = new Timekeeper(monotonicMs, WALL_START_MS + skewMs, scenario.clockWaitMs);
     const exact = simClock(queue, new WallClock(queue, EXACT_CLOCK));
     const { wallMs, jumpedAheadMs } = this.#timekeeper;
@@ -257,7 +262,7 @@ export class SimMachine {
     return {
       ports: {
         clock: this.#clock,
-        timers: simTimers(queue, lifetime),
+        timers: simTimers(queue, lifetime, this.clock),
         stoodStillUs: lifetime.stoodStillUs,
         random: random.fork(this.name),
         transport: this.network.transportOf(SERVER, lifetime),
@@ -270,6 +275,10 @@ export class SimMachine {
       engine: engine.portOf(host, lifetime),
       network: {
         ...network,
+        // Roles with an exact clock have no use for the time of the others.
+        send: (machine, to, message) =>
+          (message.type === 'machine.time' && scenario.clockWaitMs === undefined) ||
+          network.send(machine, to, message),
         open: (self, key, listener) => {
           this.#id = self.id;
           const onMessage: typeof listener.onMessage = (from, to, message) => {
@@ -284,7 +293,7 @@ export class SimMachine {
       release: 'simulated',
       settings: { storageNodes: scenario.storages.length, tokenDigest: '' },
       leaseMs: plan.leaseMs,
-      monotonicMs: () => queue.nowUs / 1000,
+      monotonicMs: () => queue.nowUs / 1000 + this.clock.gainedMs(),
       newLinkKey: '00',
       codecOf,
       storageMemoryBytesMax: plan.storageBytesMax,

@@ -146,6 +146,13 @@ export class MachineFaultDriver {
         if (durationMs !== undefined) this.#endAfter({ id, durationMs }, () => set(-byMs));
         break;
       }
+      case 'clock rate': {
+        const clock = (fault.of === 'engine' ? machines.engine : machines.on(host))?.clock;
+        faults.count('wrong clock');
+        clock?.set(fault.gain);
+        this.#endAfter(fault, () => clock?.set(0));
+        break;
+      }
       case 'engine': {
         const { engine } = machines;
         const deposed = fault.manner === 'deposed' ? engine.primary.copy() : undefined;

@@ -23,8 +23,14 @@ function neverWaits(keeper) {
 
 /** Takes its time from the engine alone. */
 function ignoresMembers(keeper) {
+  ignoresCommits(keeper);
   keeper.agreeWith = (reports) =>
     void (reports.length > 0 && !keeper.hasStarted && keeper.goOnFrom({ watermarkMs: 0 }));
+}
+
+/** Goes by its own readings and the members' reports alone. */
+function ignoresCommits(keeper) {
+  keeper.reach = () => undefined;
 }
 
 const onMachines =
@@ -63,6 +69,16 @@ test.each([
     onMachines(ignoresMembers),
     'The last write of twiceN is lost',
   ],
+  ...[
+    ["the engine's clock runs fast", { of: 'engine', gain: 1 / 12 }],
+    ["a machine's clock runs fast", { of: 'host', gain: 0.1 }],
+    ["a machine's clock runs slow", { of: 'host', gain: -0.1 }],
+  ].map(([title, rate]) => [
+    title,
+    cluster({ kind: 'clock rate', durationMs: 11_000, ...rate }),
+    onMachines(ignoresCommits),
+    'The last write of twiceN is lost',
+  ]),
   ...['longN has expired early', 'A repeated request has run again'].map((sentence) => [
     `a server is a year ahead for three seconds (${sentence})`,
     {
@@ -112,10 +128,13 @@ test('the rules for reads and for the state at rest judge a schedule with a wron
   expect(kindsWith(unexpired)).toContain('not-expired');
 });
 
-test.each([0, 3])('[CLK1] drawn jumps lose nothing, with %i machines', async (machines) => {
-  for (const seed of SEEDS)
-    expect([seed, await sentencesOf(seed, drawClockScenario(seed, 'lww', machines))]).toEqual([
-      seed,
-      [],
-    ]);
-});
+test.each([0, 3])(
+  '[CLK1] drawn jumps and rates lose nothing, with %i machines',
+  async (machines) => {
+    for (const seed of SEEDS)
+      expect([seed, await sentencesOf(seed, drawClockScenario(seed, 'lww', machines))]).toEqual([
+        seed,
+        [],
+      ]);
+  },
+);

@@ -75,6 +75,15 @@ interface EngineClockJump {
   readonly durationMs?: number | undefined;
 }
 
+/** The engine's clock, or the monotonic clock of the host, runs fast or slow for a while. */
+interface ClockRate {
+  readonly kind: 'clock rate';
+  readonly of: 'engine' | 'host';
+  /** What it gains in each millisecond; negative if it runs slow. */
+  readonly gain: number;
+  readonly durationMs: number;
+}
+
 interface WorkerCrash {
   readonly kind: 'worker crash';
   /** An index into the scenario's workers. */
@@ -125,6 +134,7 @@ export type MachineFault = {
   | Partition
   | EngineFault
   | EngineClockJump
+  | ClockRate
   | WorkerCrash
   | Compaction
 );

@@ -1,6 +1,6 @@
 /**
  * Draws a scenario whose clock jumps: ahead or back, briefly or for good, on a single server or in the
- * engine. Machines join and are replaced meanwhile, the server restarts, and the engine fails over.
+ * engine. The clocks of the engine and of machines also run fast or slow. Machines join and are replaced meanwhile, the server restarts, and the engine fails over.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -23,6 +23,7 @@ const WAIT_MS = 7_000;
 const DURATION_MS = 14_000;
 const [HOUR_MS, YEAR_MS] = [3_600_000, 365 * 24 * 3_600_000];
 const JUMPS_MS = [300, 2_000, 40_000, HOUR_MS, HOUR_MS, YEAR_MS, YEAR_MS];
+const GAINS = [0.002, 0.02, 1 / 12, 0.1, 0.1];
 
 export const blindPut: ScenarioFunction = {
   name: BLIND_PUT,
@@ -78,6 +79,24 @@ function machineFaultsOf(random: Random, jump: Jump, count: number): readonly Ma
   return [{ kind: 'engine clock', id: 'jump', host, ...jump }, ...drawn];
 }
 
+/** Up to a tenth, and each clock for a time of its own. */
+function drawRates(random: Random, count: number): readonly MachineFault[] {
+  const clocks = [
+    { of: 'engine', host: 'h1' } as const,
+    ...hostsOf(count).map((host) => ({ of: 'host', host }) as const),
+  ];
+  return clocks
+    .filter(() => drawChance(random, 0.5))
+    .map((clock) => ({
+      ...clock,
+      kind: 'clock rate',
+      id: `rate of ${clock.of === 'engine' ? 'the engine' : clock.host}`,
+      atMs: drawInteger(random, { min: 200, max: 8_000 }),
+      gain: drawOne(random, GAINS) * drawOne(random, [1, -1]),
+      durationMs: drawInteger(random, { min: 700, max: 12_000 }),
+    }));
+}
+
 /** @param machines their number, 0 for a single server, or `undefined` for a few */
 export function drawClockScenario(
   seed: string,
@@ -101,6 +120,9 @@ export function drawClockScenario(
     skewMs: drawOne(random, [0, -HOUR_MS, YEAR_MS]),
     driftPpm: drawInteger(random, { min: -40, max: 40 }),
   }));
-  const faults = machineFaultsOf(random, jump, count);
+  const faults = [
+    ...machineFaultsOf(random, jump, count),
+    ...drawRates(random.fork('rates'), count),
+  ];
   return { ...scenario, machines: { count, leaseMs: 4_000, faults, clocks } };
 }

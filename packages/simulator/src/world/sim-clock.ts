@@ -43,6 +43,31 @@ export class WallClock {
   }
 }
 
+/** What a clock has gained on virtual time by running fast or slow. */
+export class ClockGain {
+  /** What it gains in each millisecond from now on. */
+  #gain = 0;
+  #since = { atUs: 0, gainedMs: 0 };
+  readonly #queue: EventQueue;
+
+  constructor(queue: EventQueue) {
+    this.#queue = queue;
+  }
+
+  get rate(): number {
+    return 1 + this.#gain;
+  }
+
+  gainedMs(): number {
+    return this.#since.gainedMs + (this.#gain * (this.#queue.nowUs - this.#since.atUs)) / 1000;
+  }
+
+  set(gain: number): void {
+    this.#since = { atUs: this.#queue.nowUs, gainedMs: this.gainedMs() };
+    this.#gain = gain;
+  }
+}
+
 export const simClock = (queue: EventQueue, wall: WallClock): Clock => ({
   nowUs: () => queue.nowUs,
   wallMs: () => wall.nowMs(),
@@ -54,14 +79,17 @@ export const savedTimeOf = (clock: Clock): SavedTime => ({
   wasWaiting: (clock.jumpedAheadMs?.() ?? 0) > CLOCK_OFF_MS_MIN,
 });
 
-export function simTimers(queue: EventQueue, lifetime: SimLifetime): Timers {
+/** @param clock the one that the delays are measured with, if it may run fast or slow */
+export function simTimers(queue: EventQueue, lifetime: SimLifetime, clock?: ClockGain): Timers {
   const after: Timers['after'] = (delayMs, wake) => {
     // A timer that falls due during a pause can still be cancelled by an earlier turn.
     let isCancelled = false;
     const due = (): void => {
       if (!isCancelled) wake();
     };
-    const cancel = queue.after(delayMs * 1000, () => lifetime.run(queue, due));
+    const cancel = queue.after((delayMs * 1000) / (clock?.rate ?? 1), () =>
+      lifetime.run(queue, due),
+    );
     return () => {
       isCancelled = true;
       cancel();

@@ -290,6 +290,7 @@ async function startOn(
   const lending = new Lending({
     takeProcess: () => supervisor.takeProcess(),
     timekeeper: clock,
+    shareTime: machine.shareTime,
     lentMax: config.workersMax,
     log: logger,
   });
