@@ -51,6 +51,8 @@ export const holdRecord = z.object({
   target: targetReference.optional(),
   /** Milliseconds since 1970. */
   sinceMs: z.number(),
+  /** The DAG was only put on hold together with the function of its name, and nobody has named it since. */
+  isWithFunction: z.boolean().optional(),
 });
 export type Hold = z.infer<typeof holdRecord>;
 
@@ -62,6 +64,10 @@ export const markSchema = z.object({
   dueAfterMs: z.number(),
   /** The schedule's last run. */
   invocation: z.string().optional(),
+  /** The schedule has gone through every time from after this one to `dueMs`. By default `dueAfterMs`. */
+  sinceMs: z.number().optional(),
+  /** The spans that it had gone through before it left them for a jump of the clock or a downtime. */
+  earlier: z.array(z.object({ sinceMs: z.number(), dueMs: z.number() })).optional(),
 });
 export type Mark = z.infer<typeof markSchema>;
 

@@ -246,13 +246,31 @@ test('a due time that the disk refuses is tried again', async () => {
   expect(await server.visit(1.2)).toEqual([1]);
 });
 
-test('an interval goes on after a long set-back, and a clock that is put right repeats no more', async () => {
+test('after a long set-back no time runs again, also after a restart', async () => {
   const server = await startAt(0.5);
   await server.put(MINUTELY);
-  await server.visit(1, 2, 3, 4, 5, 6, 7, 8);
-  expect(await server.visit(1.5, 2, 3, ...Array(6).fill(8.5), 9)).toEqual([
-    1, 2, 2, 3, 3, 4, 5, 6, 7, 8, 9,
+  await server.visit(1, 2, 3, 4, 5, 6, 7, 8, 1.5);
+  const again = await startAt(1.6, { restarts: server });
+  // An idempotency record would hide a repeat, but a failed run has none.
+  expect(again.detail()).toMatchObject({ nextRunAt: iso(9) });
+  expect(await again.visit(2, 3, 8.5, 9)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
+});
+
+test('a schedule goes on at once when a jump ahead is taken back, and leaves out what has run', async () => {
+  const server = await startAt(0.5);
+  await server.put(MINUTELY);
+  await server.visit(1, 2, 9, 10, 2.5);
+  expect(await server.visit(3, 4, 5, 6, 7, 8, 9, 10, 11)).toEqual([
+    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11,
   ]);
+  expect(await server.count()).toBe(11);
+});
+
+test('a set-back to before its creation runs only the times that have not run', async () => {
+  const server = await startAt(20.5);
+  await server.put(MINUTELY);
+  await server.visit(21, 22, 10.5, 11, 12);
+  expect(await server.visit(22.5, 22.6, 23)).toEqual([11, 12, 21, 22, 23]);
 });
 
 test('a brief jump neither repeats nor loses the time of a daily schedule', async () => {

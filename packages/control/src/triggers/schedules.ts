@@ -21,6 +21,13 @@ import { type Failure, type InvocationId, must, settingOf } from '@stormglass/co
 import { CLOCK_JUMP_WAIT_MS, CLOCK_OFF_MS_MIN, ignoreRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
+import {
+  hasGoneThrough,
+  movedTo,
+  nextDueOf,
+  type Progress,
+  SET_BACK_MS_MAX,
+} from './schedule-progress.ts';
 import { scheduledEventOf } from './scheduled-event.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
@@ -30,12 +37,6 @@ import type { ScheduleHooks, Triggers } from './triggers.ts';
 const LOOK_MS_MAX = 1_000;
 /** Missed times all run in turn while the oldest is at most this late. Otherwise only the newest does. */
 const CATCH_UP_MS_MAX = 5 * 60_000;
-/** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts at once. */
-const SET_BACK_MS_MAX = 3 * 3_600_000;
-/** A schedule with an interval rather pauses for this long than runs a time again. */
-const REPEATS_AFTER_MS = 5 * 60_000;
-/** A run that begins within this time is not caught up on. */
-const ON_TIME_MS = 5_000;
 
 interface Plan {
   readonly trigger: Trigger;
@@ -87,8 +88,6 @@ export class Schedules implements ScheduleHooks {
   readonly #slowRuns = new Map<string, { readonly skipsUntilMs: number }>();
   /** By the trigger's id. */
   readonly #leaps = new Map<string, Leap>();
-  /** By the trigger's id, after a short set-back: no time up to this one runs again. */
-  readonly #repeatsAfterMs = new Map<string, number>();
   /** The ends of runs that a due time waits for. */
   readonly #awaited = new WeakSet<Promise<unknown>>();
   /** Those of them that were seen to wait in the queue, or for another try. */
@@ -184,14 +183,15 @@ export class Schedules implements ScheduleHooks {
     return plan;
   }
 
-  #nextOf(trigger: Trigger, { onlyMs, after }: DueTimes): number {
-    if (onlyMs === undefined) return after(this.#doneUntilMs(trigger)) ?? Infinity;
+  #nextOf(trigger: Trigger, times: DueTimes): number {
+    const { onlyMs } = times;
+    if (onlyMs === undefined) return nextDueOf(this.#progressOf(trigger), times);
     return this.#marks.get(trigger.id)?.dueMs === onlyMs ? Infinity : onlyMs;
   }
 
-  #doneUntilMs(trigger: Trigger): number {
-    const mark = this.#marks.get(trigger.id);
-    return mark?.dueAfterMs === dueAfterOf(trigger) ? mark.dueMs : dueAfterOf(trigger);
+  #progressOf(trigger: Trigger): Progress {
+    const [mark, dueAfterMs] = [this.#marks.get(trigger.id), dueAfterOf(trigger)];
+    return mark?.dueAfterMs === dueAfterMs ? mark : { dueAfterMs, dueMs: dueAfterMs };
   }
 
   #onChange(): void {
@@ -275,14 +275,19 @@ export class Schedules implements ScheduleHooks {
     if (isRepeating && skipsUntilMs >= plan.nextMs)
       return this.#pass(plan, times.upTo(Math.min(skipsUntilMs, nowMs)) ?? plan.nextMs);
     if (nowMs - plan.nextMs <= CATCH_UP_MS_MAX) return this.#run(plan, plan.nextMs);
-    const leap = { fromMs: this.#doneUntilMs(trigger), atUs: this.#ports.clock.nowUs() };
+    const progress = this.#progressOf(trigger);
+    const leap = { fromMs: progress.dueMs, atUs: this.#ports.clock.nowUs() };
     this.#leaps.set(trigger.id, this.#recentLeapOf(trigger.id) ?? leap);
-    return this.#run(plan, Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity));
+    const newestMs = Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity);
+    const leapt = movedTo(progress, newestMs - 1);
+    return isRepeating && hasGoneThrough(leapt, newestMs)
+      ? this.#pass(plan, newestMs, { progress: leapt })
+      : this.#run(plan, newestMs, leapt);
   }
 
   /** Less than its own interval only puts off the schedule's next run. */
   #isSetBack({ trigger, times, nextMs }: Plan, nowMs: number): boolean {
-    const byMs = this.#doneUntilMs(trigger) - nowMs;
+    const byMs = this.#progressOf(trigger).dueMs - nowMs;
     if (byMs > SET_BACK_MS_MAX) return true;
     if (byMs <= CLOCK_OFF_MS_MIN || times.isInterval !== true) return false;
     return byMs > intervalAt(times, nextMs);
@@ -293,39 +298,22 @@ export class Schedules implements ScheduleHooks {
     const { id } = plan.trigger;
     const nowUs = this.#ports.clock.nowUs();
     const leaptFromMs = this.#recentLeapOf(id)?.fromMs ?? Infinity;
-    const isTakenBack = leaptFromMs - nowMs <= REPEATS_AFTER_MS;
-    const isRare = intervalAt(plan.times, plan.nextMs) > REPEATS_AFTER_MS;
+    const isTakenBack = leaptFromMs - nowMs <= CLOCK_JUMP_WAIT_MS;
+    const isRare = intervalAt(plan.times, plan.nextMs) > CLOCK_JUMP_WAIT_MS;
     plan.setBackSinceUs ??= nowUs;
     if (isRare && !isTakenBack && nowUs - plan.setBackSinceUs < CLOCK_JUMP_WAIT_MS * 1_000)
       return undefined;
-    const doneMs = [this.#doneUntilMs(plan.trigger), leaptFromMs];
-    this.#repeatsAfterMs.set(
-      id,
-      Math.max(nowMs, ...doneMs.filter((ms) => ms - nowMs <= REPEATS_AFTER_MS)),
-    );
     this.#slowRuns.delete(id);
     this.#leaps.delete(id);
     // It catches up on a time that has come during the jump.
-    return this.#pass(plan, isRare && isTakenBack ? leaptFromMs : nowMs);
+    const toMs = isRare && isTakenBack ? leaptFromMs : nowMs;
+    return this.#pass(plan, toMs, { progress: movedTo(this.#progressOf(plan.trigger), toMs) });
   }
 
   #recentLeapOf(id: string): Leap | undefined {
     const leap = this.#leaps.get(id);
     const ageUs = this.#ports.clock.nowUs() - (leap?.atUs ?? -Infinity);
     return ageUs <= CLOCK_JUMP_WAIT_MS * 1_000 ? leap : undefined;
-  }
-
-  /**
-   * Only while the clock shows the time. One that is put right again makes no schedule repeat what lies
-   * between.
-   */
-  #mayRunAgain({ trigger, times }: Plan, dueMs: number): boolean {
-    const isOnTime = this.#ports.nowMs() - dueMs < ON_TIME_MS;
-    return (
-      times.isInterval === true &&
-      isOnTime &&
-      dueMs > (this.#repeatsAfterMs.get(trigger.id) ?? -Infinity)
-    );
   }
 
   /** Notes whether the run outlasts its schedule's interval without a fault of the platform. */
@@ -346,8 +334,7 @@ export class Schedules implements ScheduleHooks {
     this.#slowRuns.set(trigger.id, { skipsUntilMs: skips ? nowMs() : -Infinity });
   }
 
-  /** @param isAgain the time has run before the clock was set back */
-  async #run(plan: Plan, dueMs: number, isAgain = false): Promise<void> {
+  async #run(plan: Plan, dueMs: number, progress = this.#progressOf(plan.trigger)): Promise<void> {
     const { triggers, invocations } = this.#deps;
     const { trigger } = plan;
     const time = isoTimeOf(dueMs);
@@ -362,17 +349,17 @@ export class Schedules implements ScheduleHooks {
       return name === 'scheduledAt' ? JSON.stringify(time) : undefined;
     });
     if (!bound.ok) {
-      await this.#pass(plan, dueMs);
+      await this.#pass(plan, dueMs, { progress });
       const { type, detail } = bound.failure;
       const advice = type === 'missing-argument' ? ` Add it to the trigger's "arguments".` : '';
       this.#recordFailure(trigger, { ...bound.failure, detail: detail + advice });
       return;
     }
     const id = invocations.newId();
-    const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation: id };
+    const mark = { ...progress, dueMs, invocation: id };
     // No header has a line break, so the key is none of the API's.
     const identity = {
-      key: `schedule\n${trigger.name}\n${time}${isAgain ? `\n${id}` : ''}`,
+      key: `schedule\n${trigger.name}\n${time}`,
       digests: new Map(),
     };
     const staged = this.#marks.stage(trigger.id, mark);
@@ -381,27 +368,30 @@ export class Schedules implements ScheduleHooks {
     if (!submitted.ok) {
       // A full queue soon has room again, but suspended runs may fill their space for a year.
       if (submitted.failure.limit !== 'suspended') return;
-      await this.#pass(plan, dueMs);
+      await this.#pass(plan, dueMs, { progress });
       this.#recordFailure(trigger, submitted.failure);
       return;
     }
     const { value } = submitted;
     const invocation = value.status === 'accepted' ? value.invocation : value.answer.invocation;
-    if (invocation !== id)
-      return !isAgain && this.#mayRunAgain(plan, dueMs)
-        ? this.#run(plan, dueMs, true)
-        : this.#pass(plan, dueMs, invocation);
+    if (invocation !== id) return this.#pass(plan, dueMs, { progress, last: invocation });
     staged.apply();
     this.#advance(plan);
     this.#time(plan, dueMs, id).catch(this.#ports.onBug);
   }
 
   /** Marks the times up to `dueMs` as done, without starting a run. */
-  async #pass(plan: Plan, dueMs: number, last?: InvocationId): Promise<void> {
+  async #pass(
+    plan: Plan,
+    dueMs: number,
+    {
+      progress = this.#progressOf(plan.trigger),
+      last,
+    }: { readonly progress?: Progress; readonly last?: InvocationId } = {},
+  ): Promise<void> {
     const { trigger } = plan;
     const invocation = last ?? this.#marks.get(trigger.id)?.invocation;
-    const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation };
-    await this.#marks.set(trigger.id, mark);
+    await this.#marks.set(trigger.id, { ...progress, dueMs, invocation });
     this.#advance(plan);
   }
 
@@ -427,7 +417,6 @@ export class Schedules implements ScheduleHooks {
     const ids = new Set(this.#deps.triggers.all().map(({ id }) => id));
     const deleted = this.#marks.entries().flatMap(([id]) => (ids.has(id) ? [] : id));
     await this.#marks.delete(deleted);
-    for (const id of deleted)
-      for (const byId of [this.#slowRuns, this.#leaps, this.#repeatsAfterMs]) byId.delete(id);
+    for (const id of deleted) for (const byId of [this.#slowRuns, this.#leaps]) byId.delete(id);
   }
 }
