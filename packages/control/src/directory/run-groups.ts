@@ -96,12 +96,11 @@ export class RunGroups {
     return { ...totals, groups: [...groups.values()].toSorted(mostUrgentFirst) };
   }
 
-  /** The ids of the runs in all groups. */
-  async ids(): Promise<readonly string[]> {
+  /** The ids of the runs in the wanted groups. */
+  async ids(isWanted: Choice['isWanted'] = () => true): Promise<readonly string[]> {
     const ids: string[] = [];
-    await this.#visit(
-      { targets: [], isWanted: () => true, needsPerson: true, with: 'concerns' },
-      ({ id }) => ids.push(id),
+    await this.#visit({ targets: [], isWanted, needsPerson: true, with: 'concerns' }, ({ id }) =>
+      ids.push(id),
     );
     return ids;
   }

@@ -130,6 +130,20 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
     expect((await engine.count('s1', `${long}b`)).keys).toBe(1);
   });
 
+  test('a start asks for no lock behind a long reader, and drops the statistics after it', async () => {
+    const { url, schema } = await emptyEngine();
+    await (await open(url)).close();
+    await postgres.query(`ALTER TABLE ${schema}.sg_records ALTER value SET STATISTICS -1`);
+    const reader = await postgres.connect();
+    onTestFinished(() => reader.close());
+    await reader.query(`BEGIN; SELECT FROM ${schema}.sg_records`);
+    // Any wait for a lock would now be reported as a cancelled statement, and fail the start.
+    const engine = await open(`${url}%20-cstatement_timeout%3D1000`);
+    expect(engine.status().hasStatistics).toBe(true);
+    await reader.query('COMMIT');
+    await expect.poll(() => engine.status().hasStatistics).toBe(false);
+  });
+
   test('a full disk is a refusal without effect, and the engine goes on', async () => {
     const { url, schema } = await emptyEngine();
     const engine = await openInTerm(url);

@@ -15,7 +15,7 @@ import {
   type Primary,
   statusOf,
 } from './postgres-primary.ts';
-import { INSPECT, type Statement } from './postgres-sql.ts';
+import { DROP_STATISTICS, INSPECT, type Statement } from './postgres-sql.ts';
 import type { PostgresHost, PostgresTarget } from './postgres-url.ts';
 
 /** Statements of one lane never wait for those of another, so that no load delays a beat. */
@@ -187,6 +187,7 @@ export class PostgresPool {
     const idle = this.#session?.idle ?? [];
     while (idle[0] !== undefined && idle[0].sinceMs < performance.now() - IDLE_MS)
       idle.shift()?.connection.close();
+    if (this.status.hasStatistics) await this.run('read', DROP_STATISTICS).catch(() => []);
     const [found] = await this.run<Inspection>('read', INSPECT).catch(() => []);
     if (found?.is_standby === false) this.status = statusOf(found);
     if (!this.#isClosed) this.#timer.refresh();

@@ -32,6 +32,8 @@ export interface PostgresStatus {
   readonly standbys: number;
   /** Whether a commit waits for a standby. */
   readonly isReplicated: boolean;
+  /** The planner may have samples of keys and values. */
+  readonly hasStatistics: boolean;
 }
 
 export interface Inspection {
@@ -44,6 +46,7 @@ export interface Inspection {
   readonly is_standby: boolean;
   readonly is_read_only: boolean;
   readonly started_at: string;
+  readonly has_statistics: boolean;
   readonly has_schema: boolean;
 }
 
@@ -51,6 +54,7 @@ export const statusOf = (found: Inspection): PostgresStatus => ({
   version: found.version,
   standbys: found.standbys,
   isReplicated: found.is_replicated,
+  hasStatistics: found.has_statistics,
 });
 
 export interface Primary {
@@ -179,8 +183,10 @@ async function probe(
     await refuseNewer(connection);
     if (isStart) await connection.query(TRY_RIGHTS);
     await commitOn(connection);
-    if (isStart) await tuneTables(connection);
-    return { host, connection, inspection };
+    if (!isStart) return { host, connection, inspection };
+    await tuneTables(connection);
+    const [tuned = inspection] = await connection.query<Inspection>(INSPECT);
+    return { host, connection, inspection: tuned };
   } catch (error) {
     connection.close();
     throw error;

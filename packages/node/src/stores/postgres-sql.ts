@@ -67,15 +67,21 @@ export const TUNE_VACUUM = `
     END LOOP;
   EXCEPTION WHEN insufficient_privilege OR lock_not_available THEN NULL; END $$`;
 
+const HAS_STATISTICS = `EXISTS (SELECT FROM pg_attribute
+  WHERE attrelid = to_regclass('sg_records') AND attname = 'value' AND attstattarget IS DISTINCT FROM 0)`;
+
 /**
  * The planner's statistics hold samples of keys and values, which would outlast their forgetting, and no plan
  * needs them. Only a change of a column's type removes those that there are. It rewrites nothing.
+ *
+ * It does not wait for its lock: behind a long reader, such as a dump, every save would queue behind it.
  */
 export const DROP_STATISTICS = `
   DO $$ BEGIN
-    IF EXISTS (SELECT FROM pg_attribute
-      WHERE attrelid = 'sg_records'::regclass AND attname = 'value' AND attstattarget IS DISTINCT FROM 0)
+    IF ${HAS_STATISTICS}
+      AND pg_has_role((SELECT relowner FROM pg_class WHERE oid = 'sg_records'::regclass), 'USAGE')
     THEN
+      LOCK sg_records IN ACCESS EXCLUSIVE MODE NOWAIT;
       ALTER TABLE sg_records ALTER head TYPE bytea, ALTER digest TYPE bytea,
         ALTER tail TYPE bytea, ALTER value TYPE bytea;
       ALTER TABLE sg_records ALTER value SET STORAGE EXTERNAL, ALTER head SET STATISTICS 0,
@@ -106,6 +112,7 @@ export const INSPECT = `
     pg_is_in_recovery() AS is_standby,
     current_setting('transaction_read_only')::bool AS is_read_only,
     pg_postmaster_start_time()::text AS started_at,
+    ${HAS_STATISTICS} AS has_statistics,
     to_regclass('sg_cluster') IS NOT NULL AS has_schema`;
 
 const viewOf = (machines: string): string => `

@@ -42,6 +42,8 @@ export const eventOriginMs = ({ startedAtMs, driftMs }: Cluster): number =>
 export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'compactor'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;
+  /** Whether the engine's planner may have samples of keys and values. Absent without an engine. */
+  readonly hasStatistics?: (() => boolean) | undefined;
   /** The labels of this machine. */
   readonly labels?: readonly string[] | undefined;
   /** Absent where functions run in the server's own process, as in tests. */

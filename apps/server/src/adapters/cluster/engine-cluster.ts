@@ -352,6 +352,7 @@ async function startOn(
     packages: installedPackagesOf(config),
     ...controlOf(controller.promise, log, jointLog, config),
     wallClock: clock,
+    hasStatistics: () => connections.engine.status().hasStatistics,
     disk: WITHOUT_FOLDER,
     machines,
     conditions,

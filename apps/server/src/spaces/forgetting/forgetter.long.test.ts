@@ -202,6 +202,7 @@ test.each([
     ...gone,
   ]);
   expect(counts(planned.kept)).toEqual(['to-do bill 1', ...kept]);
+  expect(planned.warnings).toEqual([expect.stringMatching(/linked runs? stays?/u)]);
   expect(await json('POST', 'forget', body)).toEqual(planned);
   const named = planned.kept.flatMap(({ invocations }) => invocations);
   expect((await listed()).toSorted()).toEqual(named.toSorted());
@@ -209,6 +210,17 @@ test.each([
   await json('POST', 'functions/bill/invocations', { rerun: { invocation: named[0] } });
   await app.settled();
   expect(await json('GET', 'keys/paid:user:bob')).toMatchObject({ value: true });
+});
+
+test('her own failed run goes, since its starter works for nobody else', async () => {
+  await using app = await makeTestApp({ history: await historyOf() });
+  const { json, run, listed } = await shopOf(app);
+  await json('PUT', 'functions/mail', { source: 'export default (to) => { throw new Error(to) }' });
+  await run('functions/order', { key: 'user:ann', fails: false });
+  await expect.poll(async () => (await json('GET', 'invocations/groups')).failed).toBe(1);
+  const forgotten = await json('POST', 'forget', { keys: ['user:ann'] });
+  expect(forgotten).toMatchObject({ invocations: 2, warnings: [expect.stringContaining('To do')] });
+  expect(await listed()).toEqual([]);
 });
 
 test('a job that has read her key, and started runs only for others, is shared too', async () => {
@@ -287,6 +299,29 @@ test('old runs are forgotten, but for pinned ones, waiting ones and those in To 
   expect((await get('keys/user:ann/history?limit=5')).versions).toMatchObject([
     { unrecorded: true },
   ]);
+});
+
+test('an old succeeded run that needs a person stays only in the edition', async () => {
+  const history = await historyOf();
+  const first = await makeTestApp({ history });
+  const { json, run } = await shopOf(first);
+  const waiting = await run('dags/ask', { read: { key: 'user:bob' } });
+  const source = "export default (id, cloud) => cloud.resume(id, 'lacking', 1)";
+  await json('PUT', 'functions/plain', { source });
+  await json('PUT', 'functions/newer', { source, edition: 2027 });
+  const plain = await run('functions/plain', { id: waiting });
+  const newer = await run('functions/newer', { id: waiting });
+  await expect
+    .poll(async () => (await json('GET', 'invocations/groups?with=succeeded')).succeeded)
+    .toBe(2);
+  await first.app.close();
+  await using second = await makeTestApp({
+    history: { ...history, ageMsMax: 1 },
+    cluster: first.cluster,
+  });
+  const statusOf = async (id) => (await second.send('GET', `/api/v1/invocations/${id}`)).statusCode;
+  await expect.poll(() => statusOf(plain)).toBe(404);
+  expect(await statusOf(newer)).toBe(200);
 });
 
 test('usage sums the keys below a prefix, up to the next separator', async () => {

@@ -48,7 +48,7 @@ type ChoiceWithRows = Choice & { readonly rows: readonly IndexRows[] };
 
 interface ForgetterDependencies extends Pick<
   SpaceControl,
-  'runs' | 'triggers' | 'failureTriggers'
+  'catalog' | 'runs' | 'triggers' | 'failureTriggers'
 > {
   readonly cluster: Cluster;
   readonly history: RunHistory;
@@ -67,13 +67,20 @@ const TRIGGERED_LATER =
 const CLOCK_JUMPED =
   'The clock has jumped ahead, and the values that it hides are missing here. If it is put right, forget again.';
 
+const IN_STATISTICS =
+  "PostgreSQL's statistics may still have samples of keys and values. The machines remove them once no long transaction, such as a dump, reads sg_records, and only if their user owns that table.";
+
 const untracedText = (count: number): string =>
   `${count.toLocaleString('en')} kept ${count === 1 ? 'run is' : 'runs are'} untraced. If such a run has touched ` +
   'these keys, it is missing here. Find it by its arguments, and forget it by its id.';
 
 const openText = (ids: readonly InvocationId[]): string =>
-  `These runs in To do have touched the keys, so they go, and cannot be retried: ${ids.slice(0, 10).join(', ')}` +
+  `These runs in To do go with the keys, and cannot be retried: ${ids.slice(0, 10).join(', ')}` +
   `${ids.length > 10 ? ' and more' : ''}. If one has work for others too, that is not done.`;
+
+const keptText = (count: number): string =>
+  `${count.toLocaleString('en')} linked ${count === 1 ? 'run stays' : 'runs stay'}, and may have the person's data. ` +
+  'The field "kept" has the ids, by which you can forget them.';
 
 function* inParts<T>(items: readonly T[], size: number): Generator<readonly T[]> {
   for (let at = 0; at < items.length; at += size) yield items.slice(at, at + size);
@@ -101,13 +108,21 @@ export class Forgetter {
     return this.#inTurn(() => this.#finishSaved());
   }
 
-  /** Forgets the runs that have ended before this time, but for pinned ones and those in *To do*. */
+  /**
+   * Forgets the runs that have ended before this time, but for pinned ones and the failed ones in *To do*. Any
+   * other run in *To do* stays only in the edition: without it, nobody may be told that the run is there.
+   */
   expire(beforeMs: number): Promise<void> {
-    const { runs, history } = this.#deps;
+    const { catalog, runs, history } = this.#deps;
     return this.#inTurn(async () => {
       const spared = [
         ...(await runs.unrecorded()).map(({ id }) => id),
-        ...(await runs.groups.ids()),
+        ...(await runs.groups.ids(
+          ({ status, target }) =>
+            status === 'failed' ||
+            status === 'suspended' ||
+            catalog.of(target.kind).newest(target)?.edition !== undefined,
+        )),
       ];
       await runs.groups.remove((await history.eraser()?.expire(beforeMs, spared)) ?? []);
     });
@@ -134,16 +149,22 @@ export class Forgetter {
       await cluster.ownStore.save([{ key: INTENT_KEY, bytes: this.#codec.encode(intent) }]);
       await this.#erase(intent);
     }
+    // Every client reads `unfinished`, but older ones know no `kept`.
+    const keptCount = (found.counts.kept ?? [])
+      .filter(({ reason }) => reason !== 'unfinished')
+      .reduce((sum, { count }) => sum + count, 0);
     const warnings = [
       ...(areTriggered ? [] : [TRIGGERED_LATER]),
       ...(found.untraced > 0 && keys.length + prefixes.length > 0
         ? [untracedText(found.untraced)]
         : []),
       ...((cluster.wallClock?.jumpedAheadMs?.() ?? 0) > CLOCK_OFF_MS_MIN ? [CLOCK_JUMPED] : []),
+      ...(cluster.hasStatistics?.() === true ? [IN_STATISTICS] : []),
       ...(found.open.length > 0 ? [openText(found.open)] : []),
       ...(found.unknown.length > 0
         ? [`No such run is known: ${found.unknown.slice(0, 10).join(', ')}.`]
         : []),
+      ...(keptCount > 0 ? [keptText(keptCount)] : []),
     ];
     return {
       keys: new Set([...stored, ...found.keys]).size,

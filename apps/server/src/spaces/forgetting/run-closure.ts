@@ -72,8 +72,8 @@ export function closureOf(facts: ClosureFacts): Closure {
   const linked = reach(hers, relatives, children);
   const chosen = isOwnOnly ? hers : linked;
   const unfinished = [...chosen].filter((id) => links.get(id)?.hasEnded === false);
-  const unsettled = [...linked].filter(
-    (id) => toDo.has(id) && links.get(id)?.hasEnded === true && !direct.has(id),
+  const unsettled = [...linked.difference(hers)].filter(
+    (id) => toDo.has(id) && links.get(id)?.hasEnded === true,
   );
   const gone = chosen.difference(reach([...unfinished, ...unsettled], relatives));
   const whyGone = (id: InvocationId): WhyGone => {

@@ -21,7 +21,7 @@ const KEPT: Readonly<Record<WhyKept, { readonly because: string; readonly remedy
     remedy: 'Cancel them or let them end, and then forget them by their ids.',
   },
   'to-do': {
-    because: 'failed, are in To do, and have not touched the keys',
+    because: 'are in To do, and only share a starter with the forgotten ones',
     remedy: "They may be somebody else's work. If not, forget them by their ids.",
   },
   'shared-starter': {
