@@ -32,9 +32,17 @@ async function send({ server, operands: [name], options }, method) {
   if (name === undefined && !options.all)
     throw wrongUsage('NAME is missing. --all takes everything.');
   if (name !== undefined && options.all) throw wrongUsage("'--all' takes no NAME.");
-  return name === undefined
-    ? [await server.send(method, '/holds/all')]
-    : withTargets(name, ({ path }) => server.send(method, `/holds${path}`));
+  if (name === undefined) return [await server.send(method, '/holds/all')];
+  let hasFunction = false;
+  return withTargets(name, async ({ path }) => {
+    // Somebody else may have put the DAG on hold, and a script that names the function must not end that.
+    const text = await server.send(
+      method,
+      `/holds${path}${hasFunction ? '?withFunction=true' : ''}`,
+    );
+    hasFunction = true;
+    return text;
+  });
 }
 
 /** @param {CommandCall} call */

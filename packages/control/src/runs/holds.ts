@@ -15,7 +15,17 @@ import { Table } from '../tables/table.ts';
 export const ALL = 'all';
 
 /** A function or DAG as a request names it, or the whole space. */
-export type HoldScope = { readonly kind: DefinitionKind; readonly name: string } | typeof ALL;
+export type HoldScope =
+  | {
+      readonly kind: DefinitionKind;
+      readonly name: string;
+      /** The request means a DAG only since the function has its name, so it changes no hold made for the DAG. */
+      readonly isWithFunction?: boolean | undefined;
+    }
+  | typeof ALL;
+
+const isWithFunction = (scope: HoldScope): boolean =>
+  scope !== ALL && scope.isWithFunction === true;
 
 type Target = NonNullable<Hold['target']>;
 
@@ -89,16 +99,21 @@ export class Holds {
     return { type: 'on-hold', detail };
   }
 
-  /** Resolves when no machine begins a further run. A hold that exists stays as it is. */
+  /** Resolves when no machine begins a further run. A hold that exists keeps its time. */
   async put(scope: HoldScope): Promise<Result<Hold>> {
     const target = scope === ALL ? undefined : this.#targetOf(scope);
     if (scope !== ALL && target === undefined) return fail(notFound(scope.kind, scope.name));
     let hold: Hold = { target, sinceMs: Math.floor(this.#cluster.ports.nowMs()) };
     const saved = await this.#table.change(() => {
-      const [known] = this.#entriesOf(scope);
-      hold = known?.[1] ?? hold;
-      const key = target === undefined ? ALL : `${target.kind}/${target.id}`;
-      return succeed(known === undefined ? [[key, hold] as const] : []);
+      const own = target === undefined ? ALL : `${target.kind}/${target.id}`;
+      const [[key, known] = [own]] = this.#entriesOf(scope);
+      const wasWithFunction = known === undefined || known.isWithFunction === true;
+      hold = {
+        ...(known ?? hold),
+        isWithFunction: (wasWithFunction && isWithFunction(scope)) || undefined,
+      };
+      const isSame = known !== undefined && known.isWithFunction === hold.isWithFunction;
+      return succeed(isSame ? [] : [[key, hold] as const]);
     });
     return saved.ok ? succeed(hold) : saved;
   }
@@ -107,7 +122,11 @@ export class Holds {
   async remove(scope: HoldScope): Promise<Result<undefined>> {
     if (this.#entriesOf(scope).length > 0)
       return this.#table.change(() =>
-        succeed(this.#entriesOf(scope).map(([key]) => [key, undefined] as const)),
+        succeed(
+          this.#entriesOf(scope)
+            .filter(([, hold]) => !isWithFunction(scope) || hold.isWithFunction === true)
+            .map(([key]) => [key, undefined] as const),
+        ),
       );
     return scope === ALL || this.#targetOf(scope) !== undefined
       ? succeed(undefined)

@@ -3,8 +3,9 @@
  */
 import { holdDetail, holdList } from '@stormglass/contract';
 import type { HoldScope } from '@stormglass/control';
+import * as z from 'zod';
 import { answerResult, json, NO_CONTENT, refuseFailure } from '../../http/answer.ts';
-import { endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
+import { endpoint, type Endpoint, type EndpointInput, queryEndpoint } from '../../http/endpoint.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Invocations';
@@ -16,16 +17,30 @@ const SCOPES = [
   { at: 'functions/{name}', what: 'a function', kind: 'function' },
 ] as const;
 
+const ofDag = z.object({
+  withFunction: z
+    .enum(['true', 'false'])
+    .optional()
+    .describe(
+      'The DAG is meant only because a function has its name. Such a request ends no hold that was made without this.',
+    ),
+});
+
 function routesOfScope(
   { holds, detailsOfHolds }: ServerContext,
   { at, what, kind }: (typeof SCOPES)[number],
 ): readonly Endpoint[] {
-  const scopeOf = ({ param }: EndpointInput): HoldScope =>
-    kind === undefined ? 'all' : { kind, name: param('name') };
+  const query: z.ZodObject & z.ZodType<z.infer<typeof ofDag>> =
+    kind === 'dag' ? ofDag : z.object({});
+  const scopeOf = ({ param }: EndpointInput, { withFunction }: z.infer<typeof ofDag>): HoldScope =>
+    kind === undefined
+      ? 'all'
+      : { kind, name: param('name'), isWithFunction: withFunction === 'true' };
   const problems = kind === undefined ? [] : [`${kind}-not-found` as const];
   return [
-    endpoint({
+    queryEndpoint({
       method: 'PUT',
+      query,
       tokenNeeds: 'operate',
       path: `${path}/${at}`,
       tag,
@@ -35,15 +50,16 @@ function routesOfScope(
         'kept, and no wait times out. Segments that are under way finish.',
       answers: { 200: { description: 'Every machine has the hold.', schema: holdDetail } },
       problems,
-      handle: async (input) => {
-        const hold = await holds.put(scopeOf(input));
+      handle: async (input, given) => {
+        const hold = await holds.put(scopeOf(input, given));
         if (!hold.ok) return refuseFailure(hold.failure);
         const [detail = {}] = await detailsOfHolds([hold.value]);
         return json(200, detail);
       },
     }),
-    endpoint({
+    queryEndpoint({
       method: 'DELETE',
+      query,
       tokenNeeds: 'operate',
       path: `${path}/${at}`,
       tag,
@@ -51,7 +67,8 @@ function routesOfScope(
       description: 'Other holds stay.',
       answers: { 204: { description: 'There is no such hold any more.' } },
       problems,
-      handle: async (input) => answerResult(await holds.remove(scopeOf(input)), () => NO_CONTENT),
+      handle: async (input, given) =>
+        answerResult(await holds.remove(scopeOf(input, given)), () => NO_CONTENT),
     }),
   ];
 }
