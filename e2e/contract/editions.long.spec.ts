@@ -102,6 +102,12 @@ test('a script that runs init anew deploys again, and a dry run says what the ed
       code: 0,
     });
   }
+  writeFiles(first, { 'functions/only-first.js': 'export default () => 1' });
+  await run('deploy', first);
+  expect((await run('deploy', folder, '--prune')).stderr).toMatch(
+    /another folder of the same project has deployed: .*functions\/order.*functions\/only-first/u,
+  );
+  expect((await run('deploy', folder, '--prune')).stderr).not.toContain('another folder');
   writeFiles(folder, { 'stormglass.json': { project: 'app', exclusive: true, edition: 2027 } });
   const { stdout, stderr } = await run('deploy', folder, '--dry-run');
   expect(stdout).toMatch(/triggers\/order +closed: price\.cents/u);
@@ -117,6 +123,14 @@ test('a script that runs init anew deploys again, and a dry run says what the ed
   expect((await run('hold', 'order')).stderr).toContain('functions/order and dags/order');
   expect((await run('unhold', 'order')).stderr).toBe('Nothing is on hold.\n');
   expect(await get('/order')).toBe('[900,900]');
+  for (const names of [
+    ['dags/order', 'order'],
+    ['order', 'dags/order'],
+  ]) {
+    for (const name of names) await run('hold', name);
+    expect((await run('unhold', 'order')).stderr).toBe('Still on hold: dags/order.\n');
+    expect((await run('unhold', 'dags/order')).stderr).toBe('Nothing is on hold.\n');
+  }
 });
 
 test('a dry run counts the waiting runs, also with --move', async ({ site }) => {

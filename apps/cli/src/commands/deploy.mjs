@@ -24,6 +24,7 @@ import { FolderBundle } from '../folder/read-folder.mjs';
 import { uploadBlobs } from './blobs.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
 import { checkEnvironment } from './environments.mjs';
+import { folderIdOf } from '../folder/project-name.mjs';
 import { isExclusive, projectOf } from '../folder/settings.mjs';
 import { withFields } from '../base/user-text.mjs';
 
@@ -95,13 +96,15 @@ async function postDeploy(call, bundle, reader, isTrial = false, withMove = call
     exclusive: isExclusive(reader) || undefined,
     takeOver: call.options['take-over'],
   };
+  /** @param {string} [folder] */
+  const postFrom = (folder) =>
+    post(call, '/bundles', withFields(bundle, { ...choices, project, ...rules, folder }), query);
   try {
-    return await post(
-      call,
-      '/bundles',
-      withFields(bundle, { ...choices, project, ...rules }),
-      query,
-    );
+    const folder = rules.exclusive ? folderIdOf(call.operands[0] ?? '.', project) : undefined;
+    return await postFrom(folder).catch((/** @type {unknown} */ error) => {
+      if (!knowsNo(error, 'folder')) throw error;
+      return postFrom();
+    });
   } catch (error) {
     if (knowsNo(error, 'move')) {
       if (move?.renamed === undefined) return postDeploy(call, bundle, reader, isTrial, false);

@@ -12,6 +12,7 @@ import {
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { entryPathsOf, LISTS, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
+import { projectNameOf } from '../folder/project-name.mjs';
 import { EDITIONS } from '../folder/settings.mjs';
 import { wrongUsage } from '../base/command-failure.mjs';
 import { remark } from '../base/output.mjs';
@@ -73,19 +74,6 @@ function hasPackage(folder) {
   return lookedUp
     .filter((path) => resolve(folder).startsWith(dirname(path)))
     .some((path) => existsSync(join(path, 'stormglass/package.json')));
-}
-
-/**
- * A name that npm takes, by which deploys tell this folder from others.
- * @param {string} folder
- */
-function projectNameOf(folder) {
-  const words = basename(resolve(folder))
-    .toLowerCase()
-    .match(/[a-z\d]+/gu);
-  const name = words?.join('-') ?? 'functions';
-  // A package cannot depend on one of its own name.
-  return name === 'stormglass' ? 'stormglass-functions' : name;
 }
 
 /**

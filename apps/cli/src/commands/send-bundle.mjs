@@ -26,6 +26,7 @@ import { withFields } from '../base/user-text.mjs';
  * @property {{ name: string, detail: string }[]} [editionChanges]
  * @property {string} [project]
  * @property {{ name: string, project: string }[]} [takenOver]
+ * @property {string[]} [ofOtherFolder]
  * @property {{ name: string, project: string }[]} [spared]
  * @property {WaitingRuns[]} [waitingRuns]
  * @property {{ dag: string, moved: string[], unfit: { id: string, detail: string }[] }[]} [moves]
@@ -157,6 +158,12 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
       ({ name, project }) =>
         `${name} was of the project ${project}, and this deploy takes it over. A project with "exclusive": true allows that only with --take-over.`,
     ),
+    ...(answer.ofOtherFolder === undefined
+      ? []
+      : [
+          `warning: This deploy replaces or deletes what another folder of the same project has deployed: ${answer.ofOtherFolder.join(', ')}. ` +
+            'If that folder is another service, say `stormglass rollback`, and give this one another "project" in stormglass.json.',
+        ]),
     ...remarksOnSpared(answer.spared ?? []),
     ...(answer.waitingRuns ?? []).flatMap(remarksOnWaiting),
     ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),

@@ -63,7 +63,9 @@ export const bundleBody = bundle.extend({
   project: z.string().min(1).max(214).optional(),
   /** The project replaces no other's definitions, and no other replaces its own. Needs `project`. */
   exclusive: z.boolean().optional(),
-  /** Replaces them all the same. */
+  /** Tells apart the folders that deploy one project, for `ofOtherFolder` in the answer. Any text will do. */
+  folder: z.string().max(64).optional(),
+  /** Replaces other projects' definitions all the same. */
   takeOver: z.boolean().optional(),
   /** Deletes the definitions that the bundle lacks, but no other project's. Needs `deploy`. */
   prune: z.boolean().optional(),
@@ -131,6 +133,8 @@ export const bundleImported = z.object({
   stale: names.optional(),
   /** The bundle's names that another project had deployed last. */
   takenOver: z.array(z.object({ name, project: z.string() })).optional(),
+  /** The names that the deploy replaces or deletes, and that another `folder` of its project has deployed last. */
+  ofOtherFolder: names.optional(),
   /** The names that the bundle lacks and `prune` has left, since another project has deployed them last. */
   spared: z.array(z.object({ name, project: z.string() })).optional(),
   /** The settings that the limits of the space have lowered. */

@@ -40,6 +40,7 @@ import {
   type Deployer,
   historyOfDeploy,
   namesBeyond,
+  ofOtherFolderIn,
   planRollback,
   refusalOfTakeOver,
   sparedBy,
@@ -319,6 +320,7 @@ export class BundleImporter {
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
     const deployer = {
       project: body.project,
+      folder: body.folder,
       projects: await projectsIn(this.#deps),
       exclusive: await exclusiveIn(this.#deps),
       isExclusive: body.exclusive,
@@ -399,6 +401,7 @@ export class BundleImporter {
           : unlessEmpty(pathsOf(namesBeyond(this.#deps, drafts, deployer))),
       spared: body.prune === true ? sparedBy(this.#deps, drafts, deployer) : undefined,
       takenOver: takenOverBy(batch.answer, deployer),
+      ofOtherFolder: await ofOtherFolderIn(this.#deps, batch.answer, deployer),
       waitingRuns: await countWaitingRuns(this.#deps, batch),
       lowered: unlessEmpty(loweredIn(cluster.space, { functions: body.functions ?? [], dags })),
       packages: packagesOf(drafts.functions),

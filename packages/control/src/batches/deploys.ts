@@ -18,6 +18,7 @@ import type { BatchDependencies, HistoryChange } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
 import {
   changeAdding,
+  deploysIn,
   entriesOfExclusive,
   entriesOfProjects,
   entryOfDeploy,
@@ -37,6 +38,7 @@ const namesOf = (list: Named): string[] => list.map(({ name }) => name);
 /** The project that deploys, if it has a name, and those of the space's names. */
 export interface Deployer {
   readonly project: string | undefined;
+  readonly folder?: string | undefined;
   readonly projects: Projects;
   readonly exclusive: Exclusive;
   readonly isExclusive?: boolean | undefined;
@@ -161,6 +163,28 @@ export const takenOverBy = (
 ): BundleImported['takenOver'] =>
   unlessEmpty(withProjects(deployer, pathsTakenBy(answer, deployer)));
 
+/** The names that a deploy replaces or deletes, if another folder of its project has deployed them last. */
+export async function ofOtherFolderIn(
+  { cluster }: BatchDependencies,
+  { updated, deleted = [] }: BundleImported,
+  { project, folder }: Deployer,
+): Promise<BundleImported['ofOtherFolder']> {
+  if (folder === undefined) return undefined;
+  const own = (await deploysIn(cluster)).filter(({ deploy }) => deploy.project === project);
+  const folders = new Map(
+    own.flatMap(({ deploy }) =>
+      pathsOf({
+        functions: namesOf(deploy.functions),
+        dags: namesOf(deploy.dags),
+        triggers: namesOf(deploy.triggers),
+      }).map((path) => [path, deploy.folder] as const),
+    ),
+  );
+  return unlessEmpty(
+    [...updated, ...deleted].filter((path) => (folders.get(path) ?? folder) !== folder),
+  );
+}
+
 /**
  * Notes what the names of a deploy mean now, and gives them to its project. A deploy that changes nothing
  * is not remembered.
@@ -209,6 +233,7 @@ export async function historyOfDeploy(
   const paths = new Set(next.map(([path]) => path));
   const added = await changeAdding(deps.cluster, {
     project,
+    folder: deployer.folder,
     indexes,
     indexesBefore: indexesBefore?.map(({ name, prefix, fields }) => ({ name, prefix, fields })),
     projectsBefore: new Map(projects.entries().filter(([path]) => paths.has(path))),

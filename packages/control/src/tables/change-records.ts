@@ -84,6 +84,8 @@ export const deployRecord = z.object({
   /** Those that the functions before this deploy had. */
   indexesBefore: indexes.optional(),
   project: z.string().optional(),
+  /** As in the bundle. */
+  folder: z.string().optional(),
   /** The projects that the deploy's names had before it. */
   projectsBefore: projectsRecord.optional(),
   functions: definitions,
