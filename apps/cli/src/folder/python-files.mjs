@@ -142,7 +142,7 @@ export class PythonFiles {
     return Array.from(
       new Set(parts),
       (path) =>
-        `${path} is deployed although git ignores it. Name it in "exclude" of stormglass.json, or in "include" if the function needs it.`,
+        `${path} is deployed although .gitignore or .git/info/exclude names it. Name it in "exclude" of stormglass.json, or in "include" if the function needs it.`,
     );
   }
 
@@ -249,8 +249,12 @@ export class PythonFiles {
    */
   #whyNot(path) {
     const reader = this.#reader;
-    if (this.#isIgnoredByGit(path, reader.kindOf(path) === 'folder'))
-      return { path, why: `git ignores it. ${ADVICE}` };
+    const isFolder = reader.kindOf(path) === 'folder';
+    if (this.#isIgnoredByGit(path, isFolder)) {
+      const isPlain = gitIgnoresDataOf(reader, this.#entry, 'plain')(path, isFolder);
+      const list = isPlain ? '.gitignore' : '.gitignore or .git/info/exclude';
+      return { path, why: `${list} names it. ${ADVICE}` };
+    }
     if (reader.leadsOut(path)) return { path, why: `it is a link out of the project. ${ADVICE}` };
     if (UNFIT_PATH.test(path))
       return { path, why: 'its path is too long, or has a backslash or a control character' };

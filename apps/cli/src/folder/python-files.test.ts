@@ -120,13 +120,13 @@ test('data that nothing names stays at home if git ignores it, or a link leads o
     [...unnamed, 'made/schema.py', 'model.pt', 'more.pt'].toSorted(),
   );
   expect(remarks.map((sentence) => sentence.replace(/\. Name it in .*/u, ''))).toEqual([
-    'functions/f/dump is not deployed: git ignores it',
-    'functions/f/key1.pem is not deployed: git ignores it',
-    'Some data in functions/f/made is not deployed: git ignores it',
+    'functions/f/dump is not deployed: .gitignore names it',
+    'functions/f/key1.pem is not deployed: .gitignore names it',
+    'Some data in functions/f/made is not deployed: .gitignore names it',
     'functions/f/out is not deployed: it is a link out of the project',
-    'functions/f/prod.env is not deployed: git ignores it',
-    'functions/f/sub/a.log is not deployed: git ignores it',
-    'functions/f/top.txt is not deployed: git ignores it',
+    'functions/f/prod.env is not deployed: .gitignore names it',
+    'functions/f/sub/a.log is not deployed: .gitignore names it',
+    'functions/f/top.txt is not deployed: .gitignore names it',
   ]);
 });
 
@@ -173,9 +173,9 @@ test.each([
   });
   expect(Object.keys(sentFrom(folder)['f'].files).toSorted()).toEqual(sent);
   expect(bundleIn(folder).remarks.map((one) => one.replace(/\. Name it in .*/u, ''))).toEqual([
-    'functions/f/key1.pem is not deployed: git ignores it',
-    'functions/f/dump1.sql is deployed although git ignores it',
-    'functions/f/models is deployed although git ignores it',
+    'functions/f/key1.pem is not deployed: .gitignore names it',
+    'functions/f/dump1.sql is deployed although .gitignore or .git/info/exclude names it',
+    'functions/f/models is deployed although .gitignore or .git/info/exclude names it',
   ]);
 });
 
@@ -209,8 +209,8 @@ test('a name in a source sends only a small text, and other data needs a folder 
   expect(blobsOf(bare)).toEqual([[], []]);
   for (const one of Object.values(sentFrom(bare))) expect(one.files['words.txt']).toBe('');
   expect(bundleIn(bare).remarks.map((sentence) => sentence.split('. Name it in')[0])).toEqual([
-    'functions/f/model.bin is not deployed: git ignores it',
-    'lib/shared.bin is not deployed: git ignores it',
+    'functions/f/model.bin is not deployed: .gitignore names it',
+    'lib/shared.bin is not deployed: .gitignore names it',
     'functions/model.bin is not deployed: functions/g.py names it, but it is no small text',
   ]);
   const declared = { f: { include: ['*.bin', '../../lib/*.bin'] }, g: { include: ['model.bin'] } };

@@ -4,7 +4,7 @@ import { unreadable } from '../base/command-failure.mjs';
 import { tableAt, tablesAt, textsAt } from '../base/toml.mjs';
 import { normalName } from './folder-layout.mjs';
 import { isMarkerTrue } from './markers.mjs';
-import { poetryEntriesOf } from './python-project.mjs';
+import { OWN_KIT, poetryEntriesOf, pythonsOf } from './python-project.mjs';
 import { allows } from './versions.mjs';
 
 /**
@@ -138,8 +138,12 @@ export class PythonLock {
       kind === STANDARD_LOCK
         ? tablesAt(lock, 'packages').map(ofStandard)
         : tablesAt(lock, 'package').map(kind === 'uv.lock' ? ofUv : ofPoetry);
-    if (kind === STANDARD_LOCK)
-      this.#listed = this.#packages.filter((one) => !one.isLocated && this.#counts(one));
+    /** @type {string[]} Sentences about the steps of the standard's installer that the server does not take. */
+    this.unfollowed = [];
+    if (kind !== STANDARD_LOCK) return;
+    const counted = tablesAt(lock, 'packages').filter((one) => this.#counts(ofStandard(one)));
+    this.#listed = this.#packages.filter((one) => !one.isLocated && this.#counts(one));
+    this.unfollowed = counted.flatMap((one) => this.#unfollowedOf(one, counted) ?? []);
   }
 
   /** @param {string} name */
@@ -212,6 +216,27 @@ export class PythonLock {
       `${name} comes from a URL or a path, and the server installs only from an index.`,
       place,
     );
+  }
+
+  /**
+   * @param {Table} table a package of the standard lock
+   * @param {readonly Table[]} counted all whose markers hold
+   */
+  #unfollowedOf(table, counted) {
+    const { name, isLocated, hashes } = ofStandard(table);
+    const isProject =
+      posix.normalize(`${textsAt(table, 'directory', 'path')[0] ?? '..'}/`) === './';
+    if (isProject || name === OWN_KIT) return undefined;
+    if (isLocated)
+      return `${name} is left out, since it comes from a URL or a path, and the server installs only from an index.`;
+    if (counted.find((one) => pinOf(one).name === name) !== table)
+      return `${name} is listed more than once for the server, and the last entry counts.`;
+    const unfit = pythonsOf(table).find(({ marker }) => !this.#holds(marker));
+    if (unfit !== undefined)
+      return `${name} is for ${unfit.written}, and the server has Python ${this.#target.version}.`;
+    return hashes.length > 0
+      ? undefined
+      : `${name} has no wheel with a sha256, so the server takes any wheel of that version from its index.`;
   }
 
   /** @param {LockedPackage} locked */

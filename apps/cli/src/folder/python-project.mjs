@@ -5,7 +5,7 @@ import { normalName } from './folder-layout.mjs';
 /** The fields with which uv and Poetry take a package from elsewhere than an index. */
 const LOCATIONS = ['git', 'url', 'path', 'file', 'workspace'];
 /** `init --python` writes this package into the folder, and the server provides it. */
-const OWN_KIT = 'stormglass';
+export const OWN_KIT = 'stormglass';
 
 /** @param {Record<string, unknown>} table */
 const isLocated = (table) => LOCATIONS.some((field) => field in table);

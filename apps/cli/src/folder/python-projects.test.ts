@@ -191,3 +191,38 @@ test.each<Files>([{}, { 'requirements.txt': 'six\nidna' }])(
     expect(a.packages.idna).toMatch(/^(?:==)?2\.0$/u);
   },
 );
+
+const WHEEL = `wheels = [{ hashes = { sha256 = "${'1'.repeat(64)}" } }]`;
+const standardLock = (...entries: string[]) => ({
+  'pylock.toml': [
+    'lock-version = "1.0"',
+    ...[`name = "six"\nversion = "1.0"\n${WHEEL}`, ...entries].map((one) => `[[packages]]\n${one}`),
+  ].join('\n'),
+});
+
+test.each([
+  [standardLock('name = "aaa"\nvcs = { type = "git", url = "u" }'), /aaa is left out/u],
+  [standardLock(`name = "six"\nversion = "2.0"\n${WHEEL}`), /six is listed more than once/u],
+  [
+    standardLock(`name = "a"\nversion = "1"\nrequires-python = "<3"\n${WHEEL}`),
+    /a is for Python <3/u,
+  ],
+  [standardLock('name = "a"\nversion = "1"\nsdist = { url = "u" }'), /a has no wheel/u],
+  [
+    {
+      'pyproject.toml':
+        '[project]\ndependencies = ["six"]\n[tool.uv]\nconstraint-dependencies = ["six<2"]',
+    },
+    /constraint-dependencies counts only through a lock/u,
+  ],
+  [standardLock('name = "shop"\ndirectory = { path = ".", editable = true }'), /^$/u],
+])('what the server does not follow is told, and stops no deploy: %#', (files, remark) => {
+  const folder = folderWith({
+    'functions/a.py': PY,
+    'stormglass.json': '{"edition": 2027}',
+    ...files,
+  });
+  const bundle = bundleIn(folder);
+  bundle.checkDeclarations({ withPackages: true });
+  expect(bundle.remarks.join('\n')).toMatch(remark);
+});

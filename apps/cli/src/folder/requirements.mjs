@@ -314,6 +314,10 @@ export class Requirements {
       this.#noteUnmet(
         `${file}: override-dependencies counts only through a lock file. Run \`uv lock\`.`,
       );
+    if (textsAt(project, 'tool', 'uv', 'constraint-dependencies').length > 0)
+      this.remarks.add(
+        `${file}: constraint-dependencies counts only through a lock file, so the server may take any version. Run \`uv lock\`.`,
+      );
     for (const path of UNREAD_LOCKS.map((one) => posix.join(folder, one)))
       if (reader.kindOf(path) === 'file')
         this.#noteUnmet(
@@ -343,6 +347,8 @@ export class Requirements {
       this.#noteUnmet(
         `${file} has the format ${lock.unknownFormat}, which this command does not know. Export it as ${REQUIREMENTS_FILE}.`,
       );
+    // Such folders have deployed in the edition, so these only warn.
+    for (const sentence of lock.unfollowed) this.remarks.add(`${file}: ${sentence}`);
     this.isLocked = this.#fitsPython(file) && (added ?? lock.unknownFormat) === undefined;
     for (const { name, version, extras, hashes } of lock.packagesFor(direct)) {
       const place = this.placeOf(name) ?? { file, line: 1, column: 1 };
