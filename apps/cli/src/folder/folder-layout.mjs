@@ -43,7 +43,7 @@ export const mayHaveComments = (path) =>
 /** @param {string} path */
 export function languageOf(path) {
   if (path.endsWith('.py')) return 'python';
-  return /\.[cm]?ts$/u.test(path) ? 'typescript' : 'javascript';
+  return /\.(?:[cm]?ts|tsx)$/u.test(path) ? 'typescript' : 'javascript';
 }
 
 /** @param {string} path */
@@ -87,6 +87,8 @@ export function meaningsOf(written) {
     ...IMPORTED_EXTENSIONS.map((ending) => path + ending),
     path.replace(/\.([cm]?)js$/u, '.$1ts'),
     ...IMPORTED_EXTENSIONS.map((ending) => posix.join(path, `index${ending}`)),
+    ...['.tsx', '.jsx', '/index.tsx', '/index.jsx'].map((ending) => posix.normalize(path + ending)),
+    path.replace(/\.js$/u, '.tsx'),
   ];
 }
 

@@ -614,3 +614,24 @@ test('an empty respondWith is pulled and deployed again', () => {
   );
   expect(read(folder).dags).toEqual([dag]);
 });
+
+test.each([
+  [{ jsx: 'react-jsx', jsxImportSource: 'hono/jsx' }, '', { importSource: 'hono/jsx' }],
+  [{ jsx: 'react', jsxFactory: 'h' }, '', { factory: 'h' }],
+  [{}, '/** @jsxImportSource hono/jsx */', { importSource: 'hono/jsx' }],
+  [{ jsx: 'preserve' }, '', undefined],
+])('a file with JSX is sent with the settings %j %s', (compilerOptions, pragma, jsx) => {
+  const { site } = sentFrom(
+    folderWith({
+      'stormglass.json': JSON.stringify({ functions: { site: { main: 'src/index.tsx' } } }),
+      'functions/other.js': F,
+      'package.json': JSON.stringify({ dependencies: { hono: '^4' } }),
+      'tsconfig.json': JSON.stringify({ compilerOptions }),
+      'src/index.tsx': `${pragma}\nimport { Page } from './page';\nexport default () => <Page />`,
+      'src/page.tsx': `${pragma}\nexport const Page = () => <p />`,
+    }),
+  );
+  expect([site.language, Object.keys(site.files)]).toEqual(['typescript', ['page.tsx']]);
+  expect(site.project.jsx).toEqual(jsx && { '': jsx, 'page.tsx': jsx });
+  expect(site.packages?.hono).toBe(jsx?.importSource && '^4');
+});

@@ -21,6 +21,7 @@ import { patchedRefusal } from './patches.mjs';
  * @property {Record<string, Record<string, string>> | undefined} [aliases]
  * @property {Record<string, string> | undefined} [refused]
  * @property {string[] | undefined} [modules]
+ * @property {Record<string, import('./own-code.mjs').Jsx> | undefined} [jsx]
  * @property {Record<string, string> | undefined} [packages]
  * @property {import('./installed-packages.mjs').Lock | undefined} [lock]
  * @typedef {object} OwnSettings of the function in stormglass.json
@@ -33,7 +34,7 @@ const IMPORT =
 const NAMES_FOLDER = /\/(?!\.\.?\/)[^/]+\//u;
 const OUT_AND_BACK = /\.\.\/(?!\.\.\/)[^/]+\//u;
 const RELATIVE = /^\.\.?(?:\/|$)/u;
-const SCANNED = /(?:\.[cm]?[jt]s|(?:^|\/)[^./]+)$/u;
+const SCANNED = /(?:\.[cm]?[jt]s|\.[jt]sx|(?:^|\/)[^./]+)$/u;
 const VERSION_RANGE = /^(?:[\d^~<>=*]|$)/u;
 
 /**
@@ -71,6 +72,10 @@ export class FunctionImports {
   #ids = new Map();
   /** @type {string[]} */
   #modules = [];
+  /** @type {Map<string, import('./own-code.mjs').Jsx>} */
+  #jsx = new Map();
+  /** @type {Set<string>} The files that are imported as text. */
+  #texts = new Set();
   #locks = new LockBuilder();
   #resolvers;
   #entry;
@@ -96,6 +101,7 @@ export class FunctionImports {
       aliases: tableOf(this.#aliases),
       refused: tableOf(this.#refused),
       modules: this.#modules.length === 0 ? undefined : this.#modules,
+      jsx: tableOf(this.#jsx),
       packages: tableOf(this.#ids),
       lock: tableOf(Object.entries(this.#locks.lock)),
     };
@@ -116,13 +122,21 @@ export class FunctionImports {
    * @param {string} text
    */
   #scan(file, text) {
-    const { manifests } = this.#resolvers;
+    const { manifests, ownCode } = this.#resolvers;
     const path = this.pathOf(file);
     const specifiers = new Set(Array.from(text.matchAll(IMPORT), ([, , one = '']) => one));
+    const isOnlyText = file !== '' && this.#texts.has(file);
+    const jsx =
+      new Map(Object.entries(this.#settings.project.jsx ?? {})).get(file) ??
+      (/\.[jt]sx$/u.test(path) && !isOnlyText ? ownCode.jsxOf(path, text) : undefined);
+    if (jsx !== undefined) this.#jsx.set(file, jsx);
+    // With a `key` behind a spread, the compiled code imports the package itself.
+    if (jsx?.importSource !== undefined)
+      specifiers.add(`${jsx.importSource}/jsx-runtime`).add(jsx.importSource);
     const folder = manifests.nearest(path);
     const isModule =
       /\.m[jt]s$/u.test(path) ||
-      (/\.[jt]s$/u.test(path) &&
+      (/\.[jt]sx?$/u.test(path) &&
         folder !== undefined &&
         manifests.in(folder)['type'] === 'module') ||
       this.#settings.project.modules?.includes(file) === true;
@@ -162,6 +176,7 @@ export class FunctionImports {
     ) {
       const meanings = meaningsOf(way);
       for (const one of meanings) this.#add(one);
+      if (specifier.endsWith('?raw')) this.#texts.add(meanings[0] ?? '');
       if (!mayLeadBack || !OUT_AND_BACK.test(way) || meanings.some((one) => this.files.has(one)))
         return;
     }

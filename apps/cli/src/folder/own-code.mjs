@@ -9,10 +9,15 @@ import { isObject } from '../base/user-text.mjs';
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
  * @typedef {{ path: string } | { specifier: string } | { refusal: string }} Meaning a file, a package, or
  * why the import is refused
- * @typedef {object} CompilerPaths
+ * @typedef {object} CompilerOptions
  * @property {string} [baseUrl]
  * @property {Record<string, unknown>} [paths]
  * @property {string} [folderOfPaths]
+ * @property {string} [jsx]
+ * @property {string} [jsxImportSource]
+ * @property {string} [jsxFactory]
+ * @property {string} [jsxFragmentFactory]
+ * @typedef {{ importSource?: string | undefined, factory?: string | undefined, fragment?: string | undefined }} Jsx
  */
 
 const CONFIGS = ['tsconfig.json', 'jsconfig.json'];
@@ -78,15 +83,12 @@ export class OwnCode {
    * @returns {Meaning | undefined}
    */
   mapped(path, specifier) {
-    const config = this.#manifests
-      .foldersOf(path)
-      .flatMap((folder) => CONFIGS.map((name) => posix.join(folder, name)))
-      .find((file) => this.#reader.kindOf(file) === 'file');
+    const config = this.#configOf(path);
     const {
       baseUrl,
       paths = {},
       folderOfPaths = '.',
-    } = config === undefined ? {} : this.#pathsIn(config);
+    } = config === undefined ? {} : this.#optionsIn(config);
     const { key = '*', targets = [] } = lookUp(paths, specifier) ?? {};
     const found =
       this.#fileAmong(baseUrl ?? folderOfPaths, targets) ??
@@ -99,6 +101,31 @@ export class OwnCode {
     return {
       refusal: `"paths" of ${config} makes ${specifier} ${targets.join(' or ')}, which is missing.`,
     };
+  }
+
+  /**
+   * How a file's JSX is compiled, by its own pragmas or else by tsconfig.json; `undefined` if neither says.
+   *
+   * @param {string} path
+   * @param {string} text
+   * @returns {Jsx | undefined}
+   */
+  jsxOf(path, text) {
+    const config = this.#configOf(path);
+    const options = config === undefined ? {} : this.#optionsIn(config);
+    /** @param {string} name */
+    const pragma = (name) =>
+      new RegExp(String.raw`^\s*(?:/\*+|\*|//)\s*@${name}\s+([^\s*]+)`, 'mu').exec(text)?.[1];
+    const [ownSource, ownFactory] = [pragma('jsxImportSource'), pragma('jsx')];
+    if (ownSource !== undefined) return { importSource: ownSource };
+    if (ownFactory !== undefined || options.jsx === 'react')
+      return {
+        factory: ownFactory ?? options.jsxFactory,
+        fragment: pragma('jsxFrag') ?? options.jsxFragmentFactory,
+      };
+    const isAutomatic = options.jsx?.startsWith('react-jsx') === true;
+    const importSource = options.jsxImportSource ?? (isAutomatic ? 'react' : undefined);
+    return importSource === undefined ? undefined : { importSource };
   }
 
   /**
@@ -170,11 +197,19 @@ export class OwnCode {
     return path === undefined ? undefined : { path };
   }
 
+  /** @param {string} path */
+  #configOf(path) {
+    return this.#manifests
+      .foldersOf(path)
+      .flatMap((folder) => CONFIGS.map((name) => posix.join(folder, name)))
+      .find((file) => this.#reader.kindOf(file) === 'file');
+  }
+
   /**
    * @param {string} file a tsconfig.json
-   * @returns {CompilerPaths}
+   * @returns {CompilerOptions}
    */
-  #pathsIn(file, depth = 0) {
+  #optionsIn(file, depth = 0) {
     const reader = this.#reader;
     const folder = posix.dirname(file);
     const bases = targetsIn(depth < EXTENDS_MAX && reader.object(file)['extends']).flatMap(
@@ -186,12 +221,16 @@ export class OwnCode {
         return files.find((one) => reader.kindOf(one) === 'file') ?? [];
       },
     );
-    const { baseUrl, paths } = reader.objectAt(file, ['compilerOptions']);
+    const { baseUrl, paths, ...others } = reader.objectAt(file, ['compilerOptions']);
+    const ofJsx = Object.entries(others).filter(
+      ([name, value]) => name.startsWith('jsx') && typeof value === 'string',
+    );
     return Object.assign(
       {},
-      ...bases.map((base) => this.#pathsIn(base, depth + 1)),
+      ...bases.map((base) => this.#optionsIn(base, depth + 1)),
       typeof baseUrl === 'string' && { baseUrl: posix.join(folder, baseUrl) },
       isObject(paths) && { paths, folderOfPaths: folder },
+      Object.fromEntries(ofJsx),
     );
   }
 }

@@ -27,7 +27,8 @@ function reasonOf(path) {
   if (list === 'dags' || list === 'triggers')
     return `a ${list === 'dags' ? 'DAG' : 'trigger'} is a file ${list}/NAME.json`;
   if (!isCode) return undefined;
-  if (/\.[jt]sx$/iu.test(path)) return 'JSX is not compiled';
+  if (/\.[jt]sx$/iu.test(path))
+    return `no function imports it, and a file with JSX is a function only as a "main" of ${SETTINGS_FILE}`;
   if (path.endsWith('.py'))
     return list === 'lib'
       ? 'no Python function uses it'

@@ -6,6 +6,8 @@ import * as z from 'zod';
 
 const texts = z.record(z.string(), z.string());
 
+const dottedName = z.string().regex(/^[\w$.]+$/u);
+
 /** Files are named by their keys in `files`, and the source by the empty name. */
 export const project = z.strictObject({
   /** By importing file: specifier → a relative path from the source's folder, or a package's specifier. */
@@ -14,6 +16,20 @@ export const project = z.strictObject({
   refused: texts.optional(),
   /** The files that Node takes for ES modules by their name or by `"type": "module"`. */
   modules: z.array(z.string()).optional(),
+  /** By file with JSX: the package that has its `jsx-runtime`, or else the functions that its elements call. */
+  jsx: z
+    .record(
+      z.string(),
+      z.strictObject({
+        importSource: z
+          .string()
+          .regex(/^[^'"\\\s]+$/u)
+          .optional(),
+        factory: dottedName.optional(),
+        fragment: dottedName.optional(),
+      }),
+    )
+    .optional(),
   /** Imported package → its id in `lock`. */
   packages: texts.optional(),
   /** By `NAME@VERSION`, with `#2` for another copy. `dependencies` has name → id. */

@@ -125,8 +125,11 @@ function missingOf(
     own.length === 0 ? 'no function' : `the function${own.length > 1 ? 's' : ''} ${own.join(', ')}`;
   if (named.export !== undefined)
     return `\`export\` names ${named.export}, but the source has ${has}.`;
-  if (names.get('app')?.kind === 'value')
-    return 'The source makes an `app` for WSGI or ASGI. Wrap it in a Lambda `handler`, or set `export`.';
+  const app = names.get('app');
+  if (app?.kind === 'value')
+    return /\b(?:FunctionApp|DFApp)\s*\(/u.test(app.text)
+      ? "The source makes a `FunctionApp`. Azure's form runs for JavaScript, but not for Python. Write a function `main`, or name one in `export`."
+      : 'The source makes an `app`, as for WSGI or ASGI, and has no `main`. Wrap such an app in a Lambda `handler`, or set `export`.';
   return `The source has ${has}. Call one \`main\`, or name it in \`export\`.`;
 }
 

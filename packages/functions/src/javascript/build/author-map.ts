@@ -43,7 +43,7 @@ export type AuthorPlace = readonly [file: number, line: number, column: number];
  */
 export function mapToImports(
   mappings: SourceMapMappings,
-  importPlaces: readonly (AuthorPlace | undefined)[],
+  importPlaces: readonly (readonly [...AuthorPlace, name: number] | undefined)[],
 ): string {
   const reduced = mappings.map((segments) => {
     const kept: SourceMapSegment[] = [];

@@ -68,6 +68,13 @@ const INSTALLED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   prying: { 'prying/index.js': `module.exports = require('../../../outside.json')` },
   native: { 'native/index.js': 'module.exports = 1', 'native/binding.gyp': '{}' },
   wrapper: { 'wrapper/index.js': 'require("addon")', 'addon/index.js': '', 'addon/a.node': '' },
+  shadow: { 'shadow/index.js': 'export function process(x) { return x + 1 }' },
+  lazy: { 'lazy/index.js': 'module.exports = (name) => require("./lib/" + name)' },
+  tags: {
+    'tags/package.json': manifest({ exports: { './jsx-runtime': './runtime.js' } }),
+    'tags/runtime.js': `export const jsx = (tag, { children }) =>
+      typeof tag === 'string' ? '<' + tag + '>' + [children].flat().join('') : tag({ children }), jsxs = jsx`,
+  },
   broken: { 'broken/index.js': 'export default (' },
   huge: { 'huge/index.js': `export default '${'x'.repeat(4 * 2 ** 20)}'` },
 };
@@ -231,3 +238,44 @@ test("Node's modules give what Node gives", async () => {
     ...[false, false, '/b', { a: '1%', b: ' ' }, 'é', { b: '1' }, '/b', 'a [1]'],
   ]);
 });
+
+test.each([
+  ['a package', 'shadow', {}],
+  ['a file', './own.js', { 'own.js': 'export function process(x) { return x + 1 }' }],
+  ['a constant', './own.js', { 'own.js': 'export const process = (x) => x + 1' }],
+])('%s with a `process` of its own does not hide the variables', async (_, from, files) => {
+  const source = `import { process as next } from '${from}';
+    const early = process.env.MODE;
+    export default () => [early, process.env.MODE, next(1), next.name]`;
+  const { result } = await run(source, { files, env: { MODE: 'live' } });
+  expect(result).toEqual(['live', 'live', 2, 'process']);
+});
+
+test('a package that loads its files by computed names is named as the cause', async () => {
+  const { failure } = await run('import load from "lazy"; export default () => load("timed")');
+  expect(failure?.detail).toMatch(/'\.\/lib\/timed'\. The package lazy cannot be bundled/u);
+});
+
+const PAGE = `import { Title } from './title';
+export type Env = { name: string };
+export default (): string => <p>It's <Title>{1 as number}</Title></p>`;
+const TITLE = { 'title.tsx': 'export const Title = ({ children }: any) => <b>{children}</b>' };
+
+test("JSX is compiled as the project says, and keeps the author's lines", async () => {
+  const jsx = { '': { importSource: 'tags' }, 'title.tsx': { importSource: 'tags' } };
+  const given = { language: 'typescript', files: TITLE, project: { jsx } };
+  expect((await run(PAGE, given)).result).toBe("<p>It's <b>1");
+  expect(
+    planFunction({ name: 'f', version: 1, source: PAGE, ...given }).value.plan.project,
+  ).toEqual({ jsx });
+  const { failure } = await run(PAGE.replace('1 as number', 'null.a'), given);
+  expect(failure?.error).toMatchObject({ line: 3 });
+});
+
+test.each(['typescript', 'javascript'])(
+  'without settings, the refusal of %s names JSX',
+  (language) => {
+    const { failure } = planFunction({ name: 'f', version: 1, source: PAGE, language });
+    expect(failure).toMatchObject({ detail: expect.stringMatching(/^This is JSX/u), line: 3 });
+  },
+);

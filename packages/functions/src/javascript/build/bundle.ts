@@ -17,7 +17,7 @@ import { ownLineAt } from '../calls/author-places.ts';
 import { type CallSite, callSitesOf, mayHaveCallSites } from '../source/call-sites.ts';
 import { type AuthorPlace, mapToImports, reduceMap } from './author-map.ts';
 import { type BuildTask, type Bundled, importsOfPackage, unsupported } from './build-task.ts';
-import { INJECTED, KEPT_STRICT, ModuleGraph, OWN_PROCESS } from './module-graph.ts';
+import { INJECTED, KEPT_STRICT, ModuleGraph, NAME_TAKEN, OWN_PROCESS } from './module-graph.ts';
 import { packageWarnings } from './package-needs.ts';
 import { ASYNC_HOOKS, platformGlobalsOf } from './stand-ins.ts';
 
@@ -143,7 +143,9 @@ function ownCallSites(
 }
 
 function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Result<Bundled> {
+  assert(!graph.namesProcess || chunk.code.includes(NAME_TAKEN), 'the entry keeps its declaration');
   const body = chunk.code
+    .replace(NAME_TAKEN, ';'.padEnd(NAME_TAKEN.length))
     .replaceAll(OWN_PROCESS, 'process')
     .replaceAll(KEPT_STRICT, '"use strict"');
   const ids = (chunk.map?.sources ?? []).map((source) => resolve('/', source));
@@ -161,7 +163,12 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
   const size = Buffer.byteLength(code);
   if (size > ARTIFACT_MB_MAX * 2 ** 20) return fail(tooLarge(task, size, packageBytes));
   const sources = task.plan.modules.map(({ file = '' }) => file);
-  const importPlaces = ids.map((id) => placeOfImport(task, graph.packageOf(id)?.name));
+  const names = task.packages.map(({ name }) => name);
+  const importPlaces = ids.map((id) => {
+    const name = graph.packageOf(id)?.name ?? '';
+    const place = placeOfImport(task, name);
+    return place && ([...place, names.indexOf(name)] as const);
+  });
   const toImports = mapToImports(decoded, importPlaces);
   const map = JSON.stringify({
     version: 3,
@@ -170,6 +177,7 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
     mappings: `;${mappings}`,
     x_stormglass_adapter: task.plan.adapter && ADAPTER_REVISION,
     x_stormglass_calls: ownCallSites(task, code, `;${mappings}`),
+    x_stormglass_packages: toImports === '' ? undefined : names,
     x_stormglass_imports: toImports === '' ? undefined : `;${toImports}`,
   });
   const warnings = packageWarnings(task, graph, chunk);

@@ -49,6 +49,11 @@ export const INJECTED = {
  * this name during the build, which is as long.
  */
 export const OWN_PROCESS = '$pr0$3s';
+/**
+ * The entry declares `process` with this, so that the bundler renames any module's own `process`, which would
+ * hide the global one. The declaration is then blanked.
+ */
+export const NAME_TAKEN = 'var process=$name$taken(()=>process);';
 /** The bundler drops a script's `'use strict'`, so this call of the same length keeps its place. */
 export const KEPT_STRICT = '$use$trict()';
 /** The bundler takes sloppy syntax only from a file with this ending. */
@@ -93,6 +98,8 @@ function remembering<T>(compute: (key: string) => T): (key: string) => T {
 
 export class ModuleGraph {
   readonly entry: string;
+  /** Whether the author's code names the global `process`. */
+  readonly namesProcess: boolean;
   /** The ids of the author's modules, in the order of the plan. */
   readonly authorIds: readonly string[];
   /** The scripts that have no `'use strict'`. */
@@ -113,7 +120,9 @@ export class ModuleGraph {
     this.authorIds = task.plan.modules.map((one, index) => idOf(one, index, task.plan));
     const { adapter } = task.plan;
     const entry = adapter ? adaptedEntryOf(adapter) : entryOf(task.plan);
-    this.entry = this.#add(withPreludes(entry, task.plan, hasAsyncContext)).id;
+    const { name, code } = withPreludes(entry, task.plan, hasAsyncContext);
+    this.namesProcess = task.plan.modules.some(({ processAt }) => processAt.length > 0);
+    this.entry = this.#add({ name, code: this.namesProcess ? `${code}\n${NAME_TAKEN}` : code }).id;
   }
 
   /** The missing modules of Node and Cloudflare that a package's file cannot do without. */

@@ -54,6 +54,27 @@ export function ownLineAt(lines: SourceMapMappings, line: number, column: number
   return source === 0 ? ownLine + 1 : undefined;
 }
 
+/** The imported package in whose code a stack begins; `undefined` in the author's own code. */
+export function packageAtTopOf(stack: string, artifact: Artifact): string | undefined {
+  try {
+    const map: { x_stormglass_imports: string; x_stormglass_packages: unknown[] } = JSON.parse(
+      artifact.map,
+    );
+    const [own, imported] = [placesOf(artifact).lines, decode(map.x_stormglass_imports)];
+    for (const { groups: { line, column } = {} } of stack.matchAll(FRAME)) {
+      const [ofAuthor, ofPackage] = [own, imported].map((lines) =>
+        segmentAt(lines[Number(line) - 1] ?? [], Number(column) - 1),
+      );
+      if (ofAuthor !== undefined && ofAuthor.length > 1) return undefined;
+      if (ofPackage?.length === 5) return String(map.x_stormglass_packages[ofPackage[4]]);
+    }
+    return undefined;
+  } catch {
+    // The artifact has no package, or an experiment has brought any map along.
+    return undefined;
+  }
+}
+
 /**
  * Leaves out the frames of packages.
  *

@@ -65,13 +65,24 @@ const missingNamePatterns: ReadonlyMap<string, RegExp> = new Map([
   ['TypeError', /^globalThis\.([\w$]+) is not a (?:function|constructor)$/u],
 ]);
 
-const explainModule = (specifier: string): string =>
-  specifier.startsWith('.')
+function explainModule(specifier: string, inPackage: () => string | undefined): string {
+  if (!specifier.startsWith('.'))
+    return `${insteadOfModule(specifier)} A package is bundled where its name is written out.`;
+  const name = inPackage();
+  return name === undefined
     ? 'Send it in `files`, and write its name out.'
-    : `${insteadOfModule(specifier)} A package is bundled where its name is written out.`;
+    : `The package ${name} cannot be bundled, since it loads files by names that it does not write out. Use another package, or \`fetch\`.`;
+}
 
-/** Appends advice to the message if the error is about a known missing name. */
-export function explainMissing(name: string, message: string): string {
+/**
+ * Appends advice to the message if the error is about a known missing name.
+ * @param inPackage gives the package whose code has thrown, if it is one
+ */
+export function explainMissing(
+  name: string,
+  message: string,
+  inPackage: () => string | undefined,
+): string {
   if (name === 'TypeError' && /^cloud\.\w+ is not a function$/u.test(message))
     return `${message}. ${CLOUD}`;
   if (name === 'TypeError' && /^crypto\.\w+ is not a function$/u.test(message))
@@ -79,7 +90,7 @@ export function explainMissing(name: string, message: string): string {
   if (name === 'TypeError' && /\bsubtle\.\w+ is not a function$/u.test(message))
     return `${message}. The Lab has only digest, and a server has the standard's methods.`;
   const module = /^Cannot find module '(.*)'$/u.exec(message)?.[1];
-  if (module !== undefined) return `${message}. ${explainModule(module)}`;
+  if (module !== undefined) return `${message}. ${explainModule(module, inPackage)}`;
   const missing = missingNamePatterns.get(name)?.exec(message)?.[1] ?? '';
   const instead = insteadOf.get(missing);
   return instead === undefined ? message : `${message}. ${instead}`;

@@ -3,7 +3,7 @@
  */
 import type { Artifact, ThrownError } from '@stormglass/core';
 import type { ThrownText } from '../bridge/thrown.ts';
-import { filesOf, withAuthorPlaces } from './author-places.ts';
+import { filesOf, packageAtTopOf, withAuthorPlaces } from './author-places.ts';
 import { explainMissing } from './missing-names.ts';
 
 /** The file name under which a function is compiled, as its stack lines show it. */
@@ -45,7 +45,11 @@ export function thrownError(raw: ThrownText, fileName: string, artifact?: Artifa
   const frames = stack.split('\n').filter((line) => placeOfFrame(line, files) !== undefined);
   const { file = fileName, ...place } = placeOfFrame(frames[0] ?? '', files) ?? {};
   const name = raw.name === '' ? 'Error' : raw.name;
-  const message = explainMissing(name, raw.message);
+  const message = explainMissing(
+    name,
+    raw.message,
+    () => artifact && packageAtTopOf(raw.stack, artifact),
+  );
   const head = message === '' ? name : `${name}: ${message}`;
   const { code, cause, errors } = raw;
   const inner = {

@@ -26,7 +26,7 @@ import {
 } from './build-plan.ts';
 import { NODE_EXPORTS } from './node-exports.ts';
 import { findWarnings, UNCHECKED } from '../warnings/find-warnings.ts';
-import { lowerTypeScript } from '../page/lower-typescript.ts';
+import { lowerText } from '../page/lower-text.ts';
 
 /** How wide Node prints a tab in the excerpt of an error. */
 const TAB_WIDTH = 4;
@@ -105,9 +105,9 @@ function loweredOf(input: FunctionSource): FunctionSource {
   if (project === undefined) return input;
   const texts = Object.entries(files).map(([file, text]) => [
     file,
-    /\.[cm]?ts$/u.test(file) ? lowerTypeScript(text) : text,
+    lowerText(project, file, text, /\.(?:[cm]?ts|tsx)$/u.test(file)),
   ]);
-  const own = language === 'typescript' ? lowerTypeScript(source) : source;
+  const own = lowerText(project, '', source, language === 'typescript');
   return { ...input, source: own, files: Object.fromEntries(texts) };
 }
 
@@ -145,7 +145,13 @@ export function planFunction(input: FunctionSource, strip = stripTypes): Result<
   const imported = new Set(modules.map(({ file }) => file));
   const files = Object.entries(input.files ?? {}).filter(([file]) => imported.has(file));
   const hasLowered = isLowered || files.some(([file, text]) => lowered.files?.[file] !== text);
-  const project = imports.project ?? (hasLowered ? {} : undefined);
+  const jsx = Object.entries(input.project?.jsx ?? {}).filter(
+    ([file]) => file === '' || imported.has(file),
+  );
+  const project =
+    jsx.length > 0
+      ? { ...imports.project, jsx: Object.fromEntries(jsx) }
+      : (imports.project ?? (hasLowered ? {} : undefined));
   const { sourceType, body } = module.program;
   const isMixed =
     sourceType === 'module' &&

@@ -6,6 +6,8 @@ import { isBuiltin } from 'node:module';
 import type { Project } from '@stormglass/contract';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { insteadOfModule, type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
+import { jsxOf } from '../page/lower-text.ts';
+import { JSX_NEEDS } from '../source/jsx-failure.ts';
 import { nodesOf, placeOf, topLevelAwaitOf } from '../source/parse-module.ts';
 import {
   mayUsePlatformGlobals,
@@ -73,7 +75,8 @@ function targetOf(written: string, from: SourceModule, files: SourceFiles): Targ
     const file = files.find(written, from.file);
     if (file !== undefined && files.project !== undefined && isText(file, written))
       return { kind: 'file', file };
-    if (file?.match(/\.[jt]sx$/u)) return `${specifier} has JSX, which is not compiled here.`;
+    if (file?.match(/\.[jt]sx$/u) && jsxOf(files.project, file) === undefined)
+      return `${specifier} has JSX. ${JSX_NEEDS}`;
     if (file === undefined) return `The function has no file ${specifier}. Send it in \`files\`.`;
     return isCode(file) || file.endsWith('.json')
       ? { kind: 'file', file }
@@ -165,7 +168,8 @@ class Planner {
 
   planFile(file: string): Result<PlannedModule> {
     if (file.endsWith('.json')) return planJson(file, this.#files.textOf(file));
-    if (!isCode(file)) {
+    const isRaw = /\.[jt]sx$/u.test(file) && jsxOf(this.#files.project, file) === undefined;
+    if (isRaw || !isCode(file)) {
       this.#hasTexts = true;
       return planJson(file, JSON.stringify(this.#files.textOf(file)));
     }

@@ -3,7 +3,7 @@
  * page can load it when somebody writes code.
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
-import { lowerTypeScript } from './lower-typescript.ts';
+import { lowerText } from './lower-text.ts';
 import { namesOf } from '../source/names.ts';
 import { findAnyEntry } from '../source/platform-entry.ts';
 import { LISTENING, platformGlobalsIn } from '../source/platform-globals.ts';
@@ -22,13 +22,11 @@ type Source = SourceText & Pick<FunctionDefinition, 'files' | 'env' | 'export' |
 const mistakesOf = ({ detail, file, line, column = 1 }: Failure): readonly Mistake[] =>
   line === undefined || file !== undefined ? [] : [{ message: detail, line, column }];
 
-/** As on the server, only the TypeScript of a project may have enums and parameter properties. */
+/** As on the server, only a project may have JSX, and its TypeScript enums and parameter properties. */
 function parse(input: Source) {
-  const mayLower = input.project !== undefined && input.language === 'typescript';
-  return parseSource(
-    mayLower ? { ...input, source: lowerTypeScript(input.source) } : input,
-    stripTypes,
-  );
+  const { project, language, source } = input;
+  const lowered = project && lowerText(project, '', source, language === 'typescript');
+  return parseSource({ ...input, source: lowered ?? source }, stripTypes);
 }
 
 export function checkSyntax(input: Source): readonly Mistake[] {

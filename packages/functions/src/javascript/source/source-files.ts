@@ -31,6 +31,8 @@ const candidatesOf = (path: string): readonly string[] => [
   // TypeScript's imports name the file that the compiler would write.
   path.replace(/\.([cm]?)js$/u, '.$1ts'),
   ...EXTENSIONS.map((extension) => normalPath(`${path}/index${extension}`)),
+  ...['.tsx', '.jsx', '/index.tsx', '/index.jsx'].map((ending) => normalPath(path + ending)),
+  path.replace(/\.js$/u, '.tsx'),
 ];
 
 /** The path, then what it is if it leads back into the source's folders, whose names are not known. */
@@ -117,8 +119,12 @@ export class SourceFiles {
   }
 }
 
-export const isCode = (file: string): boolean => /(?:\.[cm]?[jt]s|(?:^|\/)[^./]+)$/u.test(file);
+export const isCode = (file: string): boolean =>
+  /(?:\.[cm]?[jt]s|\.[jt]sx|(?:^|\/)[^./]+)$/u.test(file);
 
 /** Whether the import gives the file's text. */
 export const isText = (file: string, specifier: string): boolean =>
-  TEXT_FILE.test(file) || (AS_TEXT.test(specifier) && !isCode(file) && !file.endsWith('.json'));
+  TEXT_FILE.test(file) ||
+  (AS_TEXT.test(specifier) &&
+    (/\.[jt]sx$/u.test(file) || !isCode(file)) &&
+    !file.endsWith('.json'));

@@ -4,6 +4,7 @@
 import type { Project } from '@stormglass/contract';
 import { fail, type Result, succeed } from '@stormglass/core';
 import type { AnyNode, Program } from 'acorn';
+import { jsxFailureOf } from './jsx-failure.ts';
 import { keyOf, nodesOf, parseModule } from './parse-module.ts';
 
 /** Erases TypeScript types, preserving lines and columns. Each platform supplies its own. */
@@ -80,9 +81,12 @@ export function parseSource(
   stripTypes: StripTypes,
   remedy = 'set the language to typescript',
 ): Result<SourceModule> {
-  if (input.language === 'typescript') return parseTypeScript(input, stripTypes);
-  const module = parsed(input, input.source);
-  if (module.ok || !parseTypeScript(input, stripTypes).ok) return module;
+  const isTyped = input.language === 'typescript';
+  const module = isTyped ? parseTypeScript(input, stripTypes) : parsed(input, input.source);
+  if (module.ok) return module;
+  const ofJsx = jsxFailureOf(input.source);
+  if (ofJsx !== undefined) return fail(ofJsx);
+  if (isTyped || !parseTypeScript(input, stripTypes).ok) return module;
   const detail = `${module.failure.detail} This is valid TypeScript: ${remedy}.`;
   return fail({ ...module.failure, detail });
 }
