@@ -12,7 +12,16 @@ x-machine: &machine
   depends_on:
     postgres:
       condition: service_healthy
+  # Any setting of the server may stand there.
+  env_file:
+    - path: .env
+      required: false
   environment:
+    # The image and the proxy rely on these, whatever .env says for a server beside them.
+    HOST: 0.0.0.0
+    PORT: 4600
+    ENDPOINTS_PORT: 4601
+    DATA_DIR: /data/stormglass
     # Part of a URL, so the password has only letters and digits.
     ENGINE: postgres://stormglass:${POSTGRES_PASSWORD:?Put POSTGRES_PASSWORD into .env}@postgres/stormglass
     STORMGLASS_TOKEN: ${STORMGLASS_TOKEN:?Put STORMGLASS_TOKEN into .env}
@@ -20,7 +29,7 @@ x-machine: &machine
     ENDPOINTS_URL: ${ENDPOINTS_URL:-}
     TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
     OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT:-}
-    # These are passed on only if they are set.
+    # These are also passed on from the shell.
     JAIL:
     PYTHON_UNJAILED:
     PYTHON_MEMORY_MB:

@@ -1,6 +1,7 @@
 // The chart, the Compose file and the alert rules, each read by its own program.
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { cpSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
@@ -140,6 +141,31 @@ test.skipIf(compose === undefined)(
     );
   },
 );
+
+test.skipIf(helm === undefined)('a tag that YAML reads as a number is refused', () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'values-'));
+  const withTag = (tag) => {
+    writeFileSync(join(folder.path, 'values.yaml'), `image: {tag: ${tag}}`);
+    return run(helm, ['template', 'shop', CHART, '-f', join(folder.path, 'values.yaml')]).output;
+  };
+  for (const tag of ['20270102', '1.10', '2.0']) expect(withTag(tag)).toContain('in quotes');
+  expect(withTag('"1.10"')).toContain('"stormglass:1.10"');
+  expect(template('image.tag=20270102').output).toContain('"stormglass:20270102"');
+});
+
+test.skipIf(compose === undefined)('Compose passes on the settings of .env, but no port', () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'compose-'));
+  const file = join(folder.path, 'compose.yaml');
+  cpSync(join(root, 'compose.yaml'), file);
+  const settings = 'POSTGRES_PASSWORD=a\nSTORMGLASS_TOKEN=b\nLEASE_MS=20000\nJAIL=off\nPORT=80\n';
+  writeFileSync(join(folder.path, '.env'), settings);
+  const { stdout } = run(compose, ['-f', file, 'config', '--format', 'json']);
+  expect(JSON.parse(stdout).services['machine-a'].environment).toMatchObject({
+    LEASE_MS: '20000',
+    JAIL: 'off',
+    PORT: '4600',
+  });
+});
 
 test.skipIf(compose === undefined)('Compose keeps an earlier volume on its PostgreSQL', () => {
   const postgresWith = (more) => {

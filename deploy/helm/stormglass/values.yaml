@@ -1,7 +1,7 @@
 # Build the image from the Dockerfile, and push it to a registry that your cluster reaches.
 image:
   repository: stormglass
-  # By default the chart's appVersion.
+  # In quotes. By default the chart's appVersion.
   tag: ''
   pullPolicy: IfNotPresent
   pullSecrets: []

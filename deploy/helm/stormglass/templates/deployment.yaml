@@ -69,6 +69,9 @@ spec:
               {{- include "stormglass.selector" . | nindent 14 }}
       containers:
         - name: stormglass
+          {{- if kindIs "float64" .Values.image.tag }}
+          {{- fail "Put image.tag in quotes. YAML has read it as a number, and 1.10 would become 1.1." }}
+          {{- end }}
           image: {{ printf "%s:%v" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           ports:
