@@ -616,6 +616,7 @@ export async function invokeAs(
     target: { dag: step.dag },
     arguments: argumentsOf(step),
     consistency: step.level,
+    ...(step.streams === true && { stream: 'live' as const }),
     sessionToken,
     trace: true,
   };

@@ -4,7 +4,18 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import type { SimulationOptions } from '../run/run-simulation.ts';
 import { calling, type Play, playTransactions, times } from '../testkit/transactions.ts';
-import { callId, fetchUrl, flush, get, put, send, update, work } from '../world/script.ts';
+import {
+  callId,
+  commit,
+  fetchUrl,
+  flush,
+  get,
+  put,
+  send,
+  stream,
+  update,
+  work,
+} from '../world/script.ts';
 
 const [CLIENTS, ROUNDS] = [10, 4];
 const SLOW_DISK = { diskUs: { min: 10_000, max: 10_000 } };
@@ -61,63 +72,99 @@ test('[VAL15] at the step of an early read, only the run has its version', async
   expect(holders).toMatchObject([[THIS_RUN, { version }]]);
 });
 
-const exits = {
-  *failure() {
-    throw new Error(`At ${String(yield* increment())}`);
+const reads = {
+  get: () => get('n'),
+  update: () => increment(),
+  *'get beside an update'() {
+    return Number(yield* get('n')) + Number(yield* increment('other'));
   },
-  *answer() {
-    return yield* get('n');
-  },
-  *request() {
-    yield* fetchUrl(0, 'POST', `https://example.com/${String(yield* increment())}`);
-  },
-  *message() {
-    yield* send(yield* callId(), yield* increment());
-  },
-  *flush() {
-    yield* put('seen', yield* get('n'));
-    yield* flush();
+  *'update beside a get'() {
+    return Number(yield* increment()) + Number((yield* get('other')) ?? 0);
   },
 };
 
-test.each([
-  ['failure', 'invoked'],
-  ['answer', 'invoked'],
-  ['request', 'outbound'],
-  ['message', 'executor.effect-allowed'],
-  ['flush', 'storage.commit'],
-])('[VAL16] the %s waits until the value that it rests on is durable', async (exit, type) => {
-  function* mixed(kind) {
-    return yield* kind === 'exit' ? exits[exit]() : increment();
-  }
-  const clients = crowd('mixed', 'lww');
-  clients[5][2] = calling('mixed', 'exit', 'lww', ['exit']);
-  const [saved, left] = [new Set(), []];
-  let writer;
-  await play(
-    { clients, scripts: { mixed } },
-    {
-      onEvent: (event) => {
-        if (event.kind === 'storage.merged') saved.add(event.invocation);
-        if (event.kind === 'cache.read' && event.invocation === 'exit')
-          writer ??= event.commitsAfter?.[0];
-      },
-      onDelivery: (_, message) => {
-        if (message.type === type && (message.invocation ?? 'exit') === 'exit')
-          left.push(saved.has(writer));
-      },
+/** Each way to leave, and the message by which it does. */
+const exits = {
+  answer: ['invoked', () => work(0)],
+  failure: [
+    'invoked',
+    function* (value) {
+      yield* work(0);
+      throw new Error(`At ${value}`);
     },
-  );
-  expect(writer).toBeDefined();
-  expect(left[0]).toBe(true);
-});
+  ],
+  'safe request': ['outbound', (value) => fetchUrl(0, 'GET', `https://example.com/${value}`)],
+  'unsafe request': ['outbound', (value) => fetchUrl(0, 'POST', `https://example.com/${value}`)],
+  chunk: ['outbound', (value) => stream([value], 0)],
+  message: [
+    'executor.effect-allowed',
+    function* (value) {
+      yield* send(yield* callId(), value);
+    },
+  ],
+  flush: [
+    'storage.commit',
+    function* (value) {
+      yield* put('seen', value);
+      yield* flush();
+    },
+  ],
+  commit: [
+    'executor.flushed',
+    function* (value) {
+      yield* put('seen', value);
+      yield* commit();
+    },
+  ],
+};
+
+/** A call that has updated a key cannot flush. */
+const CROSSED = Object.keys(exits).flatMap((exit) =>
+  (exit === 'flush' ? ['get'] : Object.keys(reads)).map((read) => [exit, read]),
+);
+
+test.each(CROSSED)(
+  '[VAL16] the %s waits until the value of its %s is durable',
+  async (exit, read) => {
+    const [type, leave] = exits[exit];
+    function* mixed(kind) {
+      return yield* kind === 'exit' ? leave(yield* reads[read]()) : increment();
+    }
+    const clients = crowd('mixed', 'lww').slice(0, 6);
+    clients[5][2] = {
+      ...calling('mixed', 'exit', 'lww', ['exit']),
+      ...(exit === 'chunk' && { streams: true }),
+    };
+    const [saved, left] = [new Set(), []];
+    let writer;
+    await play(
+      { clients, scripts: { mixed } },
+      {
+        onEvent: (event) => {
+          if (event.kind === 'storage.merged') saved.add(event.invocation);
+          if (event.kind === 'cache.read' && event.invocation === 'exit')
+            writer ??= event.commitsAfter?.[0];
+        },
+        onDelivery: (_, message) => {
+          if (message.type === type && (message.invocation ?? 'exit') === 'exit')
+            left.push(saved.has(writer));
+        },
+      },
+    );
+    expect(writer).toBeDefined();
+    expect(left[0]).toBe(true);
+  },
+);
 
 test('[VAL15] a run that has sent a request keeps its lock until its commit is durable', async () => {
+  function* sender() {
+    yield* fetchUrl(0, 'POST', `https://example.com/${String(yield* increment())}`);
+  }
   const clients = crowd('count', 'lww');
   clients[5][2] = calling('request', 'sender', 'lww');
   const { early, failures } = await play({
     clients,
-    scripts: { request: (...values) => exits.request(...values) },
+    scripts: { request: sender },
   });
   expect([failures, early.length > CLIENTS]).toEqual([[], true]);
   expect(early.flatMap(({ commitsAfter }) => commitsAfter)).not.toContain('sender');

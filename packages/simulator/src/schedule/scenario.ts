@@ -80,6 +80,8 @@ export interface InvokeStep {
   readonly continuesSession?: boolean | undefined;
   /** If set, the client retries unanswered requests under this key. */
   readonly idempotencyKey?: string | undefined;
+  /** Its chunks leave as they come. */
+  readonly streams?: boolean | undefined;
 }
 
 export interface WriteStep {

@@ -124,6 +124,9 @@ interface Owned extends Writable<Invocation> {
   attempt: Writable<Attempt>;
 }
 
+/** A flush, a message to another function, or a request or a chunk. */
+export type Leaving = MessageOf<'scheduler.flush' | 'scheduler.effect' | 'scheduler.outbound'>;
+
 const ENDED: AttemptState = { status: 'ended' };
 const CANCELLED: Failure = { type: 'cancelled', detail: 'The invocation was cancelled.' };
 
@@ -476,33 +479,37 @@ export class Invocations {
     this.queue.dispatch();
   }
 
-  onFlush(message: MessageOf<'scheduler.flush'>): void {
+  /**
+   * The one way in for all that an attempt asks to let out, so that nothing leaves before the values that it has
+   * read are durable. Call when no move is in its way.
+   */
+  onLeaving(message: Leaving): void {
     const invocation = this.current(message);
     if (invocation === undefined) return;
-    if (this.#parts.early.holds(invocation, () => this.onFlush(message))) return;
-    if ((message.isCommit ?? message.isForResponse) === true)
-      this.#settlePrediction(invocation, versionsToValidate(message.session));
-    this.gate.onFlush(invocation, message);
+    const waitsOutside = message.type === 'scheduler.outbound';
+    if (waitsOutside) this.queue.lineOf(invocation).onWaitsOutside(invocation.attempt);
+    if (!this.#parts.early.holds(invocation, () => this.onLeaving(message)))
+      this.#letOut(invocation, message);
+    if (waitsOutside) this.queue.dispatch();
   }
 
-  /** Call when no move is in the way of a call's message to another function. */
-  onEffect(message: MessageOf<'scheduler.effect'>): void {
-    const invocation = this.current(message);
-    if (invocation === undefined) return;
-    const { from, request } = message;
-    if (!this.#parts.early.holds(invocation, () => this.onEffect(message)))
-      this.#ports.transport.send(from, { type: 'executor.effect-allowed', request });
-  }
-
-  onOutbound(message: MessageOf<'scheduler.outbound'>): void {
-    const invocation = this.current(message);
-    if (invocation === undefined) return;
-    this.queue.lineOf(invocation).onWaitsOutside(invocation.attempt);
-    if (!this.#parts.early.holds(invocation, () => this.onOutbound(message))) {
-      if (isExit(message)) this.#settlePrediction(invocation, message.basis?.validated);
-      this.gate.onOutbound(invocation, message);
+  #letOut(invocation: Invocation, message: Leaving): void {
+    switch (message.type) {
+      case 'scheduler.flush':
+        if ((message.isCommit ?? message.isForResponse) === true)
+          this.#settlePrediction(invocation, versionsToValidate(message.session));
+        this.gate.onFlush(invocation, message);
+        break;
+      case 'scheduler.outbound':
+        if (isExit(message)) this.#settlePrediction(invocation, message.basis?.validated);
+        this.gate.onOutbound(invocation, message);
+        break;
+      case 'scheduler.effect': {
+        const { from, request } = message;
+        this.#ports.transport.send(from, { type: 'executor.effect-allowed', request });
+        break;
+      }
     }
-    this.queue.dispatch();
   }
 
   #noteExit(invocation: Owned, exit: Exit): void {
