@@ -63,6 +63,8 @@ const JSON_FIELDS = new Set(['arguments', 'result', 'preview']);
 const TEXT_FIELDS = new Set([
   'text',
   'url',
+  'name',
+  'code',
   'message',
   'stack',
   'detail',
