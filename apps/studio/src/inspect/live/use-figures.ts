@@ -6,7 +6,7 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { useTraffic } from '../../base/traffic/traffic-store.ts';
 import type { Counted } from './figures.ts';
-import { type Pace, paceAfter } from './steady-verdict.ts';
+import { type Remembered, rememberedAfter, rememberedOf } from './remembered-traffic.ts';
 import { type Watched, watchWhileVisible } from './traffic-watch.ts';
 import type { LiveDraft } from './use-draft.ts';
 import { type Loss, worstLossOf } from './updates.ts';
@@ -15,21 +15,13 @@ import { type Loss, worstLossOf } from './updates.ts';
 const LONGEST = { seconds: TRAFFIC_SECONDS_MAX };
 const NEWEST = { ...LONGEST, newest: true };
 
-interface Paced extends Watched, TrafficSelection {
-  readonly pace?: Pace | undefined;
-}
-
-function pacedAfter(before: Paced, change: Watched): Paced {
-  if (change.traffic === undefined) return { ...before, ...change };
-  const pace = paceAfter(before.pace, change.traffic);
-  const traffic: Counted = { ...change.traffic, isBehind: pace.heldUntilMs !== undefined };
-  return { ...before, ...change, traffic, pace };
-}
-
-function useWatched(dag: string, watch: (TrafficSelection & { seconds: number }) | false): Watched {
+function useWatched(
+  dag: string,
+  watch: (TrafficSelection & { seconds: number }) | false,
+): Remembered {
   const backend = useBackend();
   const { seconds, draft, newest } = watch || {};
-  const [watched, setWatched] = useState<Paced>({});
+  const [watched, setWatched] = useState<Remembered>();
   useEffect(() => {
     if (seconds === undefined) return undefined;
     const stop = watchWhileVisible(
@@ -37,14 +29,14 @@ function useWatched(dag: string, watch: (TrafficSelection & { seconds: number })
       { dag, seconds, draft, newest, lastTraffic: true },
       document,
       (change) =>
-        setWatched((before) => pacedAfter(before.draft === draft ? before : { draft }, change)),
+        setWatched((before) => rememberedAfter(rememberedOf(before, { dag, draft }), change)),
     );
     return () => {
       stop();
-      if (newest === true) setWatched({});
+      if (newest === true) setWatched(undefined);
     };
   }, [backend, dag, seconds, draft, newest]);
-  return seconds !== undefined && watched.draft === draft ? watched : {};
+  return rememberedOf(seconds === undefined ? undefined : watched, { dag, draft });
 }
 
 /** Changes when the DAG or one of its functions is published, renamed, deleted or restored. */
@@ -59,18 +51,6 @@ const shapeOf = ({ traffic, problem }: Watched): string =>
 
 const lastRunAt = (traffic: DagTraffic | undefined): string =>
   traffic?.series.findLast(({ runs }) => runs > 0)?.at ?? '';
-
-/**
- * The most updates that the DAG's present code was seen to lose. One later run, as of a schedule, moves the
- * window past them.
- */
-function useLostMost(dag: string, { traffic }: Watched): number | undefined {
-  const [seen, setSeen] = useState({ dag, count: 0 });
-  const isSameCode = seen.dag === dag && traffic?.outdated === undefined;
-  const count = isSameCode ? Math.max(seen.count, worstLossOf(traffic)?.count ?? 0) : 0;
-  if (seen.dag !== dag || seen.count !== count) setSeen({ dag, count });
-  return count === 0 ? undefined : count;
-}
 
 export interface Figures extends Watched {
   readonly traffic?: Counted | undefined;
@@ -87,7 +67,6 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
   const backend = useBackend();
   const all = useWatched(dag, { seconds });
   const lossOfAll = worstLossOf(all.traffic);
-  const lostMost = useLostMost(dag, all);
   const mayBeRepaired = lossOfAll !== undefined && all.traffic?.outdated !== undefined;
   const { traffic: newest } = useWatched(dag, (isDraft || mayBeRepaired) && NEWEST);
   const drafted = useWatched(dag, draftId !== undefined && { ...LONGEST, draft: draftId });
@@ -112,8 +91,13 @@ export function useFigures(dag: string, seconds: number, { isDraft, checked }: L
   if (isTried && tried && (chosen === undefined ? isLater : chosen === 'draft'))
     return { problem: drafted.problem, traffic: { ...tried, of: 'draft' }, ...losses, trial };
   if (newest === undefined || !(isTried || mayBeRepaired)) {
-    const lostBefore = lossOfAll === undefined ? lostMost : undefined;
-    return { ...all, traffic: all.traffic && { ...all.traffic, lostBefore }, ...losses, trial };
+    const lostBefore = lossOfAll === undefined ? all.lostMost : undefined;
+    return {
+      problem: all.problem,
+      traffic: all.traffic && { ...all.traffic, lostBefore },
+      ...losses,
+      trial,
+    };
   }
   const lostBefore = mayBeRepaired && loss === undefined ? lossOfAll.count : undefined;
   // The charts keep to the time that was chosen.

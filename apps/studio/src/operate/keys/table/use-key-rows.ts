@@ -6,6 +6,7 @@ import { type Backend, nowOf, useBackend } from '../../../base/backend/backend.t
 import { useSnapshot } from '../../../base/backend/queries.ts';
 import type { KeyRow } from './columns.ts';
 import { queryOf, type TableView } from './table-view.ts';
+import { pagingOf, turnedIn, type TurnedPages } from './turned-pages.ts';
 
 const PAGE_LENGTH = 50;
 
@@ -65,24 +66,10 @@ async function loadPage(
   };
 }
 
-/** Where a page begins. */
-interface Start {
-  readonly cursor: string;
-  readonly rowsBefore: number;
-}
-
-/** The pages that the reader has turned in one view. */
-interface Way {
-  readonly asked: string;
-  readonly starts: readonly Start[];
-  /** The page that stays until the next has come, so that its buttons keep the focus. */
-  readonly left: { readonly page: LoadedPage; readonly rowsBefore: number };
-}
-
 export function useKeyRows(view: TableView) {
   const backend = useBackend();
   const asked = JSON.stringify([queryOf(view), view.contains]);
-  const [way, setWay] = useState<Way>();
+  const [last, setLast] = useState<TurnedPages<LoadedPage>>();
   const search = useRef<Search>({ isOver: false });
   useEffect(
     () => () => {
@@ -90,8 +77,8 @@ export function useKeyRows(view: TableView) {
     },
     [],
   );
-  const starts = way?.asked === asked ? way.starts : [];
-  const { cursor, rowsBefore = 0 } = starts.at(-1) ?? {};
+  const turned = turnedIn(last, asked);
+  const { cursor } = turned.starts.at(-1) ?? {};
   const { value: loaded, problem } = useSnapshot(
     ['keys', asked, cursor, view.index?.status === 'building'],
     () => {
@@ -101,21 +88,12 @@ export function useKeyRows(view: TableView) {
       return loadPage(backend, view, cursor, search.current);
     },
   );
-  const left = way?.asked === asked && problem === undefined ? way.left : undefined;
-  const shown = loaded === undefined ? left : { page: loaded, rowsBefore };
-  const turnTo = (to: readonly Start[]) => () => {
-    if (loaded !== undefined) setWay({ asked, starts: to, left: { page: loaded, rowsBefore } });
-  };
-  const { cursor: next, rows = [] } = shown?.page ?? {};
+  const { next, previous, ...shown } = pagingOf(turned, loaded, problem !== undefined);
   return {
-    page: shown?.page,
-    rowsBefore: shown?.rowsBefore ?? 0,
+    ...shown,
     problem,
-    onNext:
-      next === undefined
-        ? undefined
-        : turnTo([...starts, { cursor: next, rowsBefore: rowsBefore + rows.length }]),
-    onPrevious: starts.length === 0 ? undefined : turnTo(starts.slice(0, -1)),
+    onNext: next && (() => setLast(next)),
+    onPrevious: previous && (() => setLast(previous)),
   };
 }
 
