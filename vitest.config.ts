@@ -42,6 +42,7 @@ const seeded = {
 const setupInNode = [
   ...seeded.setupFiles,
   join(import.meta.dirname, 'tools/test/guard-quick-tests.ts'),
+  join(import.meta.dirname, 'tools/test/steady-clock.ts'),
   join(import.meta.dirname, 'tools/test/patient-waits.ts'),
 ];
 

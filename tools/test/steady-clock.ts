@@ -1,0 +1,63 @@
+/**
+ * Set-up of every test file in Node: in a quick test, the clocks move only with what the test does. Each reading
+ * takes a microsecond, and a timer that fires brings them to its time. So no pause of a busy machine ends a time
+ * slice or a time-out. The date is the real one at the file's start, since files and isolates have that too.
+ */
+import { syncBuiltinESMExports } from 'node:module';
+import { basename } from 'node:path';
+import timerPromises from 'node:timers/promises';
+import { afterAll, expect } from 'vitest';
+import { isLongFile } from './stages.mjs';
+
+const READING_MS = 0.001;
+
+type Wake = (...args: unknown[]) => void;
+
+/** Returns the function that brings the real clocks back. */
+function steadyClocks(): () => void {
+  const start = { ms: performance.now(), dateMs: Date.now(), ns: process.hrtime.bigint() };
+  let passedMs = 0;
+  const read = (): number => (passedMs += READING_MS);
+  const reach = (ms: number): void => void (passedMs = Math.max(passedMs, ms));
+  const timed =
+    (set: (wake: Wake, delayMs?: number, ...args: unknown[]) => NodeJS.Timeout) =>
+    (wake: Wake, delayMs = 0, ...args: unknown[]): NodeJS.Timeout => {
+      let sinceMs = passedMs;
+      const onTime: Wake = function (this: unknown, ...given) {
+        reach(sinceMs + Math.max(1, delayMs || 0));
+        sinceMs = passedMs;
+        wake.apply(this, given);
+      };
+      return set(onTime, delayMs, ...args);
+    };
+  const { setTimeout: delay } = timerPromises;
+  const replacements: readonly (readonly [object, string, unknown])[] = [
+    [performance, 'now', () => start.ms + read()],
+    [Date, 'now', () => Math.floor(start.dateMs + read())],
+    [process.hrtime, 'bigint', () => start.ns + BigInt(Math.round(read() * 1e6))],
+    [globalThis, 'setTimeout', timed(setTimeout)],
+    [globalThis, 'setInterval', timed(setInterval)],
+    [
+      timerPromises,
+      'setTimeout',
+      async (...args: Parameters<typeof delay>): Promise<unknown> => {
+        const dueMs = passedMs + Math.max(1, args[0] ?? 0);
+        const value = await delay(...args);
+        reach(dueMs);
+        return value;
+      },
+    ],
+  ];
+  const undos = replacements.map(([owner, name, replacement]) => {
+    const real: unknown = Reflect.get(owner, name);
+    Reflect.set(owner, name, replacement);
+    return () => Reflect.set(owner, name, real);
+  });
+  syncBuiltinESMExports();
+  return () => {
+    for (const undo of undos) undo();
+    syncBuiltinESMExports();
+  };
+}
+
+if (!isLongFile(basename(expect.getState().testPath ?? ''))) afterAll(steadyClocks());
