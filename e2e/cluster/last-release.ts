@@ -61,9 +61,15 @@ async function buildServer(folder: string): Promise<void> {
   });
 }
 
-/** Its server, built as by `npm start`: from the sources each jailed worker would strip all types again. */
-export async function unpackLastRelease(): Promise<{ readonly main: string } & AsyncDisposable> {
+/** Its command, and its server, built as by `npm start`: from the sources each jailed worker would strip all types again. */
+export async function unpackLastRelease(): Promise<
+  { readonly main: string; readonly command: string } & AsyncDisposable
+> {
   const installed = ['--prod', '--filter', '@stormglass/server...'];
   const release = await checkOutLastRelease(installed, buildServer);
-  return { ...release, main: join(release.folder, 'apps/server/dist/main.js') };
+  return {
+    ...release,
+    main: join(release.folder, 'apps/server/dist/main.js'),
+    command: join(release.folder, 'tools/launch/package/stormglass.mjs'),
+  };
 }

@@ -23,8 +23,14 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
   }
 }
 
-export function startCommand(args: readonly string[], env: NodeJS.ProcessEnv, input = '') {
-  const child = spawn(COMMAND[0], [COMMAND[1], ...args], { env });
+/** @param main the command of another checkout */
+export function startCommand(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  input = '',
+  main = COMMAND[1],
+) {
+  const child = spawn(COMMAND[0], [main, ...args], { env });
   const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (text: string) => (output[name] += text));
