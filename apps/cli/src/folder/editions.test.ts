@@ -31,7 +31,7 @@ test('each definition gets the edition unless it opts out, and an export keeps t
   }
   expect(() =>
     bundleIn(folderWith({ 'functions/a.js': JS, 'stormglass.json': '{"edition": "2027"}' })),
-  ).toThrow('knows the edition 2027');
+  ).toThrow('knows the edition 2027. Write it as a number, without quotes.');
 });
 
 const project = (more: string, dependency = 'tea') =>

@@ -99,7 +99,8 @@ export function editionOf(reader, file = SETTINGS_FILE) {
   const { edition = null } = reader.object(file);
   const known = EDITIONS.find((one) => one === edition);
   if (edition === null || known !== undefined) return known;
-  const detail = `"edition" is ${JSON.stringify(edition)}, and this command knows the edition ${EDITIONS.join(' and ')}.`;
+  const advice = typeof edition === 'string' ? ' Write it as a number, without quotes.' : '';
+  const detail = `"edition" is ${JSON.stringify(edition)}, and this command knows the edition ${EDITIONS.join(' and ')}.${advice}`;
   throw unreadable(detail, reader.placeOf(file, ['edition']));
 }
 

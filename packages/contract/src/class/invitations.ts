@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/invitations`, and the facts that the join page gets before somebody signs in.
  */
 import * as z from 'zod';
+import { givenTime } from '../values/given-time.ts';
 import { invitedRole } from './people.ts';
 import { accessRoles, tokenRoles } from './roles.ts';
 import { signInBody } from './sign-in.ts';
@@ -12,7 +13,7 @@ export const PEOPLE_MAX = 2_000;
 export const invitationPatch = z.strictObject({
   title: z.string().trim().max(100).optional(),
   /** When the invitation and its sign-ins end (ISO 8601). Default: in four hours. */
-  until: z.iso.datetime({ offset: true }).optional(),
+  until: givenTime.optional(),
   /** Default 200. */
   peopleMax: z.number().int().min(1).max(PEOPLE_MAX).optional(),
 });

@@ -2,6 +2,7 @@
  * Named tokens: credentials for the space `main`, each with a role (docs/operating/access.md#named-tokens).
  */
 import * as z from 'zod';
+import { givenTime } from '../values/given-time.ts';
 import { tokenRoles } from './roles.ts';
 
 export const tokenBody = z.strictObject({
@@ -14,7 +15,7 @@ export const tokenBody = z.strictObject({
     ),
   role: z.enum(tokenRoles),
   /** By default it never expires. */
-  expiresAt: z.iso.datetime({ offset: true }).optional(),
+  expiresAt: givenTime.optional(),
 });
 export type TokenBody = z.input<typeof tokenBody>;
 

@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
+import { givenTime } from '../values/given-time.ts';
 import { dagBody, dagWarning } from './dags.ts';
 import { functionBody, functionWarning } from './functions.ts';
 import { moveBody, movedInvocations } from './moves.ts';
@@ -29,7 +30,7 @@ const bundledKey = keyBody
     /** A register by default. A counter or max has a number, a set an array, a map an object. */
     kind: z.enum(capsuleKinds).optional(),
     /** When a register's value is deleted. An import leaves it out if that is past. */
-    expiresAt: z.iso.datetime({ offset: true }).optional(),
+    expiresAt: givenTime.optional(),
   });
 
 export const conflictChoices = ['keep', 'replace', 'copy'] as const;

@@ -218,3 +218,13 @@ test('a crash after the last step leaves the whole import', async () => {
   });
   expect([await apiOf(after).text(), (await apiOf(after).run()).result]).toEqual([whole, 10]);
 });
+
+test('a key’s expiry may have an offset without a colon, but needs an offset', async () => {
+  await using app = await makeTestApp();
+  const api = apiOf(app);
+  const post = (expiresAt: string) => api.post({ data: [{ key: 'link', value: 1, expiresAt }] });
+  expect(await post('2999-01-01T05:30:00+0530')).toMatchObject({ keys: { written: 1 } });
+  expect(await api.get('keys/link')).toMatchObject({ expiresAt: '2999-01-01T00:00:00.000Z' });
+  for (const wrong of ['2999-01-01T05:30:00', '2999-02-30T00:00:00+0000', '2999-01-01'])
+    expect(await post(wrong)).toMatchObject({ detail: expect.stringContaining('with an offset') });
+});
