@@ -1,12 +1,12 @@
 /**
  * Set-up of every test file in Node: in a quick test, the clocks move only with what the test does. Each reading
- * takes a microsecond, and a timer that fires brings them to its time. So no pause of a busy machine ends a time
+ * takes a microsecond, and a timer of the test that fires brings them to its time. So no pause of a busy machine ends a time
  * slice or a time-out. The date is the real one at the file's start, since files and isolates have that too.
  */
 import { syncBuiltinESMExports } from 'node:module';
 import { basename } from 'node:path';
 import timerPromises from 'node:timers/promises';
-import { afterAll, expect } from 'vitest';
+import { afterAll, beforeEach, expect } from 'vitest';
 import { isLongFile } from './stages.mjs';
 
 const READING_MS = 0.001;
@@ -18,14 +18,22 @@ function steadyClocks(): () => void {
   const start = { ms: performance.now(), dateMs: Date.now(), ns: process.hrtime.bigint() };
   let passedMs = 0;
   const read = (): number => (passedMs += READING_MS);
-  const reach = (ms: number): void => void (passedMs = Math.max(passedMs, ms));
+  // An earlier test's timer would move the clocks by all the real time that has gone by since.
+  let tests = 0;
+  beforeEach(() => void (tests += 1));
+  const noteStart = () => {
+    const [sinceMs, test] = [passedMs, tests];
+    return (delayMs = 0): void => {
+      if (test === tests) passedMs = Math.max(passedMs, sinceMs + Math.max(1, delayMs || 0));
+    };
+  };
   const timed =
     (set: (wake: Wake, delayMs?: number, ...args: unknown[]) => NodeJS.Timeout) =>
     (wake: Wake, delayMs = 0, ...args: unknown[]): NodeJS.Timeout => {
-      let sinceMs = passedMs;
+      let reach = noteStart();
       const onTime: Wake = function (this: unknown, ...given) {
-        reach(sinceMs + Math.max(1, delayMs || 0));
-        sinceMs = passedMs;
+        reach(delayMs);
+        reach = noteStart();
         wake.apply(this, given);
       };
       return set(onTime, delayMs, ...args);
@@ -41,9 +49,9 @@ function steadyClocks(): () => void {
       timerPromises,
       'setTimeout',
       async (...args: Parameters<typeof delay>): Promise<unknown> => {
-        const dueMs = passedMs + Math.max(1, args[0] ?? 0);
+        const reach = noteStart();
         const value = await delay(...args);
-        reach(dueMs);
+        reach(args[0]);
         return value;
       },
     ],

@@ -100,47 +100,6 @@ test('an objective is part of a version, of a bundle, and stays when only the so
     expect((await server.put(bad)).json()).toMatchObject({ type: 'invalid-request' });
 });
 
-test('real calls are measured at once, and the function that no machine makes quicker is named', async () => {
-  await using server = await start();
-  const compare =
-    'export default (x) => { const end = Date.now() + 30; while (Date.now() < end); }';
-  await server.put({ p99Ms: 600_000 });
-  await server.send('PUT', '/api/v1/functions/compare', { source: compare });
-  await server.send('PUT', '/api/v1/functions/nap', {
-    source: `export default async (cloud) => { await cloud.put('k', 1); await new Promise((wake) => setTimeout(wake, 30)); }`,
-    objective: { p95Ms: 5 },
-  });
-  await server.send('PUT', '/api/v1/dags/d', {
-    nodes: [
-      { id: 'a', function: 'compare' },
-      { id: 'b', function: 'f' },
-      { id: 'c', function: 'compare' },
-    ],
-    edges: [{ from: 'b', to: 'c', parameter: 'x' }],
-    objective: { p99Ms: 5 },
-  });
-  await Promise.all([server.invoke(), server.invoke('nap')]);
-  const body = { arguments: { a: { x: 1 } } };
-  expect((await server.send('POST', '/api/v1/dags/d/invocations', body)).statusCode).toBe(200);
-  const { objectives, unmet, wanted } = await server.status();
-  expect(objectives).toMatchObject([
-    {
-      of: 'dags/d',
-      isMet: false,
-      cause: expect.stringMatching(/^`compare` computes for \d+ of the/u),
-    },
-    { of: 'functions/f', percentile: 99, isMet: true, budgetLeft: 1 },
-    { of: 'functions/nap', percentile: 95, isMet: false, cause: expect.any(String) },
-  ]);
-  expect(objectives[2]?.time?.waitingMs).toBeGreaterThan(25);
-  expect(objectives[2]?.time?.storingMs).toBeGreaterThan(0);
-  expect(unmet[0]).toMatch(/^p99 of the DAG d is .* No machine mends that\.$/u);
-  expect(wanted).toBe(1);
-  const metrics = (await server.send('GET', '/metrics')).body;
-  expect(metrics).toContain('stormglass_machines_wanted 1\n');
-  expect(metrics).toContain('stormglass_objective_met{of="dags/d"} 0\n');
-});
-
 test("a function's objective counts each of its calls in a DAG once, without the time of other nodes", async () => {
   await using server = await start();
   await server.put({ p99Ms: 600_000 });

@@ -151,14 +151,15 @@ test('a time-out takes its edge and no other, also in a sub-DAG, a loop, a dry r
 });
 
 test('a time-out still decides the edges of a node that runs after a later wait', async () => {
-  const { send, begin, resume, sinksOf, settled } = await start();
+  const { send, begin, resume, sinksOf } = await start();
   const dag = dagOf({ wait: { answer: 'yes-no', timeoutMs: 0 } }, BRANCHES);
   const id = await begin({
     nodes: [...dag.nodes, { id: 'other', wait: {} }],
     edges: [...dag.edges, ...['no', 'late'].map((to) => ({ from: 'other', to }))],
   });
-  await settled();
-  expect(await send('GET', `invocations/${id}`)).toMatchObject({ waits: [{ node: 'other' }] });
+  await expect
+    .poll(() => send('GET', `invocations/${id}`))
+    .toMatchObject({ waits: [{ node: 'other' }] });
   await resume(id, null, 'other');
   expect(await sinksOf(id)).toEqual([['late', { question: QUESTION }]]);
 });
