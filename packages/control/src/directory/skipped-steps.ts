@@ -15,7 +15,7 @@ import {
   outerPathsOf,
   topologicalOrder,
 } from '@stormglass/core';
-import { type GivenOutcomes, STATE, textOf } from '@stormglass/runtime';
+import type { GivenOutcomes } from '@stormglass/runtime';
 import { nodeAt, type NodeTree, parentOf } from './renamed-nodes.ts';
 
 export interface DagChange {
@@ -112,13 +112,17 @@ function misfitOfPassed(change: DagChange, dag: Dag, node: DagNode, path: string
     : `The edge from ${from} to ${path} is new or changed, and the run has already reached ${path}.`;
 }
 
-/** The like for all nodes of a sub-DAG of which a call has ended. */
+/**
+ * The like for all nodes of a sub-DAG that has ended. Rounds and items that have ended do not count, or no
+ * change could reach a run that stays in its loop.
+ */
 function misfitOfEndedCall(
   change: DagChange,
-  { dag: name }: DagNode,
+  { dag: name, each, repeat }: DagNode,
   path: string,
 ): string | undefined {
-  const dag = name === undefined ? undefined : change.now.dagOf(name);
+  const dag =
+    name === undefined || (each ?? repeat) !== undefined ? undefined : change.now.dagOf(name);
   for (const node of dag?.nodes ?? []) {
     const inner = pathIn(path, node.id);
     const misfit =
@@ -176,13 +180,7 @@ export function passageThrough(change: DagChange, given: GivenOutcomes): Passage
       return undefined;
     }
     const stage = status === undefined ? 'open' : status === 'waiting' ? 'waiting' : 'ended';
-    const items = itemsOf.get(call) ?? [];
-    const open = items.filter((item) => !hasEnded(item));
-    const hasEndedCall =
-      stage === 'ended' ||
-      open.length < items.length ||
-      outcomes.has(call + STATE.done) ||
-      Number(textOf(outcomes.get(call + STATE.round)) ?? 0) > 0;
+    const open = (itemsOf.get(call) ?? []).filter((item) => !hasEnded(item));
     const earlier = nodeAt(change.before, earlierPathOf(change, path) ?? '');
     const misfit =
       misfitOfPassed(change, dag, node, path, stage) ??
@@ -191,7 +189,7 @@ export function passageThrough(change: DagChange, given: GivenOutcomes): Passage
       (stage === 'open' && earlier
         ? misfitOfUnfinished(earlier, node, path, open.length)
         : undefined) ??
-      (hasEndedCall ? misfitOfEndedCall(change, node, path) : undefined);
+      (stage === 'ended' ? misfitOfEndedCall(change, node, path) : undefined);
     const inner =
       stage === 'open' && node.dag !== undefined ? change.now.dagOf(node.dag) : undefined;
     if (inner !== undefined)
