@@ -214,3 +214,20 @@ test('a hold refuses calls, and a wait does not time out until it has ended', as
   await folder.unhold();
   assert.equal(await status(), 'succeeded');
 });
+
+test('a name reaches its own run, from a test and from a function', async () => {
+  const folder = await open({
+    'functions/drop.js': "export default (name, cloud) => cloud.cancel({ dag: 'ask', name })",
+    'dags/ask.json': { runName: 'w.question', nodes: [{ id: 'w', wait: {} }], edges: [] },
+  });
+  for (const question of [1, 2, 3]) await folder.run('ask', { question });
+  assert.equal((await folder.resume({ dag: 'ask', name: 1 }, 'w', 'yes')).result, 'yes');
+  await folder.run('drop', { name: '2' });
+  assert.deepEqual(
+    (await folder.runs('ask')).map(({ name, status }) => `${name} ${status}`),
+    ['1 succeeded', '2 cancelled', '3 suspended'],
+  );
+  await assert.rejects(folder.resume({ dag: 'ask', name: 1 }, 'w'), {
+    code: 'invocation-not-found',
+  });
+});

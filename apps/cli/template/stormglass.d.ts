@@ -118,17 +118,22 @@ interface Cloud {
     name: string, values?: Record<string, Cloud.Value | undefined>, options?: { at?: string },
   ): Promise<string>;
   /**
-   * Ends a wait of the run with this id, once, and only if this call’s writes commit. A value that
-   * comes before its wait is kept. No such run, or too late, is a warning in this run’s log.
-   * @example await cloud.resume(order.run, 'paid', { ok: true })
+   * Ends a wait of the run with this id or name, once, and only if this call’s writes commit. A value
+   * that comes before its wait is kept. No such run, or too late, is a warning in this run’s log.
+   * @example await cloud.resume({ dag: 'orders', name: 1042 }, 'paid', { ok: true })
    */
-  resume(id: string, node: string, value?: Cloud.Value): Promise<void>;
+  resume(
+    id: string | { dag: string; name: string | number }, node: string, value?: Cloud.Value,
+  ): Promise<void>;
   /**
-   * Cancels the run with this id, only if this call’s writes commit. With `failed`, also one that has
-   * failed, so that its onFailure starts. No such run, or too late, is a warning in this run’s log.
+   * Cancels the run with this id, or all with this name, only if this call’s writes commit. With
+   * `failed`, also one that has failed, so that its onFailure starts. No such run, or too late, is a
+   * warning in this run’s log.
    * @example await cloud.cancel(reminder)
    */
-  cancel(id: string, options?: { failed?: boolean }): Promise<void>;
+  cancel(
+    id: string | { dag: string; name: string | number }, options?: { failed?: boolean },
+  ): Promise<void>;
   /**
    * A signed link to a wait of this function’s DAG, the same in every attempt. A GET shows the
    * question, and a POST resumes the run with its body.

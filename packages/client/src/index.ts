@@ -101,6 +101,7 @@ export {
   invokeDag,
   invokeDagConcurrently,
   invokeDagUntilWait,
+  resumeByName,
   resumeInvocation,
   invokeFunction,
   listInvocations,

@@ -312,6 +312,7 @@ export {
   concurrentInvocations,
   concurrentInvocationsBody,
   type ConcurrentInvocationsBody,
+  namedResumeBody,
   resumeBody,
   invocationList,
   type InvocationPage,

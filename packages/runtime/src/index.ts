@@ -351,7 +351,9 @@ export {
   type Progress,
   type Resume,
   waitsIn,
+  type EarlyRule,
   withResume,
+  withResumeOfRound,
 } from './idempotency/next-segment.ts';
 export { isNoteId, noteIdOf } from './messaging/note-id.ts';
 export type { Note, NoteCursor } from './protocol/values/note.ts';
@@ -365,3 +367,4 @@ export { replyOfQuery, replyOfQueryFailure } from './executor/cloud/call-queries
 export { droppedExpiryWarning, expiryText, unstatedExpiry } from './executor/cloud/kept-expiry.ts';
 export { type Addition, speaks } from './protocol/additions.ts';
 export { hostOfUrl } from './protocol/values/outbound.ts';
+export { earlyPathsIn, sentPathOf } from './idempotency/early-values.ts';

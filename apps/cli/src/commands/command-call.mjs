@@ -23,6 +23,7 @@ const OPTIONS = /** @type {const} */ ({
   consistency: { type: 'string' },
   async: { type: 'boolean' },
   status: { type: 'string', multiple: true },
+  name: { type: 'string' },
   limit: { type: 'string' },
   all: { type: 'boolean' },
   follow: { type: 'boolean', short: 'f' },
@@ -140,7 +141,9 @@ names the project. Outside a folder of functions, the last deploy of any project
     summary: 'end a wait of a run, with JSON as its result',
     details: `NODE is the path of the wait. JSON is null by default, and - reads it from standard input:
 
-  stormglass resume ID approve '{"ok": true}'`,
+  stormglass resume ID approve '{"ok": true}'
+  stormglass resume orders paid --name 1042`,
+    options: { '--name VALUE': 'ID is a DAG, whose run with this name is meant' },
   },
   runs: {
     operands: '[NAME]',
@@ -151,6 +154,7 @@ also be the id of a run. A terminal gets the newest 50, and a pipe or a file all
   stormglass runs order --status suspended`,
     options: {
       '--status STATUS': 'running, suspended, succeeded, failed or cancelled; several with commas',
+      '--name VALUE': 'only the runs that "runName" has given this name',
       '--limit NUMBER': 'list at most so many',
       '--all': 'list all, also on a terminal',
     },

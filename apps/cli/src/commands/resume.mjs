@@ -5,7 +5,13 @@ import { parseJsonValue, readJsonArgument, withFields } from '../base/user-text.
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function resume({ server, operands: [id = '', node = '', json = 'null'], options }) {
   const value = await readJsonArgument(json, parseJsonValue);
-  const body = withFields(`{"value":${value}}`, { node });
-  const text = await server.send('POST', `/invocations/${encodeURIComponent(id)}/resume`, body);
-  return options.json ? print(text) : remark(`Resumed ${node} of ${id}.`);
+  const { name } = options;
+  const body = withFields(`{"value":${value}}`, { node, name });
+  const path =
+    name === undefined
+      ? `/invocations/${encodeURIComponent(id)}`
+      : `/dags/${encodeURIComponent(id.replace(/^dags\//u, ''))}`;
+  const text = await server.send('POST', `${path}/resume`, body);
+  const run = name === undefined ? id : JSON.parse(text).invocation;
+  return options.json ? print(text) : remark(`Resumed ${node} of ${run}.`);
 }

@@ -9,6 +9,7 @@ import { splitTarget, withTargets } from './target.mjs';
  * @property {string} invocation
  * @property {string} status
  * @property {string} startedAt
+ * @property {string} [name]
  * @property {string} [dag]
  * @property {string} [function]
  * @property {string} [trigger]

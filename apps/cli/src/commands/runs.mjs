@@ -39,6 +39,7 @@ function waitsText({ status, waits = [], onHold }) {
 function rowOf(run) {
   const { invocation, startedAt, status, retryOf, retriedBy, handledBy, error } = run;
   const notes = [
+    run.name !== undefined && `name ${oneLine(run.name)}`,
     run.isDraft && 'draft',
     run.isDryRun && 'dry run',
     retryOf && `retry of ${retryOf}`,
@@ -76,6 +77,7 @@ async function showRun({ server, options }, run) {
   const output = run.results ?? run.result;
   const fields = [
     ['run', run.invocation],
+    ['name', run.name && oneLine(run.name)],
     ['of', [targetOf(run), run.dagVersion && `v${run.dagVersion}`, run.deleted && '(deleted)']],
     ['functions', versions.join(', ')],
     [
@@ -175,11 +177,14 @@ export async function runs(call) {
   } = call;
   const status = statusesOf(options.status, STATUSES);
   const limit = limitOf(call);
-  const mayBeId = name !== undefined && /^[\w-]+$/u.test(name);
+  const mayBeId = name !== undefined && options.name === undefined && /^[\w-]+$/u.test(name);
   /** @type {Run | undefined} */
   const run = mayBeId ? await server.get(pathOfRun(name)).catch(ignoreUnknownRun) : undefined;
   if (run !== undefined) return showRun(call, run);
-  const found = findRuns(server, name, status === undefined ? {} : { status });
+  const found = findRuns(server, name, {
+    ...(status !== undefined && { status }),
+    ...(options.name !== undefined && { name: options.name }),
+  });
   return list(call, found, limit).catch((/** @type {unknown} */ error) => {
     const { problem } = failureOf(error);
     if (!mayBeId || problem.type !== 'dag-not-found') throw error;

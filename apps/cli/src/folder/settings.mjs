@@ -19,6 +19,7 @@ export const SETTING_NAMES = [
   'objective',
   'onFailure',
   'limits',
+  'runName',
   'onMismatch',
   'needs',
   'streamFetch',

@@ -32,9 +32,9 @@ export interface TestCloudOptions {
   functions?: Record<string, Mock>;
   /** Takes each `cloud.start`, except those of an invoked function that throws. None is run. */
   started?: { id: string; name: string; values: Values; at?: string }[];
-  /** Take each `cloud.resume`, and the id of each `cloud.cancel`, in the same way. */
-  resumed?: { id: string; node: string; value: Cloud.Value }[];
-  cancelled?: string[];
+  /** Take each `cloud.resume`, and the id or address of each `cloud.cancel`, in the same way. */
+  resumed?: { id: string | { dag: string; name: string }; node: string; value: Cloud.Value }[];
+  cancelled?: (string | { dag: string; name: string })[];
   /** Takes the keys of each `cloud.watch`, in the same way. */
   watched?: string[];
   /** Becomes `cloud.signal`. Abort it to play a caller who hangs up. */
@@ -93,6 +93,8 @@ export interface TestRun {
   /** While the run waits for one of its `limits`. */
   heldBy?: { limit: number; key?: string };
   attempts: number;
+  /** The value at `runName`. */
+  name?: string;
   trigger?: string;
   startedBy?: string;
   retryOf?: string;
@@ -118,7 +120,11 @@ export interface TestFolder {
     values?: Values,
     options?: { mockResults?: Values; consistency?: Level },
   ): Promise<TestRun>;
-  resume(run: TestRun | string, node: string, value?: Cloud.Value): Promise<TestRun>;
+  resume(
+    run: TestRun | string | { dag: string; name: string | number },
+    node: string,
+    value?: Cloud.Value,
+  ): Promise<TestRun>;
   cancel(run: TestRun | string): Promise<TestRun>;
   /** Resolves to the retry of a DAG's failed or cancelled run. */
   retry(

@@ -12,7 +12,7 @@ import {
   unknownWait,
 } from '@stormglass/control';
 import { type MemoryServer, startMemoryServer, TestClock } from '@stormglass/control/memory';
-import { fail, type Result, valueOf } from '@stormglass/core';
+import { fail, type Result, valueOf, runNameOf } from '@stormglass/core';
 import {
   createTestHost,
   decode,
@@ -56,6 +56,15 @@ interface Seen {
 
 type TestRun = Values & Seen & { readonly id: string };
 type RunOrId = string | { readonly id: string };
+
+interface Address {
+  readonly dag: string;
+  readonly name: string | number;
+}
+
+/** A run has `dag` and `name` too. */
+const isAddress = (run: RunOrId | Address): run is Address =>
+  typeof run === 'object' && !('id' in run);
 
 const idOf = (run: RunOrId): string => (typeof run === 'string' ? run : run.id);
 
@@ -112,9 +121,9 @@ class TestFolder {
     return this.#clock.settle(this.#endpoints.request(input, init));
   }
 
-  async resume(run: RunOrId, node: string, value?: unknown): Promise<TestRun> {
+  async resume(run: RunOrId | Address, node: string, value?: unknown): Promise<TestRun> {
     const { invocations, runs } = this.#server;
-    const { id } = await this.#record(run);
+    const { id } = await this.#record(isAddress(run) ? await this.#runAt(run) : run);
     const resume = { value: encode('The value', value) ?? 'null', by: 'request' } as const;
     const resumed = await this.#clock.settle(invocations.waits.resume(id, node, resume));
     if (resumed === undefined) {
@@ -207,6 +216,13 @@ class TestFolder {
     const made = accepted(await this.#clock.settle(submitted));
     if (made.status === 'joined') return this.find(made.run);
     return this.find(made.status === 'accepted' ? made.invocation : made.answer.invocation);
+  }
+
+  async #runAt({ dag, name: given }: Address): Promise<string> {
+    const name = runNameOf(given);
+    if (name === undefined) throw new TypeError('resume: name is a text or a number.');
+    const found = this.#server.noteRuns.signals.runToResume({ dag, name }, undefined);
+    return accepted(await this.#clock.settle(found));
   }
 
   async #record(run: RunOrId): Promise<RunRecord> {

@@ -179,6 +179,7 @@ type TextFilter =
   | 'worker'
   | 'from'
   | 'to'
+  | 'name'
   | 'argument'
   | 'result'
   | 'read'
@@ -304,6 +305,21 @@ export const resumeInvocation = (
     ...options,
     schema: invocationAccepted,
     body: { node, value },
+    deduplicated: true,
+  });
+
+/** Like {@link resumeInvocation}, for the one run of the DAG that has this name and has not ended. */
+export const resumeByName = (
+  client: Client,
+  { dag, name }: { readonly dag: string; readonly name: string | number },
+  node: string,
+  value?: unknown,
+  options?: IdempotentOptions,
+): Promise<ApiResult<{ readonly invocation: string }>> =>
+  client.request('POST', `/api/v1/dags/${encodeURIComponent(dag)}/resume`, {
+    ...options,
+    schema: invocationAccepted,
+    body: { name, node, value },
     deduplicated: true,
   });
 

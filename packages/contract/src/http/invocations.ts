@@ -2,7 +2,7 @@
  * Bodies of invocations and their traces (docs/reference/http.md).
  */
 import * as z from 'zod';
-import { allLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
+import { allLevels, isKey, KEY_LENGTH_MAX, RUN_NAME_LENGTH_MAX, runNameOf } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
 import { openWait } from '../values/open-wait.ts';
 import { versionVector } from '../values/version-vector.ts';
@@ -129,6 +129,15 @@ export const invocationAccepted = z.object({ invocation: z.string() });
 /** `node` is the path of a wait, and `value` becomes its result; by default `null`. */
 export const resumeBody = z.strictObject({ node: z.string(), value: z.unknown().optional() });
 
+export const namedResumeBody = resumeBody.extend({
+  name: z
+    .union([z.string(), z.number()])
+    .refine(
+      (name) => runNameOf(name) !== undefined,
+      `expected a text of 1 to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits`,
+    ),
+});
+
 /** The marks of a run, derived from its events. Each list has the first five keys. */
 const runMarks = z.object({
   /** Keys of which it got a stale version. */
@@ -160,6 +169,8 @@ export type RunTotal = z.infer<typeof runTotal>;
 
 export const invocationStatus = z.object({
   invocation: z.string(),
+  /** The value at the `runName` of its DAG or function. */
+  name: z.string().optional(),
   /** The DAG, or absent for a single function. */
   dag: z.string().optional(),
   function: z.string().optional(),

@@ -18,13 +18,14 @@ export const shownLimits = z.array(
   }),
 );
 
+export const argumentPath = z
+  .string()
+  .max(200)
+  .regex(/^[^.]+(?:\.[^.]+)*$/u, 'expected a dotted path, such as "order.customer"');
+
 const runLimit = z
   .strictObject({
-    key: z
-      .string()
-      .max(200)
-      .regex(/^[^.]+(?:\.[^.]+)*$/u, 'expected a dotted path, such as "order.customer"')
-      .optional(),
+    key: argumentPath.optional(),
     concurrent: z.number().int().min(1).optional(),
     whileSuspended: z.boolean().optional(),
     runs: z.number().int().min(1).max(RUNS_MAX).optional(),

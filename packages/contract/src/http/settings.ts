@@ -15,7 +15,7 @@ import {
   type TriggerSettings,
 } from '@stormglass/core';
 import { onFailure, shownOnFailure } from './on-failure.ts';
-import { runLimits, shownLimits } from './run-limits.ts';
+import { argumentPath, runLimits, shownLimits } from './run-limits.ts';
 import { objective, shownObjective } from './scaling.ts';
 
 type ShapeOf<Settings> = { readonly [Name in keyof Settings]-?: z.ZodType<Settings[Name]> };
@@ -54,6 +54,7 @@ const sharedSettings = {
   onFailure: onFailure.optional(),
   limits: runLimits.optional(),
   onMismatch,
+  runName: argumentPath.optional().describe('The path to the argument that names a run.'),
 } satisfies ShapeOf<SharedSettings>;
 
 export const dagSettings = {
@@ -129,6 +130,7 @@ const shownSharedSettings = {
   onFailure: shownOnFailure.optional(),
   limits: shownLimits.optional(),
   onMismatch: z.enum(mismatchRules).optional(),
+  runName: z.string().optional(),
 } satisfies ShapeOf<SharedSettings>;
 
 export const shownDagSettings = {

@@ -80,7 +80,8 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A round has `code`, and its taps `worker`, `isHit`, `conflicts` and `isAlone`.
  *     A function, a DAG and a request to run may have `onMismatch`. The end of a failed run has its
  *     `keyedRequests`, and its effects the `mismatch` at which it has stopped.
- * 23: the release 1.3.0.
+ * 23: a function and a DAG may have `runName`, and a run a `name`. `POST /dags/{name}/resume`.
+ *     A deploy may name its `folder`, and a time its offset without a colon.
  *     A request's event has its `delivery`, and its effects `deliveries`. A host may be `harmless`, and a
  *     function have `idempotencyKeys`. Groups `with=concerns`; an entry of `needsPerson` has its `host`, and
  *     is dismissed by its `group`. The end of a failed run may say `mayLackRequests`.

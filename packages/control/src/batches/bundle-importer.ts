@@ -64,7 +64,7 @@ interface ImporterDependencies extends BatchDependencies {
   readonly warmFunctions?: FunctionWarmer;
   readonly endpoints: Endpoints;
   readonly suspended: SuspendedStore;
-  readonly deployMoves: Pick<DeployMoves, 'expect'>;
+  readonly deployMoves: Pick<DeployMoves, 'expect' | 'refusalOf'>;
   readonly hasSecret: (name: string) => boolean;
 }
 
@@ -165,6 +165,8 @@ export class BundleImporter {
       if (!planned.ok) return planned;
       const moves = planMoves(catalog, planned.value, move);
       if (!moves.ok) return moves;
+      const unmatched = await deployMoves.refusalOf(moves.value);
+      if (unmatched !== undefined) return fail(unmatched);
       if (options.isDryRun) return planned;
       expected = deployMoves.expect({ ...moves.value, actor: options.actor });
       const { history } = planned.value;

@@ -4,6 +4,7 @@
 import type { BundleImported } from '@stormglass/contract';
 import { isNoteId } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
+import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
 import { type Lookup, reachOf } from '../catalog/invoked-names.ts';
 import type { Definition, Program } from '../protocol/program.ts';
 import { LISTED_LENGTH_MAX, type RunRecord } from '../protocol/run-record.ts';
@@ -54,6 +55,24 @@ function isConcerned(catalog: Catalog, after: Lookup, program: Program): boolean
   });
 }
 
+/** Whether the change brings back the very code that the program has, as a rollback may. */
+async function isRestored(catalog: Catalog, after: Lookup, program: Program): Promise<boolean> {
+  const target = newestOf(catalog, program);
+  const next = target && after[program.kind](target.name);
+  if (next === undefined) return false;
+  const { dags, functions } = reachOf(next, after);
+  const [ownDags, ownFunctions] = await Promise.all([
+    Promise.all([program, ...program.subDags].map((one) => catalog.dags.version(one))),
+    Promise.all(program.functions.map((one) => catalog.functions.version(one))),
+  ]);
+  return (
+    dags.every((one) => ownDags.some((own) => own?.name === one.name && areEqualDags(own, one))) &&
+    functions.every((one) =>
+      ownFunctions.some((own) => own?.name === one.name && areEqualFunctions(own, one)),
+    )
+  );
+}
+
 const entriesOf = (value: unknown): [string, unknown][] =>
   isRecord(value) ? Object.entries(value) : [];
 
@@ -89,6 +108,7 @@ export async function countWaitingRuns(
   );
   const isOf = ({ digest }: Cohort): boolean => !spared.has(digest);
   const counts = new Map<string, Count>();
+  const restored = new Map<string, boolean>();
   for (let before: number | undefined; before !== 0;) {
     const { runs, reached } = await suspended.list({ before, isOf, matches }, PAGE);
     for (const run of runs) {
@@ -96,6 +116,9 @@ export async function countWaitingRuns(
       const { name } = newestOf(catalog, run.program) ?? run.program;
       const [values, next] = [await valuesOfStart(suspended, run), after[kind](name)];
       const fits = values && next && refit<unknown>(values, next, after, { isByPort: true }).ok;
+      const { text } = run.program;
+      if (!restored.has(text)) restored.set(text, await isRestored(catalog, after, run.program));
+      if (values === undefined && restored.get(text) === true) continue;
       const path = `${kind}s/${name}`;
       const count = counts.get(path) ?? { name: path, suspended: 0, starts: 0, unfitStarts: 0 };
       counts.set(path, count);

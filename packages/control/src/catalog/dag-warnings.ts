@@ -16,6 +16,7 @@ import {
 import type { ControlPorts } from '../ports/ports.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { warningsOfErrorTypes } from './error-types.ts';
 import { invokes } from './invoked-names.ts';
 import { warningsOfCall, warningsOfNode } from './setting-warnings.ts';
 
@@ -65,7 +66,7 @@ export async function dagWarningsOf(
   const lists = await mapInSlices(turns, concerned, (dag) => {
     const ofEdges = names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [];
     const found = [
-      ...(names.has(dag.name) ? ineffectiveOfDag(dag) : []),
+      ...(names.has(dag.name) ? [...ineffectiveOfDag(dag), ...warningsOfErrorTypes(dag)] : []),
       ...ofEdges.map((one) => ({ ...one, isOfEdges: true })),
       ...(names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : []),
       ...(names.has(dag.name) ? ofSettings(dag) : []).map((detail) => ({ detail })),

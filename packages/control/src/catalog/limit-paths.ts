@@ -1,5 +1,6 @@
 /**
- * The check of a definition's `limits`: each `key` must begin with a port that a request can fill.
+ * The check of a definition's paths into its arguments: `runName` and each limit's `key` must
+ * begin with a port that a request can fill.
  */
 import { type Failure, planDag } from '@stormglass/core';
 import { shown } from '../service/json-values.ts';
@@ -31,13 +32,14 @@ function portsOf(draft: Draft, find: Find): readonly string[] | undefined {
 
 function refusalOfPaths(draft: Draft, find: Find): Failure | undefined {
   const ports = portsOf(draft, find);
-  for (const [index, { key }] of (draft.limits ?? []).entries()) {
+  const paths = (draft.limits ?? []).map(({ key }, at) => ({ field: `limits/${at}/key`, key }));
+  for (const { field, key } of [...paths, { field: 'runName', key: draft.runName }]) {
     if (key === undefined || ports === undefined) continue;
     if (ports.some((port) => `${key.replace('[', '.')}.`.startsWith(`${port}.`))) continue;
     const wanted = 'nodes' in draft ? 'a node and one of its open ports' : 'a parameter';
     const known = ports.slice(0, PORTS_SHOWN_MAX).join(', ') || 'none';
     const detail =
-      `limits/${index}/key is ${shown(key)}, and has to begin with ${wanted}. ` +
+      `${field} is ${shown(key)}, and has to begin with ${wanted}. ` +
       `${draft.name} has: ${known}.`;
     return { type: 'invalid-request', detail };
   }
@@ -46,7 +48,7 @@ function refusalOfPaths(draft: Draft, find: Find): Failure | undefined {
 
 /** The reason not to save this definition beside those that `find` has. */
 export function refusalOfLimits(draft: Draft, find: Find): Failure | undefined {
-  if (draft.limits === undefined) return undefined;
+  if ((draft.limits ?? draft.runName) === undefined) return undefined;
   const refusal = refusalOfPaths(draft, find);
   return refusal && { ...refusal, [kindOf(draft)]: draft.name };
 }

@@ -4,6 +4,7 @@
  */
 import { calleeOf, type DagNode } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { warningsOfErrorTypes } from './error-types.ts';
 import { invokes, type Lookup, namesInvokedBy } from './invoked-names.ts';
 
 type Settings = Pick<DagDraft, 'limits' | 'onFailure'>;
@@ -85,5 +86,6 @@ export function warningsOfFunction(
   const ofCallees = namesInvokedBy(saved).flatMap((one) =>
     warningsOfCall(name, one === name ? saved : calleeNamed(one)),
   );
-  return [ofNodes, ofCallers, ofCallees].flat().map((detail) => ({ detail }));
+  const details = [ofNodes, ofCallers, ofCallees].flat().map((detail) => ({ detail }));
+  return [...warningsOfErrorTypes(saved), ...details];
 }

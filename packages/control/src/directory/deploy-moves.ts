@@ -3,7 +3,7 @@
  * resume for a run of its DAGs waits until that run has been moved, so it never meets the old versions.
  */
 import type { BundleImported } from '@stormglass/contract';
-import { backOffMs, type InvocationId } from '@stormglass/core';
+import { backOffMs, type Failure, type InvocationId } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
@@ -16,7 +16,9 @@ import { randomHex } from '../service/random-ids.ts';
 import { repeat } from '../service/repeat.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Moves } from './moves.ts';
+import type { NodeTree } from './renamed-nodes.ts';
 import type { RunDirectory } from './run-directory.ts';
+import { refusalOfUnmatched } from './unmatched-renames.ts';
 
 interface DeployMovesDependencies {
   readonly cluster: ControlCluster;
@@ -74,6 +76,22 @@ export class DeployMoves {
         throw error;
       });
     return { ...expected, finish };
+  }
+
+  /** The reason not to deploy with this move, which would rename a node of no waiting run. */
+  async refusalOf({ dags, renamed }: DeployMove): Promise<Failure | undefined> {
+    const { catalog, runs } = this.#deps;
+    if (renamed.length === 0) return undefined;
+    const ids = dags.flatMap((name) => [catalog.dags.named(name) ?? []].flat().map(idOf));
+    const found = await runs.underWay([{ kind: 'dag', ids }]);
+    const waiting: NodeTree[] = [];
+    for (const { id } of new Map(found.map((run) => [run.program.text, run])).values()) {
+      const all = (await runs.dagsOf(id)) ?? [];
+      const [dag] = all;
+      if (dag) waiting.push({ dag, dagOf: (name) => all.find((one) => one.name === name) });
+    }
+    const deployed = catalog.dags.all().map((dag) => ({ dag, dagOf: catalog.dags.named }));
+    return refusalOfUnmatched(renamed, { waiting, deployed });
   }
 
   /** Call on the controller, before any resume is taken. The moves go on in the background. */

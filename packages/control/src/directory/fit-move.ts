@@ -20,6 +20,7 @@ import {
   takenEdges,
   topNodeOf,
   waitAnswersOf,
+  isRoundlessPath,
 } from '@stormglass/core';
 import {
   type ArgumentMap,
@@ -28,6 +29,7 @@ import {
   type GivenOutcomes,
   parseFamilyKeys,
   type Resume,
+  sentPathOf,
 } from '@stormglass/runtime';
 import type { Lookup } from '../catalog/invoked-names.ts';
 import type { WaitingRun } from '../protocol/accepted-records.ts';
@@ -100,10 +102,13 @@ function keptAfter({
   for (const [earlier, resume] of run.waiting.kept) {
     const path = pathOf(earlier);
     if (isNulled(renamed, nodePathOf(earlier))) continue;
-    if (path === undefined || !isWaitPath(now.dag, path, now.dagOf))
-      return `It has a value for the wait "${earlier}", which is gone. Name its new path in "renamed", or null.`;
-    if (refusalOfAnswer(waitAnswersOf(target.definitions.dags, path).wait?.answer, resume.value))
-      return `It has a value for the wait "${earlier}", which the new "answer" does not take.`;
+    const sent = sentPathOf(earlier);
+    const isWait = sent === earlier ? isWaitPath : isRoundlessPath;
+    if (path === undefined || !isWait(now.dag, sentPathOf(path), now.dagOf))
+      return `It has a value for the wait "${sent}", which is gone. Name its new path in "renamed", or null.`;
+    const { answer } = waitAnswersOf(target.definitions.dags, sentPathOf(path)).wait ?? {};
+    if (refusalOfAnswer(answer, resume.value) ?? (answer !== undefined && sent !== earlier))
+      return `It has a value for the wait "${sent}", which the new "answer" does not take.`;
     kept.set(path, resume);
   }
   return kept;

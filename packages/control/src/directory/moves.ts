@@ -13,6 +13,7 @@ import { isTrial } from '../protocol/run-record.ts';
 import type { AcceptedRuns } from '../runs/accepted-runs.ts';
 import { follow } from '../runs/follow-target.ts';
 import { isAtRest, type Run } from '../runs/run.ts';
+import { nameUnder } from '../runs/run-names.ts';
 import type { Take } from '../runs/run-table.ts';
 import { fitMove, type MoveTarget, ownRenames, type Renamed } from './fit-move.ts';
 
@@ -115,7 +116,11 @@ export class Moves {
     if (typeof fitted === 'string') return fitted;
     if (isDryRun === true) return undefined;
     const pin = accepted.programs.pinOfVersions(newest.definitions);
-    await take({ type: 'moved', target, program: catalog.programOf(target), pin, fitted, actor });
+    const [program, name] = [
+      catalog.programOf(target),
+      nameUnder(catalog, target, fitted.request.arguments),
+    ];
+    await take({ type: 'moved', target, program, pin, fitted, name, actor });
     return undefined;
   }
 

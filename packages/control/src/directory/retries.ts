@@ -85,7 +85,8 @@ export class Retries {
     actor,
   }: RetryRequest): Promise<Result<RetryAnswer>> {
     if (bound === undefined) return this.#answerOf(newest, identity, isAsync);
-    const started = await this.#start(newest, await this.#withOrigin(bound), {
+    const { name } = (await this.#deps.runs.find(newest)) ?? {};
+    const started = await this.#start(newest, await this.#withOrigin({ ...bound, name }), {
       identity,
       isAsync,
       actor,

@@ -3,15 +3,18 @@
  */
 import type { RunTotal } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
+import type { Store } from '@stormglass/runtime';
 import { findsUnfinished, isOfOrigin, isOfPeriod, type RunFilter } from '../ports/run-filter.ts';
 import type { HistoryPort, RunPage } from '../ports/run-history.ts';
 import { isTrial, type RunRecord } from '../protocol/run-record.ts';
 import type { Cohort } from '../runs/cohorts.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
+import { runsNamed } from '../runs/name-index.ts';
 import type { Run } from '../runs/run.ts';
 
 interface SearchDependencies {
   readonly invocations: InvocationService;
+  readonly store: Store;
   readonly history: Pick<HistoryPort, 'matcherOf'>;
   /** The runs that were pinned before their end. */
   readonly pinned: ReadonlySet<InvocationId>;
@@ -19,8 +22,8 @@ interface SearchDependencies {
 
 const NONE: RunPage = { runs: [], reached: 0 };
 
-const needsRecord = ({ argument = '', pinned }: RunFilter): boolean =>
-  argument !== '' || pinned !== undefined;
+const needsRecord = ({ argument = '', name, pinned }: RunFilter): boolean =>
+  argument !== '' || (name ?? pinned) !== undefined;
 
 const cohortsOf =
   (filter: RunFilter) =>
@@ -37,6 +40,7 @@ export function candidatesAmong(
   const found = runs.filter(
     ({ saved, program }) =>
       isOfPeriod(saved, filter) &&
+      (filter.name === undefined || saved.name === filter.name) &&
       isOfOrigin({ program, trigger: saved.trigger, consistency: saved.consistency }, filter),
   );
   if (needsRecord(filter) || filter.restarted !== undefined) return found;
@@ -69,10 +73,11 @@ export class SuspendedSearch {
       isMatch(run) && pinned.has(run.id) === (filter.pinned ?? pinned.has(run.id));
     const { before, from, to } = filter;
     const search = { before, from, to, matches, isOf: cohortsOf(filter) };
-    const { runs, reached } =
-      filter.pinned === true
-        ? { runs: (await this.#pinnedRuns()).filter(matches), reached: 0 }
-        : await invocations.accepted.store.suspended.list(search, limit);
+    const ids =
+      filter.name === undefined ? filter.pinned && pinned : await this.#named(filter.name);
+    const { runs, reached } = ids
+      ? { runs: (await this.#listed(ids)).filter(matches), reached: 0 }
+      : await invocations.accepted.store.suspended.list(search, limit);
     return {
       runs: runs.map((run) => (pinned.has(run.id) ? { ...run, isPinned: true } : run)),
       reached,
@@ -93,10 +98,15 @@ export class SuspendedSearch {
     return { runs: runs.length, exact: reached === 0 };
   }
 
-  async #pinnedRuns(): Promise<readonly RunRecord[]> {
-    const { invocations, pinned } = this.#deps;
-    const { suspended } = invocations.accepted.store;
-    const reads = Array.from(pinned, async (id) => {
+  async #named(name: string): Promise<InvocationId[]> {
+    const ids: InvocationId[] = [];
+    for await (const id of runsNamed(this.#deps.store, name)) ids.push(id);
+    return ids;
+  }
+
+  async #listed(ids: Iterable<InvocationId>): Promise<readonly RunRecord[]> {
+    const { suspended } = this.#deps.invocations.accepted.store;
+    const reads = Array.from(ids, async (id) => {
       const run = await suspended.load(id);
       return (run && (await suspended.listedAt(run.ordinal))) ?? [];
     });

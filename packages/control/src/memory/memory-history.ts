@@ -119,9 +119,9 @@ export class MemoryHistory implements HistoryPort {
     this.hasForgotten(id) ? undefined : this.#runs.get(id);
 
   readonly matcherOf =
-    ({ status }: RunFilter) =>
+    ({ status, name }: RunFilter) =>
     (run: RunRecord): boolean =>
-      status?.includes(run.status) ?? true;
+      (status?.includes(run.status) ?? true) && (name === undefined || run.name === name);
 
   readonly reader = (): RunQueries | undefined => (this.isRecording ? this.#queries : undefined);
 

@@ -25,6 +25,7 @@ export interface RunFilter extends Boundaries {
   /** Only runs with a smaller ordinal. */
   readonly before?: number | undefined;
   readonly targets: readonly TargetFilter[];
+  readonly name?: string | undefined;
   readonly trigger?: readonly string[] | undefined;
   readonly status?: readonly string[] | undefined;
   /** With `status`: the runs that were cancelled after they had failed, which their records do not tell. */

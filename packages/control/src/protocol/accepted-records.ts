@@ -151,10 +151,14 @@ export const acceptedInvocation = z.object({
   startedAtMs: z.number(),
   consistency: z.enum(allLevels),
   trigger: z.string().optional(),
+  /** Sealed like the arguments. It is saved with the answer as the history shows it. */
+  name: z.string().optional(),
   /** Set if a note has led to the run. `change` names the trigger and key that wait for its end. */
   note: z
     .object({
       by: z.string().optional(),
+      /** That of the start's note. */
+      order: z.number().optional(),
       change: z.string().optional(),
       lineage: lineage.optional(),
       /** For a handler and its retries: the id of the failed run's function or DAG. */
@@ -194,6 +198,8 @@ export const acceptedInvocation = z.object({
    */
   times: z.object({ queuedMs: z.number().optional(), workedMs: z.number().optional() }).optional(),
   answer: storedAnswer.optional(),
+  /** Saved with the answer: the early values that no round has taken, and the path of the first. */
+  leftValues: z.object({ node: z.string(), count: z.number() }).optional(),
   /** Saved with a failure: these fields of the run's last event, masked as in the history. */
   forRetry: z
     .object({
@@ -236,6 +242,9 @@ export const waitEnd = z.object({
   kept: keptValues.optional(),
 });
 export type WaitEnd = z.infer<typeof waitEnd>;
+
+/** The runs that a request for an address has chosen. */
+export const chosenRuns = z.array(z.string()).readonly();
 
 /** Failures of one group that need a person, on their way to the failure triggers with these ids. */
 export const failureNotice = z.object({

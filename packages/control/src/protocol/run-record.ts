@@ -29,6 +29,8 @@ export interface RunRecord {
   /** Grows with the time of the start, also over restarts; the page cursor. */
   readonly ordinal: number;
   readonly program: Program;
+  /** As hidden as the arguments. */
+  readonly name?: string | undefined;
   /** The name of the trigger that started the run. */
   readonly trigger?: string | undefined;
   /** The run that called `cloud.start`, or that changed the key of `trigger`. */
@@ -89,6 +91,7 @@ const FIRST_RELATION_WORD = 14;
 const QUEUED_WORD = FIRST_RELATION_WORD + RELATIONS.length;
 const MOVES_WORD = QUEUED_WORD + 2;
 const LACKS_WORD = MOVES_WORD + 1;
+const NAME_WORD = LACKS_WORD + 1;
 
 /** The words that most runs do without. */
 function optionalText({
@@ -99,15 +102,19 @@ function optionalText({
   waitedMs,
   moves,
   lacksArguments: lacks,
+  name,
 }: RunRecord): string {
   const moved = moves && encodeURIComponent(JSON.stringify(moves));
-  const last = lacks === undefined ? [moved ?? []].flat() : [moved, Number(lacks)];
+  const tail = [
+    moved,
+    lacks === undefined ? undefined : Number(lacks),
+    name && encodeURIComponent(name),
+  ];
+  const last = tail.slice(0, tail.findLastIndex((word) => word !== undefined) + 1);
   const times =
     (queuedMs ?? waitedMs) === undefined && last.length === 0 ? [] : [queuedMs, waitedMs, ...last];
   if (related !== undefined || times.length > 0)
-    return ['', trigger, startedBy, ...RELATIONS.map((name) => related?.[name]), ...times].join(
-      ' ',
-    );
+    return ['', trigger, startedBy, ...RELATIONS.map((one) => related?.[one]), ...times].join(' ');
   if (startedBy !== undefined) return ` ${trigger ?? ''} ${startedBy}`;
   return trigger === undefined ? '' : ` ${trigger}`;
 }
@@ -193,6 +200,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       ...(word(QUEUED_WORD + 1) !== '' && { waitedMs: Number(word(QUEUED_WORD + 1)) }),
       ...(word(MOVES_WORD) !== '' && { moves: JSON.parse(decodeURIComponent(word(MOVES_WORD))) }),
       ...(word(LACKS_WORD) !== '' && { lacksArguments: word(LACKS_WORD) === '1' }),
+      ...(word(NAME_WORD) !== '' && { name: decodeURIComponent(word(NAME_WORD)) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

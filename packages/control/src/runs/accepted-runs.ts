@@ -77,6 +77,7 @@ import {
   segmentOf,
 } from './run.ts';
 import { RunLimits } from './run-limits.ts';
+import { nameUnder } from './run-names.ts';
 import type { RunRecords } from './run-records.ts';
 import { RunStore } from './run-store.ts';
 import { RunTable, type Take } from './run-table.ts';
@@ -455,7 +456,9 @@ export class AcceptedRuns {
     }
     const hasWait = isDryRun !== true && catalog.mayWait(followed.target, drafts);
     const pin = hasWait ? this.programs.pinOf(followed.target, drafts) : undefined;
-    return { ...followed, firstBlock, pin };
+    const args = followed.arguments ?? request?.arguments;
+    const name = pin && args && nameUnder(catalog, followed.target, args);
+    return { ...followed, firstBlock, pin, name };
   }
 
   #onStep(before: Run | undefined, after: Run | undefined, effects: readonly Effect[]): void {
@@ -518,6 +521,7 @@ export class AcceptedRuns {
           if (request?.trace === true) logLines(cluster, segment, answer, marks.map(lineOfMark));
           void this.concerns.noteMarks(id, { marks: [...marks] }, true);
         }
+        this.concerns.noteLeftValues(after.saved);
         if (isUntold) emit(this.#lastEventOf(before, answer, committed));
         const { related, times } = after.saved;
         const started = { ...recordOf(masking, before), related, times };
@@ -681,6 +685,7 @@ export class AcceptedRuns {
       this.table.restore(ended);
       // Not awaited: the run must be found as soon as it is in the table.
       if (answer && isMarked(answer)) void this.concerns.noteMarks(id, answer, true);
+      this.concerns.noteLeftValues(saved);
       if (isRecorded || answer === undefined) return this.removeEnded(id);
       // The history lacks the run, and so probably its last event.
       if (forRetry !== undefined)

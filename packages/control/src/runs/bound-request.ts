@@ -20,6 +20,7 @@ import type { InvocationTarget } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { type Arrival, type InvocationRecord, mapArguments, runOf } from './invocation-record.ts';
 import { type Run, segmentIdOfRun, segmentOf } from './run.ts';
+import { changeName, shownName } from './run-names.ts';
 import { mapGiven, openWaitsOf } from './waiting-record.ts';
 
 interface Surroundings {
@@ -42,6 +43,8 @@ export interface BoundRequest extends Omit<
 > {
   readonly target: InvocationTarget;
   readonly consistency: ConsistencyLevel;
+  /** As its arguments have it. */
+  readonly name?: string | undefined;
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
   /** Sentences about the request, for the run's log. */
@@ -83,7 +86,7 @@ export function savedOf(
   { id, startedAtMs, ordinal, program }: Arrival,
   identity: RequestIdentity,
 ): Run['saved'] {
-  const { target, consistency, trigger, note, related, draft, ...rest } = bound;
+  const { target, consistency, name, trigger, note, related, draft, ...rest } = bound;
   const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, ...options } = rest;
   const sealed = mapArguments(options.arguments, seal);
   const given = options.given && mapGiven(options.given, seal);
@@ -103,6 +106,7 @@ export function savedOf(
     program: program.text,
     startedAtMs,
     consistency,
+    ...(name !== undefined && { name: changeName(name, seal) }),
     trigger,
     note,
     related,
@@ -140,6 +144,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     arguments: args ? masking.inArguments(id, args) : saved.arguments,
     lacksArguments: args && masking.dropsArguments(id, args),
     target: saved.target,
+    name: shownName(masking, id, saved.name),
     trigger: saved.trigger,
     note: saved.note,
     related: saved.related,

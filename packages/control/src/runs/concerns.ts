@@ -2,12 +2,13 @@
  * Notes why a run needs a person, whatever becomes of it (docs/internals/runs.md#concerns). Any machine
  * reports a concern, and the controller keeps it beside the run.
  */
+import { groupNodeOf } from '@stormglass/contract';
 import { backOffMs, type InvocationId } from '@stormglass/core';
 import { ignoreRefusal, type InvocationAnswer, type RequestMark } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import { unlessAborted } from '../ports/within.ts';
-import type { Concern } from '../protocol/accepted-records.ts';
+import type { AcceptedInvocation, Concern } from '../protocol/accepted-records.ts';
 import { ADD_CONCERN } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { RECORDS } from '../tables/all-tables.ts';
@@ -141,10 +142,30 @@ export class Concerns {
    * full disk holds no answer back. Further tries follow.
    * @param isAccepted the run is one of this controller
    */
-  async noteMarks(id: InvocationId, marked: Marked, isAccepted: boolean): Promise<void> {
-    const { scope, scopeOfCalls, onBug } = this.#deps;
+  noteMarks(id: InvocationId, marked: Marked, isAccepted: boolean): Promise<void> {
     const { marks = [], withdrawn } = this.maskedMarks(id, marked);
-    const attempt = () => this.#report(id, marks.map(concernOf), withdrawn, isAccepted);
+    return this.#note(id, marks.map(concernOf), withdrawn, isAccepted);
+  }
+
+  /** Likewise for an accepted run that has ended, if it has values that no round has taken. */
+  noteLeftValues({ id, leftValues }: AcceptedInvocation): void {
+    if (leftValues === undefined) return;
+    const { node, count } = leftValues;
+    const textOf = (values: string, at: string): string =>
+      `The run has ended with ${values} for ${at} that no round has taken.`;
+    const message = textOf(count === 1 ? 'a value' : `${count} values`, node);
+    const cause = textOf('values', groupNodeOf(node));
+    void this.#note(id, [{ type: 'missed-resume', node, message, cause }], undefined, true);
+  }
+
+  async #note(
+    id: InvocationId,
+    concerns: readonly Concern[],
+    withdrawn: readonly string[] | undefined,
+    isAccepted: boolean,
+  ): Promise<void> {
+    const { scope, scopeOfCalls, onBug } = this.#deps;
+    const attempt = () => this.#report(id, concerns, withdrawn, isAccepted);
     // A withdrawal must not overtake the mark of an earlier segment.
     const earlier = this.#unsaved.get(id);
     const first = earlier === undefined ? attempt() : Promise.resolve(undefined);

@@ -47,6 +47,7 @@ import type { RunStore } from './run-store.ts';
 import type { RunTable } from './run-table.ts';
 import type { RunEnd } from './step.ts';
 import { mapGiven, unrecordedToSave } from './waiting-record.ts';
+import { withRunName } from './run-names.ts';
 
 /** Fills the open ports of a handler with the values of their names. */
 export type BindHandler = (
@@ -347,7 +348,7 @@ export class FailureHandlers {
       { ...bound.value, ...inherited, ...origin, isTokenBinding },
       masking.withPlaceholders,
     );
-    const saved = savedOf(masking, request, arrival, acceptedIdentity(id));
+    const saved = savedOf(masking, withRunName(catalog, request), arrival, acceptedIdentity(id));
     const waiting = unrecorded && {
       ...{ segment: 1, segmentAtMs: startedAtMs, firstBlock, kept: new Map() },
       unrecorded: unrecordedToSave(unrecorded, request.arguments),

@@ -30,6 +30,7 @@ export interface InvocationRecord {
   readonly lacksArguments?: RunRecord['lacksArguments'];
   /** The DAG or function as it was when it was invoked. */
   readonly target: InvocationTarget;
+  readonly name?: RunRecord['name'];
   readonly trigger: RunRecord['trigger'];
   readonly note?: AcceptedInvocation['note'];
   readonly related?: RunRecord['related'];
@@ -226,6 +227,7 @@ export function runOf(
     id: record.id,
     ordinal: record.ordinal,
     program: record.program,
+    ...(record.name !== undefined && { name: record.name }),
     trigger: record.trigger,
     startedBy: record.note?.by,
     related: record.related,

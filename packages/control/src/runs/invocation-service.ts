@@ -55,6 +55,7 @@ import {
 } from './invocation-record.ts';
 import { lineOf, NEW_SEGMENT, type Run, segmentOf } from './run.ts';
 import type { OwnCall } from './run-limits.ts';
+import { withRunName } from './run-names.ts';
 import { RunRecords } from './run-records.ts';
 import { unrecordedToSave } from './waiting-record.ts';
 import { Waits } from './waits.ts';
@@ -369,7 +370,7 @@ export class InvocationService {
       const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== undefined;
       const refusal = this.#refusalOf(bound.value, { isAccepted, mayWait }, options);
       if (refusal !== undefined) return this.#counted(bound.value, options, fail(refusal));
-      const request = changeArguments(bound.value, masking.withPlaceholders);
+      const request = withRunName(catalog, changeArguments(bound.value, masking.withPlaceholders));
       const sealed = limited && mapArguments(request.arguments, masking.seal);
       // A run that is saved with something else has no caller who could try again, and so it waits.
       const tooMany =
@@ -563,7 +564,8 @@ export class InvocationService {
   ): Promise<Submission> {
     const call = this.#calls.isUnanswered(id) ? this.#records.find(id) : undefined;
     if (call !== undefined) {
-      const request = changeArguments(bound, this.#deps.masking.withPlaceholders);
+      const { catalog, masking } = this.#deps;
+      const request = withRunName(catalog, changeArguments(bound, masking.withPlaceholders));
       const run = this.#newRun(request, call, identity, false);
       const segment = { ...NEW_SEGMENT, ...segmentOf(run), machine: HERE };
       await this.accepted.accept({ ...run, state: { status: 'running', segment } });

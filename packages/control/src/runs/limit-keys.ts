@@ -1,16 +1,11 @@
 /**
  * Reads from a run's arguments the value that the `key` of each limit names.
  */
-import {
-  canonicalJson,
-  copyOfText,
-  ownMemberOf,
-  type RunLimit,
-  valueAtSteps,
-} from '@stormglass/core';
+import { canonicalJson, copyOfText, type RunLimit } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
 import type { DefinitionKind } from '../protocol/program.ts';
 import { base64Of, sha256Of } from '../service/digests.ts';
+import { argumentAt } from './argument-path.ts';
 
 /** `undefined` for a limit without `key`, and for a run without that value. */
 export type LimitKey = string | undefined;
@@ -23,28 +18,10 @@ const shortened = (text: string): string =>
     ? text
     : copyOfText(`${text.slice(0, KEY_LENGTH_MAX).toWellFormed()}… ${base64Of(sha256Of(text))}`);
 
-/** The names of headers have no case. */
-function memberOf(holder: unknown, name: string, outer: string | undefined): unknown {
-  const isOfHeaders = outer === 'headers' && typeof holder === 'object' && holder !== null;
-  const spellings = isOfHeaders ? Object.keys(holder) : [];
-  const spelt = spellings.find((one) => one.toLowerCase() === name.toLowerCase());
-  return ownMemberOf(holder, name) ?? ownMemberOf(holder, spelt ?? name);
-}
-
 function keyAt(path: string, kind: DefinitionKind, args: ArgumentMap): LimitKey {
-  const steps = path.split('.');
-  // A function's one node has the name that the function had when the run was accepted.
-  const ports = kind === 'dag' ? args.get(steps.shift() ?? '') : args.values().next().value;
-  const [, port = '', inner = ''] = /^([^.[]*)\.?(.*)$/su.exec(steps.join('.')) ?? [];
-  const argument = ports?.get(port);
-  if (argument === undefined) return undefined;
-  if ('ref' in argument) return shortened(argument.ref);
-  const value = valueAtSteps(
-    JSON.parse(argument.value),
-    inner === '' ? [] : inner.split('.'),
-    memberOf,
-    port,
-  );
+  const found = argumentAt(path, kind, args);
+  if ('ref' in found) return shortened(found.ref);
+  const { value } = found;
   if (value === undefined || value === null) return undefined;
   // 7 from a body and "7" from a query are the same customer.
   return shortened(typeof value === 'string' ? value : canonicalJson(value));

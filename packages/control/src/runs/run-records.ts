@@ -21,6 +21,7 @@ import {
   lengthOfArguments,
   RESULT_CHARACTERS_RETAINED_MAX,
 } from './invocation-record.ts';
+import { shownName } from './run-names.ts';
 
 interface RecordsDependencies {
   readonly cluster: ControlCluster;
@@ -121,6 +122,7 @@ export class RunRecords {
       arguments: this.#deps.masking.inArguments(id, request.arguments),
       lacksArguments: this.#deps.masking.dropsArguments(id, request.arguments),
       target: request.target,
+      name: shownName(this.#deps.masking, id, request.name),
       trigger: request.trigger,
       note: request.note,
       related: request.related,

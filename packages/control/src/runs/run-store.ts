@@ -24,8 +24,9 @@ import { parseProgram } from '../protocol/program.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { recordOf, suspendedRecordOf } from './bound-request.ts';
 import { userKeyOf } from './kept-programs.ts';
+import { nameKeysOf } from './name-index.ts';
 import { RetryLinks } from './retry-links.ts';
-import { lineOfRun, type Run } from './run.ts';
+import { isPinned, lineOfRun, type Run } from './run.ts';
 import { RunSideStore } from './run-side-records.ts';
 import type { Write } from './step.ts';
 import { hasSuspended, MARK, SuspendedStore } from './suspended-store.ts';
@@ -42,6 +43,8 @@ const userKeysOf = ({ id, waiting }: AcceptedInvocation): string[] =>
 
 const partKeysOf = ({ id, request, waiting }: AcceptedInvocation): string[] =>
   waiting?.hasParts === true ? partsOf(request?.given).map((part) => partKeyOf(id, part)) : [];
+
+const markOf = (key: string): StoreEntry => ({ key, bytes: MARK });
 
 const suspendedOf = (run: Run | undefined): WaitingRun | undefined =>
   run?.state.status === 'suspended' && isWaitingRun(run.saved) ? run.saved : undefined;
@@ -93,7 +96,7 @@ export class RunStore {
 
   /** Replaces the records of `before` by those of `after`. Resolves when that is durable. */
   write(before: Run, after: Run | undefined, write: Write, isNew = false): Promise<void> {
-    const written = this.#write(before, after, write);
+    const written = this.#write(before, after, write, isNew);
     // A delayed start is suspended from its acceptance on, which is the write that has no records before it.
     const [was, is] = [isNew ? undefined : suspendedOf(before), suspendedOf(after)];
     const onEnded = (was ?? is) && this.suspended.follow(was, is);
@@ -105,7 +108,7 @@ export class RunStore {
     return written;
   }
 
-  #write(before: Run, after: Run | undefined, write: Write): Promise<void> {
+  #write(before: Run, after: Run | undefined, write: Write, isNew: boolean): Promise<void> {
     if (after === undefined || write.type === 'removal') return this.#remove(before.saved);
     const { saved, state } = after;
     const { id } = saved;
@@ -116,12 +119,15 @@ export class RunStore {
       ...(isSuspended && !wasSuspended ? [PREFIX + id] : []),
       ...new Set(userKeysOf(before.saved)).difference(new Set(userKeysOf(saved))),
       ...new Set(partKeysOf(before.saved)).difference(new Set(partKeysOf(saved))),
+      ...new Set(nameKeysOf(before.saved)).difference(new Set(nameKeysOf(saved))),
     ];
     const ends = this.ends.entriesOf(saved, write.ends ?? []);
     if (write.type === 'answer') {
-      const ended = { ...saved, answer: this.#masking.inAnswer(write.answer) };
-      const { arguments: args } = recordOf(this.#masking, before);
-      const handler = write.handler === undefined ? [] : [this.#entryOf(write.handler.saved)];
+      const { arguments: args, name } = recordOf(this.#masking, before);
+      const ended = { ...saved, name, answer: this.#masking.inAnswer(write.answer) };
+      const handler = [write.handler?.saved ?? []]
+        .flat()
+        .flatMap((one) => [this.#entryOf(one), ...nameKeysOf(one).map(markOf)]);
       const save = (record: AcceptedInvocation): Promise<void> =>
         this.#cluster.ownStore.save(
           [this.#entryOf(record), ...ends, ...handler, ...(write.entries ?? [])],
@@ -133,12 +139,15 @@ export class RunStore {
       );
     }
     const shown = isSuspended && suspendedRecordOf(after, saved, this.#masking, true);
+    // A run that has fixed no versions may get its name in a step whose write is refused.
+    const isIndexed = !isNew && isPinned(before) && saved.name === before.saved.name;
     const entries = [
       ...(shown
         ? this.suspended.entriesOf(saved, shown, lineOfRun(after))
         : [this.#entryOf(saved)]),
       // A run in memory keeps its program without a mark, so one that is never suspended needs none.
-      ...(isSuspended ? userKeysOf(saved) : []).map((key) => ({ key, bytes: MARK })),
+      ...(isSuspended ? userKeysOf(saved) : []).map(markOf),
+      ...(isIndexed ? [] : nameKeysOf(saved)).map(markOf),
       ...Array.from(write.parts ?? [], ([part, text]) => ({
         key: partKeyOf(id, part),
         bytes: this.#partCodec.encode(text),
@@ -165,6 +174,11 @@ export class RunStore {
     const { ownStore: store } = this.#cluster;
     const range = { prefix: partKeyOf(saved.id, ''), limit: ALL, isKnown: () => true };
     const parts = saved.waiting?.hasParts === true ? await store.scan(range) : [];
-    await store.remove([PREFIX + saved.id, ...userKeysOf(saved), ...parts.map(({ key }) => key)]);
+    await store.remove([
+      PREFIX + saved.id,
+      ...userKeysOf(saved),
+      ...nameKeysOf(saved, true),
+      ...parts.map(({ key }) => key),
+    ]);
   }
 }

@@ -33,6 +33,8 @@ import {
   type StoreEntry,
   waitsIn,
   withResume,
+  type EarlyRule,
+  withResumeOfRound,
 } from '@stormglass/runtime';
 import {
   isWaitingRun,
@@ -56,7 +58,7 @@ import {
   segmentOf,
 } from './run.ts';
 import { timesAfter } from './run-times.ts';
-import { progressOf, withProgress, withState } from './waiting-record.ts';
+import { leftValuesOf, progressOf, withProgress, withState } from './waiting-record.ts';
 
 /** The definitions that a run with a wait keeps: a copy that its program's runs share, or its own draft. */
 export type Pin =
@@ -73,6 +75,8 @@ export interface Binding {
   readonly arguments?: ArgumentMap | undefined;
   /** The pin has earlier versions, since the arguments do not fit the newest. */
   readonly isEarlier?: boolean | undefined;
+  /** The name that a run without one gets with its pin. */
+  readonly name?: string | undefined;
 }
 
 /** The parts of a run's record that are different under newer versions. */
@@ -120,6 +124,8 @@ export type RunEvent =
       readonly node: string;
       readonly resume: Resume;
       readonly request: WaitEnd['request'];
+      /** Set if the path names no round. */
+      readonly early?: EarlyRule | undefined;
     }
   /** The run goes on with these versions. `fitted` was made from the run as it is in this turn. */
   | {
@@ -128,6 +134,8 @@ export type RunEvent =
       readonly program: Program;
       readonly pin: Pin;
       readonly fitted: FittedRun;
+      /** Absent if the newer versions give it none. It then keeps its own. */
+      readonly name?: string | undefined;
       readonly actor?: string | undefined;
     }
   /** Without `isDurable` a full disk does not keep the run from ending. */
@@ -429,7 +437,8 @@ function dispatch(
   if (binding === undefined) return { run: { ...run, state } };
   const { target, program, firstBlock, pin, arguments: args } = binding;
   const request = run.saved.request && { ...run.saved.request, ...(args && { arguments: args }) };
-  const saved = { ...run.saved, target, program: program.text, request };
+  const name = run.saved.name ?? binding.name;
+  const saved = { ...run.saved, target, program: program.text, request, name };
   const followed = { saved, program, firstBlock, state };
   const bound = args === undefined ? followed : withSegment(followed, { values: undefined });
   // Without this pin the newest versions would run, so the run waits until it can be saved.
@@ -442,7 +451,7 @@ function dispatch(
 
 function move(
   run: Run,
-  { target, program, pin, fitted, actor }: Extract<RunEvent, { type: 'moved' }>,
+  { target, program, pin, fitted, name, actor }: Extract<RunEvent, { type: 'moved' }>,
   { nowMs }: Circumstances,
 ): Step {
   const { saved: before } = run;
@@ -451,7 +460,7 @@ function move(
   const { renamed } = fitted;
   const record = { atMs: Math.floor(nowMs), segment, from: before.program, renamed, actor };
   const saved = {
-    ...{ ...before, target, program: program.text },
+    ...{ ...before, target, program: program.text, name: name ?? before.name },
     request: { ...before.request, ...fitted.request, program: undefined },
     waiting: { ...before.waiting, ...fitted.waiting },
     moves: [...(before.moves ?? []), record].slice(-KEPT_MOVES_MAX),
@@ -606,10 +615,13 @@ function conclude(
   const told = isOwn ? telling(run, last, handler, now) : undefined;
   const committed = isOwn ? checkpoint && answer : undefined;
   const hasLastEvent = isOwn && (isUntold || attempts > 0);
+  // A failed run leaves them to its retry.
+  const isFinal = handler !== undefined || (last.failure?.type ?? 'cancelled') === 'cancelled';
+  const leftValues = isFinal ? leftValuesOf(saved) : undefined;
   const ended: Step = {
     run: {
       ...run,
-      saved: { ...saved, request: undefined, waiting, related, times },
+      saved: { ...saved, request: undefined, waiting, related, times, leftValues },
       state: { status: 'ended' },
     },
     effects: [
@@ -627,7 +639,7 @@ function conclude(
   };
   const ends = last.failure && !handler ? unusedValuesOf(run, now) : undefined;
   // A full disk must not change the result. A failure waits for the store only if something could be lost.
-  const ifRefused = (handler ?? ends ?? told) ? saveLater : ended;
+  const ifRefused = (handler ?? ends ?? told ?? leftValues) ? saveLater : ended;
   return {
     ...ended,
     write: {
@@ -746,22 +758,31 @@ export const timeOfWaits = (run: Run, now: Pick<Circumstances, 'nowMs' | 'isOnHo
 
 function resume(
   run: Run,
-  { node, resume: value, request }: Extract<RunEvent, { type: 'resumed' }>,
+  { node, resume: value, request, early }: Extract<RunEvent, { type: 'resumed' }>,
   now: Circumstances,
 ): Step {
   const { saved, state } = run;
   if (!isWaitingRun(saved) || segmentOf(run)?.isCancelled === true)
     return { run, refusal: alreadyResumed(node, 'its run has ended') };
-  const progress = withResume(progressOf(saved), node, value, timeOfWaits(run, now));
+  const [before, nowMs] = [progressOf(saved), timeOfWaits(run, now)];
+  const progress =
+    early === undefined
+      ? withResume(before, node, value, nowMs)
+      : withResumeOfRound(before, node, value, { nowMs, early });
   if (!progress.ok) return { run, refusal: progress.failure };
   // A run with a depth has fresh sessions, so it sees what the caller has committed.
   const depth = saved.request.depth ?? (value.caller === undefined ? undefined : 0);
   const resumed = withProgress({ ...saved, request: { ...saved.request, depth } }, progress.value);
   const end = { node, by: value.by, atMs: Math.floor(now.nowMs), request };
+  // The link of the round that takes the value has to tell of it too.
+  const rounds = waitsIn(before.given).filter(
+    ([path]) => path !== node && progress.value.kept.has(path) && !before.kept.has(path),
+  );
+  const ends = [end, ...rounds.map(([path]) => ({ ...end, node: path, request: undefined }))];
   if (state.status !== 'suspended')
-    return { run: { ...run, saved: resumed }, write: { type: 'record', ends: [end] } };
+    return { run: { ...run, saved: resumed }, write: { type: 'record', ends } };
   const next = goOn(run, resumed, now);
-  return { ...next, write: { ...next.write, ends: [end, ...(next.write.ends ?? [])] } };
+  return { ...next, write: { ...next.write, ends: [...ends, ...(next.write.ends ?? [])] } };
 }
 
 function wake(run: Run, now: Circumstances): Step {

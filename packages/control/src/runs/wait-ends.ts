@@ -1,12 +1,14 @@
 /**
  * Remembers for a week what has ended each wait, also after its run has ended. So a repeated resume gets its
- * first answer, and a late one is told what came first.
+ * first answer, and a late one is told what came first. The runs that a request has chosen by their name are
+ * kept as long.
  */
 import type { InvocationId } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
 import { type ControlCluster, lastingMsOf } from '../ports/cluster.ts';
 import {
   type AcceptedInvocation,
+  chosenRuns,
   UNUSED_VALUES,
   type WaitEnd,
   waitEnd,
@@ -16,42 +18,49 @@ import { RECORDS } from '../tables/all-tables.ts';
 import { allPathsOf } from './former-paths.ts';
 
 const PREFIX = RECORDS.waitEnds.prefix;
+const CHOICE_PREFIX = RECORDS.chosenRuns.prefix;
 const DAY_MS = 24 * 3_600_000;
 export const KEPT_DAYS = 7;
+const ALL = Number.MAX_SAFE_INTEGER;
 const REMOVED_AT_ONCE_MAX = 1_000;
 
 /** Records are filed by the day of their write, so that the old ones need no index to be found. */
-const prefixOfDay = (day: number): string => `${PREFIX}${String(day).padStart(6, '0')}/`;
+const prefixOfDay = (day: number, prefix: string = PREFIX): string =>
+  `${prefix}${String(day).padStart(6, '0')}/`;
 
-const nameOf = (run: InvocationId, node: string): string =>
-  `${base64UrlOf(sha256Of(`${run} ${node}`).subarray(0, 18))}/`;
+const digestOf = (text: string): string => base64UrlOf(sha256Of(text).subarray(0, 18));
+
+const nameOf = (run: InvocationId, node: string): string => `${digestOf(`${run} ${node}`)}/`;
 
 export class WaitEnds {
   readonly #cluster: ControlCluster;
   readonly #nowMs: () => number;
   readonly #codec: Codec<WaitEnd>;
-  #sweptDay = 0;
+  readonly #choiceCodec: Codec<readonly InvocationId[]>;
+  /** By the prefix of the records. */
+  readonly #sweptDays = new Map<string, number>();
 
   constructor(cluster: ControlCluster, nowMs: () => number) {
     this.#cluster = cluster;
     this.#nowMs = nowMs;
     this.#codec = cluster.ports.codecOf((value) => waitEnd.parse(value));
+    this.#choiceCodec = cluster.ports.codecOf((value) => chosenRuns.parse(value));
   }
 
-  /** A retry may open a wait again, in a later segment. An end is filed under each path of its wait. */
+  /**
+   * A retry may open a wait again, in a later segment, and one segment may take many values for the rounds of
+   * a loop. An end is filed under each path of its wait.
+   */
   entriesOf(
     { id, request, waiting }: AcceptedInvocation,
     ends: readonly WaitEnd[],
   ): readonly StoreEntry[] {
     if (ends.length === 0) return [];
     const day = this.#today();
-    if (this.#lastingDay() !== this.#sweptDay) {
-      this.#sweptDay = this.#lastingDay();
-      this.#sweep(this.#sweptDay).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
-    }
+    this.#sweepDaily(PREFIX);
     return ends.flatMap((end) =>
       allPathsOf(request?.family, end.node).map((path) => ({
-        key: `${prefixOfDay(day)}${nameOf(id, path)}${waiting?.segment}`,
+        key: `${prefixOfDay(day)}${nameOf(id, path)}${waiting?.segment}${end.request ? `-${digestOf(end.request.key)}` : ''}`,
         bytes: this.#codec.encode(end),
       })),
     );
@@ -65,6 +74,23 @@ export class WaitEnds {
     return ends.toSorted((a, b) => a.atMs - b.atMs);
   }
 
+  /** Resolves when it is durable that the request with this key means these runs. */
+  saveChoice(key: string, runs: readonly InvocationId[]): Promise<void> {
+    this.#sweepDaily(CHOICE_PREFIX);
+    const bytes = this.#choiceCodec.encode(runs);
+    return this.#cluster.ownStore.save([
+      { key: prefixOfDay(this.#today(), CHOICE_PREFIX) + digestOf(key), bytes },
+    ]);
+  }
+
+  async chosenBy(key: string, days: number): Promise<readonly InvocationId[] | undefined> {
+    const loads = this.#lastDays(days).map((day) =>
+      this.#cluster.ownStore.load(prefixOfDay(day, CHOICE_PREFIX) + digestOf(key)),
+    );
+    const bytes = (await Promise.all(loads)).find((one) => one !== undefined);
+    return bytes && this.#choiceCodec.decode(bytes);
+  }
+
   /** The values that came before their waits, and that the run had not used when it failed. */
   async unusedValuesOf(run: InvocationId): Promise<WaitEnd['kept']> {
     return (await this.find(run, UNUSED_VALUES, KEPT_DAYS)).at(-1)?.kept;
@@ -72,18 +98,23 @@ export class WaitEnds {
 
   /** Removes those values, the only ones that an end of a wait has. Earlier days go as a whole. */
   async forgetValuesOf(run: InvocationId): Promise<void> {
-    await this.#sweep(this.#lastingDay());
+    await this.#sweep(PREFIX, this.#lastingDay());
     const keys = (await this.#entriesAt(run, UNUSED_VALUES, KEPT_DAYS)).map(({ key }) => key);
     if (keys.length > 0) await this.#cluster.ownStore.remove(keys);
   }
 
   async #entriesAt(run: InvocationId, node: string, days: number): Promise<readonly StoreEntry[]> {
-    const [name, first] = [nameOf(run, node), this.#today() - days];
-    // Tomorrow's are those of a controller whose clock was ahead.
-    const pages = Array.from({ length: days + 2 }, (_, day) =>
-      this.#cluster.ownStore.scan({ prefix: prefixOfDay(first + day) + name, limit: 1_000 }),
+    const name = nameOf(run, node);
+    const pages = this.#lastDays(days).map((day) =>
+      this.#cluster.ownStore.scan({ prefix: prefixOfDay(day) + name, limit: ALL }),
     );
     return (await Promise.all(pages)).flat();
+  }
+
+  /** Tomorrow's records are those of a controller whose clock was ahead. */
+  #lastDays(days: number): number[] {
+    const first = this.#today() - days;
+    return Array.from({ length: days + 2 }, (_, day) => first + day);
   }
 
   #today(): number {
@@ -95,12 +126,19 @@ export class WaitEnds {
     return Math.floor(lastingMsOf(this.#cluster, this.#nowMs()) / DAY_MS);
   }
 
-  async #sweep(today: number): Promise<void> {
+  #sweepDaily(prefix: string): void {
+    const day = this.#lastingDay();
+    if (day === this.#sweptDays.get(prefix)) return;
+    this.#sweptDays.set(prefix, day);
+    this.#sweep(prefix, day).catch(ignoreRefusal).catch(this.#cluster.ports.onBug);
+  }
+
+  async #sweep(prefix: string, today: number): Promise<void> {
     const { ownStore: store } = this.#cluster;
-    const range = { prefix: PREFIX, limit: REMOVED_AT_ONCE_MAX, isKnown: () => true };
+    const range = { prefix, limit: REMOVED_AT_ONCE_MAX, isKnown: () => true };
     for (;;) {
       const keys = (await store.scan(range)).map(({ key }) => key);
-      const old = keys.filter((key) => key < prefixOfDay(today - KEPT_DAYS));
+      const old = keys.filter((key) => key < prefixOfDay(today - KEPT_DAYS, prefix));
       if (old.length === 0) return;
       await store.remove(old);
     }

@@ -10,6 +10,8 @@ import {
   type GivenOutcomes,
   type Progress,
   waitsIn,
+  earlyPathsIn,
+  sentPathOf,
 } from '@stormglass/runtime';
 import type { RunMasking, Unrecorded } from '../ports/masking.ts';
 import type { AcceptedInvocation, WaitingRun } from '../protocol/accepted-records.ts';
@@ -83,6 +85,12 @@ export function resumedWaitsOf(run: WaitingRun, masking: RunMasking): EndedWait[
     const result = isShown ? masking.inJson(run.id, text) : undefined;
     return { node, invocation: run.id, by, actor, caller, result };
   });
+}
+
+/** The values for the next rounds of a loop that the run still has. */
+export function leftValuesOf({ waiting }: AcceptedInvocation): AcceptedInvocation['leftValues'] {
+  const paths = earlyPathsIn(waiting?.kept ?? new Map());
+  return paths[0] === undefined ? undefined : { node: sentPathOf(paths[0]), count: paths.length };
 }
 
 const textsOf = (parameters: ReturnType<ArgumentMap['get']>): readonly string[] =>

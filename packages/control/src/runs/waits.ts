@@ -13,6 +13,7 @@ import {
   type Result,
   succeed,
   waitAnswersOf,
+  isRoundlessPath,
 } from '@stormglass/core';
 import {
   alreadyResumed,
@@ -23,10 +24,12 @@ import {
   type RequestIdentity,
   type Resume,
   withResume,
+  type EarlyRule,
 } from '@stormglass/runtime';
 import { isWaitingRun, type WaitEnd, type WaitingRun } from '../protocol/accepted-records.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { isoTimeOf } from '../service/calendar.ts';
+import { refusalUnlessSpoken } from '../service/upgrade.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
 import { suspendedRecordOf } from './bound-request.ts';
 import { currentPathOf } from './former-paths.ts';
@@ -41,14 +44,31 @@ export const unknownWait = (node: string): Failure => ({
   detail: `The run has no wait ${JSON.stringify(node.slice(0, 200))}. Use a path from its "waits".`,
 });
 
+const isPathIn = (dags: readonly Dag[], path: string, isPath: typeof isWaitPath): boolean =>
+  dags[0] !== undefined && isPath(dags[0], path, (name) => dags.find((one) => one.name === name));
+
 export const hasWaitAt = ({ dags }: Pick<BroughtDefinitions, 'dags'>, path: string): boolean =>
-  dags[0] !== undefined &&
-  isWaitPath(dags[0], path, (name) => dags.find((one) => one.name === name));
+  isPathIn(dags, path, isWaitPath) || isPathIn(dags, path, isRoundlessPath);
+
+/** `undefined` unless the path names no round. A doubled yes must not approve the next round. */
+function earlyRuleOf(dags: readonly Dag[], path: string): EarlyRule | undefined {
+  if (!isPathIn(dags, path, isRoundlessPath)) return undefined;
+  return waitAnswersOf(dags, path).wait?.answer === undefined ? 'keep' : 'refuse';
+}
+
+/** Whether each value for this path is one of its own, and none repeats an earlier one. */
+export const takesEachValue = (dags: readonly Dag[], path: string): boolean =>
+  earlyRuleOf(dags, path) === 'keep';
+
+/** `unordered`: the path names no round, so the caller has to wait for the signals before its own. */
+type Resumed = Result<'resumed' | 'replayed' | 'unordered'>;
 
 /** The problem `already-resumed`, with what has ended the wait and when, in ISO 8601, if that is on record. */
 export interface LateResume extends Failure {
   readonly endedBy?: WaitEnd['by'];
   readonly endedAt?: string;
+  /** Set if the path names no round. */
+  readonly early?: EarlyRule;
 }
 
 const ENDED_BY: Readonly<Record<WaitEnd['by'], string>> = {
@@ -91,13 +111,16 @@ export class Waits {
     node: string,
     resume: Resume,
     identity?: RequestIdentity,
-  ): Promise<Result<'resumed' | 'replayed'> | undefined> {
+    isInOrder = true,
+  ): Promise<Resumed | undefined> {
     const resumed = await this.#inFamily(id, (one) => {
-      const send = () => this.#resume(one, node, resume, identity);
+      const send = () => this.#resume(one, node, resume, { identity, isInOrder });
       return this.beforeResume?.(one)?.then(send) ?? send();
     });
-    return resumed?.ok === false && resumed.failure.type === 'already-resumed'
-      ? fail(await this.whyEnded(id, node, resumed.failure))
+    if (resumed?.ok !== false || 'early' in resumed.failure) return resumed;
+    const { failure } = resumed;
+    return failure.type === 'already-resumed'
+      ? fail(await this.whyEnded(id, node, failure))
       : resumed;
   }
 
@@ -115,9 +138,9 @@ export class Waits {
     id: InvocationId,
     named: string,
     { value, ...source }: Resume,
-    identity: RequestIdentity | undefined,
-  ): Promise<Result<'resumed' | 'replayed'> | undefined> {
-    const { masking } = this.#deps;
+    { identity, isInOrder }: { identity: RequestIdentity | undefined; isInOrder: boolean },
+  ): Promise<Resumed | undefined> {
+    const { cluster, masking } = this.#deps;
     const { table, store } = this.#runs;
     return table.withRun(id, async (run, take) => {
       // Asked first, because a retry may have opened the same wait again.
@@ -133,13 +156,20 @@ export class Waits {
       const node = pathIn(run, definitions, named);
       if (definitions === undefined || !hasWaitAt(definitions, node))
         return fail(unknownWait(node));
+      const early = earlyRuleOf(definitions.dags, node);
+      const tooSoon = early && refusalUnlessSpoken(cluster, 'run-names', 'A path without a round');
+      if (tooSoon !== undefined) return fail(tooSoon);
+      if (early !== undefined && !isInOrder) return succeed('unordered');
       const misfit = refusalOfAnswer(waitAnswersOf(definitions.dags, node).wait?.answer, value);
       // An answer that is too late is refused as that, whatever it says.
       if (misfit !== undefined && this.#isOpen(run, run.saved, node))
         return fail({ ...misfit, node, detail: `${misfit.detail} The wait is still open.` });
       const resume = { value: sealedValue(value, masking), ...source };
-      const { refusal } = await take({ type: 'resumed', node, resume, request: identity });
+      const { refusal } = await take({ type: 'resumed', node, resume, request: identity, early });
       if (refusal === undefined) return succeed('resumed');
+      // No earlier value has ended this path, so the refusal must not name one.
+      const late: LateResume = { ...refusal, ...(early && { early }) };
+      if (early !== undefined) return fail(late);
       const wait = progressOf(run.saved).given.get(node);
       const isOverdue = wait?.status === 'waiting' && wait.untilMs <= this.#timeOf(run);
       return fail(isOverdue ? endedFailure(node, { by: 'timeout', atMs: wait.untilMs }) : refusal);

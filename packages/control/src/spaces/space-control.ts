@@ -224,6 +224,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   });
   const noteRuns = new NoteRuns({
     cluster,
+    masking: deps.masking,
     catalog,
     triggers,
     invocations,

@@ -5,6 +5,7 @@ import { storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import {
   acceptedInvocation,
+  chosenRuns,
   concern,
   deployMove,
   failureNotice,
@@ -105,6 +106,7 @@ export const RECORDS = {
   suspendedList: { prefix: 'suspended-list/', schema: listedRun },
   programs: { prefix: 'program/', schema: storedDefinitions },
   waitEnds: { prefix: 'wait-end/', schema: waitEnd },
+  chosenRuns: { prefix: 'chosen-runs/', schema: chosenRuns },
   failureNotices: { prefix: 'failure-notice/', schema: failureNotice },
   itemResults: { prefix: 'item-results/', schema: z.string() },
   responses: { prefix: 'responses/', schema: storedResponse },
@@ -135,6 +137,7 @@ export const RECORDS = {
   suspendedBy: { prefix: 'suspended-by/' },
   /** One record, which says that `suspendedBy` has all suspended runs. */
   suspendedIndexed: { prefix: 'indexed-suspended' },
+  runNames: { prefix: 'run-name/' },
   programUsers: { prefix: 'program-user/' },
   // Only a cluster has these two. A blob has its size as text, and a piece the bytes from its offset on.
   blobs: { prefix: 'blob/' },

@@ -99,7 +99,7 @@ export class ConcernNotices {
     return true;
   }
 
-  /** A failure trigger's run must not start it again. A missed resume counts once its run has succeeded. */
+  /** A failure trigger's run must not start it again. A missed resume counts unless its run has failed. */
   async #noticesFor(run: RunRecord): Promise<(concern: Concern) => SavedNotice | undefined> {
     const { invocations, runs, isFailureTrigger } = this.#deps;
     const { firstRun, handles } = run.related ?? {};
@@ -111,7 +111,7 @@ export class ConcernNotices {
     );
     if (isTrial(run) || isOfAlert) return () => undefined;
     return (concern) =>
-      run.status === 'succeeded' || concern.type === 'repeated-request'
+      run.status !== 'failed' || concern.type === 'repeated-request'
         ? invocations.accepted.notices.ofConcern(run, concern, failed?.program.id)
         : undefined;
   }

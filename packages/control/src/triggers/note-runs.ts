@@ -22,8 +22,8 @@ import {
   failureOfRefusal,
   type Note,
   type StartNote,
+  speaks,
 } from '@stormglass/runtime';
-import type { Catalog } from '../catalog/catalog.ts';
 import { type InvocationTarget, makeProgram } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import type { Holds } from '../runs/holds.ts';
@@ -34,8 +34,7 @@ import { Lineages, type Link, type LoopSettings } from './lineages.ts';
 import { Signals, type SignalsDependencies } from './signals.ts';
 import type { Triggers } from './triggers.ts';
 
-interface NoteRunsDependencies extends SignalsDependencies {
-  readonly catalog: Catalog;
+interface NoteRunsDependencies extends Omit<SignalsDependencies, 'whenTaken'> {
   readonly triggers: Triggers;
   readonly holds: Holds;
   readonly loops?: LoopSettings | undefined;
@@ -105,6 +104,8 @@ export class NoteRuns {
   readonly #delivering = new Map<string, number>();
   /** The ids of the changes with a cause that wait for room in this space, and their bytes. */
   readonly #held = new Set<string>();
+  /** The starts that have been taken and have no run yet, each with the name that it starts. */
+  readonly #starting = new Map<Promise<unknown>, string>();
   #heldBytes = 0;
   readonly #started = Promise.withResolvers<Scope>();
   #byId: ReadonlyMap<string, Trigger> = new Map();
@@ -112,7 +113,7 @@ export class NoteRuns {
   constructor(deps: NoteRunsDependencies) {
     this.#deps = deps;
     this.#lineages = new Lineages(deps.loops ?? WITHOUT_PAUSES, () => deps.cluster.ports.nowMs());
-    this.signals = new Signals(deps);
+    this.signals = new Signals({ ...deps, whenTaken: (dag) => this.#whenTaken(dag) });
     this.#admitted = deps.cluster.space === MAIN_SPACE ? (work) => work() : oneAtATime();
   }
 
@@ -232,11 +233,28 @@ export class NoteRuns {
   /** Resolves when the start has its run, or is slowed: it must not hold back the notes behind it. */
   #takeStart(scope: Scope, note: StartNote | ChangeNote, onDone: OnDone): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
-    this.#submit(scope, note, resolve)
+    const started: Promise<unknown> = this.#submit(scope, note, resolve)
       .then((isDone) => isDone && onDone(note))
       .catch(this.#deps.cluster.ports.onBug)
-      .finally(resolve);
+      .finally(() => {
+        this.#starting.delete(started);
+        resolve();
+      });
+    if (note.kind === 'start') this.#starting.set(started, note.name);
     return promise;
+  }
+
+  /** Resolves when every note that has committed has been taken, and each start of this DAG has its run. */
+  async #whenTaken(dag: string | undefined): Promise<void> {
+    const { cluster, catalog } = this.#deps;
+    // No run has a name until then.
+    if (!speaks('run-names', cluster.machines.view().protocol)) return;
+    await cluster.client.notes.whenTaken();
+    const wanted = dag === undefined ? undefined : catalog.dags.find(dag);
+    const slowed = [...this.#starting].filter(
+      ([, name]) => wanted && this.#startedBy(name) === wanted,
+    );
+    await Promise.all(slowed.map(([started]) => started));
   }
 
   /** A key's changes run one after another. Resolves when this one has its run, or waits for its turn. */
@@ -389,14 +407,14 @@ export class NoteRuns {
       : `the trigger ${this.#byId.get(note.trigger)?.name ?? note.trigger}`;
   }
 
-  #planOfStart({ name, values, by, consistency: starters, atMs }: StartNote): Plan {
+  #planOfStart({ name, values, by, order, consistency: starters, atMs }: StartNote): Plan {
     const { catalog, cluster } = this.#deps;
     const found = this.#startedBy(name);
     const dag = found !== undefined && 'nodes' in found ? found : undefined;
     const target: InvocationTarget = dag
       ? { kind: 'dag', dag }
       : { kind: 'function', name: found?.name ?? name };
-    const origin = { target, consistency: dag?.consistency ?? starters, note: { by } };
+    const origin = { target, consistency: dag?.consistency ?? starters, note: { by, order } };
     const bound = bindValues(catalog, target, values);
     if (!bound.ok || atMs === undefined || atMs <= cluster.ports.nowMs()) return { origin, bound };
     return { origin, bound: { ...bound, value: { ...bound.value, startAtMs: atMs } } };

@@ -4,22 +4,30 @@
  * the warning that it has none.
  */
 import { groupNodeOf } from '@stormglass/contract';
-import { backOffMs, type InvocationId, segmentOfId } from '@stormglass/core';
+import {
+  backOffMs,
+  fail,
+  type Failure,
+  type InvocationId,
+  type Result,
+  type RunAddress,
+  segmentOfId,
+} from '@stormglass/core';
 import { failureOfRefusal, isNoteId, type SignalNote } from '@stormglass/runtime';
 import { isUnsettled } from '../directory/cancel-failed.ts';
-import type { RunDirectory } from '../directory/run-directory.ts';
-import type { ControlCluster } from '../ports/cluster.ts';
-import { within } from '../ports/within.ts';
+import { NamedRuns, type NamedRunsDependencies, onlyRun } from '../directory/named-runs.ts';
+import { unlessAborted, within } from '../ports/within.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
-import type { InvocationService } from '../runs/invocation-service.ts';
-import type { LateResume } from '../runs/waits.ts';
+import { shownName } from '../runs/run-names.ts';
+import { KEPT_DAYS } from '../runs/wait-ends.ts';
+import { type LateResume, takesEachValue } from '../runs/waits.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
+import { SignalLines } from './signal-lines.ts';
 
-export interface SignalsDependencies {
-  readonly cluster: ControlCluster;
-  readonly invocations: InvocationService;
-  readonly runs: RunDirectory;
+export interface SignalsDependencies extends NamedRunsDependencies {
+  /** Resolves when every note that has committed has been taken, and each start of this DAG has its run. */
+  readonly whenTaken: (dag: string | undefined) => Promise<void>;
 }
 
 /** The end of a signal. `missed` says why it has had no effect. */
@@ -28,18 +36,28 @@ interface Outcome {
 }
 
 /** `undefined` asks for another try. */
-type Try = Outcome | 'unknown' | undefined;
+type Try = Outcome | 'unknown' | 'unordered' | undefined;
 
-/** The run that a signal has cancelled. A retry of that one comes after the signal, and goes on. */
-interface Cancelled {
-  run?: InvocationId | undefined;
-}
+/**
+ * For each run that a signal names, the run of its family that it has cancelled. A retry of that one comes
+ * after the signal, and goes on.
+ */
+type Cancelled = Map<InvocationId, InvocationId>;
+
+type Resume = NonNullable<SignalNote['resume']>;
 
 const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
 
 /** A reader of a run's log waits so long for the outcome of that run's resumes. */
 const TRIED_MS_MAX = 1_000;
+/** A request waits so long for the starts and signals that have committed before it. */
+const TAKEN_MS_MAX = 5_000;
 const WAIT_NAME_LENGTH_MAX = 200;
+
+const STARTS_UNKNOWN: Failure = {
+  type: 'unavailable',
+  detail: 'Starts and resumes that functions have sent are still on their way. Try again.',
+};
 
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 10, 1_000);
 
@@ -47,14 +65,26 @@ const senderOf = ({ segment }: SignalNote): InvocationId => segmentOfId(segment)
 
 export class Signals {
   readonly #deps: SignalsDependencies;
-  /** By the id of a run, the last of the signals for it that are under way. They go one after another. */
-  readonly #lines = new Map<InvocationId, Promise<unknown>>();
+  readonly #named: NamedRuns;
+  readonly #lines: SignalLines;
   readonly #tries = new Set<Promise<unknown>>();
   /** The resumes under way, each with its sender. */
   readonly #resumes = new Map<Promise<unknown>, InvocationId>();
 
   constructor(deps: SignalsDependencies) {
     this.#deps = deps;
+    this.#named = new NamedRuns(deps);
+    this.#lines = new SignalLines(({ address }) => this.#whenTaken(address?.dag));
+  }
+
+  /** For a request: the one run at the address. @param key the request's idempotency key */
+  async runToResume(address: RunAddress, key: string | undefined): Promise<Result<InvocationId>> {
+    const taken = this.#whenTaken(address.dag)
+      .then(() => this.#lines.whenDelivered(address))
+      .then(() => true);
+    const { timers } = this.#deps.cluster.ports;
+    const isTaken = await within(timers, TAKEN_MS_MAX, taken);
+    return isTaken ? this.#named.runToResume(address, key) : fail(STARTS_UNKNOWN);
   }
 
   /** Resolves when no run is changed any more. Call after the scope has ended. */
@@ -75,37 +105,44 @@ export class Signals {
    */
   async take(scope: Scope, note: SignalNote, onDone: () => void): Promise<void> {
     const { promise: tried, resolve: onTried } = Promise.withResolvers<void>();
-    const before = this.#lines.get(note.run);
-    const done = Promise.resolve(before)
-      .then(() => this.#deliver(scope, note, onTried))
-      .then((outcome) => {
-        if (outcome === undefined || scope.signal.aborted) return;
+    const isFirst = !this.#lines.isBusy(note);
+    const done: Promise<unknown> = this.#lines
+      .add(note, async (isInOrder) => {
+        const outcome = await this.#deliver(scope, note, { isInOrder, onTried });
+        if (outcome === 'unordered') return outcome;
+        if (outcome === undefined || scope.signal.aborted) return undefined;
         if (outcome.missed !== undefined) this.#warn(note, outcome.missed);
         onDone();
+        return undefined;
       })
       .catch(this.#deps.cluster.ports.onBug)
       .finally(() => {
-        if (this.#lines.get(note.run) === done) this.#lines.delete(note.run);
         this.#resumes.delete(done);
         onTried();
       });
     if (note.resume !== undefined) this.#resumes.set(done, senderOf(note));
-    this.#lines.set(note.run, done);
-    if (before === undefined) await tried;
+    if (isFirst) await tried;
   }
 
-  #deliver(scope: Scope, note: SignalNote, onTried: () => void): Promise<Outcome | undefined> {
+  #whenTaken(dag: string | undefined): Promise<void> {
+    const { invocations, whenTaken } = this.#deps;
+    return unlessAborted(invocations.scope.signal, whenTaken(dag), () => undefined);
+  }
+
+  #deliver(
+    scope: Scope,
+    note: SignalNote,
+    { isInOrder, onTried }: { readonly isInOrder: boolean; readonly onTried: () => void },
+  ): Promise<Exclude<Try, 'unknown'>> {
     const { client, space } = this.#deps.cluster;
     let mayStillStart = isNoteId(note.run);
-    const cancelled: Cancelled = {};
-    const attempt = async (): Promise<Outcome | undefined> => {
-      const tried = this.#try(note, cancelled);
+    const cancelled = new Map<InvocationId, InvocationId>();
+    const attempt = async (): Promise<Exclude<Try, 'unknown'>> => {
+      const tried = this.#try(note, cancelled, isInOrder);
       this.#tries.add(tried);
       const outcome = await tried.finally(() => this.#tries.delete(tried));
       onTried();
       if (outcome !== 'unknown') return outcome;
-      // Without a history, a cancelled run may be forgotten at once.
-      if (cancelled.run !== undefined) return {};
       if (!mayStillStart) return NO_SUCH_RUN;
       // A start leaves its outbox only when its run is accepted, so one more try settles it.
       mayStillStart = await client.notes.hasStart(space, note.run);
@@ -114,39 +151,80 @@ export class Signals {
     return repeat(scope, attempt, pauseMsAfter);
   }
 
-  async #try(note: SignalNote, cancelled: Cancelled): Promise<Try> {
+  async #try(note: SignalNote, cancelled: Cancelled, isInOrder: boolean): Promise<Try> {
+    const { run, address, resume } = note;
     try {
-      return await (note.resume ? this.#resume(note, note.resume) : this.#cancel(note, cancelled));
+      if (address === undefined)
+        return await (resume
+          ? this.#resume(note, run, resume, isInOrder)
+          : this.#cancel(note, run, cancelled));
+      if (!isInOrder) return 'unordered';
+      return await (resume
+        ? this.#resumeAt(note, address, resume)
+        : this.#cancelAt(note, address, cancelled));
     } catch (error) {
       const { type, detail } = failureOfRefusal(error);
       return type === 'space-full' ? { missed: detail } : undefined;
     }
   }
 
+  async #resumeAt(note: SignalNote, address: RunAddress, resume: Resume): Promise<Try> {
+    const run = onlyRun(address, await this.#named.chosenBy(note, address));
+    if (!run.ok && run.failure.type === 'ambiguous-name') {
+      await this.#addConcern(note, resume.node, 'several runs have this name');
+      return { missed: run.failure.detail };
+    }
+    const tried = run.ok
+      ? await this.#resume(note, run.value, resume, true)
+      : { missed: run.failure.detail };
+    const outcome = tried === 'unknown' ? NO_SUCH_RUN : tried;
+    // The chosen run may have ended meanwhile.
+    const hasNoRun = !run.ok || !(await this.#deps.invocations.isUnfinished(run.value));
+    const isMissed = typeof outcome === 'object' && outcome.missed !== undefined;
+    if (isMissed && hasNoRun && !(await this.#named.wasResumed(address, resume.node)))
+      await this.#addConcern(note, resume.node, 'no run with this name was under way');
+    return outcome;
+  }
+
+  async #cancelAt(note: SignalNote, address: RunAddress, cancelled: Cancelled): Promise<Try> {
+    const chosen = await this.#named.chosenBy(note, address);
+    const none = onlyRun(address, chosen);
+    if (chosen.length === 0 && !none.ok) return { missed: none.failure.detail };
+    const tries = await Promise.all(chosen.map((id) => this.#cancel(note, id, cancelled)));
+    if (tries.includes(undefined)) return undefined;
+    const outcomes = tries.map((one) => (typeof one === 'object' ? one : NO_SUCH_RUN));
+    return outcomes.find(({ missed }) => missed === undefined) ?? outcomes[0];
+  }
+
   async #resume(
     note: SignalNote,
-    { node, value }: NonNullable<SignalNote['resume']>,
+    id: InvocationId,
+    { node, value }: Resume,
+    isInOrder: boolean,
   ): Promise<Try> {
     const { invocations, runs } = this.#deps;
     // The end of the wait is saved with this key, so a note that comes twice resumes once.
     const identity = { key: `signal\n${note.id}`, digests: new Map() };
     const resume = { value, by: 'request', caller: senderOf(note) } as const;
-    const send = () => invocations.waits.resume(note.run, node, resume, identity);
+    const send = () => invocations.waits.resume(id, node, resume, identity, isInOrder);
     let resumed = await send();
-    const run = resumed === undefined ? await runs.find(note.run) : undefined;
+    const run = resumed === undefined ? await runs.find(id) : undefined;
     // It may have been accepted between the two questions.
     if (run !== undefined) resumed = await send();
-    if (resumed?.ok === true) return {};
+    if (resumed?.ok === true) return resumed.value === 'unordered' ? 'unordered' : {};
     if (resumed !== undefined) {
-      const why = await this.#whyNoWait(note.run, node, resumed.failure);
+      const why = await this.#whyNoWait(id, node, resumed.failure);
       if (why !== undefined) await this.#addConcern(note, node, why);
       return { missed: resumed.failure.detail };
     }
     if (run === undefined) return 'unknown';
-    const [newest] = await invocations.accepted.store.retries.familyFrom(note.run);
+    const [newest] = await invocations.accepted.store.retries.familyFrom(id);
     const last = newest === run.id ? run : await runs.find(newest);
     if (last !== undefined && !hasRunEnded(last))
       await this.#addConcern(note, node, 'the run has no such wait');
+    // Under such a path no value is the second delivery of another.
+    else if (takesEachValue((await runs.dagsOf(id)) ?? [], node))
+      await this.#addConcern(note, node, 'the run had ended');
     return {
       missed: hasRunEnded(run) ? `The run has ended: ${run.status}.` : 'The run has no open wait.',
     };
@@ -156,10 +234,15 @@ export class Signals {
   async #whyNoWait(
     id: InvocationId,
     node: string,
-    { type, endedBy }: LateResume,
+    { type, endedBy, early }: LateResume,
   ): Promise<string | undefined> {
     if (type === 'unknown-node') return 'the run has no such wait';
     if (type !== 'already-resumed') return 'the wait does not take this value';
+    if (early === 'keep') return 'the run had left its loop';
+    if (early === 'refuse') {
+      const ends = await this.#deps.invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
+      return ends.length > 0 ? undefined : 'no round had asked its question';
+    }
     if (endedBy === 'request' || endedBy === 'link') return undefined;
     // The end of a wait is on record only for some days.
     const outcome = (await this.#deps.invocations.waits.outcomesOf(id)).get(node);
@@ -183,22 +266,32 @@ export class Signals {
       {
         type: 'missed-resume',
         node: note.call.node,
-        message: textOf(JSON.stringify(note.run), path),
+        message: textOf(this.#shownTarget(note), path),
         cause: textOf('…', groupNodeOf(path)),
       },
     ]);
   }
 
+  /** A name comes from the sender's arguments, and is as hidden as those. */
+  #shownTarget(note: SignalNote): string {
+    const { masking } = this.#deps;
+    const [sender, { address }] = [senderOf(note), note];
+    if (address === undefined) return JSON.stringify(note.run);
+    return JSON.stringify({ ...address, name: shownName(masking, sender, address.name) ?? '…' });
+  }
+
   /** Only a run with a wait saves its cancellation, so the note stays until the run has ended. */
-  async #cancel(note: SignalNote, cancelled: Cancelled): Promise<Try> {
+  async #cancel(note: SignalNote, named: InvocationId, cancelled: Cancelled): Promise<Try> {
     const { invocations, runs } = this.#deps;
-    const id = cancelled.run ?? (await invocations.accepted.store.retries.familyFrom(note.run))[0];
+    const id =
+      cancelled.get(named) ?? (await invocations.accepted.store.retries.familyFrom(named))[0];
     const run = await runs.find(id);
-    if (run === undefined) return 'unknown';
-    if (run.status === 'cancelled' && (run.retriedBy === undefined || id === cancelled.run))
+    // Without a history, a cancelled run may be forgotten at once.
+    if (run === undefined) return cancelled.has(named) ? {} : 'unknown';
+    if (run.status === 'cancelled' && (run.retriedBy === undefined || id === cancelled.get(named)))
       return {};
     if (run.retriedBy !== undefined) {
-      cancelled.run = undefined;
+      cancelled.delete(named);
       return undefined;
     }
     if (note.takesFailed === true && isUnsettled(run)) {
@@ -207,16 +300,18 @@ export class Signals {
       // After any other refusal the run is looked at again: a retry may have come first.
       return refusal === undefined ? {} : undefined;
     }
-    const subject = id === note.run ? 'The run' : `Its retry ${id}`;
+    const subject = id === named ? 'The run' : `Its retry ${id}`;
     if (hasRunEnded(run)) return { missed: `${subject} has ended: ${run.status}.` };
     await runs.cancel(id, senderOf(note));
-    cancelled.run = id;
+    cancelled.set(named, id);
     return undefined;
   }
 
-  #warn({ run, resume, segment, attempt, call }: SignalNote, reason: string): void {
+  #warn({ run, address, resume, segment, attempt, call }: SignalNote, reason: string): void {
     const { cluster } = this.#deps;
-    const values = [run, ...(resume ? [resume.node] : [])].map((one) => JSON.stringify(one));
+    const values = [address ?? run, ...(resume ? [resume.node] : [])].map((one) =>
+      JSON.stringify(one),
+    );
     cluster.emit({
       kind: 'log',
       space: boundsOf(cluster) && cluster.space,

@@ -132,16 +132,16 @@ export const cloudMembers = {
     request: { hasEffect: false, isMail: false, step: 'start', verb: 'starts' },
   },
   resume: {
-    type: '(id: string, node: string, value?: Value): Promise<void>',
+    type: '(id: string | { dag: string; name: string | number }, node: string, value?: Value): Promise<void>',
     description:
-      'Ends a wait of the run with this id, once, and only if this call’s writes commit. A value that comes before its wait is kept. No such run, or too late, is a warning in this run’s log.',
-    example: "await cloud.resume(order.run, 'paid', { ok: true })",
+      'Ends a wait of the run with this id or name, once, and only if this call’s writes commit. A value that comes before its wait is kept. No such run, or too late, is a warning in this run’s log.',
+    example: "await cloud.resume({ dag: 'orders', name: 1042 }, 'paid', { ok: true })",
     request: { hasEffect: false, isMail: false, step: 'resume', verb: 'resumes a run' },
   },
   cancel: {
-    type: '(id: string, options?: { failed?: boolean }): Promise<void>',
+    type: '(id: string | { dag: string; name: string | number }, options?: { failed?: boolean }): Promise<void>',
     description:
-      'Cancels the run with this id, only if this call’s writes commit. With `failed`, also one that has failed, so that its onFailure starts. No such run, or too late, is a warning in this run’s log.',
+      'Cancels the run with this id, or all with this name, only if this call’s writes commit. With `failed`, also one that has failed, so that its onFailure starts. No such run, or too late, is a warning in this run’s log.',
     example: 'await cloud.cancel(reminder)',
     request: { hasEffect: false, isMail: false, step: 'cancel', verb: 'cancels a run' },
   },

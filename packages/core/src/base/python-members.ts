@@ -96,12 +96,12 @@ export const pythonCloudMembers = {
   },
   resume: {
     name: 'resume',
-    type: '(id: str, node: str, value: Any = None) -> None',
+    type: '(id: str | dict[str, Any], node: str, value: Any = None) -> None',
     example: 'cloud.resume(run, "paid", {"ok": True})',
   },
   cancel: {
     name: 'cancel',
-    type: '(id: str, *, failed: bool = False) -> None',
+    type: '(id: str | dict[str, Any], *, failed: bool = False) -> None',
     example: 'cloud.cancel(run)',
   },
   resumeUrl: {

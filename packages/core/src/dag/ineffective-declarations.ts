@@ -106,7 +106,12 @@ export function warningsOfUntil(node: string, until: unknown): DeclarationWarnin
   return [ineffective('invalid-until', finding)];
 }
 
-const warningsOfSettings = ({ limits = [], onFailure }: DagSettings): DeclarationWarning[] => [
+const warningsOfSettings = ({
+  limits = [],
+  onFailure,
+  runName,
+}: DagSettings): DeclarationWarning[] => [
+  ...warningsOfPath('"runName"', runName),
   ...limits.flatMap(({ key }) => warningsOfPath('The key of a limit', key)),
   ...[warningOfWhen(onFailure) ?? []]
     .flat()

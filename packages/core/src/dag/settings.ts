@@ -41,6 +41,8 @@ export interface SharedSettings {
   readonly limits?: RunLimit[] | undefined;
   /** Holds for the runs whose target it is. */
   readonly onMismatch?: MismatchRule | undefined;
+  /** A dotted path into the arguments. The value there is the name of a run. */
+  readonly runName?: string | undefined;
 }
 
 /** `own`: the author chooses a function's idempotency keys. `drawn`: a package draws one for each request. */
@@ -93,6 +95,7 @@ interface Setting {
 /** In the order of an export. */
 export const settingTable: Readonly<Record<SettingName, Setting>> = {
   edition: { label: 'edition', since: 22 },
+  runName: { label: 'run name', since: 23 },
   objective: { label: 'objective', since: 15 },
   onFailure: { label: 'on failure', since: 20 },
   limits: { label: 'limit', since: 20 },

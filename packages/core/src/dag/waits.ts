@@ -63,3 +63,14 @@ export function isWaitPath(dag: Nodes, path: string, dagOf: NodesOf): boolean {
   if (isPause) return found.node.repeat?.waitMs !== undefined && (found.index ?? 0) > 0;
   return found.node.wait !== undefined && isOneCall(found);
 }
+
+/** Whether the path is that of a wait in a loop, and leaves out the round of at least one loop. */
+export function isRoundlessPath(dag: Nodes, path: string, dagOf: NodesOf): boolean {
+  let first = '';
+  for (const part of path.split('/')) {
+    first += first === '' ? part : `/${part}`;
+    const found = nodeAtPath(dag, first, dagOf);
+    if (found?.node.repeat !== undefined && found.index === undefined) first += '[0]';
+  }
+  return first !== path && isWaitPath(dag, first, dagOf);
+}

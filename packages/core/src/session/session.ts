@@ -2,6 +2,7 @@
  * The session: the reads and writes of one attempt of one invocation, carried on every trigger
  * (docs/internals/protocol.md#sessions).
  */
+import type { RunAddress } from '../dag/run-name.ts';
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { AttemptId, CacheId, EncodedValue, InvocationId, Key, NodeId } from '../base/ids.ts';
 import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
@@ -47,7 +48,11 @@ export interface Start {
 
 /** A `cloud.resume` or `cloud.cancel` that waits for the session's commit. */
 export interface Signal {
+  /** Empty with an `address`. */
   readonly run: InvocationId;
+  readonly address?: RunAddress | undefined;
+  /** Milliseconds since 1970. */
+  readonly sentAtMs?: number | undefined;
   /** The path of a wait, and its result. Absent for a cancellation. */
   readonly resume?: { readonly node: string; readonly value: EncodedValue } | undefined;
   /** A cancellation also takes a run that has failed. */

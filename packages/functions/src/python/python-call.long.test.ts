@@ -133,6 +133,10 @@ def main(cloud):
           { type: 'cancel', run: 'r', takesFailed: true },
           { type: 'resumeUrl', node: 'w' },
         ],
+      'cloud.resume({"dag": "d", "name": 7}, "w"), cloud.cancel({"dag": "d", "name": "é"})': [
+        { type: 'resume', run: { dag: 'd', name: '7' }, node: 'w', value: 'null' },
+        { type: 'cancel', run: { dag: 'd', name: 'é' } },
+      ],
       'cloud.watch(["a"])': [{ type: 'watch', keys: ['a'] }],
       'cloud.send("x", 1), cloud.recv(timeout_ms=0), cloud.sleep(2)': [
         { type: 'send', to: 'x', message: '1' },

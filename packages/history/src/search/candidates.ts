@@ -4,7 +4,7 @@
  */
 import { type FilterMark, marksOf, type RunFilter } from '@stormglass/control';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
-import { triggerTerm } from '../store/block.ts';
+import { nameTerm, triggerTerm } from '../store/block.ts';
 import { accessorsIn, blocksWithKey, type KeyFilter, keyFiltersOf } from './key-filter.ts';
 import { hasRecordCondition, textSearchesOf } from './run-filter.ts';
 import { markedRunsFinder } from '../marks/run-marks.ts';
@@ -76,6 +76,12 @@ function* byRecord(store: BlockStore, filter: RunFilter, first?: number): Genera
     const mayMatch = text === undefined || searches.every((search) => search.mayBeIn(text));
     yield { block, runs: mayMatch ? store.runsOf(block, text).map((run) => ({ run, block })) : [] };
   }
+}
+
+/** A name is rare, so its term alone chooses the blocks. */
+function* byName(store: BlockStore, name: string): Generator<Step> {
+  for (const block of store.withTerm(nameTerm(name)))
+    yield { block, runs: store.runsOf(block).map((run) => ({ run, block })) };
 }
 
 /** The blocks that can have events of a matching run; `undefined` if no run can match. */
@@ -150,6 +156,7 @@ export function candidatesOf(
   filter: RunFilter,
 ): { readonly steps: Generator<Step>; readonly marks: readonly FilterMark[] } {
   const marks = marksOf(filter);
+  if (filter.name !== undefined) return { steps: byName(store, filter.name), marks };
   if (keyFiltersOf(filter).length > 0) return { steps: byStretches(store, filter), marks };
   // No term tells of a mark, so its way reads the events of every block. Write skew is found from records.
   const [mark, ...others] = marks;

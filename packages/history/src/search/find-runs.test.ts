@@ -26,6 +26,7 @@ const pairsOf = <T>(all: readonly T[]) =>
 /** Runs that overlap, whose events come late, and a key that is common only for a while. */
 const mixed = Array.from({ length: 300 }, (_, at): PlannedRun => ({
   dag: at % 97 === 5 ? 'rare' : `d${at % 2}`,
+  name: `n ${at % 40}`,
   arguments: { group: `g${at % 3}` },
   reads: ['cfg', ...(at % 50 === 5 || (at > 150 && at < 220) ? ['burst'] : [])],
   writes: at % 5 === 0 ? ['out'] : [],
@@ -46,6 +47,7 @@ test('each pair of filters finds the runs that meet both, in order, and counts t
     [{ siblings: true }, ({ hasSiblings }) => hasSiblings],
     [{ restarted: true }, ({ attempts }) => attempts === 2],
     [{ argument: 'g2' }, (_, at) => at % 3 === 2],
+    [{ name: 'n 5' }, ({ name }) => name === 'n 5'],
     [ofDag('rare'), ({ dag }) => dag === 'rare'],
   ];
   for (const [[a, isA], [b, isB]] of pairsOf(conditions)) {
@@ -79,7 +81,13 @@ test('the newest run of a DAG is the one that began last, whenever it ended', ()
 /** All runs read `cfg` and write `log`. One run in the middle has everything that is rare. */
 const uniform = (length: number) =>
   Array.from({ length }, (_, at): PlannedRun => {
-    const common = { dag: 'common', arguments: { n: at }, reads: ['cfg'], writes: ['log'] };
+    const common = {
+      name: `${at}`,
+      dag: 'common',
+      arguments: { n: at },
+      reads: ['cfg'],
+      writes: ['log'],
+    };
     const rare = { dag: 'rare', arguments: { n: 'odd' }, reads: ['cfg', 'once'], attempts: 2 };
     const marks = { isStale: true, hasSiblings: true, status: 'failed' };
     return at === length / 2 ? { ...common, ...rare, ...marks } : common;
@@ -100,6 +108,11 @@ test.each<Filter>([{ read: 'cfg' }, { read: 'cfg', argument: 'absent' }, { stale
     expect(workOf(large, filter) / workOf(small, filter)).toBeLessThan(13);
   },
 );
+
+test('ten times the runs are no more work for a name', () => {
+  expect(allPages(large(), { name: '50' })).toEqual([51]);
+  expect(workOf(large, { name: '50' })).toBe(workOf(small, { name: '50' }));
+});
 
 test('two filters are at most a few times the work of the cheaper one', () => {
   const filters: Filter[] = [

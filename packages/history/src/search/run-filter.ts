@@ -60,6 +60,7 @@ export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
   return (run) =>
     isOfPeriod(run, filter) &&
     isOfOrigin(run, filter) &&
+    (filter.name === undefined || run.name === filter.name) &&
     isOfDuration(run, filter) &&
     isOneOf(filter.cancelledRuns?.has(run.id) === true ? 'cancelled' : run.status, filter.status) &&
     (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&

@@ -60,6 +60,8 @@ export const WORKER_END_TERM = 'worker-crashed';
 
 export const triggerTerm = (name: string): string => `trigger ${name}`;
 
+export const nameTerm = (name: string): string => `name ${name}`;
+
 /** The term that finds the block of a run whose id holds no time, and so lies in no block's bounds. */
 export const endTerm = (id: InvocationId): string => `end ${id}`;
 
@@ -186,6 +188,7 @@ export class RunIndex {
     this.terms.add(program.id).add(run.status).add(run.consistency);
     for (const worker of run.workers) this.terms.add(worker);
     if (run.trigger !== undefined) this.terms.add(triggerTerm(run.trigger));
+    if (run.name !== undefined) this.terms.add(nameTerm(run.name));
     const isNote = isNoteId(id);
     if (isNote) this.terms.add(endTerm(id));
     this.bounds = joinBounds(this.bounds, {

@@ -10,6 +10,7 @@ import { Database } from '../store/database.ts';
 export interface PlannedRun {
   readonly id?: string;
   readonly dag: string;
+  readonly name?: string;
   readonly arguments: unknown;
   readonly reads: readonly string[];
   readonly writes?: readonly string[];
@@ -108,6 +109,7 @@ export function fillHistory(runs: readonly PlannedRun[], runsPerBlock: number) {
       program: makeProgram('dag', { id: dag, name: dag, version: 1 }, []),
       ...{ consistency: 'lww', status: run.status ?? 'succeeded', attempts: run.attempts ?? 1 },
       ...{ durationUs: 1, workers: ['w1'], isTraced: true, isAccepted: false, session: '' },
+      name: run.name,
       arguments: JSON.stringify({ node: run.arguments }),
       ...{ outputField: 'result', output: ['1'] },
     });

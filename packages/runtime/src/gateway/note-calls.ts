@@ -11,12 +11,21 @@ import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import type { Note, NoteCursor, NoteName } from '../protocol/values/note.ts';
 import type { Watch } from '../schemas/notes.ts';
 import type { GatewayOptions } from './cluster-calls.ts';
+import { TakenNotes } from './taken-notes.ts';
 
 type Reply = MessageOf<
-  'storage.notes-result' | 'storage.notes-removed' | 'storage.start-found' | 'storage.watch-result'
+  | 'storage.notes-result'
+  | 'storage.notes-removed'
+  | 'storage.start-found'
+  | 'storage.notes-end'
+  | 'storage.watch-result'
 >;
 type Request = MessageOf<
-  'storage.notes' | 'storage.remove-notes' | 'storage.find-start' | 'storage.watch'
+  | 'storage.notes'
+  | 'storage.remove-notes'
+  | 'storage.find-start'
+  | 'storage.find-notes-end'
+  | 'storage.watch'
 >;
 
 export interface NotePage {
@@ -38,6 +47,7 @@ const nameOf = (note: NoteName): NoteName =>
 export class NoteCalls {
   readonly #ring: Ownership;
   readonly #requests: Requests<Reply>;
+  readonly #taken = new TakenNotes();
 
   constructor({ ports, ring, incarnation }: GatewayOptions) {
     this.#ring = ring;
@@ -50,14 +60,25 @@ export class NoteCalls {
 
   /**
    * Resolves when the node has notes behind the cursor, or a further cursor. A note may come again until it
-   * is removed.
+   * is removed. Call when the notes before the cursor have been taken.
    */
   take(node: StorageId, cursor: NoteCursor | undefined): Promise<NotePage> {
+    this.#taken.set(node, cursor);
     return this.#ask(
       node,
       { type: 'storage.notes', ...this.#envelope(), cursor },
       'storage.notes-result',
     );
+  }
+
+  /** Resolves when the caller of {@link take} has taken every note that has committed so far. */
+  async whenTaken(): Promise<void> {
+    const whenTakenAt = async (node: StorageId): Promise<void> => {
+      const message = { type: 'storage.find-notes-end', ...this.#envelope() } as const;
+      const { cursor } = await this.#ask(node, message, 'storage.notes-end');
+      return this.#taken.whenReached(node, cursor);
+    };
+    await Promise.all(this.nodes.map(whenTakenAt));
   }
 
   /** Resolves when the removal is durable, or with its refusal. */
@@ -94,6 +115,7 @@ export class NoteCalls {
       message.type === 'storage.notes-result' ||
       message.type === 'storage.notes-removed' ||
       message.type === 'storage.start-found' ||
+      message.type === 'storage.notes-end' ||
       message.type === 'storage.watch-result';
     if (isReply) this.#requests.onReply(message.request, message);
     return isReply;

@@ -24,6 +24,13 @@ import {
   type Waiting,
 } from '../protocol/values/given.ts';
 import { doneItemsOf, nextUndone } from '../protocol/values/item-results.ts';
+import {
+  EARLY_VALUES_MAX,
+  earlyPathsIn,
+  nextEarlyPath,
+  openRoundOf,
+  sentPathOf,
+} from './early-values.ts';
 
 /** The end of a wait. `value` is JSON text. */
 export interface Resume {
@@ -80,7 +87,32 @@ export function withResume(
   if (kept.has(node) || isPast(given, node)) return fail(alreadyResumed(node, 'it has ended'));
   if (wait?.status === 'waiting' && wait.untilMs <= nowMs)
     return fail(alreadyResumed(node, 'it has timed out'));
-  const after = new Map(kept).set(node, resume);
+  return keeping(given, new Map(kept).set(node, resume), node);
+}
+
+/** How a wait in a loop takes a value whose path names no round, while no round waits. */
+export type EarlyRule = 'keep' | 'refuse';
+
+/** Like {@link withResume}, for the round that waits now, or else for the next that has no value. */
+export function withResumeOfRound(
+  progress: Progress,
+  node: string,
+  resume: Resume,
+  { nowMs, early }: { readonly nowMs: number; readonly early: EarlyRule },
+): Result<Progress> {
+  const { given, kept } = progress;
+  const open = openRoundOf(given, kept, node, nowMs);
+  if (open !== undefined) return withResume(progress, open, resume, nowMs);
+  if (isPast(given, node)) return fail(alreadyResumed(node, 'its loop has ended'));
+  if (early === 'refuse')
+    return fail(alreadyResumed(node, 'no round asks its question at the moment'));
+  if (earlyPathsIn(kept).filter((path) => sentPathOf(path) === node).length < EARLY_VALUES_MAX)
+    return keeping(given, new Map(kept).set(nextEarlyPath(kept, node), resume), node);
+  const detail = `${EARLY_VALUES_MAX} values wait for the next rounds of ${node} already, and no more are kept.`;
+  return fail({ type: 'value-too-large', node, detail });
+}
+
+function keeping(given: GivenOutcomes, after: Progress['kept'], node: string): Result<Progress> {
   let length = lengthOfGiven(given);
   for (const [path, { value }] of after) length += path.length + value.length;
   if (length <= FLOW_LIMITS.checkpointLengthMax) return succeed({ given, kept: after });
@@ -96,14 +128,21 @@ export function atCheckpoint({ given, kept }: Progress, checkpoint: GivenOutcome
   const mocks = [...given].filter(
     ([path, one]) => isMock(one) && !checkpoint.has(path) && !isPast(checkpoint, path),
   );
-  return {
-    given: new Map([...mocks, ...checkpoint]),
-    kept: new Map(
-      [...kept].filter(
-        ([path, resume]) => !isPast(checkpoint, path) && fits(checkpoint.get(path), resume),
-      ),
+  const early = new Set(earlyPathsIn(kept));
+  // An early value that no round takes stays, so that the end of the run can tell of it.
+  const left = new Map(
+    [...kept].filter(
+      ([path, resume]) =>
+        early.has(path) || (!isPast(checkpoint, path) && fits(checkpoint.get(path), resume)),
     ),
-  };
+  );
+  for (const [path, resume] of kept) {
+    const open = early.has(path) ? openRoundOf(checkpoint, left, sentPathOf(path)) : undefined;
+    if (open === undefined || !fits(checkpoint.get(open), resume)) continue;
+    left.delete(path);
+    left.set(open, resume);
+  }
+  return { given: new Map([...mocks, ...checkpoint]), kept: left };
 }
 
 /** A value that has come early was checked against an earlier version of its wait. */

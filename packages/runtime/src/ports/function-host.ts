@@ -10,6 +10,7 @@ import type {
   Key,
   MergeOperand,
   ThrownError,
+  RunAddress,
 } from '@stormglass/core';
 import type {
   FetchOutcome,
@@ -100,8 +101,12 @@ type MethodRequest = RequestsWith<{
     readonly at?: string;
   };
   /** These two are answered as `done`. They take effect after the commit. */
-  resume: { readonly run: string; readonly node: string; readonly value: EncodedValue };
-  cancel: { readonly run: string; readonly takesFailed?: true };
+  resume: {
+    readonly run: string | RunAddress;
+    readonly node: string;
+    readonly value: EncodedValue;
+  };
+  cancel: { readonly run: string | RunAddress; readonly takesFailed?: true };
   /** Answered as `done`. */
   watch: { readonly keys: readonly Key[] };
   /** Answered as `done` after this time, never at once. */

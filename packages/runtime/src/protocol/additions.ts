@@ -14,6 +14,11 @@ const ADDITIONS = {
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
   },
+  'run-names': {
+    protocol: 28,
+    reason:
+      'An older machine does not know `storage.find-notes-end`, and gives an early value to no round.',
+  },
   'shared-time': {
     protocol: 28,
     reason: 'An older machine does not know the message `machine.time`.',

@@ -53,6 +53,15 @@ const startFound = z.object({
   isStored: z.boolean(),
 });
 
+/** Asks where the notes that have committed so far end. Answered with `storage.notes-end`. */
+const findNotesEnd = z.object({ type: z.literal('storage.find-notes-end'), ...envelope });
+
+const notesEnd = z.object({
+  type: z.literal('storage.notes-end'),
+  ...envelope,
+  cursor: noteCursor,
+});
+
 /** Replaces the watches of a space. Answered with `storage.watch-result`. */
 const setWatches = z.object({
   type: z.literal('storage.watch'),
@@ -79,6 +88,8 @@ export const withOutbox = [
   notesRemoved,
   findStart,
   startFound,
+  findNotesEnd,
+  notesEnd,
   setWatches,
   watchResult,
 ] as const;

@@ -53,6 +53,7 @@ const sharedSettings = {
   onFailure: onFailure.optional(),
   limits: z.array(runLimit).optional(),
   onMismatch: z.enum(mismatchRules).optional(),
+  runName: z.string().optional(),
 } satisfies FieldsOf<SharedSettings>;
 
 const functionSettings = {

@@ -9,6 +9,9 @@ const ofRun = {
   depth: z.number(),
 };
 
+/** Grows with each start and signal of one run. Absent up to 1.2.0. */
+const order = z.number().optional();
+
 /** A committed `cloud.start`. */
 export const startNote = z.object({
   kind: z.literal('start'),
@@ -19,6 +22,7 @@ export const startNote = z.object({
   /** JSON text by parameter. */
   values: z.map(z.string(), z.string()).readonly(),
   by: z.string(),
+  order,
   /** The starter's level. */
   consistency: z.enum(allLevels),
   /** Milliseconds since 1970. */
@@ -31,7 +35,12 @@ export const signalNote = z.object({
   kind: z.literal('signal'),
   id: z.string(),
   space: z.string(),
+  /** Empty with an `address`. */
   run: z.string(),
+  address: z.object({ dag: z.string(), name: z.string() }).optional(),
+  order,
+  /** Milliseconds since 1970. Absent up to 1.2.0. */
+  sentAtMs: z.number().optional(),
   /** The path of a wait, and its result as JSON text. Absent for a cancellation. */
   resume: z.object({ node: z.string(), value: z.string() }).optional(),
   /** A cancellation also takes a run that has failed. */

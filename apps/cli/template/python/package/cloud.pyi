@@ -162,16 +162,17 @@ class Cloud:
 
         >>> cloud.start("remind", {"user": "ann"}, at="2040-01-01T09:00:00Z")
         """
-    def resume(self, id: str, node: str, value: Any = None) -> None:
-        """Ends a wait of the run with this id, once, and only if this call’s writes commit. A value
-        that comes before its wait is kept. No such run, or too late, is a warning in this run’s log.
+    def resume(self, id: str | dict[str, Any], node: str, value: Any = None) -> None:
+        """Ends a wait of the run with this id or name, once, and only if this call’s writes commit. A
+        value that comes before its wait is kept. No such run, or too late, is a warning in this
+        run’s log.
 
         >>> cloud.resume(run, "paid", {"ok": True})
         """
-    def cancel(self, id: str, *, failed: bool = False) -> None:
-        """Cancels the run with this id, only if this call’s writes commit. With `failed`, also one that
-        has failed, so that its onFailure starts. No such run, or too late, is a warning in this
-        run’s log.
+    def cancel(self, id: str | dict[str, Any], *, failed: bool = False) -> None:
+        """Cancels the run with this id, or all with this name, only if this call’s writes commit. With
+        `failed`, also one that has failed, so that its onFailure starts. No such run, or too late,
+        is a warning in this run’s log.
 
         >>> cloud.cancel(run)
         """

@@ -72,6 +72,7 @@ const listQuery = pageQuery.extend({
   cursor: cursorText(/^\d{1,15}$/u),
   dag: z.string().optional(),
   function: z.string().optional(),
+  name: z.string().optional().describe('Runs with exactly this name.'),
   trigger: several((value) => value !== '', 'the name of a trigger').optional(),
   status: oneOf(statuses),
   consistency: oneOf(allLevels),
@@ -161,13 +162,16 @@ export function invocationListRoute(context: ServerContext): Endpoint {
     problems: [],
     handle: async (
       { headers, caller },
-      { cursor, limit, dag, function: name, with: extras = [], ...rest },
+      { cursor, limit, dag, function: ofFunction, with: extras = [], ...rest },
     ) => {
-      const targets = await targetFilters(context, { dag, function: name });
+      const targets = await targetFilters(context, { dag, function: ofFunction });
+      // Whoever asks for a name knows every status and level.
+      const readable = <T extends string>(field: 'status' | 'consistency', values: readonly T[]) =>
+        rest.name === undefined ? readableValues(headers, field, values) : undefined;
       const filter = {
         ...rest,
-        status: rest.status ?? readableValues(headers, 'status', statuses),
-        consistency: rest.consistency ?? readableValues(headers, 'consistency', allLevels),
+        status: rest.status ?? readable('status', statuses),
+        consistency: rest.consistency ?? readable('consistency', allLevels),
         targets,
         before: cursor,
         masksLinks: caller.tokenRole === 'read',

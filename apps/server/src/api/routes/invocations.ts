@@ -44,6 +44,7 @@ import { CANCEL_WAIT_MS_MAX, cancelRunsRoute } from './cancel-runs.ts';
 import { invocationListRoute } from './invocation-list.ts';
 import { latestInvocationsRoute } from './latest-invocations.ts';
 import { moveRunsRoute } from './move-runs.ts';
+import { resumeByNameRoute } from './resume-by-name.ts';
 import { resumeRoute } from './resume.ts';
 import { runGroupRoutes } from './run-groups.ts';
 import { familyOf } from './run-family.ts';
@@ -266,6 +267,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     requestRoute(context),
     responseRoute(context),
     resumeRoute(context, (input, then) => withRun(context, input, then)),
+    resumeByNameRoute(context),
     endpoint({
       method: 'GET',
       tokenNeeds: 'read',

@@ -61,17 +61,19 @@ async function crowded() {
   const server = await start();
   const { api, run, clock } = server;
   await api('PUT', 'dags/rare', asking('Rare?'));
-  await api('PUT', 'dags/crowd', asking('Crowd?'));
+  await api('PUT', 'dags/crowd', { ...asking('Crowd?'), runName: 'ok.question' });
   const first = await run('rare');
   await api('PUT', 'dags/rare', asking('Still rare?'));
   const [causal, third] = [await run('rare', { consistency: 'causal' }), await run('rare')];
   const to = new Date(clock.nowMs()).toISOString();
   await clock.advance(5_000);
   const crowd: string[] = [];
-  while (crowd.length < CROWD) crowd.unshift(await run('crowd'));
+  while (crowd.length < CROWD)
+    crowd.unshift(await run('crowd', { arguments: { ok: { question: crowd.length } } }));
   const found = {
     'dag=rare': [third, causal, first],
     'dag=rare&status=suspended&version=1': [first],
+    'name=0': crowd.slice(-1),
     'version=2': [third, causal],
     'consistency=causal': [causal],
     [`to=${to}`]: [third, causal, first],

@@ -3,8 +3,8 @@
  */
 import { invocationAccepted, resumeBody } from '@stormglass/contract';
 import { hasWaitAt, type RunRecord, unknownWait } from '@stormglass/control';
-import type { Failure } from '@stormglass/core';
-import { alreadyResumed } from '@stormglass/runtime';
+import type { Failure, InvocationId, Result } from '@stormglass/core';
+import { alreadyResumed, type Resume } from '@stormglass/runtime';
 import { type HttpAnswer, jsonText, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
 import {
@@ -31,6 +31,27 @@ async function refusalOf(
   return mayHaveWaited ? alreadyResumed(node, 'its run has ended') : unknownWait(node);
 }
 
+export const RESUME_PROBLEMS = [
+  'invocation-not-found',
+  'unknown-node',
+  'already-resumed',
+  'value-too-large',
+  'invalid-idempotency-key',
+  'idempotency-key-reused',
+] as const;
+
+export const resumeOf = ({ caller }: EndpointInput, value: unknown): Resume => ({
+  value: typeof value === 'string' ? value : 'null',
+  by: 'request',
+  actor: actorOf(caller),
+});
+
+export function answerOfResume(invocation: InvocationId, resumed: Result<string>): HttpAnswer {
+  if (!resumed.ok) return refuseFailure(resumed.failure);
+  const headers = resumed.value === 'replayed' ? IDEMPOTENT_REPLAYED : undefined;
+  return jsonText(202, JSON.stringify({ invocation }), headers);
+}
+
 export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint =>
   bodyEndpoint({
     method: 'POST',
@@ -40,32 +61,20 @@ export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint 
     summary: 'End a wait of a run with a value',
     description:
       '`node` is the path of the wait. A value that comes before its wait is kept. The first one counts. ' +
-      'A wait with an `answer` takes only that. ' +
+      'A wait with an `answer` takes only that. In a loop, a path without a round means the next round that waits. ' +
       'With `Idempotency-Key` the same request, sent again within 24 hours, gets its 202 again.',
     headers: [idempotencyHeader],
     body: resumeBody,
     valuePath: ['value'],
     answers: { 202: { description: 'The value is durable.', schema: invocationAccepted } },
-    problems: [
-      'invocation-not-found',
-      'unknown-node',
-      'already-resumed',
-      'value-too-large',
-      'invalid-idempotency-key',
-      'idempotency-key-reused',
-    ],
+    problems: RESUME_PROBLEMS,
     handle: async (input, { node, value }) => {
       const invocation = input.param('id');
-      const resume = {
-        value: typeof value === 'string' ? value : 'null',
-        by: 'request',
-        actor: actorOf(input.caller),
-      } as const;
       const identity = requestIdentityOf(input, 'resume');
       if (!identity.ok) return refuseFailure(identity.failure);
       await context.runs.whenDelivered(invocation);
       const { waits } = context.invocations;
-      const resumed = await waits.resume(invocation, node, resume, identity.value);
+      const resumed = await waits.resume(invocation, node, resumeOf(input, value), identity.value);
       if (resumed === undefined) {
         return withRun(input, async (run) => {
           const refusal = await refusalOf(context, run, node);
@@ -73,8 +82,6 @@ export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint 
           return refuseFailure(isLate ? await waits.whyEnded(invocation, node, refusal) : refusal);
         });
       }
-      if (!resumed.ok) return refuseFailure(resumed.failure);
-      const headers = resumed.value === 'replayed' ? IDEMPOTENT_REPLAYED : undefined;
-      return jsonText(202, JSON.stringify({ invocation }), headers);
+      return answerOfResume(invocation, resumed);
     },
   });

@@ -47,6 +47,7 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
   const { id, program, trigger, startedBy, related, status, consistency, retry } = run;
   return {
     invocation: id,
+    name: run.name,
     ...targetField(catalog, program),
     trigger,
     startedBy,

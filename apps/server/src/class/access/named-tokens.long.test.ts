@@ -25,7 +25,10 @@ const NEEDS: readonly (readonly [string, TokenRole | 'owner'])[] = [
   ['GET /invocations/x/(requests|responses)', 'operate'],
   [`GET /(${IN_MAIN}|metrics|events|cluster|scaling|lessons(/x)?$|spaces(/main)?$)`, 'read'],
   ['POST /(key-lookups|key-summaries|query|count)$', 'read'],
-  ['\\w+ /(invocations|holds|(dags|functions)/x/(concurrent-)?invocations)', 'operate'],
+  [
+    '\\w+ /(invocations|holds|(dags|functions)/x/(concurrent-)?invocations|dags/x/resume)',
+    'operate',
+  ],
   [`\\w+ /${IN_MAIN}`, 'deploy'],
 ];
 

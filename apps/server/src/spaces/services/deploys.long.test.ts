@@ -276,7 +276,7 @@ test('a prune spares what a function invokes, and a deploy counts the runs that 
   expect(await deploy({ functions: [helper(2), remind('who')] })).toMatchObject({
     waitingRuns: [order, { ...starts, starts: 2, unfitStarts: 1 }],
   });
-  expect(await rollBack()).toMatchObject({ waitingRuns: [order, { ...starts, starts: 3 }] });
+  expect(await rollBack()).toMatchObject({ waitingRuns: [{ ...starts, starts: 3 }] });
   expect(await deploy({ prune: true })).toMatchObject({
     waitingRuns: [order, { ...starts, starts: 0, unfitStarts: 3 }],
   });

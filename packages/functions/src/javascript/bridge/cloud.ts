@@ -54,6 +54,9 @@ const OPERAND_TEXTS_MAX = 20_000;
 const HMAC_LENGTH_MAX = 16 * 1024 * 1024;
 const NAME_LENGTH_MAX = 64;
 const RUN_ID_LENGTH_MAX = 100;
+/** These two must fit `runNameOf` of core. */
+const RUN_NAME_LENGTH_MAX = 200;
+const SAFE_INTEGER_MAX = 2 ** 53 - 1;
 const WARNINGS_MAX = 10;
 /** Bounded because all values of an invoke are arguments of one call into the host. */
 const VALUES_PER_INVOKE_MAX = 1_000;
@@ -460,27 +463,45 @@ function startRun(slot: number, name: unknown, given: unknown, options: unknown)
   return askOrThrow(slot, 'start', values);
 }
 
-function runIdOf(call: string, id: unknown): string {
-  if (typeof id === 'string' && id !== '' && id.length <= RUN_ID_LENGTH_MAX) return id;
+/** The id of a run and an empty text, or else the name of a run and its DAG. */
+function runOf(call: string, run: unknown): readonly [string, string] {
+  if (typeof run === 'string' && run !== '' && run.length <= RUN_ID_LENGTH_MAX) return [run, ''];
+  if (!isOptions(run) || !('dag' in run))
+    throw new TypeErrorConstructor(
+      `${call}: the first argument is the id of a run, as cloud.start and cloud.invocation.id give it, or {dag, name}.`,
+    );
+  const { dag } = run;
+  if (typeof dag !== 'string' || dag === '' || dag.length > NAME_LENGTH_MAX)
+    throw new TypeErrorConstructor(`${call}: dag is the name of a DAG.`);
+  const name = 'name' in run ? run.name : undefined;
+  if (typeof name === 'number' && name <= SAFE_INTEGER_MAX && name >= -SAFE_INTEGER_MAX)
+    return [toText(name), dag];
+  if (typeof name === 'string' && name !== '' && name.length <= RUN_NAME_LENGTH_MAX)
+    return [name, dag];
   throw new TypeErrorConstructor(
-    `${call}: the first argument is the id of a run, as cloud.start and cloud.invocation.id give it.`,
+    `${call}: name is a text of 1 to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits.`,
   );
 }
 
 function resume(slot: number, id: unknown, node: unknown, value: unknown): Promise<unknown> {
-  const run = runIdOf('cloud.resume', id);
+  const run = runOf('cloud.resume', id);
   if (typeof node !== 'string' || node === '' || node.length > KEY_LENGTH_MAX)
     throw new TypeErrorConstructor('cloud.resume: the second argument is the id of a wait node.');
   const text = encode('cloud.resume: the value', value) ?? 'null';
-  return sendRequest(slot, 'resume', texts(run, node, text), readNothing);
+  return sendRequest(slot, 'resume', texts(run[0], run[1], node, text), readNothing);
 }
 
 function cancel(slot: number, id: unknown, options: unknown): Promise<unknown> {
-  const run = runIdOf('cloud.cancel', id);
+  const run = runOf('cloud.cancel', id);
   // `ids.map(cloud.cancel)` passes an index.
   if (isOptions(options)) warnOfOptions(slot, 'cloud.cancel', options, 'failed');
   const takesFailed = isOptions(options) && 'failed' in options && options.failed === true;
-  return sendRequest(slot, 'cancel', takesFailed ? texts(run, 'failed') : texts(run), readNothing);
+  return sendRequest(
+    slot,
+    'cancel',
+    texts(run[0], run[1], takesFailed ? 'failed' : ''),
+    readNothing,
+  );
 }
 
 function resumeUrl(slot: number, node: unknown): Promise<unknown> {

@@ -1,7 +1,13 @@
 /**
  * Converts `cloud` requests and replies from and to the strings and numbers that the bridge exchanges.
  */
-import { assert, KEY_PAGE_SIZE_DEFAULT, type MergeOperand, must } from '@stormglass/core';
+import {
+  assert,
+  KEY_PAGE_SIZE_DEFAULT,
+  type MergeOperand,
+  must,
+  type RunAddress,
+} from '@stormglass/core';
 import type {
   Chunk,
   CloudReply,
@@ -28,6 +34,9 @@ function pairs(texts: readonly string[]): (readonly [string, string])[] {
   }
   return fields;
 }
+
+const runOf = ([run, dag]: readonly unknown[]): string | RunAddress =>
+  dag === '' ? asText(run) : { dag: asText(dag), name: asText(run).toWellFormed() };
 
 function parseOperand(kind: unknown, content: readonly unknown[]): MergeOperand {
   switch (kind) {
@@ -136,9 +145,9 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       return { type, name, values: new Map(pairs(named)), ...(at !== '' && { at }) };
     }
     case 'resume':
-      return { type, run: asText(values[0]), node: asText(values[1]), value: asText(values[2]) };
+      return { type, run: runOf(values), node: asText(values[2]), value: asText(values[3]) };
     case 'cancel':
-      return { type, run: asText(values[0]), ...(values.length > 1 && { takesFailed: true }) };
+      return { type, run: runOf(values), ...(values[2] !== '' && { takesFailed: true }) };
     case 'resumeUrl':
       return { type, node: asText(values[0]) };
     case 'sleep':

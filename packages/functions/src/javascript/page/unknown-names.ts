@@ -1,6 +1,7 @@
 /**
  * Finds names that are neither declared nor global, and members that `cloud` does not have.
  */
+import { nearestName } from '@stormglass/core';
 import type { AnyNode, CallExpression, MemberExpression, Node, Property } from 'acorn';
 import { distance } from 'fastest-levenshtein';
 import { globalNames, memberNames } from '../calls/known-names.ts';
@@ -13,21 +14,8 @@ import type { Names } from '../source/names.ts';
 /** Pasted text can have thousands of unknown names, and each is compared with all known ones. */
 const UNKNOWN_NAMES_MAX = 100;
 
-const lettersOf = (name: string): string => name.split('').toSorted().join('');
-
-/** The nearest of the names that a slip of the fingers explains; the first among equals. */
-function nearest(typed: string, names: readonly string[]): string | undefined {
-  const lower = typed.toLowerCase();
-  let best: string | undefined;
-  let bestSlips = Math.min(2, Math.floor(typed.length / 3)) + 1;
-  for (const name of names) {
-    const edits = distance(lower, name.toLowerCase());
-    // Two swapped letters are two edits, but one slip.
-    const slips = edits === 2 && lettersOf(typed) === lettersOf(name) ? 1 : edits;
-    if (slips < bestSlips) [best, bestSlips] = [name, slips];
-  }
-  return best;
-}
+const nearest = (typed: string, names: readonly string[]): string | undefined =>
+  nearestName(typed, names, distance);
 
 function mistakeAt(node: Node, fault: string, meant: string | undefined, advice = ''): Mistake {
   const { line = 1, column = 1 } = placeOf(node);

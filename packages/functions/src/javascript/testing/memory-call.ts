@@ -8,6 +8,7 @@ import {
   hmacSettings,
   type KeyIndex,
   settingOf,
+  type RunAddress,
 } from '@stormglass/core';
 import {
   type CloudReply,
@@ -36,8 +37,12 @@ interface StartedRun {
 /** The lists of the calls whose effect on a server waits for the commit. */
 interface Deferred {
   readonly started: StartedRun[];
-  readonly resumed: { readonly id: string; readonly node: string; readonly value: unknown }[];
-  readonly cancelled: string[];
+  readonly resumed: {
+    readonly id: string | RunAddress;
+    readonly node: string;
+    readonly value: unknown;
+  }[];
+  readonly cancelled: (string | RunAddress)[];
   readonly watched: string[];
 }
 

@@ -190,10 +190,10 @@ class Cloud:
     ) -> str:
         return self._one("start", name, {} if values is None else values, _given(at=at))
 
-    def resume(self, id: str, node: str, value: Any = None) -> None:
+    def resume(self, id: str | dict[str, Any], node: str, value: Any = None) -> None:
         self._ask("resume", id, node, value)
 
-    def cancel(self, id: str, *, failed: bool = False) -> None:
+    def cancel(self, id: str | dict[str, Any], *, failed: bool = False) -> None:
         self._ask("cancel", id, {"failed": failed})
 
     def resume_url(self, node: str) -> str:

@@ -85,9 +85,13 @@ export class Starts {
       noteIdOf(JSON.stringify([run, resume?.node])),
     ].join('-');
     this.#signals += 1;
+    const to = typeof run === 'string' ? { run } : { run: '', address: run };
+    const sentAtMs = controllerMsAt(local, latestMsOf(this.#options.clock));
     this.#whenCounted(() => {
       if (!this.#isAborted)
-        then(this.#keep(id, { run, resume, ...ofFailed, call: { node: path, worker } }));
+        then(
+          this.#keep(id, { ...to, sentAtMs, resume, ...ofFailed, call: { node: path, worker } }),
+        );
     });
   }
 

@@ -43,7 +43,14 @@ const starts = z
         atMs: z.number().optional(),
         isAhead: z.boolean().optional(),
       }),
-      signalNote.pick({ run: true, resume: true, takesFailed: true, call: true }),
+      signalNote.pick({
+        run: true,
+        address: true,
+        sentAtMs: true,
+        resume: true,
+        takesFailed: true,
+        call: true,
+      }),
     ]),
   )
   .optional();

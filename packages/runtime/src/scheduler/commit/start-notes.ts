@@ -7,6 +7,7 @@ import {
   MAIN_SPACE,
   segmentOfId,
   type Session,
+  START_LIMITS,
   startsFailure,
 } from '@stormglass/core';
 import type { CommitNote } from '../../protocol/values/note.ts';
@@ -26,24 +27,26 @@ export function startNotesOf(
 ): CommitNote[] | undefined {
   if (starts === undefined) return undefined;
   const { level: consistency, attempt, request } = invocation;
-  const by = segmentOfId(invocation.id).run;
+  const { run: by, segment } = segmentOfId(invocation.id);
   const { space = MAIN_SPACE, depth: own = 0 } = request;
   const notes = starts
     .entries()
-    .filter(([id]) => !attempt.commits.isStarted(id))
-    .map(([id, start]): CommitNote => {
+    .map(([id, start], at) => ({ id, start, order: segment * START_LIMITS.countMax + at }))
+    .filter(({ id }) => !attempt.commits.isStarted(id))
+    .map(({ id, start, order }): CommitNote => {
       if ('run' in start)
         return {
           kind: 'signal',
           id,
           space,
           ...start,
+          order,
           segment: invocation.id,
           attempt: attempt.number,
         };
       const { name, values, atMs, isAhead } = start;
       const depth = isAhead === true ? 1 : own + 1;
-      return { kind: 'start', id, depth, space, name, values, by, consistency, atMs };
+      return { kind: 'start', id, depth, space, name, values, by, order, consistency, atMs };
     })
     .toArray();
   return notes.length === 0 ? undefined : notes;

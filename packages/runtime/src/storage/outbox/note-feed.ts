@@ -101,9 +101,11 @@ export class NoteFeed {
     else {
       this.#dropUpTo(cursor.position);
       const page = this.#recent.values().take(NOTE_PAGE.limit).toArray();
-      const position = page.at(-1)?.position;
+      // The last notes may be gone already, and `onFindEnd` has counted them.
+      const position =
+        (page.length < NOTE_PAGE.limit ? undefined : page.at(-1)?.position) ?? this.#position;
       for (const recent of page) recent.isSent = true;
-      if (position !== undefined)
+      if (position > cursor.position)
         this.#reply(
           ask,
           page.map(({ note }) => note),
@@ -126,6 +128,16 @@ export class NoteFeed {
           transport.send(from, { type: 'storage.start-found', request, from: address, isStored });
       })
       .catch(failed);
+  }
+
+  /** A commit that has been answered may still be merging, and its notes are added only after that. */
+  onFindEnd({ from, request }: MessageOf<'storage.find-notes-end'>): void {
+    const { transport, address, term, work } = this.#options;
+    work.whenEnded(() => {
+      const cursor = { term, position: this.#position };
+      if (!this.#isClosed)
+        transport.send(from, { type: 'storage.notes-end', request, from: address, cursor });
+    });
   }
 
   #scan(ask: Ask, cursor: NoteCursor): void {

@@ -28,6 +28,7 @@ function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean 
     case 'storage.forget-answers':
     case 'storage.notes':
     case 'storage.find-start':
+    case 'storage.find-notes-end':
       return true;
     // It has to wait for prepared writes, and may expire keys.
     case 'storage.scan':

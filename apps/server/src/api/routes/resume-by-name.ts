@@ -1,0 +1,39 @@
+/**
+ * `POST /api/v1/dags/{name}/resume`: ends a wait of the run that has a name.
+ */
+import { invocationAccepted, namedResumeBody } from '@stormglass/contract';
+import { must, runNameOf } from '@stormglass/core';
+import { alreadyResumed } from '@stormglass/runtime';
+import { refuseFailure } from '../../http/answer.ts';
+import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
+import { idempotencyHeader, requestIdentityOf } from '../../http/idempotency-key.ts';
+import { answerOfResume, RESUME_PROBLEMS, resumeOf } from './resume.ts';
+import type { ServerContext } from './server-context.ts';
+
+export const resumeByNameRoute = ({ noteRuns, invocations }: ServerContext): Endpoint =>
+  bodyEndpoint({
+    method: 'POST',
+    tokenNeeds: 'operate',
+    path: '/api/v1/dags/{name}/resume',
+    tag: 'Invocations',
+    summary: 'End a wait of the run that has a name',
+    description:
+      '`name` is the value that the `runName` of the DAG has read from the arguments. Exactly one run of ' +
+      'the DAG that has not ended must have it. `node` and `value` are those of a resume by id.',
+    headers: [idempotencyHeader],
+    body: namedResumeBody,
+    valuePath: ['value'],
+    answers: { 202: { description: 'The value is durable.', schema: invocationAccepted } },
+    problems: [...RESUME_PROBLEMS, 'ambiguous-name'],
+    handle: async (input, { name, node, value }) => {
+      const address = { dag: input.param('name'), name: must(runNameOf(name), 'it is a name') };
+      const identity = requestIdentityOf(input, 'resume');
+      if (!identity.ok) return refuseFailure(identity.failure);
+      const run = await noteRuns.signals.runToResume(address, identity.value?.key);
+      if (!run.ok) return refuseFailure(run.failure);
+      const { waits } = invocations;
+      const resumed = await waits.resume(run.value, node, resumeOf(input, value), identity.value);
+      if (resumed !== undefined) return answerOfResume(run.value, resumed);
+      return refuseFailure(alreadyResumed(node, 'its run has ended, or has no wait'));
+    },
+  });

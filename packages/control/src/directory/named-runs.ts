@@ -1,0 +1,153 @@
+/**
+ * Finds the runs at an address (docs/internals/runs.md#names), and remembers which ones a request has
+ * chosen, so that its repeat reaches no later run of the same name.
+ */
+import {
+  fail,
+  type InvocationId,
+  type Result,
+  type RunAddress,
+  segmentOfId,
+  succeed,
+} from '@stormglass/core';
+import type { SignalNote } from '@stormglass/runtime';
+import type { Catalog } from '../catalog/catalog.ts';
+import { idOf } from '../catalog/definitions.ts';
+import type { ControlCluster } from '../ports/cluster.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import type { Program } from '../protocol/program.ts';
+import { isTrial, type RunRecord } from '../protocol/run-record.ts';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import { runsNamed } from '../runs/name-index.ts';
+import { type Run, segmentOf } from '../runs/run.ts';
+import { changeName } from '../runs/run-names.ts';
+import { KEPT_DAYS } from '../runs/wait-ends.ts';
+import { takesEachValue } from '../runs/waits.ts';
+import { isUnsettled } from './cancel-failed.ts';
+import type { RunDirectory } from './run-directory.ts';
+
+export interface NamedRunsDependencies {
+  readonly cluster: ControlCluster;
+  readonly catalog: Catalog;
+  readonly invocations: InvocationService;
+  readonly runs: RunDirectory;
+  readonly masking: RunMasking;
+}
+
+type Sender = Pick<SignalNote, 'segment' | 'order'>;
+
+/** So many runs of the history are looked at. */
+const LISTED_MAX = 200;
+
+/** `cancel` and then `start` under one name replace a run, and must not end the new one. */
+const isStartedAfter = ({ saved: { note } }: Run, { segment, order }: Sender): boolean =>
+  note?.by === segmentOfId(segment).run && (note.order ?? -Infinity) > (order ?? Infinity);
+
+export function onlyRun(
+  { dag, name }: RunAddress,
+  chosen: readonly InvocationId[],
+): Result<InvocationId> {
+  const [run, other] = chosen;
+  if (run !== undefined && other === undefined) return succeed(run);
+  const which = `of ${dag} with the name ${JSON.stringify(name)}`;
+  return fail(
+    run === undefined
+      ? { type: 'invocation-not-found', detail: `No run ${which} is running or suspended.` }
+      : {
+          type: 'ambiguous-name',
+          detail: `Several runs ${which} have not ended, such as ${run} and ${other}. Resume one by its id.`,
+        },
+  );
+}
+
+export class NamedRuns {
+  readonly #deps: NamedRunsDependencies;
+
+  constructor(deps: NamedRunsDependencies) {
+    this.#deps = deps;
+  }
+
+  /** The runs that this signal has chosen, now or in an earlier delivery. */
+  async chosenBy(note: SignalNote, address: RunAddress): Promise<readonly InvocationId[]> {
+    const { ends } = this.#deps.invocations.accepted.store;
+    const key = `signal\n${note.id}`;
+    const earlier = await ends.chosenBy(key, KEPT_DAYS);
+    if (earlier !== undefined) return earlier;
+    const chosen = await (note.resume
+      ? this.#accepted(address, note, 2)
+      : this.#toCancel(address, note));
+    await ends.saveChoice(key, chosen);
+    return chosen;
+  }
+
+  /** The one run at the address. A repeat of a request with an idempotency key gets the same. */
+  async runToResume(
+    address: RunAddress,
+    request: string | undefined,
+  ): Promise<Result<InvocationId>> {
+    const { ends } = this.#deps.invocations.accepted.store;
+    const key = request && JSON.stringify([request, address.dag, address.name]);
+    const earlier = key === undefined ? undefined : await ends.chosenBy(key, 1);
+    const chosen = earlier ?? (await this.#accepted(address, undefined, 2));
+    const run = onlyRun(address, chosen);
+    if (run.ok && key !== undefined && earlier === undefined) await ends.saveChoice(key, chosen);
+    return run;
+  }
+
+  /** Whether a resume repeats one that a run at this address has got before its end. */
+  async wasResumed(address: RunAddress, node: string): Promise<boolean> {
+    const { invocations, runs } = this.#deps;
+    for (const { id } of await this.#listed(address, ['succeeded', 'failed', 'cancelled'])) {
+      const ends = await invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
+      const isResumed = ends.some(({ by }) => by === 'request' || by === 'link');
+      if (isResumed && !takesEachValue((await runs.dagsOf(id)) ?? [], node)) return true;
+    }
+    return false;
+  }
+
+  /** With the synchronous calls under way, which have no entry in the index. */
+  async #toCancel(address: RunAddress, note: SignalNote): Promise<InvocationId[]> {
+    const { table } = this.#deps.invocations.accepted;
+    const accepted = await this.#accepted(address, note, Infinity);
+    const listed = await this.#listed(address, [
+      'running',
+      ...(note.takesFailed ? ['failed'] : []),
+    ]);
+    const others = listed.filter((run) =>
+      run.status === 'running' ? !run.isAccepted && !table.isBusy(run.id) : isUnsettled(run),
+    );
+    return [...new Set([...accepted, ...others.map(({ id }) => id)])];
+  }
+
+  async #accepted({ dag, name }: RunAddress, sender: Sender | undefined, limit: number) {
+    const { cluster, invocations, masking } = this.#deps;
+    const found: InvocationId[] = [];
+    for await (const id of runsNamed(cluster.ownStore, changeName(name, masking.seal))) {
+      const run = await invocations.accepted.table.withRun(id, async (one) => one);
+      if (run === undefined || run.state.status === 'ended' || isTrial(run.saved)) continue;
+      // Its end is certain, so a run that replaces it has the name to itself.
+      if (segmentOf(run)?.isCancelled === true) continue;
+      if (sender !== undefined && isStartedAfter(run, sender)) continue;
+      if ((await this.#isOf(dag, run.program)) && found.push(id) === limit) break;
+    }
+    return found;
+  }
+
+  async #listed({ dag, name }: RunAddress, status: readonly string[]): Promise<RunRecord[]> {
+    const { runs } = await this.#deps.runs.list({ targets: [], name, status }, LISTED_MAX);
+    const found: RunRecord[] = [];
+    for (const run of runs)
+      if (!isTrial(run) && (await this.#isOf(dag, run.program))) found.push(run);
+    return found;
+  }
+
+  /** A former name leads to its DAG. The runs of a deleted DAG stay under the name that it had. */
+  async #isOf(dag: string, program: Program): Promise<boolean> {
+    const { dags } = this.#deps.catalog;
+    if (program.kind !== 'dag') return false;
+    if (dags.newest(program) === undefined)
+      return (await dags.deletedWithName(dag, [program])).includes(program.id);
+    const wanted = dags.find(dag);
+    return wanted !== undefined && idOf(wanted) === program.id;
+  }
+}

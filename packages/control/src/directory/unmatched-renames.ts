@@ -1,0 +1,63 @@
+/**
+ * Refuses a deploy's rename that names no node of the runs which it is to move. They would all stay behind,
+ * while the new code is live.
+ */
+import { type Failure, nearestName } from '@stormglass/core';
+import { distance } from 'fastest-levenshtein';
+import { shown } from '../service/json-values.ts';
+import { nodeAt, type NodeTree, parentOf } from './renamed-nodes.ts';
+
+interface Trees {
+  /** The DAGs as the waiting runs have them. */
+  readonly waiting: readonly NodeTree[];
+  /** The DAGs of the space before the deploy. */
+  readonly deployed: readonly NodeTree[];
+}
+
+function* pathsIn(tree: NodeTree, dag = tree.dag, prefix = ''): Generator<string, undefined> {
+  for (const { id, dag: name } of dag.nodes) {
+    yield prefix + id;
+    const inner = name === undefined ? undefined : tree.dagOf(name);
+    if (inner !== undefined) yield* pathsIn(tree, inner, `${prefix}${id}/`);
+  }
+}
+
+const has = (trees: readonly NodeTree[], path: string | null): boolean =>
+  path !== null && trees.some((tree) => nodeAt(tree, path) !== undefined);
+
+const idIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** The right spelling of a rename that lacks the nodes around its own, or that has a slip. */
+function meantBy(from: string, to: string | null, trees: readonly NodeTree[]): string | undefined {
+  const paths = [...new Set(trees.flatMap((tree) => [...pathsIn(tree)]))];
+  const inner = paths.find((path) => path.endsWith(`/${from}`));
+  if (inner !== undefined)
+    return `${inner}=${to === null ? '' : inner.slice(0, -from.length) + to}`;
+  const near = nearestName(idIn(from), paths.map(idIn), distance);
+  const path = paths.find((one) => idIn(one) === near);
+  if (path === undefined) return undefined;
+  return `${path}=${to === null ? '' : [parentOf(path), idIn(to)].filter(Boolean).join('/')}`;
+}
+
+/**
+ * A script may pass the same rename to every deploy. So one is left alone that has been carried out, or that
+ * is about a DAG without waiting runs.
+ */
+export function refusalOfUnmatched(
+  renamed: readonly (readonly [from: string, to: string | null])[],
+  { waiting, deployed }: Trees,
+): Failure | undefined {
+  for (const [from, to] of waiting.length === 0 ? [] : renamed) {
+    if (has(waiting, from) || has(waiting, to)) continue;
+    const meant = meantBy(from, to, waiting);
+    const isInner = meant?.split('=')[0]?.endsWith(`/${from}`) === true;
+    if (!isInner && (to === null || has(deployed, from) || has(deployed, to))) continue;
+    const advice =
+      meant === undefined
+        ? 'A node of a sub-DAG has a path, such as loop/reply.'
+        : `Did you mean ${meant}?`;
+    const detail = `No waiting run has the node ${shown(from)}, which is renamed. ${advice} Nothing was deployed.`;
+    return { type: 'unknown-node', node: from, detail };
+  }
+  return undefined;
+}

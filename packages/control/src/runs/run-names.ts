@@ -1,0 +1,71 @@
+/**
+ * Gives a run the name that the `runName` of its function or DAG reads from its arguments.
+ */
+import { type InvocationId, RUN_NAME_LENGTH_MAX, runNameOf } from '@stormglass/core';
+import type { ArgumentMap, BroughtDefinitions } from '@stormglass/runtime';
+import type { Lookup } from '../catalog/invoked-names.ts';
+import type { RunMasking } from '../ports/masking.ts';
+import type { InvocationTarget } from '../protocol/program.ts';
+import { argumentAt } from './argument-path.ts';
+
+interface Catalog {
+  readonly lookup: (drafts?: BroughtDefinitions) => Lookup;
+}
+
+interface Request {
+  readonly target: InvocationTarget;
+  readonly definitions?: BroughtDefinitions | undefined;
+  readonly arguments: ArgumentMap;
+  readonly name?: string | undefined;
+  readonly warnings?: readonly string[] | undefined;
+}
+
+const namePathOf = (
+  catalog: Catalog,
+  target: InvocationTarget,
+  drafts?: BroughtDefinitions,
+): string | undefined =>
+  (target.kind === 'dag' ? target.dag : catalog.lookup(drafts).function(target.name))?.runName;
+
+function nameAt(path: string, { kind }: InvocationTarget, args: ArgumentMap): string | undefined {
+  const found = argumentAt(path, kind, args);
+  if ('value' in found) return runNameOf(found.value);
+  return found.isInside ? undefined : runNameOf(found.ref);
+}
+
+/** Changes a name as `change` does the JSON text of an argument. */
+export const changeName = (name: string, change: (json: string) => string): string =>
+  String(JSON.parse(change(JSON.stringify(name))));
+
+/** The request with its name, or with the warning that it has none. A retry brings its name along. */
+export function withRunName<T extends Request>(catalog: Catalog, request: T): T {
+  const { target, definitions, warnings = [] } = request;
+  const path = namePathOf(catalog, target, definitions);
+  if (path === undefined || request.name !== undefined) return request;
+  const name = nameAt(path, target, request.arguments);
+  if (name !== undefined) return { ...request, name };
+  const warning =
+    `This run has no name, since "runName" finds none at ${path}. ` +
+    `A name is a text of up to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits.`;
+  return { ...request, warnings: [...warnings, warning] };
+}
+
+/** The name, as it is saved, that newer versions give a run with these saved arguments. */
+export function nameUnder(
+  catalog: Catalog,
+  target: InvocationTarget,
+  sealed: ArgumentMap,
+): string | undefined {
+  const path = namePathOf(catalog, target);
+  return path === undefined ? undefined : nameAt(path, target, sealed);
+}
+
+/** A name is an argument, and is as hidden as those. */
+export const shownName = (
+  masking: RunMasking,
+  id: InvocationId,
+  name: string | undefined,
+): string | undefined =>
+  name === undefined || masking.dropsBodies(id)
+    ? undefined
+    : changeName(name, (json) => masking.inJson(id, masking.unseal(json)));

@@ -1,0 +1,74 @@
+/**
+ * Delivers the signals for one run or one address one after another, in the order in which they were sent.
+ * Storage hands them out in that order only while nothing fails, and only node by node.
+ */
+import type { SignalNote } from '@stormglass/runtime';
+
+/** `unordered`: nothing was done, since the signal's effect depends on the notes that have committed before. */
+export type Delivery = (isInOrder: boolean) => Promise<'unordered' | undefined>;
+
+interface Entry {
+  readonly note: SignalNote;
+  readonly deliver: Delivery;
+  readonly done: PromiseWithResolvers<void>;
+  /** Every note that had committed when this one came has been taken. */
+  isInOrder: boolean;
+}
+
+const lineOf = ({ run, address }: Pick<SignalNote, 'run' | 'address'>): string =>
+  address === undefined ? run : JSON.stringify([address.dag, address.name]);
+
+/** The calls of one segment may be on machines whose clocks differ. A note of 1.2.0 has neither field. */
+const isLater = (one: SignalNote, other: SignalNote): boolean =>
+  one.segment === other.segment
+    ? (one.order ?? 0) > (other.order ?? Infinity)
+    : (one.sentAtMs ?? 0) > (other.sentAtMs ?? Infinity);
+
+export class SignalLines {
+  readonly #lines = new Map<string, Entry[]>();
+  readonly #whenTaken: (note: SignalNote) => Promise<void>;
+
+  /** @param whenTaken resolves when every note that has committed so far has been taken */
+  constructor(whenTaken: (note: SignalNote) => Promise<void>) {
+    this.#whenTaken = whenTaken;
+  }
+
+  isBusy(note: SignalNote): boolean {
+    return this.#lines.has(lineOf(note));
+  }
+
+  /** Resolves when the signals that this address has now have been delivered. */
+  async whenDelivered(address: SignalNote['address']): Promise<void> {
+    const line = this.#lines.get(lineOf({ run: '', address })) ?? [];
+    await Promise.allSettled(line.map(({ done }) => done.promise));
+  }
+
+  /** Resolves when the signal has been delivered. */
+  add(note: SignalNote, deliver: Delivery): Promise<void> {
+    const name = lineOf(note);
+    const entry = { note, deliver, done: Promise.withResolvers<void>(), isInOrder: false };
+    const line = this.#lines.get(name);
+    if (line === undefined) void this.#work(name, [entry]);
+    else line.splice(line.findLastIndex((one) => !isLater(one.note, note)) + 1, 0, entry);
+    return entry.done.promise;
+  }
+
+  async #work(name: string, line: Entry[]): Promise<void> {
+    this.#lines.set(name, line);
+    for (let first = line[0]; first !== undefined; first = line[0]) {
+      try {
+        if ((await first.deliver(first.isInOrder)) === 'unordered') {
+          const present = [...line];
+          await this.#whenTaken(first.note);
+          for (const one of present) one.isInOrder = true;
+          continue;
+        }
+        first.done.resolve();
+      } catch (error) {
+        first.done.reject(error);
+      }
+      line.splice(line.indexOf(first), 1);
+    }
+    this.#lines.delete(name);
+  }
+}
