@@ -32,6 +32,7 @@ import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
 import { checkBills } from './check-bills.ts';
+import { checkChats } from './check-chats.ts';
 import { checkDeploys } from './check-deploys.ts';
 import { checkShapes } from './check-shapes.ts';
 import { checkShipments } from './check-shipments.ts';
@@ -79,6 +80,7 @@ const violationsOfKept = (
   ...checkShapes(history, scenario, meet),
   ...checkShipments(history, scenario, meet),
   ...checkDeploys(history, scenario, meet),
+  ...checkChats(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),
   ...checkNotes(history, scenario, meet),
   ...checkJointLog(history, meet),

@@ -34,6 +34,7 @@ export interface RequestedEntry {
     | 'hold'
     | 'unhold'
     | 'alert'
+    | `chat ${'start' | 'call' | 'message' | 'deploy' | 'move' | 'retry'}`
     | 'retry'
     | 'resume'
     | 'cancel'

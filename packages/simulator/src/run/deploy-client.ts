@@ -14,7 +14,7 @@ import {
 } from '../schedule/deploy-step.ts';
 import { exitNameOf } from '../schedule/exit-step.ts';
 import { type RunRequest, sendRequest, sendRetry, startedBy } from './run-requests.ts';
-import { REST_POLL_MS, type Send, type ServiceLine, TRIES_MAX } from './service-line.ts';
+import { REST_POLL_MS, type Send, type ServiceLine } from './service-line.ts';
 
 const RENAMED = { take: 'begin', review: 'approve' };
 /** Nothing else would end the hold. */
@@ -72,16 +72,13 @@ export class DeployClient {
     for (let round = 0; round < 3; round += 1) await this.#line.until(isTold);
   }
 
-  async #send<Answer>(
+  #send<Answer>(
     what: RequestedEntry['what'],
     name: string,
     send: Send<Answer>,
     detailsOf?: (answer: Answer) => Partial<RequestedEntry>,
   ): Promise<Result<Answer> | undefined> {
-    let answer: Result<Answer> | undefined;
-    for (let tries = 0; answer === undefined && tries < TRIES_MAX; tries += 1)
-      answer = await this.#line.request({ client: this.#client, what, name }, send, detailsOf);
-    return answer;
+    return this.#line.requestAgain({ client: this.#client, what, name }, send, detailsOf);
   }
 
   #requestOf({ catalog }: Services, name: string, { workMs, fails }: DeployedRun): RunRequest {

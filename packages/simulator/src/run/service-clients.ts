@@ -33,6 +33,7 @@ import {
 import { change, copyOf, planBatch, scheduleOf, submit } from './service-requests.ts';
 import { resumeLongWaits, runWithWaits } from './waiting-client.ts';
 import { sendBills } from './bill-client.ts';
+import { ChatClient } from './chat-client.ts';
 import { DeployClient } from './deploy-client.ts';
 import { billShape } from './shape-client.ts';
 import { sendShipments } from './ship-client.ts';
@@ -48,13 +49,13 @@ async function valuesOf({ cluster }: Services): Promise<ReadonlyMap<string, stri
 
 /** The records and index entries in the controller's store that belong to no suspended run. */
 async function outdatedRecords({ cluster, runs }: Services): Promise<readonly string[]> {
-  const { accepted, suspended, suspendedDue, suspendedAt, itemResults } = RECORDS;
+  const { accepted, suspended, suspendedDue, suspendedAt, itemResults, runNames } = RECORDS;
   // A controller keeps the record of a run if the engine has refused its removal.
   const kinds = [
     suspended,
     suspendedDue,
     suspendedAt,
-    ...(cluster.machines.isAlone ? [accepted, itemResults] : []),
+    ...(cluster.machines.isAlone ? [accepted, itemResults, runNames] : []),
   ];
   const found = await Promise.all(
     kinds.map(({ prefix }) => cluster.ownStore.scan({ prefix, limit: KEYS_MAX })),
@@ -78,6 +79,7 @@ export class ServiceClients {
   readonly #notes: NoteClients;
   readonly #orders: OrderClients;
   readonly #deploys: DeployClient[] = [];
+  readonly #chats: ChatClient[] = [];
   #twins = 0;
 
   constructor(options: ServiceLineOptions) {
@@ -101,6 +103,11 @@ export class ServiceClients {
       this.#deploys.push(own);
       return own.play();
     }
+    if (step.do === 'chat') {
+      const own = new ChatClient(this.#line, client, step);
+      this.#chats.push(own);
+      return own.play();
+    }
     if (step.do === 'exits') return sendExits(this.#line, this.#options, client, step);
     if (step.do === 'schedule') return this.#schedule(client, step);
     if (step.do === 'start' || step.do === 'signal' || step.do === 'watch' || step.do === 'touch')
@@ -122,6 +129,7 @@ export class ServiceClients {
     const untilEnded = () =>
       line.untilRuns((runs) => resumeLong(runs).then(() => runs.every(isDone)));
     await untilEnded();
+    for (const one of this.#chats) await one.retry();
     for (const one of this.#deploys) await one.untilTold();
     // The clocks of workers are a little off.
     if (all.some((step) => step.do === 'touch' && step.how === 'expiry'))
@@ -142,6 +150,7 @@ export class ServiceClients {
     const hasSignals = all.some((step) => step.do === 'signal');
     // The last signals may have been delivered only just now.
     if (hasSignals) await untilEnded();
+    for (const one of this.#chats) await one.recordRest();
     const values = must(await line.read(valuesOf), 'The cluster answers at rest');
     await this.#notes.lookUpTargets(values);
     record({ kind: 'effects', atUs: queue.nowUs, healedAtMs, values });

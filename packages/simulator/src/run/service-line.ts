@@ -156,6 +156,18 @@ export class ServiceLine {
     return answer;
   }
 
+  /** Like {@link request}, and repeats it a few times while no answer comes. */
+  async requestAgain<Answer>(
+    subject: Subject,
+    send: Send<Answer>,
+    detailsOf?: (answer: Answer) => Partial<RequestedEntry>,
+  ): Promise<Result<Answer> | undefined> {
+    let answer: Result<Answer> | undefined;
+    for (let tries = 0; answer === undefined && tries < TRIES_MAX; tries += 1)
+      answer = await this.request(subject, send, detailsOf);
+    return answer;
+  }
+
   /**
    * Resolves with `undefined` if no answer comes, or a refusal. As in the server, a controller without a lease
    * answers no read, since another may have followed it.

@@ -37,12 +37,21 @@ export const definitionOf = ({
   memoryMb: FUNCTION_MEMORY_MB,
 });
 
-export const dagOf = ({ name, nodes, edges, onFailure, limits, edition }: ScenarioDag) => ({
+export const dagOf = ({
+  name,
+  nodes,
+  edges,
+  onFailure,
+  limits,
+  edition,
+  runName,
+}: ScenarioDag) => ({
   name,
   nodes: [...nodes],
   edges: [...edges],
   ...(onFailure && { onFailure }),
   ...(limits && { limits: [...limits] }),
   ...(edition && { edition }),
+  ...(runName && { runName }),
   version: 0,
 });

@@ -63,6 +63,7 @@ export interface ScenarioDag {
   readonly onFailure?: OnFailure | undefined;
   readonly limits?: readonly RunLimit[] | undefined;
   readonly edition?: number | undefined;
+  readonly runName?: string | undefined;
 }
 
 /** A JSON value, or the key it is read from. */

@@ -10,6 +10,7 @@ import type { LimitedStep } from './limited-step.ts';
 import type { OrderStep } from './order-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
 import type { BillStep } from './bill-step.ts';
+import type { ChatStep } from './chat-step.ts';
 import type { DeployStep } from './deploy-step.ts';
 import type { ShapeStep } from './shape-step.ts';
 import type { ShipStep } from './ship-step.ts';
@@ -72,6 +73,7 @@ export type ServiceStep =
   | ShapeStep
   | ShipStep
   | DeployStep
+  | ChatStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

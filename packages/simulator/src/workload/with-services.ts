@@ -32,6 +32,8 @@ import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
 import { billFunctions, drawBills } from './changing-lists.ts';
 import { billDagOf, BILLED_ITEM } from '../schedule/bill-step.ts';
+import { chatDagOf, chatRoundOf } from '../schedule/chat-step.ts';
+import { chatFunctions, drawChat } from './chats.ts';
 import { deployedDagOf } from '../schedule/deploy-step.ts';
 import { deployFunctions, drawDeploy } from './deploys.ts';
 import { shipDagOf } from '../schedule/ship-step.ts';
@@ -110,6 +112,10 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
     ...part('slow rate', 0.1, (own) => [
       [waitUntil(drawOne(own, burstsAtMs)), drawSlowRate(own, 'slowed', level)],
     ]),
+    ...part('chats', 0.25, (own) => {
+      const before = Math.max(0, drawOne(own, burstsAtMs) - drawOne(own, [0, 100, 300]));
+      return [[waitUntil(before), drawChat(own, 'chat', level)]];
+    }),
     ...part('deploys', 0.2, (own) => {
       const atMs = drawOne(own, burstsAtMs);
       const before = waitUntil(Math.max(0, atMs - drawOne(own, [100, 300, 900])));
@@ -172,6 +178,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const exits = steps.filter((step) => step.do === 'exits');
   const shipments = steps.filter((step) => step.do === 'ship');
   const deploys = steps.filter((step) => step.do === 'deploy');
+  const chats = steps.filter((step) => step.do === 'chat');
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
   const hasSignals = steps.some((step) => step.do === 'signal');
   const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
@@ -189,6 +196,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(exits.length > 0 ? exitFunctions : []),
       ...(shipments.length > 0 ? shipFunctions : []),
       ...(deploys.length > 0 ? deployFunctions : []),
+      ...(chats.length > 0 ? chatFunctions : []),
     ],
     dags: [
       ...scenario.dags,
@@ -199,6 +207,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...exits.map(exitDagOf),
       ...shipments.map(shipDagOf),
       ...deploys.map((step) => deployedDagOf(step, 1)),
+      ...chats.flatMap((step) => [chatRoundOf(step, false), chatDagOf(step)]),
       ...(bills.some(({ isGiven }) => isGiven === true) ? [BILLED_ITEM] : []),
       ...bills.flatMap((step) => [billDagOf(step, false), billDagOf(step, true)]),
       ...(suspends ? [copyThenWait] : []),

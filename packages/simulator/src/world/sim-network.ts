@@ -442,6 +442,8 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'storage.remove-notes',
   'storage.find-start',
   'storage.start-found',
+  'storage.find-notes-end',
+  'storage.notes-end',
   'storage.watch',
   'storage.indexes',
   'storage.renew-watch',

@@ -1,0 +1,42 @@
+// Messages for a run with a name, while its controller dies.
+import { expect, test } from 'vitest';
+import { checkChats } from '../checks/check-chats.ts';
+import { violationsIn } from '../checks/check-workload.ts';
+import { runMachines } from '../run/run-machines.ts';
+import { chatKeyOf, type ChatStep } from '../schedule/chat-step.ts';
+import type { MachineFault } from '../schedule/machines-plan.ts';
+import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { withNeedsOf } from '../workload/with-services.ts';
+
+const step: ChatStep = {
+  ...{ do: 'chat', name: 'chat', level: 'causal', timeoutMs: 20_000, movesAfter: 2 },
+  turns: (['function', 'function', 'request', 'function'] as const).map((by, turn) => ({
+    ...{ by, afterMs: 20, starts: turn === 0, sends: true },
+  })),
+};
+const crash: MachineFault = {
+  ...{ id: 'crash', host: 'h1', atMs: 0, kind: 'crash', isSilent: false, restartAfterMs: 500 },
+  aim: { moment: 'committed', count: 2, at: 'controller' },
+};
+const scenario = withNeedsOf({
+  ...CALM_SCENARIO,
+  clients: [[step]],
+  machines: { count: 3, leaseMs: 4_000, faults: [crash], hasServices: true },
+});
+
+test('each message reaches one round, in its order, and the checker knows the opposite', async () => {
+  const { history } = await runMachines('1', scenario, { isStrict: false });
+  expect(violationsIn(history, scenario)).toEqual([]);
+  const key = chatKeyOf('chat', 0);
+  const log = JSON.parse(history.find((one) => one.kind === 'effects')!.values.get(key)!);
+  expect(log.heard).toEqual([0, 1, 2, 3]);
+  const alarmsOf = (...heard: number[]) => {
+    const values = new Map([[key, JSON.stringify({ ...log, heard })]]);
+    const changed = history.map((one) => (one.kind === 'effects' ? { ...one, values } : one));
+    return checkChats(changed, scenario).map(({ sentence }) => sentence);
+  };
+  expect(alarmsOf(0, 1, 1, 2, 3)).toEqual(['chat has got the message 1 2 times']);
+  expect(alarmsOf(0, 2, 1, 3)).toEqual(['chat has got its messages in the order 0, 2, 1, 3']);
+  expect(alarmsOf(0, 1, 2)).toEqual(['chat has not got the message 3, and nobody was told']);
+  expect(alarmsOf(1, 2, 3)).toContain('chat has not got the message 0, which followed its start');
+});
