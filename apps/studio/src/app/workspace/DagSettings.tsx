@@ -8,6 +8,7 @@ import { ObjectiveFields } from '../../author/objective/ObjectiveFields.tsx';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { configureOf, dagFormOf } from './dag-settings.ts';
+import { RunNameField } from '../../author/objective/RunNameField.tsx';
 
 interface DagSettingsProps {
   readonly dag: string;
@@ -32,6 +33,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
         value={form.timeout}
         onChange={(timeout) => setForm({ ...form, timeout })}
       />
+      <RunNameField form={form} onChange={setForm} example="node.port.id" />
       <HandlerFields form={form} onChange={setForm} />
       <LimitFields form={form} onChange={setForm} keyExample="node.port.field" />
       <ObjectiveFields form={form} onChange={setForm} />

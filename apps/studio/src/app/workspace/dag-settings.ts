@@ -14,10 +14,12 @@ import {
   objectiveFormOf,
   objectiveOf,
 } from '../../author/objective/objective-form.ts';
+import { refusalOfRunName } from '../../author/objective/run-name-form.ts';
 
 export interface DagForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly level: ConsistencyLevel;
   readonly timeout: string;
+  readonly runName: string;
   readonly edition: number | undefined;
 }
 
@@ -28,8 +30,10 @@ export const dagFormOf = ({
   onFailure,
   limits,
   edition,
+  runName = '',
 }: DagDocument): DagForm => ({
   edition,
+  runName,
   ...objectiveFormOf(objective),
   ...handlerFormOf(onFailure),
   ...limitsFormOf(limits),
@@ -42,6 +46,8 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
   const timeoutMs = form.timeout.trim() === '' ? null : Number(form.timeout);
   if (!dagBody.shape.timeoutMs.safeParse(timeoutMs ?? undefined).success)
     return 'Give the time-out as a whole number of milliseconds, up to ten minutes.';
+  const wrongName = refusalOfRunName(form.runName);
+  if (wrongName !== undefined) return wrongName;
   const onFailure = onFailureOf(form);
   if (typeof onFailure === 'string') return onFailure;
   const limits = limitsOf(form);
@@ -56,6 +62,7 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
     objective,
     onFailure,
     limits,
+    runName: form.runName.trim() || null,
     ...(form.edition !== document.edition && { edition: form.edition ?? null }),
     ...(isLevelChanged && { consistency: form.level }),
   };

@@ -32,6 +32,7 @@ import { withImport } from './import-line.ts';
 import { loadCodeEditor } from './load-code-editor.ts';
 import dialog from '../../base/ui/Dialog.module.css';
 import styles from './FunctionChips.module.css';
+import { RunNameField } from '../objective/RunNameField.tsx';
 
 const CodeEditor = lazy(loadCodeEditor);
 
@@ -226,6 +227,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
           onChange={(memory) => setForm({ ...form, memory })}
         />
       </div>
+      <RunNameField form={form} onChange={setForm} example="parameter.id" />
       <HandlerFields form={form} onChange={setForm} />
       <LimitFields form={form} onChange={setForm} keyExample="parameter.field" />
       <ObjectiveFields form={form} onChange={setForm} />

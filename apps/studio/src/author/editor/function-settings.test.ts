@@ -10,6 +10,7 @@ test('the form keeps, removes and refuses settings', () => {
       { key: 'a.b', concurrent: 2, whileSuspended: true },
       { runs: 5, perMs: 1_000 },
     ],
+    runName: 'order.id',
     needs: ['gpu', 'a'],
     export: 'main',
     form: 'azure' as const,
@@ -23,6 +24,7 @@ test('the form keeps, removes and refuses settings', () => {
       timeout: '',
       limit: '',
       limits: [],
+      runName: ' ',
       needs: '',
       export: ' ',
       callForm: 'found',
@@ -34,4 +36,5 @@ test('the form keeps, removes and refuses settings', () => {
   expect(settingsOf({ ...form, timeout: 'long' })).toContain('time-out');
   expect(settingsOf({ ...form, limits: [{ ...form.limits[1], perMs: '' }] })).toContain('period');
   expect(settingsOf({ ...form, memory: '4' })).toContain('memory');
+  expect(settingsOf({ ...form, runName: 'order.' })).toContain('order.id');
 });

@@ -9,6 +9,7 @@ import {
 import { type HandlerForm, handlerFormOf, onFailureOf } from '../objective/handler-form.ts';
 import { type LimitsForm, limitsFormOf, limitsOf } from '../objective/limits-form.ts';
 import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/objective-form.ts';
+import { refusalOfRunName } from '../objective/run-name-form.ts';
 
 type Settings = Pick<
   FunctionBody,
@@ -18,6 +19,7 @@ type Settings = Pick<
   | 'objective'
   | 'onFailure'
   | 'limits'
+  | 'runName'
   | 'needs'
   | 'streamFetch'
   | 'idempotencyKeys'
@@ -32,6 +34,7 @@ export interface FunctionForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly edition: number | undefined;
   readonly timeout: string;
   readonly memory: string;
+  readonly runName: string;
   readonly needs: string;
   readonly streamFetch: boolean;
   readonly idempotencyKeys: NonNullable<Settings['idempotencyKeys']> | 'unstated';
@@ -46,6 +49,7 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
   edition: saved.edition,
   timeout: String(saved.timeoutMs),
   memory: String(saved.memoryMb),
+  runName: saved.runName ?? '',
   needs: saved.needs?.join(', ') ?? '',
   streamFetch: saved.streamFetch === true,
   idempotencyKeys: saved.idempotencyKeys ?? 'unstated',
@@ -66,6 +70,8 @@ export function settingsOf(
   const memoryMbMax = language === 'python' ? PYTHON_MEMORY_MB_MAX : JAVASCRIPT_MEMORY_MB_MAX;
   if (!functionBody.shape.memoryMb.safeParse(memoryMb).success || (memoryMb ?? 0) > memoryMbMax)
     return `Give the memory as a whole number of MB, from 8 to ${memoryMbMax.toLocaleString('en')}.`;
+  const wrongName = refusalOfRunName(form.runName);
+  if (wrongName !== undefined) return wrongName;
   const onFailure = onFailureOf(form);
   if (typeof onFailure === 'string') return onFailure;
   const limits = limitsOf(form);
@@ -80,6 +86,7 @@ export function settingsOf(
     objective: objective ?? undefined,
     onFailure: onFailure ?? undefined,
     limits: limits ?? undefined,
+    runName: form.runName.trim() || undefined,
     needs,
     streamFetch: form.streamFetch || undefined,
     idempotencyKeys: form.idempotencyKeys === 'unstated' ? undefined : form.idempotencyKeys,

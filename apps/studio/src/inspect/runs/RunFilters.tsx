@@ -16,6 +16,7 @@ import page from '../../base/page/Page.module.css';
 import styles from './Runs.module.css';
 
 const rareNames = [
+  'name',
   'function',
   'trigger',
   'consistency',
@@ -150,6 +151,7 @@ export function RunFilters({ filters, isScoped }: RunFiltersProps) {
       </div>
       {isExpanded && (
         <div className={styles['rare']}>
+          <FilterField label="Run's name" {...text('name')} />
           <FilterField label="Read the key" {...text('read')} />
           <FilterField label="Wrote the key" {...text('wrote')} />
           <Select

@@ -62,7 +62,7 @@ async function findKeys(backend: Backend, contains: string): Promise<Found> {
 
 async function findRuns(
   backend: Backend,
-  filter: 'argument' | 'result',
+  filter: 'name' | 'argument' | 'result',
   text: string,
 ): Promise<Found> {
   const response = await searchRuns(backend, { [filter]: text, limit: SEARCHED_RUNS });
@@ -94,6 +94,7 @@ async function findById(backend: Backend, text: string): Promise<Found> {
 async function find(backend: Backend, text: string): Promise<Found> {
   const found = await Promise.all([
     findById(backend, text.replace(/^…/u, '')),
+    findRuns(backend, 'name', text),
     findKeys(backend, text),
     findRuns(backend, 'argument', text),
     findRuns(backend, 'result', text),
