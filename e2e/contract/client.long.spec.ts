@@ -122,6 +122,9 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.putDag(client, 'waiting', { nodes: [{ id: 'w', wait: {} }] });
   const waiting = await sdk.unwrap(sdk.invokeDagUntilWait(client, 'waiting'));
   await sdk.resumeInvocation(client, waiting.invocation, 'w', true);
+  await sdk.putDag(client, 'named', { runName: 'w.question', nodes: [{ id: 'w', wait: {} }] });
+  await sdk.invokeDagUntilWait(client, 'named', { arguments: { w: { question: 7 } } });
+  await sdk.unwrap(sdk.resumeByName(client, { dag: 'named', name: 7 }, 'w', true));
   // No host is listed, so the recorded outcome is the refusal.
   await sdk.putFunction(client, 'asking', {
     source: `import url from './url'; export default () => fetch(url).catch((error) => error.code)`,

@@ -81,6 +81,20 @@ const PROGRAMS: Record<string, (site: Site) => Promise<void>> = {
     });
   },
 
+  async 'a script that passes one rename to each deploy goes on deploying'({ run, folder }) {
+    const deploy = (wait: string, ...flags: string[]) => {
+      writeFiles(folder('asking'), {
+        'stormglass.json': { project: 'asking' },
+        'dags/asking.json': { nodes: [{ id: wait, wait: {} }], edges: [] },
+      });
+      return run('deploy', folder('asking'), '--move', ...flags);
+    };
+    await deploy('review');
+    await run('invoke', 'asking');
+    for (let times = 0; times < 2; times += 1)
+      expect(await deploy('approve', '--rename', 'review=approve')).toMatchObject({ code: 0 });
+  },
+
   // The last, since it moves the clock.
   async 'a schedule goes on when a jump ahead is taken back'({ api, setClockBy }) {
     await api.putFunction(

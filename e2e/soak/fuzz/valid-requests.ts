@@ -193,6 +193,7 @@ export class ValidRequests {
       'POST /invocations/move': { dag: 'used', renamed: { a: 'b' }, dryRun: isFailing },
       'PATCH /invocations/{id}': { pinned: isFailing },
       'POST /invocations/{id}/resume': { node: 'w', value: { list: [1] } },
+      'POST /dags/{name}/resume': { name: 7, node: 'w', value: { list: [1] } },
       'PUT /keys/{key}': { value: { list: [1] } },
       'PUT /key-replicas/{key}': { count: 1 },
       'PUT /spaces/{space}': { title: 'Team', people: [] },
