@@ -8,6 +8,7 @@
  *     by=pay~1                       Its call, by default `pay`. `retried=pay` lies in a node with `retry`
  *     shown, dropped                 Its key is in the body too. Its call's writes are dropped
  *     after=/ann, keys=own, to=llm   The lookup before it, `idempotencyKeys`, and its host. `llm` is harmless
+ *     replays=1                      Its call finds the recorded outcome of the script's first request
  *     GET /ann                       A lookup
  *     try pay~1                      A node's `retry` begins this call
  *     restart, retry, retry blind    The last knows no requests of the failed run
@@ -141,7 +142,12 @@ class ScriptedRun {
       lookup: field('after'),
       digestOf: (one) => one.body ?? '',
     });
-    const decision = guard.decide(request, this.#attempt);
+    const replayed = guard.requests.sentAs(Number(field('replays')));
+    const decision =
+      replayed === undefined
+        ? guard.decide(request, this.#attempt)
+        : guard.decideReplay(replayed.lastOrdinal, request, this.#attempt);
+    if (decision.type === 'replay' && replayed) this.#take(words, receiptOfAnswer(replayed));
     if (decision.type === 'reuse') this.#take(words, receiptOfAnswer(decision.earlier));
     if (decision.type !== 'send' || decision.keyed === undefined) return this.#textOf(decision);
     const { attempt, request: sent } = decision.keyed;

@@ -280,6 +280,13 @@ export class KeyedRequests {
     return must(this.#claims.get(entry), 'each request has its claims');
   }
 
+  /** The `otherKey` of a claim of the attempt whose call no `retry` has replaced. */
+  otherKeyOf(entry: EarlierRequest, attempt: string): string | undefined {
+    return this.claimsIn(entry, attempt).find(
+      ({ call, otherKey }) => otherKey !== undefined && !this.#isReplaced(call, attempt),
+    )?.otherKey;
+  }
+
   /** The last claim of the attempt whose call no `retry` has replaced. */
   claimOn(entry: EarlierRequest, attempt: string): Claim | undefined {
     return this.#claimsOn(entry).findLast(

@@ -178,7 +178,25 @@ test.each(
     key=t4 body=refund -> gets the response of t1
     checkpoint -> reused-response
     end -> reused-response`,
-    'unless a package draws the keys': `
+    'nor is a recorded response after a restart, also if its own request follows': `
+    key=t1 body=refund -> sent, 201
+    restart
+    key=t4 body=refund replays=1 -> replay
+    key=t1 body=refund by=other -> sent, 201
+    end -> reused-response`,
+    'a recorded response under the same key, or a drawn one, accounts for its request': `
+    key=t1 body=refund -> sent, 201
+    key=x body=mail -> sent, 201
+    restart
+    key=t1 body=refund replays=1 -> replay
+    key=y body=mail keys=drawn replays=2 -> replay
+    end -> no mark`,
+    "a recorded response under another call's key marks the run": `
+    key=k0 body=tea -> sent, 201
+    restart
+    key=k1 body=tea replays=1 -> replay
+    end -> reused-key`,
+    'a response under another key is silent only if a package draws the keys': `
     key=x body=refund -> sent, 201
     retry
     key=y body=refund keys=drawn -> gets the response of x

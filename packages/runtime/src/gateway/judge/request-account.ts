@@ -232,7 +232,7 @@ export class RequestAccount {
   /** The responses that a call has got for a request with another key, though nobody has said that it may. */
   #reuses(): RequestFinding[] {
     return this.#requests.all.flatMap((one) => {
-      const { otherKey } = this.#requests.claimOn(one, this.#end.attempt) ?? {};
+      const otherKey = this.#requests.otherKeyOf(one, this.#end.attempt);
       return otherKey === undefined ? [] : { ...findingOf('reused-response', one), otherKey };
     });
   }
