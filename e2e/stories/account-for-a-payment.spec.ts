@@ -91,6 +91,7 @@ test('only a request that no committed call has accounted for needs a person', a
   await page.goto(`${ownServer.url}/runs?view=to-do`);
   const groupOf = (host: string) => page.getByRole('region', { name: host });
   await expect(groupOf(bank.host)).toContainText('"refund-7"');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 run needs a look.');
   await expectAccessible(page, 'To do');
   await groupOf(mail.host).getByRole('button', { name: 'Dismiss', exact: true }).click();
   await expect(groupOf(mail.host)).toContainText('Dismissed');

@@ -70,7 +70,7 @@ function About({ group, rows }: { readonly group: RunGroup; readonly rows: reado
     const { message } =
       (group.concern === 'repeated-request' && row && concernOf(row.run, group)) || {};
     const example = message !== undefined && group.runs > 1 ? `For example: ${message}` : message;
-    return where + (example ?? adviceOn(group.concern));
+    return example ?? where + adviceOn(group.concern);
   }
   const failed = failureTimesOf(group, rows);
   const [first, last] = failed ?? ([group.from, group.to] as const);

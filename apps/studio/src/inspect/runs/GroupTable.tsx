@@ -125,7 +125,7 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
       ...(wait === undefined
         ? [
             effects && committedText(effects),
-            effects && sentText(effects, group.host),
+            effects && sentText(effects, group),
             isConcern ? RUN_WORDS[run.status] : effects && retriesText(effects),
           ]
         : [<TimeLeft key="left" wait={wait} />]),

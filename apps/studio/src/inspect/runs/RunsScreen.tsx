@@ -32,16 +32,19 @@ const intervalOf = (list: RunGroupList | undefined): number =>
     20;
 
 function Headline({ list }: { readonly list: RunGroupList }) {
-  const { suspended, failed, succeeded = 0 } = list;
-  if (suspended + failed + succeeded === 0) return 'Nothing is left to do.';
+  const { suspended, failed, succeeded = 0, concerns = 0 } = list;
+  if (suspended + failed + concerns === 0) return 'Nothing is left to do.';
+  const subject =
+    succeeded === concerns
+      ? `${countText(concerns, 'run has', 'runs have')} succeeded, but`
+      : countText(concerns, 'run');
   return (
     <>
       {suspended + failed > 0 && <WaitsAndFailures list={list} />}
-      {suspended + failed > 0 && succeeded > 0 && ' '}
-      {succeeded > 0 && (
+      {suspended + failed > 0 && concerns > 0 && ' '}
+      {concerns > 0 && (
         <>
-          {countText(succeeded, 'run has', 'runs have')} succeeded, but{' '}
-          <span data-tone="danger">{succeeded === 1 ? 'needs' : 'need'} a look</span>.
+          {subject} <span data-tone="danger">{concerns === 1 ? 'needs' : 'need'} a look</span>.
         </>
       )}
     </>

@@ -8,6 +8,7 @@ import {
   type RunGroup,
   type WaitAnswer,
 } from '@stormglass/contract';
+import { topNodeOf } from '@stormglass/core';
 import { countText } from '../../base/text/format-amount.ts';
 import { knownFieldsOf } from '../../base/text/known-fields.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
@@ -88,12 +89,14 @@ function requestText({ method, count, isLowerBound, idempotencyKey }: RequestEff
   return [...parts, ...(idempotencyKey ? [KEY_WORDS[idempotencyKey]] : [])].join(', ');
 }
 
-/** @param host a request to it is named, if there is one */
-export function sentText({ requests, omitted, unknown }: InvocationEffects, host?: string): string {
-  const first =
-    requests.find(
-      ({ url, isSafe }) => !isSafe && URL.parse(url)?.host === host && host !== undefined,
-    ) ?? requests[0];
+/** @param group if it has a `host`, the request that its node has sent there is named */
+export function sentText(
+  { requests, omitted, unknown }: InvocationEffects,
+  { host, node }: Pick<RunGroup, 'host' | 'node'> = {},
+): string {
+  const isMeant = (one: RequestEffect): boolean =>
+    !one.isSafe && URL.parse(one.url)?.host === host && topNodeOf(one.node) === node;
+  const first = (host === undefined ? undefined : requests.find(isMeant)) ?? requests[0];
   if (first === undefined) return unknown.requests === undefined ? 'nothing' : 'unknown';
   const others = requests.length - 1 + omitted.requests;
   const more = unknown.requests === undefined ? '' : ', and perhaps more';
