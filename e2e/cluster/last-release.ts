@@ -61,7 +61,10 @@ async function buildServer(folder: string): Promise<void> {
   });
 }
 
-/** Its command, and its server, built as by `npm start`: from the sources each jailed worker would strip all types again. */
+/**
+ * Its command, and its server, built as by `npm start`: from the sources each jailed worker would strip all
+ * types again.
+ */
 export async function unpackLastRelease(): Promise<
   { readonly main: string; readonly command: string } & AsyncDisposable
 > {

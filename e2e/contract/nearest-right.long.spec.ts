@@ -1,7 +1,7 @@
 /**
- * For each correction of this release, the nearest program whose result was right. Each runs on the last release
- * and on this one, with that release's command, so a correction that takes in too much fails here. The tests
- * of one release share a server, so each has names of its own. Empty the file after a release.
+ * For each correction of this release, the nearest program whose result was right. Each runs on the last
+ * release and on this one, with that release's command, so a correction that takes in too much fails here.
+ * The tests of one release share a server, so each has names of its own. Empty the file after a release.
  */
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -332,7 +332,6 @@ export {
   lengthOfGiven,
   parseKeptGiven,
   STATE,
-  textOf,
 } from './protocol/values/given.ts';
 export {
   begunIn,

@@ -777,6 +777,9 @@ importers:
       croner:
         specifier: 'catalog:'
         version: 11.2.0
+      fastest-levenshtein:
+        specifier: 'catalog:'
+        version: 1.0.16
       lru-cache:
         specifier: 'catalog:'
         version: 11.6.6

@@ -17,7 +17,7 @@ import { isObject } from '../base/user-text.mjs';
  * @property {string} [jsxImportSource]
  * @property {string} [jsxFactory]
  * @property {string} [jsxFragmentFactory]
- * @typedef {{ importSource?: string | undefined, factory?: string | undefined, fragment?: string | undefined }} Jsx
+ * @typedef {Partial<Record<'importSource' | 'factory' | 'fragment', string | undefined>>} Jsx
  */
 
 const CONFIGS = ['tsconfig.json', 'jsconfig.json'];

@@ -17,8 +17,8 @@ export function projectNameOf(folder) {
 }
 
 /**
- * Folders of one name are one project after `init`, though they may be two services. So the server learns which
- * of them deploys, but not where it lies. `undefined` if somebody has chosen the project's name.
+ * Folders of one name are one project after `init`, though they may be two services. So the server learns
+ * which of them deploys, but not where it lies. `undefined` if somebody has chosen the project's name.
  *
  * @param {string} folder
  * @param {string | undefined} project

@@ -138,7 +138,7 @@ export class PythonLock {
       kind === STANDARD_LOCK
         ? tablesAt(lock, 'packages').map(ofStandard)
         : tablesAt(lock, 'package').map(kind === 'uv.lock' ? ofUv : ofPoetry);
-    /** @type {string[]} Sentences about the steps of the standard's installer that the server does not take. */
+    /** @type {string[]} Sentences about the standard's steps that the server does not take. */
     this.unfollowed = [];
     if (kind !== STANDARD_LOCK) return;
     const counted = tablesAt(lock, 'packages').filter((one) => this.#counts(ofStandard(one)));

@@ -264,7 +264,10 @@ export const getWaits = (
 ): Promise<ApiResult<InvocationWaits>> =>
   client.request('GET', `${path(id)}/waits`, { ...options, schema: invocationWaits });
 
-/** The request of one `fetch` of a run. `request` is that of its event `fetch.finished`, or else its `sendAs`. */
+/**
+ * The request of one `fetch` of a run. `request` is that of its event `fetch.finished`, or else its
+ * `sendAs`.
+ */
 export const getRecordedRequest = (
   client: Client,
   id: string,

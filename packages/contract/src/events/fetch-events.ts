@@ -15,8 +15,8 @@ export const fetchFinished = z.object({
   status: z.number().optional(),
   /**
    * In place of `status`: the `code` of the `TypeError`, `aborted` if the function's signal ended the
-   * request, `unanswered` if the function ended first, or `interrupted` if an earlier attempt has sent it and a
-   * fault has left its outcome unknown.
+   * request, `unanswered` if the function ended first, or `interrupted` if an earlier attempt has sent it
+   * and a fault has left its outcome unknown.
    */
   error: z.string().optional(),
   /** The sender's word on its fate. Absent with `notSent`, and in the records of 1.2.0 and earlier. */

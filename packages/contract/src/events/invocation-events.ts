@@ -39,7 +39,9 @@ export const commitRefused = z.object({
   found: versionVector,
   /** The key has another version, a write of it is under way, or another run has locked it. */
   because: z.enum(['changed', 'prepared', 'locked']),
-  /** The conflict is about a range that a run has queried or listed. `key` is its prefix if no key is known. */
+  /**
+   * The conflict is about a range that a run has queried or listed. `key` is its prefix if no key is known.
+   */
   isPhantom: z.boolean().optional(),
 });
 

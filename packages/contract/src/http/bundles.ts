@@ -70,7 +70,9 @@ export const bundleBody = bundle.extend({
   takeOver: z.boolean().optional(),
   /** Deletes the definitions that the bundle lacks, but no other project's. Needs `deploy`. */
   prune: z.boolean().optional(),
-  /** Moves the waiting runs of its DAGs to the new versions, before any resume reaches them. Needs `deploy`. */
+  /**
+   * Moves the waiting runs of its DAGs to the new versions, before any resume reaches them. Needs `deploy`.
+   */
   move: z.strictObject({ renamed: moveBody.shape.renamed }).optional(),
   /** A name such as `functions/charge` → the `etag` that it must still have, or `null` if it must be free. */
   ifMatch: z.record(z.string(), z.string().nullable()).optional(),
@@ -134,7 +136,10 @@ export const bundleImported = z.object({
   stale: names.optional(),
   /** The bundle's names that another project had deployed last. */
   takenOver: z.array(z.object({ name, project: z.string() })).optional(),
-  /** The names that the deploy replaces or deletes, and that another `folder` of its project has deployed last. */
+  /**
+   * The names that the deploy replaces or deletes, and that another `folder` of its project has deployed
+   * last.
+   */
   ofOtherFolder: names.optional(),
   /** The names that the bundle lacks and `prune` has left, since another project has deployed them last. */
   spared: z.array(z.object({ name, project: z.string() })).optional(),

@@ -72,7 +72,10 @@ const keyedRequest = z.object({
 
 /** The request at which a run has stopped with `retry-does-not-fit`, beside the one that it does not fit. */
 const requestMismatch = z.object({
-  /** `moved`: the same content under another key. `reused-key`: the reverse. `unknown`: there is no `earlier`. */
+  /**
+   * `moved`: the same content under another key. `reused-key`: the reverse. `unknown`: there is no
+   * `earlier`.
+   */
   kind: z.string(),
   earlier: keyedRequest.optional(),
   stopped: keyedRequest,

@@ -16,7 +16,9 @@ export const project = z.strictObject({
   refused: texts.optional(),
   /** The files that Node takes for ES modules by their name or by `"type": "module"`. */
   modules: z.array(z.string()).optional(),
-  /** By file with JSX: the package that has its `jsx-runtime`, or else the functions that its elements call. */
+  /**
+   * By file with JSX: the package that has its `jsx-runtime`, or else the functions that its elements call.
+   */
   jsx: z
     .record(
       z.string(),

@@ -52,7 +52,7 @@ import { refusalOfIneffective } from './ineffective-refusal.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
 import { planMoves } from './planned-moves.ts';
 import { secretsNamedBy } from './secret-names.ts';
-import { countWaitingRuns } from './waiting-runs.ts';
+import { countWaitingRuns, lookupAfter } from './waiting-runs.ts';
 
 /** The values of `data` are JSON text. */
 type Body = z.output<typeof bundleBody>;
@@ -165,7 +165,10 @@ export class BundleImporter {
       if (!planned.ok) return planned;
       const moves = planMoves(catalog, planned.value, move);
       if (!moves.ok) return moves;
-      const unmatched = await deployMoves.refusalOf(moves.value);
+      const unmatched = await deployMoves.refusalOf(
+        moves.value,
+        lookupAfter(catalog, planned.value).dag,
+      );
       if (unmatched !== undefined) return fail(unmatched);
       if (options.isDryRun) return planned;
       expected = deployMoves.expect({ ...moves.value, actor: options.actor });

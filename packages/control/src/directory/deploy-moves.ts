@@ -78,8 +78,14 @@ export class DeployMoves {
     return { ...expected, finish };
   }
 
-  /** The reason not to deploy with this move, which would rename a node of no waiting run. */
-  async refusalOf({ dags, renamed }: DeployMove): Promise<Failure | undefined> {
+  /**
+   * The reason not to deploy with this move, which would rename a node of no waiting run.
+   * @param dagOf finds the DAGs as they are after the deploy
+   */
+  async refusalOf(
+    { dags, renamed }: DeployMove,
+    dagOf: NodeTree['dagOf'],
+  ): Promise<Failure | undefined> {
     const { catalog, runs } = this.#deps;
     if (renamed.length === 0) return undefined;
     const ids = dags.flatMap((name) => [catalog.dags.named(name) ?? []].flat().map(idOf));
@@ -91,7 +97,9 @@ export class DeployMoves {
       if (dag) waiting.push({ dag, dagOf: (name) => all.find((one) => one.name === name) });
     }
     const deployed = catalog.dags.all().map((dag) => ({ dag, dagOf: catalog.dags.named }));
-    return refusalOfUnmatched(renamed, { waiting, deployed });
+    const names = new Set(found.map(({ program }) => catalog.dags.newest(program)?.name ?? ''));
+    const next = [...names].flatMap((name) => dagOf(name) ?? []).map((dag) => ({ dag, dagOf }));
+    return refusalOfUnmatched(renamed, { waiting, deployed, next });
   }
 
   /** Call on the controller, before any resume is taken. The moves go on in the background. */

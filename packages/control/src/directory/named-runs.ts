@@ -21,7 +21,7 @@ import type { InvocationService } from '../runs/invocation-service.ts';
 import { runsNamed } from '../runs/name-index.ts';
 import { type Run, segmentOf } from '../runs/run.ts';
 import { changeName } from '../runs/run-names.ts';
-import { KEPT_DAYS } from '../runs/wait-ends.ts';
+import { isResume, KEPT_DAYS } from '../runs/wait-ends.ts';
 import { takesEachValue } from '../runs/waits.ts';
 import { isUnsettled } from './cancel-failed.ts';
 import type { RunDirectory } from './run-directory.ts';
@@ -34,14 +34,20 @@ export interface NamedRunsDependencies {
   readonly masking: RunMasking;
 }
 
-type Sender = Pick<SignalNote, 'segment' | 'order'>;
-
 /** So many runs of the history are looked at. */
 const LISTED_MAX = 200;
+/** A worker's clock may be so far behind the controller's, and must not let a run escape its cancellation. */
+const SKEW_MS = 5;
 
-/** `cancel` and then `start` under one name replace a run, and must not end the new one. */
-const isStartedAfter = ({ saved: { note } }: Run, { segment, order }: Sender): boolean =>
-  note?.by === segmentOfId(segment).run && (note.order ?? -Infinity) > (order ?? Infinity);
+/**
+ * Whether the signal passes over the run. `cancel` and then `start` under one name replace a run, and of
+ * several callers that do so at once, the last must keep its own. A resume may be early for another's run.
+ */
+function isStartedAfter({ saved: { note, startedAtMs } }: Run, signal: SignalNote): boolean {
+  const { segment, order = Infinity, sentAtMs = Infinity, resume } = signal;
+  if (note?.by === segmentOfId(segment).run) return (note.order ?? -Infinity) > order;
+  return resume === undefined && (note?.sentAtMs ?? startedAtMs - SKEW_MS) > sentAtMs;
+}
 
 export function onlyRun(
   { dag, name }: RunAddress,
@@ -99,7 +105,7 @@ export class NamedRuns {
     const { invocations, runs } = this.#deps;
     for (const { id } of await this.#listed(address, ['succeeded', 'failed', 'cancelled'])) {
       const ends = await invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
-      const isResumed = ends.some(({ by }) => by === 'request' || by === 'link');
+      const isResumed = isResume(ends.at(-1));
       if (isResumed && !takesEachValue((await runs.dagsOf(id)) ?? [], node)) return true;
     }
     return false;
@@ -119,7 +125,7 @@ export class NamedRuns {
     return [...new Set([...accepted, ...others.map(({ id }) => id)])];
   }
 
-  async #accepted({ dag, name }: RunAddress, sender: Sender | undefined, limit: number) {
+  async #accepted({ dag, name }: RunAddress, signal: SignalNote | undefined, limit: number) {
     const { cluster, invocations, masking } = this.#deps;
     const found: InvocationId[] = [];
     for await (const id of runsNamed(cluster.ownStore, changeName(name, masking.seal))) {
@@ -127,7 +133,7 @@ export class NamedRuns {
       if (run === undefined || run.state.status === 'ended' || isTrial(run.saved)) continue;
       // Its end is certain, so a run that replaces it has the name to itself.
       if (segmentOf(run)?.isCancelled === true) continue;
-      if (sender !== undefined && isStartedAfter(run, sender)) continue;
+      if (signal !== undefined && isStartedAfter(run, signal)) continue;
       if ((await this.#isOf(dag, run.program)) && found.push(id) === limit) break;
     }
     return found;

@@ -12,6 +12,8 @@ interface Trees {
   readonly waiting: readonly NodeTree[];
   /** The DAGs of the space before the deploy. */
   readonly deployed: readonly NodeTree[];
+  /** The DAGs of the waiting runs after it. */
+  readonly next: readonly NodeTree[];
 }
 
 function* pathsIn(tree: NodeTree, dag = tree.dag, prefix = ''): Generator<string, undefined> {
@@ -28,8 +30,11 @@ const has = (trees: readonly NodeTree[], path: string | null): boolean =>
 const idIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** The right spelling of a rename that lacks the nodes around its own, or that has a slip. */
-function meantBy(from: string, to: string | null, trees: readonly NodeTree[]): string | undefined {
-  const paths = [...new Set(trees.flatMap((tree) => [...pathsIn(tree)]))];
+function meantBy(from: string, to: string | null, { waiting, next }: Trees): string | undefined {
+  // Only a node that the deploy takes away needs a rename.
+  const paths = [...new Set(waiting.flatMap((tree) => [...pathsIn(tree)]))].filter(
+    (path) => !has(next, path),
+  );
   const inner = paths.find((path) => path.endsWith(`/${from}`));
   if (inner !== undefined)
     return `${inner}=${to === null ? '' : inner.slice(0, -from.length) + to}`;
@@ -45,11 +50,12 @@ function meantBy(from: string, to: string | null, trees: readonly NodeTree[]): s
  */
 export function refusalOfUnmatched(
   renamed: readonly (readonly [from: string, to: string | null])[],
-  { waiting, deployed }: Trees,
+  trees: Trees,
 ): Failure | undefined {
+  const { waiting, deployed } = trees;
   for (const [from, to] of waiting.length === 0 ? [] : renamed) {
     if (has(waiting, from) || has(waiting, to)) continue;
-    const meant = meantBy(from, to, waiting);
+    const meant = meantBy(from, to, trees);
     const isInner = meant?.split('=')[0]?.endsWith(`/${from}`) === true;
     if (!isInner && (to === null || has(deployed, from) || has(deployed, to))) continue;
     const advice =

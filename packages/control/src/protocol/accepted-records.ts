@@ -157,8 +157,9 @@ export const acceptedInvocation = z.object({
   note: z
     .object({
       by: z.string().optional(),
-      /** That of the start's note. */
+      /** These two are those of the start's note. */
       order: z.number().optional(),
+      sentAtMs: z.number().optional(),
       change: z.string().optional(),
       lineage: lineage.optional(),
       /** For a handler and its retries: the id of the failed run's function or DAG. */

@@ -59,7 +59,10 @@ export class Concerns {
   readonly #deps: ConcernsDependencies;
   readonly #accepted: Accepted;
   readonly #listeners = new Set<(id: InvocationId) => void>();
-  /** The accepted runs whose marks are not durable yet. Each resolves with `undefined` if the term ends first. */
+  /**
+   * The accepted runs whose marks are not durable yet. Each resolves with `undefined` if the term ends
+   * first.
+   */
   readonly #unsaved = new Map<InvocationId, Promise<true | undefined>>();
   /** The first tries to save those marks. */
   readonly #saving = new Map<InvocationId, Promise<unknown>>();
@@ -83,7 +86,10 @@ export class Concerns {
     this.#listeners.add(listener);
   }
 
-  /** On the controller. `undefined` if the run has none. Whoever has seen a run end finds the marks of that end. */
+  /**
+   * On the controller. `undefined` if the run has none. Whoever has seen a run end finds the marks of that
+   * end.
+   */
   async of(id: InvocationId): Promise<Concern[] | undefined> {
     if (this.#saving.has(id)) await this.#saving.get(id);
     return (await this.records.ids()).has(id) ? this.records.get(id) : undefined;
@@ -185,7 +191,10 @@ export class Concerns {
     if (this.#saving.get(id) === tried) this.#saving.delete(id);
   }
 
-  /** Calls `then` once the accepted run's marks are durable: at once without any, never if the term ends first. */
+  /**
+   * Calls `then` once the accepted run's marks are durable: at once without any, never if the term ends
+   * first.
+   */
   afterMarks(id: InvocationId, then: () => Promise<unknown>): Promise<unknown> {
     const unsaved = this.#unsaved.get(id);
     if (unsaved === undefined) return then();

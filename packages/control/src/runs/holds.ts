@@ -19,7 +19,10 @@ export type HoldScope =
   | {
       readonly kind: DefinitionKind;
       readonly name: string;
-      /** The request means a DAG only since the function has its name, so it changes no hold made for the DAG. */
+      /**
+       * The request means a DAG only since the function has its name, so it changes no hold made for the
+       * DAG.
+       */
       readonly isWithFunction?: boolean | undefined;
     }
   | typeof ALL;

@@ -11,6 +11,7 @@ import {
   withCanceller,
   type WithEdition,
   withPendingCancellation,
+  nodePathOf,
 } from '@stormglass/core';
 import {
   acceptedIdentity,
@@ -804,9 +805,16 @@ function goOn(
     return { run: suspended(run, saved, nowMs), write: { type: 'record' } };
   const resumed = next?.resumed ?? new Map<string, Resume>();
   const times = { segmentAtMs: Math.floor(nowMs), dueMs: undefined };
-  const ends = waitsIn(progress.given)
+  // An answer whose path names no round has to learn of the time-out too.
+  const timedOut = waitsIn(progress.given)
     .filter(([node]) => resumed.get(node)?.by === 'timeout')
-    .map(([node, { untilMs: atMs }]) => ({ node, by: 'timeout', atMs }) as const);
+    .flatMap(([node, { untilMs, answer }]) =>
+      [node, ...(answer ? [nodePathOf(node)] : [])].map((path) => [path, untilMs] as const),
+    );
+  const ends = Array.from(
+    new Map(timedOut),
+    ([node, atMs]) => ({ node, by: 'timeout', atMs }) as const,
+  );
   return {
     run: {
       ...run,

@@ -32,6 +32,9 @@ const digestOf = (text: string): string => base64UrlOf(sha256Of(text).subarray(0
 
 const nameOf = (run: InvocationId, node: string): string => `${digestOf(`${run} ${node}`)}/`;
 
+export const isResume = (end: WaitEnd | undefined): boolean =>
+  end?.by === 'request' || end?.by === 'link';
+
 export class WaitEnds {
   readonly #cluster: ControlCluster;
   readonly #nowMs: () => number;

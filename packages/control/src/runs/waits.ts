@@ -60,16 +60,27 @@ function earlyRuleOf(dags: readonly Dag[], path: string): EarlyRule | undefined 
 export const takesEachValue = (dags: readonly Dag[], path: string): boolean =>
   earlyRuleOf(dags, path) === 'keep';
 
+/** How a function's resume comes. */
+interface Delivery {
+  /** Every signal that was sent before it has been delivered. */
+  readonly isInOrder: boolean;
+  readonly sentAtMs?: number | undefined;
+}
+
 /** `unordered`: the path names no round, so the caller has to wait for the signals before its own. */
 type Resumed = Result<'resumed' | 'replayed' | 'unordered'>;
 
-/** The problem `already-resumed`, with what has ended the wait and when, in ISO 8601, if that is on record. */
+/**
+ * The problem `already-resumed`, with what has ended the wait and when, in ISO 8601, if that is on record.
+ */
 export interface LateResume extends Failure {
   readonly endedBy?: WaitEnd['by'];
   readonly endedAt?: string;
   /** Set if the path names no round. */
   readonly early?: EarlyRule;
 }
+
+const withRule = (refusal: Failure, early: EarlyRule): LateResume => ({ ...refusal, early });
 
 const ENDED_BY: Readonly<Record<WaitEnd['by'], string>> = {
   request: 'a request has resumed it',
@@ -111,10 +122,10 @@ export class Waits {
     node: string,
     resume: Resume,
     identity?: RequestIdentity,
-    isInOrder = true,
+    signal: Delivery = { isInOrder: true },
   ): Promise<Resumed | undefined> {
     const resumed = await this.#inFamily(id, (one) => {
-      const send = () => this.#resume(one, node, resume, { identity, isInOrder });
+      const send = () => this.#resume(one, node, resume, { ...signal, identity });
       return this.beforeResume?.(one)?.then(send) ?? send();
     });
     if (resumed?.ok !== false || 'early' in resumed.failure) return resumed;
@@ -138,7 +149,11 @@ export class Waits {
     id: InvocationId,
     named: string,
     { value, ...source }: Resume,
-    { identity, isInOrder }: { identity: RequestIdentity | undefined; isInOrder: boolean },
+    {
+      identity,
+      isInOrder,
+      sentAtMs = Infinity,
+    }: Delivery & { identity: RequestIdentity | undefined },
   ): Promise<Resumed | undefined> {
     const { cluster, masking } = this.#deps;
     const { table, store } = this.#runs;
@@ -160,6 +175,9 @@ export class Waits {
       const tooSoon = early && refusalUnlessSpoken(cluster, 'run-names', 'A path without a round');
       if (tooSoon !== undefined) return fail(tooSoon);
       if (early !== undefined && !isInOrder) return succeed('unordered');
+      // It was meant for a question that has ended since.
+      if (early === 'refuse' && ends?.some(({ atMs }) => atMs > sentAtMs) === true)
+        return fail(withRule(alreadyResumed(node, 'its round has ended'), early));
       const misfit = refusalOfAnswer(waitAnswersOf(definitions.dags, node).wait?.answer, value);
       // An answer that is too late is refused as that, whatever it says.
       if (misfit !== undefined && this.#isOpen(run, run.saved, node))
@@ -168,8 +186,7 @@ export class Waits {
       const { refusal } = await take({ type: 'resumed', node, resume, request: identity, early });
       if (refusal === undefined) return succeed('resumed');
       // No earlier value has ended this path, so the refusal must not name one.
-      const late: LateResume = { ...refusal, ...(early && { early }) };
-      if (early !== undefined) return fail(late);
+      if (early !== undefined) return fail(withRule(refusal, early));
       const wait = progressOf(run.saved).given.get(node);
       const isOverdue = wait?.status === 'waiting' && wait.untilMs <= this.#timeOf(run);
       return fail(isOverdue ? endedFailure(node, { by: 'timeout', atMs: wait.untilMs }) : refusal);

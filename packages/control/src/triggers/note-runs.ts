@@ -407,14 +407,26 @@ export class NoteRuns {
       : `the trigger ${this.#byId.get(note.trigger)?.name ?? note.trigger}`;
   }
 
-  #planOfStart({ name, values, by, order, consistency: starters, atMs }: StartNote): Plan {
+  #planOfStart({
+    name,
+    values,
+    by,
+    order,
+    sentAtMs,
+    consistency: starters,
+    atMs,
+  }: StartNote): Plan {
     const { catalog, cluster } = this.#deps;
     const found = this.#startedBy(name);
     const dag = found !== undefined && 'nodes' in found ? found : undefined;
     const target: InvocationTarget = dag
       ? { kind: 'dag', dag }
       : { kind: 'function', name: found?.name ?? name };
-    const origin = { target, consistency: dag?.consistency ?? starters, note: { by, order } };
+    const origin = {
+      target,
+      consistency: dag?.consistency ?? starters,
+      note: { by, order, sentAtMs },
+    };
     const bound = bindValues(catalog, target, values);
     if (!bound.ok || atMs === undefined || atMs <= cluster.ports.nowMs()) return { origin, bound };
     return { origin, bound: { ...bound, value: { ...bound.value, startAtMs: atMs } } };

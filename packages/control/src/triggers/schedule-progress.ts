@@ -1,6 +1,6 @@
 /**
- * The spans of time that a schedule has gone through. A clock that jumps leaves several, and no time in any of
- * them runs again.
+ * The spans of time that a schedule has gone through. A clock that jumps leaves several, and no time in any
+ * of them runs again.
  */
 import type { Mark } from '../tables/records.ts';
 import type { DueTimes } from './due-times.ts';

@@ -4,7 +4,9 @@
  */
 import type { SignalNote } from '@stormglass/runtime';
 
-/** `unordered`: nothing was done, since the signal's effect depends on the notes that have committed before. */
+/**
+ * `unordered`: nothing was done, since the signal's effect depends on the notes that have committed before.
+ */
 export type Delivery = (isInOrder: boolean) => Promise<'unordered' | undefined>;
 
 interface Entry {
@@ -33,7 +35,7 @@ export class SignalLines {
     this.#whenTaken = whenTaken;
   }
 
-  isBusy(note: SignalNote): boolean {
+  isBusy(note: Pick<SignalNote, 'run' | 'address'>): boolean {
     return this.#lines.has(lineOf(note));
   }
 

@@ -19,7 +19,7 @@ import { NamedRuns, type NamedRunsDependencies, onlyRun } from '../directory/nam
 import { unlessAborted, within } from '../ports/within.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import { shownName } from '../runs/run-names.ts';
-import { KEPT_DAYS } from '../runs/wait-ends.ts';
+import { isResume, KEPT_DAYS } from '../runs/wait-ends.ts';
 import { type LateResume, takesEachValue } from '../runs/waits.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
@@ -51,7 +51,7 @@ const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
 /** A reader of a run's log waits so long for the outcome of that run's resumes. */
 const TRIED_MS_MAX = 1_000;
 /** A request waits so long for the starts and signals that have committed before it. */
-const TAKEN_MS_MAX = 5_000;
+const TAKEN_MS_MAX = 3_000;
 const WAIT_NAME_LENGTH_MAX = 200;
 
 const STARTS_UNKNOWN: Failure = {
@@ -84,7 +84,12 @@ export class Signals {
       .then(() => true);
     const { timers } = this.#deps.cluster.ports;
     const isTaken = await within(timers, TAKEN_MS_MAX, taken);
-    return isTaken ? this.#named.runToResume(address, key) : fail(STARTS_UNKNOWN);
+    if (isTaken) return this.#named.runToResume(address, key);
+    // The notes of a full queue hold all others back, and must not keep a request from a run that waits.
+    const run = this.#lines.isBusy({ run: '', address })
+      ? undefined
+      : await this.#named.runToResume(address, key);
+    return run?.ok === true ? run : fail(STARTS_UNKNOWN);
   }
 
   /** Resolves when no run is changed any more. Call after the scope has ended. */
@@ -206,7 +211,8 @@ export class Signals {
     // The end of the wait is saved with this key, so a note that comes twice resumes once.
     const identity = { key: `signal\n${note.id}`, digests: new Map() };
     const resume = { value, by: 'request', caller: senderOf(note) } as const;
-    const send = () => invocations.waits.resume(id, node, resume, identity, isInOrder);
+    const send = () =>
+      invocations.waits.resume(id, node, resume, identity, { isInOrder, sentAtMs: note.sentAtMs });
     let resumed = await send();
     const run = resumed === undefined ? await runs.find(id) : undefined;
     // It may have been accepted between the two questions.
@@ -241,7 +247,7 @@ export class Signals {
     if (early === 'keep') return 'the run had left its loop';
     if (early === 'refuse') {
       const ends = await this.#deps.invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
-      return ends.length > 0 ? undefined : 'no round had asked its question';
+      return isResume(ends.at(-1)) ? undefined : 'no round was waiting for an answer';
     }
     if (endedBy === 'request' || endedBy === 'link') return undefined;
     // The end of a wait is on record only for some days.

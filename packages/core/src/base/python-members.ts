@@ -7,7 +7,9 @@ import type { cloudMembers, latticeMembers } from './cloud-members.ts';
 
 export interface PythonMember {
   readonly name: string;
-  /** As a stub has it after the name, without `self`: a method's overloads, one a line, or `: ` and a type. */
+  /**
+   * As a stub has it after the name, without `self`: a method's overloads, one a line, or `: ` and a type.
+   */
   readonly type: string;
   /** Only where the description in `cloudMembers` does not hold for Python. */
   readonly description?: string;

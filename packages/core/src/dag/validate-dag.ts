@@ -123,7 +123,9 @@ function calleeProblems(node: DagNode, signatureOf: SignatureOf): readonly DagPr
     .map(([field, parameter]) => ({ type: 'unknown-parameter', node: node.id, parameter, field }));
 }
 
-/** @param about the outcome that is there when the text is evaluated; `any` also allows `else` and `timeout` */
+/**
+ * @param about the outcome that is there when the text is evaluated; `any` also allows `else` and `timeout`
+ */
 function conditionProblems(
   place: Place,
   field: Field,

@@ -24,6 +24,8 @@ export interface SessionRead {
   readonly holders: readonly CacheId[];
   /** Pinned before the attempt began and not yet read by a function, so a put does not replace it. */
   readonly isAhead?: boolean | undefined;
+  /** Milliseconds since 1970. */
+  readonly sentAtMs?: number | undefined;
 }
 
 /** A requirement on later reads of a key, from the dependencies of what was read. */

@@ -42,7 +42,8 @@ export class Intents {
   }
 
   /**
-   * The safe requests that lead up to an unsafe one of the call at `path`, back to the last that was answered.
+   * The safe requests that lead up to an unsafe one of the call at `path`, back to the last that was
+   * answered.
    * @param before the nodes before the call
    */
   leadingTo(path: string, before: readonly string[]): string[] {

@@ -184,7 +184,10 @@ export interface FunctionCall {
   readonly secrets?: ReadableSecrets | undefined;
   /** Time until the invocation's deadline; caps the function's own time-out. */
   readonly leftMs?: number | undefined;
-  /** The calls that wait for this one in `cloud.invoke`. They keep their instances, so it must not wait for those. */
+  /**
+   * The calls that wait for this one in `cloud.invoke`. They keep their instances, so it must not wait for
+   * those.
+   */
   readonly callers?: number | undefined;
   /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */
   readonly sliceMs?: number | undefined;

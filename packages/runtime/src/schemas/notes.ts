@@ -11,6 +11,8 @@ const ofRun = {
 
 /** Grows with each start and signal of one run. Absent up to 1.2.0. */
 const order = z.number().optional();
+/** When the function has made its call, in milliseconds since 1970. Absent up to 1.2.0. */
+const sentAtMs = z.number().optional();
 
 /** A committed `cloud.start`. */
 export const startNote = z.object({
@@ -23,6 +25,7 @@ export const startNote = z.object({
   values: z.map(z.string(), z.string()).readonly(),
   by: z.string(),
   order,
+  sentAtMs,
   /** The starter's level. */
   consistency: z.enum(allLevels),
   /** Milliseconds since 1970. */
@@ -39,8 +42,7 @@ export const signalNote = z.object({
   run: z.string(),
   address: z.object({ dag: z.string(), name: z.string() }).optional(),
   order,
-  /** Milliseconds since 1970. Absent up to 1.2.0. */
-  sentAtMs: z.number().optional(),
+  sentAtMs,
   /** The path of a wait, and its result as JSON text. Absent for a cancellation. */
   resume: z.object({ node: z.string(), value: z.string() }).optional(),
   /** A cancellation also takes a run that has failed. */

@@ -1,6 +1,6 @@
 /**
- * The three states of a clock's correction, and their order: *waiting* after a jump, then *slowing* if `wallMs`
- * is ahead of the source, and then *following*. All times here are the source's.
+ * The three states of a clock's correction, and their order: *waiting* after a jump, then *slowing* if
+ * `wallMs` is ahead of the source, and then *following*. All times here are the source's.
  */
 import type { Correction } from '../protocol/values/clock-setting.ts';
 

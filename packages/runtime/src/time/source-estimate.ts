@@ -1,8 +1,8 @@
 /**
  * Estimates the source's time from readings of it, as a straight line over the monotonic clock.
  *
- * A reading arrives late by an unknown part of its round trip, so it only gives a range. The line goes through
- * the ranges of the newest readings, along their lower ends.
+ * A reading arrives late by an unknown part of its round trip, so it only gives a range. The line goes
+ * through the ranges of the newest readings, along their lower ends.
  */
 import type { SourceLine } from '../protocol/values/clock-setting.ts';
 
@@ -21,7 +21,7 @@ interface Range {
   readonly max: number;
 }
 
-/** What the source has shown at this monotonic time. */
+/** The source's time at this monotonic time. */
 interface Reading extends Range {
   readonly atMs: number;
 }
@@ -67,7 +67,7 @@ function straightPartOf(newestFirst: readonly Reading[]): [readonly Reading[], R
 export class SourceEstimate {
   #newestFirst: readonly Reading[] = [];
   #rate = 1;
-  /** What the source can have shown at the newest reading. */
+  /** The range of the source's time at the newest reading. */
   #known: Reading | undefined;
 
   /** By how much the source may be ahead of the line. */

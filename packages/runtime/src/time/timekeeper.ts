@@ -2,17 +2,20 @@
  * The one rule for time, on a single server and on each machine of a cluster
  * (docs/operating/operations.md#the-clock).
  *
- * The *source* is the clock to follow: the system's, or the engine's. `wallMs` is the source plus a *lead*, which
- * is 0 while all is well. `wallMs` never goes back.
+ * The *source* is the clock to follow: the system's, or the engine's. `wallMs` is the source plus a *lead*,
+ * which is 0 while all is well. `wallMs` never goes back.
  *
- * | A clock fails | The answer |
- * |---|---|
- * | The source jumps | `wallMs` goes on as before, so a jump that is taken back leaves no trace. Once the jump has lasted, `wallMs` steps ahead or slows down (`correction.ts`) |
- * | The source or the monotonic clock runs fast or slow | Three readings give the rate (`source-estimate.ts`). Until then the readings count as small jumps |
- * | Machines notice either at different moments | Each reports its lead and the end of its wait, and all take the largest lead and the earliest end. Between two reports, a machine that commits tells the others its time, and none stays behind that |
+ * - **The source jumps.** `wallMs` goes on as before, so a jump that is taken back leaves no trace. Once the
+ *   jump has lasted, `wallMs` steps ahead or slows down (`correction.ts`).
+ * - **The source or the monotonic clock runs fast or slow.** Three readings give the rate
+ *   (`source-estimate.ts`). Until then the readings count as small jumps.
+ * - **Machines notice either at different moments.** Each reports its lead and the end of its wait, and all
+ *   take the largest lead and the earliest end. Between two reports, a machine that commits tells the others
+ *   its time, and none stays behind that.
  *
- * **The bound.** While every clock runs within a tenth of true time, no machine is more than 5 ms behind the time
- * at which another has committed, from the moment at which a message of that machine can have reached it.
+ * **The bound.** While every clock runs within a tenth of true time, no machine is more than 5 ms behind the
+ * time at which another has committed, from the moment at which a message of that machine can have reached
+ * it.
  */
 import { HYBRID_TICKS_PER_MS } from '@stormglass/core';
 import * as z from 'zod';
@@ -107,7 +110,7 @@ export class Timekeeper implements Clock {
     this.#told = this.#setting;
   }
 
-  /** What another process of this machine passes to {@link adopt}, to show the same time. */
+  /** The setting that another process of this machine passes to {@link adopt}, to show the same time. */
   get setting(): ClockSetting {
     return this.#setting;
   }
@@ -285,7 +288,9 @@ export class Timekeeper implements Clock {
     this.#tellIfCorrected();
   }
 
-  /** The correction with which `wallMs` stays where it is, when the source is `byMs` ahead of `expectedMs`. */
+  /**
+   * The correction with which `wallMs` stays where it is, when the source is `byMs` ahead of `expectedMs`.
+   */
   #correctionAfter(expectedMs: number, byMs: number, isJump: boolean): Correction {
     const before = correctionAt(this.#setting.correction, expectedMs);
     const nowMs = expectedMs + byMs;

@@ -14,12 +14,14 @@ import { hasChangedController } from './check-accepted.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
-/** What its client knows of a message. */
+/** A message, as its client knows it. */
 interface Message {
   readonly turn: number;
   /** `taken`: answered with 202, or committed, before the next turn began. */
   readonly fate: 'taken' | 'refused' | 'unknown';
-  /** Its request was refused, or its sender needs a person. `undefined` if the history has lost the sender. */
+  /**
+   * Its request was refused, or its sender needs a person. `undefined` if the history has lost the sender.
+   */
   readonly isTold: boolean | undefined;
 }
 

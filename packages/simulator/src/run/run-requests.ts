@@ -1,5 +1,6 @@
 /**
- * A client's requests to run or to retry a DAG or a function. They enter by `requestRun`, as those of the route do.
+ * A client's requests to run or to retry a DAG or a function. They enter by `requestRun`, as those of the
+ * route do.
  */
 import {
   bindRun,

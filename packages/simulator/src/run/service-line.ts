@@ -169,8 +169,8 @@ export class ServiceLine {
   }
 
   /**
-   * Resolves with `undefined` if no answer comes, or a refusal. As in the server, a controller without a lease
-   * answers no read, since another may have followed it.
+   * Resolves with `undefined` if no answer comes, or a refusal. As in the server, a controller without a
+   * lease answers no read, since another may have followed it.
    */
   async read<Answer>(read: (services: Services) => Promise<Answer>): Promise<Answer | undefined> {
     const machine = await this.#controller();

@@ -24,7 +24,7 @@ const scenario = withNeedsOf({
   machines: { count: 3, leaseMs: 4_000, faults: [crash], hasServices: true },
 });
 
-test('each message reaches one round, in its order, and the checker knows the opposite', async () => {
+test('[NAME1] each message reaches one round, in its order, and the checker knows the opposite', async () => {
   const { history } = await runMachines('1', scenario, { isStrict: false });
   expect(violationsIn(history, scenario)).toEqual([]);
   const key = chatKeyOf('chat', 0);

@@ -2,8 +2,9 @@
  * The step whose runs have one name, and take messages in a loop. The messages go by that name, before,
  * with and after the starts.
  */
-import type { ConsistencyLevel, Key } from '@stormglass/core';
-import type { ScenarioDag } from './scenario.ts';
+import type { ConsistencyLevel, Dag, Key } from '@stormglass/core';
+
+type ChatDag = Pick<Dag, 'name' | 'nodes' | 'edges' | 'runName'>;
 
 /** One request of the client, which follows the answer to the one before it. */
 export interface ChatTurn {
@@ -55,7 +56,7 @@ export const chatKeyOf = (chat: string, turn: number): Key => `~/${chat}/${turn}
 
 export const turnNameOf = (chat: string, turn: number): string => `${chat}/${turn}`;
 
-export const chatRoundOf = ({ name, timeoutMs }: ChatStep, hasMore: boolean): ScenarioDag => ({
+export const chatRoundOf = ({ name, timeoutMs }: ChatStep, hasMore: boolean): ChatDag => ({
   name: `${name}Round`,
   nodes: [
     { id: 'reply', wait: { timeoutMs } },
@@ -68,7 +69,7 @@ export const chatRoundOf = ({ name, timeoutMs }: ChatStep, hasMore: boolean): Sc
   ],
 });
 
-export const chatDagOf = (step: ChatStep): ScenarioDag => ({
+export const chatDagOf = (step: ChatStep): ChatDag => ({
   name: step.name,
   runName: 'open.chatLog.name',
   nodes: [

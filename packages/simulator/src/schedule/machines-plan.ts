@@ -79,7 +79,7 @@ interface EngineClockJump {
 interface ClockRate {
   readonly kind: 'clock rate';
   readonly of: 'engine' | 'host';
-  /** What it gains in each millisecond; negative if it runs slow. */
+  /** Its gain in each millisecond; negative if it runs slow. */
   readonly gain: number;
   readonly durationMs: number;
 }

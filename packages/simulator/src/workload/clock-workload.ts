@@ -1,6 +1,7 @@
 /**
  * Draws a scenario whose clock jumps: ahead or back, briefly or for good, on a single server or in the
- * engine. The clocks of the engine and of machines also run fast or slow. Machines join and are replaced meanwhile, the server restarts, and the engine fails over.
+ * engine. The clocks of the engine and of machines also run fast or slow. Machines join and are replaced
+ * meanwhile, the server restarts, and the engine fails over.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';

@@ -43,9 +43,9 @@ export class WallClock {
   }
 }
 
-/** What a clock has gained on virtual time by running fast or slow. */
+/** The time that a clock has gained on virtual time by running fast or slow. */
 export class ClockGain {
-  /** What it gains in each millisecond from now on. */
+  /** Its gain in each millisecond from now on. */
   #gain = 0;
   #since = { atUs: 0, gainedMs: 0 };
   readonly #queue: EventQueue;

@@ -28,7 +28,8 @@ const WAYS = `
   await fetch(url + '/pay?for=' + value, { method: 'POST', headers: { 'idempotency-key': value }, body: value });
   await cloud.invoke('echo', { value });
   await cloud.invoke('fail', { value }).catch(() => {});
-  if (body.fails) throw Object.assign(new Error('refused ' + value, { cause: new Error(value) }), { name: value, code: value });
+  const error = new Error('refused ' + value, { cause: new Error(value) });
+  if (body.fails) throw Object.assign(error, { name: value, code: value });
   return { value }`;
 
 test.each(Object.entries(KINDS))('%s is in no record', async (_, [headers, read]) => {

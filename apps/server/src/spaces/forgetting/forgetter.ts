@@ -109,8 +109,9 @@ export class Forgetter {
   }
 
   /**
-   * Forgets the runs that have ended before this time, but for pinned ones and the failed ones in *To do*. Any
-   * other run in *To do* stays only in the edition: without it, nobody may be told that the run is there.
+   * Forgets the runs that have ended before this time, but for pinned ones and the failed ones in *To do*.
+   * Any other run in *To do* stays only in the edition: without it, nobody may be told that the run is
+   * there.
    */
   expire(beforeMs: number): Promise<void> {
     const { catalog, runs, history } = this.#deps;

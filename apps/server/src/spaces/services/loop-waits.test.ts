@@ -140,6 +140,23 @@ test('a doubled approval does not answer the next question', async () => {
   expect(await find(run)).toMatchObject({ waits: [{ node: 'r[1]/reply' }] });
 });
 
+test('an answer that comes after its round has timed out needs a person', async () => {
+  const { nodes, edges } = round({ wait: { answer: 'yes-no', timeoutMs: 60_000 } });
+  const { begin, hook, advance, put, send } = await start({
+    nodes,
+    edges: [...edges, { from: 'reply', to: 'hear', parameter: 'text', when: 'timeout' }],
+  });
+  const [open, go, loop] = CHAT.nodes;
+  const pausing = { ...loop, repeat: { ...loop!.repeat, waitMs: 600_000 } };
+  await put('dags/chat', { ...CHAT, nodes: [open, go, pausing] });
+  await send('POST', 'invocations/move', { dag: 'chat' });
+  await begin();
+  expect(await hook({ ok: true })).not.toHaveProperty('needsPerson');
+  expect(await hook({ ok: true })).not.toHaveProperty('needsPerson');
+  for (const ms of [601_000, 61_000]) await advance(ms);
+  expect(await hook({ ok: true })).toMatchObject({ needsPerson: [{ type: 'missed-resume' }] });
+});
+
 test('a run in its second round moves to a round with a further step, and keeps its values', async () => {
   const { run, begin, say, sent, deploy, define, resume } = await start();
   await begin();
@@ -172,6 +189,15 @@ test('a rename that matches no node is refused with its spelling, and may be rep
       detail: expect.stringContaining('Did you mean r/reply=r/customer?'),
     });
   expect(await send('GET', 'dags/round')).toMatchObject({ version: 1 });
+  await send('PUT', 'dags/other', { nodes: [REPLY], edges: [] });
+  const dags = [
+    { name: 'other', nodes: [{ ...REPLY, id: 'customer' }], edges: [] },
+    { name: 'chat', ...CHAT },
+  ];
+  const ofOther = { stormglass: 1, deploy: true, onConflict: 'replace', dags };
+  expect(
+    await send('POST', 'bundles', { ...ofOther, move: { renamed: { reply: 'customer' } } }),
+  ).toMatchObject({ code: 200 });
   const move = { renamed: { 'r/reply': 'r/customer', old: null } };
   expect(await deploy(renamed, move)).toMatchObject({ moves: [{ moved: [run] }] });
   expect(await deploy(renamed, move)).toMatchObject({ moves: [{ moved: [run] }] });

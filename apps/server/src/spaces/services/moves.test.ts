@@ -225,7 +225,8 @@ test('the items of an unfinished list go on in their sub-DAG', async () => {
   }
   await putBatch();
   await put('dags/order', added(NEW, { from: 'ship', to: 'check' }));
-  expect((await move()).unfit[0].detail).toContain('the new node all/check');
+  const asked = await send('POST', 'invocations/move', { dag: 'batch', dryRun: true });
+  expect(asked, 'the item that has ended does not count').toMatchObject({ moved: [id] });
   await put('dags/order', withIds({ review: 'approve' }));
   expect(await move({ 'all/review': 'all/approve' })).toMatchObject({ moved: [id] });
   await resume(id, 'all[1]/review');

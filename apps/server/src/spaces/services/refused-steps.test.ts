@@ -1,4 +1,5 @@
-// The disk refuses each save of a run's way once. Afterwards no place is held, and nothing waits for a restart.
+// The disk refuses each save of a run's way once. Afterwards no place is held, and nothing waits for a
+// restart.
 import { ManualClock } from '@stormglass/control/testkit';
 import { memoryStore, StoreRefusal } from '@stormglass/runtime';
 import { expect, test } from 'vitest';

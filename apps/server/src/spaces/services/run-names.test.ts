@@ -152,6 +152,17 @@ test('a start before the signal counts, and one after it is spared', async () =>
   expect(sent()).toEqual(['1/card', '2/cash']);
 });
 
+test('of two callers that replace a run at once, one keeps its own', async () => {
+  const { order, send, sendOnly, settled } = await start();
+  await order(1);
+  const body = { arguments: { steps: [['cancel', at(1)], starting(1)] } };
+  await Promise.all([1, 2].map(() => sendOnly('POST', '/api/v1/functions/hook/invocations', body)));
+  await settled();
+  const { invocations } = await send('GET', 'invocations?name=1');
+  expect(invocations.at(-1)).toMatchObject({ status: 'cancelled' });
+  expect(invocations).toContainEqual(expect.objectContaining({ status: 'suspended' }));
+});
+
 test('a name follows a retry, and `failed` lets a cancellation reach a failed run', async () => {
   const { order, pay, send, find, hook, put } = await start();
   const [retried, failed] = [await order(1), await order(2)];

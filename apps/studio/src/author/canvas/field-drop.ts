@@ -23,8 +23,8 @@ export function fieldPathOf({ when, value }: Pick<LinkSource, 'when' | 'value'>)
 }
 
 /**
- * `text`: it is appended. `member`: the object gets it under its name, or the list at its end. `header`: the form asks for a name.
- * `either`: the port is empty, and can get the field itself or an object with it.
+ * `text`: it is appended. `member`: the object gets it under its name, or the list at its end. `header`: the
+ * form asks for a name. `either`: the port is empty, and can get the field itself or an object with it.
  */
 export type FieldUse = 'text' | 'member' | 'header' | 'either';
 

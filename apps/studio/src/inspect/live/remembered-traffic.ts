@@ -1,4 +1,4 @@
-/** What the Live view remembers of one watch of traffic, from each change to the next. Pure. */
+/** The Live view's memory of one watch of traffic, from each change to the next. Pure. */
 import type { Counted } from './figures.ts';
 import { type Pace, paceAfter } from './steady-verdict.ts';
 import type { Watched } from './traffic-watch.ts';

@@ -551,7 +551,9 @@ function placeholderOf(call: string, name: unknown): string {
   );
 }
 
-/** @param id a call's address, which ends in `#invocation.attempt.path`; a retried part of the path has `~n` */
+/**
+ * @param id a call's address, which ends in `#invocation.attempt.path`; a retried part of the path has `~n`
+ */
 function invocationAt(slot: number, id: string, keyOrigin: string | undefined) {
   const start = indexOf(id, '#') + 1;
   const idEnd = indexOf(id, '.', start);

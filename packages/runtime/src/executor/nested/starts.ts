@@ -86,12 +86,9 @@ export class Starts {
     ].join('-');
     this.#signals += 1;
     const to = typeof run === 'string' ? { run } : { run: '', address: run };
-    const sentAtMs = controllerMsAt(local, latestMsOf(this.#options.clock));
     this.#whenCounted(() => {
       if (!this.#isAborted)
-        then(
-          this.#keep(id, { ...to, sentAtMs, resume, ...ofFailed, call: { node: path, worker } }),
-        );
+        then(this.#keep(id, { ...to, resume, ...ofFailed, call: { node: path, worker } }));
     });
   }
 
@@ -107,7 +104,8 @@ export class Starts {
     const failure = startsFailure((call.session.starts?.size ?? 0) + 1, length);
     if (failure !== undefined) return failure;
     this.#length = length;
-    call.session = recordStart(call.session, id, start);
+    const sentAtMs = controllerMsAt(call.local, latestMsOf(this.#options.clock));
+    call.session = recordStart(call.session, id, { ...start, sentAtMs });
     return undefined;
   }
 

@@ -68,7 +68,9 @@ const reusableResponse = (request: KeyedRequest, one: EarlierRequest): FetchOutc
     ? undefined
     : one.response;
 
-/** A package draws a key for each try. After an error such a repeat is sent, or no `retry` could ever help. */
+/**
+ * A package draws a key for each try. After an error such a repeat is sent, or no `retry` could ever help.
+ */
 const hasFailedItsTry = (one: EarlierRequest, related: Related): boolean =>
   !one.hasCallKey && one.outcome !== 'acted' && related.isOfEarlierTry(one);
 

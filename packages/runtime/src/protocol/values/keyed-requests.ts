@@ -64,8 +64,8 @@ export const requestClaim = z.object({
   call: z.string(),
   retriedIn: z.string().optional(),
   /**
-   * `asked`: the service was asked anew what had led up to the request. `next-try` names no request: `call` has
-   * begun, so those of its earlier tries are open.
+   * `asked`: the service was asked anew what had led up to the request. `next-try` names no request: `call`
+   * has begun, so those of its earlier tries are open.
    */
   how: z.enum([...holding.options, 'asked', 'next-try']),
   /** The `key` of the request that has got the response, if that is another key of a call, or with `lent`. */
@@ -76,7 +76,9 @@ export const requestClaim = z.object({
 export type RequestClaim = z.infer<typeof requestClaim>;
 
 const keptRequest = keyedRequest.extend({
-  /** Over all its sendings. `refused`: the delivery `not-sent` or `rejected`. `unknown`: that, or `failed`. */
+  /**
+   * Over all its sendings. `refused`: the delivery `not-sent` or `rejected`. `unknown`: that, or `failed`.
+   */
   outcome: z.enum(['acted', 'unknown', 'refused']),
   status: z.number().optional(),
   response: fetchOutcome.optional(),
@@ -99,7 +101,8 @@ export type KeptRequest = z.infer<typeof keptRequest>;
 
 /**
  * A reason for the mark `repeated-request`: a mismatch, or one of these.
- * - `reused-response`: a call with `otherKey` has got its response, and its function has not said that it may.
+ * - `reused-response`: a call with `otherKey` has got its response, and its function has not said that it
+ * may.
  * - `open`: an earlier attempt, try or run has sent it, and the last has not.
  * - `uncommitted`: the service has acted, and no call that knew of that was committed.
  * - `unanswered`: the service may have acted, and no committed call knows.

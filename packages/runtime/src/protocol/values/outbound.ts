@@ -79,8 +79,8 @@ export type ReadableSecrets = z.infer<typeof readableSecrets>;
 
 /**
  * How an HTTP endpoint takes a call's response. `live`: in chunks. `whole`: as the result, in the format of a
- * stream. `early`: whole, and perhaps before the call's end. `committed`: whole, and before the call's end only
- * after `cloud.commit()`.
+ * stream. `early`: whole, and perhaps before the call's end. `committed`: whole, and before the call's end
+ * only after `cloud.commit()`.
  */
 export const streamMode = z.enum(['live', 'whole', 'early', 'committed', 'head']);
 

@@ -42,6 +42,7 @@ const starts = z
         values: z.map(z.string(), z.string()),
         atMs: z.number().optional(),
         isAhead: z.boolean().optional(),
+        sentAtMs: z.number().optional(),
       }),
       signalNote.pick({
         run: true,

@@ -44,9 +44,21 @@ export function startNotesOf(
           segment: invocation.id,
           attempt: attempt.number,
         };
-      const { name, values, atMs, isAhead } = start;
+      const { name, values, atMs, isAhead, sentAtMs } = start;
       const depth = isAhead === true ? 1 : own + 1;
-      return { kind: 'start', id, depth, space, name, values, by, order, consistency, atMs };
+      return {
+        kind: 'start',
+        id,
+        depth,
+        space,
+        name,
+        values,
+        by,
+        order,
+        sentAtMs,
+        consistency,
+        atMs,
+      };
     })
     .toArray();
   return notes.length === 0 ? undefined : notes;

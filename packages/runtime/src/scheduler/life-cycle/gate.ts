@@ -121,7 +121,9 @@ export class Gate {
     else if (!this.defersResult(invocation, then)) then();
   }
 
-  /** Returns whether something has yet to leave. If so, `then` runs after it, unless the attempt ends first. */
+  /**
+   * Returns whether something has yet to leave. If so, `then` runs after it, unless the attempt ends first.
+   */
   defersResult(invocation: Invocation, then: () => void): boolean {
     return (
       this.defersEnd(invocation, then) || this.#gates.get(invocation.id)?.defers(then) === true

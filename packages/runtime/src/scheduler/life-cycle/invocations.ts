@@ -480,8 +480,8 @@ export class Invocations {
   }
 
   /**
-   * The one way in for all that an attempt asks to let out, so that nothing leaves before the values that it has
-   * read are durable. Call when no move is in its way.
+   * The one way in for all that an attempt asks to let out, so that nothing leaves before the values that it
+   * has read are durable. Call when no move is in its way.
    */
   onLeaving(message: Leaving): void {
     const invocation = this.current(message);

@@ -1,6 +1,6 @@
 /**
- * Gives a segment's answer and its run's log the mark `repeated-request`: for the judge's findings, and for the
- * requests without a key that an earlier attempt has abandoned (docs/internals/runs.md#accounting).
+ * Gives a segment's answer and its run's log the mark `repeated-request`: for the judge's findings, and for
+ * the requests without a key that an earlier attempt has abandoned (docs/internals/runs.md#accounting).
  */
 import { localName, tagOfText, topNodeOf } from '@stormglass/core';
 import { MARKED_HOSTS_MAX } from '../../limits.ts';

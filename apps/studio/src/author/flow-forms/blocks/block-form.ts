@@ -32,7 +32,9 @@ const literalOf = (template: Template): string | undefined =>
 const lineOf = (value: unknown): string =>
   /[\r\n]/u.test(typedText(value)) ? JSON.stringify(value) : typedText(value);
 
-/** The parts inside the quotes of a text with chips, such as `"Hello,\n‹name›"`; `undefined` without those. */
+/**
+ * The parts inside the quotes of a text with chips, such as `"Hello,\n‹name›"`; `undefined` without those.
+ */
 function unquoted(parts: readonly Part[]): Part[] | undefined {
   const chips = parts.filter((part) => typeof part !== 'string');
   const text = parts.map((part) => (typeof part === 'string' ? part : CHIP)).join('');
