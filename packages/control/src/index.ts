@@ -113,6 +113,7 @@ export {
   isTrial,
   listed,
   LISTED_LENGTH_MAX,
+  SEARCHED_ARGUMENTS_LENGTH_MAX,
   parseRuns,
   RECORD_SEPARATOR,
   runPieces,

@@ -187,6 +187,8 @@ type TextFilter =
   | 'node'
   | 'nodeHad';
 
+type Extra = 'marks' | 'summary' | 'total';
+
 /** `status`, `consistency`, `worker` and `version` take comma-separated lists; `from` and `to` ISO 8601. */
 export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: string | undefined } & {
   readonly [Name in 'version' | 'minMs' | 'maxMs' | 'minWorkMs' | 'nodeMinMs']?:
@@ -201,7 +203,7 @@ export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: stri
   readonly [Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'repeated-request']?:
     | true
     | undefined;
-} & { readonly with?: 'marks' | 'total' | 'marks,total' | undefined };
+} & { readonly with?: Extra | `${Extra},${Extra}` | 'marks,summary,total' | undefined };
 
 /** One page, newest first. */
 export const listInvocations = (

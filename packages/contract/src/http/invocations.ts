@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { allLevels, isKey, KEY_LENGTH_MAX, RUN_NAME_LENGTH_MAX, runNameOf } from '@stormglass/core';
+import { runSummary } from '../events/run-summary.ts';
 import { eventRecord } from '../events/runtime-event.ts';
 import { openWait } from '../values/open-wait.ts';
 import { versionVector } from '../values/version-vector.ts';
@@ -243,6 +244,8 @@ export const invocationStatus = z.object({
   /** In a list, the beginning of the JSON text that was too long. */
   argumentsPreview: z.string().optional(),
   resultPreview: z.string().optional(),
+  /** With `argumentsPreview`: the first short fields of the input, of an endpoint's path, body and query. */
+  inputFields: z.array(z.tuple([z.string(), z.unknown()])).optional(),
   dagVersion: z.number().optional(),
   /** Keyed by the names that the functions had at the time of the run. */
   functionVersions: z.record(z.string(), z.number()).optional(),
@@ -279,6 +282,8 @@ export const invocationStatus = z.object({
   workers: z.array(z.string()).optional(),
   /** In a list with `?with=marks`. */
   marks: runMarks.optional(),
+  /** In a list with `?with=summary`, if the history has the run's trace. */
+  summary: runSummary.optional(),
 });
 export type InvocationStatus = z.infer<typeof invocationStatus>;
 

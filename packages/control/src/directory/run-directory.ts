@@ -2,7 +2,7 @@
  * Finds, lists, pins and traces runs, whether they are in the invocation service, on another machine, or
  * in the history.
  */
-import type { EventRecord, RunMarks, RunTotal } from '@stormglass/contract';
+import type { EventRecord, RunMarks, TraceSummary, RunTotal } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { ControlPorts } from '../ports/ports.ts';
 import { needsEvents, newestFirst, type RunFilter } from '../ports/run-filter.ts';
@@ -425,6 +425,11 @@ export class RunDirectory {
     return this.#deps.history
       .reader()
       ?.marks(runs.map(({ id, firstBlock, startedAtMs }) => ({ id, firstBlock, startedAtMs })));
+  }
+
+  /** Like {@link marksOf}, for the runs' summaries. */
+  async summariesOf(runs: readonly RunRecord[]): Promise<readonly (TraceSummary | undefined)[] | undefined> {
+    return this.#deps.history.reader()?.summaries(runs.map(({ id, firstBlock }) => ({ id, firstBlock })));
   }
 
   /** The matching runs that the history may lack. If only events can tell, none, once the log has them. */

@@ -138,6 +138,7 @@ export class MemoryHistory implements HistoryPort {
     latest: notKept,
     programs: notKept,
     marks: notKept,
+    summaries: notKept,
     pin: notKept,
   };
 

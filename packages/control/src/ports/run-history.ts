@@ -1,7 +1,7 @@
 /**
  * The history of one space's runs. A query sees everything that was added before it.
  */
-import type { EventKind, HeldBefore, RunMarks, RunTotal } from '@stormglass/contract';
+import type { EventKind, HeldBefore, RunMarks, TraceSummary, RunTotal } from '@stormglass/contract';
 import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { ClosedRuns } from '../protocol/closed-batches.ts';
 import type { Program } from '../protocol/program.ts';
@@ -73,6 +73,7 @@ export interface RunQueries {
   readonly marks: (
     runs: readonly Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>[],
   ) => Promise<readonly RunMarks[]>;
+  readonly summaries: (runs: readonly Pick<RunRecord, 'id' | 'firstBlock'>[]) => Promise<readonly (TraceSummary | undefined)[]>;
   readonly pin: (id: InvocationId, isPinned: boolean) => Promise<unknown>;
 }
 

@@ -215,12 +215,15 @@ export function parseRuns(text: string): readonly RunRecord[] {
 export const LISTED_LENGTH_MAX = 2_000;
 const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
 
+/** A list looks for the first fields of long arguments in this many characters, behind a request's headers. */
+export const SEARCHED_ARGUMENTS_LENGTH_MAX = 8_000;
+
 /** Truncates a record for a list, so that a page of large runs stays small. */
 export const listed = (run: RunRecord): RunRecord => ({
   ...run,
   ...(run.draft && { draft: { sent: '', details: '' } }),
   session: run.session.length > LISTED_SESSION_LENGTH_MAX ? '' : run.session,
-  arguments: beginningOf([run.arguments], LISTED_LENGTH_MAX + 1),
+  arguments: beginningOf([run.arguments], SEARCHED_ARGUMENTS_LENGTH_MAX),
   output:
     run.outputField === 'error' ? run.output : [beginningOf(run.output, LISTED_LENGTH_MAX + 1)],
 });

@@ -326,6 +326,7 @@ export class RunHistory implements HistoryPort {
         | 'programs'
         | 'runCounts'
         | 'status'
+        | 'summaries'
         | 'trace'
         | 'tracedKeys'
         | 'traffic'

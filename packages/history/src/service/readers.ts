@@ -15,3 +15,4 @@ export { trafficFigures } from '../traffic/traffic-figures.ts';
 export { overviewFigures } from '../traffic/traffic-overview.ts';
 export { erase, expire } from '../forgetting/erase.ts';
 export { survey } from '../forgetting/survey.ts';
+export { summariesOfRuns } from '../traces/run-summaries.ts';

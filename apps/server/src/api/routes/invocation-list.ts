@@ -15,6 +15,7 @@ import { jsonText } from '../../http/answer.ts';
 import { queryEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { cursorText, pageQuery } from '../../http/page-query.ts';
 import { contractHeader, readableValues } from '../../http/released-clients.ts';
+import { summariesOf } from './run-summaries.ts';
 import { statusText } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -116,7 +117,7 @@ const listQuery = pageQuery.extend({
   'repeated-request': mark(
     'Traced runs of which an abandoned attempt sent a request that the last did not repeat.',
   ),
-  with: oneOf(['marks', 'total']).describe('`marks`, `total` or both: adds these fields.'),
+  with: oneOf(['marks', 'summary', 'total']).describe('`marks`, `summary`, `total` or several: adds these fields.'),
 });
 
 /** A name that nothing has any longer stands for the deleted DAGs or functions that had it. */
@@ -182,9 +183,10 @@ export function invocationListRoute(context: ServerContext): Endpoint {
         extras.includes('total') ? runs.count(filter) : undefined,
       ]);
       const marks = extras.includes('marks') ? await runs.marksOf(page.runs) : undefined;
+      const summaries = extras.includes('summary') ? await summariesOf(context, page.runs) : [];
       const texts = await Promise.all(
         page.runs.map(async (run, at) =>
-          (await statusText(catalog, run, LISTED_LENGTH_MAX, { marks: marks?.[at] })).join(''),
+          (await statusText(catalog, run, LISTED_LENGTH_MAX, { marks: marks?.[at], summary: summaries[at] })).join(''),
         ),
       );
       const next = page.reached === 0 ? undefined : String(page.reached);

@@ -6,8 +6,7 @@ import {
   type EventKind,
   missingEvents,
   type InvocationStatus,
-  VALUE_PREVIEW_LENGTH_MAX,
-} from '@stormglass/contract';
+  VALUE_PREVIEW_LENGTH_MAX, type InputField, inputFieldsOf, parseBeginning } from '@stormglass/contract';
 import {
   beginningOf,
   groupIdOf,
@@ -18,8 +17,7 @@ import {
   parseProgram,
   type Program,
   resultsBeside,
-  type RunRecord,
-} from '@stormglass/control';
+  type RunRecord, SEARCHED_ARGUMENTS_LENGTH_MAX } from '@stormglass/control';
 import { totalLength } from '@stormglass/core';
 import { problemOf } from '../../http/problem-document.ts';
 
@@ -83,6 +81,15 @@ async function sinceThen(catalog: Catalog, { program, draft }: RunRecord): Promi
   };
 }
 
+const INPUT_FIELDS_MAX = 8;
+
+/** A long value is left out and not cut, since the role `read` must not get a part of a resume link. */
+const firstFieldsOf = ({ arguments: json, program }: RunRecord): readonly InputField[] =>
+  inputFieldsOf(parseBeginning(json.slice(0, SEARCHED_ARGUMENTS_LENGTH_MAX)), program.kind)
+    .filter(([, value]) => typeof value !== 'object')
+    .filter((field) => field.join('').length <= VALUE_PREVIEW_LENGTH_MAX)
+    .slice(0, INPUT_FIELDS_MAX);
+
 /**
  * A run's status as JSON text in pieces.
  * @param lengthMax arguments and results with more characters are shown as a preview
@@ -91,7 +98,7 @@ export async function statusText(
   catalog: Catalog,
   run: RunRecord,
   lengthMax = Infinity,
-  more?: Pick<InvocationStatus, 'marks' | 'actor' | 'actions'>,
+  more?: Pick<InvocationStatus, 'marks' | 'summary' | 'actor' | 'actions'>,
 ): Promise<readonly string[]> {
   const hasEnded = hasRunEnded(run);
   const head = JSON.stringify({
@@ -113,6 +120,7 @@ export async function statusText(
     }),
     dismissed: run.isDismissed,
     group: groupIdOf(run),
+    inputFields: run.arguments.length > lengthMax ? firstFieldsOf(run) : undefined,
     ...more,
     session: run.session === '' ? undefined : run.session,
   });
